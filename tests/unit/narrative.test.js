@@ -85,6 +85,18 @@ test('after a heal, the steps follow the node that has the hint', () => {
   assert.deepEqual([step('answered').node, step('answered').peer], [from, node]);
 });
 
+test('Raft replication is not called anti-entropy, and a vote does not bring a write', () => {
+  assert.ok(!told('consul; at 1s isolate 1; at 30s inject 5; at 35s heal', 60).step('repaired'));
+  const { engine, step } = told('consul; at 1s kill 1; at 1100ms inject 3', 40);
+  assert.notEqual(engine.protocol().messages[step('first-told')?.kind]?.name, 'vote');
+});
+
+// Redis clears a master's FAIL only after two node timeouts, but reconnects ten times a second.
+test('a heal whose answer waits for a timer still shows how soon the nodes were in touch', () => {
+  const { steps, question } = told('redis; at 1s partition 1,2 | 3-6; at 40s heal', 70);
+  assert.ok(steps[1].at < 42e6 && question.end > 45e6);
+});
+
 test('a read long after a restart is about the read, and a stale reply brings no answer', () => {
   const missed = 'set hinted-handoff off; set merkle-interval 1h; at 1s kill 5; at 30s put 4; at 35s restart 5';
   const { ids, named } = told(`dynamo; set r 3; ${missed}; at 60s get 6`, 62);

@@ -83,13 +83,16 @@ test('in What if and in an embed, Back goes to the previous event, and Forward p
   }
 });
 
-test('after reads, Earlier returns to the steps of their write', async () => {
+test('after reads, Earlier returns to the steps of their write, and Forward to the present', async () => {
   const page = await lecture('protocol cassandra; nodes 6', ['put 2']);
   const times = timesOf(page);
   for (const command of ['get 5', 'get 4']) await page.watch(command, 500);
   assert.notDeepEqual(timesOf(page), times);
+  const present = page.run.shown.now;
   await page.press('earlier');
   assert.deepEqual(timesOf(page), times);
+  await page.press('nextStep');
+  assert.equal(page.run.shown.now, present);
 });
 
 test('a round under way has an empty bar, and the messages that brought news are counted as they arrive', async () => {

@@ -40,7 +40,10 @@ export function informedByRound({ frame }) {
   const start = writtenAt(frame);
   const rounds = frame.heard_at.filter((at) => at >= start).map((at) => Math.ceil((at - start) / frame.interval));
   const last = rounds.reduce((max, round) => Math.max(max, round), 0);
-  return Array.from({ length: last + 1 }, (_, round) => rounds.filter((heard) => heard <= round).length);
+  const counts = Array(last + 1).fill(0);
+  for (const round of rounds) counts[round] += 1;
+  for (let round = 1; round <= last; round += 1) counts[round] += counts[round - 1];
+  return counts;
 }
 
 /** Who answers for a place of the ring, by their own word. @param {Pick<Moment, 'frame'>} moment @param {number} place @returns {number[]} */

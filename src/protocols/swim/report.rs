@@ -48,12 +48,13 @@ impl Reporter<Self> for Swim {
         facts.extend(node.leaving.then(|| Fact::new("leaving", "Leaving", "stops after the leave broadcast")));
         facts
             .extend(node.probe.as_ref().map(|probe| Fact::new("probing", "Probing", probe.target).about(probe.target)));
-        facts.extend(node.suspicions.iter().map(|suspicion| {
+        facts.extend(node.suspicions.iter().enumerate().map(|(place, suspicion)| {
             let (subject, deadline) = (suspicion.subject(), suspicion.deadline().seconds());
-            let accusers: Vec<String> = suspicion.accusers().map(|accuser| accuser.to_string()).collect();
+            let all = || suspicion.accusers().take(1).chain(node.suspicions.confirmers(place));
+            let accusers: Vec<String> = all().map(|accuser| accuser.to_string()).collect();
             let text = format!("until {deadline:.1} s, suspected by {}", accusers.join(", "));
             let fact = Fact::new("suspicion", format!("Suspects node {subject}"), text).about(subject);
-            fact.with_numbers([deadline]).with_nodes(suspicion.accusers())
+            fact.with_numbers([deadline]).with_nodes(all())
         }));
         facts
     }

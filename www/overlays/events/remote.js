@@ -35,6 +35,10 @@ export function remoteActions(app, column) {
   const showsEarlier = () => otherQuestion(app)?.id === view.earlierThan;
   const hasOther = () => Boolean(writeBeforeRead(app) ?? otherQuestion(app));
   const mayWalk = () => !session.modes.has('what-if', 'embed');
+  /** @type {{ acts: typeof run.acts, at: number, present: number } | undefined} The last rewind to a write. */
+  let rewind;
+  const present = () => (rewind?.acts === run.acts && run.shown.now <= rewind.at ? rewind.present : undefined);
+  const nextStop = () => walkthrough()?.next ?? (mayWalk() ? present() : undefined);
 
   /** Returns the stops, if the remote walks through them now. */
   function walkthrough() {
@@ -53,8 +57,8 @@ export function remoteActions(app, column) {
   return {
     actions: {
       nextStep: {
-        can: () => !run.playing && (showsEarlier() ? mayWalk() : walkthrough()?.next !== undefined),
-        act: () => (showsEarlier() ? gate.now('earlier') : gate.now('seek', walkthrough()?.next)),
+        can: () => !run.playing && (showsEarlier() ? mayWalk() : nextStop() !== undefined),
+        act: () => (showsEarlier() ? gate.now('earlier') : gate.now('seek', nextStop())),
       },
       earlier: {
         keys: ['Backspace'],
@@ -63,8 +67,10 @@ export function remoteActions(app, column) {
         async act() {
           const write = writeBeforeRead(app);
           const latest = run.shown.questions?.questions[0].id ?? null;
-          if (write) await gate.now('seek', write.at);
-          else view.earlierThan = view.earlierThan === latest ? null : latest;
+          if (write) {
+            rewind = { acts: run.acts, at: write.at, present: run.shown.now };
+            await gate.now('seek', write.at);
+          } else view.earlierThan = view.earlierThan === latest ? null : latest;
           app.say('');
         },
       },

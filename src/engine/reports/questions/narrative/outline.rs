@@ -6,7 +6,7 @@ use super::{Case, NarrativeArrow, NarrativeStep, NarrativeStepId as Id};
 use crate::engine::reports::micros;
 use crate::engine::reports::questions::{NodeAnswer, QuestionAction, QuestionKind, QuestionState, StepId, Trigger};
 use crate::observe::event::Kind;
-use crate::protocol::{Belief, NodeId};
+use crate::protocol::{Belief, NodeId, Shape};
 use crate::report::{Count, Detector, Reason};
 use std::collections::BTreeSet;
 
@@ -43,7 +43,7 @@ impl<'a> Draft<'a> {
         let (step, (from, kind)) = (&mut draft.step, incident.message().unzip());
         (step.from, step.kind) = (from.unwrap_or_default(), kind);
         (step.peer, step.belief, step.count) = (incident.subject.unwrap_or_default(), incident.belief, 1);
-        let origin = incident.origin().filter(|origin| Some(origin.node) == from);
+        let origin = incident.origin().filter(|_| incident.exchange().count() == 1);
         if let Some(Kind::Timer { name, .. }) = origin.map(|origin| &origin.kind) {
             step.timer = Some(name.to_string());
         }
@@ -98,7 +98,7 @@ impl Case<'_> {
             Average => Vec::new(),
             Update => vec![
                 self.new_leader(),
-                self.told().next().map(|first| Draft::of(Id::FirstTold, first)),
+                self.first_told().map(|first| Draft::of(Id::FirstTold, first)),
                 self.late_repair(),
             ],
             Dead | Left | Split => self.detection(),
@@ -134,6 +134,12 @@ impl Case<'_> {
     /// Returns the changes to yes that a message brought.
     pub(super) fn told(&self) -> impl Iterator<Item = &Incident> {
         self.changes_to(NodeAnswer::Yes).filter(|incident| incident.message().is_some())
+    }
+
+    /// Returns the first of those. A vote or an ack lets a leader apply a write, but does not bring it.
+    pub(super) fn first_told(&self) -> Option<&Incident> {
+        let is_reply = |(_, kind): (NodeId, u8)| self.kinds[usize::from(kind)].shape == Shape::Reply;
+        self.told().find(|one| self.world.leadership(one.node).is_none() || !one.message().is_some_and(is_reply))
     }
 
     /// Returns how one of a node's tallies grew to what it was at an incident, the latest change first.

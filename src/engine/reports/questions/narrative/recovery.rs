@@ -4,7 +4,7 @@ use super::incident::{Incident, What};
 use super::outline::Draft;
 use super::{Case, NarrativeArrow, NarrativeStepId as Id};
 use crate::engine::reports::micros;
-use crate::engine::reports::questions::{NodeAnswer, QuestionAction, StepId};
+use crate::engine::reports::questions::{NodeAnswer, QuestionAction, QuestionKind, StepId};
 use crate::protocol::Shape;
 use crate::report::Detector;
 
@@ -12,23 +12,29 @@ impl Case<'_> {
     /// Returns the step for the contact that led to the earliest of `drafts`. Many others change nothing.
     pub(super) fn contact(&self, drafts: &[Draft<'_>]) -> Option<Draft<'_>> {
         let contacts = &self.evidence.as_ref()?.witness.contacts;
-        let origins = drafts.iter().flat_map(|draft| &draft.incidents).filter_map(|effect| {
-            let exchange = effect.lineage().take_while(|event| event.peer().is_some());
-            Some((effect.at, exchange.filter_map(|event| contacts.get(&event.id)).last()?))
-        });
-        let (effect_at, contact) = origins.min_by(|a, b| a.0.total_cmp(&b.0))?;
+        let effects = drafts.iter().flat_map(|draft| draft.incidents.iter().map(|effect| (draft.step.id, effect)));
+        let (step, effect) =
+            effects.filter(|(_, one)| one.message().is_some()).min_by(|a, b| a.1.at.total_cmp(&b.1.at))?;
+        let exchange = effect.lineage().take_while(|event| event.peer().is_some());
+        let contact = match step {
+            // The last answer may wait for a timer, and then come with any message.
+            Id::Settled => contacts.values().next()?,
+            _ => exchange.filter_map(|event| contacts.get(&event.id)).last()?,
+        };
         let id = match self.question.action {
             QuestionAction::Heal if self.was_held(contact) => Id::Resent,
             QuestionAction::Heal => Id::Crossed,
             // Where others ask the node, its first message is only part of its answer.
-            _ if contact.at < effect_at && drafts.iter().all(|draft| draft.step.id != Id::Answered) => Id::FirstMessage,
+            _ if contact.at < effect.at && drafts.iter().all(|draft| draft.step.id != Id::Answered) => Id::FirstMessage,
             _ => return None,
         };
         let mut draft = Draft::of(id, contact);
         draft.lead_ups.extend(NarrativeArrow::of(contact));
+        // One timer drives both heartbeats and elections, so its name would mislead.
+        draft.step.timer.take_if(|_| self.question.kind == QuestionKind::Leader);
         let is_same = |one: &&Incident| (one.at, one.node) == (contact.at, contact.node) && one.belief.is_some();
-        if let Some(effect) = self.window().find(is_same) {
-            (draft.step.peer, draft.step.belief) = (effect.subject.unwrap_or_default(), effect.belief);
+        if let Some(verdict) = self.window().find(is_same) {
+            (draft.step.peer, draft.step.belief) = (verdict.subject.unwrap_or_default(), verdict.belief);
         }
         Some(draft)
     }
@@ -83,7 +89,7 @@ impl Case<'_> {
 
     /// Returns the step at which a server that was waiting to pass on an update hears of a leader.
     pub(super) fn new_leader(&self) -> Option<Draft<'_>> {
-        let first = self.told().next()?;
+        let first = self.first_told()?;
         let mut own = self.window().filter(|one| first.message().is_some_and(|(from, _)| from == one.node));
         own.rfind(|one| one.what == What::Followed && one.at < first.at).map(|one| Draft::of(Id::Followed, one))
     }
@@ -92,6 +98,7 @@ impl Case<'_> {
     pub(super) fn late_repair(&self) -> Option<Draft<'_>> {
         let mut kinds = self.told().filter_map(Incident::message).map(|(_, kind)| &self.kinds[usize::from(kind)]);
         let is_late = self.question.action == QuestionAction::Heal
+            && self.record.round.is_some()
             && self.world.detector() == Some(Detector::Suspicion)
             && kinds.all(|kind| kind.shape == Shape::Repair);
         Draft::merged(Id::Repaired, self.told()).filter(|_| is_late && self.question.end.is_some())
