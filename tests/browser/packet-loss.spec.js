@@ -21,7 +21,7 @@ test('the runs of release 49310147 replay as they were saved @sampled', async ({
   }
 });
 
-test('an address gets the TCP model, and a run that an earlier release kept does not @exhaustive', async ({ page }) => {
+test('an address gets the TCP model, and a run that an earlier release kept does not', async ({ page }) => {
   await page.goto('index.html?protocol=redis&nodes=6&loss=20%');
   await expect(status(page)).toContainText('6');
   await page.reload();
@@ -37,7 +37,7 @@ test('an address gets the TCP model, and a run that an earlier release kept does
   await expect.poll(async () => (await savedSetup(page)).knobs).toEqual({ loss: '20%', tcp: 'ideal' });
 });
 
-test('the lesson that release 49310147 stored opens with its image @exhaustive', async ({ page }) => {
+test('the lesson that release 49310147 stored opens with its image', async ({ page }) => {
   await page.goto('index.html?nodes=7');
   await page.evaluate(
     async ([items, [{ name, store, keys, values }]]) => {

@@ -42,7 +42,7 @@ test('the links of release 612d7fbc replay, or name their correction @sampled', 
   }
 });
 
-test('a lesson link of release 612d7fbc opens @exhaustive', async ({ page }) => {
+test('a lesson link of release 612d7fbc opens', async ({ page }) => {
   await page.goto(`index.html${LINKS.at(-1)}`);
   await expect(page.locator('body')).toContainText('Node 3 crashes');
 });

@@ -60,7 +60,7 @@ test('released preferences, progress and programs are still read', async ({ page
   await expect(page.locator('textarea:visible')).toHaveValue('# saved earlier');
 });
 
-test('a released program link opens @exhaustive', async ({ page }) => {
+test('a released program link opens', async ({ page }) => {
   await page.goto('index.html#write=1.S8wrydRNzSspyi-o5FJWSCvKz1VIVMjJzMvmAgA');
   await expect(page.locator('textarea:visible')).toHaveValue('# from a link\n');
 });

@@ -30,9 +30,7 @@ test('each choice starts a run, and is one step in the history', async ({ page }
   }
 });
 
-test('two clicks show the doubling, the next size recalls it, and latency still matters @exhaustive', async ({
-  page,
-}) => {
+test('two clicks show the doubling, the next size recalls it, and latency still matters', async ({ page }) => {
   await speedUpClock(page);
   await page.goto('index.html');
   await choose(page, '50');
