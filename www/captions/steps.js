@@ -85,5 +85,5 @@ export function mechanismsText(question, frame) {
     .filter(([way]) => ways.includes(way))
     .map(([way, name]) => `${name}: ${words.steps.nodes(ways.filter((one) => one === way).length)}`)
     .map((text) => text.replaceAll(' ', NO_BREAK_SPACE))
-    .join(' · ');
+    .join('; ');
 }

@@ -123,7 +123,8 @@ function narratedAttachments(scene) {
     .filter(isOn)
     .map((one) => timers.find((other) => other.node === one.node && hasFired(other)) ?? one)
     .sort((a, b) => findsOutAt(a) - findsOutAt(b) || a.timer.end - b.timer.end);
-  const namesSubjects = question?.kind === 'split' || (question?.subjects.length ?? 0) > 1;
+  const namesSubjects =
+    (question?.sides.length ?? 0) > 0 || question?.kind === 'split' || (question?.subjects.length ?? 0) > 1;
   return {
     panels: tallies.filter(isOn).map(({ node, tally }) => ({
       ...tallyPanel(view, { node }, tally),

@@ -77,7 +77,12 @@ function visibleArrows(scene) {
   const rankOf = (/** @type {NarrativeArrow} */ one) => (!isCause(one) ? 0 : one.arrives > clock ? 1 : 2);
   const ranked = all.toSorted((a, b) => rankOf(a) - rankOf(b));
   const kept = new Set(new Map(ranked.map((arrow) => [`${arrow.from} ${arrow.to}`, arrow])).values());
-  return all.filter((arrow) => kept.has(arrow) || (isCause(arrow) && arrow.arrives > clock));
+  // An arrow also stands for the confirmations of those that it hides.
+  const accusersOf = (/** @type {NarrativeArrow} */ { from, to, arrives }) =>
+    all.flatMap((one) => (one.from === from && one.to === to && one.arrives <= arrives ? one.accusers : []));
+  return all
+    .filter((arrow) => kept.has(arrow) || (isCause(arrow) && arrow.arrives > clock))
+    .map((arrow) => (arrow.accusers.length > 0 && kept.has(arrow) ? { ...arrow, accusers: accusersOf(arrow) } : arrow));
 }
 
 /**

@@ -126,8 +126,8 @@ const tellers = {
     caption: `Knoten ${s.from} meldete sich bei Knoten ${s.node} (${s.message}).`,
   }),
   crossed: (s) => ({
-    entry: `Knoten ${s.from} erreichte ${s.node} wieder`,
-    caption: `Knoten ${s.from} erreichte Knoten ${s.node} wieder (${means(s)}).${effect(s)}`,
+    entry: `Knoten ${s.from} erreichte Knoten ${s.node}`,
+    caption: `Knoten ${s.from} erreichte Knoten ${s.node} (${means(s)}).${effect(s)}`,
   }),
   resent: (s) => ({
     entry: `TCP kam von ${s.from} zu ${s.node} durch`,

@@ -31,6 +31,13 @@ function tally({ nodes, needed }, { store }) {
   const areAcks = store?.client?.is_write && store.client.verdict !== 'failed';
   return `${nodes.length} of ${needed} ${areAcks ? by(needed, 'ack', 'acks') : by(needed, 'answer', 'answers')}`;
 }
+/** @param {Step} step */
+function confirmations({ node, nodes }) {
+  const others = nodes.filter((one) => one !== node);
+  if (others.length === 0) return 'confirmed the suspicion itself';
+  const own = others.length < nodes.length ? ' and its own' : '';
+  return `${by(others.length, 'a confirmation', 'confirmations')} from ${named(others)}${own}`;
+}
 const sender = (/** @type {Step} */ s) => `${s.timer ? `On its ${s.timer} timer, node` : 'Node'} ${s.from}`;
 const effect = (/** @type {Step} */ s) => (s.belief ? ` Node ${s.node} ${verdict(s, `node ${s.peer}`)}.` : '');
 /** @type {(name: string) => Teller} */
@@ -92,14 +99,14 @@ const tellers = {
   confirmed: (s) => ({
     during: 'Any other node’s failed probe confirms the suspicion. Gossip passes that on.',
     entry: `Confirmed by ${named(s.nodes)}`,
-    caption: `The suspicion was confirmed by ${named(s.nodes)}, which cut node ${s.node}’s timeout to ${s.time}.`,
+    caption: `Node ${s.node} has ${confirmations(s)}, which cuts its timeout to ${s.time}.`,
   }),
   'suspicion-expired': (s) =>
     s.nodes.length > 0
       ? {
           during: 'Any other node’s failed probe confirms a suspicion, and shortens its timer.',
           entry: `Node ${s.node}’s timer was cut to zero`,
-          caption: `Confirmations (${named(s.nodes)}) cut node ${s.node}’s timer to zero: it declares node ${s.peer} dead.`,
+          caption: `Node ${s.node} has ${confirmations(s)}, which ends its timer: it declares node ${s.peer} dead.`,
         }
       : {
           entry: `Node ${s.node}’s timer ran out`,
@@ -150,8 +157,8 @@ const tellers = {
     caption: `Node ${s.from} got through to node ${s.node} (${s.message}).`,
   }),
   crossed: (s) => ({
-    entry: `Node ${s.from} reached node ${s.node} again`,
-    caption: `${sender(s)} reached node ${s.node} again (${s.message}).${effect(s)}`,
+    entry: `Node ${s.from} reached node ${s.node}`,
+    caption: `${sender(s)} reached node ${s.node} (${s.message}).${effect(s)}`,
   }),
   resent: (s) => ({
     entry: `TCP got through from ${s.from} to ${s.node}`,

@@ -125,8 +125,8 @@ const tellers = {
     caption: `El nodo ${s.from} contactó con el nodo ${s.node} (${s.message}).`,
   }),
   crossed: (s) => ({
-    entry: `El nodo ${s.from} volvió a llegar al ${s.node}`,
-    caption: `El nodo ${s.from} volvió a llegar al ${s.node} (${means(s)}).${effect(s)}`,
+    entry: `El nodo ${s.from} llegó al ${s.node}`,
+    caption: `El nodo ${s.from} llegó al ${s.node} (${means(s)}).${effect(s)}`,
   }),
   resent: (s) => ({
     entry: `TCP llegó del nodo ${s.from} al ${s.node}`,

@@ -24,8 +24,10 @@ impl Case<'_> {
         let id = match self.question.action {
             QuestionAction::Heal if self.was_held(contact) => Id::Resent,
             QuestionAction::Heal => Id::Crossed,
-            // Where others ask the node, its first message is only part of its answer.
-            _ if contact.at < effect.at && drafts.iter().all(|draft| draft.step.id != Id::Answered) => Id::FirstMessage,
+            // A mere reply is a step only if it makes its receiver check on the node.
+            _ if contact.at < effect.at && (contact.exchange().count() == 1 || step == Id::Verified) => {
+                Id::FirstMessage
+            }
             _ => return None,
         };
         let mut draft = Draft::of(id, contact);
