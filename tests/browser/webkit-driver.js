@@ -63,6 +63,14 @@ export class WebKit {
     await rm(this.#profile, { recursive: true, force: true, maxRetries: 5 });
   }
 
+  /** The driver ends a session whose web process has died. */
+  hasCrashed() {
+    return this.#request('GET', `${this.#session}/url`).then(
+      () => false,
+      (error) => error.message.includes('invalid session id'),
+    );
+  }
+
   goto(url) {
     return this.#command('/url', { url });
   }

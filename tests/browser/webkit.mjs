@@ -12,7 +12,28 @@ import { playLongDeck, SLIDE_TOOLS, writeLongDeck } from './slide-deck.js';
 import { ENTER, eventually, WebKit } from './webkit-driver.js';
 
 const PAGE = pathToFileURL(process.argv[2]).href;
-const browser = new WebKit();
+let browser = new WebKit();
+let hasRestarted = false;
+
+/**
+ * Declares a test. WebKitGTK 2.50 can segfault in JavaScriptCore on a busy machine, so the first crash of the browser
+ * itself is reported, and its test repeated in a new browser. A second crash fails, as does any other error.
+ */
+function check(name, body) {
+  test(name, async (context) => {
+    try {
+      await body();
+    } catch (error) {
+      if (hasRestarted || !(await browser.hasCrashed())) throw error;
+      context.diagnostic('WebKit crashed, so this test was repeated.');
+      hasRestarted = true;
+      await browser.stop();
+      browser = new WebKit();
+      await browser.start();
+      await body();
+    }
+  });
+}
 
 const textOf = (selector) => browser.evaluate((wanted) => document.querySelector(wanted)?.textContent ?? '', selector);
 
@@ -96,7 +117,7 @@ afterEach(async () => {
   assert.equal(await textOf('#notice:not([hidden])'), '');
 });
 
-test('the opening exercise: node 3 misses an update, and anti-entropy repairs it', async () => {
+check('the opening exercise: node 3 misses an update, and anti-entropy repairs it', async () => {
   const { story, status, actions } = words;
   const [first] = words.news;
   await open();
@@ -115,7 +136,7 @@ test('the opening exercise: node 3 misses an update, and anti-entropy repairs it
 });
 
 for (const [kind, { lesson, place }] of stepsByView()) {
-  test(`the ${kind} view is drawn in step ${place + 1} of the lesson ${lesson.id}`, async () => {
+  check(`the ${kind} view is drawn in step ${place + 1} of the lesson ${lesson.id}`, async () => {
     await navigate(addressOf(lesson.id, place));
     await finishStep(`${lesson.id}/${place + 1}`);
     const view = `.view[data-view=${kind}]`;
@@ -131,7 +152,7 @@ for (const [kind, { lesson, place }] of stepsByView()) {
   });
 }
 
-test('a shared link replays to the digest that it was made with', async () => {
+check('a shared link replays to the digest that it was made with', async () => {
   const { link, outcome } = (await archived()).findLast(({ corrected }) => !corrected);
   await open(link);
   await eventually(async () =>
@@ -141,7 +162,7 @@ test('a shared link replays to the digest that it was made with', async () => {
   await expectText('.digest', outcome.digest);
 });
 
-test('the editor takes typing, reports a mistake, and grades the starter program', async () => {
+check('the editor takes typing, reports a mistake, and grades the starter program', async () => {
   await open('#write');
   await expectText('.write', words.program.run);
   await browser.type(await browser.evaluate(() => document.querySelector('.editor textarea')), '\nif if');
@@ -153,7 +174,7 @@ test('the editor takes typing, reports a mistake, and grades the starter program
 });
 
 for (const tool of everyNth(2, Object.keys(SLIDE_TOOLS), 1)) {
-  test(`the cluster plays on slides 2, 9 and 20 in ${tool}, forward and back`, async () => {
+  check(`the cluster plays on slides 2, 9 and 20 in ${tool}, forward and back`, async () => {
     await browser.goto(await writeLongDeck(tool, 'target/decks/webkit'));
     await playLongDeck(tool, {
       press: (key) => browser.press(key),
