@@ -72,6 +72,25 @@ test('a confirmation names the node whose probe failed, not the one that passed 
   assert.ok(arrows.some(({ from, accusers }) => accusers.some((accuser) => accuser !== from)));
 });
 
+test('a confirmation never hides who told a node of the suspicion', () => {
+  let checked = 0;
+  for (let seed = 1; seed <= 8; seed += 1) {
+    const { arrows } = told(`serf; seed ${seed}; at 1s partition 1-3 | 4-6`, 30);
+    for (const { to, arrives } of arrows.filter(({ accusers }) => accusers.length > 0)) {
+      const cause = arrows.find((one) => one.role === 'cause' && one.to === to && one.arrives < arrives);
+      if (!cause) continue;
+      assert.notEqual(cause.until, arrives, `seed ${seed}`);
+      checked += 1;
+    }
+  }
+  assert.ok(checked > 0);
+});
+
+test('a pending write is named when the leader gets it, and no other write is', () => {
+  assert.equal(told('consul; at 1s isolate 1; at 30s inject 1; at 31s heal', 60).step('first-told').peer, 1);
+  assert.equal(told('consul; at 1s inject 5', 10).step('first-told').peer, 0);
+});
+
 test('a former master needs two of three masters to serve again, and both replies stay', () => {
   const { step, named } = told('redis; at 1s isolate 1; at 40s heal', 50);
   const replies = named('pong').filter(({ to, role, until }) => to === 1 && role === 'counted' && until === null);

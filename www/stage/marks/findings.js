@@ -56,12 +56,15 @@ export function drawOwnFindings(context, scene) {
     drawn.add(kind === 'timer' ? 'ownTimer' : 'disconnect');
   }
   const first = firstAt(narrative, frame.now);
+  // The first to notice a partition may be the last to give up on the other side.
+  const hasNoticed = scene.question?.kind === 'split' && first === narrative.findings[0]?.node;
+  const texts = hasNoticed ? [words.steps.noticedFirst, words.steps.first] : [words.steps.first];
   // It may have changed its mind again.
   if (first && scene.question?.answers[first - 1] !== ANSWER.NO)
     drawNote(context, scene, {
       key: 'first',
       isBubble: true,
       index: first - 1,
-      forms: [[{ text: words.steps.first, weight: 700 }]],
+      forms: texts.map((text) => [{ text, weight: 700 }]),
     });
 }

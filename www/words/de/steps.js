@@ -29,7 +29,7 @@ const remedy = (name) => (s) => {
 const tellers = {
   'first-told': (s) => ({
     entry: `Knoten ${s.from} sagte es Knoten ${s.node}`,
-    caption: `Knoten ${s.node} hat es von Knoten ${s.from} (${means(s)}).`,
+    caption: `Knoten ${s.node} hat es von Knoten ${s.from} (${means(s)})${s.peer ? ', dessen Kopie nun auch zählt' : ''}.`,
   }),
   noticed: (s) => {
     const source = s.from ? `hört von Knoten ${s.from} (${s.message}) und ` : '';
@@ -207,6 +207,7 @@ export const steps = {
     },
   },
   first: 'zuerst',
+  noticedFirst: 'merkte es zuerst',
   due: 'bei der nächsten Prüfung',
   kept: 'Gespeichertes ist noch da.',
   nodes: (n) => `${n} Knoten`,

@@ -50,7 +50,7 @@ const remedy = (name) => (s) => ({
 const tellers = {
   'first-told': (s) => ({
     entry: `Node ${s.from} told node ${s.node}`,
-    caption: `${sender(s)} sent it to node ${s.node} (${s.message}).`,
+    caption: `${sender(s)} sent it to node ${s.node} (${s.message})${s.peer ? ', so its own copy counts too' : ''}.`,
   }),
   noticed: (s) => {
     const source = s.from ? `heard from node ${s.from} (${s.message}), and ` : '';
@@ -241,6 +241,7 @@ export const steps = {
     },
   },
   first: 'first',
+  noticedFirst: 'noticed first',
   due: 'at the next check',
   kept: 'Stored data survives a restart.',
   nodes: (/** @type {number} */ n) => `${n} ${by(n, 'node', 'nodes')}`,

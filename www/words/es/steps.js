@@ -28,7 +28,7 @@ const remedy = (name) => (s) => {
 const tellers = {
   'first-told': (s) => ({
     entry: `El nodo ${s.from} avisó al ${s.node}`,
-    caption: `El nodo ${s.node} lo recibió del nodo ${s.from} (${means(s)}).`,
+    caption: `El nodo ${s.node} lo recibió del nodo ${s.from} (${means(s)})${s.peer ? ', cuya copia ya cuenta' : ''}.`,
   }),
   noticed: (s) => {
     const source = s.from ? `oye al nodo ${s.from} (${s.message}) y ` : '';
@@ -204,6 +204,7 @@ export const steps = {
     },
   },
   first: 'primero',
+  noticedFirst: 'lo notó primero',
   due: 'en la próxima revisión',
   kept: 'Lo guardado se conserva.',
   nodes: (n) => `${n} ${by(n, 'nodo', 'nodos')}`,

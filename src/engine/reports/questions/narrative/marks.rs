@@ -12,15 +12,14 @@ fn replaces(later: &Incident, cause: &Incident) -> bool {
     match (&later.what, &cause.what) {
         _ if later.node != cause.node || later.at == cause.at && later.trigger == cause.trigger => false,
         (What::Counted(new), What::Counted(old)) => new.id != old.id,
-        (What::Confirmed { .. }, What::Confirmed { .. })
-        | (What::Hinted, _)
-        | (_, What::Demoted | What::ReachedMaster) => false,
+        // A confirmation that hid a node's cause would seem to have told it.
+        (What::Confirmed { .. } | What::Hinted, _) | (_, What::Demoted | What::ReachedMaster) => false,
         // Who told a node is still of interest after it has crashed, and when it is back with the same answer.
         (What::Answer { new: NodeAnswer::Down, .. }, _) => false,
         (What::Answer { old: NodeAnswer::Down, new }, _) => Some(*new) != cause.answer(),
         (What::Answer { .. }, What::Counted(_)) => later.subject.is_some() || later.message().is_some(),
         (What::Answer { .. }, _) | (What::Milestone(_), What::Confirmed { .. }) => true,
-        (What::Counted(_) | What::Confirmed { .. }, _) => later.role() == Some(ArrowRole::Counted),
+        (What::Counted(_), _) => later.role() == Some(ArrowRole::Counted),
         _ => false,
     }
 }
@@ -50,8 +49,8 @@ impl Case<'_> {
         for (index, incident) in shown.iter().enumerate() {
             let (later, step) = (&shown[index + 1..], step_of(incident));
             // The answer that completes a tally keeps all that it counted.
-            let is_counting =
-                |later: &Incident| incident.tally().is_some() && step.is_some_and(|step| later.at <= step.at);
+            let is_counted = incident.tally().is_some() || !incident.accusers().is_empty();
+            let is_counting = |later: &Incident| is_counted && step.is_some_and(|step| later.at <= step.at);
             let replaced =
                 later.iter().find(|later| replaces(later, incident) && !is_counting(later)).map(|later| later.at);
             let step_end = self.end_of_step(narrative, step.map_or(incident.at, |step| step.at));

@@ -96,11 +96,7 @@ impl Case<'_> {
         let mut drafts = self.demotion();
         let own = match self.question.kind {
             Average => Vec::new(),
-            Update => vec![
-                self.new_leader(),
-                self.first_told().map(|first| Draft::of(Id::FirstTold, first)),
-                self.late_repair(),
-            ],
+            Update => vec![self.new_leader(), self.first_delivery(), self.late_repair()],
             Dead | Left | Split => self.detection(),
             Back | Members => self.reunion(),
             Service => self.failover(),
@@ -140,6 +136,16 @@ impl Case<'_> {
     pub(super) fn first_told(&self) -> Option<&Incident> {
         let is_reply = |(_, kind): (NodeId, u8)| self.kinds[usize::from(kind)].shape == Shape::Reply;
         self.told().find(|one| self.world.leadership(one.node).is_none() || !one.message().is_some_and(is_reply))
+    }
+
+    fn first_delivery(&self) -> Option<Draft<'_>> {
+        let mut draft = Draft::of(Id::FirstTold, self.first_told()?);
+        let (at, from) = (draft.step.at, draft.step.from);
+        let commit = What::Answer { old: NodeAnswer::Doubt, new: NodeAnswer::Yes };
+        if self.window().any(|one| (one.at, one.node) == (at, from) && one.what == commit) {
+            draft.step.peer = from;
+        }
+        Some(draft)
     }
 
     /// Returns how one of a node's tallies grew to what it was at an incident, the latest change first.

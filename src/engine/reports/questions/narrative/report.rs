@@ -78,7 +78,7 @@ pub struct NarrativeStep {
 pub enum NarrativeStepId {
     #[default]
     Action,
-    /// The first node gets an update.
+    /// The first node gets an update. If the sender's own copy was pending until then, that is the `peer`.
     FirstTold,
     /// A node changes its mind about a peer, by none of the mechanisms below.
     Noticed,
