@@ -18,8 +18,7 @@
  * @param {number} length Of a round.
  */
 function roundsOf({ start, counts }, length) {
-  const last = new Map(counts.map(({ at, yes }) => [Math.ceil((at - start) / length), yes]));
-  const rounds = Array.from(last, ([round, yes]) => ({ round, yes }));
+  const rounds = counts.map(({ at, yes }) => ({ round: Math.ceil((at - start) / length), yes }));
   return rounds.filter(({ yes }, i) => yes !== rounds[i - 1]?.yes);
 }
 
