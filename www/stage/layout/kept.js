@@ -58,7 +58,7 @@ function freeBoxes(others, area, width, height) {
 }
 
 /**
- * Gives the nodes that a lesson has left out the emptiest places, if possible those that leave a way for a wall
+ * Gives the nodes that a lesson has left out the emptiest places, if possible those that leave room for a wall
  * between `sides`. Returns undefined if they do not fit.
  * @param {Layout} layout
  * @param {Size} area
@@ -100,7 +100,7 @@ function countAmong(layout, area, isSplit) {
 
 /**
  * Returns a lesson's layout with all nodes and with room for the count, or undefined if the stage is too small, or if
- * hidden nodes leave no way for a partition's wall.
+ * hidden nodes leave no room for a partition's wall.
  * @param {Layout} scripted
  * @param {Size} size
  * @param {number[]} sides Each node's side of a partition, if there is one.

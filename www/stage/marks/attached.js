@@ -174,7 +174,7 @@ export function describeAttachments({ panels, timers }, node) {
 }
 
 /**
- * Returns the edges of the straight ways to and from a panel's node. If it keeps off them, few arrows must bend.
+ * Returns the edges of the straight paths to and from a panel's node. Avoiding them keeps most arrows straight.
  * @param {Scene} scene
  * @param {Panel} panel
  */

@@ -27,7 +27,7 @@ const GAPS = [0.75, 1.6, 3.2];
 /** In a lesson's step, a note is never left out, so it may stand farther away. */
 const STEP_GAPS = [...GAPS, 5, 7.5];
 const FORM_COST = 7;
-/** A place of this cost is behind a wall, or well nearer to another node. */
+/** A position with this cost is behind a wall, or much closer to another node. */
 const MISLEADING_COST = 50;
 const WEIGHT = 600;
 /** In ems. */

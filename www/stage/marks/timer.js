@@ -1,4 +1,4 @@
-/** A timer: a ring with its name and the time left. It fills while a question is on stage, and else drains. */
+/** A timer: a ring with its name and the time left. It fills while a question is on stage, and drains otherwise. */
 import { words } from '../../words/words.js';
 import { MIN_TEXT_PX, TIMER } from '../visual-language.js';
 import { drawNote } from './badges.js';
