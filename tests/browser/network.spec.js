@@ -13,16 +13,12 @@ async function choose(page, action) {
 test('Block UDP stops a rumor everywhere, or at the selected nodes, until it is lifted', async ({ page }) => {
   await speedUpClock(page);
   await openRun(page, 'nodes 4\nset interval 100ms');
-  const afterRounds = async (rounds) => {
-    const round = async () => Number(/round (\d+)/.exec(await status(page).textContent())[1]);
-    const target = (await round()) + rounds;
-    await expect.poll(round).toBeGreaterThan(target);
-  };
+  // Rounds count from the injection. Ten or more have two digits, or a comma.
+  const stuckAtOrigin = new RegExp(`^round [\\d,]{2,}: ${words.status.know(1, 4)}`);
   await choose(page, 'blockUdp');
   await expectCaption(page, words.did.blockedUdp);
   await press(page, 'Inject');
-  await afterRounds(3);
-  await expect(status(page)).toContainText(words.status.know(1, 4));
+  await expect(status(page)).toHaveText(stuckAtOrigin);
   await choose(page, 'unblockUdp');
   await expect(status(page)).toContainText(words.status.know(4, 4));
 
@@ -31,8 +27,7 @@ test('Block UDP stops a rumor everywhere, or at the selected nodes, until it is 
   await choose(page, 'blockUdp');
   await expectCaption(page, words.did.blockedUdpOf([1]));
   await press(page, 'Inject');
-  await afterRounds(3);
-  await expect(status(page)).toContainText(words.status.know(1, 4));
+  await expect(status(page)).toHaveText(stuckAtOrigin);
 });
 
 test('an old run whose TCP ignores its loss offers an update, and Back returns to it', async ({ page }) => {
