@@ -118,10 +118,12 @@ test('a heal whose answer waits for a timer still shows how soon the nodes were 
 
 test('a read long after a restart is about the read, and a stale reply brings no answer', () => {
   const missed = 'set hinted-handoff off; set merkle-interval 1h; at 1s kill 5; at 30s put 4; at 35s restart 5';
-  const { ids, named } = told(`dynamo; set r 3; ${missed}; at 60s get 6`, 62);
-  assert.ok(!ids.includes('first-message'));
-  const replies = named('found').map(({ from, answer }) => [from, answer]);
-  assert.deepEqual(Object.fromEntries(replies), { 1: 'yes', 5: null });
+  for (const read of ['at 60s get 6', 'at 59999ms isolate 2; at 60s get 6; at 60001ms heal']) {
+    const { ids, named } = told(`dynamo; set r 3; ${missed}; ${read}`, 62);
+    assert.ok(!ids.includes('first-message'));
+    const replies = named('found').map(({ from, answer }) => [from, answer]);
+    assert.deepEqual(Object.fromEntries(replies), { 1: 'yes', 5: null }, read);
+  }
 });
 
 test('both remaining masters vote for the replica, and both votes stay', () => {

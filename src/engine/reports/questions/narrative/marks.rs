@@ -2,7 +2,7 @@
 
 use super::incident::{Incident, What};
 use super::outline::Draft;
-use super::{ArrowRole, Case, Finding, Narrative, NarrativeArrow, NarrativeStepId as Id, NarrativeTally};
+use super::{ArrowRole, Case, Finding, Narrative, NarrativeArrow, NarrativeStepId as Id, NarrativeTally, client_of};
 use crate::engine::reports::questions::{NodeAnswer, QuestionKind, Trigger};
 use crate::protocol::{Belief, NodeId};
 use std::cmp::Reverse;
@@ -45,6 +45,8 @@ impl Case<'_> {
         let since = if self.question.kind == QuestionKind::Update { self.record.start } else { self.start };
         let is_shown = |one: &&Incident| one.at >= since && (one.answer().is_some() || step_of(one).is_some());
         let shown: Vec<_> = self.incidents.iter().filter(is_shown).collect();
+        // The read may have begun before the action.
+        let is_read = client_of(self.question).is_some_and(|client| !client.is_write);
         let mut arrows = Vec::new();
         for (index, incident) in shown.iter().enumerate() {
             let (later, step) = (&shown[index + 1..], step_of(incident));
@@ -57,7 +59,7 @@ impl Case<'_> {
             if let Some((arrow, role)) = NarrativeArrow::of(incident).zip(incident.role()) {
                 // The replies to a read do not bring the write that follows it.
                 let role = if step.is_some_and(|step| step.id == Id::ReadFirst) { ArrowRole::LeadUp } else { role };
-                let is_stale = role == ArrowRole::Counted && self.is_read() && !self.says_yes(arrow.from, arrow.sent);
+                let is_stale = role == ArrowRole::Counted && is_read && !self.says_yes(arrow.from, arrow.sent);
                 let answer = (role != ArrowRole::LeadUp && !is_stale).then(|| answer_of(incident));
                 let until = if role == ArrowRole::LeadUp { step_end } else { replaced };
                 let (subject, belief, step) = (incident.subject, incident.belief, step.map(|step| step.id));
