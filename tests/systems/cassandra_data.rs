@@ -75,7 +75,7 @@ fn keys_move_with_the_ring() {
     let puts = (0..20).map(|key| format!("1s put {} key k{key}", key % 5 + 1));
     let gets = (0..20).map(|key| format!("150s get {} key k{key}", key % 5 + 1));
     let reads: Vec<_> = puts.chain(gets).collect();
-    for seed in 1..=10 {
+    for seed in 1..=crate::repetitions(10) {
         for (absent, change) in [
             ("1", vec!["5s join 8 via 2"]),
             ("0", vec!["5s decommission 8"]),
