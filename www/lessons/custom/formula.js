@@ -3,7 +3,7 @@ import { METRICS } from './metrics.js';
 import { entity, grouped, LINE_BREAK, named, SYMBOLS, script } from './symbols.js';
 
 const MARKS = named('hat,widehat \u0302 bar,overline \u0304 tilde \u0303 dot \u0307 vec \u20d7');
-const FUNCTION = /^(log|ln|lg|exp|min|max|lim|Pr|mod|bmod|sin|cos)$/;
+const FUNCTION = /^(log|ln|lg|exp|min|max|lim|Pr|mod|sin|cos)$/;
 /** Commands that change only the font or the spacing of their argument. */
 const FONT = /^(text|(text|math)(rm|bf|it|sf|tt|sc|sl|up|normal|cal|bb|frak|scr|op|rel|bin)|operatorname|boldsymbol)$/;
 /** Commands without an argument that change only the font, the size or the spacing. */
@@ -12,7 +12,12 @@ const STYLE = /^(left|right|[bB]igg?[lr]?|(display|text)style|q?quad|bf|rm|limit
 const BRACKETS = new Map(
   Object.entries({ cases: '{', pmatrix: '()', bmatrix: '[]', Bmatrix: '{}', vmatrix: '||', Vmatrix: '‖‖' }),
 );
-const TOKEN = new RegExp(`(?<![\\w}^])\\{(?:${Object.keys(METRICS).join('|')})\\}|\\\\[a-z]+|\\\\?.`, 'gisu');
+const METRIC = new RegExp(`(?<![\\w}^])\\{(?:${Object.keys(METRICS).join('|')})\\}`);
+/** The rest of a name such as max_size, which is not a subscript. In a_ix_i, it is. */
+const NAME_SUFFIX = /_[a-z]{2}(?![_^])/;
+const TOKEN = new RegExp(`${METRIC.source}|${NAME_SUFFIX.source}|\\\\[a-z]+|\\\\?.`, 'gisu');
+const ENDS_WITH_SET_OPERATOR = /[=≠←∈∉∪∩∖⊂⊆⊃⊇] *$/;
+const STARTS_WITH_SET_OPERATOR = /^ *\\(cup|cap|setminus|su[bp]set)/;
 /** The invisible word joiner keeps a set such as {informed} from being read as a metric. */
 const OPEN_BRACE = '{\u2060';
 
@@ -36,7 +41,7 @@ class Formula {
   /** @param {string} [end] The token before which to stop. */
   read(end) {
     let text = '';
-    while (this.#tokens.length > 0 && this.#tokens[0] !== end) text += this.#term();
+    while (this.#tokens.length > 0 && this.#tokens[0] !== end) text += this.#term(text);
     return text;
   }
 
@@ -63,24 +68,55 @@ class Formula {
     return this.#accept('{') ? this.#group(() => false) : this.#term();
   }
 
-  /** @returns {string} */
-  #term() {
+  /**
+   * Whether the bare braces that just closed enclose a set.
+   * @param {string} content
+   * @param {string} before
+   */
+  #isSet(content, before) {
+    const after = this.#tokens.slice(0, 3).join('');
+    if (/.,.|^[^|]+\|[^|]+$/.test(content) || STARTS_WITH_SET_OPERATOR.test(after)) return true;
+    return ENDS_WITH_SET_OPERATOR.test(before) && !/^[_^&]/.test(after);
+  }
+
+  /**
+   * Separates a denominator or a script from a factor after it: 2^m n, not 2^mn.
+   * @param {string} text
+   */
+  #separated(text) {
+    const [next = ''] = this.#tokens;
+    const isFactor = /^[\p{L}\d]/u.test(SYMBOLS.get(next.slice(1)) ?? next);
+    return isFactor && /[/^_].*(?<!\))$/.test(text) ? `${text} ` : text;
+  }
+
+  /**
+   * @param {string} [before] The text of the group so far.
+   * @returns {string}
+   */
+  #term(before = '') {
     const token = this.#tokens.shift() ?? '';
     if (token === '{') {
-      // Bare braces around a list are a set, unless they only limit a style.
       const isStyled = /^\\(bf|rm|color|\w+style)$/.test(this.#tokens[0]);
-      return this.#group((text) => !isStyled && /.,./.test(text));
+      return this.#group((text) => !isStyled && this.#isSet(text, before));
     }
-    if (token === '^' || token === '_') return script(token, this.#argument()) || token;
+    if (token === '^' || token === '_') {
+      const isBraced = this.#tokens[0] === '{';
+      const text = script(token, this.#argument()) || token;
+      return isBraced ? this.#separated(text) : text;
+    }
     if (token === '~' || (token === '&' && this.#isAligned)) return ' ';
     return token.startsWith('\\') ? this.#command(token.slice(1)) : token;
   }
 
-  /** @param {string} name */
+  /**
+   * @param {string} name
+   * @returns {string}
+   */
   #command(name) {
     const [next = ''] = this.#tokens;
-    if (/^[dt]?frac$/.test(name)) return `${grouped(this.#argument())}/${grouped(this.#argument())}`;
+    if (/^[dt]?frac$/.test(name)) return this.#separated(`${grouped(this.#argument())}/${grouped(this.#argument())}`);
     if (name === 'sqrt' && next !== '[') return `√${grouped(this.#argument())}`;
+    if (name === 'bmod') return this.#command('mod');
     if (FUNCTION.test(name)) return `\t${name}${next === '{' || next.startsWith('\\') ? '\t' : ''}`;
     if (FONT.test(name)) return this.#argument();
     if (STYLE.test(name)) return name.endsWith('quad') ? ' ' : '';
@@ -113,10 +149,11 @@ class Formula {
  * @param {(command: string) => void} onUnknown Called for each command that has no plain form.
  */
 export function formula(typed, onUnknown) {
-  // remark and reveal.js read a formula as Markdown first, so their authors double the backslash of a brace.
+  // remark and reveal.js read a formula as Markdown first, so their authors double the backslash of an escape.
   const hasDoubledBraces = /\\\\\{/.test(typed) && /\\\\\}|\\left\\\\\{/.test(typed);
   const tex = (hasDoubledBraces ? typed.replace(/(?<!\\)\\(\\[{},;|])/g, '$1') : typed)
-    .replace(/(?<=\\\\)\[[\d.]+\w\w\]|\\(left|right)\./g, '')
+    .replace(/(?<!\\)\\\\(?=[_%#])/g, '\\')
+    .replace(/(?<=\\\\)\[[\d.]+\w\w\]|\\(left|right)\.|(?<=\\begin\{array\})\{[lcr| ]*\}/g, '')
     .replace(/&(lt|gt|amp);/g, (all, name) => entity(name) ?? all);
   const text = new Formula(tex, onUnknown).read();
   // A tab stands beside a function's name, where a space is needed only between two letters or digits.
