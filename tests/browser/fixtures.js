@@ -5,6 +5,7 @@ import { createRequire } from 'node:module';
 import { deflateRawSync } from 'node:zlib';
 import { recordCaptions } from './captions.js';
 import { installClock } from './clock.js';
+import { seedRandom } from './random.js';
 
 /**
  * Spares the work that only an eye would notice, which is costly without a GPU: the stage is painted but not
@@ -26,7 +27,7 @@ function skipCompositing() {
 
 /** @param {import('@playwright/test').BrowserContext} context @param {boolean} [fullFrameRate] */
 async function prepare(context, fullFrameRate) {
-  const scripts = fullFrameRate ? [recordCaptions] : [recordCaptions, installClock, skipCompositing];
+  const scripts = [seedRandom, recordCaptions, ...(fullFrameRate ? [] : [installClock, skipCompositing])];
   await context.addInitScript(scripts.map((script) => `(${script})();`).join('\n'));
 }
 

@@ -38,7 +38,7 @@ const ORIGIN_KEY = 'gossip-workshop.origin';
 /** Browsers keep about 50 history entries. */
 const MAX_DEPARTURES = 100;
 
-const newId = () => Math.random().toString(36).slice(2);
+const newId = () => crypto.getRandomValues(new BigUint64Array(1))[0].toString(36);
 
 /** @param {string} origin Used only if the entry is new. */
 const currentEntry = (origin) => ({ id: entryValue(ENTRY_KEY, newId()), origin: entryValue(ORIGIN_KEY, origin) });

@@ -38,9 +38,9 @@ impl Changes {
         let paths = paths.lines().filter(|path| !path.is_empty());
         let (page, engine): (Vec<_>, Vec<_>) = paths.partition(|path| is_page(path));
         let manual = engine.iter().any(|path| is_manual(path));
-        // The engine's tests run the manual's examples.
-        let engine: Vec<_> = engine.into_iter().filter(|path| page.is_empty() || !is_manual(path)).collect();
+        // The engine's tests run the manual's examples. A change to the page does not compile them just for that.
         let tests = engine.iter().filter_map(|path| test_filter(path)).collect();
+        let engine: Vec<_> = engine.into_iter().filter(|path| page.is_empty() || !is_manual(path)).collect();
         let sources = engine.iter().filter(|path| !path.starts_with("tests/") && !is_manual(path));
         let modules: Option<Vec<_>> = sources.map(|path| protocol_module(path)).collect();
         let protocols = modules.into_iter().flatten().flat_map(|module| {
@@ -65,6 +65,8 @@ fn test_filter(path: &str) -> Option<String> {
         return Some("cli::docs::".into());
     }
     let module = path.strip_prefix("tests/")?.strip_suffix(".rs")?.trim_end_matches("/mod");
+    // Some files there are modules of a sibling, through `#[path]`.
+    let module = module.strip_prefix("systems").filter(|file| file.starts_with('/')).unwrap_or(module);
     Some(format!("{}::", module.replace('/', "::")))
 }
 
@@ -91,8 +93,8 @@ mod tests {
             let changes = Changes::of(paths);
             assert_eq!((changes.engine, changes.page, changes.protocols), (engine, page, protocols), "{paths}");
         }
-        let tests = Changes::of("tests/systems/redis.rs\ntests/tcp/mod.rs\ndocs/lab.md").tests;
-        assert_eq!(Vec::from_iter(tests), ["cli::docs::", "systems::redis::", "tcp::"]);
+        let tests = Changes::of("tests/systems/lifeguard.rs\ntests/tcp/mod.rs\ndocs/lab.md\nwww/app.js").tests;
+        assert_eq!(Vec::from_iter(tests), ["::lifeguard::", "cli::docs::", "tcp::"]);
         assert!(Changes::of("README.md").manual && !Changes::of("tests/stories.md").manual);
     }
 }

@@ -13,10 +13,14 @@ const INTEGRATION_TESTS: [&str; 4] = ["--bins", "--examples", "--test", "*"];
 /// Unit tests need their own copy of the engine. Optimizing it would take minutes and save seconds.
 const UNIT_TESTS: [&str; 3] = ["--lib", "--config", "profile.test.package.gossip-workshop.opt-level=0"];
 
+const PROPTEST_SEED: &str = "PROPTEST_RNG_SEED";
+
 /// Always selects the whole workspace: another selection changes the dependencies' features, and recompiles the engine.
 fn cargo_test(shell: &Shell, arguments: &[&str]) -> Command {
     let mut command = shell.command("cargo");
     command.args(["test", "--workspace", "--all-features", "--no-fail-fast"]).args(arguments);
+    // Property tests would otherwise draw new cases in every run.
+    command.env(PROPTEST_SEED, std::env::var_os(PROPTEST_SEED).unwrap_or_else(|| "1".into()));
     command
 }
 
@@ -61,7 +65,7 @@ pub fn test_quick(shell: &Shell, changes: &Changes) -> Result {
     let names = Vec::from_iter(changes.protocols.iter().map(String::as_str)).join(",");
     let mut engine = cargo_test(shell, &["--test", "engine", "--"]);
     engine.args(["contract::", "tcp::", "stories::", "listings::snapshots::"]);
-    engine.args(changes.protocols.iter().map(|name| format!("systems::{name}::")));
+    engine.args(changes.protocols.iter().map(|name| format!("systems::{name}")));
     println!("Checking the contract of: {}", if names.is_empty() { "every protocol" } else { &names });
     let results = [
         run_timed(shell, engine.args(&changes.tests).env("PROTOCOLS", &names)),
