@@ -13,8 +13,8 @@ const BRACKETS = new Map(
   Object.entries({ cases: '{', pmatrix: '()', bmatrix: '[]', Bmatrix: '{}', vmatrix: '||', Vmatrix: '‖‖' }),
 );
 const METRIC = new RegExp(`(?<![\\w}^])\\{(?:${Object.keys(METRICS).join('|')})\\}`);
-/** The rest of a name such as max_size, which is not a subscript. In a_ix_i, it is. */
-const NAME_SUFFIX = /_[a-z]{2}(?![_^])/;
+/** The rest of a name such as T_max or node_id, which is not a subscript. In a_nx, it is. */
+const NAME_SUFFIX = /_[a-z]{3}|_(?<=(?<![\\a-z])[a-z]{2,}_)[a-z]{2}/;
 const TOKEN = new RegExp(`${METRIC.source}|${NAME_SUFFIX.source}|\\\\[a-z]+|\\\\?.`, 'gisu');
 const ENDS_WITH_SET_OPERATOR = /[=≠←∈∉∪∩∖⊂⊆⊃⊇] *$/;
 const STARTS_WITH_SET_OPERATOR = /^ *\\(cup|cap|setminus|su[bp]set)/;
@@ -65,17 +65,22 @@ class Formula {
 
   #argument() {
     while (this.#tokens[0] === ' ') this.#tokens.shift();
-    return this.#accept('{') ? this.#group(() => false) : this.#term();
+    return this.#accept('{') ? this.#group(() => false) : this.#term().trimEnd();
   }
 
   /**
    * Whether the bare braces that just closed enclose a set.
    * @param {string} content
    * @param {string} before
+   * @param {string} first The first token inside.
    */
-  #isSet(content, before) {
+  #isSet(content, before, first) {
+    if (/^\\(bf|rm|color|\w+style)$/.test(first)) return false;
+    if (/.,./.test(content)) return true;
+    // As in {\mathbb R} and {\frac 1 2}.
+    if (first.startsWith('\\') && !SYMBOLS.has(first.slice(1))) return false;
     const after = this.#tokens.slice(0, 3).join('');
-    if (/.,.|^[^|]+\|[^|]+$/.test(content) || STARTS_WITH_SET_OPERATOR.test(after)) return true;
+    if (/^[^|(]+ \| /.test(content) || STARTS_WITH_SET_OPERATOR.test(after)) return true;
     return ENDS_WITH_SET_OPERATOR.test(before) && !/^[_^&]/.test(after);
   }
 
@@ -85,8 +90,8 @@ class Formula {
    */
   #separated(text) {
     const [next = ''] = this.#tokens;
-    const isFactor = /^[\p{L}\d]/u.test(SYMBOLS.get(next.slice(1)) ?? next);
-    return isFactor && /[/^_].*(?<!\))$/.test(text) ? `${text} ` : text;
+    const isFactor = /^([\p{L}\d√]|\\([dt]?frac|math))/u.test(SYMBOLS.get(next.slice(1)) ?? next);
+    return isFactor && /[/^_]/.test(text) && !text.endsWith(')') ? `${text} ` : text;
   }
 
   /**
@@ -96,8 +101,8 @@ class Formula {
   #term(before = '') {
     const token = this.#tokens.shift() ?? '';
     if (token === '{') {
-      const isStyled = /^\\(bf|rm|color|\w+style)$/.test(this.#tokens[0]);
-      return this.#group((text) => !isStyled && this.#isSet(text, before));
+      const [first = ''] = this.#tokens;
+      return this.#separated(this.#group((text) => this.#isSet(text, before, first)));
     }
     if (token === '^' || token === '_') {
       const isBraced = this.#tokens[0] === '{';
@@ -152,8 +157,9 @@ export function formula(typed, onUnknown) {
   // remark and reveal.js read a formula as Markdown first, so their authors double the backslash of an escape.
   const hasDoubledBraces = /\\\\\{/.test(typed) && /\\\\\}|\\left\\\\\{/.test(typed);
   const tex = (hasDoubledBraces ? typed.replace(/(?<!\\)\\(\\[{},;|])/g, '$1') : typed)
-    .replace(/(?<!\\)\\\\(?=[_%#])/g, '\\')
-    .replace(/(?<=\\\\)\[[\d.]+\w\w\]|\\(left|right)\.|(?<=\\begin\{array\})\{[lcr| ]*\}/g, '')
+    .replace(/\\{1,3}(?=_\{)/g, '')
+    .replace(/\\{2,3}(?=_)|(?<=\d ?)\\\\(?=%)/g, '\\')
+    .replace(/(?<=\\\\)\[[\d.]+\w\w\]|\\(left|right)\.|(?<=&=)\{\}|(?<=\\begin\{array\}) *\{[lcr| ]*\}/g, '')
     .replace(/&(lt|gt|amp);/g, (all, name) => entity(name) ?? all);
   const text = new Formula(tex, onUnknown).read();
   // A tab stands beside a function's name, where a space is needed only between two letters or digits.
