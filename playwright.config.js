@@ -1,7 +1,7 @@
 import { defineConfig } from '@playwright/test';
 import { existsSync } from 'node:fs';
-import { SITE } from './tests/browser/build-site.js';
-import { EXHAUSTIVE } from './tests/sampling.js';
+import { SITE } from './tests/page/browser/build-site.js';
+import { EXHAUSTIVE } from './tests/page/sampling.js';
 
 // No browser here calls home, and none needs a GPU: software drawing is the same everywhere.
 const QUIET = [
@@ -20,9 +20,9 @@ const CHROMIUM = process.env.CHROMIUM || ['/usr/bin/chromium-headless-shell', '/
 const OUTSIDE_SAMPLE = EXHAUSTIVE ? [] : [/@exhaustive/];
 
 export default defineConfig({
-  testDir: 'tests/browser',
+  testDir: 'tests/page/browser',
   grepInvert: OUTSIDE_SAMPLE,
-  globalSetup: './tests/browser/build-site.js',
+  globalSetup: './tests/page/browser/build-site.js',
   // `cargo xtask test` sets the variable.
   forbidOnly: Boolean(process.env.TEST_EXCEPTIONS_FILE),
   // Most of a test is waiting for a run that goes by the clock, so two share the cores well; more would stall each other.
@@ -30,7 +30,7 @@ export default defineConfig({
   // Tests wait for states, so these limits only end a test that has failed, on however slow a machine.
   timeout: 300_000,
   expect: { timeout: 60_000 },
-  reporter: [['list'], ['./tests/browser/exceptions-reporter.js']],
+  reporter: [['list'], ['./tests/page/browser/exceptions-reporter.js']],
   use: {
     actionTimeout: 60_000,
     viewport: { width: 1280, height: 720 },

@@ -1,6 +1,6 @@
 // Times the Code view in the built engine: node benches/code.mjs [NODES] [PROTOCOL...]
 // Each run has a write at 10 s and a crash at 20 s. Times are CPU time, the slowest of ten steps from 30 s.
-import { loadEngine } from '../tests/lessons/engine.js';
+import { loadEngine } from '../tests/page/lessons/engine.js';
 import { cpuMs } from './cpu-time.mjs';
 
 const BUDGET = { nodes: 100, ms: 100 };

@@ -1,6 +1,6 @@
 // Times "Why does it believe this?" in the built engine: node benches/why.mjs [NODES] [PROTOCOL...]
 // Each run has a write at 10 s and a crash at 20 s, and is asked at 60 s. Times are CPU time, the best of three.
-import { loadEngine } from '../tests/lessons/engine.js';
+import { loadEngine } from '../tests/page/lessons/engine.js';
 import { cpuMs } from './cpu-time.mjs';
 
 const BUDGET = { nodes: 100, ms: 200 };

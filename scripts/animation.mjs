@@ -7,7 +7,7 @@ import { chromium } from '@playwright/test';
 import gifenc from 'gifenc';
 import { PNG } from 'pngjs';
 import config from '../playwright.config.js';
-import { trackRequests } from '../tests/browser/workers.js';
+import { trackRequests } from '../tests/page/browser/workers.js';
 
 /** @typedef {{ pixels: Uint8Array, delay: number }} Frame  RGBA pixels, and how many milliseconds they are shown. */
 /**

@@ -1,7 +1,7 @@
 // Updates the generated parts of the manual from the built engine and the glossary: `npm run docs`.
 import { readFile, writeFile } from 'node:fs/promises';
 import { fileURLToPath } from 'node:url';
-import { loadEngine } from '../tests/lessons/engine.js';
+import { loadEngine } from '../tests/page/lessons/engine.js';
 import { GROUPS } from '../www/lessons/course.js';
 import { filled } from '../www/lessons/takes.js';
 import glossary from '../www/words/en/glossary.js';

@@ -1,5 +1,5 @@
 // Lists the translations that need work, and records those that were reviewed. See docs/extending.md.
-import { loadEngine } from '../tests/lessons/engine.js';
+import { loadEngine } from '../tests/page/lessons/engine.js';
 import { isTable } from '../www/words/fallback.js';
 import { engineText, untranslated } from './translations/engine-text.mjs';
 import { writeRecord } from './translations/record.mjs';

@@ -50,7 +50,7 @@
 //!
 //! Native and WebAssembly builds give the same digest. Apart from `bindings` and `cli`, no module uses the system
 //! clock, files, threads, global randomness or hash-ordered containers, and `ln`, `exp` and `pow` come from `libm`.
-//! `tests/tidy.rs` checks these rules, and which module may import which.
+//! `tests/project/tidy.rs` checks these rules, and which module may import which.
 
 #[cfg(feature = "advise")]
 pub mod advise;

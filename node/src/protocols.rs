@@ -36,7 +36,7 @@ mod tests {
     fn cluster(entry: &Entry, knobs: &[(&str, &str)]) -> Vec<Box<dyn Member>> {
         let knobs = knobs.iter().map(|(name, value)| (name.to_string(), value.to_string())).collect::<BTreeMap<_, _>>();
         let (nodes, seed, topology) = (NODES.to_string(), "1".to_string(), "mesh".to_string());
-        let program = include_str!("../../tests/challenges/rumor.py").to_string();
+        let program = include_str!("../../tests/fixtures/challenges/rumor.py").to_string();
         let setup =
             Setup { protocol: entry.info.name.into(), nodes, seed, topology, knobs, program, ..Setup::default() };
         let member =

@@ -3,7 +3,7 @@
 //! Nearly all messages of an epidemic tell their targets what these know. Where the protocol says that such a message [changes
 //! nothing](Protocol::merely_tells), it does not matter when it is handled: so it is counted and recorded as it leaves, and needs no letter, no
 //! event and no look at its target. That holds for what arrives before the next command and the end of the call.
-//! At each of these, and in the observer's samples, all is as if every message had travelled; `tests/sprint.rs` compares the two.
+//! At each of these, and in the observer's samples, all is as if every message had travelled; `tests/engine/sprint.rs` compares the two.
 
 use super::Simulation;
 use crate::observe::{Effectiveness, Flight, Observer};

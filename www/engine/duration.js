@@ -1,4 +1,4 @@
-/** Reads durations as scenarios write them. tests/unit/durations.test.js checks this against the engine's parser. */
+/** Reads durations as scenarios write them. tests/page/unit/durations.test.js checks this against the engine's parser. */
 
 /** @type {Readonly<Record<string, number>>} */
 const UNIT_US = { us: 1, µs: 1, ms: 1_000, s: 1_000_000, m: 60_000_000, min: 60_000_000, h: 3_600_000_000 };

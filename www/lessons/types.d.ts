@@ -1,5 +1,5 @@
 /**
- * What a lesson is. CONTRIBUTING.md says how to write one; tests/unit/lessons.test.js holds each against the engine.
+ * What a lesson is. CONTRIBUTING.md says how to write one; tests/page/unit/lessons.test.js holds each against the engine.
  */
 import type { Frame, LogLine, NodeView, Series, Setup } from '../engine/types.js';
 

@@ -3,9 +3,9 @@
 use crate::shell::{Shell, ask};
 use std::collections::BTreeSet;
 
-const PAGE_FOLDERS: [&str; 6] = ["www/", "scripts/", "npm/", "tests/unit/", "tests/browser/", "tests/lessons/"];
+const PAGE_FOLDERS: [&str; 5] = ["www/", "scripts/", "npm/", "tests/page/", "tests/fixtures/lessons/"];
 const PAGE_FILES: [&str; 4] = ["index.html", "package", "biome", "tsconfig"];
-/// The modules of `src/protocols/` that others build on, and those others. `tests/tidy.rs` allows no further imports.
+/// The modules of `src/protocols/` that others build on, and those others. `tests/project/tidy.rs` allows no further imports.
 const DEPENDENTS: [(&str, &[&str]); 3] =
     [("swim", &["serf", "consul"]), ("serf", &["consul"]), ("replica", &["anti-entropy", "mail"])];
 
@@ -64,7 +64,7 @@ fn test_filter(path: &str) -> Option<String> {
     if is_manual(path) {
         return Some("cli::docs::".into());
     }
-    let module = path.strip_prefix("tests/")?.strip_suffix(".rs")?.trim_end_matches("/mod");
+    let module = path.strip_prefix("tests/engine/")?.strip_suffix(".rs")?.trim_end_matches("/mod");
     // Some files there are modules of a sibling, through `#[path]`.
     let module = module.strip_prefix("systems").filter(|file| file.starts_with('/')).unwrap_or(module);
     Some(format!("{}::", module.replace('/', "::")))
@@ -81,11 +81,11 @@ mod tests {
     #[test]
     fn a_change_selects_what_it_can_affect() {
         let cases: [(&str, bool, bool, &[&str]); 6] = [
-            ("src/protocols/push_sum.rs\ntests/golden.txt\nCHANGELOG.md", true, false, &["push-sum"]),
+            ("src/protocols/push_sum.rs\ntests/snapshots/golden.txt\nCHANGELOG.md", true, false, &["push-sum"]),
             ("src/protocols/swim/probe.rs", true, false, &["consul", "serf", "swim"]),
             ("src/protocols/redis/cron.rs\nsrc/kit/phi.rs", true, false, &[]),
             ("src/protocols/mod.rs\nwww/app.js", true, true, &[]),
-            ("tests/lessons/cases/table.md", false, true, &[]),
+            ("tests/fixtures/lessons/cases/table.md", false, true, &[]),
             ("docs/page.md\nwww/app.js", false, true, &[]),
         ];
         for (paths, engine, page, protocols) in cases {
@@ -93,8 +93,9 @@ mod tests {
             let changes = Changes::of(paths);
             assert_eq!((changes.engine, changes.page, changes.protocols), (engine, page, protocols), "{paths}");
         }
-        let tests = Changes::of("tests/systems/lifeguard.rs\ntests/tcp/mod.rs\ndocs/lab.md\nwww/app.js").tests;
+        let tests =
+            Changes::of("tests/engine/systems/lifeguard.rs\ntests/engine/tcp/mod.rs\ndocs/lab.md\nwww/app.js").tests;
         assert_eq!(Vec::from_iter(tests), ["::lifeguard::", "cli::docs::", "tcp::"]);
-        assert!(Changes::of("README.md").manual && !Changes::of("tests/stories.md").manual);
+        assert!(Changes::of("README.md").manual && !Changes::of("tests/snapshots/stories.md").manual);
     }
 }

@@ -255,7 +255,7 @@ fn units(shell: &Shell) -> Result<Outcome> {
 /// Checks the manual's links, which needs no engine.
 fn links(shell: &Shell) -> Result<Outcome> {
     tools::page_packages(shell)?;
-    passed(run_timed(shell, shell.node("--test").args(["--test-reporter=spec", "tests/unit/doc-links.test.js"])))
+    passed(run_timed(shell, shell.node("--test").args(["--test-reporter=spec", "tests/page/unit/doc-links.test.js"])))
 }
 
 /// Runs the unit tests that `test` samples, with all of their cases.
@@ -270,12 +270,12 @@ fn unit_tests(shell: &Shell) -> Result<Command> {
 
 fn unit_tests_where(shell: &Shell, is_wanted: fn(&Path) -> bool) -> Result<Command> {
     tools::node(shell)?;
-    let folder =
-        std::fs::read_dir(shell.root.join("tests/unit")).map_err(|problem| format!("tests/unit: {problem}"))?;
+    let folder = std::fs::read_dir(shell.root.join("tests/page/unit"))
+        .map_err(|problem| format!("tests/page/unit: {problem}"))?;
     let names = folder.flatten().map(|entry| entry.file_name().to_string_lossy().into_owned());
     let tests = names.filter(|name| name.ends_with(".test.js") && !tools::is_desktop_file(name));
     // Relative, because Node 21 and later read these as patterns, and the clone's path may have brackets.
-    let files = tests.map(|name| format!("tests/unit/{name}")).filter(|file| is_wanted(&shell.root.join(file)));
+    let files = tests.map(|name| format!("tests/page/unit/{name}")).filter(|file| is_wanted(&shell.root.join(file)));
     let mut command = shell.node("--test");
     // Node's default leaves one core idle.
     let cores = std::thread::available_parallelism().map_or(1, usize::from);
@@ -286,7 +286,7 @@ fn unit_tests_where(shell: &Shell, is_wanted: fn(&Path) -> bool) -> Result<Comma
 /// The tests that need `gossip-lab` or `gossip-node` come last, so that the others run while those compile.
 fn browser(shell: &Shell) -> Result<Outcome> {
     let simulated = browser_tests(shell, &["--grep-invert", "@real"], &[]);
-    let stopwatch = ["--test-reporter=spec", "tests/questions/stopwatch.test.js"];
+    let stopwatch = ["--test-reporter=spec", "tests/page/questions/stopwatch.test.js"];
     let real = native::build_binaries(shell)
         .and_then(|()| run_timed(shell, shell.node("--test").args(stopwatch)))
         .and_then(|()| browser_tests(shell, &["--grep", "@real", "--output", "test-results/real"], &[]));
@@ -332,7 +332,7 @@ pub fn firefox(shell: &Shell, env: &[(&str, &str)]) -> Result<Outcome> {
     let Some(firefox) = browsers::firefox(shell) else {
         return missing_browser("Firefox was not found; set FIREFOX to its path");
     };
-    let mut command = shell.node("tests/browser/firefox.mjs");
+    let mut command = shell.node("tests/page/browser/firefox.mjs");
     passed(run(command.args([INDEX, SINGLE_FILE]).env("FIREFOX", firefox).envs(env.iter().copied())))
 }
 
@@ -342,5 +342,5 @@ pub fn webkit(shell: &Shell, env: &[(&str, &str)]) -> Result<Outcome> {
         return missing_browser("WebKitWebDriver or Xvfb was not found; on Debian: webkit2gtk-driver, xvfb");
     }
     let mut command = shell.node("--test-reporter=spec");
-    passed(run_timed(shell, command.args(["tests/browser/webkit.mjs", SINGLE_FILE]).envs(env.iter().copied())))
+    passed(run_timed(shell, command.args(["tests/page/browser/webkit.mjs", SINGLE_FILE]).envs(env.iter().copied())))
 }

@@ -4,7 +4,7 @@
 const MAX_LISTED: usize = 5;
 
 /// Returns the test that a line reports as failed. Understands libtest, Node's `spec` reporter and
-/// `tests/browser/exceptions-reporter.js`.
+/// `tests/page/browser/exceptions-reporter.js`.
 pub fn parse(line: &str) -> Option<String> {
     let line = line.trim();
     let test = match line.strip_prefix("test ") {

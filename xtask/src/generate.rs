@@ -6,7 +6,7 @@ use crate::{browsers, native, page, tools};
 /// The Rust modules whose tests rewrite a file if `REWRITE` is set.
 const SNAPSHOT_MODULES: &[&str] = &["grade::cli", "listings::snapshots", "stories", "typescript"];
 /// The Node tests that do.
-const SNAPSHOT_SCRIPTS: &[&str] = &["tests/unit/ids.test.js"];
+const SNAPSHOT_SCRIPTS: &[&str] = &["tests/page/unit/ids.test.js"];
 
 /// Leaves the golden digests, which change only for a stated reason, and the large files that `renew` makes.
 pub fn generate(shell: &Shell) -> Result {
@@ -45,7 +45,7 @@ mod tests {
         let mut found: Vec<_> = ["src", "tests"].iter().flat_map(|folder| rewriters(&root, folder)).collect();
         for path in &mut found {
             if let Some((_, module)) = path.strip_suffix(".rs").and_then(|path| path.split_once('/')) {
-                *path = module.trim_end_matches("/mod").replace('/', "::");
+                *path = module.trim_start_matches("engine/").trim_end_matches("/mod").replace('/', "::");
             }
         }
         found.sort();

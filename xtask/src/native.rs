@@ -53,7 +53,10 @@ pub fn test_all(shell: &Shell) -> Result<Outcome> {
     }
     // Runs the manual's commands with the gossip-lab that the tests built.
     tools::page_packages(shell)?;
-    results.push(run_timed(shell, shell.node("--test").args(["--test-reporter=spec", "tests/docs/commands.test.js"])));
+    results.push(run_timed(
+        shell,
+        shell.node("--test").args(["--test-reporter=spec", "tests/project/docs/commands.test.js"]),
+    ));
     results.into_iter().collect::<Result>()?;
     let skipped = skipped.iter().map(|test| format!("{} (needs {})", test.name, test.program));
     Ok(Outcome::PassedExcept(skipped.map(|test| Exception { status: "skipped".into(), test }).collect()))
@@ -78,7 +81,7 @@ pub fn test_quick(shell: &Shell, changes: &Changes) -> Result {
 /// Runs the tests that `cargo xtask test` samples, with all of their seeds and rows.
 pub fn test_sweeps(shell: &Shell) -> Result {
     let mut command = cargo_test(shell, &["--test", "engine", "--", "--include-ignored"]);
-    command.args(include_str!("../../tests/sampled.txt").lines());
+    command.args(include_str!("../../tests/engine/sampled.txt").lines());
     // These belong to `soak`.
     command.args(["--skip", "no_scenario_breaks_anything_or_takes_long", "--skip", "for_as_long_as_one_likes"]);
     run(command.envs([("EXHAUSTIVE", "1"), ("SEEDS", "150"), ("QUESTION_SEEDS", "60"), ("CLAIM_SEEDS", "1-4")]))

@@ -16,7 +16,7 @@ const STEPS: &[(&str, Step)] = &[
     ("page", |release| passed(page::check_committed(release.shell))),
     ("build", |release| passed(page::build(release.shell))),
     ("translations", |release| passed(run(&mut release.shell.node("scripts/translations.mjs")))),
-    ("what-if", |release| passed(run(&mut release.shell.node("tests/what-if/check.mjs")))),
+    ("what-if", |release| passed(run(&mut release.shell.node("tests/page/what-if/check.mjs")))),
     ("lessons", |release| checks::sampled_units(release.shell)),
     ("browser", |release| checks::sampled_browser_tests(release.shell)),
     ("webkit", |release| checks::webkit(release.shell, checks::EXHAUSTIVE_ENV)),
@@ -132,7 +132,7 @@ impl<'a> Release<'a> {
     }
 
     fn run_installed(&self) -> Result {
-        run(self.shell.node("tests/packages/binaries.mjs").arg(self.scratch.join("bin")))
+        run(self.shell.node("tests/project/packages/binaries.mjs").arg(self.scratch.join("bin")))
     }
 
     fn browser_script(&self, script: &str) -> Result<Command> {
@@ -191,7 +191,7 @@ fn check_features(release: &Release) -> Result {
 fn npm(release: &Release) -> Result {
     let version = tools::locked_version(&release.shell.root, ENGINE)?;
     let tarball = release.output.join(format!("package/{ENGINE}-{version}.tgz"));
-    run(release.browser_script("tests/packages/npm.mjs")?.arg(tarball).arg(&release.scratch))
+    run(release.browser_script("tests/project/packages/npm.mjs")?.arg(tarball).arg(&release.scratch))
 }
 
 fn foca(release: &Release) -> Result {
@@ -205,5 +205,5 @@ fn foca_wasm(release: &Release) -> Result {
 }
 
 fn foca_page(release: &Release) -> Result {
-    run(release.browser_script("tests/packages/foca.mjs")?.arg(release.output.join("foca")))
+    run(release.browser_script("tests/project/packages/foca.mjs")?.arg(release.output.join("foca")))
 }

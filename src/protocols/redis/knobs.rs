@@ -42,7 +42,7 @@ pub struct Config {
 /// Of which program it behaves like; later ones do all that earlier ones do.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Version {
-    /// Measured: see `tests/systems/redis.rs`.
+    /// Measured: see `tests/engine/systems/redis.rs`.
     Redis70,
     /// Pings say to which shard their sender belongs.
     Redis72,

@@ -11,7 +11,7 @@
 //!
 //! Source: Demers et al. 1987, *Epidemic algorithms for replicated database maintenance*, sections 1.3 and 1.4. How their
 //! tables are to be read (states frozen at the start of a cycle, a counter that a useful contact resets) is in
-//! `tests/papers/demers.rs`.
+//! `tests/engine/papers/demers.rs`.
 
 mod knobs;
 mod listing;

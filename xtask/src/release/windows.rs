@@ -39,11 +39,11 @@ pub fn check(release: &Release) -> Result<Outcome> {
 
     // Wine looks in `WINEPATH` last, so a version that has this DLL uses its own.
     let library = release.scratch.join("bcryptprimitives.dll");
-    run(shell.command(MINGW).args(["-shared", "tests/packages/bcryptprimitives.c", "-o"]).arg(library))?;
+    run(shell.command(MINGW).args(["-shared", "tests/project/packages/bcryptprimitives.c", "-o"]).arg(library))?;
 
     tools::page_packages(shell)?;
     let prefix = release.scratch.join("wine");
-    let mut test = shell.node("tests/packages/windows.mjs");
+    let mut test = shell.node("tests/project/packages/windows.mjs");
     test.arg(release.output.join(TARGET).join("debug")).arg(shell.root.join(linux_lab));
     let result = run(test.env("WINEPREFIX", &prefix).env("WINEPATH", &release.scratch));
     // Stops whatever still runs in this prefix, and only there, before the prefix is deleted.

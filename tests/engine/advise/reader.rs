@@ -1,0 +1,204 @@
+//! The reader, without simulation.
+
+use super::Case;
+use gossip_workshop::advise::products::PRODUCTS;
+use gossip_workshop::advise::{Config, File, MAX_INPUT_BYTES, PLACES, Question, Refusal, reading, text};
+use gossip_workshop::registry;
+use gossip_workshop::time::Duration;
+
+fn read(text: &str, product: Option<&str>) -> Result<Config, Refusal> {
+    Config::read(&[File::new("", text)], product)
+}
+
+fn snippets() -> impl Iterator<Item = (Case<'static>, &'static str)> {
+    let sections = include_str!("../../fixtures/configs/snippets.txt").split("\n===").skip(1);
+    sections.map(|section| section.split_once('\n').unwrap()).map(|(heading, text)| (Case::parse(heading), text))
+}
+
+fn knobs(config: &Config) -> Vec<String> {
+    config.reading.all_knobs(6).iter().map(|(knob, value)| format!("{knob}={value}")).collect()
+}
+
+#[test]
+fn every_snippet_is_read_correctly_also_as_windows_saves_it() {
+    let mut wrong = Vec::new();
+    for (case, text) in snippets() {
+        let saved = format!("\u{feff}{}", text.replace('\n', "\r\n"));
+        wrong.extend([text, &saved].iter().find_map(|text| match read(text, None) {
+            Ok(config) => {
+                case.mismatch(config.reading.product.name, &knobs(&config), &config.reading.remarks.join(" "))
+            }
+            Err(refusal) => case.mismatch("refused", &[], &refusal.problem.message),
+        }));
+    }
+    assert!(wrong.is_empty(), "{}", wrong.join("\n"));
+}
+
+#[test]
+fn the_settings_in_a_link_give_the_same_cluster() {
+    for (case, text) in snippets().filter(|(case, _)| case.product != "refused") {
+        let config = read(text, Some(case.product)).unwrap();
+        for separator in ["\n", " "] {
+            let again = read(&config.basis.settings.join(separator), Some(case.product)).unwrap();
+            assert_eq!((knobs(&again), again.basis.version), (knobs(&config), config.basis.version), "{}", case.input);
+            assert_eq!(again.ring.map(|ring| ring.earliest), config.ring.map(|ring| ring.earliest), "{}", case.input);
+        }
+    }
+}
+
+#[test]
+fn the_settings_in_released_links_still_apply() {
+    for (product, settings, knob, value) in [
+        ("consul", "probe_interval=2s\ngossip_nodes=4", "probe-interval", "2s"),
+        ("consul-wan", "suspicion_mult=5", "suspicion-mult", "5"),
+        ("consul", "ProbeInterval=2s", "probe-interval", "2s"),
+        ("loki", "gossip_nodes=5 -memberlist.gossip-interval=1s", "gossip-nodes", "5"),
+        ("mimir", "-memberlist.gossip-interval=1s", "gossip-interval", "1s"),
+        ("alertmanager", "clusterGossipInterval=1s", "gossip-interval", "1s"),
+        ("metallb", "ProbeInterval=800ms", "probe-interval", "800ms"),
+        ("redis", "cluster-slave-no-failover=yes\ncluster-node-timeout=5000", "no-failover", "true"),
+        ("redis", "cluster-message-gossip-perc=20", "ping-gossip", "20"),
+        ("cassandra", "phi_convict_threshold=12.0", "phi-convict-threshold", "12"),
+        ("serf", "profile=local", "profile", "local"),
+    ] {
+        let reading = reading::read(settings, Some(product)).unwrap();
+        assert_eq!(reading.knobs.get(knob).map(String::as_str), Some(value), "{settings}");
+    }
+}
+
+#[test]
+fn every_product_runs_and_is_advised_only_keys_that_it_has() {
+    for product in PRODUCTS {
+        assert_eq!(reading::find(product.name).unwrap().label, product.label);
+        product.turnable().for_each(|(_, knob)| assert_eq!(product.knob(knob).name, knob));
+        let reading = reading::read("", Some(product.name)).unwrap();
+        let question = Question { reading: &reading, members: 100, place: &PLACES[2], pause: Duration::from_secs(1) };
+        for change in question.changes() {
+            registry::check(&question.crash(Some(&change))).unwrap();
+            assert!(change.fixed || product.turnable().any(|(key, _)| key == change.key), "{change:?}");
+        }
+    }
+}
+
+#[test]
+fn a_ring_follows_its_product_s_defaults_and_precedence() {
+    for (text, earliest, latest) in [
+        ("blocks_storage: {}", 45.0, 60.0),
+        ("mimir -ingester.ring.heartbeat-timeout=2m", 105.0, 120.0),
+        ("mimir: {structuredConfig: {limits: {}}}", 480.0, 600.0),
+        ("limits_config: {}\nmemberlist: {}", 55.0, 60.0),
+        (
+            "ingester: {lifecycler: {ring: {heartbeat_timeout: 30s}}}\n\
+             common: {ring: {heartbeat_timeout: 9m, kvstore: {store: memberlist}}}",
+            15.0,
+            30.0,
+        ),
+        ("ingester: {max_block_duration: 5m}\nmemberlist: {}", 295.0, 300.0),
+        ("live_store: {}\nmemberlist: {}", 55.0, 60.0),
+        (include_str!("../../fixtures/configs/dotted-a.tf"), 595.0, 600.0),
+        ("helm install a grafana/mimir-distributed --version 5.1.4", 45.0, 60.0),
+        ("dependencies: [{name: mimir-distributed, version: ^5.1.4}]", 480.0, 600.0),
+        ("dependencies: [{name: tempo-distributed, version: 2.26.2}]", 295.0, 300.0),
+    ] {
+        let ring = read(text, None).unwrap().ring.unwrap();
+        assert_eq!((ring.earliest, ring.heartbeat_timeout), (earliest, latest), "{text}");
+    }
+}
+
+#[test]
+fn a_chosen_product_gets_only_its_own_settings() {
+    let text = "loki: {structuredConfig: {memberlist: {gossip_nodes: 5}}}\ntempo: {memberlist: {gossip_nodes: 7}}";
+    assert_eq!(read(text, None).unwrap_err().candidates, ["loki", "tempo"]);
+    for (product, nodes) in [("loki", "5"), ("tempo", "7")] {
+        assert_eq!(read(text, Some(product)).unwrap().reading.knobs["gossip-nodes"], nodes);
+    }
+    assert!(read(text, Some("nomad")).unwrap().reading.remarks.concat().contains("looks like"));
+    assert!(read("cluster-enabled no", Some("redis")).unwrap().reading.remarks[0].contains("Cluster mode is off"));
+}
+
+#[test]
+fn aliases_read_like_the_written_out_file() {
+    for text in
+        [include_str!("../../fixtures/configs/alias.yaml"), include_str!("../../fixtures/configs/merge-key.yaml")]
+    {
+        let reading = read(text, Some("mimir")).unwrap().reading;
+        assert_eq!((reading.knobs["gossip-interval"].as_str(), reading.remarks), ("5s", Vec::new()));
+    }
+}
+
+#[test]
+fn input_beyond_a_limit_is_refused_with_the_limit() {
+    let levels = (1..30).map(|level| format!("a{level}: &a{level} [*a{0}, *a{0}, *a{0}]\n", level - 1));
+    for (input, limit) in [
+        ("#".repeat(MAX_INPUT_BYTES + 1), "1,000,000 bytes"),
+        (format!("a0: &a0 x\n{}", levels.collect::<String>()), "32 MB"),
+        ("a {\n".repeat(20_000), "64 levels"),
+        (format!("a: {}{}", "[".repeat(100), "]".repeat(100)), "64 levels"),
+    ] {
+        assert!(read(&input, Some("consul")).unwrap_err().problem.message.contains(limit), "{limit}");
+        assert!(text::read(&input).problem.is_some());
+    }
+}
+
+#[test]
+fn secrets_and_terminal_escapes_are_never_echoed() {
+    for text in [
+        "memberlist: {gossip_interval: 1s, secret_key:hunter}",
+        "memberlist: {password: a,hunter, cluster_label: hunter}",
+        "memberlist:\n  gossip_interval: 1s secret_key:hunter\n  secret_keyhunter: 1",
+        "memberlist:\n  gossip_nodes: 3\n    hunter\n  \"a\\e[2Khunter\": 1",
+        "memberlist: {gossip_nodes: {hunter: 3}}",
+        "gossip_lan {\n probe_interval = \"1s encrypt=hunter\"\n encrypt hunter\n}\nencrypt = \"hunter\"",
+        "cluster-node-timeout 5000 requirepass hunter\nmasterauth hunter",
+        "alertmanager --cluster.token:hunter --cluster.probe-interval hunter",
+        "{\"encrypt_key\": \"hunter\", \"profile\": \"hunter\"}",
+        "MEMBERLIST_SECRET_KEYhunter=\nimage=hunter/redis:hunter",
+    ] {
+        for product in PRODUCTS.iter().map(|product| Some(product.name)).chain([None]) {
+            let said = format!("{:?}", read(text, product));
+            assert!(!said.contains("hunter") && !said.contains("u{1b}"), "{text} as {product:?}");
+        }
+    }
+}
+
+#[test]
+fn a_file_that_is_cut_off_anywhere_gets_an_answer_or_a_reason() {
+    for (_, text) in snippets() {
+        for end in (0..text.len()).step_by(3) {
+            assert!(read(&text[..end], None).err().is_none_or(|refusal| refusal.problem.message.ends_with('.')));
+        }
+    }
+}
+
+#[test]
+fn a_long_list_is_counted_instead_of_repeated() {
+    let repeat = |line: &dyn Fn(u32) -> String| (1_000..1_800).map(line).collect::<String>();
+    let services = repeat(&|n| format!("  n{n}: {{command: --cluster-enabled yes --cluster-node-timeout {n}}}\n"));
+    // A name is cut off at its first digit, which may start a secret.
+    let letters = |n: u32| n.to_string().bytes().map(|digit| char::from(digit - b'0' + b'a')).collect::<String>();
+    let unknown = repeat(&|n| format!("cluster-other-{} 1\n", letters(n)));
+    let many = |file: &dyn Fn(u32) -> File| (0..800).map(file).collect::<Vec<_>>();
+    for (files, expected) in [
+        (vec![File::new("", &format!("services:\n{services}"))], "800 different values, and only the last, 1799,"),
+        (vec![File::new("", &unknown)], "and 788 more"),
+        (many(&|n| File::new(&format!("{n}.yaml"), "a: [")), "Further files with syntax errors: 790."),
+        (many(&|n| File::skipped(&format!("{n}.log"))), "and 750 more"),
+    ] {
+        let reading = Config::read(&files, Some("redis")).unwrap().reading;
+        let remarks = reading.remarks.concat();
+        assert!(remarks.contains(expected) && remarks.len() < 2_000 && reading.lines.len() <= 50, "{remarks}");
+    }
+}
+
+#[test]
+fn what_a_desktop_adds_to_a_directory_gets_no_warning() {
+    let files = [File::new("redis.conf", "cluster-enabled yes"), File::skipped(".DS_Store")];
+    assert!(Config::read(&files, None).unwrap().reading.remarks.is_empty());
+}
+
+#[test]
+fn an_operator_s_own_option_gets_no_warning() {
+    let (_, text) = snippets().find(|(_, text)| text.contains("cassandra_ring_delay_ms")).unwrap();
+    let remarks = read(text, None).unwrap().reading.remarks.join(" ");
+    assert!(!remarks.contains("ring_delay"), "{remarks}");
+}

@@ -1,0 +1,104 @@
+//! A result is about the user's program, and says so if that crashed.
+
+use super::Lab;
+use gossip_workshop::grade::challenges;
+
+const TYPO: &str = include_str!("../../fixtures/cases/programs/wrong-typo-a.py");
+
+fn scenario(statements: &str, program: &str) -> String {
+    statements.replace("; ", "\n") + &program.lines().flat_map(|line| ["\n| ", line]).collect::<String>()
+}
+
+/// Removes the columns that earlier releases did not write, and `others`.
+fn without_errors(table: &str, others: &[&str]) -> Vec<u8> {
+    let rows = csv::ReaderBuilder::new().has_headers(false).from_reader(table.as_bytes()).into_records();
+    let rows: Vec<_> = rows.map(Result::unwrap).collect();
+    let is_kept = |name: &str| !name.starts_with("error") && name != "crashed_nodes" && !others.contains(&name);
+    let mut kept = csv::Writer::from_writer(Vec::new());
+    for row in &rows {
+        kept.write_record(row.iter().zip(&rows[0]).filter(|(_, name)| is_kept(name)).map(|(cell, _)| cell)).unwrap();
+    }
+    kept.into_inner().unwrap()
+}
+
+#[test]
+fn summarize_reports_crashes_as_the_sweep_did() {
+    let lab = Lab::new("summarize-crashes");
+    let sometimes = format!("{}assert me > 1 or random() < 0.5\n", lab.read("my_node.py"));
+    for (program, flags) in [(TYPO, ""), (&sometimes, "--nodes 2,3 --until 3s --at '2s restart 1'")] {
+        lab.write("node.py", program);
+        for form in ["", "--json"] {
+            let sweep = lab.exits(1, &format!("sweep --program node.py --runs 6 --each runs.csv {flags} {form}"));
+            assert!(sweep.0.contains("Error") && !sweep.0.contains("had every update"), "{}", sweep.0);
+            assert_eq!(lab.exits(1, &format!("summarize runs.csv {form}")), sweep);
+            lab.write("old.csv", without_errors(&lab.read("runs.csv"), &[]));
+            assert_eq!(lab.exits(1, &format!("summarize old.csv {form}")).0, sweep.0);
+        }
+    }
+}
+
+#[test]
+fn summarize_reads_an_old_file_without_seconds_and_says_what_it_cannot_check() {
+    let lab = Lab::new("summarize-no-seconds");
+    lab.exits(0, "sweep --program my_node.py --runs 2 --until 3s --at '1s kill 2' --each runs.csv");
+    lab.write("old.csv", without_errors(&lab.read("runs.csv"), &["seconds"]));
+    let (out, err) = lab.exits(0, "summarize old.csv");
+    assert!(out.contains("2 runs") && err.contains("may have crashed in 2 of the runs"), "{out}{err}");
+}
+
+#[test]
+fn replay_reports_a_crash() {
+    let lab = Lab::new("replay-crash");
+    lab.write("crash.gossip", scenario("gossip 4; protocol program; at 1s inject 1", TYPO));
+    for flags in ["", "--until 5s"] {
+        let (out, err) = lab.exits(1, &format!("replay crash.gossip {flags}"));
+        assert!(out.contains(": the program crashed on 4 nodes") && err.contains("NameError"), "{out}{err}");
+    }
+}
+
+#[test]
+fn a_cluster_without_live_nodes_has_not_converged() {
+    let lab = Lab::new("all-down");
+    for task in ["run", "sweep --runs 2"] {
+        assert!(lab.text(&format!("{task} --at '1ms kill all'")).contains("every node was down"), "{task}");
+    }
+}
+
+#[test]
+fn an_empty_or_unused_program_is_pointed_out() {
+    let lab = Lab::new("unused");
+    let program = lab.read("my_node.py");
+    lab.write("blank.py", " \n\t\n");
+    lab.write("unnamed.gossip", scenario("gossip 4; at 1s inject 1", &program));
+    for task in ["run", "sweep --runs 1"] {
+        lab.refuses(&format!("{task} --program blank.py"), "blank.py is empty");
+        lab.refuses(&format!("{task} --protocol swim --program my_node.py"), "does not run programs");
+    }
+    lab.write("plain.gossip", scenario("gossip 4; at 1s inject 1", ""));
+    for task in ["run --scenario", "sweep --runs 1 --scenario", "replay"] {
+        let (out, err) = lab.exits(0, &format!("{task} unnamed.gossip"));
+        assert!(err.contains("Line 3: The program is ignored") && err.contains("use “protocol program”"), "{err}");
+        assert_eq!(out.lines().next(), lab.exits(0, &format!("{task} plain.gossip")).0.lines().next());
+    }
+    assert_eq!(lab.exits(0, "run --scenario unnamed.gossip --protocol program").1, "");
+    for (text, note) in [
+        (scenario("gossip 4; protocol mail", &program), "because the protocol is “mail”"),
+        (scenario("gossip 2; protocol program", &program), "need “gossip 3”"),
+        (scenario("gossip 4; protocol program", " "), "built-in starter"),
+    ] {
+        lab.write("saved.gossip", text);
+        assert!(lab.exits(0, "replay saved.gossip").1.contains(note), "{note}");
+    }
+}
+
+#[test]
+fn every_starter_runs() {
+    let lab = Lab::new("starters");
+    for challenge in challenges::ALL {
+        lab.write("starter.py", challenge.starter);
+        let run = lab.json("run --program starter.py --cap 100s");
+        let takes_writes = challenge.starter.contains("on_write");
+        assert_eq!(run["commands"].as_array().unwrap().len(), usize::from(takes_writes), "{}", challenge.name);
+        assert!(takes_writes || run["seconds"] == 60.0, "{}", challenge.name);
+    }
+}

@@ -1,0 +1,220 @@
+//! Compatibility with release b83e716, which wrote the files in `tests/fixtures/released/b83e716/`. Never regenerate them.
+//!
+//! `names.json` lists that release's flags, JSON fields, CSV columns, knobs and commands. Names may only be added.
+
+use super::Lab;
+use serde_json::{Value, json};
+
+/// The saved runs that an intended model correction changes.
+const CORRECTED: [&str; 4] = ["cassandra.gossip", "consul.gossip", "serf.gossip", "swim.gossip"];
+
+fn items(value: &Value) -> impl Iterator<Item = &Value> {
+    value.as_array().into_iter().flatten()
+}
+
+fn text(value: &Value) -> &str {
+    value.as_str().unwrap()
+}
+
+fn released() -> Value {
+    serde_json::from_str(include_str!("../../fixtures/released/b83e716/names.json")).unwrap()
+}
+
+#[test]
+fn saved_runs_replay_to_their_digest_or_name_the_correction() {
+    let lab = Lab::new("saved");
+    for file in text(&released()["scenarios"]).split(' ').chain(["recorded.gossip"]) {
+        let (out, err) = lab.exits(0, &format!("replay {file}"));
+        if CORRECTED.contains(&file) {
+            assert!(err.contains("model was corrected") && !out.contains("matches the saved run"), "{file}: {err}");
+        } else {
+            let digest = out.lines().last().unwrap();
+            assert!(lab.read(file).contains(digest) && out.contains("matches the saved run"), "{file}: {digest}");
+            assert!(err.lines().all(|line| line.contains("has the current model")), "{file}: {err}");
+        }
+    }
+}
+
+#[test]
+fn runs_of_release_4931014_replay_and_say_if_their_tcp_ignores_loss() {
+    let lab = Lab::new("released-loss");
+    let files = [
+        (include_str!("../../fixtures/released/4931014/cassandra-partition.gossip"), false),
+        (include_str!("../../fixtures/released/4931014/redis-loss.gossip"), true),
+        (include_str!("../../fixtures/released/4931014/serf-loss.gossip"), true),
+        (include_str!("../../fixtures/released/4931014/swim-udp-blocked.gossip"), true),
+    ];
+    for (text, has_loss) in files {
+        lab.write("run.gossip", text);
+        let (out, err) = lab.exits(0, "replay run.gossip");
+        assert!(out.contains("matches the saved run"), "{text}");
+        assert_eq!(err.contains("TCP ignores packet loss"), has_loss, "{err}");
+    }
+}
+
+#[test]
+fn runs_of_release_782aa22_replay_and_say_if_their_partitions_discard_tcp_messages() {
+    let lab = Lab::new("released-partitions");
+    let files = [
+        (include_str!("../../fixtures/released/782aa22/cassandra-partition.gossip"), true),
+        (include_str!("../../fixtures/released/782aa22/consul-restart.gossip"), false),
+        (include_str!("../../fixtures/released/782aa22/dynamo-partition.gossip"), true),
+        (include_str!("../../fixtures/released/782aa22/redis-loss-and-isolation.gossip"), true),
+        (include_str!("../../fixtures/released/782aa22/riak-partition.gossip"), true),
+        (include_str!("../../fixtures/released/782aa22/serf-cut.gossip"), true),
+        (include_str!("../../fixtures/released/782aa22/swim-udp-blocked.gossip"), false),
+    ];
+    for (text, has_partition) in files {
+        lab.write("run.gossip", text);
+        let (out, err) = lab.exits(0, "replay run.gossip");
+        assert!(out.contains("matches the saved run"), "{text}");
+        assert_eq!(err.contains("A partition discards TCP messages"), has_partition, "{err}");
+    }
+}
+
+fn file_of_612d7fb(name: &str) -> String {
+    std::fs::read_to_string(format!("{}/tests/fixtures/released/612d7fb/{name}", env!("CARGO_MANIFEST_DIR"))).unwrap()
+}
+
+#[test]
+fn runs_of_release_612d7fb_replay_or_name_their_correction() {
+    let lab = Lab::new("released-format-6");
+    for (name, correction) in [
+        ("cassandra-found-failure", None),
+        ("consul-restart-under-loss", Some("join address")),
+        ("dynamo-partition", None),
+        ("redis-partition", None),
+        ("riak-pause-and-isolation", Some("coordinator")),
+        ("serf-cut-and-udp-blocked", None),
+    ] {
+        lab.write("run.gossip", file_of_612d7fb(&format!("{name}.gossip")));
+        let (out, err) = lab.exits(0, "replay run.gossip");
+        let is_named = correction.is_some_and(|topic| err.contains(topic));
+        assert_ne!(out.contains("matches the saved run"), is_named, "{name}: {err}");
+    }
+}
+
+#[test]
+fn json_output_keeps_the_fields_of_release_612d7fb() {
+    let lab = Lab::new("released-json");
+    let fields_of = |json: &str| fields(&serde_json::from_str(json).unwrap(), "");
+    for line in file_of_612d7fb("commands.txt").lines() {
+        let (command, file) = line.trim_start_matches("gossip-lab ").split_once(" > ").unwrap();
+        let current = fields_of(&lab.exits(command.starts_with("find-failure").into(), command).0);
+        let mut missing = fields_of(&file_of_612d7fb(file));
+        missing.retain(|field| !current.contains(field));
+        assert!(missing.is_empty(), "{file}: {missing:?}");
+    }
+}
+
+#[test]
+fn flags_on_an_old_file_are_warned_of_ignored_loss_and_can_change_its_protocol() {
+    let lab = Lab::new("released-flags");
+    lab.write("old.gossip", "gossip 4\nprotocol cassandra\nnodes 6\n");
+    let warns =
+        |line: &str| lab.exits(0, &format!("{line} --scenario old.gossip --until 2s")).1.contains("TCP ignores");
+    assert!(warns("run --set loss=40%") && warns("sweep --runs 1 --set loss=0,40%"));
+    assert!(!warns("run") && !warns("run --protocol redis --set loss=40%"));
+}
+
+#[test]
+fn a_saved_sweep_has_the_same_summary_and_its_rows_replay() {
+    let lab = Lab::new("saved-sweep");
+    assert_eq!(lab.text("summarise sweep.csv"), lab.text("sweep --nodes 10,20 --runs 4 --set fanout=1,2"));
+    let table = lab.read("sweep.csv");
+    let row = table.lines().next().unwrap().split(',').zip(table.lines().last().unwrap().split(','));
+    let cell = |name| row.clone().find(|(column, _)| *column == name).unwrap().1;
+    lab.write("row.gossip", cell("scenario"));
+    let run = lab.json("run --scenario row.gossip");
+    for metric in ["events", "messages", "bytes", "seconds"] {
+        assert_eq!(run[metric].to_string(), cell(metric));
+    }
+}
+
+#[test]
+fn released_names_still_exist() {
+    let lab = Lab::new("names");
+    for (subject, names) in released()["names"].as_object().unwrap() {
+        let current = current_names(&lab, subject);
+        let missing: Vec<_> = text(names).split(' ').filter(|name| !current.iter().any(|now| now == name)).collect();
+        assert!(missing.is_empty(), "{subject}: {missing:?}");
+    }
+}
+
+#[test]
+fn list_has_the_commands_of_release_ec64a16() {
+    let catalog = Lab::new("commands").json("list");
+    let own = |name| &items(&catalog["protocols"]).find(|protocol| protocol["name"] == name).unwrap()["commands"];
+    assert_eq!((own("rumor"), own("consul")), (&json!([]), &json!(["join", "leave", "force-leave", "ask"])));
+    for name in items(own("consul")) {
+        assert_eq!(items(&catalog["commands"]).filter(|command| command["name"] == *name).count(), 1);
+    }
+}
+
+fn current_names(lab: &Lab, subject: &str) -> Vec<String> {
+    let header = |table: String| table.lines().next().unwrap().split(',').map(String::from).collect();
+    match subject.split_once(" of ").unwrap_or((subject, "")) {
+        ("flags", task) => flags(&lab.text(&format!("{task} -h"))),
+        ("fields", line) => {
+            let (out, _) = lab.exits(line.starts_with("grade silent.py").into(), &format!("{line} --json"));
+            fields(&serde_json::from_str(&out).unwrap(), "")
+        }
+        ("columns", "--each") => {
+            lab.text("sweep --runs 1 --set fanout=1,2 --each each.csv");
+            header(lab.read("each.csv"))
+        }
+        ("columns", line) => header(lab.text(line)),
+        ("digests", line) => {
+            items(&lab.json(line)).zip(0..).map(|(cell, index)| format!("{index}:{}", text(&cell["digest"]))).collect()
+        }
+        ("knobs and commands", _) => items(&lab.json("list")["protocols"]).flat_map(vocabulary).collect(),
+        ("rows that my_node.py passes", _) => {
+            items(&lab.json("grade my_node.py --runs 1")["rows"]).map(|row| text(&row["name"]).into()).collect()
+        }
+        _ => panic!("unknown subject {subject}"),
+    }
+}
+
+/// Returns each `--flag` of a help text, and `--flag=value` for its possible values.
+fn flags(help: &str) -> Vec<String> {
+    let (mut names, mut flag) = (Vec::new(), "");
+    for line in help.lines().map(|line| line.trim().trim_start_matches("-h, ").trim_start_matches("-n, ")) {
+        if line.starts_with("--") {
+            flag = line.split(' ').next().unwrap();
+            names.push(flag.to_string());
+        }
+        if let Some((_, values)) = line.split_once("possible values: ") {
+            names.extend(values.trim_end_matches(']').split(", ").map(|value| format!("{flag}={value}")));
+        }
+    }
+    names
+}
+
+fn fields(value: &Value, path: &str) -> Vec<String> {
+    let mut paths = vec![path.to_string()];
+    paths.extend(items(value).flat_map(|item| fields(item, &format!("{path}[]"))));
+    for (key, item) in value.as_object().into_iter().flatten() {
+        paths.extend(fields(item, &format!("{path}.{key}")));
+    }
+    paths
+}
+
+fn vocabulary(protocol: &Value) -> Vec<String> {
+    let mut names = Vec::new();
+    for item in items(&protocol["knobs"]).chain(items(&protocol["deeds"])) {
+        let name = format!("{}:{}", text(&protocol["name"]), text(&item["name"]));
+        names.extend(items(&item["choices"]).map(|choice| format!("{name}={}", text(choice))));
+        names.push(name);
+    }
+    names
+}
+
+#[test]
+fn a_table_of_runs_from_release_210a2ea_is_summarized() {
+    let lab = Lab::new("released-each");
+    lab.write("each.csv", include_str!("../../fixtures/released/210a2ea/each.csv"));
+    let groups = lab.json("summarize each.csv");
+    let sizes: Vec<_> = groups.as_array().unwrap().iter().map(|group| (&group["nodes"], &group["runs"])).collect();
+    assert_eq!(format!("{sizes:?}"), "[(Number(10), Number(4)), (Number(20), Number(4))]");
+    assert_eq!(format!("{:.3}", groups[0]["rounds_to_all"]["mean"].as_f64().unwrap()), "4.286");
+}

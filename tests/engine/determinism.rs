@@ -1,0 +1,68 @@
+//! The same run has the same digest on every machine: native and wasm, today and in a year.
+//!
+//! The expected digests stand in `tests/snapshots/golden.txt`; change one only with the reason in the commit. `tests/page/unit/digests.test.js` holds the
+//! page's own engine to the same ones.
+
+use gossip_workshop::registry;
+use gossip_workshop::sim::scenario;
+use gossip_workshop::time::Instant;
+
+/// A scenario per paragraph; its first line is the expected digest and how many simulated seconds to run.
+const GOLDEN: &str = include_str!("../snapshots/golden.txt");
+
+fn cases() -> impl Iterator<Item = (&'static str, u64, &'static str)> {
+    GOLDEN.split("\n\n").map(|paragraph| {
+        let (head, text) = paragraph.trim().split_once('\n').expect("a head and a scenario");
+        let (digest, seconds) = head.split_once(' ').expect("a digest and a number of seconds");
+        (digest, seconds.parse().expect("whole seconds"), text)
+    })
+}
+
+fn digest_after(seconds: u64, text: &str) -> String {
+    let setup = scenario::read(text).expect(text);
+    let mut run = registry::begin(&setup).unwrap_or_else(|problems| panic!("{text}: {problems:?}"));
+    run.advance(Instant::from_micros(seconds * 1_000_000), u64::MAX);
+    format!("{:016x}", run.digest())
+}
+
+#[test]
+fn golden_digests_hold() {
+    let found: Vec<_> = cases().map(|(digest, seconds, text)| (digest, digest_after(seconds, text), text)).collect();
+    let changed = found.iter().filter(|(expected, found, _)| expected != found);
+    let report: Vec<_> = changed.map(|(expected, found, text)| format!("{expected} is now {found}:\n{text}")).collect();
+    assert!(report.is_empty(), "{}", report.join("\n\n"));
+    assert!(found.len() >= 6);
+}
+
+#[test]
+fn seeking_back_and_forth_ends_in_the_same_run() {
+    for (digest, seconds, text) in cases() {
+        let setup = scenario::read(text).expect(text);
+        let mut run = registry::begin(&setup).expect("a golden scenario runs");
+        let end = Instant::from_micros(seconds * 1_000_000);
+        for at in [seconds, seconds / 3, seconds / 2, 0] {
+            run.seek(Instant::from_micros(at * 1_000_000));
+        }
+        run.seek(end);
+        assert_eq!(format!("{:016x}", run.digest()), digest, "{text}");
+    }
+}
+
+#[test]
+fn small_steps_and_one_stride_are_the_same_run() {
+    for (digest, seconds, text) in cases() {
+        let setup = scenario::read(text).expect(text);
+        let mut run = registry::begin(&setup).expect("a golden scenario runs");
+        let end = Instant::from_micros(seconds * 1_000_000);
+        while run.advance(end, 7) >= 7 {}
+        assert_eq!(format!("{:016x}", run.digest()), digest, "{text}");
+    }
+}
+
+/// Only large clusters group their gossip entries. The digest is from release b83e716, which listed every entry.
+#[test]
+fn grouped_gossip_entries_do_not_change_a_redis_restart() {
+    let text = "gossip 4; protocol redis; nodes 330; seed 3; at 5s kill 1-40,280-330; at 12s clock 100-120 +700ms
+                at 38s restart 1 empty; at 38100ms meet 1; at 39s restart all";
+    assert_eq!(digest_after(41, text), "04c35aef339d6042");
+}

@@ -1,0 +1,123 @@
+//! `gossip-lab grade` and `gossip-lab run --program`, as a teacher and a student call them.
+
+use serde_json::{Value, json};
+use std::fs;
+use std::path::{Path, PathBuf};
+use std::process::Command;
+
+const ROOT: &str = env!("CARGO_MANIFEST_DIR");
+const SOLVED: &str = include_str!("../../fixtures/challenges/styles/summary.py");
+
+/// Returns the exit status, the standard output and the standard error.
+fn lab(folder: &Path, line: &str) -> (i32, String, String) {
+    let output =
+        Command::new(env!("CARGO_BIN_EXE_gossip-lab")).args(line.split(' ')).current_dir(folder).output().unwrap();
+    (
+        output.status.code().unwrap(),
+        String::from_utf8(output.stdout).unwrap(),
+        String::from_utf8(output.stderr).unwrap(),
+    )
+}
+
+fn class(name: &str) -> PathBuf {
+    let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join(name);
+    fs::create_dir_all(folder.join("class/a")).unwrap();
+    let utf16: Vec<_> = format!("\u{feff}{SOLVED}").encode_utf16().flat_map(u16::to_le_bytes).collect();
+    for (file, bytes) in [
+        ("ring.yaml", &include_bytes!("../../../examples/sensor-ring.yaml")[..]),
+        ("class/a/node.py", &utf16),
+        ("class/b.py", b"# caf\xe9"),
+        ("class/c.py", include_bytes!("../../fixtures/challenges/styles/objects.py")),
+        ("class/notes.txt", b"not a program"),
+        ("=1+1.py", b"def on_message(a, b): pass\nprint('\\x1b[2J')\nraise ValueError('\\npassed;=2+2')"),
+    ] {
+        fs::write(folder.join(file), bytes).unwrap();
+    }
+    folder
+}
+
+#[test]
+fn a_class_becomes_a_table_in_which_student_text_stays_text() {
+    let (folder, line) = (class("grade-csv"), "grade class =1+1.py --challenge ring.yaml --runs 2 --seed 7");
+    let (status, table, _) = lab(&folder, &format!("{line} --csv"));
+    let rows: Vec<_> = csv::Reader::from_reader(table.as_bytes()).records().map(Result::unwrap).collect();
+    assert!(table.starts_with("file,challenge,passed,score,max_score,lossy-links,failures,battery,feedback\n"));
+    assert_eq!((status, rows.iter().map(|row| &row[3]).collect()), (1, vec!["10", "0", "8", "0"]));
+    assert!(rows[1][8].contains("not valid UTF-8") && &rows[3][0] == "'=1+1.py" && rows[3][8].contains(";'=2+2"));
+
+    let (_, text, _) = lab(&folder, line);
+    assert!(text.contains("printed: \\u{1b}[2J") && text.ends_with("1 of 4 programs passed.\n"), "{text}");
+    assert!(!text.contains('\x1b') && !text.contains("\npassed"), "{text}");
+    let reports: Value = serde_json::from_str(&lab(&folder, &format!("{line} --json")).1).unwrap();
+    assert_eq!(reports[2]["score"], 8);
+}
+
+#[test]
+fn a_challenge_file_gets_distinct_columns_its_warnings_and_its_rules() {
+    let folder = class("grade-file");
+    let file = fs::read_to_string(folder.join("ring.yaml")).unwrap();
+    let file = file.replace("name: battery", "name: score").replace("- by 60s converged", "");
+    fs::write(folder.join("ring.yaml"), file).unwrap();
+    let (_, table, err) = lab(&folder, "grade class/a --challenge ring.yaml --runs 1 --csv");
+    assert!(table.starts_with("file,challenge,passed,score,max_score,lossy-links,failures,test:score,feedback\n"));
+    assert!(err.contains("warning: ring.yaml: An empty program") && err.contains("“test:score”"), "{err}");
+    let (status, rules, _) = lab(&folder, "grade --challenge ring.yaml --rules");
+    assert!(
+        status == 0 && rules.contains("Lossy links (lossy-links, 4 points)") && rules.contains("25% of"),
+        "{rules}"
+    );
+}
+
+#[test]
+fn gradescope_always_gets_a_result() {
+    let folder = class("grade-gradescope");
+    let results = |path: &str| -> Value {
+        serde_json::from_str(&lab(&folder, &format!("grade {path} --challenge ring.yaml --runs 2 --gradescope")).1)
+            .unwrap()
+    };
+    let partial = results("class/c.py");
+    let test = &partial["tests"][2];
+    assert_eq!(
+        json!([partial["score"], test["name"], test["score"], test["max_score"]]),
+        json!([8, "Battery life", 0, 2])
+    );
+    assert_eq!(results("class/a")["score"], 10);
+    for (path, reason) in [("class", "exactly one"), ("class/b.py", "UTF-8"), ("absent.py", "cannot be read")] {
+        let results = results(path);
+        assert!(results["score"] == 0 && results["output"].as_str().unwrap().contains(reason), "{results}");
+    }
+}
+
+#[test]
+fn run_shows_errors_and_prints() {
+    let cases = Path::new(ROOT).join("tests/fixtures/cases/programs");
+    let (status, out, err) = lab(&cases, "run --program wrong-typo-a.py --nodes 50");
+    assert!(status == 1 && out.contains("crashed on 50 nodes") && err.contains("line 8: NameError"), "{out}{err}");
+    let (_, out, err) = lab(&cases, "run --program wrong-escape-a.py --until 2s --json");
+    assert_eq!(serde_json::from_str::<Value>(&out).unwrap()["error"]["crashed_nodes"], 1);
+    assert!(err.starts_with("[0.000 s] node 1: \\u{1b}[2Jhi\n") && !err.contains('\x1b'), "{err}");
+    let (status, _, err) = lab(&cases, "run --program wrong-storm-b.py --until 5s");
+    assert!(status == 1 && err.contains("message storm"), "{err}");
+}
+
+/// `tests/page/unit/grade.test.js` holds the page's engine to the same file. `cargo xtask generate` updates it.
+#[test]
+fn the_verdicts_are_those_of_the_page() {
+    let file = Path::new(ROOT).join("tests/engine/grade/verdicts.json");
+    let recorded: Vec<Value> = serde_json::from_slice(&fs::read(&file).unwrap()).unwrap();
+    let mut cases = recorded.clone();
+    for case in &mut cases {
+        let [program, challenge] = ["program", "challenge"].map(|key| case[key].as_str().unwrap());
+        let seed = case["seed"].as_u64().map(|seed| format!(" --seed {seed}")).unwrap_or_default();
+        let (_, out, _) =
+            lab(Path::new(ROOT), &format!("grade {program} --challenge {challenge} --runs 2 --json{seed}"));
+        let report: Value = serde_json::from_str(&out).unwrap();
+        let verdict = |row: &Value| format!("{} of 2. {}", row["passed"], row["says"].as_str().unwrap_or_default());
+        let rows = report["rows"].as_array().unwrap().iter();
+        case["rows"] = rows.map(|row| (row["name"].as_str().unwrap(), verdict(row).trim().to_string())).collect();
+    }
+    if std::env::var_os("REWRITE").is_some() {
+        return fs::write(file, serde_json::to_string_pretty(&cases).unwrap() + "\n").unwrap();
+    }
+    assert_eq!(cases, recorded, "run `cargo xtask generate`, then review git diff");
+}

@@ -1,0 +1,44 @@
+//! The engine's tests, all but two in one program: it is linked once, and its tests share the cores.
+//!
+//! `cargo test --test engine -- repair::` runs those of one file. Alone stand `determinism.rs`, which is quick to build, and `../project/tidy.rs`,
+//! which reads the sources.
+
+mod advise;
+mod aliases;
+mod central;
+#[cfg(feature = "cli")]
+mod cli;
+mod contract;
+mod deprecated;
+mod detection;
+mod faults;
+mod following;
+mod grade;
+mod history;
+#[cfg(feature = "cli")]
+mod lab;
+mod laws;
+mod limits;
+mod listings;
+mod machines;
+mod merge_rules;
+mod merging;
+mod papers;
+mod paused;
+mod program;
+mod questions;
+mod recorded;
+mod repair;
+mod sampling;
+mod scenarios;
+mod sprint;
+mod stepper;
+mod store_answers;
+mod stories;
+mod systems;
+mod tcp;
+mod theory;
+#[cfg(feature = "cli")]
+mod what_if;
+
+use sampling::repetitions;

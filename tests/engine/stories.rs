@@ -1,0 +1,40 @@
+//! Ten stories with the log that is expected below each (`../snapshots/stories.md`): a change of behaviour reads as a change of the story.
+//!
+//! `cargo xtask generate` writes down what happens now; `git diff` then says what has changed.
+
+use gossip_workshop::knob::parse_duration;
+use gossip_workshop::registry;
+use gossip_workshop::sim::scenario;
+use gossip_workshop::time::Instant;
+use std::path::Path;
+
+/// Lines about single messages, which would drown the story; only what is lost is told.
+const SMALL_TALK: [&str; 4] = ["message", "useful", "redundant", "refused"];
+
+/// A story with its log as it is now: a title, “Until TIME.”, the scenario and the log, each between fences.
+fn retold(story: &str) -> String {
+    let parts: Vec<&str> = story.splitn(5, "```").collect();
+    let [opening, scenario, between, ..] = parts[..] else { panic!("a story has a scenario and a log:\n{story}") };
+    let until = opening.lines().find_map(|line| line.strip_prefix("Until ")?.strip_suffix('.'));
+    let until = until.and_then(parse_duration).unwrap_or_else(|| panic!("a story says “Until TIME.”:\n{opening}"));
+    let setup = scenario::read(scenario).unwrap_or_else(|problem| panic!("{problem:?}:\n{story}"));
+    let mut run = registry::begin(&setup).unwrap_or_else(|problems| panic!("{problems:?}:\n{story}"));
+    run.advance(Instant::ZERO + until, u64::MAX);
+    let told = run.log(0, usize::MAX).into_iter().filter(|line| !SMALL_TALK.contains(&line.kind));
+    let log: String = told.map(|line| format!("{:7.3} s  {}\n", line.at_us / 1e6, line.text)).collect();
+    format!("{opening}```{scenario}```{between}```\n{log}```\n")
+}
+
+#[test]
+fn every_story_goes_as_it_is_told() {
+    let path = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/snapshots/stories.md");
+    let told = std::fs::read_to_string(&path).expect("the stories");
+    let (head, stories) = told.split_once("\n## ").expect("a story");
+    let now: Vec<String> = stories.split("\n## ").map(retold).collect();
+    let now = format!("{head}\n## {}", now.join("\n## "));
+    if std::env::var_os("REWRITE").is_some() {
+        return std::fs::write(&path, now).expect("stories that may be rewritten");
+    }
+    let changed = told.lines().zip(now.lines()).find(|(told, now)| told != now);
+    assert!(told == now, "told and now: {changed:#?}\nRun `cargo xtask generate`, then review git diff");
+}

@@ -1,0 +1,166 @@
+//! Whole clusters under packet loss and blocked UDP.
+
+use crate::sampling::only_rows;
+use gossip_workshop::engine::Engine;
+use gossip_workshop::lab::metrics::METRICS;
+use gossip_workshop::lab::{Plan, Until};
+use gossip_workshop::registry::{self, REGISTRY};
+use gossip_workshop::sim::{legacy, scenario};
+use gossip_workshop::time::Instant;
+use std::collections::BTreeMap;
+
+const STREAM_PROTOCOLS: [&str; 7] = ["swim", "serf", "consul", "redis", "cassandra", "dynamo", "riak"];
+
+fn second(number: u64) -> Instant {
+    Instant::from_micros(number * 1_000_000)
+}
+
+fn run(text: &str, seconds: u64) -> Box<dyn Engine> {
+    let mut run = registry::begin(&scenario::read(text).unwrap()).unwrap();
+    run.advance(second(seconds), u64::MAX);
+    run
+}
+
+/// Returns the median number of false verdicts over 20 seeds.
+fn false_verdicts(statements: &str, seconds: u64) -> f64 {
+    let setup = scenario::read(&format!("gossip 6; {statements}")).unwrap();
+    let index = METRICS.iter().position(|metric| metric.name == "false_verdicts").unwrap();
+    let plan = Plan { until: Some(Until::Time(second(seconds))), ..Plan::default() };
+    let mut counts = Vec::new();
+    registry::trials(&setup, plan, &mut (1..=20), &mut |_, outcome| counts.extend(outcome.values[index])).unwrap();
+    counts.sort_by(f64::total_cmp);
+    counts[counts.len() / 2]
+}
+
+/// Checks the real medians at 10%, 20% and more loss. The method is in `docs/validation.md`.
+fn assert_near_real(cluster: &str, measured: &[f64]) {
+    let model = |loss| false_verdicts(&format!("{cluster}; set latency 0.1ms; at 60s set loss {loss}%"), 360);
+    let mut curve = BTreeMap::new();
+    // At 40% loss, all three products have false verdicts.
+    for (loss, real) in only_rows(&[3], (10..).step_by(10).zip(measured)) {
+        let near = [loss - 5, loss, loss + 5].map(|loss: u32| *curve.entry(loss).or_insert_with(|| model(loss)));
+        let (low, high) = (near[0].min(near[1]).min(near[2]), near[0].max(near[1]).max(near[2]));
+        assert!((0.75 * low - 2.0..=1.25 * high + 2.0).contains(real), "{cluster}: real {real}, simulated {near:?}");
+    }
+}
+
+#[test]
+fn serf_errs_under_loss_as_a_real_cluster_does() {
+    assert_near_real("protocol serf; nodes 8", &[0.0, 1.0, 22.0, 76.0, 98.5]);
+}
+
+#[test]
+fn redis_errs_under_loss_as_a_real_cluster_does() {
+    assert_near_real("protocol redis; nodes 6; set node-timeout 5s", &[0.0, 0.0, 0.0, 51.0, 209.0, 137.0]);
+}
+
+#[test]
+fn cassandra_errs_under_loss_as_a_real_cluster_does() {
+    assert_near_real("protocol cassandra; nodes 5", &[0.0, 0.0, 0.0, 52.0, 37.0, 21.5]);
+}
+
+#[test]
+fn the_tcp_model_changes_a_lossy_run_exactly_where_there_are_streams() {
+    for name in REGISTRY.iter().map(|entry| entry.info.name).filter(|name| *name != "recorded") {
+        let digest = |version: u32, loss: u32| {
+            run(&format!("gossip {version}; protocol {name}; nodes 6; set loss {loss}%; at 1s inject 1"), 90).digest()
+        };
+        let has_streams = STREAM_PROTOCOLS.contains(&name);
+        assert_eq!(digest(6, 30) != digest(4, 30), has_streams, "{name}");
+        assert_ne!(digest(6, 30), digest(6, 0), "{name}");
+    }
+}
+
+#[test]
+fn memberlist_with_transport_tcp_errs_under_heavy_loss() {
+    let verdicts = |loss| false_verdicts(&format!("protocol serf; nodes 8; set transport tcp; set loss {loss}%"), 120);
+    assert_eq!(verdicts(0), 0.0);
+    assert!(verdicts(60) > 0.0);
+}
+
+#[test]
+fn queues_stay_bounded_at_99_percent_loss() {
+    for name in only_rows(&[0, 4], STREAM_PROTOCOLS) {
+        let mut run = run(&format!("gossip 6; protocol {name}; nodes 6; set loss 99%; at 1s inject 1"), 0);
+        let mut peak = |from: u64, to: u64| {
+            let waiting = (from..to).step_by(10).map(|time| {
+                run.advance(second(time), u64::MAX);
+                run.status().in_flight as f64
+            });
+            waiting.fold(0.0, f64::max)
+        };
+        let (early, late) = (peak(0, 1_200), peak(1_200, 3_000));
+        assert!(early > 0.0 && late <= 1.5 * early, "{name}: {early}, then {late}");
+        run.audit().unwrap();
+    }
+}
+
+#[test]
+fn with_udp_blocked_tcp_keeps_the_members_alive_as_total_loss_did_in_format_4() {
+    let old = run(include_str!("../../fixtures/released/4931014/swim-udp-blocked.gossip"), 60);
+    let cluster = "protocol swim; nodes 6; seed 2; at 1s inject 1";
+    let blocked = run(&format!("gossip 6; {cluster}; at 2s block-udp all"), 60);
+    for run in [old, blocked] {
+        let (status, detection) = (run.status(), run.detection());
+        assert_eq!((status.knows, detection.false_positives), (6, 0.0));
+    }
+    assert!(false_verdicts(&format!("{cluster}; set tcp-fallback false; at 2s block-udp all"), 60) > 0.0);
+    assert!(false_verdicts(&format!("{cluster}; at 2s set loss 100%"), 60) > 0.0);
+}
+
+#[test]
+fn udp_is_blocked_only_between_the_chosen_nodes_and_until_heal() {
+    let knows = |commands: &str| run(&format!("gossip 6; nodes 6; {commands}; at 1s inject 1"), 60).status().knows;
+    assert_eq!(knows("at 0s block-udp all"), 1);
+    assert_eq!(knows("at 0s block-udp 6"), 5);
+    assert_eq!(knows("at 0s block-udp 1-2 | 3-6"), 2);
+    assert_eq!(knows("at 0s block-udp 3-6 > 1-2"), 6);
+    assert_eq!(knows("at 0s block-udp all; at 500ms heal"), 6);
+}
+
+#[test]
+fn runs_are_written_in_the_oldest_format_that_has_their_model() {
+    let rewritten = |text: &str| {
+        let setup = scenario::read(text).unwrap();
+        let written = scenario::write(&setup);
+        assert_eq!(scenario::read(&written).unwrap(), setup);
+        written[..8].to_string()
+    };
+    assert_eq!(rewritten("gossip 6; protocol rumor; set loss 10%"), "gossip 1");
+    assert_eq!(rewritten("gossip 4; protocol serf; set loss 10%"), "gossip 4");
+    assert_eq!(rewritten("gossip 2; protocol redis"), "gossip 1");
+    assert_eq!(rewritten("gossip 5; protocol redis"), "gossip 5");
+    assert_eq!(rewritten("gossip 6; protocol redis; set tcp resend"), "gossip 5");
+    assert_eq!(rewritten("gossip 5; protocol cassandra; set tcp ideal"), "gossip 5");
+    assert_eq!(rewritten("gossip 6; protocol redis"), "gossip 6");
+    assert_eq!(rewritten("gossip 4; protocol serf; set tcp full"), "gossip 6");
+    assert_eq!(rewritten("gossip 6; protocol rumor; set tcp full"), "gossip 6");
+    assert_eq!(rewritten("gossip 6; protocol rumor; at 1s block-udp 2"), "gossip 5");
+}
+
+#[test]
+fn an_old_run_says_whether_it_ignores_loss_and_can_be_updated() {
+    let read = |text: &str| scenario::read(text).unwrap();
+    let old = read("gossip 4; protocol redis; at 5s set loss 40%");
+    assert!(legacy::ignores_loss(&old));
+    assert_eq!(legacy::updated(&old), read("gossip 6; protocol redis; at 5s set loss 40%"));
+    for text in
+        ["gossip 4; protocol redis; set loss 0%", "gossip 4; set loss 9%", "gossip 6; protocol redis; set loss 9%"]
+    {
+        assert!(!legacy::ignores_loss(&read(text)), "{text}");
+    }
+}
+
+#[test]
+fn an_old_run_says_whether_its_partitions_discard_tcp_messages_and_can_be_updated() {
+    let read = |version: u32, text: &str| scenario::read(&format!("gossip {version}; {text}")).unwrap();
+    for fault in ["partition 1 | 2", "cut 1 > 2", "isolate 3"] {
+        let text = format!("protocol cassandra; at 5s {fault}");
+        let discards = |version| legacy::discards_at_partitions(&read(version, &text));
+        assert_eq!([4, 5, 6].map(discards), [true, true, false]);
+        assert_eq!([4, 5].map(|version| legacy::updated(&read(version, &text))), [read(6, &text), read(6, &text)]);
+    }
+    for text in ["protocol rumor; at 5s partition 1 | 2", "protocol redis; at 5s kill 1"] {
+        assert!(!legacy::discards_at_partitions(&read(5, text)), "{text}");
+    }
+}

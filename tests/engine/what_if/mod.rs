@@ -1,0 +1,32 @@
+//! What if: its offers, its answers and its test. `tests/engine/cli/what_if.rs` checks what the command prints.
+
+mod cases;
+mod comparison;
+mod find_failure;
+mod like_with_like;
+mod offers;
+mod textbook;
+
+use serde_json::Value;
+use std::process::Command;
+
+/// Returns the JSON of `gossip-lab what-if`, which runs in `tests/fixtures/cases/what-if/`.
+#[track_caller]
+fn answer(arguments: &str) -> Value {
+    let mut command = Command::new(env!("CARGO_BIN_EXE_gossip-lab"));
+    command.current_dir(concat!(env!("CARGO_MANIFEST_DIR"), "/tests/fixtures/cases/what-if"));
+    let output = command.args(["what-if", "--json"]).args(shlex::split(arguments).unwrap()).output().unwrap();
+    assert!(output.status.success(), "{arguments}: {}", String::from_utf8_lossy(&output.stderr));
+    serde_json::from_slice(&output.stdout).unwrap()
+}
+
+#[track_caller]
+fn row<'a>(answer: &'a Value, measure: &str) -> &'a Value {
+    let rows = answer["measures"].as_array().unwrap();
+    rows.iter().find(|row| row["id"] == measure).unwrap_or_else(|| panic!("no {measure} in {}", answer["scope"]))
+}
+
+#[track_caller]
+fn comparison<'a>(answer: &'a Value, measure: &str) -> &'a Value {
+    &row(answer, measure)["comparison"]
+}

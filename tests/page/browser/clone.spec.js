@@ -1,0 +1,64 @@
+// A clone opens from a double click: before anything was built, after no more than `wasm-pack build`, and whatever an older version left.
+import { execFileSync } from 'node:child_process';
+import { cp, mkdir, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { fileURLToPath, pathToFileURL } from 'node:url';
+import words from '../../../www/words/en.js';
+import { expect, lenientTest as test, linkTo, press, status } from './fixtures.js';
+import { ANY, patternOf } from './text.js';
+
+const root = fileURLToPath(new URL('../../..', import.meta.url));
+let clone;
+
+test.beforeAll(async () => {
+  clone = await mkdtemp(join(tmpdir(), 'gossip-clone-'));
+  const files = execFileSync('git', ['ls-files', '*.html', 'built.js', 'www'], { cwd: root, encoding: 'utf8' }).trim().split('\n');
+  for (const file of files) await cp(join(root, file), join(clone, file));
+});
+test.afterAll(() => rm(clone, { recursive: true }));
+
+/** As wasm-pack leaves it. */
+async function packed() {
+  await cp(join(root, 'pkg'), join(clone, 'pkg'), { recursive: true });
+  await writeFile(join(clone, 'pkg/.gitignore'), '*');
+}
+
+/** As the page's own build leaves it. @param {string | Buffer} text @param {number} at */
+async function built(text, at) {
+  await mkdir(join(clone, 'www/dist'), { recursive: true });
+  await writeFile(join(clone, 'www/dist/gossip-workshop.html'), text);
+  await writeFile(join(clone, 'www/dist/built.js'), `self.builtAt = ${at}`);
+}
+
+for (const [when, prepare, sentence] of [
+  ['before any build', async () => {}, patternOf(words.localEngine.prebuilt(`${ANY}, 20${ANY}`))],
+  ['after plain wasm-pack build', packed, patternOf(words.localEngine.available)],
+  ['after an engine that is newer than the page', async () => {
+    await packed();
+    await built(await readFile(join(root, 'www/dist/gossip-workshop.html')), 9e9);
+  }, patternOf(words.localEngine.available)],
+  ['over a page of an older version', async () => {
+    await writeFile(join(clone, 'pkg/.gitignore'), '// bundled');
+    await built('an older page', 1);
+  }, patternOf(words.localEngine.prebuilt(ANY))],
+  ['over what says of no page when it was built', async () => {
+    await rm(join(clone, 'www/dist/built.js'));
+    await writeFile(join(clone, 'www/dist/app.js'), 'document.getElementById("status").textContent = "an older page"');
+  }, patternOf(words.localEngine.prebuilt(ANY))],
+]) {
+  test(`a clone opens ${when}, and says what it shows`, async ({ page }) => {
+    await prepare();
+    const errors = [];
+    page.on('pageerror', (error) => errors.push(String(error)));
+    await page.goto(`${pathToFileURL(clone)}/${linkTo('gossip 2\nnodes 9\n', '?theme=dark')}`);
+    const note = page.getByRole('complementary', { name: words.localEngine.title });
+    await expect(note).toHaveText(sentence);
+    await expect(status(page)).toContainText(words.status.up(9, 9));
+    await expect(page.locator('html')).toHaveAttribute('data-theme', 'dark');
+    expect(page.url()).not.toContain('instead');
+    await press(page, 'Dismiss');
+    await expect(note).toBeHidden();
+    expect(errors).toEqual([]);
+  });
+}

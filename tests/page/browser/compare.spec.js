@@ -1,0 +1,65 @@
+// Two runs side by side: one seed, one clock, one thing different; and a future beside the one that replaced it.
+import words from '../../../www/words/en.js';
+import { resumeClock, stepUntil } from './clock.js';
+import { expect, expectCaption, openRun, press, status, test } from './fixtures.js';
+import { ANY, patternOf } from './text.js';
+
+const right = (page) => page.getByRole('main', { name: 'Stage' }).locator('xpath=..').locator('.versus.right');
+/** How many know on either side, as the live region says it. */
+const numbers = async (page) => [...(await status(page).textContent()).matchAll(/([\d,]+) of 100 know/g)].map(([, number]) => Number(number));
+
+test('fanout 1 against fanout 5: same start, same actions, one clock', async ({ page }) => {
+  await openRun(page, 'protocol rumor\nnodes 100\nseed 1\nat 0s inject 1 pizza');
+  await page.keyboard.press('v');
+  const dialog = page.getByRole('dialog', { name: words.compare.title });
+  await dialog.getByLabel(words.compare.right).fill('0');
+  await press(page, words.compare.both);
+  await expect(dialog.getByLabel(words.compare.right)).toHaveAccessibleDescription(/1 to 16/);
+  await dialog.getByLabel(words.compare.right).fill('5');
+  await stepUntil(page, () => press(page, words.compare.both), async () => expect((await numbers(page))[1]).toBeGreaterThan(90));
+  const [one, five] = await numbers(page);
+  expect(one).toBeLessThan(five);
+  await resumeClock(page);
+  await expect(right(page)).toHaveText('fanout 5');
+  await press(page, 'Pause');
+  const clusters = page.getByRole('group', { name: /cluster$/i });
+  await clusters.last().getByRole('button', { name: /^Node 17,/ }).click({ delay: 120 });
+  for (const side of [0, 1]) await expect(clusters.nth(side).getByRole('button', { name: /^Node 17,/ })).toHaveText(/down/);
+  await page.keyboard.press('v');
+  await expect(right(page)).toBeHidden();
+});
+
+test('a future that was left stands beside the one that replaced it', async ({ page }) => {
+  await openRun(page, 'protocol rumor\nnodes 100\nseed 1\nat 1s inject 1 pizza');
+  await expect(status(page)).toContainText('know');
+  await page.keyboard.press('s');
+  await page.keyboard.press('Home');
+  await expect(status(page)).toContainText(words.status.up(100, 100));
+  await page.keyboard.press('k');
+  await expect(status(page)).toContainText(words.status.up(99, 100));
+  await page.getByRole('button', { name: patternOf(words.timeline.compare(ANY)) }).click({ delay: 120 });
+  await expect(right(page)).toHaveText(words.compare.otherFuture);
+  await expect(status(page)).toContainText(/the other branch: \d+ of 100 know/);
+});
+
+test('the protocol, the size and the topology can differ', async ({ page }) => {
+  await openRun(page, 'protocol rumor\nnodes 9\nseed 1\nset fanout 2\nat 0s inject 1 pizza');
+  const dialog = page.getByRole('dialog', { name: words.compare.title });
+  const compare = async (setting, choose) => {
+    await page.keyboard.press('v');
+    await dialog.getByLabel('Setting').selectOption(setting);
+    await choose(dialog.getByLabel(words.compare.right));
+    await press(page, words.compare.both);
+  };
+  await compare('protocol', (field) => field.selectOption('central'));
+  await expect(right(page)).toContainText('Central');
+  await page.keyboard.press('v');
+  await compare('topology', (field) => field.selectOption('line'));
+  await expect(right(page)).toHaveText('line');
+  await expect(page.locator('.versus.left')).toHaveText('mesh');
+  await page.keyboard.press('v');
+  await compare('nodes', (field) => field.fill('4'));
+  await expect(page.locator('#twin').getByRole('button', { name: /^Node \d/ })).toHaveCount(4);
+  await page.getByRole('button', { name: /^Node 9,/ }).click();
+  await expectCaption(page, patternOf(words.compare.leftOnly(ANY)));
+});

@@ -1,0 +1,64 @@
+// Back returns to all that was on screen before a detour.
+import words from '../../../www/words/en.js';
+import { dropFile, expect, openRun, press, status, test } from './fixtures.js';
+import { lessonOf } from './lesson.js';
+
+const node = (page, number) => page.getByRole('button', { name: new RegExp(`^Node ${number},`) });
+
+test('Back returns to what was done in a lesson after another one was opened', async ({ page }) => {
+  await page.goto('index.html#lesson=four-nodes&step=1');
+  await expect(page.locator('.lesson[data-step="four-nodes/1"]')).toBeVisible();
+  await node(page, 3).click();
+  await expect(page.getByText(words.lesson.strayed)).toBeVisible();
+  await page.keyboard.press('m');
+  await page.locator('#course li').getByText(lessonOf('whispers').words.name).click();
+  await expect(page).toHaveURL(/lesson=whispers/);
+  await page.goBack();
+  await expect(page).toHaveURL(/lesson=four-nodes/);
+  await expect(page.getByText(words.lesson.strayed)).toBeVisible();
+  await expect(node(page, 3)).toHaveText(/down/);
+});
+
+test('Back and a reload return to both runs of a comparison', async ({ page }) => {
+  const right = page.locator('.versus.right');
+  await openRun(page, 'protocol rumor\nnodes 9\nseed 1\nat 0s inject 1 pizza');
+  await page.keyboard.press('v');
+  await page.getByRole('dialog').getByLabel(words.compare.right).fill('5');
+  await press(page, words.compare.both);
+  await expect(right).toHaveText('fanout 5');
+  await node(page, 3).first().click();
+  const expectComparison = async () => {
+    await expect(right).toBeVisible();
+    await expect(right).toHaveText('fanout 5');
+    await expect(node(page, 3)).toHaveText([/down/, /down/]);
+  };
+  await expectComparison();
+  await dropFile(page, 'other.txt', 'gossip 4\nnodes 50\nseed 9\n');
+  await expect(status(page)).toContainText('of 50 ');
+  await page.goBack();
+  await expectComparison();
+  await page.reload();
+  await expectComparison();
+
+  // A click before the right side is back acts on both sides.
+  await page.addInitScript(() => {
+    const { postMessage } = Worker.prototype;
+    const { promise, resolve } = Promise.withResolvers();
+    let first;
+    window.releaseSecondEngine = resolve;
+    Worker.prototype.postMessage = function (...message) {
+      first ??= this;
+      if (this === first) postMessage.apply(this, message);
+      else promise.then(() => postMessage.apply(this, message));
+    };
+  });
+  await page.reload();
+  await expect(node(page, 3)).toHaveText([/down/]);
+  await node(page, 2).click();
+  await expect(node(page, 2)).toHaveText([/down/]);
+  await page.evaluate(() => window.releaseSecondEngine());
+  await expect(node(page, 2)).toHaveText([/down/, /down/]);
+  await page.keyboard.press('v');
+  await expect(right).toBeHidden();
+  await expect(node(page, 3)).not.toHaveText(/down/);
+});

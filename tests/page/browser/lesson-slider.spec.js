@@ -1,0 +1,36 @@
+import { valueText } from '../../../www/lessons/variation.js';
+import { expect, expectAccessible, test } from './fixtures.js';
+import { lessonOf, settled, stepOf } from './lesson.js';
+
+const { slider: declared } = lessonOf('tombstones');
+const last = stepOf('tombstones', 'last');
+const { values, initial } = declared;
+
+test('the slider reruns the lesson by keyboard and pointer, and leaves the remote free', async ({ page }) => {
+  await page.goto(`index.html${last.hash}`);
+  const slider = page.locator('#lesson-slider');
+  const result = page.locator('.lesson-result');
+  await expect(slider).toHaveAttribute('aria-valuetext', valueText(initial));
+  await slider.press('ArrowLeft');
+  await expect(result).toContainText(valueText(values[values.indexOf(initial) - 1]));
+  await expect(slider).toBeFocused();
+  await slider.click({ position: { x: 2, y: 10 } });
+  await expect(result).toContainText(valueText(values[0]));
+  await expect(page.getByRole('heading', { level: 1 })).toHaveText(last.caption);
+  await expectAccessible(page);
+  await slider.press('ArrowUp');
+  await settled(page, `tombstones/${last.place}`);
+});
+
+test('the address follows the slider, and a value or a step that is gone still opens the lesson', async ({ page }) => {
+  await page.goto('index.html#lesson=tombstones&step=99&value=gone');
+  const slider = page.locator('#lesson-slider');
+  await expect(slider).toHaveAttribute('aria-valuetext', valueText(initial));
+  await slider.press('Home');
+  await expect.poll(() => new URL(page.url()).hash).toBe(`${last.hash}&value=${values[0]}`);
+  await expect(page.locator('.lesson-result')).toContainText(valueText(values[0]));
+  const result = await page.locator('.lesson-result').textContent();
+  await page.reload();
+  await expect(slider).toHaveAttribute('aria-valuetext', valueText(values[0]));
+  await expect(page.locator('.lesson-result')).toHaveText(result);
+});

@@ -1,0 +1,85 @@
+// A later Back or link wins over whatever was still waiting for a worker.
+import { words } from '../../../www/words/words.js';
+import { expect, openRun, status, test } from './fixtures.js';
+import { settled, stepOf } from './lesson.js';
+import { variant } from './sampling.js';
+import { holdRequests, releaseRequests, untilHeld } from './workers.js';
+
+const plus = (page, name) => page.locator(`#what-if-${name} + button`).click();
+const action = (page, name) => page.getByRole('button', { name: words.actions[name][0], exact: true }).click();
+
+/** Opens 4 nodes, and goes on to 10 in What if. */
+async function openTwoRuns(page) {
+  await openRun(page, 'protocol rumor\nnodes 4\nset interval 10s\nat 0s inject 1');
+  await page.keyboard.press(',');
+  await plus(page, 'nodes');
+  await expect(status(page)).toContainText('of 10 ');
+}
+
+/** Releases a request. A kill takes its turn after the action that made it, so that action has ended by then. */
+async function answer(page, request) {
+  await releaseRequests(page, [request]);
+  await page.evaluate(() => document.activeElement.blur());
+  await page.keyboard.press('k');
+  await expect(status(page)).toContainText(words.status.down(1));
+}
+
+/** The request that is held back, and what the user does to make it. */
+const PENDING = {
+  'two changes in What if': [
+    'prepareChange',
+    async (page) => {
+      await plus(page, 'fanout');
+      await plus(page, 'fanout');
+    },
+  ],
+  'All values': ['sweepable', (page) => action(page, 'allValues')],
+  'Side by side': ['create', (page) => action(page, 'sideBySide')],
+  'a size from the title': [
+    'check',
+    async (page) => {
+      await page.locator('#title button').click();
+      await page.getByRole('button', { name: '50', exact: true }).click();
+    },
+  ],
+  'New run': ['check', (page) => action(page, 'newRun')],
+  'a link in the Topology tab': [
+    'parse',
+    async (page) => {
+      const handle = (node) => page.getByRole('button', { name: new RegExp(`^Link node ${node}:`) });
+      await action(page, 'whatIf');
+      await page.keyboard.press('s');
+      await page.getByRole('tab', { name: 'Topology', exact: true }).click();
+      await handle(2).dragTo(handle(3));
+    },
+  ],
+};
+
+for (const [index, [name, [request, act]]] of Object.entries(PENDING).entries()) {
+  test(`Back wins over ${name}`, variant(index % 3 === 0), async ({ page }) => {
+    await openTwoRuns(page);
+    await action(page, 'revealResults');
+    await expect(page.locator('.before .dot').first()).toBeVisible();
+    await page.evaluate(holdRequests, [request]);
+    await act(page);
+    await untilHeld(page, request);
+    await page.goBack();
+    await answer(page, request);
+    await expect(status(page)).toContainText('of 4 ');
+    await expect(page.locator('#what-if-fanout')).toHaveValue('1');
+    await expect(page.locator('dialog[open], html[data-compare]')).toHaveCount(0);
+  });
+}
+
+test('a lesson link wins over a change in What if @exhaustive', async ({ page }) => {
+  const step = stepOf('four-nodes', 'first');
+  await openTwoRuns(page);
+  await page.evaluate(holdRequests, ['prepareChange']);
+  await plus(page, 'fanout');
+  await untilHeld(page, 'prepareChange');
+  await page.evaluate((hash) => location.assign(hash), step.hash);
+  await settled(page, step.key);
+  await answer(page, 'prepareChange');
+  await expect(status(page)).toContainText('of 4 ');
+  await expect(page.locator('#what-if')).toBeHidden();
+});

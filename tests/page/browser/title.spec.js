@@ -1,0 +1,122 @@
+// The title names the system and its size, and its menu changes both.
+import { words } from '../../../www/words/words.js';
+import { speedUpClock } from './clock.js';
+import { expect, expectAccessible, newProfile, openRun, status, test } from './fixtures.js';
+import { settled, stepOf } from './lesson.js';
+import { sample } from './sampling.js';
+
+const title = (page) => page.locator('#title');
+const opener = (page) => title(page).getByRole('button');
+const menu = (page) => page.getByRole('dialog', { name: words.actions.title[0] });
+const option = (page, name) => menu(page).getByRole('button', { name: new RegExp(`^${name}( ✓)?$`) });
+
+async function choose(page, name) {
+  await opener(page).click();
+  await option(page, name).click();
+}
+
+test('each choice starts a run, and is one step in the history', async ({ page }) => {
+  await page.goto('index.html');
+  await expect(opener(page)).toHaveText('Rumor mongering · 4 nodes');
+  await choose(page, 'Redis Cluster');
+  await expect(opener(page)).toHaveText('Redis Cluster · 6 nodes');
+  await choose(page, '12');
+  await expect(status(page)).toContainText('of 12 ');
+  await choose(page, '12');
+  await expect(menu(page)).toBeHidden();
+  for (const text of ['Redis Cluster · 6 nodes', 'Rumor mongering · 4 nodes']) {
+    await page.goBack();
+    await expect(opener(page)).toHaveText(text);
+  }
+});
+
+test('two clicks show the doubling, the next size recalls it, and latency still matters', async ({ page }) => {
+  await speedUpClock(page);
+  await page.goto('index.html');
+  await choose(page, '50');
+  await expect(page.getByRole('button', { name: 'Round 2: 4 nodes' })).toBeVisible();
+  await expect(status(page)).toContainText('50 of 50 say pizza');
+  const last = await page.getByRole('button', { name: /: 50 nodes$/ }).getAttribute('aria-label');
+  await choose(page, '1,000');
+  await expect(page.getByText(`Previous run: 50 nodes took ${/\d+/.exec(last)} rounds`)).toBeVisible();
+  await choose(page, '50');
+  await expect(opener(page)).toContainText('50 nodes');
+  await page.keyboard.press(',');
+  const latency = page.getByLabel('Latency', { exact: true }).filter({ visible: true });
+  await latency.fill('3s');
+  await latency.press('Enter');
+  await expect(page.getByText(words.whatIf.usesTimers)).toBeVisible();
+  await expect(page.locator('#sentence')).toContainText('the spread takes longer');
+  await expect(page.getByRole('list', { name: words.how.steps })).toContainText('Round 0: 1 node');
+});
+
+test('by keyboard, a size over the limit is refused with the limit, and dismissing kills no node', async ({ page }) => {
+  await openRun(page, 'protocol redis\nnodes 6');
+  await page.keyboard.press(';');
+  await expect(option(page, 'Redis Cluster')).toBeFocused();
+  await expectAccessible(page);
+  await menu(page).getByRole('textbox').fill('3,000');
+  await page.keyboard.press('Enter');
+  await expect(menu(page)).toContainText('up to 2000 nodes, not 3000');
+  await menu(page).getByRole('textbox').fill('9');
+  await page.keyboard.press('Enter');
+  await expect(opener(page)).toHaveText('Redis Cluster · 9 nodes');
+
+  await opener(page).click();
+  await expect(menu(page)).toBeVisible();
+  const { x, y, height } = await page.getByRole('button', { name: /^Node 6,/ }).boundingBox();
+  await page.mouse.click(x + 20, y + height - 20);
+  await expect(menu(page)).toBeHidden();
+  await page.keyboard.press('k');
+  await expect(status(page)).toContainText(words.status.up(8, 9));
+});
+
+test('the title stays in Present, where a remote reaches it through What if', async ({ page }) => {
+  await openRun(page, 'protocol swim\nnodes 6');
+  for (const key of ['p', 'F5']) await page.keyboard.press(key);
+  await expect(title(page)).toHaveCSS('opacity', '1');
+  await expect(async () => {
+    await page.keyboard.press('PageUp');
+    expect(await opener(page).evaluate((element) => getComputedStyle(element).outline)).toMatch(/solid 4px/);
+  }).toPass({ intervals: [0] });
+  await page.keyboard.press('PageDown');
+  await expect(option(page, 'SWIM')).toBeFocused();
+  for (const key of ['PageUp', 'PageDown']) await page.keyboard.press(key);
+  await expect(opener(page)).toHaveText('Serf · 6 nodes');
+});
+
+test('a phone shows the whole menu', async ({ browser, baseURL }) => {
+  const page = await newProfile(browser, { baseURL, hasTouch: true, viewport: { width: 390, height: 844 } });
+  await openRun(page, 'nodes 4');
+  await opener(page).tap();
+  await expect(menu(page).getByText(words.title.note)).toBeInViewport({ ratio: 1 });
+  await option(page, 'Riak').tap();
+  await expect(opener(page)).toHaveText('Riak · 8 nodes');
+});
+
+test('a link can fix the size or the system, and a lesson or an embed offers no choice @sampled', async ({ page }) => {
+  await openRun(page, 'nodes 5', '?lock=nodes');
+  await opener(page).click();
+  await expect(menu(page).getByRole('group', { name: words.title.nodes })).toHaveCount(0);
+  await option(page, 'Dynamo').click();
+  await expect(opener(page)).toHaveText('Dynamo · 5 nodes');
+
+  await openRun(page, 'nodes 5', '?lock=protocol');
+  await opener(page).click();
+  await expect(menu(page).getByRole('group')).toHaveCount(1);
+
+  for (const query of sample(3, ['?lock=all', '?only=inject,kill', '?hide=settings', '?embed', '?hide=title'])) {
+    await openRun(page, 'nodes 5', query);
+    await page.keyboard.press(';');
+    await expect(title(page)).toHaveText('Rumor mongering · 5 nodes');
+    await expect(title(page).locator('p')).toBeVisible({ visible: !/embed|title/.test(query) });
+    await expect(menu(page)).toHaveCount(0);
+  }
+
+  const step = stepOf('four-nodes', 'first');
+  await page.goto(`index.html${step.hash}`);
+  await settled(page, step.key);
+  await expect(title(page)).toBeEmpty();
+  await page.keyboard.press('k');
+  await expect(title(page).locator('p')).toHaveText('Rumor mongering · 4 nodes');
+});

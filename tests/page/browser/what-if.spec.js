@@ -1,0 +1,275 @@
+// A lecturer follows the class's questions, and comes back.
+import { words } from '../../../www/words/words.js';
+import { speedUpClock } from './clock.js';
+import { expect, expectAccessible, linkTo, newProfile, openRun, press, status, test } from './fixtures.js';
+import { lessonOf, settled, stepOf } from './lesson.js';
+import { sample } from './sampling.js';
+import { ANY, patternOf } from './text.js';
+import { pendingRequests, trackRequests } from './workers.js';
+
+const [WHAT_IF] = words.actions.whatIf;
+const caption = (page) => page.getByRole('heading', { level: 1 });
+const button = (page, name) => page.getByRole('button', { name, exact: true });
+const row = (page) => page.getByRole('region', { name: WHAT_IF });
+const panel = (page) => page.getByRole('region', { name: words.whatIf.results });
+const dots = (page) => panel(page).locator('.measure:first-child .dot');
+const field = (page, name) => page.locator(`#what-if-${name}`);
+const plus = (page, name) => page.locator(`#what-if-${name} + button`).click();
+const RUMOR = 'nodes 8\nat 0s inject 1 pizza';
+
+async function expectResult(page, setting, previous) {
+  await expect(caption(page)).toHaveText(patternOf(words.whatIf.result(setting, [ANY], [])));
+  await expect(panel(page).locator('.before .label').first()).toHaveText(previous);
+}
+
+/** Presses the remote's back key until a control has its outline. */
+const selectByRemote = (page, control) =>
+  expect(async () => {
+    await page.keyboard.press('PageUp');
+    expect(await control.evaluate((element) => getComputedStyle(element).outline)).toMatch(/solid 4px/);
+  }).toPass({ intervals: [0] });
+
+test('a talk in Present: the opening, four questions, a lesson, a detour, and back @disk-only @exhaustive', async ({
+  page,
+}) => {
+  test.slow();
+  await speedUpClock(page);
+  await page.goto('index.html?present');
+  await expect(button(page, 'Inject')).toBeVisible();
+  await expect(button(page, WHAT_IF)).toHaveCount(0);
+  const story = words.story;
+  const prompts = [
+    story.nothingYet(),
+    story.killIt(4, 'pizza', 3),
+    story.changeIt([3]),
+    story.restartIt(3),
+    story.saysTheOld([3], 'pizza'),
+  ];
+  for (const prompt of prompts) {
+    await expect(caption(page)).toHaveText(prompt);
+    await page.keyboard.press('PageDown');
+  }
+  await expect(page.locator('#onward')).toBeVisible();
+  await press(page, WHAT_IF);
+
+  // Typing is one change, however slow the machine is. The test below gets there by two clicks.
+  for (const [name, value, setting, previous] of [
+    ['nodes', '20', '20 nodes', '4 nodes'],
+    ['fanout', '3', 'fanout 3', 'fanout 1'],
+    ['loss', '30', 'packet loss 30%', '0%'],
+  ]) {
+    await field(page, name).click();
+    await page.keyboard.type(`${value}\n`);
+    await expectResult(page, setting, previous);
+  }
+  await row(page).getByRole('radio', { name: 'pull', exact: true }).click();
+  await expectResult(page, 'mode pull', 'mode push');
+  await expect(status(page)).toContainText('of 20 ');
+
+  await page.keyboard.press('m');
+  await page
+    .getByRole('button', { name: lessonOf('four-nodes').words.name })
+    .last()
+    .click();
+  const first = stepOf('four-nodes', 'first');
+  await settled(page, first.key);
+  await expect(row(page)).toBeHidden();
+  await press(page, WHAT_IF);
+  await plus(page, 'nodes');
+  await expect(status(page)).toContainText('of 10 ');
+  await page.keyboard.press('PageDown');
+  await settled(page, first.key);
+  await expect(caption(page)).toHaveText(first.caption);
+  await expect(status(page)).toContainText('of 4 ');
+
+  await page.keyboard.press('k');
+  await press(page, words.lesson.leave);
+  await expect(status(page)).toContainText('of 20 ');
+  await expect(field(page, 'loss')).toHaveValue('30%');
+  await expect(page.locator('html')).toHaveAttribute('data-presenter');
+});
+
+test('two taps reach 20 nodes, fanout 3 and 30% loss on a phone', async ({ browser, baseURL }) => {
+  const page = await newProfile(browser, { baseURL, hasTouch: true, viewport: { width: 390, height: 844 } });
+  await openRun(page, 'nodes 4\nat 0s inject 1 pizza');
+  await button(page, WHAT_IF).tap();
+  for (const [name, value] of Object.entries({ nodes: '20', fanout: '3', loss: '30%' })) {
+    await page.locator(`#what-if-${name} + button`).tap();
+    await page.locator(`#what-if-${name} + button`).tap();
+    await expect(field(page, name)).toHaveValue(value);
+  }
+  await expect(caption(page)).toContainText('packet loss 30%');
+  await expect(status(page)).toContainText('of 20 ');
+  await expect(row(page)).toBeInViewport({ ratio: 1 });
+  await expect(panel(page)).toBeInViewport({ ratio: 1 });
+  const [stage, results] = [await page.locator('#stage').boundingBox(), await panel(page).boundingBox()];
+  expect(stage.y + stage.height).toBeLessThanOrEqual(results.y + 1);
+  await page.close();
+});
+
+test('a remote opens the row, changes a setting, undoes it and closes the row', async ({ page }) => {
+  await openRun(page, RUMOR);
+  const keys = async (...names) => {
+    for (const name of names) await page.keyboard.press(name);
+  };
+  await keys('p', 'F5');
+  await expect(row(page)).toBeVisible();
+  await selectByRemote(page, field(page, 'nodes'));
+  await keys('PageDown');
+  await expect(status(page)).toContainText('of 10 ');
+  await expect(button(page, words.actions.undoChange[0])).toBeEnabled();
+  await selectByRemote(page, button(page, words.actions.undoChange[0]));
+  await keys('PageDown');
+  await expect(status(page)).toContainText('of 8 ');
+  await selectByRemote(page, button(page, WHAT_IF));
+  await keys('PageDown');
+  await expect(row(page)).toBeHidden();
+});
+
+test('a skipped command is named, a refused value leaves the run alone, and Undo restores it', async ({ page }) => {
+  await openRun(page, `${RUMOR}\nat 0s kill 7`);
+  await page.keyboard.press(',');
+  await field(page, 'fanout').fill('99');
+  await page.keyboard.press('Enter');
+  await expect(row(page)).toContainText('“99”');
+  await expect(status(page)).toContainText(words.status.down(1));
+  await field(page, 'nodes').fill('5');
+  await page.keyboard.press('Enter');
+  await expect(row(page)).toContainText(words.whatIf.skipped(['kill 7'], 0));
+  await expect(field(page, 'fanout')).toHaveValue('1');
+  await expectAccessible(page);
+  await press(page, words.actions.undoChange[0]);
+  await expect(status(page)).toContainText('of 8 ');
+  await expect(status(page)).toContainText(words.status.down(1));
+});
+
+test('by keyboard: the offered fault, a prediction, the results, Side by side and All values', async ({ page }) => {
+  const { actions, whatIf: say } = words;
+  const tabTo = (control) =>
+    expect(async () => {
+      await page.keyboard.press('Tab');
+      await expect(control).toBeFocused({ timeout: 1 });
+    }).toPass({ intervals: [0] });
+  const pressByKeyboard = async (name) => {
+    await expect(button(page, name)).toBeVisible();
+    await tabTo(button(page, name));
+    await page.keyboard.press('Enter');
+  };
+  await openRun(page, 'protocol heartbeat\nnodes 4\nset timeout 60s');
+  await page.keyboard.press(',');
+  await tabTo(field(page, 'timeout'));
+  await page.keyboard.press('ArrowDown');
+  await expect(button(page, actions.undoChange[0])).toBeEnabled();
+  const offer = say.schedules['pause-crash']({ pause: '53\u00a0s' });
+  await pressByKeyboard(offer);
+  await expect(caption(page)).toHaveText(`${offer}.`);
+  await expect(button(page, actions.revealResults[0])).toBeVisible();
+  await expect(dots(page)).toHaveCount(0);
+
+  await pressByKeyboard(actions.revealResults[0]);
+  const sooner = say.result(
+    'timeout 25 s',
+    [say.measures['detection-time'].less],
+    [say.measures['believed-dead'].more],
+  );
+  await expect(caption(page)).toHaveText(sooner);
+  await expect(dots(page)).toHaveCount(40);
+  await expect(panel(page).getByRole('heading').first()).toHaveText(say.measures['detection-time'].label);
+  await expect(panel(page)).toContainText(say.medianOf(20));
+  await expectAccessible(page);
+
+  await pressByKeyboard(actions.allValues[0]);
+  const lab = page.getByRole('dialog', { name: words.lab.title });
+  await expect(lab.getByRole('status')).toContainText(patternOf(words.lab.finished(ANY, ANY, 0)));
+  await expect(lab.getByRole('table', { name: say.measures['detection-time'].label })).toContainText('60s');
+  await expect(lab.getByLabel(words.lab.commands[0])).toHaveValue(/thaw \d.*kill \d$/s);
+  await page.keyboard.press('Escape');
+
+  await pressByKeyboard(actions.sideBySide[0]);
+  await expect(page.locator('.versus.right')).toContainText('60');
+  await expect(panel(page)).toBeHidden();
+  await press(page, words.notice.close);
+  await expect(dots(page)).toHaveCount(40);
+});
+
+test('closing the row cancels the runs', async ({ page }) => {
+  await page.addInitScript(trackRequests);
+  await openRun(page, 'protocol swim\nnodes 200\nat 0s kill 3');
+  await page.keyboard.press(',');
+  await expect.poll(() => pendingRequests(page, 'measure'), { intervals: [20] }).toBeGreaterThan(0);
+  await page.keyboard.press('Escape');
+  await expect(row(page)).toBeHidden();
+  const started = await page.evaluate(() => window.requestCount('measure'));
+  await expect.poll(() => pendingRequests(page, 'measure')).toBe(0);
+  expect(await page.evaluate(() => window.requestCount('measure'))).toBe(started);
+});
+
+test('a link can lock a setting, or leave What if out @sampled', async ({ page }) => {
+  await openRun(page, RUMOR, '?lock=fanout,mode&present');
+  await page.keyboard.press('s');
+  await expect(field(page, 'fanout')).toBeDisabled();
+  await expect(row(page).getByRole('radio').first()).toBeDisabled();
+  await expect(field(page, 'loss')).toBeEnabled();
+  for (const query of sample(3, ['?lock=all', '?only=inject,kill', '?hide=settings'], 1)) {
+    await openRun(page, RUMOR, query);
+    await page.keyboard.press(',');
+    await page.keyboard.press('k');
+    await expect(status(page)).toContainText(words.status.down(1));
+    await expect(button(page, WHAT_IF)).toHaveCount(0);
+    await expect(row(page)).toBeHidden();
+  }
+});
+
+test('a run that hides the cost offers the fault that shows it, and Undo returns to that run', async ({ page }) => {
+  const say = words.whatIf;
+  const offer = say.schedules['loss-crash']({ loss: '30%' });
+  await openRun(page, 'protocol swim\nnodes 6\nat 1s kill 3');
+  await page.keyboard.press(',');
+  await row(page).getByRole('group', { name: 'Suspicion' }).getByLabel(say.off).click();
+  await expect(button(page, words.actions.undoChange[0])).toBeEnabled();
+  await press(page, words.actions.revealResults[0]);
+  await expect(caption(page)).toContainText(say.cannotShow.cost);
+  await press(page, say.newRun(offer));
+  await expect(caption(page)).toHaveText(`${offer}.`);
+  await expect(field(page, 'loss')).toHaveValue('30%');
+  await press(page, words.actions.revealResults[0]);
+  await expect(caption(page)).toContainText(say.measures['false-alarms'].more);
+  await expect(button(page, say.newRun(offer))).toHaveCount(0);
+  await press(page, words.actions.undoChange[0]);
+  await expect(caption(page)).toContainText(say.cannotShow.cost);
+});
+
+/** Returns the pairs of texts in the panel that lie over one another. Runs in the page. */
+function overprinted() {
+  const texts = [
+    ...document.querySelectorAll('#what-if-panel :is(h2, .difference, .label, .value, .reason, .axis span)'),
+  ];
+  const boxes = texts.map((text) => {
+    const range = document.createRange();
+    range.selectNodeContents(text);
+    return { text: text.textContent, box: range.getBoundingClientRect() };
+  });
+  // A line's box is a little higher than its letters.
+  const overlap = (a, b) =>
+    Math.min(a.right, b.right) > Math.max(a.left, b.left) && Math.min(a.bottom, b.bottom) - Math.max(a.top, b.top) > 4;
+  return boxes.flatMap((a, i) =>
+    boxes.slice(0, i).flatMap((b) => (overlap(a.box, b.box) ? `${a.text} / ${b.text}` : [])),
+  );
+}
+
+test('on a phone, long labels stay apart, and the changed setting comes into view @exhaustive', async ({
+  browser,
+  baseURL,
+}) => {
+  const page = await newProfile(browser, { baseURL, hasTouch: true, viewport: { width: 390, height: 844 } });
+  await page.goto(linkTo('gossip 5\nprotocol heartbeat\nnodes 4\nat 1s kill 3\n', '?lang=de'));
+  await page.locator('#deck [data-action=whatIf]').tap();
+  await field(page, 'protocol').selectOption('heartbeats');
+  await expect(page.locator('#what-if .changed')).toBeVisible();
+  await page.locator('[data-action=revealResults]').tap();
+  await expect(page.locator('.before .value').first()).not.toBeEmpty();
+  expect(await page.evaluate(overprinted)).toEqual([]);
+
+  await field(page, 'timeout').evaluate((input) => input.nextElementSibling.click());
+  await expect(field(page, 'timeout')).toBeInViewport({ ratio: 0.99 });
+});

@@ -1,0 +1,58 @@
+// Free play with its questions and its pacing, on a clock that the test drives.
+
+import { isSettled } from '../../../www/engine/questions.js';
+import hurry from '../../../www/overlays/hurry/index.js';
+import { glue } from '../views/render.js';
+import { Page, settle, startEngine } from './page.js';
+
+const NEEDS = { endings: true, tables: [], eyes: 0, about: 0, attached: null, narrates: true };
+const MAX_WATCHED_MS = 90_000;
+
+export class FreePlay extends Page {
+  session = {
+    hasDefaultSpeed: true,
+    isIn: (activity) => activity === 'free',
+    addPacer: (pacer) => Object.assign(this.playback, { pacer }),
+  };
+  #hurry = hurry(this);
+
+  /** Opens a scenario or a setup, playing. */
+  static async start(setup) {
+    const page = new FreePlay(await startEngine());
+    await page.open(typeof setup === 'string' ? glue.parse_scenario(`gossip 6; ${setup}`) : setup);
+    Object.assign(page.view, { asks: true, countsAside: true });
+    page.playback.playing = true;
+    await page.run.heed(NEEDS);
+    return page;
+  }
+
+  get question() {
+    return this.run.shown.questions.questions[0];
+  }
+
+  get summary() {
+    return this.run.shown.summaries[this.question?.id];
+  }
+
+  async tick(ms) {
+    this.run.tick(ms);
+    this.beside?.run.chase(this.run.clock);
+    for (const page of [this, this.beside]) page?.run.heed(page.stage.scene ? page.stage.needs : NEEDS);
+    await settle();
+    this.#hurry.paint();
+  }
+
+  /** Gives a command, and plays until the usual speed has returned. Returns what each frame showed. */
+  async watch(command, frameMs = 100) {
+    const { run, view } = this;
+    for (const page of [this, this.beside]) await page?.run.command(command);
+    const frames = [];
+    do {
+      await this.tick(frameMs);
+      const { question, summary } = this;
+      const state = { isSettled: !question || isSettled(question), isOverdue: view.isOverdue, question, summary };
+      frames.push({ ms: (frames.length + 1) * frameMs, now: run.shown.now, tempo: run.tempo, ...state });
+    } while ((run.isPaced || frames.length < 3) && frames.at(-1).ms < MAX_WATCHED_MS);
+    return frames;
+  }
+}

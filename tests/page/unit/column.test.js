@@ -1,0 +1,116 @@
+// What stands beside the cluster in free play: the bars, the legend, and the button that helps.
+import '../views/document.js';
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { questionScene } from '../../../www/captions/question.js';
+import { barsOf, barText, errorBarsOf } from '../../../www/overlays/events/bars.js';
+import { colorCounts } from '../../../www/overlays/events/color-legend.js';
+import { PreviousSize } from '../../../www/overlays/events/previous-size.js';
+import { keysStory } from '../../../www/overlays/keys/story.js';
+import { OPENING, resized } from '../../../www/session/opening.js';
+import { topologyView } from '../../../www/views/topology/index.js';
+import { statusSentence } from '../../../www/words/words.js';
+import { play } from '../views/render.js';
+import { STAGES, stageOf } from '../views/stage.js';
+
+function screenAt(scenario, seconds, size = STAGES.lesson, settings = { countsAside: true }) {
+  const { engine, run: played } = play(`protocol ${scenario}`, seconds);
+  const { scene, texts } = stageOf(engine, size, { asks: true, ...settings })();
+  const run = Object.assign(scene.run, { acts: played.acts });
+  const app = {
+    run,
+    view: scene.view,
+    protocol: run.protocol,
+    knob: () => '',
+    journal: { lines: engine.log(0, 8192) },
+  };
+  return { engine, scene, app, texts: texts.map(({ text }) => text) };
+}
+
+test('an action is a mark on the bar of its round, even among idle rounds', () => {
+  const commands = 'at 0s inject 1; at 0.5s isolate 1; at 20.5s kill 3; at 40.5s heal';
+  const { frame, question, run } = screenAt(`rumor; nodes 6; set clock rounds; ${commands}`, 30).scene;
+  const bars = barsOf(frame.summaries[question.id], frame.now, run.acts).map(barText);
+  assert.deepEqual(bars, ['Round 0: 1 node', 'Round 1: 1 node (partition)', 'Round 21: 1 node (kill)']);
+});
+
+test('the status line and “round received” count the rounds of the bars', () => {
+  const { scene } = screenAt('swim; nodes 24; at 7.1s inject 1', 9, STAGES.lesson, { color: 'heard' });
+  const { frame, question, coloring } = scene;
+  // memberlist gossips every 200 ms, and probes every second.
+  assert.match(statusSentence(frame), /^round 10:/);
+  const received = Array.from(frame.state, (_, i) => Number(/\d+/.exec(coloring.word(frame, i))[0]));
+  const bars = barsOf(frame.summaries[question.id], frame.now);
+  assert.ok(bars.length > 2);
+  for (const { round, yes } of bars) assert.equal(received.filter((one) => one <= round).length, yes);
+});
+
+test('push-sum’s bars stop at the moment on screen', () => {
+  const bars = errorBarsOf({ round: 10, errors: [250, 2.5, 0.25] }, { start: 100 }, 115).map(barText);
+  assert.deepEqual(bars, ['Round 0: largest error 250', 'Round 1: largest error 2.5']);
+});
+
+test('the previous result is recalled only after a change of size alone', () => {
+  const recalled = (next, rounds) => {
+    const [memory, first] = [new PreviousSize(), resized(OPENING, 50)];
+    memory.update(first, rounds);
+    memory.update(first, undefined);
+    memory.update(next, undefined);
+    return memory.result;
+  };
+  const larger = resized(OPENING, 1000);
+  assert.deepEqual(recalled(larger, 10), { nodes: 50, rounds: 10 });
+  assert.equal(recalled(larger, undefined), undefined);
+  assert.equal(recalled(resized(OPENING, 50), 10), undefined);
+  assert.equal(recalled({ ...larger, knobs: { ...larger.knobs, fanout: '2' } }, 10), undefined);
+});
+
+test('colors are named and counted where nodes carry no word', () => {
+  const legendAt = (...run) => colorCounts(screenAt(...run).scene).map(({ label, nodes }) => `${label}: ${nodes}`);
+  assert.deepEqual(legendAt('swim; nodes 50; at 1s partition 1-25 | 26-50', 15), ['noticing: 50']);
+  assert.deepEqual(legendAt('rumor; nodes 1000; at 1s inject 1 pizza', 1), ['say pizza: 1', 'not yet: 999']);
+  assert.deepEqual(legendAt('swim; nodes 6; at 1s kill 3', 2), []);
+});
+
+test('eight Consul nodes carry their words on a phone', () => {
+  const { texts } = screenAt('consul; nodes 8; at 1s kill 5', 1, STAGES.phone, { hasFooter: true });
+  assert.equal(texts.filter((text) => text === 'unaware').length, 7);
+});
+
+test('a stuck question colors the button that helps', () => {
+  for (const [scenario, button] of [
+    ['consul; nodes 6; at 1s kill 1,2', 'restart'],
+    ['redis; nodes 6; at 1s kill 1,4', 'restart'],
+    ['redis; nodes 6; at 1s kill 1,2', 'restart'],
+    ['rumor; nodes 6; at 1s inject 1; at 1s kill 1', 'restart'],
+    ['rumor; nodes 6; set stop sends; at 0s isolate 6; at 1s inject 1', 'partition'],
+    ['rumor; nodes 6; set stop sends; at 0s isolate 6; at 1s inject 1; at 50s heal', 'antiEntropy'],
+  ]) {
+    assert.equal(questionScene(screenAt(scenario, 60).app).button, button, scenario);
+  }
+});
+
+test('a redirect across a partition says that the client cannot follow it', () => {
+  const captionOf = (node) => keysStory(screenAt(`redis; nodes 6; at 1s isolate 1; at 3s get ${node}`, 3.1).app);
+  assert.match(captionOf(1), /MOVED.* cannot reach node 2/);
+  assert.match(captionOf(3), /to node 2, which has the key/);
+});
+
+test('the status line counts a Consul write only among the servers', () => {
+  assert.doesNotMatch(statusSentence(screenAt('consul; nodes 6; at 1s inject 1', 9).scene.frame), /of 6 know/);
+});
+
+test('Topology breaks the links that cross a partition', async () => {
+  const { engine, app } = screenAt('rumor; nodes 4; at 0s isolate 1', 1);
+  const client = { ask: (_, query) => engine.graph(query) };
+  const { edges } = await topologyView.load({ client, run: app.run }, {});
+  const broken = edges.filter(({ style }) => style === 'broken').map(({ from, to }) => `${from}-${to}`);
+  assert.deepEqual(broken, ['1-2', '1-3', '1-4']);
+});
+
+test('an overshoot is explained only while it lasts', () => {
+  const captionAt = (commands, seconds) => questionScene(screenAt(`push-sum; nodes 6; ${commands}`, seconds).app).text;
+  // An isolated node loses half of its weight in every round.
+  assert.match(captionAt('at 0s isolate 1; at 8s inject 1', 8), /overshoot/);
+  assert.doesNotMatch(captionAt('at 20s inject 1', 27), /overshoot/);
+});

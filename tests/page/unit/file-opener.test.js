@@ -1,0 +1,51 @@
+import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
+import { test } from 'node:test';
+import { documentAmong, kindOfFile, scenarioInSavedPage } from '../../../www/session/file-opener.js';
+import { pack } from '../../../www/session/link.js';
+
+const released = (name) => readFileSync(new URL(`../../fixtures/${name}`, import.meta.url), 'utf8');
+
+test('content decides what a file is, whatever its name', () => {
+  const kinds = {
+    'released/b83e716/program.gossip': 'scenario',
+    'released/b83e716/recorded.gossip': 'scenario',
+    'released/b83e716/my_node.py': 'program',
+    'released/2bcfa64/lesson.md': 'lesson',
+    'released/2bcfa64/challenge.yaml': 'challenge',
+  };
+  for (const [file, kind] of Object.entries(kinds)) {
+    for (const name of [file, 'saved.txt', 'saved.gossip', 'saved']) {
+      assert.equal(kindOfFile(released(file), name), kind, `${file} as ${name}`);
+    }
+  }
+});
+
+test('a saved copy of the page gives its run, or says to open it directly', async () => {
+  const page = released('../../gossip-workshop.html');
+  const copy = (hash) => page.replace('<html lang="en"', `$& data-run="${hash}"`);
+  const scenario = released('released/b83e716/swim.gossip');
+  assert.equal(await scenarioInSavedPage(copy(await pack(scenario))), scenario);
+  for (const text of [page, copy('lesson=swim&step=2')]) await assert.rejects(scenarioInSavedPage(text), /directly/);
+  for (const text of [scenario, '<!doctype html><title>Talk</title>'])
+    assert.equal(await scenarioInSavedPage(text), null);
+});
+
+test('the name decides only if the content does not', () => {
+  assert.equal(kindOfFile('# A comment or a title\n', 'a.md'), 'lesson');
+  assert.equal(kindOfFile('# A comment or a title\n', 'a.py'), 'program');
+  assert.equal(kindOfFile('# A comment or a title\n', 'a.txt'), undefined);
+  assert.equal(kindOfFile('# A comment\ngossip 4\n', 'a.md'), 'scenario');
+});
+
+test('among several files, the one lesson is opened, and a choice is never guessed', async () => {
+  const lesson = released('released/210a2ea/lesson.md');
+  const chosen = async (files) =>
+    (await documentAmong(Object.entries(files).map(([path, text]) => ({ path, file: new Blob([text]) }))))?.path;
+  const folder = { 'talk/README.md': '# About', 'talk/a.md': lesson, 'talk/theme.css': '', 'talk/img/a.png': '' };
+  assert.equal(await chosen(folder), 'talk/a.md');
+  assert.equal(await chosen({ 'a.png': '', 'deck.qmd': '# Deck', 'theme.css': '' }), 'deck.qmd');
+  assert.equal(await chosen({ 'a.png': '' }), undefined);
+  await assert.rejects(chosen({ ...folder, 'talk/b.md': lesson }), /talk\/a\.md, talk\/b\.md/);
+  assert.equal(await chosen({ ...folder, 'talk/b.md': lesson, 'b.md': lesson }), 'b.md');
+});

@@ -1,0 +1,155 @@
+// Nobody waits, and nobody misses it: playback spends its time on steps, causes and rounds.
+import '../views/document.js';
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { primaries } from '../../../www/actions/cluster.js';
+import { OPENING, resized } from '../../../www/session/opening.js';
+import { lingering } from '../../../www/stage/flights.js';
+import { FreePlay } from '../frames/free-play.js';
+
+const LIMIT_MS = 25_000;
+const INJECT = ['inject 1'];
+const REQUESTS = ['put 1', 'get 2'];
+/** With a kill, a restart, a partition and a heal each, these are 58 pairs of system and action. */
+const MAIN_ACTIONS = {
+  rumor: INJECT,
+  'anti-entropy': INJECT,
+  'push-sum': INJECT,
+  heartbeats: INJECT,
+  swim: INJECT,
+  serf: INJECT,
+  consul: INJECT,
+  redis: ['get 1'],
+  cassandra: REQUESTS,
+  dynamo: REQUESTS,
+  riak: REQUESTS,
+};
+
+async function start(protocol, nodes = 6) {
+  const setup = protocol === 'rumor' ? resized(OPENING, nodes) : `protocol ${protocol}; nodes ${nodes}; seed 1`;
+  const page = await FreePlay.start(setup);
+  await page.run.seek(1e6);
+  return page;
+}
+
+/** Returns for how long some frames were on screen. */
+const msOf = (frames, isCounted) => frames.filter(isCounted).length * frames[0].ms;
+
+/** Returns how long it took until the question was settled for good. */
+const answerMs = (frames) => frames[frames.findLastIndex(({ isSettled }) => !isSettled) + 1]?.ms ?? Infinity;
+
+function assertStepsHeld(frames, where) {
+  const { steps, round } = frames.at(-1).summary?.narrative ?? { steps: [] };
+  const later = round ? [] : steps.filter(({ at }) => at > steps[0].at && at >= frames[0].now);
+  for (const { id, at } of later) assert.ok(msOf(frames, ({ now }) => now === at) >= 2000, `${where}: ${id}`);
+  if (later.length > 0) assert.ok(frames.find(({ now }) => now >= later[0].at).ms >= 2000, `${where}: the action`);
+}
+
+for (const [protocol, main] of Object.entries(MAIN_ACTIONS)) {
+  test(`every action has its outcome within 25 s, and holds each step for 2 s: ${protocol}`, async (t) => {
+    const page = await start(protocol);
+    const times = [];
+    for (const action of [...main, 'kill 3', 'restart 3', 'partition', main[0], 'heal']) {
+      const frames = await page.watch(action === 'partition' ? `isolate ${primaries(page)[0] ?? '1-3'}` : action, 200);
+      times.push(`${action}: ${answerMs(frames) / 1000} s`);
+      assert.ok(answerMs(frames) <= LIMIT_MS, times.join(', '));
+      assert.equal(frames.at(-1).tempo, 1);
+      assertStepsHeld(frames, action);
+    }
+    t.diagnostic(times.join(', '));
+  });
+}
+
+test('a request that times out is hurried too, even at two frames per second', async () => {
+  for (const protocol of ['riak', 'cassandra', 'dynamo']) {
+    const page = await start(protocol);
+    await page.run.command('isolate 1');
+    const frames = await page.watch('put 1', 500);
+    assert.equal(page.question.store.client.verdict, 'failed', protocol);
+    assert.ok(answerMs(frames) <= LIMIT_MS, `${protocol}: ${answerMs(frames)}`);
+  }
+});
+
+test('a stalled machine does not make playback give up', async () => {
+  for (const nodes of [6, 30]) {
+    const page = await start('serf', nodes);
+    await page.run.command('kill 3');
+    page.playback.leash = page.run.clock;
+    for (let i = 0; i < 120; i += 1) await page.tick(500);
+    page.playback.leash = Infinity;
+    for (let ms = 0; ms < LIMIT_MS; ms += 250) await page.tick(250);
+    assert.equal(page.question.state, 'answered');
+  }
+});
+
+test('a vote that takes a millisecond is seen in flight, and a timer is seen running', async () => {
+  const frames = await (await start('redis')).watch('kill 1', 50);
+  const { arrows, steps } = frames.at(-1).summary.narrative;
+  const votes = arrows.filter(({ role }) => role === 'counted');
+  assert.ok(votes.length > 0);
+  for (const { sent, arrives } of votes) assert.ok(msOf(frames, ({ now }) => sent < now && now < arrives) >= 300);
+  assert.ok(msOf(frames, ({ now }) => steps[0].at + 2e6 < now && now < steps[1].at) >= 1500);
+});
+
+test('at any size, a round with news lasts half a second, and a step two', async () => {
+  for (const nodes of [6, 24, 200]) {
+    for (const protocol of ['rumor', 'serf']) {
+      const frames = await (await start(protocol, nodes)).watch('inject 1', 50);
+      const { start: injectedAt, round: length, rounds } = frames.at(-1).summary;
+      for (const { round } of rounds.slice(1, -1)) {
+        const ms = msOf(frames, ({ now }) => Math.ceil((now - injectedAt) / length) === round);
+        assert.ok(ms >= 500, `${protocol}, ${nodes} nodes, round ${round}: ${ms} ms`);
+      }
+    }
+  }
+  const frames = await (await start('swim', 50)).watch('kill 3');
+  const captions = Map.groupBy(frames, ({ summary }) => summary.narrative.steps.at(-1).id);
+  assert.ok(captions.size > 3 && frames.at(-1).isSettled);
+  for (const [id, shown] of captions) assert.ok(shown.length >= 20, id);
+});
+
+test('a question that stays open says what it waits for, and the usual speed returns', async () => {
+  const frames = await (await start('swim')).watch('cut 1 > 2', 250);
+  assert.ok(frames.find(({ isOverdue }) => isOverdue).ms <= LIMIT_MS);
+  const { question, tempo } = frames.at(-1);
+  assert.deepEqual([question.waiting, tempo], ['false-alarm', 1]);
+});
+
+test('a speed that the user chose, and the tempo of What if, are neither hurried nor slowed', async () => {
+  for (const tempo of [undefined, 2]) {
+    const page = await start('swim');
+    page.session.hasDefaultSpeed = tempo !== undefined;
+    Object.assign(page.playback, { speed: 2, tempo });
+    await page.run.command('kill 3');
+    for (let i = 0; i < 60; i += 1) await page.tick(100);
+    assert.equal(page.run.clock, 1e6 + 12e6 * (tempo ?? 1));
+  }
+});
+
+test('beside another run, the steps of both are held', async () => {
+  const page = Object.assign(await start('swim'), { beside: await start('cassandra') });
+  const frames = await page.watch('kill 3', 200);
+  for (const { summary, question } of [page, page.beside]) {
+    assert.equal(question.state, 'answered');
+    assertStepsHeld([...frames, { summary }], question.command);
+  }
+});
+
+test('an arrow that has faded never comes back', async () => {
+  for (const protocol of ['swim', 'heartbeats', 'redis']) {
+    const page = await start(protocol);
+    await page.run.command('kill 3');
+    const scene = await page.draw();
+    const lastSeen = new Map();
+    for (let frame = 0; frame < 400; frame += 1) {
+      await page.tick(50);
+      const { frame: flights, clock } = page.run;
+      for (const { index } of lingering({ ...scene, flights, clock })) {
+        const name = ['from', 'to', 'kind', 'sent_at', 'arrives_at'].map((column) => flights[column][index]).join();
+        assert.equal(lastSeen.get(name) ?? frame - 1, frame - 1, `${protocol}: ${name}`);
+        lastSeen.set(name, frame);
+      }
+    }
+    assert.ok(lastSeen.size > 20);
+  }
+});

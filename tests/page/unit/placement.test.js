@@ -1,0 +1,90 @@
+// In free play, a tally, a bubble or a timer's label must be read as its own node's.
+import '../views/document.js';
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { distanceTo } from '../../../www/stage/layout/boxes.js';
+import { FreePlay } from '../frames/free-play.js';
+import { textsOf } from '../frames/page.js';
+import { play } from '../views/render.js';
+import { STAGES, stageOf } from '../views/stage.js';
+
+/** Paints a run at each step of its last question. */
+function picturesOf(scenario, size = STAGES.lesson, settings = { countsAside: true }) {
+  const { engine } = play(`seed 1; ${scenario.includes('nodes') ? '' : 'nodes 6; '}protocol ${scenario}`, 40);
+  const paint = stageOf(engine, size, { asks: true, ...settings });
+  return engine.narrative(engine.questions().questions[0].id).steps.map((step) => {
+    engine.seek(step.at);
+    return { step, ...paint() };
+  });
+}
+
+/** Returns the box of each tally, timer label and client's bubble, with the index of its node. */
+function notesIn(scene) {
+  const notes = [...textsOf(scene)].flatMap(([key, box]) => {
+    if (box && key.startsWith('timer')) return { box, index: Number(key.split(' ')[1]) };
+    return key === 'client' ? { box, index: scene.question.store.client.node - 1 } : [];
+  });
+  return [...notes, ...scene.attached.panels.map(({ placed, index }) => ({ box: placed.box, index }))];
+}
+
+test('on a phone, no note or arrowhead reaches across a wall, and the newest cause has a label', () => {
+  const scenario = 'dynamo; at 1s partition 1-3 | 4-6; at 1s kill 5; at 1.1s put 4';
+  const pictures = picturesOf(scenario, { ...STAGES.phone, height: 420 }, { hasFooter: true });
+  for (const { scene, heads } of pictures) {
+    const [[wall]] = scene.walls;
+    for (const { box } of notesIn(scene)) assert.ok(box.x + box.width / 2 < wall);
+    for (const head of heads) assert.equal(new Set(head.map(({ x }) => x < wall)).size, 1);
+  }
+  assert.equal(notesIn(pictures.at(-1).scene).length, 2);
+  assert.ok(pictures.at(-1).texts.some(({ text }) => text === 'write ack'));
+});
+
+test('a note is nearer to its own node than to any other', () => {
+  for (const scenario of [
+    'cassandra; at 5s partition 1-3 | 4-6',
+    'cassandra; at 1s put 2',
+    'consul; at 1s kill 3',
+    'redis; at 1s kill 3',
+    'swim; at 1s kill 3',
+  ]) {
+    const notes = picturesOf(scenario).flatMap(({ scene }) => notesIn(scene).map((note) => ({ ...note, scene })));
+    assert.ok(notes.length > 0, scenario);
+    for (const { box, index, scene } of notes) {
+      const distances = Array.from(scene.layout.x, (x, i) => distanceTo(box, x, scene.layout.y[i]));
+      assert.equal(distances.indexOf(Math.min(...distances)), index, scenario);
+    }
+  }
+});
+
+test('among twelve nodes, a timer’s label covers no bold arrow', () => {
+  const labels = picturesOf('serf; nodes 12; at 1s kill 3').flatMap(({ scene }) =>
+    [...textsOf(scene)].filter(([key, box]) => box && key.startsWith('timer')).map(([, box]) => ({ box, scene })),
+  );
+  assert.ok(labels.length > 1);
+  for (const { box, scene } of labels) {
+    for (const { path } of scene.arrows.filter(({ isCause }) => isCause))
+      for (let i = 0; i < path.length; i += 2) assert.ok(distanceTo(box, path[i], path[i + 1]) > 0);
+  }
+});
+
+test('at the step in which a suspicion runs out, the ring is that suspicion’s and not the next', () => {
+  const pictures = picturesOf('swim; at 1s partition 1-3 | 4-6');
+  const { step, scene, texts } = pictures.find(({ step }) => step.id === 'suspicion-expired');
+  assert.equal(scene.attached.timers.find(({ index }) => index === step.node - 1).left, 0);
+  assert.match(texts.map(({ text }) => text).join(' '), new RegExp(`for node ${step.peer} ran out`));
+});
+
+test('the countdown is on the node that will find out first', async () => {
+  const page = await FreePlay.start('protocol cassandra; nodes 6; seed 1');
+  await page.run.seek(5e6);
+  await page.run.command('kill 3');
+  await page.tick(100);
+  const labeled = notesIn(await page.draw()).map(({ index }) => index + 1);
+  assert.deepEqual(labeled, [page.summary.narrative.findings[0].node]);
+});
+
+test('pings are faint beside the reply to a Get', () => {
+  const { engine } = play('protocol redis; nodes 6; seed 1; at 3s get 2', 4);
+  const { arrows } = stageOf(engine, STAGES.lesson, { asks: true })({ motion: 'flight' }).scene;
+  assert.ok(arrows.length > 0 && arrows.every(({ isFaint }) => isFaint));
+});

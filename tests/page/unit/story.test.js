@@ -1,0 +1,62 @@
+// The opening's sentences: whatever state four nodes are in, there is exactly one, it is whole, and it fits.
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { sceneOf } from '../../../www/captions/story.js';
+import { LANGUAGES, speak, words } from '../../../www/words/words.js';
+import '../lessons/languages.js';
+
+/** The design's line has room for so many. */
+const LONGEST = 64;
+
+/** Every state that four nodes can be in: up or dead, with nothing, the old value or the newest. */
+function* states() {
+  for (let code = 0; code < 6 ** 4; code += 1) {
+    for (const number of [0, 1, 2]) {
+      const told = words.news.slice(0, number);
+      const nodes = [0, 1, 2, 3].map((place) => {
+        const state = Math.floor(code / 6 ** place) % 6;
+        return { id: place + 1, up: state < 3, says: told[(state % 3) - 1] ?? null, high: state % 3 };
+      });
+      const possible = nodes.every(({ high }) => high <= number) && (number === 0 || nodes.some(({ high }) => high === number));
+      if (!possible) continue;
+      for (const flags of Array.from({ length: 16 }, (_, bits) => [0, 1, 2, 3].map((bit) => ((bits >> bit) & 1) === 1))) {
+        const [telling, late, antiEntropy, killed] = flags;
+        if ((late && !telling) || (!killed && nodes.some(({ up }) => !up))) continue;
+        yield { nodes, told, telling, late, antiEntropy, killed, rule: '', replaces: true };
+      }
+    }
+  }
+}
+
+for (const language of Object.keys(LANGUAGES)) {
+  test(`every state of four nodes has its sentence (${language})`, () => {
+    speak(language);
+    let number = 0;
+    for (const state of states()) {
+      const { text } = sceneOf(state);
+      assert.match(text, /^[\p{Lu}\d].*[.?]$/u, JSON.stringify(state));
+      assert.doesNotMatch(text, /undefined|NaN|null| {2}|\b0\b/, JSON.stringify(state));
+      assert.ok(text.length <= LONGEST, `${text.length}: ${text}`);
+      number += 1;
+    }
+    assert.ok(number > 8000);
+    speak('en');
+  });
+}
+
+test('the exercise, act by act', () => {
+  const four = (/** @type {(string | null)[]} */ ...says) => says.map((one, place) => ({ id: place + 1, up: one !== '✕', says: one === '✕' ? 'pizza' : one }));
+  const calm = { telling: false, late: false, antiEntropy: false, killed: true };
+  const scene = (/** @type {Partial<import('../../../www/captions/story.js').State>} */ state) => sceneOf({ ...calm, nodes: four(null, null, null, null), told: ['pizza', 'sushi'], ...state });
+  assert.deepEqual(scene({ told: [], killed: false }), { text: 'One node hears about lunch. How do the others find out?', button: 'inject' });
+  const all = scene({ nodes: four('pizza', 'pizza', 'pizza', 'pizza'), told: ['pizza'], killed: false, telling: true });
+  assert.deepEqual(all, { text: 'All four say pizza. Now click node 3 to kill it.', proposed: [3], spread: true });
+  assert.equal(scene({ nodes: four('pizza', 'pizza', '✕', 'pizza'), told: ['pizza'] }).button, 'inject');
+  assert.deepEqual(scene({ nodes: four('sushi', 'sushi', '✕', 'sushi') }).proposed, [3]);
+  assert.deepEqual(scene({ nodes: four('pizza', '✕', '✕', '✕'), told: ['pizza'] }).proposed, [2, 3, 4], 'one alone has nobody to tell');
+  assert.deepEqual(scene({ nodes: four('pizza', 'pizza', 'pizza', 'pizza'), told: ['pizza'] }).proposed, [3], 'who killed too early is led back');
+  assert.deepEqual(scene({ nodes: four('sushi', 'sushi', 'pizza', 'sushi') }), { text: 'Node 3 still says pizza, and nobody corrects it.', button: 'antiEntropy' });
+  const sides = [0, 0, 1, 1];
+  assert.deepEqual(scene({ nodes: four('sushi', 'sushi', 'pizza', 'pizza'), telling: true, late: true, sides }), { text: 'Nodes 3 and 4 are cut off, and cannot hear about sushi.', button: 'partition' });
+  assert.equal(scene({ nodes: four('sushi', 'sushi', 'sushi', 'sushi'), sides }).button, 'inject');
+});

@@ -1,0 +1,84 @@
+// A choice in the title's menu leads to a run that the engine accepts, and keeps what it can.
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { OPENING, resized } from '../../../www/session/opening.js';
+import { candidatesFor, typedSize } from '../../../www/tools/title/choices.js';
+import { loadEngine } from '../lessons/engine.js';
+import { everyNth } from '../sampling.js';
+
+const glue = await loadEngine();
+const catalog = glue.catalog();
+
+function chosen(scenario, choice, locked = []) {
+  const setup = glue.parse_scenario(`gossip 5\n${scenario.replaceAll('; ', '\n')}\n`);
+  const candidates = candidatesFor(setup, choice, catalog, (name) => locked.includes(name));
+  return candidates.find((one) => glue.check(one).length === 0);
+}
+
+test('another size keeps the settings, and the topology unless that lists its nodes', () => {
+  const { knobs, topology, commands } = chosen('topology ring; set fanout 3; at 1s kill 2', { nodes: '12' });
+  assert.deepEqual([knobs, topology, commands], [{ fanout: '3' }, 'ring', []]);
+  const listed = chosen('nodes 5; topology lists 1:5 5:1; set fanout 3', { nodes: '4' });
+  assert.deepEqual([listed.knobs, listed.topology], [{ fanout: '3' }, 'mesh']);
+});
+
+test('another system has its own defaults, except for locked settings', () => {
+  const scenario = 'nodes 12; set latency 800ms; set loss 10%; set fanout 3';
+  assert.deepEqual(chosen(scenario, { protocol: 'redis' }).knobs, {});
+  assert.deepEqual(chosen(scenario, { protocol: 'redis' }, ['loss', 'fanout']).knobs, { loss: '10%' });
+});
+
+test('another system keeps the size, if that is enough for it and within its limit', () => {
+  const sizes = [4, 50, 10_000].map((nodes) => chosen(`nodes ${nodes}`, { protocol: 'redis' }).nodes);
+  assert.deepEqual(sizes, [6, 50, 6]);
+});
+
+test('every system runs at every size of the menu', () => {
+  for (const { name } of catalog.protocols) {
+    for (const nodes of ['4', '6', '12', '50', '1000']) {
+      assert.ok(chosen(`protocol ${name}`, { nodes }), `${name} with ${nodes} nodes`);
+    }
+  }
+});
+
+test('a typed size may have thousands separators, but a fraction stays one', () => {
+  assert.deepEqual([' 9 ', '1,000', '10.000', '2 000', '1.5'].map(typedSize), ['9', '1000', '10000', '2000', '1.5']);
+});
+
+test('the opening’s stop rule follows the size, unless it was changed or is locked', () => {
+  const knobsOf = (setup, nodes, locked) => candidatesFor(setup, { nodes }, catalog, (one) => one === locked)[0].knobs;
+  const changed = (knobs) => ({ ...OPENING, knobs: { ...OPENING.knobs, ...knobs } });
+  assert.deepEqual(knobsOf(resized(OPENING, 50), '1000'), changed({ clock: 'rounds', k: '13' }).knobs);
+  assert.deepEqual(knobsOf(resized(OPENING, 50), '4'), OPENING.knobs);
+  assert.deepEqual(knobsOf(changed({ fanout: '2' }), '50'), changed({ fanout: '2', clock: 'rounds', k: '10' }).knobs);
+  assert.deepEqual(knobsOf(OPENING, '50', 'k'), OPENING.knobs);
+  for (const setup of [{ k: '2' }, { latency: '1s' }, { clock: 'poisson' }].map(changed)) {
+    assert.deepEqual(knobsOf(setup, '50'), setup.knobs);
+  }
+});
+
+/** Returns how many nodes have the opening's rumor after each of some seconds. */
+function informed(nodes, seed, commands, seconds) {
+  const engine = new glue.Workshop({ ...resized(OPENING, nodes), seed, commands });
+  const counts = seconds.map((second) => {
+    engine.seek(second * 1e6);
+    return engine.frame(engine.now()).knows;
+  });
+  engine.free();
+  return counts;
+}
+
+test('at any size, the opening’s rumor reaches everyone in 99 runs of 100', () => {
+  for (const [nodes, runs] of everyNth(2, Object.entries({ 6: 100, 12: 100, 50: 500, 1000: 100 }))) {
+    const counts = Array.from({ length: runs }, (_, i) => informed(nodes, i + 1, ['0s inject 1'], [30])[0]);
+    const stuck = counts.filter((count) => count < Number(nodes)).length;
+    assert.ok(stuck <= runs / 100, `${stuck} of ${runs} runs with ${nodes} nodes`);
+  }
+});
+
+test('it doubles, a paused node catches up, and a restarted one needs anti-entropy', () => {
+  assert.deepEqual(informed(1000, 1, ['0.3s inject 1'], [0.3, 1.3, 2.3, 3.3]), [1, 2, 4, 8]);
+  assert.deepEqual(informed(50, 1, ['0s pause 3', '0s inject 1', '30s resume 3'], [29, 35]), [49, 50]);
+  const restart = ['0s kill 3', '0s inject 1', '30s restart 3', '60s anti-entropy on'];
+  assert.deepEqual(informed(50, 1, restart, [59, 120]), [49, 50]);
+});

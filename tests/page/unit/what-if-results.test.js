@@ -1,0 +1,253 @@
+// What if's captions say what the engine's runs support, and no run is repeated or left running.
+import '../views/document.js';
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { Pool } from '../../../www/engine/pool.js';
+import { controlsOf } from '../../../www/tools/workbench/what-if/controls.js';
+import { axisEnd } from '../../../www/tools/workbench/what-if/dot-plot.js';
+import { Measurement, SampleCache } from '../../../www/tools/workbench/what-if/measurement.js';
+import { whatIfRequests } from '../../../www/tools/workbench/what-if/requests.js';
+import { sweepOf } from '../../../www/tools/workbench/what-if/sweep.js';
+import {
+  amountText,
+  captionOf,
+  decisiveFigures,
+  differenceText,
+  exceptionsText,
+  findingsOf,
+  settingText,
+} from '../../../www/tools/workbench/what-if/wording.js';
+import { words } from '../../../www/words/words.js';
+import { loadEngine } from '../lessons/engine.js';
+
+const glue = await loadEngine();
+const catalog = glue.catalog();
+const requests = whatIfRequests(() => glue);
+const setupOf = (scenario) => glue.parse_scenario(`gossip 5\n${scenario.replaceAll('; ', '\n')}\n`);
+const fieldOf = (setup, name) => controlsOf(catalog, setup).find((field) => field.name === name);
+const client = { ask: async (name, ...args) => requests[name](...args) };
+
+/** Returns what a measurement needs, with a pool that runs in this thread and lists the setups that it measures. */
+function contextOf(onMeasure = () => {}) {
+  const measured = [];
+  const ask = (name, ...args) => {
+    if (name === 'measure') onMeasure(measured.push(args[0]));
+    return client.ask(name, ...args);
+  };
+  const pool = new Pool(async () => ({ client: { ask, end() {} } }), 2);
+  return { pool, measured, cache: new SampleCache(), signal: new AbortController().signal };
+}
+
+async function answer(scenario, name, value, context = contextOf(), previous = {}) {
+  const before = { ...setupOf(scenario), ...previous };
+  const measurement = new Measurement(glue.with_setting(before, name, value), before);
+  await measurement.run(name, context);
+  const findings = findingsOf(measurement);
+  const caption = measurement.comparisons && captionOf(settingText(fieldOf(before, name), value), findings);
+  return { measurement, findings, caption: caption?.replaceAll('\u00a0', ' ') };
+}
+
+const HEARTBEAT = 'protocol heartbeat; nodes 4; set timeout 2s; at 5s kill 3';
+const RUMOR = 'nodes 20; at 1s inject 1';
+
+test('a caption states the gain and the cost', async () => {
+  const { caption } = await answer('protocol heartbeat; nodes 4; set loss 30%; at 5s kill 3', 'timeout', '2s');
+  assert.equal(caption, 'With timeout 2 s, the crash is detected sooner, but there are more false alarms.');
+});
+
+test('a cost that cannot appear comes with its reason', async () => {
+  const { caption } = await answer(HEARTBEAT, 'timeout', '5s');
+  assert.equal(caption, `With timeout 5 s, the crash is detected later. ${words.whatIf.whyZero['no-loss']}`);
+});
+
+test('a difference within the noise is about the same', async () => {
+  const { findings } = await answer(RUMOR, 'loss', '1%');
+  assert.equal(differenceText(findings[0]), words.whatIf.difference.same);
+});
+
+test('a spread that dies out sooner is no gain', async () => {
+  const { caption, findings } = await answer('nodes 20; set stop sends; set k 3; at 1s inject 1', 'loss', '90%');
+  assert.equal(findings.find(({ asked }) => asked.id === 'last-delivery').comparison.verdict, 'less');
+  assert.equal(caption, `With packet loss 90%, more nodes are missed. ${words.whatIf.onlyDiesOut}`);
+});
+
+test('medians that are far apart are not called about the same, and a median of zero hides nothing', () => {
+  const results = (values) => values.map((value) => ({ kind: 'value', value, reason: null, from: 0, at: 0 }));
+  const findingOf = (before, after) => ({
+    asked: { id: 'false-alarms', unit: 'per-minute', reason: null },
+    before,
+    after,
+    comparison: glue.compare(before, after),
+  });
+  const noisy = findingOf(results([1, 9, 1, 9, 1, 9, 1, 9, 1]), results([9, 1, 9, 1, 9, 1, 9, 1, 9]));
+  assert.equal(captionOf('x', [noisy]), 'With x, there is no clear difference in false alarms per minute.');
+  const rare = findingOf(results(Array(8).fill(0)), results([0, 0, 0, 0, 0, 0, 2, 4]));
+  assert.equal(exceptionsText(rare), 'In 2 of 8 runs: above zero.');
+});
+
+/** Returns a finding for made-up results. A string stands for an outcome that did not come. */
+function madeUp(id, unit, ...sides) {
+  const resultOf = (value) => (typeof value === 'string' ? { kind: value, value: null } : { kind: 'value', value });
+  const [before, after] = sides.map((runs) =>
+    runs.flatMap(([count, value]) => Array(count).fill({ ...resultOf(value), reason: null, from: 0, at: 0 })),
+  );
+  return { asked: { id, unit, reason: null }, horizon: 120e6, before, after, comparison: glue.compare(before, after) };
+}
+
+test('runs that never finish are counted, even where the medians are equal or fall', () => {
+  const all = [[100, 5]];
+  const some = (count, kind, value = 5) => [
+    [100 - count, value],
+    [count, kind],
+  ];
+  const stopped = madeUp('spread-time', 'seconds', all, some(42, 'never'));
+  assert.equal(captionOf('x', [stopped]), 'With x, 42 of 100 runs never finish (was 0).');
+  assert.equal(differenceText(stopped), 'fewer runs finish');
+  assert.equal(exceptionsText(stopped), '42 of 100 runs never finish. Before: all 100 runs finish.');
+  const captionFor = (id, ...sides) => captionOf('x', [madeUp(id, 'seconds', ...sides)]).replace('\u00a0', ' ');
+  assert.equal(captionFor('outage-time', all, some(30, 'never', 0)), 'With x, 30 of 100 runs never recover (was 0).');
+  assert.equal(
+    captionFor('spread-time', some(16, 'not-within'), some(60, 'not-within')),
+    'With x, 60 of 100 runs do not finish within 2 min (was 16).',
+  );
+  assert.equal(captionFor('spread-time', some(42, 'never'), all), 'With x, all 100 runs finish (was 58).');
+});
+
+test('the panel never shows two equal figures for a difference that the caption claims', () => {
+  const figuresOf = (...sides) => decisiveFigures(madeUp('false-alarms', 'per-minute', ...sides));
+  const rare = [
+    [30, 0],
+    [10, 8],
+  ];
+  assert.deepEqual(figuresOf([[40, 0]], rare), { isMean: true, texts: ['0', '2'] });
+  assert.deepEqual(figuresOf([[20, 10.6]], [[20, 11.4]]), { isMean: false, texts: ['10.6', '11.4'] });
+});
+
+test('heavy loss does not read as faster detection', async () => {
+  const { caption } = await answer('protocol heartbeat; nodes 4; set timeout 2s; at 20s kill 3', 'loss', '90%');
+  assert.equal(
+    caption,
+    `With packet loss 90%, live nodes are believed dead more often. ${words.whatIf.onlySeemsFaster}`,
+  );
+});
+
+test('a command that only the new run can take is named, and not denied', async () => {
+  const { caption } = await answer('protocol swim; nodes 20; at 5s kill 15', 'nodes', '20', contextOf(), { nodes: 10 });
+  assert.match(caption, /\. The previous run had to skip “kill 15”\.$/);
+});
+
+test('seeds without a value are counted, and single runs state their cost', () => {
+  const value = { kind: 'value', value: 2, reason: null, from: 0, at: 0 };
+  const none = { ...value, kind: 'none', value: null, reason: 'no-answers' };
+  const findingOf = (id, unit, before, after) => ({
+    asked: { id, unit, reason: null },
+    before,
+    after,
+    comparison: glue.compare(before, after),
+  });
+  const partial = findingOf('request-latency', 'seconds', [none, value, value], [value, none, value]);
+  assert.equal(exceptionsText(partial), 'Based on 1 of 3 seeds. In the others: no request succeeded.');
+  const single = [
+    findingOf('spread-time', 'seconds', [value], [{ ...value, value: 1 }]),
+    findingOf('messages', 'per-second', [value], [{ ...value, value: 9 }]),
+  ];
+  assert.match(
+    captionOf('x', single),
+    /^One run with x\. Time .*: 1\.0\ss \(was 2\.0\ss\)\. Messages .*: 9 \(was 2\)\.$/,
+  );
+});
+
+test('only the protocol can say never', async () => {
+  const redis = await answer('protocol redis; nodes 6; at 5s kill 1', 'replicas', '0');
+  assert.match(redis.caption, /service never returns.* No running node has the data of one shard\.$/);
+  const cut = await answer('protocol anti-entropy; nodes 4; at 0s partition 1-2 | 3-4; at 1s inject 1', 'nodes', '10');
+  assert.match(cut.caption, /does not reach everyone within 2 min/);
+});
+
+test('anti-entropy under heavy loss is not reported as failing for good', async () => {
+  const opening = 'set stop sends; set k 7; set latency 700ms..900ms; at 1s inject 1 pizza; at 2s anti-entropy on';
+  const { findings } = await answer(`nodes 4; ${opening}`, 'loss', '90%');
+  assert.equal(findings[0].asked.id, 'spread-time');
+  assert.ok(findings[0].after.every(({ kind }) => kind !== 'never'));
+});
+
+test('a change of the interval compares seconds', async () => {
+  const { findings } = await answer('protocol central; nodes 8; at 0s inject 1', 'interval', '2s');
+  assert.match(differenceText(findings[0]), /^[\d.]+\ss longer$/);
+});
+
+test('a run without the action that a setting is about gets an offer, and no runs', async () => {
+  const context = contextOf();
+  const { measurement } = await answer('protocol heartbeat; nodes 4', 'timeout', '1s', context);
+  assert.deepEqual([measurement.question.offer.id, context.measured], ['crash', []]);
+});
+
+test('seeds that share a request keep their order, also past the last seed', async () => {
+  const { measurement } = await answer(`${RUMOR}; seed ${2 ** 32 - 5}`, 'fanout', '4');
+  const seeds = Array.from({ length: 20 }, (_, index) => (2 ** 32 - 5 + index) % 2 ** 32);
+  for (const side of [measurement.before, measurement.after])
+    assert.deepEqual(
+      side.map(({ seed }) => seed),
+      seeds,
+    );
+});
+
+test('the previous value is not run again', async () => {
+  const context = contextOf();
+  await answer(RUMOR, 'fanout', '2', context);
+  context.measured.length = 0;
+  await answer(`${RUMOR}; set fanout 2`, 'fanout', '4', context);
+  assert.deepEqual(new Set(context.measured.map(({ knobs }) => knobs.fanout)), new Set(['4']));
+});
+
+test('canceling stops the runs', async () => {
+  const running = new AbortController();
+  const context = contextOf((count) => count === 3 && running.abort());
+  await assert.rejects(answer(RUMOR, 'fanout', '2', { ...context, signal: running.signal }), { name: 'AbortError' });
+  await context.pool.ask(undefined, 'protocolsFor', setupOf(RUMOR));
+  assert.equal(context.measured.length, 3);
+});
+
+test('costly runs get fewer seeds, but enough for the test, or else one', () => {
+  const counts = Array.from({ length: 28 }, (_, power) => requests.seedCount(2 ** power, 100, 20));
+  assert.deepEqual([counts[0], counts.findLast((count) => count > 1), counts.at(-1)], [20, 8, 1]);
+  assert.ok(counts.every((count, i) => i === 0 || count <= counts[i - 1]));
+});
+
+test('the ring is the run on stage: its outcome is at the very moment when the last node hears', async () => {
+  const { measurement } = await answer(`${RUMOR}; seed 7`, 'fanout', '2');
+  const { at } = measurement.after[0].results[0];
+  const engine = new glue.Workshop(measurement.setup);
+  const informed = [at - 1, at].map((us) => {
+    engine.advance(us, Infinity);
+    return engine.frame(us).knows;
+  });
+  engine.free();
+  assert.deepEqual(informed, [19, 20]);
+});
+
+test('All values leaves out the values that the run cannot have, and repeats the figures of the panel', async () => {
+  const { measurement, findings } = await answer('nodes 8; at 1s inject 1; at 2s kill 4', 'nodes', '7');
+  const { setup, question } = measurement;
+  const { plan, scope } = await sweepOf(client, measurement, question, fieldOf(setup, 'nodes'));
+  assert.equal(plan.nodes, '4, 7, 10, 20, 50, 100');
+  const rows = requests.measuredRows(setup, scope, Number(setup.seed), plan.runs);
+  const firstColumn = [...rows].filter((_, i) => i % (scope.measures.length + 1) === 0);
+  assert.equal(glue.summary(Float64Array.from(firstColumn)).p50, findings[0].comparison.after.value);
+});
+
+test('figures have two digits and their unit, and axes end at round numbers', () => {
+  const text = (value, unit) => amountText(value, unit).replace('\u00a0', ' ');
+  assert.deepEqual(
+    [0, 0.0032, 0.25, 1.64, 18.94, 140.2].map((value) => text(value, 'seconds')),
+    ['0 s', '3.2 ms', '0.25 s', '1.6 s', '18.9 s', '140 s'],
+  );
+  assert.deepEqual(
+    [0, 0.001, 0.254, 0.999].map((value) => text(value, 'share')),
+    ['0%', '0.1%', '25%', '99.9%'],
+  );
+  assert.deepEqual(
+    [0, 2.6, 3, 105, null].map((value) => axisEnd([{ value }])),
+    [1, 3, 3, 120, 1],
+  );
+});

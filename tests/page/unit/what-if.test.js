@@ -1,0 +1,132 @@
+// What if's controls reach what a class asks for, and a change keeps the meaning of the run's commands.
+import '../views/document.js';
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { readAct } from '../../../www/engine/acts.js';
+import { readable, stepped, written } from '../../../www/tools/workbench/values.js';
+import { mainFields, nextValue } from '../../../www/tools/workbench/what-if/controls.js';
+import { Experiment } from '../../../www/tools/workbench/what-if/experiment.js';
+import { whatIfRequests } from '../../../www/tools/workbench/what-if/requests.js';
+import { loadEngine } from '../lessons/engine.js';
+
+const glue = await loadEngine();
+const catalog = glue.catalog();
+const requests = whatIfRequests(() => glue);
+const setupOf = (scenario) => glue.parse_scenario(`gossip 4\n${scenario.replaceAll('; ', '\n')}\n`);
+
+/** Returns as much of the app as fields and captions read, with the run at `us`. */
+function appAt(setup, us) {
+  const engine = new glue.Workshop(setup);
+  engine.advance(us, Infinity);
+  const protocol = engine.protocol();
+  const acts = setup.commands.map(readAct);
+  const run = { shown: engine.frame(us), acts, clock: us, zones: engine.zones() };
+  const journal = { lines: engine.log(0, 1e5), detection: engine.detection() };
+  const knob = (name) => setup.knobs[name] ?? protocol.knobs.find((one) => one.name === name)?.default ?? '';
+  engine.free();
+  return { run, journal, protocol, setup, catalog, knob };
+}
+
+test('a partition in halves stays in halves, and the nodes that commands name stay on their side', () => {
+  const fit = (commands, from, to) => {
+    const setup = { ...setupOf(`nodes ${from}`), commands: commands.split('; ') };
+    return requests.prepareChange(setup, 'nodes', String(to)).after.commands.join('; ');
+  };
+  assert.equal(fit('1s partition 1-2 | 3-4; 2s inject 1', 4, 20), '1s partition 1-10 | 11-20; 2s inject 1');
+  assert.equal(fit('1s partition 1-10 | 11-20', 20, 3), '1s partition 1 | 2-3');
+  assert.equal(fit('1s cut 1-2 > 3-4', 4, 10), '1s cut 1-5 > 6-10');
+  assert.equal(fit('1s partition 1-2 | 3-4; 2s inject 3', 4, 10), '1s partition 1-2,4-6 | 3,7-10; 2s inject 3');
+  assert.equal(fit('1s partition 1 | 2-6', 6, 10), '1s partition 1 | 2-10');
+  assert.equal(fit('1s partition 1 | 2', 6, 10), '1s partition 1 | 2');
+  const larger = glue.with_setting(setupOf('nodes 4; at 1s partition 1-2 | 3-4; at 2s inject 1'), 'nodes', '20');
+  assert.equal(appAt(larger, 60e6).run.shown.knows, 10);
+});
+
+test('commands for nodes that are gone are skipped, and a refused setting skips none', () => {
+  const setup = setupOf('nodes 8; at 0s inject 1; at 1s kill 7; at 2s kill 2; at 3s restart 7');
+  const { after: smaller, skipped } = requests.prepareChange(setup, 'nodes', '5');
+  assert.deepEqual(
+    [smaller.commands, skipped],
+    [
+      ['0s inject 1', '2s kill 2'],
+      ['1s kill 7', '3s restart 7'],
+    ],
+  );
+  const refused = requests.prepareChange(setup, 'nodes', 'many');
+  assert.deepEqual([refused.skipped, refused.problems.map(({ field }) => field)], [[], ['nodes']]);
+});
+
+test('every main setting of every protocol has a control, and a remote can cycle through its values', () => {
+  for (const { name, main_settings: names, default_nodes: nodes } of catalog.protocols) {
+    if (name === 'program') continue;
+    const fields = mainFields(appAt(setupOf(`protocol ${name}; nodes ${nodes}`), 0));
+    assert.deepEqual(
+      fields.map((field) => field.name),
+      [...new Set(['nodes', 'loss', 'latency', ...names])],
+    );
+    for (const field of fields) {
+      const seen = new Set();
+      for (let value = nextValue(field); !seen.has(value); value = nextValue({ ...field, value })) seen.add(value);
+      assert.equal(seen.size, field.choices.length || field.steps.length, `${name} ${field.name}`);
+    }
+  }
+});
+
+test('stepping down to the value with which a run began does not bring back a later one', async () => {
+  const before = setupOf('nodes 4; at 1s set loss 30%; at 2s inject 1');
+  const opened = [];
+  const app = {
+    ...appAt(before, 3e6),
+    done: before,
+    client: { ask: async (name, ...args) => requests[name](...args) },
+    currentNavigation: () => new AbortController().signal,
+    goBack: async () => true,
+    open: async (setup) => void opened.push(setup.knobs.loss),
+    session: {},
+  };
+  const experiment = new Experiment(app);
+  experiment.change = { name: 'loss', value: '10%', before, initial: '0', skipped: [], script: [], isSeen: false };
+  await experiment.apply({ name: 'loss', value: '10%' }, '0%');
+  assert.deepEqual(opened, ['0%']);
+});
+
+test('a change updates a run from an old format, so that both values use the same model', () => {
+  const old = setupOf('protocol redis; nodes 6; at 1s kill 1');
+  const { after: setup, before, is_updated: isUpdated } = requests.prepareChange(old, 'loss', '30%');
+  assert.deepEqual([isUpdated, before], [true, glue.updated(old)]);
+  assert.deepEqual([{ ...old, knobs: { ...old.knobs, loss: '30%' } }, setup].map(glue.ignoresLoss), [true, false]);
+  assert.equal(requests.prepareChange(setup, 'loss', '50%').is_updated, false);
+});
+
+test('latency steps on from a range or a distribution', () => {
+  const steps = (latency) => {
+    const field = mainFields(appAt(setupOf(`set latency ${latency}`), 0)).find(({ name }) => name === 'latency');
+    return [stepped(field, -1), stepped(field, 1)];
+  };
+  assert.deepEqual(steps('700ms..900ms'), ['300ms', '1s']);
+  assert.deepEqual(steps('lognormal(20ms,0.5)'), ['10ms', '100ms']);
+});
+
+test('steps go on from a value that is not one of them', () => {
+  const [nodes] = mainFields(appAt(setupOf('nodes 7'), 0));
+  assert.deepEqual([stepped(nodes, -1), stepped(nodes, 1), stepped({ ...nodes, value: '5000' }, 1)], ['4', '10', null]);
+});
+
+test('the anti-entropy control follows the command of its own', () => {
+  const setup = setupOf('protocol mail; nodes 6; at 5s anti-entropy on');
+  const valueAt = (us) => mainFields(appAt(setup, us)).find(({ name }) => name === 'anti-entropy').value;
+  assert.deepEqual([4e6, 6e6].map(valueAt), ['false', 'true']);
+});
+
+test('a percentage field reads a plain number as percent, and shows a share as one', () => {
+  const typed = ['30', '30 %', ' 0,5', '1', 'many'];
+  assert.deepEqual(
+    typed.map((text) => written(text, 'share')),
+    ['30%', '30%', '0.5%', '1%', 'many'],
+  );
+  assert.equal(written('30', 'int'), '30');
+  assert.deepEqual(
+    ['0', '0.3', '0.07', '5%'].map((value) => readable(value, 'share')),
+    ['0%', '30%', '7%', '5%'],
+  );
+});

@@ -1,0 +1,91 @@
+// Paints the real stage on a canvas that records its text and arrowheads, without a browser.
+import './document.js';
+import { AnswerSummaries } from '../../../www/engine/answer-summary.js';
+import { AttachedReader, edgesOf } from '../../../www/engine/attached.js';
+import beliefs from '../../../www/overlays/beliefs/index.js';
+import keys from '../../../www/overlays/keys/index.js';
+import looks from '../../../www/overlays/looks/index.js';
+import network from '../../../www/overlays/network/index.js';
+import { View } from '../../../www/session/view.js';
+import { endingsOf } from '../../../www/stage/flights.js';
+import { NodeMap } from '../../../www/stage/layout/map.js';
+import { Painter } from '../../../www/stage/painter.js';
+import { Repertoire } from '../../../www/stage/repertoire.js';
+import { queryOf } from '../../../www/stage/staged.js';
+import { ARROWHEAD, MIN_TEXT_PX } from '../../../www/stage/visual-language.js';
+import { textWidth } from '../../../www/views/text.js';
+
+/** The stage in a window of 1366 by 768, and on a phone. */
+export const STAGES = {
+  lesson: { width: 1366, height: 470, letters: MIN_TEXT_PX },
+  besideViews: { width: 615, height: 450, letters: MIN_TEXT_PX },
+  besideEvents: { width: 847, height: 470, letters: MIN_TEXT_PX },
+  workbench: { width: 710, height: 450, letters: MIN_TEXT_PX },
+  phone: { width: 390, height: 484, letters: 16 },
+};
+
+/** Of a line's size, how much its capitals and descenders cover. */
+const INK_HEIGHT = 0.9;
+
+function recorder() {
+  const state = { texts: [], heads: [], font: '10px', textAlign: 'left' };
+  const size = () => Number(/([\d.]+)px/.exec(state.font)[1]);
+  let [points, isRotated] = [[], false];
+  Object.assign(state, {
+    measureText: (text) => ({ width: textWidth(text, size()) }),
+    beginPath: () => points.splice(0),
+    lineTo: (x, y) => points.push({ x, y }),
+    moveTo: () => points.push(...Array(ARROWHEAD.length + 1)),
+    rotate: () => (isRotated = true),
+    restore: () => (isRotated = false),
+    fill: () => points.length === ARROWHEAD.length && state.heads.push([...points]),
+    fillText(text, x, y) {
+      const width = textWidth(text, size());
+      const center = x + { left: width / 2, center: 0, right: -width / 2 }[state.textAlign];
+      state.texts.push({ text, size: size(), isRotated, x: center, y, width, height: INK_HEIGHT * size() });
+    },
+  });
+  return new Proxy(state, { get: (target, name) => target[name] ?? (() => {}) });
+}
+
+/** Returns a function that paints the engine's present moment, and returns the scene with all that was drawn. */
+export function stageOf(engine, size, settings = {}) {
+  const protocol = engine.protocol();
+  const run = { protocol, playing: false };
+  const app = { run, protocol, journal: { lines: [] } };
+  const repertoire = new Repertoire();
+  for (const part of [looks, beliefs, keys, network]) repertoire.add(part(app).stage);
+  repertoire.add({ dots: () => ({ paint() {} }) });
+  const view = Object.assign(new View(), settings);
+  const context = recorder();
+  const [painter, map] = [new Painter(context, context, repertoire), new NodeMap(repertoire)];
+  const palette = new Proxy({}, { get: (_, name) => name });
+  const sized = { ...size, ratio: 1 };
+  const hand = { hovered: 0, pointed: null, trace: null };
+  return ({ motion = 'paused', now = 0, rate = 1 } = {}) => {
+    const query = queryOf(view, protocol.messages);
+    const frame = (query ? new AttachedReader(engine, query) : engine).frame(
+      Math.max(0, engine.now() - endingsOf(rate)),
+    );
+    frame.edges = edgesOf(engine);
+    if (view.asks) {
+      frame.questions = engine.questions();
+      frame.summaries = new AnswerSummaries(engine).read(frame.questions.questions);
+    }
+    const [subject = 0] = view.color === 'aware' ? view.focus : [];
+    const all = Uint32Array.from({ length: frame.nodes }, (_, i) => i + 1);
+    Object.assign(frame, { subject, held: subject ? engine.beliefs(all, Uint32Array.of(subject)) : new Uint8Array() });
+    const zones = engine.zones();
+    Object.assign(run, { frame, shown: frame, clock: frame.now, tables: engine.tables(), cuts: engine.cuts() });
+    Object.assign(run, { zones, rate, speed: rate });
+    app.journal.lines = protocol.ring ? engine.log(0, 8192) : [];
+    view.number = view.counts && (view.asks || frame.updates > 0);
+    const textSizes = painter.textSizes(frame, protocol.groups, size.letters, view);
+    const layout = map.look(run, view, { ...sized, ...textSizes }, now, true);
+    const kin = view.followed ? repertoire.tools.kin(frame, view.followed) : null;
+    const scene = painter.sceneOf({ run, view, layout, size: sized, palette, motion, now, kin, hand }, protocol);
+    Object.assign(context, { texts: [], heads: [] });
+    painter.paint(scene, true);
+    return { scene, context, texts: context.texts, heads: context.heads };
+  };
+}

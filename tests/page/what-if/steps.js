@@ -1,0 +1,79 @@
+// Every step that a class can take in What if, from the run that `?protocol=NAME` opens.
+import { described } from '../../../www/tools/share/shape.js';
+import { amountOf } from '../../../www/tools/workbench/values.js';
+import { controlsOf } from '../../../www/tools/workbench/what-if/controls.js';
+
+/** @import { Glue, Setup } from '../../../www/engine/types.js' */
+/**
+ * @typedef {object} Step
+ * @property {string} control The same for all steps of one setting in one scenario.
+ * @property {string} setting
+ * @property {string} from
+ * @property {string} to
+ * @property {Setup} before
+ * @property {Setup} after
+ */
+
+/** Beyond this size, the page promises only single runs. */
+const MAX_NODES = 100;
+/** The default network causes no false alarms, so settings that cost them are also stepped with this loss. */
+const HEAVY_LOSS = '30%';
+
+/**
+ * Returns the protocols that have a default run. `program` first needs a program.
+ * @param {Glue} glue
+ */
+export const protocolsOf = (glue) => glue.catalog().protocols.flatMap(({ name }) => (name === 'program' ? [] : [name]));
+
+/**
+ * @param {Glue} glue
+ * @param {string} protocol
+ * @returns {Step[]}
+ */
+export function stepsOf(glue, protocol) {
+  const catalog = glue.catalog();
+  const setup = glue.updated(glue.parse_scenario(described(new URLSearchParams({ protocol }), catalog)));
+  return controlsOf(catalog, setup).flatMap((field) => {
+    const steps = stepsOfField(glue, setup, field, `${protocol} ${field.name}`);
+    const [{ before, after }] = steps;
+    const costsAlarms = glue.question(before, after, field.name).scope.measures.includes('false-alarms');
+    if (!costsAlarms) return steps;
+    const lossy = glue.with_setting(setup, 'loss', HEAVY_LOSS);
+    return [...steps, ...stepsOfField(glue, lossy, field, `${protocol} at ${HEAVY_LOSS} loss, ${field.name}`)];
+  });
+}
+
+/**
+ * Leaves out the values that the protocol refuses.
+ * @param {Glue} glue
+ * @param {Setup} setup
+ * @param {ReturnType<typeof controlsOf>[number]} field
+ * @param {string} control
+ * @returns {Step[]}
+ */
+function stepsOfField(glue, setup, { name, value, values, steps }, control) {
+  const fits = (/** @type {string} */ other) =>
+    !(name === 'nodes' && Number(other) > MAX_NODES) && glue.check(glue.with_setting(setup, name, other)).length === 0;
+  const others = values.filter((other) => other !== value && fits(other));
+  const pairs = steps ? outward(value, others) : others.map((other) => [value, other]);
+  return pairs.map(([from, to]) => {
+    const sides = [from, to].map((one) => glue.with_setting(setup, name, one));
+    const { before, after } = glue.question(...sides, name).offer
+      ? glue.accept_offer(...sides, name)
+      : { before: sides[0], after: sides[1] };
+    return { control, setting: name, from, to, before, after };
+  });
+}
+
+/**
+ * Returns the steps from a value up to the highest, and down to the lowest.
+ * @param {string} start
+ * @param {string[]} values In ascending order.
+ */
+function outward(start, values) {
+  const middle = (/** @type {string} */ value) =>
+    value.split('..').reduce((sum, bound, _, { length }) => sum + amountOf(bound) / length, 0);
+  const up = values.filter((value) => middle(value) > middle(start));
+  const down = values.filter((value) => middle(value) < middle(start)).reverse();
+  return [up, down].flatMap((path) => path.map((value, index) => [path[index - 1] ?? start, value]));
+}

@@ -1,0 +1,419 @@
+//! Rules that a reader may rely on, held by a test: who imports whom, what the engine must not touch, how long things get.
+//!
+//! The import table is the architecture. The bans keep a run a pure function of its inputs, the same on every target: no
+//! clock, no file, no thread, no global dice, no container whose order is not a function of the seed, and no float function
+//! whose last bit differs between native and wasm (7 % of inputs for `ln`).
+
+#[path = "tidy/look.rs"]
+mod look;
+
+use look::Look;
+use std::collections::BTreeSet;
+use std::path::{Path, PathBuf};
+use std::sync::LazyLock;
+use syn::visit::Visit;
+
+/// Who may import whom, beside itself. A row is for a module and all below it or, with `*`, for each of a module's children; where
+/// several fit, all count. `protocol::Order` is that item only.
+const MAY_IMPORT: &[(&str, &[&str])] = &[
+    ("text", &[]),
+    ("time", &[]),
+    ("dice", &[]),
+    ("names", &[]),
+    ("fingerprint", &["dice"]),
+    ("knob", &["dice", "time"]),
+    ("topology", &["dice", "knob", "names"]),
+    ("settings", &["knob", "time", "topology"]),
+    // The words for what nodes believe of each other.
+    ("belief", &["names", "time"]),
+    ("protocol", &["belief", "dice", "fingerprint", "knob", "names", "settings", "time", "topology"]),
+    ("kit", &["belief", "dice", "fingerprint", "knob", "names", "settings", "time"]),
+    // How a protocol describes itself for drawing.
+    ("report", &["belief", "names", "time"]),
+    ("protocol", &["report"]),
+    ("kit", &["report"]),
+    ("protocols::*", &["report"]),
+    ("sim", &["report::Clocks", "report::Intent"]),
+    ("sim::requests", &["report"]),
+    ("observe::state_row", &["report"]),
+    ("observe::call", &["report::listing"]),
+    ("observe::follower", &["report::listing", "settings"]),
+    ("observe::marked_lines", &["report::listing"]),
+    ("sim::following", &["report::listing"]),
+    ("sim::tracing", &["report::Detector"]),
+    ("contract", &["report::listing"]),
+    ("registry", &["report", "topology"]),
+    ("catalog", &["report::Category"]),
+    ("engine::reports", &["kit::shop", "report", "topology"]),
+    // Words of the boundary, without the trait: what is ordered, and how a message is drawn.
+    ("kit", &["protocol::MessageKind", "protocol::Order", "protocol::Shape"]),
+    // Not the simulator, not the observers, not one another; `replica` is what anti-entropy and mail share.
+    ("protocols::*", &["belief", "dice", "fingerprint", "kit", "knob", "protocol", "settings", "time", "topology"]),
+    ("protocols::*", &["protocols::replica"]),
+    // Serf stands on memberlist, by memberlist's own door to a layer above; and Consul on pools of Serf.
+    ("protocols::serf", &["protocols::swim"]),
+    ("protocols::consul", &["protocols::serf", "protocols::swim"]),
+    // No protocol.
+    ("sim", &["belief", "dice", "fingerprint", "knob", "names", "observe", "protocol", "settings", "time", "topology"]),
+    // One node without the simulator; it only takes its turns by the same clock.
+    ("host", &["dice", "fingerprint", "knob", "protocol", "settings", "sim::clock::Clock", "time", "topology"]),
+    ("member", &["host", "knob", "protocol", "registry", "settings"]),
+    // It speaks one of two protocols, and tells what it does as a recording has it.
+    ("relayed", &["host::Times", "member", "protocol", "protocols::program", "protocols::recorded", "protocols::swim"]),
+    ("relayed", &["registry", "settings"]),
+    ("observe", &["fingerprint", "names", "protocol", "time"]),
+    // One look at a whole run.
+    ("observe::frame", &["belief", "sim::Simulation"]),
+    ("engine", &["belief", "knob", "observe", "protocol", "settings", "sim", "time"]),
+    ("lab", &["fingerprint", "knob", "observe", "protocol", "settings", "sim", "time"]),
+    ("lab::detection_time", &["report::Detector"]),
+    ("lab::failure", &["dice", "report"]),
+    ("lab::cluster", &["belief", "report"]),
+    ("lab::facts", &["report"]),
+    ("lab::what_if", &["report"]),
+    ("engine::reports", &["lab"]),
+    ("contract", &["engine", "kit", "knob", "observe", "protocol", "registry", "settings", "sim", "time"]),
+    // Deprecated items, and the modules that re-export them.
+    ("compat", &["dice", "kit", "names", "observe", "protocol", "sim", "theory", "time"]),
+    ("kit", &["compat"]),
+    ("observe", &["compat"]),
+    ("sim", &["compat"]),
+    ("theory", &["compat"]),
+    // The only one that knows every protocol.
+    (
+        "registry",
+        &[
+            "belief",
+            "engine",
+            "fingerprint",
+            "kit",
+            "knob",
+            "lab",
+            "observe",
+            "protocol",
+            "protocols",
+            "settings",
+            "sim",
+            "time",
+        ],
+    ),
+    // A program goes through faults and is judged: it knows that one protocol.
+    (
+        "grade",
+        &["dice", "knob", "names", "observe", "protocol", "protocols::program", "registry", "settings", "sim", "time"],
+    ),
+    // Replays one call of a program.
+    ("stepper", &["engine", "knob", "observe", "protocol", "protocols::program", "registry", "sim", "text", "time"]),
+    ("grade", &["stepper"]),
+    ("bindings", &["stepper"]),
+    ("theory", &["dice"]),
+    ("forecast", &["kit", "lab", "protocols::rumor", "registry", "settings", "sim", "theory", "topology"]),
+    ("catalog", &["engine", "knob", "lab", "protocol", "registry", "settings", "sim", "topology"]),
+    ("advise", &["knob", "lab", "registry", "settings", "text", "time"]),
+    ("bindings", &["advise", "host::Times", "relayed"]),
+    ("cli", &["advise", "observe", "protocol", "protocols::program", "report::Reason", "text"]),
+    ("cli::what_if", &["report::Action", "report::Measure"]),
+    ("grade", &["text"]),
+    ("protocols::program", &["text"]),
+    ("bin", &["cli", "registry"]),
+    // A test that writes the page's types.
+    ("typescript", &["advise", "catalog", "engine", "forecast", "grade", "lab", "observe", "report", "sim", "stepper"]),
+    (
+        "bindings",
+        &["catalog", "engine", "forecast", "grade", "knob", "lab", "protocol", "registry", "settings", "sim", "time"],
+    ),
+    ("cli", &["catalog", "engine", "fingerprint", "grade", "knob", "lab", "registry", "settings", "sim", "time"]),
+];
+
+/// Paths that are banned from the engine, and the modules that may use them all the same.
+const BANNED: [(&str, &[&str]); 13] = [
+    ("std::collections::HashMap", &[]),
+    ("std::collections::HashSet", &[]),
+    ("std::time", &["cli"]),
+    ("std::fs", &["cli", "typescript"]),
+    ("std::io", &["cli"]),
+    ("std::thread", &["cli"]),
+    ("std::process", &["bin", "cli"]),
+    ("std::env", &["cli", "typescript"]),
+    ("std::net", &[]),
+    ("rand::rng", &[]),
+    ("rand::random", &[]),
+    ("rand::thread_rng", &[]),
+    // A seed for who gave none.
+    ("getrandom", &["bindings"]),
+];
+
+/// Methods of floats that the standard library leaves to the platform. `dice` has them from `libm`.
+const PLATFORM_FLOATS: [&str; 21] = [
+    "acos", "acosh", "asin", "asinh", "atan", "atan2", "cbrt", "cos", "cosh", "exp", "exp2", "exp_m1", "hypot", "ln",
+    "ln_1p", "log10", "log2", "powf", "powi", "sin", "tan",
+];
+
+/// The longest file, its unit tests not counted. Beyond some 400 lines nobody holds a file in mind; 500 leaves room for a
+/// protocol with its knobs.
+const FILE_LINES: usize = 500;
+/// The longest function: what fits on a screen without scrolling (TigerBeetle's limit).
+const FUNCTION_LINES: usize = 70;
+/// The length that half of the engine's functions keep within.
+const MEDIAN_LINES: usize = 8;
+
+/// A source file, and what it does.
+struct Source {
+    /// From the project's root, with forward slashes.
+    name: String,
+    lines: usize,
+    look: Look,
+}
+
+/// All Rust of the project, read once for all tests: reading takes nearly all of their time.
+static SOURCES: LazyLock<Vec<Source>> = LazyLock::new(|| {
+    ["src", "tests", "benches", "examples", "node", "python", "xtask/src"].into_iter().flat_map(read).collect()
+});
+
+fn root() -> &'static Path {
+    Path::new(env!("CARGO_MANIFEST_DIR"))
+}
+
+/// All files below a directory of the project, in order; what tools put there is left out.
+fn files(directory: &str) -> Vec<PathBuf> {
+    let made = ["vendor", "dist", "target", "pkg", "node_modules"];
+    let entries = std::fs::read_dir(root().join(directory)).into_iter().flatten();
+    let mut paths: Vec<_> = entries.map(|entry| entry.expect("a readable directory").path()).collect();
+    paths.sort();
+    let below = |path: PathBuf| match (path.is_dir(), path.file_name().and_then(|name| name.to_str())) {
+        (_, Some(name)) if is_apple_double(name) => Vec::new(),
+        (true, Some(name)) if made.contains(&name) => Vec::new(),
+        (true, _) => files(relative(&path).as_str()),
+        (false, _) => vec![path],
+    };
+    paths.into_iter().flat_map(below).collect()
+}
+
+/// Whether a file holds the binary attributes that macOS stores beside another, on a stick or a network drive.
+fn is_apple_double(name: &str) -> bool {
+    name.starts_with("._")
+}
+
+fn relative(path: &Path) -> String {
+    let path = path.strip_prefix(root()).expect("a path of the project");
+    path.iter().map(|part| part.to_str().expect("a readable name")).collect::<Vec<_>>().join("/")
+}
+
+fn read(directory: &str) -> Vec<Source> {
+    let rust = files(directory).into_iter().filter(|path| path.extension().is_some_and(|extension| extension == "rs"));
+    let read = |path: PathBuf| {
+        let text = std::fs::read_to_string(&path).expect("a readable file");
+        let syntax = syn::parse_file(&text).unwrap_or_else(|error| panic!("{}: {error}", path.display()));
+        let name = relative(&path);
+        let mut look = Look { module: module(&name), ..Look::default() };
+        look.visit_file(&syntax);
+        Source { name, lines: text.lines().count(), look }
+    };
+    rust.map(read).collect()
+}
+
+/// Those below one directory.
+fn sources(directory: &str) -> impl Iterator<Item = &'static Source> {
+    SOURCES.iter().filter(move |source| Path::new(&source.name).starts_with(directory))
+}
+
+/// The module's path: `sim::obey`, `sim` for `sim/mod.rs`, `bin` for all of a program.
+fn module(file: &str) -> Vec<String> {
+    let path = file.trim_start_matches("src/").trim_end_matches(".rs").trim_end_matches("/mod");
+    match path.split_once('/') {
+        Some(("bin", _)) => vec!["bin".into()],
+        _ if path == "lib" => Vec::new(),
+        _ => path.split('/').map(String::from).collect(),
+    }
+}
+
+#[track_caller]
+fn none(what: &str, found: Vec<String>) {
+    assert!(found.is_empty(), "{what}:\n{}", found.join("\n"));
+}
+
+/// What a module may import; nothing at all is said of a module without a row.
+fn allowed(module: &[String]) -> Option<Vec<&'static str>> {
+    let fits = |row: &str| match row.strip_suffix("::*") {
+        Some(parent) => module.len() > 1 && module[0] == parent,
+        None => is_below(module, row),
+    };
+    let rows: Vec<_> = MAY_IMPORT.iter().filter(|(row, _)| fits(row)).collect();
+    (!rows.is_empty()).then(|| rows.iter().flat_map(|(_, allowed)| *allowed).copied().collect())
+}
+
+/// Whether `path` is `name` or below it.
+fn is_below(path: &[String], name: &str) -> bool {
+    let mut steps = path.iter();
+    name.split("::").all(|part| steps.next().is_some_and(|step| step == part))
+}
+
+#[test]
+fn imports_follow_the_table() {
+    let mut wrong = Vec::new();
+    // The map and the list of protocols only declare.
+    for source in sources("src").filter(|source| !["src/lib.rs", "src/protocols/mod.rs"].contains(&&*source.name)) {
+        let look = &source.look;
+        let allowed =
+            allowed(&look.module).unwrap_or_else(|| panic!("{} has no row in the table of imports", source.name));
+        // A protocol's files are a world of their own; elsewhere a module is all below its name.
+        let own = if look.module[0] == "protocols" { look.module.len().min(2) } else { 1 };
+        for (path, line) in look.paths.iter().filter(|(path, _)| path[0] == "crate" && path.len() > 1) {
+            let path = &path[1..];
+            if !path.starts_with(&look.module[..own]) && !allowed.iter().any(|name| is_below(path, name)) {
+                wrong.push(format!("{}:{}: {}", source.name, line, path.join("::")));
+            }
+        }
+    }
+    none("imports that the table does not allow", wrong);
+}
+
+#[test]
+fn every_row_has_a_module() {
+    let modules: BTreeSet<_> = sources("src").map(|source| &source.look.module).collect();
+    let stale = MAY_IMPORT.iter().map(|(name, _)| name.trim_end_matches("::*")).filter(|name| {
+        let path: Vec<String> = name.split("::").map(String::from).collect();
+        !modules.contains(&path)
+    });
+    none("rows without a module", stale.map(String::from).collect());
+}
+
+#[test]
+fn the_engine_reaches_for_nothing_outside() {
+    let mut wrong = Vec::new();
+    for source in sources("src") {
+        let look = &source.look;
+        let module = look.module.first().map_or("", String::as_str);
+        let banned = BANNED.iter().filter(|(_, except)| !except.contains(&module));
+        for (name, _) in banned {
+            let used = look.paths.iter().filter(|(path, _)| is_below(path, name));
+            wrong.extend(used.map(|(_, line)| format!("{}:{}: {name}", source.name, line)));
+        }
+    }
+    none("banned from the engine", wrong);
+}
+
+#[test]
+fn float_functions_come_from_libm() {
+    let mut wrong = Vec::new();
+    for source in sources("src").filter(|source| !source.name.starts_with("src/cli/")) {
+        let look = &source.look;
+        let of_type =
+            look.paths.iter().filter(|(path, _)| path.len() == 2 && ["f64", "f32"].contains(&path[0].as_str()));
+        let named = of_type.map(|(path, line)| (&path[1], line));
+        let called = look.methods.iter().map(|(method, line)| (method, line));
+        let platform = named.chain(called).filter(|(name, _)| PLATFORM_FLOATS.contains(&name.as_str()));
+        wrong.extend(platform.map(|(name, line)| format!("{}:{}: {name}", source.name, line)));
+    }
+    none("float functions of the platform", wrong);
+}
+
+#[test]
+fn no_file_outgrows_what_a_reader_holds_in_mind() {
+    let mut wrong = Vec::new();
+    for source in &*SOURCES {
+        let length = source.lines - source.look.test_lines;
+        if length > FILE_LINES {
+            wrong.push(format!("{}: {length} lines", source.name));
+        }
+    }
+    none("files that are too long", wrong);
+}
+
+#[test]
+fn no_function_outgrows_a_screen() {
+    let mut wrong = Vec::new();
+    for source in &*SOURCES {
+        let long = source.look.functions.iter().filter(|(_, length)| *length > FUNCTION_LINES);
+        wrong.extend(long.map(|(name, length)| format!("{}: {name}: {length} lines", source.name)));
+    }
+    none("functions that are too long", wrong);
+    let functions = sources("src").flat_map(|source| &source.look.functions);
+    let mut lengths: Vec<usize> = functions.map(|(_, length)| *length).collect();
+    lengths.sort_unstable();
+    let median = lengths[lengths.len() / 2];
+    assert!(median <= MEDIAN_LINES, "half of {} functions have {median} lines or more", lengths.len());
+}
+
+#[test]
+fn no_file_is_dead() {
+    let children =
+        |look: &'static Look| look.declared.iter().map(|name| [&look.module[..], std::slice::from_ref(name)].concat());
+    let declared: BTreeSet<Vec<String>> = sources("src").flat_map(|source| children(&source.look)).collect();
+    let lib = sources("src").filter(|source| !source.name.starts_with("src/bin/") && source.name != "src/lib.rs");
+    let dead = lib.filter(|source| !declared.contains(&source.look.module));
+    none("files that no module declares", dead.map(|source| source.name.clone()).collect());
+}
+
+/// Whether a release had this public function, constant or module. It then stays, even if the project does not use it.
+fn is_released(file: &str, name: &str) -> bool {
+    let row = format!("{}: ", module(file).join("::"));
+    let names = include_str!("tidy/released.txt").lines().find_map(|line| line.strip_prefix(&row));
+    file.starts_with("src/compat/") || names.is_some_and(|names| names.split(' ').any(|released| released == name))
+}
+
+/// Since tests and programs may use all that is public, the compiler can't tell what nobody uses.
+#[test]
+fn what_is_public_is_used_elsewhere() {
+    // Real nodes are a package of their own.
+    let programs = || sources("src").chain(sources("node/src"));
+    let mut wrong = Vec::new();
+    // JavaScript calls the bindings, and reads the bits of a frame.
+    let script = std::fs::read_to_string(root().join("www/engine/frame.js")).expect("how the page reads frames");
+    for Source { name: file, look, .. } in sources("src").filter(|source| !source.name.starts_with("src/bindings")) {
+        let named_in_rust =
+            |word: &str| SOURCES.iter().any(|other| other.name != *file && other.look.words.contains(word));
+        let is_named = |word: &str| named_in_rust(word) || file == "src/observe/frame.rs" && script.contains(word);
+        let idle = look.offered.iter().filter(|(word, _)| !is_named(word) && !is_released(file, word));
+        wrong.extend(idle.map(|(word, line)| format!("{file}:{line}: {word}")));
+        for module in look.open.iter().filter(|module| *module != "contract" && !is_released(file, module)) {
+            let path = [vec!["crate".to_string()], look.module.clone(), vec![module.clone()]].concat();
+            let inside = path[1..].to_vec();
+            let above = &path[..path.len() - 1];
+            // Named as its parent names it, there or by whoever imports all that the parent has.
+            let sees =
+                |other: &Look| other.module == look.module || other.paths.iter().any(|(named, _)| named == above);
+            let from_above = |other: &Look, named: &[String]| named[0] == *module && sees(other);
+            let is_entered = programs().any(|Source { look: other, .. }| {
+                let named = |(named, _): &(Vec<String>, usize)| named.starts_with(&path) || from_above(other, named);
+                !other.module.starts_with(&inside) && other.paths.iter().any(named)
+            });
+            wrong.extend((!is_entered).then(|| format!("{file}: nobody enters {module}")));
+        }
+    }
+    none("public, but used by nobody else", wrong);
+}
+
+#[test]
+fn no_test_is_forgotten() {
+    let declared: BTreeSet<&String> = sources("tests").flat_map(|source| &source.look.declared).collect();
+    let programs = ["tests/engine/main.rs", "tests/engine/determinism.rs", "tests/project/tidy.rs"];
+    let parts = sources("tests").filter(|source| !programs.contains(&source.name.as_str()));
+    let is_forgotten = |source: &&Source| source.look.module.last().is_none_or(|name| !declared.contains(name));
+    none("files of tests that no module declares", parts.filter(is_forgotten).map(|s| s.name.clone()).collect());
+}
+
+#[test]
+fn nothing_is_left_for_later_and_nobody_s_machine_is_named() {
+    // Spelt in halves, or this file would be the first to be found. A home is fine in an example: it is nobody's.
+    let words = [("TO", "DO"), ("FIX", "ME"), ("/ro", "ot/"), ("/wo", "rk/"), ("/tm", "p/")];
+    let words = words.map(|(one, two)| format!("{one}{two}"));
+    let kinds = ["rs", "js", "mjs", "ts", "css", "html", "md", "toml", "txt", "yml"];
+    let written =
+        |path: &PathBuf| path.extension().and_then(|kind| kind.to_str()).is_some_and(|kind| kinds.contains(&kind));
+    let directories = ["src", "tests", "benches", "node", "xtask", "www", "scripts", ".github", ".cargo"];
+    let top = std::fs::read_dir(root()).expect("the project").map(|entry| entry.expect("an entry").path());
+    // In the built page the engine is a megabyte of letters, and some words stand in it by chance.
+    let top = top.filter(|path| path.is_file() && !path.ends_with("gossip-workshop.html"));
+    let top = top.filter(|path| !is_apple_double(&relative(path)));
+    let all = top.chain(directories.into_iter().flat_map(files));
+    let mut wrong = Vec::new();
+    for path in all.filter(written) {
+        let text = std::fs::read_to_string(&path).expect("a readable file");
+        for (number, line) in (1..).zip(text.lines()) {
+            let found = words.iter().filter(|word| line.contains(word.as_str()));
+            wrong.extend(found.map(|word| format!("{}:{number}: {word}", relative(&path))));
+        }
+    }
+    none("left for later, or somebody's machine", wrong);
+}

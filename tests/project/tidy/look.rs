@@ -1,0 +1,143 @@
+//! Reads a Rust file for `tests/project/tidy.rs`: its imports, calls, functions and public items.
+
+use proc_macro2::Span;
+use std::collections::BTreeSet;
+use syn::spanned::Spanned;
+use syn::visit::{self, Visit};
+
+/// What one file does, its unit tests left out.
+#[derive(Default)]
+pub struct Look {
+    pub module: Vec<String>,
+    /// Every path that is named, with `use` trees spread out and `super` and `crate` followed; and its line, as of all that follows.
+    pub paths: Vec<(Vec<String>, usize)>,
+    pub methods: Vec<(String, usize)>,
+    /// Names and lengths of functions.
+    pub functions: Vec<(String, usize)>,
+    /// Modules declared here that have a file of their own.
+    pub declared: Vec<String>,
+    /// Those of them that others may look into.
+    pub open: Vec<String>,
+    /// Public functions and constants.
+    pub offered: Vec<(String, usize)>,
+    /// Every word of the code.
+    pub words: BTreeSet<String>,
+    pub test_lines: usize,
+}
+
+fn is_test(attributes: &[syn::Attribute]) -> bool {
+    let of_tests = |attribute: &syn::Attribute| {
+        attribute.path().is_ident("test")
+            || attribute.path().is_ident("cfg")
+                && attribute.parse_args::<syn::Ident>().is_ok_and(|condition| condition == "test")
+    };
+    attributes.iter().any(of_tests)
+}
+
+fn is_public(visibility: &syn::Visibility) -> bool {
+    matches!(visibility, syn::Visibility::Public(_))
+}
+
+fn lines(span: Span) -> usize {
+    span.end().line - span.start().line + 1
+}
+
+impl Look {
+    /// Follows `crate`, `self` and `super` to a path from the crate's root; the engine's own name is its root, too.
+    fn name(&mut self, path: Vec<String>, span: Span) {
+        let ups = path.iter().take_while(|part| *part == "super").count();
+        let inside = self.module.len().saturating_sub(ups);
+        let named = match path[0].as_str() {
+            "crate" | "self" if self.module[..] == ["bin".to_string()] => return,
+            "crate" | "gossip_workshop" => [vec!["crate".into()], path[1..].to_vec()].concat(),
+            "self" => [vec!["crate".into()], self.module.clone(), path[1..].to_vec()].concat(),
+            "super" => [vec!["crate".into()], self.module[..inside].to_vec(), path[ups..].to_vec()].concat(),
+            _ => path,
+        };
+        self.paths.push((named, span.start().line));
+    }
+
+    fn spread(&mut self, tree: &syn::UseTree, mut path: Vec<String>) {
+        match tree {
+            syn::UseTree::Path(step) => {
+                path.push(step.ident.to_string());
+                self.spread(&step.tree, path);
+            }
+            syn::UseTree::Group(group) => group.items.iter().for_each(|item| self.spread(item, path.clone())),
+            syn::UseTree::Name(last) if last.ident == "self" => self.name(path, last.span()),
+            syn::UseTree::Name(syn::UseName { ident }) | syn::UseTree::Rename(syn::UseRename { ident, .. }) => {
+                path.push(ident.to_string());
+                self.name(path, ident.span());
+            }
+            syn::UseTree::Glob(glob) => self.name(path, glob.span()),
+        }
+    }
+
+    fn offer(&mut self, visibility: &syn::Visibility, name: &syn::Ident) {
+        self.offered.extend(is_public(visibility).then(|| (name.to_string(), name.span().start().line)));
+    }
+
+    fn function(&mut self, signature: &syn::Signature, block: &syn::Block) {
+        let length = block.span().end().line - signature.span().start().line + 1;
+        self.functions.push((signature.ident.to_string(), length));
+    }
+}
+
+impl<'a> Visit<'a> for Look {
+    fn visit_item_use(&mut self, item: &'a syn::ItemUse) {
+        self.spread(&item.tree, Vec::new());
+    }
+
+    fn visit_path(&mut self, path: &'a syn::Path) {
+        self.name(path.segments.iter().map(|segment| segment.ident.to_string()).collect(), path.span());
+        visit::visit_path(self, path);
+    }
+
+    /// What stands in a macro such as `format!` is looked at where it reads as expressions.
+    fn visit_macro(&mut self, call: &'a syn::Macro) {
+        type Expressions = syn::punctuated::Punctuated<syn::Expr, syn::Token![,]>;
+        if let Ok(expressions) = call.parse_body_with(Expressions::parse_terminated) {
+            expressions.iter().for_each(|expression| Visit::visit_expr(self, expression));
+        }
+        self.words.extend(call.tokens.to_string().split(|c: char| !c.is_alphanumeric() && c != '_').map(String::from));
+        visit::visit_macro(self, call);
+    }
+
+    fn visit_expr_method_call(&mut self, call: &'a syn::ExprMethodCall) {
+        self.methods.push((call.method.to_string(), call.method.span().start().line));
+        visit::visit_expr_method_call(self, call);
+    }
+
+    fn visit_item_mod(&mut self, module: &'a syn::ItemMod) {
+        if is_test(&module.attrs) {
+            self.test_lines += lines(module.span());
+        } else {
+            if module.content.is_none() {
+                self.declared.push(module.ident.to_string());
+                self.open.extend(is_public(&module.vis).then(|| module.ident.to_string()));
+            }
+            visit::visit_item_mod(self, module);
+        }
+    }
+
+    fn visit_ident(&mut self, word: &'a syn::Ident) {
+        self.words.insert(word.to_string());
+    }
+
+    fn visit_item_const(&mut self, item: &'a syn::ItemConst) {
+        self.offer(&item.vis, &item.ident);
+        visit::visit_item_const(self, item);
+    }
+
+    fn visit_item_fn(&mut self, function: &'a syn::ItemFn) {
+        self.offer(&function.vis, &function.sig.ident);
+        self.function(&function.sig, &function.block);
+        visit::visit_item_fn(self, function);
+    }
+
+    fn visit_impl_item_fn(&mut self, function: &'a syn::ImplItemFn) {
+        self.offer(&function.vis, &function.sig.ident);
+        self.function(&function.sig, &function.block);
+        visit::visit_impl_item_fn(self, function);
+    }
+}
