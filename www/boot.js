@@ -8,6 +8,7 @@
   /** Lies beside each built page and says when it was built; of a page that has none nobody knows what it is. */
   var DATE = 'built.js';
   var GLUE = 'pkg/gossip_workshop_bg.js';
+  var WASM = 'pkg/gossip_workshop_bg.wasm';
   /** Each `wasm-pack build` writes it anew; building the page makes it a script that does nothing (scripts/bundle.mjs). */
   var MARK = 'pkg/.gitignore';
 
@@ -46,14 +47,14 @@
     look(folder + DATE, function () { then(/** @type {any} */ (window).builtAt); });
   }
 
-  /** The newer page takes this one's place, and says so where it is not what was built last. */
-  function standIn() {
+  /** The newer page takes this one's place, and says so where it is not what was built last. @param {string} [cause] */
+  function standIn(cause) {
     look(MARK, function (there, isScript) {
       dateIn(OWN, function (own) {
         dateIn('', function (kept) {
           if (!own && !kept) return say('The workshop has not been built, and gossip-workshop.html is missing. Run “cargo xtask demo” in this folder to build and open it.');
-          var instead = there && !isScript ? 'engine' : own < kept ? 'page' : '';
-          var query = location.search + (instead && (location.search ? '&' : '?') + 'instead=' + instead);
+          var instead = cause || (there && !isScript ? 'engine' : own < kept ? 'page' : '');
+          var query = location.search + (instead && (location.search ? '&' : '?') + 'instead=' + encodeURIComponent(instead));
           location.replace((own < kept ? '' : OWN) + PAGE + query + location.hash);
         });
       });
@@ -62,7 +63,10 @@
 
   function modules() {
     fetch(GLUE, { method: 'HEAD' }).then(function (answer) {
-      return answer.ok ? startModules() : standIn();
+      // Only wasm-pack's default target writes the glue as a file of its own.
+      if (!answer.ok) return fetch(WASM, { method: 'HEAD' }).then(function (wasm) { standIn(wasm.ok ? 'target' : ''); });
+      var type = (answer.headers.get('Content-Type') || 'application/octet-stream').split(';')[0].trim();
+      return /(java|ecma)script/i.test(type) ? startModules() : standIn('type:' + type);
     }).catch(function (error) {
       say('The page could not load its modules (' + error.message + '). Serve the whole folder, and open it in a browser from 2024 or later.');
     });

@@ -50,7 +50,10 @@ export function showEngineNote({ builtAt, local, verify }) {
   picker.addEventListener('change', () => load([...(picker.files ?? [])]));
 
   const day = new Date(builtAt).toLocaleDateString(words.locale, { dateStyle: 'long', timeZone: 'UTC' });
+  const contentType = reason?.match(/^type:([\w.+-]+\/[\w.+-]+)$/)?.[1];
   if (local) show(say.running(new Date(local.builtAt).toLocaleString(words.locale)));
+  else if (contentType) show(say.wrongContentType(contentType));
+  else if (reason === 'target') show(`${say.prebuilt(day)} ${say.failed(say.wrongTarget)}`);
   else show(reason === 'engine' ? say.available : say.prebuilt(day));
   document.body.append(host);
 }

@@ -31,6 +31,9 @@ function classicScript(source) {
 export async function readPackage(files) {
   const [wasm, ...others] = files.filter(({ name }) => name.endsWith('_bg.wasm'));
   if (others.length > 0) throw new Error(words.localEngine.several);
+  // Another target leaves an earlier build's `_bg.js` in place, so the entry point decides.
+  const entry = wasm && files.find(({ name }) => name === wasm.name.replace(/_bg\.wasm$/, '.js'));
+  if (entry && !(await entry.text()).includes('__wbg_set_wasm')) throw new Error(words.localEngine.wrongTarget);
   const glue = wasm && files.find(({ name }) => name === wasm.name.replace(/wasm$/, 'js'));
   if (!glue) throw new Error(words.localEngine.missing);
   const packed = await new Response(wasm.stream().pipeThrough(new CompressionStream('gzip'))).arrayBuffer();

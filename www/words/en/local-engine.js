@@ -10,5 +10,8 @@ export default {
   dismiss: 'Dismiss',
   failed: (/** @type {string} */ text) => `Could not load the engine: ${text}`,
   missing: 'the folder needs the _bg.wasm and _bg.js files that “wasm-pack build” writes to pkg.',
+  wrongTarget: 'pkg was built for another target, such as “--target web”. Run “wasm-pack build” without “--target”.',
+  wrongContentType: (/** @type {string} */ text) =>
+    `This is the prebuilt page, because your server sends JavaScript as “${text}”. Serve .js files as “text/javascript” to run your own build.`,
   several: 'the folder contains more than one engine. Choose a single pkg folder.',
 };
