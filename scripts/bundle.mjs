@@ -2,7 +2,8 @@
 //   gossip-workshop.html  index.html with its styles and one script with everything inside, to be mailed or put on a stick
 //   built.js              says when, so that index.html opens it from a double click unless a newer one came with the repository
 // $SITE may name the address at which the page will stand, for the preview that messengers show of a link to it.
-// $SOURCE_HASH is set by `cargo xtask build`, which knows that pkg/ is current. The page records it.
+// $SOURCE_HASH and $ENGINE_HASH are set by `cargo xtask build`, which knows that pkg/ is current. The page records them.
+// $ENGINE_DIR names a folder to use instead of pkg/. With --fast, the engine is compressed less.
 import { build } from 'esbuild';
 import { execFileSync } from 'node:child_process';
 import { mkdir, readFile, writeFile } from 'node:fs/promises';
@@ -15,6 +16,8 @@ import { inlined } from './inline.mjs';
 import { notices } from './notices.mjs';
 
 const root = fileURLToPath(new URL('..', import.meta.url));
+const engineDir = process.env.ENGINE_DIR ?? 'pkg';
+const bindings = `${engineDir}/gossip_workshop_bg.js`;
 
 const BROWSERS = Object.entries(MIN_VERSIONS).map(([name, version]) => name.toLowerCase() + version);
 
@@ -26,6 +29,7 @@ const OPTIONS = {
   write: false,
   outdir: 'www/dist',
   target: BROWSERS,
+  alias: { 'engine-bindings': `./${bindings}` },
   loader: { '.woff2': 'dataurl' },
   // Modules find their neighbours by it; a bundle has none and never asks.
   define: { 'import.meta.url': '""' },
@@ -71,14 +75,17 @@ const worker = await bundle('scripts/bundle/worker.js');
 const chunks = await chunksOf('scripts/bundle/page.js', optionsWith({ BUILT_AT: String(builtAt) }));
 // The entry comes last, so that a truncated download fails at once and not in the middle of a class.
 chunks.sort((a, b) => Number(a.name === 'page.js') - Number(b.name === 'page.js'));
-const wasm = await readFile(`${root}/pkg/gossip_workshop_bg.wasm`);
+const wasm = await readFile(`${root}/${engineDir}/gossip_workshop_bg.wasm`);
 // The loader must parse in browsers that are too old, in order to tell them so.
 const loader = await bundle('scripts/bundle/loader.js', { WORKER_SOURCE: JSON.stringify(worker) }, 'es2015');
 const script = `/*!\n${(await notices(root)).replaceAll('*/', '* /')}\n*/\n${loader}`;
-const hashTag = `<meta name="source-hash" content="${process.env.SOURCE_HASH ?? ''}">`;
+const hashTag = `<meta name="source-hash" content="${process.env.SOURCE_HASH ?? ''}">
+  <meta name="engine-hash" content="${process.env.ENGINE_HASH ?? ''}">`;
 // Zopfli writes gzip that is 5% smaller. It is slow, so only the engine is worth it.
-const engine = await zopfli(wasm, { numiterations: 1 });
-const blocks = [packed('engine', engine), ...chunks.map(({ name, code, imports }) => packed(name, gzipSync(code, { level: 9 }), imports))];
+const engine = process.argv.includes('--fast') ? gzipSync(wasm) : await zopfli(wasm, { numiterations: 1 });
+// The page runs the copy that is minified into its worker. This one is for unpack-engine.mjs.
+const extractable = packed('bindings', gzipSync(await readFile(`${root}/${bindings}`), { level: 9 }));
+const blocks = [packed('engine', engine), extractable, ...chunks.map(({ name, code, imports }) => packed(name, gzipSync(code, { level: 9 }), imports))];
 const index = (await readFile(`${root}/index.html`, 'utf8')).replace('<title>', `${hashTag}\n  <title>`).replace('</body>', `${blocks.join('')}$&`);
 const single = await inlined(process.env.SITE ? withPreview(index, process.env.SITE) : index, script, bundle, chunks.map(({ code }) => code));
 
@@ -88,4 +95,4 @@ for (const [name, text] of Object.entries({ 'gossip-workshop.html': single, 'bui
   console.log(`www/dist/${name}: ${Buffer.byteLength(text)} bytes`);
 }
 // By this www/boot.js tells an engine that is in the page from a newer one: `wasm-pack build` writes something else there.
-await writeFile(`${root}/pkg/.gitignore`, '// bundled\n');
+if (engineDir === 'pkg') await writeFile(`${root}/pkg/.gitignore`, '// bundled\n');

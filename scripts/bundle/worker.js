@@ -1,5 +1,5 @@
 // The worker of the bundled page: as www/worker.js, with the glue built in unless the user loaded another engine.
-import * as glue from '../../pkg/gossip_workshop_bg.js';
+import * as glue from 'engine-bindings';
 import { serve } from '../../www/engine/serve.js';
 import { answersOf } from '../../www/worker-parts.js';
 

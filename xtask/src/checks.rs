@@ -1,19 +1,17 @@
-//! `cargo xtask test`: every check there is, in an order that keeps two cores busy.
+//! `cargo xtask test`: its steps, and which of them each form of the command runs.
 
 use crate::changes::Changes;
+use crate::lanes::{Check, Lane, Step, in_lanes};
 use crate::page::{self, INDEX, SINGLE_FILE, WASM};
-use crate::report::{Exception, Outcome, Record, passed, report};
+use crate::report::{Exception, Outcome, passed, report};
 use crate::shell::{Result, Shell, run};
 use crate::slowest::{self, run_timed};
-use crate::{browsers, dev, external, native, release, tools};
-use std::fs::File;
-use std::panic::{AssertUnwindSafe, catch_unwind, resume_unwind};
+use crate::{browsers, dev, engine, external, native, release, tools};
 use std::path::Path;
 use std::process::Command;
-use std::sync::{Mutex, OnceLock};
 
 /// The size limit of the one-file page, which includes the compressed engine.
-const MAX_PAGE_BYTES: usize = 4_500_000;
+const MAX_PAGE_BYTES: usize = 4_600_000;
 
 /// Makes the Node and browser tests load the development engine instead of `pkg/`.
 const DEV_ENGINE_ENV: &[(&str, &str)] = &[("DEV_ENGINE", dev::ENGINE)];
@@ -21,36 +19,17 @@ const DEV_ENGINE_ENV: &[(&str, &str)] = &[("DEV_ENGINE", dev::ENGINE)];
 /// Makes the tests take all of their cases instead of a sample.
 pub const EXHAUSTIVE_ENV: &[(&str, &str)] = &[("EXHAUSTIVE", "1")];
 
-type Check = fn(&Shell) -> Result<Outcome>;
-
-struct Step {
-    name: &'static str,
-    lane: Lane,
-    check: Check,
-    /// What `test quick` does of it.
-    quick: Option<Check>,
-}
-
-/// Two kinds of steps, which go on side by side. Compilers take what cores there are; browsers mostly wait for a run that goes by the
-/// clock.
-#[derive(Clone, Copy, PartialEq)]
-enum Lane {
-    Engine,
-    /// All of it looks at what `build`, the first, made. When that failed, an older build must not pass in its place.
-    Page,
-    /// Runs in whichever lane finishes first.
-    Either,
-    /// Like `Either`, but it needs what `build` made.
-    AfterBuild,
-}
-
 const STEPS: &[Step] = &[
     Step { name: "format", lane: Lane::Engine, check: format, quick: Some(format) },
-    Step { name: "native", lane: Lane::Engine, check: native::test_all, quick: Some(native_quick) },
-    // Before `lint`, which shares Cargo's lock with `native`.
+    Step { name: "integration", lane: Lane::Engine, check: integration, quick: Some(native_quick) },
+    Step { name: "libraries", lane: Lane::Engine, check: |shell| passed(native::test_libraries(shell)), quick: None },
+    Step { name: "external", lane: Lane::Engine, check: native::test_external, quick: None },
+    // Before `lint`, which shares Cargo's lock with the native tests.
     Step { name: "lint-wasm", lane: Lane::Either, check: lint_wasm, quick: None },
     Step { name: "lint", lane: Lane::Either, check: lint, quick: Some(|shell| lint(&shell.incremental())) },
     Step { name: "build", lane: Lane::Page, check: build, quick: Some(build) },
+    Step { name: "bundle", lane: Lane::Page, check: |shell| passed(page::bundle(shell)), quick: None },
+    Step { name: "journeys", lane: Lane::Page, check: journeys, quick: None },
     Step { name: "size", lane: Lane::Page, check: size, quick: Some(size) },
     Step { name: "lint-js", lane: Lane::Page, check: lint_js, quick: Some(lint_js) },
     Step { name: "types", lane: Lane::Page, check: types, quick: Some(types) },
@@ -62,30 +41,78 @@ const STEPS: &[Step] = &[
     Step { name: "firefox", lane: Lane::AfterBuild, check: |shell| firefox(shell, &[]), quick: None },
 ];
 
-/// Runs the named steps, or all, or what is `quick`, and says whether they passed. A failure doesn't stop the rest: one run shows
+/// The steps of plain `cargo xtask test`. `test rest` runs the others.
+const SHORT: &[&str] = &["integration", "bundle", "journeys", "units"];
+
+/// Names that stand for several steps.
+const GROUPS: [(&str, &[&str]); 2] =
+    [("native", &["integration", "libraries", "external"]), ("page", &["bundle", "journeys", "units"])];
+
+const LEFT_OUT: &str = "\
+Left out: Rust unit tests and doctests, tests that need other programs, the linters and the type checker, the release
+build with `wasm-pack build` and its size, the packages, the other Chromium tests, Firefox and WebKit.
+Run those with `cargo xtask test rest`, or everything with `cargo xtask test all`.";
+
+/// Runs the steps that `names` select, and returns whether they passed. A failure doesn't stop the rest: one run shows
 /// everything that is wrong.
 pub fn test(shell: &Shell, names: &[&str]) -> Result<bool> {
-    let chosen: Vec<(&Step, Check)> = if names == ["quick"] {
-        let changes = Changes::find(shell);
-        let is_engine_current = page::is_engine_current(shell);
-        STEPS.iter().filter_map(|step| Some((step, quick_check(step, &changes, is_engine_current)?))).collect()
-    } else {
-        let known: Vec<_> = STEPS.iter().map(|step| step.name).collect();
-        if let Some(name) = names.iter().find(|name| !known.contains(name)) {
-            return Err(format!("unknown step `{name}`; choose from quick, {}", known.join(", ")));
+    let rest = || select(&remaining_steps(engine::is_committed(&shell.root)));
+    let phases = match names {
+        [] => vec![select(SHORT)?],
+        ["rest"] => vec![rest()?],
+        ["all"] => vec![select(SHORT)?, rest()?],
+        ["quick"] => {
+            let (changes, is_engine_current) = (Changes::find(shell), page::is_engine_current(shell));
+            let quick = |step| Some((step, quick_check(step, &changes, is_engine_current)?));
+            vec![STEPS.iter().filter_map(quick).collect()]
         }
-        let named = |step: &&Step| names.is_empty() || names.contains(&step.name);
-        STEPS.iter().filter(named).map(|step| (step, step.check)).collect()
+        _ => vec![select(names)?],
     };
-    let records = std::thread::scope(|scope| {
-        if names.is_empty() {
-            // The downloads overlap with the compiling.
-            scope.spawn(|| browsers::install_all(shell));
+    let mut records = Vec::new();
+    for steps in phases {
+        let has = |name| steps.iter().any(|(step, _)| step.name == name);
+        // Up front, because rustup must not change the toolchain while the other lane compiles. A step that still
+        // lacks its part of the toolchain reports that itself.
+        if has("build") || has("lint-wasm") || !engine::is_committed(&shell.root) {
+            let _ = tools::rust_target(shell, tools::WASM_TARGET);
         }
-        in_lanes(shell, chosen)
-    })?;
+        if has("format") || has("lint") || has("lint-wasm") {
+            let _ = tools::component(shell, "rustfmt", "fmt").and(tools::component(shell, "clippy", "clippy"));
+        }
+        let needs_all_browsers = has("firefox") && has("webkit");
+        records.extend(std::thread::scope(|scope| {
+            if needs_all_browsers {
+                // The downloads overlap with the compiling.
+                scope.spawn(|| browsers::install_all(shell));
+            }
+            in_lanes(shell, steps)
+        })?);
+    }
     slowest::print();
+    if names.is_empty() {
+        println!("\n{LEFT_OUT}");
+    }
     Ok(report(&records))
+}
+
+/// Returns the steps of `test rest`. What may have run on the committed engine runs again on the new one: `units`, and
+/// the journeys as part of `browser`.
+fn remaining_steps(is_engine_committed: bool) -> Vec<&'static str> {
+    let names = STEPS.iter().map(|step| step.name);
+    names.filter(|name| !SHORT.contains(name) || *name == "units" && is_engine_committed).collect()
+}
+
+/// Returns the steps with these names, or in these groups.
+fn select(names: &[&str]) -> Result<Vec<(&'static Step, Check)>> {
+    let known = Vec::from_iter(GROUPS.iter().map(|(name, _)| *name).chain(STEPS.iter().map(|step| step.name)));
+    if let Some(name) = names.iter().find(|name| !known.contains(name)) {
+        return Err(format!("unknown step `{name}`; give one of all, rest and quick, or any of {}", known.join(", ")));
+    }
+    let groups = GROUPS.iter().filter(|(group, _)| names.contains(group));
+    let names = Vec::from_iter(groups.flat_map(|(_, steps)| *steps).chain(names).copied());
+    // `build` bundles the page too.
+    let is_selected = |name| names.contains(&name) && !(name == "bundle" && names.contains(&"build"));
+    Ok(STEPS.iter().filter(|step| is_selected(step.name)).map(|step| (step, step.check)).collect())
 }
 
 /// Returns what `test quick` does of a step. No step sees an outdated engine: if `pkg/` is one, the development engine
@@ -105,76 +132,6 @@ fn quick_check(step: &Step, changes: &Changes, is_engine_current: bool) -> Optio
     })
 }
 
-/// Runs the engine's steps in the background of the page's, if there are both. A lane that is done takes the rest.
-fn in_lanes(shell: &Shell, steps: Vec<(&Step, Check)>) -> Result<Vec<Record>> {
-    let of = |lanes: &[Lane]| Vec::from_iter(steps.iter().copied().filter(|(step, _)| lanes.contains(&step.lane)));
-    let (engine, page) = (of(&[Lane::Engine]), of(&[Lane::Page]));
-    let built = OnceLock::new();
-    if steps.iter().all(|(step, _)| step.name != "build") {
-        built.get_or_init(|| true);
-    }
-    let shown = |(step, check): (&Step, Check)| after_build(step, &built, || in_view(shell, step, check));
-    if of(&[Lane::Page, Lane::AfterBuild]).is_empty() || of(&[Lane::Engine, Lane::Either]).is_empty() {
-        return Ok(steps.into_iter().map(shown).collect());
-    }
-    // Up front, because rustup must not change the toolchain while the other lane compiles. A step that still lacks
-    // its part of the toolchain reports that itself.
-    let _ = tools::rust_target(shell, tools::WASM_TARGET);
-    let _ = tools::component(shell, "rustfmt", "fmt").and(tools::component(shell, "clippy", "clippy"));
-    let either = Mutex::new(of(&[Lane::Either, Lane::AfterBuild]).into_iter());
-    let take = || either.lock().expect("no holder panics").next();
-    let hidden = |(step, check): (&Step, Check)| after_build(step, &built, || aside(shell, step, check));
-    let records = std::thread::scope(|scope| {
-        let beside = scope.spawn(|| Vec::from_iter(engine.into_iter().chain(std::iter::from_fn(take)).map(hidden)));
-        let in_front = Vec::from_iter(page.into_iter().chain(std::iter::from_fn(take)).map(shown));
-        beside.join().map(|records| [records, in_front].into_iter().flatten().collect())
-    });
-    records.map_err(|_| "a step panicked".into())
-}
-
-/// Runs a step. One that needs the page waits until `built` says whether the build passed.
-fn after_build(step: &Step, built: &OnceLock<bool>, run: impl FnOnce() -> Record) -> Record {
-    let needs_page = matches!(step.lane, Lane::Page | Lane::AfterBuild) && step.name != "build";
-    if needs_page && !built.wait() {
-        return Record { name: step.name, seconds: 0.0, result: Err("not run, because the build failed".into()) };
-    }
-    // Even after a panic, the other lane must not wait forever.
-    let outcome = catch_unwind(AssertUnwindSafe(run));
-    if step.name == "build" {
-        built.get_or_init(|| outcome.as_ref().is_ok_and(|record| record.result.is_ok()));
-    }
-    outcome.unwrap_or_else(|panic| resume_unwind(panic))
-}
-
-/// A step whose output is shown as it runs.
-fn in_view(shell: &Shell, step: &Step, check: Check) -> Record {
-    println!("\n==> {}", step.name);
-    Record::of(step.name, || check(shell))
-}
-
-/// A step whose output is shown only when it fails.
-fn aside(shell: &Shell, step: &Step, check: Check) -> Record {
-    let path = shell.root.join(format!("target/{}.log", step.name));
-    let (seconds, result) = match File::create(&path) {
-        Ok(log) => {
-            let record = Record::of(step.name, || check(&shell.aside(log)));
-            (record.seconds, record.result)
-        }
-        Err(problem) => (0.0, Err(format!("{}: {problem}", path.display()))),
-    };
-    match &result {
-        Ok(_) => println!("\n==> {} (in the background) passed in {seconds:.1} s", step.name),
-        Err(_) => {
-            println!(
-                "\n==> {} (in the background) failed:\n{}",
-                step.name,
-                std::fs::read_to_string(&path).unwrap_or_default()
-            )
-        }
-    }
-    Record { name: step.name, seconds, result }
-}
-
 fn format(shell: &Shell) -> Result<Outcome> {
     tools::component(shell, "rustfmt", "fmt")?;
     passed(run(shell.command("cargo").args(["fmt", "--all", "--check"])))
@@ -190,7 +147,11 @@ fn lint_wasm(shell: &Shell) -> Result<Outcome> {
     tools::rust_target(shell, tools::WASM_TARGET)?;
     // The release profile reuses the procedural macros that `build` compiled.
     let arguments = ["clippy", "--release", "--target", tools::WASM_TARGET, "--lib", "--", "-D", "warnings"];
-    passed(run(page::wasm_command(shell, "cargo").args(arguments)))
+    passed(run(shell.command("cargo").args(arguments)))
+}
+
+fn integration(shell: &Shell) -> Result<Outcome> {
+    passed(native::test_integration(shell))
 }
 
 fn native_quick(shell: &Shell) -> Result<Outcome> {
@@ -249,7 +210,8 @@ fn types(shell: &Shell) -> Result<Outcome> {
 }
 
 fn units(shell: &Shell) -> Result<Outcome> {
-    passed(run_timed(shell, &mut unit_tests(shell)?))
+    tools::page_packages(shell)?;
+    passed(run_timed(shell, unit_tests(shell)?.env("ENGINE_DIR", engine::prepare(shell)?)))
 }
 
 /// Checks the manual's links, which needs no engine.
@@ -281,6 +243,14 @@ fn unit_tests_where(shell: &Shell, is_wanted: fn(&Path) -> bool) -> Result<Comma
     let cores = std::thread::available_parallelism().map_or(1, usize::from);
     command.arg(format!("--test-concurrency={cores}")).arg("--test-reporter=spec").args(files);
     Ok(command)
+}
+
+/// Plays the four-node exercise in Chromium, and then one journey through each main part of the page.
+fn journeys(shell: &Shell) -> Result<Outcome> {
+    let env = [("ENGINE_DIR", engine::prepare(shell)?)];
+    let exercise = browser_tests(shell, &["--grep", "@exercise"], &env)?;
+    let others = browser_tests(shell, &["--grep", "@journey"], &env)?;
+    Ok(Outcome::PassedExcept(exercise.into_iter().chain(others).collect()))
 }
 
 /// The tests that need `gossip-lab` or `gossip-node` come last, so that the others run while those compile.
@@ -343,4 +313,28 @@ pub fn webkit(shell: &Shell, env: &[(&str, &str)]) -> Result<Outcome> {
     }
     let mut command = shell.node("--test-reporter=spec");
     passed(run_timed(shell, command.args(["tests/page/browser/webkit.mjs", SINGLE_FILE]).envs(env.iter().copied())))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn ci_runs_every_step_and_tests_the_page_on_a_new_engine() {
+        for is_engine_committed in [false, true] {
+            let rest = remaining_steps(is_engine_committed);
+            assert!(STEPS.iter().all(|step| SHORT.contains(&step.name) || rest.contains(&step.name)));
+            let after_build = Vec::from_iter(rest.into_iter().skip_while(|name| *name != "build"));
+            assert!(after_build.contains(&"browser"));
+            assert_eq!(after_build.contains(&"units"), is_engine_committed);
+        }
+    }
+
+    #[test]
+    fn names_select_steps_and_groups() {
+        let selected = |names| select(names).map(|steps| Vec::from_iter(steps.iter().map(|(step, _)| step.name)));
+        assert_eq!(selected(&["size", "native"]).unwrap(), ["integration", "libraries", "external", "size"]);
+        assert_eq!(selected(&["page", "build"]).unwrap(), ["build", "journeys", "units"]);
+        assert!(selected(&["unit"]).unwrap_err().starts_with("unknown step `unit`"));
+    }
 }

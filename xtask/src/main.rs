@@ -1,13 +1,15 @@
-//! The project's own commands: `cargo xtask demo` shows the workshop, `cargo xtask test` tests everything. Both get
+//! The project's own commands: `cargo xtask demo` shows the workshop, `cargo xtask test` tests it. Both get
 //! what the machine lacks, and both work in a fresh clone.
 
 mod browsers;
 mod changes;
 mod checks;
 mod dev;
+mod engine;
 mod external;
 mod failures;
 mod generate;
+mod lanes;
 mod native;
 mod page;
 mod receipts;
@@ -32,10 +34,14 @@ usage: cargo xtask <command>
   generate           rewrite the generated types, snapshots and tables of the manual
   renew              rebuild the committed page, gossip-workshop.html
   test quick         run the fast checks of what you changed; use it before each commit
-  test [step...]     run all checks, or only the named steps
+  test               run the Rust integration tests, the Node tests and the main journeys in Chromium
+  test rest          run what `test` leaves out: unit tests, linters, the release build, packages, all browsers
+  test all           run both, as CI does
+  test step...       run only the named steps
   soak [minutes]     test random scenarios and faults with new seeds (default: 10 minutes)
   receipts           compare real Serf and Redis clusters with the simulation
   release [step...]  build the packages, then install and run each; publishes nothing
+  release --skip step...  the same, without the named steps
   semver [commit]    check the Rust API for breaking changes (default: since the last release)";
 
 fn main() -> ExitCode {

@@ -38,26 +38,29 @@ fn run_tests(shell: &Shell, selection: &[&str], test_arguments: &[&str]) -> Resu
     run_timed(shell, command.args(test_arguments))
 }
 
-/// Runs every test, even after a failure, and lists those whose program is missing as skipped.
-pub fn test_all(shell: &Shell) -> Result<Outcome> {
-    let selections: [&[&str]; 2] = [&INTEGRATION_TESTS, &UNIT_TESTS];
-    let mut results = Vec::from(selections.map(|selection| run_tests(shell, selection, &[])));
-    results.push(run(&mut cargo_test(shell, &["--doc"])));
+/// Runs the integration tests, and then the manual's commands with the `gossip-lab` that they built.
+pub fn test_integration(shell: &Shell) -> Result {
+    let tests = run_tests(shell, &INTEGRATION_TESTS, &[]);
+    tools::page_packages(shell)?;
+    let manual = ["--test-reporter=spec", "tests/project/docs/commands.test.js"];
+    tests.and(run_timed(shell, shell.node("--test").args(manual)))
+}
+
+/// Runs the libraries' unit tests and doctests.
+pub fn test_libraries(shell: &Shell) -> Result {
+    run_tests(shell, &UNIT_TESTS, &[]).and(run(&mut cargo_test(shell, &["--doc"])))
+}
+
+/// Runs the tests that need another program, and lists those whose program is missing as skipped.
+pub fn test_external(shell: &Shell) -> Result<Outcome> {
     // One test runs a sweep with GNU parallel.
     tools::find_or_install(shell, &["parallel"], || shell.find("parallel"));
     let (runnable, skipped): (Vec<_>, Vec<_>) =
         external::tests(shell)?.into_iter().partition(|test| test.can_run(shell));
     if !runnable.is_empty() {
         let arguments: Vec<_> = ["--ignored"].into_iter().chain(runnable.iter().map(|test| &*test.name)).collect();
-        results.extend(selections.map(|selection| run_tests(shell, selection, &arguments)));
+        run_tests(shell, &INTEGRATION_TESTS, &arguments).and(run_tests(shell, &UNIT_TESTS, &arguments))?;
     }
-    // Runs the manual's commands with the gossip-lab that the tests built.
-    tools::page_packages(shell)?;
-    results.push(run_timed(
-        shell,
-        shell.node("--test").args(["--test-reporter=spec", "tests/project/docs/commands.test.js"]),
-    ));
-    results.into_iter().collect::<Result>()?;
     let skipped = skipped.iter().map(|test| format!("{} (needs {})", test.name, test.program));
     Ok(Outcome::PassedExcept(skipped.map(|test| Exception { status: "skipped".into(), test }).collect()))
 }

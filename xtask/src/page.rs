@@ -1,9 +1,9 @@
 //! From `src/` and `www/` to something one can open.
 
 use crate::shell::{Result, Shell, run};
-use crate::{browsers, native, source_hash, tools};
+use crate::{browsers, engine, native, source_hash, tools};
 use std::path::Path;
-use std::process::{Command, Stdio};
+use std::process::Stdio;
 use std::time::SystemTime;
 
 /// The page as a folder: opens from a double click once built.
@@ -12,25 +12,29 @@ pub const INDEX: &str = "index.html";
 pub const SINGLE_FILE: &str = "www/dist/gossip-workshop.html";
 /// The same file as it lies in the repository, for whoever has no tools to build it, and when it was built.
 const KEPT_FILES: [&str; 2] = [COMMITTED_PAGE, "built.js"];
-const COMMITTED_PAGE: &str = "gossip-workshop.html";
+pub const COMMITTED_PAGE: &str = "gossip-workshop.html";
 /// The engine.
 pub const WASM: &str = "pkg/gossip_workshop_bg.wasm";
-const ENGINE_SOURCES: [&str; 5] = ["Cargo.lock", "Cargo.toml", "python/Cargo.toml", "python/src", "src"];
 
 /// Makes `pkg/` and `www/dist/`. Node comes first: to learn after minutes of compiling that it is missing would be sad.
 pub fn build(shell: &Shell) -> Result {
     tools::page_packages(shell)?;
-    tools::wasm_tools(shell)?;
     // Hashed first, so that an edit made during the build leaves the page outdated.
     let hash = source_hash::compute(&shell.root)?;
-    run(wasm_command(shell, "wasm-pack").args(["build", "--mode", "no-install"]))?;
-    run(shell.node("scripts/bundle.mjs").env("SOURCE_HASH", hash))
+    let engine_hash = engine::build(shell)?;
+    run(shell.node("scripts/bundle.mjs").env("SOURCE_HASH", hash).env("ENGINE_HASH", engine_hash))
+}
+
+/// Makes `www/dist/` for the tests, from the present `www/` and any engine that matches the sources.
+pub fn bundle(shell: &Shell) -> Result {
+    tools::page_packages(shell)?;
+    run(shell.node("scripts/bundle.mjs").arg("--fast").env("ENGINE_DIR", engine::prepare(shell)?))
 }
 
 /// Returns whether `pkg/` is newer than the engine's sources. Like Cargo, it goes by modification times.
 pub fn is_engine_current(shell: &Shell) -> bool {
     let built = last_modified(&shell.root.join(WASM));
-    ENGINE_SOURCES.iter().all(|source| last_modified(&shell.root.join(source)) < built)
+    source_hash::ENGINE_SOURCES.iter().all(|source| last_modified(&shell.root.join(source)) < built)
 }
 
 /// Returns when the newest file at or below `path` was written.
@@ -46,14 +50,6 @@ pub fn check_committed(shell: &Shell) -> Result {
         true => Ok(()),
         false => Err(format!("{COMMITTED_PAGE} was built from different sources; run `cargo xtask renew`")),
     }
-}
-
-/// A command that compiles for wasm: panic messages carry source paths, and ours should say nothing about the builder.
-pub fn wasm_command(shell: &Shell, program: &str) -> Command {
-    let home = tools::cargo_home();
-    let mut command = shell.command(program);
-    command.env("CARGO_ENCODED_RUSTFLAGS", format!("--remap-path-prefix={}=cargo", home.display()));
-    command
 }
 
 pub fn serve(shell: &Shell, port: &str) -> Result {

@@ -48,15 +48,16 @@ struct Release<'a> {
     scratch: PathBuf,
 }
 
-/// Runs the named steps, or all of them. Returns whether they passed.
+/// Runs the named steps, or all of them, or all but those after `--skip`. Returns whether they passed.
 pub fn release(shell: &Shell, names: &[&str]) -> Result<bool> {
+    let (skips, names) = names.strip_prefix(&["--skip"]).map_or((names.is_empty(), names), |names| (true, names));
     let known: Vec<_> = STEPS.iter().map(|(name, _)| *name).collect();
     if let Some(name) = names.iter().find(|name| !known.contains(name)) {
         return Err(format!("unknown step `{name}`; choose from {}", known.join(", ")));
     }
     tools::node(shell)?;
     let mut records: Vec<Record> = Vec::new();
-    for (name, step) in STEPS.iter().filter(|(name, _)| names.is_empty() || names.contains(name)) {
+    for (name, step) in STEPS.iter().filter(|(name, _)| names.contains(name) != skips) {
         println!("\n==> {name}");
         let blocker = records.iter().find(|record| PREREQUISITES.contains(&record.name) && record.result.is_err());
         let record = Record::of(name, || match blocker {

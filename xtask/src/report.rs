@@ -49,7 +49,7 @@ pub fn report(records: &[Record]) -> bool {
 fn table(records: &[Record]) -> String {
     let (mut table, mut passed, mut failed) = (String::new(), 0, 0);
     for Record { name, seconds, result } in records {
-        let mut row = |status: &str, detail: &str| table += &format!("{status:8} {name:10} {detail}\n");
+        let mut row = |status: &str, detail: &str| table += &format!("{status:8} {name:11} {detail}\n");
         match result {
             Ok(Outcome::Skipped(reason)) => row("skipped", reason),
             Ok(_) => {
@@ -77,6 +77,6 @@ mod tests {
         let partly = Outcome::PassedExcept(vec![Exception { status: "skipped".into(), test: "opens".into() }]);
         let steps = [("browser", partly), ("firefox", Outcome::Skipped("not found"))];
         let table = table(&steps.map(|(name, outcome)| Record { name, seconds: 1.0, result: Ok(outcome) }));
-        assert!(table.ends_with("skipped  browser    opens\nskipped  firefox    not found\n\n1 passed, 0 failed"));
+        assert!(table.ends_with("skipped  browser     opens\nskipped  firefox     not found\n\n1 passed, 0 failed"));
     }
 }

@@ -1,24 +1,23 @@
-//! Hashes the files that the one-file page is built from. Each build records the hash in the page, which tells later
-//! whether the page is current.
+//! Hashes the files that the one-file page and its engine are built from. Each build records both hashes in the page,
+//! which tell later whether they are current.
 
 use crate::shell::Result;
 use crate::tools::{at, is_desktop_file, read};
 use std::path::Path;
 
+pub const ENGINE_SOURCES: &[&str] =
+    &[".cargo", "Cargo.lock", "Cargo.toml", "python/Cargo.toml", "python/src", "src", "xtask/src/engine.rs"];
+/// Cargo and rustup use these as soon as they exist.
+const OPTIONAL_ENGINE_SOURCES: &[&str] = &["build.rs", "python/build.rs", "rust-toolchain", "rust-toolchain.toml"];
+/// What the page needs besides its engine.
 const SOURCES: &[&str] = &[
-    ".cargo",
-    "Cargo.lock",
-    "Cargo.toml",
     "index.html",
     "package-lock.json",
-    "python/Cargo.toml",
-    "python/src",
     "scripts/bundle",
     "scripts/bundle.mjs",
     "scripts/chunks.mjs",
     "scripts/inline.mjs",
     "scripts/notices.mjs",
-    "src",
     "tsconfig.json",
     "www",
     "xtask/src/page.rs",
@@ -27,15 +26,35 @@ const BUILD_OUTPUT: &str = "www/dist";
 
 /// Returns the hash of the sources as they are on disk, committed or not.
 pub fn compute(root: &Path) -> Result<String> {
+    of_files(root, &[&engine_sources(root), SOURCES].concat())
+}
+
+/// Like [`compute`], for the engine alone.
+pub fn of_engine(root: &Path) -> Result<String> {
+    of_files(root, &engine_sources(root))
+}
+
+fn engine_sources(root: &Path) -> Vec<&'static str> {
+    let optional = OPTIONAL_ENGINE_SOURCES.iter().filter(|source| root.join(source).exists());
+    ENGINE_SOURCES.iter().chain(optional).copied().collect()
+}
+
+/// Returns the hash of the files at or below `paths`.
+pub fn of_files(root: &Path, paths: &[&str]) -> Result<String> {
     let mut hash = Fnv1a::new();
-    SOURCES.iter().try_for_each(|source| add(&mut hash, root, source))?;
+    paths.iter().try_for_each(|source| add(&mut hash, root, source))?;
     Ok(format!("{:032x}", hash.0))
 }
 
 /// Returns whether `page` was built from the current sources. A missing page or source counts as a change.
 pub fn is_current(root: &Path, page: &str) -> bool {
-    let (Ok(html), Ok(hash)) = (std::fs::read_to_string(root.join(page)), compute(root)) else { return false };
-    html.contains(&format!(r#"<meta name="source-hash" content="{hash}">"#))
+    compute(root).is_ok_and(|hash| records(root, page, "source-hash", &hash))
+}
+
+/// Returns whether `page` records `hash` under `name`.
+pub fn records(root: &Path, page: &str, name: &str, hash: &str) -> bool {
+    let tag = format!(r#"<meta name="{name}" content="{hash}">"#);
+    std::fs::read_to_string(root.join(page)).is_ok_and(|html| html.contains(&tag))
 }
 
 /// Adds the files at or below `path`, in the same order on every platform.
@@ -91,7 +110,7 @@ mod tests {
             write("page.html", &format!(r#"<meta name="source-hash" content="{}">"#, compute(&root).unwrap()));
             assert!(is_current(&root, "page.html"));
         };
-        SOURCES.iter().for_each(|source| write(&format!("{source}/file"), "a"));
+        SOURCES.iter().chain(ENGINE_SOURCES).for_each(|source| write(&format!("{source}/file"), "a"));
         assert!(!is_current(&root, "page.html"));
 
         build();
@@ -112,6 +131,23 @@ mod tests {
             assert!(!is_current(&root, "page.html"), "{name}");
         }
         fs::remove_dir_all(&root).unwrap();
+    }
+
+    #[test]
+    fn the_engine_includes_no_file_from_outside_its_sources() {
+        let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("..").canonicalize().unwrap();
+        let sources = Vec::from_iter(ENGINE_SOURCES.iter().map(|source| root.join(source)));
+        let mut pending = sources.clone();
+        while let Some(path) = pending.pop() {
+            pending.extend(path.read_dir().into_iter().flatten().flatten().map(|entry| entry.path()));
+            let text = fs::read_to_string(&path).unwrap_or_default();
+            let shipped = text.split("#[cfg(test)]\nmod tests").next().unwrap();
+            let starts = ["include_str!(\"", "include_bytes!(\"", "include!(\"", "#[path = \""];
+            for rest in starts.iter().flat_map(|start| shipped.split(start).skip(1)) {
+                let file = path.with_file_name(rest.split('"').next().unwrap()).canonicalize().unwrap();
+                assert!(sources.iter().any(|source| file.starts_with(source)), "add {file:?} to ENGINE_SOURCES");
+            }
+        }
     }
 
     #[test]

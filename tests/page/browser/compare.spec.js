@@ -8,7 +8,7 @@ const right = (page) => page.getByRole('main', { name: 'Stage' }).locator('xpath
 /** How many know on either side, as the live region says it. */
 const numbers = async (page) => [...(await status(page).textContent()).matchAll(/([\d,]+) of 100 know/g)].map(([, number]) => Number(number));
 
-test('fanout 1 against fanout 5: same start, same actions, one clock', async ({ page }) => {
+test('fanout 1 against fanout 5: same start, same actions, one clock @journey', async ({ page }) => {
   await openRun(page, 'protocol rumor\nnodes 100\nseed 1\nat 0s inject 1 pizza');
   await page.keyboard.press('v');
   const dialog = page.getByRole('dialog', { name: words.compare.title });

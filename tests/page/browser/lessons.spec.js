@@ -13,7 +13,7 @@ const strip = (page, name) => page.getByRole('region', { name, exact: true });
 /** The strip of a lesson, which is named after it. */
 const stripOf = (page, id) => strip(page, lessonOf(id).words.name);
 
-test('a remote alone answers, locks, reveals, explains, and goes on to the next lesson', async ({ page }) => {
+test('a remote alone answers, locks, reveals, explains, and goes on to the next lesson @journey', async ({ page }) => {
   const id = 'kill-node-3';
   const lesson = lessonOf(id);
   await page.goto(`index.html?present#lesson=${id}`);

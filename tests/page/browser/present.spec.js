@@ -22,7 +22,7 @@ test('the address sets theme, text and what is hidden, and takes no nonsense', a
   await expect(root).toHaveAttribute('data-theme', /^(light|dark)$/);
 });
 
-test('presenting, the sentence stands on top and a remote runs the show', async ({ page }) => {
+test('presenting, the sentence stands on top and a remote runs the show @journey', async ({ page }) => {
   await speedUpClock(page);
   await page.setViewportSize({ width: 1920, height: 1080 });
   await open(page, '?present');

@@ -21,7 +21,7 @@ async function switchAndReturn(page) {
   await page.getByRole('combobox', { name: 'Challenge' }).selectOption({ index: 0 });
 }
 
-test('a program that repairs nothing fails, and the run that shows it is on the stage', async ({ page }) => {
+test('a program that repairs nothing fails, and the run that shows it is on the stage @journey', async ({ page }) => {
   await page.goto('index.html#write');
   await press(page, words.program.run);
   await expect(row(page, 'Four nodes')).toContainText('20 of 20');

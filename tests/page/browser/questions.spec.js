@@ -10,7 +10,7 @@ const node = (page, number) => page.getByRole('button', { name: new RegExp(`^Nod
 
 test.beforeEach(({ page }) => speedUpClock(page));
 
-test('a kill is asked and answered once, and the earlier question comes back by key and by remote', async ({
+test('a kill is asked and answered once, and the earlier question comes back by key and by remote @journey', async ({
   page,
 }) => {
   await openRun(page, 'protocol swim\nnodes 6\nat 0s inject 1 pizza');

@@ -156,11 +156,11 @@ test('a run saved as a file opens again, dropped or chosen; what is no run does 
   await expect(page.getByRole('alert')).toContainText(words.share.commented(3));
   await dropFile(page, 'letter.txt', 'Dear class,');
   await expect(page.getByRole('alert')).toContainText('not a scenario');
-  await dropFile(page, 'film.mp4', 'x'.repeat((1 << 20) + 1));
-  await expect(page.getByRole('alert')).toContainText('longer than the limit of 1048576 bytes');
+  await dropFile(page, 'film.mp4', 'x'.repeat((4 << 20) + 1));
+  await expect(page.getByRole('alert')).toContainText('longer than the limit of 4194304 bytes');
 });
 
-test('the one-file page gives away a copy of itself with the run in it', async ({ page, context }, info) => {
+test('the one-file page gives away a copy of itself with the run in it @journey', async ({ page, context }, info) => {
   await openRun(page, RUN, '', 'www/dist/gossip-workshop.html');
   const { digest } = await read(page);
   const [download] = await Promise.all([page.waitForEvent('download'), press(page, words.share.savePage)]);

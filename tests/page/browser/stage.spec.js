@@ -23,7 +23,7 @@ async function drag(page, from, to) {
   await page.mouse.up();
 }
 
-test('a click kills, another restarts; a rectangle chooses many, and one command kills them', async ({ page }) => {
+test('a click kills, another restarts; a rectangle chooses many, and one command kills them @journey', async ({ page }) => {
   await open(page);
   await node(page, 3).click({ delay: 120 });
   await expect(status(page)).toContainText(words.status.up(3, 4));

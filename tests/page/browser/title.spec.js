@@ -15,7 +15,7 @@ async function choose(page, name) {
   await option(page, name).click();
 }
 
-test('each choice starts a run, and is one step in the history', async ({ page }) => {
+test('each choice starts a run, and is one step in the history @journey', async ({ page }) => {
   await page.goto('index.html');
   await expect(opener(page)).toHaveText('Rumor mongering · 4 nodes');
   await choose(page, 'Redis Cluster');

@@ -14,7 +14,7 @@ async function openTab(page, scenario, name, query) {
   await tab(page, name).click();
 }
 
-test('the tabs work by keyboard, and closing the workbench closes the views', async ({ page }) => {
+test('the tabs work by keyboard, and closing the workbench closes the views @journey', async ({ page }) => {
   await openTab(page, 'protocol swim\nnodes 5\nat 0s kill 3', 'Cluster');
   await tab(page, 'Cluster').focus();
   for (const name of ['Code', 'Sequence', 'State', 'Chart', 'Topology']) {

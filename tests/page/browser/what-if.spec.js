@@ -89,7 +89,7 @@ test('a talk in Present: the opening, four questions, a lesson, a detour, and ba
   await expect(page.locator('html')).toHaveAttribute('data-presenter');
 });
 
-test('two taps reach 20 nodes, fanout 3 and 30% loss on a phone', async ({ browser, baseURL }) => {
+test('two taps reach 20 nodes, fanout 3 and 30% loss on a phone @journey', async ({ browser, baseURL }) => {
   const page = await newProfile(browser, { baseURL, hasTouch: true, viewport: { width: 390, height: 844 } });
   await openRun(page, 'nodes 4\nat 0s inject 1 pizza');
   await button(page, WHAT_IF).tap();

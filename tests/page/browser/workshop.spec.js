@@ -17,7 +17,7 @@ async function hurry(page) {
   await page.keyboard.press('s');
 }
 
-test('the exercise: news spreads, node 3 misses some, and anti-entropy repairs it', async ({ page }) => {
+test('the exercise: news spreads, node 3 misses some, and anti-entropy repairs it @exercise', async ({ page }) => {
   await page.goto('index.html');
   await hurry(page);
   await test.step('one sentence, one thing to press', async () => {
@@ -83,7 +83,7 @@ test('without any of its parts the page runs @modules', async ({ page }) => {
   await expect(button(page, 'Share')).toHaveCount(0);
 });
 
-test('the keyboard does all of it', async ({ page }) => {
+test('the keyboard does all of it @journey', async ({ page }) => {
   await page.goto(linkTo('gossip 2\nprotocol rumor\nnodes 4\nseed 1\nset mode push-pull\n'));
   await expect(status(page)).toContainText('round');
   await page.keyboard.press('i');

@@ -2,8 +2,8 @@
 import { readFile } from 'node:fs/promises';
 import { instantiate } from '../../../www/engine/load.js';
 
-/** `cargo xtask test quick` sets `DEV_ENGINE` to the development engine's folder if pkg/ is out of date. */
-export const ENGINE_FOLDER = new URL(`../../../${process.env.DEV_ENGINE ?? 'pkg'}/`, import.meta.url);
+/** If pkg/ is out of date, `cargo xtask test` sets `ENGINE_DIR`, and `test quick` sets `DEV_ENGINE`. */
+export const ENGINE_FOLDER = new URL(`../../../${process.env.DEV_ENGINE ?? process.env.ENGINE_DIR ?? 'pkg'}/`, import.meta.url);
 
 async function load() {
   const glue = await import(new URL('gossip_workshop_bg.js', ENGINE_FOLDER).href);

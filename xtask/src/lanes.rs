@@ -1,0 +1,123 @@
+//! Runs the steps of `cargo xtask test` in two lanes, to keep two cores busy.
+
+use crate::report::{Outcome, Record};
+use crate::shell::{Result, Shell};
+use std::fs::File;
+use std::panic::{AssertUnwindSafe, catch_unwind, resume_unwind};
+use std::path::Path;
+use std::sync::mpsc::{RecvTimeoutError, channel};
+use std::sync::{Mutex, OnceLock};
+use std::time::{Duration, Instant};
+
+const PROGRESS_INTERVAL: Duration = Duration::from_secs(30);
+
+pub type Check = fn(&Shell) -> Result<Outcome>;
+
+pub struct Step {
+    pub name: &'static str,
+    pub lane: Lane,
+    pub check: Check,
+    /// What `test quick` does of it.
+    pub quick: Option<Check>,
+}
+
+/// Two kinds of steps, which go on side by side. Compilers take what cores there are; browsers mostly wait for a run that goes by the
+/// clock.
+#[derive(Clone, Copy, PartialEq)]
+pub enum Lane {
+    Engine,
+    /// All of it looks at what `build`, the first, made. When that failed, an older build must not pass in its place.
+    Page,
+    /// Runs in whichever lane finishes first.
+    Either,
+    /// Like `Either`, but it needs what `build` made.
+    AfterBuild,
+}
+
+impl Step {
+    fn makes_page(&self) -> bool {
+        matches!(self.name, "build" | "bundle")
+    }
+}
+
+/// Runs the engine's steps in the background of the page's, if there are both. A lane that is done takes the rest.
+pub fn in_lanes(shell: &Shell, steps: Vec<(&Step, Check)>) -> Result<Vec<Record>> {
+    let of = |lanes: &[Lane]| Vec::from_iter(steps.iter().copied().filter(|(step, _)| lanes.contains(&step.lane)));
+    let (engine, page) = (of(&[Lane::Engine]), of(&[Lane::Page]));
+    let built = OnceLock::new();
+    if steps.iter().all(|(step, _)| !step.makes_page()) {
+        built.get_or_init(|| true);
+    }
+    let shown = |(step, check): (&Step, Check)| after_build(step, &built, || in_view(shell, step, check));
+    if of(&[Lane::Page, Lane::AfterBuild]).is_empty() || of(&[Lane::Engine, Lane::Either]).is_empty() {
+        return Ok(steps.into_iter().map(shown).collect());
+    }
+    let either = Mutex::new(of(&[Lane::Either, Lane::AfterBuild]).into_iter());
+    let take = || either.lock().expect("no holder panics").next();
+    let hidden = |(step, check): (&Step, Check)| after_build(step, &built, || aside(shell, step, check));
+    let records = std::thread::scope(|scope| {
+        let beside = scope.spawn(|| Vec::from_iter(engine.into_iter().chain(std::iter::from_fn(take)).map(hidden)));
+        let in_front = Vec::from_iter(page.into_iter().chain(std::iter::from_fn(take)).map(shown));
+        beside.join().map(|records| [records, in_front].into_iter().flatten().collect())
+    });
+    records.map_err(|_| "a step panicked".into())
+}
+
+/// Runs a step. One that needs the page waits until `built` says whether the build passed.
+fn after_build(step: &Step, built: &OnceLock<bool>, run: impl FnOnce() -> Record) -> Record {
+    let needs_page = matches!(step.lane, Lane::Page | Lane::AfterBuild) && !step.makes_page();
+    if needs_page && !built.wait() {
+        return Record { name: step.name, seconds: 0.0, result: Err("not run, because the build failed".into()) };
+    }
+    // Even after a panic, the other lane must not wait forever.
+    let outcome = catch_unwind(AssertUnwindSafe(run));
+    if step.makes_page() {
+        built.get_or_init(|| outcome.as_ref().is_ok_and(|record| record.result.is_ok()));
+    }
+    outcome.unwrap_or_else(|panic| resume_unwind(panic))
+}
+
+/// A step whose output is shown as it runs.
+fn in_view(shell: &Shell, step: &Step, check: Check) -> Record {
+    println!("\n==> {}", step.name);
+    Record::of(step.name, || check(shell))
+}
+
+/// A step whose output is shown only when it fails.
+fn aside(shell: &Shell, step: &Step, check: Check) -> Record {
+    let path = shell.root.join(format!("target/{}.log", step.name));
+    let (seconds, result) = match File::create(&path) {
+        Ok(log) => {
+            let record = Record::of(step.name, || with_progress(step, &path, || check(&shell.aside(log))));
+            (record.seconds, record.result)
+        }
+        Err(problem) => (0.0, Err(format!("{}: {problem}", path.display()))),
+    };
+    match &result {
+        Ok(_) => println!("\n==> {} (in the background) passed in {seconds:.1} s", step.name),
+        Err(_) => {
+            println!(
+                "\n==> {} (in the background) failed:\n{}",
+                step.name,
+                std::fs::read_to_string(&path).unwrap_or_default()
+            )
+        }
+    }
+    Record { name: step.name, seconds, result }
+}
+
+/// Prints the last line of a background step's log at intervals, until `work` returns.
+fn with_progress<T>(step: &Step, log: &Path, work: impl FnOnce() -> T) -> T {
+    let start = Instant::now();
+    std::thread::scope(|scope| {
+        let (_running, finished) = channel::<()>();
+        scope.spawn(move || {
+            while finished.recv_timeout(PROGRESS_INTERVAL) == Err(RecvTimeoutError::Timeout) {
+                let text = std::fs::read_to_string(log).unwrap_or_default();
+                let line = text.trim_end().lines().next_back().unwrap_or("starting").trim();
+                println!("... {} (in the background, {} s): {line:.100}", step.name, start.elapsed().as_secs());
+            }
+        });
+        work()
+    })
+}
