@@ -40,6 +40,6 @@ export async function start({ worker = moduleWorker, wasm = async () => null, st
     await app.begin();
     dismissSlowStartNotice();
   } catch (error) {
-    showStartupFailure(error, worker === moduleWorker ? 'If the engine is missing from pkg/, run “wasm-pack build” and reload.' : undefined);
+    showStartupFailure(error, worker === moduleWorker ? 'If the engine is missing from pkg/ or was built with “--target”, run “wasm-pack build” and reload.' : undefined);
   }
 }

@@ -66,6 +66,7 @@ pub fn test(shell: &Shell, names: &[&str]) -> Result<bool> {
             let quick = |step| Some((step, quick_check(step, &changes, is_engine_current)?));
             vec![STEPS.iter().filter_map(quick).collect()]
         }
+        _ if needs_build(shell, names) => vec![select(&[names, &["build"]].concat())?],
         _ => vec![select(names)?],
     };
     let mut records = Vec::new();
@@ -93,6 +94,12 @@ pub fn test(shell: &Shell, names: &[&str]) -> Result<bool> {
         println!("\n{LEFT_OUT}");
     }
     Ok(report(&records))
+}
+
+/// Returns whether a named step would otherwise see an outdated engine, or measure the larger page of `bundle`.
+fn needs_build(shell: &Shell, names: &[&str]) -> bool {
+    let reads_build = ["package", "browser", "webkit", "firefox"].iter().any(|name| names.contains(name));
+    names.contains(&"size") || reads_build && !engine::is_built(&shell.root)
 }
 
 /// Returns the steps of `test rest`. What may have run on the committed engine runs again on the new one: `units`, and

@@ -11,6 +11,7 @@ const PACKAGE: &str = "pkg";
 const BINDINGS: &str = "pkg/gossip_workshop_bg.js";
 /// Records what `pkg/` was built from.
 const STAMP: &str = "pkg/.engine-hash";
+const CARGO_OUTPUT: &str = "target/wasm32-unknown-unknown/release/gossip_workshop.wasm";
 const UNPACKED: &str = "target/committed-engine";
 
 #[derive(Debug, PartialEq)]
@@ -41,6 +42,11 @@ fn find(root: &Path) -> Result<Option<Source>> {
     Ok(is_committed(root).then_some(Source::CommittedPage))
 }
 
+/// Returns whether `pkg/` was built from the current sources.
+pub fn is_built(root: &Path) -> bool {
+    find(root) == Ok(Some(Source::Package))
+}
+
 /// Returns whether the committed page's engine was built from the current sources.
 pub fn is_committed(root: &Path) -> bool {
     source_hash::of_engine(root).is_ok_and(|hash| source_hash::records(root, COMMITTED_PAGE, "engine-hash", &hash))
@@ -55,7 +61,13 @@ fn stamp(root: &Path, source_hash: &str) -> Result<String> {
 pub fn build(shell: &Shell) -> Result<String> {
     tools::wasm_tools(shell)?;
     let hash = source_hash::of_engine(&shell.root)?;
-    run(shell.command("wasm-pack").args(["build", "--mode", "no-install"]))?;
+    let wasm_pack = || run(shell.command("wasm-pack").args(["build", "--mode", "no-install"]));
+    wasm_pack()?;
+    if cargo_missed_a_change(&shell.root, &hash) {
+        let packages = ["--package", "gossip-workshop", "--package", "small-python"];
+        run(shell.command("cargo").args(["clean", "--release", "--target", tools::WASM_TARGET]).args(packages))?;
+        wasm_pack()?;
+    }
     if hash != source_hash::of_engine(&shell.root)? {
         return Err("the engine's sources changed during the build; run the command again".into());
     }
@@ -65,6 +77,14 @@ pub fn build(shell: &Shell) -> Result<String> {
     fs::write(&wasm_file, wasm).map_err(at(&wasm_file))?;
     fs::write(&stamp_file, stamp(&shell.root, &hash)?).map_err(at(&stamp_file))?;
     Ok(hash)
+}
+
+/// Returns whether the sources have changed since the last stamp, but Cargo has compiled nothing. It goes by
+/// modification times, so it misses a file that was restored from a backup.
+fn cargo_missed_a_change(root: &Path, hash: &str) -> bool {
+    let [compiled, stamped] = [CARGO_OUTPUT, STAMP].map(|file| root.join(file).metadata().ok()?.modified().ok());
+    let has_changed = fs::read_to_string(root.join(STAMP)).is_ok_and(|stamp| !stamp.starts_with(hash));
+    has_changed && compiled.is_some() && compiled <= stamped
 }
 
 /// Overwrites the builder's folder in the dependencies' panic locations. `--remap-path-prefix` would remove it too, but
@@ -94,7 +114,7 @@ mod tests {
         let hash = || source_hash::of_engine(&root).unwrap();
         let commit = || write(COMMITTED_PAGE, &format!(r#"<meta name="engine-hash" content="{}">"#, hash()));
         let build = || {
-            [WASM, BINDINGS].iter().for_each(|file| write(file, "built"));
+            [CARGO_OUTPUT, WASM, BINDINGS].iter().for_each(|file| write(file, "built"));
             write(STAMP, &stamp(&root, &hash()).unwrap());
             assert_eq!(find(&root), Ok(Some(Source::Package)));
         };
@@ -107,7 +127,9 @@ mod tests {
             write("www/app.js", source);
             assert_eq!(find(&root), Ok(Some(Source::CommittedPage)), "an edit to the page needs no new engine");
             build();
+            assert!(!cargo_missed_a_change(&root, &hash()));
             write(source, "b");
+            assert!(cargo_missed_a_change(&root, &hash()));
             assert_eq!(find(&root), Ok(None), "{source}");
         }
         for output in [WASM, BINDINGS] {

@@ -72,6 +72,8 @@ impl Shell {
         }
         command.current_dir(&self.root).env("PATH", &self.path);
         command.stdin(Stdio::null()).envs(BUILD_SETTINGS);
+        // An inherited value would replace the engine that was checked against the sources.
+        command.env_remove("DEV_ENGINE").env_remove("ENGINE_DIR");
         if self.is_incremental {
             command.envs(INCREMENTAL_SETTINGS);
         }

@@ -4,7 +4,7 @@ import { expect, openRun, press, status, test } from './fixtures.js';
 
 const node = (page, number) => page.getByRole('button', { name: new RegExp(`^Node ${number},`) });
 
-test('a reload keeps the run and its commands @disk-only @journey', async ({ page }) => {
+test('a reload keeps the run and its commands @disk-only', async ({ page }) => {
   await page.goto('index.html?nodes=6');
   await press(page, 'Inject');
   await node(page, 3).click();

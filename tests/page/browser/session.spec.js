@@ -61,7 +61,7 @@ test('a reload keeps what was done within a lesson @disk-only', async ({ page })
   await expect(status(page)).not.toContainText(words.status.down(1));
 });
 
-test('a reload shows what was done at 0 s', async ({ page }) => {
+test('a reload shows what was done at 0 s @journey', async ({ page }) => {
   await page.goto('index.html?protocol=swim&nodes=6');
   await expect(status(page)).toContainText('of 6 ');
   await page.keyboard.press('Home');
@@ -123,7 +123,7 @@ test('an open “Why?” does not start a run that is opened paused', async ({ p
   await openRun(page, 'nodes 4\nat 0s inject 1 pizza');
   await expect(node(page, 1)).toHaveText(/pizza/);
   await node(page, 1).click({ button: 'right' });
-  await page.getByText(words.actions.why[0]).click();
+  await page.getByRole('dialog').getByText(words.card.why).click();
   await expect(page.locator('.why-bar')).toBeVisible();
   await dropFile(page, 'run.gossip', 'gossip 4\nnodes 9\n# stands at 30000000 us, digest 0000000000000000\n');
   await expect(page.getByRole('alert')).toContainText('0000000000000000');
