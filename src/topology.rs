@@ -1,8 +1,11 @@
 //! Who may talk to whom: neighbour lists as data.
 
+pub mod edge_list;
+
 use crate::dice::{Dice, Purpose};
-use crate::knob::{Problem, nearest};
+use crate::knob::{Problem, edits, nearest};
 use crate::names::NodeId;
+use std::collections::BTreeSet;
 use std::fmt;
 
 /// The shape of the neighbour lists, as it stands in a scenario.
@@ -42,13 +45,28 @@ pub const SHAPES: [(&str, &str, &str); 11] = [
     ("lists 1:2,3 2:1 3:1", "Custom", "You specify the neighbors of each node."),
 ];
 
+/// The names that course projects use, and the shapes that they stand for.
+const ALIASES: [(&str, &str); 6] = [
+    ("full", "mesh"),
+    ("full mesh", "mesh"),
+    ("2D", "grid"),
+    ("3D", "cube"),
+    ("imp2D", "imperfect grid"),
+    ("imp3D", "imperfect cube"),
+];
+
+/// Returns the shape's own name for an alias such as `imp3D`, in any case. Returns other text unchanged.
+pub(crate) fn canonical_name(text: &str) -> &str {
+    ALIASES.iter().find(|(alias, _)| alias.eq_ignore_ascii_case(text.trim())).map_or(text, |(_, name)| name)
+}
+
 /// Random neighbour lists hold so many picks together, at most: a moment's work, and some 50 MB while they are made.
 const MOST_PICKS: u32 = 2_000_000;
 
 impl Shape {
     /// Reads the scenario's text.
     pub fn parse(text: &str) -> Result<Self, Problem> {
-        let mut words = text.split_whitespace();
+        let mut words = canonical_name(text).split_whitespace();
         let name = words.next().unwrap_or("");
         let shape = match name {
             "mesh" => Shape::Mesh,
@@ -88,13 +106,16 @@ fn grid_of(name: &str, perfect: bool) -> Shape {
 
 fn unknown(name: &str) -> Problem {
     let known = ["mesh", "ring", "line", "star", "grid", "cube", "imperfect", "tree", "random", "lists"];
-    let hint = nearest(name, known).map(|near| format!(" Did you mean “{near}”?")).unwrap_or_default();
-    let message = format!("Unknown topology “{name}”. Available topologies: {}.{hint}", known.join(", "));
+    // Beyond two edits, it is another word rather than a typo: a torus is no tree.
+    let typed = format!("{name:.40}").to_lowercase();
+    let near = nearest(&typed, known).filter(|near| edits(&typed, near) <= 2);
+    let hint = near.map(|near| format!(" Did you mean “{near}”?")).unwrap_or_default();
+    let message = format!("Unknown topology “{name:.80}”. Available topologies: {}.{hint}", known.join(", "));
     Problem::new("topology", message)
 }
 
 fn wrong(text: &str) -> Problem {
-    let message = format!("Invalid topology “{text}”. Examples: “ring”, “random 4”, “lists 1:2,3 2:1 3:1”.");
+    let message = format!("Invalid topology “{text:.80}”. Examples: “ring”, “random 4”, “lists 1:2,3 2:1 3:1”.");
     Problem::new("topology", message)
 }
 
@@ -109,8 +130,9 @@ fn parse_lists<'a>(words: impl Iterator<Item = &'a str>, text: &str) -> Result<V
 }
 
 fn check_lists(lists: &[(u32, Vec<u32>)], nodes: u32) -> Result<(), Problem> {
-    for (index, (node, peers)) in lists.iter().enumerate() {
-        let named_twice = lists[..index].iter().any(|(earlier, _)| earlier == node);
+    let mut seen = BTreeSet::new();
+    for (node, peers) in lists {
+        let named_twice = !seen.insert(*node);
         let outside = std::iter::once(node).chain(peers).find(|n| !(1..=nodes).contains(*n));
         let message = if let Some(stranger) = outside {
             format!("The neighbor lists include node {stranger}, but nodes are numbered 1 to {nodes}.")
@@ -178,6 +200,16 @@ impl Topology {
         };
         let both = edges.iter().flat_map(|&(a, b)| [(a, b), (b, a)]).collect();
         Self::from_arcs(nodes, both)
+    }
+
+    /// Returns this topology with one more node. Outside a mesh, that node is linked only to `contact`.
+    pub(crate) fn with_node(&self, contact: NodeId) -> Self {
+        let nodes = self.nodes + 1;
+        if self.lists.is_none() {
+            return Self { nodes, lists: None };
+        }
+        let arcs = (1..nodes).flat_map(|from| self.neighbours(NodeId::new(from)).map(move |to| (from, to.number())));
+        Self::from_arcs(nodes, arcs.chain([(nodes, contact.number()), (contact.number(), nodes)]).collect())
     }
 
     fn from_arcs(nodes: u32, mut arcs: Vec<(u32, u32)>) -> Self {

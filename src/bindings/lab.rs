@@ -10,6 +10,7 @@ use crate::lab::summary::Summary;
 use crate::lab::{self, Digest, Outcome, Plan, Until};
 use crate::protocol::{Limits, NodeId};
 use crate::settings::Setup;
+use crate::topology::edge_list;
 use js_sys::Float64Array;
 use serde::Deserialize;
 use wasm_bindgen::prelude::*;
@@ -22,14 +23,23 @@ struct Varied {
 }
 
 /// A set-up for each combination of values, the last axis turning fastest; `axes` is a list of `{ name, values }`, where the name is a
-/// knob's or `nodes` and the values are written with commas between them.
+/// knob's, `nodes` or `topology` and the values are written with commas between them.
 #[wasm_bindgen]
 pub fn cells(setup: JsValue, axes: JsValue) -> Result<JsValue, JsValue> {
     let setup = from_js(setup)?;
     let axes: Vec<Varied> = serde_wasm_bindgen::from_value(axes)?;
     let axes: Vec<_> = axes.iter().map(|axis| Axis::new(&axis.name, &axis.values)).collect();
-    let cells = grid::cells(&setup, &axes).into_iter().map(|cell| Cell { setup: cell.setup, chosen: cell.chosen });
+    let cells = grid::cells(&setup, &axes).into_iter().map(|grid::Cell { mut setup, chosen }| {
+        setup.topology = setup.knobs.remove("topology").unwrap_or(setup.topology);
+        Cell { setup, chosen }
+    });
     Ok(to_js(&cells.collect::<Vec<_>>()))
+}
+
+/// Reads an edge list. Returns a setup's `nodes` and `topology`, and a `summary` for the user. Throws a problem.
+#[wasm_bindgen(js_name = readEdgeList)]
+pub fn read_edge_list(text: &str) -> Result<JsValue, JsValue> {
+    edge_list::read(text).map(|graph| to_js(&graph)).map_err(|problem| refusal(&problem))
 }
 
 /// Runs a set-up once for each of `count` seeds from `first` on, until `until` (`60s`, `all`, `quiet`; empty is as the command line

@@ -2,8 +2,8 @@
 
 use super::args::PlanArgs;
 use crate::engine::reports::questions::{
-    ActionQuestion, ClientVerdict, Conclusion, NodeAnswer, QuestionAction, QuestionKind, QuestionOutcome, QuestionSide,
-    QuestionState, StepId, StoreClient, Waiting,
+    ActionQuestion, ClientVerdict, Conclusion, Gap, GapKind, NodeAnswer, QuestionAction, QuestionKind, QuestionOutcome,
+    QuestionSide, QuestionState, StepId, StoreClient, Waiting,
 };
 use crate::lab::Plan;
 use crate::protocol::NodeId;
@@ -32,6 +32,9 @@ pub struct QuestionJson<'a> {
     seconds: Option<f64>,
     reason: Option<Reason>,
     waiting: Option<Waiting>,
+    /// What the network lacks, if that is why the question is stuck.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    gap: Option<Gap>,
     outcome: Option<QuestionOutcome>,
     /// The start and end of each.
     relapses: Vec<(f64, Option<f64>)>,
@@ -76,6 +79,7 @@ impl Answers {
             seconds: question.end.map(|end| (end - question.start) / 1e6),
             reason,
             waiting,
+            gap: question.gap,
             outcome: question.outcome,
             relapses: question.relapses.iter().map(|one| (one.start / 1e6, one.end.map(|end| end / 1e6))).collect(),
             unwatched: &question.unwatched,
@@ -117,6 +121,9 @@ fn sentences(question: &ActionQuestion) -> Vec<String> {
         lines.push(outcome(question));
         lines.extend(takeover(question));
         lines.extend(relapse(question));
+        lines.extend(question.rumor.as_deref().map(competing_writes));
+        let blocker = question.newcomer.as_ref().and_then(|newcomer| newcomer.blocker);
+        lines.extend(blocker.map(|node| format!("The ring cannot change until node {node} can be reached.")));
     }
     lines.extend(client_of(question).map(client));
     lines
@@ -220,6 +227,12 @@ fn outcome(question: &ActionQuestion) -> String {
     if let Some(outcome) = question.outcome {
         return instead(outcome).into();
     }
+    if let Some(gap) = question.gap {
+        let is_fault = matches!(gap.kind, GapKind::DeadNode | GapKind::CutLink);
+        let also =
+            if is_fault && question.reason == Some(Reason::SpreadStopped) { " Gossip has stopped, too." } else { "" };
+        return format!("Waiting cannot help: {}.{also}", missing_path(question, gap));
+    }
     let verdict = match question.kind {
         QuestionKind::Service => "The cluster never recovered",
         _ if question.reason == Some(Reason::NoMajority) => "There is no leader, and none will be elected",
@@ -237,6 +250,30 @@ fn outcome(question: &ActionQuestion) -> String {
         }
         (_, _, waiting) => waiting.map_or("", awaited).into(),
     }
+}
+
+fn missing_path(question: &ActionQuestion, gap: Gap) -> String {
+    let lacking = (1..).zip(&question.answers).filter(|(_, answer)| **answer == NodeAnswer::No);
+    let lacking: Vec<_> = lacking.map(|(node, _)| NodeId::new(node)).collect();
+    let is_named = question.kind == QuestionKind::Update && (1..=MAX_NAMED_NODES).contains(&lacking.len());
+    let others = if is_named { nodes(&lacking) } else { "the others".into() };
+    match (gap.kind, gap.node) {
+        (GapKind::NoLink, _) => format!("no link leads to {others}"),
+        (GapKind::OneWay, _) => format!("the links are one-way, and none leads to {others}"),
+        (GapKind::DeadNode, Some(node)) => format!("the only path onward goes through node {node}, which is dead"),
+        (GapKind::DeadNode, None) => "every path onward goes through a dead node".into(),
+        (GapKind::CutLink, _) => "every path onward uses a cut link".into(),
+    }
+}
+
+/// Explains the figures for one word that was written at several nodes. `rumor` counts that word from any writer.
+fn competing_writes(rumor: &ActionQuestion) -> String {
+    let time = rumor.end.map(|end| format!(" after {:.3} s", (end - rumor.start) / 1e6)).unwrap_or_default();
+    format!(
+        "These are competing writes of one word, so the figures above wait until all nodes agree. \
+         From any writer, {} of {} nodes had it{time}.",
+        rumor.yes, rumor.total
+    )
 }
 
 fn because(reason: Reason) -> &'static str {

@@ -47,7 +47,12 @@ pub fn text(registry: &Registry, cells: &[Cell], outcomes: &[Outcomes], crashes:
     let (shared, varied): (Vec<_>, Vec<_>) =
         first.iter().partition(|(name, value)| rows.iter().all(|row| row.setting(name) == *value));
     let varied: Vec<_> = varied.iter().map(|(name, _)| *name).collect();
-    let shared: String = shared.iter().map(|(name, value)| format!("{name} {value}, ")).collect();
+    let shared: String = shared
+        .iter()
+        .map(|(name, value)| {
+            format!("{name} {}, ", if *name == "topology" { super::topology::label(value) } else { value })
+        })
+        .collect();
     let runs = counted(outcomes.iter().map(Vec::len).sum(), "run");
     let mut legend = layout.legend();
     if protocols.iter().any(|name| *name == "push-sum") {

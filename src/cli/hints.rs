@@ -7,7 +7,7 @@ use crate::knob::Kind;
 use crate::registry::Registry;
 use crate::settings::Setup;
 use crate::sim::aliases;
-use crate::sim::command::{self, Command, Timed};
+use crate::sim::command::{self, Command, Selection, Timed};
 use std::collections::BTreeSet;
 
 /// The placeholder for nodes in every command's usage.
@@ -129,6 +129,27 @@ fn with_known_flags(registry: &Registry, task: &clap::Command, given: &[String])
         *last = "--change".into();
     }
     arguments
+}
+
+/// Points out a word that is injected at several nodes at once, which looks like one rumor with a head start.
+pub fn note_competing_writes(setup: &Setup) {
+    let mut seen = BTreeSet::new();
+    let competes = |timed: &Timed| match &timed.command {
+        Command::Inject(nodes, Some(word)) => !seen.insert((timed.at, word.clone())) || !is_one_node(nodes),
+        _ => false,
+    };
+    if let Some(timed) = setup.commands.iter().flat_map(|text| Timed::parse(text)).find(competes) {
+        note(format!(
+            "With “{timed}”, several nodes make competing writes, and the metrics wait until all nodes agree."
+        ));
+    }
+}
+
+fn is_one_node(nodes: &Selection) -> bool {
+    match nodes {
+        Selection::Numbers(ranges) => matches!(ranges[..], [(first, last)] if first == last),
+        other => matches!(other, Selection::Random),
+    }
 }
 
 /// Points out each percentage that is written as `1`, which means 100%.

@@ -28,6 +28,7 @@ mod summarise;
 mod sweep;
 mod sweep_answers;
 mod table;
+mod topology;
 mod what_if;
 mod wildcards;
 mod world;

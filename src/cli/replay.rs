@@ -5,7 +5,7 @@ use super::answer::{Answers, conclude, horizon};
 use super::args::{PlanArgs, Replay};
 use super::console;
 use super::output::diagnostic;
-use super::report::{Described, checked_reason, digest, ending, ending_of};
+use super::report::{Described, checked_reason, digest, ending, ending_of, impasse};
 use super::saved::Saved;
 use super::source::Source;
 use crate::engine::Engine;
@@ -26,6 +26,7 @@ pub fn replay(registry: &Registry, args: &Replay, out: &mut impl Write) -> Resul
     source.warn_about_program();
     super::source::warn_about_ignored_loss([&source.setup]);
     registry.check_scenario(&source.text, &source.setup)?;
+    super::topology::note_ignored(registry, [&source.setup]);
     let Source { setup, text } = source;
     let mut run = registry.begin(&setup)?;
     let saved = Saved::find(&text);
@@ -76,7 +77,7 @@ fn find_end(
         (None, Some((at, reason)), _) => (at, reason, at),
         _ => {
             let found = conclude(registry, setup, plan, horizon(registry, setup, args)?)?;
-            (found.outcome.at, ending_of(&found.outcome, found.is_hopeless), found.at)
+            (found.outcome.at, impasse(&found).unwrap_or(ending_of(&found.outcome)), found.at)
         }
     })
 }

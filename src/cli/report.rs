@@ -1,6 +1,7 @@
 //! What is said of runs, in JSON and in words.
 
 use super::relevant::has_failure_detector;
+use crate::engine::reports::questions::Conclusion;
 use crate::lab::{Ending, Outcome, Until};
 use crate::registry::Registry;
 use crate::settings::Setup;
@@ -9,6 +10,25 @@ use std::collections::BTreeMap;
 
 /// Why a run ended that has reached its time limit, where a higher one would not help.
 pub const HOPELESS: &str = "the end condition was not met, and cannot be without another command";
+
+/// The same, where the run waits for nodes to stop that never will.
+pub const ENDLESS: &str = "no time limit is enough: a node needs messages from its neighbors to stop spreading, \
+                           and none will come (try --until all)";
+/// The metrics that go on counting while a run waits for its time limit.
+const RUNNING_TOTALS: [&str; 9] =
+    ["traffic", "times_heard", "redundant", "messages", "bytes", "lost", "undeliverable", "events", "seconds"];
+pub const CAP_FOOTNOTE: &str = "* Counted until the time limit, so this measures the limit, not the protocol.\n";
+
+/// Returns a metric's name, with a reference to [`CAP_FOOTNOTE`] if that applies to it.
+pub fn marked(metric: &str, cannot_finish: bool) -> String {
+    format!("{metric}{}", if cannot_finish && RUNNING_TOTALS.contains(&metric) { " *" } else { "" })
+}
+
+/// Returns why no time limit would let a run finish, if that is so.
+pub fn impasse(conclusion: &Conclusion) -> Option<&'static str> {
+    let reason = if conclusion.is_hopeless { Some(HOPELESS) } else { conclusion.is_endless.then_some(ENDLESS) };
+    reason.filter(|_| conclusion.outcome.ending == Ending::Cap)
+}
 
 /// A checked set-up, as JSON.
 #[derive(Serialize)]
@@ -31,7 +51,8 @@ impl<'a> Described<'a> {
 
     /// In one line.
     pub fn line(&self) -> String {
-        let mut line = format!("{}, {} nodes, {}, seed {}", self.protocol, self.nodes, self.topology, self.seed);
+        let topology = super::topology::label(self.topology);
+        let mut line = format!("{}, {} nodes, {topology}, seed {}", self.protocol, self.nodes, self.seed);
         self.set.iter().for_each(|(knob, value)| line += &format!(", {knob} {value}"));
         line
     }
@@ -56,10 +77,9 @@ pub fn digest(digest: u64) -> String {
     format!("{digest:016x}")
 }
 
-/// Like [`ending`], but does not present a cluster without live nodes as a success, or advise waiting in vain.
-pub fn ending_of(outcome: &Outcome, is_hopeless: bool) -> &'static str {
+/// Like [`ending`], but does not present a cluster without live nodes as a success.
+pub fn ending_of(outcome: &Outcome) -> &'static str {
     match outcome.ending {
-        Ending::Cap if is_hopeless => HOPELESS,
         Ending::All | Ending::Quiet | Ending::Detected if outcome.metric("up") == Some(0.0) => "every node was down",
         // By default, a run also waits for detection.
         Ending::All | Ending::Quiet if outcome.metric("detect_all").is_some() => match outcome.ending {

@@ -7,7 +7,9 @@ use super::console::{self, ProgramError};
 use super::course::Course;
 use super::output::{diagnostic, note, write_json};
 use super::relevant::{Selection, amount, unit};
-use super::report::{ByName, Described, checked_reason, delays_in, digest, ending_of};
+use super::report::{
+    ByName, CAP_FOOTNOTE, Described, checked_reason, counted, delays_in, digest, ending_of, impasse, marked,
+};
 use super::table;
 use crate::engine::reports::Estimates;
 use crate::engine::reports::questions::Conclusion;
@@ -25,14 +27,22 @@ pub fn run(registry: &Registry, args: &Run, out: &mut impl Write) -> Result<(), 
     let setup = args.world.setup(registry)?;
     let plan = args.plan.plan(&setup, Digest::Whole);
     let horizon = horizon(registry, &setup, &args.plan)?;
-    let (Conclusion { outcome, is_hopeless, questions, limits, estimates, at }, error) = if setup.protocol == "program"
-    {
+    let (conclusion, error) = if setup.protocol == "program" {
         console::conclude(&setup, plan, horizon)?
     } else {
         (conclude(registry, &setup, plan, horizon)?, None)
     };
+    if conclusion.failed_additions > 0 {
+        note(format!(
+            "{} could not be added, for lack of a running contact",
+            counted(conclusion.failed_additions, "node")
+        ));
+    }
+    let impasse = impasse(&conclusion);
+    let cannot_finish = impasse.is_some();
+    let Conclusion { outcome, questions, limits, estimates, at, .. } = conclusion;
     let answers = Answers::new(if error.is_none() { questions } else { Vec::new() });
-    let ending = checked_reason(registry, &setup, plan.until, ending_of(&outcome, is_hopeless));
+    let ending = checked_reason(registry, &setup, plan.until, impasse.unwrap_or(ending_of(&outcome)));
     if outcome.ending == Ending::Cap {
         note(ending);
     }
@@ -42,7 +52,8 @@ pub fn run(registry: &Registry, args: &Run, out: &mut impl Write) -> Result<(), 
         (true, course) => {
             let estimate_error = estimates.error.map(|percent| percent / 100.0);
             let report = RunReport::new(&setup, &outcome, limits, course.map(Course::by_name));
-            write_json(&RunReport { error: error.as_ref(), question: answers.json(), estimate_error, ..report }, out)?;
+            let (error, question) = (error.as_ref(), answers.json());
+            write_json(&RunReport { error, question, estimate_error, cannot_finish, ..report }, out)?;
         }
         (false, Some(course)) => course.write_csv(out)?,
         (false, None) => {
@@ -50,7 +61,8 @@ pub fn run(registry: &Registry, args: &Run, out: &mut impl Write) -> Result<(), 
             if at > outcome.at && error.is_none() {
                 answers += &format!("\nThe metrics end at {}; the question was followed until {at}.\n", outcome.at);
             }
-            out.write_all(in_words(registry, &setup, &outcome, ending, &answers, error.as_ref()).as_bytes())?
+            let ending = error.as_ref().map_or_else(|| ending.into(), ProgramError::to_string);
+            out.write_all(in_words(registry, &setup, &outcome, &ending, &answers, cannot_finish).as_bytes())?
         }
     }
     let Some(error) = error else { return Ok(()) };
@@ -64,6 +76,9 @@ struct RunReport<'a> {
     #[serde(flatten)]
     described: Described<'a>,
     ended: Ending,
+    /// Whether the run is known to reach any time limit.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    cannot_finish: bool,
     #[serde(skip_serializing_if = "Option::is_none")]
     error: Option<&'a ProgramError>,
     delays_in: &'static str,
@@ -84,6 +99,7 @@ impl<'a> RunReport<'a> {
         Self {
             described: Described::new(setup),
             ended: outcome.ending,
+            cannot_finish: false,
             error: None,
             delays_in: delays_in(outcome.in_rounds),
             metrics: ByName(values.map(|(metric, value)| (metric.name, figure(metric, value))).collect()),
@@ -114,7 +130,7 @@ fn in_words(
     outcome: &Outcome,
     ending: &str,
     answers: &str,
-    error: Option<&ProgramError>,
+    cannot_finish: bool,
 ) -> String {
     let described = Described::new(setup);
     let rows = Selection::new(registry, &setup.protocol, [(described.nodes, outcome)].into_iter()).rows(|index| {
@@ -122,16 +138,17 @@ fn in_words(
         match outcome.values[index] {
             None => [metric.name, "not reached", "", metric.label].map(String::from),
             value => {
-                [metric.name, &amount(metric, value), unit(metric, outcome.in_rounds), metric.label].map(String::from)
+                let name = marked(metric.name, cannot_finish);
+                [name.as_str(), &amount(metric, value), unit(metric, outcome.in_rounds), metric.label].map(String::from)
             }
         }
     });
     format!(
-        "{}\nended at {}: {}\n\n{}{}\ndigest {}\n",
+        "{}\nended at {}: {ending}\n\n{}{}{}\ndigest {}\n",
         described.line(),
         outcome.at,
-        error.map_or_else(|| ending.into(), ProgramError::to_string),
         table::columns([const { String::new() }; 4], rows, &[1]),
+        if cannot_finish { CAP_FOOTNOTE } else { "" },
         answers,
         digest(outcome.digest)
     )

@@ -6,6 +6,7 @@ use crate::knob::Problem;
 use crate::registry::{Problems, Registry};
 use crate::settings::Setup;
 use crate::sim::{legacy, scenario};
+use crate::topology::edge_list;
 use std::path::Path;
 
 pub struct Source {
@@ -19,7 +20,12 @@ impl Source {
     pub fn read(path: &Path) -> Result<Self, Problem> {
         let text = input::read(path, scenario::MAX_RECORDING_BYTES as u64);
         let text = text.map_err(|message| Problem::new("scenario", message))?;
-        let setup = scenario::read(&text)?;
+        let setup = scenario::read(&text).map_err(|mut problem| {
+            if !has_keyword(&text) && edge_list::read(&text).is_ok() {
+                problem.message += &format!(" For an edge list, use “run --topology {}”.", input::printable(path));
+            }
+            problem
+        })?;
         if let Some(line) = scenario::commented_statement(&text) {
             note(format!(
                 "Line {line}: the statement after “;” is part of a comment and does not run. In 0.1.0 it did."
@@ -54,6 +60,12 @@ impl Source {
             note(warning);
         }
     }
+}
+
+/// Returns whether a text was meant as a scenario. Its lines of two words would also pass for links.
+fn has_keyword(text: &str) -> bool {
+    scenario::statements(text)
+        .any(|(_, line)| ["gossip ", "protocol ", "nodes "].iter().any(|word| line.starts_with(word)))
 }
 
 /// Points out packet loss and partitions that an old TCP model gets wrong in any of the setups that are about to run.

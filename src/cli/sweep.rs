@@ -15,7 +15,7 @@ use crate::lab::metrics::{LIMITS_REACHED, METRICS, Metric};
 use crate::lab::summary::Summary;
 use crate::lab::{Digest, Ending, Plan, Until};
 use crate::protocol::Limits;
-use crate::registry::{Problems, Registry, SetupError};
+use crate::registry::{Problems, Registry};
 use crate::settings::{MAX_NODES_ON_PAGE, Setup};
 use crate::sim::scenario;
 use crate::time::Instant;
@@ -54,6 +54,8 @@ pub fn sweep(registry: &Registry, args: &Sweep, out: &mut impl Write) -> Result<
     }
     hints::note_whole_shares(registry, cells.iter().map(|cell| &cell.setup));
     super::source::warn_about_ignored_loss(cells.iter().map(|cell| &cell.setup));
+    super::topology::note_ignored(registry, cells.iter().map(|cell| &cell.setup));
+    hints::note_competing_writes(base);
     let seeds = seeds(&cells, args.runs)?;
     let plan = args.plan.plan(base, Digest::Counters);
     if args.answers {
@@ -110,13 +112,16 @@ pub fn tell(
     }
     for report in reports.iter_mut().filter(|report| report.cap_reason == report::ending(Ending::Cap)) {
         let mut capped = report.outcomes.iter().filter(|run| run.outcome.ending == Ending::Cap);
-        if capped
-            .by_ref()
-            .take(MAX_REPEATED_RUNS)
-            .all(|run| is_hopeless(registry, &report.cell.setup, run, until).unwrap_or(false))
-        {
-            report.cap_reason = if capped.next().is_none() { report::HOPELESS } else { FIRST_ARE_HOPELESS };
-        }
+        let repeat = |run| impasse(registry, &report.cell.setup, run, until);
+        let reasons: Option<Vec<_>> = capped.by_ref().take(MAX_REPEATED_RUNS).map(repeat).collect();
+        let Some(reasons) = reasons.filter(|reasons| !reasons.is_empty()) else { continue };
+        report.cannot_finish = true;
+        report.cap_reason = match (reasons.iter().all(|reason| *reason == report::ENDLESS), capped.next()) {
+            (true, None) => report::ENDLESS,
+            (true, Some(_)) => FIRST_ARE_ENDLESS,
+            (false, None) => report::HOPELESS,
+            (false, Some(_)) => FIRST_ARE_HOPELESS,
+        };
     }
     warn_of_caps(&reports);
     limits::note_count(limits::count(outcomes));
@@ -134,16 +139,18 @@ pub fn tell(
 const MAX_REPEATED_RUNS: usize = 5;
 const FIRST_ARE_HOPELESS: &str =
     "the end condition was not met, and in the first five cannot be without another command";
+const FIRST_ARE_ENDLESS: &str =
+    "the end condition was not met, and in the first five a node can never stop spreading (try --until all)";
 
 /// Repeats the start of a run that reached its time limit, to see whether it was stuck. Sweeps keep no questions.
-fn is_hopeless(registry: &Registry, setup: &Setup, run: &SeedResult, until: Option<Until>) -> Result<bool, SetupError> {
+fn impasse(registry: &Registry, setup: &Setup, run: &SeedResult, until: Option<Until>) -> Option<&'static str> {
     let setup = Setup { seed: run.seed.to_string(), ..setup.clone() };
     if Described::new(&setup).nodes > MAX_NODES_ON_PAGE {
-        return Ok(false);
+        return None;
     }
-    let cap = registry.model(&setup)?.deadline().min(run.outcome.at).since(Instant::ZERO);
+    let cap = registry.model(&setup).ok()?.deadline().min(run.outcome.at).since(Instant::ZERO);
     let plan = Plan { until, cap: Some(cap), digest: Digest::Counters };
-    Ok(super::answer::conclude(registry, &setup, plan, Instant::ZERO)?.is_hopeless)
+    report::impasse(&super::answer::conclude(registry, &setup, plan, Instant::ZERO).ok()?)
 }
 
 /// The seeds of every cell.
@@ -274,6 +281,9 @@ struct Report<'a> {
     /// What to say of the runs that reached the time limit.
     #[serde(skip)]
     cap_reason: &'static str,
+    /// Whether some runs are known to reach any time limit.
+    #[serde(skip)]
+    cannot_finish: bool,
 }
 
 impl<'a> Report<'a> {
@@ -298,6 +308,7 @@ impl<'a> Report<'a> {
             cell,
             outcomes,
             cap_reason: report::ending(Ending::Cap),
+            cannot_finish: false,
         }
     }
 
@@ -308,26 +319,26 @@ impl<'a> Report<'a> {
     fn in_words(&self, selection: &Selection) -> String {
         let mut endings = BTreeMap::<_, usize>::new();
         for SeedResult { outcome, .. } in self.outcomes {
-            let reason =
-                if outcome.ending == Ending::Cap { self.cap_reason } else { report::ending_of(outcome, false) };
+            let reason = if outcome.ending == Ending::Cap { self.cap_reason } else { report::ending_of(outcome) };
             *endings.entry((outcome.ending, reason)).or_default() += 1;
         }
         let ended: Vec<_> = endings.iter().map(|((_, ending), runs)| format!("{runs} × {ending}")).collect();
         let rows = selection.rows(|index| {
             let (metric, (_, summary)) = (&METRICS[index], &self.metrics.0[index]);
             std::array::from_fn(|column| match column {
-                0 => metric.name.into(),
+                0 => report::marked(metric.name, self.cannot_finish),
                 1 => unit(metric, self.delays_in == delays_in(true)).into(),
                 2 => summary.map_or(0, |summary| summary.count).to_string(),
                 _ => amount(metric, statistics(summary.as_ref())[column - 3]),
             })
         });
         format!(
-            "{}, {} runs\nended: {}\n\n{}\ndigest {}\n",
+            "{}, {} runs\nended: {}\n\n{}{}\ndigest {}\n",
             self.described.line(),
             self.runs,
             self.error.as_ref().map_or_else(|| ended.join("; "), CrashedRuns::to_string),
             table::columns(HEADING.map(String::from), rows, &[2, 3, 4, 5, 6, 7, 8, 9]),
+            if self.cannot_finish { report::CAP_FOOTNOTE } else { "" },
             self.digest
         )
     }
@@ -361,6 +372,9 @@ fn warn_of_caps(reports: &[Report<'_>]) {
         }
     }
     capped.iter().for_each(|(reason, runs)| note(format!("in {runs} of the runs, {reason}")));
+    if reports.iter().any(|report| report.cannot_finish) {
+        note("the traffic of a run that cannot finish only measures the time limit");
+    }
 }
 
 /// A row for each cell and metric.

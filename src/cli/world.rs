@@ -4,13 +4,14 @@ use super::args::{default_protocol, parse_pair};
 use super::output::note;
 use super::saved::Saved;
 use super::source::Source;
-use super::{console, hints, input, shorthand};
+use super::{console, hints, input, shorthand, topology};
 use crate::knob::Problem;
 use crate::lab::grid::{Axis, Cell};
 use crate::registry::Registry;
 use crate::settings::Setup;
 use crate::sim::command::Timed;
 use crate::sim::{aliases, legacy, scenario};
+use crate::topology::canonical_name;
 use clap::{ArgAction, Args};
 use std::path::{Path, PathBuf};
 
@@ -29,8 +30,8 @@ pub struct World {
     /// Random seed, 0 to 4294967295 [default: 1]
     #[arg(long, value_name = "S", allow_negative_numbers = true)]
     seed: Option<String>,
-    /// Network topology, such as ring or "random 4". A sweep accepts a list: ring,mesh [default: mesh]
-    #[arg(long, value_name = "T")]
+    /// Network topology, such as ring or "random 4", or a file with an edge list. A sweep accepts a list: ring,mesh [default: mesh]
+    #[arg(long, value_name = "T|FILE")]
     topology: Option<String>,
     /// Changes a setting; repeatable. A sweep accepts a list or a range: fanout=1,2,4 or fanout=1..3
     #[arg(long, value_name = "NAME=VALUE", value_parser = parse_pair)]
@@ -101,6 +102,7 @@ impl World {
         source.check(registry, &source.setup)?;
         super::source::warn_about_ignored_loss([&source.setup]);
         hints::note_whole_shares(registry, [&source.setup]);
+        topology::note_ignored(registry, [&source.setup]);
         resolve_aliases(registry, &mut source.setup);
         Ok(source.setup)
     }
@@ -124,9 +126,11 @@ impl World {
 
     /// Splits `ring,mesh`. A comma before a number belongs to its topology, as in `lists 1:2,3`.
     fn topologies(&self) -> Vec<String> {
-        let parts: Vec<_> = self.topology.iter().flat_map(|text| text.split(',')).collect();
-        let groups = parts.chunk_by(|_, next| !next.trim_start().starts_with(char::is_alphabetic));
-        groups.map(|parts| parts.join(",").trim().into()).collect()
+        let shapes = self.topology.iter().filter(|text| !topology::is_file(text));
+        let is_name = |part: &str| canonical_name(part).trim_start().starts_with(char::is_alphabetic);
+        let parts: Vec<_> = shapes.flat_map(|text| text.split(',')).collect();
+        let groups = parts.chunk_by(|_, next| !is_name(next));
+        groups.map(|parts| canonical_name(parts.join(",").trim()).into()).collect()
     }
 
     /// Returns `base` with each protocol and topology of a sweep. The [axes](Self::axes) vary within each.
@@ -198,7 +202,14 @@ impl World {
         }
         setup.protocol = protocol.cloned().unwrap_or(setup.protocol);
         setup.seed = self.seed.clone().unwrap_or(setup.seed);
-        setup.topology = self.topology.clone().unwrap_or(setup.topology);
+        match &self.topology {
+            Some(file) if topology::is_file(file) => {
+                let graph = topology::read(file, self.nodes.as_deref())?;
+                (setup.nodes, setup.topology) = (graph.nodes.to_string(), graph.topology);
+            }
+            Some(shape) => setup.topology = canonical_name(shape).into(),
+            None => {}
+        }
         setup.commands.extend(self.at.iter().cloned());
         let source = Source { setup, text };
         source.warn_about_program();
@@ -212,6 +223,7 @@ impl World {
             .scenario
             .iter()
             .chain(&self.program)
+            .chain(&self.topology.as_ref().filter(|value| topology::is_file(value)).map(PathBuf::from))
             .flat_map(|input| input.canonicalize())
             .any(|input| input == resolved)
         {

@@ -22,7 +22,7 @@ const MAY_IMPORT: &[(&str, &[&str])] = &[
     ("names", &[]),
     ("fingerprint", &["dice"]),
     ("knob", &["dice", "time"]),
-    ("topology", &["dice", "knob", "names"]),
+    ("topology", &["dice", "knob", "names", "text"]),
     ("settings", &["knob", "time", "topology"]),
     // The words for what nodes believe of each other.
     ("belief", &["names", "time"]),
@@ -43,7 +43,7 @@ const MAY_IMPORT: &[(&str, &[&str])] = &[
     ("sim::tracing", &["report::Detector"]),
     ("contract", &["report::listing"]),
     ("registry", &["report", "topology"]),
-    ("catalog", &["report::Category"]),
+    ("catalog", &["kit::shop", "report::Category"]),
     ("engine::reports", &["kit::shop", "report", "topology"]),
     // Words of the boundary, without the trait: what is ordered, and how a message is drawn.
     ("kit", &["protocol::MessageKind", "protocol::Order", "protocol::Shape"]),
@@ -110,8 +110,8 @@ const MAY_IMPORT: &[(&str, &[&str])] = &[
     ("forecast", &["kit", "lab", "protocols::rumor", "registry", "settings", "sim", "theory", "topology"]),
     ("catalog", &["engine", "knob", "lab", "protocol", "registry", "settings", "sim", "topology"]),
     ("advise", &["knob", "lab", "registry", "settings", "text", "time"]),
-    ("bindings", &["advise", "host::Times", "relayed"]),
-    ("cli", &["advise", "observe", "protocol", "protocols::program", "report::Reason", "text"]),
+    ("bindings", &["advise", "host::Times", "relayed", "topology"]),
+    ("cli", &["advise", "observe", "protocol", "protocols::program", "report::Reason", "text", "topology"]),
     ("cli::what_if", &["report::Action", "report::Measure"]),
     ("grade", &["text"]),
     ("protocols::program", &["text"]),

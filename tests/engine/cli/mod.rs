@@ -4,6 +4,7 @@ mod answers;
 mod comparison;
 mod docs;
 mod each;
+mod edge_lists;
 mod find_failure;
 mod guesses;
 mod limits;
@@ -12,6 +13,7 @@ mod programs;
 mod released;
 mod resaved;
 mod scenario_files;
+mod topologies;
 mod verdicts;
 mod what_if;
 

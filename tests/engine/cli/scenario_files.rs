@@ -104,5 +104,5 @@ fn a_recording_replays_to_its_end_and_may_be_large() {
     let whole = lab.text("replay large.gossip");
     assert!(whole.starts_with(saved.split("\n\n").next().unwrap()) && whole.contains("the recording ends here"));
     lab.write("large.gossip", lab.read("mail.gossip") + &padding);
-    lab.refuses("replay large.gossip", "limit of 1048576 bytes");
+    lab.refuses("replay large.gossip", "limit of 4194304 bytes");
 }

@@ -9,12 +9,13 @@ use crate::engine::reports::{Estimates, instant, micros};
 use crate::knob::Problem;
 use crate::lab::facts;
 use crate::lab::metrics::Scale;
-use crate::lab::{self, Outcome, Plan, Until};
+use crate::lab::{self, Ending, Outcome, Plan, Until};
 use crate::observe::{Bare, Observer, Tally};
-use crate::protocol::{Limits, Protocol};
+use crate::protocol::{Limits, NodeId, Protocol};
 use crate::settings::{MAX_NODES_ON_PAGE, Settings};
 use crate::sim::Simulation;
 use crate::sim::command::Timed;
+use crate::sim::growth::is_add_node;
 use crate::time::Instant;
 
 /// What came of a run.
@@ -23,6 +24,10 @@ pub(crate) struct Conclusion {
     pub outcome: Outcome,
     /// Whether the plan's end condition cannot be met without another command.
     pub is_hopeless: bool,
+    /// Whether the plan waits for all nodes to stop spreading, and one of them never will.
+    pub is_endless: bool,
+    /// How many `add-node` commands have added no node.
+    pub failed_additions: usize,
     /// How far the questions were followed.
     pub at: Instant,
     /// The latest first. Empty in a cluster that is too large for the page.
@@ -50,6 +55,8 @@ impl Conclusion {
                 return Ok(Self {
                     outcome,
                     is_hopeless: false,
+                    is_endless: false,
+                    failed_additions: 0,
                     at: outcome.at,
                     questions,
                     limits: tally.limits,
@@ -68,16 +75,26 @@ impl Conclusion {
         }
         let outcome = lab::finish(run, plan, scale);
         let is_hopeless = is_asked && is_hopeless(&*run, plan.until);
+        let awaits_silence = outcome.ending == Ending::Cap && matches!(plan.until, None | Some(Until::Quiet));
+        let spreads = |node| run.protocol().spreading(run.node(node)) > 0;
+        let is_endless = is_asked && awaits_silence && has_endless_spreader(&*run, &spreads);
         let questions = if is_asked { follow(run, horizon) } else { Vec::new() };
         Self {
             outcome,
             is_hopeless,
+            is_endless,
+            failed_additions: failed_additions(&*run),
             at: run.now(),
             questions,
             limits: run.tally().limits,
             estimates: Estimates::of(&*run),
         }
     }
+}
+
+fn failed_additions(world: &dyn World) -> usize {
+    let attempts = world.commands()[..world.acted()].iter().filter(|timed| is_add_node(&timed.command)).count();
+    attempts.saturating_sub((world.settings().nodes - world.settings().founders()) as usize)
 }
 
 /// Runs on until the latest question is answered or stuck and no client is waiting, and returns the questions.
@@ -124,6 +141,25 @@ fn is_hopeless(world: &dyn World, until: Option<Until>) -> bool {
     let sides = Sides::of(world);
     world.acted() == world.commands().len()
         && topics.iter().any(|topic| topic.poll(world, &sides).outlook.state() == QuestionState::Stuck)
+}
+
+/// Returns whether a node's stop rule counts messages that no neighbor will ever send it.
+fn has_endless_spreader(world: &dyn World, spreads: &dyn Fn(NodeId) -> bool) -> bool {
+    let settings = world.settings();
+    let counts_feedback = match settings.text("stop").as_deref() {
+        Some("heard") => false,
+        Some("counter" | "coin") if settings.has("feedback") && settings.on("feedback") => true,
+        _ => return false,
+    };
+    let (sides, topology) = (Sides::of(world), world.topology());
+    let lacks_update = |node| world.tally().order().iter().any(|update| !world.knows(node, *update));
+    let running = || world.nodes().filter(|node| world.is_running(*node));
+    // Every node gives feedback, but only one that spreads, now or later, repeats the rumor.
+    let senders: Vec<_> = running().filter(|node| counts_feedback || spreads(*node) || lacks_update(*node)).collect();
+    let reaches =
+        |from, to| (topology.has_link(from, to) || topology.has_link(to, from)) && sides.is_open(world, from, to);
+    let may_hear = |node| senders.iter().any(|from| reaches(*from, node)) || world.is_arriving(&|_, to| to == node);
+    world.acted() == world.commands().len() && running().any(|node| spreads(node) && !may_hear(node))
 }
 
 /// Describes a run of the fast path: one update, no fault and no stop rule. It has counts, but no node's own answer.

@@ -1,0 +1,53 @@
+//! `--topology FILE`, and what the command line says about topologies.
+
+use super::input;
+use super::output::note;
+use crate::knob::Problem;
+use crate::protocol::TopologyUse;
+use crate::registry::Registry;
+use crate::settings::Setup;
+use crate::topology::Shape;
+use crate::topology::edge_list::{self, EdgeList};
+use std::collections::BTreeSet;
+use std::path::Path;
+
+/// Longer neighbor lists are left out of text for people. JSON and CSV have them in full.
+const MAX_SHOWN_BYTES: usize = 120;
+
+/// Returns whether a value of `--topology` names a file. A shape wins over a file of the same name.
+pub fn is_file(value: &str) -> bool {
+    let has_arguments = ["lists ", "random "].iter().any(|shape| value.starts_with(shape));
+    let looks_like_path = value == "-" || value.contains(['.', '/', '\\']) && !has_arguments;
+    (looks_like_path || Path::new(value).is_file()) && Shape::parse(value).is_err()
+}
+
+/// Reads an edge list, and says how it was understood. `nodes` is the value of `--nodes`, which must agree with it.
+pub fn read(file: &str, nodes: Option<&str>) -> Result<EdgeList, Problem> {
+    let (path, refusal) = (Path::new(file), |message: String| Problem::new("topology", message));
+    if file.contains(',') && !path.exists() {
+        return Err(refusal("An edge list sets the size, so it cannot be in a list. Sweep it by itself.".into()));
+    }
+    let (name, text) = (input::printable(path), input::read(path, edge_list::MAX_BYTES as u64).map_err(refusal)?);
+    let graph = edge_list::read(&text).map_err(|problem| refusal(format!("{name}: {problem}")))?;
+    if nodes.is_some_and(|nodes| super::shorthand::count(nodes).parse() != Ok(graph.nodes)) {
+        return Err(Problem::new("nodes", format!("{name} has {} nodes. Leave out --nodes.", graph.nodes)));
+    }
+    note(format!("{name}: {}", graph.summary));
+    Ok(graph)
+}
+
+/// Returns a topology as a heading shows it.
+pub fn label(topology: &str) -> &str {
+    if topology.len() > MAX_SHOWN_BYTES { "custom graph" } else { topology }
+}
+
+/// Points out each protocol that is given a topology and ignores it.
+pub fn note_ignored<'a>(registry: &Registry, setups: impl IntoIterator<Item = &'a Setup>) {
+    let is_ignored = |setup: &&Setup| {
+        registry.find(&setup.protocol).is_ok_and(|entry| entry.topology == TopologyUse::Ignored)
+            && Shape::parse(&setup.topology).is_ok_and(|shape| shape != Shape::Mesh)
+    };
+    for protocol in BTreeSet::from_iter(setups.into_iter().filter(is_ignored).map(|setup| &setup.protocol)) {
+        note(format!("{protocol} ignores the topology: its nodes contact each other directly."));
+    }
+}

@@ -1,0 +1,191 @@
+//! Reads a graph from an edge list, as networkx, SNAP and spreadsheets write it.
+
+mod columns;
+mod rows;
+
+use super::Shape;
+use crate::knob::Problem;
+use crate::text;
+use columns::Columns;
+use rows::{Row, Table};
+use serde::Serialize;
+use std::collections::{BTreeMap, BTreeSet};
+use std::fmt;
+
+/// The most links in a graph. As `lists`, they take less than 3 MiB of a scenario.
+pub const MAX_LINKS: usize = 100_000;
+/// The size of the largest file.
+pub const MAX_BYTES: usize = 32 << 20;
+const MAX_NODES: usize = 2 * MAX_LINKS;
+/// The summary gives every node's number in a graph of up to this size.
+const MAX_LISTED_NODES: usize = 15;
+
+/// A graph with two-way links, in the terms of a setup.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[non_exhaustive]
+pub struct EdgeList {
+    /// The number of nodes.
+    pub nodes: u32,
+    /// The links, as [`Shape::Lists`] writes them.
+    pub topology: String,
+    /// Tells the user the graph's size, how its nodes were numbered, and what was ignored.
+    pub summary: String,
+}
+
+/// Reads one link per line. Numeric ids are numbered from 1 in ascending order, and names in order of appearance.
+///
+/// # Errors
+///
+/// If the text is ambiguous, is no edge list, or exceeds a limit. The message names the line.
+pub fn read(text: &str) -> Result<EdgeList, Problem> {
+    if text.len() > MAX_BYTES {
+        return Err(Problem::new("topology", format!("An edge list can have at most {} MiB.", MAX_BYTES >> 20)));
+    }
+    let text = text::normalize(text);
+    let table = Table::read(&text)?;
+    let empty = || Problem::new("topology", "This file has no links. List one per line, as in “1 2”.");
+    table.rows.first().ok_or_else(empty)?;
+    let Columns { header, ends } = Columns::find(&table)?;
+    let heading = header.map(|index| &table.rows[index]);
+    let mut rows = Vec::from_iter(&table.rows[header.map_or(0, |index| index + 1)..]);
+    rows.retain(|row| heading.is_none_or(|heading| heading.fields != row.fields));
+    let graph = Graph::of(&rows, ends)?;
+    graph.links.first().ok_or_else(empty)?;
+
+    let ignored = [
+        (table.comments, "comment line"),
+        (table.rows.len() - rows.len(), "header line"),
+        (rows.iter().map(|row| row.fields.len() - 2).max().unwrap_or(0), "extra column"),
+        (rows.len() - graph.loops - graph.links.len(), "repeated or reversed link"),
+        (graph.loops, "self-loop"),
+    ];
+    let ignored = Vec::from_iter(ignored.iter().filter(|(count, _)| *count > 0).map(|(n, noun)| counted(*n, noun)));
+    let order = graph.order();
+    let mut summary = format!("{} nodes and {}", order.len(), counted(graph.links.len(), "two-way link"));
+    if let Some(heading) = heading.filter(|heading| heading.fields.len() > 2) {
+        summary += &format!(", from the columns “{:.40}” and “{:.40}”", heading.field(ends[0]), heading.field(ends[1]));
+    }
+    summary += &format!(". {}", describe_numbering(&order));
+    if !ignored.is_empty() {
+        summary += &format!(" Ignored: {}.", ignored.join(", "));
+    }
+    Ok(EdgeList { nodes: order.len() as u32, topology: graph.shape(&order).to_string(), summary })
+}
+
+fn at_line(line: usize, cause: &str) -> Problem {
+    Problem::new("topology", format!("Line {line}: {cause}"))
+}
+
+fn counted(count: usize, noun: &str) -> String {
+    format!("{count} {noun}{}", if count == 1 { "" } else { "s" })
+}
+
+/// A node as the file calls it.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+enum Id<'a> {
+    Number(i128),
+    Name(&'a str),
+}
+
+impl<'a> Id<'a> {
+    fn parse(field: &'a str) -> Result<Self, String> {
+        if let Ok(number) = field.parse() {
+            return Ok(Self::Number(number));
+        }
+        if field.is_empty() {
+            return Err("Expected two nodes, separated by a space, tab, comma or semicolon.".into());
+        }
+        let decimal = field.split_once('.').zip(field.parse::<f64>().ok());
+        let is_several = field.chars().all(|character| character.is_ascii_digit() || ",; \t".contains(character));
+        match decimal {
+            // NumPy and pandas write 1.0. But 1.000 may be a thousand, and a spreadsheet's 1.2E+11 has lost digits.
+            Some(((_, decimals), value)) if decimals.len() != 3 && value.fract() == 0.0 && value.abs() < 1e9 => {
+                Ok(Self::Number(value as i128))
+            }
+            None if !is_several => Ok(Self::Name(field)),
+            _ => Err(format!("“{field:.40}” is not a node. Use a name, or a whole number without separators.")),
+        }
+    }
+
+    fn is_name(&self) -> bool {
+        matches!(self, Self::Name(_))
+    }
+}
+
+impl fmt::Display for Id<'_> {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Self::Number(number) => write!(f, "id {number}"),
+            Self::Name(name) => write!(f, "“{name:.40}”"),
+        }
+    }
+}
+
+#[derive(Default)]
+struct Graph<'a> {
+    /// Each node's index, in order of appearance.
+    indexes: BTreeMap<Id<'a>, usize>,
+    /// Pairs of indexes, the lower one first.
+    links: BTreeSet<(usize, usize)>,
+    loops: usize,
+}
+
+impl<'a> Graph<'a> {
+    fn of(rows: &[&Row<'a>], ends: [usize; 2]) -> Result<Self, Problem> {
+        let (mut graph, mut names) = (Self::default(), Vec::new());
+        for row in rows {
+            let [a, b] = ends.map(|column| Id::parse(row.field(column)).map_err(|cause| at_line(row.line, &cause)));
+            let ids = [a?, b?];
+            names.extend(ids.into_iter().find(Id::is_name).map(|name| (row.line, name)));
+            let [a, b] = ids.map(|id| {
+                let next = graph.indexes.len();
+                *graph.indexes.entry(id).or_insert(next)
+            });
+            graph.loops += usize::from(a == b);
+            graph.links.extend((a != b).then_some((a.min(b), a.max(b))));
+            if graph.links.len() > MAX_LINKS || graph.indexes.len() > MAX_NODES {
+                let cause = format!("An edge list can have at most {MAX_LINKS} links and {MAX_NODES} nodes.");
+                return Err(at_line(row.line, &cause));
+            }
+        }
+        // A rare word among numbers is more likely a total, a typo or a missing value than a node.
+        match names.first().filter(|_| 2 * names.len() < rows.len()) {
+            Some((line, name)) => Err(at_line(*line, &format!("{name} is not a number, but most other nodes are."))),
+            None => Ok(graph),
+        }
+    }
+
+    /// Returns the ids of nodes 1, 2 and so on.
+    fn order(&self) -> Vec<Id<'a>> {
+        let mut ids: Vec<_> = self.indexes.keys().copied().collect();
+        if ids.iter().any(Id::is_name) {
+            self.indexes.iter().for_each(|(id, index)| ids[*index] = *id);
+        }
+        ids
+    }
+
+    fn shape(&self, order: &[Id<'a>]) -> Shape {
+        let mut numbers = vec![0u32; order.len()];
+        (1..).zip(order).for_each(|(number, id)| numbers[self.indexes[id]] = number);
+        let both_ways = |&(a, b): &(usize, usize)| [(numbers[a], numbers[b]), (numbers[b], numbers[a])];
+        let mut arcs: Vec<_> = self.links.iter().flat_map(both_ways).collect();
+        arcs.sort_unstable();
+        let lists = arcs.chunk_by(|a, b| a.0 == b.0).map(|arcs| (arcs[0].0, arcs.iter().map(|arc| arc.1).collect()));
+        Shape::Lists(lists.collect())
+    }
+}
+
+fn describe_numbering(order: &[Id<'_>]) -> String {
+    let count = order.len();
+    let rule = match (order[0], order[count - 1]) {
+        _ if order.iter().any(Id::is_name) => "order of appearance",
+        (Id::Number(1), Id::Number(last)) if last == count as i128 => return "Nodes keep their numbers.".into(),
+        (Id::Number(first), Id::Number(last)) if last.abs_diff(first) < count as u128 => {
+            return format!("Ids {first} to {last} became nodes 1 to {count}.");
+        }
+        _ => "ascending order",
+    };
+    let (shown, end) = if count <= MAX_LISTED_NODES { (count, "") } else { (3, ", and so on") };
+    let listed: Vec<_> = (1..=shown).zip(order).map(|(node, id)| format!("{node} is {id}")).collect();
+    format!("Nodes are numbered in {rule}: {}{end}.", listed.join(", "))
+}

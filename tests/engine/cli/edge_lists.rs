@@ -1,0 +1,125 @@
+//! Edge lists: the forms that are read, those that are refused, and `--topology FILE`.
+
+use super::Lab;
+use gossip_workshop::sim::scenario;
+use gossip_workshop::topology::Shape;
+use gossip_workshop::topology::edge_list::{MAX_LINKS, read};
+use proptest::prelude::*;
+
+/// A triangle with a tail.
+const EDGES: &str = "0 1\n0 2\n1 2\n2 3\n3 4\n";
+const LISTS: &str = "lists 1:2,3 2:1,3 3:1,2,4 4:3,5 5:4";
+
+#[test]
+fn every_usual_form_gives_the_same_graph() {
+    // A header, and a row in which A and B stand for the ids.
+    for (header, row) in [
+        ("", "A B"),
+        ("", "  A   B  # a link"),
+        ("", "A B {}"),
+        ("", "A B {'weight': 0.5, 'color': 'red'}"),
+        ("", "(0, A) (0, B) {}"),
+        ("", "A.000000000000000000e+00 B.0"),
+        ("", "A00,B00\n,"),
+        ("", "10.0.0.A 10.0.0.B"),
+        ("", "nodeA nodeB 3"),
+        ("", "Müller, A;Müller, B"),
+        ("% sym unweighted\n", "A B\nB\tA\nA A"),
+        ("# Nodes: 5 Edges: 5\r\n# FromNodeId\tToNodeId\r\n", "A\tB\r"),
+        ("\u{feff}sep=;\nVon;Nach;Gewicht\n", "A;B;0,5"),
+        ("Our class,,\n,,\nWeight,Source,Target\n", "9,\"Lee, A\",\"Lee, B\""),
+        (",0,1\n", "7,A,B"),
+        ("id,src,dst\n", "7,A,B"),
+        ("person1,person2\n", "学生 A, 学生 B"),
+    ] {
+        let rows = EDGES.lines().map(|edge| row.replace('A', &edge[..1]).replace('B', &edge[2..]) + "\n");
+        let text = header.to_string() + &rows.collect::<String>();
+        assert_eq!(read(&text).map(|graph| (graph.nodes, graph.topology)), Ok((5, LISTS.into())), "{text}");
+    }
+    assert_eq!(read("0 1 1\n0 2 1\n1 2 1").unwrap().topology, "lists 1:2,3 2:1,3 3:1,2");
+}
+
+#[test]
+fn the_summary_tells_the_numbering_and_what_was_ignored() {
+    let summary = |text| read(text).unwrap().summary;
+    assert_eq!(summary("2 1"), "2 nodes and 1 two-way link. Nodes keep their numbers.");
+    assert!(summary("100 9\n9 20").ends_with("ascending order: 1 is id 9, 2 is id 20, 3 is id 100."));
+    assert_eq!(
+        summary("# friends\nfrom,to,since\nZoe,Al,1\nAl,Zoe,2\nBo,Bo,3"),
+        "3 nodes and 1 two-way link, from the columns “from” and “to”. \
+         Nodes are numbered in order of appearance: 1 is “Zoe”, 2 is “Al”, 3 is “Bo”. \
+         Ignored: 1 comment line, 1 header line, 1 extra column, 1 repeated or reversed link, 1 self-loop."
+    );
+}
+
+#[test]
+fn ambiguous_input_is_refused_with_its_line_and_cause() {
+    for (text, line, cause) in [
+        ("# m\n0 1 1\n1 0 0\n1 0 0", 2, "matrix"),
+        ("0,5,2\n4,0,7\n2,7,0", 1, "matrix"),
+        (",a,b,c\na,,1,\nb,1,,1\nc,,1,", 1, "matrix"),
+        (",0,1,2\n0,0,1,0\n1,1,0,1\n2,0,1,0", 1, "matrix"),
+        ("a,b,c\n0,1,1\n1,0,0\n1,0,0", 1, "matrix"),
+        ("a 0 1 1\nb 1 0 0\nc 1 0 0", 1, "matrix"),
+        ("%%MatrixMarket matrix coordinate\n3 3 1\n1 2 1", 1, "Matrix Market"),
+        ("digraph G {\na -> b\n}", 1, "DOT"),
+        ("1 -> 2\n2 -> 3", 1, "which words"),
+        ("0 1 2 3\n1 2\n2 3", 2, "adjacency list"),
+        ("4 3\n1 2\n2 3\n2 4", 1, "counts of nodes and links"),
+        ("who,whom\nAl,Bo\nBo,Cy", 1, "a header or a link"),
+        ("Al Lee Bo Kim\nAl Lee Cy Day", 1, "which words"),
+        ("from to\n1 5 6\n2 6 7", 2, "more columns"),
+        ("1,2\n2,3\n3,", 3, "Expected two nodes"),
+        ("1,2\n2,3\nTotal,2", 3, "“Total” is not a number"),
+        ("1;2\n2;1.000", 2, "“1.000” is not a node"),
+        ("1:2,4\n2:1,3\n3:2,4\n4:1,3", 1, "names and the other numbers"),
+        ("id,friend,weight\n1,2,5\n1,3,7", 1, "which columns"),
+        ("src,a\na,dst\nsrc,dst\nb,dst", 3, "a header or a link"),
+        ("0.5 0.25", 1, "“0.5” is not a node"),
+        ("a,b\nb,c\nb,\"d", 3, "quotation mark"),
+    ] {
+        let message = read(text).expect_err(text).message;
+        assert!(message.starts_with(&format!("Line {line}: ")) && message.contains(cause), "{text}\n{message}");
+    }
+    for text in ["", "# nothing", "source,target", "1 1"] {
+        assert!(read(text).unwrap_err().message.contains("no links"));
+    }
+}
+
+#[test]
+fn the_largest_graph_reopens_as_a_scenario() {
+    // Separate pairs have the most nodes, and so the longest lists.
+    let text: String = (0..MAX_LINKS).map(|link| format!("{} {}\n", 2 * link, 2 * link + 1)).collect();
+    let graph = read(&text).unwrap();
+    let saved = format!("gossip 6\nnodes {}\ntopology {}\n", graph.nodes, graph.topology);
+    assert!(saved.len() + (1 << 20) < scenario::LONGEST, "commands keep a MiB");
+    Shape::parse(&scenario::read(&saved).unwrap().topology).unwrap().check(graph.nodes).unwrap();
+    assert!(read(&(text + "1 2")).unwrap_err().message.starts_with("Line 100001: An edge list can have at most"));
+}
+
+#[test]
+fn a_file_sets_the_topology_and_the_size() {
+    let lab = Lab::new("edge-list");
+    lab.write("edges.txt", EDGES);
+    for task in ["run", "sweep --runs 2"] {
+        let (out, err) = lab.exits(0, &format!("{task} --topology edges.txt"));
+        assert_eq!(out, lab.text(&format!("{task} -n 5 --topology '{LISTS}'")));
+        assert!(err.contains("edges.txt: 5 nodes and 5 two-way links. Ids 0 to 4 became nodes 1 to 5."), "{err}");
+    }
+    lab.write("ring", EDGES);
+    assert_eq!(lab.json("run --topology ring")["topology"], "ring");
+    lab.refuses("run edges.txt", "--topology edges.txt");
+    lab.refuses("run --topology edges.txt -n 9", "has 5 nodes");
+    lab.refuses("run --topology missing.txt", "cannot be read");
+    lab.refuses("sweep --topology edges.txt,mesh", "cannot be in a list");
+    lab.refuses("sweep --topology edges.txt --each edges.txt", "is an input");
+}
+
+proptest! {
+    #[test]
+    fn whatever_is_accepted_is_a_valid_topology(text in "(([0-3aé\"(#.]{0,2}|from|to)[ ,;\t\n\n]){0,16}") {
+        if let Ok(graph) = read(&text) {
+            Shape::parse(&graph.topology).unwrap().check(graph.nodes).unwrap();
+        }
+    }
+}

@@ -1,0 +1,92 @@
+//! The names of shapes, and what the command line says when a shape keeps a run from finishing.
+
+use super::Lab;
+
+#[test]
+fn the_course_projects_names_stand_for_shapes() {
+    let lab = Lab::new("shape-names");
+    assert_eq!(
+        lab.text("sweep -n 27 --runs 2 --topology full,2D,3d,imp2D,imp3D"),
+        lab.text("sweep -n 27 --runs 2 --topology 'mesh,grid,cube,imperfect grid,imperfect cube'")
+    );
+    lab.write("cube.gossip", "gossip 6\nnodes 27\ntopology 3D");
+    assert_eq!(lab.json("run cube.gossip")["topology"], "cube");
+    assert_eq!(lab.json("run --topology full")["topology"], "mesh");
+    assert!(!lab.exits(2, "run --topology torus").1.contains("Did you mean"));
+}
+
+#[test]
+fn a_stuck_run_has_its_true_reason() {
+    let lab = Lab::new("gaps");
+    for (lines, reason) in [
+        ("nodes 6; topology lists 1:2 2:1,3 3:2 4:5 5:4,6 6:5; at 0s inject 1", "no link leads to nodes 4, 5 and 6"),
+        ("nodes 5; topology lists 1:2,3 2:3 3:4 4:5; at 0s inject 4", "one-way, and none leads to nodes 1, 2 and 3"),
+        ("protocol heartbeat; nodes 5; topology lists 1:2 2:3 3:4 4:5 5:1; at 1s inject 1", "Waiting cannot help"),
+        ("nodes 4; topology line; at 0s kill 3; at 1s inject 1", "only path onward goes through node 3, which is dead"),
+        ("nodes 50; topology star; set stop sends; set k 2; at 0s inject 1", "no node passes the update on"),
+    ] {
+        lab.write("stuck.gossip", format!("gossip 6; {lines}"));
+        for task in ["run", "replay"] {
+            let text = lab.text(&format!("{task} stuck.gossip --cap 60s"));
+            assert!(text.contains(reason) && !text.contains("--cap"), "{text}");
+        }
+    }
+}
+
+#[test]
+fn a_run_that_no_cap_can_finish_says_so_and_marks_its_traffic() {
+    let lab = Lab::new("endless");
+    let cube = "-n 64 --topology cube --set stop=heard --set k=10";
+    for task in ["run", "sweep --runs 2"] {
+        let text = lab.text(&format!("{task} {cube} --cap 200s"));
+        assert!(text.contains("no time limit is enough") && text.contains("traffic *"), "{text}");
+        assert!(!text.contains("--cap") && !text.contains("rounds_to_all *"), "{text}");
+        assert!(!lab.text(&format!("{task} {cube} --until all")).contains('*'));
+        assert!(lab.text(&format!("{task} {cube} --cap 3s")).contains("raise it with --cap"));
+    }
+    // Release 0.2.3 reports 2,039 messages per node.
+    assert_eq!(lab.json(&format!("run {cube}"))["traffic"].as_f64().map(f64::round), Some(2039.0));
+}
+
+#[test]
+fn a_run_is_called_endless_exactly_if_a_far_higher_cap_is_reached_too() {
+    let lab = Lab::new("endless-seeds");
+    for rule in ["heard", "heard --set mode=push-pull", "counter --at '2s kill 2'"] {
+        for seed in 1..=6 {
+            let run = |cap| {
+                lab.json(&format!("run -n 3 --topology line --set k=3 --set stop={rule} --seed {seed} --cap {cap}s"))
+            };
+            let is_endless = run(1000)["ended"] == "cap";
+            assert_eq!(run(50)["cannot_finish"] == true, is_endless, "{rule}, seed {seed}");
+            assert!(is_endless || run(3)["cannot_finish"].is_null(), "{rule}, seed {seed}");
+        }
+    }
+}
+
+#[test]
+fn a_system_that_ignores_the_topology_says_so() {
+    let lab = Lab::new("ignored-topology");
+    lab.write("ring.gossip", "gossip 6; protocol central; topology ring");
+    let says_so = |line: &str| lab.exits(0, line).1.contains("ignores the topology");
+    for line in ["run ring.gossip", "replay ring.gossip", "sweep central --runs 1 --topology mesh,ring"] {
+        assert!(says_so(line), "{line}");
+    }
+    assert!(!says_so("run central --topology full") && !says_so("run --topology ring"));
+}
+
+#[test]
+fn one_word_at_several_nodes_makes_competing_writes() {
+    let lab = Lab::new("competing-writes");
+    for (nodes, competes) in [("1-10", true), ("1", false), ("random", false)] {
+        let flags = format!("-n 100 --set clock=rounds --at '0s inject {nodes} exam'");
+        assert_eq!(lab.text(&format!("run {flags}")).contains("competing writes"), competes);
+        assert_eq!(lab.exits(0, &format!("sweep --runs 2 {flags}")).1.contains("competing writes"), competes);
+    }
+}
+
+#[test]
+fn a_node_that_could_not_be_added_is_reported() {
+    let lab = Lab::new("failed-addition");
+    let notes = |contact| lab.exits(0, &format!("run --at '1s kill 2' --at '2s add-node via {contact}'")).1;
+    assert!(notes(2).contains("1 node could not be added") && notes(1).is_empty());
+}
