@@ -100,6 +100,12 @@ impl Census {
         }
     }
 
+    /// Adds a node that knows nobody, and that nobody knows.
+    pub fn add_node(&mut self) {
+        self.opinions.iter_mut().for_each(|opinion| opinion.0[Belief::Unknown as usize] += 1);
+        self.opinions.push(Opinion::unknown(self.opinions.len() as u32 + 1));
+    }
+
     /// An observer that believed `held` of the subject now believes `belief`.
     #[inline]
     pub fn change(&mut self, subject: NodeId, held: Belief, belief: Belief) {

@@ -1,9 +1,10 @@
 //! Everything static that a page or a manual may want to know: limits, protocols, knobs, commands.
 
 use crate::engine::{Description, Engine};
+use crate::kit::shop::ITEMS;
 use crate::knob::{Kind, Knob};
 use crate::lab::metrics::{LIMITS_REACHED, METRICS, Metric};
-use crate::protocol::Info;
+use crate::protocol::{Info, TopologyUse};
 use crate::registry::{Entry, Registry};
 use crate::report::Category;
 use crate::settings::{MAX_NODES, MAX_NODES_ON_PAGE};
@@ -99,13 +100,22 @@ pub struct ProtocolDetails {
     pub main_settings: &'static [&'static str],
     /// Its group in the menu.
     pub category: Category,
+    /// What it does with a topology other than the mesh.
+    #[cfg_attr(test, ts(inline))]
+    pub topology: TopologyUse,
+    /// Whether it accepts `add-node`.
+    pub can_add_nodes: bool,
+    /// The values that its commands accept for `ITEM`; empty if none takes one.
+    pub items: &'static [&'static str],
 }
 
 impl From<&Entry> for ProtocolDetails {
     fn from(entry: &Entry) -> Self {
         let commands = entry.info.deeds.iter().map(|deed| deed.name).collect();
-        let Entry { default_nodes, main_settings, category, .. } = *entry;
-        Self { default_nodes, commands, main_settings, category }
+        let Entry { default_nodes, main_settings, category, topology, can_add_nodes, .. } = *entry;
+        let has_items = entry.info.deeds.iter().any(|deed| deed.usage.contains("ITEM"));
+        let items: &[&str] = if has_items { &ITEMS } else { &[] };
+        Self { default_nodes, commands, main_settings, category, topology, can_add_nodes, items }
     }
 }
 

@@ -6,6 +6,7 @@ mod failure;
 pub mod family;
 mod lines;
 mod list;
+mod subsets;
 mod what_if;
 
 pub use error::SetupError;
@@ -13,20 +14,19 @@ pub use list::Registry;
 
 #[cfg(feature = "cli")]
 use crate::engine::reports::questions::Conclusion;
-use crate::engine::{Engine, Run};
+use crate::engine::{Engine, Run, branches};
 use crate::kit::content::Content;
 use crate::knob::{Knob, Problem};
 use crate::lab::what_if::Model;
 use crate::lab::{self, Outcome, Plan, TrialReport};
-use crate::observe::recorder::Recorder;
-use crate::protocol::{Info, Protocol};
+use crate::protocol::{Info, Protocol, TopologyUse};
 use crate::protocols::rumor::{Rumor, RumorOf};
 use crate::protocols::*;
 use crate::report::Category;
-use crate::settings::{self, Settings, Setup};
-use crate::sim::command::{self, Timed};
-use crate::sim::history::Branch;
-use crate::sim::{self, Simulation, clock, machine, network};
+use crate::settings::{Settings, Setup};
+use crate::sim::command::Timed;
+use crate::sim::{self, Simulation, clock, growth, machine, network};
+#[cfg(feature = "cli")]
 use crate::time::Instant;
 use family::Family;
 
@@ -105,6 +105,10 @@ pub struct Entry {
     pub main_settings: &'static [&'static str],
     /// Its group in the page's menu.
     pub category: Category,
+    /// See [`Protocol::TOPOLOGY`].
+    pub topology: TopologyUse,
+    /// See [`Protocol::CAN_ADD_NODES`].
+    pub can_add_nodes: bool,
     check: fn(&Setup) -> Result<(), Problems>,
     begin: fn(&Setup) -> Result<Box<dyn Engine>, Problems>,
     trials: Trials,
@@ -128,6 +132,8 @@ impl Entry {
             default_nodes: 4,
             main_settings: P::MAIN_SETTINGS,
             category: Category::Other,
+            topology: P::TOPOLOGY,
+            can_add_nodes: P::CAN_ADD_NODES,
             check,
             begin: begin_recorded::<P>,
             trials: run_trials::<P>,
@@ -139,7 +145,13 @@ impl Entry {
 
     /// One that needs no world of its own; it has a line in [`family`], too.
     const fn shared<P: Protocol>() -> Self {
-        Self { info: P::INFO, main_settings: P::MAIN_SETTINGS, ..Self::of::<Family>() }
+        Self {
+            info: P::INFO,
+            main_settings: P::MAIN_SETTINGS,
+            topology: P::TOPOLOGY,
+            can_add_nodes: P::CAN_ADD_NODES,
+            ..Self::of::<Family>()
+        }
     }
 
     /// Like [`shared`](Self::shared), for a protocol whose sweeps are faster with a simulator of its own. The page does
@@ -220,33 +232,18 @@ pub fn prepare<P: Protocol>(setup: &Setup) -> Result<(Settings, Vec<Timed>), Pro
     match P::new(&settings) {
         Ok(protocol) => {
             sim::aliases::resolve(&mut commands, &protocol.deeds());
-            problems.extend(commands.iter().filter_map(|timed| sim::check(&protocol, &settings, &timed.command).err()));
+            problems.extend(growth::check_all(&protocol, &settings, &commands));
         }
         Err(problem) => problems.push(problem),
     }
     if problems.is_empty() { Ok((settings, commands)) } else { Err(problems) }
 }
 
-/// Reads a future that was left: up to where it parts it has the commands of the run itself.
-fn branch<P: Protocol>(run: &Simulation<P, Recorder>, written: &settings::Branch) -> Result<Branch, Problem> {
-    let time = |text: &str| lines::branch_time(text).map(|time| Instant::ZERO + time);
-    let (parted, seen) = (time(&written.parted)?, time(&written.seen)?);
-    let mut all: Vec<Timed> = run.commands().iter().filter(|timed| timed.at < parted).cloned().collect();
-    for text in &written.commands {
-        let timed = Timed::parse(text)?;
-        sim::check(run.protocol(), run.settings(), &timed.command)?;
-        all.push(timed);
-    }
-    sim::aliases::resolve(&mut all, &run.protocol().deeds());
-    command::sort(&mut all);
-    Ok(Branch { commands: all, parted, seen: seen.max(parted) })
-}
-
 fn begin_recorded<P: Protocol>(setup: &Setup) -> Result<Box<dyn Engine>, Problems> {
     let (settings, commands) = prepare::<P>(setup)?;
     let simulation = Simulation::<P, _>::new(settings, commands).map_err(|problem| vec![problem])?;
-    let branches = setup.branches.iter().map(|written| branch(&simulation, written));
-    let branches = branches.collect::<Result<_, _>>().map_err(|problem| vec![problem])?;
+    let branches =
+        branches::read(&simulation, simulation.commands(), &setup.branches).map_err(|problem| vec![problem])?;
     Ok(Box::new(Run::new(setup.clone(), simulation, branches)))
 }
 

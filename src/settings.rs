@@ -29,7 +29,7 @@ pub const ABSENT: Knob = Knob {
 /// How many nodes, the first ones, are there at the start.
 pub fn present(settings: &Settings) -> u32 {
     let absent = if settings.has(ABSENT.name) { settings.int(ABSENT.name) } else { 0 };
-    settings.nodes - absent.min(settings.nodes - 1)
+    settings.founders() - absent.min(settings.founders() - 1)
 }
 
 /// A run as somebody wrote it down; nothing in it has been checked.
@@ -103,7 +103,7 @@ fn texts_or_numbers<'de, D: Deserializer<'de>>(input: D) -> Result<BTreeMap<Stri
 pub struct Settings {
     /// Name of the protocol.
     pub protocol: Rc<str>,
-    /// Number of nodes, from 1 to [`MAX_NODES`].
+    /// Number of nodes, from 1 to [`MAX_NODES`]. In a run, it includes those added so far.
     pub nodes: u32,
     /// The seed from which all dice come.
     pub seed: u32,
@@ -111,6 +111,8 @@ pub struct Settings {
     pub shape: Shape,
     /// The text of a program, for the protocol that runs one.
     pub program: Rc<str>,
+    /// How many of the nodes, the last ones, `add-node` has added.
+    pub(crate) added: u32,
     values: Vec<(Knob, Value)>,
 }
 
@@ -135,10 +137,21 @@ impl Settings {
         match (nodes, seed, shape) {
             (Some(nodes), Some(seed), Some(shape)) if problems.is_empty() => {
                 let [protocol, program] = [&setup.protocol, &setup.program].map(|text| text.as_str().into());
-                Ok(Self { protocol, nodes, seed, shape, program, values })
+                Ok(Self { protocol, nodes, seed, shape, program, added: 0, values })
             }
             _ => Err(problems),
         }
+    }
+
+    /// Returns the number of nodes before any was added, absent ones included.
+    #[inline]
+    pub fn founders(&self) -> u32 {
+        self.nodes - self.added
+    }
+
+    /// Returns the settings once this many nodes have been added to the founders.
+    pub(crate) fn with_added(&self, added: u32) -> Self {
+        Self { nodes: self.founders() + added, added, ..self.clone() }
     }
 
     /// Sets one knob to what `text` says; on error nothing has changed.

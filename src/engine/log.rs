@@ -106,6 +106,7 @@ fn describe(Terms { crashed, places, elects, messages, name }: Terms<'_>, index:
         Event::Befell(Occasion::Forgot(update)) => {
             ("forgot", format!("Node {node} purged the tombstone for {}", name(*update)))
         }
+        Event::Befell(Occasion::Said(reason)) if *node == NodeId::NOBODY => ("waiting", reason.to_string()),
         Event::Befell(Occasion::Said(answer)) => ("said", format!("Node {node} replies: {answer}")),
         Event::Befell(Occasion::Serves(true)) => ("serves", format!("Node {node} accepts client requests again")),
         Event::Befell(Occasion::Serves(false)) => ("serves", format!("Node {node} rejects client requests")),

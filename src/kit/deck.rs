@@ -44,6 +44,29 @@ impl Deck {
         Some(self.hand[self.held as usize])
     }
 
+    /// Like [`draw`](Self::draw), for a deck that began with `original` cards and may grow between draws. Each added
+    /// card takes a random position, whose card moves to the end, as in memberlist's `aliveNode`.
+    #[inline]
+    pub(crate) fn draw_growing(&mut self, original: u32, cards: u32) -> Option<u32> {
+        if original == cards { self.draw(cards) } else { self.draw_grown(original, cards) }
+    }
+
+    #[cold]
+    fn draw_grown(&mut self, original: u32, cards: u32) -> Option<u32> {
+        let mut position = Some(self.drawn).filter(|drawn| *drawn < cards)?;
+        self.skip(1);
+        for added in (original..cards).rev() {
+            let taken = scale(mix(!self.key ^ u64::from(added)) >> 32, added + 1);
+            if position == taken {
+                return Some(added);
+            }
+            if position == added {
+                position = taken;
+            }
+        }
+        Self { drawn: position, ..Self::new(self.key) }.draw(original)
+    }
+
     /// Leaves out the next few.
     pub const fn skip(&mut self, cards: u32) {
         self.drawn += cards;
@@ -122,5 +145,16 @@ mod tests {
         assert!(first_two_of_ten < 136.0, "χ² = {first_two_of_ten}");
         let gap_in_a_hundred = chi_squared(99, 100, 50..52, |pair| vec![(pair[1] + 100 - pair[0]) % 100]);
         assert!(gap_in_a_hundred < 148.2, "χ² = {gap_in_a_hundred}");
+    }
+
+    #[test]
+    fn a_deck_that_grows_during_a_pass_skips_no_original_card() {
+        for (key, drawn) in (0..100).map(|seed| (mix(seed), seed % 7)) {
+            let mut deck = Deck::new(key);
+            let mut cards: Vec<_> = (0..drawn).filter_map(|_| deck.draw_growing(6, 6)).collect();
+            cards.extend(std::iter::from_fn(|| deck.draw_growing(6, 9)));
+            assert_eq!(cards.len(), 9);
+            assert!((0..if drawn == 0 { 9 } else { 6 }).all(|card| cards.contains(&card)), "{cards:?}");
+        }
     }
 }

@@ -75,6 +75,18 @@ impl<T: Copy + Eq + Default + Into<u32> + Into<Belief>> Views<T> {
         }
     }
 
+    /// Adds a node that knows nobody, and that nobody knows.
+    pub fn add_node(&mut self) {
+        let lists = self.rows.iter_mut().map(|row| &mut row.cells).chain(self.apart.iter_mut().flatten());
+        for list in lists.filter(|list| !list.is_empty()) {
+            *list = list.iter().copied().chain([T::default()]).collect();
+        }
+        self.baseline.push(T::default());
+        self.rows.push(Row { cells: Box::default(), candidate: T::default(), holders: 0 });
+        self.apart.push(Some(Box::default()));
+        self.census.add_node();
+    }
+
     /// What `observer` believes of `subject`.
     #[inline]
     pub fn get(&self, observer: NodeId, subject: NodeId) -> T {

@@ -42,6 +42,11 @@ pub(crate) trait Cluster {
     fn latest_write(&self, key: Option<&str>) -> Option<usize>;
     fn latest_waiting(&self) -> Option<usize>;
 
+    /// Returns whether a node has been added yet.
+    fn has_node(&self, node: NodeId) -> bool {
+        node.number() <= self.settings().nodes
+    }
+
     fn has_shards(&self) -> bool {
         self.sharded_ring().is_some()
     }

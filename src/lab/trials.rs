@@ -64,6 +64,7 @@ pub(crate) fn sprint<P: Protocol>(settings: &Settings, commands: &[Timed], plan:
 /// Drives a run to its end and measures it.
 pub fn finish<P: Protocol, O: Observer>(run: &mut Simulation<P, O>, plan: Plan, scale: Scale) -> Outcome {
     let ending = drive(run, plan);
+    let scale = if run.settings().added > 0 { Scale::new(run.settings()) } else { scale };
     let digest = match plan.digest {
         Digest::Whole => run.digest(),
         Digest::Counters => fingerprint(run.tally()).value(),

@@ -83,6 +83,8 @@ pub trait Observer: Clone + 'static {
 
     /// For a cluster of this many nodes whose rounds are about `interval` long.
     fn new(nodes: u32, interval: Duration) -> Self;
+    /// The cluster has grown by one node, which is about to start.
+    fn node_added(&mut self) {}
     /// A message leaves; the answer names it later.
     fn sent(&mut self, flight: &Flight) -> u32 {
         0
@@ -124,6 +126,8 @@ pub trait Observer: Clone + 'static {
     fn befell(&mut self, at: Instant, node: NodeId, occasion: Occasion) {}
     /// Somebody at the keyboard, or the scenario, gave a command.
     fn commanded(&mut self, at: Instant, text: String) {}
+    /// The latest command could not act, and has changed nothing.
+    fn command_refused(&mut self, at: Instant, reason: &str) {}
     /// A command waits for `node`, which is paused.
     fn command_waits(&mut self, at: Instant, node: NodeId, text: &str) {}
     /// `node` has stopped before it reached a command that waited for it.

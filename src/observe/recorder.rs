@@ -433,6 +433,22 @@ impl Observer for Recorder {
         self.note(at, node, NodeId::NOBODY, Event::Befell(occasion));
     }
 
+    fn node_added(&mut self) {
+        self.nodes += 1;
+        self.loads.push(Load::default());
+        self.sent.push(0);
+        for story in &mut self.stories {
+            story.heard.push(Instant::NEVER);
+            story.parent.push(NodeId::NOBODY);
+            story.times.push(0);
+            story.repaired.push(false);
+        }
+    }
+
+    fn command_refused(&mut self, at: Instant, reason: &str) {
+        self.note(at, NodeId::NOBODY, NodeId::NOBODY, Event::Befell(Occasion::Said(reason.into())));
+    }
+
     fn commanded(&mut self, at: Instant, text: String) {
         self.note(at, NodeId::NOBODY, NodeId::NOBODY, Event::Command(text));
     }

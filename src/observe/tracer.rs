@@ -403,6 +403,12 @@ impl Tracer {
         }
     }
 
+    /// Extends the trace to a node that is about to start for the first time.
+    pub fn add_node(&mut self, node: NodeId) {
+        let selected = self.filter.nodes.is_empty() || self.filter.nodes.contains(&node);
+        self.nodes.push(NodeTrace { selected, ..NodeTrace::default() });
+    }
+
     /// Without a subject, only a refutation is recorded: a node raising its own counter in answer to a message.
     fn poll_counter(&mut self, at: Instant, node: NodeId, state: &dyn StateReader) {
         let (subject, wanted) = match self.filter.topic {

@@ -48,6 +48,20 @@ impl Info {
     };
 }
 
+/// What a protocol does with a topology other than the mesh.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+#[serde(rename_all = "lowercase")]
+#[non_exhaustive]
+pub enum TopologyUse {
+    /// Nodes choose their peers among their neighbors.
+    Used,
+    /// Nodes contact one another regardless of it.
+    Ignored,
+    /// The run does not start.
+    Refused,
+}
+
 /// One kind of message.
 #[derive(Clone, Copy, Debug, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]

@@ -43,7 +43,7 @@ pub use connection::Connection;
 pub(crate) use connection::Lifetime;
 pub(crate) use context::spell_out;
 pub use context::{Context, Effect, Effectiveness, MAX_PEERS, Means, Note, Peers};
-pub use info::{Alarm, Deed, Group, Info, MessageKind, Needs, Range, Ring, Shape};
+pub use info::{Alarm, Deed, Group, Info, MessageKind, Needs, Range, Ring, Shape, TopologyUse};
 pub use limit::Limit;
 pub(crate) use limit::Limits;
 pub use mark::Marker;
@@ -62,6 +62,23 @@ pub trait Protocol: Clone + Sized + 'static {
 
     /// The settings that a class is most likely to ask about, for “What if…”: names of knobs, `nodes` and `topology`.
     const MAIN_SETTINGS: &'static [&'static str] = &["nodes", "loss"];
+
+    /// What it does with a topology other than the mesh.
+    const TOPOLOGY: TopologyUse = TopologyUse::Used;
+
+    /// Whether it accepts `add-node`. The protocol is then [`turned`](Self::turned) to the larger size, and the new node
+    /// is made by [`wiped`](Self::wiped). After [`grow`](Self::grow), that node starts with [`Start::Joining`].
+    const CAN_ADD_NODES: bool = false;
+
+    /// Returns [`TOPOLOGY`](Self::TOPOLOGY). Override it only if that depends on the run.
+    fn topology_use(&self) -> TopologyUse {
+        Self::TOPOLOGY
+    }
+
+    /// Returns [`CAN_ADD_NODES`](Self::CAN_ADD_NODES). Override it only if that depends on the run.
+    fn can_add_nodes(&self) -> bool {
+        Self::CAN_ADD_NODES
+    }
 
     /// The kinds of message of this very run, if they are not known before.
     fn messages(&self) -> Cow<'_, [MessageKind<'_>]> {
@@ -161,6 +178,10 @@ pub trait Protocol: Clone + Sized + 'static {
     fn turned(&self, settings: &Settings) -> Result<Self, Problem> {
         Self::new(settings)
     }
+
+    /// Extends per-node tables for an added node, the last of `nodes`, without telling the others of it. Messages in
+    /// flight keep their shorter tables.
+    fn grow(&self, nodes: &mut dyn Iterator<Item = &mut Self::Node>, commons: &mut Self::Commons) {}
 
     /// A live knob has turned, and `self` was `before`. Called for every running node, so that it may start a timer.
     fn adapt(&self, before: &Self, node: &mut Self::Node, ctx: &mut Context<'_, Self>) {}

@@ -1,13 +1,13 @@
 //! The optional half of a protocol: describing itself for the page's views and questions, and for What if.
 
 use super::{NodeId, Note, Protocol, Update};
-use crate::report::Origin;
 use crate::report::listing::{Listing, Variable};
 use crate::report::{Caption, Card, Clocks, Detector, Estimate, Fact, Merkle, Placement, Progress, Reading, Row};
 use crate::report::{
     ClientRequest, Clients, CommandPhase, Holding, Intent, Leadership, PendingLeave, Quorums, Service, TradeOff,
     Version, common,
 };
+use crate::report::{Direction, Origin};
 use crate::settings::Settings;
 use crate::time::Duration;
 use crate::topology::Topology;
@@ -152,6 +152,11 @@ pub trait Reporter<P: Protocol> {
     /// Returns whether nodes pass on updates that others wrote.
     fn relays(&self) -> bool {
         true
+    }
+
+    /// Returns which way updates travel when a node contacts a neighbor. It matters only where links are one-way.
+    fn direction(&self, settings: &Settings) -> Direction {
+        Direction::Both
     }
 
     /// Returns the node through which every update must pass, if there is one.

@@ -55,6 +55,7 @@ impl Protocol for AntiEntropy {
     };
 
     const MAIN_SETTINGS: &'static [&'static str] = &["nodes", "loss", "mode", "compare", "topology"];
+    const CAN_ADD_NODES: bool = true;
 
     type Node = Replica;
     type Message = repair::Message<Content>;
@@ -63,7 +64,7 @@ impl Protocol for AntiEntropy {
 
     fn new(settings: &Settings) -> Result<Self, Problem> {
         let keys = Keys(settings.int("keys"));
-        let preloaded = if settings.on("preload") { settings.nodes } else { 0 };
+        let preloaded = if settings.on("preload") { settings.founders() } else { 0 };
         let rows = u64::from(preloaded) * u64::from(settings.nodes) * u64::from(keys.0);
         if rows > MOST_PRELOADED {
             let message = format!(

@@ -20,7 +20,7 @@ use crate::kit::table::{HEADER_BYTES, Keys, Row, Table, Told, Updates, VALUE_BYT
 use crate::knob::{Knob, Problem};
 use crate::protocol::{
     Alarm, Context, Group, Info, Knowledge, Known, Means, MessageKind, NodeId, Note, Order, Portable, Protocol,
-    Reporter, Shape, Start, Update, View, Wire,
+    Reporter, Shape, Start, TopologyUse, Update, View, Wire,
 };
 use crate::settings::Settings;
 use crate::time::Duration;
@@ -82,6 +82,8 @@ impl Protocol for Central {
     };
 
     const MAIN_SETTINGS: &'static [&'static str] = &["nodes", "loss", "interval"];
+    const TOPOLOGY: TopologyUse = TopologyUse::Ignored;
+    const CAN_ADD_NODES: bool = true;
 
     type Node = Node;
     type Message = Message;

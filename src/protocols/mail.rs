@@ -73,6 +73,7 @@ impl Protocol for Mail {
     };
 
     const MAIN_SETTINGS: &'static [&'static str] = &["nodes", "loss", "anti-entropy"];
+    const CAN_ADD_NODES: bool = true;
 
     type Node = Replica;
     type Message = Message;

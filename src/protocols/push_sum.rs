@@ -88,6 +88,7 @@ impl Protocol for PushSum {
     };
 
     const MAIN_SETTINGS: &'static [&'static str] = &["nodes", "loss", "topology"];
+    const CAN_ADD_NODES: bool = true;
 
     type Node = Node;
     type Message = Half;

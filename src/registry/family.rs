@@ -4,13 +4,14 @@
 //! speed: for the simulator they are one protocol, and a node, a message and a timer say whose they are.
 
 mod effects;
+mod reporter;
 
 use crate::belief::{Census, Countdown, Opinion};
 use crate::fingerprint::Fingerprint;
 use crate::knob::Problem;
 use crate::protocol::{
     Alarm, Answer, Belief, Connection, Context, Deed, Group, Info, Knowledge, MessageKind, NodeId, Note, Order,
-    Protocol, Range, Reporter, Ring, Silence, Start, Update, Urgency, View, Wire,
+    Protocol, Range, Reporter, Ring, Silence, Start, TopologyUse, Update, Urgency, View, Wire,
 };
 use crate::protocols::{anti_entropy, cassandra, central, dynamo, heartbeats, mail, push_sum, riak};
 use crate::report::listing::{Listing, Variable};
@@ -87,6 +88,20 @@ macro_rules! family {
 
             fn turned(&self, settings: &Settings) -> Result<Self, Problem> {
                 match self { $(Self::$name(protocol) => protocol.turned(settings).map(Self::$name),)* }
+            }
+
+            fn topology_use(&self) -> TopologyUse {
+                match self { $(Self::$name(one) => one.topology_use(),)* }
+            }
+
+            fn can_add_nodes(&self) -> bool {
+                match self { $(Self::$name(one) => one.can_add_nodes(),)* }
+            }
+
+            fn grow(&self, nodes: &mut dyn Iterator<Item = &mut Node>, commons: &mut Commons) {
+                match self {
+                    $(Self::$name(one) => one.grow(&mut nodes.map(|any| own!(Node::$name, any)), &mut commons.$name),)*
+                }
             }
 
             fn messages(&self) -> Cow<'_, [MessageKind<'_>]> {
@@ -278,185 +293,7 @@ macro_rules! family {
             }
         }
 
-        impl Reporter<Self> for Family {
-            fn state(&self, node: &Node) -> Option<Card> {
-                match self { $(Self::$name(one) => one.reporter().state(own!(Node::$name, node)),)* }
-            }
-
-            fn facts(&self, node: &Node) -> Vec<Fact> {
-                match self { $(Self::$name(one) => one.reporter().facts(own!(Node::$name, node)),)* }
-            }
-
-            fn update_name(&self, update: Update) -> Option<String> {
-                match self { $(Self::$name(one) => one.reporter().update_name(update),)* }
-            }
-
-            fn estimate(&self, node: &Node) -> Option<Estimate> {
-                match self { $(Self::$name(one) => one.reporter().estimate(own!(Node::$name, node)),)* }
-            }
-
-            fn contents(&self, from: NodeId, message: &Message) -> Option<Card> {
-                match self { $(Self::$name(one) => one.reporter().contents(from, own!(Message::$name, message)),)* }
-            }
-
-            fn liveness_counter(
-                &self, me: NodeId, node: &Node, commons: &Commons, member: NodeId,
-            ) -> Option<(&'static str, u32)> {
-                match self {
-                    $(Self::$name(one) => {
-                        one.reporter().liveness_counter(me, own!(Node::$name, node), &commons.$name, member)
-                    })*
-                }
-            }
-
-            fn captions(&self) -> &'static [Caption] {
-                match self { $(Self::$name(one) => one.reporter().captions(),)* }
-            }
-
-            fn detector(&self) -> Option<Detector> {
-                match self { $(Self::$name(one) => one.reporter().detector(),)* }
-            }
-
-            fn reading(&self, node: &Node, subject: NodeId, clocks: Clocks) -> Option<Reading> {
-                match self { $(Self::$name(one) => one.reporter().reading(own!(Node::$name, node), subject, clocks),)* }
-            }
-
-            fn note_origin(&self, node: &Node, note: &Note) -> Option<Origin> {
-                match self { $(Self::$name(one) => one.reporter().note_origin(own!(Node::$name, node), note),)* }
-            }
-
-            fn progress(&self, node: &Node, clocks: Clocks) -> Progress {
-                match self { $(Self::$name(one) => one.reporter().progress(own!(Node::$name, node), clocks),)* }
-            }
-
-            fn keys(&self, node: &Node) -> Vec<String> {
-                match self { $(Self::$name(one) => one.reporter().keys(own!(Node::$name, node)),)* }
-            }
-
-            fn copies(&self, node: &Node, key: &str) -> Vec<Row> {
-                match self { $(Self::$name(one) => one.reporter().copies(own!(Node::$name, node), key),)* }
-            }
-
-            fn placement(&self, me: NodeId, node: &Node, commons: &Commons, key: &str) -> Option<Placement> {
-                match self {
-                    $(Self::$name(one) => {
-                        one.reporter().placement(me, own!(Node::$name, node), &commons.$name, key)
-                    })*
-                }
-            }
-
-            fn merkle(&self, node: &Node, commons: &Commons, peer: NodeId, key: &str) -> Option<Merkle> {
-                match self {
-                    $(Self::$name(one) => {
-                        one.reporter().merkle(own!(Node::$name, node), &commons.$name, peer, key)
-                    })*
-                }
-            }
-
-            fn tree_repairs(&self) -> &'static [&'static str] {
-                match self { $(Self::$name(one) => one.reporter().tree_repairs(),)* }
-            }
-
-            fn listings(&self) -> &'static [Listing] {
-                match self { $(Self::$name(one) => one.reporter().listings(),)* }
-            }
-
-            fn variables(&self, me: NodeId, node: &Node, commons: &Commons) -> Vec<Variable> {
-                match self {
-                    $(Self::$name(one) => one.reporter().variables(me, own!(Node::$name, node), &commons.$name),)*
-                }
-            }
-
-            fn trade_offs(&self) -> &'static [TradeOff] {
-                match self { $(Self::$name(one) => one.reporter().trade_offs(),)* }
-            }
-
-            fn suspicion_timeout(&self) -> Duration {
-                match self { $(Self::$name(one) => one.reporter().suspicion_timeout(),)* }
-            }
-
-            fn service(&self, running: &[&Node]) -> Option<Service> {
-                match self {
-                    $(Self::$name(one) => {
-                        one.reporter().service(&Vec::from_iter(running.iter().map(|node| own!(Node::$name, node))))
-                    })*
-                }
-            }
-
-            fn accepts_clients(&self, node: &Node) -> bool {
-                match self { $(Self::$name(one) => one.reporter().accepts_clients(own!(Node::$name, node)),)* }
-            }
-
-            fn leadership(&self, node: &Node) -> Option<Leadership> {
-                match self { $(Self::$name(one) => one.reporter().leadership(own!(Node::$name, node)),)* }
-            }
-
-            fn noun(&self) -> &'static str {
-                match self { $(Self::$name(one) => one.reporter().noun(),)* }
-            }
-
-            fn gossip_interval(&self, settings: &Settings) -> Option<Duration> {
-                match self { $(Self::$name(one) => one.reporter().gossip_interval(settings),)* }
-            }
-
-            fn relays(&self) -> bool {
-                match self { $(Self::$name(one) => one.reporter().relays(),)* }
-            }
-
-            fn hub(&self) -> Option<NodeId> {
-                match self { $(Self::$name(one) => one.reporter().hub(),)* }
-            }
-
-            fn monitors(&self, observer: NodeId, subject: NodeId, topology: &Topology) -> bool {
-                match self { $(Self::$name(one) => one.reporter().monitors(observer, subject, topology),)* }
-            }
-
-            fn reconnects(&self, node: &Node) -> bool {
-                match self { $(Self::$name(one) => one.reporter().reconnects(own!(Node::$name, node)),)* }
-            }
-
-            fn intent(&self, command: &str) -> Option<Intent> {
-                match self { $(Self::$name(one) => one.reporter().intent(command),)* }
-            }
-
-            fn command_phase(&self, node: &Node, what: Intent, of: NodeId) -> Option<CommandPhase> {
-                match self { $(Self::$name(one) => one.reporter().command_phase(own!(Node::$name, node), what, of),)* }
-            }
-
-            fn pending_leave(&self, node: &Node, of: NodeId) -> Option<PendingLeave> {
-                match self { $(Self::$name(one) => one.reporter().pending_leave(own!(Node::$name, node), of),)* }
-            }
-
-            fn forwards(&self, message: &Message) -> Option<Intent> {
-                match self { $(Self::$name(one) => one.reporter().forwards(own!(Message::$name, message)),)* }
-            }
-
-            fn is_reactive(&self) -> bool {
-                match self { $(Self::$name(one) => one.reporter().is_reactive(),)* }
-            }
-
-            fn quorums(&self) -> Option<Quorums> {
-                match self { $(Self::$name(one) => one.reporter().quorums(),)* }
-            }
-
-            fn clients(&self) -> Option<Clients> {
-                match self { $(Self::$name(one) => one.reporter().clients(),)* }
-            }
-
-            fn requests<'a>(&self, node: &'a Node) -> &'a [ClientRequest] {
-                match self { $(Self::$name(one) => one.reporter().requests(own!(Node::$name, node)),)* }
-            }
-
-            fn versions<'a>(&self, node: &'a Node, client: NodeId, id: u32) -> &'a [Version] {
-                match self { $(Self::$name(one) => one.reporter().versions(own!(Node::$name, node), client, id),)* }
-            }
-
-            fn holding(&self, node: &Node, key: &str, hint_for: Option<NodeId>, write: &[Version]) -> Option<Holding> {
-                match self {
-                    $(Self::$name(one) => one.reporter().holding(own!(Node::$name, node), key, hint_for, write),)*
-                }
-            }
-        }
+        reporter::forward_reporter!($($name: $protocol,)*);
     };
 }
 
@@ -510,7 +347,8 @@ mod tests {
         let traits =
             [("Protocol", include_str!("../protocol/mod.rs")), ("Reporter", include_str!("../protocol/reporter.rs"))];
         for (name, source) in traits {
-            let forwarded = methods(include_str!("family.rs"), &format!("impl {name}"), "\n        }\n");
+            let family = concat!(include_str!("family.rs"), include_str!("family/reporter.rs"));
+            let forwarded = methods(family, &format!("impl {name}"), "\n        }\n");
             let mut missing = methods(source, &format!("pub trait {name}"), "\n}\n");
             missing.retain(|method| !without.contains(method) && !forwarded.contains(method));
             assert!(missing.is_empty(), "Family does not forward these methods of {name}: {missing:?}");

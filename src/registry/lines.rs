@@ -2,11 +2,13 @@
 //!
 //! A [`Setup`] has no line numbers, so this checks variants of the setup to see which statement a problem depends on.
 
+use super::subsets::Subsets;
 use super::{Problems, Registry, SetupError};
-use crate::knob::{Problem, parse_duration};
+use crate::engine::branches::branch_time;
+use crate::knob::Problem;
 use crate::settings::Setup;
+use crate::sim::command::Timed;
 use crate::sim::scenario;
-use crate::time::Duration;
 
 /// Each invalid command costs several checks to find, and a longer list helps nobody.
 const MAX_COMMAND_PROBLEMS: usize = 20;
@@ -17,9 +19,6 @@ struct Statement<'a> {
     keyword: &'a str,
     rest: &'a str,
 }
-
-/// A timed command, and its line if it comes from the scenario.
-type Command<'a> = (Option<usize>, &'a String);
 
 impl Registry {
     /// Like [`check`](Self::check), but also checks the branches, and starts each message with its line in `text`.
@@ -35,9 +34,7 @@ impl Registry {
         let search = Search { registry: self, known: problems(self, &bare), bare };
         let mut found: Vec<_> = search.known.iter().map(|problem| search.locate(problem, text, &statements)).collect();
         found.extend(statements.iter().filter(|_| !setup.branches.is_empty()).filter_map(invalid_branch));
-        let mut in_commands = Vec::new();
-        search.bisect(&commands(setup, &statements), &mut in_commands);
-        found.extend(in_commands);
+        found.extend(search.in_commands(setup, &command_lines(setup, &statements)));
         found.sort_by_key(|(line, _)| *line);
         let with_line = |(line, problem): (Option<usize>, Problem)| match line {
             Some(line) => Problem { message: format!("Line {line}: {problem}"), ..problem },
@@ -56,22 +53,17 @@ fn problems(registry: &Registry, setup: &Setup) -> Problems {
     registry.check(setup).err().map(Problems::from).unwrap_or_default()
 }
 
-/// Pairs the setup's commands with their lines. The scenario's commands are in order, with others possibly in between.
-fn commands<'a>(setup: &'a Setup, statements: &[Statement<'_>]) -> Vec<Command<'a>> {
+/// Returns the line of each command, if it has one. The scenario's are in order, with others possibly in between.
+fn command_lines(setup: &Setup, statements: &[Statement<'_>]) -> Vec<Option<usize>> {
     let mut written = statements.iter().filter(|statement| statement.keyword == "at").peekable();
     let all = setup.commands.iter().chain(setup.branches.iter().flat_map(|branch| &branch.commands));
-    all.map(|command| (written.next_if(|at| at.rest == command).map(|at| at.line), command)).collect()
+    all.map(|command| written.next_if(|at| at.rest == command).map(|at| at.line)).collect()
 }
 
 fn invalid_branch(statement: &Statement<'_>) -> Option<(Option<usize>, Problem)> {
     let (parted, seen) = statement.rest.split_once(" seen ").filter(|_| statement.keyword == "branch")?;
     let problem = [parted, seen].into_iter().find_map(|time| branch_time(time.trim()).err())?;
     Some((Some(statement.line), problem))
-}
-
-pub(super) fn branch_time(text: &str) -> Result<Duration, Problem> {
-    let time = parse_duration(text).filter(|time| *time <= Duration::LONGEST);
-    time.ok_or_else(|| Problem::new("branch", format!("A branch needs a start time, such as “8s”, not “{text}”.")))
 }
 
 struct Search<'a> {
@@ -83,18 +75,47 @@ struct Search<'a> {
 }
 
 impl Search<'_> {
-    /// Collects the problems that these commands add.
-    fn bisect(&self, commands: &[Command<'_>], found: &mut Vec<(Option<usize>, Problem)>) {
-        if commands.is_empty() || found.len() >= MAX_COMMAND_PROBLEMS {
+    /// Returns the problems of the run's commands and of each branch's, which can name different added nodes.
+    fn in_commands(&self, setup: &Setup, lines: &[Option<usize>]) -> Vec<(Option<usize>, Problem)> {
+        let (mut found, mut next) = (Vec::new(), setup.commands.len());
+        self.bisect(&Subsets::new(self.registry, &self.bare, &setup.commands), 0, &lines[..next], &mut found);
+        for branch in &setup.branches {
+            let parted = branch_time(&branch.parted).map_or(u64::MAX, |time| time.micros());
+            let is_shared = |text: &&String| Timed::parse(text).is_ok_and(|timed| timed.at.micros() < parted);
+            let commands = Vec::from_iter(setup.commands.iter().filter(is_shared).chain(&branch.commands).cloned());
+            let own = &lines[next..next + branch.commands.len()];
+            self.bisect(
+                &Subsets::new(self.registry, &self.bare, &commands),
+                commands.len() - own.len(),
+                own,
+                &mut found,
+            );
+            next += own.len();
+        }
+        found
+    }
+
+    /// Collects the problems that the commands on these lines add. The first of them has the index `first`.
+    fn bisect(
+        &self,
+        subsets: &Subsets<'_>,
+        first: usize,
+        lines: &[Option<usize>],
+        found: &mut Vec<(Option<usize>, Problem)>,
+    ) {
+        if lines.is_empty() || found.len() >= MAX_COMMAND_PROBLEMS {
             return;
         }
-        let setup = Setup { commands: commands.iter().map(|(_, text)| (*text).clone()).collect(), ..self.bare.clone() };
-        let mut added = problems(self.registry, &setup);
+        let mut added = subsets.problems(first..first + lines.len());
         added.retain(|problem| !self.known.contains(problem));
-        match commands {
+        match lines {
             _ if added.is_empty() => {}
-            [(line, _)] => found.extend(added.into_iter().map(|problem| (*line, problem))),
-            _ => commands.chunks(commands.len().div_ceil(2)).for_each(|half| self.bisect(half, found)),
+            [line] => found.extend(added.into_iter().map(|problem| (*line, problem))),
+            _ => {
+                let (left, right) = lines.split_at(lines.len().div_ceil(2));
+                self.bisect(subsets, first, left, found);
+                self.bisect(subsets, first + left.len(), right, found);
+            }
         }
     }
 

@@ -1,5 +1,6 @@
 //! “What if” for the protocols of a registry: see [`lab::what_if`](crate::lab::what_if).
 
+use super::subsets::Subsets;
 use super::{Registry, SetupError};
 use crate::knob::Problem;
 use crate::lab::what_if::{self, Accepted, Change, Fitted, Model, Question, Sample, Scope};
@@ -49,7 +50,13 @@ impl Registry {
         let (kept, skipped) = if is_valid(&commands) || !is_valid(&[]) {
             (commands, Vec::new())
         } else {
-            commands.into_iter().partition(|text| is_valid(std::slice::from_ref(text)))
+            let subsets = Subsets::new(self, setup, &commands);
+            let (mut kept, mut skipped) = (Vec::new(), Vec::new());
+            for (index, text) in commands.iter().enumerate() {
+                let list = if subsets.problems(index..index + 1).is_empty() { &mut kept } else { &mut skipped };
+                list.push(text.clone());
+            }
+            (kept, skipped)
         };
         Fitted { setup: with(kept), skipped }
     }

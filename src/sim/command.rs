@@ -17,6 +17,8 @@
 use super::aliases;
 use super::blocked_udp::{self, BLOCK_UDP};
 use super::dropping::{self, DROP};
+use super::growth::{self, ADD_NODE};
+use super::link_commands;
 use crate::knob::{Latency, Problem, edits, nearest, parse_duration, parse_latency};
 use crate::time::{Duration, Instant};
 use std::fmt;
@@ -174,9 +176,14 @@ pub const COMMANDS: [(&str, &str, &str); 18] = [
     ),
     ("set", "set KNOB VALUE", "Changes a setting during the run."),
     ("partition", "partition NODES | NODES", "Blocks all traffic between the groups."),
-    ("cut", "cut NODES > NODES", "Blocks traffic from the first group to the second, in that direction only."),
+    ("cut", "cut NODES > NODES", "Blocks traffic from the first group to the second. Use | for both directions."),
     ("isolate", "isolate NODES", "Blocks all traffic between these nodes and the rest. They still reach one another."),
-    ("heal", "heal", "Removes all partitions, cuts, isolation and UDP blocks."),
+    (
+        "heal",
+        "heal [NODES | NODES]",
+        "Removes all partitions, cuts, isolation and UDP blocks. With nodes, restores only the links between them, \
+         unless a partition blocks those. Use > for one direction.",
+    ),
     ("delay", "delay NODES > NODES LATENCY", "Sets the latency from the first group to the second."),
     ("freeze", "freeze NODES", "Pauses the nodes. Messages, commands and requests wait for them."),
     ("thaw", "thaw NODES", "Resumes paused nodes."),
@@ -193,7 +200,7 @@ pub const COMMANDS: [(&str, &str, &str); 18] = [
 
 /// Returns the name, usage and meaning of every command. [`COMMANDS`] is public, so its length is fixed.
 pub(crate) fn all() -> impl Iterator<Item = &'static (&'static str, &'static str, &'static str)> {
-    COMMANDS.iter().chain([&DROP, &BLOCK_UDP])
+    COMMANDS.iter().chain([&DROP, &BLOCK_UDP, &ADD_NODE])
 }
 
 /// What a scenario's text reads as something else.
@@ -264,9 +271,11 @@ impl Command {
             "partition" if rest.contains('|') => {
                 rest.split('|').map(|group| Selection::parse(group.trim())).collect::<Option<_>>().map(Self::Partition)
             }
+            "cut" if !rest.contains('>') => link_commands::parse(name, rest),
             "cut" => arrow(rest).map(|(from, to)| Self::Cut(from, to)),
             "isolate" => nodes().map(Self::Isolate),
-            "heal" => rest.is_empty().then_some(Self::Heal),
+            "heal" if rest.is_empty() => Some(Self::Heal),
+            "heal" => link_commands::parse(name, rest),
             "delay" => {
                 let (roads, latency) = rest.rsplit_once(char::is_whitespace)?;
                 let (from, to) = arrow(roads)?;
@@ -278,6 +287,7 @@ impl Command {
             "rolling" => Rolling::parse(rest).map(Self::Rolling),
             "drop" if rest.contains('>') => dropping::parse(rest),
             "block-udp" => blocked_udp::parse(rest),
+            "add-node" if let Some(command) = growth::parse(rest) => Some(command),
             // Any switch: “anti-entropy on”.
             _ if matches!(rest, "on" | "off") => Some(Self::Set(name.into(), rest.into())),
             "slow" | "clock" | "drift" => Self::read_amount(name, rest),

@@ -24,6 +24,7 @@ pub(super) trait Control {
     fn deeds(&self) -> Cow<'_, [Deed<'_>]>;
     fn network(&mut self) -> &mut Network;
     fn start(&mut self, node: NodeId, how: Start);
+    fn add_node(&mut self, contact: Option<NodeId>);
     fn kill(&mut self, node: NodeId);
     /// Schedules one node's part in a rolling restart.
     fn schedule_restart(&mut self, node: NodeId, stop_at: Instant, start_at: Instant, how: Start);
@@ -66,6 +67,10 @@ impl<P: Protocol, O: Observer> Control for Simulation<P, O> {
 
     fn start(&mut self, node: NodeId, how: Start) {
         self.start(node, how);
+    }
+
+    fn add_node(&mut self, contact: Option<NodeId>) {
+        self.add_node(contact);
     }
 
     fn kill(&mut self, node: NodeId) {

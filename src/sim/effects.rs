@@ -230,7 +230,12 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
         let mut dice = self.road_dice(from);
         let verdict = match self.clock.period() {
             _ if !wire.stream && self.network.blocks_udp(from, to) => Verdict::Cut,
-            Some(_) => self.network.contact(from, to, wire.opens, &mut dice),
+            Some(_) => match self.network.contact(from, to, wire.opens, &mut dice) {
+                Verdict::Arrives(delay) if self.network.round_drops.take(from, to, wire.kind, self.now) => {
+                    Verdict::Lost(delay)
+                }
+                verdict => verdict,
+            },
             None => self.travel(from, to, wire, &mut dice),
         };
         if let Verdict::Arrives(_) = verdict

@@ -16,7 +16,8 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
     /// Follows `node` through the protocol's listings from now on. Advance the run with an event limit, as for a trace.
     pub(crate) fn start_following(&mut self, node: NodeId) {
         self.start_trace(Filter { topic: Topic::Everything, nodes: vec![node], capacity: 1 });
-        let follower = Follower::new(node, self.life(node), self.protocol.reporter().listings(), self.variables(node));
+        let (life, variables) = if self.has_node(node) { (self.life(node), self.variables(node)) } else { (0, vec![]) };
+        let follower = Follower::new(node, life, self.protocol.reporter().listings(), variables);
         self.trace(|tracer, _| tracer.follower = Some(follower));
     }
 

@@ -2,8 +2,11 @@
 
 use super::blocked_udp::Block;
 use super::command::{Command, Timed};
+use super::dropping::Target;
+use super::growth::is_add_node;
+use super::link_commands::{LinkCommand, is_cut};
 use super::network::{KNOBS, TCP};
-use super::scenario::{CONNECTIONS, RESENDS};
+use super::scenario::{CONNECTIONS, GROWTH, RESENDS};
 use crate::knob::Value;
 use crate::settings::Setup;
 
@@ -55,8 +58,16 @@ fn has_old_tcp(setup: &Setup) -> bool {
     has(setup, IDEAL_TCP) || has(setup, RESEND_TCP)
 }
 
-/// Returns the oldest format that can express the setup's network, or `None` if all can.
+fn needs_format_7(setup: &Setup, command: &Command) -> bool {
+    let has_rounds = || has(setup, ("clock", "rounds")) || has(setup, ("clock", "sweep"));
+    is_add_node(command) || LinkCommand::of(command).is_some() || Target::of(command).is_some() && has_rounds()
+}
+
+/// Returns the oldest format that can express the setup's network and commands, or `None` if all can.
 pub(super) fn needed_format(setup: &Setup) -> Option<u32> {
+    if commands(setup).any(|command| needs_format_7(setup, &command)) {
+        return Some(GROWTH);
+    }
     let names_tcp = setup.knobs.contains_key(TCP.name);
     if (has_streams(setup) || names_tcp) && !has_old_tcp(setup) {
         return Some(CONNECTIONS);
@@ -79,7 +90,7 @@ pub fn updated(setup: &Setup) -> Setup {
 
 /// Returns whether the run has a partition or a cut that discards TCP messages, which should wait instead.
 pub fn discards_at_partitions(setup: &Setup) -> bool {
-    let closes_links = |command| matches!(command, Command::Partition(..) | Command::Cut(..) | Command::Isolate(..));
+    let closes_links = |command| is_cut(&command) || matches!(command, Command::Partition(..) | Command::Isolate(..));
     has_streams(setup) && has_old_tcp(setup) && commands(setup).any(closes_links)
 }
 

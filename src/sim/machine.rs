@@ -155,6 +155,10 @@ impl<T: Copy, M: Clone> Machines<T, M> {
         all
     }
 
+    pub(super) fn add_node(&mut self) {
+        self.machines.push(Machine::idle());
+    }
+
     /// Reads the knobs again.
     pub fn configure(&mut self, settings: &Settings) {
         self.handling = settings.time("handling");

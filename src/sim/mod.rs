@@ -17,9 +17,12 @@ pub(crate) mod dropping;
 mod effects;
 mod errands;
 mod following;
+pub(crate) mod growth;
 pub mod history;
+mod knobs;
 pub mod legacy;
 mod legacy_streams;
+pub(crate) mod link_commands;
 mod look;
 pub mod machine;
 pub(crate) mod monitor;
@@ -46,7 +49,7 @@ mod words;
 pub use crate::compat::letters;
 
 use crate::dice::{self, Dice, Purpose};
-use crate::knob::{Kind, Knob, Problem};
+use crate::knob::Problem;
 use crate::observe::tracer::Tracer;
 use crate::observe::{Observer, Tally};
 use crate::protocol::{Connection, Effect, NodeId, Protocol, Start};
@@ -57,6 +60,7 @@ use clock::{Clock, Turn};
 use command::Timed;
 use control::Control;
 use errands::Errand;
+pub use knobs::KNOBS;
 use machine::Machines;
 use network::Network;
 pub use obey::{check, check_clock};
@@ -67,40 +71,6 @@ use std::collections::{BTreeMap, VecDeque};
 use std::rc::Rc;
 use tcp::Tcp;
 use words::Words;
-
-/// Knobs of the world itself, beside those of network and clock.
-pub const KNOBS: &[Knob] = &[
-    Knob {
-        name: "zones",
-        label: "Zones",
-        help: "The number of zones (datacenters). Nodes are divided among them in equal, consecutive blocks.",
-        source: "one zone: simulator default",
-        default: "1",
-        kind: Kind::Int(1, 64),
-        group: "network",
-        live: false,
-    },
-    Knob {
-        name: "checksum",
-        label: "Checksums",
-        help: "Detects corrupted messages so that they are sent again. When off, nodes accept corrupted data.",
-        source: "on; Amazon S3 had no checksums on its gossiped state during the outage of July 20, 2008",
-        default: "true",
-        kind: Kind::Switch,
-        group: "machine",
-        live: true,
-    },
-    Knob {
-        name: "resend-corrupt",
-        label: "Resend corrupt messages",
-        help: "When off, a datagram that fails its checksum is discarded, and counts as lost.",
-        source: "on: simulator default; UDP discards such a datagram (RFC 1122, section 4.1.3.4)",
-        default: "true",
-        kind: Kind::Switch,
-        group: "machine",
-        live: true,
-    },
-];
 
 /// So many bytes of nodes stay in a core's first cache.
 const FITS_IN_NEAR_CACHE: usize = 48 << 10;
@@ -119,6 +89,8 @@ pub struct Simulation<P: Protocol, O: Observer> {
     letters: Slab<Letter<P::Message>>,
     old_news: OldNews,
     nodes: Vec<Host<P::Node>>,
+    /// The node through which each added node joined.
+    contacts: Vec<NodeId>,
     commons: P::Commons,
     network: Network,
     tcp: Tcp,
@@ -174,6 +146,13 @@ pub struct Simulation<P: Protocol, O: Observer> {
 struct Host<N> {
     body: Body,
     state: N,
+}
+
+impl<N> Host<N> {
+    fn new(node: NodeId, seed: u64, up: bool, state: N) -> Self {
+        let dice = Dice::new(seed, Purpose::Protocol, u64::from(node.number()));
+        Self { body: Body { dice, sent: 0, life: 0, up }, state }
+    }
 }
 
 /// What the world keeps of a node, whatever the protocol.
@@ -264,19 +243,14 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
 
     /// Like [`new`](Self::new), with a protocol that was made from `settings`.
     pub(crate) fn with_protocol(protocol: P, settings: Settings, mut commands: Vec<Timed>) -> Result<Self, Problem> {
-        for timed in &commands {
-            check(&protocol, &settings, &timed.command)?;
+        if let Some(problem) = growth::check_all(&protocol, &settings, &commands).into_iter().next() {
+            return Err(problem);
         }
         aliases::resolve(&mut commands, &protocol.deeds());
         command::sort(&mut commands);
         let seed = u64::from(settings.seed);
         let present = settings::present(&settings);
-        let host = |index| {
-            let node = NodeId::at(index);
-            let dice = Dice::new(seed, Purpose::Protocol, u64::from(node.number()));
-            let up = node.number() <= present;
-            Host { body: Body { dice, sent: 0, life: 0, up }, state: protocol.node(node) }
-        };
+        let host = |node| Host::new(node, seed, node.number() <= present, protocol.node(node));
         let mut simulation = Self {
             topology: Rc::new(Topology::new(&settings.shape, settings.nodes, seed)),
             now: Instant::ZERO,
@@ -284,7 +258,8 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
             errands: Slab::new(),
             letters: Slab::new(),
             old_news: OldNews::default(),
-            nodes: (0..settings.nodes as usize).map(host).collect(),
+            nodes: (0..settings.nodes as usize).map(NodeId::at).map(host).collect(),
+            contacts: Vec::new(),
             commons: P::Commons::default(),
             network: Network::new(&settings),
             tcp: Tcp::new(network::Model::of(&settings), present),
@@ -359,7 +334,7 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
 
     /// Events so far, the weight of messages, and commands, each as an event of every node.
     fn happened(&self) -> u64 {
-        self.tally.events + self.weight + self.next_command as u64 * u64::from(self.settings.nodes)
+        self.tally.events + self.weight + self.next_command as u64 * u64::from(self.settings.founders())
     }
 
     /// Brings the end of the present call nearer.
@@ -463,6 +438,7 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
         let mut timed = Timed::new(self.now, text)?;
         aliases::resolve(std::slice::from_mut(&mut timed), &self.protocol.deeds());
         check(&self.protocol, &self.settings, &timed.command)?;
+        self.check_growth(&timed.command)?;
         self.commands.insert(self.next_command, timed);
         self.advance(self.now, u64::MAX);
         Ok(())

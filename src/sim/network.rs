@@ -5,6 +5,7 @@
 //! a node chooses.
 
 use super::clock::Clock;
+use super::dropping::RoundDrops;
 use crate::dice::{self, Dice};
 use crate::knob::{Kind, Knob, Latency};
 use crate::names::NodeId;
@@ -127,6 +128,7 @@ pub struct Network {
     routes: Vec<Route>,
     /// Sorted senders and receivers between which datagrams are blocked.
     udp_blocks: Vec<(Vec<NodeId>, Vec<NodeId>)>,
+    pub(super) round_drops: RoundDrops,
 }
 
 /// From any node of the first list to any of the second, a message takes this long.
@@ -164,6 +166,17 @@ fn among(list: &[NodeId], node: NodeId) -> bool {
     list.binary_search(&node).is_ok()
 }
 
+/// Removes the links from `senders` to `targets` from pairs of lists. All lists are sorted.
+fn remove_links(links: &mut Vec<(Vec<NodeId>, Vec<NodeId>)>, senders: &[NodeId], targets: &[NodeId]) {
+    for (from, to) in std::mem::take(links) {
+        let remaining: Vec<_> = to.iter().copied().filter(|node| !among(targets, *node)).collect();
+        let is_affected = |node: &NodeId| remaining.len() < to.len() && among(senders, *node);
+        let (affected, others) = from.into_iter().partition(is_affected);
+        links.extend([(others, to), (affected, remaining)]);
+    }
+    links.retain(|(from, to)| !from.is_empty() && !to.is_empty());
+}
+
 impl Network {
     /// Reads the knobs.
     pub fn new(settings: &Settings) -> Self {
@@ -177,6 +190,7 @@ impl Network {
             cuts: None,
             routes: Vec::new(),
             udp_blocks: Vec::new(),
+            round_drops: RoundDrops::default(),
         };
         network.configure(settings);
         network
@@ -294,6 +308,17 @@ impl Network {
         self.cuts.get_or_insert_default().one_way.push((senders, targets));
     }
 
+    /// Removes the cuts and UDP blocks from each of `senders` to each of `targets`. A partition stays.
+    pub(super) fn restore(&mut self, mut senders: Vec<NodeId>, mut targets: Vec<NodeId>) {
+        senders.sort_unstable();
+        targets.sort_unstable();
+        remove_links(&mut self.udp_blocks, &senders, &targets);
+        if let Some(cuts) = &mut self.cuts {
+            remove_links(&mut cuts.one_way, &senders, &targets);
+        }
+        self.cuts.take_if(|cuts| cuts.sides.is_empty() && cuts.one_way.is_empty());
+    }
+
     /// Gives the roads from each of `senders` to each of `targets` a latency of their own.
     pub fn reroute(&mut self, mut senders: Vec<NodeId>, mut targets: Vec<NodeId>, latency: Latency) {
         senders.sort_unstable();
@@ -321,6 +346,24 @@ impl Network {
 
     pub(super) fn udp_blocks(&self) -> &[(Vec<NodeId>, Vec<NodeId>)] {
         &self.udp_blocks
+    }
+
+    /// Places a new node beside its contact. It gets the contact's side of a partition, and its place in each rule that
+    /// covers the whole cluster, such as an isolation. Rules for single links do not apply to it.
+    pub(super) fn add_node(&mut self, node: NodeId, contact: NodeId) {
+        let extend = |senders: &mut Vec<NodeId>, targets: &mut Vec<NodeId>| {
+            if (0..node.index()).map(NodeId::at).all(|other| among(senders, other) || among(targets, other)) {
+                [senders, targets].into_iter().filter(|list| among(list, contact)).for_each(|list| list.push(node));
+            }
+        };
+        if let Some(cuts) = &mut self.cuts {
+            let side = cuts.sides.get(contact.index()).copied();
+            cuts.sides.extend(side);
+            cuts.one_way.iter_mut().for_each(|(senders, targets)| extend(senders, targets));
+        }
+        self.udp_blocks.iter_mut().for_each(|(senders, targets)| extend(senders, targets));
+        self.routes.iter_mut().for_each(|route| extend(&mut route.senders, &mut route.targets));
+        self.zones.1 = node.number();
     }
 
     /// Opens every road.

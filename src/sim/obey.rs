@@ -5,6 +5,8 @@ use super::clock::Clock;
 use super::command::{Command, LONGEST_ROLL, Own, Rolling, Selection, unknown};
 use super::control::Control;
 use super::dropping::{DROP, Target};
+use super::growth::{self, ADD_NODE, is_add_node};
+use super::link_commands::LinkCommand;
 use super::{Simulation, machine, network};
 use crate::dice::{Dice, Purpose};
 use crate::knob::Problem;
@@ -25,6 +27,8 @@ impl dyn Control + '_ {
                 let how = if *empty { Start::Wiped } else { Start::Recovered };
                 self.select(selection, &|up| !up).into_iter().for_each(|node| self.start(node, how));
             }
+            Command::Own(_) if let Some(links) = LinkCommand::of(command) => self.change_links(&links),
+            Command::Own(_) if is_add_node(command) => self.add_node(growth::named_contact(command)),
             Command::Own(own) => match (Target::of(command), Block::of(command)) {
                 (Some(target), _) => self.drop_in_flight(&target),
                 (_, Some(block)) => self.block_udp(&block),
@@ -129,7 +133,7 @@ impl dyn Control + '_ {
     }
 
     /// Returns the selected nodes for which `fits`, given whether the node is up, is true.
-    fn select(&self, selection: &Selection, fits: &dyn Fn(bool) -> bool) -> Vec<NodeId> {
+    pub(super) fn select(&self, selection: &Selection, fits: &dyn Fn(bool) -> bool) -> Vec<NodeId> {
         let settings = self.settings();
         let mut dice = Dice::new(u64::from(settings.seed), Purpose::Command, self.acted() as u64);
         let zone = |node| network::zone(node, settings.int("zones"), settings.nodes);
@@ -148,17 +152,30 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
 /// that means nothing under the clock.
 pub fn check<P: Protocol>(protocol: &P, settings: &Settings, command: &Command) -> Result<(), Problem> {
     let (deeds, messages) = (&protocol.deeds(), &protocol.messages());
-    check_command(&Vocabulary { deeds, messages, check: &|order| protocol.check(order) }, settings, command)
+    let can_add_nodes = protocol.can_add_nodes();
+    check_command(
+        &Vocabulary { deeds, messages, can_add_nodes, check: &|order| protocol.check(order) },
+        settings,
+        command,
+    )
 }
 
 /// What a protocol accepts, without its type.
 struct Vocabulary<'a> {
     deeds: &'a [Deed<'a>],
     messages: &'a [MessageKind<'a>],
+    can_add_nodes: bool,
     check: &'a dyn Fn(Order<'_>) -> Result<(), Problem>,
 }
 
 fn check_command(protocol: &Vocabulary<'_>, settings: &Settings, command: &Command) -> Result<(), Problem> {
+    // Someone who writes “add-node 7” needs the usage, not the news that there is no node 7.
+    if let Command::Own(own) = command
+        && own.deed == ADD_NODE.0
+        && !is_add_node(command)
+    {
+        check_own(protocol, own)?;
+    }
     let zones = settings.int("zones");
     command.selections().into_iter().try_for_each(|selection| selection.check(settings.nodes, zones))?;
     match command {
@@ -174,10 +191,11 @@ fn check_command(protocol: &Vocabulary<'_>, settings: &Settings, command: &Comma
             check_clock(&turned)
         }
         Command::Inject(_, Some(_)) => (protocol.check)(Order::Tell(Update::default())),
+        Command::Own(_) if is_add_node(command) => growth::check_support(protocol.can_add_nodes, settings),
         Command::Remove(_) => (protocol.check)(Order::Remove),
+        Command::Own(_) if let Some(links) = LinkCommand::of(command) => links.check(),
         Command::Own(_) if Block::of(command).is_some() => Ok(()),
         Command::Own(own) => match Target::of(command) {
-            Some(_) if Clock::new(settings).period().is_some() => Err(timeless("command")),
             Some(target) => target.check(protocol.messages),
             None => check_own(protocol, own),
         },
@@ -225,8 +243,8 @@ fn check_own(protocol: &Vocabulary<'_>, own: &Own) -> Result<(), Problem> {
                 Err(Problem::new("command", usage))
             };
         }
-        if own.deed == DROP.0 {
-            return Err(Problem::new("command", format!("Invalid arguments for “{}”. Usage: “{}”.", DROP.0, DROP.1)));
+        if let Some((name, usage, _)) = [DROP, ADD_NODE].into_iter().find(|(name, ..)| *name == own.deed) {
+            return Err(Problem::new("command", format!("Invalid arguments for “{name}”. Usage: “{usage}”.")));
         }
         return Err(unknown(&own.deed, &deeds.iter().map(|deed| deed.name).collect::<Vec<_>>()));
     };

@@ -31,7 +31,8 @@
 //! ```
 //!
 //! Version 4 times memberlist as it was measured. Version 5 has TCP resend lost packets, and the command `block-udp`.
-//! In version 6, every packet of a connection meets the same network.
+//! In version 6, every packet of a connection meets the same network. Version 7 has `add-node`, commands for single
+//! links, and `drop` under a round clock.
 //!
 //! The first statement names the version. Statements end at a line break or a semicolon. A comment runs from `#` to the
 //! end of its line, semicolons included. Omitted settings have the defaults of that version.
@@ -41,7 +42,7 @@ use crate::knob::Problem;
 use crate::settings::{Branch, Setup};
 
 /// The newest version that [`read`] reads. [`write`] writes the oldest that can say what there is to say.
-pub const VERSION: u32 = 6;
+pub const VERSION: u32 = 7;
 /// The first version with branches.
 const BRANCHES: u32 = 2;
 /// The first version with a program.
@@ -52,13 +53,15 @@ const MEASURED: u32 = 4;
 pub(super) const RESENDS: u32 = 5;
 /// The first version in which partitions, handshakes and restarts go through TCP.
 pub(super) const CONNECTIONS: u32 = 6;
+/// The first version in which a cluster can grow.
+pub(super) const GROWTH: u32 = 7;
 /// Who stands on memberlist, and what held for them before: a link that was shared opens the same run.
 const MEMBERLIST: [&str; 3] = ["swim", "serf", "consul"];
 const EARLY: [(&str, &str); 2] = [("model", "early"), ("compression", "false")];
 /// What a line of the program begins with.
 const BAR: &str = "| ";
 /// The longest text that is read, in bytes, unless it is a recording.
-pub const LONGEST: usize = 1 << 20;
+pub const LONGEST: usize = 4 << 20;
 /// The longest recording of real nodes, in bytes: the 256 MiB that a page follows, plus the prefix of each line.
 pub const MAX_RECORDING_BYTES: usize = 320 << 20;
 const KEYWORDS: [&str; 7] = ["protocol", "nodes", "seed", "topology", "set", "at", "branch"];
@@ -129,7 +132,7 @@ pub fn read(text: &str) -> Result<Setup, Problem> {
             "protocol" => setup.protocol = rest,
             "nodes" => setup.nodes = rest,
             "seed" => setup.seed = rest,
-            "topology" => setup.topology = rest,
+            "topology" => setup.topology = crate::topology::canonical_name(&rest).into(),
             "at" => match setup.branches.last_mut() {
                 Some(branch) => branch.commands.push(rest),
                 None => setup.commands.push(rest),
@@ -243,7 +246,7 @@ mod tests {
     fn what_is_no_scenario_is_refused_with_the_reason() {
         let refusal = |text: &str| read(text).unwrap_err().message;
         assert!(refusal("").contains("not a scenario"));
-        assert!(refusal("gossip 7\nnodes 4").contains("newer release"));
+        assert!(refusal("gossip 8\nnodes 4").contains("newer release"));
         assert!(refusal("gossip 1\nbranch 8s seen 9s").contains("“gossip 2” or later"));
         assert!(refusal("gossip 2\nbranch 8s").contains("branch TIME seen TIME"));
         assert!(refusal("gossip 1\nnodes 4\nnode 5").contains("Line 3"));

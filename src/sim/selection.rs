@@ -88,7 +88,8 @@ impl Selection {
                 let unseen = ranges.into_iter().flat_map(|(first, last)| {
                     let first = first.max(next);
                     next = next.max(last + 1);
-                    first..=last
+                    // A planned node may not have been added after all.
+                    first..=last.min(all)
                 });
                 unseen.map(NodeId::new).filter(|node| fits(*node)).collect()
             }

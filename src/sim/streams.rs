@@ -2,6 +2,7 @@
 
 use super::command::Command;
 use super::effects::{Departure, Label};
+use super::link_commands::is_heal;
 use super::network::{Model, Verdict};
 use super::resending::Resend;
 use super::tcp::{Closed, Loss, MIN_RTO, Output, Path, Process, StreamId, Tcp, Ticket, Write};
@@ -218,7 +219,7 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
     /// Tells TCP that a command has acted.
     pub(super) fn update_connections(&mut self, command: &Command) {
         self.tcp.forget_network();
-        let may_unblock = matches!(command, Command::Heal | Command::Partition(_) | Command::Thaw(_));
+        let may_unblock = is_heal(command) || matches!(command, Command::Partition(_) | Command::Thaw(_));
         if may_unblock && self.tcp.model == Model::Full {
             self.tcp.wake_handshakes(self.now);
             self.apply_tcp();

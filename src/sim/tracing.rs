@@ -103,11 +103,11 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
 
 impl<P: Protocol, O: Observer> StateReader for Simulation<P, O> {
     fn verdict(&self, node: NodeId, subject: NodeId) -> Belief {
-        self.belief(node, subject)
+        if self.has_node(node.max(subject)) { self.belief(node, subject) } else { Belief::Unknown }
     }
 
     fn counter(&self, node: NodeId, subject: NodeId) -> Option<Counter> {
-        if !self.is_up(node) {
+        if !self.has_node(node.max(subject)) || !self.is_up(node) {
             return None;
         }
         self.protocol.reporter().liveness_counter(node, self.node(node), &self.commons, subject)
@@ -121,6 +121,9 @@ impl<P: Protocol, O: Observer> StateReader for Simulation<P, O> {
     }
 
     fn rows(&self, node: NodeId) -> Vec<StateRow> {
+        if !self.has_node(node) {
+            return Vec::new();
+        }
         let (protocol, node) = (&self.protocol, self.node(node));
         let card = protocol.reporter().state(node).unwrap_or_else(|| state_row::card_of(&protocol.view(node).facts));
         state_row::from_card(card, &|update| self.name(update))

@@ -46,7 +46,8 @@ impl Reports<'_> {
         let past = self.since(query).map(|since| self.rewind(since));
         let card = |&node: &NodeId| {
             let mut card = full_state(world, node);
-            let before = past.as_deref().map(|past| full_state(past, node));
+            let before =
+                past.as_deref().map(|past| if past.has_node(node) { full_state(past, node) } else { Card::default() });
             elsewhere.mark_stale(&mut card.rows);
             if let Some(before) = &before {
                 Index::new(&before.rows).mark_new(&mut card.rows);

@@ -95,7 +95,7 @@ impl<P: Protocol> Followed for Simulation<P, Recorder> {
     }
 
     fn process(&self, node: NodeId) -> Option<(u16, Vec<Countdown>)> {
-        self.is_up(node).then(|| (self.life(node), self.countdowns(node)))
+        (self.has_node(node) && self.is_up(node)).then(|| (self.life(node), self.countdowns(node)))
     }
 
     fn follow(&mut self, node: NodeId) {

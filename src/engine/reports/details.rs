@@ -145,6 +145,8 @@ pub enum EventId {
     ConnectionClosed,
     /// The node, a replica or its master, gave up a manual failover.
     FailoverTimedOut,
+    /// A planned command could not act, and changed nothing.
+    CommandRefused,
 }
 
 /// The typed half of a [`LogLine`].
@@ -321,6 +323,7 @@ fn event_id(line: &Line) -> EventId {
         Event::Command(_) if line.peer != NodeId::NOBODY => EventId::CommandLost,
         Event::Command(_) if line.node != NodeId::NOBODY => EventId::CommandWaits,
         Event::Command(_) => EventId::Command,
+        Event::Befell(Occasion::Said(_)) if line.node == NodeId::NOBODY => EventId::CommandRefused,
         Event::Befell(occasion) => occasion_id(occasion),
         Event::Accused(belief) | Event::Believed(belief, _) => match belief {
             Belief::Unknown => EventId::Forgot,

@@ -169,6 +169,7 @@ impl Reports<'_> {
             let mut world = self.rewind(since);
             // A suspicion does not store its start, so the replay has to see it begin.
             if let Source::Detector { observer, subject } = source
+                && world.has_node(observer)
                 && let Some(countdown) = world.countdowns(observer).iter().find(|one| one.subject == subject)
             {
                 world = self.rewind(earlier(since, countdown.longest));

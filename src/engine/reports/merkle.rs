@@ -45,7 +45,8 @@ impl Reports<'_> {
         let b = candidates.find(|node| *node != a).ok_or_else(problem)?;
         let trees_in = |world: &dyn World| Some([world.merkle(a, b, key)?, world.merkle(b, a, key)?]);
         let trees = trees_in(world).ok_or_else(problem)?;
-        let before = since.and_then(|since| trees_in(&*self.rewind(since)));
+        let past = since.map(|since| self.rewind(since)).filter(|past| past.has_node(a.max(b)));
+        let before = past.and_then(|past| trees_in(&*past));
         let exchange = since.map(|since| self.latest_exchange([a, b], trees[0].range, since));
         Ok(Comparison { world, nodes: [a, b], trees, before, exchange }.graph())
     }

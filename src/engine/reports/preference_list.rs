@@ -31,7 +31,8 @@ impl Reports<'_> {
         for (index, &node) in nodes.iter().enumerate() {
             let mut rows = world.copies(node, key);
             Index::new(&copies).mark_stale(&mut rows);
-            let before = past.as_ref().map(|past| past.copies(node, key));
+            let before =
+                past.as_ref().map(|past| if past.has_node(node) { past.copies(node, key) } else { Vec::new() });
             if let Some(before) = &before {
                 Index::new(before).mark_new(&mut rows);
             }

@@ -200,6 +200,9 @@ impl Sampler {
     }
 
     fn observe_detector(&mut self, observer: NodeId, subject: NodeId) {
+        if !self.world.has_node(observer.max(subject)) {
+            return;
+        }
         let now = self.world.now();
         let truth = self.observe_truth(subject);
         let next = Observation::new(&*self.world, observer, subject, self.last.as_ref());

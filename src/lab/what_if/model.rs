@@ -10,6 +10,8 @@ use crate::report::{Action, Clients, Measure, TradeOff};
 use crate::settings::Settings;
 use crate::sim::Simulation;
 use crate::sim::command::{self, Command, Own, Timed};
+use crate::sim::growth::ADD_NODE;
+use crate::sim::link_commands::{is_cut, is_heal};
 use crate::time::{Duration, Instant};
 
 /// A checked scenario, and what its protocol says about it.
@@ -65,9 +67,9 @@ fn after_commands(settings: &Settings, commands: &[Timed]) -> Result<Settings, P
     Ok(settings)
 }
 
-/// Returns whether a command is one of the simulator's, `drop` or `block-udp`, rather than the protocol's.
+/// Returns whether a command is one of the simulator's, such as `drop` or `block-udp`, rather than the protocol's.
 fn is_fault(own: &Own) -> bool {
-    command::all().any(|(name, ..)| *name == own.deed)
+    own.deed != ADD_NODE.0 && command::all().any(|(name, ..)| *name == own.deed)
 }
 
 /// Returns whether a command makes some running nodes look dead to the others.
@@ -132,7 +134,7 @@ impl Model {
 
     /// Returns whether a command blocks links or pauses nodes, even if only for a while.
     pub(super) fn silences_live_nodes(&self) -> bool {
-        self.commands.iter().any(|timed| cuts_off(&timed.command) || matches!(timed.command, Command::Cut(..)))
+        self.commands.iter().any(|timed| cuts_off(&timed.command) || is_cut(&timed.command))
     }
 
     /// Returns whether every message between live nodes is delivered.
@@ -168,8 +170,9 @@ impl Model {
     /// Returns the time of the last command that writes, or that brings a replica back.
     pub(super) fn last_write_or_repair(&self) -> Option<Instant> {
         let times = self.times_when(|command| match command {
+            _ if is_heal(command) => true,
             Command::Own(own) => self.clients.is_some_and(|clients| clients.is_write(&own.deed)),
-            _ => matches!(command, Command::Heal | Command::Restart(..) | Command::Thaw(_)),
+            _ => matches!(command, Command::Restart(..) | Command::Thaw(_)),
         });
         times.last().copied()
     }

@@ -4,8 +4,8 @@ use super::model::{Model, cuts_off};
 use super::{Offer, Scope, plan};
 use crate::knob::{Latency, Value};
 use crate::report::{Action, Cap, Impact, Measure, Reason, Role, TradeOff, Trend, Unit};
-use crate::sim::command::Command;
 use crate::sim::interval;
+use crate::sim::link_commands::leaves_links_blocked;
 use crate::time::{Duration, Instant};
 use serde::Serialize;
 
@@ -153,7 +153,7 @@ fn adapt(measures: &mut Vec<Asked>, models: [&Model; 2]) {
     if has_stop_rule {
         measures[time] = asked(Measure::LastDelivery, role);
     }
-    if models.iter().any(|model| model.can_die_out() || ends_cut(model)) {
+    if models.iter().any(|model| model.can_die_out() || leaves_links_blocked(&model.commands)) {
         let missed = position(measures, Measure::Missed).map(|index| measures.remove(index));
         // A rumor that dies out early would look fast, so the nodes that it missed come first.
         measures.insert(usize::from(!has_stop_rule), missed.unwrap_or(asked(Measure::Missed, role)));
@@ -166,12 +166,6 @@ fn keeps_nodes_dead(model: &Model) -> bool {
     let is_too_short =
         model.detection.timeout > Duration::ZERO && model.detection.timeout <= interval(&model.final_settings);
     is_too_short || model.silences_live_nodes() || model.final_settings.share("loss") >= HEAVY_LOSS
-}
-
-/// Returns whether the commands leave some links blocked.
-fn ends_cut(model: &Model) -> bool {
-    let mut last = model.commands.iter().rev().take_while(|timed| timed.command != Command::Heal);
-    last.any(|timed| matches!(timed.command, Command::Partition(_) | Command::Cut(..) | Command::Isolate(_)))
 }
 
 fn expected(trend: Trend, setting: &str, before: &Model, after: &Model) -> Option<Direction> {

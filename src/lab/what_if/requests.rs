@@ -8,6 +8,7 @@ use crate::lab::summary::Summary;
 use crate::protocol::NodeId;
 use crate::report::{Action, Holding, Measure, Reason, RequestLog, RequestStatus, Row, Status};
 use crate::sim::command::{Command, Rolling};
+use crate::sim::link_commands::LinkCommand;
 
 /// Returns the meter of a share of the requests, or of their latency.
 pub fn meter(measure: Measure, model: &Model) -> Meter {
@@ -29,7 +30,7 @@ pub fn why_fresh(model: &Model) -> Option<Reason> {
         Command::Restart(_, empty) | Command::Rolling(Rolling { empty, .. }) => *empty,
         Command::Clock(..) | Command::Drift(..) | Command::Corrupt(_) => true,
         Command::Set(name, _) => !["loss", "latency"].contains(&name.as_str()),
-        Command::Own(_) => !model.is_request(command),
+        Command::Own(_) => !model.is_request(command) && LinkCommand::of(command).is_none(),
         _ => false,
     };
     if model.is_sloppy {

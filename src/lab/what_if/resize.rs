@@ -1,7 +1,10 @@
 //! Fits the commands that divide a whole cluster to another size. Otherwise, new nodes would form a side of their own.
+//! Nodes from `add-node` are renumbered to follow the founders.
 
 use super::faults::node_list;
 use crate::sim::command::{Command, Selection, Timed};
+use crate::sim::growth::{ADD_NODE, is_add_node, named_contact};
+use crate::sim::link_commands::LinkCommand;
 use std::collections::BTreeSet;
 
 /// Returns the commands of a cluster of `from` nodes for one of `to` nodes. All others stay as they were written.
@@ -10,20 +13,77 @@ pub fn resized(commands: &[String], from: u32, to: u32) -> Vec<String> {
     let others = parsed.iter().flatten().filter(|timed| division(&timed.command).is_none());
     let first_selections = others.filter_map(|timed| timed.command.selections().first().copied());
     let named: BTreeSet<_> = first_selections.flat_map(|selection| numbers(selection, from)).collect();
+    let added = parsed.iter().flatten().filter(|timed| is_add_node(&timed.command)).count() as u32;
+    let renumbering = Renumbering { from, to, added };
     let fitted = |timed: &Timed| {
         let (verb, separator) = division(&timed.command).filter(|_| from != to)?;
         let sides: Vec<_> = timed.command.selections().into_iter().map(|side| numbers(side, from)).collect();
         if BTreeSet::from_iter(sides.iter().flatten()).len() != from as usize {
             return None;
         }
-        let sides = match &sides[..] {
+        let mut sides = match &sides[..] {
             [a, b] if a.len().abs_diff(b.len()) <= 1 => halves([a, b], to, &named),
             _ => with_largest_resized(&sides, from, to),
         };
+        for (side, written) in sides.iter_mut().zip(timed.command.selections()) {
+            side.extend(numbers(written, from + added).range(from + 1..).map(|node| renumbering.node(*node)));
+        }
         let lists = sides.iter().map(|side| (!side.is_empty()).then(|| node_list(side))).collect::<Option<Vec<_>>>()?;
         Some(format!("{} {verb} {}", timed.at, lists.join(separator)))
     };
+    let fitted = |timed: &Timed| fitted(timed).or_else(|| renumbering.command(timed));
     commands.iter().zip(&parsed).map(|(text, timed)| timed.as_ref().and_then(fitted).unwrap_or(text.clone())).collect()
+}
+
+/// A change in the number of founders, in a run that adds nodes.
+struct Renumbering {
+    from: u32,
+    to: u32,
+    added: u32,
+}
+
+impl Renumbering {
+    fn node(&self, node: u32) -> u32 {
+        if node > self.from {
+            node - self.from + self.to
+        } else if (self.to + 1..=self.to + self.added).contains(&node) {
+            // This founder is gone. Its commands must become invalid, and not act on an added node.
+            node + self.added
+        } else {
+            node
+        }
+    }
+
+    /// Returns the command with its new numbers, if any may change.
+    fn command(&self, timed: &Timed) -> Option<String> {
+        if self.added == 0 {
+            return None;
+        }
+        let is_gone = |node: u32| (self.to + 1..=self.from).contains(&node);
+        if is_add_node(&timed.command) && named_contact(&timed.command).is_some_and(|node| is_gone(node.number())) {
+            return Some(format!("{} {}", timed.at, ADD_NODE.0));
+        }
+        let (mut text, mut rest) = (format!("{} ", timed.at), timed.text());
+        for selection in timed.command.selections().into_iter().filter(|one| matches!(one, Selection::Numbers(_))) {
+            let (before, after) = split_around(rest, selection)?;
+            let nodes =
+                Vec::from_iter(numbers(selection, self.from + self.added).into_iter().map(|node| self.node(node)));
+            text += before;
+            text += &node_list(&nodes);
+            rest = after;
+        }
+        Some(text + rest)
+    }
+}
+
+/// Returns the text before and after the first place at which it has this selection.
+fn split_around<'a>(text: &'a str, selection: &Selection) -> Option<(&'a str, &'a str)> {
+    let separators = || text.match_indices([' ', '|', '>']).map(|(index, _)| index);
+    separators().map(|index| index + 1).filter(|start| !text[*start..].starts_with(' ')).find_map(|start| {
+        let mut ends = separators().chain([text.len()]).filter(|end| *end > start);
+        let end = ends.find(|end| Selection::parse(&text[start..*end]).as_ref() == Some(selection))?;
+        Some((&text[..start], &text[end..]))
+    })
 }
 
 /// Returns the verb of a command that divides the cluster, and what stands between its sides.
@@ -31,6 +91,11 @@ fn division(command: &Command) -> Option<(&'static str, &'static str)> {
     match command {
         Command::Partition(_) => Some(("partition", " | ")),
         Command::Cut(..) => Some(("cut", " > ")),
+        Command::Own(_) => Some(match LinkCommand::of(command)? {
+            LinkCommand::Cut(..) => ("cut", " | "),
+            LinkCommand::Heal(..) => ("heal", " | "),
+            LinkCommand::HealOneWay(..) => ("heal", " > "),
+        }),
         _ => None,
     }
 }

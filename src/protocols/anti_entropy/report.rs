@@ -8,7 +8,8 @@ use crate::protocol::{NodeId, Reporter};
 use crate::report::Measure::{Bytes, SpreadTime};
 use crate::report::Trend::{Ranked, Varies};
 use crate::report::listing::Listing;
-use crate::report::{Caption, Card, Impact, Merkle, Reason, TradeOff, common};
+use crate::report::{Caption, Card, Direction, Impact, Merkle, Reason, TradeOff, common};
+use crate::settings::Settings;
 
 const TRADE_OFFS: &[TradeOff] = &[
     common::SPREAD_NODES,
@@ -33,6 +34,9 @@ impl Reporter<Self> for AntiEntropy {
             Caption::spreading("Each round, every node pulls data from a random peer.").when(&[("mode", "pull")]),
             Caption::spreading("Each round, every node exchanges data with a random peer.")
                 .when(&[("mode", "push-pull")]),
+            Caption::neighbors("Each round, every node pushes its data to a neighbor.").when(&[("mode", "push")]),
+            Caption::neighbors("Each round, every node pulls data from a neighbor.").when(&[("mode", "pull")]),
+            Caption::neighbors("Each round, every node exchanges data with a neighbor.").when(&[("mode", "push-pull")]),
         ];
         CAPTIONS
     }
@@ -47,6 +51,10 @@ impl Reporter<Self> for AntiEntropy {
 
     fn merkle(&self, node: &Replica, (): &(), _: NodeId, _: &str) -> Option<Merkle> {
         self.replicas.exchange.merkle(&node.table)
+    }
+
+    fn direction(&self, settings: &Settings) -> Direction {
+        Direction::of_mode(settings.choice("mode"))
     }
 
     fn listings(&self) -> &'static [Listing] {

@@ -37,6 +37,7 @@ mod knobs;
 mod listing;
 mod members;
 mod message;
+mod node;
 mod report;
 mod schema;
 mod stage;
@@ -53,7 +54,7 @@ use crate::kit::views::Views;
 use crate::knob::Problem;
 use crate::protocol::{
     Alarm, Belief, Connection, Context, Group, Info, Knowledge, Known, Means, NodeId, Note, Order, Protocol, Range,
-    Reporter, Ring, Start, Update, View, Wire,
+    Reporter, Ring, Start, TopologyUse, Update, View, Wire,
 };
 use crate::settings::Settings;
 use crate::time::{Duration, Instant};
@@ -61,7 +62,7 @@ use gossip::INTERVAL;
 use joining::{Asking, LOAD_INTERVAL, Removal};
 use knobs::Config;
 use message::{Header, Message};
-use state::{Digest, Key, Place, Pool, Status, Values};
+use state::{Digest, Key, Place, Pool};
 use std::borrow::Cow;
 use std::rc::Rc;
 use storage::Storage;
@@ -202,6 +203,8 @@ impl Protocol for Cassandra {
     };
 
     const MAIN_SETTINGS: &'static [&'static str] = knobs::MAIN_SETTINGS;
+    const TOPOLOGY: TopologyUse = TopologyUse::Ignored;
+    const CAN_ADD_NODES: bool = true;
 
     type Node = Node;
     type Message = Message;
@@ -214,6 +217,14 @@ impl Protocol for Cassandra {
 
     fn horizon(settings: &Settings) -> Option<Duration> {
         Some(Config::horizon(settings))
+    }
+
+    fn grow(&self, nodes: &mut dyn Iterator<Item = &mut Node>, commons: &mut Commons) {
+        commons.views.add_node();
+        for node in nodes.filter(|node| !node.digests.is_empty()) {
+            node.digests.push(Digest::default());
+            node.peers.push(Peer::default());
+        }
     }
 
     fn node(&self, me: NodeId) -> Node {
@@ -442,56 +453,6 @@ impl Cassandra {
         match node.door {
             NodeId::NOBODY => self.config.seeds().filter(|seed| *seed != node.me).collect(),
             door => vec![door],
-        }
-    }
-}
-
-impl Node {
-    /// Numbers what happens next at this node.
-    fn next_version(&mut self) -> u32 {
-        self.version += 1;
-        if let Some(digest) = self.digests.get_mut(self.me.index()) {
-            digest.version = self.version;
-        }
-        self.version
-    }
-
-    /// Changes one of its own values.
-    fn change(&mut self, ctx: &mut Ctx<'_>, key: Key, turn: impl FnOnce(&mut Values)) {
-        let version = self.next_version();
-        let mut values = self.values_of(ctx, self.me);
-        turn(&mut values);
-        self.peers[self.me.index()].values = ctx.commons.pool.keep(values.at(key, version));
-    }
-
-    fn values_of(&self, ctx: &Ctx<'_>, subject: NodeId) -> Values {
-        *ctx.commons.pool.get(self.peers[subject.index()].values)
-    }
-
-    /// Its own status.
-    fn status(&self, ctx: &Ctx<'_>) -> Status {
-        self.values_of(ctx, self.me).status
-    }
-
-    /// Whether it has said goodbye.
-    fn is_stopping(&self, ctx: &Ctx<'_>) -> bool {
-        self.status(ctx) == Status::Shutdown
-    }
-
-    /// Whether it believes nothing of this one for now.
-    fn ignores(&self, subject: NodeId) -> bool {
-        self.quarantined.iter().any(|(other, _)| *other == subject)
-    }
-
-    /// The newest update about `subject` that it has heard of.
-    fn heard_of(&self, subject: NodeId) -> u32 {
-        self.heard.iter().find(|(of, _)| *of == subject).map_or(0, |(_, version)| *version)
-    }
-
-    fn hear(&mut self, update: Update) {
-        match self.heard.iter_mut().find(|(of, _)| *of == update.subject) {
-            Some(heard) => heard.1 = update.version,
-            None => self.heard.push((update.subject, update.version)),
         }
     }
 }

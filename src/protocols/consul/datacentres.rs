@@ -35,7 +35,8 @@ impl Datacentres {
         let first: Vec<u32> = (0..=zones).map(|zone| (zone * nodes).div_ceil(zones) as u32).collect();
         let mut first_server = vec![0];
         for pair in first.windows(2) {
-            let servers = settings.int("servers").min(pair[1] - pair[0]);
+            // Added nodes are clients, and exist only where there is one datacenter.
+            let servers = settings.int("servers").min(pair[1] - pair[0] - settings.added);
             first_server.push(first_server[first_server.len() - 1] + servers);
         }
         Self { nodes: settings.nodes, present: present(settings), first, first_server }
@@ -104,7 +105,7 @@ impl Datacentres {
     pub fn wan_settings(&self, settings: &Settings) -> Result<Settings, Problem> {
         let servers = || (0..self.count()).flat_map(|centre| self.servers(centre));
         let present = servers().filter(|server| server.number() <= self.present).count();
-        let mut settings = pool(settings, servers().count(), present)?;
+        let mut settings = pool(&settings.with_added(0), servers().count(), present)?;
         settings.set("profile", "wan")?;
         for name in LAN_ONLY {
             settings.set(name, settings.knob(name)?.default)?;
@@ -120,7 +121,7 @@ impl Datacentres {
 fn pool(settings: &Settings, nodes: usize, present: usize) -> Result<Settings, Problem> {
     let mut settings = settings.clone();
     settings.nodes = nodes.max(1) as u32;
-    settings.set(ABSENT.name, &(nodes - present).min(9_999).to_string())?;
+    settings.set(ABSENT.name, &(nodes - settings.added as usize - present).min(9_999).to_string())?;
     Ok(settings)
 }
 

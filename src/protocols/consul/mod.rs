@@ -49,7 +49,7 @@ use crate::kit::table::{Keys, Table, Told};
 use crate::knob::Problem;
 use crate::protocol::{
     Alarm, Answer, Belief, Connection, Context, Group, Info, Knowledge, Known, Means, MessageKind, NodeId, Note, Order,
-    Protocol, Reporter, Shape, Start, Update, Urgency, View, Wire,
+    Protocol, Reporter, Shape, Start, TopologyUse, Update, Urgency, View, Wire,
 };
 use crate::settings::Settings;
 use crate::time::Duration;
@@ -170,6 +170,8 @@ impl Protocol for Consul {
     };
 
     const MAIN_SETTINGS: &'static [&'static str] = &["nodes", "servers", "loss", "profile"];
+    const TOPOLOGY: TopologyUse = TopologyUse::Refused;
+    const CAN_ADD_NODES: bool = true;
 
     type Node = Node;
     type Message = Message;
@@ -188,6 +190,10 @@ impl Protocol for Consul {
             max_hops: if settings.has_full_tcp() { u32::MAX } else { 3 },
             centres,
         })
+    }
+
+    fn grow(&self, nodes: &mut dyn Iterator<Item = &mut Node>, commons: &mut Commons) {
+        self.lans[0].grow(&mut nodes.map(|node| &mut node.lan), &mut commons.lans[0]);
     }
 
     fn node(&self, me: NodeId) -> Node {

@@ -41,7 +41,7 @@ impl Config {
         Ok(Self {
             nodes: settings.nodes,
             present: settings::present(settings),
-            seeds: settings.int("seeds").min(settings.nodes),
+            seeds: settings.int("seeds").min(settings.founders()),
             copies,
             reads: settings.int("r").min(copies),
             writes: settings.int("w").min(copies),

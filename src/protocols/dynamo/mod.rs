@@ -42,7 +42,7 @@ use crate::kit::views::Views;
 use crate::knob::Problem;
 use crate::protocol::{
     Alarm, Belief, Connection, Context, Group, Info, Knowledge, Known, Means, NodeId, Note, Order, Protocol, Range,
-    Reporter, Ring, Start, Update, View, Wire,
+    Reporter, Ring, Start, TopologyUse, Update, View, Wire,
 };
 use crate::report::{Fact, RequestLog};
 use crate::settings::Settings;
@@ -169,6 +169,8 @@ impl Protocol for Dynamo {
     };
 
     const MAIN_SETTINGS: &'static [&'static str] = &["nodes", "n", "r", "w", "loss", "hinted-handoff", "read-repair"];
+    const TOPOLOGY: TopologyUse = TopologyUse::Ignored;
+    const CAN_ADD_NODES: bool = true;
 
     type Node = Node;
     type Message = Message;
@@ -177,6 +179,10 @@ impl Protocol for Dynamo {
 
     fn new(settings: &Settings) -> Result<Self, Problem> {
         Ok(Self { config: Config::new(settings)? })
+    }
+
+    fn grow(&self, _: &mut dyn Iterator<Item = &mut Node>, commons: &mut Views<Standing>) {
+        commons.add_node();
     }
 
     fn node(&self, _: NodeId) -> Node {

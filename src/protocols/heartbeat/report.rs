@@ -5,7 +5,10 @@ use crate::protocol::{NodeId, Reporter, Update};
 use crate::report::Measure::{BelievedDead, Bytes, DetectionTime};
 use crate::report::Trend::{Falls, Rises, Varies};
 use crate::report::listing::Listing;
-use crate::report::{Card, Clocks, Detector, Impact, Progress, Reading, Reason, Row, Schedule, TradeOff, Wait, common};
+use crate::report::{
+    Card, Clocks, Detector, Direction, Impact, Progress, Reading, Reason, Row, Schedule, TradeOff, Wait, common,
+};
+use crate::settings::Settings;
 use crate::topology::Topology;
 
 const TRADE_OFFS: &[TradeOff] = &[
@@ -58,6 +61,10 @@ impl Reporter<Self> for Heartbeat {
 
     fn monitors(&self, observer: NodeId, subject: NodeId, topology: &Topology) -> bool {
         topology.degree(subject) + 1 == topology.nodes() || topology.has_link(subject, observer)
+    }
+
+    fn direction(&self, _: &Settings) -> Direction {
+        Direction::Push
     }
 
     fn listings(&self) -> &'static [Listing] {

@@ -7,7 +7,10 @@ use crate::protocol::{Belief, NodeId, Reporter, Update};
 use crate::report::Measure::{DetectionTime, FalseAlarms};
 use crate::report::Trend::Varies;
 use crate::report::listing::Listing;
-use crate::report::{self, Card, Clocks, Fact, Impact, Progress, Reading, Row, Schedule, TradeOff, Wait, common};
+use crate::report::{
+    self, Card, Clocks, Direction, Fact, Impact, Progress, Reading, Row, Schedule, TradeOff, Wait, common,
+};
+use crate::settings::Settings;
 
 const TRADE_OFFS: &[TradeOff] = &[
     common::DETECTION_NODES,
@@ -87,6 +90,10 @@ impl Reporter<Self> for Heartbeats {
             (silence <= limit + self.interval).then(|| Wait::running(label, peer, limit, silence))
         });
         Progress::new(waits, [])
+    }
+
+    fn direction(&self, _: &Settings) -> Direction {
+        Direction::Push
     }
 
     fn listings(&self) -> &'static [Listing] {

@@ -6,7 +6,7 @@ use crate::protocol::{NodeId, Reporter};
 use crate::report::Measure::{LastDelivery, Messages, Missed};
 use crate::report::Trend::{Falls, Flat, Rises};
 use crate::report::listing::Listing;
-use crate::report::{Caption, Card, Impact, Merkle, Reason, Schedule, TradeOff, common};
+use crate::report::{Caption, Card, Direction, Impact, Merkle, Reason, Schedule, TradeOff, common};
 use crate::settings::Settings;
 use crate::time::Duration;
 
@@ -42,6 +42,10 @@ impl Reporter<Self> for Mail {
 
     fn gossip_interval(&self, _: &Settings) -> Option<Duration> {
         None
+    }
+
+    fn direction(&self, settings: &Settings) -> Direction {
+        Direction::Push.with_repair(settings)
     }
 
     fn listings(&self) -> &'static [Listing] {

@@ -60,7 +60,7 @@ use crate::fingerprint::Fingerprint;
 use crate::knob::Problem;
 use crate::protocol::{
     Alarm, Belief, Connection, Context, Group, Info, Knowledge, Known, Means, NodeId, Note, Order, Protocol, Range,
-    Reporter, Ring, Silence, Start, Update, View, Wire,
+    Reporter, Ring, Silence, Start, TopologyUse, Update, View, Wire,
 };
 use crate::settings::Settings;
 use crate::time::Duration;
@@ -195,6 +195,8 @@ impl Protocol for Redis {
     };
 
     const MAIN_SETTINGS: &'static [&'static str] = &["nodes", "replicas", "node-timeout", "loss"];
+    const TOPOLOGY: TopologyUse = TopologyUse::Ignored;
+    const CAN_ADD_NODES: bool = true;
 
     type Node = Node;
     type Message = Message;
@@ -207,6 +209,11 @@ impl Protocol for Redis {
 
     fn horizon(settings: &Settings) -> Option<Duration> {
         Some(Config::horizon(settings))
+    }
+
+    fn grow(&self, nodes: &mut dyn Iterator<Item = &mut Node>, commons: &mut Commons) {
+        commons.standings.add_node();
+        nodes.for_each(|node| node.peers.add_node());
     }
 
     fn node(&self, me: NodeId) -> Node {
@@ -484,11 +491,5 @@ impl Node {
             Some(heard) => heard.1 = update.version,
             None => self.heard.push((update.subject, update.version)),
         }
-    }
-
-    fn size(&self) -> usize {
-        let lists = size_of_val(&**self.suspects) + size_of_val(&*self.failed) + size_of_val(&*self.ballots);
-        let saved = self.saved.as_ref().map_or(0, |saved| size_of_val(&**saved) / Rc::strong_count(saved));
-        self.peers.size() + self.links.size() + self.reports.size() + self.slots.share() + lists + saved
     }
 }

@@ -61,6 +61,14 @@ impl Peers {
         Self { pings: vec![Vec::new(); pongs.len() / 64 + 1], pongs, ..Self::default() }
     }
 
+    /// Makes room for an unknown node. A process that has not started has no table yet.
+    pub fn add_node(&mut self) {
+        if !self.pongs.is_empty() {
+            self.pongs.push(NEVER_DUE);
+            self.pings.resize(self.pongs.len() / 64 + 1, Vec::new());
+        }
+    }
+
     /// When the last pong of a node came, here or elsewhere.
     #[inline]
     pub fn pong(&self, of: NodeId) -> Millis {

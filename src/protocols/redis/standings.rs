@@ -88,6 +88,12 @@ impl Standings {
         Self { views, flags, saved: Rc::default() }
     }
 
+    /// Adds a node that knows nobody, and that nobody knows.
+    pub fn add_node(&mut self) {
+        self.views.add_node();
+        self.flags.push(Flags::default());
+    }
+
     /// Pair by pair.
     pub fn views(&self) -> &Views<Standing> {
         &self.views

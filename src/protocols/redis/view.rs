@@ -4,8 +4,16 @@ use super::Node;
 use super::failover::Handover;
 use crate::protocol::NodeId;
 use crate::report::Fact;
+use std::rc::Rc;
 
 impl Node {
+    /// Returns roughly how many bytes it holds on the heap.
+    pub(super) fn size(&self) -> usize {
+        let lists = size_of_val(&**self.suspects) + size_of_val(&*self.failed) + size_of_val(&*self.ballots);
+        let saved = self.saved.as_ref().map_or(0, |saved| size_of_val(&**saved) / Rc::strong_count(saved));
+        self.peers.size() + self.links.size() + self.reports.size() + self.slots.share() + lists + saved
+    }
+
     /// Role, slots, epochs, and whether it answers clients.
     pub fn facts(&self) -> Vec<(String, String)> {
         Fact::pairs(self.typed_facts())

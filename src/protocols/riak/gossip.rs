@@ -29,7 +29,7 @@ impl Riak {
         }
     }
 
-    fn push(&self, node: &mut Node, ctx: &mut Ctx<'_>, to: NodeId) {
+    pub(super) fn push(&self, node: &mut Node, ctx: &mut Ctx<'_>, to: NodeId) {
         if to != ctx.me && node.tokens > 0 {
             ctx.mark("push");
             node.tokens -= 1;

@@ -27,6 +27,7 @@ mod claim;
 mod claimant;
 mod forward;
 mod gossip;
+mod growth;
 mod handoff;
 mod knobs;
 mod listing;
@@ -36,6 +37,7 @@ mod preflist;
 mod report;
 mod requests;
 mod ring;
+mod view;
 mod watcher;
 
 use crate::belief::Census;
@@ -51,7 +53,7 @@ use crate::kit::views::Views;
 use crate::knob::Problem;
 use crate::protocol::{
     Alarm, Belief, Connection, Context, Group, Info, Knowledge, Known, NodeId, Order, Protocol, Range, Reporter, Ring,
-    Start, Update, View, Wire,
+    Start, TopologyUse, Update, View, Wire,
 };
 use crate::report::{Count, Fact, RequestLog};
 use crate::settings::Settings;
@@ -98,6 +100,8 @@ pub struct Node {
     tokens: u32,
     /// What operators have planned, where this node decides.
     plan: Vec<(NodeId, Change)>,
+    /// Present on an added node until its join is committed.
+    admission: Option<growth::Admission>,
     lines: Vec<Line>,
     next_tick: Instant,
     /// How often it has said that it is up.
@@ -161,6 +165,8 @@ impl Protocol for Riak {
     };
 
     const MAIN_SETTINGS: &'static [&'static str] = &["nodes", "n-val", "r", "w", "loss", "handoff-outbound"];
+    const TOPOLOGY: TopologyUse = TopologyUse::Ignored;
+    const CAN_ADD_NODES: bool = true;
 
     type Node = Node;
     type Message = Message;
@@ -179,6 +185,11 @@ impl Protocol for Riak {
         true
     }
 
+    fn grow(&self, nodes: &mut dyn Iterator<Item = &mut Node>, commons: &mut Views<Verdict>) {
+        commons.add_node();
+        self.extend_tables(nodes);
+    }
+
     fn node(&self, me: NodeId) -> Node {
         let founding = &self.config.founding;
         let is_founder = founding.status(me) == Status::Valid;
@@ -187,6 +198,7 @@ impl Protocol for Riak {
             ring: if is_founder { founding.clone() } else { Rc::new(self.config.alone(me)) },
             tokens: self.config.gossip_limit,
             plan: Vec::new(),
+            admission: None,
             lines: Vec::new(),
             next_tick: Instant::ZERO,
             reports: 0,
@@ -241,6 +253,7 @@ impl Protocol for Riak {
             data: std::mem::take(&mut node.data),
             hints: std::mem::take(&mut node.hints),
             epochs: node.epochs,
+            admission: node.admission,
             ..fresh
         };
         commons.forget(me);
@@ -257,7 +270,10 @@ impl Protocol for Riak {
             Timer::Report(_) => {}
             Timer::Lazy => self.mention(node, ctx),
             Timer::Exchange => self.exchange(node, ctx),
-            Timer::Manage => self.manage(node, ctx),
+            Timer::Manage => {
+                self.manage(node, ctx);
+                self.retry_admission(node, ctx);
+            }
             Timer::Entropy => self.compare_keys(node, ctx),
             Timer::Timeout(number) => {
                 self.forward_timed_out(node, ctx, number);
@@ -282,10 +298,10 @@ impl Protocol for Riak {
     fn message(&self, node: &mut Node, ctx: &mut Ctx<'_>, from: NodeId, message: &Message) {
         node.hear(from);
         match message {
-            Message::Ring(ring) => self.hear_ring(node, ctx, from, ring),
-            Message::Rejoin(ring) => self.rejoin(node, ctx, ring),
+            Message::Ring(ring) => self.hear_ring(node, ctx, from, &ring.padded(self.config.nodes)),
+            Message::Rejoin(ring) => self.rejoin(node, ctx, &ring.padded(self.config.nodes)),
             Message::Ask => node.tell(ctx, from, Message::Welcome(node.ring.clone())),
-            Message::Welcome(ring) => self.enter(node, ctx, ring),
+            Message::Welcome(ring) => self.enter(node, ctx, &ring.padded(self.config.nodes)),
             Message::Removed => self.retire(node, ctx),
             Message::Errand(errand) => {
                 let answer = self.decide(node, ctx, *errand);
@@ -303,6 +319,9 @@ impl Protocol for Riak {
             Message::Compare(digest) => self.compare(node, ctx, from, *digest),
             Message::Metadata(told) => self.repair(node, ctx, from, &told.0, told.1),
             _ => self.hear_of_keys(node, ctx, from, message),
+        }
+        if node.admission.is_some() {
+            self.commit_when_ready(node, ctx);
         }
     }
 
@@ -469,32 +488,5 @@ impl Riak {
             Message::Compared(partition, theirs) => self.compared(node, ctx, from, *partition, theirs),
             _ => {}
         }
-    }
-}
-
-impl Node {
-    /// What the inspector shows.
-    fn facts(&self) -> Vec<Fact> {
-        let siblings = |versions: &Siblings| versions.values().map(shop::list).collect();
-        let own = self.ring.owners.tokens().iter().filter(|(_, owner)| *owner == self.me).count();
-        let links = self.trees.links(self.latest);
-        let mut facts = vec![
-            Fact::new("state", "State", self.ring.status(self.me)),
-            Fact::number("partitions", "Partitions", own as u32),
-            Fact::node_list("ring-unseen", "Ring not yet seen by", &self.ring.waits_for()),
-            Fact::node_list("eager-peers", "Eager peers", &links.eager),
-            Fact::node_list("lazy-peers", "Lazy peers", &links.lazy),
-        ];
-        let keys = self.data.iter().take(5);
-        facts.extend(keys.map(|(key, held)| Fact::stored("key", format!("Key “{key}”"), key, siblings(held))));
-        facts.extend(self.hints.iter().take(5).map(|(owner, key, held)| Fact::hint(owner, key, siblings(held))));
-        facts
-    }
-
-    fn size(&self) -> usize {
-        // A key has a name, and mostly one version by one or two nodes.
-        const KEY: usize = 200;
-        let keys = self.data.iter().len() + self.hints.iter().count();
-        self.ring.size() + size_of_val(&*self.lines) + self.trees.size() + keys * KEY + self.metadata.heap()
     }
 }

@@ -165,6 +165,7 @@ impl Riak {
             return ctx.say("This node is already a member of a cluster.");
         }
         if door != NodeId::NOBODY && door != ctx.me {
+            node.admission.iter_mut().for_each(|admission| admission.contact = door);
             node.tell(ctx, door, Message::Ask);
         }
     }

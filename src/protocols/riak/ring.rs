@@ -8,6 +8,7 @@ use crate::kit::Merge;
 use crate::kit::ring::Ring;
 use crate::kit::version_vector::VersionVector;
 use crate::protocol::NodeId;
+use std::borrow::Cow;
 use std::cmp::Ordering;
 use std::fmt;
 use std::rc::Rc;
@@ -102,6 +103,17 @@ impl Document {
             transfers: Vec::new(),
         };
         ring.give(&vec![members[0]; partitions as usize]);
+        ring
+    }
+
+    /// Returns the document with room for `nodes` nodes. One that was sent before a node was added has less.
+    #[inline]
+    pub fn padded(&self, nodes: u32) -> Cow<'_, Self> {
+        let mut ring = Cow::Borrowed(self);
+        if self.seen.len() < nodes as usize {
+            Rc::make_mut(&mut ring.to_mut().members).resize(nodes as usize, Member::default());
+            ring.to_mut().seen.resize(nodes as usize, Clock::default());
+        }
         ring
     }
 

@@ -170,6 +170,7 @@ impl<V: Payload> Protocol for RumorOf<V> {
     };
 
     const MAIN_SETTINGS: &'static [&'static str] = &["nodes", "fanout", "loss", "mode", "topology"];
+    const CAN_ADD_NODES: bool = true;
 
     type Node = Node<V>;
     type Message = Message<V>;

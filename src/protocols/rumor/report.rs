@@ -8,7 +8,8 @@ use crate::protocol::{NodeId, Reporter};
 use crate::report::Measure::{Messages, SpreadTime};
 use crate::report::Trend::{Falls, Ranked, Rises};
 use crate::report::listing::Listing;
-use crate::report::{Cap, Caption, Card, Fact, Impact, Item, Merkle, Row, Section, TradeOff, common};
+use crate::report::{Cap, Caption, Card, Direction, Fact, Impact, Item, Merkle, Row, Section, TradeOff, common};
+use crate::settings::Settings;
 
 const TRADE_OFFS: &[TradeOff] = &[
     common::SPREAD_NODES,
@@ -43,6 +44,12 @@ impl<V: Payload> Reporter<Self> for RumorOf<V> {
             Caption::spreading("Each node asks random peers whether they have news.").when(&[("mode", "pull")]),
             Caption::spreading("Each node calls random peers, and both share their news.")
                 .when(&[("mode", "push-pull")]),
+            Caption::neighbors("Whoever has heard tells a neighbor, picked at random.")
+                .when(&[("mode", "push"), ("fanout", "1")]),
+            Caption::neighbors("Whoever has heard tells neighbors, picked at random.").when(&[("mode", "push")]),
+            Caption::neighbors("Each node asks random neighbors whether they have news.").when(&[("mode", "pull")]),
+            Caption::neighbors("Each node calls random neighbors, and both share their news.")
+                .when(&[("mode", "push-pull")]),
         ];
         CAPTIONS
     }
@@ -70,6 +77,10 @@ impl<V: Payload> Reporter<Self> for RumorOf<V> {
 
     fn merkle(&self, node: &Node<V>, (): &(), _: NodeId, _: &str) -> Option<Merkle> {
         self.repair.merkle(&node.table)
+    }
+
+    fn direction(&self, settings: &Settings) -> Direction {
+        Direction::of_mode(settings.choice("mode")).with_repair(settings)
     }
 
     fn listings(&self) -> &'static [Listing] {

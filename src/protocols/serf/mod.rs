@@ -45,7 +45,7 @@ use crate::kit::views::Views;
 use crate::knob::Problem;
 use crate::protocol::{
     Alarm, Belief, Connection, Context, Deed, Effect, Info, Knowledge, Known, Needs, NodeId, Note, Order, Protocol,
-    Reporter, Start, Update, Urgency, View, Wire,
+    Reporter, Start, TopologyUse, Update, Urgency, View, Wire,
 };
 use crate::settings::Settings;
 use crate::time::Duration;
@@ -151,6 +151,8 @@ impl Protocol for Serf {
     };
 
     const MAIN_SETTINGS: &'static [&'static str] = &["nodes", "loss", "detector", "profile"];
+    const TOPOLOGY: TopologyUse = TopologyUse::Refused;
+    const CAN_ADD_NODES: bool = true;
 
     type Node = Node;
     type Message = Packet;
@@ -166,6 +168,11 @@ impl Protocol for Serf {
             tombstone_timeout: settings.time("tombstone-timeout"),
             lingers: LEAVE_PROPAGATE_DELAY,
         })
+    }
+
+    fn grow(&self, _: &mut dyn Iterator<Item = &mut Node>, commons: &mut Commons) {
+        commons.standings.add_node();
+        commons.records.add_node();
     }
 
     fn node(&self, me: NodeId) -> Node {

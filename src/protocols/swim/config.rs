@@ -15,6 +15,8 @@ use crate::topology::Shape;
 pub struct Config {
     /// All there could be.
     pub nodes: u32,
+    /// The number of nodes before any was added.
+    pub founders: u32,
     /// The first so many are there at the start.
     pub present: u32,
     pub formed: bool,
@@ -134,6 +136,7 @@ impl Config {
         let format = Format::new(settings);
         Self {
             nodes: settings.nodes,
+            founders: settings.founders(),
             present: present(settings),
             formed: settings.on("formed"),
             started_over: settings.time("started-over"),

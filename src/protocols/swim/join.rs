@@ -140,6 +140,7 @@ impl Swim {
             Addresses::Snapshot => self.config.nodes,
         };
         let order = pass.order.get_or_insert_with(|| Deck::new(ctx.dice.bits()));
-        std::iter::from_fn(|| order.draw(count)).map(|index| NodeId::new(index + 1)).find(|peer| *peer != ctx.me)
+        let draw = || order.draw_growing(count.min(self.config.founders), count);
+        std::iter::from_fn(draw).map(|index| NodeId::new(index + 1)).find(|peer| *peer != ctx.me)
     }
 }

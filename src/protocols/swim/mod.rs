@@ -66,7 +66,7 @@ use crate::kit::views::Views;
 use crate::knob::Problem;
 use crate::protocol::{
     Alarm, Belief, Connection, Context, Info, Knowledge, Known, Means, NodeId, Order, Protocol, Reporter, Request,
-    Start, Update, Urgency, View, Wire,
+    Start, TopologyUse, Update, Urgency, View, Wire,
 };
 use crate::settings::Settings;
 use crate::time::{Duration, Instant};
@@ -180,6 +180,8 @@ impl Protocol for Swim {
     };
 
     const MAIN_SETTINGS: &'static [&'static str] = &["nodes", "loss", "indirect", "suspicion", "profile"];
+    const TOPOLOGY: TopologyUse = TopologyUse::Refused;
+    const CAN_ADD_NODES: bool = true;
 
     type Node = Node;
     type Message = Message;
@@ -188,6 +190,10 @@ impl Protocol for Swim {
 
     fn new(settings: &Settings) -> Result<Self, Problem> {
         Ok(Self { config: Config::new(settings)? })
+    }
+
+    fn grow(&self, _: &mut dyn Iterator<Item = &mut Node>, commons: &mut Views<Standing>) {
+        commons.add_node();
     }
 
     fn node(&self, _: NodeId) -> Node {

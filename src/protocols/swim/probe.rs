@@ -70,7 +70,7 @@ impl Swim {
             return self.choose(node, ctx, 1, fits).first().copied();
         }
         for _ in 0..=self.config.nodes {
-            match node.order.draw(self.config.nodes) {
+            match node.order.draw_growing(self.config.founders, self.config.nodes) {
                 Some(card) => {
                     let target = NodeId::at(card as usize);
                     if fits(ctx, target) {

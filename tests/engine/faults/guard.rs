@@ -40,7 +40,7 @@ impl Guard {
         Self {
             known: vec![BTreeMap::new(); nodes],
             values: Vec::new(),
-            up: vec![true; nodes],
+            up: (0..storm.nodes).map(|index| index < storm.founders()).collect(),
             lives: vec![0; nodes],
             durable: storm.is_durable(),
             keeps: storm.protocol != "program" || !storm.loses_disks(),
@@ -55,7 +55,7 @@ impl Guard {
 
     /// Looks at every node and every counter. `empty`: a command has just started nodes without their disks.
     pub fn look(&mut self, run: &dyn Engine, empty: bool) -> Result<(), TestCaseError> {
-        let nodes = 1..=self.known.len() as u32;
+        let nodes = 1..=run.status().nodes;
         let views: Vec<_> = nodes.map(|node| run.inspect(NodeId::new(node)).expect("a node")).collect();
         for view in &views {
             let own = view.known.iter().filter(|row| row.origin == view.node);

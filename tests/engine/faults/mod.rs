@@ -26,6 +26,14 @@ fn storms_break_nothing_and_all_agree_when_they_are_over() {
 }
 
 #[test]
+fn storms_break_nothing_while_nodes_are_added() {
+    let growing = storms().prop_filter_map("cannot grow", Storm::growing);
+    if let Err(failure) = runner(seed(), crate::repetitions(STORMS)).run(&growing, |storm| storm.rage()) {
+        report(seed(), failure);
+    }
+}
+
+#[test]
 #[ignore = "goes on for as long as one likes: cargo xtask soak"]
 fn storms_break_nothing_for_as_long_as_one_likes() {
     for_minutes(rage);

@@ -130,6 +130,30 @@ impl Storm {
         (1..).zip(self.faults.iter().cloned()).chain((calm..).zip(calming)).collect()
     }
 
+    /// Returns how many of the nodes exist at the start.
+    pub fn founders(&self) -> u32 {
+        self.nodes - self.faults.iter().filter(|fault| *fault == "add-node").count() as u32
+    }
+
+    /// Returns the storm with its last two nodes added along the way, if it can grow. Faults that name them too early
+    /// are left out.
+    pub fn growing(mut self) -> Option<Self> {
+        let faults = std::mem::replace(
+            &mut self.faults,
+            ["restart 1", "add-node"].repeat(2).into_iter().map(String::from).collect(),
+        );
+        registry::check(&self.setup()).ok()?;
+        for (index, fault) in faults.iter().enumerate() {
+            let additions_left = 2 - 3 * index / faults.len();
+            let position = self.faults.len() - 2 * additions_left;
+            self.faults.insert(position, fault.clone());
+            if registry::check(&self.setup()).is_err() {
+                self.faults.remove(position);
+            }
+        }
+        Some(self)
+    }
+
     fn has_timers(&self) -> bool {
         !self.knobs.iter().any(|(knob, value)| *knob == "clock" && ["rounds", "sweep"].contains(value))
     }
@@ -137,7 +161,7 @@ impl Storm {
     pub fn setup(&self) -> Setup {
         Setup {
             protocol: self.protocol.into(),
-            nodes: self.nodes.to_string(),
+            nodes: self.founders().to_string(),
             seed: self.seed.to_string(),
             topology: self.topology.into(),
             knobs: self.knobs.iter().map(|(name, value)| (name.to_string(), value.to_string())).collect(),

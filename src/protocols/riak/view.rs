@@ -1,0 +1,33 @@
+//! What the inspector shows of a node, and how much memory it takes.
+
+use super::Node;
+use crate::kit::shop;
+use crate::kit::siblings::Siblings;
+use crate::report::Fact;
+
+impl Node {
+    /// What the inspector shows.
+    pub(super) fn facts(&self) -> Vec<Fact> {
+        let siblings = |versions: &Siblings| versions.values().map(shop::list).collect();
+        let own = self.ring.owners.tokens().iter().filter(|(_, owner)| *owner == self.me).count();
+        let links = self.trees.links(self.latest);
+        let mut facts = vec![
+            Fact::new("state", "State", self.ring.status(self.me)),
+            Fact::number("partitions", "Partitions", own as u32),
+            Fact::node_list("ring-unseen", "Ring not yet seen by", &self.ring.waits_for()),
+            Fact::node_list("eager-peers", "Eager peers", &links.eager),
+            Fact::node_list("lazy-peers", "Lazy peers", &links.lazy),
+        ];
+        let keys = self.data.iter().take(5);
+        facts.extend(keys.map(|(key, held)| Fact::stored("key", format!("Key “{key}”"), key, siblings(held))));
+        facts.extend(self.hints.iter().take(5).map(|(owner, key, held)| Fact::hint(owner, key, siblings(held))));
+        facts
+    }
+
+    pub(super) fn size(&self) -> usize {
+        // A key has a name, and mostly one version by one or two nodes.
+        const KEY: usize = 200;
+        let keys = self.data.iter().len() + self.hints.iter().count();
+        self.ring.size() + size_of_val(&*self.lines) + self.trees.size() + keys * KEY + self.metadata.heap()
+    }
+}

@@ -1,0 +1,191 @@
+//! Forwards the reports of the family to its member.
+
+macro_rules! forward_reporter {
+    ($($name:ident: $protocol:ty,)*) => {
+        impl Reporter<Self> for Family {
+            fn state(&self, node: &Node) -> Option<Card> {
+                match self { $(Self::$name(one) => one.reporter().state(own!(Node::$name, node)),)* }
+            }
+
+            fn facts(&self, node: &Node) -> Vec<Fact> {
+                match self { $(Self::$name(one) => one.reporter().facts(own!(Node::$name, node)),)* }
+            }
+
+            fn update_name(&self, update: Update) -> Option<String> {
+                match self { $(Self::$name(one) => one.reporter().update_name(update),)* }
+            }
+
+            fn estimate(&self, node: &Node) -> Option<Estimate> {
+                match self { $(Self::$name(one) => one.reporter().estimate(own!(Node::$name, node)),)* }
+            }
+
+            fn contents(&self, from: NodeId, message: &Message) -> Option<Card> {
+                match self { $(Self::$name(one) => one.reporter().contents(from, own!(Message::$name, message)),)* }
+            }
+
+            fn liveness_counter(
+                &self, me: NodeId, node: &Node, commons: &Commons, member: NodeId,
+            ) -> Option<(&'static str, u32)> {
+                match self {
+                    $(Self::$name(one) => {
+                        one.reporter().liveness_counter(me, own!(Node::$name, node), &commons.$name, member)
+                    })*
+                }
+            }
+
+            fn captions(&self) -> &'static [Caption] {
+                match self { $(Self::$name(one) => one.reporter().captions(),)* }
+            }
+
+            fn detector(&self) -> Option<Detector> {
+                match self { $(Self::$name(one) => one.reporter().detector(),)* }
+            }
+
+            fn reading(&self, node: &Node, subject: NodeId, clocks: Clocks) -> Option<Reading> {
+                match self { $(Self::$name(one) => one.reporter().reading(own!(Node::$name, node), subject, clocks),)* }
+            }
+
+            fn note_origin(&self, node: &Node, note: &Note) -> Option<Origin> {
+                match self { $(Self::$name(one) => one.reporter().note_origin(own!(Node::$name, node), note),)* }
+            }
+
+            fn progress(&self, node: &Node, clocks: Clocks) -> Progress {
+                match self { $(Self::$name(one) => one.reporter().progress(own!(Node::$name, node), clocks),)* }
+            }
+
+            fn keys(&self, node: &Node) -> Vec<String> {
+                match self { $(Self::$name(one) => one.reporter().keys(own!(Node::$name, node)),)* }
+            }
+
+            fn copies(&self, node: &Node, key: &str) -> Vec<Row> {
+                match self { $(Self::$name(one) => one.reporter().copies(own!(Node::$name, node), key),)* }
+            }
+
+            fn placement(&self, me: NodeId, node: &Node, commons: &Commons, key: &str) -> Option<Placement> {
+                match self {
+                    $(Self::$name(one) => {
+                        one.reporter().placement(me, own!(Node::$name, node), &commons.$name, key)
+                    })*
+                }
+            }
+
+            fn merkle(&self, node: &Node, commons: &Commons, peer: NodeId, key: &str) -> Option<Merkle> {
+                match self {
+                    $(Self::$name(one) => {
+                        one.reporter().merkle(own!(Node::$name, node), &commons.$name, peer, key)
+                    })*
+                }
+            }
+
+            fn tree_repairs(&self) -> &'static [&'static str] {
+                match self { $(Self::$name(one) => one.reporter().tree_repairs(),)* }
+            }
+
+            fn listings(&self) -> &'static [Listing] {
+                match self { $(Self::$name(one) => one.reporter().listings(),)* }
+            }
+
+            fn variables(&self, me: NodeId, node: &Node, commons: &Commons) -> Vec<Variable> {
+                match self {
+                    $(Self::$name(one) => one.reporter().variables(me, own!(Node::$name, node), &commons.$name),)*
+                }
+            }
+
+            fn trade_offs(&self) -> &'static [TradeOff] {
+                match self { $(Self::$name(one) => one.reporter().trade_offs(),)* }
+            }
+
+            fn suspicion_timeout(&self) -> Duration {
+                match self { $(Self::$name(one) => one.reporter().suspicion_timeout(),)* }
+            }
+
+            fn service(&self, running: &[&Node]) -> Option<Service> {
+                match self {
+                    $(Self::$name(one) => {
+                        one.reporter().service(&Vec::from_iter(running.iter().map(|node| own!(Node::$name, node))))
+                    })*
+                }
+            }
+
+            fn accepts_clients(&self, node: &Node) -> bool {
+                match self { $(Self::$name(one) => one.reporter().accepts_clients(own!(Node::$name, node)),)* }
+            }
+
+            fn leadership(&self, node: &Node) -> Option<Leadership> {
+                match self { $(Self::$name(one) => one.reporter().leadership(own!(Node::$name, node)),)* }
+            }
+
+            fn noun(&self) -> &'static str {
+                match self { $(Self::$name(one) => one.reporter().noun(),)* }
+            }
+
+            fn gossip_interval(&self, settings: &Settings) -> Option<Duration> {
+                match self { $(Self::$name(one) => one.reporter().gossip_interval(settings),)* }
+            }
+
+            fn relays(&self) -> bool {
+                match self { $(Self::$name(one) => one.reporter().relays(),)* }
+            }
+
+            fn direction(&self, settings: &Settings) -> crate::report::Direction {
+                match self { $(Self::$name(one) => one.reporter().direction(settings),)* }
+            }
+
+            fn hub(&self) -> Option<NodeId> {
+                match self { $(Self::$name(one) => one.reporter().hub(),)* }
+            }
+
+            fn monitors(&self, observer: NodeId, subject: NodeId, topology: &Topology) -> bool {
+                match self { $(Self::$name(one) => one.reporter().monitors(observer, subject, topology),)* }
+            }
+
+            fn reconnects(&self, node: &Node) -> bool {
+                match self { $(Self::$name(one) => one.reporter().reconnects(own!(Node::$name, node)),)* }
+            }
+
+            fn intent(&self, command: &str) -> Option<Intent> {
+                match self { $(Self::$name(one) => one.reporter().intent(command),)* }
+            }
+
+            fn command_phase(&self, node: &Node, what: Intent, of: NodeId) -> Option<CommandPhase> {
+                match self { $(Self::$name(one) => one.reporter().command_phase(own!(Node::$name, node), what, of),)* }
+            }
+
+            fn pending_leave(&self, node: &Node, of: NodeId) -> Option<PendingLeave> {
+                match self { $(Self::$name(one) => one.reporter().pending_leave(own!(Node::$name, node), of),)* }
+            }
+
+            fn forwards(&self, message: &Message) -> Option<Intent> {
+                match self { $(Self::$name(one) => one.reporter().forwards(own!(Message::$name, message)),)* }
+            }
+
+            fn is_reactive(&self) -> bool {
+                match self { $(Self::$name(one) => one.reporter().is_reactive(),)* }
+            }
+
+            fn quorums(&self) -> Option<Quorums> {
+                match self { $(Self::$name(one) => one.reporter().quorums(),)* }
+            }
+
+            fn clients(&self) -> Option<Clients> {
+                match self { $(Self::$name(one) => one.reporter().clients(),)* }
+            }
+
+            fn requests<'a>(&self, node: &'a Node) -> &'a [ClientRequest] {
+                match self { $(Self::$name(one) => one.reporter().requests(own!(Node::$name, node)),)* }
+            }
+
+            fn versions<'a>(&self, node: &'a Node, client: NodeId, id: u32) -> &'a [Version] {
+                match self { $(Self::$name(one) => one.reporter().versions(own!(Node::$name, node), client, id),)* }
+            }
+
+            fn holding(&self, node: &Node, key: &str, hint_for: Option<NodeId>, write: &[Version]) -> Option<Holding> {
+                match self {
+                    $(Self::$name(one) => one.reporter().holding(own!(Node::$name, node), key, hint_for, write),)*
+                }
+            }
+        }
+    };
+}
+
+pub(super) use forward_reporter;
