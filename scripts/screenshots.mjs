@@ -108,7 +108,7 @@ const SCREENS = {
   async 'images/why'(page) {
     await openVerdict(page);
     await page.getByRole('button', { name: /^Node 1,/ }).click({ button: 'right' });
-    await page.getByRole('menuitem', { name: /^Why/ }).click();
+    await page.getByRole('dialog').getByRole('button', { name: /^Why/ }).click();
     await page.locator('#views [data-view=sequence]').waitFor();
   },
   async 'images/editor'(page) {

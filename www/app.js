@@ -151,11 +151,10 @@ export class App {
     return new Stage(host, this.view, {
       act: (node) => this.press('strike', node),
       inspect: (node) => this.inspect(node),
-      menu: (node, at) => this.press('nodeMenu', node, at),
+      open: (target, stage) => this.press('card', target, stage),
+      pick: (node, stage) => this.press('pick', node, stage),
       select: (node) => this.select(node),
       choose: (nodes) => this.choose(nodes),
-      track: (name) => this.track(name),
-      draw: (trace, scene) => this.press('drawn', trace, scene),
     }, this.repertoire);
   }
 
@@ -299,8 +298,10 @@ export class App {
   async command(text, did) {
     if (await this.session.activity.command?.(text)) return this.say(did);
     const { history, shown } = this.run;
-    await this.run.command(text);
+    await this.session.command(text);
     this.session.leaveScript();
+    // An action uses up the selection, except for a node that the keyboard or the inspector is on.
+    this.view.choose([this.session.modes.has('workbench', 'writing') ? this.view.selected : this.stage.focused]);
     for (const { command } of this.#parts) await command?.(text);
     this.#sentence.happened(did, shown, this.run.history.branches.length > history.branches.length);
     this.refresh();
@@ -380,7 +381,7 @@ export class App {
   /** @param {number[]} nodes */
   choose(nodes) {
     this.view.choose(nodes);
-    if (nodes.length > 0) this.say(words.picture.selected(nodes.length));
+    this.say(nodes.length > 0 ? words.picture.selected(nodes.length) : '');
   }
 
   /** Follows a message, and lets go of the one that is followed already. @param {MessageName | null} name */
@@ -482,14 +483,14 @@ export class App {
   async #readOn(now) {
     if (this.#read.busy) return;
     this.#read = { at: now, version: this.run.version, busy: true };
-    const { generation } = this.run;
+    const { jumps } = this.run;
     try {
       await this.journal.read();
       await this.#navigation.keeper.refresh();
       await Promise.all(this.#parts.map(({ read }) => read?.()));
     } catch (error) {
-      // The run may have been replaced by one that lacks the requested node.
-      if (!(error instanceof Refusal) || generation === this.run.generation) throw error;
+      // After a rewind or in another run, the requested node may not exist.
+      if (!(error instanceof Refusal) || jumps === this.run.jumps) throw error;
     } finally {
       this.#read.busy = false;
     }

@@ -1,8 +1,10 @@
 /** What hangs itself into the page, in this order. The page runs with any of them left out. */
 import beliefs from './overlays/beliefs/index.js';
+import card from './overlays/card/index.js';
 import closer from './overlays/closer/index.js';
 import cluster from './tools/cluster/index.js';
 import compare from './tools/compare/index.js';
+import customGraph from './tools/custom-graph/index.js';
 import drop from './overlays/drop/index.js';
 import events from './overlays/events/index.js';
 import glossary from './tools/glossary/index.js';
@@ -15,9 +17,9 @@ import lessons from './lessons/index.js';
 import limits from './overlays/limits/index.js';
 import looks from './overlays/looks/index.js';
 import network from './overlays/network/index.js';
-import nodeMenu from './overlays/node-menu/index.js';
 import onward from './overlays/onward/index.js';
 import program from './tools/program/index.js';
+import replay from './tools/replay/index.js';
 import rule from './overlays/rule/index.js';
 import share from './tools/share/index.js';
 import thousands from './overlays/thousands/index.js';
@@ -32,6 +34,6 @@ const real = isServedAs('node') || isServedAs('phone') ? import('./tools/real/in
 
 /** @type {readonly (import('./app.js').Part | Promise<import('./app.js').Part>)[]} */
 export const PARTS = [
-  why, whatIf, lessons, program, network, real, share, workbench, looks, closer, thousands, keys, beliefs, compare, lab, cluster, glossary, help, onward,
-  rule, nodeMenu, events, drop, hurry, ignoredLoss, limits, title,
+  replay, card, why, whatIf, lessons, program, network, real, share, workbench, looks, closer, thousands, keys, beliefs, compare, lab, cluster, glossary, help, onward,
+  rule, events, drop, hurry, ignoredLoss, limits, title, customGraph,
 ];

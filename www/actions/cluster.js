@@ -1,19 +1,13 @@
 /** What can be done to the cluster. Each is a command of the engine: it is recorded, rewound and shared with the run. */
 import { allows } from '../session/allowed.js';
-import { BELIEF, NODE, downIn, firstLiving } from '../engine/frame.js';
+import { BELIEF, downIn, firstLiving } from '../engine/frame.js';
 import { namesOf } from '../engine/acts.js';
 import { Refusal } from '../engine/client.js';
 import { words } from '../words/words.js';
+import { everybody, fitting, isAbsent, isDown, isPaused, isRunning, isUp, lastStopped, targets, victims } from './targets.js';
 
 /** @import { App } from '../app.js' */
 /** @import { Action } from './gate.js' */
-
-/** By the bits of a node's state. @param {number} state */
-const isUp = (state) => (state & NODE.UP) !== 0;
-const isNotUp = (/** @type {number} */ state) => !isUp(state);
-const isDown = (/** @type {number} */ state) => (state & (NODE.UP | NODE.ABSENT)) === 0;
-/** @param {App} app */
-export const everybody = ({ run }) => Array.from({ length: run.shown.nodes }, (_, i) => i + 1);
 
 /**
  * Returns one of the protocol's own commands, if it has it.
@@ -23,48 +17,42 @@ export const everybody = ({ run }) => Array.from({ length: run.shown.nodes }, (_
 export const deedOf = ({ protocol }, name) => protocol.deeds.find((deed) => deed.name === name);
 
 /**
- * The selected nodes that are in the wanted state, else any that is. The hand picks at random, not the engine: what it picked becomes
- * part of the command log.
- * @param {App} app @param {(state: number) => boolean} fits
+ * Gives a command and says what it did, even in the opening and in lessons, whose captions would not mention it.
+ * @param {App} app
+ * @param {string} command
+ * @param {string} did
  */
-function targets(app, fits) {
-  const [chosen, nodes] = [app.view.chosen, everybody(app)].map((some) => some.filter((node) => fits(app.run.shown.state[node - 1])));
-  if (chosen.length > 0) return chosen;
-  return nodes.length === 0 ? [] : [nodes[Math.floor(Math.random() * nodes.length)]];
+export async function commandAndSay(app, command, did) {
+  await app.command(command, did);
+  if (!app.view.asks) app.say(did);
 }
 
-/** On these nodes, if there are any. @param {string} verb @param {(nodes: number[]) => string} did @param {(state: number) => boolean} [fits] */
-export const on = (verb, did, fits = isUp) => (/** @type {App} */ app, /** @type {number[]} */ nodes = targets(app, fits)) =>
-  nodes.length > 0 && app.command(`${verb} ${namesOf(nodes)}`, did(nodes));
+/** @param {App} app */
+const kill = (app, nodes = victims(app)) => app.command(`kill ${namesOf(nodes)}`, words.did.killed(nodes));
 
-const kill = on('kill', (nodes) => words.did.killed(nodes));
+/** @param {App} app */
+const restart = (app, nodes = lastStopped(app, 'kill', isDown)) =>
+  app.command(`restart ${namesOf(nodes)}`, words.did.restarted(nodes));
 
 /**
- * Returns the running leaders or masters, whose loss causes a failover.
  * @param {App} app
+ * @param {readonly number[]} contacts It joins through the first. Without any, the engine chooses.
  */
-export function primaries(app) {
-  const { protocol, run: { shown } } = app;
-  const isMaster = (/** @type {number} */ node) => isUp(shown.state[node - 1]) && protocol.groups[shown.group[node - 1]]?.name === 'master';
-  return protocol.ring ? everybody(app).filter(isMaster) : (shown.questions?.leaders ?? []);
+function addNode(app, contacts = fitting(app, app.view.chosen, isRunning)) {
+  const command = contacts.length > 0 ? `add-node via ${contacts[0]}` : 'add-node';
+  return commandAndSay(app, command, words.did.added(app.run.shown.nodes + 1));
 }
 
 /**
- * With nothing selected, picks a node whose crash causes a failover, if the protocol has such nodes.
+ * Starts nodes that know one live node. If there is none to start, adds a new one.
  * @param {App} app
  */
-function victims(app) {
-  const masters = app.view.chosen.some((node) => isUp(app.run.shown.state[node - 1])) ? [] : primaries(app);
-  return masters.length > 0 ? [masters[Math.floor(Math.random() * masters.length)]] : targets(app, isUp);
-}
-
-const restart = on('restart', (nodes) => words.did.restarted(nodes), isDown);
-
-/** Selected, or a random one, they start and know one node that lives. @param {App} app @param {number[]} [nodes] */
-function join(app, nodes = targets(app, isNotUp)) {
+function join(app, nodes = targets(app, (state) => !isUp(state))) {
+  const deed = app.protocol.deeds.find(({ needs }) => needs === 'newcomers');
+  if (!deed || nodes.length === 0) return allows('addNode') ? app.gate.now('addNode') : app.say(words.refused.restricted);
   const seed = firstLiving(app.run.shown);
   if (seed === 0) return app.say(words.refused.nobodyToJoin);
-  return nodes.length > 0 && app.command(`join ${namesOf(nodes)} via ${seed}`, words.did.joined(nodes, seed));
+  return app.command(`${deed.name} ${namesOf(nodes)} via ${seed}`, words.did.joined(nodes, seed));
 }
 
 /**
@@ -117,18 +105,32 @@ export const CLUSTER = {
     // In a store, Inject gossips only metadata, so the store's own write and read take its place.
     place: (app) => (deedOf(app, 'get') && allows('get') ? 'more' : 'deck'),
     can: ({ run }) => run.shown.up > 0,
-    async act(app) {
-      const chosen = app.view.chosen.filter((node) => isUp(app.run.shown.state[node - 1]));
-      const nodes = chosen.length > 0 ? chosen : [firstLiving(app.run.shown)].filter(Boolean);
-      if (nodes.length === 0) return;
+    async act(app, /** @type {number[]} */ chosen = fitting(app, app.view.chosen, isUp), ownWord = '') {
+      const nodes = chosen.length > 0 ? chosen : [firstLiving(app.run.shown)];
+      const tell = (/** @type {string} */ word) =>
+        app.command(`inject ${namesOf(nodes)} ${/\P{L}/u.test(word) ? `"${word}"` : word}`.trim(), words.did.injected(nodes, word));
+      if (ownWord) return tell(ownWord);
       if (nodes.length === 2 && app.nextWord && app.run.shown.estimates.length === 0 && (await writeAtOnce(app, nodes))) return;
-      const tell = (/** @type {string} */ word) => app.command(`inject ${namesOf(nodes)} ${word}`.trim(), words.did.injected(nodes, word));
       // Not every protocol's news are words: Consul's agents tell of their services.
       await tell(app.nextWord).catch((error) => (app.nextWord ? tell('') : Promise.reject(error)));
     },
   },
-  kill: { keys: ['k'], place: 'deck', can: ({ run }) => run.shown.up > 0, act: (app) => kill(app, victims(app)) },
-  restart: { keys: ['r'], place: 'deck', can: ({ run }) => downIn(run.shown) > 0, act: (app) => restart(app) },
+  kill: { keys: ['k'], place: 'deck', can: ({ run }) => run.shown.up > 0, act: kill },
+  restart: { keys: ['r'], place: 'deck', can: ({ run }) => downIn(run.shown) > 0, act: restart },
+  pauseNode: {
+    tool: true,
+    commands: true,
+    can: ({ run }) => run.shown.state.some(isRunning),
+    act: (app, nodes = targets(app, isRunning)) =>
+      commandAndSay(app, `freeze ${namesOf(nodes)}`, words.did.paused(words.named(nodes))),
+  },
+  resumeNode: {
+    tool: true,
+    commands: true,
+    can: ({ run }) => run.shown.state.some(isPaused),
+    act: (app, nodes = lastStopped(app, 'freeze', isPaused)) =>
+      commandAndSay(app, `thaw ${namesOf(nodes)}`, words.did.resumed(words.named(nodes))),
+  },
   antiEntropy: {
     keys: ['e'],
     place: 'deck',
@@ -139,15 +141,15 @@ export const CLUSTER = {
       return app.command(`anti-entropy ${wanted ? 'on' : 'off'}`, words.did.antiEntropy(wanted));
     },
   },
-  join: { keys: ['j'], can: ({ protocol }) => protocol.deeds.some(({ name }) => name === 'join'), act: (app) => (staysSplit(app) ? rejoin(app) : join(app)) },
+  join: { keys: ['j'], act: (app, nodes) => (!nodes && staysSplit(app) ? rejoin(app) : join(app, nodes)) },
+  addNode: { place: 'more', act: addNode },
   /** A click on a node: alive it dies, dead it restarts, and one that was never there joins. */
   strike: {
     commands: false, // a link that leaves only some buttons is asked for each
     act(app, /** @type {number} */ node) {
       const state = app.run.shown.state[node - 1];
-      if (state & NODE.ABSENT) return allows('join') && join(app, [node]);
-      if (isUp(state)) return allows('kill') && kill(app, [node]);
-      return allows('restart') && restart(app, [node]);
+      const name = isAbsent(state) ? 'join' : isUp(state) ? 'kill' : 'restart';
+      return allows(name) ? { join, kill, restart }[name](app, [node]) : app.say(words.refused.restricted);
     },
   },
 };

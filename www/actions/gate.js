@@ -23,11 +23,13 @@ import { TIME } from './time.js';
  * @property {'run' | 'turn' | 'picture' | 'nothing'} [needs]  What moves the run (the default) waits for its turn, and for whoever holds the run;
  *   `turn` waits only for its turn; `picture` needs a run on screen, and `nothing` not even that.
  * @property {(app: App) => boolean} [can]  Whether it would do anything now.
+ * @property {boolean} [isRefused] Whether it only says why it cannot work, so that no card offers it.
  * @property {(app: App) => boolean} [on]  Of a switch.
  * @property {(app: App) => string} [name]  Its name in `words.actions`, where that changes, or as it is said.
  * @property {(app: App) => string} [help]  The line about it, where `words.actions` has none.
  * @property {(app: App) => boolean} [due]  Whether something waits for it: then it stands out.
  * @property {boolean} [commands]  Whether it changes the cluster: then a link may leave it out. All in cluster.js do.
+ * @property {ActionName} [allowedAs] The name under which `?only=` lists it, if not its own.
  * @property {boolean} [tool]  It has no key, and stands in the list of all actions.
  * @property {Place | ((app: App) => Place | undefined)} [place]  Where its button stands (`wide` = in the top line where there is room, else under More); without one it is listed under All actions.
  */
@@ -83,7 +85,7 @@ export class Gate {
    */
   placeOf(name) {
     const place = this.actions[name]?.place;
-    if (!place || !this.#isAllowed(name)) return undefined;
+    if (!place || !this.isAllowed(name)) return undefined;
     return typeof place === 'function' ? place(this.#app) : place;
   }
 
@@ -91,9 +93,9 @@ export class Gate {
    * Whether the page's link leaves the action in.
    * @param {ActionName} name
    */
-  #isAllowed(name) {
-    const { commands = name in CLUSTER } = this.actions[name];
-    return !commands || allows(name);
+  isAllowed(name) {
+    const { commands = name in CLUSTER, allowedAs = name } = this.actions[name];
+    return !commands || allows(allowedAs);
   }
 
   /** @param {string} name */
@@ -106,10 +108,10 @@ export class Gate {
   async press(name, ...args) {
     if (!this.actions[name]) return; // the part that brings it was left out
     const { needs = 'run' } = this.actions[name];
-    if (!this.#isAllowed(name)) return;
+    if (!this.isAllowed(name)) return this.#app.say(words.refused.restricted);
     if (needs !== 'nothing' && !this.#app.run.shown) return;
     if (needs !== 'nothing') this.#app.session.userActed();
-    await (needs === 'run' || needs === 'turn' ? this.#queue.add(name, () => this.now(name, ...args)) : this.now(name, ...args));
+    await (needs === 'run' || needs === 'turn' ? this.#queue.add(name, () => this.#app.session.gesture(() => this.now(name, ...args))) : this.now(name, ...args));
   }
 
   /** Drops the actions that wait for their turn, because the run that they were meant for is being left. */

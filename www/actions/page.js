@@ -43,7 +43,6 @@ export const PAGE = {
     needs: 'picture',
     act({ stage, view, run }) {
       stage.cancel();
-      Object.assign(view, { tool: 'choose', armed: false });
       view.select(0);
       return run.track(null);
     },

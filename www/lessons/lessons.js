@@ -431,7 +431,9 @@ export class Lessons {
     if (this.track && !session.isIn('lesson') && !session.isIn('free')) this.track = null; // It was only on offer.
     const { track } = this;
     const strayed = track?.strayed ?? false;
-    if (strayed && !this.#strayed) this.#app.view.unstage(this.#app.run.shown.nodes);
+    const { view, run } = this.#app;
+    const lacksPlace = strayed && view.places && !(run.shown.nodes in view.places); // A node was added.
+    if ((strayed && !this.#strayed) || lacksPlace) view.unstage(run.shown.nodes);
     if (track && !strayed && this.#locale !== words.locale) this.#view(track.view);
     this.#locale = words.locale;
     this.#strayed = strayed;

@@ -52,9 +52,11 @@ export class View extends Staged {
   selected = 0;
   /** Several that were chosen together. @type {readonly number[]} */
   #group = [];
-  /** What a drag draws, and whether fingers draw, too. @type {'choose' | 'cut' | 'oneway'} */
-  tool = 'choose';
-  armed = false;
+  /**
+   * While set, a click picks a node instead of killing it. `nodes` are those picked so far.
+   * @type {{ mode: 'select' | 'link', nodes: readonly number[] } | null}
+   */
+  picking = null;
   /** Nodes that the sentence proposes to click. @type {readonly number[]} */
   proposed = [];
   /** Whether the number stands on the stage. */
@@ -98,6 +100,7 @@ export class View extends Staged {
 
   /** All that Kill, Restart and Inject act on: a group, else the selected node. @returns {readonly number[]} */
   get chosen() {
+    if (this.picking) return this.picking.nodes;
     return this.#group.length > 0 ? this.#group : [this.selected].filter(Boolean);
   }
 

@@ -1,23 +1,22 @@
 /**
- * What hands do on the stage. A click acts on a node, or follows a message, and a right-click or long press opens a node's menu; a drag draws with the chosen tool, or
- * moves the map with a second button, a modifier or, once it is zoomed, one finger; two fingers zoom.
+ * Pointer gestures on the stage. A click acts on a node; a right-click or long press opens a card. A drag draws a link
+ * from a node, and otherwise a rectangle. It pans with another button, a modifier or a finger, and two fingers zoom.
  */
 
-/** @typedef {'choose' | 'cut' | 'oneway'} Tool */
-/** @import { MessageName } from '../engine/types.js' */
+/** @import { Target } from './picking.js' */
 /** @typedef {{ x: number, y: number }} Point */
-/** @typedef {{ tool: Tool, from: Point, to: Point }} Trace */
-/** @typedef {{ start: Point, last: Point, kind: 'press' | 'draw' | 'pan' }} Drag */
+/** @typedef {{ node: number, from: Point, to: Point }} Trace A link from a node, or with 0 a rectangle. */
+/** @typedef {{ start: Point, last: Point, node: number, kind: 'press' | 'draw' | 'pan' }} Drag */
 
 /**
  * @typedef {object} Callbacks
  * @property {(node: number) => void} act
  * @property {(node: number) => void} inspect
- * @property {(node: number) => void} menu
- * @property {(event: MouseEvent) => number} nodeUnder
- * @property {(event: MouseEvent) => MessageName | null} messageUnder  None where there is a node.
- * @property {(name: MessageName) => void} track
- * @property {(node: number, message: MessageName | null) => void} hover  What a click would act on: one, or none.
+ * @property {(node: number) => void} pick
+ * @property {(target: Target) => void} open
+ * @property {(event: MouseEvent) => Target} targetUnder
+ * @property {(event: PointerEvent) => number} linkStartUnder The node from which a drag would draw a link, or 0.
+ * @property {(target: Target) => void} hover
  * @property {(trace: Trace | null) => void} show  While it is drawn; null when it is over.
  * @property {(trace: Trace) => void} draw  When it is done.
  * @property {(dx: number, dy: number) => void} pan
@@ -30,7 +29,6 @@ const STILL = 6;
 
 export class Gestures {
   #host;
-  /** Which tool a drag draws with. Fingers draw only after it was chosen by hand: else they move the page. */
   #view;
   #callbacks;
   /** @type {Map<number, Point>} */
@@ -41,7 +39,7 @@ export class Gestures {
   /** The click at the end of a drag or of a long press means nothing. */
   #spent = false;
 
-  /** @param {HTMLElement} host @param {{ tool: Tool, armed: boolean }} view @param {Callbacks} callbacks */
+  /** @param {HTMLElement} host @param {import('./stage.js').View} view @param {Callbacks} callbacks */
   constructor(host, view, callbacks) {
     this.#host = host;
     this.#view = view;
@@ -50,13 +48,15 @@ export class Gestures {
     host.addEventListener('pointermove', (event) => this.#move(event));
     host.addEventListener('pointerup', (event) => this.#end(event, true));
     host.addEventListener('pointercancel', (event) => this.#end(event, false));
-    host.addEventListener('pointerleave', () => callbacks.hover(0, null));
+    host.addEventListener('pointerleave', () => callbacks.hover({}));
     host.addEventListener('contextmenu', (event) => this.#contextMenu(event));
     host.addEventListener('click', (event) => this.#click(event));
+    host.addEventListener('dblclick', (event) => this.#doubleClick(event));
   }
 
   /** Drops what is being drawn. */
   cancel() {
+    clearTimeout(this.#timer);
     this.#drag = null;
     this.#callbacks.show(null);
   }
@@ -71,27 +71,26 @@ export class Gestures {
   #begin(event) {
     const at = this.#at(event);
     this.#spent = false;
+    // A button that was released over a card has told the stage nothing.
+    if (event.isPrimary) this.#down.clear();
     this.#down.set(event.pointerId, at);
     clearTimeout(this.#timer);
     if (this.#down.size > 1) {
       this.cancel();
       return;
     }
-    this.#drag = { start: at, last: at, kind: event.button === 0 ? 'press' : 'pan' };
-    const node = this.#callbacks.nodeUnder(event);
-    if (event.button !== 0 || !node) return;
-    this.#timer = window.setTimeout(() => {
-      this.#spent = true;
-      this.#drag = null;
-      this.#callbacks.menu(node);
-    }, LONG_PRESS_MS);
+    const node = this.#callbacks.linkStartUnder(event);
+    this.#drag = { start: at, last: at, node, kind: event.button === 0 ? 'press' : 'pan' };
+    if (event.button !== 0 || this.#view.picking) return;
+    const target = this.#callbacks.targetUnder(event);
+    this.#timer = window.setTimeout(() => this.#open(target), LONG_PRESS_MS);
   }
 
   /** @param {PointerEvent} event */
   #move(event) {
     const at = this.#at(event);
     const before = this.#down.get(event.pointerId);
-    if (!before) this.#hover(event);
+    if (!before || event.buttons === 0) this.#hover(event);
     else if (this.#down.size === 2) this.#pinch(event.pointerId, at);
     else if (this.#drag) this.#follow(event, at, this.#drag);
     if (before) this.#down.set(event.pointerId, at);
@@ -99,9 +98,7 @@ export class Gestures {
 
   /** @param {PointerEvent} event */
   #hover(event) {
-    if (event.pointerType !== 'mouse') return this.#callbacks.hover(0, null);
-    const message = this.#callbacks.messageUnder(event);
-    this.#callbacks.hover(message ? 0 : this.#callbacks.nodeUnder(event), message);
+    this.#callbacks.hover(event.pointerType === 'mouse' ? this.#callbacks.targetUnder(event) : {});
   }
 
   /** @param {PointerEvent} event @param {Point} at @param {Drag} drag */
@@ -109,19 +106,20 @@ export class Gestures {
     if (drag.kind === 'press') {
       if (Math.hypot(at.x - drag.start.x, at.y - drag.start.y) < STILL) return;
       clearTimeout(this.#timer);
-      drag.kind = this.#meaning(event);
+      drag.kind = this.#meaning(event, drag);
       this.#host.setPointerCapture(event.pointerId);
     }
     this.#spent ||= Math.hypot(at.x - drag.start.x, at.y - drag.start.y) >= STILL;
-    if (drag.kind === 'draw') this.#callbacks.show({ tool: this.#view.tool, from: drag.start, to: at });
+    if (drag.kind === 'draw') this.#callbacks.show({ node: drag.node, from: drag.start, to: at });
     else this.#callbacks.pan(at.x - drag.last.x, at.y - drag.last.y);
     drag.last = at;
   }
 
-  /** @param {PointerEvent} event @returns {'draw' | 'pan'} */
-  #meaning(event) {
+  /** @param {PointerEvent} event @param {Drag} drag @returns {'draw' | 'pan'} */
+  #meaning(event, { node }) {
     const moving = event.shiftKey || event.ctrlKey || event.metaKey || event.altKey;
-    return moving || (event.pointerType !== 'mouse' && !this.#view.armed) ? 'pan' : 'draw';
+    const canDraw = event.pointerType === 'mouse' || node > 0 || this.#view.picking?.mode === 'select';
+    return canDraw && !moving ? 'draw' : 'pan';
   }
 
   /** Two fingers: what was between them stays between them. @param {number} moved @param {Point} at */
@@ -143,31 +141,40 @@ export class Gestures {
     const drag = this.#drag;
     this.#drag = null;
     this.#callbacks.show(null);
-    if (done && event.button === 2 && !this.#spent) this.#openMenu(event);
-    if (done && drag?.kind === 'draw') this.#callbacks.draw({ tool: this.#view.tool, from: drag.start, to: this.#at(event) });
+    if (done && event.button === 2 && !this.#spent) this.#open(this.#callbacks.targetUnder(event));
+    if (done && drag?.kind === 'draw') this.#callbacks.draw({ node: drag.node, from: drag.start, to: this.#at(event) });
   }
 
   /** The right button also pans, so its menu waits until it is released. @param {MouseEvent} event */
   #contextMenu(event) {
     event.preventDefault();
-    if (event.button !== 2 || event.ctrlKey) this.#openMenu(event);
+    // Some browsers report a long press in this way too.
+    const isHandled = this.#spent && this.#down.size > 0;
+    if (!isHandled && (event.button !== 2 || event.ctrlKey)) this.#open(this.#callbacks.targetUnder(event));
+  }
+
+  /** @param {Target} target */
+  #open(target) {
+    this.cancel();
+    this.#spent = true;
+    this.#callbacks.open(target);
   }
 
   /** @param {MouseEvent} event */
-  #openMenu(event) {
-    const node = this.#callbacks.nodeUnder(event);
-    this.#spent = true;
-    if (node) this.#callbacks.menu(node);
+  #doubleClick(event) {
+    const target = this.#callbacks.targetUnder(event);
+    if (target.point && !this.#view.picking) this.#open(target);
   }
 
   /** @param {MouseEvent} event */
   #click(event) {
     if (this.#spent && event.detail > 0) return; // a key on a node is a click without detail
-    const message = this.#callbacks.messageUnder(event);
-    if (message) return this.#callbacks.track(message);
-    const node = this.#callbacks.nodeUnder(event);
+    const target = this.#callbacks.targetUnder(event);
+    if (target.link || target.message) return this.#open(target);
+    const node = target.nodes?.[0];
     if (!node) return;
-    if (event.shiftKey) this.#callbacks.inspect(node);
+    if (this.#view.picking || event.ctrlKey || event.metaKey) this.#callbacks.pick(node);
+    else if (event.shiftKey) this.#callbacks.inspect(node);
     else this.#callbacks.act(node);
   }
 }

@@ -12,9 +12,8 @@
  * | `staging.d.ts`, `staged.js` | how a lesson sets the stage |
  * | `colors.js` | what the fill of a node tells |
  * | `question.js`, `answer-coloring.js` | the question that free play answers |
- * | `gestures.js`, `picking.js`, `handles.js`, `blocks.js` | hands and keys |
+ * | `gestures.js`, `picking.js`, `handles.js`, `more-button.js`, `blocks.js` | hands and keys |
  */
-import { nameOf } from '../engine/frame.js';
 import { frameLoop } from '../ui/frame-loop.js';
 import { onPixelRatioChange } from '../ui/pixel-ratio.js';
 import { words } from '../words/words.js';
@@ -25,14 +24,15 @@ import { NodeMap } from './layout/map.js';
 import { describeAttachments } from './marks/attached.js';
 import { MIN_RADIUS_FOR_VALUE } from './marks/nodes.js';
 import { forgetTextWidths } from './marks/text.js';
+import { MoreButton } from './more-button.js';
 import { Painter } from './painter.js';
 import { readPalette } from './palette.js';
-import { nodeAt, nodesWithin } from './picking.js';
+import { discAt, nodesWithin, targetAt, targetOfDrag } from './picking.js';
 import { describeAnswer, showsQuestions } from './question.js';
 import { previewIn, previewQueryOf, queryOf } from './staged.js';
 
 /** @import { Run } from '../session/run.js' */
-/** @import { MessageName } from '../engine/types.js' */
+/** @import { Target } from './picking.js' */
 /** @import { Motion, Scene } from './scene.js' */
 /** @typedef {import('../session/view.js').View} View */
 
@@ -40,11 +40,10 @@ import { previewIn, previewQueryOf, queryOf } from './staged.js';
  * @typedef {object} Callbacks  What the visitor does here is the page's to carry out.
  * @property {(node: number) => void} act
  * @property {(node: number) => void} inspect
- * @property {(node: number, at: { x: number, y: number }) => void} menu
+ * @property {(target: Target, stage: Stage) => void} open Opens a card.
+ * @property {(node: number, stage: Stage) => void} pick
  * @property {(node: number) => void} select  The keyboard has come to it.
  * @property {(nodes: number[]) => void} choose
- * @property {(name: MessageName) => void} track  Follow this message.
- * @property {(trace: import('./gestures.js').Trace, scene: Scene) => void} draw
  */
 
 /** What frames should tell from now on. @typedef {{ endings: boolean, tables: number[], eyes: number, about: number, attached: import('../engine/attached.js').AttachedQuery | null, ahead?: import('../engine/preview.js').PreviewQuery | null, narrates?: boolean, showsEarlier?: boolean }} Needs */
@@ -74,6 +73,7 @@ export class Stage {
   #handles;
   #blocks;
   #gestures;
+  #more;
   #size = { width: 0, height: 0, ratio: 1 };
   #palette;
   /** The least size of what can be read on the stage, in pixels: the style sheet knows how far away one sits. */
@@ -116,16 +116,18 @@ export class Stage {
       callbacks.select(node);
     });
     this.#blocks = new Blocks(blocks, callbacks.choose);
+    this.#more = new MoreButton((node) => callbacks.open({ nodes: [node] }, this));
+    handles.after(this.#more.element);
     this.#gestures = new Gestures(host, view, {
       act: callbacks.act,
       inspect: callbacks.inspect,
-      menu: (node) => callbacks.menu(node, this.positionOf(node)),
-      track: callbacks.track,
-      nodeUnder: (event) => nodeOf(event.target) || (this.scene ? nodeAt(this.scene.layout, ...this.#placeOf(event)) : 0),
-      messageUnder: (event) => this.#messageUnder(event),
-      hover: (hovered, pointed) => Object.assign(this.#hand, { hovered, pointed }),
+      pick: (node) => callbacks.pick(node, this),
+      open: (target) => callbacks.open(target, this),
+      targetUnder: (event) => this.#targetUnder(event),
+      linkStartUnder: (event) => this.#linkStartUnder(event),
+      hover: ({ nodes, message }) => Object.assign(this.#hand, { hovered: nodes?.[0] ?? 0, pointed: message ?? null }),
       show: (trace) => (this.#hand.trace = trace),
-      draw: (trace) => this.scene && callbacks.draw(trace, this.scene),
+      draw: (trace) => this.scene && callbacks.open(targetOfDrag(this.scene.layout, trace), this),
       pan: (dx, dy) => this.camera?.pan(dx, dy),
       zoom: (factor, x, y) => this.camera?.zoom(factor, x, y),
     });
@@ -164,6 +166,11 @@ export class Stage {
     return this.#handles.current;
   }
 
+  /** The node that has the keyboard's focus, or 0. */
+  get focused() {
+    return this.#host.contains(document.activeElement) ? this.#nodeOf(document.activeElement) : 0;
+  }
+
   /** What the picture lacks: the page lets the run tell it with the frames to come. @returns {Needs} */
   get needs() {
     const attached = queryOf(this.#view, this.protocol.messages);
@@ -183,10 +190,10 @@ export class Stage {
     };
   }
 
-  /** A node's center, in viewport coordinates. @param {number} node */
-  positionOf(node) {
+  /** @param {import('./gestures.js').Point} point On the stage. */
+  toViewport({ x, y }) {
     const { left, top } = this.#host.getBoundingClientRect();
-    return { x: left + (this.scene?.layout.x[node - 1] ?? 0), y: top + (this.scene?.layout.y[node - 1] ?? 0) };
+    return { x: left + x, y: top + y };
   }
 
   /** Drops what a drag has begun. */
@@ -200,7 +207,7 @@ export class Stage {
     const now = performance.now();
     const view = this.#view;
     const still = motion === 'none';
-    this.#host.classList.toggle('armed', view.armed);
+    this.#host.classList.toggle('armed', view.picking !== null);
     const letters = Math.min(this.#letters, Math.min(this.#size.width, this.#size.height) / MIN_LINES);
     const textSizes = this.#painter.textSizes(run.shown, this.protocol.groups, letters, view, previewIn(run, view));
     // A staged ring does not glide, so its nodes must not either.
@@ -215,9 +222,13 @@ export class Stage {
       this.#blocks.place(layout);
       this.#stale = true;
     }
+    this.#more.place(layout, view.picking || this.#hand.trace ? 0 : this.#hand.hovered || this.focused);
+    const drawnArrows = this.scene?.arrows ?? [];
     const given = { run, view, layout, motion, now, kin, size: this.#size, palette: this.#palette, hand: this.#hand };
     this.scene = this.#painter.sceneOf(given, this.protocol);
     this.#painter.paint(this.scene, this.#stale, isQuiet && view.timers.length === 0);
+    // A quiet frame leaves the arrows on the canvas, where they can still be clicked.
+    if (isQuiet && this.scene.arrows.length === 0) this.scene.arrows = drawnArrows;
     if (this.#stale || (run.version !== this.#named.version && now - this.#named.at > NAMES_MS)) {
       this.#named = { version: run.version, at: now };
       const { scene } = this;
@@ -267,10 +278,29 @@ export class Stage {
     return [clientX - left, clientY - top];
   }
 
-  /** @param {MouseEvent} event @returns {MessageName | null} */
-  #messageUnder(event) {
-    if (!this.scene || nodeOf(event.target)) return null;
-    const i = this.#repertoire.tools.messageAt?.(this.scene, ...this.#placeOf(event)) ?? -1;
-    return i < 0 ? null : nameOf(this.scene.flights, i);
+  /** @param {EventTarget | null} element */
+  #nodeOf(element) {
+    return element === this.#more.element ? this.#more.node : nodeOf(element);
+  }
+
+  /**
+   * @param {MouseEvent} event
+   * @returns {Target}
+   */
+  #targetUnder(event) {
+    const node = this.#nodeOf(event.target);
+    if (node) return { nodes: [node] };
+    const drawn = this.scene && targetAt(this.scene, this.#repertoire.tools, ...this.#placeOf(event));
+    return drawn ?? { point: { x: event.clientX, y: event.clientY } };
+  }
+
+  /**
+   * Dots leave no room to start a rectangle beside them, and a finger must be able to pan a zoomed stage.
+   * @param {PointerEvent} event
+   */
+  #linkStartUnder(event) {
+    const layout = this.scene?.layout;
+    if (!layout || layout.style === 'dots' || this.#view.picking?.mode === 'select') return 0;
+    return layout.zoomed && event.pointerType !== 'mouse' ? 0 : discAt(layout, ...this.#placeOf(event));
   }
 }

@@ -24,7 +24,7 @@ import { sequence, traceActions, traceEngine, why } from './de/trace.js';
 import { whatIf, whatIfActions } from './de/what-if.js';
 import { numbersIn } from './numbers.js';
 import { NEWS, quoteIn, VALUES } from './values.js';
-import { badges, eventList, landmarks, marks, nodeMenu } from './de/stage.js';
+import { badges, eventList, landmarks, marks } from './de/stage.js';
 import { stepper } from './de/stepper.js';
 import localEngine from './de/local-engine.js';
 
@@ -95,7 +95,6 @@ export default {
     start: ['Zum Anfang', 'an den Anfang des Laufs'],
     end: ['Zum Ende', 'ans Ende der Zeitachse'],
     inject: ['Eingeben', 'ein Update am gewählten Knoten schreiben, sonst am ersten aktiven'],
-    nodeMenu: ['Knotenmenü', 'das Menü des gewählten Knotens öffnen (auch per Rechtsklick oder langem Drücken)'],
     pauseNode: ['Knoten anhalten', 'Den gewählten Knoten anhalten, wie bei einer langen Garbage Collection'],
     resumeNode: ['Knoten fortsetzen', 'Einen angehaltenen Knoten fortsetzen'],
     kill: ['Ausschalten', 'die gewählten Knoten ausschalten, sonst einen zufälligen'],
@@ -116,8 +115,6 @@ export default {
     farther: ['Weiter weg', 'weiter weg'],
     overview: ['Alle Knoten', 'alle Knoten zeigen'],
     select: ['Mehrere wählen', 'ein Rechteck um sie ziehen'],
-    cut: ['Schneiden', 'eine Linie ziehen, um den Cluster zu partitionieren'],
-    oneWayCut: ['Einseitig schneiden', 'von einem Knoten oder einer Zone zu einer anderen ziehen'],
     blockUdp: ['UDP blockieren', 'UDP zwischen den gewählten Knoten und dem Rest blockieren, sonst im ganzen Cluster'],
     unblockUdp: ['UDP freigeben', 'UDP wieder durchlassen und jede Partition beenden'],
     letGo: ['Nicht mehr folgen', 'dieser Nachricht nicht mehr folgen'],
@@ -207,11 +204,12 @@ export default {
   eventList,
   marks,
   landmarks,
-  nodeMenu,
 
   did: {
     injected: (/** @type {number[]} */ ids, /** @type {string} */ word) => `Du hast ${named(ids)} ${word ? `${quote(word)} gesagt` : 'etwas Neues gesagt'}.`,
     killed: (/** @type {number[]} */ ids) => `Du hast ${named(ids)} ausgeschaltet.`,
+    paused: (/** @type {string} */ nodes) => `Du hast ${nodes} angehalten.`,
+    resumed: (/** @type {string} */ nodes) => `Du hast ${nodes} fortgesetzt.`,
     killedTenth: 'Du hast ein Zehntel der Knoten ausgeschaltet.',
     restarted: (/** @type {number[]} */ ids) => `Du hast ${named(ids)} neu gestartet.`,
     wiped: (/** @type {number[]} */ ids) => `Du hast ${named(ids)} mit leerer Platte neu gestartet.`,
@@ -231,7 +229,6 @@ export default {
 
   refused: {
     nobodyToJoin: 'Kein Knoten lebt, durch den man dazukommen könnte. Starte erst einen neu.',
-    oneSided: 'Alle Knoten liegen auf einer Seite der Linie. Zieh sie zwischen ihnen durch.',
     oneEnd: 'Eine Partition braucht zwei Seiten. Wähl nur einen Teil der Knoten.',
     nothingToFollow: 'Es gibt noch kein Update zum Verfolgen. Gib erst eins ein.',
     noMessage: 'Gerade ist keine Nachricht unterwegs. Drück auf Schritt oder spiel weiter.',
@@ -252,11 +249,6 @@ export default {
     following: (/** @type {number} */ node) => `Wie das Update Knoten ${node} erreichte und wohin es danach ging.`,
     asItIs: 'Der tatsächliche Zustand des Clusters.',
     selected: (/** @type {number} */ number) => `${nodes(number)} gewählt: Ausschalten, Neustart, Eingeben und Trennen gelten für sie.`,
-    tools: {
-      choose: 'Zieh ein Rechteck: Ausschalten, Neustart und Eingeben gelten für alle Knoten darin.',
-      cut: 'Zieh eine Linie, um den Cluster zu partitionieren.',
-      oneway: 'Zieh von einem Knoten oder einer Zone zu einer anderen: In diese Richtung kommt nichts mehr durch.',
-    },
   },
 
   help: {

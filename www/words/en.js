@@ -2,6 +2,7 @@
  * Every sentence of the page, in English; a lesson's own stand in the lesson's file. American spelling, sentence case, no
  * exclamation marks. A translation is one file like this one, with the same names.
  */
+import { card } from './en/card.js';
 import { code, codeActions } from './en/code.js';
 import course from './en/course.js';
 import mine from './en/cluster.js';
@@ -10,6 +11,7 @@ import { program } from './en/program.js';
 import { how } from './en/how.js';
 import { steps } from './en/steps.js';
 import { question } from './en/question.js';
+import { replay, replayActions } from './en/replay.js';
 import share from './en/share.js';
 import teaching from './en/teaching.js';
 import { title, titleActions } from './en/title.js';
@@ -20,7 +22,7 @@ import { findFailure, findFailureActions } from './en/find-failure.js';
 import { whatIf, whatIfActions } from './en/what-if.js';
 import { numbersIn } from './numbers.js';
 import { NEWS, quoteIn, VALUES } from './values.js';
-import { badges, eventList, landmarks, marks, nodeMenu } from './en/stage.js';
+import { badges, eventList, landmarks, marks } from './en/stage.js';
 import { stepper } from './en/stepper.js';
 import localEngine from './en/local-engine.js';
 
@@ -70,6 +72,7 @@ export default {
   ...course,
 
   title,
+  replay,
 
   /** The top line. */
   top: {
@@ -86,6 +89,7 @@ export default {
     ...whatIfActions,
     ...findFailureActions,
     ...titleActions,
+    ...replayActions,
     glossary: ['Glossary', 'look up the standard terms'],
     play: ['Play', 'play or pause'],
     pause: ['Pause', 'play or pause'],
@@ -94,18 +98,19 @@ export default {
     start: ['Go to start', 'jump to the start of the run'],
     end: ['Go to end', 'jump to the end of the timeline'],
     inject: ['Inject', 'write an update at the selected node, or at the first live node'],
-    nodeMenu: ['Node menu', 'open the selected node’s menu (also right-click or long press)'],
+    card: ['Card', 'open the card of the selected nodes, or of the followed message'],
+    addNode: ['Add a node', 'add a new node to the running cluster'],
     pauseNode: ['Pause node', 'pause the selected node, as a long garbage collection would'],
-    resumeNode: ['Resume node', 'resume a paused node'],
-    kill: ['Kill', 'kill the selected nodes, or a random one'],
+    resumeNode: ['Resume node', 'resume the selected nodes, or those that were paused last'],
+    kill: ['Kill', 'kill the selected nodes, or else a replica of the key, a leader, a master, or any node'],
     sort: ['Sort by who heard first', 'sort nodes by when the update reached them, or return to the grid'],
     live: ['Back to now', 'show the current state of the real nodes'],
     gather: ['Class code', 'show the QR code and the phones that have joined'],
     simulateClass: ['Simulate a class', 'run 30 simulated nodes instead of phones'],
     killTenth: ['Crash 10%', 'kill a tenth of the nodes, picked at random'],
-    restart: ['Restart', 'restart the selected nodes, or a random one'],
+    restart: ['Restart', 'restart the selected nodes, or those that were killed last'],
     leave: ['Leave', 'make the selected nodes leave the cluster gracefully'],
-    join: ['Join', 'add the selected nodes to the cluster'],
+    join: ['Join', 'join a stopped node to the cluster, or else add a new one'],
     partition: ['Partition', 'cut off the selected nodes, or else a leader, a master, or half the cluster'],
     nextStep: ['Next step', 'go on to the question’s next step or round'],
     earlier: ['Earlier question', 'switch between the latest question and the one before it'],
@@ -118,14 +123,12 @@ export default {
     eyes: ['Node’s view', 'show the cluster as the selected node sees it'],
     follow: ['Follow', 'show the update’s path to the selected node'],
     message: ['Message', 'follow a message; press again for the next one'],
-    select: ['Select many', 'drag a rectangle to select several nodes'],
-    cut: ['Cut', 'drag a line to partition the cluster'],
-    oneWayCut: ['Cut one way', 'drag from one node or zone to another to block that direction'],
+    select: ['Select many', 'pick several nodes, one by one or with a rectangle'],
     mark: ['Select', 'add the focused node to the selection'],
     closer: ['Zoom in', 'zoom in'],
     farther: ['Zoom out', 'zoom out'],
     overview: ['All nodes', 'show all nodes'],
-    newRun: ['New run', 'start a new run with the current settings'],
+    newRun: ['New run', 'start a new run with a new random seed'],
     theme: ['Theme', 'switch between the light and dark themes'],
     presenter: ['Presenter', 'use large text for a projector'],
     speaker: ['Speaker’s view', 'open notes and answers in a second window'],
@@ -213,12 +216,14 @@ export default {
   eventList,
   marks,
   landmarks,
-  nodeMenu,
+  card,
 
   /** What somebody has just done. */
   did: {
     injected: (/** @type {number[]} */ ids, /** @type {string} */ word) => `You told ${named(ids)} ${word ? `about ${quote(word)}` : 'something new'}.`,
     killed: (/** @type {number[]} */ ids) => `You killed ${named(ids)}.`,
+    paused: (/** @type {string} */ nodes) => `You paused ${nodes}.`,
+    resumed: (/** @type {string} */ nodes) => `You resumed ${nodes}.`,
     killedTenth: 'You killed a tenth of the nodes.',
     restarted: (/** @type {number[]} */ ids) => `You restarted ${named(ids)}.`,
     wiped: (/** @type {number[]} */ ids) => `You restarted ${named(ids)} with an empty disk.`,
@@ -227,6 +232,12 @@ export default {
     deed: (/** @type {string} */ label, /** @type {number[]} */ ids) => `You ran “${label}” on ${named(ids)}.`,
     split: (/** @type {number} */ one, /** @type {number} */ other) => `You partitioned the cluster into groups of ${count(one)} and ${count(other)}.`,
     closed: (/** @type {number[]} */ from, /** @type {number[]} */ to) => `Messages from ${named(from)} to ${named(to)} are now blocked.`,
+    cutOff: (/** @type {number[]} */ ids) => `You cut off ${named(ids)} from the rest.`,
+    reconnected: (/** @type {number[]} */ ids) => `You reconnected ${named(ids)}.`,
+    cutLink: (/** @type {number[]} */ ends) => `You cut the link between ${named(ends)}.`,
+    restoredLink: (/** @type {number[]} */ ends) => `You restored the link between ${named(ends)}.`,
+    restoredAll: 'All links work again.',
+    added: (/** @type {number} */ node) => `You added node ${node}.`,
     healed: 'The partition has healed.',
     blockedUdp: 'UDP is blocked in the whole cluster. TCP still works.',
     blockedUdpOf: (/** @type {number[]} */ ids) => `UDP is blocked between ${named(ids)} and the rest. TCP still works.`,
@@ -240,7 +251,7 @@ export default {
   refused: {
     locked: (/** @type {string} */ setting) => `${setting} is locked in this link.`,
     nobodyToJoin: 'There is no live node to join. Restart a node first.',
-    oneSided: 'All nodes are on one side of that line. Drag it between them.',
+    restricted: 'The link that opened this page does not allow that action.',
     oneEnd: 'A partition needs two sides. Select only some of the nodes.',
     nothingToFollow: 'There is no update to follow yet. Inject one first.',
     noMessage: 'No message is in flight. Press Step or Play.',
@@ -248,7 +259,10 @@ export default {
 
   /** Why an action would do nothing now. */
   idle: {
+    ...replay.idle,
     any: 'That action is not available right now.',
+    inject: 'Every node is down. Restart one first.',
+    kill: 'Every node is already down.',
     restart: 'No node is down.',
     antiEntropy: 'This protocol has no anti-entropy setting.',
     leave: 'Nodes cannot leave gracefully in this protocol. They can only crash.',
@@ -261,11 +275,6 @@ export default {
     arranged: (/** @type {string} */ how) => `Layout: ${how}.`,
     following: (/** @type {number} */ node) => `How the update reached node ${node}, and where it went next.`,
     asItIs: 'Showing the actual state of the cluster.',
-    tools: {
-      choose: 'Drag a rectangle: Kill, Restart, and Inject act on all nodes in it.',
-      cut: 'Drag a line to partition the cluster.',
-      oneway: 'Drag from one node or zone to another to block messages in that direction.',
-    },
     selected: (/** @type {number} */ number) => `${upper(nodes(number))} selected: Kill, Restart, Inject, and Partition act on them.`,
   },
 
@@ -274,9 +283,17 @@ export default {
     title: 'How to use the workshop',
     paragraphs: [
       'Each circle is a node running the protocol, and each arrow is a message in flight. Press Inject to write an update and watch it spread. Click a node to kill it, and click again to restart it. Click an arrow to inspect or drop that message.',
-      'Right-click or long-press a node to open its menu, where you can inspect it, pause it, or ask “Why does it believe this?” In protocols with a failure detector, the circle shows the node’s actual state, and its badge shows what other nodes believe.',
+      'Right-click or long-press a node to open its card, which shows its state and what you can do to it. In protocols with a failure detector, the circle shows the node’s actual state, and its badge shows what other nodes believe.',
       'The Workbench has the settings and a tab for each view the protocol supports: Cluster, Sequence, State, Chart, and Topology. Drag the timeline to rewind; an action in the past starts a new branch. The Glossary, under More, defines the standard terms.',
-      'Drag a rectangle to select several nodes for Kill, Restart, Inject, or Partition. Scroll or pinch to zoom, and Shift-drag to pan. On a keyboard, press Tab to reach the nodes and the arrow keys to move between them.',
+      'Scroll or pinch to zoom, and Shift-drag to pan. On a keyboard, press Tab to reach the nodes and the arrow keys to move between them.',
+    ],
+    pointing: 'Point at it, and act',
+    gestures: [
+      'A node: press its “⋯” button, right-click or long-press it. Inject your own word there, cut it off, or pause it.',
+      'Several nodes: drag a rectangle, Ctrl-click them (Cmd on a Mac), or choose “Select more…” on a node’s card.',
+      'A link: drag from one node to another to cut it. Click a cut link to restore it.',
+      'A message: click its arrow to see its contents, or to drop it.',
+      'Empty space: right-click, long-press or double-click it to add a node, or to heal the network.',
     ],
     keys: 'Keyboard shortcuts',
     address: 'URL parameters',
@@ -412,7 +429,7 @@ export default {
   /** The lab: many runs of one question. */
   lab: {
     title: 'Lab: parameter sweeps',
-    ready: { size: 'More nodes: how much longer?', loss: 'Message loss: how many nodes miss out?', latency: 'A slow network: how much longer?', price: 'Higher fanout: what does it cost?' },
+    ready: { size: 'More nodes: how much longer?', shape: 'Network shape: how much longer?', loss: 'Message loss: how many nodes miss out?', latency: 'A slow network: how much longer?', price: 'Higher fanout: what does it cost?' },
     points: 'All points',
     done: 'Runs done',
     cancel: 'Cancel the sweep',

@@ -24,7 +24,7 @@ import { sequence, traceActions, traceEngine, why } from './es/trace.js';
 import { whatIf, whatIfActions } from './es/what-if.js';
 import { numbersIn } from './numbers.js';
 import { NEWS, quoteIn, VALUES } from './values.js';
-import { badges, eventList, landmarks, marks, nodeMenu } from './es/stage.js';
+import { badges, eventList, landmarks, marks } from './es/stage.js';
 import { stepper } from './es/stepper.js';
 import localEngine from './es/local-engine.js';
 
@@ -97,7 +97,6 @@ export default {
     start: ['Al principio', 'al principio de la prueba'],
     end: ['Al final', 'ir al final de la línea de tiempo'],
     inject: ['Contar', 'escribir una actualización en el nodo elegido, o en el primero activo'],
-    nodeMenu: ['Menú del nodo', 'abrir el menú del nodo seleccionado (también con clic derecho o pulsación larga)'],
     pauseNode: ['Pausar nodo', 'Pausar el nodo seleccionado, como en una recolección de basura larga'],
     resumeNode: ['Reanudar nodo', 'Reanudar un nodo en pausa'],
     kill: ['Apagar', 'apagar los nodos elegidos, o uno al azar'],
@@ -118,8 +117,6 @@ export default {
     farther: ['Alejar', 'alejar'],
     overview: ['Todos los nodos', 'mostrar todos los nodos'],
     select: ['Elegir varios', 'arrastra un rectángulo alrededor'],
-    cut: ['Cortar', 'arrastra una línea para particionar el clúster'],
-    oneWayCut: ['Cortar un sentido', 'arrastra de un nodo o una zona a otra'],
     blockUdp: ['Bloquear UDP', 'bloquear UDP entre los nodos elegidos y el resto, o en todo el clúster'],
     unblockUdp: ['Desbloquear UDP', 'volver a dejar pasar UDP y terminar cualquier partición'],
     letGo: ['Dejar de seguir', 'dejar de seguir este mensaje'],
@@ -209,11 +206,12 @@ export default {
   eventList,
   marks,
   landmarks,
-  nodeMenu,
 
   did: {
     injected: (/** @type {number[]} */ ids, /** @type {string} */ word) => joined(`Has contado ${word ? `«${word}»` : 'algo nuevo'} a ${named(ids)}.`),
     killed: (/** @type {number[]} */ ids) => `Has apagado ${named(ids)}.`,
+    paused: (/** @type {string} */ nodes) => `Has pausado ${nodes}.`,
+    resumed: (/** @type {string} */ nodes) => `Has reanudado ${nodes}.`,
     killedTenth: 'Has apagado una décima parte de los nodos.',
     restarted: (/** @type {number[]} */ ids) => `Has encendido ${named(ids)}.`,
     wiped: (/** @type {number[]} */ ids) => `Has encendido ${named(ids)} con el disco vacío.`,
@@ -233,7 +231,6 @@ export default {
 
   refused: {
     nobodyToJoin: 'No hay ningún nodo vivo por el que entrar. Enciende uno antes.',
-    oneSided: 'Todos los nodos están a un lado de esa línea. Pásala entre ellos.',
     oneEnd: 'Una partición necesita dos lados. Elige solo una parte de los nodos.',
     nothingToFollow: 'Aún no hay ninguna actualización que seguir. Pulsa Contar primero.',
     noMessage: 'Ahora mismo no hay ningún mensaje en camino. Pulsa Paso o Seguir.',
@@ -254,11 +251,6 @@ export default {
     following: (/** @type {number} */ node) => `Cómo llegó la actualización al nodo ${node} y adónde fue después.`,
     asItIs: 'El estado real del clúster.',
     selected: (/** @type {number} */ number) => `${nodes(number)} elegidos: Apagar, Encender, Contar y Dividir actúan sobre ellos.`,
-    tools: {
-      choose: 'Arrastra un rectángulo: Apagar, Encender y Contar actúan sobre todos los nodos que contiene.',
-      cut: 'Arrastra una línea para particionar el clúster.',
-      oneway: 'Arrastra de un nodo o una zona a otra: en ese sentido ya no pasa nada.',
-    },
   },
 
   help: {

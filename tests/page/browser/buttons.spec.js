@@ -87,3 +87,17 @@ test('a store has its write and read in the bar, and Inject under More', async (
   await press(page, words.top.more);
   await expect(page.getByRole('group', { name: words.top.groups.run }).getByText('Inject')).toBeVisible();
 });
+
+test('the four main controls are visible from the start and stay in place', async ({ page }) => {
+  await page.goto('index.html');
+  const controls = ['Inject', 'Kill', 'Restart', 'Anti-entropy'].map((name) =>
+    page.getByRole('button', { name, exact: true }),
+  );
+  for (const control of controls) await expect(control).not.toHaveCSS('opacity', '0');
+  await page.evaluate(() => document.fonts.ready);
+  const positions = () => Promise.all(controls.map((control) => control.boundingBox()));
+  const before = await positions();
+  await press(page, 'Inject');
+  await expect(page.locator('.deck .time')).toHaveCSS('opacity', '1');
+  expect(await positions()).toEqual(before);
+});

@@ -209,9 +209,9 @@ test('menus and settings work without popovers and Map.groupBy, as in Safari 16.
   // Chromium's own style sheet hides popovers that it has not opened itself. An older browser's does not.
   await page.addStyleTag({ content: '.\\:popover-open { display: block }' });
   await page.getByRole('button', { name: /^Node 3,/ }).click({ button: 'right' });
-  await expect(page.getByRole('menu')).toBeVisible();
+  await expect(page.getByRole('dialog', { name: 'Node 3' })).toBeVisible();
   await page.keyboard.press('Escape');
-  await expect(page.getByRole('menu')).toBeHidden();
+  await expect(page.getByRole('dialog', { name: 'Node 3' })).toBeHidden();
   await page.keyboard.press('s');
   await press(page, words.workbench.allSettings);
   await expect(page.locator('#side form')).toBeVisible();

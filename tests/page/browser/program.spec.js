@@ -172,7 +172,7 @@ test('inspecting a node shows what it holds and prints', async ({ page }) => {
   await page.reload();
   await expect(page.locator('.moment')).toContainText('here is 4');
   await page.locator('.handle').last().click({ button: 'right' });
-  await page.getByText(words.nodeMenu.inspect(4)).click();
+  await page.getByRole('dialog').getByText(words.card.inspect).click();
   await expect(page.locator('.moment')).toContainText('known');
   await expect(page.locator('.moment')).not.toContainText('here is 1');
   await expect(status(page)).toContainText(words.status.down(0));

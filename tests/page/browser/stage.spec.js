@@ -84,7 +84,7 @@ test('ten thousand have one button that travels; seen close, each shows what it 
   }).toPass({ intervals: [0], timeout: 120_000 });
 });
 
-test('a click on an arrow follows that message, and another lets it go', async ({ page }) => {
+test('an arrow’s card follows that message, and Esc lets it go', async ({ page }) => {
   await open(page, 'nodes 4\nprotocol rumor\nseed 1\nset latency 500ms\nat 0s inject 1');
   const way = /from node (\d+) to node (\d+): in flight/;
   // In this run, the fourth event leaves a message in flight. The stage may take a frame to show it.
@@ -101,9 +101,10 @@ test('a click on an arrow follows that message, and another lets it go', async (
   const lane = 12 / Math.hypot(b.x - a.x, b.y - a.y);
   const [x, y] = [(a.x + b.x + a.width) / 2 + lane * (b.y - a.y), (a.y + b.y + a.height) / 2 - lane * (b.x - a.x)];
   await page.mouse.click(x, y);
+  await page.getByRole('dialog').getByRole('button', { name: words.card.message.follow }).click();
   await expectCaption(page, new RegExp(`from node ${from} to node ${to}: in flight`));
   await expect(status(page)).toContainText(words.status.down(0)); // nobody was struck
-  await page.mouse.click(x, y);
+  await page.keyboard.press('Escape');
   await afterCaption(page, (options) => expect(sentence(page)).not.toHaveText(way, options));
 });
 
@@ -116,7 +117,7 @@ test('a run that is over can be sorted by who heard first, and looked at at any 
   await panel.getByRole('slider', { name: 'Time' }).fill('0');
   await expect(panel).toContainText(/^1\s*of 130/);
   await node(page, 9).click({ button: 'right' });
-  await page.getByRole('menuitem', { name: words.nodeMenu.follow }).click();
+  await page.getByRole('button', { name: words.card.showPath }).click();
   await expect(panel).toContainText('Node 9 heard it');
   await expect(status(page)).toContainText(words.status.down(0));
   await panel.getByRole('button', { name: words.actions.sort[0], exact: true }).click({ delay: 120 });

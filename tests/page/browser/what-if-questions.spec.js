@@ -20,7 +20,7 @@ const informed = (part, all) => (page) => expect(status(page)).toContainText(wor
 const click = (number) => (page) => node(page, number).click();
 const button = (action) => (page) => press(page, words.actions[action][0]);
 const openMenu = (number) => (page) => node(page, number).click({ button: 'right' });
-const choose = (name) => (page) => page.getByRole('menuitem', { name }).click();
+const choose = (name) => (page) => page.getByRole('dialog').getByRole('button', { name }).click();
 const plus = (name) => (page) => page.locator(`#what-if-${name} + button`).click();
 const type = (name, value) => async (page) => {
   await page.locator(`#what-if-${name}`).fill(value);
@@ -68,14 +68,10 @@ const QUESTIONS = {
   ],
   'Who told that node?': [
     INJECTED,
-    [once(informed(4, 4), openMenu(3)), choose(words.nodeMenu.why)],
+    [once(informed(4, 4), openMenu(3)), choose(words.card.why)],
     (page) => expect(caption(page)).toHaveText(/node 3.*pizza/),
   ],
-  'What if a node only pauses?': [
-    OPENING,
-    [openMenu(3), choose(words.nodeMenu.pauseNode(3)), button('inject')],
-    informed(3, 4),
-  ],
+  'What if a node only pauses?': [OPENING, [openMenu(3), choose(words.card.pause), button('inject')], informed(3, 4)],
   'What if the network is slow?': [
     INJECTED,
     [button('whatIf'), plus('latency'), plus('latency')],
@@ -110,7 +106,7 @@ const QUESTIONS = {
   ],
   'What if two nodes write at once?': [
     OPENING,
-    [dragAround(1, 2), button('inject')],
+    [dragAround(1, 2), choose(words.card.injectTwo)],
     async (page) => {
       await expectCaption(page, say.wroteAtOnce([1, 2], ['pizza', 'sushi']));
       await informed(4, 4)(page);

@@ -4,7 +4,7 @@ import { ANY, patternOf } from './text.js';
 
 async function ask(page) {
   await page.keyboard.press('/');
-  await page.getByRole('menuitem', { name: words.nodeMenu.why }).click();
+  await page.getByRole('dialog').getByText(words.card.why).click();
 }
 
 test('a belief is explained, and dropping its message leaves the node stale', async ({ page }) => {
@@ -17,7 +17,7 @@ test('a belief is explained, and dropping its message leaves the node stale', as
   await expectAccessible(page);
 
   await page.getByRole('button', { name: /^2 → 1 .*delivered/ }).press('Enter');
-  await press(page, words.actions.drop[0]);
+  await press(page, words.card.message.rewindAndDrop);
   await expectCaption(page, patternOf(words.why.dropped(ANY, 2, 1)));
   await press(page, 'Play');
   await ask(page);

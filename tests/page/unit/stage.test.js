@@ -160,20 +160,20 @@ test('a point picks the nearest node within reach, and none in the open', () => 
 });
 
 test('a point beside the nodes picks the message whose way is nearest, and none where none is drawn', () => {
-  const flightsOf = (count) => ({
-    from: Uint32Array.of(1, 2), to: Uint32Array.of(2, 1), kind: Uint8Array.of(0, 0), fate: Uint8Array.of(0, 0), carries: Uint8Array.of(1, 1),
-    sent_at: Float64Array.of(0, 0), arrives_at: Float64Array.of(100, 100), state: new Uint8Array(count),
-  });
-  const pick = (count, [from, to], clock, share) => {
-    const layout = place(count, WALL);
+  const layout = place(4, WALL);
+  const pick = ([from, to], along, share = 1, motion = 'flight') => {
+    const arrows = [0, 1].map((i) => ({ path: pathBetween(layout, i, 1 - i), share, end: 1, message: i }));
     const path = pathBetween(layout, from, to);
-    const at = 2 * Math.round(share * (path.length / 2 - 1));
-    return messageAt({ flights: flightsOf(count), layout, clock, size: WALL, motion: 'flight', view: new View(), kinds: [] }, path[at] + 3, path[at + 1] - 3);
+    const at = 2 * Math.round(along * (path.length / 2 - 1));
+    return messageAt({ layout, arrows, motion }, path[at] + 3, path[at + 1] - 3);
   };
-  for (const share of [0.2, 0.5, 0.8]) assert.deepEqual([pick(4, [0, 1], 50, share), pick(4, [1, 0], 50, share)], [0, 1]);
-  assert.equal(pick(4, [0, 1], 100, 0.5), -1, 'it has arrived');
-  assert.equal(pick(4, [3, 2], 50, 0.5), -1, 'nothing goes there');
-  assert.equal(pick(200, [0, 1], 50, 0.5), -1);
+  for (const along of [0.2, 0.5, 0.8]) assert.deepEqual([pick([0, 1], along), pick([1, 0], along)], [0, 1]);
+  assert.equal(pick([0, 1], 0.5, 0.25), null, 'the arrow has not come so far');
+  assert.equal(pick([0, 1], 0.5, 0.25, 'paused'), 0, 'the rest of its way is drawn');
+  assert.equal(pick([3, 2], 0.5), null, 'nothing goes there');
+  const [x, y] = [layout.x[0] + layout.radius + 3, layout.y[0]];
+  const inMargin = (share) => messageAt({ layout, arrows: [{ path: [x, y, x + 99, y], share, end: 1, message: 0 }] }, x, y);
+  assert.deepEqual([inMargin(0.5), inMargin(1)], [0, null], 'a delivered message leaves a node its margin');
 });
 
 test('what flies too quickly to be seen leaves its line for a moment, talk a shorter one, and none among many', () => {

@@ -8,7 +8,6 @@ import beliefs, { eyesSentence } from '../../../www/overlays/beliefs/index.js';
 import { OVERVIEW, between, closest, kept, project, stretch, zoomed } from '../../../www/overlays/closer/camera.js';
 import looks from '../../../www/overlays/looks/index.js';
 import { familyOf, kinOf } from '../../../www/overlays/looks/tree.js';
-import { sidesOfLine } from '../../../www/overlays/network/index.js';
 import { placeDisc } from '../../../www/overlays/thousands/disc.js';
 import { place } from '../../../www/stage/layout/layout.js';
 import { nodesWithin } from '../../../www/stage/picking.js';
@@ -160,10 +159,9 @@ test('nodes are named in ranges', () => {
   assert.equal(namesOf([9, 3, 4, 5, 1]), '1,3-5,9');
 });
 
-test('a rectangle and a line sort nodes', () => {
+test('a rectangle selects nodes', () => {
   const layout = place(4, SIZE);
   assert.deepEqual(nodesWithin(layout, { x: 1200, y: 400 }, { x: 0, y: 0 }), [1, 2]);
-  assert.deepEqual(sidesOfLine(layout, { x: 0, y: 400 }, { x: 1200, y: 400 }), [[1, 2], [3, 4]]);
 });
 
 /** Nodes 1 to 3 are up, 4 is down. All know that 4 is dead but 3; and 3 is suspected by 1. We look through the eyes of 1, at 4. */

@@ -1,6 +1,6 @@
 /** The message that the visitor points at or follows: it glows, and its label says what became of it. */
 import { FATE, fateOf, nameOf, sameMessage, wasRedundant, wasUseful } from '../../engine/frame.js';
-import { endOf, underWay } from '../../stage/flights.js';
+import { endOf } from '../../stage/flights.js';
 import { drawArrow } from '../../stage/marks/arrow.js';
 import { arrowOf } from '../../stage/marks/messages.js';
 import { bytes, words } from '../../words/words.js';
@@ -38,15 +38,14 @@ function alone(frame, message) {
 }
 
 /**
- * Highlights the message that a click would follow.
+ * Highlights the message that a click would open.
  * @param {Context} context
  * @param {Scene} scene
  */
 export function drawPointed(context, scene) {
-  const { flights, hand } = scene;
-  if (!hand.pointed) return;
-  const i = underWay(scene).find((index) => sameMessage(nameOf(flights, index), hand.pointed));
-  if (i !== undefined) drawArrow(context, scene, { ...arrowOf(scene, flights, i, false), glow: POINTED_GLOW });
+  const { arrows, hand } = scene;
+  const arrow = hand.pointed && arrows.find(({ message }) => sameMessage(message, hand.pointed));
+  if (arrow) drawArrow(context, scene, { ...arrow, label: undefined, glow: POINTED_GLOW });
 }
 
 /**
@@ -79,6 +78,7 @@ export function drawFollowed(context, scene) {
   const label = `${kinds[message.kind]?.label ?? ''} · ${fateWord(message, clock)}`;
   const arrow = arrowOf(scene, alone(flights, message), 0, false);
   drawArrow(context, scene, { ...arrow, key: 'followed', label, glow: 1, isUrgent: true });
+  if (scene.run.tracked) scene.arrows.push({ ...arrow, message: scene.run.tracked });
 }
 
 /**

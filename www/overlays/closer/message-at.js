@@ -1,27 +1,31 @@
 /** Which message is meant by a point beside the nodes. */
-import { underWay } from '../../stage/flights.js';
-import { pathBetween } from '../../stage/layout/paths.js';
+import { lengthOf, pointAt } from '../../stage/layout/paths.js';
 import { nodeAt } from '../../stage/picking.js';
 
 /** A message is hit within so many pixels of its way. */
 const MESSAGE_REACH = 18;
+/** A faint arrow counts as so many pixels farther away. */
+const FAINT_PENALTY = 8;
+const SAMPLE_PX = 6;
 
 /**
- * Which of the messages under way is meant by a point beside the nodes; only where each is drawn.
- * @param {import('../../stage/flights.js').Sight} scene @param {number} x @param {number} y
- * @returns {number} its index in the frame, or -1
+ * Returns the message of the nearest arrow, or null. One that has ended leaves a node its margin.
+ * @param {Pick<import('../../stage/scene.js').Scene, 'layout' | 'arrows' | 'motion'>} scene
+ * @param {number} x
+ * @param {number} y
  */
-export function messageAt(scene, x, y) {
-  const { layout, flights } = scene;
-  const node = nodeAt(layout, x, y);
-  if (node && Math.hypot(layout.x[node - 1] - x, layout.y[node - 1] - y) <= layout.radius) return -1;
-  let nearest = -1;
+export function messageAt({ layout, arrows, motion }, x, y) {
+  const isNearNode = nodeAt(layout, x, y) > 0;
+  let nearest = null;
   let best = MESSAGE_REACH;
-  for (const i of underWay(scene)) {
-    const path = pathBetween(layout, flights.from[i] - 1, flights.to[i] - 1);
-    for (let at = 0; at < path.length; at += 2) {
-      const distance = Math.hypot(path[at] - x, path[at + 1] - y);
-      if (distance < best) [nearest, best] = [i, distance];
+  for (const { path, share, end = share, isFaint, message } of arrows) {
+    if (isNearNode && share >= end) continue;
+    // While paused, the rest of an arrow's way is drawn too.
+    const drawn = motion === 'paused' ? end : share;
+    for (let at = 0; at <= drawn; at += SAMPLE_PX / lengthOf(path)) {
+      const point = pointAt(path, at);
+      const distance = Math.hypot(point.x - x, point.y - y) + (isFaint ? FAINT_PENALTY : 0);
+      if (distance < best) [nearest, best] = [message, distance];
     }
   }
   return nearest;

@@ -1,5 +1,5 @@
 /** Block UDP: a firewall that drops datagrams and lets TCP through. */
-import { everybody } from '../../actions/cluster.js';
+import { everybody } from '../../actions/targets.js';
 import { namesOf } from '../../engine/acts.js';
 import { drawBackdrop, measure, write } from '../../stage/marks/text.js';
 import { words } from '../../words/words.js';

@@ -2,6 +2,7 @@
  * Real nodes: the page comes from one of them, or from the laptop between the phones of a class; it plays what they tell. Phones do what
  * buttons say; what is done to processes is done by hand.
  */
+import { everybody, fitting, isUp as isLive } from '../../actions/targets.js';
 import { isServedAs } from '../../session/address.js';
 import { el } from '../../ui/dom.js';
 import { firstLiving, isUp } from '../../engine/frame.js';
@@ -19,6 +20,11 @@ import { Watching } from './watching.js';
 
 /** What phones speak, without phones: the same number as in many a class. */
 const SIMULATED = Object.freeze({ protocol: 'swim', nodes: 30, seed: 1, topology: 'mesh', knobs: {}, commands: [] });
+
+/** Actions that neither processes nor phones can carry out. */
+const SIMULATED_ONLY = ['pauseNode', 'resumeNode', 'leave', 'join', 'addNode', 'cutLink', 'restoreLink', 'drop'];
+/** @type {import('../../actions/gate.js').Action} */
+const REFUSED = { isRefused: true, can: () => true, act: (app) => app.say(words.card.real) };
 
 /** @type {import('../../app.js').Part} */
 export default (app) => {
@@ -50,9 +56,11 @@ export default (app) => {
     },
     overrides: {
       real: {
-        inject: { act: () => watching.write(view.chosen.length > 0 ? [...view.chosen] : [firstLiving(run.shown)]) },
-        kill: instead('kill', () => strike(view.chosen.find((node) => isUp(run.shown, node - 1)) ?? firstLiving(run.shown))),
-        restart: instead('restart', () => strike(firstDead())),
+        ...Object.fromEntries(SIMULATED_ONLY.map((name) => [name, REFUSED])),
+        inject: { act: (_, nodes = view.chosen) => watching.write(nodes.length > 0 ? [...nodes] : [firstLiving(run.shown)]) },
+        kill: instead('kill', (nodes = view.chosen) => strike(fitting(app, nodes, isLive)[0] ?? firstLiving(run.shown))),
+        restart: instead('restart', (nodes = [firstDead()]) => strike(nodes[0])),
+        cutOff: { can: () => watching.room !== null && !run.shown.cut, act: cutOffPhones },
         strike: instead('strike', strike),
         partition: { can: (one) => watching.room !== null && (app.gate.declared('partition').can?.(one) ?? true) },
       },
@@ -68,6 +76,16 @@ export default (app) => {
     },
   };
 };
+
+/**
+ * The relay between the phones knows only partitions.
+ * @param {App} app
+ * @param {number[]} nodes
+ */
+function cutOffPhones(app, nodes) {
+  const rest = everybody(app).filter((node) => !nodes.includes(node));
+  return app.command(`partition ${nodes} | ${rest}`, words.did.cutOff(nodes));
+}
 
 /** Shows what is behind this page's own address. @param {Watching} watching @param {AbortSignal} [signal] */
 const enter = (watching, signal) =>

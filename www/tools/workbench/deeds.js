@@ -1,5 +1,6 @@
 /** What can be done to the cluster from within the workbench alone, and the protocol's own commands. */
-import { deedOf, everybody, on } from '../../actions/cluster.js';
+import { deedOf } from '../../actions/cluster.js';
+import { everybody } from '../../actions/targets.js';
 import { namesOf } from '../../engine/acts.js';
 import { isLocked } from '../../session/allowed.js';
 import { isUp } from '../../engine/frame.js';
@@ -46,7 +47,7 @@ function deedAction(app, find, isMain) {
     can: ({ run }) => run.shown.up > 0 && find() !== undefined,
     name: () => deedName(deed()),
     help: () => deed().help,
-    act: () => app.gate.now('deed', deed(), someone(app, deed().name)),
+    act: (_, nodes = someone(app, deed().name), item = '') => app.gate.now('deed', deed(), nodes, item),
   };
 }
 
@@ -69,17 +70,26 @@ function someone(app, name) {
   return [some[Math.floor(Math.random() * some.length)]];
 }
 
+/** @param {App} app */
+const leaveDeed = (app) => deedOf(app, 'leave') ?? deedOf(app, 'decommission');
+
 /** @type {Record<string, import('../../actions/gate.js').Action>} */
 export const DEEDS = {
   /** The engine picks whom. */
   killTenth: { keys: ['d'], commands: true, can: ({ run }) => run.shown.up > 0, act: (app) => app.command('kill 10%', words.did.killedTenth) },
   /** Selected, or a random one, they say goodbye and stop. */
-  leave: { keys: ['b'], commands: true, can: ({ run, protocol }) => run.shown.up > 0 && protocol.deeds.some(({ name }) => name === 'leave'), act: on('leave', (nodes) => words.did.left(nodes)) },
+  leave: {
+    keys: ['b'],
+    commands: true,
+    can: (app) => app.run.shown.up > 0 && leaveDeed(app) !== undefined,
+    act: (app, nodes = someone(app, 'leave')) =>
+      app.command(`${leaveDeed(app)?.name} ${namesOf(nodes)}`, words.did.left(nodes)),
+  },
   /** A command of the protocol's own. */
   deed: {
     commands: true,
-    act: (app, /** @type {Deed} */ { name, label }, /** @type {number[]} */ nodes) =>
-      app.command(`${name} ${namesOf(nodes)}`, words.did.deed(deedName({ name, label }), nodes)),
+    act: (app, /** @type {Deed} */ { name, label }, /** @type {number[]} */ nodes, item = '') =>
+      app.command(`${name} ${namesOf(nodes)}${item && ` item ${item}`}`, words.did.deed(deedName({ name, label }), nodes)),
   },
   /** Dead nodes start again, with nothing. */
   wipe: { commands: true, act: (app, /** @type {number[]} */ nodes) => app.command(`restart ${namesOf(nodes)} empty`, words.did.wiped(nodes)) },

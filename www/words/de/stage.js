@@ -103,20 +103,6 @@ export const marks = {
   ringOf: (/** @type {string} */ places) => `Ring der ${places}`,
 };
 
-export const nodeMenu = {
-  why: 'Warum glaubt er das?',
-  inspect: (/** @type {number} */ node) => `Knoten ${node} untersuchen`,
-  follow: 'Weg des Updates zeigen',
-  unfollow: 'Weg des Updates ausblenden',
-  pauseNode: (/** @type {number} */ node) => `Knoten ${node} anhalten`,
-  resumeNode: (/** @type {number} */ node) => `Knoten ${node} fortsetzen`,
-  kill: (/** @type {number} */ node) => `Knoten ${node} beenden`,
-  restart: (/** @type {number} */ node) => `Knoten ${node} neu starten`,
-  join: (/** @type {number} */ node) => `Knoten ${node} aufnehmen`,
-  paused: (/** @type {string} */ nodes) => `Du hast ${nodes} angehalten.`,
-  resumed: (/** @type {string} */ nodes) => `Du hast ${nodes} fortgesetzt.`,
-};
-
 export const eventList = {
   title: 'Ereignisse',
   empty: 'Noch keine Ereignisse.',

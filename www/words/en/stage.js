@@ -103,20 +103,6 @@ export const marks = {
   ringOf: (/** @type {string} */ places) => `Ring of ${places}`,
 };
 
-export const nodeMenu = {
-  why: 'Why does it believe this?',
-  inspect: (/** @type {number} */ node) => `Inspect node ${node}`,
-  follow: 'Show the update’s path',
-  unfollow: 'Hide the update’s path',
-  pauseNode: (/** @type {number} */ node) => `Pause node ${node}`,
-  resumeNode: (/** @type {number} */ node) => `Resume node ${node}`,
-  kill: (/** @type {number} */ node) => `Kill node ${node}`,
-  restart: (/** @type {number} */ node) => `Restart node ${node}`,
-  join: (/** @type {number} */ node) => `Add node ${node} to the cluster`,
-  paused: (/** @type {string} */ nodes) => `You paused ${nodes}.`,
-  resumed: (/** @type {string} */ nodes) => `You resumed ${nodes}.`,
-};
-
 export const eventList = {
   title: 'Events',
   empty: 'No events yet.',

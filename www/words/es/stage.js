@@ -102,20 +102,6 @@ export const marks = {
   ringOf: (/** @type {string} */ places) => `Anillo de ${places}`,
 };
 
-export const nodeMenu = {
-  why: '¿Por qué cree esto?',
-  inspect: (/** @type {number} */ node) => `Inspeccionar el nodo ${node}`,
-  follow: 'Mostrar la ruta de la actualización',
-  unfollow: 'Ocultar la ruta de la actualización',
-  pauseNode: (/** @type {number} */ node) => `Pausar el nodo ${node}`,
-  resumeNode: (/** @type {number} */ node) => `Reanudar el nodo ${node}`,
-  kill: (/** @type {number} */ node) => `Matar el nodo ${node}`,
-  restart: (/** @type {number} */ node) => `Reiniciar el nodo ${node}`,
-  join: (/** @type {number} */ node) => `Añadir el nodo ${node} al clúster`,
-  paused: (/** @type {string} */ nodes) => `Has pausado ${nodes}.`,
-  resumed: (/** @type {string} */ nodes) => `Has reanudado ${nodes}.`,
-};
-
 export const eventList = {
   title: 'Eventos',
   empty: 'Aún no hay eventos.',

@@ -1,0 +1,59 @@
+/** Turns the rows of an engine's report into the few lines that a card has room for. */
+import { counterText, itemText, rowLabel } from '../../views/rows.js';
+import { count, words } from '../../words/words.js';
+
+/** @import { ActionQuestion } from '../../engine/types.js' */
+/** @import { Card, Row } from '../../views/reports.js' */
+/** @import { Fact } from './types.js' */
+
+const MAX_FACTS = 6;
+
+/**
+ * Lower ranks come first.
+ * @param {Row} row
+ * @param {ActionQuestion | null | undefined} question
+ */
+function rankOf({ section, node = 0, belief, status, label, items }, question) {
+  if (section === 'details') return 3;
+  if (section === 'data') {
+    const asked = question?.store?.key ?? question?.value;
+    return label === asked || items.some(({ text }) => text === asked) ? 0 : 1;
+  }
+  const isAboutData = question?.kind === 'update' || question?.kind === 'replicas';
+  if (!isAboutData && question?.subjects.includes(node)) return 0;
+  return belief === 'alive' && status !== 'stale' ? 4 : 2;
+}
+
+/**
+ * @param {Row} row
+ * @returns {Fact}
+ */
+function factOf(row) {
+  const { items, clock, version, status } = row;
+  const label = rowLabel(row) || words.card.value;
+  if (status === 'missing') return [label, words.views.status.missing];
+  const parts = [
+    items.map(itemText).join(', ') || (version === null ? '' : `v${count(version)}`),
+    clock.length > 0 && `[${clock.map(counterText).join(', ')}]`,
+    (status === 'stale' || status === 'hint') && `(${words.views.status[status]})`,
+  ];
+  return [label, parts.filter(Boolean).join(' ')];
+}
+
+/**
+ * Returns at most six facts. If there are more, the last one counts the rest.
+ * @param {Card} card
+ * @param {ActionQuestion | null | undefined} question Rows about it come first.
+ * @param {Fact[]} [extra] These follow the data.
+ * @returns {Fact[]}
+ */
+export function factsOf({ rows, omitted }, question, extra = []) {
+  const ranked = [
+    ...rows.map((row) => ({ rank: rankOf(row, question), fact: factOf(row) })),
+    ...extra.map((fact) => ({ rank: 1, fact })),
+  ];
+  const facts = ranked.sort((a, b) => a.rank - b.rank).map(({ fact }) => fact);
+  if (facts.length <= MAX_FACTS && omitted === 0) return facts;
+  const shown = facts.slice(0, MAX_FACTS - 1);
+  return [...shown, [words.views.more(facts.length + omitted - shown.length), '']];
+}

@@ -1,0 +1,151 @@
+/** The card of one node, or of several. */
+import { isAbsent, isDown, isPaused, isRunning, isUp } from '../../actions/targets.js';
+import { namesOf } from '../../engine/acts.js';
+import { receivedRounds } from '../../engine/rounds.js';
+import { named } from '../../ui/ui.js';
+import { list, translated, words } from '../../words/words.js';
+import { factsOf } from './facts.js';
+import { lockOf, offer, offers, shortcutsOf } from './offers.js';
+
+/** @import { ActionName } from '../../actions/names.js' */
+/** @import { App } from '../../app.js' */
+/** @import { Content, Fact, Form, Source } from './types.js' */
+
+/** A longer word would be unreadable in a node. */
+const MAX_WORD_LENGTH = 40;
+const MAX_TITLE_NODES = 4;
+/** @type {ActionName[]} */
+const SELECTION_ACTIONS = ['inject', 'kill', 'restart', 'partition', 'oneWay', 'join'];
+
+/**
+ * Returns why a word cannot be injected, or ''.
+ * @param {string} word
+ */
+function wordProblem(word) {
+  const say = words.card.word;
+  if (/^[\s\p{Cf}]*$/u.test(word)) return say.empty;
+  // Scenario files, and so links, give these characters a meaning.
+  const reserved = /[";#]/.exec(word);
+  if (reserved) return say.reserved(reserved[0]);
+  if (/[\p{Cc}\p{Cs}]/u.test(word)) return say.control;
+  return [...word].length > MAX_WORD_LENGTH ? say.tooLong(MAX_WORD_LENGTH) : '';
+}
+
+/**
+ * Returns a store's write, or else the injection of a word, if the protocol's updates have words.
+ * @param {App} app
+ * @param {number[]} nodes
+ * @returns {Promise<Form | false>}
+ */
+async function writeForm(app, nodes) {
+  if (offers(app, 'put')) {
+    const { items } = app.protocol;
+    return {
+      fieldLabel: words.card.item,
+      label: named(app, 'put')[0],
+      choices: items,
+      value: items[app.run.acts.filter(({ verb }) => verb === 'put').length % items.length],
+      act: (item) => app.press('put', nodes, item),
+    };
+  }
+  if (!offers(app, 'inject') || app.session.isIn('real')) return false;
+  const problems = await app.client.ask('check', { ...app.setup, commands: ['0s inject 1 word'], branches: [] });
+  if (problems.length > 0) return false;
+  return {
+    fieldLabel: words.card.word.label,
+    label: words.card.inject,
+    value: app.nextWord || words.news[0],
+    validate: wordProblem,
+    act: (word) => app.press('inject', nodes, word),
+  };
+}
+
+/**
+ * Returns a node's state, and the ways to look closer.
+ * @param {App} app
+ * @param {Source} source
+ * @param {number} node
+ */
+async function describeNode(app, { run, client, stage }, node) {
+  const { view } = app;
+  const say = words.card;
+  const [card] = await client.ask('cards', { nodes: [node] });
+  const { state, parent, updates } = run.shown;
+  const round = receivedRounds(run.shown).rounds[node - 1] - 1;
+  const teller = parent[node - 1];
+  /** @type {Fact[]} */
+  const heard = teller && teller !== node && round >= 0 ? [[say.heardFrom, say.heard(teller, round)]] : [];
+  const facts = factsOf(card, stage.scene?.question, heard);
+  const stopped = isAbsent(state[node - 1]) ? 'notThere' : isUp(state[node - 1]) ? 'frozen' : 'down';
+  const togglePath = () => {
+    view.followed = view.followed === node ? 0 : node;
+  };
+  // Why? and the workbench read only the first run.
+  const isFirst = run === app.run;
+  return {
+    title: isRunning(state[node - 1]) ? words.node(node) : `${words.node(node)} · ${words.state[stopped]}`,
+    summary: translated(card.title) || (facts.length === 0 ? say.noData : ''),
+    facts,
+    links: [
+      isFirst && offer(app, say.why, ['why', node]),
+      isFirst && offers(app, 'inspect') && { label: say.inspect, act: () => app.inspect(node) },
+      updates > 0 && { label: view.followed === node ? say.hidePath : say.showPath, act: togglePath },
+    ],
+  };
+}
+
+/** @param {number[]} nodes */
+function describeGroup(nodes) {
+  const isShort = nodes.length <= MAX_TITLE_NODES;
+  return {
+    title: isShort ? words.card.nodes(list(nodes)) : words.nodes(nodes.length),
+    summary: isShort ? '' : namesOf(nodes).replaceAll(',', ', ').replaceAll('-', '–'),
+  };
+}
+
+/**
+ * @param {App} app
+ * @param {Source} source
+ * @param {number[]} nodes In ascending order.
+ * @param {boolean} [isSelection] Whether a rectangle has just selected them.
+ * @returns {Promise<Content>}
+ */
+export async function nodeCard(app, source, nodes, isSelection) {
+  const say = words.card;
+  const { shown, cuts } = source.run;
+  const isSingle = nodes.length === 1;
+  const those = (/** @type {typeof isUp} */ fits) => nodes.filter((node) => fits(shown.state[node - 1]));
+  const live = those(isUp);
+  const on = (/** @type {number[]} */ some, /** @type {ActionName} */ name, label = '', look = '') =>
+    some.length > 0 && offers(app, name) && offer(app, label || named(app, name)[0], [name, some], look);
+  const [description, form] = await Promise.all([
+    isSingle ? describeNode(app, source, nodes[0]) : describeGroup(nodes),
+    live.length > 0 && writeForm(app, live),
+  ]);
+  const isCutOff = cuts.one_way.some(
+    ([from, to]) => from.length + to.length === shown.nodes && `${from}` === `${nodes}`,
+  );
+  const cutOff = nodes.length < shown.nodes && on(nodes, 'cutOff', isSingle ? say.cutOff : say.cutOffTogether);
+  const canCompete = form && !form.choices && live.length === 2 && app.nextWord !== '';
+  return {
+    ...description,
+    note: lockOf(app),
+    shortcuts: isSelection || !isSingle ? shortcutsOf(app, SELECTION_ACTIONS) : undefined,
+    form,
+    buttons: [
+      !form && on(live, 'inject', say.inject, 'primary'),
+      canCompete && on(live, 'inject', say.injectTwo, 'whole'),
+      isSingle && on(live, 'get'),
+      isCutOff ? on(nodes, 'reconnect', say.reconnect) : cutOff,
+      isSingle && offers(app, 'cutLink') && on(nodes, 'pickLink', say.cutLink),
+      on(those(isRunning), 'pauseNode', say.pause),
+      on(those(isPaused), 'resumeNode', say.resume),
+      isSingle && on(live, 'leave'),
+      on(live, 'kill'),
+      on(those(isDown), 'restart'),
+      on(those(isAbsent), 'join'),
+      isSingle && Boolean(shown.network) && on(live, 'addNode', say.addNeighbor),
+      !lockOf(app) && on(nodes, 'select', say.select),
+    ],
+  };
+}

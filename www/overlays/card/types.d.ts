@@ -1,0 +1,52 @@
+import type { EngineClient } from '../../engine/client.js';
+import type { Run } from '../../session/run.js';
+import type { Stage } from '../../stage/stage.js';
+
+/** The run that a card reads. In Compare, each stage has its own. */
+export interface Source {
+  run: Run;
+  client: EngineClient;
+  stage: Stage;
+}
+
+export interface Button {
+  label: string;
+  /** Called once the card has closed. */
+  act(): unknown;
+  look?: string;
+}
+
+/** A field with a button: a list if it has `choices`, and otherwise free text. */
+export interface Form {
+  fieldLabel: string;
+  label: string;
+  value: string;
+  choices?: readonly string[];
+  /** Returns why a value cannot be used, or ''. */
+  validate?(value: string): string;
+  act(value: string): unknown;
+}
+
+export type Fact = [label: string, value: string];
+
+/** What a card shows, from the top down. A button that does not apply is `false`. */
+export interface Content {
+  title: string;
+  summary?: string;
+  facts?: Fact[];
+  /** Ways to look closer, which change nothing. */
+  links?: (Button | false)[];
+  /** Why actions are missing. */
+  note?: string;
+  form?: Form | false;
+  buttons: (Button | false)[];
+  /** By key, in lowercase. A card that has any leaves the focus outside its field. */
+  shortcuts?: Record<string, () => unknown>;
+}
+
+/** In viewport coordinates. */
+export interface Circle {
+  x: number;
+  y: number;
+  radius: number;
+}
