@@ -192,6 +192,16 @@ impl Workshop {
         self.engine.seek(instant(at_us));
     }
 
+    /// Goes to a checkpoint from which `advance` reaches this time.
+    pub fn rewind(&mut self, at_us: f64) {
+        self.engine.rewind(instant(at_us));
+    }
+
+    /// Replaces the commands and branches with those of an earlier `setup()`, and rewinds. Throws a problem.
+    pub fn restore(&mut self, setup: JsValue, at_us: f64, seen_us: f64) -> Result<(), JsValue> {
+        self.engine.restore(&from_js(setup)?, instant(at_us), instant(seen_us)).map_err(|problem| refusal(&problem))
+    }
+
     /// How far this future has been seen.
     pub fn seen(&self) -> f64 {
         self.engine.seen().micros() as f64

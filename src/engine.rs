@@ -1,10 +1,11 @@
 //! The small face of a run that page and command line talk to, whatever the protocol behind it.
 
-mod branches;
+pub(crate) mod branches;
 pub mod log;
 pub mod message;
 pub mod minds;
 pub mod reports;
+mod status;
 pub mod trace;
 pub mod why;
 mod words;
@@ -25,6 +26,7 @@ use log::LogLine;
 use message::{MessageView, Name};
 use minds::{DetectionView, MindView, Others};
 use serde::Serialize;
+pub use status::Status;
 use std::borrow::Cow;
 
 /// A run with its history.
@@ -42,6 +44,16 @@ pub trait Engine {
     fn append(&mut self, more: &Setup) -> Result<(), Problem>;
     /// Goes to any moment, past or future.
     fn seek(&mut self, at: Instant);
+    /// Goes to a checkpoint at or before `at`, so that [`advance`](Self::advance) can finish a seek in slices.
+    fn rewind(&mut self, at: Instant) {
+        self.seek(at);
+    }
+    /// Replaces the commands and branches with those of an earlier [`setup`](Self::setup) of this run, which undoes
+    /// all that was done since, and [rewinds](Self::rewind) to `at`. They count as played up to `seen`.
+    /// If a command does not fit the run, nothing changes.
+    fn restore(&mut self, _setup: &Setup, _at: Instant, _seen: Instant) -> Result<(), Problem> {
+        Err(Problem::new("command", "This run cannot undo commands."))
+    }
     /// How far this future has been seen.
     fn seen(&self) -> Instant;
     /// Futures that were left by acting in their past.
@@ -106,74 +118,6 @@ pub struct Description<'a> {
     pub groups: Cow<'a, [Group<'a>]>,
     /// The ring that its nodes share, where there is one; unknown before it runs.
     pub ring: Option<Ring>,
-}
-
-/// The counters of a run.
-#[derive(Clone, Debug, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
-pub struct Status {
-    /// In microseconds.
-    pub now: f64,
-    /// `now` in rounds.
-    pub round: f64,
-    /// Length of a round, in microseconds.
-    pub interval: f64,
-    /// How far this future has been seen, in microseconds.
-    pub seen: f64,
-    /// All nodes.
-    pub nodes: u32,
-    /// Those that are up.
-    pub up: u32,
-    /// Those that are up and know the watched update.
-    pub knows: u32,
-    /// Pairs of node and update where the node is spreading the update.
-    pub spreading: f64,
-    /// Updates so far.
-    pub updates: usize,
-    /// What the watched update is about: a writer, or 0 for what all share and if there is none.
-    pub watched_origin: u32,
-    /// Version of the watched update; 0 if there is none.
-    pub watched_version: u32,
-    /// Its words, if it has any and is the one value that all nodes share: not under a merge rule.
-    pub watched_says: Option<String>,
-    /// Timers and arrivals so far.
-    pub events: f64,
-    /// Messages sent so far.
-    pub sent: f64,
-    /// Messages that reached a running node.
-    pub delivered: f64,
-    /// Messages lost on the way.
-    pub lost: f64,
-    /// Messages that found the target down or no road open.
-    pub undeliverable: f64,
-    /// Messages that told something needed.
-    pub useful: f64,
-    /// Messages that told only what was known.
-    pub redundant: f64,
-    /// Bytes sent so far.
-    pub bytes: f64,
-    /// Messages on their way.
-    pub in_flight: usize,
-    /// Whether anti-entropy is on, where the protocol has it.
-    pub anti_entropy: Option<bool>,
-    /// Whether a road is closed.
-    pub cut: bool,
-    /// Messages that wait at the node where most do.
-    pub deepest_inbox: usize,
-    /// The most that ever waited at one.
-    pub deepest_ever: usize,
-    /// The longest that a message took through one node's link so far, in microseconds.
-    pub slowest_link: f64,
-    /// Whether the protocol tells the living from the dead.
-    pub believes: bool,
-    /// Running nodes that refuse their clients.
-    pub refusing: usize,
-    /// How often a running node came to suspect a running one.
-    pub false_suspicions: f64,
-    /// How often a running node came to take a running one for dead.
-    pub false_positives: f64,
-    /// How many nodes were ever taken for dead like that.
-    pub falsely_accused: usize,
 }
 
 /// One node, for the inspector.
@@ -269,7 +213,7 @@ impl<P: Protocol> Engine for Run<P> {
     }
 
     fn command(&mut self, text: &str) -> Result<(), Problem> {
-        self.history.command(text, &self.planned)?;
+        self.history.command(text, &branches::still_planned(self.present().commands(), &self.planned))?;
         self.watch_again();
         Ok(())
     }
@@ -283,6 +227,7 @@ impl<P: Protocol> Engine for Run<P> {
         }
         self.present().protocol().read_on(&more.program, seen)?;
         self.planned.extend(coming.iter().cloned());
+        sim::command::sort(&mut self.planned);
         self.history.expect(coming);
         Ok(())
     }
@@ -290,6 +235,21 @@ impl<P: Protocol> Engine for Run<P> {
     fn seek(&mut self, at: Instant) {
         self.history.seek(at);
         self.watch_again();
+    }
+
+    fn rewind(&mut self, at: Instant) {
+        self.history.rewind(at);
+        self.watch_again();
+    }
+
+    fn restore(&mut self, setup: &Setup, at: Instant, seen: Instant) -> Result<(), Problem> {
+        self.history.check_changeable()?;
+        let run = self.present();
+        let commands = branches::read_commands(run, Vec::new(), &setup.commands)?;
+        let branches = branches::read(run, &commands, &setup.branches)?;
+        self.history.restore(commands, branches, seen.max(at));
+        self.rewind(at);
+        Ok(())
     }
 
     fn seen(&self) -> Instant {

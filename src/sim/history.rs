@@ -163,28 +163,38 @@ impl<P: Protocol> History<P> {
 
     /// Goes to any moment, past or future. Nothing is lost.
     pub fn seek(&mut self, at: Instant) {
+        self.rewind(at);
+        self.advance(at, u64::MAX);
+    }
+
+    /// Goes to the last checkpoint at or before `at`, unless the present is between the two.
+    pub(crate) fn rewind(&mut self, at: Instant) {
         let now = self.simulation.now();
         let place = self.checkpoints.partition_point(|checkpoint| checkpoint.run.now() <= at) - 1;
         if at < now || self.checkpoints[place].run.now() > now {
             self.go_to(place, self.simulation.commands().to_vec());
         }
-        self.advance(at, u64::MAX);
+    }
+
+    /// Refuses to change the commands of a recording.
+    pub(crate) fn check_changeable(&self) -> Result<(), Problem> {
+        let message = "A recording of real nodes cannot be changed. Start a new run to try something else.";
+        self.simulation.protocol().written().map_or(Ok(()), |_| Err(Problem::new("command", message)))
     }
 
     /// Gives a command now. In the past this starts another future, and the one that was there is kept as a branch.
     pub fn command(&mut self, text: &str, planned: &[Timed]) -> Result<(), Problem> {
-        if self.simulation.protocol().written().is_some() {
-            let message = "A recording of real nodes cannot be changed. Start a new run to try something else.";
-            return Err(Problem::new("command", message));
-        }
+        self.check_changeable()?;
         let (simulation, now) = (&self.simulation, self.simulation.now());
         let command = Timed::new(now, text)?.command;
         check(simulation.protocol(), simulation.settings(), &command)?;
         // A step may stand amid an instant. What is left of it comes first, as it has in a checkpoint of this instant.
         self.simulation.advance(now, u64::MAX);
         if let Some(target) = Target::of(&command) {
-            self.simulation.find_in_flight(&target).ok_or_else(|| target.not_in_flight())?;
+            self.simulation.check_drop(&target)?;
         }
+        self.simulation.network.check_links(&command)?;
+        self.simulation.check_growth(&command)?;
         if now < self.seen {
             let commands = self.simulation.commands().to_vec();
             self.branches.push(Branch { commands, parted: now, seen: self.seen });
@@ -213,14 +223,27 @@ impl<P: Protocol> History<P> {
     pub fn enter(&mut self, branch: usize) {
         let commands = self.simulation.commands().to_vec();
         let entered = self.branches[branch].clone();
-        let common = alike(&commands, &entered.commands);
+        let mut branches = std::mem::take(&mut self.branches);
+        branches[branch] = Branch { commands, parted: entered.parted, seen: self.seen };
+        self.restore(entered.commands, branches, entered.seen);
+        self.seek(entered.parted);
+    }
+
+    /// Replaces all commands and branches. If that changes the past, goes to the last checkpoint that still holds.
+    pub(crate) fn restore(&mut self, commands: Vec<Timed>, branches: Vec<Branch>, seen: Instant) {
+        let common = alike(self.simulation.commands(), &commands);
+        // A new command drops later checkpoints only if it is given before `seen`, so none may lie beyond that.
+        let valid_until = commands.get(common).map_or(seen, |timed| timed.at.min(seen));
         self.checkpoints.retain(|checkpoint| checkpoint.run.acted() <= common);
-        self.branches[branch] = Branch { commands, parted: entered.parted, seen: self.seen };
-        self.forget_after(entered.parted);
-        self.go_to(self.checkpoints.len() - 1, entered.commands);
-        self.seen = entered.seen;
+        self.forget_after(valid_until);
+        if self.simulation.acted() <= common && self.simulation.now() <= valid_until {
+            self.simulation.plan(commands);
+            self.due = self.due.max(self.simulation.now());
+        } else {
+            self.go_to(self.checkpoints.len() - 1, commands);
+        }
+        (self.branches, self.seen) = (branches, seen);
         part(&mut self.branches, self.simulation.commands());
-        self.advance(entered.parted, u64::MAX);
     }
 
     /// Goes to a checkpoint, with these commands to come.

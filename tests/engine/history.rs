@@ -219,3 +219,59 @@ fn closed_roads_can_be_told_also_where_chance_chose_them() {
     run.command("heal").expect("nothing is closed yet, so nothing changes");
     assert_eq!(run.cuts(), Default::default());
 }
+
+#[test]
+fn an_earlier_setup_undoes_commands_and_brings_back_those_that_they_displaced() {
+    let mut run = begin(CLUSTER);
+    run.seek(second(10));
+    run.command("kill 3").expect("node 3 runs");
+    run.seek(second(20));
+    let before = run.setup();
+    run.seek(second(8));
+    run.command("add-node").expect("node 1 runs");
+    run.seek(second(15));
+    let after = run.setup();
+
+    for (setup, commands) in [(&before, "at 10s kill 3"), (&after, "at 8s add-node")] {
+        run.restore(setup, second(8), second(20)).expect("the run has had these commands");
+        assert!(run.now() <= second(8));
+        assert_eq!((&run.setup(), run.seen()), (setup, second(20)));
+        while run.advance(second(20), 7) >= 7 {}
+        assert_eq!(run.digest(), straight(commands, 20));
+        run.audit().expect("the counters add up");
+    }
+}
+
+#[test]
+fn an_undone_command_of_the_scenario_does_not_return_after_an_action_in_the_past() {
+    let mut run = begin(&format!("{CLUSTER}at 10s kill 3"));
+    run.seek(second(20));
+    run.restore(&begin(CLUSTER).setup(), second(10), second(10)).expect("fewer commands fit");
+    run.seek(second(5));
+    run.command("kill 4").expect("node 4 runs");
+    run.seek(second(20));
+    assert_eq!(run.digest(), straight("at 5s kill 4", 20));
+}
+
+#[test]
+fn an_action_in_the_past_keeps_a_command_of_the_scenario_that_was_undone_and_redone() {
+    let mut run = begin(&format!("{CLUSTER}at 10s kill 3"));
+    for setup in [begin(CLUSTER).setup(), run.setup()] {
+        run.restore(&setup, second(10), second(10)).expect("the run has had these commands");
+    }
+    run.seek(second(5));
+    run.command("kill 4").expect("node 4 runs");
+    run.seek(second(20));
+    assert_eq!(run.digest(), straight("at 5s kill 4; at 10s kill 3", 20));
+}
+
+#[test]
+fn restoring_a_command_that_does_not_fit_changes_nothing() {
+    let mut run = begin(CLUSTER);
+    run.seek(second(20));
+    let mut setup = run.setup();
+    setup.commands.push("3s kill 31".into());
+    let problem = run.restore(&setup, second(3), second(3)).expect_err("there are 30 nodes");
+    assert!(problem.message.contains("31"), "{problem}");
+    assert_eq!((run.setup(), run.digest()), (begin(CLUSTER).setup(), straight("", 20)));
+}

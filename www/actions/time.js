@@ -40,7 +40,7 @@ export const TIME = {
     async act({ run, journal, session, view }, /** @type {number} */ branch) {
       session.pause();
       view.earlierThan = null;
-      await run.enter(branch);
+      await session.gestures.record(() => run.enter(branch));
       journal.rewind(run.frame.now - 1); // what is done there is done in this very instant
     },
   },

@@ -1,7 +1,7 @@
 /** The top line: the page's name, the title's place, the main tools, and the More menu. */
 import { byId } from '../ui/dom.js';
 import { SPEAK } from '../ui/language.js';
-import { button, keepFocus, keySign, named } from '../ui/ui.js';
+import { button, keepFocus, keySign, named, picture } from '../ui/ui.js';
 import { html, nothing, render } from '../vendor/lit-html-3.3.3.js';
 import { words } from '../words/words.js';
 
@@ -15,17 +15,19 @@ const LOGO = html`<svg class="logo" viewBox="0 0 32 32" aria-hidden="true">
 
 /** @type {readonly ActionName[]} */
 const LINE = ['lessons', 'presenter', 'share', 'workbench'];
+/** @type {readonly ActionName[]} */
+const PLAYBACK = ['replay', 'sameAsBefore', 'slower', 'faster'];
 /**
  * The groups under More, in order. An action that is in none of them comes after the tools.
  * @type {Readonly<Record<'run' | 'tools' | 'display', readonly ActionName[]>>}
  */
 const GROUPS = {
-  run: ['inject', 'join', 'own', 'own2', 'own3', 'own4', 'blockUdp', 'goBack'],
+  run: ['inject', 'addNode', 'join', 'own', 'own2', 'own3', 'own4', 'blockUdp', 'redo', ...PLAYBACK, 'goBack'],
   tools: ['compare', 'lab', 'cluster', 'program', 'speaker', 'glossary', 'help'],
   display: ['theme', 'larger', 'smaller'],
 };
 const LANGUAGES = /** @type {ActionName[]} */ (Object.keys(SPEAK));
-const LISTED = new Set([...LINE, ...Object.values(GROUPS).flat(), ...LANGUAGES]);
+const LISTED = new Set(['undo', ...LINE, ...Object.values(GROUPS).flat(), ...LANGUAGES]);
 
 export class Top {
   #host;
@@ -56,7 +58,7 @@ export class Top {
     render(
       html`<a class="name" href="?" aria-label=${words.top.title} @click=${this.#goHome}>
           ${LOGO}<span>${words.top.title}</span></a>
-        ${this.#title}
+        ${this.#title}${this.#undo()}
         ${at('top', [...LINE, ...unlisted]).map((name) => button(app, name, { look: 'plain', text: short(name) }))}
         ${wide.map((name) => button(app, name, { look: 'plain soft wide' }))}
         <button type="button" class="button plain soft" popovertarget="more">${words.top.more}</button>
@@ -65,6 +67,13 @@ export class Top {
           ${group('display', [...entries(GROUPS.display), languages])}</div></div>`,
       this.#host,
     );
+  }
+
+  #undo() {
+    const app = this.#app;
+    if (!app.gate.placeOf('undo')) return nothing;
+    const text = html`${picture('undo')}<span>${named(app, 'undo')[0]}</span>`;
+    return button(app, 'undo', { look: 'plain undo', text });
   }
 
   /**

@@ -24,8 +24,6 @@
 
 /** The engine's limit for one query. */
 const MAX_CARDS = 32;
-const MAX_LINKED_NODES = 120;
-const MAX_EDGES = 400;
 const MAX_CACHED_MESSAGES = 20_000;
 
 /**
@@ -34,21 +32,6 @@ const MAX_CACHED_MESSAGES = 20_000;
  */
 export const matchesRow = (row, { row: name, about }) =>
   (row.id === name || row.key === name) && (about === undefined || row.node === about);
-
-/**
- * Returns each pair of neighbors once. It is empty for a full mesh, and for a topology that is too large to draw.
- * @param {Workshop} engine
- * @returns {number[][]}
- */
-export function edgesOf(engine) {
-  const { nodes, topology } = engine.setup();
-  if (['', 'mesh'].includes(topology) || Number(nodes) > MAX_LINKED_NODES) return [];
-  const pairs = engine
-    .tables()
-    .flatMap(({ node, neighbours }) => neighbours.map((other) => [Math.min(node, other), Math.max(node, other)]));
-  const edges = [...new Map(pairs.map((pair) => [pair.join(), pair])).values()];
-  return edges.length > MAX_EDGES ? [] : edges;
-}
 
 /**
  * Returns a fact of the inspector as a row whose key is its id, so that a card can show either.

@@ -8,7 +8,7 @@ import { Past } from './past.js';
 import { BROKEN } from './problem.js';
 
 /** @import { Problem, Snapshot, WorkerApi } from './types.js' */
-/** @typedef {{ name: string, args: unknown[], since: number, resolve: (value: any) => void, reject: (reason: Error) => void }} Request */
+/** @typedef {{ name: string, args: unknown[], since: number, progress?: number, resolve: (value: any) => void, reject: (reason: Error) => void }} Request */
 
 /** Who breaks so often within so many milliseconds is given up: something breaks it wherever it stands. */
 const OFTEN = 3;
@@ -68,6 +68,11 @@ export class EngineClient {
     return oldest ? performance.now() - oldest.since : 0;
   }
 
+  /** The completed fraction of a long seek, while one is under way. */
+  get progress() {
+    return [...this.#waiting.values()].find(({ progress }) => progress !== undefined)?.progress;
+  }
+
   /** Ends the worker amid whatever it does; what waits is told. */
   end() {
     this.#worker.terminate();
@@ -97,9 +102,10 @@ export class EngineClient {
     });
   }
 
-  /** @param {{ id: number, value?: any, problem?: Problem }} answer */
-  #settle({ id, value, problem }) {
+  /** @param {{ id: number, value?: any, problem?: Problem, progress?: number }} answer */
+  #settle({ id, value, problem, progress }) {
     this.onTraffic();
+    if (progress !== undefined) return this.#noteProgress(id, progress);
     if (problem?.field === BROKEN) {
       this.#replace(id, problem.message);
       return;
@@ -111,6 +117,18 @@ export class EngineClient {
     if (request.name === 'open') this.#opened = request.args;
     this.#past.note(request.name, request.args, value);
     request.resolve(value);
+  }
+
+  /**
+   * An engine that makes progress is not stuck, however long its requests have waited.
+   * @param {number} id
+   * @param {number} progress
+   */
+  #noteProgress(id, progress) {
+    for (const [key, request] of this.#waiting) {
+      request.since = performance.now();
+      if (key === id) request.progress = progress;
+    }
   }
 
   /** Puts another engine in the place of one that broke at request `id`. @param {number} id @param {string} why */

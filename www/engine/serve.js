@@ -1,18 +1,22 @@
 /**
  * The worker's side: owns the wasm and one engine, answers each request once.
  * It never runs ahead of a request, so it cannot flood the page; it never works longer than a slice, so a
- * request never waits long behind another.
+ * request never waits long behind another. Only requests about the run wait until a seek has arrived.
  */
 import { AnswerSummaries } from './answer-summary.js';
-import { AttachedReader, edgesOf } from './attached.js';
+import { AttachedReader } from './attached.js';
 import { codeApi } from './code.js';
 import { gunzip } from './gunzip.js';
+import { withHistory } from './history.js';
 import { instantiate } from './load.js';
 import { canLookAhead, LookAhead } from './look-ahead.js';
+import { NetworkReader } from './network.js';
 import { playFor } from './play.js';
 import { previewOf } from './preview.js';
 import { BROKEN } from './problem.js';
+import { stageQuestions } from './questions.js';
 import { takeRun } from './rehearsed-runs.js';
+import { Seeker } from './seeker.js';
 import { traceApi } from './tracing.js';
 
 /** @import { Glue, Snapshot, WorkerApi, Workshop } from './types.js' */
@@ -28,9 +32,15 @@ const PRINTED_TABLES = 12;
  * @param {PartsApi} answersOf  What parts compute in the worker.
  */
 export function serve(loadGlue, answersOf) {
-  const api = workerApi(loadGlue, answersOf);
+  const seeker = new Seeker();
+  const { general, ofRun } = workerApi(loadGlue, answersOf, seeker);
+  /** @type {WorkerApi} */
+  const api = { ...general, ...ofRun };
   addEventListener('message', async ({ data }) => {
     const { id, name, args } = data;
+    if (name === 'create') seeker.interrupt();
+    while (seeker.pending && name in ofRun) await seeker.pending;
+    seeker.onProgress = (progress) => post({ id, progress }, []);
     try {
       const value = await /** @type {any} */ (api)[name](...args);
       post({ id, value }, transferable(value));
@@ -43,7 +53,6 @@ export function serve(loadGlue, answersOf) {
 /** The run on screen, and what the page wants to see of it. */
 class Played {
   engine;
-  zones;
   /** Whose tables are printed. @type {number[]} */
   looked = [];
   /** Through whose eyes, and about whom. */
@@ -54,8 +63,7 @@ class Played {
   #query = null;
   /** @type {AttachedReader | null} */
   #reader = null;
-  #everybody;
-  #edges;
+  #network;
   #summaries;
   #lookAhead;
   /** Whether the stage shows questions, so that frames need their summaries. */
@@ -68,9 +76,7 @@ class Played {
   constructor(engine, lookAhead) {
     this.#lookAhead = lookAhead;
     this.engine = engine;
-    this.zones = engine.zones();
-    this.#everybody = Uint32Array.from(this.zones, (_, index) => index + 1);
-    this.#edges = edgesOf(engine);
+    this.#network = new NetworkReader(engine);
     this.#summaries = new AnswerSummaries(engine);
   }
 
@@ -86,6 +92,7 @@ class Played {
 
   /** To be called whenever the commands have changed. */
   readHistory() {
+    this.#network.forget();
     this.regard(this.regarded, this.#query);
     this.#summaries = new AnswerSummaries(this.engine);
     const setup = this.engine.setup();
@@ -97,13 +104,18 @@ class Played {
 
   /** Everything since the last answer, and what ended within the tail. @param {number} tailUs @param {number} [before] @returns {Snapshot} */
   snapshot(tailUs, before = this.engine.now()) {
-    const { engine, looked } = this;
+    const { engine } = this;
     const frame = this.frame(Math.max(0, Math.min(before, engine.now()) - tailUs));
-    frame.questions = engine.questions();
+    frame.questions = stageQuestions(engine);
     const { summaries, narration } = this.#summarize(frame.questions.questions);
     frame.summaries = summaries;
-    const tables = frame.nodes <= PRINTED_TABLES ? engine.tables() : looked.map((node) => engine.inspect(node));
+    const tables = frame.nodes <= PRINTED_TABLES ? engine.tables() : this.lookedTables(frame.nodes);
     return { frame, tables, narration };
+  }
+
+  /** @param {number} nodes How many there are now. A rewind removes those that were added later. */
+  lookedTables(nodes) {
+    return this.looked.filter((node) => node <= nodes).map((node) => this.engine.inspect(node));
   }
 
   /** @type {WorkerApi['narrate']} */
@@ -111,7 +123,7 @@ class Played {
     this.#lookAhead?.includeEarlier(showsEarlier);
     this.narrates = isWanted;
     if (isWanted && looksAhead) this.#lookAhead?.work(this.engine.now());
-    return this.#summarize(isWanted ? this.engine.questions().questions : []);
+    return this.#summarize(isWanted ? stageQuestions(this.engine).questions : []);
   }
 
   /**
@@ -135,10 +147,12 @@ class Played {
   /** @param {number} from Messages that ended before this time are left out. */
   frame(from) {
     const { engine, regarded, tracked } = this;
-    return Object.assign((this.#reader ?? engine).frame(from), regarded, {
-      edges: this.#edges,
-      sight: regarded.eyes ? engine.beliefs(Uint32Array.of(regarded.eyes), this.#everybody) : new Uint8Array(),
-      held: regarded.subject ? engine.beliefs(this.#everybody, Uint32Array.of(regarded.subject)) : new Uint8Array(),
+    const frame = (this.#reader ?? engine).frame(from);
+    const everybody = () => new Uint32Array(frame.nodes).map((_, index) => index + 1);
+    return Object.assign(frame, regarded, {
+      ...this.#network.read(frame.nodes),
+      sight: regarded.eyes ? engine.beliefs(Uint32Array.of(regarded.eyes), everybody()) : new Uint8Array(),
+      held: regarded.subject ? engine.beliefs(everybody(), Uint32Array.of(regarded.subject)) : new Uint8Array(),
       tracked: tracked && engine.message(tracked.from, tracked.to, tracked.kind, tracked.sent_at),
     });
   }
@@ -147,9 +161,9 @@ class Played {
 /**
  * @param {() => Promise<Glue>} loadGlue
  * @param {PartsApi} answersOf
- * @returns {WorkerApi}
+ * @param {Seeker} seeker
  */
-function workerApi(loadGlue, answersOf) {
+function workerApi(loadGlue, answersOf, seeker) {
   /** @type {Glue} */
   let glue;
   /** The one-file page opens the engine before its own code has loaded, and that code asks again. @type {ReturnType<WorkerApi['open']>} */
@@ -160,7 +174,9 @@ function workerApi(loadGlue, answersOf) {
     await instantiate(glue, typeof wasm === 'string' ? await gunzip(wasm).arrayBuffer() : wasm);
     return glue.catalog();
   };
-  return {
+  /** @type {Omit<WorkerApi, keyof ReturnType<typeof runApi>>} */
+  const general = {
+    interrupt: () => seeker.interrupt(),
     open(wasm) {
       opening ??= open(wasm);
       return opening;
@@ -184,28 +200,30 @@ function workerApi(loadGlue, answersOf) {
         return (from) => played.frame(from);
       }),
     ...answersOf(() => glue),
-    ...runApi(() => glue),
   };
+  return { general, ofRun: runApi(() => glue, seeker) };
 }
 
 /**
  * What is asked of the run on screen.
  * @param {() => Glue} glue
- * @returns {import('../views/trace.js').TraceApi & import('../views/listings.js').CodeApi & import('../tools/program/calls.js').CallApi & Pick<WorkerApi, 'create' | 'advance' | 'step' | 'command' | 'append' | 'seek' | 'enter' | 'inspect' | 'mind' | 'beliefs' | 'detection' | 'regard' | 'narrate' | 'track' | 'cuts' | 'look' | 'series' | 'log' | 'setup' | 'share'> & import('../views/reports.js').ReportApi}
+ * @param {Seeker} [seeker] By default, seeks are not sliced.
+ * @returns {import('../views/trace.js').TraceApi & import('../views/listings.js').CodeApi & import('../tools/program/calls.js').CallApi & Pick<WorkerApi, 'create' | 'advance' | 'step' | 'command' | 'append' | 'seek' | 'restore' | 'enter' | 'inspect' | 'mind' | 'beliefs' | 'detection' | 'regard' | 'narrate' | 'track' | 'cuts' | 'look' | 'series' | 'log' | 'setup' | 'share'> & import('../views/reports.js').ReportApi}
  */
-export function runApi(glue) {
+export function runApi(glue, seeker = new Seeker(Infinity)) {
   /** @type {Played} */
   let run;
   return {
     ...traceApi(glue, () => run.engine, () => run.commands),
     ...codeApi(() => run.engine),
     ...reportApi(() => run.engine),
+    ...seekApi(() => run, seeker),
     create(setup) {
       const { Workshop } = glue();
       const engine = takeRun(setup) ?? new Workshop(setup); // throws before the running engine is touched
       run?.free();
       run = new Played(engine, canLookAhead(setup) ? new LookAhead(glue(), engine.setup()) : undefined);
-      return { ...run.snapshot(0), history: run.readHistory(), zones: run.zones, protocol: engine.protocol() };
+      return { ...run.snapshot(0), history: run.readHistory(), zones: engine.zones(), protocol: engine.protocol() };
     },
     advance(untilUs, tailUs) {
       const before = run.engine.now();
@@ -222,14 +240,6 @@ export function runApi(glue) {
       return { history: run.readHistory(), ...run.snapshot(tailUs) };
     },
     append: (more) => (run.engine.append(more), more.commands.length > 0 ? run.readHistory() : null),
-    seek(us, tailUs) {
-      run.engine.seek(us);
-      return run.snapshot(tailUs);
-    },
-    enter(branch, tailUs) {
-      run.engine.enter(branch);
-      return { history: run.readHistory(), ...run.snapshot(tailUs) };
-    },
     inspect: (node) => run.engine.inspect(node),
     mind: (node) => run.engine.mind(node),
     beliefs: (observers, subjects) => run.engine.beliefs(observers, subjects),
@@ -247,12 +257,48 @@ export function runApi(glue) {
     findCall: (query) => run.engine.findCall(query),
     look(nodes) {
       run.looked = nodes;
-      return nodes.map((node) => run.engine.inspect(node));
+      return run.lookedTables(run.engine.zones().length);
     },
     series: () => run.engine.series(),
     log: (from, max) => run.engine.log(from, max),
     setup: () => run.engine.setup(),
     share: () => shareOf(glue(), run.engine),
+  };
+}
+
+/**
+ * The requests that may have to replay a long stretch of the run.
+ * @param {() => Played} played
+ * @param {Seeker} seeker
+ * @returns {Pick<WorkerApi, 'seek' | 'restore' | 'enter'>}
+ */
+function seekApi(played, seeker) {
+  /** @type {(tailUs: number, hasArrived: boolean) => Snapshot} */
+  const snapshot = (tailUs, hasArrived) => ({ ...played().snapshot(tailUs), amid: !hasArrived });
+  /** @type {typeof snapshot} */
+  const changed = (...args) => ({ history: played().readHistory(), ...snapshot(...args) });
+  return {
+    seek(us, tailUs) {
+      const { engine } = played();
+      engine.rewind(us);
+      return seeker.play(engine, us, (hasArrived) => snapshot(tailUs, hasArrived));
+    },
+    restore(history, us, seenUs, tailUs) {
+      const { engine } = played();
+      engine.restore(withHistory(engine.setup(), history), us, seenUs);
+      return seeker.play(engine, us, (hasArrived) => changed(tailUs, hasArrived));
+    },
+    enter(branch, tailUs) {
+      const { engine } = played();
+      const parted = engine.branches()[branch]?.parted;
+      const lastShared = parted === undefined ? engine.now() : Math.min(parted - 1, engine.seen());
+      engine.rewind(lastShared);
+      return seeker.play(engine, lastShared, (hasArrived) => {
+        if (!hasArrived) return snapshot(tailUs, false);
+        engine.enter(branch);
+        return changed(tailUs, true);
+      });
+    },
   };
 }
 

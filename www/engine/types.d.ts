@@ -78,6 +78,7 @@ export interface Frame extends Status, Rust.FrameColumns, Rust.FrameUpdates, Rus
   summaries?: Record<number, import('./answer-summary.js').AnswerSummary>;
   /** The links of a topology other than the full mesh. */
   edges?: number[][];
+  network?: import('./network.js').Network;
 }
 
 /** What tells a message from all others, in every future where it is sent. */
@@ -171,6 +172,10 @@ export interface Workshop extends CallApi, Tracing, ReportApi {
   /** More of a scenario that is still being written: its commands and program. */
   append(more: Setup): void;
   seek(us: number): void;
+  /** Goes to a checkpoint from which `advance` reaches this time. */
+  rewind(us: number): void;
+  /** Replaces the commands and branches with those of `setup`, and rewinds. Throws a problem. */
+  restore(setup: Setup, us: number, seenUs: number): void;
   branches(): Branch[];
   /** Changes to the future at this place in `branches()`, at the moment where it parted. */
   enter(branch: number): void;
@@ -226,6 +231,7 @@ export interface Glue extends ClusterGlue {
   /** Throws the problems of a scenario with their lines. Returns a warning if its program will not run. */
   checkScenario(text: string): string | undefined;
   scenario_text(setup: Setup): string;
+  readEdgeList(text: string): { nodes: number; topology: string; summary: string };
   /** Returns the same run on the current models, without the settings that an old scenario format implied. */
   updated(setup: Setup): Setup;
   /** Returns whether a run from an old scenario format has packet loss that its TCP messages ignore. */
@@ -312,6 +318,7 @@ export interface WorkerApi extends CallApi, TraceApi, CodeApi, ClusterGlue, Repo
   /** Takes the module's bytes, the same gzipped as Base64, or null to fetch it from pkg/. */
   open(wasm: BufferSource | string | null): Promise<Catalog>;
   freshSeed(): number;
+  readEdgeList(text: string): { nodes: number; topology: string; summary: string };
   check(setup: Setup): Problem[];
   forecast(setup: Setup): Forecast;
   /** See `Glue`: the lab's part. */
@@ -329,8 +336,12 @@ export interface WorkerApi extends CallApi, TraceApi, CodeApi, ClusterGlue, Repo
   command(text: string, tailUs: number): Snapshot;
   /** See `Workshop`; what was done by then, if any of it is new. */
   append(more: Setup): History | null;
-  seek(us: number, tailUs: number): Snapshot;
-  enter(branch: number, tailUs: number): Snapshot;
+  seek(us: number, tailUs: number): Snapshot | Promise<Snapshot>;
+  /** Replaces the commands and branches, and seeks. */
+  restore(history: History, us: number, seenUs: number, tailUs: number): Snapshot | Promise<Snapshot>;
+  enter(branch: number, tailUs: number): Snapshot | Promise<Snapshot>;
+  /** Ends a long `seek`, `restore` or `enter` early. Its snapshot is then `amid`. */
+  interrupt(): void;
   inspect(node: number): NodeView;
   mind(node: number): Mind;
   beliefs(observers: Uint32Array, subjects: Uint32Array): Uint8Array;

@@ -10,8 +10,7 @@
 import { ignoreAbort } from '../engine/pool.js';
 import { tabStorage } from '../ui/storage.js';
 import { dialogRoute, entryValue, expandLessonParameter, pushEntry, routeOf } from './address.js';
-import { LONGEST_TEXT } from './link.js';
-import { RunKeeper } from './reload.js';
+import { isBulky, RunKeeper } from './reload.js';
 import { FREE_PLAY } from './session.js';
 
 /** @import { SavedRun } from './reload.js' */
@@ -74,7 +73,7 @@ export class Navigation {
     tabStorage.remove(DEPARTURES_KEY);
     addEventListener('pagehide', () => {
       // One long recording would exceed the quota, and take all other runs with it.
-      const stored = [...this.#departures].filter(([, saved]) => (saved?.setup.program?.length ?? 0) <= LONGEST_TEXT);
+      const stored = [...this.#departures].filter(([, saved]) => !saved || !isBulky(saved.setup));
       tabStorage.set(DEPARTURES_KEY, JSON.stringify(Object.fromEntries(stored)));
     });
   }

@@ -5,6 +5,8 @@ export class Playback {
   playing = false;
   /** Simulated time per wall time, as the user wants it. */
   speed = 1;
+  /** Slower and Faster scale the wall clock by this factor, which leaves the pacing on. */
+  speedFactor = 1;
   /**
    * A factor on the speed, for a passage of the run. It overrides the pacer.
    * @type {number | undefined}

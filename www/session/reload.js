@@ -3,6 +3,7 @@ import { withHistory } from '../engine/history.js';
 import { tabStorage } from '../ui/storage.js';
 import { percent, words } from '../words/words.js';
 import { isRevisit, writeHash } from './address.js';
+import { LONGEST_TEXT } from './link.js';
 import { lookAs, seenLine } from './seen.js';
 import { FREE_PLAY } from './session.js';
 
@@ -25,6 +26,12 @@ import { FREE_PLAY } from './session.js';
 const KEY = 'gossip-workshop.run.1';
 /** The scenario format whose defaults the engine has. */
 const FORMAT = 6;
+
+/**
+ * Returns whether a run's recording or graph would crowd the run on screen out of storage.
+ * @param {Setup} setup
+ */
+export const isBulky = ({ program, topology }) => (program?.length ?? 0) + (topology?.length ?? 0) > LONGEST_TEXT;
 
 export class RunKeeper {
   #app;
@@ -72,7 +79,7 @@ export class RunKeeper {
       format: FORMAT,
       at: this.#restoring?.at ?? run.frame.now,
       playing: this.#restoring?.playing ?? run.playing,
-      awaitsUser: run.playing && !session.isTicking,
+      awaitsUser: run.playing && session.awaitsUser,
       view: seenLine(view),
       activity: session.activity.name,
       hash: session.activity.hash?.() ?? '',
@@ -86,8 +93,9 @@ export class RunKeeper {
     const saved = this.#isDiscarding ? null : this.snapshot();
     if (!saved || tabStorage.set(KEY, JSON.stringify(saved))) return;
     // Without storage, the browser asks before it discards what the address cannot bring back, such as a recording.
-    const { commands, program } = saved.setup;
-    const isLost = location.hash ? commands.length > this.#app.setup.commands.length : commands.length > 0 || program;
+    const { commands, program, topology } = saved.setup;
+    const hasOwnWork = commands.length > 0 || program || topology?.startsWith('lists ');
+    const isLost = location.hash ? commands.length > this.#app.setup.commands.length : hasOwnWork;
     if (!saved.isReproducible && isLost) event.preventDefault();
   }
 

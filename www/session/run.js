@@ -119,6 +119,10 @@ export class Run {
     return this.#playback.speed;
   }
 
+  get speedFactor() {
+    return this.#playback.speedFactor;
+  }
+
   get tempo() {
     return this.#playback.tempo ?? this.#paced?.tempo ?? 1;
   }
@@ -176,6 +180,8 @@ export class Run {
   async step() {
     this.#playback.playing = false;
     const next = await this.#move('step', this.#tail());
+    // Messages cannot glide from a node that is not on screen yet.
+    if (next.frame.nodes !== this.shown.nodes) return this.#jump(next);
     this.frame = next.frame;
     this.#glide = { from: this.clock, ms: 0, next };
   }
@@ -190,16 +196,22 @@ export class Run {
    * @param {number} us
    */
   seek(us) {
+    if (this.#sought !== null && us < this.#sought && this.#isSeekingLong) this.#client.ask('interrupt');
     this.#sought = Math.max(0, us);
     this.#search ??= this.#toSought();
     return this.#search;
+  }
+
+  get #isSeekingLong() {
+    return this.#client.progress !== undefined;
   }
 
   async #toSought() {
     try {
       for (let target = NaN; this.#sought !== target; ) {
         target = /** @type {number} */ (this.#sought);
-        this.#jump(await this.#move('seek', target, this.#tail()));
+        const next = await this.#move('seek', target, this.#tail());
+        if (!next.amid || this.#sought === target) this.#jump(next);
       }
     } finally {
       this.#sought = this.#search = null;
@@ -228,6 +240,16 @@ export class Run {
     this.#jump(await this.#move('enter', branch, this.#tail()));
   }
 
+  /**
+   * Replaces the commands and branches, and goes to a time. If they are refused, nothing changes.
+   * @param {import('../engine/types.js').History} history
+   * @param {number} us
+   * @param {number} [seenUs] How far they have been played.
+   */
+  async restore(history, us, seenUs = us) {
+    this.#jump(await this.#move('restore', history, us, seenUs, this.#tail()));
+  }
+
   /** Whose tables the stage has room for, when there are too many nodes for all. @param {number[]} nodes */
   async look(nodes) {
     this.tables = await this.#client.ask('look', nodes);
@@ -236,7 +258,7 @@ export class Run {
 
   /** How long the engine has answered without coming on, in milliseconds: a hostile run can fill one instant with work for hours. */
   get stalledMs() {
-    return this.#pending > 0 ? performance.now() - this.#cameOn : 0;
+    return this.#pending > 0 && !this.#isSeekingLong ? performance.now() - this.#cameOn : 0;
   }
 
   /** Asks for beliefs: of one node about all, of all about one. 0 = nobody. @param {number} eyes @param {number} subject @param {import('../engine/attached.js').AttachedQuery | null} [attached] */
@@ -264,7 +286,7 @@ export class Run {
     const { speed: reached } = this.#reached;
     const wished = this.rate;
     const held = reached !== null && reached < HELD * wished;
-    return { speed: held ? reached : wished, held };
+    return { speed: (held ? reached : wished) * this.speedFactor, held };
   }
 
   /**
@@ -339,16 +361,16 @@ export class Run {
 
   /** One animation frame. @param {number} elapsedMs */
   tick(elapsedMs) {
-    const ms = Math.min(elapsedMs, LONGEST_TICK_MS);
-    const { clock } = this;
+    const { clock, speedFactor } = this;
+    const ms = Math.min(elapsedMs, LONGEST_TICK_MS) * speedFactor;
     if (elapsedMs >= SLEPT_MS) this.#cameOn = performance.now();
     const mayPace = this.playing && this.#playback.tempo === undefined;
-    this.#paced = mayPace ? this.#playback.pacer(Math.min(elapsedMs, LONGEST_PACED_TICK_MS)) : undefined;
+    this.#paced = mayPace ? this.#playback.pacer(Math.min(elapsedMs, LONGEST_PACED_TICK_MS) * speedFactor) : undefined;
     if (this.playing) {
       this.#advance(ms);
       this.watched.add(this.clock, ms);
       const isHolding = this.#paced?.clock === clock;
-      if (this.playing && elapsedMs < SLEPT_MS && !isHolding) this.#reached.note(this.rate, elapsedMs, this.clock - clock);
+      if (this.playing && elapsedMs < SLEPT_MS && !isHolding) this.#reached.note(this.rate, elapsedMs * speedFactor, this.clock - clock);
     } else {
       this.#settle(ms);
       this.watched.add(this.clock, (this.clock - clock) / (1000 * this.rate));
@@ -400,7 +422,7 @@ export class Run {
 
   /**
    * While any of these is under way no further `advance` is sent: it would be meant for a time that is no longer on screen.
-   * @template {'create' | 'advance' | 'step' | 'command' | 'seek' | 'enter' | 'regard' | 'track'} Name
+   * @template {'create' | 'advance' | 'step' | 'command' | 'seek' | 'restore' | 'enter' | 'regard' | 'track'} Name
    * @param {Name} name
    * @param {Parameters<import('../engine/types.js').WorkerApi[Name]>} args
    */
@@ -422,6 +444,8 @@ export class Run {
     this.#amid = amid;
     if (frame.now !== this.frame?.now) this.#cameOn = performance.now();
     if (zones) this.zones = zones;
+    // Only a cluster with one zone can grow.
+    else if (this.zones.length !== frame.nodes) this.zones = new Uint16Array(frame.nodes).fill(1);
     if (protocol) this.protocol = protocol;
     if (history) {
       this.history = history;
@@ -437,6 +461,7 @@ export class Run {
     this.#show(snapshot);
     this.clock = snapshot.frame.now;
     this.jumps += 1;
+    this.#cameOn = performance.now();
     this.#paced = undefined;
     this.watched = new WatchTime(this.clock, this.rate);
   }

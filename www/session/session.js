@@ -3,6 +3,7 @@ import { frameLoop } from '../ui/frame-loop.js';
 import { writeHash } from './address.js';
 import { Playback } from './playback.js';
 import { Run } from './run.js';
+import { UndoStack } from './undo.js';
 
 /** @typedef {'free' | 'lesson' | 'editor' | 'real'} ActivityName */
 /**
@@ -25,6 +26,12 @@ export const FREE_PLAY = Object.freeze({ name: 'free' });
 export class Session {
   modes;
   run;
+  gestures;
+  /**
+   * The run that New run replaced, if the one on screen only has another seed.
+   * @type {{ setup: import('../engine/types.js').Setup, gestures: ReturnType<UndoStack['save']> } | null}
+   */
+  previousRun = null;
   #playback = new Playback();
   #listener;
   #activity = FREE_PLAY;
@@ -32,6 +39,12 @@ export class Session {
   #userSpeed = 0;
   #defaultSpeed = 0;
   #awaitsUser = false;
+  #isHeld = false;
+  /**
+   * Where Undo paused a playing run, until it plays again.
+   * @type {number | null}
+   */
+  #undoPausedAt = null;
 
   /**
    * @param {import('../engine/client.js').EngineClient} client
@@ -42,6 +55,7 @@ export class Session {
    */
   constructor(client, modes, listener) {
     this.run = new Run(client, this.#playback);
+    this.gestures = new UndoStack(this.run);
     this.modes = modes;
     this.#listener = listener;
   }
@@ -65,6 +79,7 @@ export class Session {
     if (activity === previous || signal?.aborted) return;
     this.#listener.entering(activity, signal);
     this.#activity = activity;
+    if (activity.name === 'real') this.setSpeedFactor(1);
     this.restoreSpeed();
     this.run.release();
     previous.leave?.(activity);
@@ -115,6 +130,9 @@ export class Session {
    */
   async replaceRun(setup, owner, signal, onReplaced) {
     await this.run.create(setup);
+    if (owner === FREE_PLAY) this.gestures.carryOver();
+    else this.gestures.clear();
+    this.previousRun = this.#undoPausedAt = null;
     if (owner === FREE_PLAY) this.start(owner, signal);
     this.restoreSpeed();
     this.pause();
@@ -122,14 +140,66 @@ export class Session {
     onReplaced();
   }
 
+  /**
+   * Gives a command of the user's, which Undo can take back.
+   * @param {string} text
+   */
+  command(text) {
+    return this.gestures.record(() => this.run.command(text), text);
+  }
+
+  /**
+   * Runs an action, whose commands are undone together. If they replace an undone gesture, playback resumes.
+   * @param {() => unknown} act
+   */
+  async gesture(act) {
+    if ((await this.gestures.group(act)) && this.#isPausedByUndo) this.play();
+  }
+
+  undo() {
+    return this.#pauseFor(() => this.gestures.undo());
+  }
+
+  async redo() {
+    await this.#pauseFor(() => this.gestures.redo());
+    if (this.#isPausedByUndo && !this.gestures.nextRedo) this.play();
+  }
+
+  get #isPausedByUndo() {
+    return this.#undoPausedAt === this.run.frame.now;
+  }
+
+  /** @param {() => Promise<void>} change */
+  async #pauseFor(change) {
+    const wasPlaying = this.run.playing || this.#isPausedByUndo;
+    this.pause();
+    await change();
+    this.#undoPausedAt = wasPlaying ? this.run.frame.now : null;
+  }
+
   /** Whether simulated time passes. */
   get isTicking() {
-    return this.run.playing && !this.#awaitsUser;
+    return this.run.playing && !this.#awaitsUser && !this.#isHeld;
+  }
+
+  /** Whether the clock waits for the user's first action. */
+  get awaitsUser() {
+    return this.#awaitsUser;
+  }
+
+  /**
+   * Holds the clock while a card is open, without changing whether the run plays.
+   * @param {boolean} isHeld
+   */
+  setHeld(isHeld) {
+    this.#isHeld = isHeld;
+    frameLoop.wake();
   }
 
   /** @param {boolean} playing */
   setPlaying(playing) {
     this.#awaitsUser = false;
+    if (playing) this.#undoPausedAt = null;
     this.#playback.playing = playing;
     frameLoop.wake();
   }
@@ -167,6 +237,14 @@ export class Session {
   setSpeed(speed) {
     this.#userSpeed = 0;
     this.#playback.speed = speed;
+  }
+
+  /**
+   * Plays everything slower or faster, with the same pacing.
+   * @param {number} factor
+   */
+  setSpeedFactor(factor) {
+    this.#playback.speedFactor = factor;
   }
 
   /**

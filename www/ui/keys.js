@@ -27,12 +27,27 @@ export function listen(app) {
   };
   addEventListener('keydown', dropRepeat, { capture: true });
   addEventListener('keydown', (event) => {
-    if (event.ctrlKey || event.metaKey || event.altKey || event.defaultPrevented) return;
+    if (event.altKey || event.defaultPrevented) return;
+    if (event.ctrlKey || event.metaKey) return handleChord(app, event);
     const mayRepeat = REPEATING_KEYS.includes(event.key) && !app.session.modes.has('dark');
     if ((event.repeat && !mayRepeat) || !handle(app, event)) return;
     event.preventDefault();
     if (!mayRepeat) heldKey = event.key;
   });
+}
+
+/**
+ * Handles a shortcut such as Ctrl+Z, or Cmd+Z on a Mac. Text fields keep their own.
+ * @param {App} app
+ * @param {KeyboardEvent} event
+ */
+function handleChord(app, event) {
+  const { gate, session } = app;
+  const chord = `Ctrl+${event.shiftKey ? 'Shift+' : ''}${layoutIndependentKey(event).toUpperCase()}`;
+  const name = gate.names.find((one) => gate.actions[one].keys?.includes(chord));
+  if (!name || wants(/** @type {HTMLElement} */ (event.target), chord)) return;
+  event.preventDefault();
+  if (!event.repeat) app.press(session.modes.has('dark') ? 'blank' : name);
 }
 
 /**
@@ -50,6 +65,7 @@ function handle(app, event) {
     return name !== undefined;
   };
   if (session.modes.has('dark')) return press('blank');
+  if (event.key === 'Escape' && closeMenu()) return true;
   const hasAudience = session.modes.has('presenter') || session.isIn('lesson');
   if (hasAudience && event.key === 'F5') return press('startPresenting');
   const typed = actionOf(event.key) ? event.key : layoutIndependentKey(event);
@@ -59,6 +75,13 @@ function handle(app, event) {
   if (hasAudience && key === '.') return press('blank');
   if (app.offer({ key, shiftKey: event.shiftKey, repeat: event.repeat, target })) return true;
   return press(hasAudience && /^b$/i.test(key) ? 'blank' : actionOf(key));
+}
+
+/** Closes the open menu, and returns whether there was one. */
+function closeMenu() {
+  const menu = /** @type {HTMLElement | null} */ (document.querySelector(':popover-open:not([popover=manual])'));
+  menu?.hidePopover();
+  return menu !== null;
 }
 
 /**

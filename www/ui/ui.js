@@ -10,6 +10,7 @@ const OUTLINES = Object.freeze({
   pause: 'M5 4h5v16H5zM14 4h5v16h-5z',
   step: 'M17 4h3v16h-3zM4 4l12 8L4 20z',
   back: 'M4 4h3v16H4zM20 4v16L8 12z',
+  undo: 'M9 3v4h5a7 7 0 0 1 0 14H8v-3h6a4 4 0 0 0 0-8H9v4L2 8.5z',
   compare: 'M3 5h8v14H3zM13 5h8v14h-8',
 });
 /** @typedef {keyof typeof OUTLINES} Icon */

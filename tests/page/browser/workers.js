@@ -10,7 +10,7 @@ export function trackRequests() {
   Worker.prototype.postMessage = function (message, ...rest) {
     if (!pending.has(this)) {
       pending.set(this, new Map());
-      this.addEventListener('message', ({ data }) => pending.get(this)?.delete(data.id));
+      this.addEventListener('message', ({ data }) => 'progress' in data || pending.get(this)?.delete(data.id));
     }
     pending.get(this).set(message.id, message);
     sent.push(message.name);

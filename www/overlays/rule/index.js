@@ -52,7 +52,7 @@ export default (app) => {
     },
     paint() {
       hasSpread ||= Boolean(app.scene?.spread);
-      if (node) follow(isOffered() ? app.view.selected || node : 0);
+      if (node) follow(isOffered() ? app.view.selected || Math.min(node, app.run.shown.nodes) : 0);
       // The results of What if and Compare need the room that the view would take.
       const hasRoom = node > 0 || !app.session.modes.has('what-if', 'compare');
       const isShown = isOffered() && hasRoom && allows('showRule');

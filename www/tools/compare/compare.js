@@ -3,16 +3,27 @@ import { byId, el, say } from '../../ui/dom.js';
 import { Refusal } from '../../engine/client.js';
 import { receivedRounds } from '../../engine/rounds.js';
 import { inLanguage } from '../../ui/language.js';
-import { LONGEST_TEXT } from '../../session/link.js';
 import { Playback } from '../../session/playback.js';
+import { isBulky } from '../../session/reload.js';
 import { Run } from '../../session/run.js';
 import { translated, words } from '../../words/words.js';
 import { difference } from '../../session/runs.js';
+import { withSameChange } from './futures.js';
 
 /** @import { App } from '../../app.js' */
 /** @import { EngineClient } from '../../engine/client.js' */
 /** @import { Setup } from '../../engine/types.js' */
+/** @import { Gesture } from '../../session/undo.js' */
 /** @import { Stage } from '../../stage/stage.js' */
+
+/**
+ * Rethrows an error of the run on the right, which may lack a node, knob or command.
+ * @param {unknown} error
+ */
+function throwLeftOnly(error) {
+  if (!(error instanceof Refusal)) throw error;
+  throw new Refusal({ field: error.field, message: words.compare.leftOnly(translated(error.message)) });
+}
 
 export class Comparison {
   #app;
@@ -27,6 +38,11 @@ export class Comparison {
   /** A saved run that is being brought back. @type {{ saved: { setup: Setup, at: number }, done: Promise<void> } | null} */
   #resuming = null;
   #playback = new Playback();
+  /**
+   * The history on the right without each gesture or, once that is undone, with it.
+   * @type {WeakMap<Gesture, import('../../engine/types.js').History>}
+   */
+  #otherHistories = new WeakMap();
   #close = el('button', { type: 'button', className: 'button small versus-close' });
 
   /** @param {App} app */
@@ -34,6 +50,7 @@ export class Comparison {
     this.#app = app;
     byId('stage').after(this.#host, this.#captions.left, this.#captions.right, this.#close);
     this.#close.addEventListener('click', () => app.press('compare'));
+    app.session.gestures.onRestored = (gesture) => this.#followUndo(gesture);
   }
 
   /** The run on the right, while there is one. */
@@ -68,7 +85,7 @@ export class Comparison {
     const { run } = this;
     if (this.#resuming) return this.#resuming.saved;
     // A second copy of a long recording would not fit into storage, and cost the first its place.
-    if (!run || !this.#right || (this.#right.program?.length ?? 0) > LONGEST_TEXT) return null;
+    if (!run || !this.#right || isBulky(this.#right)) return null;
     return { setup: { ...this.#right, commands: run.history.commands }, at: run.frame.now };
   }
 
@@ -101,6 +118,7 @@ export class Comparison {
     const second = (this.#second ??= await this.#make());
     await second.run.create(right);
     this.#right = right;
+    this.#otherHistories = new WeakMap();
     const usual = (/** @type {string} */ knob) => app.usual(knob);
     const others = difference(right, app.done, usual);
     const same = others === '';
@@ -136,13 +154,23 @@ export class Comparison {
     const { run } = this;
     if (!run) return;
     await run.seek(at);
-    try {
-      await run.command(text);
-    } catch (error) {
-      // The other run may lack this node, knob or command.
-      if (!(error instanceof Refusal)) throw error;
-      throw new Refusal({ field: error.field, message: words.compare.leftOnly(translated(error.message)) });
-    }
+    const gesture = this.#app.session.gestures.nextUndo;
+    if (gesture && !this.#otherHistories.has(gesture)) this.#otherHistories.set(gesture, run.history);
+    await run.command(text).catch(throwLeftOnly);
+  }
+
+  /**
+   * Undoes or redoes a gesture on the right too, even one from before the comparison.
+   * @param {Gesture} gesture
+   */
+  async #followUndo(gesture) {
+    await this.#resuming?.done;
+    const { run } = this;
+    if (!run || gesture.texts.length === 0) return;
+    const { history, frame } = this.#app.run;
+    const wanted = this.#otherHistories.get(gesture) ?? withSameChange(run.history, gesture.other, history);
+    this.#otherHistories.set(gesture, run.history);
+    await run.restore(wanted, frame.now, frame.seen).catch(throwLeftOnly);
   }
 
   /** One animation frame, before the first stage is drawn: both are measured by one scale, and the clock of both waits for the slower engine. @param {number} elapsed */

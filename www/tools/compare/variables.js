@@ -1,4 +1,5 @@
 /** What can differ between two compared runs: the protocol, size, topology, seed, or any knob. */
+import { reshaped } from '../../session/opening.js';
 import { words } from '../../words/words.js';
 
 /** @import { Catalog, Knob, Setup } from '../../engine/types.js' */
@@ -13,16 +14,23 @@ import { words } from '../../words/words.js';
  * @property {{ name: string, label: string }[]} choices Empty if the value is typed.
  */
 
+const isCustom = (topology = '') => topology.startsWith('lists ');
+
 /**
  * @param {{ setup: Setup, knobs: Knob[], catalog: Catalog }} run
  * @returns {Variable[]}
  */
 export function variablesOf({ setup, knobs, catalog }) {
   const { nodes_on_page: sizes, seed: seeds } = catalog.limits;
+  // The catalog's custom topology is only an example of the syntax, so the run's own takes its place.
+  const shapes = [
+    ...catalog.topologies.filter(({ name }) => !isCustom(name)),
+    ...(isCustom(setup.topology) ? [{ name: setup.topology, label: words.settings.custom }] : []),
+  ];
   const general = [
     { name: 'protocol', value: setup.protocol, choices: catalog.protocols },
     { name: 'nodes', value: String(setup.nodes), next: Math.min(sizes[1], 2 * Number(setup.nodes)) },
-    { name: 'topology', value: setup.topology || catalog.topologies[0].name, choices: catalog.topologies },
+    { name: 'topology', value: setup.topology || catalog.topologies[0].name, choices: shapes },
     { name: 'seed', value: String(setup.seed), next: (Number(setup.seed) + 1) % seeds[1] },
   ].map((variable) => ({ ...variable, label: words.settings.labels[variable.name], help: '' }));
   const own = knobs.map(({ name, label, help, kind, range, ...knob }) => {
@@ -46,7 +54,8 @@ export function variablesOf({ setup, knobs, catalog }) {
  * @returns {Setup}
  */
 export function varied(setup, name, value, catalog) {
-  if (['nodes', 'topology', 'seed'].includes(name)) return { ...setup, [name]: value };
+  if (name === 'topology') return reshaped(setup, value);
+  if (['nodes', 'seed'].includes(name)) return { ...setup, [name]: value };
   if (name !== 'protocol') return { ...setup, knobs: { ...setup.knobs, [name]: value } };
   if (value === setup.protocol) return setup;
   const known = catalog.protocols.find((protocol) => protocol.name === value)?.knobs ?? [];

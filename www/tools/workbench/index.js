@@ -1,4 +1,5 @@
 /** The workbench's actions and exports. Its columns and views load when it is first opened. */
+import { anotherSeed, isSeedFixed } from '../../session/seed.js';
 import { csv, logText, textFile } from '../../ui/files.js';
 import { OnDemand } from '../../ui/on-demand.js';
 import { words } from '../../words/words.js';
@@ -21,6 +22,22 @@ const exportsOf = ({ client, run, journal }) => [
   { label: words.share.log, ending: '-log.txt', make: async () => textFile(logText(await journal.from(0))) },
 ];
 
+/**
+ * Starts a run with a new seed, unless the seed was chosen, or a changed setting is to be seen under the same one.
+ * @param {App} app
+ * @param {Settings} settings
+ * @param {(changes?: { seed: number }) => Promise<void>} start
+ */
+async function newRun(app, settings, start) {
+  const { session, setup } = app;
+  const isChosen = isSeedFixed() || settings.typedSeed === String(setup.seed) || !session.isIn('free');
+  if (isChosen || settings.isPending) return start();
+  const previous = { setup: app.done, gestures: session.gestures.save() };
+  const seed = anotherSeed(setup.seed);
+  await start({ seed });
+  if (app.setup.seed === seed && app.setup.protocol === setup.protocol) session.previousRun = previous;
+}
+
 /** @type {import('../../app.js').Part} */
 export default (app) => {
   const settings = new Settings(app);
@@ -29,8 +46,9 @@ export default (app) => {
     ({ Workbench }) => new Workbench(app, settings),
   );
 
-  async function newRun() {
-    if (!(await settings.submit())) (await workbench.load()).showProblems();
+  /** @param {{ seed: number }} [changes] */
+  async function start(changes) {
+    if (!(await settings.submit(changes))) (await workbench.load()).showProblems();
   }
 
   return {
@@ -51,10 +69,12 @@ export default (app) => {
       },
       showState: { needs: 'picture', act: (_, node) => workbench.value?.showState(node) },
       toggleLink: { commands: true, act: async (_, a, b) => (await workbench.load()).toggleLink(a, b) },
+      editLinks: { needs: 'picture', act: async () => (await workbench.load()).editLinks() },
+      applySettings: { act: () => start() },
       letGo: { needs: 'picture', act: () => app.track(null) },
       forgetRuns: { needs: 'nothing', act: () => workbench.value?.forgetRuns() },
     },
-    overrides: { any: { newRun: { due: () => settings.isPending, act: newRun } } },
+    overrides: { any: { newRun: { due: () => settings.isPending, act: () => newRun(app, settings, start) } } },
     async prepare() {
       if (wasOpen()) await workbench.loadInBackground(app);
       if (wasOpen() && workbench.value) app.session.modes.set('workbench', true);
@@ -62,6 +82,10 @@ export default (app) => {
     opened() {
       settings.forget();
       workbench.value?.opened();
+    },
+    remember: () => ({ typedSeed: settings.typedSeed }),
+    recall({ typedSeed = '' }) {
+      settings.typedSeed = typedSeed;
     },
     frame: () => workbench.value?.frame(),
     paint: () => workbench.value?.paint(),

@@ -1,0 +1,158 @@
+// Undo and redo, long rewinds, New run's seed, Replay and the playback speed.
+import words from '../../../www/words/en.js';
+import { expect, expectAccessible, expectCaption, openRun, press, status, test } from './fixtures.js';
+
+const node = (scope, number) => scope.getByRole('button', { name: new RegExp(`^Node ${number},`) });
+const undo = (page) => page.locator('[data-action=undo]');
+
+async function kill(page, number) {
+  await node(page, number).first().click();
+  await expect(undo(page)).toHaveText(`Undo: kill node ${number}`);
+}
+
+async function choose(page, name) {
+  await press(page, words.top.more);
+  await press(page.locator('#more'), name);
+}
+
+/** Returns the run as a reload would find it. */
+const saved = (page) =>
+  page.evaluate(() => {
+    dispatchEvent(new Event('beforeunload'));
+    const { setup, at, playing } = JSON.parse(sessionStorage.getItem('gossip-workshop.run.1'));
+    return { seed: Number(setup.seed), nodes: Number(setup.nodes), commands: setup.commands, at, playing };
+  });
+const expectSaved = (page, fields) => expect.poll(() => saved(page)).toMatchObject(fields);
+
+test('Undo takes back one gesture at a time, also after a reload, and the next action plays on', async ({ page }) => {
+  await openRun(page, 'protocol swim\nnodes 6');
+  await page.keyboard.press('Control+z');
+  await expectCaption(page, words.idle.undo);
+  await expect(undo(page)).toHaveCount(0);
+  await kill(page, 2);
+  await kill(page, 3);
+  await undo(page).click();
+  await expectSaved(page, { commands: [expect.stringMatching(/kill 2$/)], playing: false });
+  await expectAccessible(page);
+  await kill(page, 4);
+  await expectSaved(page, { playing: true });
+  const { commands } = await saved(page);
+  await page.keyboard.press('Control+z');
+  await expect(undo(page)).toHaveText('Undo: kill node 2');
+  await page.reload();
+  await undo(page).click();
+  await expectSaved(page, { commands: [] });
+  await page.keyboard.press('Control+Shift+Z');
+  await choose(page, 'Redo: kill node 4');
+  await expectSaved(page, { commands });
+  await expect(node(page, 4)).toHaveText(/down/);
+});
+
+test('Compare follows Undo, of an added node and of an action from before it began', async ({ page }) => {
+  await openRun(page, 'protocol rumor\nnodes 6');
+  await kill(page, 2);
+  await page.keyboard.press('v');
+  await press(page, words.compare.both);
+  await expect(node(page, 2)).toHaveText([/down/, /down/]);
+  await choose(page, words.actions.addNode[0]);
+  await expect(node(page, 7)).toHaveCount(2);
+  await page.reload();
+  await expect(node(page, 7)).toHaveCount(2);
+  await press(page, 'Undo: add a node');
+  await expect(node(page, 7)).toHaveCount(0);
+  await press(page, 'Undo: kill node 2');
+  await expect(node(page, 2).filter({ hasText: /down/ })).toHaveCount(0);
+  await page.keyboard.press('Control+Shift+Z');
+  await expect(node(page, 2)).toHaveText([/down/, /down/]);
+});
+
+test('the inspector lets go of an added node that is undone, and a text field keeps Ctrl+Z', async ({ page }) => {
+  await openRun(page, 'protocol swim\nnodes 6');
+  await page.keyboard.press('s');
+  await choose(page, words.actions.addNode[0]);
+  await page.getByLabel(words.settings.labels.seed, { exact: true }).press('Control+z');
+  await node(page, 7).click({ modifiers: ['Shift'] });
+  const side = page.getByRole('complementary', { name: 'Details' });
+  await expect(side).toContainText('Node 7, up');
+  await undo(page).click();
+  await expect(status(page)).toContainText('of 6 ');
+  await expect(side).not.toContainText('Node 7');
+});
+
+test('in a lesson, only the user’s own actions can be undone', async ({ page }) => {
+  await page.goto('index.html#lesson=four-nodes&step=2');
+  await expect(status(page)).toContainText('know');
+  await expect(undo(page)).toHaveCount(0);
+  const { commands } = await saved(page);
+  await kill(page, 2);
+  await undo(page).click();
+  await expect(undo(page)).toHaveCount(0);
+  await expectSaved(page, { commands });
+});
+
+test('a long seek shows its progress, and can be stopped', async ({ page }) => {
+  await openRun(page, 'protocol swim\nnodes 200\nat 80000s kill 3');
+  await choose(page, words.actions.replay[0]);
+  const progress = () => page.getByRole('progressbar', { name: words.replay.seeking }).evaluate(({ value }) => value);
+  await expect.poll(progress).toBeGreaterThan(await progress());
+  await press(page, words.replay.stop);
+  await expect(page.getByRole('progressbar')).toHaveCount(0);
+  await page.keyboard.press('k');
+  await expect(undo(page)).toBeVisible();
+  expect((await saved(page)).at).toBeLessThan(79_000e6);
+});
+
+test('New run draws a seed, while Same as before and Replay keep the seed and the actions', async ({ page }) => {
+  await page.goto('index.html');
+  await press(page, 'Inject');
+  await kill(page, 3);
+  const { seed, commands } = await saved(page);
+  expect(seed).toBe(1);
+  await press(page, words.actions.newRun[0]);
+  await expect(undo(page)).toHaveCount(0);
+  await expectCaption(page, words.story.nothingYet());
+  expect((await saved(page)).seed).not.toBe(1);
+  await choose(page, words.actions.sameAsBefore[0]);
+  await expectSaved(page, { seed, commands, playing: true });
+  await expect(undo(page)).toHaveText('Undo: kill node 3');
+  await expect(status(page)).toContainText(/3 of \d know/);
+  await press(page, 'Pause');
+  await choose(page, words.actions.replay[0]);
+  await expect(status(page)).toContainText(/1 of \d know/);
+  await expectSaved(page, { seed, commands, playing: true });
+});
+
+test('a seed stays if it is in the address, locked or typed, or if a setting changes', async ({ page }) => {
+  const expectKept = async (seed) => {
+    await kill(page, 2);
+    await press(page, words.actions.newRun[0]);
+    await expectSaved(page, { seed, commands: [] });
+  };
+  await page.goto('index.html?seed=5');
+  await expectKept(5);
+  await page.goto('index.html?lock=seed');
+  await expectKept(1);
+  await openRun(page, 'nodes 4\nseed 3');
+  await page.keyboard.press('s');
+  for (const [name, expected] of Object.entries({ nodes: { nodes: 7, seed: 3 }, seed: { seed: 7 } })) {
+    await page.getByLabel(words.settings.labels[name], { exact: true }).fill('7');
+    await page.keyboard.press('Enter');
+    await expectSaved(page, expected);
+  }
+  await page.reload();
+  await expectKept(7);
+});
+
+test('Slower and Faster state the speed and its limit, and Esc closes More', async ({ page }) => {
+  await openRun(page, 'protocol swim\nnodes 12');
+  await choose(page, words.actions.faster[0]);
+  await expectCaption(page, words.replay.speed('2'));
+  for (const caption of [...['1', '0.5', '0.25'].map(words.replay.speed), words.idle.slower]) {
+    await page.keyboard.press('<');
+    await expectCaption(page, caption);
+  }
+  await press(page, words.top.more);
+  await expect(page.locator('#more')).toBeVisible();
+  await page.keyboard.press('Escape');
+  await expect(page.locator('#more')).toBeHidden();
+});
