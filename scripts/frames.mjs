@@ -3,7 +3,7 @@
 //   npm run frames [seconds] [part...]      after `cargo xtask build`; $CHROMIUM may name the browser
 //   npm run frames [seconds] base=FOLDER    compares start, frames and clicks with another built checkout
 //
-// Parts are start, idle, scenes, sliders, what-if, engine, members, redis and memory; without any, all are measured.
+// Parts are start, idle, scenes, grid, sliders, what-if, engine, members, redis and memory; without any, all are measured.
 //
 // Beside each run stands an empty page, measured before and after on the same machine: where that one is late too, the
 // machine was busy, not the page. The processor time that a frame takes on each thread hardly depends on who else runs.
@@ -18,7 +18,7 @@ import { frameTimes, median, quantile, responseTime } from './frames/measure.mjs
 import { measureMembers } from './frames/members.mjs';
 import { measureMemory } from './frames/memory.mjs';
 import { KILL_S, measureRedis } from './frames/redis.mjs';
-import { blank, openSpreading, startUp } from './frames/scenes.mjs';
+import { blank, openSpreading, spreadingLink, startUp } from './frames/scenes.mjs';
 import { reportSliders } from './frames/sliders.mjs';
 import { threadTimes } from './frames/threads.mjs';
 import { reportWhatIf } from './frames/what-if.mjs';
@@ -47,7 +47,7 @@ const root = fileURLToPath(new URL('..', import.meta.url));
 const index = pathToFileURL(`${root}/index.html`).href;
 const browser = await chromium.launch(config.use?.launchOptions);
 /** @type {Record<string, () => Promise<void>>} */
-const PARTS = { start: reportStart, idle: () => reportIdle(browser, SCREEN, index, SECONDS), scenes: reportScenes, sliders: () => reportSliders(browser, SCREEN, index), 'what-if': () => reportWhatIf(browser, SCREEN, index), engine: reportEngine, members: reportMembers, redis: reportRedis, memory: reportMemories };
+const PARTS = { start: reportStart, idle: () => reportIdle(browser, SCREEN, index, SECONDS), scenes: reportScenes, grid: reportGrid, sliders: () => reportSliders(browser, SCREEN, index), 'what-if': () => reportWhatIf(browser, SCREEN, index), engine: reportEngine, members: reportMembers, redis: reportRedis, memory: reportMemories };
 try {
   console.log(`Chromium ${browser.version()}, ${SCREEN.width} by ${SCREEN.height}, software drawing, ${SECONDS} s a scene`);
   const wanted = WORDS.filter((word) => word in PARTS);
@@ -68,11 +68,23 @@ async function reportScenes() {
   for (const [nodes, budget] of SCENES) await reportScene(nodes, budget);
 }
 
+/** The largest scene as a grid, which may open at most 20% later than a mesh. */
+async function reportGrid() {
+  const [nodes, budget] = SCENES[0];
+  await reportScene(nodes, budget, 'grid');
+  const open = (/** @type {string} */ topology) => startUp(browser, SCREEN, spreadingLink(index, nodes, topology));
+  const pairs = [];
+  for (let i = 0; i < 7; i += 1) pairs.push([await open('mesh'), await open('grid')]);
+  const [mesh, grid] = [median(pairs.map(([ms]) => ms)), median(pairs.map(([, ms]) => ms))];
+  const verdict = grid <= 1.2 * mesh ? 'kept' : 'MISSED';
+  console.log(`  opens in ${grid.toFixed(0)} ms, a mesh in ${mesh.toFixed(0)} ms (budget 20% more: ${verdict})`);
+}
+
 /** @param {number} nodes @param {number} budget */
-async function reportScene(nodes, budget) {
+async function reportScene(nodes, budget, topology = 'mesh') {
   const empty = await blank(browser, SCREEN);
   const before = await frameTimes(browser, empty, SECONDS / 2);
-  const page = await openSpreading(browser, SCREEN, index, nodes);
+  const page = await openSpreading(browser, SCREEN, index, nodes, topology);
   const frames = await frameTimes(browser, page, SECONDS);
   const threads = await threadTimes(browser, page, SECONDS / 3);
   const responses = [];
@@ -80,7 +92,7 @@ async function reportScene(nodes, budget) {
   await page.close();
   const after = await frameTimes(browser, empty, SECONDS / 2);
   await empty.close();
-  console.log(`\n${nodes} nodes, while news spreads`);
+  console.log(`\n${nodes} nodes in a ${topology}, while news spreads`);
   report('frame', frames.times, budget);
   report('frame of an empty page', [...before.times, ...after.times]);
   console.log(`  processor time a frame: ${frames.cpu.toFixed(1)} ms; empty page ${((before.cpu + after.cpu) / 2).toFixed(1)} ms`);

@@ -2,8 +2,12 @@ import { deflateRawSync } from 'node:zlib';
 
 /** @typedef {import('@playwright/test').Browser} Browser */
 
-/** A cluster in which each node tells one other each round, for ever: news takes some twenty rounds to reach ten thousand. @param {number} nodes */
-const spreading = (nodes) => `gossip 1\nprotocol rumor\nnodes ${nodes}\nseed 1\nset mode push\nset latency 100ms..250ms\n`;
+/** A cluster in which each node tells one other each round, for ever: news takes some twenty rounds to reach ten thousand. @param {number} nodes @param {string} topology */
+const spreading = (nodes, topology) => `gossip 1\nprotocol rumor\nnodes ${nodes}\ntopology ${topology}\nseed 1\nset mode push\nset latency 100ms..250ms\n`;
+
+/** @type {(address: string, nodes: number, topology: string) => string} */
+export const spreadingLink = (address, nodes, topology) =>
+  `${address}#run=1.${deflateRawSync(spreading(nodes, topology)).toString('base64url')}`;
 
 /** A page that only clears a canvas of the same size, and answers a hand by way of a worker that does nothing else: what the machine can do at best. @param {Browser} browser @param {{ width: number, height: number }} screen */
 export async function blank(browser, screen) {
@@ -27,9 +31,9 @@ export async function blank(browser, screen) {
 }
 
 /** A cluster while news spreads in it: the most that is ever painted anew. @param {Browser} browser @param {{ width: number, height: number }} screen @param {string} address @param {number} nodes */
-export async function openSpreading(browser, screen, address, nodes) {
+export async function openSpreading(browser, screen, address, nodes, topology = 'mesh') {
   const page = await browser.newPage({ viewport: screen });
-  await page.goto(`${address}#run=1.${deflateRawSync(spreading(nodes)).toString('base64url')}`);
+  await page.goto(spreadingLink(address, nodes, topology));
   const status = page.getByRole('status').first();
   await status.filter({ hasText: `${nodes.toLocaleString('en-US')} up` }).waitFor();
   await page.keyboard.press('i');

@@ -71,8 +71,8 @@ const MARKS = /** @satisfies {Record<string, Shape[]>} */ ({
   disconnect: [{ path: `${circle(10)}M11 13h4m6 0h4M20 7l-4 12`, stroke: 'ink' }],
   wall: [{ path: 'M12 23L24 3', stroke: 'ink', width: 5 }],
   blocked: [
-    { path: 'M2 13h24m-7-6l7 6l-7 6', stroke: 'speck' },
-    { path: 'M32 4v18', stroke: 'ink', width: 5 },
+    { path: 'M1 13h8m19 0h8', stroke: 'ink', dashes: [1, 5] },
+    { path: 'M12 7l12 12m0-12L12 19', stroke: 'ink', width: 4 },
   ],
   owned: [{ path: 'M4 7h28v12H4z', fill: 'line' }],
   orphaned: [{ path: 'M4 7h28v12H4z', fill: 'dead' }],

@@ -49,7 +49,8 @@ import { questionOf } from './question.js';
  * @property {(frame: Frame, node: number) => Kin} kin
  * @property {(run: Scene['run'], layout: Layout, size: Size) => Scene['walls']} walls
  * @property {(host: HTMLElement, canvases: HTMLCanvasElement[]) => Camera} camera
- * @property {(scene: Scene, x: number, y: number) => number} messageAt  Which of the messages under way a point means; -1 = none.
+ * @property {(scene: Scene, x: number, y: number) => import('../engine/types.js').MessageName | null} messageAt  The message whose arrow is at a point.
+ * @property {(scene: Scene, x: number, y: number) => number[] | null} linkAt  The two nodes of the link at a point.
  * @property {(context: CanvasRenderingContext2D) => { paint: (scene: Scene, anew: boolean) => void }} dots  Paints thousands faster than one by one.
  */
 
@@ -58,7 +59,7 @@ export class Repertoire {
   arrangements = [{ name: 'usual', place: ({ nodes }, size, zones) => place(nodes, size, zones) }];
   /** @type {Record<'below' | 'behind' | 'above', Mark[]>} */
   marks = { below: [], behind: [drawMessages], above: [drawFocus, drawOwnFindings, drawClient, drawSampleTags, drawOwnCauses] };
-  /** @type {Partial<Pick<Additions, 'kin' | 'camera' | 'messageAt' | 'dots' | 'walls'>>} */
+  /** @type {Partial<Pick<Additions, 'kin' | 'camera' | 'messageAt' | 'linkAt' | 'dots' | 'walls'>>} */
   tools = {};
   /** @type {Additions['colorings'][]} */
   #colorings = [({ estimates }) => [estimates.length > 0 ? ESTIMATES : KNOWS]];

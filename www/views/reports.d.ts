@@ -114,6 +114,10 @@ export interface Graph extends Omit<Rust.Graph, 'vertices' | 'notes'> {
   notes: (Omit<Rust.Note, 'status'> & { status: Status })[];
   /** Each node's side of a partition. The view adds this. */
   sides?: number[];
+  /** Set by the view for a whole network, which then stands as it does on the stage. */
+  network?: import('../engine/network.js').Network;
+  /** Set by the view if the system ignores the run's topology. */
+  isIgnored?: boolean;
 }
 
 export interface Vertex extends Omit<Rust.Vertex, 'status' | 'card'> {

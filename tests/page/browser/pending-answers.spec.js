@@ -8,12 +8,12 @@ import { holdRequests, releaseRequests, untilHeld } from './workers.js';
 const plus = (page, name) => page.locator(`#what-if-${name} + button`).click();
 const action = (page, name) => page.getByRole('button', { name: words.actions[name][0], exact: true }).click();
 
-/** Opens 4 nodes, and goes on to 10 in What if. */
+/** Opens 4 nodes, and goes on to 5 in What if. */
 async function openTwoRuns(page) {
   await openRun(page, 'protocol rumor\nnodes 4\nset interval 10s\nat 0s inject 1');
   await page.keyboard.press(',');
   await plus(page, 'nodes');
-  await expect(status(page)).toContainText('of 10 ');
+  await expect(status(page)).toContainText('of 5 ');
 }
 
 /** Releases a request. A kill takes its turn after the action that made it, so that action has ended by then. */

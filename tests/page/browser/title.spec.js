@@ -101,7 +101,7 @@ test('a link can fix the size or the system, and a lesson or an embed offers no 
   await option(page, 'Dynamo').click();
   await expect(opener(page)).toHaveText('Dynamo · 5 nodes');
 
-  await openRun(page, 'nodes 5', '?lock=protocol');
+  await openRun(page, 'nodes 5', '?lock=protocol,topology');
   await opener(page).click();
   await expect(menu(page).getByRole('group')).toHaveCount(1);
 
@@ -119,4 +119,43 @@ test('a link can fix the size or the system, and a lesson or an embed offers no 
   await expect(title(page)).toBeEmpty();
   await page.keyboard.press('k');
   await expect(title(page).locator('p')).toHaveText('Rumor mongering · 4 nodes');
+});
+
+test('a shape is two clicks away, reaches everyone, and is recalled by the next', async ({ page }) => {
+  await speedUpClock(page);
+  await page.goto('index.html');
+  await choose(page, 'Tree');
+  await expect(opener(page)).toHaveText('Rumor mongering · 4 nodes · tree');
+  await choose(page, '50');
+  await expect(status(page)).toContainText('50 of 50 say pizza');
+  const last = await page.getByRole('button', { name: /: 50 nodes$/ }).getAttribute('aria-label');
+  await choose(page, 'More…');
+  await expect(option(page, 'Cube')).toBeFocused();
+  await expectAccessible(page);
+  await option(page, 'Random').click();
+  await expect(opener(page)).toHaveText('Rumor mongering · 50 nodes · random graph');
+  await expect(page.getByText(`Previous run: the tree took ${/\d+/.exec(last)} rounds`)).toBeVisible();
+});
+
+test('What if changes the stop rule with the shape, and says so', async ({ page }) => {
+  await openRun(page, 'set stop sends\nset k 7\nset latency 700ms..900ms');
+  await page.keyboard.press(',');
+  await page.locator('#what-if').getByLabel('Topology').selectOption('star');
+  await expect(page.getByText(words.whatIf.stopRule())).toBeVisible();
+  await expect(opener(page)).toHaveText('Rumor mongering · 4 nodes · star');
+});
+
+test('the menu adds a node, and the title counts it', async ({ page }) => {
+  await openRun(page, 'nodes 6\ntopology line\nset fanout 2');
+  await choose(page, 'Add a node');
+  await expect(opener(page)).toHaveText('Rumor mongering · 7 nodes · line fanout 2');
+});
+
+test('a system that ignores the topology says so, and offers no shapes', async ({ page }) => {
+  await openRun(page, 'protocol redis\nnodes 6\ntopology ring');
+  await expect(page.locator('#notice')).toContainText('Redis Cluster ignores the topology');
+  await expect(opener(page)).toHaveText('Redis Cluster · 6 nodes');
+  await opener(page).click();
+  await expect(option(page, 'SWIM')).toBeVisible();
+  await expect(option(page, 'Ring')).toHaveCount(0);
 });

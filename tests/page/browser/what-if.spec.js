@@ -52,7 +52,7 @@ test('a talk in Present: the opening, four questions, a lesson, a detour, and ba
   await expect(page.locator('#onward')).toBeVisible();
   await press(page, WHAT_IF);
 
-  // Typing is one change, however slow the machine is. The test below gets there by two clicks.
+  // Typing is one change, however slow the machine is.
   for (const [name, value, setting, previous] of [
     ['nodes', '20', '20 nodes', '4 nodes'],
     ['fanout', '3', 'fanout 3', 'fanout 1'],
@@ -76,7 +76,7 @@ test('a talk in Present: the opening, four questions, a lesson, a detour, and ba
   await expect(row(page)).toBeHidden();
   await press(page, WHAT_IF);
   await plus(page, 'nodes');
-  await expect(status(page)).toContainText('of 10 ');
+  await expect(status(page)).toContainText('of 5 ');
   await page.keyboard.press('PageDown');
   await settled(page, first.key);
   await expect(caption(page)).toHaveText(first.caption);
@@ -89,17 +89,17 @@ test('a talk in Present: the opening, four questions, a lesson, a detour, and ba
   await expect(page.locator('html')).toHaveAttribute('data-presenter');
 });
 
-test('two taps reach 20 nodes, fanout 3 and 30% loss on a phone @journey', async ({ browser, baseURL }) => {
+test('two taps reach 6 nodes, fanout 3 and 30% loss on a phone @journey', async ({ browser, baseURL }) => {
   const page = await newProfile(browser, { baseURL, hasTouch: true, viewport: { width: 390, height: 844 } });
   await openRun(page, 'nodes 4\nat 0s inject 1 pizza');
   await button(page, WHAT_IF).tap();
-  for (const [name, value] of Object.entries({ nodes: '20', fanout: '3', loss: '30%' })) {
+  for (const [name, value] of Object.entries({ nodes: '6', fanout: '3', loss: '30%' })) {
     await page.locator(`#what-if-${name} + button`).tap();
     await page.locator(`#what-if-${name} + button`).tap();
     await expect(field(page, name)).toHaveValue(value);
   }
   await expect(caption(page)).toContainText('packet loss 30%');
-  await expect(status(page)).toContainText('of 20 ');
+  await expect(status(page)).toContainText('of 6 ');
   await expect(row(page)).toBeInViewport({ ratio: 1 });
   await expect(panel(page)).toBeInViewport({ ratio: 1 });
   const [stage, results] = [await page.locator('#stage').boundingBox(), await panel(page).boundingBox()];
@@ -116,7 +116,7 @@ test('a remote opens the row, changes a setting, undoes it and closes the row', 
   await expect(row(page)).toBeVisible();
   await selectByRemote(page, field(page, 'nodes'));
   await keys('PageDown');
-  await expect(status(page)).toContainText('of 10 ');
+  await expect(status(page)).toContainText('of 9 ');
   await expect(button(page, words.actions.undoChange[0])).toBeEnabled();
   await selectByRemote(page, button(page, words.actions.undoChange[0]));
   await keys('PageDown');

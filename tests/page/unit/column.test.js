@@ -5,9 +5,9 @@ import { test } from 'node:test';
 import { questionScene } from '../../../www/captions/question.js';
 import { barsOf, barText, errorBarsOf } from '../../../www/overlays/events/bars.js';
 import { colorCounts } from '../../../www/overlays/events/color-legend.js';
-import { PreviousSize } from '../../../www/overlays/events/previous-size.js';
+import { PreviousRun } from '../../../www/overlays/events/previous-run.js';
 import { keysStory } from '../../../www/overlays/keys/story.js';
-import { OPENING, resized } from '../../../www/session/opening.js';
+import { OPENING, reshaped, resized } from '../../../www/session/opening.js';
 import { topologyView } from '../../../www/views/topology/index.js';
 import { statusSentence } from '../../../www/words/words.js';
 import { play } from '../views/render.js';
@@ -50,19 +50,41 @@ test('push-sum’s bars stop at the moment on screen', () => {
   assert.deepEqual(bars, ['Round 0: largest error 250', 'Round 1: largest error 2.5']);
 });
 
-test('the previous result is recalled only after a change of size alone', () => {
-  const recalled = (next, rounds) => {
-    const [memory, first] = [new PreviousSize(), resized(OPENING, 50)];
-    memory.update(first, rounds);
-    memory.update(first, undefined);
-    memory.update(next, undefined);
-    return memory.result;
+test('a spread of 2,000 rounds has few bars, evenly spaced', () => {
+  const rounds = Array.from({ length: 287 }, (_, i) => ({ round: 7 * i, yes: i + 1 }));
+  const bars = barsOf({ start: 0, round: 1, rounds }, 2002);
+  const expected = [...Array.from({ length: 21 }, (_, i) => 100 * i), 2002];
+  assert.deepEqual(
+    bars.map(({ round, yes, followsGap }) => [round, yes, followsGap]),
+    expected.map((round) => [round, Math.floor(round / 7) + 1, false]),
+  );
+});
+
+test('the previous result is recalled only after a change of size, shape or seed alone', () => {
+  const [first, larger] = [resized(OPENING, 50), resized(OPENING, 1000)];
+  const { knobs } = play('protocol rumor', 0).run.protocol;
+  const recalled = (next, result, verbs = []) => {
+    const memory = new PreviousRun();
+    memory.update(first, knobs, result);
+    memory.update(first, knobs);
+    memory.update(next, knobs);
+    return memory.text(verbs);
   };
-  const larger = resized(OPENING, 1000);
-  assert.deepEqual(recalled(larger, 10), { nodes: 50, rounds: 10 });
-  assert.equal(recalled(larger, undefined), undefined);
-  assert.equal(recalled(resized(OPENING, 50), 10), undefined);
-  assert.equal(recalled({ ...larger, knobs: { ...larger.knobs, fanout: '2' } }, 10), undefined);
+  const spread = { verbs: ['inject'], duration: 10e6, rounds: 10 };
+  assert.equal(recalled(larger, spread), 'Previous run: 50 nodes took 10 rounds');
+  assert.equal(recalled(reshaped(first, 'tree'), spread), 'Previous run: the mesh took 10 rounds');
+  assert.equal(
+    recalled({ ...first, seed: 2, knobs: { ...first.knobs, fanout: '1' } }, spread),
+    'Previous run: 10 rounds',
+  );
+  assert.equal(recalled(larger, undefined), '');
+  assert.equal(recalled(larger, spread, ['kill', 'inject']), '');
+  assert.equal(recalled({ ...first }, spread), '');
+  assert.equal(recalled(reshaped(larger, 'tree'), spread), '');
+  assert.equal(recalled({ ...larger, knobs: { ...larger.knobs, fanout: '2' } }, spread), '');
+  const detection = { verbs: ['kill'], duration: 7.2e6 };
+  assert.match(recalled({ ...first, seed: 2 }, detection, ['kill']), /^Previous run: 7\.2\ss$/);
+  assert.equal(recalled({ ...first, seed: 2 }, detection, ['partition']), '');
 });
 
 test('colors are named and counted where nodes carry no word', () => {

@@ -3,6 +3,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { OPENING, resized } from '../../../www/session/opening.js';
 import { candidatesFor, typedSize } from '../../../www/tools/title/choices.js';
+import { changedSettings } from '../../../www/tools/title/details.js';
 import { loadEngine } from '../lessons/engine.js';
 import { everyNth } from '../sampling.js';
 
@@ -81,4 +82,51 @@ test('it doubles, a paused node catches up, and a restarted one needs anti-entro
   assert.deepEqual(informed(50, 1, ['0s pause 3', '0s inject 1', '30s resume 3'], [29, 35]), [49, 50]);
   const restart = ['0s kill 3', '0s inject 1', '30s restart 3', '60s anti-entropy on'];
   assert.deepEqual(informed(50, 1, restart, [59, 120]), [49, 50]);
+});
+
+const withShape = (setup, topology) => candidatesFor(setup, { topology }, catalog, () => false)[0];
+
+test('in any shape, the opening’s rumor reaches everyone in 99 runs of 100', () => {
+  const shapes = catalog.topologies.filter(({ name }) => !/^(mesh|lists)/.test(name));
+  for (const { name } of everyNth(3, shapes)) {
+    const setup = withShape(resized(OPENING, 50), name);
+    let reached = 0;
+    for (let seed = 1; seed <= 100; seed += 1) {
+      const engine = new glue.Workshop({ ...setup, seed });
+      const isDone = () => engine.frame(engine.now()).knows === 50;
+      while (!isDone() && engine.now() < 1e9) engine.seek(engine.now() + 20e6);
+      reached += Number(isDone());
+      engine.free();
+    }
+    assert.ok(reached >= 99, `${name}: ${reached}`);
+  }
+});
+
+test('a mesh gets its stop rule back, and the user’s own rule stays', () => {
+  const tree = resized(withShape(OPENING, 'tree'), 50);
+  assert.deepEqual(tree.knobs, { stop: 'never', latency: '700ms..900ms', clock: 'rounds' });
+  assert.deepEqual(withShape(tree, 'mesh').knobs, resized(OPENING, 50).knobs);
+  for (const knobs of [{}, ...[{ k: '2' }, { stop: 'never' }].map((own) => ({ ...OPENING.knobs, ...own }))]) {
+    const star = withShape({ ...OPENING, knobs }, 'star');
+    assert.deepEqual([star.knobs, withShape(star, 'mesh').knobs], [knobs, knobs]);
+  }
+});
+
+test('another system keeps the shape only if it uses one, and four nodes can be a random graph', () => {
+  const shapes = ['push-sum', 'swim', 'redis'].map((protocol) => chosen('topology ring', { protocol }).topology);
+  assert.deepEqual(shapes, ['ring', 'mesh', 'mesh']);
+  assert.equal(chosen('nodes 4', { topology: 'random 4' }).topology, 'random 1');
+});
+
+test('the title names up to two changed settings, and none of the opening’s own', () => {
+  const protocol = catalog.protocols.find(({ name }) => name === 'rumor');
+  const named = (setup, knobs, acts = []) =>
+    changedSettings({ protocol, setup: { ...setup, knobs: { ...setup.knobs, ...knobs } }, run: { acts, clock: 5 } });
+  for (const setup of [OPENING, resized(OPENING, 50), withShape(OPENING, 'tree')]) {
+    assert.deepEqual(named(setup, {}), []);
+    assert.deepEqual(named(setup, { latency: '3s' }), ['latency 3s']);
+    assert.equal(named(setup, { fanout: '3', loss: '10%', mode: 'pull' }).length, 2);
+  }
+  const acts = [2, 9].map((at) => ({ at, text: `set fanout ${at}` }));
+  assert.deepEqual(named(OPENING, {}, acts), ['fanout 2']);
 });

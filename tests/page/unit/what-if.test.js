@@ -108,8 +108,15 @@ test('latency steps on from a range or a distribution', () => {
 });
 
 test('steps go on from a value that is not one of them', () => {
-  const [nodes] = mainFields(appAt(setupOf('nodes 7'), 0));
-  assert.deepEqual([stepped(nodes, -1), stepped(nodes, 1), stepped({ ...nodes, value: '5000' }, 1)], ['4', '10', null]);
+  const [nodes] = mainFields(appAt(setupOf('nodes 15'), 0));
+  assert.deepEqual(
+    [stepped(nodes, -1), stepped(nodes, 1), stepped({ ...nodes, value: '5000' }, 1)],
+    ['12', '20', null],
+  );
+  assert.deepEqual(
+    ['4', '11', '12'].map((value) => stepped({ ...nodes, value }, 1)),
+    ['5', '12', '20'],
+  );
 });
 
 test('the anti-entropy control follows the command of its own', () => {

@@ -1,7 +1,9 @@
 // Paints the real stage on a canvas that records its text and arrowheads, without a browser.
 import './document.js';
 import { AnswerSummaries } from '../../../www/engine/answer-summary.js';
-import { AttachedReader, edgesOf } from '../../../www/engine/attached.js';
+import { AttachedReader } from '../../../www/engine/attached.js';
+import { NetworkReader } from '../../../www/engine/network.js';
+import { stageQuestions } from '../../../www/engine/questions.js';
 import beliefs from '../../../www/overlays/beliefs/index.js';
 import keys from '../../../www/overlays/keys/index.js';
 import looks from '../../../www/overlays/looks/index.js';
@@ -67,9 +69,9 @@ export function stageOf(engine, size, settings = {}) {
     const frame = (query ? new AttachedReader(engine, query) : engine).frame(
       Math.max(0, engine.now() - endingsOf(rate)),
     );
-    frame.edges = edgesOf(engine);
+    Object.assign(frame, new NetworkReader(engine).read(frame.nodes));
     if (view.asks) {
-      frame.questions = engine.questions();
+      frame.questions = stageQuestions(engine);
       frame.summaries = new AnswerSummaries(engine).read(frame.questions.questions);
     }
     const [subject = 0] = view.color === 'aware' ? view.focus : [];

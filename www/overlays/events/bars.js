@@ -13,17 +13,25 @@ import { count, decimal, words } from '../../words/words.js';
  * @property {string[]} [verbs] The commands that were given in its round.
  */
 
-/** A longer stretch of rounds without a change is left out. */
+/** A longer stretch of idle rounds is left out, if it ends at an action or is more than this share of all rounds. */
 const MAX_IDLE_ROUNDS = 2;
+const MAX_IDLE_SHARE = 0.25;
 const SLOTS = { min: 8, max: 40 };
 const MAX_TICKS = 11;
 /** About how many digits fit side by side in the column. */
 const DIGITS_PER_ROW = 28;
 
-/** @param {Bar[]} bars */
-function thinned(bars) {
-  const stride = Math.ceil(bars.length / SLOTS.max);
-  return bars.filter((bar, i) => bar.followsGap || bar.verbs?.length || i % stride === 0 || i === bars.length - 1);
+/**
+ * Keeps every 2nd, 5th, 10th… round of a long spread, with the first and the last.
+ * @template {{ round: number }} Item
+ * @param {Item[]} items
+ * @param {(item: Item) => boolean} [isNeeded]
+ */
+function thinned(items, isNeeded) {
+  const least = Math.ceil(items.length / SLOTS.max);
+  const power = 10 ** Math.floor(Math.log10(least));
+  const stride = power * ([1, 2, 5].find((factor) => factor * power >= least) ?? 10);
+  return items.filter((item, i) => item.round % stride === 0 || i === 0 || i === items.length - 1 || isNeeded?.(item));
 }
 
 /**
@@ -38,8 +46,8 @@ export function barsOf({ start, round: length, rounds }, now, acts = [], current
   const marks = acts
     .filter(({ at }) => at > start && at <= now)
     .map(({ at, verb }) => ({ round: Math.ceil((at - start) / length), verb }));
-  /** @type {(round: number, followsGap?: boolean) => Bar} */
-  const bar = (round, followsGap = false) => ({
+  /** @type {(slot: { round: number, followsGap: boolean }) => Bar} */
+  const bar = ({ round, followsGap }) => ({
     at: Math.min(now, start + round * length),
     round,
     yes: rounds.findLast((one) => one.round <= round)?.yes ?? 0,
@@ -49,13 +57,15 @@ export function barsOf({ start, round: length, rounds }, now, acts = [], current
   });
   const wanted = [...rounds, ...marks, ...(current > 0 ? [{ round: current }] : [])];
   const eventful = [...new Set(wanted.map(({ round }) => round))].sort((a, b) => a - b);
+  const marked = new Set(marks.map(({ round }) => round));
   const all = eventful.flatMap((round, i) => {
     const idle = i > 0 ? round - eventful[i - 1] - 1 : 0;
-    return idle > MAX_IDLE_ROUNDS
-      ? bar(round, true)
-      : Array.from({ length: idle + 1 }, (_, k) => bar(round - idle + k));
+    const isLong = marked.has(round) || idle > MAX_IDLE_SHARE * eventful[eventful.length - 1];
+    return idle > MAX_IDLE_ROUNDS && isLong
+      ? { round, followsGap: true }
+      : Array.from({ length: idle + 1 }, (_, k) => ({ round: round - idle + k, followsGap: false }));
   });
-  return thinned(all);
+  return thinned(all, ({ round, followsGap }) => followsGap || marked.has(round)).map(bar);
 }
 
 /**

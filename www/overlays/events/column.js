@@ -7,7 +7,7 @@ import { html, nothing } from '../../vendor/lit-html-3.3.3.js';
 import { stepList } from '../../views/step-list.js';
 import { words } from '../../words/words.js';
 import { barChart, barsOf, barText, errorBarsOf } from './bars.js';
-import { PreviousSize } from './previous-size.js';
+import { PreviousRun } from './previous-run.js';
 import { questionEvents } from './question-events.js';
 import { Walkthrough } from './walkthrough.js';
 
@@ -20,7 +20,7 @@ export class Column {
    * @type {Record<'latest' | 'earlier', Walkthrough<Milestone | import('./bars.js').Bar>>}
    */
   #walkthroughs = { latest: new Walkthrough(), earlier: new Walkthrough() };
-  #previousSize = new PreviousSize();
+  #previousRun = new PreviousRun();
 
   /** @param {Pick<import('../../app.js').App, 'run' | 'view' | 'setup' | 'protocol' | 'press'>} app */
   constructor(app) {
@@ -38,8 +38,8 @@ export class Column {
     return { question, summary: question && hasCount(question) ? run.shown.summaries?.[question.id] : undefined };
   }
 
-  get #isFaultless() {
-    return this.#app.run.acts.every(({ verb }) => verb === 'inject');
+  get #verbs() {
+    return this.#app.run.acts.map(({ verb }) => verb);
   }
 
   /** How many messages brought news. A narrative that looks ahead has only the final count of all messages. */
@@ -55,10 +55,7 @@ export class Column {
   }
 
   get #previousText() {
-    const { result } = this.#previousSize;
-    return result && this.#isFaultless
-      ? words.how.previous(words.nodes(result.nodes), words.rounds(result.rounds))
-      : '';
+    return this.#previousRun.text(this.#verbs);
   }
 
   /**
@@ -69,10 +66,10 @@ export class Column {
   currentText(caption, otherRound) {
     const { question, summary } = this.#subject;
     const stop = this.#walkthrough.stops[this.#walkthrough.current];
-    if (!question || !stop) return '';
+    if (!question || !stop) return this.#previousText;
     if ('text' in stop) {
       const sentence = stepCaption(question, this.#app.run.shown, this.#app.protocol.messages)?.text ?? stop.text;
-      return caption.includes(sentence) || stop.text === countText(question) ? '' : stop.text;
+      return caption.includes(sentence) || stop.text === countText(question) ? this.#previousText : stop.text;
     }
     if (!summary?.round) return barText(stop);
     if (otherRound && otherRound !== summary.round) return this.#messagesText;
@@ -93,8 +90,10 @@ export class Column {
     const { shown, acts } = this.#app.run;
     const { question, summary } = this.#subject;
     const isOver = !question || isSettled(question);
-    const isComparable = question?.state === 'answered' && this.#isFaultless;
-    this.#previousSize.update(this.#app.setup, isComparable ? roundsTaken(question, shown) : undefined);
+    const duration = question?.state === 'answered' ? (question.end ?? question.start) - question.start : 0;
+    const verbs = acts.filter(({ at }) => at <= shown.now).map(({ verb }) => verb);
+    const result = question && duration > 0 ? { verbs, duration, rounds: roundsTaken(question, shown) } : undefined;
+    this.#previousRun.update(this.#app.setup, this.#app.protocol.knobs, result);
     const errorBars = question && summary?.narrative ? errorBarsOf(summary.narrative, question, shown.now) : [];
     if (errorBars.length > 0 && !isHidden('curve')) {
       this.#walkthrough.update([acts, 'errors', question?.id], shown.now, errorBars, isOver);
@@ -103,7 +102,7 @@ export class Column {
       // The bars outlast later questions about the same update.
       this.#walkthrough.update([acts, 'bars', summary.start], shown.now, bars, isOver);
     } else {
-      const steps = question ? questionEvents(question, shown) : [];
+      const steps = question ? questionEvents(question, shown, this.#app.protocol.messages) : [];
       this.#walkthrough.update([acts, 'steps', question?.id], shown.now, steps, isOver);
     }
     return this.#walkthrough;
@@ -112,7 +111,8 @@ export class Column {
   render() {
     const { question } = this.#subject;
     const { stops, current } = this.#walkthrough;
-    if (!question) return nothing;
+    const previous = this.#previousText && html`<p class="note">${this.#previousText}</p>`;
+    if (!question) return previous;
     const visit = (/** @type {number} */ index) => this.#app.press('seek', stops[index].at);
     const [bars, steps] = [stops.filter((stop) => 'round' in stop), stops.filter((stop) => 'text' in stop)];
     // One flat bar between its value and its round would read as a fraction.
@@ -122,9 +122,10 @@ export class Column {
       // An error that is within the goal of 1% must look small, even beside no larger one.
       const total = question.average === null ? question.total : Math.abs(question.average) / 10;
       return html`${barChart(bars, { total, current, visit })}
-        <p class="note">${this.#messagesText}</p>${this.#previousText && html`<p class="note">${this.#previousText}</p>`}`;
+        <p class="note">${this.#messagesText}</p>${previous}`;
     }
     const mechanisms = mechanismsText(question, this.#app.run.shown);
-    return html`${stepList(steps, { current, visit })}${mechanisms && html`<p class="mechanisms">${mechanisms}</p>`}`;
+    return html`${stepList(steps, { current, visit })}${mechanisms && html`<p class="mechanisms">${mechanisms}</p>`}
+      ${previous}`;
   }
 }

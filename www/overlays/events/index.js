@@ -3,6 +3,7 @@
  * offers. The workbench has a column of its own for events.
  */
 
+import { actionText } from '../../captions/steps.js';
 import { isServedAs } from '../../session/address.js';
 import { allows, isHidden } from '../../session/allowed.js';
 import { countText, currentReply, hasCount, showsQuestions } from '../../stage/question.js';
@@ -31,19 +32,28 @@ const MIN_COLUMN_WINDOW_PX = 900;
 const offerOf = ({ scene, gate }) =>
   scene?.button && gate.placeOf(scene.button) !== 'deck' && allows(scene.button) ? scene.button : undefined;
 
+/**
+ * Returns whether to offer the previous seed. Below a strip, the button would cover a question's lines.
+ * @param {App} app
+ */
+const offersPreviousSeed = ({ gate, view, run }) =>
+  gate.placeOf('sameAsBefore') && gate.can('sameAsBefore') && (view.countsAside || run.acts.length === 0);
+
 /** @param {App} app */
 function links(app) {
   const { view } = app;
   const write = writeBeforeRead(app)?.question;
   const [other, offer] = [write ?? otherQuestion(app), offerOf(app)];
   const say = words.question;
-  const text = other && (hasCount(other) && !write ? say.now(countText(other)) : say.actions[other.action](other));
+  const text = other && (hasCount(other) && !write ? say.now(countText(other)) : actionText(other));
+  const previousSeed = html`<button type="button" class="other-question centered" data-action="sameAsBefore"
+    @click=${() => app.press('sameAsBefore')}><u>${words.actions.sameAsBefore?.[0]}</u></button>`;
   return html`${offer ? button(app, offer, { look: 'primary' }) : nothing}${
     other
       ? html`<button type="button" class="other-question" data-action="earlier" @click=${() => app.press('earlier')}>
           ${other.id === view.earlierThan ? say.latest : say.earlier} <u>${text}</u></button>`
       : nothing
-  }`;
+  }${!offer && !other && offersPreviousSeed(app) ? previousSeed : nothing}`;
 }
 
 /**

@@ -1,22 +1,27 @@
 /** Other ways to look at a run: colors that tell a number, places that tell how the news came to each node, and its way to one of them. */
 import { heardLast } from '../../engine/frame.js';
+import { forceLayout, needsForceLayout } from '../../stage/layout/shaped.js';
 import { words } from '../../words/words.js';
 import { colorings } from './colorings.js';
 import { placeRounds } from './rounds.js';
 import { drawPaths, drawStoppedLabels } from './spread.js';
 import { kinOf, placeTree } from './tree.js';
-import { drawBranches, drawEdges, drawWay, links } from './ways.js';
+import { drawBranches, drawWay, links } from './ways.js';
 
 /** The one after the chosen one, and after the last the first. @template {{ name: string }} T @param {readonly T[]} list @param {string} name */
 const next = (list, name) => list[(list.findIndex((one) => one.name === name) + 1) % list.length];
 
 /** @type {import('../../app.js').Part} */
-export default () => ({
+export default (page) => ({
+  paint() {
+    const frames = [page.run.shown, page.beside?.run.shown];
+    if (frames.some((frame) => frame && needsForceLayout(frame))) forceLayout.loadInBackground(page);
+  },
   stage: {
     colorings,
     arrangements: [{ name: 'rounds', moves: true, place: placeRounds }, { name: 'tree', moves: true, place: placeTree }],
     kin: kinOf,
-    below: [drawEdges, drawBranches, links],
+    below: [drawBranches, links],
     behind: [drawPaths],
     above: [drawWay, drawStoppedLabels],
   },

@@ -25,20 +25,6 @@ export function drawBranches(context, { layout, frame, view, palette, drawn }) {
   }
 }
 
-/**
- * Draws the links of a topology other than the full mesh, along the ways that its messages take.
- * @param {Context} context
- * @param {Scene} scene
- */
-export function drawEdges(context, { layout, frame, view, palette, drawn }) {
-  // A protocol's own links say more, and an arrangement by hearing has its own lines.
-  if (!view.links || frame.link_from.length > 0 || view.arrange !== 'usual') return;
-  for (const [one, other] of frame.edges ?? []) {
-    strokePart(context, pathBetween(layout, one - 1, other - 1, true), 0, 1, palette.speck, layout.letters / 10);
-    drawn.add('link');
-  }
-}
-
 /** Between two that pass news on to each other at once, and between two that only mention them; in ems; dashes in pixels. */
 const LINK = Object.freeze({ eager: 0.25, lazy: 0.15, dashes: [7, 8] });
 

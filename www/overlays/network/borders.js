@@ -26,6 +26,7 @@ export function bordersOf(layout, sides, size) {
     return line && (isHalved || !layout.track) ? [line] : aroundStretches(layout, sides);
   }
   if (line) return aroundNumber(layout, line);
+  if (layout.cells) return betweenDots(layout, layout.cells, sides);
   if (layout.blocks.length === 1) return withinBlock(layout, layout.blocks[0], sides);
   return layout.style === 'ring' && !layout.isPlaced ? throughRing(layout, sides) : [];
 }
@@ -105,6 +106,26 @@ function withinBlock({ x, y, pitch }, { nodes, width }, sides) {
     if (k + columns < nodes.length && sides[nodes[k + columns]] !== sides[i]) lines.push([x[i] - half, y[i] + half, x[i] + half, y[i] + half]);
   }
   return lines;
+}
+
+/**
+ * Returns a wall between each two dots of a shape that face each other, also across an empty row or column.
+ * @param {Layout} layout
+ * @param {{ x: number, y: number }[]} cells
+ * @param {number[]} sides
+ * @returns {Line[]}
+ */
+function betweenDots({ x, y, pitch }, cells, sides) {
+  const indexes = new Map(cells.map((cell, i) => [`${cell.x} ${cell.y}`, i]));
+  /** @type {(i: number, dx: number, dy: number) => Line[]} */
+  const wallToward = (i, dx, dy) => {
+    const at = (/** @type {number} */ steps) => indexes.get(`${cells[i].x + steps * dx} ${cells[i].y + steps * dy}`);
+    const next = at(1) ?? at(2) ?? i;
+    if (sides[next] === sides[i]) return [];
+    const [midX, midY, half] = [(x[i] + x[next]) / 2, (y[i] + y[next]) / 2, pitch / 2];
+    return [[midX - half * dy, midY - half * dx, midX + half * dy, midY + half * dx]];
+  };
+  return cells.flatMap((_, i) => [...wallToward(i, 1, 0), ...wallToward(i, 0, 1)]);
 }
 
 /** A bar across the track between neighbors that may not talk. @param {Layout} layout @param {number[]} sides @returns {Line[]} */

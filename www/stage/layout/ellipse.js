@@ -20,7 +20,7 @@ const MAX_RADIUS = { roomy: 0.113, tight: 0.15 };
  * @param {import('./ring.js').Track} axes
  * @param {number} stretch The weight of vertical distances.
  */
-function outline({ rx, ry }, stretch) {
+export function outline({ rx, ry }, stretch) {
   const points = [{ x: 0, y: -ry, distance: 0 }];
   for (let i = 1; i <= SAMPLES; i += 1) {
     const [angle, last] = [(2 * Math.PI * i) / SAMPLES, points[i - 1]];

@@ -16,7 +16,7 @@ const MARGIN = Object.freeze({ x: 64, y: 24 });
 const GUTTER = Object.freeze({ dots: 24, discs: 104 });
 const NUMBER = 200;
 /** Radius, as a share of the pitch: of a disc with its number, and of a dot. */
-const SHARES = Object.freeze({ grid: 0.38, dots: 0.495, ring: 0.38 });
+export const SHARES = Object.freeze({ grid: 0.38, dots: 0.495, ring: 0.38 });
 /** A pitch below this has to be of whole pixels: else some gaps are wider than others, which the eye takes for borders. */
 const FINE = 24;
 /** So much smaller may nodes be where that fills the last row better. */
@@ -24,23 +24,34 @@ const WORTH = 0.97;
 
 /** @param {Layout} layout @param {Size} size @param {Uint16Array} [zones] */
 export function placeGrid(layout, size, zones) {
+  const area = reserveArea(layout, size);
+  const groups = nodesByZone(layout.count, zones);
+  if (groups.length > 1) placeBlocks(layout, groups, area, size);
+  else {
+    const { pitch, columns } = cells(layout.count, area.width, area.height, size.ratio);
+    layout.pitch = pitch;
+    fillBlock(layout, 0, groups[0], { columns, middle: size.width / 2, top: null, label: 0 }, area, size.ratio);
+  }
+  layout.radius = layout.pitch * SHARES[layout.style];
+}
+
+/**
+ * Sets a layout's unit, middle and number, and returns the area that is left for its nodes.
+ * @param {Layout} layout
+ * @param {Size} size
+ * @returns {Area}
+ */
+export function reserveArea(layout, size) {
   const { width, height } = size;
   const unit = Math.min(width / 1920, height / 744);
   layout.unit = Math.max(unit, 0.4);
   const margin = { x: Math.min(MARGIN.x * layout.unit, 0.04 * width), y: MARGIN.y * layout.unit };
   const below = size.number ? Math.min(NUMBER * layout.unit, 0.27 * height) : 0;
   const area = { left: margin.x, top: margin.y, width: width - 2 * margin.x, height: height - 2 * margin.y - below };
-  const groups = nodesByZone(layout.count, zones);
-  if (groups.length > 1) placeBlocks(layout, groups, area, size);
-  else {
-    const { pitch, columns } = cells(layout.count, area.width, area.height, size.ratio);
-    layout.pitch = pitch;
-    fillBlock(layout, 0, groups[0], { columns, middle: width / 2, top: null, label: 0 }, area, size.ratio);
-  }
-  layout.radius = layout.pitch * SHARES[layout.style];
   layout.middle = { x: width / 2, y: area.top + area.height / 2 };
   const number = Math.min(112 * layout.unit, (width * 1.7) / (2 * String(layout.count).length + 5));
   if (below > 0) layout.number = { x: width / 2, y: area.top + area.height + below * 0.44, size: Math.min(number, below * 0.56), below: Math.min(number, below * 0.56) * 0.5 + Math.max(Math.min(number, below * 0.56) * 0.25, 0.6 * (size.letters ?? 0)) };
+  return area;
 }
 
 /** @param {number} count @param {Uint16Array} [zones] @returns {number[][]} */

@@ -1,5 +1,5 @@
 /**
- * Where nodes stand. Positions depend on the number of nodes, their zones and the shape of the stage, never on the run:
+ * Where the nodes of a mesh stand. Positions depend on the number of nodes, their zones and the shape of the stage, never on the run:
  * gossip has no geometry, and people read meaning into closeness. Those that do depend on it come from parts.
  */
 import { MIN_TEXT_PX } from '../visual-language.js';
@@ -57,6 +57,9 @@ import { placeRing } from './ring.js';
  * @property {import('./boxes.js').Box} [aside]  The column or strip of that room and of the event list, if the stage extends under them.
  * @property {boolean} [isCountInline]  Whether the count stands left of its label and stopwatch, to save height.
  * @property {Block[]} blocks
+ * @property {boolean} [isShaped]  Whether the nodes stand as the topology links them.
+ * @property {import('./paths.js').Point[]} [cells]  The column and row of each dot of such a shape.
+ * @property {import('./paths.js').Point[]} [crosses]  Where cut links have their crosses.
  * @property {boolean} [isEllipse]  Whether that track is an ellipse.
  * @property {number[]} [sides]  Each node's side of a partition, if `paths` respect its walls.
  * @property {readonly number[][]} [walls]  Those walls, each as x1, y1, x2, y2.

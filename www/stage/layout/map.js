@@ -6,6 +6,7 @@ import { withCountRoom } from './count-room.js';
 import { keptLayout } from './kept.js';
 import { emptyLayout, ON_A_RING, place as placePlainly } from './layout.js';
 import { placeAsStaged } from './placed.js';
+import { needsForceLayout, placeShape, shapeKey } from './shaped.js';
 import { areSidesTogether, groupedBySide, sidesOf } from './sides.js';
 
 /** @import { Layout, Size } from './layout.js' */
@@ -88,14 +89,17 @@ export class NodeMap {
     const news = moves ? `${shown.knows} ${shown.up} ${shown.updates} ${shown.useful}` : goesBy?.(shown) ?? '';
     const respectsWalls = shown.cut && arrange === 'usual' && view.since === null && shown.nodes <= ON_A_RING;
     const sides = respectsWalls ? sidesOf(cuts, shown.nodes).sides : [];
+    // The force layout loads late, and a lesson's nodes must not move.
+    const followsShape = arrange === 'usual' && zones.at(-1) === 1 && !(view.since !== null && needsForceLayout(shown));
     const area = `${size.width} ${size.height}`;
-    const key = `${arrange} ${shown.nodes} ${zones.at(-1)} ${area} ${size.ratio} ${size.tagWidths} ${number} ${asks} ${Object.values(room)} ${headline && [headline.at]} ${news} ${sides} ${view.since === null}`;
+    const key = `${arrange} ${shown.nodes} ${zones.at(-1)} ${area} ${size.ratio} ${size.tagWidths} ${number} ${asks} ${Object.values(room)} ${headline && [headline.at]} ${news} ${sides} ${view.since === null} ${shapeKey(shown)}`;
     const same = arrange === this.#made.arrange;
-    if (key !== this.#made.key && !(moves && same && now - this.#made.at < SLOW_MS)) {
+    if (key !== this.#made.key && !(moves && same && this.#layout.count === shown.nodes && now - this.#made.at < SLOW_MS)) {
       const from = this.#glide ? this.#between(this.#glide, now) : this.#layout;
       const placeIn = (/** @type {Size} */ part) => {
         const free = { ...part, number: number && !asks, asks, isMiddleFree: room.isMiddleFree };
-        const placed = places ? placeAsStaged(shown.nodes, part, view) : withSides(place(shown, free, zones), free, sides);
+        const shaped = followsShape ? placeShape(shown, free) : null;
+        const placed = places ? placeAsStaged(shown.nodes, part, view) : shaped ?? withSides(place(shown, free, zones), free, sides);
         const sized = { ...placed, letters: part.letters ?? placed.letters, bounds: { x: part.width, y: part.height } };
         return places ? sized : withTags(sized, part);
       };
@@ -111,8 +115,9 @@ export class NodeMap {
       // In a lesson, the stage changes its size when a panel opens beside it.
       const makesRoom = area !== this.#made.area && view.since !== null && layout.style !== 'dots';
       const regroups = `${from.sides}` !== `${layout.sides}` && (from.isRegrouped || layout.isRegrouped);
-      if (still || kept || this.#made.arrange === '' || from.count !== layout.count) this.#glide = null;
-      else if (!same || makesRoom || regroups) this.#glide = { from: fitHeight(from, size.height), start: now, ms: GLIDE_MS[same ? 'resized' : 'arranged'] };
+      const isResized = from.count !== layout.count;
+      if (still || kept || this.#made.arrange === '' || (isResized && layout.style === 'dots')) this.#glide = null;
+      else if (!same || makesRoom || regroups || isResized) this.#glide = { from: fitHeight(from, size.height), start: now, ms: GLIDE_MS[same ? 'resized' : 'arranged'] };
       this.#made = { key, arrange, area, at: now };
     }
     return this.#glide ? this.#between(this.#glide, now) : this.#layout;
@@ -126,7 +131,7 @@ export class NodeMap {
       this.#glide = null;
       return to;
     }
-    const mix = (/** @type {Float32Array} */ a, /** @type {Float32Array} */ b) => b.map((value, i) => (Number.isNaN(a[i]) ? value : a[i] + (value - a[i]) * part));
+    const mix = (/** @type {Float32Array} */ a, /** @type {Float32Array} */ b) => b.map((value, i) => (Number.isNaN(a[i] ?? NaN) ? value : a[i] + (value - a[i]) * part));
     return { ...to, target: to, x: mix(from.x, to.x), y: mix(from.y, to.y), radius: from.radius + (to.radius - from.radius) * part, number: null, countRoom: from.aside && to.aside ? to.countRoom : undefined, blocks: [], sectors: [], paths: new Map() };
   }
 }

@@ -21,6 +21,9 @@ const GAP = 1.21;
 /** Bend of a way in the open, as a share of its length, and the most in pixels. */
 const BEND = 0.13;
 const BEND_MAX = 64;
+/** In radii: the bends that a link of a shape may take, and how far it should stay from other nodes' centers. */
+const LINK_BENDS = [1.5, -1.5, 2.2, -2.2, 3, -3];
+const LINK_CLEARANCE = 1.15;
 
 /** @param {Layout} layout @param {number} from  Index: node - 1. @param {number} to @param {boolean} [both]  Whether one line stands for both directions. @returns {Path} */
 export function pathBetween(layout, from, to, both = false) {
@@ -39,6 +42,7 @@ function makePath(layout, from, to, aside) {
   const [a, b] = [{ x: x[from], y: y[from] }, { x: x[to], y: y[to] }];
   const gap = radius * GAP + 4 * Math.min(1, unit);
   if (Number.isNaN(a.x + b.x)) return new Float32Array(2 * POINTS).fill(NaN);
+  if (layout.isShaped) return aside ? pathBetween(layout, from, to, true) : alongLink(layout, from, to);
   const routed = () => trimmed(route(layout, from, to, aside > 0), a, b, 0);
   if (layout.isPlaced || ((layout.isEllipse || (layout.sides && track)) && !layout.zoomed) || count <= MAX_ROUTED[track ? 'ring' : 'grid']) return routed();
   if (layout.pathOf) return layout.pathOf(from, to, layout);
@@ -50,6 +54,53 @@ function makePath(layout, from, to, aside) {
   if (!cubic) return routed();
   const lane = count <= MAX_ROUTED.grid ? aside * LANE * layout.letters : 0;
   return trimmed(shifted(sampled(cubic, 2 * POINTS), lane), a, b, gap);
+}
+
+/**
+ * Returns a link of a shape, which its messages share. It is straight unless it would seem to end at another node.
+ * @param {Layout} layout
+ * @param {number} from
+ * @param {number} to
+ */
+function alongLink({ x, y, radius, count, cells, bounds }, from, to) {
+  const [a, b] = [from, to].map((i) => ({ x: x[i], y: y[i] }));
+  const others = Array.from({ length: cells ? 0 : count }, (_, i) => ({ x: x[i], y: y[i] }));
+  const near = others.filter((point, i) => i !== from && i !== to && distanceToSegment(point, a, b) < 5 * radius);
+  if (near.every((point) => distanceToSegment(point, a, b) > radius)) {
+    const share = Math.min(0.49, radius / Math.hypot(b.x - a.x, b.y - a.y));
+    return straightPath([share, 1 - share].flatMap((t) => [a.x + t * (b.x - a.x), a.y + t * (b.y - a.y)]));
+  }
+  const rated = LINK_BENDS.map((bend) => {
+    const path = openPath(a, b, radius, bend * radius);
+    const overlaps = near.map((point) => Math.max(0, LINK_CLEARANCE * radius - distanceToPath(point, path)));
+    const isOutside = bounds && path.some((value, i) => value < 0 || value > (i % 2 ? bounds.y : bounds.x));
+    return { path, cost: isOutside ? Infinity : overlaps.reduce((sum, overlap) => sum + overlap) };
+  });
+  return rated.reduce((best, one) => (one.cost < best.cost ? one : best)).path;
+}
+
+/**
+ * @param {Point} point
+ * @param {Point} a
+ * @param {Point} b
+ */
+export function distanceToSegment({ x, y }, a, b) {
+  const [dx, dy] = [b.x - a.x, b.y - a.y];
+  const share = Math.max(0, Math.min(1, ((x - a.x) * dx + (y - a.y) * dy) / (dx * dx + dy * dy || 1)));
+  return Math.sqrt((a.x + share * dx - x) ** 2 + (a.y + share * dy - y) ** 2);
+}
+
+/**
+ * Returns the distance from a point to a path, which it takes as eight straight segments.
+ * @param {Point} point
+ * @param {Path} path
+ */
+export function distanceToPath(point, path) {
+  let least = Infinity;
+  for (let share = 0; share < 1; share += 1 / 8) {
+    least = Math.min(least, distanceToSegment(point, pointAt(path, share), pointAt(path, share + 1 / 8)));
+  }
+  return least;
 }
 
 /**
@@ -80,11 +131,11 @@ const shifted = (points, distance) =>
  */
 export const straightPath = ([x1, y1, x2, y2]) => trimmed([{ x: x1, y: y1 }, { x: x2, y: y2 }], { x: x1, y: y1 }, { x: x2, y: y2 }, 0);
 
-/** A plain bend, where nothing stands in the way. @param {Point} a @param {Point} b @param {number} gap  Left free at both ends. @returns {Path} */
-export function openPath(a, b, gap) {
+/** A plain bend, where nothing stands in the way. @param {Point} a @param {Point} b @param {number} gap  Left free at both ends. @param {number} [depth]  Of the bend, in pixels. @returns {Path} */
+export function openPath(a, b, gap, depth) {
   const [dx, dy] = [b.x - a.x, b.y - a.y];
   const length = Math.hypot(dx, dy) || 1;
-  const bend = (Math.min(BEND_MAX, BEND * length) / length) * 2; // the control point lies twice as far out as the curve
+  const bend = ((depth ?? Math.min(BEND_MAX, BEND * length)) / length) * 2; // the control point lies twice as far out as the curve
   const control = { x: (a.x + b.x) / 2 + dy * bend, y: (a.y + b.y) / 2 - dx * bend };
   const mix = (/** @type {number} */ p, /** @type {number} */ q, /** @type {number} */ r, /** @type {number} */ t) => (1 - t) ** 2 * p + 2 * t * (1 - t) * q + t * t * r;
   const points = Array.from({ length: POINTS }, (_, i) => i / (POINTS - 1)).map((t) => ({ x: mix(a.x, control.x, b.x, t), y: mix(a.y, control.y, b.y, t) }));

@@ -161,7 +161,7 @@ function contentOf({ kinds, view }, flights, i, hasNews) {
  */
 export function clearDiscs(
   context,
-  { flights, arrows, layout: { x, y, radius, count, style }, size: { width, height } },
+  { flights, arrows, layout: { x, y, radius, count, style, isShaped }, size: { width, height } },
 ) {
   if (style !== 'grid' || flights.from.length + arrows.length === 0) return;
   context.globalCompositeOperation = 'destination-out';
@@ -169,7 +169,7 @@ export function clearDiscs(
   for (let i = 0; i < count; i += 1) {
     if (x[i] < -radius || y[i] < -radius || x[i] > width + radius || y[i] > height + radius) continue;
     context.beginPath();
-    context.arc(x[i], y[i], radius + 3, 0, 2 * Math.PI);
+    context.arc(x[i], y[i], isShaped ? radius : radius + 3, 0, 2 * Math.PI);
     context.fill();
   }
   context.globalCompositeOperation = 'source-over';

@@ -31,7 +31,9 @@ const SHAKE = [0, -0.11, 0.1, -0.07, 0.04, 0];
  * @param {Scene} scene
  * @param {number} index
  */
-export function radiusOf({ layout: { radius }, groups, frame, letters, question }, index) {
+export function radiusOf({ layout: { radius, isShaped }, groups, frame, letters, question }, index) {
+  // A smaller node would not reach its links.
+  if (isShaped) return radius;
   const isMajor = groups.length < 2 || frame.group[index] === 0 || frame.estimates.length > 0;
   if (question ? question.answers[index] !== ANSWER.UNASKED : isMajor) return radius;
   // A smaller node must still have room for all that a larger one shows.
@@ -198,10 +200,14 @@ function drawContents(context, { letters, layout, question }, number, x, y, { li
   // A shortened value can still be recognized, but a shortened answer cannot.
   const isWord = question && lines.length === 1 && words.question.kinds[question.kind].faces.length > 0;
   if (lines.length === 0 || (isWord && measure(context, lines[0], 700, least) > 1.8 * radius)) {
-    const room = (1.7 * radius) / Math.max(1, measure(context, number, 600, 1));
+    // A shape's discs can be small, and their numbers then share one size.
+    const [span, widest] = layout.isShaped ? [1.5, String(layout.count).replace(/./g, '0')] : [1.7, number];
+    const room = (span * radius) / Math.max(1, measure(context, widest, 600, 1));
     const size = Math.min(Math.max(letters, 0.9 * radius), room);
     const isLegible =
-      size >= letters || (layout.count > CROWD.nodes && (layout.isEllipse || radius >= CROWD.minRadius));
+      size >= letters ||
+      (layout.isShaped && radius >= CROWD.minRadius) ||
+      (layout.count > CROWD.nodes && (layout.isEllipse || radius >= CROWD.minRadius));
     if (isLegible) write(context, number, x, y, 600, size);
     return;
   }

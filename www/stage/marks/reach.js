@@ -1,7 +1,7 @@
 /** How far along its path a message's arrow reaches. */
 import { FATE } from '../../engine/frame.js';
 import { endOf } from '../flights.js';
-import { lengthOf, shareAtCrossing } from '../layout/paths.js';
+import { lengthOf, pointAt, shareAtCrossing } from '../layout/paths.js';
 
 /** A message that has just left already covers this share of its way, so that it shows where it is going. */
 const HEAD_START = 0.25;
@@ -11,14 +11,24 @@ const STOP_GAP = 0.6;
 const MIN_REACH = 0.8;
 
 /**
+ * Returns the share of a path at which the cross of a cut link stands, or null.
+ * @param {import('../layout/layout.js').Layout} layout
+ * @param {import('../layout/paths.js').Path} path
+ */
+function shareAtCross({ crosses = [], letters }, path) {
+  const middle = pointAt(path, 0.5);
+  return crosses.some(({ x, y }) => Math.hypot(x - middle.x, y - middle.y) < letters) ? 0.5 : null;
+}
+
+/**
  * @param {import('../scene.js').Scene} scene
  * @param {import('../layout/paths.js').Path} path
  * @param {number} fate
  * @param {number} done From 0 when it leaves to 1 when it arrives or is stopped.
  * @param {number} [stop] The share of the path at which it fails, unless a wall stops it.
  */
-export function reachOf({ walls, letters, motion }, path, fate, done, stop = endOf(fate)) {
-  const wall = fate === FATE.CUT ? shareAtCrossing(path, walls) : null;
+export function reachOf({ layout, walls, letters, motion }, path, fate, done, stop = endOf(fate)) {
+  const wall = fate === FATE.CUT ? (shareAtCrossing(path, walls) ?? shareAtCross(layout, path)) : null;
   const stopped = Math.max(MIN_REACH * (wall ?? 0), (wall ?? stop) - (STOP_GAP * letters) / lengthOf(path));
   const end = fate === FATE.ARRIVES ? 1 : stopped;
   const share = motion === 'none' ? end : end * (HEAD_START + (1 - HEAD_START) * done);

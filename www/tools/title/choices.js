@@ -1,18 +1,28 @@
 /** The run that a choice in the title's menu starts. */
-import { followsOpening, resized, SCALED_SETTINGS } from '../../session/opening.js';
+import { followsOpening, reshaped, resized, SCALED_SETTINGS } from '../../session/opening.js';
 import { words } from '../../words/words.js';
 
 /** @import { Catalog, Setup } from '../../engine/types.js' */
-/** @typedef {{ protocol: string } | { nodes: string }} Choice */
+/** @typedef {{ protocol: string } | { nodes: string } | { topology: string }} Choice */
 
 /** A smaller cluster waits for Inject, so that a node can be killed or cut off first. */
 const MIN_SELF_STARTING_NODES = 13;
 
 /**
+ * Returns a setup without its commands, except that the opening's rumor starts at once in a large cluster.
+ * @param {Setup} setup
+ * @returns {Setup}
+ */
+function restarted(setup) {
+  const startsItself = followsOpening(setup) && Number(setup.nodes) >= MIN_SELF_STARTING_NODES;
+  return { ...setup, commands: startsItself ? [`0s inject 1 ${words.news[0]}`] : [], branches: [] };
+}
+
+/**
  * Returns the setups that would satisfy a choice, the closest to the current one first.
  *
  * Another size keeps the settings and the topology, if they fit it. Another system has its own defaults, and enough
- * nodes to show its mechanism. None has commands, except that the opening's rumor starts at once in a large cluster.
+ * nodes to show its mechanism. It keeps the topology if it uses one.
  * @param {Setup} setup
  * @param {Choice} choice
  * @param {Catalog} catalog
@@ -20,6 +30,11 @@ const MIN_SELF_STARTING_NODES = 13;
  * @returns {Setup[]}
  */
 export function candidatesFor(setup, choice, catalog, isLocked) {
+  if ('topology' in choice) {
+    // A small cluster has too few nodes for the usual number of random neighbors.
+    const topologies = new Set([choice.topology, choice.topology.replace(/^random \d+/, 'random 1')]);
+    return [...topologies].map((topology) => restarted(reshaped(setup, topology)));
+  }
   const name = 'protocol' in choice ? choice.protocol : setup.protocol;
   const protocol = catalog.protocols.find((one) => one.name === name);
   const isKept = (/** @type {string} */ knob) => isLocked(knob) && protocol?.knobs.some((one) => one.name === knob);
@@ -31,12 +46,13 @@ export function candidatesFor(setup, choice, catalog, isLocked) {
     const plain = { ...setup, nodes: choice.nodes, commands: [], branches: [] };
     const candidates = [plain, { ...plain, topology: defaults.topology }, { ...plain, ...defaults }];
     if (!followsOpening(setup) || SCALED_SETTINGS.some(isLocked)) return candidates;
-    const commands = Number(choice.nodes) >= MIN_SELF_STARTING_NODES ? [`0s inject 1 ${words.news[0]}`] : [];
-    return [{ ...resized(setup, choice.nodes), commands }, ...candidates];
+    const scaled = restarted(resized(setup, choice.nodes));
+    return [scaled, reshaped(scaled, defaults.topology), ...candidates];
   }
   const needed = protocol?.default_nodes ?? 1;
   const sizes = isLocked('nodes') ? [setup.nodes] : [Math.max(Number(setup.nodes), needed), needed];
-  return sizes.map((nodes) => ({ protocol: name, nodes, seed: setup.seed, commands: [], ...defaults }));
+  const plain = sizes.map((nodes) => ({ protocol: name, nodes, seed: setup.seed, commands: [], ...defaults }));
+  return protocol?.topology === 'used' ? [{ ...plain[0], topology: setup.topology }, ...plain] : plain;
 }
 
 /**

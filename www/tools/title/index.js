@@ -1,10 +1,12 @@
-/** The title: names the system and its size. In free play it is a button, whose menu changes both. */
+/** The title: names the system, its size and its shape. In free play it is a button, whose menu changes them. */
 import { allows, isHidden, isLocked, showsSettings } from '../../session/allowed.js';
 import { byId } from '../../ui/dom.js';
 import { OnDemand } from '../../ui/on-demand.js';
 import { keySign } from '../../ui/ui.js';
 import { html, nothing, render } from '../../vendor/lit-html-3.3.3.js';
 import { shortLabel, words } from '../../words/words.js';
+import { changedSettings } from './details.js';
+import { IgnoredTopologyNotice } from './ignored-topology.js';
 
 /** @import { App } from '../../app.js' */
 
@@ -27,7 +29,11 @@ function titleOf(app, isOpen) {
   const { run, session, protocol } = app;
   const isExploring = session.isIn('lesson') && !session.modes.has('lesson');
   if (!run.shown || !(session.isIn('free') || isExploring)) return nothing;
-  const text = html`<b>${shortLabel(protocol)}</b> <span>· ${words.nodes(run.shown.nodes)}</span>`;
+  const { nodes, network } = run.shown;
+  const shape = network ? ` · ${words.title.shapes[network.shape]}` : '';
+  const settings = isExploring || !showsSettings() ? [] : changedSettings(app);
+  const text = html`<b>${shortLabel(protocol)}</b> <span ?data-shape=${Boolean(shape)}>· ${words.nodes(nodes)}${shape}</span>
+    ${settings.length > 0 ? html`<span class="changes">${settings.join(' · ')}</span>` : nothing}`;
   if (!offersChoice(app)) return html`<p class=${isExploring ? 'in-lesson' : nothing}>${text}</p>`;
   return html`<button type="button" class="button" data-action="title" aria-haspopup="dialog" aria-expanded=${isOpen}
     title="${words.actions.title[1]} (${keySign(KEY)})" @click=${() => app.press('title')}>${text}${CHEVRON}</button>`;
@@ -40,6 +46,7 @@ export default (app) => {
     () => import('./menu.js'),
     ({ Menu }) => new Menu(app, host),
   );
+  const notice = new IgnoredTopologyNotice(app);
   return {
     actions: {
       title: {
@@ -51,7 +58,13 @@ export default (app) => {
       },
       startChosen: { needs: 'turn', can: offersChoice, act: (_, choice) => menu.value?.start(choice) },
     },
-    opened: () => menu.value?.close(),
-    paint: () => render(titleOf(app, menu.value?.isOpen ?? false), host),
+    opened() {
+      menu.value?.close();
+      notice.opened();
+    },
+    paint() {
+      render(titleOf(app, menu.value?.isOpen ?? false), host);
+      notice.paint();
+    },
   };
 };

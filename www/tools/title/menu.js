@@ -1,13 +1,19 @@
-/** The title's menu: a few sizes, and the systems by what they are for. */
-import { isLocked } from '../../session/allowed.js';
+/** The title's menu: a few sizes, the shapes, and the systems by what they are for. */
+import { shapeOf } from '../../engine/network.js';
+import { allows, isLocked } from '../../session/allowed.js';
+import { resized } from '../../session/opening.js';
 import { el } from '../../ui/dom.js';
 import { html, nothing, render } from '../../vendor/lit-html-3.3.3.js';
 import { count, shortLabel, translated, words } from '../../words/words.js';
 import { candidatesFor, typedSize } from './choices.js';
+import { currentSettings } from './details.js';
+import { shapeIcon } from './shape-icons.js';
 
 /** @import { Choice } from './choices.js' */
 
 const SIZES = [4, 6, 12, 50, 1000];
+/** The other shapes are behind More. */
+const MAIN_SHAPES = ['mesh', 'ring', 'line', 'star', 'tree', 'grid'];
 /**
  * How far each key moves the focus. As in What if, a remote's back key selects and its forward key confirms.
  * @type {Readonly<Record<string, number>>}
@@ -25,6 +31,7 @@ export class Menu {
   // It is modal, so the click that dismisses it kills no node, and a typed letter is no shortcut.
   #dialog = el('dialog', { className: 'title-menu' });
   #isByRemote = false;
+  #showsAllShapes = false;
   /** Why the engine refused the last choice, or ''. */
   #problem = '';
 
@@ -51,6 +58,7 @@ export class Menu {
     if (this.isOpen) return;
     this.#isByRemote = isByRemote;
     this.#problem = '';
+    this.#showsAllShapes = !MAIN_SHAPES.includes(shapeOf(this.#app.setup.topology));
     // Rendering from scratch discards a size that was typed, but never entered.
     render(nothing, this.#dialog);
     this.#render();
@@ -82,22 +90,33 @@ export class Menu {
     await app.open(accepted);
   }
 
-  /** The setup with the values that commands have given its settings so far, as New run keeps them. */
+  /** The setup with the settings and the size that commands have given it so far. */
   get #currentSetup() {
     const { setup, run } = this.#app;
-    const commanded = run.acts.flatMap(({ at, text }) => {
-      const [, knob, value] = /^set (\S+) (.+)$/.exec(text) ?? [];
-      return knob && at <= run.clock ? [[knob, value]] : [];
-    });
-    return { ...setup, knobs: { ...setup.knobs, ...Object.fromEntries(commanded) } };
+    const current = { ...setup, knobs: currentSettings(this.#app) };
+    // A custom graph has no links for added nodes.
+    const hasGrown = run.shown.nodes > Number(setup.nodes) && shapeOf(setup.topology) !== 'lists';
+    return hasGrown ? resized(current, run.shown.nodes) : current;
+  }
+
+  /** @param {Choice} choice */
+  #isCurrent(choice) {
+    const { setup, run } = this.#app;
+    if ('topology' in choice) return shapeOf(choice.topology) === shapeOf(setup.topology);
+    return 'nodes' in choice ? Number(choice.nodes) === run.shown.nodes : choice.protocol === setup.protocol;
   }
 
   /** @param {Choice} choice */
   #choose(choice) {
-    const { setup, run } = this.#app;
-    const isCurrent = 'nodes' in choice ? Number(choice.nodes) === run.shown.nodes : choice.protocol === setup.protocol;
-    if (isCurrent || !this.isOpen) this.close();
+    if ('topology' in choice && shapeOf(choice.topology) === 'lists') this.#closeAndPress('customTopology');
+    else if (this.#isCurrent(choice) || !this.isOpen) this.close();
     else this.#app.press('startChosen', choice);
+  }
+
+  /** @param {import('../../actions/names.js').ActionName} action */
+  #closeAndPress(action) {
+    this.close();
+    this.#app.press(action);
   }
 
   #place() {
@@ -131,6 +150,7 @@ export class Menu {
     render(
       html`<div>${isLocked('nodes') ? nothing : this.#sizes()}
         ${this.#problem ? html`<p id="title-problem" class="error" role="alert">${this.#problem}</p>` : nothing}
+        ${isLocked('topology') || this.#app.protocol.topology !== 'used' ? nothing : this.#shapes()}
         ${isLocked('protocol') ? nothing : this.#systems()}<p class="hint">${words.title.note}</p></div>`,
       this.#dialog,
     );
@@ -146,32 +166,50 @@ export class Menu {
       event.preventDefault();
       this.#choose({ nodes: size });
     };
-    const presets = SIZES.map((size) => this.#option(count(size), size === nodes, { nodes: String(size) }));
+    const presets = SIZES.map((size) => this.#option(count(size), { nodes: String(size) }));
     // The numeric keypad of an iPhone has no Enter key, so this is a plain text field.
     const other = html`<input type="text" placeholder=${say.otherSize} aria-label=${say.otherSizeLabel}
       aria-describedby=${this.#problem ? 'title-problem' : nothing} autocomplete="off" enterkeyhint="go"
       value=${SIZES.includes(nodes) ? nothing : count(nodes)} @keydown=${onKey} @focus=${selectText}>`;
-    return group('sizes', say.nodes, [presets, other]);
+    const add = html`<button type="button" class="button" data-action="addNode"
+      @click=${() => this.#closeAndPress('addNode')}><span aria-hidden="true">+</span> ${words.actions.addNode[0]}</button>`;
+    return group('sizes', say.nodes, [presets, other, allows('addNode') ? add : nothing]);
+  }
+
+  #shapes() {
+    const { topologies } = this.#app.catalog;
+    const main = MAIN_SHAPES.flatMap((shape) => topologies.filter(({ name }) => name === shape));
+    const shown = this.#showsAllShapes ? [...new Set([...main, ...topologies])] : main;
+    const options = shown.map(({ name, label, help }) =>
+      this.#option(html`${shapeIcon(shapeOf(name))}${label}`, { topology: name }, help),
+    );
+    const showAll = (/** @type {Event} */ { target }) => {
+      const index = this.#stops.indexOf(/** @type {HTMLButtonElement} */ (target));
+      this.#showsAllShapes = true;
+      this.#render();
+      this.#stops[index].focus();
+    };
+    const more = html`<button type="button" class="button" @click=${showAll}>${words.title.moreShapes}</button>`;
+    return group('shapes', words.title.network, [options, this.#showsAllShapes ? nothing : more]);
   }
 
   #systems() {
-    const { catalog, setup } = this.#app;
+    const { catalog } = this.#app;
     return Object.entries(words.title.groups).map(([id, heading]) => {
       const options = catalog.protocols
         .filter((one) => one.category === id)
-        .map((one) => this.#option(shortLabel(one), one.name === setup.protocol, { protocol: one.name }, one.help));
+        .map((one) => this.#option(shortLabel(one), { protocol: one.name }, one.help));
       return options.length > 0 ? group(id, heading, options) : nothing;
     });
   }
 
   /**
-   * @param {string} label
-   * @param {boolean} isCurrent
+   * @param {unknown} label
    * @param {Choice} choice
    * @param {string} [help]
    */
-  #option(label, isCurrent, choice, help) {
-    return html`<button type="button" class="button" aria-current=${isCurrent} title=${help ?? nothing}
+  #option(label, choice, help) {
+    return html`<button type="button" class="button" aria-current=${this.#isCurrent(choice)} title=${help ?? nothing}
       @click=${() => this.#choose(choice)}>${label}</button>`;
   }
 }
@@ -182,8 +220,8 @@ export class Menu {
  * @param {unknown} options
  */
 const group = (id, heading, options) =>
-  html`<div role="group" class=${id === 'sizes' ? 'sizes' : 'systems'} aria-labelledby="title-${id}">
-    <p id="title-${id}">${heading}</p>${options}</div>`;
+  html`<div role="group" class=${id in words.title.groups ? 'systems' : id} aria-labelledby="title-${id}">
+    <p id="title-${id}">${heading}</p><div>${options}</div></div>`;
 
 /** @param {FocusEvent} event */
 const selectText = ({ target }) => /** @type {HTMLInputElement} */ (target).select();

@@ -1,18 +1,11 @@
 /** Positions a graph's vertices by its shape. The same graph always gets the same positions. */
-import {
-  forceCollide,
-  forceLink,
-  forceManyBody,
-  forceSimulation,
-  forceX,
-  forceY,
-} from '../../vendor/d3-force-3.0.1.js';
+import { forcePoints } from '../../stage/layout/force.js';
+import { networkPoints } from '../../stage/layout/shapes.js';
 import { hierarchy, tree } from '../../vendor/d3-hierarchy-3.1.3.js';
 
 /** @import { Graph, Vertex } from '../reports.js' */
 /** @import { Point } from '../shapes.js' */
 
-const FORCE_TICKS = 200;
 const MAX_RADIUS = 40;
 /** How far a layout may be stretched along one axis to fill the canvas. */
 const MAX_STRETCH = 1.7;
@@ -40,62 +33,20 @@ export function forestLayout(vertices, { cousinGap = 1.2, deepestLast = false } 
   return vertices.map(({ id }, index) => points.get(id) ?? { x: index, y: root.height });
 }
 
-/** The simulation is too slow to repeat for every drawing. */
-let lastForceLayout = { key: '', points: /** @type {Point[]} */ ([]) };
-
-/** @param {Graph} graph */
-function forceLayout({ vertices, edges }) {
-  const indexes = new Map(vertices.map(({ id }, index) => [id, index]));
-  const links = edges.map(({ from, to }) => ({ source: indexes.get(from) ?? 0, target: indexes.get(to) ?? 0 }));
-  const key = JSON.stringify([vertices.length, links]);
-  if (key !== lastForceLayout.key) {
-    const points = vertices.map(() => ({ x: NaN, y: NaN }));
-    forceSimulation(points)
-      .force('links', forceLink(links).distance(60))
-      .force('charge', forceManyBody().strength(-300))
-      .force('x', forceX())
-      .force('y', forceY())
-      .stop()
-      .tick(FORCE_TICKS)
-      // Collisions come last, because they would keep nodes from passing each other to untangle.
-      .force('collide', forceCollide(34))
-      .tick(FORCE_TICKS / 4);
-    lastForceLayout = { key, points };
-  }
-  return lastForceLayout.points;
-}
-
-/**
- * A long line winds back and forth.
- * @param {number} index
- * @param {number} columns
- */
-function onWindingLine(index, columns) {
-  const [row, column] = [Math.floor(index / columns), index % columns];
-  return { x: row % 2 === 0 ? column : columns - 1 - column, y: row };
-}
-
 /**
  * @param {Graph} graph
- * @param {number} width
+ * @param {number} aspect
  * @returns {Point[]}
  */
-function unscaledLayout(graph, width) {
-  const { vertices, columns } = graph;
-  switch (graph.layout) {
-    case 'tree':
-      return forestLayout(vertices, { deepestLast: graph.name !== 'neighbors' });
-    case 'force':
-      return forceLayout(graph);
-    case 'grid':
-      return vertices.map((_, i) => ({ x: i % columns, y: Math.floor(i / columns) }));
-    case 'line':
-      return vertices.map((_, i) => onWindingLine(i, Math.max(2, Math.floor(width / 72))));
-    case 'star':
-      return vertices.map((_, i) => (i === 0 ? { x: 0, y: 0 } : onCircle((i - 1) / (vertices.length - 1))));
-    default:
-      return vertices.map((_, i) => onCircle((i - 0.5) / vertices.length));
+function unscaledLayout({ name, layout, vertices, edges, network }, aspect) {
+  if (!network && layout === 'tree') return forestLayout(vertices, { deepestLast: name !== 'neighbors' });
+  if (!network && (layout === 'mesh' || layout === 'ring')) {
+    return vertices.map((_, i) => onCircle((i - 0.5) / vertices.length));
   }
+  const numbers = new Map(vertices.map(({ id }, index) => [id, index + 1]));
+  const links = edges.map(({ from, to }) => [numbers.get(from) ?? 1, numbers.get(to) ?? 1]);
+  const whole = network ?? { shape: layout, founders: vertices.length, contacts: [] };
+  return networkPoints(whole, links, aspect, forcePoints);
 }
 
 /**
@@ -105,7 +56,7 @@ function unscaledLayout(graph, width) {
  * @param {number} height
  */
 export function layOut(graph, width, height) {
-  const unscaled = unscaledLayout(graph, width);
+  const unscaled = unscaledLayout(graph, width / height);
   const [xs, ys] = [unscaled.map(({ x }) => x), unscaled.map(({ y }) => y)];
   const [left, right, top, bottom] = [Math.min(...xs), Math.max(...xs), Math.min(...ys), Math.max(...ys)];
   const stretch = graph.layout === 'tree' ? 1.3 * MAX_STRETCH : MAX_STRETCH;

@@ -53,7 +53,7 @@ function drawGraph(graph, spec, { width, height, press }) {
   if (graph.layout === 'hash-ring') return drawHashRing(graph, width, height);
   if (graph.layout === 'layers') return drawLayers(graph, width, height);
   if (graph.vertices.some(({ shape }) => shape === 'chip')) return drawHashTrees(graph, width, height, spec.formula);
-  const model = spec.layoutLike ?? { ...graph, layout: spec.layout ?? graph.layout };
+  const model = spec.layoutLike ?? (spec.layout ? { ...graph, layout: spec.layout, network: undefined } : graph);
   const layout = { ...layOut(model, width, height), width, height };
   const handles = graph.vertices.map(({ id, node }) => ({ x: 0, y: 0, ...layout.centers.get(id), node }));
   return { body: [drawNodeGraph(graph, layout), press ? linkEditor(handles, layout.radius, press) : nothing], height };
@@ -103,6 +103,18 @@ function sampleOfMesh({ layout, vertices }) {
 }
 
 /**
+ * Adds the stage's shape to a complete graph of neighbors, or removes its links if the system ignores them.
+ * @param {Graph} graph
+ * @param {Pick<import('../../session/run.js').Run, 'shown' | 'protocol'>} run
+ * @returns {Graph}
+ */
+function withNetwork(graph, { shown, protocol }) {
+  if (graph.name !== 'neighbors' || graph.layout === 'mesh') return graph;
+  if (protocol?.topology === 'ignored') return { ...graph, layout: 'ring', edges: [], isIgnored: true };
+  return graph.vertices.length === shown.nodes ? { ...graph, network: shown.network } : graph;
+}
+
+/**
  * `route` draws the latest update's path as arrows.
  * @type {ViewKind<TopologySpec & { route?: boolean }, Graph>}
  */
@@ -117,7 +129,7 @@ export const topologyView = {
 
   async load({ client, run }, spec) {
     const { graph: name = 'neighbors', nodes, key, since, neutral, clocks, bars, route } = spec;
-    const plain = await client.ask('graph', { name, nodes, key, since });
+    const plain = withNetwork(await client.ask('graph', { name, nodes, key, since }), run);
     const links = bars === false ? { ...plain, bars: [] } : plain;
     const whole = name === 'broadcast' ? withBrokenLinks(links) : links;
     const reported = clocks === undefined || clocks === true ? whole : withCounters(whole, clocks || []);
@@ -139,6 +151,7 @@ export const topologyView = {
     const sample = sampleOfMesh(graph);
     const edges = graph.edges.filter(({ from, to }) => !sample || from === sample.id || to === sample.id);
     const remarks = [
+      graph.isIgnored ? words.title.ignoresTopology(words.title.thisSystem) : '',
       sample ? say.fullMesh(sample.node) : '',
       graph.omitted > 0 ? say.notShown(graph.omitted) : '',
       editable ? say.editHint : '',

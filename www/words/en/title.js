@@ -1,4 +1,4 @@
-/** The title, which names the system and its size, and its menu. */
+/** The title, which names the system, its size and its shape, and its menu. */
 export const titleActions = {
   title: ['System and size', 'choose the system and the number of nodes'],
 };
@@ -7,6 +7,34 @@ export const title = {
   nodes: 'Nodes',
   otherSize: 'other',
   otherSizeLabel: 'Other number of nodes',
+  network: 'Network',
+  moreShapes: 'More…',
+  /** By the engine's names, as they read within a sentence. */
+  shapes: /** @type {Record<string, string>} */ ({
+    mesh: 'mesh',
+    ring: 'ring',
+    line: 'line',
+    star: 'star',
+    tree: 'tree',
+    grid: 'grid',
+    cube: 'cube',
+    'imperfect grid': 'imperfect grid',
+    'imperfect cube': 'imperfect cube',
+    random: 'random graph',
+    lists: 'custom graph',
+  }),
+  /** @type {(label: string, value: string) => string} */
+  setting: (label, value) => {
+    const name = label.replace(/^[A-Z][a-z]/, (start) => start.toLowerCase());
+    return `${name} ${{ true: 'on', false: 'off' }[value] ?? value.replace('..', '–')}`;
+  },
+  /** @type {(system: string) => string} */
+  ignoresTopology: (system) => `${system} ignores the topology: any node can contact any other.`,
+  thisSystem: 'This system',
+  /** @type {(result: string) => string} */
+  previous: (result) => `Previous run: ${result}`,
+  /** @type {(shape: string, rounds: string) => string} */
+  previousShape: (shape, rounds) => `Previous run: the ${shape} took ${rounds}`,
   /** By the engine's ids, in the menu's order. */
   groups: {
     spread: 'Spread an update',

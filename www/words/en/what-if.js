@@ -185,6 +185,11 @@ export const whatIf = {
     `Skipped, because ${commands.length > 1 ? 'they no longer apply' : 'it no longer applies'}: ${quoted(commands)}${more > 0 ? ` and ${more} more` : ''}`,
   wroteAtOnce: (/** @type {number[]} */ nodes, /** @type {string[]} */ values) =>
     `At the same instant, node ${nodes[0]} writes ${values[0]} and node ${nodes[1]} writes ${values[1]}.`,
+  /** @type {(sends?: string) => string} */
+  stopRule: (sends) =>
+    sends
+      ? `Nodes now stop after ${sends} sends, which suits this mesh.`
+      : 'Nodes now never stop sending, or the rumor could die out.',
   usesTimers: 'Synchronous rounds ignore latency, so both runs now use timers.',
   updated: 'This older run now uses the current model.',
 

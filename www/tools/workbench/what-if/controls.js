@@ -8,6 +8,11 @@ import { amountOf, stepped } from '../values.js';
 
 const COUNTS = ['0', '1', '2', '3', '4', '5', '6', '8', '12', '16'];
 const NODES = ['2', '3', '4', '10', '20', '50', '100', '200', '500', '1000'];
+/** “+” and “−” step by one up to 12 nodes. A sweep needs only `NODES`. */
+const NODE_STEPS = [
+  ...Array.from({ length: 11 }, (_, i) => String(i + 2)),
+  ...NODES.filter((nodes) => Number(nodes) > 12),
+];
 /** @type {Partial<Record<NonNullable<Field['kind']>, string[]>>} */
 const STEPS = {
   int: COUNTS,
@@ -33,7 +38,13 @@ export function controlsOf(catalog, setup, protocol = catalog.protocols.find(({ 
     /** @returns {Field | []} */ (name) => {
       const own = { ...BLANK, name, label: words.settings.labels[name] };
       if (name === 'nodes') {
-        return { ...own, value: String(setup.nodes), kind: 'int', range: catalog.limits.nodes_on_page, steps: NODES };
+        return {
+          ...own,
+          value: String(setup.nodes),
+          kind: 'int',
+          range: catalog.limits.nodes_on_page,
+          steps: NODE_STEPS,
+        };
       }
       if (name === 'topology') {
         // A custom topology lists its nodes, so it fits only one cluster size.
@@ -44,8 +55,15 @@ export function controlsOf(catalog, setup, protocol = catalog.protocols.find(({ 
       return knob ? { ...BLANK, ...knobField(knob, setup.knobs[name] ?? knob.default) } : [];
     },
   );
-  return fields.map((field) => ({ ...field, values: field.steps ?? field.choices.map(({ name }) => name) }));
+  return fields.map((field) => ({ ...field, values: mainValues(field) }));
 }
+
+/**
+ * Returns the values of a field that are far enough apart to compare.
+ * @param {Field} field
+ */
+export const mainValues = ({ name, steps, choices }) =>
+  name === 'nodes' ? NODES : (steps ?? choices.map((one) => one.name));
 
 /**
  * Returns the fields with the values that are in effect at the time on screen.

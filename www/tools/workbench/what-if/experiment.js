@@ -2,7 +2,7 @@
 import { readAct } from '../../../engine/acts.js';
 import { ignoreAbort } from '../../../engine/pool.js';
 import { isLocked } from '../../../session/allowed.js';
-import { followsOpening } from '../../../session/opening.js';
+import { followsOpening, reshaped } from '../../../session/opening.js';
 import { amountOf } from '../values.js';
 import { commandedValue } from './controls.js';
 import { Measurement, SampleCache } from './measurement.js';
@@ -23,6 +23,7 @@ import { Measurement, SampleCache } from './measurement.js';
  * @property {boolean} [follows] Whether `before` takes the changed run's commands, because the user has added some.
  * @property {boolean} [isUpdated] Whether the run came from an earlier release, and now uses today's model.
  * @property {boolean} [usesTimers] Whether both runs have left synchronous rounds, in which latency has no effect.
+ * @property {boolean} [adaptsStopRule] Whether the opening's stop rule has changed with the shape or the size.
  * @property {boolean} isSeen Whether a result was shown. Until then, more steps of the same control are one change.
  */
 
@@ -38,6 +39,20 @@ const isSameValue = (a, b) => a === b || amountOf(a) === amountOf(b);
  * @param {string} name
  */
 const finalValue = (commands, name) => commandedValue(commands.map(readAct), name, Infinity);
+
+/**
+ * Returns a changed run with the opening's stop rule for its new shape, or for its new size if the rule was scaled.
+ * @param {Setup} before
+ * @param {Setup} after
+ * @param {string} name The setting that has changed.
+ * @returns {Setup}
+ */
+function withStopRule(before, after, name) {
+  const adapts = name === 'topology' || (name === 'nodes' && before.knobs.clock === 'rounds');
+  return adapts
+    ? reshaped({ ...after, nodes: before.nodes, topology: before.topology }, after.topology, after.nodes)
+    : after;
+}
 
 export class Experiment {
   /** @type {Change | null} */
@@ -115,19 +130,21 @@ export class Experiment {
     if (navigation.aborted) return '';
     if (prepared.problems.length > 0) return prepared.problems[0].message;
     const lost = (continued?.skipped ?? []).filter((command) => finalValue([command], name) !== undefined);
+    const [before, after] = [continued?.before ?? prepared.before, withStopRule(done, prepared.after, name)];
     const next = {
       name,
       value,
       initial,
-      before: continued?.before ?? prepared.before,
+      before,
       skipped: [...lost, ...prepared.overridden, ...prepared.skipped],
       script: script.commands.filter((command) => !prepared.overridden.includes(command)),
       scriptNodes: script.nodes,
       isUpdated: continued?.isUpdated || prepared.is_updated,
       usesTimers: continued?.usesTimers || usesTimers,
+      adaptsStopRule: after !== prepared.after && after.knobs.k !== before.knobs.k,
       isSeen: false,
     };
-    await this.#replay(prepared.after, next, { isDetour: !continued });
+    await this.#replay(after, next, { isDetour: !continued });
     return '';
   }
 

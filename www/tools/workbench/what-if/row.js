@@ -167,10 +167,11 @@ export class Row {
   }
 
   get #note() {
-    const { skipped = [], isUpdated, usesTimers } = this.#experiment.change ?? {};
+    const { skipped = [], isUpdated, usesTimers, adaptsStopRule } = this.#experiment.change ?? {};
     const listed = skipped.slice(0, MAX_LISTED_COMMANDS).map((command) => readAct(command).text);
     const list = skipped.length > 0 ? words.whatIf.skipped(listed, skipped.length - listed.length) : '';
     const remarks = [isUpdated && words.whatIf.updated, usesTimers && words.whatIf.usesTimers].filter(Boolean);
+    if (adaptsStopRule) remarks.push(words.whatIf.stopRule(this.#app.setup.knobs.k));
     return this.#wanted.problem || [remarks.map((text) => html`<span>${text}</span> `), list];
   }
 

@@ -1,6 +1,7 @@
 /** “All values”: the changed setting as a sweep for the lab, with this run's commands and measures. */
 import { words } from '../../../words/words.js';
 import { typicalAmount } from '../values.js';
+import { mainValues } from './controls.js';
 import { lengthText, measureWords, methodText } from './wording.js';
 
 /** @import { Field } from '../settings.js' */
@@ -52,9 +53,10 @@ export async function sweepOf(client, { setup, seeds }, question, field) {
  * Returns a field's steps, and its own value if that was typed.
  * @param {Field} field
  */
-function valuesOf({ name, value, steps, choices }) {
-  if (!steps) return choices.map((choice) => choice.name);
-  const all = new Map([value, ...steps].map((step) => [typicalAmount(step), step]));
+function valuesOf(field) {
+  const { name, value, steps } = field;
+  if (!steps) return [...mainValues(field)];
+  const all = new Map([value, ...mainValues(field)].map((step) => [typicalAmount(step), step]));
   const limit = name === 'nodes' ? Math.max(MAX_NODES, Number(value)) : Infinity;
   return [...all]
     .filter(([amount]) => amount <= limit)

@@ -1,0 +1,72 @@
+/** Reads the shape and the links of a run's network, for its frames. */
+
+/**
+ * @typedef {object} Network
+ * @property {string} shape The topology's name without its numbers, such as `imperfect grid`, `random` or `lists`.
+ * @property {number} founders How many nodes the run began with. Only these form the shape.
+ * @property {number[]} contacts The node that each added node is linked to.
+ * @property {number[][]} [oneWay] The links that have no reverse, each as sender and receiver.
+ */
+
+/** A larger network is drawn without its links. */
+const MAX_LINKED_NODES = 120;
+const MAX_EDGES = 600;
+
+/**
+ * Returns a topology's name without its numbers.
+ * @param {string} [topology]
+ */
+export const shapeOf = (topology = '') => /^\D*/.exec(topology)?.[0].trim() || 'mesh';
+
+/**
+ * Returns each pair of neighbors once, and the links that have no reverse.
+ * @param {import('./types.js').Workshop} engine
+ * @param {number} count
+ */
+function linksOf(engine, count) {
+  const tables = count > MAX_LINKED_NODES ? [] : engine.tables();
+  const arcs = tables.flatMap(({ node, neighbours }) => neighbours.map((other) => [node, other]));
+  const oneWay = new Set(arcs.filter(([from, to]) => !tables[to - 1].neighbours.includes(from)));
+  const edges = arcs.filter((arc) => arc[0] < arc[1] || oneWay.has(arc)).map((arc) => arc.toSorted((a, b) => a - b));
+  return edges.length > MAX_EDGES ? { edges: [], oneWay: [] } : { edges, oneWay: [...oneWay] };
+}
+
+export class NetworkReader {
+  #engine;
+  #shape;
+  #founders;
+  /** @type {{ count: number, fields: { edges: number[][], network: Network } } | null} */
+  #cached = null;
+
+  /** @param {import('./types.js').Workshop} engine */
+  constructor(engine) {
+    const { nodes, topology } = engine.setup();
+    const shape = shapeOf(topology);
+    this.#engine = engine;
+    this.#founders = Number(nodes);
+    this.#shape = shape !== 'mesh' && engine.protocol().topology === 'ignored' ? 'mesh' : shape;
+  }
+
+  /** Call this when the commands have changed: an added node may now have another contact. */
+  forget() {
+    if (this.#cached?.count !== this.#founders) this.#cached = null;
+  }
+
+  /**
+   * Returns a frame's fields. A full mesh has no `network` and no edges, nor has a system that ignores the topology.
+   * @param {number} count The nodes so far.
+   * @returns {{ edges: number[][], network?: Network }}
+   */
+  read(count) {
+    const [engine, shape, founders] = [this.#engine, this.#shape, this.#founders];
+    if (shape === 'mesh') return { edges: [] };
+    if (this.#cached?.count !== count) {
+      const { edges, oneWay } = linksOf(engine, count);
+      // Neighbors are in ascending order, and only its contact is older than an added node.
+      const contactOf = (/** @type {number} */ node) => engine.inspect(node).neighbours[0];
+      const contacts = Array.from({ length: count - founders }, (_, i) => contactOf(founders + i + 1));
+      this.#cached = { count, fields: { edges, network: { shape, founders, contacts, oneWay } } };
+    }
+    return this.#cached.fields;
+  }
+}

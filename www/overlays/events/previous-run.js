@@ -1,0 +1,69 @@
+/** Remembers a run's result, to compare it with the next run if only the size, the shape or the seed differs. */
+import { shapeOf } from '../../engine/network.js';
+import { reshaped, resized } from '../../session/opening.js';
+import { durationText } from '../../stage/question.js';
+import { words } from '../../words/words.js';
+
+/** @import { Knob, Setup } from '../../engine/types.js' */
+/**
+ * @typedef {object} Result
+ * @property {string[]} verbs The commands that led to it.
+ * @property {number} duration In microseconds.
+ * @property {number} [rounds] Set for an update that spread in rounds.
+ */
+
+/** @param {string[]} verbs */
+const isFaultless = (verbs) => verbs.every((verb) => verb === 'inject');
+
+/**
+ * Returns the one thing in which two runs differ, apart from the opening's settings that follow it.
+ * @param {Setup} before
+ * @param {Setup} after
+ * @param {Knob[]} all The protocol's settings. A setup may name a default, or leave it out.
+ */
+function differenceOf(before, after, all) {
+  const settingsOf = (/** @type {Setup} */ { protocol, nodes, topology, knobs }) =>
+    JSON.stringify([protocol, Number(nodes), topology || 'mesh', all.map((knob) => knobs[knob.name] ?? knob.default)]);
+  const { nodes, topology } = after;
+  const leadsThere = (/** @type {Setup[]} */ ...setups) => setups.map(settingsOf).includes(settingsOf(after));
+  if (leadsThere(before)) return String(before.seed) === String(after.seed) ? undefined : 'seed';
+  if (leadsThere({ ...before, nodes }, resized(before, nodes))) return 'size';
+  return leadsThere({ ...before, topology }, reshaped(before, topology)) ? 'shape' : undefined;
+}
+
+export class PreviousRun {
+  /** @type {{ setup: Setup, result?: Result } | undefined} */
+  #current;
+  /** @type {{ setup: Setup, result?: Result, difference: ReturnType<typeof differenceOf> } | undefined} */
+  #previous;
+
+  /**
+   * @param {Setup} setup The run on screen. Each run has its own object.
+   * @param {Knob[]} knobs Its protocol's settings.
+   * @param {Result} [result] Set while its question is answered.
+   */
+  update(setup, knobs, result) {
+    const last = this.#current;
+    if (last && last.setup !== setup) this.#previous = { ...last, difference: differenceOf(last.setup, setup, knobs) };
+    const replacesSpread = last?.result?.rounds && !result?.rounds;
+    if (last?.setup !== setup || (result && !replacesSpread)) this.#current = { setup, result };
+  }
+
+  /**
+   * Returns the previous run's result, or '' if the two cannot be compared.
+   * @param {string[]} verbs The commands of the run on screen.
+   */
+  text(verbs) {
+    const { setup, result, difference } = this.#previous ?? {};
+    if (!setup || !result || !difference) return '';
+    const taken = result.rounds ? words.rounds(result.rounds) : durationText(result.duration);
+    const areSpreads = result.rounds && isFaultless([...verbs, ...result.verbs]);
+    if (difference === 'seed') {
+      const isAlike = areSpreads || verbs.length === 0 || `${verbs}` === `${result.verbs}`;
+      return isAlike ? words.title.previous(taken) : '';
+    }
+    if (!areSpreads) return '';
+    if (difference === 'size') return words.how.previous(words.nodes(Number(setup.nodes)), taken);
+    return words.title.previousShape(words.title.shapes[shapeOf(setup.topology)], taken);
+  }
+}
