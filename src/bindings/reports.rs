@@ -1,11 +1,19 @@
 //! State cards, gauges and graphs for JavaScript. `www/views/reports.d.ts` describes queries and results.
 
 use super::{Workshop, refusal, set_field, to_js};
+use crate::engine::reports::questions::ActionQuestion;
 use crate::engine::reports::{Query, Reports};
 use crate::knob::Problem;
 use js_sys::{Array, Reflect, Uint8Array, Uint16Array};
 use serde::Serialize;
 use wasm_bindgen::prelude::*;
+
+/// Adds a question's typed arrays, which serde leaves out.
+fn set_columns(target: &JsValue, question: &ActionQuestion) {
+    let answers: Vec<u8> = question.answers.iter().map(|answer| *answer as u8).collect();
+    set_field(target, "answers", &Uint8Array::from(&answers[..]));
+    set_field(target, "side_of", &Uint16Array::from(&question.side_of[..]));
+}
 
 #[wasm_bindgen]
 impl Workshop {
@@ -27,9 +35,10 @@ impl Workshop {
         let object = to_js(&report);
         for (target, question) in Array::from(&Reflect::get(&object, &"questions".into())?).iter().zip(report.questions)
         {
-            let answers: Vec<u8> = question.answers.iter().map(|answer| *answer as u8).collect();
-            set_field(&target, "answers", &Uint8Array::from(&answers[..]));
-            set_field(&target, "side_of", &Uint16Array::from(&question.side_of[..]));
+            set_columns(&target, &question);
+            if let Some(rumor) = &question.rumor {
+                set_columns(&Reflect::get(&target, &"rumor".into())?, rumor);
+            }
         }
         Ok(object)
     }

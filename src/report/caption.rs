@@ -25,6 +25,8 @@ pub enum Phase {
     Opening,
     /// While some live node lacks the latest update.
     Spreading,
+    /// The same, outside a full mesh. Without such a caption, that of `Spreading` is shown.
+    Neighbors,
 }
 
 impl Caption {
@@ -36,6 +38,11 @@ impl Caption {
     /// Returns a sentence about how an update reaches the nodes.
     pub const fn spreading(text: &'static str) -> Self {
         Self { phase: Phase::Spreading, when: &[], text }
+    }
+
+    /// Returns a sentence about how an update spreads where each node is linked to only some others.
+    pub const fn neighbors(text: &'static str) -> Self {
+        Self { phase: Phase::Neighbors, when: &[], text }
     }
 
     /// Limits the caption to runs with these settings.

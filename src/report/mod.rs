@@ -6,6 +6,7 @@
 mod caption;
 mod card;
 mod cluster;
+mod direction;
 mod fact;
 mod freshness;
 pub mod listing;
@@ -21,6 +22,7 @@ pub use caption::{Caption, Phase};
 pub use card::{Card, Causality, Counter, Item, Row, Section, Status};
 pub(crate) use cluster::FAILOVER_TIMED_OUT;
 pub use cluster::{Category, CommandPhase, Intent, Leadership, PendingLeave, Quorums};
+pub use direction::Direction;
 pub use fact::{Fact, default_id};
 pub use freshness::RequestStatus;
 pub use measure::{Action, Measure, Reason, Unit};

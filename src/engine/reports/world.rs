@@ -9,10 +9,10 @@ use crate::observe::Stall;
 use crate::observe::recorder::Recorder;
 use crate::observe::tracer::{Filter, Tracer};
 use crate::observe::{Flight, Observer, Tally};
-use crate::protocol::{Alarm, Deed, MessageKind, NodeId, Note, Protocol, Update, View, Wire};
+use crate::protocol::{Alarm, Deed, MessageKind, NodeId, Note, Protocol, Ring, Update, View, Wire};
 use crate::report::listing::Listing;
 use crate::report::{Caption, Card, Detector, Fact, Merkle, Progress, Reading, Row};
-use crate::report::{CommandPhase, Intent, Leadership, Origin, PendingLeave};
+use crate::report::{CommandPhase, Direction, Intent, Leadership, Origin, PendingLeave};
 use crate::sim::Simulation;
 use crate::sim::command::{Selection, Timed};
 use crate::time::{Duration, Instant};
@@ -85,6 +85,9 @@ pub(super) trait World: Cluster {
     fn has_held_input(&self, node: NodeId) -> bool;
     fn is_reactive(&self) -> bool;
     fn relays(&self) -> bool;
+    fn direction(&self) -> Direction;
+    fn ring(&self) -> Option<Ring>;
+    fn contact_of(&self, node: NodeId) -> Option<NodeId>;
     fn is_silence_final(&self) -> bool;
     fn reconnects(&self, node: NodeId) -> bool;
     fn intent(&self, command: &str) -> Option<Intent>;
@@ -310,6 +313,18 @@ impl<P: Protocol, O: Observer> World for Simulation<P, O> {
 
     fn relays(&self) -> bool {
         self.protocol().reporter().relays()
+    }
+
+    fn direction(&self) -> Direction {
+        self.protocol().reporter().direction(self.settings())
+    }
+
+    fn ring(&self) -> Option<Ring> {
+        self.protocol().ring()
+    }
+
+    fn contact_of(&self, node: NodeId) -> Option<NodeId> {
+        self.contact_of(node)
     }
 
     fn is_silence_final(&self) -> bool {

@@ -2,6 +2,7 @@
 
 mod cases;
 mod claims;
+mod network;
 mod random;
 mod record;
 

@@ -7,8 +7,11 @@ mod access;
 #[cfg(feature = "cli")]
 mod conclusion;
 mod failover;
+mod gap;
+mod link;
 mod membership;
 mod narrative;
+mod newcomer;
 mod obstacles;
 mod partial_cut;
 mod question;
@@ -30,11 +33,14 @@ mod tracker;
 
 #[cfg(feature = "cli")]
 pub(crate) use conclusion::Conclusion;
+pub use gap::{Gap, GapKind};
+pub use link::{QuestionLink, UnusedLink};
 pub(super) use narrative::Witness;
 pub use narrative::{
     ArrowRole, Finding, MessageCount, Narrative, NarrativeArrow, NarrativeStep, NarrativeStepId, NarrativeTally,
     NarrativeTimer,
 };
+pub use newcomer::Newcomer;
 pub use record::{AnswerChange, AnswerCount, AnswerRecord, Trigger};
 pub use report::{
     ActionQuestion, ClientVerdict, NodeAnswer, QuestionAction, QuestionKind, QuestionOutcome, QuestionSide,
@@ -56,7 +62,6 @@ impl Reports<'_> {
     /// Returns who changed their answer to one of the [`questions`](Self::questions), without the first `from` changes.
     /// Returns `None` if no current question has this id.
     pub fn answer_record(&self, id: i32, from: u32) -> Option<AnswerRecord> {
-        let (_, question) = Timeline::of(self.present).shown().iter().find(|(shown, _)| *shown == id)?;
-        Some(question.record.read(from))
+        Some(Timeline::of(self.present).find(id)?.record.read(from))
     }
 }

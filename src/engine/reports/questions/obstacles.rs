@@ -1,6 +1,7 @@
 //! What keeps news from a node: cuts, total packet loss, gaps in the topology, and members that have lost touch.
 
 use super::Waiting;
+use super::gap::{self, Gap};
 use super::sides::Sides;
 use super::topic::{Outlook, Poll};
 use crate::engine::reports::world::World;
@@ -12,7 +13,7 @@ use crate::topology::Shape;
 use std::collections::BTreeSet;
 
 /// Stores, shards and a central server address any node, whatever the topology.
-fn follows_topology(world: &dyn World) -> bool {
+pub(super) fn follows_topology(world: &dyn World) -> bool {
     world.settings().shape != Shape::Mesh && world.clients().is_none() && !world.has_shards() && world.hub().is_none()
 }
 
@@ -35,7 +36,7 @@ pub(super) fn of_update(world: &dyn World, sides: &Sides, update: Update, poll: 
     let is_on_its_way = || {
         let just_crashed = just_crashed(world);
         let may_carry = |from| is_source(from) || !is_up(from) || just_crashed.contains(&from);
-        world.is_arriving(&|from, to| may_carry(from) && is_next(to) && is_running(to))
+        world.is_arriving(&|from, to| may_carry(from) && is_next(to) && is_running(to) && gap::is_arc(world, from, to))
     };
     // Nobody will send it again, so the last copies are in the inboxes of paused nodes, or in blocked connections.
     let is_sent = world.is_silence_final() && world.tally().spreading == 0;
@@ -53,7 +54,7 @@ pub(super) fn of_update(world: &dyn World, sides: &Sides, update: Update, poll: 
     }
     let whole = Sides::default();
     let could_restart_help = match world.relays() {
-        true => !world.nodes().all(is_up),
+        true => !world.nodes().all(is_up) && !Gap::before_update(world, sides, update).is_some_and(Gap::is_permanent),
         false => can_pass(&whole, &|_| true),
     };
     Some(Outlook::Waiting(if !awaits_paused && can_pass(&whole, &is_running) {
@@ -88,9 +89,8 @@ fn has_link(
     is_target: &dyn Fn(NodeId) -> bool,
 ) -> bool {
     if follows_topology(world) {
-        let leads = |from, to| is_target(to) && is_source(from) && sides.is_open(world, from, to);
-        // A node also replies to one that is not on its own list.
-        return world.nodes().any(|a| world.topology().neighbours(a).any(|b| leads(a, b) || leads(b, a)));
+        let leads = |(from, to)| is_target(to) && is_source(from) && sides.is_open(world, from, to);
+        return gap::arcs(world, world.direction()).any(leads);
     }
     let targets = sides.representatives(world, is_target);
     sides.representatives(world, is_source).iter().any(|from| targets.iter().any(|to| sides.is_open(world, *from, *to)))
@@ -117,7 +117,9 @@ impl Islands {
         let mut islands = Self(world.nodes().map(|node| acts(node).then_some(node)).collect());
         if follows_topology(world) {
             for node in world.nodes().filter(|node| acts(*node)) {
-                let is_near = |peer: &NodeId| acts(*peer) && sides.side(*peer) == sides.side(node);
+                let is_near = |peer: &NodeId| {
+                    acts(*peer) && (sides.is_open(world, node, *peer) || sides.is_open(world, *peer, node))
+                };
                 world.topology().neighbours(node).filter(is_near).for_each(|peer| islands.merge(node, peer));
             }
         } else {
@@ -171,12 +173,15 @@ impl Islands {
 fn join_contacts(world: &dyn World, node: NodeId) -> Option<Vec<NodeId>> {
     let names = |nodes| world.selected(nodes, false).contains(&node);
     let is_join = |name: &str| world.deeds().iter().any(|deed| deed.name == name && deed.needs == Needs::Newcomers);
-    let (_, contacts) = world.commands()[..world.acted()].iter().rev().find_map(|timed| match &timed.command {
+    let latest = world.commands()[..world.acted()].iter().rev().find_map(|timed| match &timed.command {
         Command::Own(own) if is_join(&own.deed) && names(&own.nodes) => Some(own.others.as_ref()),
         Command::Restart(nodes, ..) if names(nodes) => Some(None),
         _ => None,
-    })??;
-    Some(world.selected(contacts, false))
+    });
+    match latest {
+        Some(named) => named.map(|(_, contacts)| world.selected(contacts, false)),
+        None => world.contact_of(node).map(|contact| vec![contact]),
+    }
 }
 
 /// Returns what it takes for a node to hear from one on another island.
@@ -195,7 +200,7 @@ pub(super) fn between(world: &dyn World, sides: &Sides, a: NodeId, b: NodeId) ->
         Waiting::Resume
     } else if joins(sides, &|_| true) {
         Waiting::Restart
-    } else if sides.is_split() {
+    } else if joins(&Sides::default(), &|_| true) {
         Waiting::Heal
     } else {
         return Outlook::Never(Reason::SpreadStopped);

@@ -8,8 +8,8 @@ use super::stopwatch::Stopwatch;
 use super::topic::{Outlook, Poll, Topic};
 use super::tracker::{Finding, Tracker};
 use super::{
-    ActionQuestion, NodeAnswer, QuestionAction, QuestionKind, QuestionOutcome, QuestionState, QuestionStep, Waiting,
-    replayed, steps, store,
+    ActionQuestion, Gap, NodeAnswer, QuestionAction, QuestionKind, QuestionOutcome, QuestionState, QuestionStep,
+    Waiting, replayed, steps, store,
 };
 use crate::engine::reports::world::World;
 use crate::engine::reports::{Truth, micros};
@@ -21,6 +21,8 @@ use crate::time::{Duration, Instant};
 const JOIN_TIMEOUT: Duration = Duration::from_secs(10);
 /// About how many bytes the answers and the tracker take per node.
 const BYTES_PER_NODE: usize = 24;
+/// What is added to a question's id to give that of its rumor.
+pub(super) const RUMOR_ID_OFFSET: i32 = 1 << 30;
 
 #[derive(Clone)]
 pub(super) struct Question {
@@ -34,6 +36,8 @@ pub(super) struct Question {
     steps: Vec<QuestionStep>,
     /// When a manual failover gave up.
     timed_out: Option<Instant>,
+    /// See [`ActionQuestion::rumor`].
+    pub rumor: Option<Box<Question>>,
 }
 
 impl Question {
@@ -51,13 +55,13 @@ impl Question {
         let stopwatch = Stopwatch::new(last_act + world.detection_time());
         let errors = poll.average.map(|average| RoundErrors::new(world, average));
         let mut question =
-            Self { raised, poll, tracker, record, errors, stopwatch, steps: Vec::new(), timed_out: None };
+            Self { raised, poll, tracker, record, errors, stopwatch, steps: Vec::new(), timed_out: None, rumor: None };
         question.stopwatch.set(world.now(), question.is_answered(world), true);
         question
     }
 
     pub fn needs_every_handler(&self) -> bool {
-        self.tracker.needs_every_handler()
+        self.tracker.needs_every_handler() || self.raised.newcomer.is_some_and(|newcomer| newcomer.awaits_ring)
     }
 
     pub fn is_answered(&self, world: &dyn World) -> bool {
@@ -73,6 +77,16 @@ impl Question {
 
     /// Brings the answers up to date after a handler or a command.
     pub fn observe(&mut self, world: &dyn World, sides: &Sides, activity: &Activity<'_>) {
+        if let Some(rumor) = &mut self.rumor {
+            rumor.observe(world, sides, activity);
+        }
+        if let Some(newcomer) = &mut self.raised.newcomer {
+            newcomer.observe(world, activity);
+        }
+        if self.poll.answers.len() < world.settings().nodes as usize {
+            self.poll.answers.push(NodeAnswer::Down);
+            self.record.add_node();
+        }
         let was_running = self.stopwatch.end().is_none();
         self.update(world, sides, activity);
         if let Some((errors, average)) = self.errors.as_mut().zip(self.poll.average) {
@@ -160,7 +174,8 @@ impl Question {
             Outlook::Answered => self.poll.clone(),
             _ => self.tracker.judge(topic, world, sides, &self.poll),
         };
-        if let (Topic::Average, QuestionAction::Inject, [node]) = (topic, action, &subjects[..]) {
+        if let (Topic::Average, QuestionAction::Inject | QuestionAction::Join, [node]) = (topic, action, &subjects[..])
+        {
             // A paused node has yet to take its new number.
             poll.value =
                 world.estimate(*node).filter(|_| world.is_running(*node)).map(|estimate| estimate.input.to_string());
@@ -196,7 +211,10 @@ impl Question {
     }
 
     pub fn describe(&self, world: &dyn World, sides: &Sides, id: i32) -> ActionQuestion {
-        let (raised, mut question) = (&self.raised, self.current(world, sides).into_report(sides));
+        let (raised, poll) = (&self.raised, self.current(world, sides));
+        let is_stuck = poll.outlook.state() == QuestionState::Stuck;
+        let gap = is_stuck.then(|| Gap::of(&raised.topic, world, sides, &poll)).flatten();
+        let mut question = poll.into_report(sides);
         if question.reason.is_none() && question.waiting.is_none() {
             question.end = Some(micros(self.stopwatch.end().unwrap_or(world.now())));
         }
@@ -217,11 +235,17 @@ impl Question {
             outcome: question.outcome.or_else(|| self.outcome(world)),
             revision: self.record.revision,
             steps: self.steps.clone(),
+            gap,
+            link: raised.link,
+            newcomer: raised.newcomer.map(|newcomer| newcomer.describe(world, sides.column())),
+            rumor: self.rumor.as_ref().map(|rumor| Box::new(rumor.describe(world, sides, id + RUMOR_ID_OFFSET))),
             ..question
         }
     }
 
     pub fn size(&self) -> usize {
-        self.poll.answers.len() * BYTES_PER_NODE + self.record.size()
+        self.poll.answers.len() * BYTES_PER_NODE
+            + self.record.size()
+            + self.rumor.as_ref().map_or(0, |rumor| rumor.size())
     }
 }

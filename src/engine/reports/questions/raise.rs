@@ -1,10 +1,10 @@
 //! Chooses the question that a command raises, from what it did and what the protocol implements.
 
 use super::QuestionAction as Action;
-use super::Waiting;
 use super::sides::Sides;
 use super::store::Write;
 use super::topic::{Outlook, Topic};
+use super::{Newcomer, QuestionLink, Waiting};
 use crate::engine::reports::Truth;
 use crate::engine::reports::world::World;
 use crate::lab::facts;
@@ -12,6 +12,8 @@ use crate::protocol::{Needs, NodeId};
 use crate::report::Intent;
 use crate::sim::blocked_udp::BLOCK_UDP;
 use crate::sim::command::{Command, Own, Selection};
+use crate::sim::growth::is_add_node;
+use crate::sim::link_commands::LinkCommand;
 use crate::time::Instant;
 
 /// What a command has asked.
@@ -25,6 +27,8 @@ pub(super) struct Raised {
     pub topic: Topic,
     /// It cannot be answered before this time.
     pub earliest_end: Instant,
+    pub link: Option<QuestionLink>,
+    pub newcomer: Option<Newcomer>,
 }
 
 /// What a command is compared with.
@@ -109,14 +113,16 @@ pub(super) fn effect(world: &dyn World, before: &Before, has_reply: bool) -> Eff
             _ if action == Action::Cut && topic == Topic::Members => Instant::NEVER,
             _ => Instant::ZERO,
         };
-        Some(Raised { earliest_end, ..raised(world, action, subjects, topic) })
+        let link = QuestionLink::of(world, command);
+        let newcomer = is_add_node(command).then(|| Newcomer::new(world, subjects[0])).flatten();
+        Some(Raised { earliest_end, link, newcomer, ..raised(world, action, subjects, topic) })
     });
     question.map_or(Effect::None, |question| Effect::Raise(question, waiting))
 }
 
 pub(super) fn raised(world: &dyn World, action: Action, subjects: Vec<NodeId>, topic: Topic) -> Raised {
     let (acted, start) = (world.acted(), world.now());
-    Raised { acted, start, action, subjects, topic, earliest_end: Instant::ZERO }
+    Raised { acted, start, action, subjects, topic, earliest_end: Instant::ZERO, link: None, newcomer: None }
 }
 
 /// Names a command, and returns the nodes that it acted on. Returns `None` if it had no effect or raises no question.
@@ -134,7 +140,12 @@ fn action(world: &dyn World, before: &Before, command: &Command, has_reply: bool
         Command::Isolate(nodes) => (Action::Isolate, world.selected(nodes, false)),
         Command::Rolling(rolling) => (Action::Rolling, world.selected(&rolling.nodes, true)),
         Command::Own(own) if own.deed == BLOCK_UDP.0 => return Some((Action::Cut, Vec::new())),
-        Command::Own(own) => own_action(world, before, own, has_reply)?,
+        _ if is_add_node(command) => (Action::Join, world.nodes().skip(before.truths.len()).collect()),
+        Command::Own(own) => match LinkCommand::of(command) {
+            Some(LinkCommand::Cut(..)) => return Some((Action::Cut, Vec::new())),
+            Some(_) => return Some((Action::Heal, Vec::new())),
+            None => own_action(world, before, own, has_reply)?,
+        },
         _ => return None,
     };
     (!subjects.is_empty()).then_some((action, subjects))
@@ -188,6 +199,12 @@ fn topic(world: &dyn World, before: &Before, command: &Command, action: Action, 
         Action::Partition | Action::Isolate | Action::Cut => believed(Topic::Members),
         Action::Resume if held_writer.is_some() => {
             held_writer.map(|&writer| Topic::Held { writer, position: Some(before.updates) })
+        }
+        Action::Join if is_add_node(command) => believed(Topic::Back(nodes)),
+        // Restoring some links may leave the cluster split.
+        Action::Heal if is_split => disturbed().or_else(|| believed(Topic::Split)),
+        Action::Heal if LinkCommand::of(command).is_some() => {
+            disturbed().or_else(|| missed(world, action, &[])).or_else(|| believed(Topic::Members))
         }
         Action::Restart | Action::Resume | Action::Join => {
             let was_running = |node: &NodeId| before.truths[node.index()] == Truth::Running;

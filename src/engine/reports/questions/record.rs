@@ -153,6 +153,13 @@ impl RecordWriter {
         record
     }
 
+    /// Makes room for an added node, which counts as down until then.
+    pub fn add_node(&mut self) {
+        if !self.record.initial.is_empty() {
+            self.record.initial.push(NodeAnswer::Down);
+        }
+    }
+
     /// Records a change. `describe` is called only if the cluster is small enough.
     pub fn change(&mut self, describe: impl FnOnce() -> AnswerChange) {
         self.revision = self.revision.wrapping_add(1);

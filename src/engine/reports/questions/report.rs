@@ -1,5 +1,6 @@
 //! The types of the [`Questions`] report. Times are in microseconds.
 
+use super::{Gap, Newcomer, QuestionLink};
 use crate::protocol::NodeId;
 use crate::report::Reason;
 use serde::Serialize;
@@ -94,6 +95,15 @@ pub struct ActionQuestion {
     pub steps: Vec<QuestionStep>,
     /// In a store, the data under the current key.
     pub store: Option<StoreView>,
+    /// If it is stuck because no path leads to the other nodes, why. That is more exact than `reason` or `waiting`.
+    pub gap: Option<Gap>,
+    /// The link that was cut or restored, if the command named just one.
+    pub link: Option<QuestionLink>,
+    /// The node that was added.
+    pub newcomer: Option<Newcomer>,
+    /// If one word was written at several nodes at once, those writes compete, and this question is about the winner.
+    /// `rumor` then asks who has the word from any of them. Its `id` is no command's index.
+    pub rumor: Option<Box<ActionQuestion>>,
 }
 
 /// A period in which an answer no longer held.

@@ -76,6 +76,18 @@ pub(super) fn written(topic: &Topic, world: &dyn World) -> Vec<Update> {
     all.into_iter().filter(|update| !is_purged(world, *update)).collect()
 }
 
+/// If a topic's word was written several times at once, returns the topic of the first write, which the others cover.
+pub(super) fn shared_word(topic: &Topic, world: &dyn World) -> Option<Topic> {
+    let Topic::Updates(updates) = topic else { return None };
+    // Under a merge rule, each write has its own writer and value.
+    let last = *updates.last().filter(|last| last.subject == NodeId::NOBODY)?;
+    let identity = |update| Some((world.tally().of(update)?.born, world.short_name(update)?));
+    let wanted = identity(last)?;
+    let earlier = (1..last.version).rev().map(|version| Update { version, ..last });
+    let first = earlier.take_while(|update| identity(*update).as_ref() == Some(&wanted)).last()?;
+    Some(Topic::Updates(vec![first]))
+}
+
 pub(super) fn is_purged(world: &dyn World, update: Update) -> bool {
     world.tally().of(update).is_none_or(|entry| entry.forgotten)
 }

@@ -1,11 +1,11 @@
 //! The questions that a run's commands have raised. It is the run's [`Monitor`], so it sees every answer change, and
 //! rewinds and branches with the run.
 
-use super::question::Question;
+use super::question::{Question, RUMOR_ID_OFFSET};
 use super::raise::{self, Before, Effect, Raised};
 use super::sides::Sides;
 use super::topic::Topic;
-use super::{ActionQuestion, Questions, Reply, StoreView, access, failover, replayed, store};
+use super::{ActionQuestion, Questions, Reply, StoreView, access, failover, replayed, spread, store};
 use crate::engine::reports::micros;
 use crate::engine::reports::world::World;
 use crate::observe::Observer;
@@ -67,9 +67,17 @@ impl Timeline {
         &self.questions[..self.shown]
     }
 
+    /// Returns the shown question, or the rumor of one, that has this id.
+    pub(super) fn find(&self, id: i32) -> Option<&Question> {
+        self.shown().iter().find_map(|(own, question)| match *own == id {
+            true => Some(question),
+            false => question.rumor.as_deref().filter(|_| own + RUMOR_ID_OFFSET == id),
+        })
+    }
+
     /// Returns one of the shown questions, without the sides' access, and with a `store` only if it is about a write.
     pub(super) fn question(&self, world: &dyn World, id: i32) -> Option<ActionQuestion> {
-        let ((_, shown), request) = self.shown().iter().zip([self.request, None]).find(|(shown, _)| shown.0 == id)?;
+        let (shown, request) = (self.find(id)?, self.request.filter(|_| self.questions[0].0 == id));
         let store = shown.raised.topic.key().map(|key| store::view(world, key, request));
         Some(ActionQuestion { store, ..shown.describe(world, &self.sides, id) })
     }
@@ -90,6 +98,9 @@ impl Timeline {
             } else if let Some(key) = key {
                 question.store = Some(store::view(world, key, request));
                 access::judge_sides(world, sides, key, &mut question.sides);
+            }
+            if let Some(rumor) = &mut question.rumor {
+                rumor.store.clone_from(&question.store);
             }
             questions.push(question);
         }
@@ -141,9 +152,17 @@ impl Timeline {
     }
 
     fn begin(&self, world: &dyn World, raised: Raised) -> Question {
+        let rumor = spread::shared_word(&raised.topic, world).map(|topic| Raised { topic, ..raised.clone() });
+        let mut question = self.begin_single(world, raised);
+        question.rumor = rumor.map(|rumor| Box::new(self.begin_single(world, rumor)));
+        question
+    }
+
+    fn begin_single(&self, world: &dyn World, raised: Raised) -> Question {
         let is_spread = matches!(raised.topic, Topic::Updates(_) | Topic::Write(_));
-        let same = self.questions.iter().find(|(_, old)| is_spread && old.raised.topic == raised.topic);
-        Question::new(raised, world, &self.sides, same.map(|(_, old)| old.record.clone()), self.sent_before)
+        let mut earlier = self.questions.iter().flat_map(|(_, old)| [old].into_iter().chain(old.rumor.as_deref()));
+        let same = earlier.find(|old| is_spread && old.raised.topic == raised.topic);
+        Question::new(raised, world, &self.sides, same.map(|old| old.record.clone()), self.sent_before)
     }
 
     /// Gives a question the stage.

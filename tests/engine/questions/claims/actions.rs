@@ -38,9 +38,32 @@ fn request(cluster: &Cluster, clients: &Clients, dice: &mut Dice) -> Option<Stri
     })
 }
 
+/// Returns an action on one link or message, an update with a word, or a new node. The protocol may refuse it.
+pub fn choose_pointed(cluster: &Cluster, dice: &mut Dice, turn: usize) -> Option<String> {
+    let running = cluster.state().running();
+    let node = pick(dice, &running)?;
+    let other = pick(dice, &Vec::from_iter(running.into_iter().filter(|other| *other != node)))?;
+    Some(match turn % 5 {
+        0 => format!("cut {node} {} {other}", pick(dice, &["|", "|", ">"])?),
+        1 => format!("inject {node},{other} \"期末 exam\""),
+        2 => {
+            let (from, to) = pick(dice, &cluster.run.cuts().one_way)?;
+            format!("heal {} {} {}", pick(dice, &from)?, pick(dice, &["|", "|", ">"])?, pick(dice, &to)?)
+        }
+        3 => format!("add-node via {node}"),
+        _ => {
+            let (now, kinds) = (cluster.run.now(), cluster.run.describe().messages);
+            let frame = cluster.run.frame(now);
+            let index = frame.arrives_at.iter().position(|at| *at > now.micros() as f64)?;
+            let name = &kinds[usize::from(frame.kind[index])].name;
+            format!("drop {} > {} {name} {}us", frame.from[index], frame.to[index], frame.arrives_at[index])
+        }
+    })
+}
+
 /// Returns `None` if the action that it drew does not apply.
 fn action(cluster: &Cluster, dice: &mut Dice) -> Option<String> {
-    let (state, last) = (cluster.state(), cluster.size);
+    let (state, last) = (cluster.state(), cluster.size());
     let [running, paused, down] = [state.running(), state.paused(), state.down()].map(|nodes| pick(dice, &nodes));
     let border = 1 + dice.below(last - 1);
     Some(match dice.below(32) {

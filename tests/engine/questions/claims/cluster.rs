@@ -26,7 +26,6 @@ const MANUAL_FAILOVER_TIMEOUT: Duration = Duration::from_secs(5);
 pub struct Cluster {
     pub run: Box<dyn Engine>,
     pub protocol: String,
-    pub size: u32,
     settings: String,
     commands: Vec<(Instant, String)>,
     /// Who is up or paused, by the number of commands and of live nodes. A frame after every event would be slow.
@@ -46,16 +45,19 @@ impl Cluster {
     }
 
     fn of(run: Box<dyn Engine>, settings: &str, commands: Vec<(Instant, String)>) -> Self {
-        let (protocol, size) = (run.setup().protocol, run.status().nodes);
+        let protocol = run.setup().protocol;
         Self {
             run,
             protocol,
-            size,
             settings: settings.into(),
             commands,
             processes: RefCell::default(),
             consul: RefCell::default(),
         }
+    }
+
+    pub fn size(&self) -> u32 {
+        self.run.status().nodes
     }
 
     pub fn fork_at(&self, at: Instant) -> Self {
@@ -110,13 +112,15 @@ impl Cluster {
             cuts.sides.get(from.index()) == cuts.sides.get(to.index())
                 && !cuts.one_way.iter().any(|(senders, receivers)| senders.contains(&from) && receivers.contains(&to))
         };
-        let pairs = (1..=self.size).flat_map(|from| (1..=self.size).map(move |to| (from, to)));
+        let size = self.size();
+        let pairs = (1..=size).flat_map(|from| (1..=size).map(move |to| (from, to)));
         pairs.filter(|(from, to)| is_open(NodeId::new(*from), NodeId::new(*to))).collect()
     }
 
-    pub fn has_one_way_cut(&self) -> bool {
-        let links = self.open_links();
-        links.iter().any(|(from, to)| !links.contains(&(*to, *from)))
+    /// Returns whether some link is closed between two nodes of one side.
+    pub fn has_partial_cut(&self) -> bool {
+        let (links, state, size) = (self.open_links(), self.state(), self.size());
+        (1..=size).any(|a| (1..=size).any(|b| state.are_together(a, b) && !links.contains(&(a, b))))
     }
 
     pub fn state(&self) -> State<'_> {
@@ -125,7 +129,7 @@ impl Cluster {
         if known.0 != key {
             *known = (key, self.run.frame(now).state);
         }
-        State { cluster: self, processes: known.1.clone(), frame: OnceCell::new(), links: OnceCell::new() }
+        State { cluster: self, processes: known.1.clone(), frame: OnceCell::new(), sides: OnceCell::new() }
     }
 }
 
@@ -145,7 +149,7 @@ pub struct State<'a> {
     cluster: &'a Cluster,
     processes: Vec<u8>,
     frame: OnceCell<Frame>,
-    links: OnceCell<Vec<(u32, u32)>>,
+    sides: OnceCell<Vec<u32>>,
 }
 
 impl State<'_> {
@@ -158,7 +162,7 @@ impl State<'_> {
     }
 
     fn nodes(&self, is_wanted: impl Fn(u32) -> bool) -> Vec<u32> {
-        (1..=self.cluster.size).filter(|node| is_wanted(*node)).collect()
+        (1..=self.size()).filter(|node| is_wanted(*node)).collect()
     }
 
     fn is_running(&self, node: u32) -> bool {
@@ -177,13 +181,21 @@ impl State<'_> {
         self.nodes(|node| !self.has(node, bits::UP))
     }
 
-    fn reaches(&self, from: u32, to: u32) -> bool {
-        self.links.get_or_init(|| self.cluster.open_links()).contains(&(from, to))
+    fn size(&self) -> u32 {
+        self.processes.len() as u32
     }
 
-    /// The actions cut links only from lower nodes to higher ones, so nodes on one side keep a direct link.
+    /// Returns whether a chain of links, each open in some direction, joins two nodes.
     fn are_together(&self, a: u32, b: u32) -> bool {
-        self.reaches(a, b) || self.reaches(b, a)
+        let sides = self.sides.get_or_init(|| {
+            let mut sides = Vec::from_iter(0..=self.size());
+            for (from, to) in self.cluster.open_links() {
+                let (old, new) = (sides[to as usize], sides[from as usize]);
+                sides.iter_mut().filter(|side| **side == old).for_each(|side| *side = new);
+            }
+            sides
+        });
+        sides[a as usize] == sides[b as usize]
     }
 
     fn belief(&self, node: u32, subject: u32) -> u8 {
@@ -194,7 +206,7 @@ impl State<'_> {
     fn watches(&self, node: u32, subject: u32) -> bool {
         let is_neighbor = || {
             let view = self.cluster.run.inspect(NodeId::new(node)).unwrap();
-            view.degree + 1 == self.cluster.size || view.neighbours.contains(&NodeId::new(subject))
+            view.degree + 1 == self.size() || view.neighbours.contains(&NodeId::new(subject))
         };
         node != subject && (self.cluster.protocol != "heartbeat" || is_neighbor())
     }
@@ -314,9 +326,9 @@ impl State<'_> {
             kind => {
                 let is_watched = |subject: &NodeId| {
                     let is_witness = |node| self.has(node, bits::UP) && self.watches(node, subject.number());
-                    (1..=self.cluster.size).any(is_witness)
+                    (1..=self.size()).any(is_witness)
                 };
-                let mut answers = (1..=self.cluster.size).filter_map(|node| self.ask(question, node)).peekable();
+                let mut answers = (1..=self.size()).filter_map(|node| self.ask(question, node)).peekable();
                 answers.peek().is_some()
                     && answers.all(|is_yes| is_yes)
                     && (kind != QuestionKind::Dead || question.subjects.iter().all(is_watched))

@@ -18,7 +18,7 @@ use gossip_workshop::dice::{Dice, Purpose};
 use gossip_workshop::engine::reports::questions::{ActionQuestion, QuestionKind};
 use gossip_workshop::registry::Registry;
 use gossip_workshop::time::Duration;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 const ACTIONS: usize = 6;
 /// How many further seeds are played while some kind of claim has not come up.
@@ -99,6 +99,29 @@ impl Results {
             self.try_claims(&cluster, &clients, &mut dice);
         }
     }
+
+    /// Plays each kind of pointed action in turn, among random others. Returns the verbs that were accepted.
+    fn play_pointed(&mut self, protocol: &str, seed: u32) -> Vec<String> {
+        let mut dice = Dice::new(seed.into(), Purpose::Command, protocol.bytes().map(u64::from).sum());
+        let (mut cluster, mut clients) = (actions::start(protocol, seed, &mut dice), Clients::default());
+        let mut verbs = Vec::new();
+        self.last = None;
+        for turn in 0..ACTIONS {
+            if dice.chance(0.4) {
+                let command = actions::choose(&cluster, &clients, &mut dice);
+                clients.send(&mut cluster, &command);
+            }
+            clients.wait(&mut cluster, Duration::from_millis(10));
+            let command = actions::choose_pointed(&cluster, &mut dice, turn);
+            if let Some(command) = command.filter(|command| cluster.fork().run.command(command).is_ok()) {
+                clients.send(&mut cluster, &command);
+                verbs.extend(command.split(' ').next().map(String::from));
+            }
+            clients.wait(&mut cluster, Duration::from_millis(actions::pick(&mut dice, &GAPS_MS).unwrap()));
+            self.try_claims(&cluster, &clients, &mut dice);
+        }
+        verbs
+    }
 }
 
 /// Returns a question with the replicas that its key has in a fork of the past, since a join or a leave changes them.
@@ -118,8 +141,8 @@ fn summary(question: &ActionQuestion) -> String {
     }
 }
 
-#[test]
-fn claims_hold_when_tried_in_every_protocol() {
+/// Returns the protocols to try, and the first and last seed.
+fn sweep() -> (Vec<&'static str>, [u32; 2]) {
     let seeds = std::env::var("CLAIM_SEEDS").unwrap_or("1-1".into());
     let (first, last) = seeds.split_once('-').expect("CLAIM_SEEDS is a range such as 1-500");
     let [first, last]: [u32; 2] = [first, last].map(|seed| seed.parse().unwrap());
@@ -128,6 +151,12 @@ fn claims_hold_when_tried_in_every_protocol() {
     let names = registry.entries().iter().map(|entry| entry.info.name);
     let protocols: Vec<_> = names.filter(|name| only.as_ref().is_none_or(|only| only == name)).collect();
     assert!(!protocols.is_empty(), "CLAIM_PROTOCOL names no protocol");
+    (protocols, [first, last])
+}
+
+#[test]
+fn claims_hold_when_tried_in_every_protocol() {
+    let (protocols, [first, last]) = sweep();
     let mut faults = 0;
     for protocol in protocols {
         let mut results = Results::default();
@@ -142,6 +171,34 @@ fn claims_hold_when_tried_in_every_protocol() {
         faults += results.faults.len();
     }
     assert_eq!(faults, 0, "some claims did not hold");
+}
+
+#[test]
+fn claims_hold_with_cut_links_drops_words_and_added_nodes() {
+    let ((protocols, [first, last]), mut results) = (sweep(), Results::default());
+    let mut verbs = BTreeSet::new();
+    for protocol in &protocols {
+        (first..=last).for_each(|seed| verbs.extend(results.play_pointed(protocol, seed)));
+    }
+    assert!(results.faults.is_empty(), "{}", results.faults.join("\n"));
+    assert!(protocols.len() == 1 || verbs.iter().eq(&["add-node", "cut", "drop", "heal", "inject"]), "{verbs:?}");
+}
+
+#[test]
+fn claims_hold_for_a_node_that_is_added_under_loss_or_a_partition() {
+    let (mut results, mut dice) = (Results::default(), Dice::new(1, Purpose::Command, 0));
+    for entry in Registry::builtin().entries().iter().filter(|entry| entry.can_add_nodes) {
+        for fault in ["set loss 10%", "partition 1-4 | 5-6"] {
+            let mut cluster = Cluster::new(&format!("protocol {}; nodes 6", entry.info.name));
+            for (command, seconds) in [("inject 1", 3), (fault, 3), ("add-node", 20)] {
+                cluster.command(command);
+                cluster.wait(Duration::from_secs(seconds));
+            }
+            results.last = None;
+            results.try_claims(&cluster, &Clients::default(), &mut dice);
+        }
+    }
+    assert!(results.faults.is_empty() && results.tried[&Claim::Stuck] > 0, "{}", results.faults.join("\n"));
 }
 
 #[test]

@@ -35,7 +35,7 @@ fn without_loss(mut cluster: Cluster) -> Cluster {
 
 fn is_open_by_design(cluster: &Cluster, question: &ActionQuestion) -> bool {
     match question.waiting {
-        Some(Waiting::FalseAlarm | Waiting::Detour) => cluster.has_one_way_cut(),
+        Some(Waiting::FalseAlarm | Waiting::Detour) => cluster.has_partial_cut(),
         // Cassandra repairs only when a client reads or an operator asks.
         Some(Waiting::Repair) => question.kind == QuestionKind::Replicas && cluster.protocol == "cassandra",
         _ => false,

@@ -24,7 +24,7 @@ pub fn check(cluster: &Cluster, question: &ActionQuestion, clients: &Clients, di
             let served = (served_shards(cluster, &nodes), SHARD_KEYS.len() as u32);
             verdicts.push(verdict((yes, total) == served, || format!("{yes} of {total} shards, but {served:?} reply")));
         }
-        if cluster.has_loss() || cluster.has_one_way_cut() {
+        if cluster.has_loss() || cluster.has_partial_cut() {
             continue;
         }
         if question.kind == QuestionKind::Leader && question.state != QuestionState::Open {

@@ -14,7 +14,7 @@ pub fn check_count(cluster: &Cluster, question: &ActionQuestion) -> Verdict {
     }
     let state = cluster.state();
     let saying =
-        |answer| Vec::from_iter((1..=cluster.size).filter(|node| question.answers[*node as usize - 1] == answer));
+        |answer| Vec::from_iter((1..=cluster.size()).filter(|node| question.answers[*node as usize - 1] == answer));
     if question.kind == QuestionKind::Leader
         && saying(NodeAnswer::Doubt).iter().any(|node| state.leader_of(*node).is_some())
     {

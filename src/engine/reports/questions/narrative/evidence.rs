@@ -32,6 +32,13 @@ impl<'a> Evidence<'a> {
         let flights = replay.recorder().flights(since).map(|flight| (key(flight), flight)).collect();
         Some(Self { tracer, witness, end: micros(replay.now()), chain: Chain::new(tracer, kinds).into(), flights })
     }
+
+    /// Returns every message, in order of departure.
+    pub fn arrows(&self) -> impl Iterator<Item = NarrativeArrow> {
+        self.flights.values().map(|&&Flight { from, to, kind, sent, arrives, fate, .. }| {
+            NarrativeArrow::new(from, to, kind, [sent, arrives].map(micros), fate)
+        })
+    }
 }
 
 impl NarrativeArrow {
@@ -115,6 +122,7 @@ impl Case<'_> {
     }
 
     fn command(&self) -> &str {
-        usize::try_from(self.question.id).map_or("", |index| self.world.commands()[index].text())
+        let timed = usize::try_from(self.question.id).ok().and_then(|index| self.world.commands().get(index));
+        timed.map_or("", |timed| timed.text())
     }
 }

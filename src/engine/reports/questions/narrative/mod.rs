@@ -3,8 +3,10 @@
 //! The record says who changed their answer. In a small cluster, a traced replay with a [`witness`] adds what led up
 //! to that. The [`outline`] picks the steps from these [`incident`]s, and [`marks`] decides what is shown for how long.
 
+mod cut;
 mod evidence;
 mod incident;
+mod join;
 mod marks;
 mod outline;
 mod recovery;
@@ -71,7 +73,7 @@ impl Reports<'_> {
     /// In a cluster of up to 24 nodes, this replays the run from the action to the answer.
     pub fn narrative(&self, id: i32) -> Option<Narrative> {
         let world = self.present;
-        let (_, shown) = Timeline::of(world).shown().iter().find(|(shown, _)| *shown == id)?;
+        let shown = Timeline::of(world).find(id)?;
         let question = &Timeline::of(world).question(world, id)?;
         let (record, kinds, now) = (&shown.record.read(0), &world.kinds(), micros(world.now()));
         // An estimate comes from many shares, so no single message is its cause.

@@ -96,9 +96,10 @@ impl Case<'_> {
         let mut drafts = self.demotion();
         let own = match self.question.kind {
             Average => Vec::new(),
-            Update => vec![self.new_leader(), self.first_delivery(), self.late_repair()],
+            Update => vec![self.new_leader(), self.first_delivery(), self.late_repair(), self.blocked_update()],
             Dead | Left | Split => self.detection(),
-            Back | Members => self.reunion(),
+            Back => self.question.newcomer.map_or_else(|| self.reunion(), |newcomer| self.join(newcomer)),
+            Members => self.link_failure().into_iter().chain(self.reunion()).collect(),
             Service => self.failover(),
             Leader => self.election(),
             Replicas => self.replication(),
@@ -170,7 +171,7 @@ impl Case<'_> {
     }
 
     /// Names the mechanism by which a node came to suspect a peer, or to declare it dead.
-    fn accusation<'a>(&'a self, finding: &'a Incident) -> Draft<'a> {
+    pub(super) fn accusation<'a>(&'a self, finding: &'a Incident) -> Draft<'a> {
         let reports = self.growth(finding, &|tally| Some(tally.subject) == finding.subject);
         let is_verdict = finding.belief == Some(Belief::Dead);
         if is_verdict && reports.first().and_then(|last| last.tally()).is_some_and(Count::is_complete) {

@@ -22,6 +22,7 @@ impl Case<'_> {
             _ => exchange.filter_map(|event| contacts.get(&event.id)).last()?,
         };
         let id = match self.question.action {
+            _ if step == Id::Admitted => return None,
             QuestionAction::Heal if self.was_held(contact) => Id::Resent,
             QuestionAction::Heal => Id::Crossed,
             // A mere reply is a step only if it makes its receiver check on the node.

@@ -143,6 +143,22 @@ pub enum NarrativeStepId {
     Repaired,
     /// The last node answers, or the last that can.
     Settled,
+    /// A cut link stops a message of this `kind` from `node` to `peer`.
+    Blocked,
+    /// A node has no ack from `peer`, and asks the helpers in `nodes` to probe it.
+    HelpersAsked,
+    /// The helper `from` brings back the ack of `peer` in time.
+    AckRelayed,
+    /// The heartbeats of `peer` have kept reaching `node` around a cut link.
+    Tolerated,
+    /// The first member lists the added node `peer` as alive.
+    Admitted,
+    /// The news of that node reaches another member.
+    Introduced,
+    /// The added node hears that its staged join is committed.
+    Committed,
+    /// The added node begins to serve a part of the ring.
+    TookRanges,
 }
 
 /// A message that matters to the answer.

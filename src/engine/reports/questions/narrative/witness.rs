@@ -108,6 +108,12 @@ impl Witness {
         }
     }
 
+    /// Returns whether the question is about a cut link whose ends time each other's silence.
+    fn times_cut_link(&self) -> bool {
+        self.question.action == QuestionAction::Cut
+            && self.question.link.is_some_and(|link| link.probe_period.is_none())
+    }
+
     fn snapshot(&self, world: &dyn World, node: NodeId) -> Snapshot {
         let store = self.question.store.as_ref().filter(|_| self.question.kind == QuestionKind::Replicas);
         let mut hints = store.map(|store| world.copies(node, &store.key)).unwrap_or_default();
@@ -116,7 +122,8 @@ impl Witness {
             let leader = world.leadership(node).and_then(|own| own.leader);
             return Snapshot { hints, leader, ..Snapshot::default() };
         }
-        let is_reunion = matches!(self.question.kind, QuestionKind::Back | QuestionKind::Members);
+        let is_reunion =
+            matches!(self.question.kind, QuestionKind::Back | QuestionKind::Members) && !self.times_cut_link();
         let mut progress = if is_reunion { Progress::default() } else { world.progress(node) };
         progress
             .waits
@@ -139,6 +146,7 @@ impl Witness {
         if self.nodes.is_empty() {
             return;
         }
+        self.nodes.resize_with(world.settings().nodes as usize, Snapshot::default);
         let (at, trigger) = (micros(world.now()), Trigger::of((activity.input)()));
         let event = world.tracer().and_then(|tracer| tracer.current());
         for node in world.nodes().filter(|node| [*node, NodeId::NOBODY].contains(&activity.node)) {
@@ -235,7 +243,10 @@ impl Witness {
         match self.question.action {
             // A later read has its own story.
             _ if self.start > self.question.start => false,
-            Heal => self.sides.side(from) != self.sides.side(to),
+            Heal => match self.question.link {
+                Some(link) => link.joins(from, to),
+                None => self.sides.side(from) != self.sides.side(to),
+            },
             Restart | Resume | Join => from != to && self.question.subjects.contains(&from),
             _ => false,
         }
@@ -253,6 +264,7 @@ impl Witness {
             _ if timer.id == ELECTION_TIMER => false,
             QuestionKind::Dead | QuestionKind::Left => self.question.subjects.contains(&timer.subject),
             QuestionKind::Split => is_lost(timer.subject) && world.is_up(timer.subject),
+            QuestionKind::Members => self.question.link.is_some_and(|link| link.joins(node, timer.subject)),
             QuestionKind::Service => is_lost(timer.subject),
             QuestionKind::Replicas => timer.subject == NodeId::NOBODY,
             _ => false,

@@ -1,0 +1,73 @@
+//! Follows a node that was added to a running cluster, until it has its part of the ring.
+
+use crate::engine::reports::micros;
+use crate::engine::reports::world::World;
+use crate::protocol::{Belief, NodeId};
+use crate::sim::monitor::Activity;
+use serde::Serialize;
+
+/// A node that `add-node` has added.
+#[derive(Clone, Copy, Debug, PartialEq, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+#[non_exhaustive]
+pub struct Newcomer {
+    /// The new node.
+    pub node: NodeId,
+    /// The member through which it joins.
+    pub contact: NodeId,
+    /// The fraction of the cluster's ring that it serves, in its own view. `None` if the protocol has no ring.
+    pub ring_share: Option<f64>,
+    /// When it first served a part of a store's ring, in microseconds.
+    pub ring_since: Option<f64>,
+    /// When it last replied to the operator before that. Where a join is staged, that reply reports the commit.
+    pub replied_at: Option<f64>,
+    /// Whether it is running, and still waits for its part.
+    pub awaits_ring: bool,
+    /// A member that must agree to the new ring, but is down, paused or cut off.
+    pub blocker: Option<NodeId>,
+}
+
+impl Newcomer {
+    /// Returns `None` for a founding member.
+    pub(super) fn new(world: &dyn World, node: NodeId) -> Option<Self> {
+        let (contact, awaits_ring) = (world.contact_of(node)?, world.clients().is_some());
+        Some(Self { node, contact, ring_share: None, ring_since: None, replied_at: None, awaits_ring, blocker: None })
+    }
+
+    /// Call it after each handler.
+    pub(super) fn observe(&mut self, world: &dyn World, activity: &Activity<'_>) {
+        let node = self.node;
+        if !self.awaits_ring || activity.node != node {
+            return;
+        }
+        if !activity.replies.is_empty() {
+            self.replied_at = Some(micros(world.now()));
+        }
+        // A node may place itself on the ring before anyone knows of it.
+        let is_known = || world.nodes().any(|other| other != node && world.belief(other, node) == Belief::Alive);
+        if is_known() && ring_share(world, node) > Some(0.0) {
+            (self.awaits_ring, self.ring_since) = (false, Some(micros(world.now())));
+        }
+    }
+
+    /// Fills in what depends on the moment.
+    pub(super) fn describe(self, world: &dyn World, side_of: &[u16]) -> Self {
+        let awaits_ring = self.awaits_ring && world.is_running(self.node);
+        let is_away = |member: &NodeId| {
+            !world.is_running(*member) || side_of.get(member.index()) != side_of.get(self.node.index())
+        };
+        // A join needs the agreement of the same members as a leave.
+        let change = awaits_ring.then(|| world.pending_leave(self.contact, self.node)).flatten();
+        let blocker = change.and_then(|change| change.members.into_iter().find(is_away));
+        let ring_share = if self.awaits_ring { Some(0.0) } else { ring_share(world, self.node) };
+        Self { ring_share, awaits_ring, blocker, ..self }
+    }
+}
+
+fn ring_share(world: &dyn World, node: NodeId) -> Option<f64> {
+    let places = world.ring()?.places;
+    let served = world.ranges(node).into_iter().filter(|(_, serves)| *serves);
+    let count: u128 = served.map(|(range, _)| u128::from(range.last.wrapping_sub(range.first)) + 1).sum();
+    // A node that knows no other takes the whole ring for its own.
+    Some(if count as f64 >= places { 0.0 } else { count as f64 / places })
+}
