@@ -24,6 +24,8 @@ export function settingNow(app, name) {
  */
 export function declaredCaption(app, phase) {
   const holds = (/** @type {[string, string]} */ [name, value]) => settingNow(app, name) === value;
-  const caption = app.protocol.captions?.find((one) => one.phase === phase && one.when.every(holds));
+  const find = (/** @type {typeof phase} */ wanted) =>
+    app.protocol.captions?.find((one) => one.phase === wanted && one.when.every(holds));
+  const caption = (phase === 'spreading' && app.run.shown.network && find('neighbors')) || find(phase);
   return caption ? translated(caption.text) : '';
 }

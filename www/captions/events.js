@@ -57,7 +57,7 @@ export class Events {
     const telling = underWay || tables.some(({ up, known }) => up && known.some(({ hot, says }) => hot && says !== null));
     return {
       nodes: tables.map(({ node, up, known }) => ({ id: node, up, says: known.find(({ says }) => says !== null)?.says ?? null })),
-      told,
+      told: told.filter((word, i) => word !== told[i - 1]),
       telling,
       late: this.#isLate(telling, shown.useful + shown.redundant),
       antiEntropy: shown.anti_entropy,

@@ -6,7 +6,9 @@ import { ownerOf } from '../stage/roles.js';
 import { since } from '../stage/scene.js';
 import { translated, words } from '../words/words.js';
 import { declaredCaption } from './declared.js';
-import { remedyText, stepCaption } from './steps.js';
+import { gestureHint } from './gesture-hint.js';
+import { arrivalText, bottleneckText, gapText, latecomerText, linkText, ringText } from './network.js';
+import { actionText, remedyText, stepCaption } from './steps.js';
 
 /** @import { ActionQuestion, Frame, QuestionSide } from '../engine/types.js' */
 /** @import { Scene } from './story.js' */
@@ -26,6 +28,8 @@ const REMEDIES = {
   join: 'join',
   restart: 'restart',
   resume: 'resumeNode',
+  'dead-node': 'restart',
+  'cut-link': 'partition',
   'no-live-nodes': 'restart',
   'spread-stopped': 'antiEntropy',
 };
@@ -39,7 +43,8 @@ const MISSING_NODES = ['no-majority', 'too-few-masters', 'no-replica', 'update-l
  * @param {Frame} frame
  * @returns {Scene['button']}
  */
-function remedyFor({ reason, waiting, store }, frame) {
+function remedyFor({ reason, waiting, store, gap }, frame) {
+  if (gap) return REMEDIES[gap.kind];
   if (MISSING_NODES.includes(reason ?? '')) {
     if (downIn(frame) > 0) return 'restart';
     if (frame.state.some((state) => state & NODE.FROZEN)) return 'resumeNode';
@@ -82,13 +87,14 @@ const asSentence = (/** @type {string} */ text) => `${translated(text).replace(/
 export const replyCaption = ({ node, text }) => words.question.reply(node, asSentence(text));
 
 /**
- * Returns the log's remark that the latest command waits at a paused node, or ''.
+ * Returns the remark that the latest command waits at a paused node or could not add one, or ''.
  * @param {Pick<import('../app.js').App, 'run' | 'journal'>} app
  */
 export function heldCommandCaption({ run, journal }) {
   const { shown, acts, clock } = run;
   const last = acts.findLast(({ at }) => at <= shown.now);
   if (!last || shown.questions?.questions[0]?.start === last.at || since({ clock, run }, last.at) > REPLY_MS) return '';
+  if (last.verb === 'add-node') return words.question.newcomer.notAdded;
   const line = journal.lines.findLast(({ id, at_us: at }) => id === 'command-waits' && at === last.at);
   return line ? asSentence(line.text) : '';
 }
@@ -132,7 +138,7 @@ function causeText({ sides, side_of: sideOf, yes }, { node, verdict, removed, is
  * @param {ActionQuestion} question
  */
 const isUndisturbed = ({ kind, action, start, end }) =>
-  kind === 'update' && end === start && ['kill', 'pause', 'partition', 'isolate'].includes(action);
+  kind === 'update' && end === start && ['kill', 'pause', 'partition', 'isolate', 'cut'].includes(action);
 
 /**
  * @param {ActionQuestion} question
@@ -217,26 +223,35 @@ function sentencesOf(app, question) {
     const outcome = say.client.reads[read.verdict](read);
     return [read.verdict, [outcome, causeText(question, read), remedy, isOverdue ? say.waiting.client : access]];
   }
-  const did = say.actions[action](question);
+  const did = actionText(question);
+  const preview = linkText(question) || arrivalText(question);
+  if (preview && !step && !question.gap && !app.view.isOverdue) return [`preview ${state}`, [did, preview]];
+  const latecomer = latecomerText(question, app.run.shown);
+  if (latecomer) return ['latecomer', [latecomer]];
   if (question.outcome === 'refused' || question.outcome === 'timed-out') {
     return [question.outcome, [did, say.outcomes[question.outcome], access]];
   }
   const failure = client?.verdict === 'failed' && reason !== 'no-answers' ? say.client.failed(client.is_write) : '';
   if (state === 'answered') {
     const isEvident = EVIDENT_ACTIONS[kind]?.includes(action) && end !== start;
-    return [
-      state,
-      [remedy || (isEvident ? '' : did), answerText(question, app.run.shown), relapseText(question), failure, access],
-    ];
+    const { newcomer } = question;
+    if (newcomer && kind === 'update')
+      return [state, [say.newcomer.caughtUp(newcomer.node), say.newcomer.givenAddress]];
+    if (step?.id === 'committed') return [step.id, [step.text]];
+    const answer = [answerText(question, app.run.shown), ringText(question, app.protocol)];
+    const phase = newcomer?.awaits_ring ? 'awaits ring' : state;
+    return [phase, [remedy || (isEvident ? '' : did), ...answer, relapseText(question), failure, access]];
   }
   const overshoot = overshootText(question, app.run.shown);
-  const obstacle = reason ? reasonText(question, reason) : waitsFor;
+  const obstacle = gapText(question) || (reason ? reasonText(question, reason) : waitsFor);
   const outcome = action === 'write' && client?.verdict === 'acknowledged' ? say.client.acknowledged : failure;
   if (state === 'stuck') return [`${state} ${reason ?? question.waiting}`, [did, outcome, access, overshoot, obstacle]];
   const masters = kind === 'service' ? question.answers.filter((answer) => answer === ANSWER.YES).length : 0;
   if (masters > yes) return ['two masters', [did, say.twoMasters]];
   if (question.relapses.at(-1)?.end === null) return ['relapse', [did, say.relapsing, waitsFor]];
   if (step) return [step.id, [step.text, failure, kind === 'replicas' && action !== 'write' ? waitsFor : '']];
+  const bottleneck = bottleneckText(app, question);
+  if (bottleneck) return ['bottleneck', [bottleneck]];
   if (app.view.isOverdue && waitsFor) return ['overdue', [did, failure, access, waitsFor]];
   const isMixing = kind === 'average' && app.run.shown.now > start + 2 * app.run.shown.interval;
   const rule = (isMixing || (kind === 'update' && action === 'inject' && yes > 1)) && declaredCaption(app, 'spreading');
@@ -266,8 +281,9 @@ function invitation(app, command) {
   const { shown } = app.run;
   const say = words.cluster;
   const leaders = shown.questions?.leaders ?? [];
-  const text =
-    declaredCaption(app, 'opening') || (shown.believes ? (command ? say.tryOrKill(command) : say.killOne) : say.inject);
+  const own = declaredCaption(app, 'opening') || (shown.believes && command ? say.tryOrKill(command) : '');
+  const usual = shown.believes ? gestureHint(app, 'cut') || say.killOne : gestureHint(app, 'inject') || say.inject;
+  const text = own ? `${own} ${gestureHint(app, 'more')}`.trimEnd() : usual;
   if (leaders.length > 0) return { text: `${words.question.leaders(leaders)} ${text}` };
   return { text, button: shown.believes ? undefined : 'inject' };
 }

@@ -3,6 +3,7 @@ import { byId, say } from '../ui/dom.js';
 import { frameLoop } from '../ui/frame-loop.js';
 import { crashCaption } from './crash.js';
 import { Events } from './events.js';
+import { gestureHint } from './gesture-hint.js';
 import { wantsStillness } from '../ui/look.js';
 import { heldCommandCaption, questionScene, unaskedUpdateScene } from './question.js';
 import { hasCount, questionOf, timedCountText } from '../stage/question.js';
@@ -134,7 +135,9 @@ export class Sentence {
   #storyState() {
     const { isOpening, session, run } = this.#app;
     const hasQuestion = Boolean(run.shown.questions?.questions.length);
-    return isOpening || session.modes.has('lesson', 'real') || !hasQuestion ? this.#events.state() : null;
+    // The opening's story knows nothing of single links or added nodes.
+    const isRewired = run.acts.some(({ at, verb }) => at <= run.shown.now && ['cut', 'add-node'].includes(verb));
+    return (isOpening && !isRewired) || session.modes.has('lesson', 'real') || !hasQuestion ? this.#events.state() : null;
   }
 
   /** Returns the status line, which states the run and the question's count. */
@@ -160,6 +163,7 @@ export class Sentence {
     this.#earlierThan = app.view.earlierThan;
     const main = /** @type {const} */ (['put', 'get', 'own']).find((name) => app.gate.placeOf(name) === 'deck');
     const scene = state ? sceneOf(state) : (unasked ?? questionScene(app, main && app.gate.actions[main].name?.(app)));
+    if (state && !app.isOpening && app.run.acts.length === 0) scene.text = gestureHint(app, 'inject') || scene.text;
     this.scene = scene;
     this.tempo = state?.telling && scene.spread && !app.told ? HURRY : undefined;
     const passing = performance.now() < this.#passing.until ? this.#passing.text : '';

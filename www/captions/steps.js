@@ -15,10 +15,21 @@ const REMEDIES = ['handed-off', 'read-repaired', 'repaired', 'rejoined'];
 const NO_BREAK_SPACE = '\u00a0';
 
 /**
+ * Says what the user did.
+ * @param {ActionQuestion} question
+ */
+export function actionText(question) {
+  const { action, link, newcomer } = question;
+  const say = words.question;
+  if (link) return say.link[action === 'cut' ? 'cut' : 'restored'](link);
+  return newcomer ? say.newcomer.added(newcomer.node) : say.actions[action](question);
+}
+
+/**
  * Returns a step's words. The question's own words tell the action and the answer.
  * @param {NarrativeStep} step
  * @param {ActionQuestion} question
- * @param {MessageKind[]} [kinds] Only sentences need them.
+ * @param {MessageKind[]} [kinds] Without them, messages go unnamed.
  */
 export function stepWords(step, question, kinds = []) {
   if (step.id === 'action' || step.id === 'settled') return undefined;
@@ -42,13 +53,16 @@ export function stepCaption(question, frame, kinds) {
   const [last, next] = [steps.findLast(({ at }) => at <= frame.now), steps.find(({ at }) => at > frame.now)];
   const during = next && last && Math.max(next.since, last.at) < frame.now && stepWords(next, question, kinds)?.during;
   // The first step may begin at once, before anyone has read what the action was.
-  const did = last?.id === 'action' && !readOf(question) ? `${words.question.actions[question.action](question)} ` : '';
+  const isFirst = last?.id === 'action' || (last?.id === 'blocked' && last.at === question.start);
+  const did = isFirst && !readOf(question) ? `${actionText(question)} ` : '';
   if (during) return { id: `before ${next.id}`, text: did + during };
   // The bars take over once the update is on its way to others.
   if (last && narrative?.round && narrative.arrows.some(({ sent }) => last.at < sent && sent < frame.now))
     return undefined;
   const text = last && stepWords(last, question, kinds)?.caption;
-  return text ? { id: last.id, text } : undefined;
+  if (!text) return undefined;
+  const isFalseAlarm = question.waiting === 'false-alarm' && ['suspect', 'dead'].includes(last.belief ?? '');
+  return { id: last.id, text: isFalseAlarm ? `${text} ${words.question.link.falseAlarm}` : did + text };
 }
 
 /**

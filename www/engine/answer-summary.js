@@ -27,8 +27,11 @@ function roundsOf({ start, counts }, length) {
  * @param {import('./types.js').ActionQuestion} question
  * @param {number} round The number of gossip intervals since its start.
  */
-export const narrativeKey = ({ kind, revision, state, steps, store }, round) =>
-  [revision, state, steps.length, store?.client?.verdict, kind === 'average' && Math.floor(round)].join();
+export function narrativeKey({ kind, revision, state, steps, store, link, newcomer }, round) {
+  // The steps at a cut link change no answer, so they are looked for at growing intervals.
+  const age = kind === 'average' ? round : link && state === 'open' ? Math.log2(1 + round) : 0;
+  return [revision, state, steps.length, store?.client?.verdict, newcomer?.ring_since, Math.floor(age)].join();
+}
 
 /** Summarizes the questions of one timeline. Replace it when the run's commands change. */
 export class AnswerSummaries {
@@ -55,7 +58,7 @@ export class AnswerSummaries {
     const previous = this.#latest;
     this.#latest = {};
     for (const question of questions) {
-      if (question.kind === 'average') this.#interval ||= this.#engine.frame(now).interval;
+      if (question.kind === 'average' || question.link) this.#interval ||= this.#engine.frame(now).interval;
       const key = narrativeKey(question, (now - question.start) / this.#interval);
       const known = previous[question.id];
       const summary = known?.key === key ? known : this.#summarize(question, key);

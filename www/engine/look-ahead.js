@@ -8,7 +8,7 @@
 import { readAct } from './acts.js';
 import { narrativeKey } from './answer-summary.js';
 import { playFor } from './play.js';
-import { isSettled } from './questions.js';
+import { isSettled, stageQuestions } from './questions.js';
 
 /** @import { ActionQuestion, Glue, Setup, Workshop } from './types.js' */
 /**
@@ -129,7 +129,7 @@ export class LookAhead {
 
   /** @param {Workshop} engine */
   #questions(engine) {
-    return engine.questions().questions.slice(0, this.#hasEarlier ? 2 : 1);
+    return stageQuestions(engine).questions.slice(0, this.#hasEarlier ? 2 : 1);
   }
 
   #start() {
@@ -198,14 +198,14 @@ export class LookAhead {
    * @param {Pass} pass
    */
   #noteEnd(question, now, pass) {
-    const { id, end, store, aftermath_end: aftermathEnd } = question;
+    const { id, end, store, newcomer, aftermath_end: aftermathEnd } = question;
     const extra = EXTRA_ROUNDS * this.#interval;
     if (!isSettled(question)) {
       this.#settledAt.delete(id);
       // A false alarm that has not come by the end of the aftermath may never come.
       return question.waiting === 'false-alarm' ? Math.max(aftermathEnd, pass.from) + extra : Infinity;
     }
-    const at = Math.max(end ?? this.#settledAt.get(id) ?? now, store?.client?.answered_at ?? 0);
+    const at = Math.max(end ?? this.#settledAt.get(id) ?? now, store?.client?.answered_at ?? newcomer?.ring_since ?? 0);
     this.#settledAt.set(id, at);
     return Math.max(at, aftermathEnd, pass.from) + extra;
   }

@@ -1,6 +1,7 @@
 /** Which of the engine's questions is on the stage, and what it reads like there. */
 import { ANSWER } from '../engine/questions.js';
 import { decimal, words } from '../words/words.js';
+import { narrativeOf } from './narrative.js';
 import { since } from './scene.js';
 
 /** @import { ActionQuestion, Frame } from '../engine/types.js' */
@@ -54,8 +55,10 @@ export const hasCount = ({ reason, total }) => total > 0 && reason !== 'no-updat
  * Returns the words for a question's count and answer.
  * @param {ActionQuestion} question
  */
-export function wordingOf({ kind, outcome, subjects, answers, unwatched }) {
+export function wordingOf({ kind, outcome, subjects, answers, unwatched, link, waiting, revision, yes, total }) {
   const say = words.question;
+  if (link && waiting === 'false-alarm' && revision === 0 && yes === total && total > 1)
+    return { ...say.kinds[kind], counts: () => [say.link.stillSee] };
   if (outcome === 'unnoticed') return say.unnoticed;
   if (kind !== 'dead' || subjects.length < 2) return say.kinds[kind];
   // If some watch none of the subjects, the others need not watch all of them.
@@ -90,6 +93,9 @@ export function currentReply({ run, view }) {
   const reply = run.shown.questions?.replies.at(-1);
   const question = questionOf(run.shown, view);
   if (!reply || !question) return reply;
+  // The story of a join tells of its commit, or of what blocks that.
+  const hasCommit = narrativeOf({ question, frame: run.shown })?.steps.some(({ id }) => id === 'committed');
+  if (hasCommit || question.newcomer?.blocker) return undefined;
   const isOutdated = (question.end ?? 0) > reply.at || since({ clock: run.clock, run }, reply.at) > REPLY_MS;
   return isOutdated ? undefined : reply;
 }
@@ -119,7 +125,7 @@ export function readOf({ kind, store, start, end, reason }) {
  */
 export function stalledAt({ id, kind, state, start, answers }, { heard_at: heardAt, questions }) {
   // The frame times only one update. The engine's own report names it even under a merge rule.
-  const isOneUpdate = questions?.questions.some((one) => one.id === id && one.value !== null);
+  const isOneUpdate = questions?.questions.some((one) => one.id === id && one.value !== null && !one.rumor);
   if (kind !== 'update' || state !== 'stuck' || !isOneUpdate) return null;
   const last = heardAt.reduce((latest, at, i) => (at > latest && answers[i] === ANSWER.YES ? at : latest), -1);
   return last >= start ? last : null;

@@ -98,7 +98,7 @@ export function statusSentence(frame) {
   const absent = absentIn(frame);
   const quiet = frame.believes && frame.updates === 0; // then it is said of beliefs how many are down
   // A second count of the same update, among all nodes, would contradict the question's.
-  const countsOthers = frame.questions?.questions.some(({ kind, noun }) => kind === 'update' && noun !== 'nodes');
+  const countsOthers = frame.questions?.questions.some(({ kind, noun, rumor }) => kind === 'update' && (noun !== 'nodes' || rumor));
   return say.round(currentRound(frame), [
     ...(frame.updates > 0 || quiet || frame.estimates.length > 0 ? [] : [say.nothing]),
     countsOthers ? say.up(frame.up, frame.nodes - absent) : headline(frame),

@@ -1,5 +1,6 @@
 // Free play with its questions and its pacing, on a clock that the test drives.
 
+import { questionScene } from '../../../www/captions/question.js';
 import { isSettled } from '../../../www/engine/questions.js';
 import hurry from '../../../www/overlays/hurry/index.js';
 import { glue } from '../views/render.js';
@@ -19,7 +20,7 @@ export class FreePlay extends Page {
   /** Opens a scenario or a setup, playing. */
   static async start(setup) {
     const page = new FreePlay(await startEngine());
-    await page.open(typeof setup === 'string' ? glue.parse_scenario(`gossip 6; ${setup}`) : setup);
+    await page.open(typeof setup === 'string' ? glue.parse_scenario(`gossip 7; ${setup}`) : setup);
     Object.assign(page.view, { asks: true, countsAside: true });
     page.playback.playing = true;
     await page.run.heed(NEEDS);
@@ -32,6 +33,14 @@ export class FreePlay extends Page {
 
   get summary() {
     return this.run.shown.summaries[this.question?.id];
+  }
+
+  get caption() {
+    return questionScene(this).text;
+  }
+
+  knob(name) {
+    return this.setup.knobs[name] ?? this.protocol.knobs.find((one) => one.name === name)?.default ?? '';
   }
 
   async tick(ms) {
@@ -51,7 +60,13 @@ export class FreePlay extends Page {
       await this.tick(frameMs);
       const { question, summary } = this;
       const state = { isSettled: !question || isSettled(question), isOverdue: view.isOverdue, question, summary };
-      frames.push({ ms: (frames.length + 1) * frameMs, now: run.shown.now, tempo: run.tempo, ...state });
+      frames.push({
+        ms: (frames.length + 1) * frameMs,
+        now: run.shown.now,
+        tempo: run.tempo,
+        caption: this.caption,
+        ...state,
+      });
     } while ((run.isPaced || frames.length < 3) && frames.at(-1).ms < MAX_WATCHED_MS);
     return frames;
   }

@@ -5,7 +5,15 @@ import { pathBetween, pointAt, shareAtCrossing } from '../../../www/stage/layout
 import { arrowsAt, findingsAt, narrativeOf } from '../../../www/stage/narrative.js';
 
 /** How much has been checked. */
-export const counts = { boldArrows: 0, boldInFlight: 0, told: 0, foundOut: 0, besideWalls: 0 };
+export const counts = {
+  boldArrows: 0,
+  boldInFlight: 0,
+  told: 0,
+  foundOut: 0,
+  besideWalls: 0,
+  atCuts: 0,
+  alongLinks: 0,
+};
 
 const nameOf = ({ kinds }, { from, to, kind, sent_at: sent }) =>
   `${kinds[kind].name} ${from} → ${to}, sent at ${sent},`;
@@ -30,6 +38,18 @@ function faultOfPath({ walls, layout, run }, { path, share, message }, engine) {
   const cut = run.acts.findLast(({ at, verb }) => at <= run.clock && ['partition', 'isolate'].includes(verb));
   const { fate } = engine.message(message.from, message.to, message.kind, message.sent_at);
   return message.sent_at > cut.at || fateOf(fate) === FATE.CUT ? 'crosses a wall' : '';
+}
+
+function faultOfLink({ frame, run }, { share, message: { from, to, kind, sent_at: sent } }, engine) {
+  if (frame.network) {
+    counts.alongLinks += 1;
+    const lists = (node, peer) => engine.inspect(node).neighbours.includes(peer);
+    if (!lists(from, to) && !lists(to, from)) return 'follows no link';
+  }
+  const isCut = run.cuts.one_way.some(([senders, receivers]) => senders.includes(from) && receivers.includes(to));
+  if (!isCut || fateOf(engine.message(from, to, kind, sent).fate) !== FATE.CUT) return '';
+  counts.atCuts += 1;
+  return share < 1 ? '' : 'gets through a cut';
 }
 
 function faultOfChange(scene, { node, at, trigger }) {
@@ -63,7 +83,11 @@ function changesOf({ question, run }, engine) {
 
 export function faultsOfQuestion(scene, engine) {
   const ofArrows = scene.arrows.flatMap((arrow) =>
-    [arrow.variant === 'news' && faultOfBoldArrow(scene, arrow, engine), faultOfPath(scene, arrow, engine)]
+    [
+      arrow.variant === 'news' && faultOfBoldArrow(scene, arrow, engine),
+      faultOfPath(scene, arrow, engine),
+      faultOfLink(scene, arrow, engine),
+    ]
       .filter(Boolean)
       .map((fault) => `${nameOf(scene, arrow.message)} ${fault}`),
   );

@@ -2,7 +2,7 @@
 import '../views/document.js';
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { primaries } from '../../../www/actions/cluster.js';
+import { primaries } from '../../../www/actions/targets.js';
 import { OPENING, resized } from '../../../www/session/opening.js';
 import { lingering } from '../../../www/stage/flights.js';
 import { FreePlay } from '../frames/free-play.js';
@@ -109,7 +109,7 @@ test('at any size, a round with news lasts half a second, and a step two', async
 });
 
 test('a question that stays open says what it waits for, and the usual speed returns', async () => {
-  const frames = await (await start('swim')).watch('cut 1 > 2', 250);
+  const frames = await (await start('swim')).watch('cut 1 > 2,3', 250);
   assert.ok(frames.find(({ isOverdue }) => isOverdue).ms <= LIMIT_MS);
   const { question, tempo } = frames.at(-1);
   assert.deepEqual([question.waiting, tempo], ['false-alarm', 1]);

@@ -3,7 +3,7 @@ import '../views/document.js';
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { questionScene, unaskedUpdateScene } from '../../../www/captions/question.js';
-import { stepCaption } from '../../../www/captions/steps.js';
+import { actionText, stepCaption } from '../../../www/captions/steps.js';
 import { isSettled } from '../../../www/engine/questions.js';
 import { questionEvents } from '../../../www/overlays/events/question-events.js';
 import { faceOf } from '../../../www/stage/marks/nodes.js';
@@ -64,7 +64,7 @@ for (const protocol of PROTOCOLS) {
         if (raised.action === 'read') assert.equal(question.store.client.at, raised.at, where);
         else assert.deepEqual([question.action, question.start], [raised.action, raised.at], where);
         if (frame.questions.replies.length === 0) {
-          const did = words.question.actions[question.action](question);
+          const did = actionText(question);
           const answer = wordingOf(question).answer(question);
           const expected = readOf(question) ? 'read' : question.state === 'answered' ? answer : did;
           const step = !isSettled(question) && stepCaption(question, frame, screen.scene.kinds);

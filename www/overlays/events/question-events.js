@@ -1,5 +1,5 @@
 /** The few events that lead from an action to its answer. */
-import { stepWords } from '../../captions/steps.js';
+import { actionText, stepWords } from '../../captions/steps.js';
 import { narrativeOf } from '../../stage/narrative.js';
 import { countText, readOf } from '../../stage/question.js';
 import { translated, words } from '../../words/words.js';
@@ -15,6 +15,8 @@ const MARKS = {
   'stepped-down': 'suspicion',
   'election-timeout': 'suspicion',
   hinted: 'suspicion',
+  blocked: 'doubt',
+  'helpers-asked': 'doubt',
   'verdict-spread': 'doubt',
   'vote-refused': 'doubt',
 };
@@ -34,9 +36,10 @@ function firstAndLatest(first, others) {
 /**
  * @param {import('../../engine/types.js').ActionQuestion} question
  * @param {import('../../engine/types.js').Frame} frame
+ * @param {import('../../engine/types.js').MessageKind[]} [kinds]
  * @returns {Milestone[]}
  */
-export function questionEvents(question, frame) {
+export function questionEvents(question, frame, kinds) {
   const { action, kind, start, outcome, store } = question;
   const say = words.question;
   const read = readOf(question);
@@ -59,8 +62,12 @@ export function questionEvents(question, frame) {
   return [
     read
       ? { at: read.at, mark: 'action', text: say.events.read(read.node) }
-      : { at: start, mark: action === 'kill' ? 'crash' : 'action', text: withoutPeriod(say.actions[action](question)) },
-    ...steps.map((step) => ({ at: step.at, mark: markOf(step), text: stepWords(step, question)?.entry ?? settled })),
+      : { at: start, mark: action === 'kill' ? 'crash' : 'action', text: withoutPeriod(actionText(question)) },
+    ...steps.map((step) => ({
+      at: step.at,
+      mark: markOf(step),
+      text: stepWords(step, question, kinds)?.entry ?? settled,
+    })),
   ];
 }
 

@@ -3,6 +3,7 @@
  * the pacer can only react: it holds each step when it appears, and speeds up for as long as nothing happens.
  */
 import { isSettled } from '../../engine/questions.js';
+import { longSpreadSpeed } from './long-spread.js';
 import { heldSteps, ROUND_MS, STEP_MS, scheduleOf } from './schedule.js';
 
 /** @import { AnswerSummary } from '../../engine/answer-summary.js' */
@@ -21,6 +22,24 @@ const DOUBLING_MS = 400;
 const RATE = { min: 2, perSecond: 0.6, max: 30 };
 /** A count is news this many times on its way to the total. */
 const COUNT_MARKS = 5;
+/** A long spread that has brought no news for this much watching may never end, so it is no longer sped up. */
+const MAX_STALLED_MS = 20_000;
+/** After these steps, a cut link's story goes on. */
+const EARLY_CUT_STEPS = ['action', 'blocked', 'helpers-asked'];
+
+/**
+ * Returns whether nothing more is expected of a cut link, although its question stays open.
+ * @param {Moment} moment
+ */
+function isCutTold({ frame, question }) {
+  const { link, waiting, id } = question;
+  if (!link || waiting !== 'false-alarm') return false;
+  const { narrative, knownUntil } = frame.summaries?.[id] ?? {};
+  // Without a look ahead, hurrying would skip the probe.
+  if (link.probe_period !== null && knownUntil === undefined) return true;
+  const hasResult = narrative?.steps.some((step) => step.at <= frame.now && !EARLY_CUT_STEPS.includes(step.id));
+  return hasResult || link.unused !== null || frame.now > 2 * question.aftermath_end - question.start;
+}
 
 /**
  * Returns when the first suspicion runs out, which is the one step that a frame knows ahead.
@@ -46,6 +65,8 @@ export class Pacer {
   #seenSteps = null;
   #news = '';
   #quietMs = 0;
+  /** The watched time at the latest news. */
+  #newsAtMs = 0;
 
   /**
    * Returns where the clock goes in one animation frame, or undefined if the usual speed will do.
@@ -56,7 +77,7 @@ export class Pacer {
   move(moment, ms) {
     const { frame, question, clock } = moment;
     const summary = frame.summaries?.[question.id];
-    const isOpenEnded = !isSettled(question) && (summary?.settledAt ?? -1) < frame.now;
+    const isOpenEnded = !isSettled(question) && !isCutTold(moment) && (summary?.settledAt ?? -1) < frame.now;
     this.#watchedMs = isSettled(question) ? 0 : this.#watchedMs + ms;
     this.isOverdue = isOpenEnded && this.#watchedMs >= OVERDUE_MS;
     if (summary) this.#read(summary, moment);
@@ -72,7 +93,8 @@ export class Pacer {
    * @param {AnswerSummary} summary
    * @param {Moment} moment
    */
-  #read(summary, { question, clock, speed }) {
+  #read(summary, moment) {
+    const { question, clock, speed } = moment;
     const { narrative, knownUntil } = summary;
     if (!narrative) return;
     const { yes, doubt, total } = question;
@@ -84,8 +106,9 @@ export class Pacer {
     for (const { id } of steps) this.#seenSteps.add(id);
     const counts = [yes, doubt].map((count) => Math.ceil((COUNT_MARKS * count) / total));
     const news = String(narrative.round ? [yes, narrative.errors.length] : [this.#seenSteps.size, counts]);
-    const isHurriedRound = narrative.round && news !== this.#news && this.#quietMs > CALM_MS;
-    if (news !== this.#news) [this.#news, this.#quietMs] = [news, 0];
+    const isHurriedRound =
+      narrative.round && news !== this.#news && this.#quietMs > CALM_MS && !this.#longSpreadRate(moment);
+    if (news !== this.#news) [this.#news, this.#quietMs, this.#newsAtMs] = [news, 0, this.#watchedMs];
 
     const key = `${knownUntil} ${speed}`;
     if (knownUntil === undefined) {
@@ -117,11 +140,24 @@ export class Pacer {
   }
 
   /**
+   * Returns the simulated time per wall time that a long spread outside a mesh needs, or 0.
+   * @param {Moment} moment
+   */
+  #longSpreadRate({ frame, question: { id, yes, total } }) {
+    const { start = 0, narrative } = frame.summaries?.[id] ?? {};
+    if (!frame.network || !narrative?.round || this.#watchedMs - this.#newsAtMs > MAX_STALLED_MS) return 0;
+    const rounds = (frame.now - start) / narrative.round;
+    return (longSpreadSpeed({ rounds, yes, total }, this.#watchedMs) * narrative.round) / 1000;
+  }
+
+  /**
    * @param {Moment} moment
    * @param {number} ms
    */
   #hurry(moment, ms) {
     const { frame, question, clock, speed } = moment;
+    const needed = this.#longSpreadRate(moment);
+    if (needed > 0) return { clock: Math.ceil(clock + 1000 * ms * needed), tempo: needed / speed };
     const start = Math.max(question.start, question.store?.client?.at ?? 0, question.relapses.at(-1)?.start ?? 0);
     if (this.isOverdue && clock > Math.max(start, question.aftermath_end) + MAX_HURRIED_US) return undefined;
     const { narrative, knownUntil, gossipInterval } = frame.summaries?.[question.id] ?? {};

@@ -25,7 +25,7 @@ const remedy = (name) => (s) => {
   return { entry: `${name} ${way}`, caption: `${name} brachte den Wert ${way}.` };
 };
 
-/** @type {Tellers} */
+/** @type {Partial<Tellers>} */
 const tellers = {
   'first-told': (s) => ({
     entry: `Knoten ${s.from} sagte es Knoten ${s.node}`,

@@ -21,6 +21,8 @@ export const how = {
     isolate: 'partition',
     cut: 'cut',
     heal: 'heal',
+    'add-node': 'new node',
+    drop: 'drop',
     set: 'setting',
     'anti-entropy': 'anti-entropy',
   }),

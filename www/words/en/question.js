@@ -1,6 +1,7 @@
 /** Free play: the question that an action raises, its count and its answer. Keys are the engine's ids. */
 import { numbersIn } from '../numbers.js';
 import { quoteIn } from '../values.js';
+import { link, newcomer, shape } from './network.js';
 
 /** @import { ActionQuestion, QuestionAction, QuestionKind, QuestionStep, StoreView } from '../../engine/types.js' */
 /** @typedef {NonNullable<StoreView['client']>} Client */
@@ -210,6 +211,9 @@ const actions = {
 export const question = {
   kinds,
   actions,
+  link,
+  newcomer,
+  shape,
   /** Why no answer will come. */
   reasons: /** @type {Record<string, string>} */ ({
     'no-update': 'Nothing has been written yet.',

@@ -217,6 +217,46 @@ const tellers = {
           caption: 'Only anti-entropy brought it to the rest.',
         }
       : remedy('Anti-entropy')(s, question),
+  blocked: (s) => ({
+    entry: `Node ${s.node}’s ${s.message || 'message'} was blocked`,
+    caption: `The cut stops node ${s.node}’s ${s.message} to node ${s.peer}.`,
+  }),
+  'helpers-asked': (s) => {
+    const helpers = by(s.nodes.length, 'a helper', `${s.nodes.length} helpers`);
+    const caption = `With no ack, node ${s.node} asks ${helpers} to ping node ${s.peer}.`;
+    return { during: caption, entry: `Node ${s.node} asked ${helpers}`, caption };
+  },
+  'ack-relayed': (s) => ({
+    during: `Node ${s.from} pings node ${s.peer} on behalf of node ${s.node}.`,
+    entry: `Node ${s.from} relayed the ack`,
+    caption: `Node ${s.from} relays the ack, so node ${s.peer} is not suspected.`,
+  }),
+  tolerated: (s) => ({
+    entry: 'No false alarm so far',
+    caption: `No false alarm: others pass node ${s.peer}’s heartbeats on to node ${s.node}.`,
+  }),
+  admitted: (s) => ({
+    entry: `Node ${s.node} added node ${s.peer}`,
+    caption: `Node ${s.node} is the first to list node ${s.peer} as alive.`,
+  }),
+  introduced: (s) =>
+    s.from === s.peer
+      ? {
+          entry: `Node ${s.node} met node ${s.peer}`,
+          caption: `The member list spreads, so nodes ${s.node} and ${s.peer} meet.`,
+        }
+      : {
+          entry: `Node ${s.from} told node ${s.node}`,
+          caption: `The news spreads: node ${s.from} tells node ${s.node} about node ${s.peer}.`,
+        },
+  committed: (s) => ({
+    entry: 'The plan was committed',
+    caption: `The plan is committed, so partitions move to node ${s.node}.`,
+  }),
+  'took-ranges': (s) => ({
+    entry: `Node ${s.node} took part of the ring`,
+    caption: `Node ${s.node} takes over part of the ring.`,
+  }),
 };
 
 export const steps = {

@@ -24,7 +24,7 @@ const remedy = (name) => (s) => {
   return { entry: `${name} ${way}`, caption: `${name}: el valor llegó ${way}.` };
 };
 
-/** @type {Tellers} */
+/** @type {Partial<Tellers>} */
 const tellers = {
   'first-told': (s) => ({
     entry: `El nodo ${s.from} avisó al ${s.node}`,
