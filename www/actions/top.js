@@ -22,7 +22,7 @@ const PLAYBACK = ['replay', 'sameAsBefore', 'slower', 'faster'];
  * @type {Readonly<Record<'run' | 'tools' | 'display', readonly ActionName[]>>}
  */
 const GROUPS = {
-  run: ['inject', 'addNode', 'join', 'own', 'own2', 'own3', 'own4', 'blockUdp', 'redo', ...PLAYBACK, 'goBack'],
+  run: ['redo', 'inject', 'addNode', 'join', 'own', 'own2', 'own3', 'own4', 'blockUdp', ...PLAYBACK, 'goBack'],
   tools: ['compare', 'lab', 'cluster', 'program', 'speaker', 'glossary', 'help'],
   display: ['theme', 'larger', 'smaller'],
 };
@@ -54,6 +54,7 @@ export class Top {
     const short = (/** @type {string} */ name) => (name === 'presenter' ? words.top.present : undefined);
     const wide = at('wide', [...LINE, ...unlisted]);
     const tools = [...wide.map((name) => this.#entry(name, 'narrow')), ...entries([...GROUPS.tools, ...unlisted])];
+    const undo = at('top', ['undo']).map((name) => this.#entry(name, 'narrow'));
     const languages = html`<div class="languages">${LANGUAGES.map((name) => button(app, name))}</div>`;
     render(
       html`<a class="name" href="?" aria-label=${words.top.title} @click=${this.#goHome}>
@@ -63,7 +64,7 @@ export class Top {
         ${wide.map((name) => button(app, name, { look: 'plain soft wide' }))}
         <button type="button" class="button plain soft" popovertarget="more">${words.top.more}</button>
         <div id="more" class="menu" popover @click=${closeMenu}><div class="groups">
-          ${group('run', entries(GROUPS.run))}${group('tools', tools)}
+          ${group('run', [...undo, ...entries(GROUPS.run)])}${group('tools', tools)}
           ${group('display', [...entries(GROUPS.display), languages])}</div></div>`,
       this.#host,
     );

@@ -3,7 +3,7 @@ import words from '../../../www/words/en.js';
 import { expect, expectAccessible, expectCaption, openRun, press, status, test } from './fixtures.js';
 
 const node = (scope, number) => scope.getByRole('button', { name: new RegExp(`^Node ${number},`) });
-const undo = (page) => page.locator('[data-action=undo]');
+const undo = (page) => page.locator('#top > [data-action=undo]');
 
 async function kill(page, number) {
   await node(page, number).first().click();
@@ -80,7 +80,7 @@ test('the inspector lets go of an added node that is undone, and a text field ke
 });
 
 test('in a lesson, only the user’s own actions can be undone', async ({ page }) => {
-  await page.goto('index.html#lesson=four-nodes&step=2');
+  await page.goto('index.html#lesson=four-nodes&step=3');
   await expect(status(page)).toContainText('know');
   await expect(undo(page)).toHaveCount(0);
   const { commands } = await saved(page);

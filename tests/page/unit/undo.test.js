@@ -13,7 +13,7 @@ import { loadEngine } from '../lessons/engine.js';
 
 const glue = await loadEngine();
 const SECOND = 1e6;
-const SEEDS = Number(process.env.UNDO_SEEDS ?? 3);
+const SEEDS = 3;
 
 const parse = (scenario) => glue.parse_scenario(`gossip 7; ${scenario}`);
 

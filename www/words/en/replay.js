@@ -11,7 +11,7 @@ export const replayActions = {
 export const replay = {
   undo: (/** @type {string} */ action) => `Undo: ${action}`,
   redo: (/** @type {string} */ action) => `Redo: ${action}`,
-  undone: (/** @type {string} */ action) => `Undone: ${action}. The run is paused just before it.`,
+  undone: (/** @type {string} */ action) => `Undone: ${action}.`,
   /** What a command is called after “Undo:”, where that is not its own name. */
   verbs: /** @type {Record<string, string>} */ ({
     inject: 'inject at',
