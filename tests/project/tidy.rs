@@ -30,6 +30,7 @@ const MAY_IMPORT: &[(&str, &[&str])] = &[
     ("kit", &["belief", "dice", "fingerprint", "knob", "names", "settings", "time"]),
     // How a protocol describes itself for drawing.
     ("report", &["belief", "names", "time"]),
+    ("report::direction", &["settings"]),
     ("protocol", &["report"]),
     ("kit", &["report"]),
     ("protocols::*", &["report"]),

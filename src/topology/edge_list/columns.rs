@@ -94,7 +94,7 @@ fn has_header(rows: &[Row<'_>]) -> Result<bool, Problem> {
         return Ok(true);
     }
     let recurs = rest.iter().any(|row| row.fields.iter().take(2).any(|field| [a, b].contains(field)));
-    if rest.is_empty() || b.is_empty() || recurs || number(a).or(number(b)).is_some() {
+    if b.is_empty() || recurs || number(a).or(number(b)).is_some() {
         return Ok(false);
     }
     let heads_numbers =
@@ -102,7 +102,7 @@ fn has_header(rows: &[Row<'_>]) -> Result<bool, Problem> {
     // “person1,person2” is a header, unless “person3” follows.
     let stem = a.strip_suffix(['1', 'a', 'A']).filter(|stem| Some(*stem) == b.strip_suffix(['2', 'b', 'B']));
     let is_numbered_pair = stem.is_some_and(|stem| !rest.iter().any(|row| row.field(0).starts_with(stem)));
-    if is_numbered_pair || (0..first.fields.len()).any(heads_numbers) {
+    if !rest.is_empty() && (is_numbered_pair || (0..first.fields.len()).any(heads_numbers)) {
         return Ok(true);
     }
     let advice = format!("Start a header with #; above a link, {ADD_HEADER}.");

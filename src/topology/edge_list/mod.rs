@@ -69,6 +69,7 @@ pub fn read(text: &str) -> Result<EdgeList, Problem> {
     if !ignored.is_empty() {
         summary += &format!(" Ignored: {}.", ignored.join(", "));
     }
+    summary.extend(spelling_warning(&order));
     Ok(EdgeList { nodes: order.len() as u32, topology: graph.shape(&order).to_string(), summary })
 }
 
@@ -93,16 +94,19 @@ impl<'a> Id<'a> {
             return Ok(Self::Number(number));
         }
         if field.is_empty() {
-            return Err("Expected two nodes, separated by a space, tab, comma or semicolon.".into());
+            return Err(
+                "Expected two nodes, separated by a space, tab, comma or semicolon. Start other text with #.".into()
+            );
         }
-        let decimal = field.split_once('.').zip(field.parse::<f64>().ok());
+        // Without a point or a sign, 12e3 is more likely a hash.
+        let decimal = field.split_once(['.', '+', '-']).zip(field.parse::<f64>().ok());
         let is_several = field.chars().all(|character| character.is_ascii_digit() || ",; \t".contains(character));
         match decimal {
-            // NumPy and pandas write 1.0. But 1.000 may be a thousand, and a spreadsheet's 1.2E+11 has lost digits.
+            // pandas writes 1.0, and R 1e+05. But 1.000 may be a thousand, and Excel's 1.2E+11 has lost digits.
             Some(((_, decimals), value)) if decimals.len() != 3 && value.fract() == 0.0 && value.abs() < 1e9 => {
                 Ok(Self::Number(value as i128))
             }
-            None if !is_several => Ok(Self::Name(field)),
+            None if !is_several && !rows::starts_with_error(field) => Ok(Self::Name(field)),
             _ => Err(format!("“{field:.40}” is not a node. Use a name, or a whole number without separators.")),
         }
     }
@@ -173,6 +177,22 @@ impl<'a> Graph<'a> {
         let lists = arcs.chunk_by(|a, b| a.0 == b.0).map(|arcs| (arcs[0].0, arcs.iter().map(|arc| arc.1).collect()));
         Shape::Lists(lists.collect())
     }
+}
+
+/// Points out names that may be two spellings of one node. They stay apart, because ids can differ only in case.
+fn spelling_warning(ids: &[Id<'_>]) -> Option<String> {
+    let names = || ids.iter().filter_map(|id| if let Id::Name(name) = id { Some(*name) } else { None });
+    let narrow = |letter: char| if ('！'..='～').contains(&letter) { (letter as u8 + 0x20) as char } else { letter };
+    let mut spellings = BTreeMap::new();
+    for name in names() {
+        let letters = name.trim_end_matches('.').chars().filter(|letter| *letter > ' ').map(narrow);
+        if let Some(other) = spellings.insert(String::from_iter(letters.flat_map(char::to_lowercase)), name) {
+            return Some(format!(" Warning: “{other:.40}” and “{name:.40}” are different nodes."));
+        }
+    }
+    let with_any = |first, last| names().find(|name| name.chars().any(|letter| (first..=last).contains(&letter)));
+    let (decomposed, _) = with_any('\u{300}', '\u{36f}').zip(with_any('À', 'ž'))?;
+    Some(format!(" Warning: accents are encoded in two ways, so “{decomposed:.40}” may appear as two nodes."))
 }
 
 fn describe_numbering(order: &[Id<'_>]) -> String {

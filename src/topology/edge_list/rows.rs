@@ -45,7 +45,7 @@ impl<'a> Table<'a> {
         }
         let lines = (1..).zip(text.lines()).filter(|(_, line)| !line.trim().is_empty() && !is_comment(line));
         let delimiter = delimiter_of(&Vec::from_iter(lines.clone().take(SAMPLE_ROWS).map(|(_, line)| line)));
-        let mut rows = Vec::new();
+        let mut rows: Vec<Row<'a>> = Vec::new();
         for (line, text) in lines {
             let mut fields = split(text, delimiter).ok_or_else(|| at_line(line, "A quotation mark is not closed."))?;
             while fields.pop_if(|field| field.is_empty()).is_some() {}
@@ -54,12 +54,20 @@ impl<'a> Table<'a> {
                 return Err(at_line(line, &format!("An edge list can have at most {MAX_ROWS} rows.")));
             }
         }
+        // A spreadsheet's table need not start in its first column.
+        let margin = rows.iter().filter_map(|row| row.fields.iter().position(|field| !field.is_empty())).min();
+        rows.iter_mut().for_each(|row| drop(row.fields.drain(..margin.unwrap_or(0))));
         Ok(Self { rows, delimiter, comments: text.lines().filter(|line| is_comment(line)).count() })
     }
 }
 
 fn is_comment(line: &str) -> bool {
-    ["#", "%", "//", "sep="].iter().any(|sign| line.trim_start().starts_with(sign))
+    ["#", "%", "//", "sep="].iter().any(|sign| line.trim_start().starts_with(sign)) && !starts_with_error(line)
+}
+
+/// Recognizes what a spreadsheet writes for a failed formula.
+pub fn starts_with_error(text: &str) -> bool {
+    ["#N/A", "#REF!", "#VALUE!", "#DIV/0!", "#NAME?", "#NUM!"].iter().any(|error| text.starts_with(error))
 }
 
 /// Returns the delimiter that splits the most lines, or a space if none splits more than half.

@@ -20,6 +20,7 @@ fn every_usual_form_gives_the_same_graph() {
         ("", "A B {'weight': 0.5, 'color': 'red'}"),
         ("", "(0, A) (0, B) {}"),
         ("", "A.000000000000000000e+00 B.0"),
+        ("", ",Ae+00,B"),
         ("", "A00,B00\n,"),
         ("", "10.0.0.A 10.0.0.B"),
         ("", "nodeA nodeB 3"),
@@ -42,6 +43,9 @@ fn every_usual_form_gives_the_same_graph() {
 #[test]
 fn the_summary_tells_the_numbering_and_what_was_ignored() {
     let summary = |text| read(text).unwrap().summary;
+    for text in ["Al,Bo\nBo,AL", "Al,Bo\nBo,Al.", "Al,Bo\nBo,Ａｌ", "Zoë,Bo\nBo,Zoe\u{308}"] {
+        assert!(summary(text).contains("Warning"), "{text}");
+    }
     assert_eq!(summary("2 1"), "2 nodes and 1 two-way link. Nodes keep their numbers.");
     assert!(summary("100 9\n9 20").ends_with("ascending order: 1 is id 9, 2 is id 20, 3 is id 100."));
     assert_eq!(
@@ -75,6 +79,8 @@ fn ambiguous_input_is_refused_with_its_line_and_cause() {
         ("1:2,4\n2:1,3\n3:2,4\n4:1,3", 1, "names and the other numbers"),
         ("id,friend,weight\n1,2,5\n1,3,7", 1, "which columns"),
         ("src,a\na,dst\nsrc,dst\nb,dst", 3, "a header or a link"),
+        ("1,2\n#N/A,3\n2,3", 2, "“#N/A” is not a node"),
+        ("u,v", 1, "a header or a link"),
         ("0.5 0.25", 1, "“0.5” is not a node"),
         ("a,b\nb,c\nb,\"d", 3, "quotation mark"),
     ] {
