@@ -8,10 +8,11 @@ import { whatIfRequests } from './tools/workbench/what-if/requests.js';
 
 /**
  * @param {() => Glue} glue
- * @returns {Pick<WorkerApi, 'forecast' | 'cells' | 'trials' | 'summaries' | 'expected' | 'coverage' | 'rehearse' | keyof ReturnType<typeof whatIfRequests> | 'challenges' | 'parseChallenge' | 'challengeWarnings' | 'programErrorLine' | 'grade' | 'advisable' | 'advise' | 'bear' | 'hear'>}
+ * @returns {Pick<WorkerApi, 'forecast' | 'readEdgeList' | 'cells' | 'trials' | 'summaries' | 'expected' | 'coverage' | 'rehearse' | keyof ReturnType<typeof whatIfRequests> | 'challenges' | 'parseChallenge' | 'challengeWarnings' | 'programErrorLine' | 'grade' | 'advisable' | 'advise' | 'bear' | 'hear'>}
  */
 export const answersOf = (glue) => ({
   forecast: (setup) => glue().forecast(setup),
+  readEdgeList: (text) => glue().readEdgeList(text),
   cells: (setup, axes) => glue().cells(setup, axes),
   trials: (setup, until, first, count) => glue().trials(setup, until, first, count),
   summaries: (columns) => columns.map((values) => glue().summary(values)),

@@ -4,7 +4,7 @@ import { readText } from '../ui/text.js';
 import { translated, words } from '../words/words.js';
 import { MAX_RECORDING_BYTES, unpack } from './link.js';
 
-/** @typedef {'scenario' | 'lesson' | 'program' | 'challenge'} FileKind */
+/** @typedef {'scenario' | 'lesson' | 'program' | 'challenge' | 'graph'} FileKind */
 /** @typedef {import('../ui/dropped-files.js').DroppedFile} OpenedFile */
 /** @typedef {{ path: string, images: OpenedFile[] }} Companions A file's path, and the images that came with it. */
 /**
@@ -35,7 +35,24 @@ const SIGNATURES = [
   ['program', (text, name) => /^def \w+\s*\(/m.test(text) || /\.py$/i.test(name)],
   ['challenge', (_, name) => /\.ya?ml$/i.test(name)],
   ['scenario', (_, name) => /\.gossip$/i.test(name)],
+  ['graph', (_, name) => /\.(csv|tsv|edges|edgelist|mtx|graphml|gml|gexf)$/i.test(name)],
 ];
+
+/** Two fields, then perhaps numbers or attributes; a row of a table; or a pair of tuples. */
+const LINK = /^\S+\s+\S*[^\s,.](\s+[-\d{#].*)?$|[,;\t]\S|^\S+(, \S+)+$|^\(.*\) \(/;
+const STATEMENT = /^(protocol|nodes|seed|topology|set|at) /;
+const SNIFFED_LINES = 20;
+
+/**
+ * Returns whether a file of no known kind is worth reading as an edge list. The engine decides whether it is one.
+ * @param {string} text
+ */
+export function resemblesEdgeList(text) {
+  const all = text.slice(0, SNIFFED_LENGTH).split('\n');
+  const lines = all.map((line) => line.trim().slice(0, 200)).filter((line) => /^[^#%]/.test(line));
+  const first = lines.slice(0, SNIFFED_LINES);
+  return 2 * first.filter((line) => LINK.test(line) && !STATEMENT.test(line)).length > first.length;
+}
 
 /**
  * @param {string} text
@@ -167,7 +184,8 @@ export class FileOpener {
     try {
       const content = await readText(file);
       const text = (await scenarioInSavedPage(content)) ?? content;
-      await this.handlers[kindOfFile(text, file.name) ?? expected]?.(text, file.name, companions);
+      const fallback = expected === 'scenario' && resemblesEdgeList(text) ? 'graph' : expected;
+      await this.handlers[kindOfFile(text, file.name) ?? fallback]?.(text, file.name, companions);
     } catch (error) {
       this.#refuse(`${file.name}: ${translated(/** @type {Error} */ (error).message)}`);
     }

@@ -17,8 +17,10 @@ export const LONGEST_LINKED = 1 << 17;
 const MAX_EXPANSION = 100;
 /** A saved page opens its run through the address, which browsers limit. */
 export const MAX_SAVED_PAGE_HASH = 1_000_000;
-/** The engine reads no longer text. */
+/** The longest program that the page opens or stores. */
 export const LONGEST_TEXT = 1 << 20;
+/** The limit for a scenario, as in src/sim/scenario.rs. */
+export const MAX_SCENARIO_BYTES = 4 << 20;
 /** The limit for a recording of real nodes, as in src/sim/scenario.rs. */
 export const MAX_RECORDING_BYTES = 320 << 20;
 

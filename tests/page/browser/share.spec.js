@@ -186,7 +186,8 @@ test('a run too long for a link says that it goes into a file', async ({ page })
   await expect(status(page)).toContainText('of 50');
   expect((await read(page)).link).toBe('');
   await expect(dialog(page)).toContainText(words.share.tooLong);
-  await expect(page.getByRole('button', { name: words.share.copyLink })).toBeDisabled();
+  await expect(page.getByRole('button', { name: words.share.copyLink })).toBeHidden();
+  await expect(page.getByRole('button', { name: words.share.saveRun })).toHaveClass(/primary/);
 });
 
 test('pictures, tables and the log can be taken home', async ({ page }) => {

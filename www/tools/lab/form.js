@@ -1,8 +1,10 @@
 /** The question as a form: one knob, its values, cluster sizes, seeds, a measure. Each refusal stands at its field. */
+import { shapeOf } from '../../engine/network.js';
+import { reshaped } from '../../session/opening.js';
 import { el } from '../../ui/dom.js';
 import { count, translated, words } from '../../words/words.js';
 import { SEEDS, excesses } from './bounds.js';
-import { usualValues } from './question.js';
+import { topologyKnob, usualValues } from './question.js';
 
 /** @import { Catalog, Knob, Metric, Problem, Setup } from '../../engine/types.js' */
 /** @import { Question } from './types.js' */
@@ -118,6 +120,7 @@ export class Form {
     const commands = this.preset?.commands.join('\n') ?? UPDATE;
     const filled = { values, nodes, runs: String(runs), until, measure: measures[0], axis: 'logarithmic', commands };
     for (const [name, value] of Object.entries(filled)) this.#controls[name].value = value;
+    if (this.#hasCustomGraph && !this.preset) this.#controls.nodes.value = String(this.#setup.nodes);
     this.#explain();
   }
 
@@ -130,7 +133,8 @@ export class Form {
 
   /** What does not vary, in words. */
   get about() {
-    const { protocol, nodes, seed, topology, knobs } = this.#setup;
+    const { protocol, nodes, seed, knobs } = this.#base;
+    const topology = this.#hasCustomGraph ? words.settings.custom : this.#base.topology;
     const label = this.#catalog.protocols.find(({ name }) => name === protocol)?.label ?? protocol;
     const turned = Object.entries(knobs).map(([name, value]) => `${this.knobNamed(name)?.label.toLowerCase() ?? name} ${value}`);
     return [label, words.nodes(Number(nodes)), topology && topology !== 'mesh' ? topology : '', ...turned, words.lab.seedsFrom(Number(seed))].filter(Boolean).join(', ');
@@ -158,8 +162,19 @@ export class Form {
   }
 
   get #knobs() {
-    const own = this.#catalog.protocols.find(({ name }) => name === this.#setup.protocol)?.knobs ?? [];
-    return own.concat(this.preset?.extraKnob ?? []);
+    const { knobs = [], topology } = this.#catalog.protocols.find(({ name }) => name === this.#setup.protocol) ?? {};
+    return knobs.concat(this.preset?.extraKnob ?? (topology === 'used' ? topologyKnob(this.#catalog) : []));
+  }
+
+  /** The setup to sweep. Shapes are compared under one stop rule, and the opening's suits only a mesh. */
+  get #base() {
+    if (this.preset || this.#controls.knob.value !== 'topology') return this.#setup;
+    return { ...reshaped(this.#setup, 'line'), topology: 'mesh' };
+  }
+
+  /** Whether the sweep runs on the user's own graph, which has only one size. */
+  get #hasCustomGraph() {
+    return shapeOf(this.#base.topology) === 'lists';
   }
 
   #build() {
@@ -198,6 +213,7 @@ export class Form {
   #knobChosen() {
     const knob = this.knobNamed(this.#controls.knob.value);
     const { values } = this.#controls;
+    this.#start.textContent = words.lab.startsFrom(this.about);
     values.disabled = knob === undefined;
     values.value = knob ? usualValues(knob) : '';
     this.#allowed.textContent = knob ? `${knob.help} ${words.lab.each(knob.allowed)}` : '';
@@ -208,7 +224,7 @@ export class Form {
     const text = (/** @type {string} */ name) => this.#controls[name].value.trim();
     const commands = text('commands').split('\n').map((line) => line.trim()).filter(Boolean);
     const question = {
-      setup: { ...this.#setup, commands }, knob: text('knob'), values: text('values'), nodes: text('nodes'), runs: text('runs'), until: text('until'),
+      setup: { ...this.#base, commands }, knob: text('knob'), values: text('values'), nodes: text('nodes'), runs: text('runs'), until: text('until'),
     };
     const [excess] = excesses(question);
     if (excess) this.refuse(excess);

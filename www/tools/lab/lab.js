@@ -6,7 +6,7 @@ import { save, textFile } from '../../ui/files.js';
 import { translated, words } from '../../words/words.js';
 import { Form } from './form.js';
 import { Plot } from './plot.js';
-import { axesOf, commandLine } from './question.js';
+import { axesOf, COURSE_SHAPES, commandLine } from './question.js';
 import { column, pictureOf, sweepCsv, titleOf } from './results.js';
 import { askRows, sweep } from './sweep.js';
 import { tableOf } from './table.js';
@@ -17,11 +17,12 @@ import { sentenceOf, theoryOf } from './wording.js';
 
 /** Between two looks at what has come. */
 const LOOK_MS = 150;
-/** Each takes a second or two. @type {Readonly<Record<'size' | 'loss' | 'latency' | 'price', import('./types.js').Plan>>} */
+/** Each takes a second or two. @type {Readonly<Record<'size' | 'shape' | 'loss' | 'latency' | 'price', import('./types.js').Plan>>} */
 const READY = Object.freeze({
   size: { knob: 'fanout', values: '1, 2, 3', nodes: '10, 100, 1000', runs: 20, measures: ['rounds_to_all'] },
-  loss: { knob: 'loss', values: '0%, 10%, 30%, 50%', nodes: '100', runs: 40, measures: ['residue'] },
+  shape: { knob: 'topology', values: COURSE_SHAPES, nodes: '8, 16, 32', runs: 10, until: 'all', measures: ['rounds_to_all'] },
   latency: { knob: 'latency', values: '10ms, 100ms, 500ms, 1s', nodes: '100', runs: 20, measures: ['rounds_to_all'] },
+  loss: { knob: 'loss', values: '0%, 10%, 30%, 50%', nodes: '100', runs: 40, measures: ['residue'] },
   price: { knob: 'fanout', values: '1, 2, 3, 4, 5', nodes: '100', runs: 20, measures: ['bytes_rate'] },
 });
 /** How the program is started from the project's folder. */
@@ -80,7 +81,10 @@ export class Lab {
   open(preset) {
     this.#form.show(this.#doors.current());
     this.#use(preset ?? null);
-    const ready = Object.entries(READY).filter(([, { knob }]) => !knob || this.#form.knobNamed(knob));
+    // A protocol that does not relay updates converges only in a mesh.
+    const protocol = this.#doors.catalog.protocols.find(({ name }) => name === this.#doors.current().protocol);
+    const applies = (/** @type {string} */ knob) => knob !== 'topology' || protocol?.main_settings.includes(knob);
+    const ready = Object.entries(READY).filter(([, { knob }]) => this.#form.knobNamed(knob) && applies(knob));
     this.#ready.replaceChildren(...ready.map(([name, question]) => button(words.lab.ready[/** @type {keyof typeof READY} */ (name)], () => this.#answer(question))));
     this.#dialog.showModal();
     this.#plot.restyle();

@@ -15,6 +15,8 @@ import { decimal, percent } from '../../words/words.js';
 const COLORS = 6;
 /** Up to this many values of the swept setting each get a tick. */
 const MAX_OWN_TICKS = 8;
+/** Beyond this ratio of the highest value to the lowest, a linear axis would flatten all lines but one. */
+const LOG_RATIO = 20;
 const EXPORT_SIZE = { width: 1216, height: 656 };
 
 export class Plot {
@@ -70,7 +72,7 @@ const draw = (plot, title, size) => plotView.draw(plot, { kind: 'plot', plot, ti
  * @param {Picture} picture
  * @returns {import('../../views/types.js').Plot}
  */
-function plotOf({ lines, x, y }) {
+function plotOf({ lines, x, y, isWide }) {
   const colorOf = (/** @type {number} */ index) =>
     lines.length === 1 ? COLOR.current : `var(--scale-${1 + Math.round((index * (COLORS - 1)) / (lines.length - 1))})`;
   const bands = lines.map((line, index) => {
@@ -87,6 +89,9 @@ function plotOf({ lines, x, y }) {
   });
   const positions = [...new Set(lines.flatMap(({ dots }) => dots.map((dot) => dot.x)))].sort((a, b) => a - b);
   const highest = Math.max(0, ...bands.flatMap(({ high }) => high), ...plotted.flatMap((line) => line.y));
+  const lowest = Math.min(...bands.flatMap(({ low }) => low));
+  const isLog = isWide && lowest > 0 && highest > LOG_RATIO * lowest;
+  const range = isLog ? { log: true, min: 10 ** Math.floor(Math.log10(lowest)), max: highest * 1.2 } : { max: highest * 1.06 || 1 };
   return {
     title: '',
     x: {
@@ -96,7 +101,7 @@ function plotOf({ lines, x, y }) {
       ticks: x.words || positions.length <= MAX_OWN_TICKS ? positions : undefined,
       format: (value) => tickText(x, value),
     },
-    y: { label: y, max: highest * 1.06 || 1, format: (value) => decimal(Number(value.toPrecision(6)), 6, 0) },
+    y: { label: y, ...range, format: (value) => decimal(Number(value.toPrecision(6)), 6, 0) },
     lines: plotted,
     bands,
   };

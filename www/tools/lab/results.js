@@ -25,13 +25,13 @@ export function pictureOf(cells, summaries, expected, { knob, log, y }) {
   const lines = new Map();
   cells.forEach((cell, i) => {
     const value = bySize && knob ? chosen(cell, knob.name) : '';
-    const label = value && knob ? `${knob.label} ${value}` : '';
+    const label = value && knob && knob.name !== 'topology' ? `${knob.label} ${value}` : value;
     const line = lines.get(label) ?? { label, value, dots: [] };
     line.dots.push({ x: xs[words.indexOf(chosen(cell, along.name))], summary: summaries[i], expected: expected[i] });
     lines.set(label, line);
   });
   const canBeLog = measured && xs.every((x) => x > 0);
-  return { lines: [...lines.values()], x: { title: along.title, kind: along.kind, log: log && canBeLog, words: measured ? null : words }, y };
+  return { lines: [...lines.values()], x: { title: along.title, kind: along.kind, log: log && canBeLog, words: measured ? null : words }, y, ...(knob?.name === 'topology' && { isWide: true }) };
 }
 
 /** What a metric is counted in here. @param {Metric} metric @param {Cell[]} cells @param {(knob: string) => string} usual  A knob's default. */

@@ -41,6 +41,8 @@ export interface Picture {
   lines: Line[];
   x: { title: string; log: boolean; kind: string; /** Where positions are words. */ words: string[] | null };
   y: string;
+  /** Whether the lines can differ by orders of magnitude. */
+  isWide?: boolean;
 }
 
 /** A ready-made sweep: few enough runs to wait for. */

@@ -10,7 +10,7 @@ import { seconds, words } from '../../words/words.js';
 import { self } from './copies.js';
 import { Embed } from './embed.js';
 import { FigureExport } from './figure-export.js';
-import { LONGEST_LINK, LONGEST_TEXT, MAX_SAVED_PAGE_HASH, pack, unpack, withStanding } from '../../session/link.js';
+import { LONGEST_LINK, MAX_SAVED_PAGE_HASH, MAX_SCENARIO_BYTES, pack, unpack, withStanding } from '../../session/link.js';
 import { seenLine } from '../../session/seen.js';
 import { shaped } from './shape.js';
 
@@ -89,7 +89,7 @@ export class Share {
           ${this.#shape.show === 'embed' ? this.#copyFields(link) : nothing}
           <div ?hidden=${!needsLink}>
             ${location.protocol === 'file:' ? this.#addressField() : nothing}
-            ${field('share-link', say.link, html`<input id="share-link" type="text" readonly .value=${link} @focus=${selectAll}>`)}
+            <div ?hidden=${this.#offersFile}>${field('share-link', say.link, html`<input id="share-link" type="text" readonly .value=${link} @focus=${selectAll}>`)}</div>
             <p class="hint">${this.#advice(link, scans)}</p>
           </div>
           ${this.#shape.show === 'embed' ? nothing : this.#copyFields(link)}
@@ -115,7 +115,7 @@ export class Share {
   #advice(link, scans) {
     const say = words.share;
     if (!link && this.#shared.kind !== 'run') return say.lessonTooLong;
-    if (this.#text.length > LONGEST_TEXT && !this.#text.includes('\nprotocol recorded\n')) return say.tooMuch;
+    if (this.#text.length > MAX_SCENARIO_BYTES && !this.#text.includes('\nprotocol recorded\n')) return say.tooMuch;
     if (!link) return say.tooLong;
     const advice = link.startsWith('file:') ? say.fromDisk : scans ? '' : say.noCode;
     return this.#hasImages ? `${say.noImages} ${advice}` : advice;
@@ -133,10 +133,22 @@ export class Share {
   /** @param {string} link */
   #copyFields(link) {
     const say = words.share;
+    if (this.#offersFile) return html`<div class="group">${this.#saveButton()}</div>`;
     if (this.#shape.show !== 'embed') return html`<div class="group">${this.#copyButton(say.copyLink, link)}</div>`;
     const { hash, fileName } = this.#shared;
     const subject = { link, hash, startHash: this.#startHash, shape: this.#shape, fileName, images: this.#images };
     return this.#embed.template(subject, (code) => this.#copyButton(say.copyFrame, code));
+  }
+
+  /** Whether a file takes the place of a link that would be too long. */
+  get #offersFile() {
+    return this.#shared.kind === 'run' && this.#shape.show !== 'embed' && !this.#link;
+  }
+
+  #saveButton() {
+    const act = () => save(`${this.#shared.fileName}.gossip`, textFile(this.#text));
+    const look = this.#offersFile ? 'button primary' : 'button';
+    return html`<button type="button" class=${look} @click=${act}>${words.share.saveRun}</button>`;
   }
 
   /** What the link lets others do. */
@@ -164,10 +176,10 @@ export class Share {
     const chosen = (/** @type {Event} */ event) => this.#app.files.openPicked(event, 'scenario');
     return html`<div class="group">
         ${markdown ? button(say.saveMarkdown, async () => save(`${name}.md`, textFile(await inlineImages(markdown), 'text/markdown'))) : nothing}
-        ${hasRun ? button(say.saveRun, () => save(`${name}.gossip`, textFile(this.#text))) : nothing}
+        ${hasRun && !this.#offersFile ? this.#saveButton() : nothing}
         ${self.copy && this.#shared.hash.length <= MAX_SAVED_PAGE_HASH ? button(say.savePage, () => save(`${name}.html`, /** @type {Blob} */ (self.copy?.(this.#shared.hash, this.#images)))) : nothing}
         ${hasRun ? button(say.openFile, () => /** @type {HTMLElement} */ (this.#dialog.querySelector('[type=file]')).click()) : nothing}
-        <input type="file" multiple accept=".gossip,.md,.markdown,.qmd,.txt,text/plain,image/*" class="unseen" tabindex="-1" aria-hidden="true" @change=${chosen}>
+        <input type="file" multiple accept=".gossip,.md,.markdown,.qmd,.txt,.csv,.tsv,.edges,.edgelist,text/plain,image/*" class="unseen" tabindex="-1" aria-hidden="true" @change=${chosen}>
       </div>
       ${hasRun || self.copy ? nothing : html`<p class="hint">${say.needsBuiltPage}</p>`}
       ${hasRun ? this.#figures.template() : nothing}

@@ -1,4 +1,5 @@
 /** Settings as labeled fields. */
+import { shapeOf } from '../../engine/network.js';
 import { isLocked } from '../../session/allowed.js';
 import { html, nothing } from '../../vendor/lit-html-3.3.3.js';
 import { words } from '../../words/words.js';
@@ -13,6 +14,8 @@ const inputOf = ({ target }) => /** @type {HTMLInputElement} */ (target);
 const isDisabled = ({ name, cosmetic }) => !cosmetic && isLocked(name);
 /** @param {Field} field */
 const idOf = ({ name, scope = 'set' }) => `${scope}-${name}`;
+/** @param {string} value */
+const isCustomGraph = (value) => shapeOf(value) === 'lists';
 
 /**
  * Numbers get − and + buttons. The arrow keys do the same, so the buttons are for pointers only.
@@ -51,13 +54,19 @@ function control(field, change) {
       @change=${(/** @type {Event} */ event) => change(name, String(inputOf(event).checked))}>`;
   }
   if (choices.length === 0) return textInput(field, change);
-  const custom = { name: value, label: value.startsWith('lists ') ? words.settings.custom : value };
-  const options = (choices.some((choice) => choice.name === value) ? choices : [...choices, custom]).map(
+  const custom = { name: value, label: isCustomGraph(value) ? words.settings.custom : value };
+  const others = choices.filter((choice) => !(isCustomGraph(value) && isCustomGraph(choice.name)));
+  const options = (others.some((choice) => choice.name === value) ? others : [...others, custom]).map(
     (choice) => html`<option value=${choice.name} .selected=${choice.name === value}>${choice.label}</option>`,
   );
+  const onChange = (/** @type {Event} */ event) => {
+    const chosen = inputOf(event).value;
+    // Custom opens the editor; the shape stays until a link is changed.
+    if (isCustomGraph(chosen)) inputOf(event).value = value;
+    change(name, chosen);
+  };
   return html`<select id="${idOf(field)}" title=${help} ?disabled=${isDisabled(field)} aria-invalid=${problem !== ''}
-    aria-describedby="${idOf(field)}-problem"
-    @change=${(/** @type {Event} */ event) => change(name, inputOf(event).value)}>${options}</select>`;
+    aria-describedby="${idOf(field)}-problem" @change=${onChange}>${options}</select>`;
 }
 
 /**

@@ -2,7 +2,8 @@
  * The settings: what the run on screen goes by, and what the next one shall. Made from the engine's own list, so that page and engine
  * cannot disagree. What may change at once does; the rest waits for New run, which then stands out.
  */
-import { resized } from '../../session/opening.js';
+import { shapeOf } from '../../engine/network.js';
+import { reshaped, resized } from '../../session/opening.js';
 import { translated, words } from '../../words/words.js';
 import { lastSet } from './marks.js';
 
@@ -32,6 +33,8 @@ import { lastSet } from './marks.js';
 const ELSEWHERE = 'anti-entropy';
 
 export class Settings {
+  /** The seed that the user typed last, which New run keeps. */
+  typedSeed = '';
   #app;
   /** What was changed since the run began, and waits for the next. @type {Map<string, string>} */
   #wanted = new Map();
@@ -83,7 +86,9 @@ export class Settings {
       this.#field({ name, label: say.labels[name], help, value: String(now), choices, group: say.cluster });
     const isSame = this.#protocol.name === setup.protocol;
     const nodes = Number(this.#wanted.get('nodes'));
-    const { knobs } = nodes >= least && nodes <= most ? resized(setup, nodes) : setup;
+    const sized = nodes >= least && nodes <= most ? resized(setup, nodes) : setup;
+    const topology = this.#wanted.get('topology');
+    const { knobs } = topology ? reshaped(sized, topology) : sized;
     const valueOf = (/** @type {Knob} */ knob) => {
       const begun = isSame ? (knobs[knob.name] ?? knob.default) : knob.default;
       return (isSame && run.shown && lastSet(run.acts, knob.name, run.clock)) || begun;
@@ -126,8 +131,14 @@ export class Settings {
 
   /** Somebody wrote or chose a value. @param {string} name @param {string} value */
   async change(name, value) {
+    // The catalog's lists are only an example of the syntax.
+    if (name === 'topology' && shapeOf(value) === 'lists') {
+      this.#wanted.delete(name);
+      return this.#app.press('customTopology');
+    }
     if (name === 'protocol') this.#wanted = new Map([...this.#wanted].filter(([one]) => one === 'nodes' || one === 'seed' || one === 'topology'));
     this.#wanted.set(name, value.trim());
+    if (name === 'seed') this.typedSeed = value.trim();
     const needed = this.#protocol.default_nodes ?? 0;
     if (name === 'protocol' && Number(this.#next.nodes) < needed) this.#wanted.set('nodes', String(needed));
     if (!(await this.#check(this.#next))) return;
@@ -157,18 +168,23 @@ export class Settings {
 
   /** Where nothing was done yet, nothing is lost: the next run begins at once. Else its button waits. */
   #begin() {
-    return this.#isUntouched ? this.#app.press('newRun') : this.#app.say(words.settings.waits);
+    return this.#isUntouched ? this.#app.press('applySettings') : this.#app.say(words.settings.waits);
   }
 
   async roll() {
     const navigation = this.#app.currentNavigation();
     const seed = await this.#app.client.ask('freshSeed');
     if (!navigation.aborted) await this.change('seed', String(seed));
+    if (this.typedSeed === String(seed)) this.typedSeed = '';
   }
 
-  /** Starts a run from what was set, or says at the fields why not. Resolves to false in that case. @returns {Promise<boolean>} */
-  async submit() {
-    const next = this.#next;
+  /**
+   * Starts a run from what was set, or says at the fields why not. Resolves to false in that case.
+   * @param {Partial<Setup>} [changes]
+   * @returns {Promise<boolean>}
+   */
+  async submit(changes) {
+    const next = { ...this.#next, ...changes };
     if (!(await this.#check(next))) return true;
     if (this.#problems.length === 0) await this.#app.fresh(next);
     return this.#problems.length === 0;

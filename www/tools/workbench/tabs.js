@@ -1,6 +1,7 @@
 /** The workbench's tabs: the cluster stage, or one of the views in its place. */
 import { firstLiving, isUp } from '../../engine/frame.js';
-import { isLocked } from '../../session/allowed.js';
+import { allows, isLocked } from '../../session/allowed.js';
+import { reshaped } from '../../session/opening.js';
 import { byId, el } from '../../ui/dom.js';
 import { keepFocus } from '../../ui/ui.js';
 import { html, nothing, render } from '../../vendor/lit-html-3.3.3.js';
@@ -54,8 +55,15 @@ export class Tabs {
     if (this.selected === 'cluster') return null;
     const spec = this.options.spec(this.selected);
     if (!('graph' in spec) || spec.graph !== 'neighbors') return spec;
-    const editable = !isLocked('topology') && !this.#app.session.isIn('real') && !this.#app.beside;
-    return { ...spec, editable, layoutLike: this.#layoutLike };
+    // Neighbor lists cover only the nodes that a run starts with.
+    const hasGrown = this.#app.run.acts.some(({ verb }) => verb === 'add-node');
+    return { ...spec, editable: this.#canChangeLinks && !hasGrown, layoutLike: this.#layoutLike };
+  }
+
+  get #canChangeLinks() {
+    const { protocol, session, beside } = this.#app;
+    const isAllowed = !isLocked('topology') && allows('toggleLink');
+    return isAllowed && protocol.topology === 'used' && !session.isIn('real') && !beside;
   }
 
   get #layoutLike() {
@@ -101,7 +109,13 @@ export class Tabs {
         @keydown=${(/** @type {KeyboardEvent} */ event) => this.#onKey(event)}>${tabs}</div>
       <div class="view-options" ?hidden=${!spec}>
         ${this.options.fields(this.selected).map((field) => fieldOf(field, change))}
+        ${spec?.kind === 'topology' && this.#canChangeLinks && !isLocked('nodes') ? this.#fileButton() : nothing}
         ${spec?.kind === 'spread' ? basis : nothing}${spec?.kind === 'sequence' ? this.#failureButton() : nothing}</div>`;
+  }
+
+  #fileButton() {
+    return html`<button type="button" class="link" title=${words.customGraph.format}
+      @click=${() => this.#app.press('pickEdgeList')}>${words.customGraph.open}</button>`;
   }
 
   /** Routine traffic soon pushes a failure off the diagram. This opens the chain behind the latest accusation. */
@@ -140,8 +154,8 @@ export class Tabs {
     if (navigation.aborted) return;
     const { topology, added } = withLinkToggled(graph, a, b);
     const { scenario, at } = await client.ask('share');
-    const edited = { graph: this.#layoutLike ?? graph, topology };
-    const setup = { ...(await client.ask('parse', scenario)), topology };
+    const edited = { graph: this.#layoutLike ?? { ...graph, network: run.shown.network }, topology };
+    const setup = reshaped(await client.ask('parse', scenario), topology);
     if (navigation.aborted || !(await app.open(setup, { paused: true }))) return;
     const opened = app.currentNavigation();
     this.#edited = edited;

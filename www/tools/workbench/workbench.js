@@ -105,6 +105,14 @@ export class Workbench {
     return this.#tabs.toggleLink(a, b);
   }
 
+  /** Opens the Topology tab on the network's own links. */
+  editLinks() {
+    show(this.#app, true);
+    this.#tabs.options.values.graph = 'neighbors';
+    this.#tabs.select('topology');
+    this.#raise(null);
+  }
+
   /** What comes is another story: the curve compares it with nothing that was. */
   forgetRuns() {
     this.#spread.forget();
@@ -158,6 +166,7 @@ export class Workbench {
 
   paint() {
     const { shown, zones } = this.#app.run;
+    if (this.#inside && this.#inside.view.node > shown.nodes) this.#inside = null;
     this.#tellMessage();
     this.#app.numberAside = isOpen(this.#app) && (shown.nodes > RING || (zones.at(-1) ?? 1) > 1);
     this.#paintViews();
@@ -248,7 +257,7 @@ export class Workbench {
     const settings = this.#settings;
     const submit = (/** @type {Event} */ event) => {
       event.preventDefault();
-      this.#app.press('newRun');
+      this.#app.press('applySettings');
     };
     return html`<button type="button" class="button small back" @click=${() => this.#showSettings(false)}>${words.workbench.mainSettings}</button>
       <form novalidate @submit=${submit}><h2>${words.workbench.settings}</h2><p class="error">${settings.problem}</p>

@@ -24,7 +24,7 @@ export default {
     copied: 'Copied',
     fromDisk: 'This link works only on this computer. If the page is also online, enter its address above.',
     tooMuch: 'This run has too many actions to share.',
-    tooLong: 'This run has too many actions for a link. Save it as a file instead.',
+    tooLong: 'This run is too large for a link. Save it as a file instead.',
     lessonTooLong: 'This is too long for a link. Save it as a file instead.',
     noImages: 'A link cannot hold this lesson’s images. To include them, save it as a file.',
     noCode: 'The link is too long for a QR code.',

@@ -59,6 +59,18 @@ export default {
     about: 'About the theory',
   },
 
+  customGraph: {
+    open: 'Open an edge list…',
+    format: 'A text or CSV file with one link per line, such as “1 2”',
+    noTopology: (/** @type {string} */ system) => `${system} does not use a topology, so it has no links to edit.`,
+    switched: (/** @type {string} */ system) => `${system} does not use a topology, so this run spreads a rumor.`,
+    tooLarge: (/** @type {number} */ limit) =>
+      `You can edit the links of up to ${nodes(limit)}. For more, open a file with one link per line, such as “1 2”.`,
+    hasGrown: 'Links cannot be edited after a node was added. Start a new run first.',
+    notHere: 'Links can be edited only in free play, with one run on screen.',
+    locked: 'This link does not allow changing the network.',
+  },
+
   settings: {
     custom: 'Custom',
     cluster: 'cluster',
@@ -121,7 +133,7 @@ export default {
   },
 
   inspector: {
-    hint: 'No node selected. Shift-click a node, or choose Inspect from its menu.',
+    hint: 'No node selected. Shift-click a node, or choose Inspect on its card.',
     title: (/** @type {number} */ node, /** @type {string} */ state) => `Node ${node}, ${state}`,
     deeds: /** @type {Record<string, string>} */ ({
       leave: 'Leave the cluster',
@@ -210,7 +222,7 @@ export default {
       if (verb === 'restart') return `${whom} restarted`;
       if (verb === 'anti-entropy') return `anti-entropy ${whom}`;
       return (
-        /** @type {Record<string, string>} */ ({ partition: 'partition', cut: 'one-way cut', heal: 'healed' })[verb] ??
+        /** @type {Record<string, string>} */ ({ partition: 'partition', cut: 'cut', heal: 'healed' })[verb] ??
         [verb, ...given].join(' ')
       );
     },

@@ -1,0 +1,86 @@
+// The user's own graph: Custom, edge lists and their saved runs; and the Lab's curve per shape.
+import { readFile } from 'node:fs/promises';
+import words from '../../../www/words/en.js';
+import { dropFile, expect, expectCaption, openRun, press, status, test } from './fixtures.js';
+import { patternOf } from './text.js';
+
+const EDGES = '0 1\n0 2\n1 2\n2 3\n3 4\n';
+const notice = (page) => page.locator('#notice');
+const links = (page) => page.locator('#views [data-edge]');
+
+async function chooseCustom(page, lines) {
+  await openRun(page, lines);
+  await page.keyboard.press('s');
+  await page.locator('#set-topology').selectOption({ label: words.settings.custom });
+}
+
+async function pickEdges(page) {
+  const [chooser] = await Promise.all([page.waitForEvent('filechooser'), press(page, words.customGraph.open)]);
+  await chooser.setFiles({ name: 'edges.txt', mimeType: 'text/plain', buffer: Buffer.from(EDGES) });
+  await expect(notice(page)).toContainText('edges.txt: 5 nodes and 5 two-way links. Ids 0 to 4 became nodes 1 to 5.');
+}
+
+test('Custom opens the link editor on the present shape, with a file picker', async ({ page }) => {
+  await chooseCustom(page, 'nodes 8\ntopology ring');
+  await expect(links(page)).toHaveCount(8);
+  await expect(page.locator('#set-topology')).toHaveValue('ring');
+  for (const node of [1, 5]) await page.locator(`[data-handle="${node}"]`).press('Enter');
+  await expect(links(page)).toHaveCount(9);
+  await expect(page.locator('#set-topology')).toHaveValue(/^lists 1:2,5,8 /);
+  await pickEdges(page);
+  await expect(links(page)).toHaveCount(5);
+});
+
+test('Custom offers only a file where there are too many nodes to edit', async ({ page }) => {
+  await chooseCustom(page, 'nodes 31');
+  await expect(notice(page)).toContainText(words.customGraph.tooLarge(30));
+  await pickEdges(page);
+});
+
+test('a refused graph changes nothing, and a system without links gives way to a rumor', async ({ page }) => {
+  await openRun(page, 'protocol swim\nnodes 7');
+  await dropFile(page, 'matrix.txt', '0 1 1\n1 0 0\n1 0 0\n');
+  await expect(notice(page)).toContainText('matrix.txt: Line 1: This looks like a matrix.');
+  await dropFile(page, 'run.txt', 'nodes 5\nseed 3\n');
+  await expect(notice(page)).toContainText('not a scenario');
+  await dropFile(page, 'star.txt', Array.from({ length: 20_000 }, (_, i) => `0 ${i + 1}\n`).join(''));
+  await expect(notice(page)).toContainText('Use the command line for more.');
+  await expect(status(page)).toContainText('of 7 ');
+  await dropFile(page, 'friends.txt', 'Al, <b>Bo\n<b>Bo, Cy\n');
+  await expect(notice(page)).toContainText('2 is “<b>Bo”');
+  await expect(notice(page)).toContainText(words.customGraph.switched('SWIM'));
+  await openRun(page, 'nodes 7', '?lock=topology');
+  await dropFile(page, 'edges.txt', EDGES);
+  await expect(notice(page)).toContainText(words.customGraph.locked);
+});
+
+test('a graph of 100,000 links is shared as a file, and reopens as the same run', async ({ page }) => {
+  const nodes = 20_000;
+  const rows = Array.from({ length: 100_000 }, (_, i) => `${i % nodes} ${(i + 7 ** Math.floor(i / nodes)) % nodes}\n`);
+  await openRun(page, 'nodes 4');
+  await dropFile(page, 'large.txt', rows.join(''));
+  await expect(notice(page)).toContainText('20000 nodes and 100000 two-way links');
+  await page.keyboard.press('l');
+  await expect(page.locator('#share')).toContainText(words.share.tooLong);
+  const [download] = await Promise.all([page.waitForEvent('download'), press(page, words.share.saveRun)]);
+  const saved = await readFile(await download.path(), 'utf8');
+  expect(saved.length).toBeGreaterThan(1 << 20);
+  await openRun(page, 'nodes 4');
+  await dropFile(page, 'saved.gossip', saved);
+  await expectCaption(page, patternOf(words.share.same));
+});
+
+test('the Lab opens push-sum on time against size, with one curve per shape', async ({ page }) => {
+  await openRun(page, 'protocol push-sum\nnodes 27\nset digits 10');
+  await page.keyboard.press('q');
+  const lab = page.locator('#lab');
+  await expect(lab.getByRole('status')).toContainText('runs done');
+  const description = await lab.getByRole('img').getAttribute('aria-label');
+  expect(description).toMatch(/^Convergence time.* versus nodes/);
+  const curves = [...description.replaceAll(',', '').matchAll(/[.;] ([a-z ]+): median from ([\d.]+) to (\d+)/g)];
+  expect(curves.map(([, shape]) => shape)).toEqual(['mesh', 'line', 'cube', 'imperfect cube']);
+  // Averaging takes as long as a random walk takes to mix.
+  const [mesh, line, cube, imperfect] = curves.map((curve) => Number(curve[3]));
+  expect([mesh < imperfect, imperfect < cube, cube < line]).toEqual([true, true, true]);
+  await expect(lab.getByRole('code')).toContainText('--topology "mesh,line,cube,imperfect cube" --set digits=10');
+});
