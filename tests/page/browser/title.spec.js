@@ -64,7 +64,7 @@ test('by keyboard, a size over the limit is refused with the limit, and dismissi
 
   await opener(page).click();
   await expect(menu(page)).toBeVisible();
-  const { x, y, height } = await page.getByRole('button', { name: /^Node 6,/ }).boundingBox();
+  const { x, y, height } = await page.getByRole('button', { name: /^Node 1,/ }).boundingBox();
   await page.mouse.click(x + 20, y + height - 20);
   await expect(menu(page)).toBeHidden();
   await page.keyboard.press('k');

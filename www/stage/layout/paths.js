@@ -66,7 +66,7 @@ function alongLink({ x, y, radius, count, cells, bounds }, from, to) {
   const [a, b] = [from, to].map((i) => ({ x: x[i], y: y[i] }));
   const others = Array.from({ length: cells ? 0 : count }, (_, i) => ({ x: x[i], y: y[i] }));
   const near = others.filter((point, i) => i !== from && i !== to && distanceToSegment(point, a, b) < 5 * radius);
-  if (near.every((point) => distanceToSegment(point, a, b) > radius)) {
+  if (near.every((point) => distanceToSegment(point, a, b) > LINK_CLEARANCE * radius)) {
     const share = Math.min(0.49, radius / Math.hypot(b.x - a.x, b.y - a.y));
     return straightPath([share, 1 - share].flatMap((t) => [a.x + t * (b.x - a.x), a.y + t * (b.y - a.y)]));
   }
