@@ -153,5 +153,5 @@ fn wildcards_in_file_arguments_are_expanded() {
     assert_eq!(lab("summarize csv-s*.csv").unwrap(), lab("summarize csv-saved-a.csv").unwrap());
     assert!(lab("summarize runs-*.csv").unwrap_err().contains("No file matches runs-*.csv."));
     assert!(lab("replay hcl-*.hcl").unwrap_err().contains("matches 2 files"));
-    assert!(lab("replay ../released/push-s*.gossip").is_ok());
+    assert!(lab("replay ../released/b83e716/push-s*.gossip").is_ok());
 }
