@@ -245,7 +245,8 @@ fn unit_tests_where(shell: &Shell, is_wanted: fn(&Path) -> bool) -> Result<Comma
     let tests = names.filter(|name| name.ends_with(".test.js") && !tools::is_desktop_file(name));
     // Relative, because Node 21 and later read these as patterns, and the clone's path may have brackets.
     let files = tests.map(|name| format!("tests/page/unit/{name}")).filter(|file| is_wanted(&shell.root.join(file)));
-    let mut command = shell.node("--test");
+    let mut command = shell.low_priority("node");
+    command.arg("--test");
     // Node's default leaves one core idle.
     let cores = std::thread::available_parallelism().map_or(1, usize::from);
     command.arg(format!("--test-concurrency={cores}")).arg("--test-reporter=spec").args(files);

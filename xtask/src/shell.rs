@@ -80,6 +80,16 @@ impl Shell {
         command
     }
 
+    /// Like [`command`](Self::command), but it leaves the compiler, which everything else waits for, a whole core.
+    pub fn low_priority(&self, program: &str) -> Command {
+        if cfg!(windows) || self.find("nice").is_none() {
+            return self.command(program);
+        }
+        let mut command = self.command("nice");
+        command.arg(program);
+        command
+    }
+
     /// A Node program, given by the path of its script.
     pub fn node(&self, script: &str) -> Command {
         let mut command = self.command("node");
