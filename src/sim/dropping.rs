@@ -6,7 +6,8 @@
 //! drop 1 > 2 ping 1.043s     the ping that is due at 1.043 s
 //! ```
 //!
-//! TCP resends a stream message, and the later ones on its connection wait for it.
+//! TCP resends a stream message, and the later ones on its connection wait for it. Under a round clock, nothing is
+//! in flight between rounds, so the command names a message of the next round.
 //!
 //! A message is named by its arrival time, which the queue knows under every observer. [`Command`] is a public,
 //! exhaustive enum, so a drop is stored as a [`Command::Own`] with the separator `>`, which no protocol's command has.
@@ -26,12 +27,43 @@ pub(crate) const DROP: (&str, &str, &str) = (
     "Drops one message in flight: the next to arrive, or the one with this name and arrival time.",
 );
 
+const SENT_BY_COMMAND: &str =
+    "With synchronous rounds, a message that an action sends arrives at once, so cut its link before the action instead.";
+
 /// The message that a `drop` command names.
 pub(super) struct Target<'a> {
     from: NodeId,
     to: NodeId,
     name: Option<&'a str>,
     due: Option<Instant>,
+}
+
+/// The messages that are to be dropped under a round clock, and have not been sent yet.
+#[derive(Clone, Debug, Default)]
+pub(super) struct RoundDrops(Vec<RoundDrop>);
+
+#[derive(Clone, Copy, Debug, PartialEq)]
+struct RoundDrop {
+    from: NodeId,
+    to: NodeId,
+    kind: Option<usize>,
+    due: Instant,
+}
+
+impl RoundDrops {
+    /// Returns whether this message is to be dropped. Each drop applies once.
+    #[inline(always)]
+    pub fn take(&mut self, from: NodeId, to: NodeId, kind: u8, now: Instant) -> bool {
+        !self.0.is_empty() && self.remove(from, to, kind.into(), now)
+    }
+
+    #[cold]
+    fn remove(&mut self, from: NodeId, to: NodeId, kind: usize, now: Instant) -> bool {
+        let matches = |drop: &RoundDrop| {
+            (drop.from, drop.to, drop.due) == (from, to, now) && drop.kind.is_none_or(|wanted| wanted == kind)
+        };
+        self.0.iter().position(matches).map(|index| self.0.remove(index)).is_some()
+    }
 }
 
 /// Parses what follows the word `drop`.
@@ -68,12 +100,17 @@ impl<'a> Target<'a> {
     }
 
     /// Returns the error for a drop that matches no message.
-    pub fn not_in_flight(&self) -> Problem {
+    fn not_in_flight(&self) -> Problem {
         Problem::new("command", format!("No such message is in flight from node {} to node {}.", self.from, self.to))
+    }
+
+    fn not_in_round(&self) -> Problem {
+        let Self { from, to, .. } = self;
+        Problem::new("command", format!("The next round delivers no such message from node {from} to node {to}."))
     }
 }
 
-fn single(selection: &Selection) -> Option<NodeId> {
+pub(super) fn single(selection: &Selection) -> Option<NodeId> {
     let Selection::Numbers(ranges) = selection else { return None };
     match ranges[..] {
         [(first, last)] if first == last => Some(NodeId::new(first)),
@@ -82,9 +119,37 @@ fn single(selection: &Selection) -> Option<NodeId> {
 }
 
 impl<P: Protocol, O: Observer> Simulation<P, O> {
+    /// Returns when the next round begins, under a round clock.
+    fn next_round_at(&self) -> Option<Instant> {
+        let period = self.clock.period()?.micros();
+        Some(Instant::from_micros((self.now.micros() / period + 1) * period))
+    }
+
+    /// Refuses a drop that would match no message. Under a round clock, a copy of the run plays the next round.
+    pub(super) fn check_drop(&self, target: &Target<'_>) -> Result<(), Problem>
+    where
+        Self: Clone,
+    {
+        let Some(round) = self.next_round_at() else {
+            return self.find_in_flight(target).map(|_| ()).ok_or_else(|| target.not_in_flight());
+        };
+        let mut copy = self.clone();
+        copy.commands.truncate(copy.next_command);
+        copy.drop_in_flight(target);
+        let added = copy.network.round_drops.0.last().copied();
+        copy.advance(round, u64::MAX);
+        if copy.network.round_drops.0.last().copied() != added {
+            Ok(())
+        } else if self.commands.iter().any(|timed| Some(timed.at) == target.due) {
+            Err(Problem::new("command", SENT_BY_COMMAND))
+        } else {
+            Err(target.not_in_round())
+        }
+    }
+
     /// Returns the arrival time and the slot of the first message to arrive that matches `target`.
     #[inline(never)]
-    pub(super) fn find_in_flight(&self, target: &Target<'_>) -> Option<(Instant, u32)> {
+    fn find_in_flight(&self, target: &Target<'_>) -> Option<(Instant, u32)> {
         let kinds = self.protocol.messages();
         let mut first: Option<(Instant, u32)> = None;
         self.queue.each(&mut |due, happening| {
@@ -105,6 +170,11 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
     /// Marks the message as lost; it is discarded when it is due. Does nothing if there is none, as under another seed.
     #[cold]
     pub(super) fn drop_in_flight(&mut self, target: &Target<'_>) {
+        if let Some(round) = self.next_round_at() {
+            let kind = self.protocol.messages().iter().position(|kind| Some(kind.name) == target.name);
+            let drop = RoundDrop { from: target.from, to: target.to, kind, due: target.due.unwrap_or(round) };
+            return self.network.round_drops.0.push(drop);
+        }
         let Some((due, slot)) = self.find_in_flight(target) else { return };
         let letter = &mut self.letters[slot as usize];
         letter.gate = Gate::Dropped;

@@ -14,11 +14,13 @@ mod detection;
 mod faults;
 mod following;
 mod grade;
+mod growth;
 mod history;
 #[cfg(feature = "cli")]
 mod lab;
 mod laws;
 mod limits;
+mod links;
 mod listings;
 mod machines;
 mod merge_rules;

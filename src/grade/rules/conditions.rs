@@ -4,6 +4,7 @@ use super::{Sample, distinct, percent, time};
 use crate::knob::Latency;
 use crate::settings::Settings;
 use crate::sim::command::{Command, Selection};
+use crate::sim::link_commands::is_cut;
 use crate::time::{Duration, Instant};
 
 /// The settings that have sentences of their own.
@@ -110,6 +111,7 @@ fn faults(sample: &Sample) -> Vec<String> {
             Command::Partition(_) | Command::Isolate(_) if heals => "The network is partitioned for a while.",
             Command::Partition(_) | Command::Isolate(_) => "The network is partitioned for good.",
             Command::Cut(..) => "Some links are blocked in one direction.",
+            _ if is_cut(command) => "Some links are blocked in both directions.",
             Command::Freeze(_) => "Nodes are paused.",
             Command::Clock(..) => "Clocks jump.",
             Command::Delay(.., latency) => return Some(format!("Some links have the latency “{latency}”.")),

@@ -139,7 +139,7 @@ export async function loadHistory(source, spec) {
   return {
     now,
     lanes: await Promise.all(lanes),
-    partitions: spans(commands, is('partition'), is('heal'), now),
+    partitions: spans(commands, is('partition'), ({ name }) => name === 'heal', now),
     transfers: await loadTransfers(source, spec, events),
   };
 }
