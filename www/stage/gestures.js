@@ -107,6 +107,7 @@ export class Gestures {
       if (Math.hypot(at.x - drag.start.x, at.y - drag.start.y) < STILL) return;
       clearTimeout(this.#timer);
       drag.kind = this.#meaning(event, drag);
+      this.#callbacks.hover({});
       this.#host.setPointerCapture(event.pointerId);
     }
     this.#spent ||= Math.hypot(at.x - drag.start.x, at.y - drag.start.y) >= STILL;

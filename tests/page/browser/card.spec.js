@@ -74,7 +74,7 @@ test('the “⋯” button opens a card that injects one’s own word, which a s
   await page.keyboard.type('<b>kiwi 考试\n');
   await expect(node(page, 3)).toContainText('<b>kiwi 考试');
   const saved = await savedRun(page);
-  expect(saved.match(/^at .*/gm)).toEqual(['at 0s inject 3 "<b>kiwi 考试"']);
+  expect(saved.match(/^at .*/gm)).toEqual(['at 0ms inject 3 "<b>kiwi 考试"']);
   await openRun(page, 'nodes 5');
   await dropFile(page, 'run.gossip', saved);
   await expect(node(page, 3)).toContainText('<b>kiwi 考试');
@@ -240,14 +240,20 @@ test('in a presented lesson, the remote works from the field, and an open questi
   page,
 }) => {
   const first = stepOf('four-nodes', 'first');
-  await page.goto(`index.html?present#${first.hash.replace('#', '')}`);
+  await page.goto(`index.html?present${first.hash}`);
+  await expect(node(page, 1)).toContainText('pizza');
+  await openCard(page, 2);
+  await choose(page, say.select);
+  await node(page, 3).click();
+  await expect(page.getByText(say.picking.select(2))).toBeVisible();
+  await press(page, 'Cancel');
   await openCard(page, 2);
   await expect(card(page).getByRole('textbox')).toBeFocused();
   await page.keyboard.press('PageDown');
   await expect(card(page)).toBeHidden();
   await expect(page.locator(`[data-step="${first.nextKey}"]`)).toBeAttached();
   const question = stepOf('four-nodes', 'question');
-  await page.goto(`index.html#${question.hash.replace('#', '')}`);
+  await page.goto(`index.html${question.hash}`);
   await expect(page.locator('fieldset.question')).toBeVisible();
   await openCard(page, 2);
   await expect(card(page)).toContainText(words.lesson.held);

@@ -76,6 +76,7 @@ async function describeNode(app, { run, client, stage }, node) {
   /** @type {Fact[]} */
   const heard = teller && teller !== node && round >= 0 ? [[say.heardFrom, say.heard(teller, round)]] : [];
   const facts = factsOf(card, stage.scene?.question, heard);
+  const isEmpty = stage.scene?.question?.store ? card.rows.every((row) => row.section !== 'data') : facts.length === 0;
   const stopped = isAbsent(state[node - 1]) ? 'notThere' : isUp(state[node - 1]) ? 'frozen' : 'down';
   const togglePath = () => {
     view.followed = view.followed === node ? 0 : node;
@@ -84,7 +85,7 @@ async function describeNode(app, { run, client, stage }, node) {
   const isFirst = run === app.run;
   return {
     title: isRunning(state[node - 1]) ? words.node(node) : `${words.node(node)} · ${words.state[stopped]}`,
-    summary: translated(card.title) || (facts.length === 0 ? say.noData : ''),
+    summary: translated(card.title) || (isEmpty ? say.noData : ''),
     facts,
     links: [
       isFirst && offer(app, say.why, ['why', node]),

@@ -6,7 +6,7 @@
 const GAP = 16;
 const MARGIN = 8;
 /** What covering a circle costs, in pixels of distance from the subject. */
-const COSTS = { subject: 10_000, other: 200 };
+const COSTS = { subject: 10_000, other: 400 };
 
 /**
  * Returns the starts that are worth trying along one axis.

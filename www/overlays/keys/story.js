@@ -1,4 +1,5 @@
 /** What there is to say of nodes that share a ring of keys, apart from any question: what to try first, and where a key is. */
+import { gestureHint } from '../../captions/gesture-hint.js';
 import { replyCaption } from '../../captions/question.js';
 import { sidesOf } from '../../stage/layout/sides.js';
 import { currentReply } from '../../stage/question.js';
@@ -14,7 +15,8 @@ export function keysStory(app) {
   if (!ring || frame.eyes) return '';
   const reply = currentReply(app);
   if (reply) return searchStory(app, replyCaption(reply));
-  return frame.questions?.questions.length ? '' : killOne(frame);
+  const invitation = frame.questions?.questions.length ? '' : killOne(frame);
+  return invitation && `${invitation} ${gestureHint(app, 'more')}`.trimEnd();
 }
 
 /** What to try first, where somebody keeps a copy only until it is needed; where all who have one answer, nobody takes over. @param {Frame} frame */

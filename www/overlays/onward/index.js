@@ -105,7 +105,7 @@ export default (app) => {
     stage: { above: [drawPair] },
     overrides: {
       free: {
-        inject: { act: async (one) => (await carry(one), inject.act(one)) },
+        inject: { act: (one, nodes, word) => (nodes ? inject.act(one, nodes, word) : carry(one).then(() => inject.act(one))) },
         forward: { act: (one) => (isShown() ? one.gate.now('repairLesson') : goForward(one)) },
       },
     },

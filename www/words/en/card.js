@@ -5,7 +5,7 @@
 export const card = {
   button: (/** @type {number} */ node) => `Actions for node ${node}`,
   nodes: (/** @type {string} */ numbers) => `Nodes ${numbers}`,
-  noData: 'It has no data yet.',
+  noData: 'It holds no data.',
   value: 'value',
   heardFrom: 'heard from',
   /** @type {Pair} */
