@@ -79,6 +79,17 @@ test('the inspector lets go of an added node that is undone, and a text field ke
   await expect(side).not.toContainText('Node 7');
 });
 
+test('an action can still be undone after a change in What if, which has its own Undo', async ({ page }) => {
+  await openRun(page, 'protocol rumor\nnodes 8\nat 0ms inject 1 pizza');
+  await kill(page, 2);
+  await press(page, words.actions.whatIf[0]);
+  await page.locator('#what-if-fanout + button').click();
+  await expect(page.getByRole('button', { name: 'Undo', exact: true })).toBeEnabled();
+  await press(page, 'Undo: kill node 2');
+  await expectSaved(page, { commands: ['0ms inject 1 pizza'] });
+  await expect(page.locator('#what-if-fanout')).toHaveValue('2');
+});
+
 test('in a lesson, only the user’s own actions can be undone', async ({ page }) => {
   await page.goto('index.html#lesson=four-nodes&step=3');
   await expect(status(page)).toContainText('know');
