@@ -91,7 +91,9 @@ function plotOf({ lines, x, y, isWide }) {
   const highest = Math.max(0, ...bands.flatMap(({ high }) => high), ...plotted.flatMap((line) => line.y));
   const lowest = Math.min(...bands.flatMap(({ low }) => low));
   const isLog = isWide && lowest > 0 && highest > LOG_RATIO * lowest;
-  const range = isLog ? { log: true, min: 10 ** Math.floor(Math.log10(lowest)), max: highest * 1.2 } : { max: highest * 1.06 || 1 };
+  const range = isLog
+    ? { log: true, min: 10 ** Math.floor(Math.log10(lowest)), max: highest * 1.2 }
+    : { max: highest * 1.06 || 1 };
   return {
     title: '',
     x: {
