@@ -142,7 +142,7 @@ test('a run saved as a file opens again, dropped or chosen; what is no run does 
   expect(name).toBe('gossip-rumor-9-seed-1.gossip');
   for (const open of [
     () => dropFile(page, name, bytes.toString()),
-    () => page.locator('input[type=file]').setInputFiles({ name, mimeType: 'text/plain', buffer: bytes }),
+    () => dialog(page).locator('input[type=file]').setInputFiles({ name, mimeType: 'text/plain', buffer: bytes }),
   ]) {
     await openRun(page, 'nodes 5');
     await press(page, 'Share');
