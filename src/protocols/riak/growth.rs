@@ -50,7 +50,11 @@ impl Riak {
     pub(super) fn retry_admission(&self, node: &mut Node, ctx: &mut Ctx<'_>) {
         let Some(Admission { contact, .. }) = node.admission else { return };
         if node.ring.status(ctx.me) == Status::Joining {
-            self.forward(node, ctx, Errand::Commit);
+            // The claimant would also name the live nodes whose gossip comes through an unreachable one.
+            match node.ring.waits_for().into_iter().find(|member| !is_up(ctx, *member)) {
+                Some(member) => ctx.say(format!("Cannot commit until node {member} is reachable or marked as down.")),
+                None => self.forward(node, ctx, Errand::Commit),
+            }
         } else if node.ring.all().len() == 1 {
             ctx.say(format!("Cannot join until node {contact} answers."));
             self.join(node, ctx, contact);

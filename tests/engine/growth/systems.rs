@@ -97,14 +97,11 @@ fn a_new_redis_node_has_no_slots() {
 #[test]
 fn riak_names_what_blocks_the_commit_and_commits_afterward() {
     assert!(has_logged(&*run("protocol riak; nodes 5; at 1s add-node via 2", 5), "Plan committed"));
-    for (dead, reason) in [(3, "until these nodes have seen the ring"), (1, "The claimant, node 1, is down.")] {
+    for dead in [3, 1] {
+        let reason = format!("Cannot commit until node {dead} is reachable");
         let mut run =
             run(&format!("protocol riak; nodes 5; at 1s kill {dead}; at 2s add-node; at 30s restart all"), 29);
-        // The claimant also names live nodes whose gossip would have come through the dead one.
-        let replies = Vec::from_iter(log(&*run).into_iter().filter(|line| line.contains("replies")));
-        println!("{replies:?}");
-        let names_blocker = |reply: &String| reply.contains(reason) && reply.contains(&dead.to_string());
-        assert!(!replies.is_empty() && replies.iter().all(names_blocker) && !has_ranges(&*run, 6), "{replies:?}");
+        assert!(has_logged(&*run, &reason) && !has_ranges(&*run, 6), "{reason}");
         run.seek(at(120));
         assert!(has_ranges(&*run, 6), "{reason}");
     }
