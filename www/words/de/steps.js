@@ -186,7 +186,7 @@ const tellers = {
       : remedy('Anti-Entropie')(s, question),
 };
 
-/** @type {typeof import('../en/steps.js').steps} */
+/** @type {import('../fallback.js').Translation<typeof import('../en/steps.js').steps>} */
 export const steps = {
   steps: tellers,
   arrows: {

@@ -183,7 +183,7 @@ const tellers = {
       : remedy('Antientropía')(s, question),
 };
 
-/** @type {typeof import('../en/steps.js').steps} */
+/** @type {import('../fallback.js').Translation<typeof import('../en/steps.js').steps>} */
 export const steps = {
   steps: tellers,
   arrows: {
