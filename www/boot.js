@@ -12,15 +12,6 @@
   /** Each `wasm-pack build` writes it anew; building the page makes it a script that does nothing (scripts/bundle.mjs). */
   var MARK = 'pkg/.gitignore';
 
-  /** @param {string} sentence */
-  function say(sentence) {
-    var notice = /** @type {HTMLElement} */ (document.getElementById('notice'));
-    notice.textContent = sentence;
-    notice.hidden = false;
-    /** @type {HTMLElement} */ (document.getElementById('slow-start')).hidden = true;
-    /** @type {HTMLElement} */ (document.getElementById('status')).textContent = 'not running';
-  }
-
   /**
    * Whether a file is there, and is a script. From disk only a script tag can tell.
    * @param {string} file @param {(there: boolean, isScript: boolean) => void} then
@@ -52,7 +43,7 @@
     look(MARK, function (there, isScript) {
       dateIn(OWN, function (own) {
         dateIn('', function (kept) {
-          if (!own && !kept) return say('The workshop has not been built, and gossip-workshop.html is missing. Run “cargo xtask demo” in this folder to build and open it.');
+          if (!own && !kept) return showBootFailure('The workshop has not been built, and gossip-workshop.html is missing. Run “cargo xtask demo” in this folder to build and open it.');
           var instead = cause || (there && !isScript ? 'engine' : own < kept ? 'page' : '');
           var query = location.search + (instead && (location.search ? '&' : '?') + 'instead=' + encodeURIComponent(instead));
           location.replace((own < kept ? '' : OWN) + PAGE + query + location.hash);
@@ -68,13 +59,22 @@
       var type = (answer.headers.get('Content-Type') || 'application/octet-stream').split(';')[0].trim();
       return /(java|ecma)script/i.test(type) ? startModules() : standIn('type:' + type);
     }).catch(function (error) {
-      say('The page could not load its modules (' + error.message + '). Serve the whole folder, and open it in a browser from 2024 or later.');
+      showBootFailure('The page could not load its modules (' + error.message + '). Serve the whole folder, and open it in a browser from 2024 or later.');
     });
   }
 
   if (location.protocol === 'file:') standIn();
   else modules();
 })();
+
+/** @param {string} sentence */
+function showBootFailure(sentence) {
+  var notice = /** @type {HTMLElement} */ (document.getElementById('notice'));
+  notice.textContent = sentence;
+  notice.hidden = false;
+  /** @type {HTMLElement} */ (document.getElementById('slow-start')).hidden = true;
+  /** @type {HTMLElement} */ (document.getElementById('status')).textContent = 'not running';
+}
 
 /** Loads the engine in its worker and the page's modules at the same time. */
 function startModules() {

@@ -27,8 +27,7 @@ pub(crate) const DROP: (&str, &str, &str) = (
     "Drops one message in flight: the next to arrive, or the one with this name and arrival time.",
 );
 
-const SENT_BY_COMMAND: &str =
-    "With synchronous rounds, a message that an action sends arrives at once, so cut its link before the action instead.";
+const SENT_BY_COMMAND: &str = "With synchronous rounds, a message that an action sends arrives at once, so cut its link before the action instead.";
 
 /// The message that a `drop` command names.
 pub(super) struct Target<'a> {

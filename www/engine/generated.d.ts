@@ -72,7 +72,18 @@ export type ActionQuestion = {
   /** The first event of each kind on the way to the answer, in order of time. */
   steps: Array<QuestionStep>,
   /** In a store, the data under the current key. */
-  store: StoreView | null, };
+  store: StoreView | null,
+  /** If it is stuck because no path leads to the other nodes, why. That is more exact than `reason` or `waiting`. */
+  gap: QuestionGap | null,
+  /** The link that was cut or restored, if the command named just one. */
+  link: QuestionLink | null,
+  /** The node that was added. */
+  newcomer: Newcomer | null,
+  /**
+   * If one word was written at several nodes at once, those writes compete, and this question is about the winner.
+   * `rumor` then asks who has the word from any of them. Its `id` is no command's index.
+   */
+  rumor: ActionQuestion | null, };
 
 /** A change of one node's answer. */
 export type AnswerChange = {
@@ -583,7 +594,7 @@ export type Estimates = {
   error: number | null, };
 
 /** What a log line reports. */
-export type EventId = "command" | "killed" | "failed" | "left" | "joined" | "restarted" | "wiped" | "purged" | "replied" | "accepting" | "rejecting" | "takeover" | "asked" | "forgot" | "marked-alive" | "suspected" | "declared-dead" | "marked-left" | "wrote" | "learned" | "repaired" | "useful" | "redundant" | "arrived" | "lost" | "receiver-down" | "partitioned" | "rejected" | "command-waits" | "command-lost" | "message-waits" | "connection-closed" | "failover-timed-out";
+export type EventId = "command" | "killed" | "failed" | "left" | "joined" | "restarted" | "wiped" | "purged" | "replied" | "accepting" | "rejecting" | "takeover" | "asked" | "forgot" | "marked-alive" | "suspected" | "declared-dead" | "marked-left" | "wrote" | "learned" | "repaired" | "useful" | "redundant" | "arrived" | "lost" | "receiver-down" | "partitioned" | "rejected" | "command-waits" | "command-lost" | "message-waits" | "connection-closed" | "failover-timed-out" | "command-refused";
 
 /** What a measure comes to, or a sentence in its place. */
 export type Expected = {
@@ -1257,7 +1268,7 @@ export type NarrativeStep = { id: NarrativeStepId,
   timeout: number | null, };
 
 /** What happens in a [`NarrativeStep`]. */
-export type NarrativeStepId = "action" | "first-told" | "noticed" | "probe-failed" | "unanswered" | "silence" | "phi" | "connection-closed" | "connection-refused" | "suspicion-spread" | "confirmed" | "suspicion-expired" | "reported" | "verdict-spread" | "stepped-down" | "demoted" | "rejoined" | "election-timeout" | "vote-refused" | "elected" | "first-message" | "crossed" | "resent" | "refuted" | "verified" | "answered" | "followed" | "forwarded" | "read-first" | "asked" | "hinted" | "quorum" | "replied" | "handed-off" | "read-repaired" | "repaired" | "settled";
+export type NarrativeStepId = "action" | "first-told" | "noticed" | "probe-failed" | "unanswered" | "silence" | "phi" | "connection-closed" | "connection-refused" | "suspicion-spread" | "confirmed" | "suspicion-expired" | "reported" | "verdict-spread" | "stepped-down" | "demoted" | "rejoined" | "election-timeout" | "vote-refused" | "elected" | "first-message" | "crossed" | "resent" | "refuted" | "verified" | "answered" | "followed" | "forwarded" | "read-first" | "asked" | "hinted" | "quorum" | "replied" | "handed-off" | "read-repaired" | "repaired" | "settled" | "blocked" | "helpers-asked" | "ack-relayed" | "tolerated" | "admitted" | "introduced" | "committed" | "took-ranges";
 
 /** A node's tally, for as long as it stays the same. */
 export type NarrativeTally = { node: NodeId, since: number, until: number | null, tally: Count, };
@@ -1267,6 +1278,23 @@ export type NarrativeTimer = { node: NodeId, since: number, until: number | null
 
 /** Which nodes a command is for. */
 export type Needs = "running" | "down" | "newcomers";
+
+/** A node that `add-node` has added. */
+export type Newcomer = {
+  /** The new node. */
+  node: NodeId,
+  /** The member through which it joins. */
+  contact: NodeId,
+  /** The fraction of the cluster's ring that it serves, in its own view. `None` if the protocol has no ring. */
+  ring_share: number | null,
+  /** When it first served a part of a store's ring, in microseconds. */
+  ring_since: number | null,
+  /** When it last replied to the operator before that. Where a join is staged, that reply reports the commit. */
+  replied_at: number | null,
+  /** Whether it is running, and still waits for its part. */
+  awaits_ring: boolean,
+  /** A member that must agree to the new ring, but is down, paused or cut off. */
+  blocker: NodeId | null, };
 
 /** What one node holds. */
 export type NodeCard = {
@@ -1396,7 +1424,7 @@ export type OwnFinding = { node: NodeId, at: number,
 export type Period = { since: number, until: number, state: Truth, };
 
 /** The part of a run that a [`Caption`] describes. */
-export type Phase = "opening" | "spreading";
+export type Phase = "opening" | "spreading" | "neighbors";
 
 /** What is wrong with an input, for the field that holds it. */
 export type Problem = {
@@ -1420,7 +1448,13 @@ export type ProtocolDetails = {
   /** The settings that “What if…” offers: names of knobs, `nodes` and `topology`. */
   main_settings: Array<string>,
   /** Its group in the menu. */
-  category: ProtocolCategory, };
+  category: ProtocolCategory,
+  /** What it does with a topology other than the mesh. */
+  topology: "used" | "ignored" | "refused",
+  /** Whether it accepts `add-node`. */
+  can_add_nodes: boolean,
+  /** The values that its commands accept for `ITEM`; empty if none takes one. */
+  items: Array<string>, };
 
 /** One protocol. */
 export type ProtocolEntry = {
@@ -1462,8 +1496,29 @@ export type Question = {
 /** What raised a question. */
 export type QuestionAction = "start" | "inject" | "remove" | "write" | "read" | "kill" | "restart" | "pause" | "resume" | "partition" | "isolate" | "cut" | "heal" | "join" | "leave" | "rolling" | "failover" | "repair";
 
+/** Why no path leads to the remaining nodes. */
+export type QuestionGap = {
+  /** What is in the way. */
+  kind: QuestionGapKind,
+  /** The dead node that every path goes through, if there is just one. */
+  node: NodeId | null, };
+
+/** What is in the way at a [`Gap`]. */
+export type QuestionGapKind = "no-link" | "one-way" | "dead-node" | "cut-link";
+
 /** What a question asks each node. */
 export type QuestionKind = "update" | "average" | "dead" | "left" | "back" | "split" | "members" | "service" | "leader" | "replicas";
+
+/** A link that was cut or restored, as it stood at that moment. */
+export type QuestionLink = {
+  /** Its two nodes. */
+  ends: [NodeId, NodeId],
+  /** Whether only the direction from the first to the second is affected. */
+  is_one_way: boolean,
+  /** Why it would deliver nothing even without a cut. */
+  unused: UnusedLink | null,
+  /** The mean time between two direct probes across it, in microseconds, if each node probes one member per round. */
+  probe_period: number | null, };
 
 /** Why an action left nothing to time. */
 export type QuestionOutcome = "refused" | "unnoticed" | "timed-out" | "unaffected";
@@ -1973,6 +2028,9 @@ export type Understood = { product: string, label: string, basis: Basis, lines: 
   next: ClusterStage | null,
   /** The metrics to read from each run. */
   measures: [string, string, string, string, string], };
+
+/** Why cutting a link changes nothing. */
+export type UnusedLink = "not-neighbors" | "not-hub" | "node-down" | "partitioned";
 
 /** A node, a hash, a version or a key. */
 export type Vertex = {

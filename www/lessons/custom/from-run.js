@@ -23,7 +23,7 @@ function describe(command) {
   if ((verb === 'inject' || verb === 'kill' || verb === 'restart') && /^[\d,-]+$/.test(target)) {
     return text[verb][Number(/\D/.test(target))].replace('#', target.replaceAll(',', ', '));
   }
-  if (verb === 'partition' || command === 'heal') return text[verb];
+  if (verb === 'partition' || (verb === 'heal' && !target)) return text[verb];
   if (verb === 'anti-entropy') return target === 'off' ? text.repairOff : text.repairOn;
   return verb === 'set' ? text.set(target, rest.join(' ')) : `${command}.`;
 }
