@@ -95,7 +95,7 @@ export class Gate {
    */
   isAllowed(name) {
     const { commands = name in CLUSTER, allowedAs = name } = this.actions[name];
-    return !commands || allows(allowedAs);
+    return !commands || allows(allowedAs) || allows(name);
   }
 
   /** @param {string} name */

@@ -7,6 +7,9 @@ const query = new URLSearchParams(globalThis.location?.search);
 const listed = (name) => new Set(query.get(name)?.split(','));
 
 const only = listed('only');
+// Released links may name the tools that these actions replaced.
+if (only.has('split')) only.add('cutOff');
+if (only.has('close')) only.add('cutLink');
 const locked = listed('lock');
 const hidden = listed('hide');
 
