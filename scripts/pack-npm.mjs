@@ -17,7 +17,7 @@ const TYPES = [
 ];
 /** Declarations that would pull in the rest of the page. */
 const PAGE_ONLY =
-  /^(\/\*\*.*\*\/\n)?export interface (WorkerApi|SequenceSpec|CodeSpec) [\s\S]*?^}\n|^import .*BaseSpec.*\n|^.*\n {2}(attached|summaries)\?:.*\n/gm;
+  /^(\/\*\*.*\*\/\n)?export interface (WorkerApi|SequenceSpec|CodeSpec) [\s\S]*?^}\n|^import .*BaseSpec.*\n|^.*\n {2}(attached|summaries)\?:.*\n|^( {2}\/\*\*.*\n)? {2}network\?: import.*\n/gm;
 
 const root = fileURLToPath(new URL('..', import.meta.url));
 const output = resolve(process.argv[2] ?? join(root, 'target/dist'));
