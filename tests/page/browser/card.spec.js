@@ -231,7 +231,7 @@ test('in Compare, a card reads its own side, and acts on both', async ({ page })
   await expect(card(page)).toContainText(say.heardFrom);
   await page.keyboard.press('Escape');
   await openCard(right, 2);
-  await expect(card(page)).toContainText(words.views.status.missing);
+  await expect(card(page)).toContainText(say.noValue);
   await choose(page, 'Kill');
   for (const side of [left, right]) await expect(node(side, 2)).toHaveText(/down/);
 });
@@ -305,4 +305,13 @@ test.describe('on a phone', () => {
     await Promise.all([touch('touchStart', from), touch('touchMove', to), touch('touchEnd')]);
     await expect(card(page)).toHaveAccessibleName('Nodes 1 and 2');
   });
+});
+
+test('a card with many rows shows the rest on request', async ({ page }) => {
+  await page.goto('index.html?protocol=swim&nodes=7');
+  await openCard(page, 6);
+  await expect(card(page).locator('dt')).toHaveCount(5);
+  await choose(page, say.showMore);
+  for (const other of [1, 2, 3, 4, 5, 7]) await expect(card(page)).toContainText(`node ${other}`);
+  await expect(card(page)).toBeInViewport({ ratio: 1 });
 });

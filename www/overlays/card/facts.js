@@ -1,12 +1,10 @@
-/** Turns the rows of an engine's report into the few lines that a card has room for. */
+/** Turns the rows of an engine's report into the lines of a card, the most relevant first. */
 import { counterText, itemText, rowLabel } from '../../views/rows.js';
 import { count, words } from '../../words/words.js';
 
 /** @import { ActionQuestion } from '../../engine/types.js' */
 /** @import { Card, Row } from '../../views/reports.js' */
 /** @import { Fact } from './types.js' */
-
-const MAX_FACTS = 6;
 
 /**
  * Lower ranks come first.
@@ -29,19 +27,20 @@ function rankOf({ section, node = 0, belief, status, label, items }, question) {
  * @returns {Fact}
  */
 function factOf(row) {
-  const { items, clock, version, status } = row;
+  const { items, clock, version, status, belief } = row;
   const label = rowLabel(row) || words.card.value;
-  if (status === 'missing') return [label, words.views.status.missing];
+  if (status === 'missing') return [label, words.card.noValue];
   const parts = [
     items.map(itemText).join(', ') || (version === null ? '' : `v${count(version)}`),
     clock.length > 0 && `[${clock.map(counterText).join(', ')}]`,
-    (status === 'stale' || status === 'hint') && `(${words.views.status[status]})`,
+    // A belief is “stale” whenever it is wrong, however recently it was formed.
+    ((status === 'stale' && !belief) || status === 'hint') && `(${words.views.status[status]})`,
   ];
   return [label, parts.filter(Boolean).join(' ')];
 }
 
 /**
- * Returns at most six facts. If there are more, the last one counts the rest.
+ * Returns the facts. If the report omits rows, the last fact counts them.
  * @param {Card} card
  * @param {ActionQuestion | null | undefined} question Rows about it come first.
  * @param {Fact[]} [extra] These follow the data.
@@ -53,7 +52,5 @@ export function factsOf({ rows, omitted }, question, extra = []) {
     ...extra.map((fact) => ({ rank: 1, fact })),
   ];
   const facts = ranked.sort((a, b) => a.rank - b.rank).map(({ fact }) => fact);
-  if (facts.length <= MAX_FACTS && omitted === 0) return facts;
-  const shown = facts.slice(0, MAX_FACTS - 1);
-  return [...shown, [words.views.more(facts.length + omitted - shown.length), '']];
+  return omitted === 0 ? facts : [...facts, [words.views.more(omitted), '']];
 }

@@ -8,6 +8,9 @@ import { placeCard } from './placement.js';
 
 const REMOTE_KEYS = ['PageDown', 'PageUp', 'F5'];
 
+/** With more facts, the last line becomes a button that shows them all. */
+const MAX_FACTS = 6;
+
 export class Popover {
   // An automatic popover would close when the button or finger that opened it is released.
   #host = el('div', { id: 'card', role: 'dialog', popover: 'manual', tabIndex: -1, 'aria-labelledby': 'card-title' });
@@ -18,6 +21,8 @@ export class Popover {
   /** Whether the current press opened or dismissed the card, so that its click must do nothing else. */
   #isPressUsed = false;
   #isTouch = false;
+  #isExpanded = false;
+  #place = () => {};
   #close;
 
   /** @param {() => void} close Asks the owner to call `hide`. */
@@ -41,12 +46,16 @@ export class Popover {
     this.#opener = document.activeElement;
     this.#content = content;
     this.#isPressUsed = true;
+    this.#isExpanded = false;
     this.#render();
     host.togglePopover(true);
-    const viewport = { width: innerWidth, height: innerHeight };
-    const { left, top } = placeCard(host.getBoundingClientRect(), viewport, subject, others);
-    host.style.setProperty('--x', `${left}px`);
-    host.style.setProperty('--y', `${top}px`);
+    this.#place = () => {
+      const viewport = { width: innerWidth, height: innerHeight };
+      const { left, top } = placeCard(host.getBoundingClientRect(), viewport, subject, others);
+      host.style.setProperty('--x', `${left}px`);
+      host.style.setProperty('--y', `${top}px`);
+    };
+    this.#place();
     // On a touch screen, a focused field would cover the card with a keyboard.
     const field = this.#isTouch || content.shortcuts ? null : host.querySelector('input');
     (field ?? host).focus();
@@ -65,19 +74,30 @@ export class Popover {
   #render(problem = '') {
     if (!this.#content) return;
     const { title, summary, facts = [], links = [], note, form, buttons } = this.#content;
-    const terms = facts.map(([label, value]) => html`<dt>${label}</dt><dd><bdi>${value}</bdi></dd>`);
+    const shown = this.#isExpanded || facts.length <= MAX_FACTS ? facts : facts.slice(0, MAX_FACTS - 1);
+    const expander = html`<div class="card-links">
+      <button type="button" class="button plain" @click=${() => this.#expand()}>${words.card.showMore}</button></div>`;
+    const terms = shown.map(([label, value]) => html`<dt>${label}</dt><dd><bdi>${value}</bdi></dd>`);
     render(
       html`<h2 id="card-title">${title}</h2>
         <button type="button" class="button plain soft dismiss" aria-label=${words.notice.close}
           @click=${this.#close}>×</button>
         ${summary ? html`<p>${summary}</p>` : nothing}
         ${terms.length > 0 ? html`<dl>${terms}</dl>` : nothing}
+        ${shown === facts ? nothing : expander}
         ${this.#buttons('card-links', links, 'plain')}
         ${note ? html`<p class="hint">${note}</p>` : nothing}
         ${form ? this.#form(form, problem) : nothing}
         ${this.#buttons('card-actions', buttons)}`,
       this.#host,
     );
+  }
+
+  #expand() {
+    this.#isExpanded = true;
+    this.#host.focus();
+    this.#render();
+    this.#place();
   }
 
   /**

@@ -7,6 +7,8 @@ export const card = {
   nodes: (/** @type {string} */ numbers) => `Nodes ${numbers}`,
   noData: 'It holds no data.',
   value: 'value',
+  noValue: '(none)',
+  showMore: 'Show more',
   heardFrom: 'heard from',
   /** @type {Pair} */
   heard: (node, round) => `node ${node}, in round ${round}`,

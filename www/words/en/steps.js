@@ -251,7 +251,7 @@ const tellers = {
         },
   committed: (s) => ({
     entry: 'The plan was committed',
-    caption: `The plan is committed, so partitions move to node ${s.node}.`,
+    caption: `The join’s plan is committed. It assigns partitions to node ${s.node}.`,
   }),
   'took-ranges': (s) => ({
     entry: `Node ${s.node} took part of the ring`,

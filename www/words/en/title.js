@@ -42,5 +42,5 @@ export const title = {
     failover: 'Fail over',
     store: 'Store data',
   },
-  note: 'A choice starts a new run. Back returns.',
+  note: 'Another size, shape or system starts a new run.',
 };

@@ -177,6 +177,8 @@ const outcomes = (verb, singular) => ({
 export const whatIf = {
   on: 'On',
   off: 'Off',
+  initialNodes: 'Initial nodes',
+  swipe: 'Swipe ›',
   /** A label such as “R: read quorum” begins with its symbol. */
   setting: (/** @type {string} */ label, /** @type {string} */ value) =>
     label[1] === ':' ? `${label[0]}\u00a0=\u00a0${value}` : `${lowercased(label)} ${value.toLowerCase()}`,

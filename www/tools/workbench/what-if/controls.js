@@ -74,7 +74,11 @@ export function mainFields({ run, protocol, setup, catalog }) {
     const value = commandedValue(run.acts, name, run.shown.now);
     return value === undefined ? [] : [[name, value]];
   });
-  return controlsOf(catalog, { ...setup, knobs: { ...setup.knobs, ...Object.fromEntries(commanded) } }, protocol);
+  const knobs = { ...setup.knobs, ...Object.fromEntries(commanded) };
+  const hasGrown = run.shown.nodes > Number(setup.nodes);
+  return controlsOf(catalog, { ...setup, knobs }, protocol).map((field) =>
+    field.name === 'nodes' && hasGrown ? { ...field, label: words.whatIf.initialNodes } : field,
+  );
 }
 
 /**

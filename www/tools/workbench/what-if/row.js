@@ -188,7 +188,8 @@ export class Row {
     this.#host.dataset.selected = this.selected;
     render(
       html`<p class="note" aria-live="polite">${this.#note}</p>
-        <div class="controls">${controls}</div>${button(this.#app, 'undoChange', { look: mark('undoChange') })}`,
+        <div class="controls">${controls}</div><span class="swipe" aria-hidden="true">${words.whatIf.swipe}</span>
+        ${button(this.#app, 'undoChange', { look: mark('undoChange') })}`,
       this.#host,
     );
     this.#keepChangeInView();
