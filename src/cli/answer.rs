@@ -194,6 +194,11 @@ fn awareness(question: &ActionQuestion) -> Option<String> {
         return None;
     }
     let event = match (question.kind, question.action) {
+        (QuestionKind::Split, _) | (_, QuestionAction::Pause) => {
+            return Some(format!(
+                "{informed} of {total} came to a verdict; the count above also includes missing entries."
+            ));
+        }
         (QuestionKind::Dead, _) => "crash",
         (QuestionKind::Left, _) => "leave",
         (_, QuestionAction::Join) => "join",

@@ -1239,7 +1239,11 @@ export type Narrative = {
   /** The messages from the start of the record to the latest node's yes. */
   messages: MessageCount,
   /** The largest error of an estimate, at the action and after each round. */
-  errors: Array<number>, };
+  errors: Array<number>,
+  /** The question's `informed` and `total` at the moment when it was answered. */
+  final_count: [number, number] | null,
+  /** The last node to lack the answer, if it ended the question by crashing or leaving. */
+  dropout: NodeId | null, };
 
 /** A message that matters to the answer. */
 export type NarrativeArrow = { from: NodeId, to: NodeId, kind: number, sent: number,
@@ -1257,6 +1261,8 @@ export type NarrativeArrow = { from: NodeId, to: NodeId, kind: number, sent: num
   claim: Belief | null,
   /** Whose confirmations of a suspicion it brings. */
   accusers: Array<NodeId>,
+  /** Whether it belongs to a write that is still under way during the question's read. */
+  is_of_earlier_write: boolean,
   /** The kind of step that it completes or counts in. */
   step: NarrativeStepId | null,
   /** When it stops mattering. */

@@ -18,7 +18,7 @@ const MAX_SUBJECTS: usize = u64::BITS as usize;
 #[serde(rename_all = "kebab-case")]
 #[non_exhaustive]
 pub enum Awareness {
-    /// It says yes, but has noticed nothing: it never missed the subjects, or does not list them.
+    /// It says yes or doubts, but has noticed nothing: it never missed the subjects, or does not list them.
     Unaware,
     /// It says yes because it takes the subjects for dead, but has not heard of this crash or leave.
     Presumes,
@@ -28,27 +28,21 @@ pub enum Awareness {
     Verifying,
 }
 
-/// Returns each node's awareness of a pause, or nothing if no answer misleads. A node that has just started may not
-/// list the paused nodes, but has not given up on them.
-pub(super) fn of_pause(world: &dyn World, paused: &[NodeId], answers: &[NodeAnswer]) -> Vec<Option<Awareness>> {
-    let is_unlisted =
-        |node, subject| world.belief(node, subject) == Belief::Unknown && !takes_for_dead(world, node, subject);
-    let awareness = |(node, answer): (NodeId, &NodeAnswer)| {
-        (*answer == NodeAnswer::Yes && paused.iter().all(|subject| is_unlisted(node, *subject)))
-            .then_some(Awareness::Unaware)
-    };
-    let all: Vec<_> = world.nodes().zip(answers).map(awareness).collect();
-    if all.iter().any(Option::is_some) { all } else { Vec::new() }
+/// Counts the nodes that say yes without having heard of the event.
+pub(super) fn uninformed(answers: &[NodeAnswer], awareness: &[Option<Awareness>]) -> u32 {
+    answers.iter().zip(awareness).filter(|(answer, own)| **answer == NodeAnswer::Yes && own.is_some()).count() as u32
 }
 
-fn takes_for_dead(world: &dyn World, node: NodeId, subject: NodeId) -> bool {
+pub(super) fn takes_for_dead(world: &dyn World, node: NodeId, subject: NodeId) -> bool {
     let detection = &world.tally().detection;
     match world.belief(node, subject) {
-        // It has since dropped the entry, unless it lost its whole list in a crash.
+        // It has since dropped the entry, unless it was added and never joined, or lost its whole list in a crash.
         Belief::Unknown => {
-            detection.accused().contains(&subject) && detection.crashes().iter().all(|crash| crash.node != node)
+            (node.number() <= world.settings().founders() || detection.accused().contains(&node))
+                && detection.accused().contains(&subject)
+                && detection.crashes().iter().all(|crash| crash.node != node)
         }
-        belief => belief == Belief::Dead,
+        belief => matches!(belief, Belief::Dead | Belief::Left),
     }
 }
 
@@ -64,6 +58,8 @@ pub(super) struct Hearers {
     subjects: Vec<NodeId>,
     /// For each node, one bit per subject.
     heard: Vec<u64>,
+    /// The added nodes that have yet to meet the resumed subjects. A first meeting is no return.
+    strangers: Vec<NodeId>,
 }
 
 impl Hearers {
@@ -77,7 +73,15 @@ impl Hearers {
             was_split: sides.is_split(),
             subjects: nodes[..nodes.len().min(MAX_SUBJECTS)].to_vec(),
             heard: vec![0; world.settings().nodes as usize],
+            strangers: Vec::new(),
         })?;
+        let accused = world.tally().detection.accused();
+        if raised.action == QuestionAction::Resume && !nodes.iter().any(|subject| accused.contains(subject)) {
+            let added = world.nodes().skip(world.settings().founders() as usize);
+            hearers
+                .strangers
+                .extend(added.filter(|node| nodes.iter().all(|one| world.belief(*node, *one) == Belief::Unknown)));
+        }
         // A node can be told to leave again while it is leaving.
         for &subject in nodes.iter().take(MAX_SUBJECTS).filter(|_| kind == QuestionKind::Left) {
             for node in world.nodes().filter(|node| sides.side(*node) == sides.side(subject)) {
@@ -115,7 +119,9 @@ impl Hearers {
         }
         for &(node, note) in activity.notes {
             let Note::Believes { subject, belief, .. } = note else { continue };
+            self.strangers.retain(|one| *one != node || belief == Belief::Alive || !self.subjects.contains(&subject));
             let is_news = match (self.kind, belief) {
+                _ if self.strangers.contains(&node) => false,
                 (QuestionKind::Left, Belief::Left) if !self.was_split => true,
                 // Across a partition, a node would have come to the same belief without the event.
                 (QuestionKind::Dead | QuestionKind::Left, Belief::Left)
@@ -152,6 +158,17 @@ impl Hearers {
     fn of(&self, world: &dyn World, node: NodeId, answer: NodeAnswer) -> Option<Awareness> {
         let heard = self.heard[node.index()];
         let is_complete = heard.count_ones() as usize == self.subjects.len();
+        let is_unconcerned = |subject: &NodeId| {
+            world.belief(node, *subject) != Belief::Suspect && !takes_for_dead(world, node, *subject)
+        };
+        // It seems to doubt only because it does not list one of the subjects.
+        if answer == NodeAnswer::Doubt
+            && self.kind != QuestionKind::Back
+            && heard == 0
+            && self.subjects.len() < MAX_SUBJECTS
+        {
+            return self.subjects.iter().all(is_unconcerned).then_some(Awareness::Unaware);
+        }
         let says_it_all = answer != NodeAnswer::Yes && heard == 0 && !self.is_start;
         if is_complete || says_it_all || matches!(answer, NodeAnswer::Down | NodeAnswer::Unasked) {
             return None;
@@ -164,7 +181,7 @@ impl Hearers {
         };
         match answer {
             _ if heard != 0 => Some(Awareness::Partial),
-            NodeAnswer::Yes if missed.clone().all(|subject| takes_for_dead(world, node, subject)) => {
+            NodeAnswer::Yes if missed.clone().any(|subject| takes_for_dead(world, node, subject)) => {
                 Some(Awareness::Presumes)
             }
             NodeAnswer::Yes => Some(Awareness::Unaware),

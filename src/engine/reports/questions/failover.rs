@@ -37,7 +37,11 @@ pub(super) fn service(world: &dyn World, sides: &Sides, candidates: &[NodeId]) -
             if side.reason.is_some_and(has_majority) { !facts::is_member(belief) } else { belief != Belief::Alive }
         };
         let is_unaware = |node: &NodeId| {
-            world.accepts_clients(*node) && !absent.iter().all(|other| is_final(world.belief(*node, *other)))
+            // A master that has just started refuses clients only for a moment.
+            let is_starting = facts::is_master(world, *node)
+                && absent.iter().all(|other| world.belief(*node, *other) == Belief::Alive);
+            (world.accepts_clients(*node) || is_starting)
+                && !absent.iter().all(|other| is_final(world.belief(*node, *other)))
         };
         waiting = match service {
             Some(Service::Down) if facts::shards(world, &is_here).orphaned > 0 => Some(Waiting::Failover),

@@ -4,6 +4,7 @@
 //! of each handler, a [`tracker`] asks only that handler's node, and any change goes into the [`record`].
 
 mod access;
+mod accusers;
 mod awareness;
 mod backlog;
 #[cfg(feature = "cli")]

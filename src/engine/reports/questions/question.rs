@@ -1,6 +1,7 @@
 //! One question on the stage: its answers as they stand, their record, and its stopwatch.
 
-use super::awareness::{self, Hearers};
+use super::accusers::Accusers;
+use super::awareness::{self, Awareness, Hearers};
 use super::raise::Raised;
 use super::record::{AnswerChange, RecordWriter, Trigger};
 use super::round_errors::RoundErrors;
@@ -37,8 +38,11 @@ pub(super) struct Question {
     pub record: RecordWriter,
     pub errors: Option<RoundErrors>,
     stopwatch: Stopwatch,
+    /// When the stopwatch stopped, and how many were informed and asked then. Later actions can change both.
+    final_count: Option<(Instant, [u32; 2])>,
     steps: Vec<QuestionStep>,
     hearers: Option<Hearers>,
+    accusers: Option<Accusers>,
     /// Whether the answer held before the action. A resumed node handles its inbox in no time, so `end` cannot tell.
     held_before: bool,
     /// When a manual failover gave up.
@@ -69,6 +73,7 @@ impl Question {
         };
         let held_before = poll.outlook == Outlook::Answered && !is_restored;
         let mut question = Self {
+            accusers: Accusers::new(&raised, world),
             raised,
             hearers,
             held_before,
@@ -77,6 +82,7 @@ impl Question {
             record,
             errors,
             stopwatch,
+            final_count: None,
             steps: Vec::new(),
             timed_out: None,
             rumor: None,
@@ -118,6 +124,9 @@ impl Question {
         }
         if let Some(hearers) = &mut self.hearers {
             hearers.observe(world, sides, activity);
+        }
+        if let Some(accusers) = &mut self.accusers {
+            accusers.observe(world, sides, activity);
         }
         if self.poll.answers.len() < world.settings().nodes as usize {
             self.poll.answers.push(NodeAnswer::Down);
@@ -169,6 +178,24 @@ impl Question {
         let is_commanded =
             !activity.is_local && matches!((activity.input)(), Input::Command(index) if index >= self.raised.acted);
         self.stopwatch.set(world.now(), self.is_answered(world), is_commanded);
+        if self.stopwatch.end() == Some(world.now()) && self.final_count().is_none() {
+            let awareness = self.awareness(world, sides, &self.poll.answers);
+            let uninformed = awareness::uninformed(&self.poll.answers, &awareness);
+            self.final_count = Some((world.now(), [self.poll.yes - uninformed, self.poll.total]));
+        }
+    }
+
+    fn awareness(&self, world: &dyn World, sides: &Sides, answers: &[NodeAnswer]) -> Vec<Option<Awareness>> {
+        match (&self.hearers, &self.accusers) {
+            (Some(hearers), _) => hearers.describe(world, answers),
+            (_, Some(accusers)) => accusers.describe(world, sides, answers),
+            _ => Vec::new(),
+        }
+    }
+
+    /// Returns how many were informed, and how many were asked, when the stopwatch stopped.
+    pub fn final_count(&self) -> Option<[u32; 2]> {
+        self.final_count.filter(|(at, _)| self.stopwatch.end() == Some(*at)).map(|(_, count)| count)
     }
 
     /// Stops waiting for replicas whose manual failover has timed out, or that have crashed. Returns whether any has.
@@ -261,13 +288,8 @@ impl Question {
         if question.reason.is_none() && question.waiting.is_none() {
             question.end = Some(micros(self.stopwatch.end().unwrap_or(world.now())));
         }
-        if let Some(hearers) = &self.hearers {
-            question.awareness = hearers.describe(world, &question.answers);
-        } else if let (Topic::Dead(paused), None) = (&raised.topic, question.end) {
-            question.awareness = awareness::of_pause(world, paused, &question.answers);
-        }
-        let misleading = question.answers.iter().zip(&question.awareness).filter(|(_, one)| one.is_some());
-        question.informed -= misleading.filter(|(answer, _)| **answer == NodeAnswer::Yes).count() as u32;
+        question.awareness = self.awareness(world, sides, &question.answers);
+        question.informed -= awareness::uninformed(&question.answers, &question.awareness);
         if raised.topic == Topic::Members {
             question.sees = membership::view_sizes(world);
         }

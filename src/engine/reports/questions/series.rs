@@ -5,6 +5,7 @@ use super::topic::Topic;
 use super::{ActionQuestion, QuestionAction as Action, QuestionState, QuestionStep, StepId};
 use crate::engine::reports::micros;
 use crate::engine::reports::world::World;
+use crate::lab::facts::is_master;
 use crate::protocol::{Belief, NodeId, Note};
 use serde::Serialize;
 
@@ -28,6 +29,8 @@ pub(super) struct Series {
     pub commands: Vec<SeriesCommand>,
     /// The first suspicion, verdict or sighting of each subject, in order of time.
     milestones: Vec<QuestionStep>,
+    /// The first verdict on a master that is no subject. An outage may go back to an earlier action.
+    other_outage: Option<QuestionStep>,
 }
 
 /// Returns whether another command of the same kind would join a question now.
@@ -71,6 +74,12 @@ impl Raised {
         }
         for &(node, note) in notes {
             let Note::Believes { subject: peer, belief, .. } = note else { continue };
+            let is_other = !self.subjects.is_empty() && !self.subjects.contains(&peer);
+            if belief == Belief::Dead && is_other && matches!(self.topic, Topic::Service(_)) && is_master(world, peer) {
+                let verdict =
+                    QuestionStep { id: StepId::DeclaredDead, at: micros(world.now()), node, peer, votes: None };
+                self.series.other_outage.get_or_insert(verdict);
+            }
             let id = match (belief, self.action) {
                 (Belief::Suspect, Action::Kill) => StepId::Suspected,
                 (Belief::Dead, Action::Kill) => StepId::DeclaredDead,
@@ -98,5 +107,6 @@ impl Raised {
             let own = self.series.milestones.iter().filter(|step| self.subjects.contains(&step.peer));
             *steps = own.chain(&*steps).copied().collect();
         }
+        steps.extend(self.series.other_outage.filter(|_| matches!(self.topic, Topic::Service(_))));
     }
 }

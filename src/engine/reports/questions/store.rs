@@ -105,6 +105,11 @@ impl Change {
         *key == earlier.request.key && self.holders(world).into_iter().any(is_replaced_at)
     }
 
+    /// Returns whether the client's node has crashed with messages in flight, one of which may be this write.
+    fn may_be_forwarded(&self, world: &dyn World) -> bool {
+        !world.is_up(self.request.node) && world.is_arriving(&|from, _| from == self.request.node)
+    }
+
     pub fn is_overwritten_at(&self, world: &dyn World, node: NodeId) -> bool {
         world.holding(node, &self.request.key, None, &self.versions) == Some(Holding::Overwritten)
     }
@@ -182,7 +187,9 @@ pub(super) fn holders(world: &dyn World, write: &Write) -> Vec<NodeId> {
 /// Returns whether the write has failed, and no node has it.
 pub(super) fn is_refused(world: &dyn World, write: &Write) -> bool {
     let failed = write.request.filter(|index| write.others.is_empty() && world.request(*index).failed.is_some());
-    failed.is_some_and(|index| Change::of(world, index).holders(world).is_empty())
+    failed
+        .map(|index| Change::of(world, index))
+        .is_some_and(|one| one.holders(world).is_empty() && !one.may_be_forwarded(world))
 }
 
 fn items(set: u32) -> Vec<String> {
@@ -298,7 +305,9 @@ pub(super) fn poll(world: &dyn World, sides: &Sides, write: &Write) -> Poll {
         && replicas.iter().all(|node| change.is_overwritten_at(world, *node))
     {
         Outlook::Never(Reason::Overwritten)
-    } else if !change.versions.is_empty() && world.is_arriving(&|from, _| !world.is_running(from)) {
+    } else if change.may_be_forwarded(world)
+        || !change.versions.is_empty() && world.is_arriving(&|from, _| !world.is_running(from))
+    {
         // A node may have passed the write on just before it stopped.
         Outlook::Waiting(Waiting::Gossip)
     } else if is_refused(world, write) {

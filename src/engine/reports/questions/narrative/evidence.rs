@@ -3,13 +3,14 @@
 use super::incident::{Incident, What};
 use super::{ArrowRole, Case, NarrativeArrow, Witness, client_of};
 use crate::engine::reports::micros;
-use crate::engine::reports::questions::Trigger;
+use crate::engine::reports::questions::{StoreClient, Trigger};
 use crate::engine::reports::world::World;
 use crate::engine::why::Chain;
 use crate::observe::event::{Event, Kind};
 use crate::observe::tracer::Tracer;
 use crate::observe::{Fate, Flight};
 use crate::protocol::{MessageKind, NodeId, Shape};
+use crate::sim::command::{Command, Timed};
 use crate::time::Instant;
 use std::cell::RefCell;
 use std::collections::BTreeMap;
@@ -57,6 +58,7 @@ impl NarrativeArrow {
             belief: None,
             claim: None,
             accusers: Vec::new(),
+            is_of_earlier_write: false,
             step: None,
             until: None,
         }
@@ -139,13 +141,32 @@ impl Case<'_> {
         })
     }
 
+    /// Returns when the request began that an incident goes back to, if there is one.
+    pub(super) fn requested_at(&self, incident: &Incident) -> Option<f64> {
+        let Event { at, kind: Kind::Command(text), .. } = &**incident.lineage().last()? else { return None };
+        let mut commands = self.world.commands().iter();
+        commands.any(|timed| *timed.text() == **text && self.is_own(timed)).then(|| micros(*at))
+    }
+
+    /// Returns whether an incident goes back to a request other than this client's.
+    pub(super) fn follows_other_request(&self, incident: &Incident, client: &StoreClient) -> bool {
+        let is_at_client = |event: &Rc<Event>| matches!(event.kind, Kind::Order(_)) && event.node == client.node;
+        self.requested_at(incident).is_some_and(|at| at != client.at || !incident.lineage().any(is_at_client))
+    }
+
     fn has_command_as_root(&self, event: &Rc<Event>) -> bool {
-        let is_command = |root: &Rc<Event>| matches!(&root.kind, Kind::Command(text) if **text == *self.command());
+        let is_command =
+            |root: &Rc<Event>| matches!(&root.kind, Kind::Command(text) if Some(&**text) == self.own_command());
         event.lineage().last().is_some_and(|root| micros(root.at) == self.start && is_command(root))
     }
 
-    fn command(&self) -> &str {
-        let timed = usize::try_from(self.question.id).ok().and_then(|index| self.world.commands().get(index));
-        timed.map_or("", |timed| timed.text())
+    /// Returns the question's command if it is one of the protocol's own. What a restart sets off is no request.
+    pub(super) fn own_command(&self) -> Option<&str> {
+        let timed = self.world.commands().get(usize::try_from(self.question.id).ok()?)?;
+        self.is_own(timed).then(|| timed.text())
+    }
+
+    fn is_own(&self, timed: &Timed) -> bool {
+        matches!(&timed.command, Command::Own(own) if self.world.deeds().iter().any(|deed| deed.name == own.deed))
     }
 }

@@ -4,7 +4,7 @@ use super::incident::{Incident, What};
 use super::outline::Draft;
 use super::{ArrowRole, Case, Finding, Narrative, NarrativeArrow, NarrativeStepId as Id, NarrativeTally, client_of};
 use crate::engine::reports::questions::{NodeAnswer, QuestionKind, Trigger};
-use crate::protocol::{Belief, NodeId};
+use crate::protocol::{Belief, NodeId, Shape};
 use std::cmp::Reverse;
 
 /// Returns whether a later incident at the same node takes the place of a cause.
@@ -56,9 +56,23 @@ impl Case<'_> {
             let replaced =
                 later.iter().find(|later| replaces(later, incident) && !is_counting(later)).map(|later| later.at);
             let step_end = self.end_of_step(narrative, step.map_or(incident.at, |step| step.at));
-            if let Some((arrow, role)) = NarrativeArrow::of(incident).zip(incident.role()) {
+            let is_of_earlier_write = self.is_read()
+                && step.is_none_or(|step| step.id == Id::Settled)
+                && self.requested_at(incident).is_some()
+                && self.follows_other_order(incident);
+            let arrow = NarrativeArrow::of(incident).map(|arrow| NarrativeArrow { is_of_earlier_write, ..arrow });
+            if let Some((arrow, role)) = arrow.zip(incident.role()) {
                 // The replies to a read do not bring the write that follows it.
-                let role = if step.is_some_and(|step| step.id == Id::ReadFirst) { ArrowRole::LeadUp } else { role };
+                let is_read_reply = self.question.kind == QuestionKind::Replicas
+                    && incident.answer() == Some(NodeAnswer::Yes)
+                    && step.is_none_or(|step| step.id == Id::Settled)
+                    && self.kinds[usize::from(arrow.kind)].shape == Shape::Reply
+                    && !self.says_yes(arrow.from, arrow.sent);
+                let role = if is_read_reply || step.is_some_and(|step| step.id == Id::ReadFirst) {
+                    ArrowRole::LeadUp
+                } else {
+                    role
+                };
                 let is_stale = role == ArrowRole::Counted && is_read && !self.says_yes(arrow.from, arrow.sent);
                 let answer = (role != ArrowRole::LeadUp && !is_stale).then(|| answer_of(incident));
                 let until = if role == ArrowRole::LeadUp { step_end } else { replaced };
@@ -67,7 +81,8 @@ impl Case<'_> {
                 arrows.push(NarrativeArrow { role, answer, subject, belief, accusers, step, until, ..arrow });
             }
             let until = replaced.into_iter().chain(step_end).reduce(f64::min);
-            arrows.extend(self.lead_ups_of(incident).into_iter().map(|arrow| NarrativeArrow { until, ..arrow }));
+            let lead_ups = self.lead_ups_of(incident).into_iter();
+            arrows.extend(lead_ups.map(|arrow| NarrativeArrow { until, is_of_earlier_write, ..arrow }));
             let news = self.verification(incident).into_iter().flat_map(|check| check.lead_ups);
             arrows.extend(news.map(|arrow| NarrativeArrow { until: Some(incident.at + 1.0), ..arrow }));
             self.add_finding(&mut narrative.findings, incident, replaced, &shown[..index]);
@@ -129,7 +144,9 @@ impl Case<'_> {
         let kind = if matches!(incident.trigger, Some(Trigger::Timer { .. })) { "timer" } else { "disconnect" };
         // A milestone usually changes an answer too.
         let milestone = findings.pop_if(|last| (last.at, last.node) == (at, node));
-        let is_about_fault = !matches!(self.question.kind, QuestionKind::Update | QuestionKind::Replicas);
+        // A node may begin or cease to serve without having noticed anything.
+        let is_about_fault =
+            !matches!(self.question.kind, QuestionKind::Update | QuestionKind::Replicas | QuestionKind::Service);
         let is_earliest = is_about_fault && self.record.skipped == 0 && earlier.iter().all(|one| one.at == at);
         let is_first = answer.is_none() || milestone.is_some() || is_earliest && findings.is_empty();
         findings.push(Finding { node, at, until, kind, answer, is_first });

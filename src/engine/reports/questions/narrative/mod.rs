@@ -103,6 +103,8 @@ impl Reports<'_> {
         let mut narrative = Narrative {
             round: record.round.filter(|_| question.kind == QuestionKind::Update),
             messages: shown.record.messages,
+            final_count: shown.final_count(),
+            dropout: case.dropout(),
             ..Narrative::default()
         };
         if let Some(errors) = &shown.errors {

@@ -5,6 +5,7 @@ use super::witness::VOTES;
 use super::{Case, NarrativeArrow, NarrativeStep, NarrativeStepId as Id};
 use crate::engine::reports::micros;
 use crate::engine::reports::questions::{NodeAnswer, QuestionAction, QuestionKind, QuestionState, StepId, Trigger};
+use crate::lab::facts;
 use crate::observe::event::Kind;
 use crate::protocol::{Belief, NodeId, Shape};
 use crate::report::{Count, Detector, Reason};
@@ -165,6 +166,15 @@ impl Case<'_> {
         sizes.take_while(|(_, size)| *size < std::mem::replace(&mut later, *size)).map(|(one, _)| one).collect()
     }
 
+    /// Returns the last node to lack the answer, if it ended the question by stopping.
+    pub(super) fn dropout(&self) -> Option<NodeId> {
+        let end = self.question.end.filter(|end| *end > self.start)?;
+        let has_stopped = |one: &&Incident| {
+            matches!(one.what, What::Answer { old: NodeAnswer::No | NodeAnswer::Doubt, new: NodeAnswer::Down })
+        };
+        Some(self.window().filter(has_stopped).find(|one| one.at == end)?.node)
+    }
+
     fn settlement(&self) -> Option<Draft<'_>> {
         let last = self.window().rfind(|incident| incident.answer().is_some());
         let at = match self.question.state {
@@ -263,11 +273,15 @@ impl Case<'_> {
         let mut counts = self.record.counts.iter().filter(|count| count.at > first.at && count.at < until);
         let everyone = counts.clone().find(|count| count.doubt == count.total);
         let peak = everyone.or_else(|| counts.next_back().filter(|count| verdict.is_some() && count.doubt > 1))?;
+        // A count also changes when a node stops, which spreads nothing.
+        let earlier = self.record.counts.iter().rev().skip_while(|count| count.at > peak.at);
+        let peak = earlier.take_while(|count| count.doubt >= peak.doubt && count.at > first.at).last()?;
         let mut draft = Draft::at(Id::SuspicionSpread, peak.at, first.node);
-        (draft.step.peer, draft.step.count) = (first.subject?, peak.doubt);
+        (draft.step.peer, draft.step.count, draft.step.needed) = (first.subject?, peak.doubt, peak.total);
         let told = self.changes_to(NodeAnswer::Doubt).filter(|one| one.at <= peak.at && one.message().is_some());
         draft.incidents.extend(told);
-        (self.world.detector() == Some(Detector::Suspicion)).then_some(draft)
+        let is_gossiped = !draft.incidents.is_empty() || self.record.initial.is_empty();
+        (is_gossiped && self.world.detector() == Some(Detector::Suspicion)).then_some(draft)
     }
 
     fn victory(&self, id: StepId) -> Option<Draft<'_>> {
@@ -285,17 +299,22 @@ impl Case<'_> {
     fn failover(&self) -> Vec<Option<Draft<'_>>> {
         let is_fault = !matches!(self.question.action, QuestionAction::Heal | QuestionAction::Resume);
         let victory = self.victory(StepId::TookOver);
-        // Of several dead nodes, the steps follow the master that is replaced, or else the first to be marked dead.
-        let master =
-            victory.as_ref().map(|won| won.step.peer).or_else(|| self.milestone(StepId::DeclaredDead)?.subject);
-        let master = master.filter(|peer| self.question.subjects.contains(peer));
+        // Of several dead nodes, the steps follow the master that is replaced, or else the first master to be missed.
+        let replaced = victory.as_ref().map(|won| won.step.peer);
+        let is_master = |node: &NodeId| Some(*node) == replaced || facts::is_master(self.world, *node);
+        let missed = [StepId::DeclaredDead, StepId::Suspected].into_iter().flat_map(|id| self.milestones(id));
+        let masters = replaced.into_iter().chain(missed.filter_map(|one| one.subject).filter(is_master));
+        let subjects = &self.question.subjects;
+        let master = masters.min_by_key(|peer| !subjects.contains(peer)).filter(|_| !subjects.is_empty());
         let [suspicion, verdict] = [StepId::Suspected, StepId::DeclaredDead].map(|id| {
             self.window().find(|one| one.what == What::Milestone(id) && (master.is_none() || one.subject == master))
         });
-        let broadcast = verdict.filter(|_| self.evidence.is_some()).and_then(|verdict| {
-            let is_prompted = |one: &&Incident| one.exchange().next().is_some_and(|send| micros(send.at) == verdict.at);
-            Draft::merged(Id::VerdictSpread, self.changes_to(NodeAnswer::No).filter(is_prompted))
-        });
+        let broadcast =
+            verdict.filter(|one| self.evidence.is_some() && one.subject.iter().any(is_master)).and_then(|verdict| {
+                let is_prompted =
+                    |one: &&Incident| one.exchange().next().is_some_and(|send| micros(send.at) == verdict.at);
+                Draft::merged(Id::VerdictSpread, self.changes_to(NodeAnswer::No).filter(is_prompted))
+            });
         vec![
             suspicion.filter(|_| is_fault).map(|first| self.accusation(first)),
             verdict.map(|first| self.accusation(first)),

@@ -14,6 +14,8 @@ const MAX_TRACED_NODES: u32 = 24;
 const MAX_TRACED_EVENTS: u64 = 30_000;
 /// How long before the action the trace begins, because a probe may be under way by then.
 const LEAD_MICROS: f64 = 2e6;
+/// Tracing an older request from its beginning could use up the events.
+const MAX_REQUEST_AGE_MICROS: f64 = 60e6;
 
 /// What a [`Witness`] was told to look for. A replay can continue only while this stays the same.
 #[derive(PartialEq)]
@@ -32,6 +34,7 @@ pub(super) struct TracedReplay {
     key: Key,
     /// Waits here until the copy reaches the start of the trace.
     witness: Option<Witness>,
+    from: Instant,
     end: Instant,
     events_left: u64,
 }
@@ -49,7 +52,7 @@ impl PausedReplay {
 impl TracedReplay {
     /// Plays about `max_events`, and returns how many it played. Fewer mean that the replay is complete.
     pub fn advance(&mut self, max_events: u64) -> u64 {
-        let from = instant(self.key.start - LEAD_MICROS);
+        let from = self.from;
         let mut lead = 0;
         if self.witness.is_some() && from > Instant::ZERO {
             lead = self.world.advance(from, max_events);
@@ -80,13 +83,17 @@ impl Reports<'_> {
         }
         let (changes, steps, commands) = (record.changes.len(), question.steps.len(), self.present.acted());
         let (key, end) = (Key { id: question.id, kind: question.kind, start, changes, steps, commands }, instant(end));
+        // A request that was waiting at the action can be told from others only by its beginning.
+        let requested = super::client_of(question).map_or(start, |client| client.at);
+        let from = instant(requested.clamp(start - MAX_REQUEST_AGE_MICROS, start) - LEAD_MICROS);
         let fits = |paused: &TracedReplay| {
             paused.key == key && paused.world.now() <= end && paused.world.commands() == self.present.commands()
         };
         Some(match self.replays.narrative.replace(None).filter(fits) {
             Some(paused) => TracedReplay { end, ..paused },
             None => TracedReplay {
-                world: (self.checkpoint)(instant(start - LEAD_MICROS)),
+                world: (self.checkpoint)(from),
+                from,
                 key,
                 witness: Some(Witness::new(question, record, start)),
                 end,

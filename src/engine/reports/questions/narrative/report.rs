@@ -27,6 +27,10 @@ pub struct Narrative {
     pub messages: MessageCount,
     /// The largest error of an estimate, at the action and after each round.
     pub errors: Vec<f64>,
+    /// The question's `informed` and `total` at the moment when it was answered.
+    pub final_count: Option<[u32; 2]>,
+    /// The last node to lack the answer, if it ended the question by crashing or leaving.
+    pub dropout: Option<NodeId>,
 }
 
 /// How many messages were sent, and how many of them brought news.
@@ -92,7 +96,7 @@ pub enum NarrativeStepId {
     Phi,
     ConnectionClosed,
     ConnectionRefused,
-    /// `count` nodes have a suspicion.
+    /// `count` of the `needed` nodes have a suspicion.
     SuspicionSpread,
     /// Confirmations by `nodes` shorten a suspicion to `timeout`.
     Confirmed,
@@ -185,6 +189,8 @@ pub struct NarrativeArrow {
     pub claim: Option<Belief>,
     /// Whose confirmations of a suspicion it brings.
     pub accusers: Vec<NodeId>,
+    /// Whether it belongs to a write that is still under way during the question's read.
+    pub is_of_earlier_write: bool,
     /// The kind of step that it completes or counts in.
     pub step: Option<NarrativeStepId>,
     /// When it stops mattering.

@@ -72,7 +72,10 @@ impl Case<'_> {
 
     fn request(&self, client: &StoreClient) -> Vec<Option<Draft<'_>>> {
         let (id, end) = (if client.is_write { ACKS } else { REPLIES }, client.answered_at.unwrap_or(self.end));
-        let is_own = |one: &Incident| client.at < self.start || one.handler.iter().any(|run| self.is_commanded(run));
+        let is_own = |one: &Incident| match client.at < self.start || self.own_command().is_none() {
+            true => !self.follows_other_request(one, client),
+            false => one.handler.iter().any(|run| self.is_commanded(run)),
+        };
         let counts =
             || self.window().filter(|one| one.at <= end && is_own(one)).filter_map(|one| Some((one, one.tally()?)));
         let quorum = counts().find(|(_, tally)| tally.id == id && tally.is_complete());
@@ -104,7 +107,8 @@ impl Case<'_> {
         let read = counts()
             .find(|(one, tally)| is_read_done(tally) && one.message().is_some())
             .map(|(last, _)| self.read_first(last));
-        vec![self.forwarding(client.node, coordinator, end), read, asked, quorum, reply]
+        let began = counts().find(|(one, _)| one.node == coordinator).map_or(end, |(one, _)| one.at);
+        vec![self.forwarding(client.node, coordinator, began), read, asked, quorum, reply]
     }
 
     fn read_first(&self, last_reply: &Incident) -> Draft<'_> {
@@ -115,9 +119,10 @@ impl Case<'_> {
         draft
     }
 
+    /// Returns the step for the last message to the coordinator by `end`. An earlier one only asks whether it responds.
     fn forwarding(&self, entry: NodeId, coordinator: NodeId, end: f64) -> Option<Draft<'_>> {
-        let send = self.commanded_sends().find(|send| send.node == entry && send.receiver() == Some(coordinator))?;
-        let arrow = self.lead_up(send, end).filter(|arrow| arrow.arrives <= end)?;
+        let sends = self.commanded_sends().filter(|send| send.node == entry && send.receiver() == Some(coordinator));
+        let arrow = sends.filter_map(|send| self.lead_up(send, end)).filter(|arrow| arrow.arrives <= end).last()?;
         let mut draft = Draft::at(Id::Forwarded, arrow.arrives, coordinator);
         draft.step.from = entry;
         Some(Draft { lead_ups: vec![arrow], ..draft })

@@ -4,7 +4,8 @@ use super::outline::Draft;
 use super::{Case, NarrativeStepId as Id, NarrativeTimer, client_of};
 use crate::engine::reports::questions::{ClientVerdict, QuestionKind};
 use crate::engine::reports::{RunningTimer, micros};
-use crate::observe::event::Kind;
+use crate::observe::event::{Event, Kind};
+use crate::observe::tracer::Tracer;
 use crate::protocol::NodeId;
 use crate::time::Duration;
 
@@ -15,8 +16,15 @@ const MIN_LONG_WAIT: Duration = Duration::from_secs(15);
 /// A timer that stops within this share of its length played no part.
 const MIN_TIMER_SHARE: f64 = 0.01;
 
+/// Returns when the same timer last fired before this firing, if the trace has that.
+fn previous_firing(tracer: &Tracer, firing: &Event, label: &str) -> Option<f64> {
+    let mut earlier = tracer.events.iter().filter(|event| event.node == firing.node && event.at < firing.at);
+    let previous = earlier.rfind(|event| matches!(&event.kind, Kind::Timer { name, .. } if **name == *label));
+    previous.map(|event| micros(event.at))
+}
+
 /// Returns the periodic timers that the steps' messages had to wait for, one at a time.
-fn periodic_waits(drafts: &[Draft<'_>]) -> Vec<NarrativeTimer> {
+fn periodic_waits(tracer: &Tracer, drafts: &[Draft<'_>]) -> Vec<NarrativeTimer> {
     let mut timers = Vec::new();
     for (previous, draft) in drafts.iter().zip(&drafts[1..]).filter(|(_, draft)| draft.step.from != NodeId::NOBODY) {
         let min_wait = match draft.step.id {
@@ -27,6 +35,7 @@ fn periodic_waits(drafts: &[Draft<'_>]) -> Vec<NarrativeTimer> {
         for incident in &draft.incidents {
             if let Some(origin) = incident.origin()
                 && let Kind::Timer { name, .. } = &origin.kind
+                && let since = previous_firing(tracer, origin, name).map_or(since, |at| at.max(since))
                 && let wait = Duration::from_micros((micros(origin.at) - since) as u64)
                 && wait >= min_wait
             {
@@ -42,12 +51,16 @@ fn periodic_waits(drafts: &[Draft<'_>]) -> Vec<NarrativeTimer> {
 impl Case<'_> {
     pub(super) fn awaited_timers(&self, drafts: &[Draft<'_>]) -> Vec<NarrativeTimer> {
         if self.timers.is_empty() {
-            return periodic_waits(drafts);
+            return self.evidence.as_ref().map(|evidence| periodic_waits(evidence.tracer, drafts)).unwrap_or_default();
         }
         let mut timers = self.timers.to_vec();
         if self.question.kind == QuestionKind::Replicas {
             let verdict = client_of(self.question).map(|client| client.verdict);
             timers.retain(|_| matches!(verdict, Some(ClientVerdict::Waiting | ClientVerdict::Failed)));
+            // Other nodes' timeouts belong to other requests.
+            let entry = client_of(self.question).map(|client| client.node);
+            let has_part = |node| drafts.iter().any(|Draft { step, .. }| [step.node, step.peer].contains(&node));
+            timers.retain(|one| Some(one.node) == entry || has_part(one.node));
         }
         let has_run = |one: &NarrativeTimer| {
             let same = self.timers.iter().filter(|other| (other.node, &other.timer.id) == (one.node, &one.timer.id));

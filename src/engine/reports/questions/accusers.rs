@@ -1,0 +1,77 @@
+//! Tells the nodes that have given up on paused or cut-off nodes from those that never listed them.
+
+use super::awareness::{Awareness, takes_for_dead};
+use super::raise::Raised;
+use super::sides::Sides;
+use super::topic::Topic;
+use super::{NodeAnswer, QuestionAction};
+use crate::engine::reports::world::World;
+use crate::protocol::{Belief, NodeId, Note};
+use crate::sim::monitor::Activity;
+
+/// A larger cluster is not followed, because a report may have to check every pair of nodes.
+const MAX_NODES: u32 = 250;
+
+#[derive(Clone)]
+pub(super) struct Accusers {
+    /// The paused nodes, sorted. Under a partition, each node's subjects are those on the other sides.
+    paused: Option<Vec<NodeId>>,
+    /// Whether each node's present process has declared a subject dead. It may have dropped the entry since.
+    has_accused: Vec<bool>,
+}
+
+impl Accusers {
+    /// Returns `None` unless the question asks who gives up on nodes that are still up.
+    pub fn new(raised: &Raised, world: &dyn World) -> Option<Self> {
+        let paused = match &raised.topic {
+            Topic::Dead(nodes) if raised.action == QuestionAction::Pause => Some(nodes.clone()),
+            Topic::Split => None,
+            _ => return None,
+        };
+        let nodes = world.settings().nodes;
+        (nodes <= MAX_NODES).then(|| Self { paused, has_accused: vec![false; nodes as usize] })
+    }
+
+    fn is_subject(&self, world: &dyn World, sides: &Sides, node: NodeId, other: NodeId) -> bool {
+        match &self.paused {
+            Some(paused) => paused.binary_search(&other).is_ok(),
+            None => {
+                let is_across = |one| sides.side(node) != sides.side(one);
+                // If all nodes over there have crashed, it has yet to give up on those.
+                is_across(other) && (world.is_up(other) || !world.nodes().any(|one| is_across(one) && world.is_up(one)))
+            }
+        }
+    }
+
+    pub fn observe(&mut self, world: &dyn World, sides: &Sides, activity: &Activity<'_>) {
+        if !activity.is_local {
+            self.has_accused.resize(world.settings().nodes as usize, false);
+            world.nodes().for_each(|node| self.has_accused[node.index()] &= world.is_up(node));
+        }
+        for &(node, note) in activity.notes {
+            if let Note::Believes { subject, belief: Belief::Dead | Belief::Left, .. } = note {
+                self.has_accused[node.index()] |= self.is_subject(world, sides, node, subject);
+            }
+        }
+    }
+
+    /// Returns each node's awareness, or nothing if no answer misleads.
+    pub fn describe(&self, world: &dyn World, sides: &Sides, answers: &[NodeAnswer]) -> Vec<Option<Awareness>> {
+        let misleads = |node: NodeId, answer: NodeAnswer| {
+            let doubts = |subject| {
+                answer == NodeAnswer::Doubt && world.belief(node, subject) == Belief::Suspect
+                    || takes_for_dead(world, node, subject)
+            };
+            let is_watched =
+                |other: &NodeId| self.is_subject(world, sides, node, *other) && world.monitors(node, *other);
+            let mut subjects = world.nodes().filter(is_watched).peekable();
+            matches!(answer, NodeAnswer::Yes | NodeAnswer::Doubt)
+                && !self.has_accused[node.index()]
+                && subjects.peek().is_some()
+                && !subjects.any(doubts)
+        };
+        let awareness = |(node, answer): (NodeId, &NodeAnswer)| misleads(node, *answer).then_some(Awareness::Unaware);
+        let all: Vec<_> = world.nodes().zip(answers).map(awareness).collect();
+        if all.iter().any(Option::is_some) { all } else { Vec::new() }
+    }
+}
