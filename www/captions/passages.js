@@ -18,6 +18,9 @@ const WORDS_PER_MINUTE = 180;
 export const FADE_IN_MS = 240;
 /** A first step that begins at once leaves this share of its time to the action's caption. */
 const ACTION_SHARE = 0.05;
+/** Before a wait this long, the last step keeps its caption only while it is news. */
+const LONG_WAIT_US = 5e6;
+const NEWS_US = 1e6;
 /** In a larger cluster, nobody can follow the rule at one node. */
 export const MAX_SMALL_NODES = 12;
 
@@ -50,6 +53,24 @@ function rulePassages(app, question, { steps, round }) {
 }
 
 /**
+ * Returns a passage for the wait, if the answer comes long after the last step.
+ * @param {Narrative} narrative
+ * @returns {Passage[]}
+ */
+function waitPassages({ steps, round }) {
+  const [last, end] = steps.slice(-2);
+  if (round || end.id !== 'settled' || last.id === 'replied' || end.at - last.at < LONG_WAIT_US) return [];
+  return [{ id: 'wait', from: last.at + NEWS_US, text: words.steps.longWait }];
+}
+
+/**
+ * Returns when the question on the stage began, or took over from the other one.
+ * @param {Context} app
+ * @param {Narrative} narrative
+ */
+export const shownSince = ({ view }, { steps }) => Math.max(steps[0].at, view.handedOverAt ?? 0);
+
+/**
  * Returns the passages that are known, in order. A step's passage begins when its first message leaves.
  * @param {Context} app
  * @param {ActionQuestion} question
@@ -60,16 +81,23 @@ export function passagesOf(app, question) {
   if (!narrative) return [];
   // Bars tell the spread of an update.
   const steps = narrative.steps.filter(({ id }) => id !== 'settled' && (id !== 'first-told' || !narrative.round));
-  const passages = steps.slice(1).map((step, i) => {
+  // What happened while another question had the stage is in the list of steps, but is no longer news.
+  const start = shownSince(app, narrative);
+  const news = steps.slice(1).filter(({ at }) => at >= start);
+  const passages = news.map((step, i) => {
     const { id, since, at, belief } = step;
     const caption = stepWords(step, question, app.protocol.messages)?.caption ?? '';
-    const previous = steps[i].at;
+    const previous = news[i - 1]?.at ?? start;
     const earliest = i === 0 && since <= previous ? Math.ceil(previous + ACTION_SHARE * (at - previous)) : previous;
     const isFalseAlarm = question.waiting === 'false-alarm' && ['suspect', 'dead'].includes(belief ?? '');
     const text = isFalseAlarm ? `${caption} ${words.question.link.falseAlarm}` : caption;
     return { id, from: caption ? Math.min(at, Math.max(since, earliest) + 1) : at, text };
   });
-  return [...rulePassages(app, question, narrative), ...passages].sort((a, b) => a.from - b.from);
+  return [
+    ...rulePassages(app, question, narrative),
+    ...passages,
+    ...(news.length > 0 ? waitPassages(narrative) : []),
+  ].sort((a, b) => a.from - b.from);
 }
 
 /**

@@ -191,6 +191,9 @@ function waitingText({ run, protocol }, { kind, action, waiting, answers, sides 
   if (waiting && kind === 'update' && hasLeaders && !leaderHasIt) return say.uncommitted;
   if (waiting === 'join' && action === 'heal') return say.healedTooLate;
   if (waiting === 'heal' && sides.length === 0) return say.blocked;
+  // Either fault may be the one to undo.
+  const hasBoth = sides.length > 0 && run.shown.state.some((state) => state & NODE.FROZEN);
+  if (hasBoth && (waiting === 'heal' || waiting === 'resume')) return say.splitAndStopped;
   return say.waitingIn[kind]?.[waiting ?? ''] ?? say.waiting[waiting ?? ''] ?? '';
 }
 
@@ -255,7 +258,7 @@ function hasEarlierCause({ kind, action, subjects, steps }) {
   const change = steps.find(({ id }) => id === 'took-over' || id === 'elected');
   if (!change || !['service', 'leader'].includes(kind)) return false;
   if (['restart', 'resume', 'heal'].includes(action)) return true;
-  return change.id === 'took-over' && ['kill', 'pause'].includes(action) && !subjects.includes(change.peer);
+  return change.peer > 0 && ['kill', 'pause', 'leave'].includes(action) && !subjects.includes(change.peer);
 }
 
 /** @typedef {[phase: string, sentences: string[]]} Caption */
@@ -270,7 +273,8 @@ function waitingCaption(app, question) {
   const say = words.question;
   const { sides, side_of: sideOf, store } = question;
   const [read, passage] = [readOf(question), currentPassage(app, question)];
-  const mayHang = sides[sideOf[(store?.client?.node ?? 0) - 1]]?.may_hang ? say.client.mayHang : '';
+  const isSending = !passage || passage.id === 'asked';
+  const mayHang = isSending && sides[sideOf[(store?.client?.node ?? 0) - 1]]?.may_hang ? say.client.mayHang : '';
   const text = passage?.text ?? (read ? say.client.reads.waiting(read) : actionText(question));
   return [passage?.id ?? 'waiting', [text, app.view.isOverdue ? say.waiting.client : mayHang]];
 }
@@ -287,7 +291,8 @@ function answerCaption(app, question) {
   const passage = currentPassage(app, question);
   if (newcomer && kind === 'update') return [state, [say.newcomer.caughtUp(newcomer.node), say.newcomer.givenAddress]];
   if (passage?.id === 'committed') return [passage.id, [passage.text]];
-  const isEvident = EVIDENT_ACTIONS[kind]?.includes(action) && end !== start;
+  const omitsPause = action === 'pause' && question.awareness.length > 0;
+  const isEvident = EVIDENT_ACTIONS[kind]?.includes(action) && end !== start && !omitsPause;
   const cause =
     remedyText(question, shown) ||
     (isEvident || hasEarlierCause(question) ? '' : actionText(interruptionOf(question, shown) ?? question));

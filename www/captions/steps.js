@@ -55,8 +55,10 @@ export function remedyText(question, frame) {
  */
 export function mechanismsText(question, frame) {
   const narrative = narrativeOf({ question, frame });
-  if (!narrative || !['dead', 'split', 'back'].includes(question.kind)) return '';
-  const knows = (/** @type {number} */ node) => question.answers[node - 1] === ANSWER.YES;
+  // A node may find out about each of several subjects in a different way.
+  if (!narrative || !['dead', 'back'].includes(question.kind) || question.subjects.length > 1) return '';
+  const knows = (/** @type {number} */ node) =>
+    question.answers[node - 1] === ANSWER.YES || question.awareness[node - 1] === 'presumes';
   const told = arrowsAt(narrative, frame.now).filter(
     ({ role, to, arrives }) => role === 'cause' && knows(to) && arrives <= frame.now,
   );

@@ -25,6 +25,10 @@ export const omitsNodes = ({ total, answers, sees }) =>
 function countingInformed(question) {
   const { awareness = [], informed, outcome, side_of: sideOf } = question;
   if (awareness.length === 0 || outcome === 'unnoticed') return { ...question, awareness };
+  const isReturn = question.kind === 'back' && question.action !== 'join' && question.state === 'answered';
+  // The question was open only until an added node had met the subjects.
+  if (isReturn && informed === 0 && !awareness.includes('partial'))
+    return { ...question, outcome: /** @type {const} */ ('unnoticed') };
   const answers = question.answers.map((answer, i) => {
     if (!awareness[i]) return answer;
     return awareness[i] === 'unaware' ? ANSWER.NO : ANSWER.DOUBT;

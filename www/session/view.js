@@ -65,6 +65,8 @@ export class View extends Staged {
   asks = false;
   /** The id of the latest question, while the one before it is on the stage. @type {number | null} */
   earlierThan = null;
+  /** When the stage last went from one question to the other by itself. @type {number | null} */
+  handedOverAt = null;
   /** Whether the count stands above the event list. */
   countsAside = false;
   /** Whether the stage leaves room below the count's strip, for the legend and the current step. */
@@ -126,7 +128,7 @@ export class View extends Staged {
     this.select(0);
     this.eyes = this.followed = 0;
     this.proposed = [];
-    this.at = this.earlierThan = null;
+    this.at = this.earlierThan = this.handedOverAt = null;
     if (this.since !== null) return; // A lesson's staging outlasts its runs.
     this.stage({ color: this.color, arrange: this.arrange, counts: this.counts });
   }

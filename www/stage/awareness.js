@@ -6,23 +6,49 @@ import { words } from '../words/words.js';
 /**
  * Returns the words for a question that ends although some nodes have not heard; otherwise null.
  * @param {ActionQuestion} question
+ * @param {(question: ActionQuestion, yes: number) => string[]} counts
  */
-export function awarenessWording({ kind, state, awareness }) {
+export function awarenessWording(question, counts) {
+  const { kind, state, awareness, yes, total } = question;
   const say = words.question;
-  return state === 'answered' && awareness.length > 0 ? { ...say.kinds[kind], answer: say.awareness.answer } : null;
+  // A node that never missed the subjects does know that they are there.
+  if (kind === 'back' && question.action !== 'join' && awareness.includes('unaware'))
+    return { counts: say.awareness.noticedReturn, answer: say.awareness.answer };
+  const hasDeadSide = kind === 'split' && question.sides.some((side) => side.total === 0);
+  if (state !== 'answered' || (awareness.length === 0 && !hasDeadSide)) return null;
+  if (kind === 'back' || awareness.some((own) => own && own !== 'unaware'))
+    return { counts, answer: say.awareness.answer };
+  const count = `${words.number.of(yes, total)} ${counts(question, yes)[0]}.`;
+  return {
+    counts,
+    answer: () => `${count} ${yes > 0 && yes < total ? say.awareness.othersHaveNoVerdict(total - yes) : ''}`.trim(),
+  };
+}
+
+/**
+ * Returns the face of a node that is still unaware when the question is over. During the aftermath, it may yet notice.
+ * @param {ActionQuestion} question
+ * @param {number} [now]
+ */
+function unawareLines({ kind, aftermath_end: aftermathEnd }, now = Infinity) {
+  const say = words.question.awareness;
+  if (kind !== 'back') return say.noVerdict;
+  return now < aftermathEnd ? say.notMissed : say.neverNoticed;
 }
 
 /**
  * Returns the lines on a node's face, or null if its answer says it all.
  * @param {ActionQuestion} question
  * @param {number} index
+ * @param {number} [now]
  * @returns {string[] | null}
  */
-export function awarenessLines(question, index) {
+export function awarenessLines(question, index, now) {
   const say = words.question.awareness;
   const own = question.outcome === 'unnoticed' ? 'unaware' : question.awareness[index];
   // While the question is open, the news may still come.
-  if (own === 'unaware') return question.state === 'open' ? null : say.neverNoticed;
+  if (own === 'unaware' && question.state === 'open') return question.kind === 'back' ? say.notMissed : null;
+  if (own === 'unaware') return unawareLines(question, now);
   if (own === 'presumes') return say.presumes(question);
   return own ? say[own] : null;
 }
@@ -35,7 +61,7 @@ export function awarenessLegend(question) {
   const { awareness, kind } = question;
   if (awareness.length === 0) return null;
   const [usual, doubt] = words.question.kinds[kind].faces;
-  const no = question.state === 'answered' ? words.question.awareness.neverNoticed.join(' ') : usual;
+  const no = question.state === 'answered' ? unawareLines(question).join(' ') : usual;
   const others = [...new Set(awareness)].filter((own) => own && own !== 'unaware');
   return [no, [doubt, ...others.map((own) => awarenessLines(question, awareness.indexOf(own))?.join(' '))].join(' / ')];
 }

@@ -53,6 +53,13 @@ export const questionOf = (frame, view) => questionsOf(frame, view)[0] ?? null;
 export const hasCount = ({ reason, total }) => total > 0 && reason !== 'no-update';
 
 /**
+ * Returns whether nodes have heard of a crash, but none has declared the node dead.
+ * @param {ActionQuestion} question
+ */
+const isTakenForLeave = ({ kind, action, yes, series, steps }) =>
+  kind === 'dead' && action === 'kill' && yes > 0 && !series.length && steps.every(({ id }) => id !== 'declared-dead');
+
+/**
  * Returns the words for a question's count and answer.
  * @param {ActionQuestion} question
  */
@@ -62,12 +69,13 @@ export function wordingOf(question) {
   if (link && waiting === 'false-alarm' && revision === 0 && yes === total && total > 1 && !omitsNodes(question))
     return { ...say.kinds[kind], counts: () => [say.link.stillSee] };
   if (outcome === 'unnoticed') return say.unnoticed;
-  const partial = awarenessWording(question);
+  const usual = isTakenForLeave(question) ? say.gone : say.kinds[kind];
+  const partial = awarenessWording(question, usual.counts);
   if (partial) return partial;
-  if (kind !== 'dead' || subjects.length < 2) return say.kinds[kind];
+  if (kind !== 'dead' || subjects.length < 2) return usual;
   // If some watch none of the subjects, the others need not watch all of them.
   const hasBystanders = answers.some((answer, i) => answer === ANSWER.UNASKED && !subjects.includes(i + 1));
-  return hasBystanders || unwatched.length > 0 ? say.deadNeighbors : say.kinds.dead;
+  return hasBystanders || unwatched.length > 0 ? say.deadNeighbors : usual;
 }
 
 /**
@@ -136,6 +144,13 @@ export function stalledAt({ id, kind, state, start, answers }, { heard_at: heard
 }
 
 /**
+ * Returns a stopwatch that shows a word in place of a time.
+ * @param {string} time
+ * @param {string} label
+ */
+const untimed = (time, label) => ({ isStopped: true, isSuccess: false, time, label, shortLabel: '' });
+
+/**
  * The stopwatch times the latest action, so a read has a time of its own. `isSuccess` is false if it has stopped
  * short of a good answer.
  * @param {ActionQuestion} question
@@ -168,12 +183,15 @@ export function stopwatchOf(question, frame) {
     return answeredAt === null ? running : stopped(answeredAt, say.reads[verdict], verdict === 'fresh');
   }
   const { kind, action, state, waiting, start, end, outcome, relapses, sides } = question;
-  if (outcome) return { isStopped: true, isSuccess: false, time: say.outcomes[outcome], label: '', shortLabel: '' };
+  if (outcome) return untimed(say.outcomes[outcome], ['unnoticed', 'unaffected'].includes(outcome) ? say.soFar : '');
   if (end === start) return stopped(end, say.instant, true);
+  const dropout = narrativeOf({ question, frame })?.dropout;
+  if (end !== null && dropout) return stopped(end, say.untilStopped(dropout), true);
   if (end !== null && kind === 'service' && sides.length > 0) return stopped(end, say.untilOneSideServes, true);
   // The client's acknowledgment can be a later step than the last replica's copy.
   const client = kind === 'replicas' ? question.store?.client : null;
   if (end !== null && client && (client.answered_at ?? Infinity) > end) return stopped(end, say.untilReplicated, true);
+  if (end !== null && kind === 'update' && question.newcomer) return stopped(end, say.untilReplicated, true);
   // After a heal, the majority may have served every shard all along.
   const isServiceHeal = kind === 'service' && action === 'heal';
   if (end !== null) return stopped(end, isServiceHeal ? say.untilNoneRefuses : say.after(event), true);
@@ -184,7 +202,7 @@ export function stopwatchOf(question, frame) {
   if (state === 'open') return running;
   const stalled = stalledAt(question, frame);
   if (stalled !== null) return stopped(stalled, say.stalled, false);
-  return { isStopped: true, isSuccess: false, time: say.stuck, label: waiting ? say.untilAction : '', shortLabel: '' };
+  return untimed(kind === 'replicas' ? say.incomplete : say.stuck, waiting ? say.untilAction : '');
 }
 
 /**
@@ -204,7 +222,7 @@ export function roundsTaken({ id, kind, action, start, end, state }, { summaries
  */
 export function roundsText(question, frame) {
   const rounds = roundsTaken(question, frame);
-  if (rounds === undefined) return undefined;
+  if (rounds === undefined || (question.end !== null && narrativeOf({ question, frame })?.dropout)) return undefined;
   return `· ${question.end === null ? words.stage.round(rounds) : words.rounds(rounds)}`;
 }
 
@@ -261,12 +279,10 @@ export function answerLines(question, frame, index) {
   if (kind === 'leader' && answers[index] === ANSWER.YES && frame.questions?.leaders.includes(node)) return [say.leads];
   const leader = kind === 'leader' && frame.questions?.followers.find(([follower]) => follower === node)?.[1];
   if (leader) return [say.follows(leader)];
-  // “Never noticed” would be premature if the narrative shows that some are about to.
-  if (question.outcome === 'unnoticed' && narrativeOf({ question, frame })?.steps.some(({ at }) => at > frame.now))
-    return say.kinds[kind].faces.slice(0, 1);
-  const awareness = awarenessLines(question, index);
+  const awareness = awarenessLines(question, index, frame.now);
   if (awareness) return awareness;
   if (action === 'pause' && kind === 'dead' && answers[index] === ANSWER.YES) return [say.gaveUp];
+  if (kind === 'service' && answers[index] === ANSWER.NO) return say.refusesClients;
   const word = say.kinds[kind].faces[answers[index] - ANSWER.NO];
   return word ? [word] : [];
 }

@@ -58,6 +58,8 @@ const MOST_TABLES = 24;
 const MIN_LINES = 16;
 /** A screen reader's names need not follow every frame. */
 const NAMES_MS = 250;
+/** Up to this many nodes, a change reaches their accessible names in the same frame. */
+const MAX_PROMPTLY_NAMED = 12;
 
 export class Stage {
   /** Names that the run's protocol has for its messages, and for groups of nodes. @type {Pick<import('../engine/types.js').Protocol, 'messages' | 'groups'>} */
@@ -230,7 +232,8 @@ export class Stage {
     this.#painter.paint(this.scene, this.#stale, isQuiet && view.timers.length === 0);
     // A quiet frame leaves the arrows on the canvas, where they can still be clicked.
     if (isQuiet && this.scene.arrows.length === 0) this.scene.arrows = drawnArrows;
-    if (this.#stale || (run.version !== this.#named.version && now - this.#named.at > NAMES_MS)) {
+    const mayRename = layout.count <= MAX_PROMPTLY_NAMED || now - this.#named.at > NAMES_MS;
+    if (this.#stale || (run.version !== this.#named.version && mayRename)) {
       this.#named = { version: run.version, at: now };
       const { scene } = this;
       this.#handles.name(run, (node) => [...describeAnswer(scene, node), ...describeAttachments(scene.attached, node)]);

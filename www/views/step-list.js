@@ -10,8 +10,8 @@ import { words } from '../words/words.js';
  * @param {{ current: number, start?: number, visit: (index: number) => void }} state
  */
 export function stepList(steps, { current, start = steps[0]?.at, visit }) {
-  const items = steps.map(({ at, mark, text }, i) => {
-    const content = html`<b>${durationText(at - start)}</b> ${text}`;
+  const items = steps.map(({ at, since = at, mark, text }, i) => {
+    const content = html`<b>${durationText(since - start)}</b> ${text}`;
     const button = html`<button type="button" aria-current=${i === current} @click=${() => visit(i)}>${content}</button>`;
     return html`<li data-mark=${mark} ?data-later=${i > current}>${button}</li>`;
   });

@@ -104,7 +104,7 @@ test('the remote walks back and forth through the steps, and a bar returns to it
   const current = page.getByRole('list', { name: 'Events' }).locator('[aria-current=true]');
   for (const [key, step] of [
     ['PageUp', 'timer ran out'],
-    ['PageUp', 'Confirmed by'],
+    ['PageUp', 'confirmation'],
     ['PageDown', 'timer ran out'],
   ]) {
     await page.keyboard.press(key);

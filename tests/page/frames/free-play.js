@@ -47,7 +47,8 @@ export class FreePlay extends Page {
   async tick(ms) {
     this.run.tick(ms);
     this.beside?.run.chase(this.run.clock);
-    for (const page of [this, this.beside]) page?.run.heed(page.stage.scene ? page.stage.needs : NEEDS);
+    const needs = { ...NEEDS, showsEarlier: this.view.earlierThan !== null };
+    for (const page of [this, this.beside]) page?.run.heed(page.stage.scene ? page.stage.needs : needs);
     await settle();
     this.#hurry.paint();
   }

@@ -55,3 +55,11 @@ test('a question that the user has chosen stays', () => {
   view.earlierThan = kill.id;
   assert.equal(play([kill, answered(update)], 10, 10_000), 'inject 1');
 });
+
+test('an action that changed nothing does not take the stage back from an answer', () => {
+  const { view, play } = stage();
+  const unnoticed = { id: 1, start: 2, command: 'resume 2', state: 'answered', outcome: 'unnoticed' };
+  assert.equal(play([unnoticed, partition], 3, 4000), 'isolate 1');
+  assert.equal(view.handedOverAt, 3);
+  assert.equal(play([unnoticed, answered(partition)], 4, 4000), 'isolate 1');
+});

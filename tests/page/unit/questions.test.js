@@ -48,7 +48,8 @@ function expectedTime(question, frame) {
   if (outcome) return say.outcomes[outcome];
   if (state === 'open') return durationText(frame.now - (relapses.at(-1)?.start ?? start));
   const end = question.end ?? stalledAt(question, frame);
-  return end === null ? say.stuck : durationText(end - start);
+  if (end === null) return question.kind === 'replicas' ? say.incomplete : say.stuck;
+  return durationText(end - start);
 }
 
 for (const protocol of PROTOCOLS) {

@@ -69,7 +69,7 @@ test('the last step counts the nodes behind a partition that take a crashed node
   const { question, run } = page;
   assert.equal(
     questionEvents(question, run.shown).at(-1).text,
-    '2 of 5 know that node 3 is dead; 3 more take it for dead',
+    '2 of 5 know that node 3 is dead; 3 only take it for dead',
   );
 });
 

@@ -24,14 +24,18 @@ function countdownsOf({ frame, clock, layout, view, question }) {
   const name = words.marks.suspicionTimeout;
   // A partition starts a timer for nearly every node, and none of them says whose it is.
   const isSplit = question && (question.sides.length > 0 || question.action === 'heal');
+  const isBusy =
+    question && frame.questions?.questions.some(({ state, kind }) => state === 'open' && kind !== 'members');
   // Confirmations can shorten a timer. A lesson says so itself.
   const isUpperBound = question !== null;
   const timers = [...suspected.keys()]
     .filter((k) => !isSplit || (question.kind === 'dead' && question.subjects.includes(suspected[k])))
+    .filter((k) => !isBusy || question.subjects.includes(suspected[k]))
     .filter((k) => suspected[k - 1] !== suspected[k] && frame.dead[suspected[k] - 1] === 0)
     .map((k) => ({
       index: suspected[k] - 1,
       name,
+      subject: question ? suspected[k] : 0,
       left: Math.max(0, ends[k] - clock),
       duration: longest[k],
       isUpperBound,

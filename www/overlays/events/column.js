@@ -50,9 +50,12 @@ export class Column {
     const { question, summary } = this.#subject;
     const messages = summary?.round ? summary.narrative?.messages : undefined;
     if (!question || !messages?.sent) return '';
-    const { now } = this.#app.run.shown;
+    const { now, updates } = this.#app.run.shown;
     const causes = summary?.narrative?.arrows.filter(({ role, answer }) => role === 'cause' && answer === 'yes') ?? [];
     const news = messages.news - causes.filter(({ arrives }) => arrives > now).length;
+    // Some of the messages may have brought news of another update.
+    if (updates > 1 && news > 0)
+      return `${words.how.told(news)}${news === messages.news ? `, ${words.how.allMessages(messages.sent)}` : ''}`;
     if (news === messages.news) return words.how.messages(messages.sent, news);
     return news > 0 ? words.how.newsSoFar(news) : '';
   }
@@ -83,7 +86,7 @@ export class Column {
   renderUnseen() {
     const { stops, current } = this.#walkthrough;
     const items = stops.slice(0, current + 1).map((stop) => {
-      return html`<li>${'text' in stop ? `${durationText(stop.at - stops[0].at)} ${stop.text}` : barText(stop)}</li>`;
+      return html`<li>${'text' in stop ? `${durationText((stop.since ?? stop.at) - stops[0].at)} ${stop.text}` : barText(stop)}</li>`;
     });
     return items.length > 0 ? html`<ol class="unseen" aria-label=${words.how.steps}>${items}</ol>` : nothing;
   }

@@ -22,6 +22,9 @@ const MARKS = {
   'vote-refused': 'doubt',
 };
 
+/** These steps are complete when a message arrives, but their words tell that it left. */
+const DEPARTURES = ['asked', 'helpers-asked'];
+
 const withoutPeriod = (/** @type {string} */ text) => text.replace(/\.$/, '');
 
 /**
@@ -32,6 +35,19 @@ const withoutPeriod = (/** @type {string} */ text) => text.replace(/\.$/, '');
 function firstAndLatest(first, others) {
   const latest = others.sort((a, b) => a.at - b.at).slice(1 - MAX_EVENTS);
   return [first, ...latest];
+}
+
+/**
+ * Returns the count as it stood when the question was answered.
+ * @param {import('../../engine/types.js').ActionQuestion} question
+ * @param {import('../../engine/types.js').Frame} frame
+ */
+function finalCountText(question, frame) {
+  const narrative = narrativeOf({ question, frame });
+  const [yes, total] = narrative?.final_count ?? [question.yes, question.total];
+  const text = countText({ ...question, yes, total });
+  if (narrative?.dropout) return words.steps.dropout(narrative.dropout, text);
+  return yes === question.yes && total === question.total ? withPresumers(text, question) : text;
 }
 
 /**
@@ -50,7 +66,7 @@ export function questionEvents(question, frame, kinds) {
       ? withoutPeriod(say.outcomes[outcome])
       : kind === 'service'
         ? say.events.served(question)
-        : withPresumers(countText(question), question);
+        : finalCountText(question, frame);
   const steps =
     narrativeOf({ question, frame })?.steps.filter(({ id, at }) => id !== 'action' && at <= frame.now) ?? [];
   /** @type {(step: (typeof steps)[number]) => Mark} */
@@ -66,6 +82,7 @@ export function questionEvents(question, frame, kinds) {
       : { at: start, mark: action === 'kill' ? 'crash' : 'action', text: withoutPeriod(actionText(question)) },
     ...steps.map((step) => ({
       at: step.at,
+      since: DEPARTURES.includes(step.id) ? step.since : undefined,
       mark: markOf(step),
       text: stepWords(step, question, kinds)?.entry ?? settled,
     })),

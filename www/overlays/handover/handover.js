@@ -1,6 +1,7 @@
 /**
  * Decides when the stage goes from one of its two questions to the other by itself. An update that a kill interrupts
- * finishes first, and a question that is over makes way for an open one. Both times, the latest question returns.
+ * finishes first, and a question that is over makes way for an open one. Both times, the latest question returns,
+ * unless its action changed nothing.
  */
 import { isSettled } from '../../engine/questions.js';
 
@@ -10,17 +11,19 @@ import { isSettled } from '../../engine/questions.js';
 const ENDLESS = ['false-alarm', 'detour'];
 
 export class Handover {
-  /** @type {Pick<import('../../session/view.js').View, 'earlierThan'>} */
+  /** @type {Pick<import('../../session/view.js').View, 'earlierThan' | 'handedOverAt'>} */
   #view;
   /** Identifies the latest question. */
   #latest = '';
   /** @type {'latest' | 'earlier' | 'done'} Once it is done, only the user changes the question. */
   #phase = 'done';
   #now = 0;
+  /** @type {number | null} The view's `earlierThan`, unless the user has changed that. */
+  #chosen = null;
   /** How long the question on the stage has played with nothing left to show. */
   #idleMs = 0;
 
-  /** @param {Pick<import('../../session/view.js').View, 'earlierThan'>} view */
+  /** @param {Pick<import('../../session/view.js').View, 'earlierThan' | 'handedOverAt'>} view */
   constructor(view) {
     this.#view = view;
   }
@@ -32,6 +35,8 @@ export class Handover {
    */
   follow([latest, earlier], now) {
     const key = latest ? `${latest.id} ${latest.start} ${latest.command}` : '';
+    const isSwitched = this.#view.earlierThan !== this.#chosen;
+    if (key !== this.#latest || now < this.#now || isSwitched) this.#view.handedOverAt = null;
     if (key !== this.#latest) {
       this.#latest = key;
       // A kill that ends a spread at once shows that too.
@@ -51,13 +56,18 @@ export class Handover {
    */
   idle([latest, earlier], ms, readingMs, isOverdue = false) {
     if (!earlier || this.#phase === 'done') return;
+    // An action that changed nothing must not replace an answer.
+    if (this.#phase === 'earlier' && isSettled(earlier) && ['unnoticed', 'unaffected'].includes(latest.outcome ?? ''))
+      return;
     const isOpen = earlier.state === 'open' && !ENDLESS.includes(earlier.waiting ?? '');
     // What a client got is the point of its request.
     const keepsStage = latest.state === 'answered' && latest.kind === 'replicas';
     const isOver =
       this.#phase === 'earlier' ? isSettled(earlier) || isOverdue : !keepsStage && isSettled(latest) && isOpen;
     this.#idleMs = isOver ? this.#idleMs + ms : 0;
-    if (this.#idleMs > readingMs) this.#enter(this.#phase === 'earlier' ? 'done' : 'earlier', latest);
+    if (this.#idleMs <= readingMs) return;
+    this.#enter(this.#phase === 'earlier' ? 'done' : 'earlier', latest);
+    this.#view.handedOverAt = this.#now;
   }
 
   /**
@@ -66,6 +76,7 @@ export class Handover {
    */
   #enter(phase, latest) {
     [this.#phase, this.#idleMs] = [phase, 0];
-    this.#view.earlierThan = phase === 'earlier' ? latest.id : null;
+    this.#chosen = phase === 'earlier' ? latest.id : null;
+    this.#view.earlierThan = this.#chosen;
   }
 }

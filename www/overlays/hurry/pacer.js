@@ -83,6 +83,14 @@ export class Pacer {
   #newsAtMs = 0;
 
   /**
+   * Stops the clock until the caption of an open question has been read.
+   * @param {number} clock
+   */
+  holdForCaption(clock) {
+    this.#hold = { at: clock, ms: 0, endsCaption: true };
+  }
+
+  /**
    * Ends the hold of a moment at which the user has paused for as long as they liked.
    * @param {number} clock
    */

@@ -1,5 +1,5 @@
 /** Works out how long each caption of a question must stay, as far as the question is known ahead. */
-import { passagesOf, readingMs } from '../../captions/passages.js';
+import { passagesOf, readingMs, shownSince } from '../../captions/passages.js';
 
 /** @import { AnswerSummary } from '../../engine/answer-summary.js' */
 
@@ -32,7 +32,7 @@ export function readingSpans(app, question, actionMs) {
   if (!summary?.narrative) return [];
   const { steps } = summary.narrative;
   const passages = [
-    { from: steps[0].at + 1, ms: actionMs },
+    { from: shownSince(app, summary.narrative) + 1, ms: actionMs },
     ...passagesOf(app, question).map(({ from, text }) => ({ from, ms: readingMs(text) })),
   ];
   // From a takeover across a partition on, the caption may warn of two masters.

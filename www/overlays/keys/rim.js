@@ -2,7 +2,7 @@
  * The key space, as a ring around or beside the nodes, or as a bar below them. Each range names the node that serves it. A range
  * of a crashed node is black; once another node has taken it over, only its edge is.
  */
-import { isUp } from '../../engine/frame.js';
+import { isUp, NODE } from '../../engine/frame.js';
 import { LINE_HEIGHT } from '../../stage/layout/boxes.js';
 import { drawOnArc } from '../../stage/marks/on-arc.js';
 import { measure, write } from '../../stage/marks/text.js';
@@ -22,6 +22,7 @@ import { angleOf, areNumbered, BAND, widthOf } from './place.js';
  * @property {Color} fill
  * @property {Color} ink
  * @property {number} [owner] The crashed node that still owns it.
+ * @property {boolean} [isPaused] Whether its node is paused.
  * @property {boolean} [isEdge]
  */
 
@@ -55,7 +56,8 @@ function rangesOf({ frame, coloring, clock, ring, run }) {
     if (!frame.range_answers[k] || !isUp(frame, node - 1)) continue;
     const { fill, ink } = coloring.look(frame, node - 1, clock);
     const colors = fill.startsWith('scale') ? { fill, ink } : NEUTRAL;
-    ranges.push({ node, first: frame.range_first[k], last: frame.range_last[k], ...colors });
+    const isPaused = Boolean(frame.state[node - 1] & NODE.FROZEN);
+    ranges.push({ node, first: frame.range_first[k], last: frame.range_last[k], isPaused, ...colors });
   }
   const former = areNumbered(ring) ? [] : formerRanges(frame, run.protocol ?? run);
   for (const [first, last] of former) ranges.push({ ...CRASHED, first, last, isEdge: true });
@@ -82,7 +84,8 @@ export function keySpaceSign(scene) {
   if (signs.get(frame)?.coloring !== coloring) {
     // A sum, because a ring can have a thousand ranges and most frames change none of them.
     const sum = rangesOf(scene).reduce(
-      (total, { node, owner = 0, first, last }) => total + (node - owner + 0.5) * (first + 3 * last),
+      (total, { node, owner = 0, first, last, isPaused }) =>
+        total + (node - owner + (isPaused ? 0.25 : 0.5)) * (first + 3 * last),
       0,
     );
     signs.set(frame, { coloring, sign: `${sum} ${coloring.name}` });
@@ -96,19 +99,20 @@ export function keySpaceSign(scene) {
  * @param {number} first
  * @param {number} last
  * @param {number[]} owners
- * @param {number} [crashedOwner] The node that is down but still owns the range.
+ * @param {Range} range
  */
-function textsOf(ring, first, last, owners, crashedOwner) {
+function textsOf(ring, first, last, owners, { owner: crashedOwner, isPaused }) {
   if (!areNumbered(ring)) return [owners.join(', ')];
+  const liveOwners = isPaused && owners.length === 1 ? words.marks.ownerPaused(owners[0]) : words.marks.owners(owners);
   const [span, short, owner] = [
     words.stage.part(ring.label, first, last),
     `${first}–${last}`,
-    crashedOwner ? words.marks.ownerDown(crashedOwner) : words.marks.owners(owners),
+    crashedOwner ? words.marks.ownerDown(crashedOwner) : liveOwners,
   ];
   return [
     `${span}: ${owner}`,
     `${short}: ${owner}`,
-    ...(owners.length === 1 ? [span, short] : []),
+    ...(owners.length === 1 && !isPaused ? [span, short] : []),
     owner,
     owners.join(', '),
   ];
@@ -127,8 +131,8 @@ export function drawKeySpace(context, scene) {
     if (range.node && rivals[0] !== range) continue;
     const owners = range.node ? rivals.map(({ node }) => node) : [];
     // The form is chosen for the longest numbers, so that equal ranges are labeled alike.
-    const longest = textsOf(ring, ring.places - 1, ring.places - 1, owners, range.owner);
-    const texts = textsOf(ring, range.first, range.last, owners, range.owner);
+    const longest = textsOf(ring, ring.places - 1, ring.places - 1, owners, range);
+    const texts = textsOf(ring, range.first, range.last, owners, range);
     const textFor = (/** @type {number} */ room) =>
       texts.find((_, form) => Math.max(letters, measure(context, longest[form], WEIGHT, letters)) + GAP < room);
     (circleOf(scene) ? drawOnRim : drawOnBar)(context, scene, range, textFor);

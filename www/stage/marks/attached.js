@@ -111,7 +111,7 @@ function timerOf({ view, frame, clock }, spec) {
  * @returns {Attachments}
  */
 function narratedAttachments(scene) {
-  const { view, frame, clock, question } = scene;
+  const { view, frame, question } = scene;
   const { tallies = [], timers = [], findings = [] } = narrativeOf(scene) ?? {};
   const isOn = (/** @type {{ since: number, until: number | null }} */ one) =>
     isCurrent(one.since, one.until, frame.now);
@@ -134,7 +134,7 @@ function narratedAttachments(scene) {
     timers: running.map(({ node, since, timer }, i) => ({
       index: node - 1,
       name: nameOf(view, {}, timer),
-      left: Math.max(0, timer.end - clock),
+      left: Math.max(0, timer.end - frame.now),
       duration: timer.length ?? timer.end - since,
       subject: namesSubjects ? timer.subject : 0,
       hasFired: hasFired(running[i]),

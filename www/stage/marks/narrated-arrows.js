@@ -35,10 +35,12 @@ const isCause = ({ role }) => role !== 'lead-up';
  * @param {Scene} scene
  * @param {NarrativeArrow} arrow
  */
-function meaningOf({ question, kinds, frame }, { kind, role, step, subject, belief, claim, accusers, answer, from }) {
+function meaningOf({ question, kinds, frame }, arrow) {
+  const { kind, role, step, subject, belief, claim, accusers, answer, from, to } = arrow;
   const [say, { label, shape }] = [words.steps.arrows, kinds[kind]];
   if (step === 'hinted') return subject && shape !== 'reply' ? words.question.tags.hint([subject]) : label;
-  if (accusers.length === 1 && accusers[0] !== from) return words.marks.relayedConfirmation(accusers[0]);
+  // After a full sync, memberlist counts the receiver itself as the accuser.
+  if (accusers.length === 1 && ![from, to].includes(accusers[0])) return words.marks.relayedConfirmation(accusers[0]);
   if (accusers.length > 0) return words.marks.confirmations(accusers.length);
   const own = step && question?.kind !== 'update' && say.steps[step];
   if (own) return own;
@@ -55,7 +57,7 @@ function meaningOf({ question, kinds, frame }, { kind, role, step, subject, beli
     // A suspicion or a verdict may be the receiver's own conclusion from other news.
     const carried = belief === 'suspect' || belief === 'dead' ? claim : belief;
     // A dead node's last heartbeat may still be spreading.
-    if (carried === 'alive' && !isUp(frame, subject - 1)) return words.marks.newsOf(subject);
+    if (carried === 'alive' && !isUp(frame, subject - 1)) return say.oldNews(subject);
     return (say.beliefs[carried ?? ''] ?? words.marks.newsOf)(subject);
   }
   return question.kind === 'leader' && answer === 'yes' && subject === from
@@ -73,7 +75,8 @@ function meaningOf({ question, kinds, frame }, { kind, role, step, subject, beli
 function labelOf(scene, arrow, isStopped, passesWall) {
   const { question, frame, flights } = scene;
   const { from, to, kind, sent, fate } = arrow;
-  const [say, text] = [words.marks, meaningOf(scene, arrow)];
+  const say = words.marks;
+  const text = arrow.is_of_earlier_write ? words.steps.arrows.earlierWrite : meaningOf(scene, arrow);
   if (isStopped) {
     const isQueued = isForClient(question, arrow) && frame.waiting.some((one) => one.from === from && one.to === to);
     return isQueued ? say.waitingLabel(text, 0) : say[fate === FATE.CUT ? 'blockedLabel' : 'lostLabel'](text);
@@ -129,19 +132,6 @@ function ofEarlierSteps(scene, arrows) {
 }
 
 /**
- * Returns whether a message belongs to a write that is still under way during the read on stage.
- * @param {Scene} scene
- * @param {NarrativeArrow} arrow
- */
-function isOfOverlappingWrite(scene, arrow) {
-  if (!scene.question?.store?.client?.overlapping.length) return false;
-  const copies = narrativeOf(scene)?.arrows.filter(
-    ({ role, step }) => role === 'cause' && (step ?? 'settled') === 'settled',
-  );
-  return copies?.some((copy) => copy === arrow || (copy.from === arrow.to && copy.sent === arrow.arrives)) ?? false;
-}
-
-/**
  * @param {Scene} scene
  * @returns {Scene['arrows']}
  */
@@ -169,7 +159,7 @@ export function narratedArrows(scene) {
     const path = withClearTail(layout, pathOf(arrow), from - 1, incoming.map(pathOf), headLength);
     const done = arrives > sent ? Math.min(1, (clock - sent) / (arrives - sent) / endOf(fate)) : 1;
     const isLost = fate !== FATE.ARRIVES && done === 1;
-    const isLabeled = (arrow.role !== 'cause' || arrives > labeledFrom) && !isOfOverlappingWrite(scene, arrow);
+    const isLabeled = arrow.role !== 'cause' || arrives > labeledFrom;
     return {
       ...reachOf(scene, path, fate, done),
       variant: isLost ? 'lost' : isCause(arrow) && !isOld(arrow) ? 'news' : 'routine',

@@ -30,7 +30,9 @@ export function stopwatchIn(scene) {
   if (!question || currentReply(scene)) return null;
   const stopwatch = stopwatchOf(question, scene.frame);
   if (scene.view.countsAside) stopwatch.label = roundsText(question, scene.frame) ?? stopwatch.label;
-  const isHurried = !stopwatch.isStopped && scene.run.playing && scene.run.tempo >= MIN_HURRIED_TEMPO;
+  const { playing, tempo, speed } = scene.run;
+  // The usual speed may be slow motion, and so may twice that.
+  const isHurried = !stopwatch.isStopped && playing && tempo >= MIN_HURRIED_TEMPO && tempo * speed > 1;
   return { ...stopwatch, isHurried, label: isHurried ? words.question.stopwatch.hurried : stopwatch.label };
 }
 

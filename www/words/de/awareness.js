@@ -20,7 +20,14 @@ export const awareness = {
   neverNoticed: ['nie', 'bemerkt'],
   presumes: (question) => [`hält ${them(question)}`, 'für tot'],
   othersPresume: (question, others) =>
-    `${count(others)} ${others === 1 ? 'weiterer hält' : 'weitere halten'} ${them(question)} für tot`,
+    `${count(others)} ${others === 1 ? 'hält' : 'halten'} ${them(question)} nur für tot`,
+  notMissed: ['vermisst', 'nichts'],
+  noVerdict: ['kein', 'Urteil'],
+  othersHaveNoVerdict: (others) => `${others === 1 ? 'Der andere hat' : 'Die anderen haben'} kein Urteil.`,
+  noticedReturn(question, yes) {
+    const verb = yes === 1 ? 'bemerkte' : 'bemerkten';
+    return [`${verb} die Rückkehr von ${named(question)}`, `${verb} es`];
+  },
   partial: ['weiß von', 'einigen'],
   verifying: ['gehört,', 'prüft'],
   answer(question) {

@@ -29,6 +29,10 @@ export const how = {
   /** @type {(sent: number, news: number) => string} */
   messages: (sent, news) => `${count(sent)} ${sent === 1 ? 'Nachricht' : 'Nachrichten'}, ${count(news)} mit Neuem`,
   /** @type {(news: number) => string} */
+  told: (news) => `${count(news)} Knoten informiert`,
+  /** @type {(sent: number) => string} */
+  allMessages: (sent) => `insgesamt ${count(sent)} ${sent === 1 ? 'Nachricht' : 'Nachrichten'}`,
+  /** @type {(news: number) => string} */
   newsSoFar: (news) => `bisher ${count(news)} ${news === 1 ? 'Nachricht' : 'Nachrichten'} mit Neuem`,
   /** @type {(nodes: string, rounds: string) => string} */
   previous: (nodes, rounds) => `Voriger Lauf: ${nodes}, ${rounds}`,

@@ -246,7 +246,7 @@ export const question = {
   waiting: {
     heal: 'Wegen der Partition geht es nicht weiter.',
     resume: 'Alles Weitere wartet auf einen angehaltenen Knoten.',
-    restart: 'Alles Weitere wartet auf einen Neustart.',
+    restart: 'Zum Weiterkommen fehlt ein ausgefallener Knoten.',
     join: 'Manche Knoten haben keinen Kontakt. „Dazuholen“ verbindet sie.',
     commit: 'Nichts bewegt sich, bis der Plan bestätigt ist.',
     loss: 'Es geht nicht weiter, solange jedes Paket verloren geht.',
@@ -268,7 +268,7 @@ export const question = {
   },
   waitingIn: {
     average: { heal: 'Jede Seite mittelt nur ihre Zahlen, und Anteile für die andere gehen verloren.' },
-    update: { heal: 'Es kommt nicht auf die andere Seite.' },
+    update: { heal: 'Das Update kommt nicht auf die andere Seite.' },
     replicas: {
       heal: 'Repliken auf der anderen Seite erhalten den Wert nicht.',
       repair: 'Der Cluster wartet auf Read Repair oder Anti-Entropie.',
@@ -289,10 +289,15 @@ export const question = {
     counts: (_, yes) => [`${by(yes, 'hält', 'halten')} einen Nachbarn für tot`, `${has(yes)} es bemerkt`],
     answer: (q) => `${named(q.subjects)} wurden von ihren Nachbarn für tot erklärt.`,
   },
+  gone: {
+    counts: (q, yes) => [`${knows(yes)}, ${thatSubjectIs(q, 'weg')}`, `${knows(yes)} es`],
+    answer: (q) => `${all(q, 'weiß', 'wissen')}, ${thatSubjectIs(q, 'weg')}.`,
+  },
   unwatched: (ids) => `Kein aktiver Knoten überwacht ${named(ids)}, also bemerkt es niemand.`,
   relapsing: 'Es war geschafft, doch nun gibt es einen Rückfall.',
   relapsed: (time) => `Ein späterer Rückfall dauerte ${time}.`,
   twoMasters: 'Zwei Master bedienen jetzt denselben Shard.',
+  splitAndStopped: 'Der Cluster ist geteilt, und nicht jeder Knoten läuft.',
   noQuorum: 'Ohne Mehrheit kann es nicht bestätigt werden.',
   blocked: 'Es geht nicht weiter, solange Nachrichten blockiert sind.',
   unaskedUpdate: {
@@ -376,7 +381,7 @@ export const question = {
       if (q.sides.length > 0) return 'Nur eine Seite bedient, mit allen Shards';
       return q.action === 'heal'
         ? 'Auch der letzte Knoten bediente wieder Clients'
-        : `${count(q.yes)} von ${count(q.total)} ${nounOf(q).dative} verfügbar`;
+        : `${count(q.yes)} von ${count(q.total)} ${nounOf(q).dative} verfügbar, kein Knoten weist ab`;
     },
     read: (node) => `Du hast an Knoten ${node} gelesen`,
   },
@@ -386,11 +391,14 @@ export const question = {
     after: (event) => `nach ${event}`,
     stalled: 'bis hierher',
     untilReplicated: 'bis alle es hatten',
+    untilStopped: (node) => `bis Knoten ${node} weg war`,
     untilNoneRefuses: 'bis keiner mehr abwies',
     untilOneSideServes: 'bis zum Endzustand',
     sinceRelapse: 'seit dem Rückfall',
     outcomes: { refused: 'Gescheitert', unnoticed: 'Unbemerkt', 'timed-out': 'Timeout', unaffected: 'Unverändert' },
     stuck: 'Stillstand',
+    incomplete: 'Unvollständig',
+    soFar: 'bisher',
     untilAction: 'bis du eingreifst',
     reads: { fresh: 'Lesen: aktuell', stale: 'Lesen: veraltet', failed: 'Lesen: gescheitert' },
     instant: 'ohne Wartezeit',
@@ -422,6 +430,7 @@ export const question = {
   sideNames: (ranges) => [sideName(ranges), spans(ranges), `${count(sizeOf(ranges))} Knoten`],
   subjects: { restart: 'ist zurück', resume: 'ist zurück', join: 'tritt bei', leave: 'geht' },
   joined: 'ist dabei',
+  refusesClients: ['weist', 'Clients ab'],
   leads: 'führt',
   follows: (leader) => `folgt ${leader}`,
   gaveUp: 'gab auf',

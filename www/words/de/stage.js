@@ -113,6 +113,7 @@ export const marks = {
   causes: { timer: 'eigener Timer', disconnect: 'Verbindung geschlossen' },
   votes: (/** @type {number} */ n, /** @type {number} */ total) => `${count(n)} von ${count(total)} Stimmen`,
   ownerDown: (/** @type {number} */ node) => `Knoten ${node} aus`,
+  ownerPaused: (/** @type {number} */ node) => `Knoten ${node} angehalten`,
   owners: (/** @type {number[]} */ nodes) =>
     nodes.length === 0 ? 'ohne Besitzer' : `Knoten ${list(nodes.map(String))}`,
   ringOf: (/** @type {string} */ places) => `Ring der ${places}`,

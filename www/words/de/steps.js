@@ -25,8 +25,8 @@ const remedy = (name) => (s) => ({
 });
 /** @type {Teller} */
 const contact = (s) => ({
-  entry: `Knoten ${s.from} erreichte Knoten ${s.node}`,
-  caption: `Knoten ${s.from} erreicht Knoten ${s.node}${s.belief && s.belief !== 'dead' && s.peer === s.from ? `; der ${verdict(s)}` : ''}.`,
+  entry: `Entscheidend: Knoten ${s.from} an Knoten ${s.node}`,
+  caption: `Eine Nachricht von Knoten ${s.from} erreicht Knoten ${s.node}${s.belief && s.belief !== 'dead' && s.peer === s.from ? `; der ${verdict(s)}` : ''}.`,
 });
 const RESULTS = {
   waiting: 'offen',
@@ -59,31 +59,31 @@ const tellers = {
     caption: `Knoten ${s.node} wartet vergeblich auf Knoten ${s.peer} und ${verdict(s)}.`,
   }),
   silence: (s) => ({
-    entry: `Timer von Knoten ${s.node} lief ab`,
+    entry: `Knoten ${s.node} fand den Timer abgelaufen`,
     caption: `Ohne Neues von Knoten ${s.peer} läuft bei Knoten ${s.node} der Timer ab.`,
   }),
   phi: (s) => ({
-    entry: `Knoten ${s.node}: φ an der Schwelle`,
+    entry: `Knoten ${s.node}: φ ist zu hoch`,
     caption: `Ohne Heartbeats von Knoten ${s.peer} steigt φ bei Knoten ${s.node} zur Schwelle.`,
   }),
   'connection-closed': (s) => ({
-    entry: `Knoten ${s.node} verlor die Verbindung`,
+    entry: `Knoten ${s.node} verlor Kontakt zu Knoten ${s.peer}`,
     caption: `Die Verbindung zu Knoten ${s.peer} endet; Knoten ${s.node} ${verdict(s)}.`,
   }),
   'connection-refused': (s) => ({
-    entry: `Knoten ${s.node} kam nicht durch`,
+    entry: `Knoten ${s.node} verlor Kontakt zu Knoten ${s.peer}`,
     caption: `Knoten ${s.node} erreicht Knoten ${s.peer} nicht und ${verdict(s)}.`,
   }),
-  'suspicion-spread': (s, { kind, subjects, total }) => {
+  'suspicion-spread': (s, { kind, subjects }) => {
     const suspect = kind !== 'split' && subjects.length === 1 ? `Knoten ${s.peer}` : 'jemanden';
     return {
-      entry: `${s.count === total ? 'Alle' : `${count(s.count)} Knoten`} verdächtigen ${suspect}`,
+      entry: `${s.count === s.needed ? 'Alle' : `${count(s.count)} Knoten`} verdächtigen ${suspect}`,
       caption: 'Gossip verbreitet den Verdacht. Wer verdächtigt, startet einen Timer.',
     };
   },
   confirmed: (s) => ({
-    entry: `Bestätigt von ${named(s.nodes)}`,
-    caption: `${by(s.nodes.length, 'Noch eine Probe bestätigt', 'Weitere Proben bestätigen')} den Verdacht: Knoten ${s.node} kürzt seinen Timer.`,
+    entry: `Knoten ${s.node} bekam ${by(s.nodes.length, 'eine Bestätigung', `${s.nodes.length} Bestätigungen`)}`,
+    caption: `${by(s.nodes.length, 'Noch ein Knoten bestätigt', 'Weitere Knoten bestätigen')} den Verdacht: Knoten ${s.node} kürzt seinen Timer.`,
   }),
   'suspicion-expired': (s) =>
     s.nodes.length > 0
@@ -96,11 +96,11 @@ const tellers = {
           caption: `Der Timer läuft ab: Knoten ${s.node} erklärt Knoten ${s.peer} für tot.`,
         },
   reported: (s) => ({
-    entry: `Mehrheit: Knoten ${s.peer} ist tot`,
-    caption: `Mit der Mehrheit der Master erklärt Knoten ${s.node} Knoten ${s.peer} für tot.`,
+    entry: `Quorum: Knoten ${s.peer} ist tot`,
+    caption: `Genug Master stimmen zu: Knoten ${s.node} erklärt Knoten ${s.peer} für tot.`,
   }),
   'verdict-spread': (s) => ({
-    entry: `Knoten ${s.from} meldete den Ausfall`,
+    entry: `Meldung von Knoten ${s.from} kam an`,
     caption: `Knoten ${s.from} meldet den Ausfall; wer es hört, weist Clients ab.`,
   }),
   'stepped-down': (s, { kind }) => ({
@@ -155,7 +155,7 @@ const tellers = {
     caption: `Laut Gossip lebt Knoten ${s.peer}; Knoten ${s.node} prüft das nach.`,
   }),
   forwarded: (s) => ({
-    entry: `Knoten ${s.from} übergab an Knoten ${s.node}`,
+    entry: `Anfrage erreichte Knoten ${s.node}`,
     caption: `Knoten ${s.from} gibt die Anfrage an den Koordinator, Knoten ${s.node}.`,
   }),
   'read-first': (s) => ({
@@ -169,7 +169,10 @@ const tellers = {
   hinted: (s) => {
     const [keeper, owners] = s.count > 1 ? ['Es gibt Hints', s.nodes] : [`Knoten ${s.node} hält einen Hint`, [s.peer]];
     const entry = `${keeper} für ${named(owners)}`;
-    return { entry, caption: `${entry}, ${by(owners.length, 'der unerreichbar ist', 'die unerreichbar sind')}.` };
+    return {
+      entry,
+      caption: `${entry}, ${by(owners.length, 'der unerreichbar schien', 'die unerreichbar schienen')}.`,
+    };
   },
   quorum: (s, q) => ({
     entry: `Quorum: ${tally(s, q)}`,
@@ -202,7 +205,7 @@ const tellers = {
     };
   },
   'ack-relayed': (s) => ({
-    entry: `Knoten ${s.from} gab das Ack weiter`,
+    entry: `Das Ack kam über Knoten ${s.from}`,
     caption: `Knoten ${s.from} gibt das Ack weiter: kein Verdacht gegen Knoten ${s.peer}.`,
   }),
   tolerated: (s) => ({
@@ -244,6 +247,8 @@ export const steps = {
       'read-repaired': 'Read Repair',
       repaired: 'Anti-Entropie',
     },
+    earlierWrite: 'früherer Schreibzugriff',
+    oldNews: (node) => `alter Stand von ${node}`,
     tookOver: (node) => `${node} hat übernommen`,
     beliefs: {
       alive: (node) => `${node} lebt`,
@@ -253,9 +258,11 @@ export const steps = {
     },
   },
   first: 'zuerst',
+  dropout: (node, tally) => `Knoten ${node} ist weg: ${tally}`,
+  longWait: 'Der Rest dauert länger.',
   noticedFirst: 'merkte es zuerst',
   due: 'bei der nächsten Prüfung',
   kept: 'Gespeichertes ist noch da.',
   nodes: (n) => `${n} Knoten`,
-  by: { timer: 'Eigener Timer', disconnect: 'Eigene Verbindung', subject: 'Direkt gehört', message: 'Von anderen' },
+  by: { timer: 'Eigener Timer', disconnect: 'Eigene Verbindung', subject: 'Direkter Kontakt', message: 'Von anderen' },
 };

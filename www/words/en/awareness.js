@@ -25,7 +25,13 @@ export const awareness = {
   presumes: (question) => [`takes ${them(question)}`, 'for dead'],
   /** @type {(question: ActionQuestion, others: number) => string} */
   othersPresume: (question, others) =>
-    `${count(others)} more ${others === 1 ? 'takes' : 'take'} ${them(question)} for dead`,
+    `${count(others)} only ${others === 1 ? 'takes' : 'take'} ${them(question)} for dead`,
+  notMissed: ['has not', 'missed it'],
+  noVerdict: ['no', 'verdict'],
+  othersHaveNoVerdict: (/** @type {number} */ others) =>
+    `The ${others === 1 ? 'other has' : 'others have'} no verdict.`,
+  /** @type {(question: ActionQuestion, yes: number) => string[]} */
+  noticedReturn: (question, _yes) => [`noticed the return of ${named(question)}`, 'noticed'],
   partial: ['knows of', 'some'],
   verifying: ['heard,', 'checking'],
   /** @param {ActionQuestion} question */

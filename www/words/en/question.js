@@ -252,7 +252,7 @@ export const question = {
   waiting: /** @type {Record<string, string>} */ ({
     heal: 'The partition blocks further progress.',
     resume: 'Further progress waits for a paused node.',
-    restart: 'Further progress waits for a restart.',
+    restart: 'Further progress waits for a node that is down.',
     join: 'Some nodes are out of touch. Join connects them.',
     commit: 'Nothing moves until the plan is committed.',
     loss: 'There is no progress while every packet is lost.',
@@ -275,7 +275,7 @@ export const question = {
   /** The same, where a kind of question needs other words. */
   waitingIn: /** @type {Partial<Record<QuestionKind, Record<string, string>>>} */ ({
     average: { heal: 'Each side averages only its own numbers, and shares that cross are lost.' },
-    update: { heal: 'It cannot cross the partition.' },
+    update: { heal: 'The update cannot cross the partition.' },
     replicas: {
       heal: 'Replicas across the partition do not get it.',
       repair: 'The cluster is waiting for a read repair or anti-entropy.',
@@ -298,10 +298,19 @@ export const question = {
     counts: (_question, _yes) => ['declared a neighbor dead', 'noticed'],
     answer: (q) => `The neighbors of ${named(q.subjects)} have declared them dead.`,
   },
+  /**
+   * Replaces `dead` if nodes take the crash for a leave.
+   * @type {Pick<Kind, 'counts' | 'answer'>}
+   */
+  gone: {
+    counts: (q, yes) => [`${by(yes, 'knows', 'know')} that ${subjectIs(q)} gone`, by(yes, 'knows', 'know')],
+    answer: (q) => `${all(q, 'knows', 'know')} that ${subjectIs(q)} gone.`,
+  },
   unwatched: (/** @type {number[]} */ ids) => `No live node watches ${named(ids)}, so nobody will notice.`,
   relapsing: 'It had settled, but has relapsed.',
   relapsed: (/** @type {string} */ time) => `A later relapse lasted ${time}.`,
   twoMasters: 'Two masters now serve the same shard.',
+  splitAndStopped: 'The cluster is split, and not every node is running.',
   noQuorum: 'Without a majority, it cannot be committed.',
   blocked: 'There is no progress while messages are blocked.',
   unaskedUpdate: {
@@ -392,7 +401,7 @@ export const question = {
       if (q.sides.length > 0) return 'Only one side serves, with all shards';
       return q.action === 'heal'
         ? 'The last node stopped refusing clients'
-        : `${count(q.yes)} of ${count(q.total)} ${q.noun} served`;
+        : `${count(q.yes)} of ${count(q.total)} ${q.noun} served, no refusals`;
     },
     read: (/** @type {number} */ node) => `You read at node ${node}`,
   },
@@ -402,11 +411,14 @@ export const question = {
     after: (/** @type {string} */ event) => `after ${event}`,
     stalled: 'to get this far',
     untilReplicated: 'until all had it',
+    untilStopped: (/** @type {number} */ node) => `until node ${node} stopped`,
     untilNoneRefuses: 'until no node refused',
     untilOneSideServes: 'until each side settled',
     sinceRelapse: 'since the relapse',
     outcomes: { refused: 'Failed', unnoticed: 'Unnoticed', 'timed-out': 'Timed out', unaffected: 'No change' },
     stuck: 'Stuck',
+    incomplete: 'Incomplete',
+    soFar: 'so far',
     untilAction: 'until you act',
     reads: /** @type {Record<string, string>} */ ({
       fresh: 'for a fresh read',
@@ -454,6 +466,7 @@ export const question = {
     leave: 'leaves',
   }),
   joined: 'joined',
+  refusesClients: ['refuses', 'clients'],
   leads: 'leads',
   follows: (/** @type {number} */ leader) => `follows ${leader}`,
   /** The face of a node that takes a paused one for dead. */

@@ -114,6 +114,7 @@ export const marks = {
   suspicionTimeout: 'suspicion timeout',
   votes: (/** @type {number} */ n, /** @type {number} */ total) => `${count(n)} of ${count(total)} votes`,
   ownerDown: (/** @type {number} */ node) => `node ${node} down`,
+  ownerPaused: (/** @type {number} */ node) => `node ${node} paused`,
   owners: (/** @type {number[]} */ nodes) =>
     nodes.length === 0 ? 'no owner' : `${nodes.length === 1 ? 'node' : 'nodes'} ${list(nodes.map(String))}`,
   ringOf: (/** @type {string} */ places) => `Ring of ${places}`,

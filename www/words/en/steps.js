@@ -37,8 +37,8 @@ const remedy = (name) => (s) => ({
 });
 /** @type {Teller} */
 const contact = (s) => ({
-  entry: `Node ${s.from} reached node ${s.node}`,
-  caption: `Node ${s.from} gets through to node ${s.node}${s.belief && s.belief !== 'dead' && s.peer === s.from ? `, which ${verdict(s)}` : ''}.`,
+  entry: `Decisive message: node ${s.from} to node ${s.node}`,
+  caption: `Node ${s.from}’s message reaches node ${s.node}${s.belief && s.belief !== 'dead' && s.peer === s.from ? `, which ${verdict(s)}` : ''}.`,
 });
 
 /** @type {Tellers} */
@@ -64,31 +64,31 @@ const tellers = {
     caption: `Node ${s.node} waits for node ${s.peer} to reply, then ${verdict(s)}.`,
   }),
   silence: (s) => ({
-    entry: `Node ${s.node}’s timer ran out`,
+    entry: `Node ${s.node} found its timer expired`,
     caption: `Without news of node ${s.peer}, node ${s.node}’s timer runs out.`,
   }),
   phi: (s) => ({
-    entry: `Node ${s.node}’s φ hit the threshold`,
+    entry: `Node ${s.node} found φ too high`,
     caption: `Without node ${s.peer}’s heartbeats, node ${s.node}’s φ climbs to the threshold.`,
   }),
   'connection-closed': (s) => ({
-    entry: `Node ${s.node}’s connection closed`,
+    entry: `Node ${s.node} lost touch with node ${s.peer}`,
     caption: `A connection closes, so node ${s.node} ${verdict(s, `node ${s.peer}`)}.`,
   }),
   'connection-refused': (s) => ({
-    entry: `Node ${s.node} could not connect`,
+    entry: `Node ${s.node} lost touch with node ${s.peer}`,
     caption: `Node ${s.node} cannot reach node ${s.peer}, so it ${verdict(s)}.`,
   }),
-  'suspicion-spread': (s, { kind, subjects, total }) => {
+  'suspicion-spread': (s, { kind, subjects }) => {
     const suspect = kind !== 'split' && subjects.length === 1 ? `node ${s.peer}` : 'someone';
     return {
-      entry: `${s.count === total ? 'All' : `${count(s.count)} nodes`} suspect ${suspect}`,
+      entry: `${s.count === s.needed ? 'All' : `${count(s.count)} nodes`} suspect ${suspect}`,
       caption: 'Gossip spreads the suspicion. Whoever suspects starts a timer.',
     };
   },
   confirmed: (s) => ({
-    entry: `Confirmed by ${named(s.nodes)}`,
-    caption: `${by(s.nodes.length, 'Another failed probe confirms', 'More failed probes confirm')} the suspicion, shortening node ${s.node}’s timer.`,
+    entry: `Node ${s.node} got ${by(s.nodes.length, 'a confirmation', `${s.nodes.length} confirmations`)}`,
+    caption: `${by(s.nodes.length, 'Another node confirms', 'Other nodes confirm')} the suspicion, shortening node ${s.node}’s timer.`,
   }),
   'suspicion-expired': (s) =>
     s.nodes.length > 0
@@ -101,11 +101,11 @@ const tellers = {
           caption: `Node ${s.node}’s timer expires, so it declares node ${s.peer} dead.`,
         },
   reported: (s) => ({
-    entry: `Majority: node ${s.peer} has failed`,
-    caption: `Once most masters agree, node ${s.node} marks node ${s.peer} dead.`,
+    entry: `Quorum: node ${s.peer} has failed`,
+    caption: `Once enough masters agree, node ${s.node} marks node ${s.peer} dead.`,
   }),
   'verdict-spread': (s) => ({
-    entry: `Node ${s.from} broadcast the failure`,
+    entry: `Node ${s.from}’s broadcast arrived`,
     caption: `Node ${s.from} broadcasts the failure; whoever hears it refuses clients.`,
   }),
   'stepped-down': (s, { kind }) => ({
@@ -161,7 +161,7 @@ const tellers = {
     caption: `Gossip says node ${s.peer} is alive, so node ${s.node} checks.`,
   }),
   forwarded: (s) => ({
-    entry: `Node ${s.from} passed it to node ${s.node}`,
+    entry: `The request reached node ${s.node}`,
     caption: `Node ${s.from} passes the request to its coordinator, node ${s.node}.`,
   }),
   'read-first': (s) => ({
@@ -175,7 +175,7 @@ const tellers = {
   hinted: (s) => {
     const [keeper, owners] = s.count > 1 ? ['Hints are kept', s.nodes] : [`Node ${s.node} keeps a hint`, [s.peer]];
     const entry = `${keeper} for ${named(owners)}`;
-    return { entry, caption: `${entry}, which ${by(owners.length, 'is', 'are')} unreachable.` };
+    return { entry, caption: `${entry}, which seemed unreachable.` };
   },
   quorum: (s, q) => ({
     entry: `Quorum: ${tally(s, q)}`,
@@ -207,7 +207,7 @@ const tellers = {
     };
   },
   'ack-relayed': (s) => ({
-    entry: `Node ${s.from} relayed the ack`,
+    entry: `The ack came through node ${s.from}`,
     caption: `Node ${s.from} relays the ack, so node ${s.peer} is not suspected.`,
   }),
   tolerated: (s) => ({
@@ -215,8 +215,8 @@ const tellers = {
     caption: `No false alarm: others pass node ${s.peer}’s heartbeats to node ${s.node}.`,
   }),
   admitted: (s) => ({
-    entry: `Node ${s.node} added node ${s.peer}`,
-    caption: `Node ${s.node} is the first to add node ${s.peer}.`,
+    entry: `Node ${s.node} lists node ${s.peer}`,
+    caption: `Node ${s.node} is the first to list node ${s.peer}.`,
   }),
   introduced: (s) =>
     s.from === s.peer
@@ -249,6 +249,8 @@ export const steps = {
       'read-repaired': 'read repair',
       repaired: 'anti-entropy',
     },
+    earlierWrite: 'for the earlier write',
+    oldNews: (/** @type {number} */ node) => `old news of ${node}`,
     tookOver: (/** @type {number} */ node) => `${node} took over`,
     /** @type {Record<string, (node: number) => string>} */
     beliefs: {
@@ -259,6 +261,8 @@ export const steps = {
     },
   },
   first: 'first',
+  dropout: (/** @type {number} */ node, /** @type {string} */ tally) => `Node ${node} stopped, so ${tally}`,
+  longWait: 'The rest takes longer.',
   noticedFirst: 'noticed first',
   due: 'at the next check',
   kept: 'Stored data survives a restart.',
@@ -266,7 +270,7 @@ export const steps = {
   by: {
     timer: 'Own timer',
     disconnect: 'Own connection',
-    subject: 'Heard from it directly',
+    subject: 'Direct contact',
     message: 'Told by others',
   },
 };

@@ -24,7 +24,14 @@ export const awareness = {
   presumes: ({ subjects }) => (subjects.length === 1 ? ['lo cree', 'muerto'] : ['los cree', 'muertos']),
   othersPresume(question, others) {
     const verb = others === 1 ? 'da' : 'dan';
-    return `${count(others)} más ${bySubjects(question, `lo ${verb} por muerto`, `los ${verb} por muertos`)}`;
+    return `${count(others)} solo ${bySubjects(question, `lo ${verb} por muerto`, `los ${verb} por muertos`)}`;
+  },
+  notMissed: ['no notó', 'su falta'],
+  noVerdict: ['sin', 'veredicto'],
+  othersHaveNoVerdict: (others) => `${others === 1 ? 'El otro no tiene' : 'Los demás no tienen'} veredicto.`,
+  noticedReturn(question, yes) {
+    const verb = yes === 1 ? 'notó' : 'notaron';
+    return [`${verb} que ${question.subjects.length === 1 ? 'volvió' : 'volvieron'} ${named(question)}`, `lo ${verb}`];
   },
   partial: ['sabe de', 'algunos'],
   verifying: ['lo oyó,', 'verifica'],

@@ -257,7 +257,7 @@ export const question = {
   waiting: {
     heal: 'La partición impide avanzar.',
     resume: 'Lo demás espera a un nodo en pausa.',
-    restart: 'Lo demás espera a un reinicio.',
+    restart: 'Para avanzar falta un nodo que está caído.',
     join: 'Algunos nodos no están en contacto. «Unir» los conecta.',
     commit: 'Nada se mueve hasta que se confirme el plan.',
     loss: 'No avanza mientras se pierdan todos los paquetes.',
@@ -279,7 +279,7 @@ export const question = {
   },
   waitingIn: {
     average: { heal: 'Cada lado promedia solo sus números, y lo que envía al otro se pierde.' },
-    update: { heal: 'No puede cruzar la partición.' },
+    update: { heal: 'El dato no puede cruzar la partición.' },
     replicas: {
       heal: 'No llega a las réplicas del otro lado.',
       repair: 'El clúster espera una reparación en lectura o la antientropía.',
@@ -294,10 +294,18 @@ export const question = {
     counts: (_, yes) => [`${by(yes, 'da', 'dan')} por muerto a un vecino`, `lo ${by(yes, 'notó', 'notaron')}`],
     answer: (q) => `Los vecinos de ${named(q.subjects)} los han declarado muertos.`,
   },
+  gone: {
+    counts: (q, yes) => [
+      `${knows(yes)} que ${bySubjects(q, 'falta', 'faltan')} ${named(q.subjects)}`,
+      `lo ${knows(yes)}`,
+    ],
+    answer: (q) => `${all(q, 'sabe', 'saben')} que ${bySubjects(q, 'falta', 'faltan')} ${named(q.subjects)}.`,
+  },
   unwatched: (ids) => `Ningún nodo activo vigila ${toNamed(ids)}, así que nadie lo notará.`,
   relapsing: 'Se había resuelto, pero hay una recaída.',
   relapsed: (time) => `Una recaída posterior duró ${time}.`,
   twoMasters: 'Ahora dos maestros atienden el mismo shard.',
+  splitAndStopped: 'El clúster está dividido y no todos los nodos funcionan.',
   noQuorum: 'Sin mayoría no se puede confirmar.',
   blocked: 'No avanzará mientras haya mensajes bloqueados.',
   unaskedUpdate: {
@@ -381,7 +389,7 @@ export const question = {
       if (q.sides.length > 0) return 'Solo un lado atiende, con todos los shards';
       return q.action === 'heal'
         ? 'El último nodo dejó de rechazar clientes'
-        : `${count(q.yes)} de ${count(q.total)} ${nounOf(q).plural} en servicio`;
+        : `${count(q.yes)} de ${count(q.total)} ${nounOf(q).plural} en servicio, sin rechazos`;
     },
     read: (node) => `Has leído en el nodo ${node}`,
   },
@@ -390,12 +398,15 @@ export const question = {
     since: (event) => `desde ${event}`,
     after: (event) => `tras ${event}`,
     stalled: 'hasta aquí',
-    untilReplicated: 'hasta llegar a todas',
+    untilReplicated: 'hasta llegar a todos',
+    untilStopped: (node) => `hasta detenerse el nodo ${node}`,
     untilNoneRefuses: 'hasta el último rechazo',
     untilOneSideServes: 'hasta estabilizarse',
     sinceRelapse: 'desde la recaída',
     outcomes: { refused: 'Fallida', unnoticed: 'Inadvertido', 'timed-out': 'Expiró', unaffected: 'Sin cambios' },
     stuck: 'Atascado',
+    incomplete: 'Incompleto',
+    soFar: 'por ahora',
     untilAction: 'hasta que actúes',
     reads: { fresh: 'lectura al día', stale: 'lectura obsoleta', failed: 'lectura fallida' },
     instant: 'sin espera',
@@ -429,6 +440,7 @@ export const question = {
   },
   subjects: { restart: 'ha vuelto', resume: 'ha vuelto', join: 'entra', leave: 'sale' },
   joined: 'ha entrado',
+  refusesClients: ['rechaza', 'clientes'],
   leads: 'lidera',
   follows: (leader) => `sigue a ${leader}`,
   gaveUp: 'desistió',

@@ -112,6 +112,7 @@ export const marks = {
   causes: { timer: 'plazo propio', disconnect: 'conexión cerrada' },
   votes: (/** @type {number} */ n, /** @type {number} */ total) => `${count(n)} de ${count(total)} votos`,
   ownerDown: (/** @type {number} */ node) => `nodo ${node} caído`,
+  ownerPaused: (/** @type {number} */ node) => `nodo ${node} en pausa`,
   owners: (/** @type {number[]} */ nodes) =>
     nodes.length === 0 ? 'sin dueño' : `${nodes.length === 1 ? 'nodo' : 'nodos'} ${list(nodes.map(String))}`,
   ringOf: (/** @type {string} */ places) => `Anillo de ${places}`,

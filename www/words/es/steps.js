@@ -28,8 +28,8 @@ const remedy = (name) => (s) => ({
 });
 /** @type {Teller} */
 const contact = (s) => ({
-  entry: `El nodo ${s.from} contactó con el ${s.node}`,
-  caption: `El nodo ${s.from} logra contactar con el ${s.node}${s.belief && s.belief !== 'dead' && s.peer === s.from ? `, que ${verdict(s)}` : ''}.`,
+  entry: `Mensaje decisivo: del nodo ${s.from} al ${s.node}`,
+  caption: `Un mensaje del nodo ${s.from} llega al ${s.node}${s.belief && s.belief !== 'dead' && s.peer === s.from ? `, que ${verdict(s)}` : ''}.`,
 });
 const RESULTS = {
   waiting: 'pendiente',
@@ -62,31 +62,31 @@ const tellers = {
     caption: `El nodo ${s.node} espera en vano al ${s.peer} y ${verdict(s)}.`,
   }),
   silence: (s) => ({
-    entry: `Venció el plazo del nodo ${s.node}`,
+    entry: `El nodo ${s.node} vio vencido su plazo`,
     caption: `Sin noticias del nodo ${s.peer}, vence el plazo del nodo ${s.node}.`,
   }),
   phi: (s) => ({
-    entry: `φ llegó al umbral en el nodo ${s.node}`,
+    entry: `El nodo ${s.node} vio φ demasiado alto`,
     caption: `Sin latidos del nodo ${s.peer}, φ sube hasta el umbral en el nodo ${s.node}.`,
   }),
   'connection-closed': (s) => ({
-    entry: `El nodo ${s.node} perdió la conexión`,
+    entry: `El nodo ${s.node} perdió contacto con el ${s.peer}`,
     caption: `Se cierra la conexión del nodo ${s.peer}, y el ${s.node} ${verdict(s)}.`,
   }),
   'connection-refused': (s) => ({
-    entry: `El nodo ${s.node} no pudo conectar`,
+    entry: `El nodo ${s.node} perdió contacto con el ${s.peer}`,
     caption: `El nodo ${s.node} no alcanza al ${s.peer}, así que ${verdict(s)}.`,
   }),
-  'suspicion-spread': (s, { kind, subjects, total }) => {
+  'suspicion-spread': (s, { kind, subjects }) => {
     const suspect = kind !== 'split' && subjects.length === 1 ? `del nodo ${s.peer}` : 'de alguien';
     return {
-      entry: `${s.count === total ? 'Todos' : `${count(s.count)} nodos`} sospechan ${suspect}`,
+      entry: `${s.count === s.needed ? 'Todos' : `${count(s.count)} nodos`} sospechan ${suspect}`,
       caption: 'El gossip propaga la sospecha. Quien sospecha inicia un plazo.',
     };
   },
   confirmed: (s) => ({
-    entry: `Confirmado por ${named(s.nodes)}`,
-    caption: `${by(s.nodes.length, 'Otro sondeo confirma', 'Más sondeos confirman')} la sospecha, y el nodo ${s.node} acorta su plazo.`,
+    entry: `El nodo ${s.node} recibió ${by(s.nodes.length, 'una confirmación', `${s.nodes.length} confirmaciones`)}`,
+    caption: `${by(s.nodes.length, 'Otro nodo confirma', 'Más nodos confirman')} la sospecha, y el nodo ${s.node} acorta su plazo.`,
   }),
   'suspicion-expired': (s) =>
     s.nodes.length > 0
@@ -99,11 +99,11 @@ const tellers = {
           caption: `Vence el plazo del nodo ${s.node}, que declara muerto al ${s.peer}.`,
         },
   reported: (s) => ({
-    entry: `Mayoría: el nodo ${s.peer} ha caído`,
-    caption: `Con la mayoría de los maestros, el nodo ${s.node} da por muerto al ${s.peer}.`,
+    entry: `Cuórum: el nodo ${s.peer} ha caído`,
+    caption: `Con suficientes maestros, el nodo ${s.node} da por muerto al ${s.peer}.`,
   }),
   'verdict-spread': (s) => ({
-    entry: `El nodo ${s.from} difundió el fallo`,
+    entry: `Llegó el aviso del nodo ${s.from}`,
     caption: `El nodo ${s.from} difunde el fallo; quien lo oye rechaza clientes.`,
   }),
   'stepped-down': (s, { kind }) => ({
@@ -161,7 +161,7 @@ const tellers = {
     caption: `Según el gossip, el nodo ${s.peer} vive; el ${s.node} lo comprueba.`,
   }),
   forwarded: (s) => ({
-    entry: `El nodo ${s.from} delegó en el ${s.node}`,
+    entry: `La solicitud llegó al nodo ${s.node}`,
     caption: `El nodo ${s.from} pasa la solicitud al coordinador, el nodo ${s.node}.`,
   }),
   'read-first': (s) => ({
@@ -176,7 +176,7 @@ const tellers = {
     const [keeper, owners] =
       s.count > 1 ? ['Se guardan hints', s.nodes] : [`El nodo ${s.node} guarda un hint`, [s.peer]];
     const entry = `${keeper} para ${named(owners)}`;
-    return { entry, caption: `${entry}, que no ${by(owners.length, 'responde', 'responden')}.` };
+    return { entry, caption: `${entry}, que no ${by(owners.length, 'respondía', 'respondían')}.` };
   },
   quorum: (s, q) => ({
     entry: `Cuórum: ${tally(s, q)}`,
@@ -209,7 +209,7 @@ const tellers = {
     };
   },
   'ack-relayed': (s) => ({
-    entry: `El nodo ${s.from} reenvió el ack`,
+    entry: `El ack llegó por el nodo ${s.from}`,
     caption: `El nodo ${s.from} reenvía el ack, así que no se sospecha del ${s.peer}.`,
   }),
   tolerated: (s) => ({
@@ -251,6 +251,8 @@ export const steps = {
       'read-repaired': 'reparación en lectura',
       repaired: 'antientropía',
     },
+    earlierWrite: 'escritura anterior',
+    oldNews: (node) => `dato viejo de ${node}`,
     tookOver: (node) => `${node} tomó el relevo`,
     beliefs: {
       alive: (node) => `${node} vive`,
@@ -260,9 +262,11 @@ export const steps = {
     },
   },
   first: 'primero',
+  dropout: (node, tally) => `El nodo ${node} se detuvo: ${tally}`,
+  longWait: 'El resto tarda más.',
   noticedFirst: 'lo notó primero',
   due: 'en la próxima revisión',
   kept: 'Lo guardado se conserva.',
   nodes: (n) => `${n} ${n === 1 ? 'nodo' : 'nodos'}`,
-  by: { timer: 'Plazo propio', disconnect: 'Conexión propia', subject: 'Directamente', message: 'Por otros' },
+  by: { timer: 'Plazo propio', disconnect: 'Conexión propia', subject: 'Contacto directo', message: 'Por otros' },
 };

@@ -1,0 +1,134 @@
+// Steps, counts and captions belong to their own action. Times and senders are from `gossip-lab replay`'s event log.
+import '../views/document.js';
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { mechanismsText } from '../../../www/captions/steps.js';
+import { questionEvents } from '../../../www/overlays/events/question-events.js';
+import { answerText, countText, stopwatchOf } from '../../../www/stage/question.js';
+import { FreePlay } from '../frames/free-play.js';
+
+/** Returns the page at some time, with its latest question or the earlier one on the stage. */
+async function at(seconds, scenario, isEarlier = false) {
+  const page = await FreePlay.start(`protocol ${scenario}`);
+  await page.run.seek(seconds * 1e6);
+  if (isEarlier) page.view.earlierThan = page.question.id;
+  for (let i = 0; i < 20; i += 1) await page.tick(0);
+  const frame = page.run.shown;
+  const question = frame.questions.questions[Number(isEarlier)];
+  const { narrative } = frame.summaries[question.id];
+  const step = (id) => narrative.steps.find((one) => one.id === id);
+  return { page, frame, question, narrative, step, entries: questionEvents(question, frame).map(({ text }) => text) };
+}
+
+const timeOf = (step) => (step.at / 1e6).toFixed(3);
+
+test('a node that never joined has not given up on anyone', async () => {
+  const pause = await at(20, 'serf; nodes 7; seed 6; at 110ms add-node; at 110ms kill 1; at 0.6s pause 4');
+  assert.equal(countText(pause.question), '5 of 6 think that node 4 is dead');
+  assert.equal(answerText(pause.question, pause.frame, 7), 'no verdict');
+  const split = await at(2, 'riak; nodes 6; at 1s add-node; at 1s partition 1-3 | 4-7');
+  assert.deepEqual([split.question.yes, split.question.doubt], [0, 0]);
+});
+
+test('a verdict still counts after the entry is dropped', async () => {
+  const { question } = await at(300, 'swim; nodes 6; at 1s add-node; at 20s partition 1-3 | 4-7');
+  assert.equal(countText(question), '7 of 7 gave up on the other side');
+});
+
+test('an added node that first meets a resumed one has noticed no return', async () => {
+  const { question } = await at(5, 'redis; nodes 5; seed 37; at 1.14s pause 3; at 1.14s add-node; at 1.19s resume 3');
+  assert.equal(question.outcome, 'unnoticed');
+});
+
+test('nodes that take a crash for a leave know only that the node is gone', async () => {
+  const { question } = await at(20, 'serf; nodes 8; seed 33; at 110ms leave 6; at 0.33s kill 6');
+  assert.match(countText(question), /node 6 is gone$/);
+});
+
+test('own timers are counted on both sides of a partition', async () => {
+  const { question, frame } = await at(40, 'heartbeats; nodes 7; seed 8; at 110ms partition 1-3 | 4-7; at 1s kill 2');
+  assert.match(mechanismsText(question, frame), /^Own\stimer:\s6\snodes$/);
+});
+
+test('the last step keeps its count when a node stops later', async () => {
+  const { question, entries } = await at(30, 'serf; nodes 6; at 1s kill 3; at 20s pause 5; at 21s kill 5', true);
+  assert.equal(question.total, 4);
+  assert.equal(entries.at(-1), '5 of 5 know that node 3 is dead');
+});
+
+test('a question that ends because a node stops says so', async () => {
+  const { question, frame, entries } = await at(
+    9,
+    'consul; nodes 7; seed 9; at 110ms pause 6; at 110ms leave 2; at 110ms leave 3; at 0.211431s resume 6',
+    true,
+  );
+  assert.equal(entries.at(-1), 'Node 2 stopped, so 5 of 5 know that node 3 left');
+  assert.equal(stopwatchOf(question, frame).label, 'until node 2 stopped');
+});
+
+test('a suspicion has spread when the last node hears it, not when a leaving node stops', async () => {
+  const { step } = await at(9, 'consul; nodes 9; seed 31; at 110ms leave 4; at 0.16509s add-node; at 0.16509s pause 7');
+  assert.equal(timeOf(step('suspicion-spread')), '2.376');
+});
+
+test('a heal shows the quorum of the write that it follows', async () => {
+  const writes = 'at 110ms put 1 item rice; at 110ms put 5 item tea';
+  const { step } = await at(2, `dynamo; nodes 6; seed 5; at 110ms partition 1-3 | 4-6; ${writes}; at 0.110567s heal`);
+  assert.deepEqual([step('quorum').node, timeOf(step('quorum'))], [4, '0.298']);
+});
+
+test('Riak hands a write over with its second message', async () => {
+  const { step } = await at(
+    2,
+    'riak; nodes 6; seed 12; at 110ms kill 1; at 110ms add-node; at 0.14432s put 3 item rice',
+  );
+  assert.equal(timeOf(step('forwarded')), '0.331');
+});
+
+test('gossip with a restarted node is not part of a waiting write', async () => {
+  const { step } = await at(
+    9,
+    'cassandra; nodes 6; seed 3; at 110ms kill 4,6; at 4.60925s put 2 item tea; at 4.610541s restart 4',
+  );
+  assert.equal(step('asked'), undefined);
+  assert.ok(step('replied'));
+});
+
+test('a write outlives the node that forwarded it, and a read tells its messages apart', async () => {
+  const write = 'dynamo; nodes 5; seed 23; at 110ms put 1 item beans; at 0.110375s kill 1';
+  assert.equal((await at(0.111, write, true)).question.state, 'open');
+  const { arrows } = (await at(2, `${write}; at 0.124s get 2`)).narrative;
+  const flags = (role) => [...new Set(arrows.filter((one) => one.role === role).map((one) => one.is_of_earlier_write))];
+  assert.deepEqual([flags('cause'), flags('counted')], [[true], [false]]);
+});
+
+test('only a master’s failure makes nodes refuse clients', async () => {
+  const replica = await at(
+    30,
+    'redis; nodes 7; seed 4; at 1.142864s isolate 1; at 1.142864s inject 1 pizza; at 1.142864s kill 6',
+  );
+  assert.equal(replica.step('reported').peer, 1);
+  const both = await at(30, 'redis; nodes 6; seed 11; at 1.142864s kill 2; at 1.142864s kill 5');
+  assert.equal(both.step('reported').peer, 2);
+});
+
+test('a cluster is not stuck while a restarted master is about to serve', async () => {
+  const scenario = 'redis; nodes 5; seed 9; at 1.142864s kill 1-3; at 27.662119s restart 2';
+  assert.equal((await at(28, scenario)).question.state, 'open');
+  assert.equal((await at(50, scenario)).question.state, 'stuck');
+});
+
+test('a step is no longer the caption after a handover, or during a long wait', async () => {
+  const scenario = 'consul; nodes 6; seed 66; at 110ms isolate 5; at 110ms kill 2';
+  const { page } = await at(8, scenario);
+  assert.match(page.caption, /declares node 2 dead/);
+  page.view.handedOverAt = 8e6;
+  assert.match(page.caption, /^You killed node 2/);
+  assert.equal((await at(20, scenario)).page.caption, 'The rest takes longer.');
+});
+
+test('killing the whole other side makes nobody give up on it sooner', async () => {
+  const scenario = 'heartbeats; nodes 6; seed 2; at 110ms isolate 5; at 0.616s kill 5';
+  assert.equal((await at(20, scenario, true)).question.yes, 0);
+  assert.match((await at(30, scenario, true)).page.caption, /5 of 5 gave up on the other side\.$/);
+});
