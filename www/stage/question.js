@@ -273,7 +273,7 @@ export function answerLines(question, frame, index) {
     return subjects.includes(node) && word ? [word] : [];
   }
   if (answers[index] === ANSWER.DOWN) return [];
-  if (answers[index] === ANSWER.NO && isLeaving(frame, node)) return [say.subjects.leave ?? ''];
+  if (isLeaving(frame, node)) return [say.subjects.leave ?? ''];
   const seesAll = answers[index] === ANSWER.YES && !omitsNodes(question);
   if (!seesAll && sees[index]) return words.marks.sees(...sees[index]);
   if (kind === 'leader' && answers[index] === ANSWER.YES && frame.questions?.leaders.includes(node)) return [say.leads];

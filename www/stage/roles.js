@@ -52,6 +52,9 @@ export function questionTag(frame, view, index) {
   if (!store) return undefined;
   const { values = [], hints = [] } = store.copies.find(({ node }) => node === index + 1) ?? {};
   const isReplica = store.replicas.includes(index + 1);
+  // After a ring change, a former replica owes its copy to all replicas, even to those that have one.
+  const hasCopy = (/** @type {number} */ owner) => store.copies.some((one) => one.node === owner && one.versions > 0);
+  if (hints.length > 1 && hints.length === store.replicas.length && store.replicas.some(hasCopy)) return say.toHandOff;
   if (hints.length > 0) return isReplica ? say.replicaWithHint : say.hint(hints.map(({ owner }) => owner));
   // Under any other question, the face is taken by the node's answer.
   if (kind !== 'replicas' && values.length > 0) return say.has(values);

@@ -132,3 +132,11 @@ test('killing the whole other side makes nobody give up on it sooner', async () 
   assert.equal((await at(20, scenario, true)).question.yes, 0);
   assert.match((await at(30, scenario, true)).page.caption, /5 of 5 gave up on the other side\.$/);
 });
+
+test('a ring change leaves no hints for reachable nodes', async () => {
+  const { step } = await at(
+    30,
+    'riak; nodes 6; seed 3; at 110ms kill 4; at 110ms put 1 item rice; at 0.133388s add-node; at 0.246137s restart 4',
+  );
+  assert.deepEqual([step('hinted').nodes, timeOf(step('hinted'))], [[4], '0.329']);
+});

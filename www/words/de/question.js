@@ -441,6 +441,7 @@ export const question = {
     leader: 'Leader',
     replica: 'Replik',
     leaderIs: (node) => `${node} führt`,
+    toHandOff: 'zu übergeben',
     replicaWithHint: 'Replik + Hint',
     has: (held) =>
       held.join(', ').length > MAX_TAG_CHARS

@@ -78,12 +78,12 @@ const tellers = {
     const suspect = kind !== 'split' && subjects.length === 1 ? `Knoten ${s.peer}` : 'jemanden';
     return {
       entry: `${s.count === s.needed ? 'Alle' : `${count(s.count)} Knoten`} verdächtigen ${suspect}`,
-      caption: 'Gossip verbreitet den Verdacht. Wer verdächtigt, startet einen Timer.',
+      caption: 'Verdacht verbreitet sich per Gossip. Wer verdächtigt, startet einen Timer.',
     };
   },
   confirmed: (s) => ({
     entry: `Knoten ${s.node} bekam ${by(s.nodes.length, 'eine Bestätigung', `${s.nodes.length} Bestätigungen`)}`,
-    caption: `${by(s.nodes.length, 'Noch ein Knoten bestätigt', 'Weitere Knoten bestätigen')} den Verdacht: Knoten ${s.node} kürzt seinen Timer.`,
+    caption: `${by(s.nodes.length, 'Noch ein Knoten bestätigt', 'Weitere Knoten bestätigen')} einen Verdacht: Knoten ${s.node} kürzt seinen Timer.`,
   }),
   'suspicion-expired': (s) =>
     s.nodes.length > 0

@@ -478,6 +478,7 @@ export const question = {
     leader: 'leader',
     replica: 'replica',
     leaderIs: (/** @type {number} */ node) => `${node} leads`,
+    toHandOff: 'to hand off',
     replicaWithHint: 'replica + hint',
     has: (/** @type {string[]} */ held) =>
       held.join(', ').length > MAX_TAG_CHARS

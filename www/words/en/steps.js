@@ -83,12 +83,12 @@ const tellers = {
     const suspect = kind !== 'split' && subjects.length === 1 ? `node ${s.peer}` : 'someone';
     return {
       entry: `${s.count === s.needed ? 'All' : `${count(s.count)} nodes`} suspect ${suspect}`,
-      caption: 'Gossip spreads the suspicion. Whoever suspects starts a timer.',
+      caption: 'Suspicions spread by gossip. Whoever suspects starts a timer.',
     };
   },
   confirmed: (s) => ({
     entry: `Node ${s.node} got ${by(s.nodes.length, 'a confirmation', `${s.nodes.length} confirmations`)}`,
-    caption: `${by(s.nodes.length, 'Another node confirms', 'Other nodes confirm')} the suspicion, shortening node ${s.node}’s timer.`,
+    caption: `${by(s.nodes.length, 'Another node confirms', 'Other nodes confirm')} a suspicion, shortening node ${s.node}’s timer.`,
   }),
   'suspicion-expired': (s) =>
     s.nodes.length > 0

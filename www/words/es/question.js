@@ -451,6 +451,7 @@ export const question = {
     leader: 'líder',
     replica: 'réplica',
     leaderIs: (node) => `${node} lidera`,
+    toHandOff: 'por entregar',
     replicaWithHint: 'réplica + hint',
     has: (held) =>
       held.join(', ').length > MAX_TAG_CHARS

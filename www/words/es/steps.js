@@ -81,12 +81,12 @@ const tellers = {
     const suspect = kind !== 'split' && subjects.length === 1 ? `del nodo ${s.peer}` : 'de alguien';
     return {
       entry: `${s.count === s.needed ? 'Todos' : `${count(s.count)} nodos`} sospechan ${suspect}`,
-      caption: 'El gossip propaga la sospecha. Quien sospecha inicia un plazo.',
+      caption: 'El gossip propaga sospechas. Quien sospecha inicia un plazo.',
     };
   },
   confirmed: (s) => ({
     entry: `El nodo ${s.node} recibió ${by(s.nodes.length, 'una confirmación', `${s.nodes.length} confirmaciones`)}`,
-    caption: `${by(s.nodes.length, 'Otro nodo confirma', 'Más nodos confirman')} la sospecha, y el nodo ${s.node} acorta su plazo.`,
+    caption: `${by(s.nodes.length, 'Otro nodo confirma', 'Más nodos confirman')} una sospecha, y el nodo ${s.node} acorta su plazo.`,
   }),
   'suspicion-expired': (s) =>
     s.nodes.length > 0

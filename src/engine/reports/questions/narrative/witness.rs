@@ -39,6 +39,7 @@ struct Snapshot {
     waits: Vec<RunningTimer>,
     tallies: Vec<Count>,
     hints: Vec<Row>,
+    has_own_copy: bool,
     incarnation: Option<u32>,
     is_master: bool,
     leader: Option<NodeId>,
@@ -117,10 +118,11 @@ impl Witness {
     fn snapshot(&self, world: &dyn World, node: NodeId) -> Snapshot {
         let store = self.question.store.as_ref().filter(|_| self.question.kind == QuestionKind::Replicas);
         let mut hints = store.map(|store| world.copies(node, &store.key)).unwrap_or_default();
+        let has_own_copy = hints.iter().any(|row| row.status != Status::Hint);
         hints.retain(|row| row.status == Status::Hint);
         if !world.is_up(node) || self.question.kind == QuestionKind::Update {
             let leader = world.leadership(node).and_then(|own| own.leader);
-            return Snapshot { hints, leader, ..Snapshot::default() };
+            return Snapshot { hints, has_own_copy, leader, ..Snapshot::default() };
         }
         let is_reunion =
             matches!(self.question.kind, QuestionKind::Back | QuestionKind::Members) && !self.times_cut_link();
@@ -136,6 +138,7 @@ impl Witness {
             waits: waits(world, node, &progress, &alarms),
             tallies: progress.tallies,
             hints,
+            has_own_copy,
             incarnation,
             is_master: world.has_shards() && is_master(world, node),
             leader: None,
@@ -196,7 +199,9 @@ impl Witness {
             _ => (What::Counted(tally.clone()), Some(tally.subject)),
         };
         let mut found: Vec<_> = tallies.map(describe).collect();
-        let hints = new.hints.iter().filter(|hint| !old.hints.contains(hint));
+        // After a ring change, a former replica owes its copy to the new ones, although none was unreachable.
+        let is_former_replica = old.has_own_copy && !new.has_own_copy;
+        let hints = new.hints.iter().filter(|hint| !is_former_replica && !old.hints.contains(hint));
         found.extend(hints.map(|hint| (What::Hinted, Some(hint.node))));
         for timer in new.waits.iter().filter(|timer| timer.id == SUSPICION) {
             let pair = (node, timer.subject);
