@@ -142,6 +142,7 @@ function causeText({ sides, side_of: sideOf, yes }, read) {
   const side = sides[sideOf[node - 1]];
   if (removed.length > 0) return words.question.client[isResurrected ? 'resurrected' : 'removed'](removed);
   if (verdict === 'failed' && side?.can_read === false) return words.question.client.tooFewReplicas;
+  if (verdict === 'failed' && read.answered_at === read.at) return words.question.client.refusedAtOnce;
   return verdict === 'stale' && side?.yes === 0 && yes > 0 ? words.question.client.acrossPartition : '';
 }
 

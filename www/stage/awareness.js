@@ -16,12 +16,16 @@ export function awarenessWording(question, counts) {
     return { counts: say.awareness.noticedReturn, answer: say.awareness.answer };
   const hasDeadSide = kind === 'split' && question.sides.some((side) => side.total === 0);
   if (state !== 'answered' || (awareness.length === 0 && !hasDeadSide)) return null;
+  if (kind === 'dead' && awareness.filter((own) => own === 'presumes').length === total)
+    return { counts, answer: say.awareness.allPresume };
+  const count = `${words.number.of(yes, total)} ${counts(question, yes)[0]}`;
+  if (awareness.includes('presumes') && awareness.some((own) => own && own !== 'presumes'))
+    return { counts, answer: () => `${withPresumers(count, question)}.` };
   if (kind === 'back' || awareness.some((own) => own && own !== 'unaware'))
     return { counts, answer: say.awareness.answer };
-  const count = `${words.number.of(yes, total)} ${counts(question, yes)[0]}.`;
   return {
     counts,
-    answer: () => `${count} ${yes > 0 && yes < total ? say.awareness.othersHaveNoVerdict(total - yes) : ''}`.trim(),
+    answer: () => `${count}. ${yes > 0 && yes < total ? say.awareness.othersHaveNoVerdict(total - yes) : ''}`.trim(),
   };
 }
 

@@ -1,5 +1,5 @@
 /** Which of the engine's questions is on the stage, and what it reads like there. */
-import { ANSWER, omitsNodes } from '../engine/questions.js';
+import { ANSWER, isUnnoticedReturn, omitsNodes } from '../engine/questions.js';
 import { decimal, words } from '../words/words.js';
 import { awarenessLines, awarenessWording } from './awareness.js';
 import { narrativeOf } from './narrative.js';
@@ -29,13 +29,27 @@ function withoutMergedWord(question, frame) {
 }
 
 /**
+ * Notes that some nodes take a crash for a leave, so that they are not said to know of a death.
+ * @param {ActionQuestion} question
+ * @param {Frame} frame
+ */
+function withLeavers(question, frame) {
+  const isCrash = question.kind === 'dead' && question.action === 'kill';
+  return isCrash && question.subjects.some((node) => frame.left[node - 1] > 0)
+    ? { ...question, isTakenForLeave: true }
+    : question;
+}
+
+/**
  * Returns the question on the stage, and then the other one, if there are two.
  * @param {Frame} frame
  * @param {QuestionView} view
  * @returns {ActionQuestion[]}
  */
 export function questionsOf(frame, view) {
-  const all = ((showsQuestions(view) && frame.questions?.questions) || []).map((one) => withoutMergedWord(one, frame));
+  const all = ((showsQuestions(view) && frame.questions?.questions) || []).map((one) =>
+    withLeavers(withoutMergedWord(one, frame), frame),
+  );
   return all.length > 1 && all[0].id === view.earlierThan ? [all[1], all[0]] : all;
 }
 
@@ -53,23 +67,16 @@ export const questionOf = (frame, view) => questionsOf(frame, view)[0] ?? null;
 export const hasCount = ({ reason, total }) => total > 0 && reason !== 'no-update';
 
 /**
- * Returns whether nodes have heard of a crash, but none has declared the node dead.
- * @param {ActionQuestion} question
- */
-const isTakenForLeave = ({ kind, action, yes, series, steps }) =>
-  kind === 'dead' && action === 'kill' && yes > 0 && !series.length && steps.every(({ id }) => id !== 'declared-dead');
-
-/**
  * Returns the words for a question's count and answer.
- * @param {ActionQuestion} question
+ * @param {ActionQuestion & { isTakenForLeave?: boolean }} question
  */
 export function wordingOf(question) {
   const { kind, outcome, subjects, answers, unwatched, link, waiting, revision, yes, total } = question;
   const say = words.question;
   if (link && waiting === 'false-alarm' && revision === 0 && yes === total && total > 1 && !omitsNodes(question))
     return { ...say.kinds[kind], counts: () => [say.link.stillSee] };
-  if (outcome === 'unnoticed') return say.unnoticed;
-  const usual = isTakenForLeave(question) ? say.gone : say.kinds[kind];
+  if (outcome === 'unnoticed' || isUnnoticedReturn(question)) return say.unnoticed;
+  const usual = question.isTakenForLeave ? say.gone : say.kinds[kind];
   const partial = awarenessWording(question, usual.counts);
   if (partial) return partial;
   if (kind !== 'dead' || subjects.length < 2) return usual;
@@ -202,7 +209,9 @@ export function stopwatchOf(question, frame) {
   if (state === 'open') return running;
   const stalled = stalledAt(question, frame);
   if (stalled !== null) return stopped(stalled, say.stalled, false);
-  return untimed(kind === 'replicas' ? say.incomplete : say.stuck, waiting ? say.untilAction : '');
+  // No action brings back the shares of an average that were lost meanwhile.
+  const label = waiting && kind !== 'average' ? say.untilAction : '';
+  return untimed(kind === 'replicas' ? say.incomplete : say.stuck, label);
 }
 
 /**

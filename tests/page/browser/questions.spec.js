@@ -86,7 +86,7 @@ test('Forward plays a paused question to its next step, whose caption has the sa
   const last = page.getByRole('list', { name: 'Events' }).getByRole('listitem').last();
   for (const [step, text] of [
     ['probe failed', 'probes node 3'],
-    ['suspect node 3', 'Gossip spreads the suspicion'],
+    ['suspect node 3', 'Suspicions spread by gossip'],
   ]) {
     await page.keyboard.press('PageDown');
     await expect(last).toContainText(step);

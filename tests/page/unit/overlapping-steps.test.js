@@ -4,7 +4,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { mechanismsText } from '../../../www/captions/steps.js';
 import { questionEvents } from '../../../www/overlays/events/question-events.js';
-import { answerText, countText, stopwatchOf } from '../../../www/stage/question.js';
+import { answerText, countText, questionOf, stopwatchOf } from '../../../www/stage/question.js';
 import { FreePlay } from '../frames/free-play.js';
 
 /** Returns the page at some time, with its latest question or the earlier one on the stage. */
@@ -14,7 +14,7 @@ async function at(seconds, scenario, isEarlier = false) {
   if (isEarlier) page.view.earlierThan = page.question.id;
   for (let i = 0; i < 20; i += 1) await page.tick(0);
   const frame = page.run.shown;
-  const question = frame.questions.questions[Number(isEarlier)];
+  const question = questionOf(frame, page.view);
   const { narrative } = frame.summaries[question.id];
   const step = (id) => narrative.steps.find((one) => one.id === id);
   return { page, frame, question, narrative, step, entries: questionEvents(question, frame).map(({ text }) => text) };
@@ -35,9 +35,14 @@ test('a verdict still counts after the entry is dropped', async () => {
   assert.equal(countText(question), '7 of 7 gave up on the other side');
 });
 
-test('an added node that first meets a resumed one has noticed no return', async () => {
+test('an added node that first meets a resumed or restarted one has noticed no return', async () => {
   const { question } = await at(5, 'redis; nodes 5; seed 37; at 1.14s pause 3; at 1.14s add-node; at 1.19s resume 3');
   assert.equal(question.outcome, 'unnoticed');
+  const restart = await at(
+    0.4,
+    'consul; nodes 6; seed 2; at 110ms leave 4; at 110ms kill 4; at 0.207319s add-node; at 0.207319s restart 4',
+  );
+  assert.equal(restart.question.informed, 0);
 });
 
 test('nodes that take a crash for a leave know only that the node is gone', async () => {
@@ -139,4 +144,21 @@ test('a ring change leaves no hints for reachable nodes', async () => {
     'riak; nodes 6; seed 3; at 110ms kill 4; at 110ms put 1 item rice; at 0.133388s add-node; at 0.246137s restart 4',
   );
   assert.deepEqual([step('hinted').nodes, timeOf(step('hinted'))], [[4], '0.329']);
+});
+
+test('nodes that never missed a restarted node stay counted when a cut-off node gives up on it', async () => {
+  const { question } = await at(60, 'heartbeats; nodes 5; seed 6; at 1s isolate 1; at 2s kill 3; at 3s restart 3');
+  assert.equal(countText(question), '3 of 4 still think node 3 is alive');
+});
+
+test('a join under a partition is not stuck while the node meets its contact', async () => {
+  assert.equal((await at(2, 'redis; nodes 6; seed 2; at 1s isolate 1; at 2s add-node via 2')).question.state, 'open');
+});
+
+test('a waiting read does not show the replies that a write has collected', async () => {
+  const { narrative } = await at(
+    2,
+    'dynamo; nodes 6; seed 2; at 110ms kill 5; at 110ms put 2 item rice; at 0.179244s get 3; at 0.272236s restart 5',
+  );
+  assert.deepEqual([...new Set(narrative.tallies.map(({ node }) => node))], [6]);
 });

@@ -99,7 +99,7 @@ const STATEMENTS = [
     40,
     ['2 of 5', 'The others take it for dead', 'takes it'],
   ],
-  ['cassandra; nodes 6; at 1s kill 3; at 2s restart 3', 2.01, ['0 of 5', 'unaware']],
+  ['cassandra; nodes 6; at 1s kill 3; at 2s restart 3', 2.01, ['0 of 5', 'missed it']],
   ['redis; nodes 6; at 10s kill 1,2; at 240s restart 2', 300, ['too old']],
   ['consul; nodes 12; set zones 2; at 2s kill 1,2', 60, ['Datacenter 1']],
   ['consul; nodes 8; at 1s kill 1; at 2s kill 3; at 30s inject 2', 60, ['cannot be committed', '0 of 1', 'pending']],

@@ -28,6 +28,7 @@ export const awareness = {
     const verb = yes === 1 ? 'bemerkte' : 'bemerkten';
     return [`${verb} die Rückkehr von ${named(question)}`, `${verb} es`];
   },
+  allPresume: (question) => `Alle halten ${named(question)} für tot, und täten das auch ohne den Absturz.`,
   partial: ['weiß von', 'einigen'],
   verifying: ['gehört,', 'prüft'],
   answer(question) {
@@ -41,7 +42,6 @@ export const awareness = {
     if (yes === 0)
       return `Bisher weiß niemand, ${fact}.${isPresumed ? ` ${isOne ? 'Einer' : 'Alle'} ${presume}.` : ''}`;
     const some = yes === 1 ? 'Einer weiß' : `${count(yes)} wissen`;
-    if (kinds.size > 1) return `${some}, ${fact}. Die anderen wissen es nicht.`;
     const rest = isPresumed ? presume : `${isOne ? 'merkte' : 'merkten'} nichts`;
     return `${some}, ${fact}. ${isOne ? 'Der andere' : 'Die anderen'} ${rest}.`;
   },

@@ -267,7 +267,10 @@ export const question = {
     detour: 'Einige Nachrichten sind blockiert: Vielleicht hilft erst das Verbinden.',
   },
   waitingIn: {
-    average: { heal: 'Jede Seite mittelt nur ihre Zahlen, und Anteile für die andere gehen verloren.' },
+    average: {
+      resume: 'Die Schätzung eines angehaltenen Knotens ändert sich nicht.',
+      heal: 'Jede Seite mittelt nur ihre Zahlen, und Anteile für die andere gehen verloren.',
+    },
     update: { heal: 'Das Update kommt nicht auf die andere Seite.' },
     replicas: {
       heal: 'Repliken auf der anderen Seite erhalten den Wert nicht.',
@@ -315,7 +318,7 @@ export const question = {
   includesDead: 'Die Zahlen toter Knoten zählen weiter mit.',
   siblings: (versions) =>
     `Der Schlüssel hat ${count(versions)} Versionen (Siblings): Kein Schreiber hatte die anderen gelesen.`,
-  stillListedDead: 'Manche führen einen aktiven Knoten noch als tot.',
+  stillListedDead: 'Ein laufender Knoten wird noch als tot geführt.',
   uncommitted: 'Kein Leader hat es, also ist es nicht bestätigt.',
   noLeader: 'Es gibt keinen Leader und keine Mehrheit, um einen zu wählen.',
   noLeaderIn: (ids) =>
@@ -372,6 +375,7 @@ export const question = {
       if (writes.length > 1) return `Zugleich liefen ${spelled(writes.length)} Schreibzugriffe.`;
       return `Zugleich wurde ${value ?? 'ein Wert'} ${isRemoved ? 'gelöscht' : 'geschrieben'}.`;
     },
+    refusedAtOnce: 'Der Knoten hat sofort abgelehnt.',
     tooFewReplicas: 'Seine Seite hat zu wenige Repliken.',
     failed: (isWrite) => `Der ${request(isWrite)} des Clients ist gescheitert.`,
   },

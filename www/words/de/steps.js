@@ -16,6 +16,8 @@ function verdict({ belief }, object = 'ihn') {
 /** @type {(step: Step, question: import('../../engine/types.js').ActionQuestion) => string} */
 function tally({ nodes, needed }, { store }) {
   const areAcks = store?.client?.is_write && store.client.verdict !== 'failed';
+  const senders = [...new Set(nodes)];
+  if (nodes.length > needed) return `${nodes.length} ${areAcks ? 'Acks' : 'Antworten'} von ${named(senders)}`;
   return `${nodes.length} von ${needed} ${areAcks ? by(needed, 'Ack', 'Acks') : by(needed, 'Antwort', 'Antworten')}`;
 }
 /** @type {(name: string) => Teller} */
@@ -101,7 +103,7 @@ const tellers = {
   }),
   'verdict-spread': (s) => ({
     entry: `Meldung von Knoten ${s.from} kam an`,
-    caption: `Knoten ${s.from} meldet den Ausfall; wer es hört, weist Clients ab.`,
+    caption: `Knoten ${s.from} meldet den Ausfall, und Knoten weisen nun Clients ab.`,
   }),
   'stepped-down': (s, { kind }) => ({
     entry: `Knoten ${s.node} ${kind === 'leader' ? 'trat zurück' : 'bedient nicht mehr'}`,

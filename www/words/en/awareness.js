@@ -29,9 +29,11 @@ export const awareness = {
   notMissed: ['has not', 'missed it'],
   noVerdict: ['no', 'verdict'],
   othersHaveNoVerdict: (/** @type {number} */ others) =>
-    `The ${others === 1 ? 'other has' : 'others have'} no verdict.`,
+    `${others === 1 ? 'One node has' : 'The rest have'} no verdict.`,
   /** @type {(question: ActionQuestion, yes: number) => string[]} */
   noticedReturn: (question, _yes) => [`noticed the return of ${named(question)}`, 'noticed'],
+  allPresume: (/** @type {ActionQuestion} */ question) =>
+    `Everyone takes ${named(question)} for dead, and would do so without the crash, too.`,
   partial: ['knows of', 'some'],
   verifying: ['heard,', 'checking'],
   /** @param {ActionQuestion} question */
@@ -46,7 +48,6 @@ export const awareness = {
     if (yes === 0)
       return `Nobody has heard that ${fact}.${isPresumed ? ` ${isOne ? 'One node' : 'All'} just ${presume}.` : ''}`;
     const some = yes === 1 ? 'One node knows' : `${count(yes)} nodes know`;
-    if (kinds.size > 1) return `${some} that ${fact}. The others have not heard.`;
     return `${some} that ${fact}. The ${isOne ? 'other' : 'others'} ${isPresumed ? presume : 'never noticed'}.`;
   },
 };

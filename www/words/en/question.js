@@ -274,7 +274,10 @@ export const question = {
   }),
   /** The same, where a kind of question needs other words. */
   waitingIn: /** @type {Partial<Record<QuestionKind, Record<string, string>>>} */ ({
-    average: { heal: 'Each side averages only its own numbers, and shares that cross are lost.' },
+    average: {
+      resume: 'A paused node’s estimate cannot change.',
+      heal: 'Each side averages only its own numbers, and shares that cross are lost.',
+    },
     update: { heal: 'The update cannot cross the partition.' },
     replicas: {
       heal: 'Replicas across the partition do not get it.',
@@ -328,7 +331,7 @@ export const question = {
   includesDead: 'The numbers of dead nodes still count.',
   siblings: (/** @type {number} */ versions) =>
     `The key has ${count(versions)} versions (siblings): no writer had read the others.`,
-  stillListedDead: 'Some nodes still list a live node as dead.',
+  stillListedDead: 'A running node is still listed as dead.',
   uncommitted: 'No leader has it, so it is not committed.',
   noLeader: 'There is no leader, and no majority to elect one.',
   noLeaderIn: (/** @type {number[]} */ ids) =>
@@ -391,6 +394,7 @@ export const question = {
       if (writes.length > 1) return `It overlapped ${spelled(writes.length)} writes.`;
       return `It overlapped the ${isRemoved ? 'removal' : 'write'} of ${value ?? 'a value'}.`;
     },
+    refusedAtOnce: 'The node refused it at once.',
     tooFewReplicas: 'Its side has too few replicas.',
     failed: (/** @type {boolean} */ isWrite) => `The client’s ${isWrite ? 'write' : 'read'} failed.`,
   },

@@ -28,6 +28,9 @@ const verdict = ({ belief }, object = 'it') =>
 function tally({ nodes, needed }, { store }) {
   // A write may fail while it still reads.
   const areAcks = store?.client?.is_write && store.client.verdict !== 'failed';
+  // One node may answer for several virtual nodes.
+  const senders = [...new Set(nodes)];
+  if (nodes.length > needed) return `${nodes.length} ${areAcks ? 'acks' : 'answers'} from ${named(senders)}`;
   return `${nodes.length} of ${needed} ${areAcks ? by(needed, 'ack', 'acks') : by(needed, 'answer', 'answers')}`;
 }
 /** @type {(name: string) => Teller} */
@@ -106,7 +109,7 @@ const tellers = {
   }),
   'verdict-spread': (s) => ({
     entry: `Node ${s.from}’s broadcast arrived`,
-    caption: `Node ${s.from} broadcasts the failure; whoever hears it refuses clients.`,
+    caption: `Node ${s.from} broadcasts the failure, and nodes start refusing clients.`,
   }),
   'stepped-down': (s, { kind }) => ({
     entry: `Node ${s.node} ${kind === 'leader' ? 'stepped down' : 'stopped serving'}`,

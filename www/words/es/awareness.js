@@ -33,6 +33,8 @@ export const awareness = {
     const verb = yes === 1 ? 'notó' : 'notaron';
     return [`${verb} que ${question.subjects.length === 1 ? 'volvió' : 'volvieron'} ${named(question)}`, `lo ${verb}`];
   },
+  allPresume: (question) =>
+    `Todos creen que ${named(question)} ${bySubjects(question, 'ha', 'han')} muerto, y lo creerían también sin la caída.`,
   partial: ['sabe de', 'algunos'],
   verifying: ['lo oyó,', 'verifica'],
   answer(question) {
@@ -46,7 +48,6 @@ export const awareness = {
     if (kinds.has('partial')) return `${yes > 0 ? 'No todos oyeron' : 'Nadie oyó'} la noticia entera: ${fact}.`;
     if (yes === 0) return `Nadie ha oído que ${fact}.${isPresumed ? ` ${isOne ? 'Un nodo' : 'Solo'} ${presume}.` : ''}`;
     const some = yes === 1 ? 'Un nodo sabe' : `${count(yes)} nodos saben`;
-    if (kinds.size > 1) return `${some} que ${fact}. Los demás no lo han oído.`;
     const rest = isPresumed ? presume : `no lo ${isOne ? 'notó' : 'notaron'}`;
     return `${some} que ${fact}. ${isOne ? 'El otro' : 'Los demás'} ${rest}.`;
   },

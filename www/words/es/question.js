@@ -278,7 +278,10 @@ export const question = {
     detour: 'Hay mensajes bloqueados: quizá no termine hasta que reconectes la red.',
   },
   waitingIn: {
-    average: { heal: 'Cada lado promedia solo sus números, y lo que envía al otro se pierde.' },
+    average: {
+      resume: 'La estimación de un nodo en pausa no puede cambiar.',
+      heal: 'Cada lado promedia solo sus números, y lo que envía al otro se pierde.',
+    },
     update: { heal: 'El dato no puede cruzar la partición.' },
     replicas: {
       heal: 'No llega a las réplicas del otro lado.',
@@ -323,7 +326,7 @@ export const question = {
   includesDead: 'Los números de los nodos caídos siguen contando.',
   siblings: (versions) =>
     `La clave tiene ${count(versions)} versiones (hermanas): ningún escritor había leído las otras.`,
-  stillListedDead: 'Algunos aún dan por muerto a un nodo activo.',
+  stillListedDead: 'Un nodo activo aún figura como muerto.',
   uncommitted: 'Ningún líder tiene el dato, así que no está confirmado.',
   noLeader: 'No hay líder, ni mayoría para elegirlo.',
   noLeaderIn: (ids) =>
@@ -380,6 +383,7 @@ export const question = {
       if (writes.length > 1) return `Coincidió con ${spelled(writes.length)} escrituras.`;
       return `Coincidió con ${isRemoved ? 'el borrado' : 'la escritura'} de ${value ?? 'un valor'}.`;
     },
+    refusedAtOnce: 'El nodo la rechazó de inmediato.',
     tooFewReplicas: 'Su lado tiene muy pocas réplicas.',
     failed: (isWrite) => `La ${request(isWrite)} del cliente falló.`,
   },

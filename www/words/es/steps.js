@@ -19,6 +19,8 @@ function verdict({ belief, peer }, namesPeer = false) {
 /** @type {(step: Step, question: import('../../engine/types.js').ActionQuestion) => string} */
 function tally({ nodes, needed }, { store }) {
   const areAcks = store?.client?.is_write && store.client.verdict !== 'failed';
+  const senders = [...new Set(nodes)];
+  if (nodes.length > needed) return `${nodes.length} ${areAcks ? 'acks' : 'respuestas'} desde ${named(senders)}`;
   return `${nodes.length} de ${needed} ${areAcks ? by(needed, 'ack', 'acks') : by(needed, 'respuesta', 'respuestas')}`;
 }
 /** @type {(name: string) => Teller} */
@@ -104,7 +106,7 @@ const tellers = {
   }),
   'verdict-spread': (s) => ({
     entry: `Llegó el aviso del nodo ${s.from}`,
-    caption: `El nodo ${s.from} difunde el fallo; quien lo oye rechaza clientes.`,
+    caption: `El nodo ${s.from} difunde el fallo, y los nodos empiezan a rechazar clientes.`,
   }),
   'stepped-down': (s, { kind }) => ({
     entry: `El nodo ${s.node} ${kind === 'leader' ? 'renunció' : 'dejó de atender'}`,

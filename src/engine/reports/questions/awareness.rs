@@ -52,13 +52,15 @@ pub(super) struct Hearers {
     kind: QuestionKind,
     /// Whether the subjects have started a new process.
     is_start: bool,
+    /// Whether they were restarted or resumed.
+    is_return: bool,
     /// Whether the network was split at the event. If not, news of a leave may have reached any later side.
     was_split: bool,
     /// Sorted.
     subjects: Vec<NodeId>,
     /// For each node, one bit per subject.
     heard: Vec<u64>,
-    /// The added nodes that have yet to meet the resumed subjects. A first meeting is no return.
+    /// The added nodes that have yet to meet the subjects. A first meeting is no return.
     strangers: Vec<NodeId>,
 }
 
@@ -70,17 +72,19 @@ impl Hearers {
         let mut hearers = (raised.action != QuestionAction::Pause).then(|| Self {
             kind,
             is_start: kind == QuestionKind::Back && raised.action != QuestionAction::Resume,
+            is_return: matches!(raised.action, QuestionAction::Restart | QuestionAction::Resume),
             was_split: sides.is_split(),
             subjects: nodes[..nodes.len().min(MAX_SUBJECTS)].to_vec(),
             heard: vec![0; world.settings().nodes as usize],
             strangers: Vec::new(),
         })?;
-        let accused = world.tally().detection.accused();
-        if raised.action == QuestionAction::Resume && !nodes.iter().any(|subject| accused.contains(subject)) {
-            let added = world.nodes().skip(world.settings().founders() as usize);
-            hearers
-                .strangers
-                .extend(added.filter(|node| nodes.iter().all(|one| world.belief(*node, *one) == Belief::Unknown)));
+        if hearers.is_return {
+            let is_listed =
+                |subject| world.nodes().any(|node| node != subject && world.belief(node, subject) == Belief::Alive);
+            let is_stranger = |node: &NodeId| {
+                hearers.subjects.iter().all(|one| world.belief(*node, *one) == Belief::Unknown && is_listed(*one))
+            };
+            hearers.strangers = world.nodes().skip(world.settings().founders() as usize).filter(is_stranger).collect();
         }
         // A node can be told to leave again while it is leaving.
         for &subject in nodes.iter().take(MAX_SUBJECTS).filter(|_| kind == QuestionKind::Left) {
@@ -109,6 +113,7 @@ impl Hearers {
 
     pub fn observe(&mut self, world: &dyn World, sides: &Sides, activity: &Activity<'_>) {
         if !activity.is_local {
+            self.strangers.extend(world.nodes().skip(self.heard.len()).filter(|_| self.is_return));
             self.heard.resize(world.settings().nodes as usize, 0);
             world.nodes().filter(|node| !world.is_up(*node)).for_each(|node| self.heard[node.index()] = 0);
             for (bit, subject) in self.subjects.iter().enumerate() {

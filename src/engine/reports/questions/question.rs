@@ -10,12 +10,12 @@ use super::stopwatch::Stopwatch;
 use super::topic::{Outlook, Poll, Topic};
 use super::tracker::{Finding, Tracker};
 use super::{
-    ActionQuestion, Gap, NodeAnswer, QuestionAction, QuestionKind, QuestionOutcome, QuestionState, QuestionStep,
-    Waiting, failover, membership, replayed, steps, store,
+    ActionQuestion, Gap, Newcomer, NodeAnswer, QuestionAction, QuestionKind, QuestionOutcome, QuestionState,
+    QuestionStep, Waiting, failover, membership, replayed, steps, store,
 };
 use crate::engine::reports::world::World;
 use crate::engine::reports::{Truth, micros};
-use crate::protocol::{Needs, NodeId};
+use crate::protocol::{Belief, Needs, NodeId};
 use crate::report::Reason;
 use crate::sim::command::Command;
 use crate::sim::growth::is_add_node;
@@ -245,11 +245,20 @@ impl Question {
         }
         let is_spreading = topic.kind() == QuestionKind::Replicas;
         let is_overdue = poll.outlook.state() == QuestionState::Open && world.now() > self.stopwatch.aftermath_end;
+        let is_meeting_contact = topic.kind() == QuestionKind::Back
+            && self.raised.newcomer.is_some_and(|Newcomer { node, contact, .. }| {
+                let can_talk = world.is_running(node) && world.is_running(contact) && world.are_linked(node, contact);
+                let is_unmet = |(a, b)| world.belief(a, b) == Belief::Unknown;
+                can_talk && [(node, contact), (contact, node)].into_iter().all(is_unmet)
+            });
         let waiting = match poll.outlook {
             _ if self.is_action_under_way(world) && *action == QuestionAction::Rolling => Waiting::Rolling,
             _ if self.is_action_under_way(world) => Waiting::FalseAlarm,
             Outlook::Answered if self.expects_news(world) => Waiting::Gossip,
             Outlook::Waiting(Waiting::Join) if is_joining(world) => Waiting::Reconnect,
+            Outlook::Waiting(Waiting::Heal | Waiting::Resume) if is_meeting_contact && is_joining(world) => {
+                Waiting::Reconnect
+            }
             Outlook::Waiting(Waiting::Heal) if is_spreading && sides.is_being_crossed(world) => Waiting::Gossip,
             Outlook::Waiting(waiting) if is_overdue && waiting != Waiting::Client && sides.has_inner_cut(world) => {
                 super::partial_cut::waiting(topic, world, sides, &poll, waiting)

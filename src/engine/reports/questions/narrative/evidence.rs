@@ -141,17 +141,29 @@ impl Case<'_> {
         })
     }
 
-    /// Returns when the request began that an incident goes back to, if there is one.
-    pub(super) fn requested_at(&self, incident: &Incident) -> Option<f64> {
-        let Event { at, kind: Kind::Command(text), .. } = &**incident.lineage().last()? else { return None };
+    /// Returns when the request began that an event goes back to, if there is one.
+    pub(super) fn requested_at(&self, event: &Rc<Event>) -> Option<f64> {
+        let Event { at, kind: Kind::Command(text), .. } = &**event.lineage().last()? else { return None };
         let mut commands = self.world.commands().iter();
         commands.any(|timed| *timed.text() == **text && self.is_own(timed)).then(|| micros(*at))
     }
 
-    /// Returns whether an incident goes back to a request other than this client's.
-    pub(super) fn follows_other_request(&self, incident: &Incident, client: &StoreClient) -> bool {
+    /// Returns a test of whether an event belongs to a request that was already waiting at the action.
+    pub(super) fn waiting_request(&self, client: &StoreClient) -> impl Fn(&Rc<Event>) -> bool {
         let is_at_client = |event: &Rc<Event>| matches!(event.kind, Kind::Order(_)) && event.node == client.node;
-        self.requested_at(incident).is_some_and(|at| at != client.at || !incident.lineage().any(is_at_client))
+        let follows =
+            move |event: &Rc<Event>| event.lineage().any(is_at_client) && self.requested_at(event) == Some(client.at);
+        let events = self.evidence.iter().flat_map(|evidence| &evidence.tracer.events);
+        let requests = events.filter(|send| self.shape(send).is_some_and(|shape| shape != Shape::Reply));
+        let senders = Vec::from_iter(requests.filter(|send| follows(send)).map(|send| send.node));
+        move |event| match self.requested_at(event) {
+            Some(_) => follows(event),
+            // A retry after a lost connection goes back to a crash, and a very old request to nothing.
+            None => {
+                senders.is_empty()
+                    || event.lineage().any(|one| matches!(one.kind, Kind::Disconnect(_)) && senders.contains(&one.node))
+            }
+        }
     }
 
     fn has_command_as_root(&self, event: &Rc<Event>) -> bool {

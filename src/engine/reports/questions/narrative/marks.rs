@@ -58,7 +58,7 @@ impl Case<'_> {
             let step_end = self.end_of_step(narrative, step.map_or(incident.at, |step| step.at));
             let is_of_earlier_write = self.is_read()
                 && step.is_none_or(|step| step.id == Id::Settled)
-                && self.requested_at(incident).is_some()
+                && incident.handler.iter().any(|handler| self.requested_at(handler).is_some())
                 && self.follows_other_order(incident);
             let arrow = NarrativeArrow::of(incident).map(|arrow| NarrativeArrow { is_of_earlier_write, ..arrow });
             if let Some((arrow, role)) = arrow.zip(incident.role()) {

@@ -72,9 +72,11 @@ impl Case<'_> {
 
     fn request(&self, client: &StoreClient) -> Vec<Option<Draft<'_>>> {
         let (id, end) = (if client.is_write { ACKS } else { REPLIES }, client.answered_at.unwrap_or(self.end));
-        let is_own = |one: &Incident| match client.at < self.start || self.own_command().is_none() {
-            true => !self.follows_other_request(one, client),
-            false => one.handler.iter().any(|run| self.is_commanded(run)),
+        let waiting = (client.at < self.start || self.own_command().is_none()).then(|| self.waiting_request(client));
+        let is_own = |one: &Incident| {
+            one.handler
+                .iter()
+                .any(|run| waiting.as_ref().map_or_else(|| self.is_commanded(run), |belongs| belongs(run)))
         };
         let counts =
             || self.window().filter(|one| one.at <= end && is_own(one)).filter_map(|one| Some((one, one.tally()?)));

@@ -59,7 +59,11 @@ impl Case<'_> {
             timers.retain(|_| matches!(verdict, Some(ClientVerdict::Waiting | ClientVerdict::Failed)));
             // Other nodes' timeouts belong to other requests.
             let entry = client_of(self.question).map(|client| client.node);
-            let has_part = |node| drafts.iter().any(|Draft { step, .. }| [step.node, step.peer].contains(&node));
+            let has_part = |node| {
+                drafts.iter().any(|Draft { step, .. }| {
+                    matches!(step.id, Id::Forwarded | Id::Asked | Id::Replied) && [step.node, step.peer].contains(&node)
+                })
+            };
             timers.retain(|one| Some(one.node) == entry || has_part(one.node));
         }
         let has_run = |one: &NarrativeTimer| {
