@@ -84,8 +84,8 @@ const tellers = {
     };
   },
   confirmed: (s) => ({
-    entry: `Knoten ${s.node} bekam ${by(s.nodes.length, 'eine Bestätigung', `${s.nodes.length} Bestätigungen`)}`,
-    caption: `${by(s.nodes.length, 'Noch ein Knoten bestätigt', 'Weitere Knoten bestätigen')} einen Verdacht: Knoten ${s.node} kürzt seinen Timer.`,
+    entry: `Knoten ${s.node} zählt ${by(s.nodes.length, 'eine Bestätigung', `${s.nodes.length} Bestätigungen`)}`,
+    caption: `${by(s.nodes.length, 'Ein zweiter Ankläger bestätigt', 'Weitere Ankläger bestätigen')} einen Verdacht: Knoten ${s.node} kürzt seinen Timer.`,
   }),
   'suspicion-expired': (s) =>
     s.nodes.length > 0
