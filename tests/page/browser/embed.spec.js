@@ -163,6 +163,15 @@ for (const [tool, { current, build }] of Object.entries(SLIDE_TOOLS)) {
     await expect(copy.locator('.lesson')).toHaveAttribute('data-step', 'four-nodes/2');
     expect(errors).toEqual([]);
   });
+
+  test(`the ${tool} snippet of release b8884bba still steps through its lesson`, reveal, async ({ context }, info) => {
+    const code = await readFile(new URL(`../../fixtures/released/b8884bb/embed-${tool}.html`, import.meta.url), 'utf8');
+    const { deck, errors } = await openDeck(context, await writeDeck(tool, info.outputPath(), [code]));
+    await settled(embedIn(deck), 'four-nodes/1');
+    await deck.keyboard.press('PageDown');
+    await expect(embedIn(deck).locator('.lesson')).toHaveAttribute('data-step', 'four-nodes/2');
+    expect(errors).toEqual([]);
+  });
 }
 
 test('on a course site, a click gives the frame the keys, and a blocked download can be copied', async ({
