@@ -48,7 +48,7 @@ const ANIMATIONS = {
   'free-play': [
     { buttons: [TITLE, /^Grid/, TITLE, /^1,000/], until: /1,000 of 1,000 know/ },
     { buttons: [TITLE, /^6\b/, TITLE, /^SWIM/], until: /6 of 6 up/ },
-    { drag: [1, 4], buttons: [/^Cut both ways/], until: /relayed/, frameMs: SLOW_FRAME_MS },
+    { drag: [1, 4], buttons: [/^Cut both ways/], until: /ack came through/, frameMs: SLOW_FRAME_MS },
   ],
 };
 

@@ -96,7 +96,7 @@ export const GUIDE = [
       await choose(page, /^SWIM/);
       await node(page, 1).dragTo(node(page, 4));
       await page.getByRole('button', { name: 'Cut both ways' }).click();
-      await eventually(page.locator('.event-list [aria-current=true]')).toContainText('relay');
+      await eventually(page.locator('.event-list [aria-current=true]')).toContainText('ack came through');
       await expectStatus(page, `6 of 6 ${link.stillSee}`);
       await takePicture();
     },
