@@ -2,7 +2,10 @@
 
 use super::incident::{Incident, What};
 use super::outline::Draft;
-use super::{ArrowRole, Case, Finding, Narrative, NarrativeArrow, NarrativeStepId as Id, NarrativeTally, client_of};
+use super::{
+    ArrowRole, Case, Finding, Narrative, NarrativeArrow, NarrativeStep, NarrativeStepId as Id, NarrativeTally,
+    client_of,
+};
 use crate::engine::reports::questions::{NodeAnswer, QuestionKind, Trigger};
 use crate::protocol::{Belief, NodeId, Shape};
 use std::cmp::Reverse;
@@ -62,17 +65,7 @@ impl Case<'_> {
                 && self.follows_other_order(incident);
             let arrow = NarrativeArrow::of(incident).map(|arrow| NarrativeArrow { is_of_earlier_write, ..arrow });
             if let Some((arrow, role)) = arrow.zip(incident.role()) {
-                // The replies to a read do not bring the write that follows it.
-                let is_read_reply = self.question.kind == QuestionKind::Replicas
-                    && incident.answer() == Some(NodeAnswer::Yes)
-                    && step.is_none_or(|step| step.id == Id::Settled)
-                    && self.kinds[usize::from(arrow.kind)].shape == Shape::Reply
-                    && !self.says_yes(arrow.from, arrow.sent);
-                let role = if is_read_reply || step.is_some_and(|step| step.id == Id::ReadFirst) {
-                    ArrowRole::LeadUp
-                } else {
-                    role
-                };
+                let role = if self.is_read_reply(incident, &arrow, step) { ArrowRole::LeadUp } else { role };
                 let is_stale = role == ArrowRole::Counted && is_read && !self.says_yes(arrow.from, arrow.sent);
                 let answer = (role != ArrowRole::LeadUp && !is_stale).then(|| answer_of(incident));
                 let until = if role == ArrowRole::LeadUp { step_end } else { replaced };
@@ -107,6 +100,19 @@ impl Case<'_> {
         arrows.sort_by_key(|arrow| arrow.arrives as u64);
         narrative.arrows = arrows;
         narrative.timers = self.awaited_timers(drafts);
+    }
+
+    /// Returns whether an arrow answers a read, and so does not bring the write that follows it.
+    fn is_read_reply(&self, incident: &Incident, arrow: &NarrativeArrow, step: Option<&NarrativeStep>) -> bool {
+        match step.map(|step| step.id) {
+            None | Some(Id::Settled) => {
+                self.question.kind == QuestionKind::Replicas
+                    && incident.answer() == Some(NodeAnswer::Yes)
+                    && self.kinds[usize::from(arrow.kind)].shape == Shape::Reply
+                    && !self.says_yes(arrow.from, arrow.sent)
+            }
+            Some(id) => id == Id::ReadFirst,
+        }
     }
 
     pub(super) fn says_yes(&self, node: NodeId, at: f64) -> bool {
