@@ -21,6 +21,8 @@ pub mod bits {
     pub const FROZEN: u8 = 16;
     /// It has not been there yet.
     pub const ABSENT: u8 = 32;
+    /// It is down because it left the cluster, not because it crashed.
+    pub const LEFT: u8 = 64;
 }
 
 /// Bits of [`Frame::fate`] above the [`Fate`](super::Fate) itself.
@@ -204,6 +206,9 @@ impl Frame {
             // Whoever has stopped has a life behind it.
             if !simulation.is_up(node) && simulation.life(node) == 0 {
                 state |= bits::ABSENT;
+            }
+            if simulation.observer().has_left(node) {
+                state |= bits::LEFT;
             }
             self.state.push(state);
             self.inbox.push(simulation.inbox(node).min(usize::from(u16::MAX)) as u16);

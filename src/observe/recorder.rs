@@ -6,7 +6,7 @@ use super::series::{Sample, Series, spread};
 use super::{Effectiveness, Fate, Observer, Occasion, Tally};
 use crate::protocol::{Belief, Means, NodeId, Update};
 use crate::time::{Duration, Instant};
-use std::collections::VecDeque;
+use std::collections::{BTreeSet, VecDeque};
 
 /// Updates whose spread is kept node by node; older ones are forgotten.
 const STORIES: usize = 8;
@@ -49,6 +49,8 @@ pub struct Recorder {
     findings: Vec<(Belief, u8)>,
     /// By subject, when any node last changed its verdict on it. Tells a replay where it can stop.
     last_verdicts: Vec<Instant>,
+    /// The nodes that are down because they left.
+    departed: BTreeSet<NodeId>,
     /// The flight that is being handled, and the number of the first line about its effects.
     first_effect: Option<(u32, u64)>,
 }
@@ -144,6 +146,11 @@ impl Recorder {
     /// Returns when any node last changed its verdict on `subject`.
     pub(crate) fn last_verdict_on(&self, subject: NodeId) -> Option<Instant> {
         self.last_verdicts.get(subject.index()).copied().filter(|at| *at != Instant::NEVER)
+    }
+
+    /// Returns whether a node is down because it left, whatever the other nodes believe.
+    pub(crate) fn has_left(&self, node: NodeId) -> bool {
+        self.departed.contains(&node)
     }
 
     /// The samples so far.
@@ -303,6 +310,7 @@ impl Observer for Recorder {
             accusations: Accusations::default(),
             findings: Vec::new(),
             last_verdicts: Vec::new(),
+            departed: BTreeSet::new(),
             first_effect: None,
         }
     }
@@ -430,6 +438,11 @@ impl Observer for Recorder {
 
     fn befell(&mut self, at: Instant, node: NodeId, occasion: Occasion) {
         self.accusations.befell(node, &occasion);
+        match occasion {
+            Occasion::Left => _ = self.departed.insert(node),
+            Occasion::Joined(_) | Occasion::Restarted | Occasion::Wiped => _ = self.departed.remove(&node),
+            _ => {}
+        }
         self.note(at, node, NodeId::NOBODY, Event::Befell(occasion));
     }
 

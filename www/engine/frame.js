@@ -10,6 +10,7 @@ export const NODE = Object.freeze({
   REPAIRED: 8,
   FROZEN: 16,
   ABSENT: 32,
+  LEFT: 64,
 });
 
 /** Values of the low bits of `Frame.fate`; higher ones say what an arrived message did. */

@@ -47,12 +47,12 @@ export const LOOKS = Object.freeze({
 });
 
 /**
- * Whether a node has stopped and given up its membership. A frame does not say why a process ended, so this relies on
- * the departure that other nodes recorded.
+ * Whether a node has stopped and is no longer a member: it left, or other nodes list it as having left.
  * @param {Frame} frame
  * @param {number} i
  */
-export const hasLeft = (frame, i) => !isUp(frame, i) && frame.believes && frame.left[i] > 0;
+export const hasLeft = (frame, i) =>
+  (frame.state[i] & NODE.LEFT) !== 0 || (!isUp(frame, i) && frame.believes && frame.left[i] > 0);
 
 /** @returns {Row[]} */
 const notRunning = () => [{ label: words.state.down, look: LOOKS.down }, { label: words.state.absent, look: LOOKS.absent },

@@ -100,6 +100,14 @@ test('a node that left does not look like one that crashed', () => {
   assert.equal(KNOWS.look(shown, 2, shown.now), LOOKS.down);
 });
 
+test('a node that left keeps its look after the others forget it, until it runs again', () => {
+  const script = 'protocol swim; nodes 6; seed 2; at 1s leave 3; at 2s isolate 1; at 200s restart 3; at 201s kill 3';
+  const [forgotten, crashed] = [199, 300].map((seconds) => play(script, seconds).run.shown);
+  assert.equal(forgotten.left[2], 0);
+  assert.equal(KNOWS.look(forgotten, 2, forgotten.now), LOOKS.left);
+  assert.equal(KNOWS.look(crashed, 2, crashed.now), LOOKS.down);
+});
+
 test('Chart marks the verdict when the engine reached it, on the threshold', async () => {
   const { engine, all } = await example('phi');
   const [zero, ten] = all(/<text x="([\d.]+)"[^>]*>1?0 s</g).map(Number);
