@@ -106,7 +106,7 @@ fn grid_of(name: &str, perfect: bool) -> Shape {
 
 fn unknown(name: &str) -> Problem {
     let known = ["mesh", "ring", "line", "star", "grid", "cube", "imperfect", "tree", "random", "lists"];
-    // Beyond two edits, it is another word rather than a typo: a torus is no tree.
+    // Beyond two edits, it is another word rather than a typo: “torus” must not suggest “tree”.
     let typed = format!("{name:.40}").to_lowercase();
     let near = nearest(&typed, known).filter(|near| edits(&typed, near) <= 2);
     let hint = near.map(|near| format!(" Did you mean “{near}”?")).unwrap_or_default();

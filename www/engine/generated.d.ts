@@ -92,7 +92,7 @@ export type ActionQuestion = {
   newcomer: Newcomer | null,
   /**
    * If one word was written at several nodes at once, those writes compete, and this question is about the winner.
-   * `rumor` then asks who has the word from any of them. Its `id` is no command's index.
+   * `rumor` then asks who has the word from any of them. Its `id` is not a command's index.
    */
   rumor: ActionQuestion | null,
   /** If kills, or restarts, followed one another before the answer, each of them in order. Otherwise empty. */

@@ -36,7 +36,7 @@ pub struct EdgeList {
 ///
 /// # Errors
 ///
-/// If the text is ambiguous, is no edge list, or exceeds a limit. The message names the line.
+/// If the text is ambiguous, is not an edge list, or exceeds a limit. The message names the line.
 pub fn read(text: &str) -> Result<EdgeList, Problem> {
     if text.len() > MAX_BYTES {
         return Err(Problem::new("topology", format!("An edge list can have at most {} MiB.", MAX_BYTES >> 20)));

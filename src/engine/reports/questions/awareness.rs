@@ -60,12 +60,12 @@ pub(super) struct Hearers {
     subjects: Vec<NodeId>,
     /// For each node, one bit per subject.
     heard: Vec<u64>,
-    /// The added nodes that have yet to meet the subjects. A first meeting is no return.
+    /// The added nodes that have yet to meet the subjects. A first meeting does not count as a return.
     strangers: Vec<NodeId>,
 }
 
 impl Hearers {
-    /// Returns `None` unless the question asks who knows of an event. A pause is none, since its verdict is a mistake.
+    /// Returns `None` unless the question asks who knows of an event. After a pause, any verdict is a false positive.
     pub fn new(raised: &Raised, world: &dyn World, sides: &Sides) -> Option<Self> {
         let (Topic::Dead(nodes) | Topic::Left { nodes, .. } | Topic::Back(nodes)) = &raised.topic else { return None };
         let kind = raised.topic.kind();

@@ -92,7 +92,7 @@ impl Gap {
         }
     }
 
-    /// Returns the gap between the nodes that have an update and the live ones that lack it. A partition is none.
+    /// Returns the gap between the nodes that have an update and the live ones that lack it, unless it is a partition.
     pub(super) fn before_update(world: &dyn World, sides: &Sides, update: Update) -> Option<Self> {
         let graph = follows_topology(world).then(|| Graph::new(world, world.direction()))?;
         let (holders, mut lacking): (Vec<_>, Vec<_>) = world.nodes().partition(|node| world.knows(*node, update));

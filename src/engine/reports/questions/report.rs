@@ -111,7 +111,7 @@ pub struct ActionQuestion {
     /// The node that was added.
     pub newcomer: Option<Newcomer>,
     /// If one word was written at several nodes at once, those writes compete, and this question is about the winner.
-    /// `rumor` then asks who has the word from any of them. Its `id` is no command's index.
+    /// `rumor` then asks who has the word from any of them. Its `id` is not a command's index.
     pub rumor: Option<Box<ActionQuestion>>,
     /// If kills, or restarts, followed one another before the answer, each of them in order. Otherwise empty.
     pub series: Vec<super::SeriesCommand>,

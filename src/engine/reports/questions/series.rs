@@ -29,7 +29,7 @@ pub(super) struct Series {
     pub commands: Vec<SeriesCommand>,
     /// The first suspicion, verdict or sighting of each subject, in order of time.
     milestones: Vec<QuestionStep>,
-    /// The first verdict on a master that is no subject. An outage may go back to an earlier action.
+    /// The first verdict on a master that is not a subject. An outage may go back to an earlier action.
     other_outage: Option<QuestionStep>,
 }
 

@@ -58,10 +58,6 @@ impl Case<'_> {
             .map(blocked)
     }
 
-    fn traced(&self) -> impl Iterator<Item = &Rc<Event>> {
-        self.evidence.iter().flat_map(|evidence| &evidence.tracer.events)
-    }
-
     /// Returns the steps of the probe that begins with `ping`, if the cut made its sender ask helpers.
     fn indirect_probe(&self, link: QuestionLink, ping: &Rc<Event>) -> Option<Vec<Option<Draft<'_>>>> {
         let target = ping.receiver().filter(|target| link.joins(ping.node, *target))?;

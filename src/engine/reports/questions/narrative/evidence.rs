@@ -115,8 +115,7 @@ impl Case<'_> {
 
     /// Returns the messages that follow from the question's command, in order.
     pub(super) fn commanded_sends(&self) -> impl Iterator<Item = &Rc<Event>> {
-        let events = self.evidence.iter().flat_map(|evidence| &evidence.tracer.events);
-        events.filter(|event| event.receiver().is_some() && self.is_commanded(event))
+        self.traced().filter(|event| event.receiver().is_some() && self.is_commanded(event))
     }
 
     pub(super) fn is_commanded(&self, event: &Rc<Event>) -> bool {
@@ -127,8 +126,8 @@ impl Case<'_> {
     /// attributes that to the peer's crash, but the retry that follows still belongs to the request.
     fn interrupts_request(&self, event: &Event) -> bool {
         let (Kind::Disconnect(_), Some(client)) = (&event.kind, client_of(self.question)) else { return false };
-        let events = self.evidence.iter().flat_map(|evidence| &evidence.tracer.events);
-        let mut own = events.take_while(|earlier| earlier.id < event.id).filter(|earlier| earlier.node == event.node);
+        let earlier = self.traced().take_while(|earlier| earlier.id < event.id);
+        let mut own = earlier.filter(|earlier| earlier.node == event.node);
         let is_request = |send: &Event| self.shape(send).is_some_and(|shape| shape != Shape::Reply);
         (self.start..=client.answered_at.unwrap_or(self.end)).contains(&micros(event.at))
             && own.any(|send| is_request(send) && self.has_command_as_root(send))
@@ -148,13 +147,17 @@ impl Case<'_> {
         commands.any(|timed| *timed.text() == **text && self.is_own(timed)).then(|| micros(*at))
     }
 
+    /// Returns the events of the traced replay, if there is one.
+    pub(super) fn traced(&self) -> impl Iterator<Item = &Rc<Event>> {
+        self.evidence.iter().flat_map(|evidence| &evidence.tracer.events)
+    }
+
     /// Returns a test of whether an event belongs to a request that was already waiting at the action.
     pub(super) fn waiting_request(&self, client: &StoreClient) -> impl Fn(&Rc<Event>) -> bool {
         let is_at_client = |event: &Rc<Event>| matches!(event.kind, Kind::Order(_)) && event.node == client.node;
         let follows =
             move |event: &Rc<Event>| event.lineage().any(is_at_client) && self.requested_at(event) == Some(client.at);
-        let events = self.evidence.iter().flat_map(|evidence| &evidence.tracer.events);
-        let requests = events.filter(|send| self.shape(send).is_some_and(|shape| shape != Shape::Reply));
+        let requests = self.traced().filter(|send| self.shape(send).is_some_and(|shape| shape != Shape::Reply));
         let senders = Vec::from_iter(requests.filter(|send| follows(send)).map(|send| send.node));
         move |event| match self.requested_at(event) {
             Some(_) => follows(event),
@@ -172,7 +175,7 @@ impl Case<'_> {
         event.lineage().last().is_some_and(|root| micros(root.at) == self.start && is_command(root))
     }
 
-    /// Returns the question's command if it is one of the protocol's own. What a restart sets off is no request.
+    /// Returns the question's command if it is one of the protocol's own. A restart does not count as a request.
     pub(super) fn own_command(&self) -> Option<&str> {
         let timed = self.world.commands().get(usize::try_from(self.question.id).ok()?)?;
         self.is_own(timed).then(|| timed.text())
