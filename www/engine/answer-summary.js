@@ -12,6 +12,7 @@ import { playFor } from './play.js';
  * @property {Outlook['narrative']} [narrative] It reaches into the future if `knownUntil` is set.
  * @property {Outlook['knownUntil']} [knownUntil]
  * @property {Outlook['settledAt']} [settledAt]
+ * @property {Outlook['endings']} [endings]
  */
 
 /** How long a frame may wait for a narrative that the look-ahead has not reached. */

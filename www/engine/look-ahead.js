@@ -16,7 +16,9 @@ import { isSettled, stageQuestions } from './questions.js';
  * @property {ReturnType<Workshop['narrative']>} narrative
  * @property {number} knownUntil How far the narrative reaches.
  * @property {number | null} settledAt About when it is answered or stuck, with no client waiting, if it is by then.
+ * @property {Ending[]} endings One for each time that it is settled, in order. It can reopen in between.
  */
+/** @typedef {{ after: number, by: number }} Ending A question is still open at `after`, and is settled at `by`. */
 /** @typedef {{ from: number, events: number, slices: number, isOver: boolean }} Pass */
 
 const MAX_NODES = 24;
@@ -52,8 +54,8 @@ export class LookAhead {
   #hasEarlier = false;
   /** @type {Pass | null} */
   #pass = null;
-  /** @type {Map<number, number>} */
-  #settledAt = new Map();
+  /** @type {Map<number, Pick<Outlook, 'settledAt' | 'endings'> & { openAt: number }>} */
+  #progress = new Map();
   /** @type {Map<number, Outlook & { key: string }>} */
   #outlooks = new Map();
 
@@ -163,7 +165,7 @@ export class LookAhead {
   #restartAt(engine, now) {
     [this.#limit, this.#renewAt, this.#pass] = [this.#limitAt(now), 0, null];
     this.#outlooks.clear();
-    this.#settledAt.clear();
+    this.#progress.clear();
     engine.rewind(Math.min(now, engine.seen()));
   }
 
@@ -202,13 +204,15 @@ export class LookAhead {
   #noteEnd(question, now, pass) {
     const { id, end, store, newcomer, aftermath_end: aftermathEnd } = question;
     const extra = EXTRA_ROUNDS * this.#interval;
+    const { openAt = 0, settledAt = null, endings = [] } = this.#progress.get(id) ?? {};
     if (!isSettled(question)) {
-      this.#settledAt.delete(id);
+      this.#progress.set(id, { openAt: now, settledAt: null, endings });
       // A false alarm that has not come by the end of the aftermath may never come.
       return question.waiting === 'false-alarm' ? Math.max(aftermathEnd, pass.from) + extra : Infinity;
     }
-    const at = Math.max(end ?? this.#settledAt.get(id) ?? now, store?.client?.answered_at ?? newcomer?.ring_since ?? 0);
-    this.#settledAt.set(id, at);
+    const at = Math.max(end ?? settledAt ?? now, store?.client?.answered_at ?? newcomer?.ring_since ?? 0);
+    const earlier = settledAt === null ? endings : endings.slice(0, -1);
+    this.#progress.set(id, { openAt, settledAt: at, endings: [...earlier, { after: openAt, by: at }] });
     return Math.max(at, aftermathEnd, pass.from) + extra;
   }
 
@@ -223,12 +227,12 @@ export class LookAhead {
     for (const question of this.#questions(engine)) {
       const { id, start } = question;
       const [known, key] = [this.#outlooks.get(id), narrativeKey(question, (knownUntil - start) / this.#interval)];
-      const settledAt = this.#settledAt.get(id) ?? null;
+      const { settledAt = null, endings = [] } = this.#progress.get(id) ?? {};
       if (known?.key === key && known.knownUntil === knownUntil) continue;
       const isUnchanged = known?.key === key && (settledAt !== null || known.knownUntil > question.aftermath_end);
       const narrative = isUnchanged ? known.narrative : narrativeWithin(engine, id, deadline - performance.now());
       if (narrative === undefined) return;
-      this.#outlooks.set(id, { key, narrative, knownUntil, settledAt });
+      this.#outlooks.set(id, { key, narrative, knownUntil, settledAt, endings });
     }
     this.#pass = null;
     this.#renewAt = knownUntil >= this.#limit ? Infinity : (now + knownUntil) / 2 + 1;

@@ -118,6 +118,25 @@ test('the captions of cuts, joins, shapes and large clusters can be read too', a
   }
 });
 
+test('the last caption before a question gets stuck, or before an answer that does not last, can be read', async () => {
+  const stories = [
+    ['seed 21; at 1s kill 1', 1_437_295, 'kill 4', 'stuck'],
+    ['seed 29; at 1.857148s kill 3', 1_861_054, 'isolate 6', 'stuck'],
+    [
+      'seed 6; at 1.822s kill 1; at 21.739085s restart 1; at 21.968416s partition 1-3 | 4-6',
+      44_315_665,
+      'heal',
+      'answered',
+    ],
+  ];
+  for (const [script, at, command, state] of stories) {
+    const page = await FreePlay.start(`protocol redis; nodes 6; ${script}`);
+    await page.run.seek(at);
+    assertReadable(await page.watch(command));
+    assert.equal(page.question.state, state);
+  }
+});
+
 test('a request that times out is hurried too, even at two frames per second', async () => {
   for (const protocol of ['riak', 'cassandra', 'dynamo']) {
     const page = await start(protocol);

@@ -116,8 +116,9 @@ export class Pacer {
     if (summary) this.#read(summary, moment);
     if (this.#hold.at === clock) {
       if (frame.now >= clock) this.#hold.ms -= ms;
-      const isReading = this.#hold.endsCaption && this.#unreadMs > 0 && !isSettled(question);
-      if (this.#hold.ms >= 0 || isReading) return { clock, tempo: 1 };
+      const reopens = summary?.endings?.some(({ after }) => after > frame.now);
+      const isCaptionEnding = isSettled(question) ? reopens : this.#hold.endsCaption;
+      if (this.#hold.ms >= 0 || (isCaptionEnding && this.#unreadMs > 0)) return { clock, tempo: 1 };
     }
     return this.#followSchedule(moment, ms) ?? (isOpenEnded ? this.#hurry(moment, ms) : undefined);
   }

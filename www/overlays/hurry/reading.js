@@ -1,22 +1,21 @@
 /** Works out how long each caption of a question must stay, as far as the question is known ahead. */
 import { passagesOf, readingMs, shownSince } from '../../captions/passages.js';
 
-/** @import { AnswerSummary } from '../../engine/answer-summary.js' */
-
-/** A question that gets stuck at an unknown moment is taken to stay open at least this long. */
+/** A question that gets stuck at an unknown moment is taken to stay open at least this long after a caption appears. */
 const MIN_OPEN_US = 1000;
 
 /**
- * Returns the first moment at which the answer may replace the last caption, or undefined if that is not in sight.
- * @param {AnswerSummary} summary
- * @param {number} lastFrom When that caption appears.
- * @param {number} interval The look-ahead sees a question get stuck up to this much later.
+ * Returns the first moment at which an answer may replace the caption.
+ * @param {import('../../engine/look-ahead.js').Ending} ending
+ * @param {import('../../engine/generated.js').Narrative['steps']} steps
+ * @param {{ from: number }[]} passages
  */
-function answerAt({ settledAt, narrative }, lastFrom, interval) {
-  const last = narrative?.steps.findLast(({ at }) => at <= (settledAt ?? -1));
-  if (!last || !settledAt) return undefined;
-  if (last.at === settledAt || ['settled', 'replied'].includes(last.id)) return last.at;
-  return Math.min(settledAt, Math.max(last.at, lastFrom + MIN_OPEN_US, settledAt - interval));
+function answerAt({ after, by }, steps, passages) {
+  const step = steps.findLast(({ at }) => at <= by);
+  if (!step) return by;
+  if (['settled', 'replied'].includes(step.id)) return step.at;
+  const shownAt = passages.findLast(({ from }) => from <= by)?.from ?? 0;
+  return Math.min(by, Math.max(after, shownAt < step.at ? step.at : shownAt + MIN_OPEN_US));
 }
 
 /**
@@ -27,8 +26,7 @@ function answerAt({ settledAt, narrative }, lastFrom, interval) {
  * @returns {import('./schedule.js').Span[]}
  */
 export function readingSpans(app, question, actionMs) {
-  const { summaries, interval } = app.run.shown;
-  const summary = summaries?.[question.id];
+  const summary = app.run.shown.summaries?.[question.id];
   if (!summary?.narrative) return [];
   const { steps } = summary.narrative;
   const passages = [
@@ -37,8 +35,9 @@ export function readingSpans(app, question, actionMs) {
   ];
   // From a takeover across a partition on, the caption may warn of two masters.
   const takeover = question.kind === 'service' && question.sides.length > 0 && steps.find(({ id }) => id === 'elected');
-  const end = answerAt(summary, passages[passages.length - 1].from, interval) ?? Infinity;
-  const changes = [...passages.map(({ from }) => from), takeover ? takeover.at : end, end];
+  const answers = (summary.endings ?? []).map((ending) => answerAt(ending, steps, passages));
+  const end = summary.settledAt ? answers[answers.length - 1] : Infinity;
+  const changes = [...passages.map(({ from }) => from), takeover ? takeover.at : end, ...answers];
   return passages.flatMap(({ from, ms }) => {
     const next = Math.min(...changes.filter((at) => at > from));
     return from < end && next < Infinity ? { from: from - 1, to: next - 1, ms } : [];
