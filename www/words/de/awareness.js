@@ -28,7 +28,7 @@ export const awareness = {
     const verb = yes === 1 ? 'bemerkte' : 'bemerkten';
     return [`${verb} die Rückkehr von ${named(question)}`, `${verb} es`];
   },
-  allPresume: (question) => `Alle halten ${named(question)} für tot, und täten das auch ohne den Absturz.`,
+  allPresume: (question) => `Alle halten ${named(question)} für tot, aber nicht wegen des Absturzes.`,
   partial: ['weiß von', 'einigen'],
   verifying: ['gehört,', 'prüft'],
   answer(question) {

@@ -85,7 +85,7 @@ const tellers = {
   },
   confirmed: (s) => ({
     entry: `Knoten ${s.node} zählt ${by(s.nodes.length, 'eine Bestätigung', `${s.nodes.length} Bestätigungen`)}`,
-    caption: `${by(s.nodes.length, 'Ein zweiter Ankläger bestätigt', 'Weitere Ankläger bestätigen')} einen Verdacht: Knoten ${s.node} kürzt seinen Timer.`,
+    caption: `${by(s.nodes.length, 'Ein weiterer Knoten bestätigt', 'Weitere Knoten bestätigen')} einen Verdacht: Knoten ${s.node} kürzt seinen Timer.`,
   }),
   'suspicion-expired': (s) =>
     s.nodes.length > 0

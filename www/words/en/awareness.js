@@ -33,7 +33,7 @@ export const awareness = {
   /** @type {(question: ActionQuestion, yes: number) => string[]} */
   noticedReturn: (question, _yes) => [`noticed the return of ${named(question)}`, 'noticed'],
   allPresume: (/** @type {ActionQuestion} */ question) =>
-    `Everyone takes ${named(question)} for dead, and would do so without the crash, too.`,
+    `Everyone takes ${named(question)} for dead, but not because of the crash.`,
   partial: ['knows of', 'some'],
   verifying: ['heard,', 'checking'],
   /** @param {ActionQuestion} question */

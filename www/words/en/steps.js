@@ -91,7 +91,7 @@ const tellers = {
   },
   confirmed: (s) => ({
     entry: `Node ${s.node} counts ${by(s.nodes.length, 'a confirmation', `${s.nodes.length} confirmations`)}`,
-    caption: `${by(s.nodes.length, 'A second accuser confirms', 'More accusers confirm')} a suspicion, shortening node ${s.node}’s timer.`,
+    caption: `${by(s.nodes.length, 'Another node confirms', 'Other nodes confirm')} a suspicion, which shortens node ${s.node}’s timer.`,
   }),
   'suspicion-expired': (s) =>
     s.nodes.length > 0

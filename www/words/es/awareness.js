@@ -34,7 +34,7 @@ export const awareness = {
     return [`${verb} que ${question.subjects.length === 1 ? 'volvió' : 'volvieron'} ${named(question)}`, `lo ${verb}`];
   },
   allPresume: (question) =>
-    `Todos creen que ${named(question)} ${bySubjects(question, 'ha', 'han')} muerto, y lo creerían también sin la caída.`,
+    `Todos creen que ${named(question)} ${bySubjects(question, 'ha', 'han')} muerto, pero no a causa de la caída.`,
   partial: ['sabe de', 'algunos'],
   verifying: ['lo oyó,', 'verifica'],
   answer(question) {

@@ -88,7 +88,7 @@ const tellers = {
   },
   confirmed: (s) => ({
     entry: `El nodo ${s.node} cuenta ${by(s.nodes.length, 'una confirmación', `${s.nodes.length} confirmaciones`)}`,
-    caption: `${by(s.nodes.length, 'Un segundo acusador confirma', 'Más acusadores confirman')} una sospecha, y el nodo ${s.node} acorta su plazo.`,
+    caption: `${by(s.nodes.length, 'Otro nodo confirma', 'Otros nodos confirman')} una sospecha, y el nodo ${s.node} acorta su plazo.`,
   }),
   'suspicion-expired': (s) =>
     s.nodes.length > 0
