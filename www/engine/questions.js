@@ -11,6 +11,12 @@ export const isSettled = ({ state, store, newcomer }) =>
   !(state === 'answered' && newcomer?.awaits_ring && !newcomer.blocker);
 
 /**
+ * Returns whether a question's action has changed nothing so far.
+ * @param {import('./types.js').ActionQuestion} question
+ */
+export const hadNoEffect = ({ outcome }) => outcome === 'unnoticed' || outcome === 'unaffected';
+
+/**
  * Returns whether a question about members leaves out some nodes, such as dead or paused ones.
  * @param {import('./types.js').ActionQuestion} question
  */

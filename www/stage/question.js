@@ -1,5 +1,5 @@
 /** Which of the engine's questions is on the stage, and what it reads like there. */
-import { ANSWER, isUnnoticedReturn, omitsNodes } from '../engine/questions.js';
+import { ANSWER, hadNoEffect, isUnnoticedReturn, omitsNodes } from '../engine/questions.js';
 import { decimal, words } from '../words/words.js';
 import { awarenessLines, awarenessWording } from './awareness.js';
 import { narrativeOf } from './narrative.js';
@@ -190,7 +190,7 @@ export function stopwatchOf(question, frame) {
     return answeredAt === null ? running : stopped(answeredAt, say.reads[verdict], verdict === 'fresh');
   }
   const { kind, action, state, waiting, start, end, outcome, relapses, sides } = question;
-  if (outcome) return untimed(say.outcomes[outcome], ['unnoticed', 'unaffected'].includes(outcome) ? say.soFar : '');
+  if (outcome) return untimed(say.outcomes[outcome], hadNoEffect(question) ? say.soFar : '');
   if (end === start) return stopped(end, say.instant, true);
   const dropout = narrativeOf({ question, frame })?.dropout;
   if (end !== null && dropout) return stopped(end, say.untilStopped(dropout), true);

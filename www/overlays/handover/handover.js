@@ -3,7 +3,7 @@
  * finishes first, and a question that is over makes way for an open one. Both times, the latest question returns,
  * unless its action changed nothing.
  */
-import { isSettled } from '../../engine/questions.js';
+import { hadNoEffect, isSettled } from '../../engine/questions.js';
 
 /** @import { ActionQuestion } from '../../engine/types.js' */
 
@@ -57,8 +57,7 @@ export class Handover {
   idle([latest, earlier], ms, readingMs, isOverdue = false) {
     if (!earlier || this.#phase === 'done') return;
     // An action that changed nothing must not replace an answer.
-    if (this.#phase === 'earlier' && isSettled(earlier) && ['unnoticed', 'unaffected'].includes(latest.outcome ?? ''))
-      return;
+    if (this.#phase === 'earlier' && isSettled(earlier) && hadNoEffect(latest)) return;
     const isOpen = earlier.state === 'open' && !ENDLESS.includes(earlier.waiting ?? '');
     // What a client got is the point of its request.
     const keepsStage = latest.state === 'answered' && latest.kind === 'replicas';
