@@ -91,7 +91,9 @@ export function passagesOf(app, question) {
     const earliest = i === 0 && since <= previous ? Math.ceil(previous + ACTION_SHARE * (at - previous)) : previous;
     const isFalseAlarm = question.waiting === 'false-alarm' && ['suspect', 'dead'].includes(belief ?? '');
     const text = isFalseAlarm ? `${caption} ${words.question.link.falseAlarm}` : caption;
-    return { id, from: caption ? Math.min(at, Math.max(since, earliest) + 1) : at, text };
+    const from = caption ? Math.min(at, Math.max(since, earliest) + 1) : at;
+    // The action and each step at its instant get a microsecond of their own, in which playback waits for the reader.
+    return { id, from: caption ? Math.max(from, start + 2 + i) : from, text };
   });
   return [
     ...rulePassages(app, question, narrative),

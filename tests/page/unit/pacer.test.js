@@ -137,6 +137,16 @@ test('the last caption before a question gets stuck, or before an answer that do
   }
 });
 
+test('a step at the instant of the action follows the action’s caption, and both can be read', async () => {
+  const page = await FreePlay.start('protocol serf; nodes 6; seed 7; at 1s kill 1; at 15s restart 1; at 22s pause 2');
+  await page.run.seek(35_932_584);
+  const frames = await page.watch('resume 2');
+  const [action, refutation] = captionsOf(frames);
+  assert.match(action.text, /^You resumed node 2/);
+  assert.match(refutation.text, /refute/);
+  assertReadable(frames);
+});
+
 test('a request that times out is hurried too, even at two frames per second', async () => {
   for (const protocol of ['riak', 'cassandra', 'dynamo']) {
     const page = await start(protocol);
