@@ -1,5 +1,4 @@
 /** Divides an open question into passages, each with one caption. The action's own caption comes before them. */
-import { narrativeOf } from '../stage/narrative.js';
 import { words } from '../words/words.js';
 import { declaredCaption } from './declared.js';
 import { stepWords } from './steps.js';
@@ -64,6 +63,18 @@ function waitPassages({ steps, round }) {
 }
 
 /**
+ * Returns an empty passage for each answer that is later withdrawn, so that no step's caption comes back after it.
+ * @param {import('../engine/answer-summary.js').AnswerSummary} summary
+ * @param {Narrative['steps']} steps
+ * @returns {Passage[]}
+ */
+function reopenedPassages({ endings = [], settledAt }, steps) {
+  const withdrawn = settledAt ? endings.slice(0, -1) : endings;
+  const isInFlight = (/** @type {number} */ time) => steps.some(({ since, at }) => since <= time && time < at);
+  return withdrawn.filter(({ by }) => !isInFlight(by)).map(({ by }) => ({ id: 'reopened', from: by + 1, text: '' }));
+}
+
+/**
  * Returns when the question on the stage began, or took over from the other one.
  * @param {Context} app
  * @param {Narrative} narrative
@@ -77,8 +88,9 @@ export const shownSince = ({ view }, { steps }) => Math.max(steps[0].at, view.ha
  * @returns {Passage[]}
  */
 export function passagesOf(app, question) {
-  const narrative = narrativeOf({ question, frame: app.run.shown });
-  if (!narrative) return [];
+  const summary = app.run.shown.summaries?.[question.id];
+  if (!summary?.narrative) return [];
+  const { narrative } = summary;
   // Bars tell the spread of an update.
   const steps = narrative.steps.filter(({ id }) => id !== 'settled' && (id !== 'first-told' || !narrative.round));
   // What happened while another question had the stage is in the list of steps, but is no longer news.
@@ -98,6 +110,7 @@ export function passagesOf(app, question) {
   return [
     ...rulePassages(app, question, narrative),
     ...passages,
+    ...reopenedPassages(summary, steps),
     ...(news.length > 0 ? waitPassages(narrative) : []),
   ].sort((a, b) => a.from - b.from);
 }

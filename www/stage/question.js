@@ -67,8 +67,21 @@ export const questionOf = (frame, view) => questionsOf(frame, view)[0] ?? null;
 export const hasCount = ({ reason, total }) => total > 0 && reason !== 'no-update';
 
 /**
+ * Returns whether a crashed replica's copy has the question's writes. Such a replica does not say yes.
+ * @param {ActionQuestion} question
+ */
+function isAtCrashedReplica(question) {
+  const { kind, store, answers } = question;
+  if (kind !== 'replicas' || !store) return false;
+  const writes = question.writes.length > 0 ? question.writes.filter(({ key }) => key === store.key) : [question];
+  const crashed = store.copies.filter(({ node }) => store.replicas.includes(node) && answers[node - 1] === ANSWER.DOWN);
+  return crashed.some(({ values }) => writes.every((one) => values.includes(one.value ?? '') !== one.is_removal));
+}
+
+/**
  * Returns the words for a question's count and answer.
  * @param {ActionQuestion & { isTakenForLeave?: boolean }} question
+ * @returns {Pick<import('../words/en/question.js').Kind, 'counts' | 'answer'>}
  */
 export function wordingOf(question) {
   const { kind, outcome, subjects, answers, unwatched, link, waiting, revision, yes, total } = question;
@@ -79,6 +92,7 @@ export function wordingOf(question) {
   const usual = question.isTakenForLeave ? say.gone : say.kinds[kind];
   const partial = awarenessWording(question, usual.counts);
   if (partial) return partial;
+  if (isAtCrashedReplica(question)) return { ...usual, counts: (q, count) => say.andUp(usual.counts(q, count), count) };
   if (kind !== 'dead' || subjects.length < 2) return usual;
   // If some watch none of the subjects, the others need not watch all of them.
   const hasBystanders = answers.some((answer, i) => answer === ANSWER.UNASKED && !subjects.includes(i + 1));

@@ -352,7 +352,7 @@ export default {
     nothing: 'nada contado todavía',
     down: (/** @type {number} */ number) => `${count(number)} caídos`,
     absent: (/** @type {number} */ number) => `${count(number)} sin unirse`,
-    found: (/** @type {number} */ found, /** @type {number} */ down) => `${count(found)} de ${count(down)} caídas conocidas por todos`,
+    found: (/** @type {number} */ found, /** @type {number} */ down) => `${count(found)} de ${count(down)} caídos ya no figuran como miembros`,
     suspected: (/** @type {number} */ number) => `${count(number)} bajo falsa sospecha`,
     buried: (/** @type {number} */ number, /** @type {string} */ word) => `${count(number)} con estado «${word}» por error`,
   },

@@ -3,7 +3,7 @@
  * Read `words` when something is drawn, not when a module is loaded: the language may change.
  */
 import { accurateIn } from '../engine/estimates.js';
-import { BELIEF, NODE, absentIn, classOf, downIn, isUp, others } from '../engine/frame.js';
+import { BELIEF, NODE, absentIn, classOf, downIn, isUp } from '../engine/frame.js';
 import { currentRound } from '../engine/rounds.js';
 import en from './en.js';
 import { withFallback } from './fallback.js';
@@ -113,10 +113,10 @@ function doubtsOf(frame) {
   const doubts = { down: 0, found: 0, suspected: 0, buried: 0 };
   for (let i = 0; i < frame.dead.length; i += 1) {
     const up = isUp(frame, i);
-    const known = frame.dead[i] + frame.left[i];
-    // Who has not come yet, or has been forgotten, is nobody's business.
-    if (!up && known + frame.alive[i] + frame.suspect[i] > 0) doubts.down += 1;
-    if (!up && known > 0 && known >= others(frame, i)) doubts.found += 1;
+    const isDown = !up && !(frame.state[i] & NODE.ABSENT);
+    if (isDown) doubts.down += 1;
+    // Other nodes may have forgotten it since, or never have listed it.
+    if (isDown && frame.alive[i] + frame.suspect[i] === 0) doubts.found += 1;
     if (up && frame.suspect[i] > 0) doubts.suspected += 1;
     if (up && frame.dead[i] > 0) doubts.buried += 1;
   }

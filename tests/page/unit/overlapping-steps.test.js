@@ -4,7 +4,9 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { mechanismsText } from '../../../www/captions/steps.js';
 import { questionEvents } from '../../../www/overlays/events/question-events.js';
+import { firstAt } from '../../../www/stage/narrative.js';
 import { answerText, countText, questionOf, stopwatchOf } from '../../../www/stage/question.js';
+import { statusSentence } from '../../../www/words/words.js';
 import { FreePlay } from '../frames/free-play.js';
 
 /** Returns the page at some time, with its latest question or the earlier one on the stage. */
@@ -161,4 +163,59 @@ test('a waiting read does not show the replies that a write has collected', asyn
     'dynamo; nodes 6; seed 2; at 110ms kill 5; at 110ms put 2 item rice; at 0.179244s get 3; at 0.272236s restart 5',
   );
   assert.deepEqual([...new Set(narrative.tallies.map(({ node }) => node))], [6]);
+});
+
+test('a side that crashed unnoticed and restarts is no relapse', async () => {
+  const scenario = 'heartbeats; nodes 5; seed 17; at 0.100623s isolate 3; at 0.521363s kill 3; at 17.170743s restart 3';
+  const { question } = await at(46, scenario, true);
+  assert.deepEqual([question.kind, question.end, question.relapses], ['split', 42_811_071, []]);
+});
+
+test('a count of replicas says so if it leaves out a crashed one that has the write', async () => {
+  const had = await at(1, 'cassandra; nodes 6; seed 6; at 0.116188s put 1; at 0.116318s kill 1', true);
+  assert.equal(countText(had.question), '2 of 3 replicas have soup and are up');
+  const missed = await at(1, 'cassandra; nodes 6; seed 6; at 0.1s kill 4; at 0.116188s put 1');
+  assert.equal(countText(missed.question), '2 of 3 replicas have soup');
+});
+
+test('a step’s caption does not come back when an answer is withdrawn', async () => {
+  const faults = 'at 0.101475s kill 2; at 0.368303s kill 7; at 1.779233s partition 1-4 | 5-9';
+  const page = await FreePlay.start(`protocol swim; nodes 9; seed 23; ${faults}`);
+  await page.run.seek(3_604_128);
+  const frames = await page.watch('restart 7');
+  const reopened = frames.filter(({ now, isSettled }) => now > 12_835_585 && !isSettled);
+  assert.ok(reopened.length > 0);
+  for (const { caption } of reopened) assert.match(caption, /^You restarted node 7/);
+});
+
+test('a node that took a leave for a crash was not the first to know of it', async () => {
+  const scenario = 'serf; nodes 6; seed 14; at 0.100884s add-node; at 0.125294s kill 1; at 0.373054s leave 4';
+  const { narrative, frame } = await at(2, scenario);
+  assert.equal(firstAt(narrative, frame.now), 6);
+  assert.ok(!narrative.arrows.some(({ role, from, to }) => role === 'cause' && from === 4 && to === 2));
+});
+
+test('a request is listed before what happens while it is in flight', async () => {
+  const actions = 'at 0.115418s kill 2; at 0.119778s put 6; at 0.120958s restart 2; at 0.152878s get 3';
+  const { narrative } = await at(2, `riak; nodes 7; seed 2; ${actions}`);
+  assert.deepEqual(
+    narrative.steps.map(({ id }) => id),
+    ['action', 'asked', 'settled', 'replied'],
+  );
+});
+
+test('the status line still counts a crash that nodes have forgotten', async () => {
+  const scenario =
+    'heartbeats; nodes 6; seed 9; at 0.103799s kill 2; at 8.453019s partition 1-3 | 4-6; at 13.304839s kill 5';
+  for (const seconds of [51.3, 52.7])
+    assert.match(statusSentence((await at(seconds, scenario)).frame), /2 of 2 down no longer listed/);
+});
+
+test('a lost update stays lost while another one is in flight', async () => {
+  const scenario = 'anti-entropy; nodes 6; seed 7; at 110ms inject 2 pizza; at 0.241394s inject 5 sushi';
+  const page = await FreePlay.start(`protocol ${scenario}; at 0.980004s kill 5`);
+  for (let ms = 1200; ms < 6000; ms += 25) {
+    await page.run.seek(1000 * ms);
+    assert.equal(page.question.reason, 'update-lost', `${ms} ms`);
+  }
 });

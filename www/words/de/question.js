@@ -296,6 +296,7 @@ export const question = {
     counts: (q, yes) => [`${knows(yes)}, ${thatSubjectIs(q, 'weg')}`, `${knows(yes)} es`],
     answer: (q) => `${all(q, 'weiß', 'wissen')}, ${thatSubjectIs(q, 'weg')}.`,
   },
+  andUp: (labels, yes) => labels.map((label) => `${label} und ${by(yes, 'läuft', 'laufen')}`),
   unwatched: (ids) => `Kein aktiver Knoten überwacht ${named(ids)}, also bemerkt es niemand.`,
   relapsing: 'Es war geschafft, doch nun gibt es einen Rückfall.',
   relapsed: (time) => `Ein späterer Rückfall dauerte ${time}.`,

@@ -48,6 +48,6 @@ export const awareness = {
     if (yes === 0)
       return `Nobody has heard that ${fact}.${isPresumed ? ` ${isOne ? 'One node' : 'All'} just ${presume}.` : ''}`;
     const some = yes === 1 ? 'One node knows' : `${count(yes)} nodes know`;
-    return `${some} that ${fact}. The ${isOne ? 'other' : 'others'} ${isPresumed ? presume : 'never noticed'}.`;
+    return `${some} that ${fact}. The ${isOne ? 'other' : 'others'} ${isPresumed ? presume : `${isOne ? 'has' : 'have'} not noticed`}.`;
   },
 };

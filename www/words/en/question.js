@@ -309,6 +309,8 @@ export const question = {
     counts: (q, yes) => [`${by(yes, 'knows', 'know')} that ${subjectIs(q)} gone`, by(yes, 'knows', 'know')],
     answer: (q) => `${all(q, 'knows', 'know')} that ${subjectIs(q)} gone.`,
   },
+  /** @type {(labels: string[], yes: number) => string[]} Extends a count that leaves out a crashed replica's copy. */
+  andUp: ([full, short], yes) => [`${full} and are up`, `${short} and ${by(yes, 'is', 'are')} up`],
   unwatched: (/** @type {number[]} */ ids) => `No live node watches ${named(ids)}, so nobody will notice.`,
   relapsing: 'It had settled, but has relapsed.',
   relapsed: (/** @type {string} */ time) => `A later relapse lasted ${time}.`,

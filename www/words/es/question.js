@@ -304,6 +304,7 @@ export const question = {
     ],
     answer: (q) => `${all(q, 'sabe', 'saben')} que ${bySubjects(q, 'falta', 'faltan')} ${named(q.subjects)}.`,
   },
+  andUp: (labels, yes) => labels.map((label) => `${label} y ${by(yes, 'está activa', 'están activas')}`),
   unwatched: (ids) => `Ningún nodo activo vigila ${toNamed(ids)}, así que nadie lo notará.`,
   relapsing: 'Se había resuelto, pero hay una recaída.',
   relapsed: (time) => `Una recaída posterior duró ${time}.`,

@@ -177,6 +177,11 @@ impl Question {
         self.record.count(world.now(), &self.poll);
         let is_commanded =
             !activity.is_local && matches!((activity.input)(), Input::Command(index) if index >= self.raised.acted);
+        // If a whole side crashes before anyone has given up on it, its restart is not a relapse.
+        let was_vacuous = self.raised.topic == Topic::Split && matches!(self.final_count(), Some([0, _]));
+        if was_vacuous && !self.is_answered(world) {
+            self.stopwatch.discard_answer();
+        }
         self.stopwatch.set(world.now(), self.is_answered(world), is_commanded);
         if self.stopwatch.end() == Some(world.now()) && self.final_count().is_none() {
             let awareness = self.awareness(world, sides, &self.poll.answers);

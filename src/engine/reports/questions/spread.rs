@@ -105,7 +105,10 @@ fn update_outlook(world: &dyn World, sides: &Sides, update: Update, poll: &Poll)
         return outlook;
     }
     if let Some(outlook) = obstacles::of_update(world, sides, update, poll) {
-        return outlook;
+        // `why_spread_ended` cannot tell while another update is in flight.
+        let is_lost = outlook == Outlook::Waiting(Waiting::Restart)
+            && world.tally().of(update).is_none_or(|entry| entry.knowing == 0);
+        return if is_lost { Outlook::Never(Reason::UpdateLost) } else { outlook };
     }
     let holder = poll.answers.iter().position(|answer| *answer == NodeAnswer::Yes).map(NodeId::at);
     let pair = holder.zip(poll.dissenters().next()).filter(|_| world.tally().spreading > 0);

@@ -29,6 +29,11 @@ impl Stopwatch {
         self.end
     }
 
+    /// Runs on as if the question had never been answered.
+    pub fn discard_answer(&mut self) {
+        (self.end, self.is_answered) = (None, false);
+    }
+
     /// Notes whether the question is answered now. A state that lasts for no time does not count, and a relapse that
     /// another command causes is no part of the aftermath.
     pub fn set(&mut self, now: Instant, is_answered: bool, is_commanded: bool) {

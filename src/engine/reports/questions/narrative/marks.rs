@@ -65,7 +65,8 @@ impl Case<'_> {
                 && self.follows_other_order(incident);
             let arrow = NarrativeArrow::of(incident).map(|arrow| NarrativeArrow { is_of_earlier_write, ..arrow });
             if let Some((arrow, role)) = arrow.zip(incident.role()) {
-                let role = if self.is_read_reply(incident, &arrow, step) { ArrowRole::LeadUp } else { role };
+                let is_lead_up = self.is_read_reply(incident, &arrow, step) || self.mistakes_leave(incident);
+                let role = if is_lead_up { ArrowRole::LeadUp } else { role };
                 let is_stale = role == ArrowRole::Counted && is_read && !self.says_yes(arrow.from, arrow.sent);
                 let answer = (role != ArrowRole::LeadUp && !is_stale).then(|| answer_of(incident));
                 let until = if role == ArrowRole::LeadUp { step_end } else { replaced };
@@ -113,6 +114,11 @@ impl Case<'_> {
             }
             Some(id) => id == Id::ReadFirst,
         }
+    }
+
+    /// Returns whether a node takes a leave for a crash. That makes it say yes, but does not tell it of the leave.
+    fn mistakes_leave(&self, incident: &Incident) -> bool {
+        self.question.kind == QuestionKind::Left && incident.belief == Some(Belief::Dead)
     }
 
     pub(super) fn says_yes(&self, node: NodeId, at: f64) -> bool {

@@ -92,6 +92,18 @@ pub(super) fn select(drafts: &[Draft<'_>]) -> Vec<NarrativeStep> {
     steps
 }
 
+/// Moves each step that tells of a departure ahead of any step that happens while its messages are in flight.
+fn order_departures(drafts: &mut [Draft<'_>]) {
+    for index in 0..drafts.len() {
+        let NarrativeStep { id, since, at, .. } = drafts[index].step;
+        let overtaker = drafts[..index].iter().position(|other| since < other.step.at && other.step.at < at);
+        if let (Id::Asked | Id::HelpersAsked, Some(first)) = (id, overtaker) {
+            drafts[index].step.at = drafts[first].step.at - 1.0;
+            drafts[first..=index].rotate_right(1);
+        }
+    }
+}
+
 impl Case<'_> {
     /// Returns every possible step, in order of time.
     pub(super) fn drafts(&self) -> Vec<Draft<'_>> {
@@ -121,6 +133,7 @@ impl Case<'_> {
             let departures = triggers.chain(lead_ups.iter().map(|arrow| arrow.sent));
             step.since = departures.fold(step.at, f64::min).max(self.start);
         }
+        order_departures(&mut drafts);
         drafts
     }
 
