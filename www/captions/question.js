@@ -92,6 +92,8 @@ const EVIDENT_ACTIONS = {
   leader: ['partition', 'isolate'],
 };
 
+const hasLostShares = (/** @type {Frame} */ { lost, undeliverable }) => lost + undeliverable > 0;
+
 const asSentence = (/** @type {string} */ text) => `${translated(text).replace(/\.$/, '')}.`;
 
 /** @param {import('../engine/generated.js').Reply} reply */
@@ -190,6 +192,7 @@ function waitingText({ run, protocol }, { kind, action, waiting, answers, sides 
   const hasLeaders = protocol.category === 'failover' && !protocol.ring;
   const leaderHasIt = run.shown.questions?.leaders.some((node) => answers[node - 1] === ANSWER.YES);
   if (waiting && kind === 'update' && hasLeaders && !leaderHasIt) return say.uncommitted;
+  if (waiting === 'resume' && kind === 'average' && hasLostShares(run.shown)) return say.pausedAndLost;
   if (waiting === 'join' && action === 'heal') return say.healedTooLate;
   if (waiting === 'heal' && sides.length === 0) return say.blocked;
   // Either fault may be the one to undo.

@@ -76,6 +76,8 @@ export function awarenessLegend(question) {
  * @param {ActionQuestion} question
  */
 export function withPresumers(count, question) {
-  const others = question.awareness.filter((own) => own === 'presumes').length;
+  // Once it is answered, a node that has heard of only some crashes takes the other subjects for dead.
+  const kinds = question.kind === 'dead' && question.state === 'answered' ? ['presumes', 'partial'] : ['presumes'];
+  const others = question.awareness.filter((own) => own && kinds.includes(own)).length;
   return others > 0 ? `${count}; ${words.question.awareness.othersPresume(question, others)}` : count;
 }

@@ -28,7 +28,8 @@ export const arrowsAt = ({ arrows }, now) =>
 export const findingsAt = ({ findings }, now) => findings.filter(({ at, until }) => isCurrent(at, until, now));
 
 /**
- * Returns the node that was first to find out, and after a suspicion the first to be sure; or 0.
+ * Returns the node that was first to find out, and after a suspicion the first to be sure; or null. If it has changed
+ * its answer since, it `onlyNoticed` first: others may have reached that answer before it.
  * @param {Narrative} narrative
  * @param {number} now
  */
@@ -36,10 +37,10 @@ export function firstAt({ findings, arrows }, now) {
   const first = findings.findLast((one, i) => one.is_first && one.at <= now && (i === 0 || one.answer !== null));
   if (!first) {
     const told = arrows.find(({ role, answer, belief }) => role === 'cause' && answer === 'yes' && belief);
-    return told && told.arrives <= now ? told.to : 0;
+    return told && isCurrent(told.arrives, told.until, now) ? { node: told.to, onlyNoticed: false } : null;
   }
-  // A finding that changed no answer says nothing about the node's later one.
-  return first.answer !== null || isCurrent(first.at, first.until, now) ? first.node : 0;
+  if (isCurrent(first.at, first.until, now)) return { node: first.node, onlyNoticed: false };
+  return first === findings[0] && first.answer === 'doubt' ? { node: first.node, onlyNoticed: true } : null;
 }
 
 /**

@@ -206,8 +206,11 @@ export function stopwatchOf(question, frame) {
   const { kind, action, state, waiting, start, end, outcome, relapses, sides } = question;
   if (outcome) return untimed(say.outcomes[outcome], hadNoEffect(question) ? say.soFar : '');
   if (end === start) return stopped(end, say.instant, true);
-  const dropout = narrativeOf({ question, frame })?.dropout;
+  const { dropout, final_count: count } = narrativeOf({ question, frame }) ?? {};
   if (end !== null && dropout) return stopped(end, say.untilStopped(dropout), true);
+  // A node has left or joined since.
+  if (end !== null && count && count[1] !== question.total)
+    return stopped(end, say.untilCount(words.number.of(count[0], count[1])), true);
   if (end !== null && kind === 'service' && sides.length > 0) return stopped(end, say.untilOneSideServes, true);
   // The client's acknowledgment can be a later step than the last replica's copy.
   const client = kind === 'replicas' ? question.store?.client : null;

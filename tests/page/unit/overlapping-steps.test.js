@@ -4,6 +4,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { mechanismsText } from '../../../www/captions/steps.js';
 import { questionEvents } from '../../../www/overlays/events/question-events.js';
+import { withPresumers } from '../../../www/stage/awareness.js';
 import { firstAt } from '../../../www/stage/narrative.js';
 import { answerText, countText, questionOf, stopwatchOf } from '../../../www/stage/question.js';
 import { statusSentence } from '../../../www/words/words.js';
@@ -191,7 +192,7 @@ test('a step’s caption does not come back when an answer is withdrawn', async 
 test('a node that took a leave for a crash was not the first to know of it', async () => {
   const scenario = 'serf; nodes 6; seed 14; at 0.100884s add-node; at 0.125294s kill 1; at 0.373054s leave 4';
   const { narrative, frame } = await at(2, scenario);
-  assert.equal(firstAt(narrative, frame.now), 6);
+  assert.equal(firstAt(narrative, frame.now).node, 6);
   assert.ok(!narrative.arrows.some(({ role, from, to }) => role === 'cause' && from === 4 && to === 2));
 });
 
@@ -218,4 +219,49 @@ test('a lost update stays lost while another one is in flight', async () => {
     await page.run.seek(1000 * ms);
     assert.equal(page.question.reason, 'update-lost', `${ms} ms`);
   }
+});
+
+test('a node is “first” only to the answer that it still has', async () => {
+  const heal = await at(
+    40,
+    'heartbeats; nodes 6; seed 77; at 0.103414s isolate 4; at 1.296594s kill 1; at 25.760462s heal',
+  );
+  assert.notEqual(firstAt(heal.narrative, heal.frame.now)?.node, 2);
+  const kills = 'at 0.12375s kill 3; at 0.14233s kill 7';
+  const split = await at(25, `swim; nodes 9; seed 66; ${kills}; at 0.27599s partition 1-4 | 5-9`);
+  assert.deepEqual(firstAt(split.narrative, split.frame.now), { node: 2, onlyNoticed: true });
+});
+
+test('nodes that heard of one crash and presume the other are counted as presuming', async () => {
+  const kills = 'at 0.12375s kill 3; at 0.14233s kill 7';
+  const { question } = await at(25, `swim; nodes 9; seed 66; ${kills}; at 0.27599s partition 1-4 | 5-9`, true);
+  assert.match(withPresumers(countText(question), question), /^0 of 7 know .*; 7 only take them for dead$/);
+});
+
+test('a message that did not bring a write is not one of its steps', async () => {
+  const writes = 'at 0.113188s put 4; at 0.114828s put 6';
+  const { step } = await at(
+    2,
+    `dynamo; nodes 7; seed 81; at 0.107938s partition 1-3 | 4-7; ${writes}; at 0.115458s heal`,
+  );
+  assert.notEqual(step('crossed')?.at, 224_834);
+});
+
+test('of kills at different times, only the last is listed at 0 s', async () => {
+  const { entries } = await at(3, 'consul; nodes 7; seed 9; at 110ms kill 1; at 2.644655s kill 4');
+  assert.equal(entries[0], 'You killed node 4, after node 1');
+});
+
+test('a stopwatch names the count that it timed, if a node has left since', async () => {
+  const { question, frame } = await at(
+    8,
+    'serf; nodes 8; seed 6; at 0.115555s leave 3; at 0.16455s kill 5; at 0.4191s inject 1',
+  );
+  assert.deepEqual([question.total, stopwatchOf(question, frame).label], [6, 'until it was 7 of 7']);
+});
+
+test('an average that waits for a paused node also names the shares that were lost', async () => {
+  const faults = 'at 0.282652s partition 1-4 | 5-8; at 1.082652s pause 3; at 1.882652s heal';
+  const { page } = await at(18, `push-sum; nodes 8; seed 14; ${faults}`);
+  assert.match(page.caption, /Sum and weight were lost, and a node is paused/);
 });

@@ -130,6 +130,7 @@ export default (app) => {
   app.region('over').append(host);
   host.addEventListener('mousedown', keepFocus);
   const column = new Column(app);
+  let revisions = '';
 
   function paint() {
     const { isFree, isKept, hasList, hasLinks, hasColumn, hasFooter } = roomIn(app);
@@ -148,5 +149,13 @@ export default (app) => {
     render(html`${above}${list}${hasLinks ? html`<p class="links">${links(app)}</p>` : nothing}`, host);
   }
 
-  return { ...remoteActions(app, column), opened: paint, paint };
+  /** In a small cluster, a bar or a count that trails the nodes by a tenth of a second would be seen. */
+  function frame() {
+    const { nodes, questions } = app.run.shown;
+    const latest = nodes <= MAX_NODES ? String(questions?.questions.map(({ revision }) => revision)) : '';
+    if (latest !== revisions) app.refresh();
+    revisions = latest;
+  }
+
+  return { ...remoteActions(app, column), opened: paint, paint, frame };
 };

@@ -38,6 +38,18 @@ function firstAndLatest(first, others) {
 }
 
 /**
+ * Says what the user did at a question's start. Of several kills or restarts, that is only the last.
+ * @param {import('../../engine/types.js').ActionQuestion} question
+ */
+function actionEntry(question) {
+  const { series, start, subjects } = question;
+  const earlier = subjects.filter((node) => series.some(({ at, nodes }) => at < start && nodes.includes(node)));
+  if (earlier.length === 0 || earlier.length === subjects.length) return withoutPeriod(actionText(question));
+  const last = actionText({ ...question, subjects: subjects.filter((node) => !earlier.includes(node)) });
+  return words.question.events.following(withoutPeriod(last), earlier);
+}
+
+/**
  * Returns the count as it stood when the question was answered.
  * @param {import('../../engine/types.js').ActionQuestion} question
  * @param {import('../../engine/types.js').Frame} frame
@@ -79,7 +91,7 @@ export function questionEvents(question, frame, kinds) {
   return [
     read
       ? { at: read.at, mark: 'action', text: say.events.read(read.node) }
-      : { at: start, mark: action === 'kill' ? 'crash' : 'action', text: withoutPeriod(actionText(question)) },
+      : { at: start, mark: action === 'kill' ? 'crash' : 'action', text: actionEntry(question) },
     ...steps.map((step) => ({
       at: step.at,
       since: DEPARTURES.includes(step.id) ? step.since : undefined,

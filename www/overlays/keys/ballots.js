@@ -67,7 +67,9 @@ export function drawSearch(context, scene) {
     ? { variant: 'news', color: 'ink', labelRank: 1, isCause: true }
     : { variant: 'routine' };
   for (const [turn, { path }] of requests.entries()) {
-    const answer = translated(search.answers[turn] ?? '').split(': ')[1] ?? '';
+    const text = translated(search.answers[turn] ?? '').split(': ')[1] ?? '';
+    // In free play, any other label says what its arrow carries.
+    const answer = text && showsQuestions(scene.view) ? words.ring.reply(text) : text;
     const label = requests.length > 1 ? `${turn + 1}. ${answer}` : answer;
     drawArrow(context, scene, { path, share: 1, ...look, key: `client ${turn}`, label, isUrgent: true });
   }

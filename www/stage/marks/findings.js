@@ -59,15 +59,8 @@ export function drawOwnFindings(context, scene) {
     drawn.add(kind === 'timer' ? 'ownTimer' : 'disconnect');
   }
   const first = firstAt(narrative, frame.now);
-  // The first to notice a partition may be the last to give up on the other side.
-  const hasNoticed = scene.question?.kind === 'split' && first === narrative.findings[0]?.node;
-  const texts = hasNoticed ? [words.steps.noticedFirst, words.steps.first] : [words.steps.first];
   // It may have changed its mind again.
-  if (first && scene.question?.answers[first - 1] !== ANSWER.NO)
-    drawNote(context, scene, {
-      key: 'first',
-      isBubble: true,
-      index: first - 1,
-      forms: texts.map((text) => [{ text, weight: 700 }]),
-    });
+  if (!first || scene.question?.answers[first.node - 1] === ANSWER.NO) return;
+  const text = first.onlyNoticed ? words.steps.noticedFirst : words.steps.first;
+  drawNote(context, scene, { key: 'first', isBubble: true, index: first.node - 1, forms: [[{ text, weight: 700 }]] });
 }

@@ -311,6 +311,7 @@ export const question = {
   stillSpreads: (q) => `Erreicht ${update(q)} trotzdem alle?`,
   healedTooLate: 'Zu spät: Die Seiten haben einander aufgegeben. Drück Dazuholen.',
   injectAgain: 'Gib jetzt etwas Neues ein.',
+  pausedAndLost: 'Summe und Gewicht gingen verloren, und ein Knoten ist angehalten.',
   lostAtPartition: 'Die Partition schluckt Summe und Gewicht: Schätzungen bleiben falsch.',
   mayHang: 'Anfragen können hängen, bis es auffällt.',
   noCopy: (ranges) => `Ein Lesezugriff an ${sideName(ranges)} findet den Wert nicht.`,
@@ -389,6 +390,7 @@ export const question = {
         : `${count(q.yes)} von ${count(q.total)} ${nounOf(q).dative} verfügbar, kein Knoten weist ab`;
     },
     read: (node) => `Du hast an Knoten ${node} gelesen`,
+    following: (action, earlier) => `${action}, zuvor ${named(earlier)}`,
   },
 
   stopwatch: {
@@ -397,6 +399,7 @@ export const question = {
     stalled: 'bis hierher',
     untilReplicated: 'bis alle es hatten',
     untilStopped: (node) => `bis Knoten ${node} weg war`,
+    untilCount: (tally) => `bis es ${tally} waren`,
     untilNoneRefuses: 'bis keiner mehr abwies',
     untilOneSideServes: 'bis zum Endzustand',
     sinceRelapse: 'seit dem Rückfall',

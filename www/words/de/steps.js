@@ -27,7 +27,7 @@ const remedy = (name) => (s) => ({
 });
 /** @type {Teller} */
 const contact = (s) => ({
-  entry: `Entscheidend: Knoten ${s.from} an Knoten ${s.node}`,
+  entry: `Knoten ${s.node} hörte von Knoten ${s.from}`,
   caption: `Eine Nachricht von Knoten ${s.from} erreicht Knoten ${s.node}${s.belief && s.belief !== 'dead' && s.peer === s.from ? `; der ${verdict(s)}` : ''}.`,
 });
 const RESULTS = {
@@ -77,7 +77,7 @@ const tellers = {
     caption: `Knoten ${s.node} erreicht Knoten ${s.peer} nicht und ${verdict(s)}.`,
   }),
   'suspicion-spread': (s, { kind, subjects }) => {
-    const suspect = kind !== 'split' && subjects.length === 1 ? `Knoten ${s.peer}` : 'jemanden';
+    const suspect = kind === 'split' ? 'einen lebenden' : subjects.length === 1 ? `Knoten ${s.peer}` : 'jemanden';
     return {
       entry: `${s.count === s.needed ? 'Alle' : `${count(s.count)} Knoten`} verdächtigen ${suspect}`,
       caption: 'Verdacht verbreitet sich per Gossip. Wer verdächtigt, startet einen Timer.',

@@ -325,6 +325,7 @@ export const question = {
   stillSpreads: (/** @type {ActionQuestion} */ q) => `Does ${update(q)} still reach everyone?`,
   healedTooLate: 'Too late: the sides gave up and no longer talk. Press Join.',
   injectAgain: 'Now inject again.',
+  pausedAndLost: 'Sum and weight were lost, and a node is paused.',
   lostAtPartition: 'The partition loses sum and weight, so estimates stay wrong.',
   mayHang: 'Requests may hang until nodes notice.',
   noCopy: (/** @type {number[][]} */ ranges) => `A read at ${sideName(ranges)} will not find the value.`,
@@ -410,6 +411,8 @@ export const question = {
         : `${count(q.yes)} of ${count(q.total)} ${q.noun} served, no refusals`;
     },
     read: (/** @type {number} */ node) => `You read at node ${node}`,
+    /** @type {(action: string, earlier: number[]) => string} The last of several kills or restarts. */
+    following: (action, earlier) => `${action}, after ${named(earlier)}`,
   },
 
   stopwatch: {
@@ -418,6 +421,7 @@ export const question = {
     stalled: 'to get this far',
     untilReplicated: 'until all had it',
     untilStopped: (/** @type {number} */ node) => `until node ${node} stopped`,
+    untilCount: (/** @type {string} */ tally) => `until it was ${tally}`,
     untilNoneRefuses: 'until no node refused',
     untilOneSideServes: 'until each side settled',
     sinceRelapse: 'since the relapse',

@@ -40,7 +40,7 @@ const remedy = (name) => (s) => ({
 });
 /** @type {Teller} */
 const contact = (s) => ({
-  entry: `Decisive message: node ${s.from} to node ${s.node}`,
+  entry: `Node ${s.node} heard from node ${s.from}`,
   caption: `Node ${s.from}’s message reaches node ${s.node}${s.belief && s.belief !== 'dead' && s.peer === s.from ? `, which ${verdict(s)}` : ''}.`,
 });
 
@@ -83,7 +83,7 @@ const tellers = {
     caption: `Node ${s.node} cannot reach node ${s.peer}, so it ${verdict(s)}.`,
   }),
   'suspicion-spread': (s, { kind, subjects }) => {
-    const suspect = kind !== 'split' && subjects.length === 1 ? `node ${s.peer}` : 'someone';
+    const suspect = kind === 'split' ? 'a live node' : subjects.length === 1 ? `node ${s.peer}` : 'someone';
     return {
       entry: `${s.count === s.needed ? 'All' : `${count(s.count)} nodes`} suspect ${suspect}`,
       caption: 'Suspicions spread by gossip. Whoever suspects starts a timer.',

@@ -319,6 +319,7 @@ export const question = {
   stillSpreads: (q) => `¿Aun así llega ${update(q)} a todos?`,
   healedTooLate: 'Es tarde: los lados desistieron y ya no se hablan. Pulsa Unir.',
   injectAgain: 'Ahora cuenta algo nuevo.',
+  pausedAndLost: 'Se perdieron suma y peso, y un nodo está en pausa.',
   lostAtPartition: 'La partición pierde suma y peso: las estimaciones seguirán mal.',
   mayHang: 'Hasta que se note, las solicitudes pueden colgarse.',
   noCopy: (ranges) => `Una lectura en ${sideName(ranges)} no encontrará el valor.`,
@@ -397,6 +398,7 @@ export const question = {
         : `${count(q.yes)} de ${count(q.total)} ${nounOf(q).plural} en servicio, sin rechazos`;
     },
     read: (node) => `Has leído en el nodo ${node}`,
+    following: (action, earlier) => `${action}, tras ${named(earlier)}`,
   },
 
   stopwatch: {
@@ -405,6 +407,7 @@ export const question = {
     stalled: 'hasta aquí',
     untilReplicated: 'hasta llegar a todos',
     untilStopped: (node) => `hasta detenerse el nodo ${node}`,
+    untilCount: (tally) => `hasta ser ${tally}`,
     untilNoneRefuses: 'hasta el último rechazo',
     untilOneSideServes: 'hasta estabilizarse',
     sinceRelapse: 'desde la recaída',

@@ -30,7 +30,7 @@ const remedy = (name) => (s) => ({
 });
 /** @type {Teller} */
 const contact = (s) => ({
-  entry: `Mensaje decisivo: del nodo ${s.from} al ${s.node}`,
+  entry: `El nodo ${s.node} recibió un mensaje del ${s.from}`,
   caption: `Un mensaje del nodo ${s.from} llega al ${s.node}${s.belief && s.belief !== 'dead' && s.peer === s.from ? `, que ${verdict(s)}` : ''}.`,
 });
 const RESULTS = {
@@ -80,7 +80,7 @@ const tellers = {
     caption: `El nodo ${s.node} no alcanza al ${s.peer}, así que ${verdict(s)}.`,
   }),
   'suspicion-spread': (s, { kind, subjects }) => {
-    const suspect = kind !== 'split' && subjects.length === 1 ? `del nodo ${s.peer}` : 'de alguien';
+    const suspect = kind === 'split' ? 'de un nodo vivo' : subjects.length === 1 ? `del nodo ${s.peer}` : 'de alguien';
     return {
       entry: `${s.count === s.needed ? 'Todos' : `${count(s.count)} nodos`} sospechan ${suspect}`,
       caption: 'El gossip propaga sospechas. Quien sospecha inicia un plazo.',

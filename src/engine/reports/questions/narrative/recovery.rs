@@ -17,8 +17,8 @@ impl Case<'_> {
             effects.filter(|(_, one)| one.message().is_some()).min_by(|a, b| a.1.at.total_cmp(&b.1.at))?;
         let exchange = effect.lineage().take_while(|event| event.peer().is_some());
         let contact = match step {
-            // The last answer may wait for a timer, and then come with any message.
-            Id::Settled => contacts.values().next()?,
+            // The last answer may wait for a timer, and then come with any message. A write comes with its own.
+            Id::Settled if self.question.kind != QuestionKind::Replicas => contacts.values().next()?,
             _ => exchange.filter_map(|event| contacts.get(&event.id)).last()?,
         };
         let id = match self.question.action {
