@@ -205,7 +205,10 @@ export function stopwatchOf(question, frame) {
   }
   const { kind, action, state, waiting, start, end, outcome, relapses, sides } = question;
   if (outcome) return untimed(say.outcomes[outcome], hadNoEffect(question) ? say.soFar : '');
-  if (end === start) return stopped(end, say.instant, true);
+  if (end === start) {
+    const lasts = !frame.summaries?.[question.id]?.endings?.some(({ after }) => after > frame.now);
+    return stopped(end, lasts ? say.instant : say.soFar, lasts);
+  }
   const { dropout, final_count: count } = narrativeOf({ question, frame }) ?? {};
   if (end !== null && dropout) return stopped(end, say.untilStopped(dropout), true);
   // A node has left or joined since.

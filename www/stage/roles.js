@@ -16,7 +16,7 @@ export const MAX_TAGGED_NODES = 12;
 export const groupTag = ({ name, label }) => words.marks.roles[name] ?? label;
 
 /**
- * Returns the node whose keys another keeps a copy of, or 0.
+ * Returns the node whose keys another keeps a copy of, or 0. It is also 0 if two live nodes claim them.
  * @param {Frame} frame
  * @param {number} index
  */
@@ -24,7 +24,8 @@ export function ownerOf(frame, index) {
   const { range_node: nodes, range_first: firsts, range_answers: answers } = frame;
   const copy = nodes.findIndex((node, k) => node === index + 1 && !answers[k]);
   const owners = copy < 0 ? [] : [...nodes].filter((_, k) => answers[k] && firsts[k] === firsts[copy]);
-  return owners.find((node) => isUp(frame, node - 1)) ?? owners[0] ?? 0;
+  const live = owners.filter((node) => isUp(frame, node - 1));
+  return live.length > 1 ? 0 : (live[0] ?? owners[0] ?? 0);
 }
 
 /**

@@ -351,7 +351,7 @@ export default {
     nothing: 'noch nichts eingegeben',
     down: (/** @type {number} */ number) => `${count(number)} ausgefallen`,
     absent: (/** @type {number} */ number) => `${count(number)} nicht beigetreten`,
-    found: (/** @type {number} */ found, /** @type {number} */ down) => `${count(found)} von ${count(down)} ausgefallenen nirgends mehr als Mitglied geführt`,
+    found: (/** @type {number} */ found, /** @type {number} */ down) => `${count(found)} von ${count(down)} ausgefallenen ${found === 1 ? 'gilt' : 'gelten'} nirgends mehr als aktiv`,
     suspected: (/** @type {number} */ number) => `${count(number)} fälschlich verdächtigt`,
     buried: (/** @type {number} */ number, /** @type {string} */ word) => `${count(number)} fälschlich für ${word} erklärt`,
   },

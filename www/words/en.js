@@ -372,7 +372,7 @@ export default {
     nothing: 'nothing injected yet',
     down: (/** @type {number} */ number) => `${count(number)} down`,
     absent: (/** @type {number} */ number) => `${count(number)} not joined`,
-    found: (/** @type {number} */ found, /** @type {number} */ down) => `${count(found)} of ${count(down)} down no longer listed as members`,
+    found: (/** @type {number} */ found, /** @type {number} */ down) => `${count(found)} of ${count(down)} down no longer thought to be up`,
     suspected: (/** @type {number} */ number) => `${count(number)} wrongly suspected`,
     buried: (/** @type {number} */ number, /** @type {string} */ word) => `${count(number)} wrongly declared ${word}`,
   },

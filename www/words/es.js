@@ -353,7 +353,7 @@ export default {
     nothing: 'nada contado todavía',
     down: (/** @type {number} */ number) => `${count(number)} caídos`,
     absent: (/** @type {number} */ number) => `${count(number)} sin unirse`,
-    found: (/** @type {number} */ found, /** @type {number} */ down) => `${count(found)} de ${count(down)} caídos ya no figuran como miembros`,
+    found: (/** @type {number} */ found, /** @type {number} */ down) => `${count(found)} de ${count(down)} ${down === 1 ? 'caído' : 'caídos'} que ya nadie da por ${found === 1 ? 'activo' : 'activos'}`,
     suspected: (/** @type {number} */ number) => `${count(number)} bajo falsa sospecha`,
     buried: (/** @type {number} */ number, /** @type {string} */ word) => `${count(number)} con estado «${word}» por error`,
   },

@@ -7,6 +7,7 @@ import { questionEvents } from '../../../www/overlays/events/question-events.js'
 import { withPresumers } from '../../../www/stage/awareness.js';
 import { firstAt } from '../../../www/stage/narrative.js';
 import { answerText, countText, questionOf, stopwatchOf } from '../../../www/stage/question.js';
+import { ownerOf } from '../../../www/stage/roles.js';
 import { statusSentence } from '../../../www/words/words.js';
 import { FreePlay } from '../frames/free-play.js';
 
@@ -209,7 +210,7 @@ test('the status line still counts a crash that nodes have forgotten', async () 
   const scenario =
     'heartbeats; nodes 6; seed 9; at 0.103799s kill 2; at 8.453019s partition 1-3 | 4-6; at 13.304839s kill 5';
   for (const seconds of [51.3, 52.7])
-    assert.match(statusSentence((await at(seconds, scenario)).frame), /2 of 2 down no longer listed/);
+    assert.match(statusSentence((await at(seconds, scenario)).frame), /2 of 2 down no longer thought to be up/);
 });
 
 test('a lost update stays lost while another one is in flight', async () => {
@@ -264,4 +265,35 @@ test('an average that waits for a paused node also names the shares that were lo
   const faults = 'at 0.282652s partition 1-4 | 5-8; at 1.082652s pause 3; at 1.882652s heal';
   const { page } = await at(18, `push-sum; nodes 8; seed 14; ${faults}`);
   assert.match(page.caption, /Sum and weight were lost, and a node is paused/);
+});
+
+test('an update in a paused node’s inbox is not lost', async () => {
+  const scenario = 'anti-entropy; nodes 4; seed 1; at 0.5s pause 2; at 1s inject 1; at 1.5s kill 1; at 10s resume 2';
+  assert.equal((await at(9, scenario)).question.reason, null);
+  assert.equal((await at(11, scenario)).question.state, 'answered');
+});
+
+test('an update that a resumed node overwrites is no longer counted', async () => {
+  const writes = 'at 0.169153s inject 3 pizza; at 0.306653s inject 7 sushi';
+  const { frame } = await at(7, `rumor; nodes 10; seed 820; at 0.100403s pause 3; ${writes}; at 0.898308s resume 3`);
+  assert.deepEqual(frame.questions.questions.map(countText), ['10 of 10 say pizza']);
+});
+
+test('a replica names no master while two nodes claim its slots', async () => {
+  const faults = 'at 1.142864s pause 1; at 1.271264s partition 1 | 2-9; at 1.358264s resume 1';
+  const { frame } = await at(70, `redis; nodes 9; seed 913; ${faults}`);
+  assert.deepEqual([ownerOf(frame, 8), ownerOf(frame, 5)], [0, 2]);
+});
+
+test('a ring does not show a timer that fires every second as one long wait', async () => {
+  const faults = 'at 0.100004s kill 2; at 6.456984s kill 4; at 18.493164s restart 2';
+  const { narrative } = await at(57, `cassandra; nodes 5; seed 314; ${faults}; at 18.979324s decommission 5`);
+  assert.deepEqual(narrative.timers, []);
+});
+
+test('a leader that is about to step down after a heal has something to wait for', async () => {
+  const faults = 'at 0.100114s isolate 1; at 1.828914s pause 2; at 2.496894s heal';
+  const { question, frame, narrative } = await at(2.5, `consul; nodes 6; seed 616; ${faults}`);
+  const { label, isSuccess } = stopwatchOf(question, frame);
+  assert.deepEqual([label, isSuccess, narrative.timers], ['so far', false, []]);
 });

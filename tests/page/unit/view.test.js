@@ -187,7 +187,7 @@ test('beliefs have looks of their own, counts, and words', () => {
 
 test('what is believed against the truth is told in a sentence', () => {
   assert.equal(eyesSentence(BELIEFS), 'Node 1’s view: 2 alive, 1 suspect, 1 dead. 1 of these beliefs is wrong.');
-  assert.match(statusSentence(BELIEFS), /3 of 4 up, 0 of 1 down no longer listed as members, 1 wrongly suspected$/);
+  assert.match(statusSentence(BELIEFS), /3 of 4 up, 0 of 1 down no longer thought to be up, 1 wrongly suspected$/);
 });
 
 test('a group is chosen node by node while one looks around; without one, the selected node is meant', () => {

@@ -107,6 +107,7 @@ fn update_outlook(world: &dyn World, sides: &Sides, update: Update, poll: &Poll)
     if let Some(outlook) = obstacles::of_update(world, sides, update, poll) {
         // `why_spread_ended` cannot tell while another update is in flight.
         let is_lost = outlook == Outlook::Waiting(Waiting::Restart)
+            && !world.is_undelivered(&|_, to, tells| tells && world.is_frozen(to))
             && world.tally().of(update).is_none_or(|entry| entry.knowing == 0);
         return if is_lost { Outlook::Never(Reason::UpdateLost) } else { outlook };
     }

@@ -156,7 +156,20 @@ impl Timeline {
             self.show(world, self.begin(world, raised), None);
             self.questions[0].0 = id;
         }
+        self.drop_overwritten(world);
         self.questions.iter().any(|(_, question)| question.needs_every_handler())
+    }
+
+    /// Drops the earlier question once a resumed node has written an update that replaces it.
+    fn drop_overwritten(&mut self, world: &dyn World) {
+        if let [(_, latest), (_, earlier)] = self.shown()
+            && let topic @ Topic::Held { .. } = &latest.raised.topic
+            && let written @ [_] = &spread::written(topic, world)[..]
+            && Topic::Updates(written.to_vec()).replaces(&earlier.raised.topic)
+        {
+            self.questions.remove(1);
+            self.shown = 1;
+        }
     }
 
     fn raise(&mut self, world: &dyn World, before: &Before, activity: &Activity<'_>) {

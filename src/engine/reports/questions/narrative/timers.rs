@@ -1,11 +1,10 @@
 //! Decides which timers a narrative shows, and until when.
 
 use super::outline::Draft;
-use super::{Case, NarrativeStepId as Id, NarrativeTimer, client_of};
+use super::{Case, NarrativeStepId as Id, NarrativeTimer, Witness, client_of};
 use crate::engine::reports::questions::{ClientVerdict, QuestionKind};
 use crate::engine::reports::{RunningTimer, micros};
-use crate::observe::event::{Event, Kind};
-use crate::observe::tracer::Tracer;
+use crate::observe::event::Kind;
 use crate::protocol::NodeId;
 use crate::time::Duration;
 
@@ -16,15 +15,8 @@ const MIN_LONG_WAIT: Duration = Duration::from_secs(15);
 /// A timer that stops within this share of its length played no part.
 const MIN_TIMER_SHARE: f64 = 0.01;
 
-/// Returns when the same timer last fired before this firing, if the trace has that.
-fn previous_firing(tracer: &Tracer, firing: &Event, label: &str) -> Option<f64> {
-    let mut earlier = tracer.events.iter().filter(|event| event.node == firing.node && event.at < firing.at);
-    let previous = earlier.rfind(|event| matches!(&event.kind, Kind::Timer { name, .. } if **name == *label));
-    previous.map(|event| micros(event.at))
-}
-
 /// Returns the periodic timers that the steps' messages had to wait for, one at a time.
-fn periodic_waits(tracer: &Tracer, drafts: &[Draft<'_>]) -> Vec<NarrativeTimer> {
+fn periodic_waits(witness: &Witness, drafts: &[Draft<'_>]) -> Vec<NarrativeTimer> {
     let mut timers = Vec::new();
     for (previous, draft) in drafts.iter().zip(&drafts[1..]).filter(|(_, draft)| draft.step.from != NodeId::NOBODY) {
         let min_wait = match draft.step.id {
@@ -35,7 +27,7 @@ fn periodic_waits(tracer: &Tracer, drafts: &[Draft<'_>]) -> Vec<NarrativeTimer> 
         for incident in &draft.incidents {
             if let Some(origin) = incident.origin()
                 && let Kind::Timer { name, .. } = &origin.kind
-                && let since = previous_firing(tracer, origin, name).map_or(since, |at| at.max(since))
+                && let since = witness.previous_firing(origin).map_or(since, |at| at.max(since))
                 && let wait = Duration::from_micros((micros(origin.at) - since) as u64)
                 && wait >= min_wait
             {
@@ -51,7 +43,9 @@ fn periodic_waits(tracer: &Tracer, drafts: &[Draft<'_>]) -> Vec<NarrativeTimer> 
 impl Case<'_> {
     pub(super) fn awaited_timers(&self, drafts: &[Draft<'_>]) -> Vec<NarrativeTimer> {
         if self.timers.is_empty() {
-            return self.evidence.as_ref().map(|evidence| periodic_waits(evidence.tracer, drafts)).unwrap_or_default();
+            // One timer drives both heartbeats and elections, so its name would mislead.
+            let evidence = self.evidence.as_ref().filter(|_| self.question.kind != QuestionKind::Leader);
+            return evidence.map(|evidence| periodic_waits(evidence.witness, drafts)).unwrap_or_default();
         }
         let mut timers = self.timers.to_vec();
         if self.question.kind == QuestionKind::Replicas {

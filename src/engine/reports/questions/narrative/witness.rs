@@ -9,7 +9,7 @@ use crate::engine::reports::world::World;
 use crate::engine::reports::{RunningTimer, micros};
 use crate::lab::facts::is_master;
 use crate::observe::Observer;
-use crate::observe::event::Event;
+use crate::observe::event::{Event, Kind};
 use crate::protocol::{Belief, NodeId, Note, Protocol};
 use crate::report::{Count, Detector, Progress, Row, Status};
 use crate::sim::Simulation;
@@ -63,6 +63,8 @@ pub(in crate::engine::reports) struct Witness {
     handlers: BTreeMap<(u64, NodeId), Vec<Handler>>,
     /// When each node began to suspect each other.
     suspicions: BTreeMap<(NodeId, NodeId), f64>,
+    /// When each timer fired, by node and name. The trace keeps only those that sent something.
+    firings: BTreeMap<(NodeId, Rc<str>), Vec<f64>>,
     /// Every [`What::Contact`], by the id of its handler.
     pub(super) contacts: BTreeMap<u64, Incident>,
     /// Each node that had a hint before the action, and whom that was for.
@@ -87,6 +89,7 @@ impl Witness {
             nodes: Vec::new(),
             handlers: moments.map(|(at, node)| ((at as u64, node), Vec::new())).collect(),
             suspicions: BTreeMap::new(),
+            firings: BTreeMap::new(),
             contacts: BTreeMap::new(),
             earlier_hints: Vec::new(),
             incidents: Vec::new(),
@@ -96,6 +99,12 @@ impl Witness {
 
     pub(super) fn handlers_at(&self, at: f64, node: NodeId) -> &[Handler] {
         self.handlers.get(&(at as u64, node)).map_or(&[], Vec::as_slice)
+    }
+
+    /// Returns when the same timer last fired before this firing, if that was after the action.
+    pub(super) fn previous_firing(&self, firing: &Event) -> Option<f64> {
+        let Kind::Timer { name, .. } = &firing.kind else { return None };
+        self.firings.get(&(firing.node, name.clone()))?.iter().copied().rfind(|at| *at < micros(firing.at))
     }
 
     fn prepare(&mut self, world: &dyn World) {
@@ -152,6 +161,9 @@ impl Witness {
         self.nodes.resize_with(world.settings().nodes as usize, Snapshot::default);
         let (at, trigger) = (micros(world.now()), Trigger::of((activity.input)()));
         let event = world.tracer().and_then(|tracer| tracer.current());
+        if let Some(Event { node, kind: Kind::Timer { name, .. }, .. }) = event.map(|event| &**event) {
+            self.firings.entry((*node, name.clone())).or_default().push(at);
+        }
         for node in world.nodes().filter(|node| [*node, NodeId::NOBODY].contains(&activity.node)) {
             if let Some(handlers) = self.handlers.get_mut(&(at as u64, node)) {
                 // In a recording, a handler replays notes that had other triggers.
