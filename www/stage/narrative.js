@@ -35,10 +35,10 @@ export const findingsAt = ({ findings }, now) => findings.filter(({ at, until })
  */
 export function firstAt({ findings, arrows }, now) {
   const first = findings.findLast((one, i) => one.is_first && one.at <= now && (i === 0 || one.answer !== null));
-  if (!first) {
-    const told = arrows.find(({ role, answer, belief }) => role === 'cause' && answer === 'yes' && belief);
-    return told && isCurrent(told.arrives, told.until, now) ? { node: told.to, onlyNoticed: false } : null;
-  }
+  const told = arrows.find(({ role, answer, belief }) => role === 'cause' && answer === 'yes' && belief);
+  if (told && told.arrives < (first?.at ?? Infinity))
+    return isCurrent(told.arrives, told.until, now) ? { node: told.to, onlyNoticed: false } : null;
+  if (!first) return null;
   if (isCurrent(first.at, first.until, now)) return { node: first.node, onlyNoticed: false };
   return first === findings[0] && first.answer === 'doubt' ? { node: first.node, onlyNoticed: true } : null;
 }

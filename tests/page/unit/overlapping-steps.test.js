@@ -297,3 +297,9 @@ test('a leader that is about to step down after a heal has something to wait for
   const { label, isSuccess } = stopwatchOf(question, frame);
   assert.deepEqual([label, isSuccess, narrative.timers], ['so far', false, []]);
 });
+
+test('a late verdict of a cut-off node is not “first” if others have heard of the leave', async () => {
+  const { narrative, frame } = await at(30, 'consul; nodes 6; seed 2617; at 0.105309s isolate 5; at 0.153449s leave 4');
+  assert.ok(narrative.findings.some(({ node, is_first: isFirst }) => node === 5 && isFirst));
+  assert.notEqual(firstAt(narrative, frame.now).node, 5);
+});
