@@ -47,6 +47,8 @@ export class Glows {
       const hasAnswered = answers?.[i] === ANSWER.YES && before !== undefined && before[i] !== ANSWER.YES;
       const hasNewRole = frame.group[i] !== last.group[i] && last.now >= recently;
       const hasChanged = hasNewRole || hasAnswered || (hasHeard && frame.heard_at[i] >= recently);
+      // An estimate can pass through the average, and be wrong again before its glow has faded.
+      if (before?.[i] === ANSWER.YES && answers?.[i] === ANSWER.NO) this.#changedAt[i] = -Infinity;
       if (!(frame.state[i] & NODE.UP) || !hasChanged) continue;
       this.#changedAt[i] = now;
       this.#latest = now;

@@ -3,13 +3,17 @@ import '../views/document.js';
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { mechanismsText } from '../../../www/captions/steps.js';
+import { NODE } from '../../../www/engine/frame.js';
+import { ANSWER } from '../../../www/engine/questions.js';
 import { questionEvents } from '../../../www/overlays/events/question-events.js';
 import { withPresumers } from '../../../www/stage/awareness.js';
+import { Glows } from '../../../www/stage/glows.js';
 import { firstAt } from '../../../www/stage/narrative.js';
 import { answerText, countText, questionOf, stopwatchOf } from '../../../www/stage/question.js';
 import { ownerOf } from '../../../www/stage/roles.js';
 import { statusSentence } from '../../../www/words/words.js';
 import { FreePlay } from '../frames/free-play.js';
+import { textsOf } from '../frames/page.js';
 
 /** Returns the page at some time, with its latest question or the earlier one on the stage. */
 async function at(seconds, scenario, isEarlier = false) {
@@ -302,4 +306,23 @@ test('a late verdict of a cut-off node is not “first” if others have heard o
   const { narrative, frame } = await at(30, 'consul; nodes 6; seed 2617; at 0.105309s isolate 5; at 0.153449s leave 4');
   assert.ok(narrative.findings.some(({ node, is_first: isFirst }) => node === 5 && isFirst));
   assert.notEqual(firstAt(narrative, frame.now).node, 5);
+});
+
+test('no node is “first” to notice a partition if it may have missed a crashed node instead', async () => {
+  const hasBubble = async (seconds, script, isEarlier) => {
+    const { page } = await at(seconds, `heartbeats; nodes 5; seed 5820; ${script}`, isEarlier);
+    return textsOf(await page.draw()).has('first');
+  };
+  const partition = 'at 25.224965s partition 1-2 | 3-5';
+  assert.equal(await hasBubble(55, partition, false), true);
+  assert.equal(await hasBubble(27, `at 0.102218s kill 2; ${partition}; at 25.447765s restart 2`, true), false);
+});
+
+test('a node stops glowing when it loses its answer', () => {
+  const glows = new Glows();
+  const strengths = [ANSWER.NO, ANSWER.YES, ANSWER.NO].map((answer, now) => {
+    glows.note({ nodes: 1, now, state: [NODE.UP], group: [0] }, now, 1, { id: 0, kind: 'average', answers: [answer] });
+    return glows.strength(0, now);
+  });
+  assert.deepEqual(strengths, [0, 1, 0]);
 });

@@ -22,6 +22,13 @@ const PLUG = [
 ];
 
 /**
+ * Returns whether a node has been paused, or is back from a crash.
+ * @param {Scene} scene
+ */
+const hasHadOutage = ({ run, frame }) =>
+  run.acts.some(({ at, verb }) => at <= frame.now && ['restart', 'freeze', 'pause'].includes(verb));
+
+/**
  * Returns where on a node its mark sits: on the outer shoulder or, where neighbors almost touch, straight outward.
  * @param {Scene['layout']} layout
  * @param {number} index
@@ -61,6 +68,8 @@ export function drawOwnFindings(context, scene) {
   const first = firstAt(narrative, frame.now);
   // It may have changed its mind again.
   if (!first || scene.question?.answers[first.node - 1] === ANSWER.NO) return;
+  // A verdict on a node across the partition may be due to that node's own outage.
+  if (scene.question?.kind === 'split' && hasHadOutage(scene)) return;
   const text = first.onlyNoticed ? words.steps.noticedFirst : words.steps.first;
   drawNote(context, scene, { key: 'first', isBubble: true, index: first.node - 1, forms: [[{ text, weight: 700 }]] });
 }
