@@ -221,7 +221,7 @@ export function stopwatchOf(question, frame) {
   if (end !== null && kind === 'update' && question.newcomer) return stopped(end, say.untilReplicated, true);
   // After a heal, the majority may have served every shard all along.
   const isServiceHeal = kind === 'service' && action === 'heal';
-  if (end !== null) return stopped(end, isServiceHeal ? say.untilNoneRefuses : say.after(event), true);
+  if (end !== null) return stopped(end, isServiceHeal ? say.untilFullService : say.after(event), true);
   const relapse = relapses.at(-1);
   if (state === 'open' && relapse?.end === null) {
     return { ...running, time: durationText(frame.now - relapse.start), label: say.sinceRelapse };

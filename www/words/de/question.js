@@ -150,9 +150,7 @@ export const question = {
     service: {
       asks(q) {
         if (q.sides.length > 0) return 'Welche Seite bedient Clients?';
-        return q.action === 'heal'
-          ? 'Wann weist kein Knoten mehr Clients ab?'
-          : 'Wann sind alle Shards wieder verfügbar?';
+        return q.action === 'heal' ? 'Wann läuft der volle Betrieb wieder?' : 'Wann sind alle Shards wieder verfügbar?';
       },
       counts: (q) => [`${nounOf(q).dative} verfügbar`],
       answer(q) {
@@ -320,7 +318,7 @@ export const question = {
   includesDead: 'Die Zahlen toter Knoten zählen weiter mit.',
   siblings: (versions) =>
     `Der Schlüssel hat ${count(versions)} Versionen (Siblings): Kein Schreiber hatte die anderen gelesen.`,
-  stillListedDead: 'Ein laufender Knoten wird noch als tot geführt.',
+  stillListedDead: 'Noch gelten nicht alle laufenden Knoten als lebendig.',
   uncommitted: 'Kein Leader hat es, also ist es nicht bestätigt.',
   noLeader: 'Es gibt keinen Leader und keine Mehrheit, um einen zu wählen.',
   noLeaderIn: (ids) =>
@@ -400,7 +398,7 @@ export const question = {
     untilReplicated: 'bis alle es hatten',
     untilStopped: (node) => `bis Knoten ${node} weg war`,
     untilCount: (tally) => `bis es ${tally} waren`,
-    untilNoneRefuses: 'bis keiner mehr abwies',
+    untilFullService: 'bis zum vollen Betrieb',
     untilOneSideServes: 'bis zum Endzustand',
     sinceRelapse: 'seit dem Rückfall',
     outcomes: { refused: 'Gescheitert', unnoticed: 'Unbemerkt', 'timed-out': 'Timeout', unaffected: 'Unverändert' },

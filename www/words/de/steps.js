@@ -122,7 +122,7 @@ const tellers = {
     caption: `Knoten ${s.node} hört keinen Leader und startet eine Wahl.`,
   }),
   'vote-refused': (s) => ({
-    entry: s.count > 1 ? `${s.count} Stimmen verweigert` : `Keine Stimme von Knoten ${s.from}`,
+    entry: s.count > 1 ? `${s.count} Absagen kamen an` : `Absage von Knoten ${s.from} kam an`,
     caption:
       s.peer && s.count === 1
         ? `Knoten ${s.from} folgt noch Knoten ${s.peer} und verweigert die Stimme.`

@@ -146,7 +146,7 @@ const kinds = {
       q.sides.length > 0
         ? 'Which side serves clients?'
         : q.action === 'heal'
-          ? 'When does no node refuse clients?'
+          ? 'When is full service restored?'
           : 'When are all shards served again?',
     counts: (q) => [`${q.noun} served`],
     answer(q) {
@@ -334,7 +334,7 @@ export const question = {
   includesDead: 'The numbers of dead nodes still count.',
   siblings: (/** @type {number} */ versions) =>
     `The key has ${count(versions)} versions (siblings): no writer had read the others.`,
-  stillListedDead: 'A running node is still listed as dead.',
+  stillListedDead: 'Not every running node is listed as alive yet.',
   uncommitted: 'No leader has it, so it is not committed.',
   noLeader: 'There is no leader, and no majority to elect one.',
   noLeaderIn: (/** @type {number[]} */ ids) =>
@@ -422,7 +422,7 @@ export const question = {
     untilReplicated: 'until all had it',
     untilStopped: (/** @type {number} */ node) => `until node ${node} stopped`,
     untilCount: (/** @type {string} */ tally) => `until it was ${tally}`,
-    untilNoneRefuses: 'until no node refused',
+    untilFullService: 'until full service',
     untilOneSideServes: 'until each side settled',
     sinceRelapse: 'since the relapse',
     outcomes: { refused: 'Failed', unnoticed: 'Unnoticed', 'timed-out': 'Timed out', unaffected: 'No change' },

@@ -128,7 +128,7 @@ const tellers = {
     caption: `Node ${s.node} hears no leader, so it starts an election.`,
   }),
   'vote-refused': (s) => ({
-    entry: s.count > 1 ? `${s.count} votes were refused` : `Node ${s.from} refused its vote`,
+    entry: s.count > 1 ? `${s.count} refusals arrived` : `Node ${s.from}’s refusal arrived`,
     caption:
       s.peer && s.count === 1
         ? `Node ${s.from} still follows node ${s.peer}, so it refuses its vote.`

@@ -161,9 +161,7 @@ export const question = {
     service: {
       asks(q) {
         if (q.sides.length > 0) return '¿Qué lado atiende a los clientes?';
-        return q.action === 'heal'
-          ? '¿Cuándo dejarán todos de rechazar clientes?'
-          : '¿Cuándo volverán todos los shards?';
+        return q.action === 'heal' ? '¿Cuándo vuelve el servicio completo?' : '¿Cuándo volverán todos los shards?';
       },
       counts: (q) => [`${nounOf(q).plural} en servicio`],
       answer(q) {
@@ -328,7 +326,7 @@ export const question = {
   includesDead: 'Los números de los nodos caídos siguen contando.',
   siblings: (versions) =>
     `La clave tiene ${count(versions)} versiones (hermanas): ningún escritor había leído las otras.`,
-  stillListedDead: 'Un nodo activo aún figura como muerto.',
+  stillListedDead: 'Aún no todos los nodos activos figuran como vivos.',
   uncommitted: 'Ningún líder tiene el dato, así que no está confirmado.',
   noLeader: 'No hay líder, ni mayoría para elegirlo.',
   noLeaderIn: (ids) =>
@@ -408,7 +406,7 @@ export const question = {
     untilReplicated: 'hasta llegar a todos',
     untilStopped: (node) => `hasta detenerse el nodo ${node}`,
     untilCount: (tally) => `hasta ser ${tally}`,
-    untilNoneRefuses: 'hasta el último rechazo',
+    untilFullService: 'hasta el servicio completo',
     untilOneSideServes: 'hasta estabilizarse',
     sinceRelapse: 'desde la recaída',
     outcomes: { refused: 'Fallida', unnoticed: 'Inadvertido', 'timed-out': 'Expiró', unaffected: 'Sin cambios' },

@@ -125,7 +125,7 @@ const tellers = {
     caption: `El nodo ${s.node} no oye a ningún líder e inicia una elección.`,
   }),
   'vote-refused': (s) => ({
-    entry: s.count > 1 ? `${s.count} votos denegados` : `El nodo ${s.from} negó su voto`,
+    entry: s.count > 1 ? `Llegaron ${s.count} negativas` : `Llegó la negativa del nodo ${s.from}`,
     caption:
       s.peer && s.count === 1
         ? `El nodo ${s.from} aún sigue al ${s.peer}, así que niega su voto.`
