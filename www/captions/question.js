@@ -187,11 +187,12 @@ function answerText(question, frame) {
  * @param {Context} app
  * @param {ActionQuestion} question
  */
-function waitingText({ run, protocol }, { kind, action, waiting, answers, sides }) {
+function waitingText({ run, protocol }, { kind, action, waiting, answers, sides, value }) {
   const say = words.question;
   const hasLeaders = protocol.category === 'failover' && !protocol.ring;
   const leaderHasIt = run.shown.questions?.leaders.some((node) => answers[node - 1] === ANSWER.YES);
-  if (waiting && kind === 'update' && hasLeaders && !leaderHasIt) return say.uncommitted;
+  const isUnwritten = value === null && waiting === 'resume';
+  if (waiting && kind === 'update' && hasLeaders && !leaderHasIt && !isUnwritten) return say.uncommitted;
   if (waiting === 'resume' && kind === 'average' && hasLostShares(run.shown)) return say.pausedAndLost;
   if (waiting === 'join' && action === 'heal') return say.healedTooLate;
   if (waiting === 'heal' && sides.length === 0) return say.blocked;

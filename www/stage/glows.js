@@ -42,10 +42,12 @@ export class Glows {
     const isNewUpdate = frame.updates !== last.updates;
     const answers = question?.kind === 'update' ? undefined : question?.answers;
     const before = asked?.id === question?.id && last.now >= recently ? asked?.answers : undefined;
+    // Under the question about an average, nothing on the stage shows a node's group.
+    const showsRoles = question?.kind !== 'average';
     for (let i = 0; i < frame.nodes; i += 1) {
       const hasHeard = !answers && frame.state[i] & NODE.KNOWS && (isNewUpdate || !(last.state[i] & NODE.KNOWS));
       const hasAnswered = answers?.[i] === ANSWER.YES && before !== undefined && before[i] !== ANSWER.YES;
-      const hasNewRole = frame.group[i] !== last.group[i] && last.now >= recently;
+      const hasNewRole = showsRoles && frame.group[i] !== last.group[i] && last.now >= recently;
       const hasChanged = hasNewRole || hasAnswered || (hasHeard && frame.heard_at[i] >= recently);
       // An estimate can pass through the average, and be wrong again before its glow has faded.
       if (before?.[i] === ANSWER.YES && answers?.[i] === ANSWER.NO) this.#changedAt[i] = -Infinity;

@@ -318,11 +318,20 @@ test('no node is “first” to notice a partition if it may have missed a crash
   assert.equal(await hasBubble(27, `at 0.102218s kill 2; ${partition}; at 25.447765s restart 2`, true), false);
 });
 
-test('a node stops glowing when it loses its answer', () => {
+test('a node stops glowing when it loses its answer, although its estimate has come to rest', () => {
   const glows = new Glows();
   const strengths = [ANSWER.NO, ANSWER.YES, ANSWER.NO].map((answer, now) => {
-    glows.note({ nodes: 1, now, state: [NODE.UP], group: [0] }, now, 1, { id: 0, kind: 'average', answers: [answer] });
+    glows.note({ nodes: 1, now, state: [NODE.UP], group: [now] }, now, 1, {
+      id: 0,
+      kind: 'average',
+      answers: [answer],
+    });
     return glows.strength(0, now);
   });
   assert.deepEqual(strengths, [0, 1, 0]);
+});
+
+test('an update that waits at a paused node has not been written', async () => {
+  const { page } = await at(3, 'consul; nodes 6; at 1s pause 1; at 2s inject 1');
+  assert.equal(page.caption, 'You told node 1 to write an update. Further progress waits for a paused node.');
 });

@@ -199,6 +199,7 @@ export const question = {
     inject(q) {
       if (q.kind === 'average')
         return `Du hast ${named(q.subjects)} ${q.value ? `die Zahl ${q.value}` : 'eine neue Zahl'} gegeben.`;
+      if (q.value === null && q.waiting === 'resume') return `Du hast ${named(q.subjects)} ein Update aufgetragen.`;
       return isWord(q)
         ? `Du hast ${named(q.subjects)} von ${quote(q.value)} erzählt.`
         : `Du hast ${q.value === null ? 'ein Update' : update(q)} an ${named(q.subjects)} geschrieben.`;

@@ -201,6 +201,7 @@ const actions = {
   inject(q) {
     if (q.kind === 'average')
       return `You gave ${named(q.subjects)} ${q.value ? `the number ${q.value}` : 'a new number'}.`;
+    if (q.value === null && q.waiting === 'resume') return `You told ${named(q.subjects)} to write an update.`;
     return isWord(q)
       ? `You told ${named(q.subjects)} about ${quote(q.value)}.`
       : `You wrote ${q.value === null ? 'an update' : update(q)} at ${named(q.subjects)}.`;

@@ -210,6 +210,7 @@ export const question = {
     inject(q) {
       if (q.kind === 'average')
         return `Has dado ${q.value ? `el número ${q.value}` : 'un número nuevo'} ${toNamed(q.subjects)}.`;
+      if (q.value === null && q.waiting === 'resume') return `Has encargado una actualización ${toNamed(q.subjects)}.`;
       return isWord(q)
         ? `Has contado «${q.value}» ${toNamed(q.subjects)}.`
         : `Has escrito ${q.value === null ? 'una actualización' : update(q)} en ${named(q.subjects)}.`;
