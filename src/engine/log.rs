@@ -127,9 +127,10 @@ fn describe(Terms { crashed, places, elects, messages, name }: Terms<'_>, index:
         Event::Befell(Occasion::Asked(place)) => {
             ("asked", format!("A client asks node {node} for a key that hashes to {place}"))
         }
-        Event::Accused(belief) => {
-            ("accused", format!("{}, the first node to do so", accuse(crashed, *node, *peer, *belief, NodeId::NOBODY)))
-        }
+        Event::Accused(belief) => (
+            "accused",
+            format!("{}, the first to do so this time", accuse(crashed, *node, *peer, *belief, NodeId::NOBODY)),
+        ),
         Event::Believed(belief, source) => ("belief", accuse(crashed, *node, *peer, *belief, *source)),
         Event::Learned(update, means) => describe_update(*node, *peer, &name(*update), *means),
         Event::Message(kind, fate, effect) => {

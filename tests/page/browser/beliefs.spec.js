@@ -52,7 +52,7 @@ test('a frozen node is wrongly suspected, and everybody sees who began', async (
   await expect(page.getByRole('table', { name: 'Suspected nodes' }).getByRole('row').nth(1)).toHaveText(/^node 7paused\d+0by \d+, 3/);
   await press(page, words.workbench.back);
   await press(page, words.log.title);
-  await expect(side(page)).toContainText(/suspects node 7 \(local decision\), the first node to do so/);
+  await expect(side(page)).toContainText(/suspects node 7 \(local decision\), the first to do so this time/);
 });
 
 test('a large cluster is a sample, and says so', async ({ page }) => {

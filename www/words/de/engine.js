@@ -377,7 +377,7 @@ export default {
   'A client asks node # for a key that hashes to #': 'Ein Client fragt Knoten # nach einem Schlüssel mit dem Hash #',
   'Node # takes over from node # with # of # votes': 'Knoten # übernimmt von Knoten #, mit # Stimmen von #',
   'Node # takes over from node # without a vote': 'Knoten # übernimmt von Knoten #, ohne Wahl',
-  '#, the first node to do so': '#, als erster Knoten',
+  '#, the first to do so this time': '#, diesmal als erster Knoten',
   'Node # # (local decision)': 'Knoten # # (lokale Entscheidung)',
   'Node # # (reported by node #)': 'Knoten # # (gemeldet von Knoten #)',
   'forgets node #': 'vergisst Knoten #',

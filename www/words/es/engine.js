@@ -377,7 +377,7 @@ export default {
   'A client asks node # for a key that hashes to #': 'Un cliente pide al nodo # una clave con hash #',
   'Node # takes over from node # with # of # votes': 'El nodo # toma el relevo del nodo #, con # votos de #',
   'Node # takes over from node # without a vote': 'El nodo # toma el relevo del nodo #, sin votación',
-  '#, the first node to do so': '#, el primero en hacerlo',
+  '#, the first to do so this time': '#, el primero en hacerlo esta vez',
   'Node # # (local decision)': 'El nodo # # (decisión local)',
   'Node # # (reported by node #)': 'El nodo # # (según el nodo #)',
   'forgets node #': 'olvida al nodo #',
