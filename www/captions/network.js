@@ -1,4 +1,5 @@
 /** What the caption says about a cut link, an added node, and the network's shape. */
+import { isUp } from '../engine/frame.js';
 import { ANSWER } from '../engine/questions.js';
 import { durationText } from '../stage/question.js';
 import { decimal, words } from '../words/words.js';
@@ -27,17 +28,30 @@ export function linkText({ link, action, kind, state, reason, outcome }) {
 }
 
 /**
+ * Says that an added node's contact is down, if nobody lists the new node. Returns '' otherwise.
+ * @param {ActionQuestion} question
+ * @param {Frame} frame
+ */
+export function contactText({ newcomer, kind, yes, doubt }, frame) {
+  if (!newcomer || kind !== 'back' || yes + doubt > 0) return '';
+  const { node, contact } = newcomer;
+  return isUp(frame, node - 1) && !isUp(frame, contact - 1) ? words.question.newcomer.contactIsDown(contact) : '';
+}
+
+/**
  * Says how an added node begins, or returns ''.
  * @param {ActionQuestion} question
+ * @param {Frame} frame
  */
-export function arrivalText({ newcomer, kind, state, reason, value, average, answers }) {
+export function arrivalText(question, frame) {
+  const { newcomer, kind, state, reason, value, average, answers } = question;
   const say = words.question.newcomer;
   if (!newcomer) return '';
   if (reason === 'no-update') return say.givenAddress;
   if (state !== 'open') return '';
   if (kind === 'update') return answers[newcomer.node - 1] === ANSWER.YES ? '' : say.startsEmpty;
   if (kind === 'average') return value ? say.movesAverage(decimal(Number(value), 1, 0), decimal(average ?? 0, 1)) : '';
-  return say.contacts(newcomer.contact);
+  return contactText(question, frame) || say.contacts(newcomer.contact);
 }
 
 /**

@@ -1,6 +1,6 @@
 /** The caption of free play. It names the action and asks; then it gives the answer, or says why none will come. */
 import { downIn, isUp, NODE } from '../engine/frame.js';
-import { ANSWER } from '../engine/questions.js';
+import { ANSWER, hasStoppedNodes } from '../engine/questions.js';
 import { narrativeOf } from '../stage/narrative.js';
 import { currentReply, durationText, questionOf, REPLY_MS, readOf, wordingOf } from '../stage/question.js';
 import { ownerOf } from '../stage/roles.js';
@@ -8,7 +8,7 @@ import { since } from '../stage/scene.js';
 import { translated, words } from '../words/words.js';
 import { declaredCaption } from './declared.js';
 import { gestureHint } from './gesture-hint.js';
-import { arrivalText, bottleneckText, gapText, latecomerText, linkText, ringText } from './network.js';
+import { arrivalText, bottleneckText, contactText, gapText, latecomerText, linkText, ringText } from './network.js';
 import { currentPassage, MAX_SMALL_NODES, ruleText } from './passages.js';
 import { actionText, remedyText } from './steps.js';
 
@@ -33,6 +33,8 @@ const REMEDIES = {
   'no-live-nodes': 'restart',
   'spread-stopped': 'antiEntropy',
 };
+
+const RECOVERIES = ['restart', 'resume', 'heal'];
 
 /** Undoing a fault helps with these reasons. */
 const MISSING_NODES = [
@@ -174,7 +176,7 @@ function answerText(question, frame) {
     : question.writes.findLast((one) => one.is_removal && one.key === store?.key);
   if (removal && store?.is_resurrected) return `${answer} ${say.client.resurrected([removal.value ?? ''])}`;
   if (versions > 1) return `${answer} ${say.siblings(versions)}`;
-  const isRecovery = ['restart', 'resume', 'heal'].includes(action) && ['update', 'replicas'].includes(kind);
+  const isRecovery = RECOVERIES.includes(action) && ['update', 'replicas'].includes(kind);
   const isListedDead = (/** @type {number} */ count, /** @type {number} */ i) => count > 0 && isUp(frame, i);
   if (isRecovery && !frame.cut && frame.dead.some(isListedDead)) return `${answer} ${say.stillListedDead}`;
   if (kind === 'update' && store) return `${answer} ${say.metadata}`;
@@ -187,11 +189,10 @@ function answerText(question, frame) {
  * @param {Context} app
  * @param {ActionQuestion} question
  */
-function waitingText({ run, protocol }, { kind, action, waiting, answers, sides, value }) {
+function waitingText({ run, protocol }, { kind, action, waiting, answers, sides, is_unwritten: isUnwritten }) {
   const say = words.question;
   const hasLeaders = protocol.category === 'failover' && !protocol.ring;
   const leaderHasIt = run.shown.questions?.leaders.some((node) => answers[node - 1] === ANSWER.YES);
-  const isUnwritten = value === null && waiting === 'resume';
   if (waiting && kind === 'update' && hasLeaders && !leaderHasIt && !isUnwritten) return say.uncommitted;
   if (waiting === 'resume' && kind === 'average' && hasLostShares(run.shown)) return say.pausedAndLost;
   if (waiting === 'join' && action === 'heal') return say.healedTooLate;
@@ -207,12 +208,13 @@ function waitingText({ run, protocol }, { kind, action, waiting, answers, sides,
  * @param {ActionQuestion} question
  * @param {string} reason
  */
-function reasonText({ kind, yes, sides, unwatched, leaderless }, reason) {
+function reasonText({ kind, action, yes, sides, unwatched, leaderless }, reason) {
   const say = words.question;
   if (kind === 'leader' && leaderless.length > 0) return say.noLeaderIn(leaderless);
   if (kind === 'leader' && yes === 0) return say.noLeader;
   if (kind === 'update' && reason === 'no-majority') return say.noQuorum;
   if (reason === 'mass-lost' && sides.length > 0) return say.lostAtPartition;
+  if (reason === 'mass-lost' && action !== 'kill' && action !== 'cut') return say.staysLost;
   return reason === 'unwatched' ? say.unwatched(unwatched) : (say.reasons[reason] ?? say.otherReason);
 }
 
@@ -259,11 +261,12 @@ function interruptionOf({ id }, { questions }) {
  * Returns whether the failover or election in an answer is due to an earlier action than the question's own.
  * @param {ActionQuestion} question
  */
-function hasEarlierCause({ kind, action, subjects, steps }) {
+function hasEarlierCause({ kind, action, subjects, steps, outage_cause: cause }) {
+  if (cause) return true;
   const change = steps.find(({ id }) => id === 'took-over' || id === 'elected');
   if (!change || !['service', 'leader'].includes(kind)) return false;
-  if (['restart', 'resume', 'heal'].includes(action)) return true;
-  return change.peer > 0 && ['kill', 'pause', 'leave'].includes(action) && !subjects.includes(change.peer);
+  if (RECOVERIES.includes(action)) return true;
+  return change.peer > 0 && hasStoppedNodes({ action }) && !subjects.includes(change.peer);
 }
 
 /** @typedef {[phase: string, sentences: string[]]} Caption */
@@ -336,6 +339,8 @@ function openCaption(app, question) {
   if (passage) return [passage.id, [passage.text]];
   const rule = shown.summaries?.[question.id]?.round && ruleText(app, question);
   if (rule) return [state, [did, shown.nodes > MAX_SMALL_NODES ? rule : '']];
+  const cause = question.outage_cause;
+  if (cause && hasStoppedNodes(cause) && hasStoppedNodes(question)) return [state, [did, say.outageGoesOn]];
   const remark = verdictText(question) || accessText(question) || overshootText(question, shown);
   return [state, [did, remark || say.kinds[kind].asks(question)]];
 }
@@ -356,7 +361,7 @@ function sentencesOf(app, question) {
     const cause = shortfall || causeText(question, read) || accessText(question);
     return [read.verdict, [say.client.reads[read.verdict](read), cause, remedyText(question, shown)]];
   }
-  const preview = linkText(question) || arrivalText(question);
+  const preview = linkText(question) || arrivalText(question, shown);
   if (preview && !gap && !app.view.isOverdue && !currentPassage(app, question))
     return [`preview ${state}`, [did, preview]];
   const latecomer = latecomerText(question, shown);
@@ -365,7 +370,10 @@ function sentencesOf(app, question) {
   if (outcome === 'refused' || outcome === 'timed-out')
     return [outcome, [did, say.outcomes[outcome], accessText(question)]];
   if (state !== 'stuck') return (state === 'open' ? openCaption : answerCaption)(app, question);
-  const obstacle = gapText(question) || (reason ? reasonText(question, reason) : waitingText(app, question));
+  const obstacle =
+    gapText(question) ||
+    contactText(question, shown) ||
+    (reason ? reasonText(question, reason) : waitingText(app, question));
   return [`${state} ${reason ?? question.waiting}`, [did, verdictText(question), shortfall || obstacle]];
 }
 

@@ -19,6 +19,13 @@ import { playFor } from './play.js';
 const MAX_REPLAY_MS = 25;
 
 /**
+ * Returns whether a question is known to be open at some later time, and then settled.
+ * @param {AnswerSummary | undefined} summary
+ * @param {number} now
+ */
+export const settlesAgain = (summary, now) => summary?.endings?.some(({ after }) => after > now) ?? false;
+
+/**
  * Returns a question's narrative, or undefined if its replay takes longer than `ms`. The next call continues that.
  * @param {import('./types.js').Workshop} engine
  * @param {number} id

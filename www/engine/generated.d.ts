@@ -100,7 +100,11 @@ export type ActionQuestion = {
   /** Whether this kill came while the earlier question's update was still spreading, and caused no outage. */
   interrupts: boolean,
   /** If it follows several writes, each of them in order. `value` is then unset, and a replica needs those to its keys. */
-  writes: Array<StoreWrite>, };
+  writes: Array<StoreWrite>,
+  /** For `service` and `leader`, the earlier fault whose outage was still open at `start`. */
+  outage_cause: OutageCause | null,
+  /** Whether a node was told to write the update while it was paused, and has not done so. */
+  is_unwritten: boolean, };
 
 /** A change of one node's answer. */
 export type AnswerChange = {
@@ -1432,6 +1436,17 @@ export type OfferedSetting = {
   name: string,
   /** Its new value. */
   value: string, };
+
+/** The action that left a shard without a master, or a server without a leader. */
+export type OutageCause = {
+  /** What it was. */
+  action: QuestionAction,
+  /** The nodes that it, or its `series`, acted on. */
+  subjects: Array<NodeId>,
+  /** When it acted, in microseconds. */
+  start: number,
+  /** The kills in a row of which it was the last, if there were several. */
+  series: Array<SeriesCommand>, };
 
 /** What has become of a message. */
 export type Outcome = "in-flight" | "delivered" | "lost" | "unknown";

@@ -10,6 +10,15 @@ export const isSettled = ({ state, store, newcomer }) =>
   store?.client?.verdict !== 'waiting' &&
   !(state === 'answered' && newcomer?.awaits_ring && !newcomer.blocker);
 
+/** @param {Pick<import('./types.js').ActionQuestion, 'action'>} question */
+export const hasStoppedNodes = ({ action }) => ['kill', 'pause', 'leave'].includes(action);
+
+/**
+ * Returns the moment from which a question is timed: its action, or the earlier fault that began its outage.
+ * @param {import('./types.js').ActionQuestion} question
+ */
+export const timedFrom = ({ outage_cause: cause, start }) => cause?.start ?? start;
+
 /**
  * Returns whether a question's action has changed nothing so far.
  * @param {import('./types.js').ActionQuestion} question

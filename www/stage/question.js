@@ -1,5 +1,6 @@
 /** Which of the engine's questions is on the stage, and what it reads like there. */
-import { ANSWER, hadNoEffect, isUnnoticedReturn, omitsNodes } from '../engine/questions.js';
+import { settlesAgain } from '../engine/answer-summary.js';
+import { ANSWER, hadNoEffect, hasStoppedNodes, isUnnoticedReturn, omitsNodes, timedFrom } from '../engine/questions.js';
 import { decimal, words } from '../words/words.js';
 import { awarenessLines, awarenessWording } from './awareness.js';
 import { narrativeOf } from './narrative.js';
@@ -172,17 +173,26 @@ export function stalledAt({ id, kind, state, start, answers }, { heard_at: heard
 const untimed = (time, label) => ({ isStopped: true, isSuccess: false, time, label, shortLabel: '' });
 
 /**
- * The stopwatch times the latest action, so a read has a time of its own. `isSuccess` is false if it has stopped
- * short of a good answer.
+ * Names the moment from which a question is timed.
+ * @param {ActionQuestion} question
+ */
+function timedEvent({ action, series, outage_cause: cause }) {
+  const say = words.question.stopwatch;
+  if (cause) return hasStoppedNodes(cause) ? say.outageBegan : say.events[cause.action];
+  return (series.length > 0 && say.lastEvents[action]) || say.events[action];
+}
+
+/**
+ * The stopwatch times the latest action or a whole outage, so a read has a time of its own. `isSuccess` is false if it
+ * has stopped short of a good answer.
  * @param {ActionQuestion} question
  * @param {Frame} frame
  */
 export function stopwatchOf(question, frame) {
   const say = words.question.stopwatch;
   const read = readOf(question);
-  const elapsed = (/** @type {number} */ until) => durationText(until - (read?.at ?? question.start));
-  const lastOfSeries = !read && question.series.length > 0 && say.lastEvents[question.action];
-  const event = lastOfSeries || say.events[read ? 'read' : question.action];
+  const elapsed = (/** @type {number} */ until) => durationText(until - (read?.at ?? timedFrom(question)));
+  const event = read ? say.events.read : timedEvent(question);
   const running = {
     isStopped: false,
     isSuccess: false,
@@ -203,10 +213,10 @@ export function stopwatchOf(question, frame) {
     const { answered_at: answeredAt, verdict } = read;
     return answeredAt === null ? running : stopped(answeredAt, say.reads[verdict], verdict === 'fresh');
   }
-  const { kind, action, state, waiting, start, end, outcome, relapses, sides } = question;
+  const { kind, action, state, waiting, end, outcome, relapses, sides } = question;
   if (outcome) return untimed(say.outcomes[outcome], hadNoEffect(question) ? say.soFar : '');
-  if (end === start) {
-    const lasts = !frame.summaries?.[question.id]?.endings?.some(({ after }) => after > frame.now);
+  if (end === timedFrom(question)) {
+    const lasts = !settlesAgain(frame.summaries?.[question.id], frame.now);
     return stopped(end, lasts ? say.instant : say.soFar, lasts);
   }
   const { dropout, final_count: count } = narrativeOf({ question, frame }) ?? {};
@@ -220,7 +230,7 @@ export function stopwatchOf(question, frame) {
   if (end !== null && client && (client.answered_at ?? Infinity) > end) return stopped(end, say.untilReplicated, true);
   if (end !== null && kind === 'update' && question.newcomer) return stopped(end, say.untilReplicated, true);
   // After a heal, the majority may have served every shard all along.
-  const isServiceHeal = kind === 'service' && action === 'heal';
+  const isServiceHeal = kind === 'service' && action === 'heal' && !question.outage_cause;
   if (end !== null) return stopped(end, isServiceHeal ? say.untilFullService : say.after(event), true);
   const relapse = relapses.at(-1);
   if (state === 'open' && relapse?.end === null) {
@@ -228,7 +238,7 @@ export function stopwatchOf(question, frame) {
   }
   if (state === 'open') return running;
   const stalled = stalledAt(question, frame);
-  if (stalled !== null) return stopped(stalled, say.stalled, false);
+  if (stalled !== null) return stopped(stalled, action === 'inject' ? say.stalled : say.after(event), false);
   // No action brings back the shares of an average that were lost meanwhile.
   const label = waiting && kind !== 'average' ? say.untilAction : '';
   return untimed(kind === 'replicas' ? say.incomplete : say.stuck, label);

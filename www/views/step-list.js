@@ -5,11 +5,14 @@ import { words } from '../words/words.js';
 
 /** @import { Milestone } from './milestones.js' */
 
+/** @param {{ at: number, since?: number }[]} steps */
+export const startOf = ([first]) => first?.since ?? first?.at;
+
 /**
  * @param {Milestone[]} steps They are timed from `start`, or else from the first.
  * @param {{ current: number, start?: number, visit: (index: number) => void }} state
  */
-export function stepList(steps, { current, start = steps[0]?.at, visit }) {
+export function stepList(steps, { current, start = startOf(steps), visit }) {
   const items = steps.map(({ at, since = at, mark, text }, i) => {
     const content = html`<b>${durationText(since - start)}</b> ${text}`;
     const button = html`<button type="button" aria-current=${i === current} @click=${() => visit(i)}>${content}</button>`;

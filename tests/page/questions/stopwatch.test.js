@@ -29,7 +29,7 @@ for (const protocol of PROTOCOLS) {
       const { questions, replies } = engine.questions();
       const [question] = questions;
       if (!isLast || question?.state !== 'answered' || readOf(question) || replies.length > 0) continue;
-      if (question.outcome) continue;
+      if (question.outcome || question.outage_cause) continue;
       const file = join(folder, `${protocol}.gossip`);
       writeFileSync(file, glue.scenario_text(engine.setup()));
       const flags = ['run', '--scenario', file, '--until', `${engine.now()}us`, '--json'];

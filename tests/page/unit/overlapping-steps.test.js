@@ -3,30 +3,10 @@ import '../views/document.js';
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { mechanismsText } from '../../../www/captions/steps.js';
-import { NODE } from '../../../www/engine/frame.js';
-import { ANSWER } from '../../../www/engine/questions.js';
-import { questionEvents } from '../../../www/overlays/events/question-events.js';
 import { withPresumers } from '../../../www/stage/awareness.js';
-import { Glows } from '../../../www/stage/glows.js';
-import { firstAt } from '../../../www/stage/narrative.js';
-import { answerText, countText, questionOf, stopwatchOf } from '../../../www/stage/question.js';
-import { ownerOf } from '../../../www/stage/roles.js';
-import { statusSentence } from '../../../www/words/words.js';
+import { answerText, countText, stopwatchOf } from '../../../www/stage/question.js';
 import { FreePlay } from '../frames/free-play.js';
-import { textsOf } from '../frames/page.js';
-
-/** Returns the page at some time, with its latest question or the earlier one on the stage. */
-async function at(seconds, scenario, isEarlier = false) {
-  const page = await FreePlay.start(`protocol ${scenario}`);
-  await page.run.seek(seconds * 1e6);
-  if (isEarlier) page.view.earlierThan = page.question.id;
-  for (let i = 0; i < 20; i += 1) await page.tick(0);
-  const frame = page.run.shown;
-  const question = questionOf(frame, page.view);
-  const { narrative } = frame.summaries[question.id];
-  const step = (id) => narrative.steps.find((one) => one.id === id);
-  return { page, frame, question, narrative, step, entries: questionEvents(question, frame).map(({ text }) => text) };
-}
+import { at } from '../frames/moment.js';
 
 const timeOf = (step) => (step.at / 1e6).toFixed(3);
 
@@ -194,13 +174,6 @@ test('a step’s caption does not come back when an answer is withdrawn', async 
   for (const { caption } of reopened) assert.match(caption, /^You restarted node 7/);
 });
 
-test('a node that took a leave for a crash was not the first to know of it', async () => {
-  const scenario = 'serf; nodes 6; seed 14; at 0.100884s add-node; at 0.125294s kill 1; at 0.373054s leave 4';
-  const { narrative, frame } = await at(2, scenario);
-  assert.equal(firstAt(narrative, frame.now).node, 6);
-  assert.ok(!narrative.arrows.some(({ role, from, to }) => role === 'cause' && from === 4 && to === 2));
-});
-
 test('a request is listed before what happens while it is in flight', async () => {
   const actions = 'at 0.115418s kill 2; at 0.119778s put 6; at 0.120958s restart 2; at 0.152878s get 3';
   const { narrative } = await at(2, `riak; nodes 7; seed 2; ${actions}`);
@@ -210,13 +183,6 @@ test('a request is listed before what happens while it is in flight', async () =
   );
 });
 
-test('the status line still counts a crash that nodes have forgotten', async () => {
-  const scenario =
-    'heartbeats; nodes 6; seed 9; at 0.103799s kill 2; at 8.453019s partition 1-3 | 4-6; at 13.304839s kill 5';
-  for (const seconds of [51.3, 52.7])
-    assert.match(statusSentence((await at(seconds, scenario)).frame), /2 of 2 down no longer thought to be up/);
-});
-
 test('a lost update stays lost while another one is in flight', async () => {
   const scenario = 'anti-entropy; nodes 6; seed 7; at 110ms inject 2 pizza; at 0.241394s inject 5 sushi';
   const page = await FreePlay.start(`protocol ${scenario}; at 0.980004s kill 5`);
@@ -224,17 +190,6 @@ test('a lost update stays lost while another one is in flight', async () => {
     await page.run.seek(1000 * ms);
     assert.equal(page.question.reason, 'update-lost', `${ms} ms`);
   }
-});
-
-test('a node is “first” only to the answer that it still has', async () => {
-  const heal = await at(
-    40,
-    'heartbeats; nodes 6; seed 77; at 0.103414s isolate 4; at 1.296594s kill 1; at 25.760462s heal',
-  );
-  assert.notEqual(firstAt(heal.narrative, heal.frame.now)?.node, 2);
-  const kills = 'at 0.12375s kill 3; at 0.14233s kill 7';
-  const split = await at(25, `swim; nodes 9; seed 66; ${kills}; at 0.27599s partition 1-4 | 5-9`);
-  assert.deepEqual(firstAt(split.narrative, split.frame.now), { node: 2, onlyNoticed: true });
 });
 
 test('nodes that heard of one crash and presume the other are counted as presuming', async () => {
@@ -253,7 +208,7 @@ test('a message that did not bring a write is not one of its steps', async () =>
 });
 
 test('of kills at different times, only the last is listed at 0 s', async () => {
-  const { entries } = await at(3, 'consul; nodes 7; seed 9; at 110ms kill 1; at 2.644655s kill 4');
+  const { entries } = await at(3, 'swim; nodes 7; seed 9; at 110ms kill 1; at 2.644655s kill 4');
   assert.equal(entries[0], 'You killed node 4, after node 1');
 });
 
@@ -283,18 +238,6 @@ test('an update that a resumed node overwrites is no longer counted', async () =
   assert.deepEqual(frame.questions.questions.map(countText), ['10 of 10 say pizza']);
 });
 
-test('a replica names no master while two nodes claim its slots', async () => {
-  const faults = 'at 1.142864s pause 1; at 1.271264s partition 1 | 2-9; at 1.358264s resume 1';
-  const { frame } = await at(70, `redis; nodes 9; seed 913; ${faults}`);
-  assert.deepEqual([ownerOf(frame, 8), ownerOf(frame, 5)], [0, 2]);
-});
-
-test('a ring does not show a timer that fires every second as one long wait', async () => {
-  const faults = 'at 0.100004s kill 2; at 6.456984s kill 4; at 18.493164s restart 2';
-  const { narrative } = await at(57, `cassandra; nodes 5; seed 314; ${faults}; at 18.979324s decommission 5`);
-  assert.deepEqual(narrative.timers, []);
-});
-
 test('a leader that is about to step down after a heal has something to wait for', async () => {
   const faults = 'at 0.100114s isolate 1; at 1.828914s pause 2; at 2.496894s heal';
   const { question, frame, narrative } = await at(2.5, `consul; nodes 6; seed 616; ${faults}`);
@@ -302,36 +245,33 @@ test('a leader that is about to step down after a heal has something to wait for
   assert.deepEqual([label, isSuccess, narrative.timers], ['so far', false, []]);
 });
 
-test('a late verdict of a cut-off node is not “first” if others have heard of the leave', async () => {
-  const { narrative, frame } = await at(30, 'consul; nodes 6; seed 2617; at 0.105309s isolate 5; at 0.153449s leave 4');
-  assert.ok(narrative.findings.some(({ node, is_first: isFirst }) => node === 5 && isFirst));
-  assert.notEqual(firstAt(narrative, frame.now).node, 5);
-});
-
-test('no node is “first” to notice a partition if it may have missed a crashed node instead', async () => {
-  const hasBubble = async (seconds, script, isEarlier) => {
-    const { page } = await at(seconds, `heartbeats; nodes 5; seed 5820; ${script}`, isEarlier);
-    return textsOf(await page.draw()).has('first');
-  };
-  const partition = 'at 25.224965s partition 1-2 | 3-5';
-  assert.equal(await hasBubble(55, partition, false), true);
-  assert.equal(await hasBubble(27, `at 0.102218s kill 2; ${partition}; at 25.447765s restart 2`, true), false);
-});
-
-test('a node stops glowing when it loses its answer, although its estimate has come to rest', () => {
-  const glows = new Glows();
-  const strengths = [ANSWER.NO, ANSWER.YES, ANSWER.NO].map((answer, now) => {
-    glows.note({ nodes: 1, now, state: [NODE.UP], group: [now] }, now, 1, {
-      id: 0,
-      kind: 'average',
-      answers: [answer],
-    });
-    return glows.strength(0, now);
-  });
-  assert.deepEqual(strengths, [0, 1, 0]);
-});
-
-test('an update that waits at a paused node has not been written', async () => {
-  const { page } = await at(3, 'consul; nodes 6; at 1s pause 1; at 2s inject 1');
+test('an update that waits at a paused server has not been written, and is only for servers', async () => {
+  const scenario = 'consul; nodes 6; at 1s pause 1; at 2s inject 1; at 4s kill 1';
+  const { page, question } = await at(3, scenario);
   assert.equal(page.caption, 'You told node 1 to write an update. Further progress waits for a paused node.');
+  assert.equal(countText(question), '0 of 3 servers have the update');
+  assert.match((await at(5, scenario, true)).page.caption, /^You told node 1 to write an update/);
+});
+
+test('a forwarded write is not given up while its coordinator reads', async () => {
+  const scenario = 'dynamo; nodes 5; seed 625; at 0.01375s put 2 item pizza; at 0.034636s kill 2';
+  // Node 5 gets the request at 0.066 s, and the last replica has the write at 0.259 s.
+  for (const seconds of [0.05, 0.07, 0.15]) assert.equal((await at(seconds, scenario, true)).question.outcome, null);
+  assert.equal((await at(0.26, scenario, true)).question.state, 'answered');
+});
+
+test('a join that fails names its dead contact', async () => {
+  const { page } = await at(60, 'serf; nodes 6; seed 3; at 1s add-node via 1; at 1s kill 1', true);
+  assert.equal(page.caption, 'You added node 7. Its contact, node 1, is down.');
+});
+
+test('a later action is not blamed for lost shares', async () => {
+  const { page } = await at(90, 'push-sum; nodes 6; seed 404; at 0.1s kill 4; at 5s restart 4');
+  assert.equal(page.caption, 'You restarted node 4. Lost sum and weight stay lost, so estimates stay wrong.');
+});
+
+test('a stalled spread says so if it is timed from a later action', async () => {
+  const scenario = 'anti-entropy; nodes 6; at 0.1s pause 3; at 0.1s inject 1; at 0.2s kill 1; at 3s restart 1';
+  const { question, frame } = await at(30, scenario);
+  assert.equal(stopwatchOf(question, frame).label, 'after the restart');
 });

@@ -42,7 +42,8 @@ function blueCounts({ scene: { frame, question }, faces }) {
 }
 
 function expectedTime(question, frame) {
-  const { state, outcome, start, relapses } = question;
+  const { state, outcome, relapses } = question;
+  const { start } = question.outage_cause ?? question;
   const [say, read] = [words.question.stopwatch, readOf(question)];
   if (read) return durationText((read.answered_at ?? frame.now) - read.at);
   if (outcome) return say.outcomes[outcome];
@@ -109,7 +110,7 @@ const STATEMENTS = [
   ['riak; nodes 6; at 1s put 4; at 2s partition 1-3 | 4-6; at 3s get 3; at 5s heal', 5, ['waiting…', '2.0 s']],
   ['riak; nodes 6; at 1s isolate 5; at 47s heal', 300, ['56.7 s']],
   ['redis; nodes 6; at 1s partition 1 | 2-6; at 19s heal', 60, ['2.0 s']],
-  ['redis; nodes 6; at 1s kill 4; at 30s kill 1; at 31s restart 4', 32, ['2 of 3', '1.0 s']],
+  ['redis; nodes 6; at 1s kill 4; at 30s kill 1; at 31s restart 4', 32, ['2 of 3', '2.0 s', 'You killed node 1']],
   ['redis; nodes 6; at 1s kill 4; at 30s kill 1; at 31s restart 4', 90, ['0 of 3', 'no running node has its data']],
   ['redis; nodes 6; seed 3; at 1s partition 1 | 2-6', 20.5, ['Two masters']],
   ['redis; nodes 6; seed 3; at 1s partition 1 | 2-6', 60, ['Node 4 won the vote', 'Node 1 stopped serving']],

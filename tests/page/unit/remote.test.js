@@ -130,7 +130,8 @@ test('a click on a step pauses there, and the later steps stay until an action b
     assert.deepEqual([page.run.playing, timesOf(page)], [false, times]);
   }
   await page.run.command('restart 1');
-  assert.deepEqual([timesOf(page), page.run.history.branches.length], [[times[2]], 1]);
+  // The kill stays listed as the outage's cause, and leads to the restart too.
+  assert.deepEqual([timesOf(page), page.run.history.branches.length], [[times[2], times[2]], 1]);
 });
 
 test('in What if and in an embed, Back goes to the previous event, and Forward plays', async () => {

@@ -1,10 +1,10 @@
 /** What stands below a question's count: its bars or its steps, each of which leads back to its moment. */
 import { mechanismsText } from '../../captions/steps.js';
-import { isSettled } from '../../engine/questions.js';
+import { isSettled, timedFrom } from '../../engine/questions.js';
 import { isHidden } from '../../session/allowed.js';
 import { countText, durationText, hasCount, questionOf, roundsTaken } from '../../stage/question.js';
 import { html, nothing } from '../../vendor/lit-html-3.3.3.js';
-import { stepList } from '../../views/step-list.js';
+import { startOf, stepList } from '../../views/step-list.js';
 import { words } from '../../words/words.js';
 import { barChart, barsOf, barText, errorBarsOf } from './bars.js';
 import { PreviousRun } from './previous-run.js';
@@ -85,8 +85,9 @@ export class Column {
   /** Lists the steps or rounds for a screen reader, where there is no room to show them. */
   renderUnseen() {
     const { stops, current } = this.#walkthrough;
+    const start = startOf(stops);
     const items = stops.slice(0, current + 1).map((stop) => {
-      return html`<li>${'text' in stop ? `${durationText((stop.since ?? stop.at) - stops[0].at)} ${stop.text}` : barText(stop)}</li>`;
+      return html`<li>${'text' in stop ? `${durationText((stop.since ?? stop.at) - start)} ${stop.text}` : barText(stop)}</li>`;
     });
     return items.length > 0 ? html`<ol class="unseen" aria-label=${words.how.steps}>${items}</ol>` : nothing;
   }
@@ -96,7 +97,7 @@ export class Column {
     const { shown, acts } = this.#app.run;
     const { question, summary } = this.#subject;
     const isOver = !question || isSettled(question);
-    const duration = question?.state === 'answered' ? (question.end ?? question.start) - question.start : 0;
+    const duration = question?.state === 'answered' ? (question.end ?? question.start) - timedFrom(question) : 0;
     const verbs = acts.filter(({ at }) => at <= shown.now).map(({ verb }) => verb);
     const result = question && duration > 0 ? { verbs, duration, rounds: roundsTaken(question, shown) } : undefined;
     this.#previousRun.update(this.#app.setup, this.#app.protocol.knobs, result);

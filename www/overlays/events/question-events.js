@@ -42,11 +42,29 @@ function firstAndLatest(first, others) {
  * @param {import('../../engine/types.js').ActionQuestion} question
  */
 function actionEntry(question) {
-  const { series, start, subjects } = question;
+  const { series, start, subjects, outage_cause: cause } = question;
   const earlier = subjects.filter((node) => series.some(({ at, nodes }) => at < start && nodes.includes(node)));
   if (earlier.length === 0 || earlier.length === subjects.length) return withoutPeriod(actionText(question));
   const last = actionText({ ...question, subjects: subjects.filter((node) => !earlier.includes(node)) });
-  return words.question.events.following(withoutPeriod(last), earlier);
+  const unlisted = earlier.filter((node) => !cause?.subjects.includes(node));
+  return unlisted.length > 0 ? words.question.events.following(withoutPeriod(last), unlisted) : withoutPeriod(last);
+}
+
+/**
+ * Returns the user's action, after the fault that began the outage if that was an earlier one. Both lead to the action's
+ * moment, because another question had the stage before.
+ * @param {import('../../engine/types.js').ActionQuestion} question
+ * @returns {Milestone[]}
+ */
+function actionEvents(question) {
+  const { outage_cause: cause, start: at } = question;
+  const earlier = cause ? [{ ...question, ...cause, outage_cause: null, link: null, newcomer: null, sides: [] }] : [];
+  return [...earlier, question].map((one) => ({
+    at,
+    since: one.start,
+    mark: one.action === 'kill' ? 'crash' : 'action',
+    text: actionEntry(one),
+  }));
 }
 
 /**
@@ -69,7 +87,7 @@ function finalCountText(question, frame) {
  * @returns {Milestone[]}
  */
 export function questionEvents(question, frame, kinds) {
-  const { action, kind, start, outcome, store } = question;
+  const { kind, outcome, store, yes, state } = question;
   const say = words.question;
   const read = readOf(question);
   const isFailure = store?.client?.verdict === 'stale' || store?.client?.verdict === 'failed';
@@ -83,15 +101,16 @@ export function questionEvents(question, frame, kinds) {
     narrativeOf({ question, frame })?.steps.filter(({ id, at }) => id !== 'action' && at <= frame.now) ?? [];
   /** @type {(step: (typeof steps)[number]) => Mark} */
   const markOf = ({ id, belief }) => {
-    if (id === 'replied' ? isFailure : id === 'settled' && outcome) return 'doubt';
+    if (id === 'replied' ? isFailure : id === 'settled' && (outcome || (state === 'stuck' && yes === 0)))
+      return 'doubt';
     // One verdict is a yes only where the question is about a crash.
     const isPartial = id !== 'settled' && (belief === 'suspect' || (belief === 'dead' && kind !== 'dead'));
     return MARKS[id] ?? (isPartial ? 'suspicion' : 'change');
   };
+  /** @type {Milestone[]} */
+  const actions = read ? [{ at: read.at, mark: 'action', text: say.events.read(read.node) }] : actionEvents(question);
   return [
-    read
-      ? { at: read.at, mark: 'action', text: say.events.read(read.node) }
-      : { at: start, mark: action === 'kill' ? 'crash' : 'action', text: actionEntry(question) },
+    ...actions,
     ...steps.map((step) => ({
       at: step.at,
       since: DEPARTURES.includes(step.id) ? step.since : undefined,

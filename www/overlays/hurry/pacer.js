@@ -3,6 +3,7 @@
  * the pacer can only react: it holds each step when it appears, and speeds up for as long as nothing happens.
  */
 import { readingMs } from '../../captions/passages.js';
+import { settlesAgain } from '../../engine/answer-summary.js';
 import { isSettled } from '../../engine/questions.js';
 import { longSpreadSpeed } from './long-spread.js';
 import { heldSteps, ROUND_MS, STEP_MS, scheduleOf, stepKeys } from './schedule.js';
@@ -116,8 +117,7 @@ export class Pacer {
     if (summary) this.#read(summary, moment);
     if (this.#hold.at === clock) {
       if (frame.now >= clock) this.#hold.ms -= ms;
-      const reopens = summary?.endings?.some(({ after }) => after > frame.now);
-      const isCaptionEnding = isSettled(question) ? reopens : this.#hold.endsCaption;
+      const isCaptionEnding = isSettled(question) ? settlesAgain(summary, frame.now) : this.#hold.endsCaption;
       if (this.#hold.ms >= 0 || (isCaptionEnding && this.#unreadMs > 0)) return { clock, tempo: 1 };
     }
     return this.#followSchedule(moment, ms) ?? (isOpenEnded ? this.#hurry(moment, ms) : undefined);

@@ -199,7 +199,7 @@ export const question = {
     inject(q) {
       if (q.kind === 'average')
         return `Du hast ${named(q.subjects)} ${q.value ? `die Zahl ${q.value}` : 'eine neue Zahl'} gegeben.`;
-      if (q.value === null && q.waiting === 'resume') return `Du hast ${named(q.subjects)} ein Update aufgetragen.`;
+      if (q.is_unwritten) return `Du hast ${named(q.subjects)} ein Update aufgetragen.`;
       return isWord(q)
         ? `Du hast ${named(q.subjects)} von ${quote(q.value)} erzählt.`
         : `Du hast ${q.value === null ? 'ein Update' : update(q)} an ${named(q.subjects)} geschrieben.`;
@@ -297,6 +297,7 @@ export const question = {
   },
   andUp: (labels, yes) => labels.map((label) => `${label} und ${by(yes, 'läuft', 'laufen')}`),
   unwatched: (ids) => `Kein aktiver Knoten überwacht ${named(ids)}, also bemerkt es niemand.`,
+  outageGoesOn: 'Die Störung dauert an.',
   relapsing: 'Es war geschafft, doch nun gibt es einen Rückfall.',
   relapsed: (time) => `Ein späterer Rückfall dauerte ${time}.`,
   twoMasters: 'Zwei Master bedienen jetzt denselben Shard.',
@@ -311,14 +312,14 @@ export const question = {
   healedTooLate: 'Zu spät: Die Seiten haben einander aufgegeben. Drück Dazuholen.',
   injectAgain: 'Gib jetzt etwas Neues ein.',
   pausedAndLost: 'Summe und Gewicht gingen verloren, und ein Knoten ist angehalten.',
+  staysLost: 'Summe und Gewicht bleiben verloren, die Schätzungen falsch.',
   lostAtPartition: 'Die Partition schluckt Summe und Gewicht: Schätzungen bleiben falsch.',
   mayHang: 'Anfragen können hängen, bis es auffällt.',
   noCopy: (ranges) => `Ein Lesezugriff an ${sideName(ranges)} findet den Wert nicht.`,
   noReplica: 'keine',
   overshoot: 'Bei kleinem Gewicht schießen Schätzungen über.',
   includesDead: 'Die Zahlen toter Knoten zählen weiter mit.',
-  siblings: (versions) =>
-    `Der Schlüssel hat ${count(versions)} Versionen (Siblings): Kein Schreiber hatte die anderen gelesen.`,
+  siblings: (versions) => `Der Schlüssel hat ${count(versions)} Versionen (Siblings): Keine ersetzt eine andere.`,
   stillListedDead: 'Noch gelten nicht alle laufenden Knoten als lebendig.',
   uncommitted: 'Kein Leader hat es, also ist es nicht bestätigt.',
   noLeader: 'Es gibt keinen Leader und keine Mehrheit, um einen zu wählen.',
@@ -410,6 +411,7 @@ export const question = {
     reads: { fresh: 'Lesen: aktuell', stale: 'Lesen: veraltet', failed: 'Lesen: gescheitert' },
     instant: 'ohne Wartezeit',
     later: 'später',
+    outageBegan: 'Beginn der Störung',
     hurried: 'Zeitraffer',
     lastEvents: { kill: 'dem letzten Ausfall', restart: 'dem letzten Neustart' },
     /** In the dative. */

@@ -201,7 +201,7 @@ const actions = {
   inject(q) {
     if (q.kind === 'average')
       return `You gave ${named(q.subjects)} ${q.value ? `the number ${q.value}` : 'a new number'}.`;
-    if (q.value === null && q.waiting === 'resume') return `You told ${named(q.subjects)} to write an update.`;
+    if (q.is_unwritten) return `You told ${named(q.subjects)} to write an update.`;
     return isWord(q)
       ? `You told ${named(q.subjects)} about ${quote(q.value)}.`
       : `You wrote ${q.value === null ? 'an update' : update(q)} at ${named(q.subjects)}.`;
@@ -313,6 +313,7 @@ export const question = {
   /** @type {(labels: string[], yes: number) => string[]} Extends a count that leaves out a crashed replica's copy. */
   andUp: ([full, short], yes) => [`${full} and are up`, `${short} and ${by(yes, 'is', 'are')} up`],
   unwatched: (/** @type {number[]} */ ids) => `No live node watches ${named(ids)}, so nobody will notice.`,
+  outageGoesOn: 'The outage goes on.',
   relapsing: 'It had settled, but has relapsed.',
   relapsed: (/** @type {string} */ time) => `A later relapse lasted ${time}.`,
   twoMasters: 'Two masters now serve the same shard.',
@@ -327,6 +328,7 @@ export const question = {
   healedTooLate: 'Too late: the sides gave up and no longer talk. Press Join.',
   injectAgain: 'Now inject again.',
   pausedAndLost: 'Sum and weight were lost, and a node is paused.',
+  staysLost: 'Lost sum and weight stay lost, so estimates stay wrong.',
   lostAtPartition: 'The partition loses sum and weight, so estimates stay wrong.',
   mayHang: 'Requests may hang until nodes notice.',
   noCopy: (/** @type {number[][]} */ ranges) => `A read at ${sideName(ranges)} will not find the value.`,
@@ -334,7 +336,7 @@ export const question = {
   overshoot: 'Small weights make estimates overshoot.',
   includesDead: 'The numbers of dead nodes still count.',
   siblings: (/** @type {number} */ versions) =>
-    `The key has ${count(versions)} versions (siblings): no writer had read the others.`,
+    `The key has ${count(versions)} versions (siblings), because none replaces another.`,
   stillListedDead: 'Not every running node is listed as alive yet.',
   uncommitted: 'No leader has it, so it is not committed.',
   noLeader: 'There is no leader, and no majority to elect one.',
@@ -438,6 +440,7 @@ export const question = {
     }),
     instant: 'nothing to wait for',
     later: 'later',
+    outageBegan: 'the outage began',
     hurried: 'fast-forward',
     /** @type {Partial<Record<QuestionAction, string>>} */
     lastEvents: { kill: 'the last kill', restart: 'the last restart' },

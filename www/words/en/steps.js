@@ -132,7 +132,7 @@ const tellers = {
     caption:
       s.peer && s.count === 1
         ? `Node ${s.from} still follows node ${s.peer}, so it refuses its vote.`
-        : 'A server refuses if it has a leader or already voted.',
+        : 'Servers that already voted, or trust the old leader, refuse.',
   }),
   elected: (s, { kind }) => {
     const [result, goal] =

@@ -210,7 +210,7 @@ export const question = {
     inject(q) {
       if (q.kind === 'average')
         return `Has dado ${q.value ? `el número ${q.value}` : 'un número nuevo'} ${toNamed(q.subjects)}.`;
-      if (q.value === null && q.waiting === 'resume') return `Has encargado una actualización ${toNamed(q.subjects)}.`;
+      if (q.is_unwritten) return `Has encargado una actualización ${toNamed(q.subjects)}.`;
       return isWord(q)
         ? `Has contado «${q.value}» ${toNamed(q.subjects)}.`
         : `Has escrito ${q.value === null ? 'una actualización' : update(q)} en ${named(q.subjects)}.`;
@@ -305,6 +305,7 @@ export const question = {
   },
   andUp: (labels, yes) => labels.map((label) => `${label} y ${by(yes, 'está activa', 'están activas')}`),
   unwatched: (ids) => `Ningún nodo activo vigila ${toNamed(ids)}, así que nadie lo notará.`,
+  outageGoesOn: 'La interrupción continúa.',
   relapsing: 'Se había resuelto, pero hay una recaída.',
   relapsed: (time) => `Una recaída posterior duró ${time}.`,
   twoMasters: 'Ahora dos maestros atienden el mismo shard.',
@@ -319,14 +320,14 @@ export const question = {
   healedTooLate: 'Es tarde: los lados desistieron y ya no se hablan. Pulsa Unir.',
   injectAgain: 'Ahora cuenta algo nuevo.',
   pausedAndLost: 'Se perdieron suma y peso, y un nodo está en pausa.',
+  staysLost: 'Lo perdido no vuelve: las estimaciones seguirán mal.',
   lostAtPartition: 'La partición pierde suma y peso: las estimaciones seguirán mal.',
   mayHang: 'Hasta que se note, las solicitudes pueden colgarse.',
   noCopy: (ranges) => `Una lectura en ${sideName(ranges)} no encontrará el valor.`,
   noReplica: 'ninguna',
   overshoot: 'Con poco peso, la estimación se dispara.',
   includesDead: 'Los números de los nodos caídos siguen contando.',
-  siblings: (versions) =>
-    `La clave tiene ${count(versions)} versiones (hermanas): ningún escritor había leído las otras.`,
+  siblings: (versions) => `La clave tiene ${count(versions)} versiones (hermanas): ninguna sustituye a otra.`,
   stillListedDead: 'Aún no todos los nodos activos figuran como vivos.',
   uncommitted: 'Ningún líder tiene el dato, así que no está confirmado.',
   noLeader: 'No hay líder, ni mayoría para elegirlo.',
@@ -418,6 +419,7 @@ export const question = {
     reads: { fresh: 'lectura al día', stale: 'lectura obsoleta', failed: 'lectura fallida' },
     instant: 'sin espera',
     later: 'después',
+    outageBegan: 'el inicio de la interrupción',
     hurried: 'avance rápido',
     lastEvents: { kill: 'la última caída', restart: 'el último reinicio' },
     events: {

@@ -16,6 +16,7 @@ mod membership;
 mod narrative;
 mod newcomer;
 mod obstacles;
+mod outage;
 mod partial_cut;
 mod question;
 mod raise;
@@ -46,6 +47,7 @@ pub use narrative::{
 };
 pub(super) use narrative::{PausedReplay, Witness};
 pub use newcomer::Newcomer;
+pub use outage::OutageCause;
 pub use record::{AnswerChange, AnswerCount, AnswerRecord, Trigger};
 pub use report::{
     ActionQuestion, ClientVerdict, NodeAnswer, QuestionAction, QuestionKind, QuestionOutcome, QuestionSide,

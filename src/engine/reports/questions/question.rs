@@ -10,8 +10,8 @@ use super::stopwatch::Stopwatch;
 use super::topic::{Outlook, Poll, Topic};
 use super::tracker::{Finding, Tracker};
 use super::{
-    ActionQuestion, Gap, Newcomer, NodeAnswer, QuestionAction, QuestionKind, QuestionOutcome, QuestionState,
-    QuestionStep, Waiting, failover, membership, replayed, steps, store,
+    ActionQuestion, Gap, Newcomer, NodeAnswer, OutageCause, QuestionAction, QuestionKind, QuestionOutcome,
+    QuestionState, QuestionStep, Waiting, failover, membership, replayed, spread, steps, store,
 };
 use crate::engine::reports::world::World;
 use crate::engine::reports::{Truth, micros};
@@ -105,6 +105,12 @@ impl Question {
 
     pub fn is_answered(&self, world: &dyn World) -> bool {
         self.poll.outlook == Outlook::Answered && !self.is_action_under_way(world)
+    }
+
+    /// Returns the fault that began its outage, unless that is over or cannot end without an action.
+    pub fn open_outage(&self, world: &dyn World, sides: &Sides) -> Option<OutageCause> {
+        let cause = self.raised.first_fault().filter(|_| self.stopwatch.end().is_none())?;
+        (self.current(world, sides).outlook.state() == QuestionState::Open).then_some(cause)
     }
 
     fn is_action_under_way(&self, world: &dyn World) -> bool {
@@ -329,6 +335,8 @@ impl Question {
             steps: self.steps.clone(),
             gap,
             link: raised.link,
+            outage_cause: raised.outage_cause.clone(),
+            is_unwritten: spread::is_unwritten(&raised.topic, world),
             newcomer: raised.newcomer.map(|newcomer| newcomer.describe(world, sides.column())),
             rumor: self.rumor.as_ref().map(|rumor| Box::new(rumor.describe(world, sides, id + RUMOR_ID_OFFSET))),
             ..question

@@ -5,7 +5,7 @@ use super::series::{self, Series};
 use super::sides::Sides;
 use super::store::Write;
 use super::topic::{Outlook, Topic};
-use super::{ActionQuestion, Newcomer, QuestionKind, QuestionLink, Waiting, backlog};
+use super::{ActionQuestion, Newcomer, OutageCause, QuestionKind, QuestionLink, Waiting, backlog};
 use crate::engine::reports::world::World;
 use crate::engine::reports::{Truth, micros};
 use crate::lab::facts;
@@ -35,6 +35,8 @@ pub(super) struct Raised {
     pub interrupts: bool,
     /// See [`Before::was_disturbed`].
     pub was_disturbed: bool,
+    /// See [`ActionQuestion::outage_cause`].
+    pub outage_cause: Option<OutageCause>,
 }
 
 /// What a command is compared with.
@@ -43,7 +45,7 @@ pub(super) struct Before {
     truths: Vec<Truth>,
     updates: usize,
     requests: usize,
-    /// Whether shards or servers were waiting for something. Only known for commands that start nodes or heal.
+    /// Whether shards or servers were waiting for something. Only known for faults, and commands that undo them.
     was_disturbed: bool,
     /// The paused nodes that a question on the stage expects to write an update.
     held_writers: Vec<NodeId>,
@@ -53,6 +55,8 @@ pub(super) struct Before {
     extensible: Option<Raised>,
     /// Whether the question that a kill would leave on the stage is about an update that is on its way.
     was_spreading: bool,
+    /// What began the outage that a question on the stage is waiting out.
+    pub outage_cause: Option<OutageCause>,
 }
 
 /// What a command does to the questions.
@@ -73,6 +77,10 @@ impl Before {
         };
         let may_recover = matches!(command, Command::Restart(..) | Command::Thaw(_) | Command::Heal)
             || LinkCommand::of(command).is_some();
+        let may_disturb = matches!(
+            command,
+            Command::Kill(_) | Command::Freeze(_) | Command::Partition(_) | Command::Isolate(_) | Command::Cut(..)
+        );
         let is_extensible = reports.first().is_some_and(|latest| series::can_extend(latest, micros(world.now())));
         let is_spreading = |question: &ActionQuestion| {
             let is_new = question.action == Action::Inject && micros(world.now()) <= question.aftermath_end;
@@ -92,7 +100,9 @@ impl Before {
             held_writers: shown.iter().filter_map(held_writer).collect(),
             extensible: is_extensible.then(|| shown[0].clone()),
             was_spreading: reports.iter().find(|question| question.action != Action::Kill).is_some_and(is_spreading),
-            was_disturbed: may_recover && failover(world).is_some_and(|topic| !is_answered(world, &topic)),
+            was_disturbed: (may_recover || may_disturb)
+                && failover(world).is_some_and(|topic| !is_answered(world, &topic)),
+            outage_cause: None,
         }
     }
 
@@ -173,6 +183,7 @@ pub(super) fn raised(world: &dyn World, action: Action, subjects: Vec<NodeId>, t
         series: Series::default(),
         interrupts: false,
         was_disturbed: false,
+        outage_cause: None,
     }
 }
 
@@ -314,12 +325,15 @@ fn missed(world: &dyn World, action: Action, nodes: &[NodeId]) -> Option<Topic> 
     })
 }
 
+pub(super) fn is_about_network(action: Action) -> bool {
+    matches!(action, Action::Partition | Action::Isolate | Action::Cut | Action::Heal)
+}
+
 /// Returns whether a new question leaves no room for an old one, because it asks the same or undoes its action.
 pub(super) fn ends(new: &Raised, old: &Raised) -> bool {
     let is_about_process = |action| {
         matches!(action, Action::Kill | Action::Restart | Action::Pause | Action::Resume | Action::Join | Action::Leave)
     };
-    let is_about_network = |action| matches!(action, Action::Partition | Action::Isolate | Action::Cut | Action::Heal);
     let has_same_nodes = old.subjects.iter().all(|node| new.subjects.binary_search(node).is_ok());
     // An update that is still spreading must outlast a second kill, even if the first was noticed at once.
     new.interrupts && old.action == Action::Kill

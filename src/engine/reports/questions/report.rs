@@ -119,6 +119,10 @@ pub struct ActionQuestion {
     pub interrupts: bool,
     /// If it follows several writes, each of them in order. `value` is then unset, and a replica needs those to its keys.
     pub writes: Vec<super::StoreWrite>,
+    /// For `service` and `leader`, the earlier fault whose outage was still open at `start`.
+    pub outage_cause: Option<super::OutageCause>,
+    /// Whether a node was told to write the update while it was paused, and has not done so.
+    pub is_unwritten: bool,
 }
 
 /// A period in which an answer no longer held.

@@ -59,7 +59,19 @@ pub(super) fn held(world: &dyn World, sides: &Sides, writer: NodeId, position: O
         Truth::Running if position.is_some() => Outlook::Waiting(Waiting::Gossip),
         _ => Outlook::Never(Reason::UpdateLost),
     };
-    Poll::new(world, sides, &mut |_| NodeAnswer::No).pending(outlook)
+    let audience = recipients(world, Update { subject: writer, version: 0 });
+    let mut poll = Poll::new(world, sides, &mut |node| match &audience {
+        Some(list) if !list.contains(&node) => NodeAnswer::Unasked,
+        _ => NodeAnswer::No,
+    });
+    if audience.is_some() {
+        poll.noun = world.noun();
+    }
+    poll.pending(outlook)
+}
+
+pub(super) fn is_unwritten(topic: &Topic, world: &dyn World) -> bool {
+    matches!(topic, Topic::Held { position, .. } if update_at(world, *position).is_none())
 }
 
 fn update_at(world: &dyn World, position: Option<usize>) -> Option<Update> {

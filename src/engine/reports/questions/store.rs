@@ -9,7 +9,11 @@ use crate::kit::shop::{ITEMS, LUNCH};
 use crate::lab::facts::{replica_lists, replicas};
 use crate::protocol::NodeId;
 use crate::report::{ClientRequest, Holding, Reason, RequestStatus, Status, Version};
+use crate::time::Duration;
 use serde::Serialize;
+
+/// How long a coordinator is expected to store a write after the client's node has crashed. Its tally may be an older one.
+const COORDINATION_TIMEOUT: Duration = Duration::from_secs(2);
 
 /// What a client has written.
 #[derive(Clone, Debug, PartialEq, Serialize)]
@@ -105,9 +109,14 @@ impl Change {
         *key == earlier.request.key && self.holders(world).into_iter().any(is_replaced_at)
     }
 
-    /// Returns whether the client's node has crashed with messages in flight, one of which may be this write.
+    /// Returns whether the client's node has crashed, and may have passed this write on to a node that has yet to store it.
     fn may_be_forwarded(&self, world: &dyn World) -> bool {
-        !world.is_up(self.request.node) && world.is_arriving(&|from, _| from == self.request.node)
+        let ClientRequest { node: entry, failed, .. } = self.request;
+        let is_recent = failed.is_some_and(|at| world.now() < at + COORDINATION_TIMEOUT);
+        let is_coordinating =
+            |node| world.is_running(node) && world.progress(node).tallies.iter().any(|tally| !tally.is_complete());
+        !world.is_up(entry)
+            && (world.is_arriving(&|from, _| from == entry) || is_recent && world.nodes().any(is_coordinating))
     }
 
     pub fn is_overwritten_at(&self, world: &dyn World, node: NodeId) -> bool {

@@ -131,7 +131,9 @@ impl Timeline {
         let command = &world.commands()[world.acted()].command;
         let described = self.shown().iter().filter(|_| matches!(command, Command::Kill(_) | Command::Restart(..)));
         let reports = Vec::from_iter(described.map(|(id, question)| question.describe(world, &self.sides, *id)));
-        self.before = Some(Before::new(world, command, &shown, &reports));
+        let mut before = Before::new(world, command, &shown, &reports);
+        before.outage_cause = self.shown().iter().find_map(|(_, question)| question.open_outage(world, &self.sides));
+        self.before = Some(before);
         self.sent_before = world.tally().sent;
         self.replies.clear();
     }
@@ -183,6 +185,9 @@ impl Timeline {
         };
         if question.raised.acted == world.acted() && !question.raised.series.commands.is_empty() {
             question.inherit(&self.questions[0].1);
+        }
+        if let Some(cause) = &before.outage_cause {
+            question.raised.continue_outage(cause);
         }
         question.raised.note_milestones(world, activity.notes);
         question.add_steps(world, activity);

@@ -205,6 +205,8 @@ impl Poll {
             rumor: None,
             series: Vec::new(),
             interrupts: false,
+            outage_cause: None,
+            is_unwritten: false,
             writes: self.writes,
             awareness: Vec::new(),
             informed: self.yes,

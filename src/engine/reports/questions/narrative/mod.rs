@@ -111,7 +111,7 @@ impl Reports<'_> {
             (narrative.round, narrative.errors) = (Some(errors.round.micros() as f64), errors.read(instant(end)));
         }
         let drafts = case.drafts();
-        narrative.steps = outline::select(&drafts);
+        narrative.steps = outline::select(&drafts, question);
         if world.settings().nodes <= MAX_MARKED_NODES {
             case.add_marks(&drafts, &mut narrative);
             self.add_claims(&mut narrative.arrows);

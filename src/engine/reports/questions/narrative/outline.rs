@@ -4,7 +4,9 @@ use super::incident::{Incident, What};
 use super::witness::VOTES;
 use super::{Case, NarrativeArrow, NarrativeStep, NarrativeStepId as Id};
 use crate::engine::reports::micros;
-use crate::engine::reports::questions::{NodeAnswer, QuestionAction, QuestionKind, QuestionState, StepId, Trigger};
+use crate::engine::reports::questions::{
+    ActionQuestion, NodeAnswer, QuestionAction, QuestionKind, QuestionState, StepId, Trigger,
+};
 use crate::lab::facts;
 use crate::observe::event::Kind;
 use crate::protocol::{Belief, NodeId, Shape};
@@ -73,7 +75,7 @@ impl<'a> Draft<'a> {
 }
 
 /// Returns the steps that there is room for.
-pub(super) fn select(drafts: &[Draft<'_>]) -> Vec<NarrativeStep> {
+pub(super) fn select(drafts: &[Draft<'_>], question: &ActionQuestion) -> Vec<NarrativeStep> {
     let rank = |step: &NarrativeStep| {
         (DISPENSABLE.iter().position(|id| *id == step.id).unwrap_or(DISPENSABLE.len()), step.id == Id::Replied)
     };
@@ -85,7 +87,8 @@ pub(super) fn select(drafts: &[Draft<'_>]) -> Vec<NarrativeStep> {
             None => steps.push(step.clone()),
         }
     }
-    while steps.len() > MAX_STEPS {
+    // The page lists an outage's cause before them.
+    while steps.len() + usize::from(question.outage_cause.is_some()) > MAX_STEPS {
         let least = (1..steps.len() - 1).min_by_key(|index| rank(&steps[*index]));
         steps.remove(least.unwrap_or(1));
     }

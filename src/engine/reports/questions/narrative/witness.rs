@@ -63,7 +63,7 @@ pub(in crate::engine::reports) struct Witness {
     handlers: BTreeMap<(u64, NodeId), Vec<Handler>>,
     /// When each node began to suspect each other.
     suspicions: BTreeMap<(NodeId, NodeId), f64>,
-    /// When each timer fired, by node and name. The trace keeps only those that sent something.
+    /// When each timer fired, by node and name. The trace keeps a firing only as the cause of another event.
     firings: BTreeMap<(NodeId, Rc<str>), Vec<f64>>,
     /// Every [`What::Contact`], by the id of its handler.
     pub(super) contacts: BTreeMap<u64, Incident>,
@@ -124,6 +124,11 @@ impl Witness {
             && self.question.link.is_some_and(|link| link.probe_period.is_none())
     }
 
+    /// Returns whether the question is about an election, and a server that others may follow no longer leads.
+    fn is_former_leader(&self, world: &dyn World, node: NodeId) -> bool {
+        self.question.kind == QuestionKind::Leader && world.leadership(node).is_some_and(|own| own.leader != Some(node))
+    }
+
     fn snapshot(&self, world: &dyn World, node: NodeId) -> Snapshot {
         let store = self.question.store.as_ref().filter(|_| self.question.kind == QuestionKind::Replicas);
         let mut hints = store.map(|store| world.copies(node, &store.key)).unwrap_or_default();
@@ -136,9 +141,11 @@ impl Witness {
         let is_reunion =
             matches!(self.question.kind, QuestionKind::Back | QuestionKind::Members) && !self.times_cut_link();
         let mut progress = if is_reunion { Progress::default() } else { world.progress(node) };
-        progress
-            .waits
-            .retain(|wait| wait.subject == NodeId::NOBODY || store.is_none() && is_lost(world, node, wait.subject));
+        progress.waits.retain(|wait| {
+            wait.subject == NodeId::NOBODY
+                || store.is_none() && is_lost(world, node, wait.subject)
+                || self.is_former_leader(world, wait.subject)
+        });
         // Finding an alarm searches the whole event queue, and only a request's timeout needs it.
         let has_alarm = store.is_some() && progress.waits.iter().any(|wait| wait.left.is_none());
         let alarms = if has_alarm { world.alarms(node) } else { Vec::new() };
@@ -276,7 +283,9 @@ impl Witness {
             QuestionKind::Leader => {
                 timer.id == ELECTION_TIMER
                     && self.question.action != QuestionAction::Heal
-                    && (timer.subject == NodeId::NOBODY || is_lost(timer.subject))
+                    && (timer.subject == NodeId::NOBODY
+                        || is_lost(timer.subject)
+                        || self.is_former_leader(world, timer.subject))
             }
             _ if timer.id == ELECTION_TIMER => false,
             QuestionKind::Dead | QuestionKind::Left => self.question.subjects.contains(&timer.subject),

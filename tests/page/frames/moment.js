@@ -1,0 +1,18 @@
+// Free play at one moment of a scenario.
+import '../views/document.js';
+import { questionEvents } from '../../../www/overlays/events/question-events.js';
+import { questionOf } from '../../../www/stage/question.js';
+import { FreePlay } from './free-play.js';
+
+/** Returns the page at some time, with its latest question or the earlier one on the stage. */
+export async function at(seconds, scenario, isEarlier = false) {
+  const page = await FreePlay.start(`protocol ${scenario}`);
+  await page.run.seek(seconds * 1e6);
+  if (isEarlier) page.view.earlierThan = page.question.id;
+  for (let i = 0; i < 20; i += 1) await page.tick(0);
+  const frame = page.run.shown;
+  const question = questionOf(frame, page.view);
+  const { narrative } = frame.summaries[question.id];
+  const step = (id) => narrative.steps.find((one) => one.id === id);
+  return { page, frame, question, narrative, step, entries: questionEvents(question, frame).map(({ text }) => text) };
+}

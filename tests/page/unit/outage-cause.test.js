@@ -1,0 +1,60 @@
+// An action during an outage does not hide the fault that began it.
+import '../views/document.js';
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { questionEvents } from '../../../www/overlays/events/question-events.js';
+import { durationText, stopwatchOf } from '../../../www/stage/question.js';
+import { stepList } from '../../../www/views/step-list.js';
+import { at } from '../frames/moment.js';
+import { markupOf } from '../views/render.js';
+
+const REDIS = 'redis; nodes 6; seed 2';
+
+/** Returns the first two rows of the list of steps, with their times. */
+function firstRows({ question, frame }) {
+  const markup = markupOf(stepList(questionEvents(question, frame), { current: 0, visit() {} }));
+  return [...markup.matchAll(/<b>(.*?)<\/b> (.*?)<\/button>/g)].slice(0, 2).map(([, time, text]) => `${time} ${text}`);
+}
+
+test('a failover is timed from its kill, whatever is done meanwhile', async () => {
+  const scenario = `${REDIS}; at 1s kill 1; at 3s pause 6; at 3.5s resume 6; at 4s pause 5`;
+  assert.equal((await at(4, scenario)).page.caption, 'You paused node 5. The outage goes on.');
+  const end = await at(40, scenario);
+  assert.deepEqual(firstRows(end), ['0 s You killed node 1', '3.0 s You paused node 5']);
+  const { time, label } = stopwatchOf(end.question, end.frame);
+  assert.deepEqual([time, label], [durationText(end.question.end - 1e6), 'after the outage began']);
+  assert.ok(end.entries.length <= 6);
+});
+
+test('each kill of a series is listed once', async () => {
+  const apart = await at(7, `${REDIS}; at 1s kill 1; at 4s kill 5; at 6s kill 6`);
+  assert.deepEqual(firstRows(apart), ['0 s You killed node 1', '5.0 s You killed node 6, after node 5']);
+  const together = await at(7, `${REDIS}; at 1s kill 1; at 1s kill 5; at 5s pause 6`);
+  assert.deepEqual(firstRows(together), ['0 s You killed nodes 1 and 5', '4.0 s You paused node 6']);
+});
+
+test('a partition is not called an outage', async () => {
+  const { question, frame } = await at(5.1, `${REDIS}; at 1s isolate 1; at 5s kill 5`);
+  const { time, label } = stopwatchOf(question, frame);
+  assert.equal(`${time} ${label}`, '4.1 s since the partition');
+});
+
+test('an outage that is over, stuck or healed is not the cause of a later question', async () => {
+  for (const script of [
+    'at 1s kill 1; at 40s kill 2',
+    'at 1s kill 1,4; at 40s restart 1',
+    'at 1s isolate 1; at 5s heal',
+    'at 1s kill 1,4; at 40s restart 1; at 40.01s pause 5; at 40.02s pause 6',
+  ]) {
+    const { question } = await at(41, `${REDIS}; ${script}`);
+    assert.equal(question.outage_cause, null, script);
+  }
+});
+
+test('followers of a restarted leader keep their election timers', async () => {
+  const { narrative } = await at(2.1, 'consul; nodes 6; seed 2; at 1s kill 1; at 2s restart 1');
+  assert.deepEqual(
+    narrative.timers.flatMap(({ node, since }) => (since === 2e6 ? node : [])),
+    [1, 2, 3],
+  );
+});
