@@ -4,7 +4,7 @@ import { crossingOf } from '../../stage/layout/wall-cost.js';
 import { drawArrow } from '../../stage/marks/arrow.js';
 import { drawNote } from '../../stage/marks/badges.js';
 import { drawBackdrop, measure, write } from '../../stage/marks/text.js';
-import { showsQuestions } from '../../stage/question.js';
+import { currentReply, showsQuestions } from '../../stage/question.js';
 import { since } from '../../stage/scene.js';
 import { translated, words } from '../../words/words.js';
 import { heirIn, searchIn } from './turns.js';
@@ -46,7 +46,7 @@ export function drawVotes(context, scene) {
 export function drawSearch(context, scene) {
   const { layout, palette, lines, clock, size, letters, space } = scene;
   const search = layout.rim || layout.bar ? searchIn(lines, clock) : null;
-  const isOutdated = scene.question && !scene.frame.questions?.replies.length;
+  const isOutdated = scene.question && !currentReply(scene);
   if (!search || isOutdated || since(scene, search.at) > SHOWN_MS) return;
   const [width, height] = [measure(context, words.stage.client, 600, letters) + letters, 1.7 * letters];
   const candidateAt = (/** @type {number} */ index) => {

@@ -1,6 +1,7 @@
 /** What there is to say of nodes that share a ring of keys, apart from any question: what to try first, and where a key is. */
 import { gestureHint } from '../../captions/gesture-hint.js';
 import { downIn, isUp } from '../../engine/frame.js';
+import { ANSWER } from '../../engine/questions.js';
 import { sidesOf } from '../../stage/layout/sides.js';
 import { currentReply } from '../../stage/question.js';
 import { words } from '../../words/words.js';
@@ -36,6 +37,8 @@ function searchStory({ run: { shown: frame, clock, cuts }, journal: { lines } })
   const { sides } = sidesOf(cuts, frame.nodes);
   const isCutOff = owners.length > 0 && owners.every((node) => sides[node - 1] !== sides[last - 1]);
   if (isCutOff) return frame.refusing > 0 ? '' : words.ring.unreachable(owners[0]);
-  if (frame.refusing > 0 || !owners.includes(last)) return '';
+  // A master that has just restarted refuses clients too.
+  const refuses = frame.questions?.questions.some(({ kind, answers }) => kind === 'service' && answers[last - 1] === ANSWER.NO);
+  if (refuses || frame.refusing > 0 || !owners.includes(last)) return '';
   return asked.length > 1 ? words.ring.sendsOn(asked[asked.length - 2], last) : words.ring.answers(last);
 }

@@ -29,6 +29,16 @@ const hasHadOutage = ({ run, frame }) =>
   run.acts.some(({ at, verb }) => at <= frame.now && ['restart', 'freeze', 'pause'].includes(verb));
 
 /**
+ * Returns whether a node's finding is about something else than the question, such as a late suspicion after a heal.
+ * @param {Scene['question']} question
+ * @param {import('../../engine/generated.js').Narrative['findings'][number]} finding
+ */
+function isBesideThePoint(question, { node, answer }) {
+  if (question?.awareness[node - 1] === 'unaware') return true;
+  return question?.kind === 'members' && question.action === 'heal' && answer !== 'yes';
+}
+
+/**
  * Returns where on a node its mark sits: on the outer shoulder or, where neighbors almost touch, straight outward.
  * @param {Scene['layout']} layout
  * @param {number} index
@@ -48,7 +58,9 @@ export function drawOwnFindings(context, scene) {
   if (!narrative || layout.style === 'dots') return;
   const size = Math.min(0.75 * letters, 0.5 * layout.radius);
   const reach = layout.radius + 0.3 * size;
-  for (const { node, kind } of findingsAt(narrative, frame.now)) {
+  for (const { node, kind } of findingsAt(narrative, frame.now).filter(
+    (one) => !isBesideThePoint(scene.question, one),
+  )) {
     const angle = angleOf(layout, node - 1);
     const [x, y] = [layout.x[node - 1] + reach * Math.cos(angle), layout.y[node - 1] + reach * Math.sin(angle)];
     context.beginPath();
@@ -68,6 +80,8 @@ export function drawOwnFindings(context, scene) {
   const first = firstAt(narrative, frame.now);
   // It may have changed its mind again.
   if (!first || scene.question?.answers[first.node - 1] === ANSWER.NO) return;
+  // Others may have noticed the outage's cause before the question began.
+  if (scene.question?.outage_cause) return;
   // A verdict on a node across the partition may be due to that node's own outage.
   if (scene.question?.kind === 'split' && hasHadOutage(scene)) return;
   const text = first.onlyNoticed ? words.steps.noticedFirst : words.steps.first;

@@ -78,7 +78,9 @@ function labelOf(scene, arrow, isStopped, passesWall) {
   const say = words.marks;
   const text = arrow.is_of_earlier_write ? words.steps.arrows.earlierWrite : meaningOf(scene, arrow);
   if (isStopped) {
-    const isQueued = isForClient(question, arrow) && frame.waiting.some((one) => one.from === from && one.to === to);
+    const queue = frame.waiting.find((one) => one.from === from && one.to === to);
+    // TCP's attempt at a partition takes no time. A queue that began later holds other messages.
+    const isQueued = queue && ((arrow.arrives === sent && queue.since <= sent) || isForClient(question, arrow));
     return isQueued ? say.waitingLabel(text, 0) : say[fate === FATE.CUT ? 'blockedLabel' : 'lostLabel'](text);
   }
   if (passesWall) return say.earlyLabel(text);

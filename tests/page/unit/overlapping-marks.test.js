@@ -1,0 +1,119 @@
+// Bubbles, rings, tags, glows and the status line stay true when actions overlap.
+import '../views/document.js';
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { NODE } from '../../../www/engine/frame.js';
+import { ANSWER } from '../../../www/engine/questions.js';
+import { keysStory } from '../../../www/overlays/keys/story.js';
+import { Glows } from '../../../www/stage/glows.js';
+import { firstAt } from '../../../www/stage/narrative.js';
+import { ownerOf } from '../../../www/stage/roles.js';
+import { statusSentence } from '../../../www/words/words.js';
+import { at } from '../frames/moment.js';
+import { textsOf } from '../frames/page.js';
+
+test('a node that took a leave for a crash was not the first to know of it', async () => {
+  const scenario = 'serf; nodes 6; seed 14; at 0.100884s add-node; at 0.125294s kill 1; at 0.373054s leave 4';
+  const { narrative, frame } = await at(2, scenario);
+  assert.equal(firstAt(narrative, frame.now).node, 6);
+  assert.ok(!narrative.arrows.some(({ role, from, to }) => role === 'cause' && from === 4 && to === 2));
+});
+
+test('the status line still counts a crash that nodes have forgotten', async () => {
+  const scenario =
+    'heartbeats; nodes 6; seed 9; at 0.103799s kill 2; at 8.453019s partition 1-3 | 4-6; at 13.304839s kill 5';
+  for (const seconds of [51.3, 52.7])
+    assert.match(statusSentence((await at(seconds, scenario)).frame), /2 of 2 down no longer thought to be up/);
+});
+
+test('a node is “first” only to the answer that it still has', async () => {
+  const heal = await at(
+    40,
+    'heartbeats; nodes 6; seed 77; at 0.103414s isolate 4; at 1.296594s kill 1; at 25.760462s heal',
+  );
+  assert.notEqual(firstAt(heal.narrative, heal.frame.now)?.node, 2);
+  const kills = 'at 0.12375s kill 3; at 0.14233s kill 7';
+  const split = await at(25, `swim; nodes 9; seed 66; ${kills}; at 0.27599s partition 1-4 | 5-9`);
+  assert.deepEqual(firstAt(split.narrative, split.frame.now), { node: 2, onlyNoticed: true });
+});
+
+test('a replica names no master while two nodes claim its slots', async () => {
+  const faults = 'at 1.142864s pause 1; at 1.271264s partition 1 | 2-9; at 1.358264s resume 1';
+  const { frame } = await at(70, `redis; nodes 9; seed 913; ${faults}`);
+  assert.deepEqual([ownerOf(frame, 8), ownerOf(frame, 5)], [0, 2]);
+});
+
+test('a ring does not show a timer that fires every second as one long wait', async () => {
+  const faults = 'at 0.100004s kill 2; at 6.456984s kill 4; at 18.493164s restart 2';
+  const { narrative } = await at(57, `cassandra; nodes 5; seed 314; ${faults}; at 18.979324s decommission 5`);
+  assert.deepEqual(narrative.timers, []);
+});
+
+test('a late verdict of a cut-off node is not “first” if others have heard of the leave', async () => {
+  const { narrative, frame } = await at(30, 'consul; nodes 6; seed 2617; at 0.105309s isolate 5; at 0.153449s leave 4');
+  assert.ok(narrative.findings.some(({ node, is_first: isFirst }) => node === 5 && isFirst));
+  assert.notEqual(firstAt(narrative, frame.now).node, 5);
+});
+
+test('no node is “first” to notice a partition if it may have missed a crashed node instead', async () => {
+  const hasBubble = async (seconds, script, isEarlier) => {
+    const { page } = await at(seconds, `heartbeats; nodes 5; seed 5820; ${script}`, isEarlier);
+    return textsOf(await page.draw()).has('first');
+  };
+  const partition = 'at 25.224965s partition 1-2 | 3-5';
+  assert.equal(await hasBubble(55, partition, false), true);
+  assert.equal(await hasBubble(27, `at 0.102218s kill 2; ${partition}; at 25.447765s restart 2`, true), false);
+});
+
+test('a node stops glowing when it loses its answer, although its estimate has come to rest', () => {
+  const glows = new Glows();
+  const strengths = [ANSWER.NO, ANSWER.YES, ANSWER.NO].map((answer, now) => {
+    glows.note({ nodes: 1, now, state: [NODE.UP], group: [now] }, now, 1, {
+      id: 0,
+      kind: 'average',
+      answers: [answer],
+    });
+    return glows.strength(0, now);
+  });
+  assert.deepEqual(strengths, [0, 1, 0]);
+});
+
+test('a dropped message is not “waiting” because a later one is', async () => {
+  const writes = 'at 0.01375s put 1 item pizza; at 0.01411s partition 1-3 | 4-6; at 0.0186s put 6 item soup';
+  const isLink = ({ from, to }) => from === 2 && to === 6;
+  const labelAt = async (seconds) => {
+    const { page, frame } = await at(seconds, `dynamo; nodes 6; seed 1809; ${writes}; at 0.03842s get 2`);
+    assert.ok(frame.waiting.some(isLink));
+    return (await page.draw()).arrows.find(({ message, label }) => label && isLink(message)).label;
+  };
+  assert.deepEqual([await labelAt(1), await labelAt(3)], ['read (waiting)', 'read (blocked)']);
+});
+
+test('a refusal is the caption while it holds, and leaves the stage with the outage', async () => {
+  const actions = 'at 0.142858s kill 2; at 0.833998s kill 5; at 1.146748s restart 2; at 1.719788s get 4';
+  const scenario = `redis; nodes 7; seed 1920; ${actions}`;
+  const stageAt = async (seconds) => {
+    const { page } = await at(seconds, scenario);
+    await page.journal.read();
+    return { story: keysStory(page), hasClient: textsOf(await page.draw()).has('client 0') };
+  };
+  // Node 2 replies CLUSTERDOWN at 1.721 s, and accepts clients from 3.174 s.
+  assert.deepEqual(await stageAt(1.8), { story: '', hasClient: true });
+  assert.equal((await stageAt(3.2)).hasClient, false);
+});
+
+test('no node is “first” in an outage that an earlier fault began', async () => {
+  const hasBubble = async (script) =>
+    textsOf(await (await at(16, `redis; nodes 6; seed 1708; ${script}`)).page.draw()).has('first');
+  assert.deepEqual(
+    [await hasBubble('at 0.142858s kill 1'), await hasBubble('at 0.142858s kill 1; at 0.157518s freeze 2')],
+    [true, false],
+  );
+});
+
+test('a late suspicion after a heal gets no clock', async () => {
+  const actions = 'at 0.01375s partition 1-3 | 4-6; at 0.09058s kill 2; at 1.10842s heal; at 1.14938s restart 2';
+  const { page, narrative } = await at(1.69, `serf; nodes 6; seed 1718; ${actions}`, true);
+  assert.ok(narrative.findings.some(({ node }) => node === 4));
+  assert.ok(!(await page.draw()).drawn.has('ownTimer'));
+});
