@@ -39,6 +39,15 @@ test('a partition is not called an outage', async () => {
   assert.equal(`${time} ${label}`, '4.1 s since the partition');
 });
 
+test('a partition stays the cause after a cut, but not after a master is killed or a leader is paused', async () => {
+  const cut = await at(13, `${REDIS}; at 1s isolate 1; at 10s cut 5 | 6; at 12s pause 6`);
+  assert.deepEqual(firstRows(cut), ['0 s You cut off node 1', '11.0 s You paused node 6']);
+  const heal = await at(6, `${REDIS}; at 1s isolate 1; at 3s kill 2; at 5s heal`);
+  assert.deepEqual(firstRows(heal), ['0 s You killed node 2', '2.0 s You healed the network']);
+  const leader = await at(2.1, 'consul; nodes 6; seed 2; at 1s isolate 3; at 2s pause 1');
+  assert.equal(stopwatchOf(leader.question, leader.frame).label, 'since the pause');
+});
+
 test('an outage that is over, stuck or healed is not the cause of a later question', async () => {
   for (const script of [
     'at 1s kill 1; at 40s kill 2',

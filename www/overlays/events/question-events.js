@@ -58,7 +58,7 @@ function actionEntry(question) {
  */
 function actionEvents(question) {
   const { outage_cause: cause, start: at } = question;
-  const earlier = cause ? [{ ...question, ...cause, outage_cause: null, link: null, newcomer: null, sides: [] }] : [];
+  const earlier = cause ? [{ ...question, ...cause, outage_cause: null, link: null, newcomer: null }] : [];
   return [...earlier, question].map((one) => ({
     at,
     since: one.start,

@@ -4,6 +4,8 @@ use super::raise::{Raised, is_about_network};
 use super::topic::Topic;
 use super::{QuestionAction as Action, SeriesCommand};
 use crate::engine::reports::micros;
+use crate::engine::reports::world::World;
+use crate::lab::facts::is_master;
 use crate::protocol::NodeId;
 use serde::Serialize;
 
@@ -42,12 +44,27 @@ impl Raised {
         })
     }
 
-    /// Takes over the cause of an outage that is still going on, unless it heals or replaces that very partition.
-    pub fn continue_outage(&mut self, cause: &OutageCause) {
-        if cause.start == micros(self.start) && cause.action == self.action && !self.series.commands.is_empty() {
+    /// Takes over the cause of an outage that is still going on, unless its own action is the one to time.
+    pub fn continue_outage(&mut self, world: &dyn World, cause: &OutageCause) {
+        let serves = |node: &NodeId| {
+            is_master(world, *node) || world.leadership(*node).is_some_and(|own| own.leader == Some(*node))
+        };
+        let is_partition = is_about_network(cause.action);
+        let begins_outage = match self.action {
+            // A partition may have left the service running, on one side or on both.
+            Action::Kill | Action::Pause if is_partition => self.subjects.iter().any(serves),
             // Kills at one instant are a single fault.
+            Action::Kill => {
+                cause.action == Action::Kill && cause.start == micros(self.start) && !self.series.commands.is_empty()
+            }
+            _ => false,
+        };
+        let replaces_partition = is_partition
+            && is_about_network(self.action)
+            && (self.action != Action::Cut || cause.action == Action::Cut);
+        if begins_outage {
             self.was_disturbed = false;
-        } else if self.is_about_outage() && !(is_about_network(cause.action) && is_about_network(self.action)) {
+        } else if self.is_about_outage() && !replaces_partition {
             self.outage_cause = Some(cause.clone());
         }
     }

@@ -187,7 +187,7 @@ impl Timeline {
             question.inherit(&self.questions[0].1);
         }
         if let Some(cause) = &before.outage_cause {
-            question.raised.continue_outage(cause);
+            question.raised.continue_outage(world, cause);
         }
         question.raised.note_milestones(world, activity.notes);
         question.add_steps(world, activity);
