@@ -2,7 +2,7 @@
 import { settlesAgain } from '../engine/answer-summary.js';
 import { ANSWER, hadNoEffect, hasStoppedNodes, isUnnoticedReturn, omitsNodes, timedFrom } from '../engine/questions.js';
 import { decimal, words } from '../words/words.js';
-import { awarenessLines, awarenessWording } from './awareness.js';
+import { awarenessLines, awarenessWording, withPresumers } from './awareness.js';
 import { narrativeOf } from './narrative.js';
 import { since } from './scene.js';
 
@@ -112,6 +112,17 @@ export const countLabels = (question, yes = question.yes) => wordingOf(question)
  * @param {ActionQuestion} question
  */
 export const countText = (question) => `${words.number.of(question.yes, question.total)} ${countLabels(question)[0]}`;
+
+/**
+ * Returns the count of a question that is not on the stage, with what its nodes' faces would have added.
+ * @param {ActionQuestion} question
+ */
+export function otherCountText(question) {
+  const text = withPresumers(countText(question), question);
+  return question.kind === 'update' && question.doubt > 0
+    ? `${text}; ${question.doubt} ${words.question.pending}`
+    : text;
+}
 
 /** @param {number} us */
 export function durationText(us) {

@@ -6,8 +6,7 @@
 import { actionText } from '../../captions/steps.js';
 import { isServedAs } from '../../session/address.js';
 import { allows, isHidden } from '../../session/allowed.js';
-import { withPresumers } from '../../stage/awareness.js';
-import { countText, currentReply, hasCount, showsQuestions } from '../../stage/question.js';
+import { currentReply, hasCount, otherCountText, showsQuestions } from '../../stage/question.js';
 import { el } from '../../ui/dom.js';
 import { button, keepFocus } from '../../ui/ui.js';
 import { html, nothing, render } from '../../vendor/lit-html-3.3.3.js';
@@ -46,7 +45,7 @@ function links(app) {
   const write = writeBeforeRead(app)?.question;
   const [other, offer] = [write ?? otherQuestion(app), offerOf(app)];
   const say = words.question;
-  const text = other && (hasCount(other) && !write ? withPresumers(countText(other), other) : actionText(other));
+  const text = other && (hasCount(other) && !write ? otherCountText(other) : actionText(other));
   const previousSeed = html`<button type="button" class="other-question centered" data-action="sameAsBefore"
     @click=${() => app.press('sameAsBefore')}><u>${words.actions.sameAsBefore?.[0]}</u></button>`;
   return html`${offer ? button(app, offer, { look: 'proposed' }) : nothing}${

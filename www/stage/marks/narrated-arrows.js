@@ -46,7 +46,8 @@ function meaningOf({ question, kinds, frame }, arrow) {
   if (own) return own;
   if (role !== 'cause' || !question) return label;
   if (question.kind === 'update') {
-    if (!question.value || frame.questions?.leaders.length) return label;
+    // Among servers, a vote or an ack can let a leader commit an update that it does not carry.
+    if (!question.value || question.noun !== 'nodes' || frame.questions?.leaders.length) return label;
     // Beside a failure detector, an update rides on messages that have another job.
     return frame.believes ? `${label} + ${question.value}` : question.value;
   }

@@ -76,10 +76,10 @@ const tellers = {
     entry: `Knoten ${s.node} verlor Kontakt zu Knoten ${s.peer}`,
     caption: `Knoten ${s.node} erreicht Knoten ${s.peer} nicht und ${verdict(s)}.`,
   }),
-  'suspicion-spread': (s, { kind, subjects }) => {
+  'suspicion-spread': (s, { kind, subjects, total }) => {
     const suspect = kind === 'split' ? 'einen lebenden' : subjects.length === 1 ? `Knoten ${s.peer}` : 'jemanden';
     return {
-      entry: `${s.count === s.needed ? 'Alle' : `${count(s.count)} Knoten`} verdächtigen ${suspect}`,
+      entry: `${s.count === s.needed && s.count >= total ? 'Alle' : `${count(s.count)} Knoten`} verdächtigen ${suspect}`,
       caption: 'Verdacht verbreitet sich per Gossip. Wer verdächtigt, startet einen Timer.',
     };
   },
@@ -150,7 +150,7 @@ const tellers = {
   }),
   refuted: (s) => ({
     entry: `Knoten ${s.node} widersprach`,
-    caption: `Knoten ${s.node} erhöht seine Inkarnation und widerlegt so alte Meldungen.`,
+    caption: `Knoten ${s.node} erhöht seine Inkarnation und widerlegt so eine Meldung.`,
   }),
   verified: (s) => ({
     entry: `Knoten ${s.node} prüfte Knoten ${s.peer}`,

@@ -82,10 +82,10 @@ const tellers = {
     entry: `Node ${s.node} lost touch with node ${s.peer}`,
     caption: `Node ${s.node} cannot reach node ${s.peer}, so it ${verdict(s)}.`,
   }),
-  'suspicion-spread': (s, { kind, subjects }) => {
+  'suspicion-spread': (s, { kind, subjects, total }) => {
     const suspect = kind === 'split' ? 'a live node' : subjects.length === 1 ? `node ${s.peer}` : 'someone';
     return {
-      entry: `${s.count === s.needed ? 'All' : `${count(s.count)} nodes`} suspect ${suspect}`,
+      entry: `${s.count === s.needed && s.count >= total ? 'All' : `${count(s.count)} nodes`} suspect ${suspect}`,
       caption: 'Suspicions spread by gossip. Whoever suspects starts a timer.',
     };
   },
@@ -156,8 +156,8 @@ const tellers = {
     caption: `Node ${s.node} learns that node ${s.peer} now leads.`,
   }),
   refuted: (s) => ({
-    entry: `Node ${s.node} refuted old news`,
-    caption: `Node ${s.node} raises its incarnation to refute old news about itself.`,
+    entry: `Node ${s.node} refuted a report`,
+    caption: `Node ${s.node} raises its incarnation to refute a report about itself.`,
   }),
   verified: (s) => ({
     entry: `Node ${s.node} checked on node ${s.peer}`,

@@ -79,10 +79,10 @@ const tellers = {
     entry: `El nodo ${s.node} perdió contacto con el ${s.peer}`,
     caption: `El nodo ${s.node} no alcanza al ${s.peer}, así que ${verdict(s)}.`,
   }),
-  'suspicion-spread': (s, { kind, subjects }) => {
+  'suspicion-spread': (s, { kind, subjects, total }) => {
     const suspect = kind === 'split' ? 'de un nodo vivo' : subjects.length === 1 ? `del nodo ${s.peer}` : 'de alguien';
     return {
-      entry: `${s.count === s.needed ? 'Todos' : `${count(s.count)} nodos`} sospechan ${suspect}`,
+      entry: `${s.count === s.needed && s.count >= total ? 'Todos' : `${count(s.count)} nodos`} sospechan ${suspect}`,
       caption: 'El gossip propaga sospechas. Quien sospecha inicia un plazo.',
     };
   },
@@ -155,7 +155,7 @@ const tellers = {
     caption: `El nodo ${s.node} se entera de que ahora lidera el ${s.peer}.`,
   }),
   refuted: (s) => ({
-    entry: `El nodo ${s.node} refutó datos viejos`,
+    entry: `El nodo ${s.node} refutó un aviso`,
     caption: `El nodo ${s.node} sube su encarnación y refuta lo que se decía de él.`,
   }),
   verified: (s) => ({
