@@ -52,8 +52,8 @@ function faultOfLink({ frame, run }, { share, message: { from, to, kind, sent_at
   return share < 1 ? '' : 'gets through a cut';
 }
 
-function faultOfChange(scene, { node, at, trigger }) {
-  const { arrows, layout, walls, clock, drawn } = scene;
+function faultOfChange(scene, { node, at, trigger, answer }) {
+  const { arrows, layout, walls, clock, drawn, question } = scene;
   const narrative = narrativeOf(scene);
   const bold = arrows.filter(({ variant, message }) => variant === 'news' && message.to === node);
   const isCutOff = (from) => shareAtCrossing(pathBetween(layout, from - 1, node - 1), walls) !== null;
@@ -67,6 +67,9 @@ function faultOfChange(scene, { node, at, trigger }) {
     return isShown ? '' : `node ${node} has no bold arrow from node ${trigger.from}, which told it at ${at}`;
   }
   if (trigger.type !== 'timer' && trigger.type !== 'disconnect') return '';
+  // The mark says “found out”, which fits neither a late suspicion after a heal nor a node that is unaware.
+  const isLateSuspicion = question.kind === 'members' && question.action === 'heal' && answer !== 'yes';
+  if (isLateSuspicion || question.awareness[node - 1] === 'unaware') return '';
   counts.foundOut += 1;
   const isMarked = findingsAt(narrative, clock).some((one) => one.node === node && one.kind === trigger.type);
   const isDrawn = drawn.has(trigger.type === 'timer' ? 'ownTimer' : 'disconnect');
