@@ -29,15 +29,16 @@ for (const protocol of PROTOCOLS) {
       const { questions, replies } = engine.questions();
       const [question] = questions;
       if (!isLast || question?.state !== 'answered' || readOf(question) || replies.length > 0) continue;
-      if (question.outcome || question.outage_cause) continue;
+      if (question.outcome) continue;
       const file = join(folder, `${protocol}.gossip`);
       writeFileSync(file, glue.scenario_text(engine.setup()));
       const flags = ['run', '--scenario', file, '--until', `${engine.now()}us`, '--json'];
       const { seconds } = JSON.parse(execFileSync(BINARY, flags, { stdio: 'pipe' })).question;
       assert.equal(Math.round(seconds * 1e6), question.end - question.start, where);
+      const headStart = question.start - (question.outage_cause ?? question).start;
       const { texts } = stageOf(engine, STAGES.besideEvents, { asks: true })();
       assert.ok(
-        texts.some(({ text }) => text === durationText(Math.round(seconds * 1e6))),
+        texts.some(({ text }) => text === durationText(headStart + Math.round(seconds * 1e6))),
         where,
       );
       compared += 1;
