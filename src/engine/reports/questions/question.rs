@@ -71,7 +71,9 @@ impl Question {
             Topic::Members => raised.action == QuestionAction::Restart,
             _ => false,
         };
-        let held_before = poll.outlook == Outlook::Answered && !is_restored;
+        // A return that no node watches is unnoticed too, which matters once a further restart joins it.
+        let is_unwatched = matches!(raised.topic, Topic::Back(_)) && poll.total == 0;
+        let held_before = (poll.outlook == Outlook::Answered || is_unwatched) && !is_restored;
         let mut question = Self {
             accusers: Accusers::new(&raised, world),
             raised,
