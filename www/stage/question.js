@@ -224,12 +224,10 @@ export function stopwatchOf(question, frame) {
     const { answered_at: answeredAt, verdict } = read;
     return answeredAt === null ? running : stopped(answeredAt, say.reads[verdict], verdict === 'fresh');
   }
-  const { kind, action, state, waiting, end, outcome, relapses, sides } = question;
+  const { kind, action, state, waiting, start, end, outcome, relapses, sides } = question;
   if (outcome) return untimed(say.outcomes[outcome], hadNoEffect(question) ? say.soFar : '');
-  if (end === timedFrom(question)) {
-    const lasts = !settlesAgain(frame.summaries?.[question.id], frame.now);
-    return stopped(end, lasts ? say.instant : say.soFar, lasts);
-  }
+  if (end === start && settlesAgain(frame.summaries?.[question.id], frame.now)) return stopped(end, say.soFar, false);
+  if (end === timedFrom(question)) return stopped(end, say.instant, true);
   const { dropout, final_count: count } = narrativeOf({ question, frame }) ?? {};
   if (end !== null && dropout) return stopped(end, say.untilStopped(dropout), true);
   // A node has left or joined since.

@@ -39,13 +39,22 @@ test('a partition is not called an outage', async () => {
   assert.equal(`${time} ${label}`, '4.1 s since the partition');
 });
 
-test('a partition stays the cause after a cut, but not after a master is killed or a leader is paused', async () => {
+test('a partition stays the cause after a cut, but not after a master or a leader is stopped', async () => {
   const cut = await at(13, `${REDIS}; at 1s isolate 1; at 10s cut 5 | 6; at 12s pause 6`);
   assert.deepEqual(firstRows(cut), ['0 s You cut off node 1', '11.0 s You paused node 6']);
   const heal = await at(6, `${REDIS}; at 1s isolate 1; at 3s kill 2; at 5s heal`);
   assert.deepEqual(firstRows(heal), ['0 s You killed node 2', '2.0 s You healed the network']);
-  const leader = await at(2.1, 'consul; nodes 6; seed 2; at 1s isolate 3; at 2s pause 1');
-  assert.equal(stopwatchOf(leader.question, leader.frame).label, 'since the pause');
+  for (const fault of ['pause', 'kill']) {
+    const leader = await at(2.1, `consul; nodes 6; seed 2; at 1s isolate 3; at 2s ${fault} 1`);
+    assert.equal(stopwatchOf(leader.question, leader.frame).label, `since the ${fault}`);
+  }
+});
+
+test('a resumed leader that is about to be deposed does not end the outage', async () => {
+  const script = 'at 0.01375s pause 1; at 4.16674s kill 2; at 5.046099s resume 1';
+  const { question, frame } = await at(5.046099, `consul; nodes 5; seed 3133; ${script}`);
+  const { time, label, isSuccess } = stopwatchOf(question, frame);
+  assert.deepEqual([`${time} ${label}`, isSuccess], ['5.0 s so far', false]);
 });
 
 test('an outage that is over, stuck or healed is not the cause of a later question', async () => {

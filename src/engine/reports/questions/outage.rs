@@ -24,6 +24,21 @@ pub struct OutageCause {
     pub series: Vec<SeriesCommand>,
 }
 
+/// The outage that a question on the stage is waiting out, as it stands before a command.
+#[derive(Clone)]
+pub(super) struct OpenOutage {
+    cause: OutageCause,
+    /// The servers that take themselves for the leader. A crash erases that.
+    leaders: Vec<NodeId>,
+}
+
+impl OpenOutage {
+    pub fn new(world: &dyn World, cause: OutageCause) -> Self {
+        let leads = |node: &NodeId| world.leadership(*node).is_some_and(|own| own.leader == Some(*node));
+        Self { cause, leaders: world.nodes().filter(leads).collect() }
+    }
+}
+
 impl Raised {
     fn is_about_outage(&self) -> bool {
         matches!(self.topic, Topic::Service(_) | Topic::Leader)
@@ -35,7 +50,7 @@ impl Raised {
         let is_fault =
             matches!(action, Action::Kill | Action::Pause | Action::Partition | Action::Isolate | Action::Cut);
         self.outage_cause.clone().or_else(|| {
-            (is_fault && self.is_about_outage() && !self.was_disturbed).then(|| OutageCause {
+            (is_fault && self.is_about_outage() && self.begins_outage).then(|| OutageCause {
                 action: *action,
                 subjects: subjects.clone(),
                 start: micros(*start),
@@ -45,10 +60,9 @@ impl Raised {
     }
 
     /// Takes over the cause of an outage that is still going on, unless its own action is the one to time.
-    pub fn continue_outage(&mut self, world: &dyn World, cause: &OutageCause) {
-        let serves = |node: &NodeId| {
-            is_master(world, *node) || world.leadership(*node).is_some_and(|own| own.leader == Some(*node))
-        };
+    pub fn continue_outage(&mut self, world: &dyn World, outage: &OpenOutage) {
+        let OpenOutage { cause, leaders } = outage;
+        let serves = |node: &NodeId| is_master(world, *node) || leaders.contains(node);
         let is_partition = is_about_network(cause.action);
         let begins_outage = match self.action {
             // A partition may have left the service running, on one side or on both.
@@ -63,7 +77,7 @@ impl Raised {
             && is_about_network(self.action)
             && (self.action != Action::Cut || cause.action == Action::Cut);
         if begins_outage {
-            self.was_disturbed = false;
+            self.begins_outage = true;
         } else if self.is_about_outage() && !replaces_partition {
             self.outage_cause = Some(cause.clone());
         }

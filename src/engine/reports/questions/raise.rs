@@ -1,6 +1,7 @@
 //! Chooses the question that a command raises, from what it did and what the protocol implements.
 
 use super::QuestionAction as Action;
+use super::outage::OpenOutage;
 use super::series::{self, Series};
 use super::sides::Sides;
 use super::store::Write;
@@ -35,6 +36,8 @@ pub(super) struct Raised {
     pub interrupts: bool,
     /// See [`Before::was_disturbed`].
     pub was_disturbed: bool,
+    /// Whether an outage that it asks about would be due to its own action.
+    pub begins_outage: bool,
     /// See [`ActionQuestion::outage_cause`].
     pub outage_cause: Option<OutageCause>,
 }
@@ -55,8 +58,7 @@ pub(super) struct Before {
     extensible: Option<Raised>,
     /// Whether the question that a kill would leave on the stage is about an update that is on its way.
     was_spreading: bool,
-    /// What began the outage that a question on the stage is waiting out.
-    pub outage_cause: Option<OutageCause>,
+    outage: Option<OpenOutage>,
 }
 
 /// What a command does to the questions.
@@ -70,7 +72,13 @@ pub(super) enum Effect {
 
 impl Before {
     /// `reports` describes the `shown` questions. Only a kill and a restart need it.
-    pub fn new(world: &dyn World, command: &Command, shown: &[&Raised], reports: &[ActionQuestion]) -> Self {
+    pub fn new(
+        world: &dyn World,
+        command: &Command,
+        shown: &[&Raised],
+        reports: &[ActionQuestion],
+        outage: Option<OpenOutage>,
+    ) -> Self {
         let held_writer = |question: &&Raised| match question.topic {
             Topic::Held { writer, position: None } => Some(writer),
             _ => None,
@@ -102,7 +110,7 @@ impl Before {
             was_spreading: reports.iter().find(|question| question.action != Action::Kill).is_some_and(is_spreading),
             was_disturbed: (may_recover || may_disturb)
                 && failover(world).is_some_and(|topic| !is_answered(world, &topic)),
-            outage_cause: None,
+            outage,
         }
     }
 
@@ -156,15 +164,20 @@ pub(super) fn effect(world: &dyn World, before: &Before, has_reply: bool) -> Eff
         let newcomer = is_add_node(command).then(|| Newcomer::new(world, subjects[0])).flatten();
         let interrupts = before.was_spreading && matches!(topic, Topic::Dead(_));
         let was_disturbed = before.was_disturbed;
-        Some(Raised {
+        let mut question = Raised {
             earliest_end,
             link,
             newcomer,
             series,
             interrupts,
             was_disturbed,
+            begins_outage: !was_disturbed,
             ..raised(world, action, subjects, topic)
-        })
+        };
+        if let Some(outage) = &before.outage {
+            question.continue_outage(world, outage);
+        }
+        Some(question)
     });
     question.map_or(Effect::None, |question| Effect::Raise(question, waiting))
 }
@@ -183,6 +196,7 @@ pub(super) fn raised(world: &dyn World, action: Action, subjects: Vec<NodeId>, t
         series: Series::default(),
         interrupts: false,
         was_disturbed: false,
+        begins_outage: false,
         outage_cause: None,
     }
 }

@@ -1,6 +1,7 @@
 //! The questions that a run's commands have raised. It is the run's [`Monitor`], so it sees every answer change, and
 //! rewinds and branches with the run.
 
+use super::outage::OpenOutage;
 use super::question::{Question, RUMOR_ID_OFFSET};
 use super::raise::{self, Before, Effect, Raised};
 use super::sides::Sides;
@@ -131,9 +132,9 @@ impl Timeline {
         let command = &world.commands()[world.acted()].command;
         let described = self.shown().iter().filter(|_| matches!(command, Command::Kill(_) | Command::Restart(..)));
         let reports = Vec::from_iter(described.map(|(id, question)| question.describe(world, &self.sides, *id)));
-        let mut before = Before::new(world, command, &shown, &reports);
-        before.outage_cause = self.shown().iter().find_map(|(_, question)| question.open_outage(world, &self.sides));
-        self.before = Some(before);
+        let cause = self.shown().iter().find_map(|(_, question)| question.open_outage(world, &self.sides));
+        let outage = cause.map(|cause| OpenOutage::new(world, cause));
+        self.before = Some(Before::new(world, command, &shown, &reports, outage));
         self.sent_before = world.tally().sent;
         self.replies.clear();
     }
@@ -185,9 +186,6 @@ impl Timeline {
         };
         if question.raised.acted == world.acted() && !question.raised.series.commands.is_empty() {
             question.inherit(&self.questions[0].1);
-        }
-        if let Some(cause) = &before.outage_cause {
-            question.raised.continue_outage(world, cause);
         }
         question.raised.note_milestones(world, activity.notes);
         question.add_steps(world, activity);
