@@ -267,11 +267,24 @@ test('a join that fails names its dead contact', async () => {
 
 test('a later action is not blamed for lost shares', async () => {
   const { page } = await at(90, 'push-sum; nodes 6; seed 404; at 0.1s kill 4; at 5s restart 4');
-  assert.equal(page.caption, 'You restarted node 4. Lost sum and weight stay lost, so estimates stay wrong.');
+  assert.equal(page.caption, 'You restarted node 4. The estimates still lack the sum and weight lost earlier.');
 });
 
 test('a stalled spread says so if it is timed from a later action', async () => {
   const scenario = 'anti-entropy; nodes 6; at 0.1s pause 3; at 0.1s inject 1; at 0.2s kill 1; at 3s restart 1';
   const { question, frame } = await at(30, scenario);
   assert.equal(stopwatchOf(question, frame).label, 'after the restart');
+});
+
+test('a return is unnoticed if nobody is missing the node by then, whatever came before', async () => {
+  // Node 3 declares node 5 dead as it resumes, and takes that back as it reads its messages.
+  const script = 'at 0.01375s pause 3; at 20.73094s kill 5; at 36.92278s resume 3; at 36.92365s restart 5';
+  const { page } = await at(36.924, `heartbeats; nodes 6; seed 2818; ${script}`);
+  assert.equal(page.caption, 'You restarted node 5. Nobody was missing it when it came back.');
+});
+
+test('a node that passes on the news of a return is not said to have missed the news', async () => {
+  const script = 'at 0.01375s kill 2; at 0.01375s pause 5; at 25.324473s restart 2';
+  const { page } = await at(30, `heartbeats; nodes 6; seed 3202; ${script}`);
+  assert.equal(page.caption, '3 nodes know that node 2 is back. The others were not missing it.');
 });

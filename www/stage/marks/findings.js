@@ -29,11 +29,11 @@ const hasHadOutage = ({ run, frame }) =>
   run.acts.some(({ at, verb }) => at <= frame.now && ['restart', 'freeze', 'pause'].includes(verb));
 
 /**
- * Returns whether a node's finding is about something else than the question, such as a late suspicion after a heal.
+ * Returns whether a node's finding has nothing to do with the question, such as a late suspicion after a heal.
  * @param {Scene['question']} question
  * @param {import('../../engine/generated.js').Narrative['findings'][number]} finding
  */
-function isBesideThePoint(question, { node, answer }) {
+function isUnrelated(question, { node, answer }) {
   if (question?.awareness[node - 1] === 'unaware') return true;
   return question?.kind === 'members' && question.action === 'heal' && answer !== 'yes';
 }
@@ -58,9 +58,7 @@ export function drawOwnFindings(context, scene) {
   if (!narrative || layout.style === 'dots') return;
   const size = Math.min(0.75 * letters, 0.5 * layout.radius);
   const reach = layout.radius + 0.3 * size;
-  for (const { node, kind } of findingsAt(narrative, frame.now).filter(
-    (one) => !isBesideThePoint(scene.question, one),
-  )) {
+  for (const { node, kind } of findingsAt(narrative, frame.now).filter((one) => !isUnrelated(scene.question, one))) {
     const angle = angleOf(layout, node - 1);
     const [x, y] = [layout.x[node - 1] + reach * Math.cos(angle), layout.y[node - 1] + reach * Math.sin(angle)];
     context.beginPath();

@@ -42,7 +42,11 @@ export const awareness = {
     if (yes === 0)
       return `Bisher weiß niemand, ${fact}.${isPresumed ? ` ${isOne ? 'Einer' : 'Alle'} ${presume}.` : ''}`;
     const some = yes === 1 ? 'Einer weiß' : `${count(yes)} wissen`;
-    const rest = isPresumed ? presume : `${isOne ? 'merkte' : 'merkten'} nichts`;
+    const isReturn = question.kind === 'back' && question.action !== 'join';
+    const unaware = isReturn
+      ? `${isOne ? 'vermisste' : 'vermissten'} ${them(question)} nicht`
+      : `${isOne ? 'merkte' : 'merkten'} nichts`;
+    const rest = isPresumed ? presume : unaware;
     return `${some}, ${fact}. ${isOne ? 'Der andere' : 'Die anderen'} ${rest}.`;
   },
 };

@@ -285,7 +285,7 @@ export const question = {
       `${by(yes, 'hält', 'halten')} ${named(q.subjects)} weiter für aktiv`,
       `${by(yes, 'ahnt', 'ahnen')} nichts`,
     ],
-    answer: (q) => `Niemand hat bemerkt, dass ${by(q.subjects.length, 'er weg war', 'sie weg waren')}.`,
+    answer: (q) => `Bei der Rückkehr vermisste ${by(q.subjects.length, 'ihn', 'sie')} niemand.`,
   },
   deadNeighbors: {
     counts: (_, yes) => [`${by(yes, 'hält', 'halten')} einen Nachbarn für tot`, `${has(yes)} es bemerkt`],

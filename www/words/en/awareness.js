@@ -26,7 +26,7 @@ export const awareness = {
   /** @type {(question: ActionQuestion, others: number) => string} */
   othersPresume: (question, others) =>
     `${count(others)} only ${others === 1 ? 'takes' : 'take'} ${them(question)} for dead`,
-  notMissed: ['has not', 'missed it'],
+  notMissed: ['does not', 'miss it'],
   noVerdict: ['no', 'verdict'],
   othersHaveNoVerdict: (/** @type {number} */ others) =>
     `${others === 1 ? 'One node has' : 'The rest have'} no verdict.`,
@@ -48,6 +48,11 @@ export const awareness = {
     if (yes === 0)
       return `Nobody has heard that ${fact}.${isPresumed ? ` ${isOne ? 'One node' : 'All'} just ${presume}.` : ''}`;
     const some = yes === 1 ? 'One node knows' : `${count(yes)} nodes know`;
-    return `${some} that ${fact}. The ${isOne ? 'other' : 'others'} ${isPresumed ? presume : `${isOne ? 'has' : 'have'} not noticed`}.`;
+    // A node can pass on the news of a return without ever having missed the subjects.
+    const isReturn = question.kind === 'back' && question.action !== 'join';
+    const unaware = isReturn
+      ? `${isOne ? 'was' : 'were'} not missing ${them(question)}`
+      : `${isOne ? 'has' : 'have'} not noticed`;
+    return `${some} that ${fact}. The ${isOne ? 'other' : 'others'} ${isPresumed ? presume : unaware}.`;
   },
 };

@@ -292,7 +292,7 @@ export const question = {
    */
   unnoticed: {
     counts: (q, yes) => [`still ${by(yes, 'thinks', 'think')} ${subjectIs(q)} alive`, 'noticed nothing'],
-    answer: (q) => `Nobody has noticed that ${by(q.subjects.length, 'it was', 'they were')} gone.`,
+    answer: (q) => `Nobody was missing ${by(q.subjects.length, 'it when it', 'them when they')} came back.`,
   },
   /**
    * Replaces `dead` if each node watches only some of the subjects.
@@ -328,7 +328,7 @@ export const question = {
   healedTooLate: 'Too late: the sides gave up and no longer talk. Press Join.',
   injectAgain: 'Now inject again.',
   pausedAndLost: 'Sum and weight were lost, and a node is paused.',
-  staysLost: 'Lost sum and weight stay lost, so estimates stay wrong.',
+  staysLost: 'The estimates still lack the sum and weight lost earlier.',
   lostAtPartition: 'The partition loses sum and weight, so estimates stay wrong.',
   mayHang: 'Requests may hang until nodes notice.',
   noCopy: (/** @type {number[][]} */ ranges) => `A read at ${sideName(ranges)} will not find the value.`,

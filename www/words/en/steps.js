@@ -132,7 +132,7 @@ const tellers = {
     caption:
       s.peer && s.count === 1
         ? `Node ${s.from} still follows node ${s.peer}, so it refuses its vote.`
-        : 'Servers that already voted, or trust the old leader, refuse.',
+        : 'A server refuses if it already voted or knows a leader.',
   }),
   elected: (s, { kind }) => {
     const [result, goal] =

@@ -26,7 +26,7 @@ export const awareness = {
     const verb = others === 1 ? 'da' : 'dan';
     return `${count(others)} solo ${bySubjects(question, `lo ${verb} por muerto`, `los ${verb} por muertos`)}`;
   },
-  notMissed: ['no notó', 'su falta'],
+  notMissed: ['no nota', 'su falta'],
   noVerdict: ['sin', 'veredicto'],
   othersHaveNoVerdict: (others) => `${others === 1 ? 'El otro no tiene' : 'Los demás no tienen'} veredicto.`,
   noticedReturn(question, yes) {
@@ -48,7 +48,9 @@ export const awareness = {
     if (kinds.has('partial')) return `${yes > 0 ? 'No todos oyeron' : 'Nadie oyó'} la noticia entera: ${fact}.`;
     if (yes === 0) return `Nadie ha oído que ${fact}.${isPresumed ? ` ${isOne ? 'Un nodo' : 'Solo'} ${presume}.` : ''}`;
     const some = yes === 1 ? 'Un nodo sabe' : `${count(yes)} nodos saben`;
-    const rest = isPresumed ? presume : `no lo ${isOne ? 'notó' : 'notaron'}`;
+    const isReturn = question.kind === 'back' && question.action !== 'join';
+    const unaware = isReturn ? `no ${isOne ? 'notaba' : 'notaban'} su falta` : `no lo ${isOne ? 'notó' : 'notaron'}`;
+    const rest = isPresumed ? presume : unaware;
     return `${some} que ${fact}. ${isOne ? 'El otro' : 'Los demás'} ${rest}.`;
   },
 };

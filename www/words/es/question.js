@@ -290,7 +290,7 @@ export const question = {
   outcomes: { refused: 'La escritura falló, y ningún nodo la tiene.', 'timed-out': 'El failover agotó su plazo.' },
   unnoticed: {
     counts: (_, yes) => [`no ${by(yes, 'notó', 'notaron')} nada`],
-    answer: (_) => 'Nadie ha notado su ausencia.',
+    answer: (_) => 'A su regreso, nadie notaba su falta.',
   },
   deadNeighbors: {
     counts: (_, yes) => [`${by(yes, 'da', 'dan')} por muerto a un vecino`, `lo ${by(yes, 'notó', 'notaron')}`],
