@@ -73,6 +73,13 @@ const SINCE_FORMAT_6: &[Correction] = &[
         },
     },
     Correction {
+        text: "The Cassandra model was corrected: a node now pulls a newer schema from a peer that it marks up.",
+        applies: |setup, commands| {
+            let has_word = commands.iter().any(|command| matches!(command, Command::Inject(_, Some(_))));
+            setup.protocol == "cassandra" && has_full_tcp(setup) && has_word
+        },
+    },
+    Correction {
         text: "The memberlist model was corrected: a starting node now contacts every join address.",
         applies: |setup, commands| {
             let restarts = commands.iter().any(|command| matches!(command, Command::Restart(..) | Command::Rolling(_)));

@@ -45,8 +45,12 @@ pub fn plan_pull(node: &Node, ctx: &mut Ctx<'_>, other: NodeId) {
 
 /// It has not come by itself.
 pub fn pull(node: &Node, ctx: &mut Ctx<'_>, other: NodeId) {
-    let theirs = ctx.commons.pool.get(node.peers[other.index()].values).schema;
-    if theirs > node.heard_of(NodeId::NOBODY) && node.live.contains(&other) {
+    if is_behind(node, ctx, other) && node.live.contains(&other) {
         ctx.send(other, Message::AskSchema);
     }
+}
+
+/// Returns whether gossip says that `other` has a newer schema.
+pub fn is_behind(node: &Node, ctx: &Ctx<'_>, other: NodeId) -> bool {
+    ctx.commons.pool.get(node.peers[other.index()].values).schema > node.heard_of(NodeId::NOBODY)
 }

@@ -47,6 +47,7 @@ fn a_run_of_format_6_names_only_later_corrections() {
         ("redis; nodes 6; set version valkey-9.1; at 1s restart 1 empty", &["in 9.1", "restarts empty", "new primary"]),
         ("redis; nodes 6; at 1s failover 4", &["election timer"]),
         ("cassandra; nodes 3; at 1s repair 1; at 2s decommission 3", &["decommission"]),
+        ("cassandra; nodes 3; at 1s inject 1 \"exam\"", &["newer schema"]),
         ("consul; nodes 8; set servers 5", &["any number of times"]),
         ("swim; at 1s kill 1-3; at 2s restart 1-3", &["join address"]),
         ("heartbeat; nodes 3; topology lists 1:2 2:3 3:1", &["monitors"]),
@@ -103,5 +104,19 @@ fn format_5_keeps_valkeys_fail_messages() {
             "gossip 5; protocol redis; nodes 6; set version {text}\n# stands at 40000000 us, digest {digest}\n"
         );
         assert_eq!(replay("format-5-valkey", &saved), "", "{text}");
+    }
+}
+
+/// `StorageService.onAlive` calls `MigrationManager.scheduleSchemaPull`, which does not wait on a node that has just started.
+#[test]
+fn a_restarted_cassandra_node_pulls_the_schema_that_it_missed_except_in_old_formats() {
+    for (format, pulls) in [(6, true), (5, false)] {
+        let cluster = "protocol cassandra; nodes 6; at 1s kill 6; at 8s inject 5 \"exam\"; at 40s restart 6";
+        let file = format!("{}/schema-pull.gossip", env!("CARGO_TARGET_TMPDIR"));
+        std::fs::write(&file, format!("gossip {format}; {cluster}")).unwrap();
+        let output = Command::new(env!("CARGO_BIN_EXE_gossip-lab")).args(["replay", &file, "--until", "50s"]).output();
+        let log = String::from_utf8(output.unwrap().stdout).unwrap();
+        assert!(log.contains("Node 2 received “exam”"), "{log}");
+        assert_eq!(log.contains("Node 6 received “exam”"), pulls, "{log}");
     }
 }
