@@ -160,6 +160,11 @@ pub trait Reporter<P: Protocol> {
         true
     }
 
+    /// Returns whether a node passes on an update only while it takes the writer for alive.
+    fn needs_live_writer(&self) -> bool {
+        false
+    }
+
     /// Returns which way updates travel when a node contacts a neighbor. It matters only where links are one-way.
     fn direction(&self, settings: &Settings) -> Direction {
         Direction::Both

@@ -9,7 +9,7 @@ use crate::observe::Stall;
 use crate::observe::recorder::Recorder;
 use crate::observe::tracer::{Filter, Tracer};
 use crate::observe::{Flight, Observer, Tally};
-use crate::protocol::{Alarm, Deed, MessageKind, NodeId, Note, Protocol, Ring, Update, View, Wire};
+use crate::protocol::{Alarm, Deed, Knowledge, MessageKind, NodeId, Note, Protocol, Ring, Update, View, Wire};
 use crate::report::listing::Listing;
 use crate::report::{Caption, Card, Detector, Fact, Merkle, Progress, Reading, Row};
 use crate::report::{CommandPhase, Direction, Intent, Leadership, Origin, PendingLeave};
@@ -86,6 +86,8 @@ pub(super) trait World: Cluster {
     fn has_held_input(&self, node: NodeId) -> bool;
     fn is_reactive(&self) -> bool;
     fn relays(&self) -> bool;
+    fn needs_live_writer(&self) -> bool;
+    fn is_infective(&self, node: NodeId, update: Update) -> bool;
     fn direction(&self) -> Direction;
     fn ring(&self) -> Option<Ring>;
     fn contact_of(&self, node: NodeId) -> Option<NodeId>;
@@ -320,6 +322,14 @@ impl<P: Protocol, O: Observer> World for Simulation<P, O> {
 
     fn relays(&self) -> bool {
         self.protocol().reporter().relays()
+    }
+
+    fn needs_live_writer(&self) -> bool {
+        self.protocol().reporter().needs_live_writer()
+    }
+
+    fn is_infective(&self, node: NodeId, update: Update) -> bool {
+        self.knowledge(node, update) == Knowledge::Infective
     }
 
     fn direction(&self) -> Direction {

@@ -35,6 +35,10 @@ impl Reporter<Self> for Heartbeats {
         vec![Fact::number("heartbeats", "Heartbeats", node.own.beats), peers]
     }
 
+    fn needs_live_writer(&self) -> bool {
+        true
+    }
+
     fn state(&self, node: &Node) -> Option<Card> {
         let latest = |subject| Update { subject, version: node.count(subject).written };
         let updates = (1..=self.nodes).map(NodeId::new).map(latest).filter(|update| update.version > 0);

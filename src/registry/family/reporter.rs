@@ -131,6 +131,10 @@ macro_rules! forward_reporter {
                 match self { $(Self::$name(one) => one.reporter().relays(),)* }
             }
 
+            fn needs_live_writer(&self) -> bool {
+                match self { $(Self::$name(one) => one.reporter().needs_live_writer(),)* }
+            }
+
             fn direction(&self, settings: &Settings) -> crate::report::Direction {
                 match self { $(Self::$name(one) => one.reporter().direction(settings),)* }
             }

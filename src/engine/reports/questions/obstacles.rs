@@ -27,16 +27,30 @@ pub(super) fn of_update(world: &dyn World, sides: &Sides, update: Update, poll: 
     let informed_hub = hub.filter(|hub| world.knows(*hub, update));
     let only_source = if world.relays() { informed_hub } else { Some(update.subject) };
     let only_target = hub.filter(|_| informed_hub.is_none());
-    let is_source = |node| only_source.is_none_or(|only| only == node) && world.knows(node, update);
+    // A client resends a write only until the hub confirms it, even if the hub loses it afterward.
+    let awaits_upload = only_target.is_some_and(|hub| world.is_running(hub));
+    let is_source = |node| match awaits_upload {
+        true => world.is_infective(node, update),
+        false => only_source.is_none_or(|only| only == node) && world.knows(node, update),
+    };
     let is_next = |node| only_target.map_or_else(|| is_target(node), |only| only == node);
     let can_pass = |sides: &Sides, acts: &dyn Fn(NodeId) -> bool| {
-        has_link(world, sides, &|node| acts(node) && is_source(node), &|node| acts(node) && is_next(node))
+        let writer = update.subject;
+        let will_relay = |node| {
+            !world.needs_live_writer()
+                || world.belief(node, writer) == Belief::Alive
+                || acts(writer) && sides.side(writer) == sides.side(node)
+        };
+        let can_send = |node| acts(node) && is_source(node) && will_relay(node);
+        has_link(world, sides, &can_send, &|node| acts(node) && is_next(node))
     };
     let (is_running, is_up) = (|node| world.is_running(node), |node| world.is_up(node));
     let is_on_its_way = || {
         let just_crashed = just_crashed(world);
         let may_carry = |from| is_source(from) || !is_up(from) || just_crashed.contains(&from);
         world.is_arriving(&|from, to| may_carry(from) && is_next(to) && is_running(to) && gap::is_arc(world, from, to))
+            // The reply to an earlier poll can seem to confirm a write that is still in flight.
+            || awaits_upload && world.is_undelivered(&|from, to, tells| tells && is_next(to) && !is_source(from))
     };
     // Nobody will send it again, so the last copies are in the inboxes of paused nodes, or in blocked connections.
     let is_sent = world.is_silence_final() && world.tally().spreading == 0;
@@ -53,7 +67,7 @@ pub(super) fn of_update(world: &dyn World, sides: &Sides, update: Update, poll: 
         return None;
     }
     let whole = Sides::default();
-    let could_restart_help = match world.relays() {
+    let could_restart_help = match world.relays() && !awaits_upload {
         true => !world.nodes().all(is_up) && !Gap::before_update(world, sides, update).is_some_and(Gap::is_permanent),
         false => can_pass(&whole, &|_| true),
     };
