@@ -50,6 +50,14 @@ test('a partition stays the cause after a cut, but not after a master or a leade
   }
 });
 
+test('a partition stays the cause if the leader or master that it cut off is killed', async () => {
+  for (const system of ['consul; nodes 6; seed 2', REDIS]) {
+    const killed = await at(40, `${system}; at 1s isolate 1; at 3s kill 1`);
+    assert.deepEqual(firstRows(killed), ['0 s You cut off node 1', '2.0 s You killed node 1']);
+    assert.equal(stopwatchOf(killed.question, killed.frame).time, durationText(killed.question.end - 1e6));
+  }
+});
+
 test('a resumed leader that is about to be deposed does not end the outage', async () => {
   const script = 'at 0.01375s pause 1; at 4.16674s kill 2; at 5.046099s resume 1';
   const { question, frame } = await at(5.046099, `consul; nodes 5; seed 3133; ${script}`);

@@ -104,6 +104,11 @@ impl Hearers {
         }
     }
 
+    /// Returns whether no node has heard about any subject.
+    pub fn is_empty(&self) -> bool {
+        self.heard.iter().all(|heard| *heard == 0)
+    }
+
     fn set(&mut self, node: NodeId, subject: NodeId, has_heard: bool) {
         if let Ok(bit) = self.subjects.binary_search(&subject) {
             let heard = &mut self.heard[node.index()];

@@ -71,7 +71,7 @@ pub(super) fn has_given_up(world: &dyn World, replica: NodeId) -> bool {
         && !world.nodes().any(is_trying)
 }
 
-fn has_majority(reason: Reason) -> bool {
+pub(super) fn has_majority(reason: Reason) -> bool {
     !matches!(reason, Reason::NoMajority | Reason::TooFewMasters)
 }
 

@@ -1,8 +1,9 @@
 //! Keeps the fault that began an outage, while later actions ask about that outage again.
 
 use super::raise::{Raised, is_about_network};
-use super::topic::Topic;
-use super::{QuestionAction as Action, SeriesCommand};
+use super::sides::Sides;
+use super::topic::{Poll, Topic};
+use super::{QuestionAction as Action, SeriesCommand, failover};
 use crate::engine::reports::micros;
 use crate::engine::reports::world::World;
 use crate::lab::facts::is_master;
@@ -28,14 +29,17 @@ pub struct OutageCause {
 #[derive(Clone)]
 pub(super) struct OpenOutage {
     cause: OutageCause,
-    /// The servers that take themselves for the leader. A crash erases that.
-    leaders: Vec<NodeId>,
+    /// The masters and leaders on a side with a majority. A crash erases who led.
+    serving: Vec<NodeId>,
 }
 
 impl OpenOutage {
-    pub fn new(world: &dyn World, cause: OutageCause) -> Self {
-        let leads = |node: &NodeId| world.leadership(*node).is_some_and(|own| own.leader == Some(*node));
-        Self { cause, leaders: world.nodes().filter(leads).collect() }
+    pub fn new(world: &dyn World, sides: &Sides, poll: &Poll, cause: OutageCause) -> Self {
+        let is_serving = |&node: &NodeId| {
+            let leads = world.leadership(node).is_some_and(|own| own.leader == Some(node));
+            (leads || is_master(world, node)) && poll.sides[sides.side(node)].reason.is_none_or(failover::has_majority)
+        };
+        Self { cause, serving: world.nodes().filter(is_serving).collect() }
     }
 }
 
@@ -60,13 +64,12 @@ impl Raised {
     }
 
     /// Takes over the cause of an outage that is still going on, unless its own action is the one to time.
-    pub fn continue_outage(&mut self, world: &dyn World, outage: &OpenOutage) {
-        let OpenOutage { cause, leaders } = outage;
-        let serves = |node: &NodeId| is_master(world, *node) || leaders.contains(node);
+    pub fn continue_outage(&mut self, outage: &OpenOutage) {
+        let OpenOutage { cause, serving } = outage;
         let is_partition = is_about_network(cause.action);
         let begins_outage = match self.action {
             // A partition may have left the service running, on one side or on both.
-            Action::Kill | Action::Pause if is_partition => self.subjects.iter().any(serves),
+            Action::Kill | Action::Pause if is_partition => self.subjects.iter().any(|node| serving.contains(node)),
             // Kills at one instant are a single fault.
             Action::Kill => {
                 cause.action == Action::Kill && cause.start == micros(self.start) && !self.series.commands.is_empty()

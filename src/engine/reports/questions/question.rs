@@ -2,6 +2,7 @@
 
 use super::accusers::Accusers;
 use super::awareness::{self, Awareness, Hearers};
+use super::outage::OpenOutage;
 use super::raise::Raised;
 use super::record::{AnswerChange, RecordWriter, Trigger};
 use super::round_errors::RoundErrors;
@@ -10,8 +11,8 @@ use super::stopwatch::Stopwatch;
 use super::topic::{Outlook, Poll, Topic};
 use super::tracker::{Finding, Tracker};
 use super::{
-    ActionQuestion, Gap, Newcomer, NodeAnswer, OutageCause, QuestionAction, QuestionKind, QuestionOutcome,
-    QuestionState, QuestionStep, Waiting, failover, membership, replayed, spread, steps, store,
+    ActionQuestion, Gap, Newcomer, NodeAnswer, QuestionAction, QuestionKind, QuestionOutcome, QuestionState,
+    QuestionStep, Waiting, failover, membership, replayed, spread, steps, store,
 };
 use crate::engine::reports::world::World;
 use crate::engine::reports::{Truth, micros};
@@ -71,9 +72,7 @@ impl Question {
             Topic::Members => raised.action == QuestionAction::Restart,
             _ => false,
         };
-        // A return that no node watches is unnoticed too, which matters once a further restart joins it.
-        let is_unwatched = matches!(raised.topic, Topic::Back(_)) && poll.total == 0;
-        let held_before = (poll.outlook == Outlook::Answered || is_unwatched) && !is_restored;
+        let held_before = poll.outlook == Outlook::Answered && !is_restored;
         let mut question = Self {
             accusers: Accusers::new(&raised, world),
             raised,
@@ -95,9 +94,13 @@ impl Question {
 
     /// Continues an earlier question that this one was merged with.
     pub fn inherit(&mut self, earlier: &Self) {
-        self.held_before &= earlier.held_before;
-        if let Some((hearers, earlier)) = self.hearers.as_mut().zip(earlier.hearers.as_ref()) {
-            hearers.inherit(earlier);
+        match self.hearers.as_mut().zip(earlier.hearers.as_ref()) {
+            Some((hearers, earlier)) => {
+                hearers.inherit(earlier);
+                // The earlier question may have been open only for a node that is now a subject itself.
+                self.held_before &= hearers.is_empty();
+            }
+            None => self.held_before &= earlier.held_before,
         }
     }
 
@@ -109,10 +112,11 @@ impl Question {
         self.poll.outlook == Outlook::Answered && !self.is_action_under_way(world)
     }
 
-    /// Returns the fault that began its outage, unless that is over or cannot end without an action.
-    pub fn open_outage(&self, world: &dyn World, sides: &Sides) -> Option<OutageCause> {
+    /// Returns its outage, unless that is over or cannot end without an action.
+    pub fn open_outage(&self, world: &dyn World, sides: &Sides) -> Option<OpenOutage> {
         let cause = self.raised.first_fault().filter(|_| self.stopwatch.end().is_none())?;
-        (self.current(world, sides).outlook.state() == QuestionState::Open).then_some(cause)
+        let poll = self.current(world, sides);
+        (poll.outlook.state() == QuestionState::Open).then(|| OpenOutage::new(world, sides, &poll, cause))
     }
 
     fn is_action_under_way(&self, world: &dyn World) -> bool {

@@ -175,7 +175,7 @@ pub(super) fn effect(world: &dyn World, before: &Before, has_reply: bool) -> Eff
             ..raised(world, action, subjects, topic)
         };
         if let Some(outage) = &before.outage {
-            question.continue_outage(world, outage);
+            question.continue_outage(outage);
         }
         Some(question)
     });

@@ -1,7 +1,6 @@
 //! The questions that a run's commands have raised. It is the run's [`Monitor`], so it sees every answer change, and
 //! rewinds and branches with the run.
 
-use super::outage::OpenOutage;
 use super::question::{Question, RUMOR_ID_OFFSET};
 use super::raise::{self, Before, Effect, Raised};
 use super::sides::Sides;
@@ -132,8 +131,7 @@ impl Timeline {
         let command = &world.commands()[world.acted()].command;
         let described = self.shown().iter().filter(|_| matches!(command, Command::Kill(_) | Command::Restart(..)));
         let reports = Vec::from_iter(described.map(|(id, question)| question.describe(world, &self.sides, *id)));
-        let cause = self.shown().iter().find_map(|(_, question)| question.open_outage(world, &self.sides));
-        let outage = cause.map(|cause| OpenOutage::new(world, cause));
+        let outage = self.shown().iter().find_map(|(_, question)| question.open_outage(world, &self.sides));
         self.before = Some(Before::new(world, command, &shown, &reports, outage));
         self.sent_before = world.tally().sent;
         self.replies.clear();

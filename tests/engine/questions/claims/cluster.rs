@@ -321,13 +321,19 @@ impl State<'_> {
     }
 
     pub fn yeses(&self, question: &ActionQuestion) -> Vec<u32> {
-        self.nodes(|node| self.ask(question, node) == Some(true))
+        self.nodes(|node| !self.has_stopped_again(question) && self.ask(question, node) == Some(true))
+    }
+
+    /// A node that fails to join stops by itself. Those that still take it for alive do not know that it is there.
+    fn has_stopped_again(&self, question: &ActionQuestion) -> bool {
+        question.kind == QuestionKind::Back && question.subjects.iter().all(|id| !self.has(id.number(), bits::UP))
     }
 
     /// Returns whether the cluster has the whole answer.
     pub fn is_answered(&self, question: &ActionQuestion) -> bool {
         let running = self.running();
         match question.kind {
+            _ if self.has_stopped_again(question) => false,
             QuestionKind::Service => {
                 let members = self.nodes(|node| self.is_running(node) && self.frame().range_node.contains(&node));
                 let serving = self.nodes(|node| members.contains(&node) && self.accepts_clients(node));

@@ -44,5 +44,9 @@ pub fn check(cluster: &Cluster, question: &ActionQuestion) -> Verdict {
     // A node may have dropped an entry without ever coming to a verdict.
     let lists = |node| watched(node).iter().all(|subject| state.belief(node, *subject) != Belief::Unknown as u8);
     heard.retain(|node| said.contains(node) || lists(**node));
+    // An added node may be meeting the subjects for the first time, which is no news of a return.
+    let founders: u32 = cluster.run.setup().nodes.parse().unwrap();
+    let is_return = matches!(question.action, QuestionAction::Restart | QuestionAction::Resume);
+    heard.retain(|node| said.contains(node) || !is_return || **node <= founders);
     verdict(said == heard && question.informed as usize == said.len(), || format!("{said:?} know, but {heard:?} heard"))
 }

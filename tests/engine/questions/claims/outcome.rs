@@ -17,12 +17,15 @@ pub fn check(cluster: &Cluster, question: &ActionQuestion, clients: &Clients) ->
             let is_replica = question.subjects.iter().any(|node| fork.state().ask(question, node.number()).is_none());
             verdict(is_replica, || "it has taken over".into())
         }
-        Some(outcome) => verdict(is_instant && held_before(cluster, question)?, || {
+        Some(outcome) => verdict(is_instant && held_before(cluster, question, question.start)?, || {
             format!("{outcome:?}, but it did not hold before")
         }),
         // An action that itself writes or takes over can be done in no time.
         None if !is_instant || matches!(question.action, Inject | Write | Failover) => None,
-        None => verdict(!held_before(cluster, question)?, || "nothing happened, but it is done in 0 s".into()),
+        None => {
+            let first = question.series.first().map_or(question.start, |command| command.at);
+            verdict(!held_before(cluster, question, first)?, || "nothing happened, but it is done in 0 s".into())
+        }
     }
 }
 
@@ -35,8 +38,8 @@ pub fn is_refused(cluster: &Cluster, question: &ActionQuestion, clients: &Client
 }
 
 /// Returns `None` if the action added a node, so that the question could not have been asked before.
-fn held_before(cluster: &Cluster, question: &ActionQuestion) -> Option<bool> {
-    let [before, after] = [question.start - 1.0, question.start].map(|at| cluster.fork_at(micros(at)));
+fn held_before(cluster: &Cluster, question: &ActionQuestion, action_at: f64) -> Option<bool> {
+    let [before, after] = [action_at - 1.0, question.start].map(|at| cluster.fork_at(micros(at)));
     let (old, new) = (before.state(), after.state());
     (before.size() == after.size()).then(|| match question.kind {
         QuestionKind::Service | QuestionKind::Leader => old.is_answered(question),
