@@ -1265,6 +1265,8 @@ export type NarrativeArrow = { from: NodeId, to: NodeId, kind: number, sent: num
   claim: Belief | null,
   /** Whose confirmations of a suspicion it brings. */
   accusers: Array<NodeId>,
+  /** Whether its receiver is the first node to believe what the question asks. */
+  is_first: boolean,
   /** Whether it belongs to a write that is still under way during the question's read. */
   is_of_earlier_write: boolean,
   /** The kind of step that it completes or counts in. */

@@ -35,7 +35,7 @@ export const findingsAt = ({ findings }, now) => findings.filter(({ at, until })
  */
 export function firstAt({ findings, arrows }, now) {
   const first = findings.findLast((one, i) => one.is_first && one.at <= now && (i === 0 || one.answer !== null));
-  const told = arrows.find(({ role, answer, belief }) => role === 'cause' && answer === 'yes' && belief);
+  const told = arrows.find((arrow) => arrow.is_first && arrow.role === 'cause');
   if (told && told.arrives < (first?.at ?? Infinity))
     return isCurrent(told.arrives, told.until, now) ? { node: told.to, onlyNoticed: false } : null;
   if (!first) return null;

@@ -52,8 +52,27 @@ test('a ring does not show a timer that fires every second as one long wait', as
 
 test('a late verdict of a cut-off node is not “first” if others have heard of the leave', async () => {
   const { narrative, frame } = await at(30, 'consul; nodes 6; seed 2617; at 0.105309s isolate 5; at 0.153449s leave 4');
-  assert.ok(narrative.findings.some(({ node, is_first: isFirst }) => node === 5 && isFirst));
+  assert.ok(narrative.findings.some(({ node }) => node === 5));
   assert.notEqual(firstAt(narrative, frame.now).node, 5);
+});
+
+test('no later node is “first” if the first to learn of a leave had taken it for a crash', async () => {
+  // Node 9 declares node 1 failed at 1.818 s and learns of its leave at 1.979 s. Node 4 learns of it at 2.042 s.
+  const scenario = 'serf; nodes 9; seed 4120; at 0.01595s cut 1 | 2; at 1.44372s kill 7,8; at 1.47082s leave 1';
+  for (const seconds of [3.2, 4.5]) {
+    const { narrative, frame } = await at(seconds, scenario);
+    assert.ok(narrative.arrows.some(({ role, to }) => role === 'cause' && to === 4));
+    assert.equal(firstAt(narrative, frame.now), null);
+  }
+});
+
+test('a reply to a client points at the client', async () => {
+  const { page } = await at(1.02, 'redis; nodes 6; seed 4817; at 0.165716s kill 2; at 1.009676s get 6');
+  await page.journal.read();
+  const { labels, layout } = await page.draw();
+  const { path } = labels.find(({ label }) => label === 'reply: MOVED 8058 to node 2');
+  const distance = (i) => Math.hypot(path.at(i) - layout.x[5], path.at(i + 1) - layout.y[5]);
+  assert.ok(distance(0) < distance(-2));
 });
 
 test('no node is “first” to notice a partition if it may have missed a crashed node instead', async () => {
@@ -96,7 +115,7 @@ test('a refusal is the caption while it holds, and leaves the stage with the out
   const stageAt = async (seconds) => {
     const { page } = await at(seconds, scenario);
     await page.journal.read();
-    return { story: keysStory(page), hasClient: textsOf(await page.draw()).has('client 0') };
+    return { story: keysStory(page), hasClient: (await page.draw()).labels.some(({ key }) => key === 'client 0') };
   };
   // Node 2 replies CLUSTERDOWN at 1.721 s, and accepts clients from 3.174 s.
   assert.deepEqual(await stageAt(1.8), { story: '', hasClient: true });

@@ -24,6 +24,8 @@ const BEST_ARROW_LENGTH = 7;
 const CLEARANCE = 0.5;
 /** The most of its way that a request gives up to end at a tag. */
 const MAX_TAG_SHARE = 0.45;
+/** The most of its way that a reply gives up to end at the client's box. */
+const MAX_HIDDEN_SHARE = 0.7;
 
 /**
  * @param {Context} context
@@ -66,10 +68,11 @@ export function drawSearch(context, scene) {
   const look = showsQuestions(scene.view)
     ? { variant: 'news', color: 'ink', labelRank: 1, isCause: true }
     : { variant: 'routine' };
-  for (const [turn, { path }] of requests.entries()) {
+  for (const [turn, { path: request }] of requests.entries()) {
     const text = translated(search.answers[turn] ?? '').split(': ')[1] ?? '';
-    // In free play, any other label says what its arrow carries.
-    const answer = text && showsQuestions(scene.view) ? words.ring.reply(text) : text;
+    // In free play, a label says what its arrow carries, so the arrow is the reply.
+    const isReply = text && showsQuestions(scene.view);
+    const [answer, path] = isReply ? [words.ring.reply(text), replyPath(request, box, letters)] : [text, request];
     const label = requests.length > 1 ? `${turn + 1}. ${answer}` : answer;
     drawArrow(context, scene, { path, share: 1, ...look, key: `client ${turn}`, label, isUrgent: true });
   }
@@ -78,6 +81,20 @@ export function drawSearch(context, scene) {
   context.fillStyle = palette.ink;
   context.textAlign = 'center';
   write(context, words.stage.client, box.x, box.y, 600, letters);
+}
+
+/**
+ * Returns the way back along a request, up to the edge of the client's box.
+ * @param {Float32Array} request
+ * @param {Box} client
+ * @param {number} letters
+ */
+function replyPath(request, { x, y, width, height }, letters) {
+  const [fromX, fromY] = request.slice(-2);
+  const [dx, dy, gap] = [x - fromX, y - fromY, CLEARANCE * letters];
+  const hidden = Math.min((width / 2 + gap) / Math.abs(dx), (height / 2 + gap) / Math.abs(dy), MAX_HIDDEN_SHARE);
+  const shares = Array.from({ length: POINTS }, (_, k) => ((1 - hidden) * k) / (POINTS - 1));
+  return Float32Array.from(shares.flatMap((share) => [fromX + dx * share, fromY + dy * share]));
 }
 
 /**

@@ -58,6 +58,7 @@ impl NarrativeArrow {
             belief: None,
             claim: None,
             accusers: Vec::new(),
+            is_first: false,
             is_of_earlier_write: false,
             step: None,
             until: None,

@@ -50,6 +50,7 @@ impl Case<'_> {
         let shown: Vec<_> = self.incidents.iter().filter(is_shown).collect();
         // The read may have begun before the action.
         let is_read = client_of(self.question).is_some_and(|client| !client.is_write);
+        let first = shown.iter().find(|one| self.is_discovery(one));
         let mut arrows = Vec::new();
         for (index, incident) in shown.iter().enumerate() {
             let (later, step) = (&shown[index + 1..], step_of(incident));
@@ -72,7 +73,8 @@ impl Case<'_> {
                 let until = if role == ArrowRole::LeadUp { step_end } else { replaced };
                 let (subject, belief, step) = (incident.subject, incident.belief, step.map(|step| step.id));
                 let accusers = incident.accusers().to_vec();
-                arrows.push(NarrativeArrow { role, answer, subject, belief, accusers, step, until, ..arrow });
+                let is_first = first.is_some_and(|first| (first.node, first.at) == (incident.node, incident.at));
+                arrows.push(NarrativeArrow { role, answer, subject, belief, accusers, is_first, step, until, ..arrow });
             }
             let until = replaced.into_iter().chain(step_end).reduce(f64::min);
             let lead_ups = self.lead_ups_of(incident).into_iter();
@@ -121,6 +123,13 @@ impl Case<'_> {
         self.question.kind == QuestionKind::Left && incident.belief == Some(Belief::Dead)
     }
 
+    /// Returns whether a node comes to believe what the question asks. One that took a leave for a crash said yes before.
+    fn is_discovery(&self, incident: &Incident) -> bool {
+        let is_yes = incident.belief.is_some() && incident.answer() == Some(NodeAnswer::Yes);
+        is_yes && !self.mistakes_leave(incident)
+            || self.question.kind == QuestionKind::Left && incident.belief == Some(Belief::Left)
+    }
+
     pub(super) fn says_yes(&self, node: NodeId, at: f64) -> bool {
         let latest = self.record.changes.iter().rfind(|change| change.node == node && change.at <= at);
         latest.map(|change| &change.answer).or(self.record.initial.get(node.index())) == Some(&NodeAnswer::Yes)
@@ -160,7 +169,8 @@ impl Case<'_> {
         let is_about_fault =
             !matches!(self.question.kind, QuestionKind::Update | QuestionKind::Replicas | QuestionKind::Service);
         let is_earliest = is_about_fault && self.record.skipped == 0 && earlier.iter().all(|one| one.at == at);
-        let is_first = answer.is_none() || milestone.is_some() || is_earliest && findings.is_empty();
+        let is_known = earlier.iter().any(|one| one.message().is_some() && self.is_discovery(one));
+        let is_first = !is_known && (answer.is_none() || milestone.is_some() || is_earliest && findings.is_empty());
         findings.push(Finding { node, at, until, kind, answer, is_first });
     }
 }

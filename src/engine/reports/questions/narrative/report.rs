@@ -189,6 +189,8 @@ pub struct NarrativeArrow {
     pub claim: Option<Belief>,
     /// Whose confirmations of a suspicion it brings.
     pub accusers: Vec<NodeId>,
+    /// Whether its receiver is the first node to believe what the question asks.
+    pub is_first: bool,
     /// Whether it belongs to a write that is still under way during the question's read.
     pub is_of_earlier_write: bool,
     /// The kind of step that it completes or counts in.
