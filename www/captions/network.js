@@ -28,14 +28,16 @@ export function linkText({ link, action, kind, state, reason, outcome }) {
 }
 
 /**
- * Says that an added node's contact is down, if nobody lists the new node. Returns '' otherwise.
+ * Says that an added node or its contact is down, if nobody lists the new node. Returns '' otherwise.
  * @param {ActionQuestion} question
  * @param {Frame} frame
  */
 export function contactText({ newcomer, kind, yes, doubt }, frame) {
   if (!newcomer || kind !== 'back' || yes + doubt > 0) return '';
   const { node, contact } = newcomer;
-  return isUp(frame, node - 1) && !isUp(frame, contact - 1) ? words.question.newcomer.contactIsDown(contact) : '';
+  const say = words.question.newcomer;
+  if (!isUp(frame, node - 1)) return say.hasStopped(node);
+  return isUp(frame, contact - 1) ? '' : say.contactIsDown(contact);
 }
 
 /**

@@ -34,10 +34,10 @@ export function awarenessWording(question, counts) {
  * @param {ActionQuestion} question
  * @param {number} [now]
  */
-function unawareLines({ kind, aftermath_end: aftermathEnd }, now = Infinity) {
+function unawareLines(question, now = Infinity) {
   const say = words.question.awareness;
-  if (kind !== 'back') return say.noVerdict;
-  return now < aftermathEnd ? say.notMissed : say.neverNoticed;
+  if (question.kind !== 'back') return say.noVerdict;
+  return now < question.aftermath_end ? say.notMissed(question) : say.neverNoticed;
 }
 
 /**
@@ -51,7 +51,7 @@ export function awarenessLines(question, index, now) {
   const say = words.question.awareness;
   const own = question.outcome === 'unnoticed' ? 'unaware' : question.awareness[index];
   // While the question is open, the news may still come.
-  if (own === 'unaware' && question.state === 'open') return question.kind === 'back' ? say.notMissed : null;
+  if (own === 'unaware' && question.state === 'open') return question.kind === 'back' ? say.notMissed(question) : null;
   if (own === 'unaware') return unawareLines(question, now);
   if (own === 'presumes') return say.presumes(question);
   return own ? say[own] : null;

@@ -267,7 +267,7 @@ test('a join that fails names its dead contact', async () => {
 
 test('a later action is not blamed for lost shares', async () => {
   const { page } = await at(90, 'push-sum; nodes 6; seed 404; at 0.1s kill 4; at 5s restart 4');
-  assert.equal(page.caption, 'You restarted node 4. The estimates still lack the sum and weight lost earlier.');
+  assert.equal(page.caption, 'You restarted node 4. The estimates still lack the lost sum and weight.');
 });
 
 test('a stalled spread says so if it is timed from a later action', async () => {
@@ -276,15 +276,30 @@ test('a stalled spread says so if it is timed from a later action', async () => 
   assert.equal(stopwatchOf(question, frame).label, 'after the restart');
 });
 
-test('a return is unnoticed if nobody is missing the node by then, whatever came before', async () => {
+test('a return is unnoticed if nobody misses the node by then, whatever came before', async () => {
   // Node 3 declares node 5 dead as it resumes, and takes that back as it reads its messages.
   const script = 'at 0.01375s pause 3; at 20.73094s kill 5; at 36.92278s resume 3; at 36.92365s restart 5';
   const { page } = await at(36.924, `heartbeats; nodes 6; seed 2818; ${script}`);
-  assert.equal(page.caption, 'You restarted node 5. Nobody was missing it when it came back.');
+  assert.equal(page.caption, 'You restarted node 5. Nobody misses it, so its return is no news.');
 });
 
 test('a node that passes on the news of a return is not said to have missed the news', async () => {
   const script = 'at 0.01375s kill 2; at 0.01375s pause 5; at 25.324473s restart 2';
   const { page } = await at(30, `heartbeats; nodes 6; seed 3202; ${script}`);
-  assert.equal(page.caption, '3 nodes know that node 2 is back. The others were not missing it.');
+  assert.equal(page.caption, '3 nodes know that node 2 is back. The others simply take it for alive.');
+});
+
+test('a node that has restarted since is not said to have overlooked a return', async () => {
+  const { page } = await at(
+    60,
+    'heartbeat; nodes 6; at 1s kill 4; at 30s restart 4; at 40s kill 5; at 40.1s restart 5',
+    true,
+  );
+  assert.equal(page.caption, '4 nodes know that node 4 is back. The other simply takes it for alive.');
+});
+
+test('a node that gives up its join is said to have stopped', async () => {
+  // It cannot get a token range from node 4, and exits.
+  const { page } = await at(47, 'cassandra; nodes 6; seed 59; at 0.41s isolate 4; at 0.841s add-node via 5');
+  assert.equal(page.caption, 'You added node 7. Node 7 has stopped.');
 });

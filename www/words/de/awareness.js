@@ -21,7 +21,7 @@ export const awareness = {
   presumes: (question) => [`hält ${them(question)}`, 'für tot'],
   othersPresume: (question, others) =>
     `${count(others)} ${others === 1 ? 'hält' : 'halten'} ${them(question)} nur für tot`,
-  notMissed: ['vermisst', 'nichts'],
+  notMissed: (_) => ['vermisst', 'nichts'],
   noVerdict: ['kein', 'Urteil'],
   othersHaveNoVerdict: (others) => `${others === 1 ? 'Der andere hat' : 'Die anderen haben'} kein Urteil.`,
   noticedReturn(question, yes) {
@@ -44,7 +44,7 @@ export const awareness = {
     const some = yes === 1 ? 'Einer weiß' : `${count(yes)} wissen`;
     const isReturn = question.kind === 'back' && question.action !== 'join';
     const unaware = isReturn
-      ? `${isOne ? 'vermisste' : 'vermissten'} ${them(question)} nicht`
+      ? `${isOne ? 'hält' : 'halten'} ${them(question)} einfach für aktiv`
       : `${isOne ? 'merkte' : 'merkten'} nichts`;
     const rest = isPresumed ? presume : unaware;
     return `${some}, ${fact}. ${isOne ? 'Der andere' : 'Die anderen'} ${rest}.`;

@@ -34,6 +34,7 @@ export const newcomer = {
   caughtUp: (node) => `Knoten ${node} hat aufgeholt.`,
   movesAverage: (value, average) => `Mit seiner Zahl ${value} ist der Mittelwert ${average}.`,
   contacts: (contact) => `Er kontaktiert Knoten ${contact}.`,
+  hasStopped: (node) => `Knoten ${node} läuft nicht mehr.`,
   contactIsDown: (contact) => `Sein Kontakt, Knoten ${contact}, läuft nicht.`,
   noSlots: 'Slots muss ihm erst ein Admin zuweisen.',
   awaitsRing: 'Er hat noch keinen Teil des Rings.',

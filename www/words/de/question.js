@@ -285,7 +285,7 @@ export const question = {
       `${by(yes, 'hält', 'halten')} ${named(q.subjects)} weiter für aktiv`,
       `${by(yes, 'ahnt', 'ahnen')} nichts`,
     ],
-    answer: (q) => `Bei der Rückkehr vermisste ${by(q.subjects.length, 'ihn', 'sie')} niemand.`,
+    answer: (q) => `Niemand vermisst ${by(q.subjects.length, 'ihn', 'sie')}, die Rückkehr fällt nicht auf.`,
   },
   deadNeighbors: {
     counts: (_, yes) => [`${by(yes, 'hält', 'halten')} einen Nachbarn für tot`, `${has(yes)} es bemerkt`],
@@ -312,7 +312,7 @@ export const question = {
   healedTooLate: 'Zu spät: Die Seiten haben einander aufgegeben. Drück Dazuholen.',
   injectAgain: 'Gib jetzt etwas Neues ein.',
   pausedAndLost: 'Summe und Gewicht gingen verloren, und ein Knoten ist angehalten.',
-  staysLost: 'Summe und Gewicht bleiben verloren, die Schätzungen falsch.',
+  staysLost: 'Den Schätzungen fehlen weiter die verlorenen Anteile.',
   lostAtPartition: 'Die Partition schluckt Summe und Gewicht: Schätzungen bleiben falsch.',
   mayHang: 'Anfragen können hängen, bis es auffällt.',
   noCopy: (ranges) => `Ein Lesezugriff an ${sideName(ranges)} findet den Wert nicht.`,

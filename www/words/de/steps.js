@@ -126,7 +126,7 @@ const tellers = {
     caption:
       s.peer && s.count === 1
         ? `Knoten ${s.from} folgt noch Knoten ${s.peer} und verweigert die Stimme.`
-        : 'Wer schon gewählt hat oder einen Leader kennt, lehnt ab.',
+        : 'Wer gewählt hat, einen Leader kennt oder neuere Daten hat, lehnt ab.',
   }),
   elected: (s, { kind }) => {
     const result = kind === 'leader' ? 'wird Leader' : `ersetzt Knoten ${s.peer}`;

@@ -26,7 +26,8 @@ export const awareness = {
   /** @type {(question: ActionQuestion, others: number) => string} */
   othersPresume: (question, others) =>
     `${count(others)} only ${others === 1 ? 'takes' : 'take'} ${them(question)} for dead`,
-  notMissed: ['does not', 'miss it'],
+  /** @type {(question: ActionQuestion) => string[]} */
+  notMissed: (question) => ['does not', `miss ${them(question)}`],
   noVerdict: ['no', 'verdict'],
   othersHaveNoVerdict: (/** @type {number} */ others) =>
     `${others === 1 ? 'One node has' : 'The rest have'} no verdict.`,
@@ -51,7 +52,7 @@ export const awareness = {
     // A node can pass on the news of a return without ever having missed the subjects.
     const isReturn = question.kind === 'back' && question.action !== 'join';
     const unaware = isReturn
-      ? `${isOne ? 'was' : 'were'} not missing ${them(question)}`
+      ? `simply ${isOne ? 'takes' : 'take'} ${them(question)} for alive`
       : `${isOne ? 'has' : 'have'} not noticed`;
     return `${some} that ${fact}. The ${isOne ? 'other' : 'others'} ${isPresumed ? presume : unaware}.`;
   },

@@ -35,6 +35,7 @@ export const newcomer = {
   /** @type {(value: string, average: string) => string} */
   movesAverage: (value, average) => `With its number, ${value}, the average is ${average}.`,
   contacts: (/** @type {number} */ contact) => `It contacts node ${contact}.`,
+  hasStopped: (/** @type {number} */ node) => `Node ${node} has stopped.`,
   contactIsDown: (/** @type {number} */ contact) => `Its contact, node ${contact}, is down.`,
   noSlots: 'It has no slots until an operator assigns some.',
   awaitsRing: 'It has no part of the ring yet.',

@@ -292,7 +292,7 @@ export const question = {
    */
   unnoticed: {
     counts: (q, yes) => [`still ${by(yes, 'thinks', 'think')} ${subjectIs(q)} alive`, 'noticed nothing'],
-    answer: (q) => `Nobody was missing ${by(q.subjects.length, 'it when it', 'them when they')} came back.`,
+    answer: (q) => `Nobody misses ${by(q.subjects.length, 'it, so its', 'them, so their')} return is no news.`,
   },
   /**
    * Replaces `dead` if each node watches only some of the subjects.
@@ -328,7 +328,7 @@ export const question = {
   healedTooLate: 'Too late: the sides gave up and no longer talk. Press Join.',
   injectAgain: 'Now inject again.',
   pausedAndLost: 'Sum and weight were lost, and a node is paused.',
-  staysLost: 'The estimates still lack the sum and weight lost earlier.',
+  staysLost: 'The estimates still lack the lost sum and weight.',
   lostAtPartition: 'The partition loses sum and weight, so estimates stay wrong.',
   mayHang: 'Requests may hang until nodes notice.',
   noCopy: (/** @type {number[][]} */ ranges) => `A read at ${sideName(ranges)} will not find the value.`,

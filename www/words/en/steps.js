@@ -132,7 +132,7 @@ const tellers = {
     caption:
       s.peer && s.count === 1
         ? `Node ${s.from} still follows node ${s.peer}, so it refuses its vote.`
-        : 'A server refuses if it already voted or knows a leader.',
+        : 'Servers refuse if they voted, know a leader, or have newer data.',
   }),
   elected: (s, { kind }) => {
     const [result, goal] =

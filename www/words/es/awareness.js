@@ -26,7 +26,7 @@ export const awareness = {
     const verb = others === 1 ? 'da' : 'dan';
     return `${count(others)} solo ${bySubjects(question, `lo ${verb} por muerto`, `los ${verb} por muertos`)}`;
   },
-  notMissed: ['no nota', 'su falta'],
+  notMissed: (_) => ['no nota', 'su falta'],
   noVerdict: ['sin', 'veredicto'],
   othersHaveNoVerdict: (others) => `${others === 1 ? 'El otro no tiene' : 'Los demás no tienen'} veredicto.`,
   noticedReturn(question, yes) {
@@ -49,7 +49,9 @@ export const awareness = {
     if (yes === 0) return `Nadie ha oído que ${fact}.${isPresumed ? ` ${isOne ? 'Un nodo' : 'Solo'} ${presume}.` : ''}`;
     const some = yes === 1 ? 'Un nodo sabe' : `${count(yes)} nodos saben`;
     const isReturn = question.kind === 'back' && question.action !== 'join';
-    const unaware = isReturn ? `no ${isOne ? 'notaba' : 'notaban'} su falta` : `no lo ${isOne ? 'notó' : 'notaron'}`;
+    const unaware = isReturn
+      ? bySubjects(question, `solo lo ${verb} por vivo`, `solo los ${verb} por vivos`)
+      : `no lo ${isOne ? 'notó' : 'notaron'}`;
     const rest = isPresumed ? presume : unaware;
     return `${some} que ${fact}. ${isOne ? 'El otro' : 'Los demás'} ${rest}.`;
   },

@@ -34,6 +34,7 @@ export const newcomer = {
   caughtUp: (node) => `El nodo ${node} ya está al día.`,
   movesAverage: (value, average) => `Con su número, ${value}, el promedio es ${average}.`,
   contacts: (contact) => `Contacta con el nodo ${contact}.`,
+  hasStopped: (node) => `El nodo ${node} se ha detenido.`,
   contactIsDown: (contact) => `Su contacto, el nodo ${contact}, está caído.`,
   noSlots: 'No tendrá slots hasta que se los asignen.',
   awaitsRing: 'Aún no tiene parte del anillo.',

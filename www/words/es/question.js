@@ -290,7 +290,7 @@ export const question = {
   outcomes: { refused: 'La escritura falló, y ningún nodo la tiene.', 'timed-out': 'El failover agotó su plazo.' },
   unnoticed: {
     counts: (_, yes) => [`no ${by(yes, 'notó', 'notaron')} nada`],
-    answer: (_) => 'A su regreso, nadie notaba su falta.',
+    answer: (_) => 'Nadie nota su falta, así que su regreso no es noticia.',
   },
   deadNeighbors: {
     counts: (_, yes) => [`${by(yes, 'da', 'dan')} por muerto a un vecino`, `lo ${by(yes, 'notó', 'notaron')}`],
@@ -320,7 +320,7 @@ export const question = {
   healedTooLate: 'Es tarde: los lados desistieron y ya no se hablan. Pulsa Unir.',
   injectAgain: 'Ahora cuenta algo nuevo.',
   pausedAndLost: 'Se perdieron suma y peso, y un nodo está en pausa.',
-  staysLost: 'Lo perdido no vuelve: las estimaciones seguirán mal.',
+  staysLost: 'Aún faltan la suma y el peso perdidos.',
   lostAtPartition: 'La partición pierde suma y peso: las estimaciones seguirán mal.',
   mayHang: 'Hasta que se note, las solicitudes pueden colgarse.',
   noCopy: (ranges) => `Una lectura en ${sideName(ranges)} no encontrará el valor.`,

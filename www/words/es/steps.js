@@ -129,7 +129,7 @@ const tellers = {
     caption:
       s.peer && s.count === 1
         ? `El nodo ${s.from} aún sigue al ${s.peer}, así que niega su voto.`
-        : 'Quien ya votó, o conoce a un líder, se niega.',
+        : 'Se niega quien ya votó, conoce a un líder o tiene datos más recientes.',
   }),
   elected: (s, { kind }) => {
     const result = kind === 'leader' ? 'pasa a ser líder' : `releva al ${s.peer}`;
