@@ -151,7 +151,8 @@ pub struct Cuts {
 
 impl Cuts {
     pub(crate) fn closes(&self, from: NodeId, to: NodeId) -> bool {
-        let apart = !self.sides.is_empty() && self.sides[from.index()] != self.sides[to.index()];
+        // The copy that TCP keeps from a crash has no side for a node that was added later.
+        let apart = self.sides.get(from.index()) != self.sides.get(to.index());
         apart || self.one_way.iter().any(|(senders, targets)| among(senders, from) && among(targets, to))
     }
 }

@@ -143,3 +143,12 @@ fn request(run: &mut dyn Engine, command: &str, index: u64) -> String {
     let mut since = log(run).into_iter().rev().take_while(|line| !line.contains(command));
     since.find(|line| line.contains("replies") && line.contains(&format!("k{index}x"))).unwrap_or_default()
 }
+
+#[test]
+fn a_node_that_joins_during_a_partition_can_call_one_that_crashed_before() {
+    for protocol in WITH_MEMBERSHIP {
+        let faults = "at 0s partition 1-3 | 4-6; at 8s kill 2; at 10s add-node via 1; at 60s restart 2; at 60s heal";
+        let run = run(&format!("protocol {protocol}; nodes 6; {faults}"), 120);
+        assert!(run.now() == at(120) && has_logged(&*run, "Node 2 restarted"), "{protocol}");
+    }
+}
