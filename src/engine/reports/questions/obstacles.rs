@@ -10,6 +10,7 @@ use crate::protocol::{Belief, Needs, NodeId, Update};
 use crate::report::Reason;
 use crate::sim::command::Command;
 use crate::topology::Shape;
+use std::cell::LazyCell;
 use std::collections::BTreeSet;
 
 /// Stores, shards and a central server address any node, whatever the topology.
@@ -27,19 +28,21 @@ pub(super) fn of_update(world: &dyn World, sides: &Sides, update: Update, poll: 
     let informed_hub = hub.filter(|hub| world.knows(*hub, update));
     let only_source = if world.relays() { informed_hub } else { Some(update.subject) };
     let only_target = hub.filter(|_| informed_hub.is_none());
-    // A client resends a write only until the hub confirms it, even if the hub loses it afterward.
+    // If the hub loses an update, only its writer sends it again. A word has no writer, so it is sent until confirmed.
     let awaits_upload = only_target.is_some_and(|hub| world.is_running(hub));
     let is_source = |node| match awaits_upload {
-        true => world.is_infective(node, update),
+        true => node == update.subject && world.knows(node, update) || world.is_infective(node, update),
         false => only_source.is_none_or(|only| only == node) && world.knows(node, update),
     };
-    let is_next = |node| only_target.map_or_else(|| is_target(node), |only| only == node);
+    // A node ignores what others say about its own heartbeat, and so about its own updates.
+    let can_learn = |node| !world.needs_live_writer() || node != update.subject;
+    let is_next = |node| only_target.map_or_else(|| is_target(node) && can_learn(node), |only| only == node);
     let can_pass = |sides: &Sides, acts: &dyn Fn(NodeId) -> bool| {
-        let writer = update.subject;
+        let islands = LazyCell::new(|| Islands::among(world, sides, acts));
         let will_relay = |node| {
             !world.needs_live_writer()
-                || world.belief(node, writer) == Belief::Alive
-                || acts(writer) && sides.side(writer) == sides.side(node)
+                || world.belief(node, update.subject) == Belief::Alive
+                || islands.get(node) == islands.get(update.subject)
         };
         let can_send = |node| acts(node) && is_source(node) && will_relay(node);
         has_link(world, sides, &can_send, &|node| acts(node) && is_next(node))

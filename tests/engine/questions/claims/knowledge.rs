@@ -24,6 +24,13 @@ pub fn check(cluster: &Cluster, question: &ActionQuestion) -> Verdict {
     // Consul's leader announces a crashed server as left, which is news even to those that took it for dead.
     let mut had_left = unheard.clone();
     had_left.retain(|&(node, subject)| fork.state().belief(node, subject) == Belief::Left as u8);
+    // An added node that meets the subjects for the first time gets no news of a return.
+    let is_return = matches!(question.action, QuestionAction::Restart | QuestionAction::Resume);
+    let founders: u32 = cluster.run.setup().nodes.parse().unwrap();
+    let is_stranger = |&(node, subject): &(u32, u32)| {
+        node > fork.size() || node > founders && fork.state().belief(node, subject) == Belief::Unknown as u8
+    };
+    let strangers = Vec::from_iter(unheard.iter().filter(|pair| is_return && is_stranger(pair)).map(|(node, _)| *node));
     loop {
         unheard.retain(|&(node, subject)| {
             let belief = fork.run.beliefs(&[node], &[subject])[0];
@@ -44,9 +51,6 @@ pub fn check(cluster: &Cluster, question: &ActionQuestion) -> Verdict {
     // A node may have dropped an entry without ever coming to a verdict.
     let lists = |node| watched(node).iter().all(|subject| state.belief(node, *subject) != Belief::Unknown as u8);
     heard.retain(|node| said.contains(node) || lists(**node));
-    // An added node may be meeting the subjects for the first time, which is no news of a return.
-    let founders: u32 = cluster.run.setup().nodes.parse().unwrap();
-    let is_return = matches!(question.action, QuestionAction::Restart | QuestionAction::Resume);
-    heard.retain(|node| said.contains(node) || !is_return || **node <= founders);
+    heard.retain(|node| said.contains(node) || !strangers.contains(node));
     verdict(said == heard && question.informed as usize == said.len(), || format!("{said:?} know, but {heard:?} heard"))
 }
