@@ -228,11 +228,17 @@ function relapseText({ relapses }) {
 }
 
 /**
+ * Returns the request that a caption may tell of. After an inject, an earlier request's failure would read as its own.
+ * @param {ActionQuestion} question
+ */
+const clientOf = ({ action, store }) => (action === 'inject' ? null : store?.client);
+
+/**
  * Says how many replicas a failed request could reach, if those were too few; '' otherwise.
  * @param {ActionQuestion} question
  */
-function shortfallText({ store }) {
-  const client = store?.client;
+function shortfallText(question) {
+  const client = clientOf(question);
   return client?.shortfall ? words.question.client.shortfall(client.node, ...client.shortfall) : '';
 }
 
@@ -240,9 +246,10 @@ function shortfallText({ store }) {
  * Says what the client of a write was told, or that a read failed; '' if there is nothing to add.
  * @param {ActionQuestion} question
  */
-function verdictText({ store, reason, action, state }) {
+function verdictText(question) {
+  const { reason, action, state } = question;
   const say = words.question.client;
-  const client = store?.client;
+  const client = clientOf(question);
   if (client?.verdict === 'failed') return reason === 'no-answers' ? '' : say.failed(client.is_write);
   return action === 'write' && client?.verdict === 'acknowledged' && state !== 'answered' ? say.acknowledged : '';
 }

@@ -131,6 +131,13 @@ test('no node is “first” in an outage that an earlier fault began', async ()
   );
 });
 
+test('no node is “first” to miss a leader that was lost before a restart', async () => {
+  const actions = 'at 0.01375s leave 1; at 3.91865s inject 5; at 7.08516s kill 3; at 8.08863s restart 3';
+  const { narrative, frame } = await at(8.4, `consul; nodes 7; seed 5020; ${actions}`);
+  assert.ok(narrative.findings.some(({ node }) => node === 2));
+  assert.equal(firstAt(narrative, frame.now), null);
+});
+
 test('a late suspicion after a heal gets no clock', async () => {
   const actions = 'at 0.01375s partition 1-3 | 4-6; at 0.09058s kill 2; at 1.10842s heal; at 1.14938s restart 2';
   const { page, narrative } = await at(1.69, `serf; nodes 6; seed 1718; ${actions}`, true);

@@ -2,7 +2,7 @@
 import '../views/document.js';
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { mechanismsText } from '../../../www/captions/steps.js';
+import { mechanismsText, stepWords } from '../../../www/captions/steps.js';
 import { withPresumers } from '../../../www/stage/awareness.js';
 import { answerText, countText, stopwatchOf } from '../../../www/stage/question.js';
 import { FreePlay } from '../frames/free-play.js';
@@ -302,4 +302,27 @@ test('a node that gives up its join is said to have stopped', async () => {
   // It cannot get a token range from node 4, and exits.
   const { page } = await at(47, 'cassandra; nodes 6; seed 59; at 0.41s isolate 4; at 0.841s add-node via 5');
   assert.equal(page.caption, 'You added node 7. Node 7 has stopped.');
+});
+
+test('a resumed leader that refuses a vote does not follow itself', async () => {
+  const script = 'at 0.01375s pause 1; at 4.35874s kill 2; at 9.107334s resume 1';
+  const { question, step } = await at(9.22, `consul; nodes 5; seed 5313; ${script}`);
+  assert.equal(stepWords(step('vote-refused'), question).caption, 'Node 1 refuses its vote: it was still leading.');
+});
+
+test('an inject is not blamed for the failure of an earlier write', async () => {
+  const script = 'at 0.014s put 2; at 0.0145s partition 1-3 | 4-6; at 0.0504s inject 2';
+  const { page, question } = await at(30, `cassandra; nodes 6; seed 128; ${script}`);
+  assert.equal(question.store.client.verdict, 'failed');
+  assert.equal(page.caption, 'You wrote update A at node 2. The update cannot cross the partition.');
+});
+
+test('removing a voter is no refusal', async () => {
+  // The last vote is cast at 8.013 s. None gets through after the partition.
+  const script = 'at 0.014s kill 1; at 0.0462s restart 1; at 0.0469s kill 6; at 10.6639s kill 5; at 10.6645s add-node';
+  const { narrative } = await at(90, `consul; nodes 6; seed 299; ${script}; at 33.5113s isolate 1`);
+  assert.deepEqual(
+    narrative.steps.map(({ id }) => id),
+    ['action', 'election-timeout'],
+  );
 });

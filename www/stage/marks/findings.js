@@ -78,8 +78,6 @@ export function drawOwnFindings(context, scene) {
   const first = firstAt(narrative, frame.now);
   // It may have changed its mind again.
   if (!first || scene.question?.answers[first.node - 1] === ANSWER.NO) return;
-  // Others may have noticed the outage's cause before the question began.
-  if (scene.question?.outage_cause) return;
   // A verdict on a node across the partition may be due to that node's own outage.
   if (scene.question?.kind === 'split' && hasHadOutage(scene)) return;
   const text = first.onlyNoticed ? words.steps.noticedFirst : words.steps.first;

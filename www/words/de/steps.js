@@ -125,8 +125,8 @@ const tellers = {
     entry: s.count > 1 ? `${s.count} Absagen kamen an` : `Absage von Knoten ${s.from} kam an`,
     caption:
       s.peer && s.count === 1
-        ? `Knoten ${s.from} folgt noch Knoten ${s.peer} und verweigert die Stimme.`
-        : 'Wer gewählt hat, einen Leader kennt oder neuere Daten hat, lehnt ab.',
+        ? `Knoten ${s.from} verweigert die Stimme: Er ${s.peer === s.from ? 'war noch Leader' : `folgte noch Knoten ${s.peer}`}.`
+        : 'Wer schon gewählt hat, einen Leader kennt oder neuere Daten hat, lehnt ab.',
   }),
   elected: (s, { kind }) => {
     const result = kind === 'leader' ? 'wird Leader' : `ersetzt Knoten ${s.peer}`;

@@ -131,8 +131,8 @@ const tellers = {
     entry: s.count > 1 ? `${s.count} refusals arrived` : `Node ${s.from}’s refusal arrived`,
     caption:
       s.peer && s.count === 1
-        ? `Node ${s.from} still follows node ${s.peer}, so it refuses its vote.`
-        : 'Servers refuse if they voted, know a leader, or have newer data.',
+        ? `Node ${s.from} refuses its vote: it was still ${s.peer === s.from ? 'leading' : `following node ${s.peer}`}.`
+        : 'Servers that already voted, know a leader, or have newer data refuse.',
   }),
   elected: (s, { kind }) => {
     const [result, goal] =

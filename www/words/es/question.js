@@ -320,7 +320,7 @@ export const question = {
   healedTooLate: 'Es tarde: los lados desistieron y ya no se hablan. Pulsa Unir.',
   injectAgain: 'Ahora cuenta algo nuevo.',
   pausedAndLost: 'Se perdieron suma y peso, y un nodo está en pausa.',
-  staysLost: 'Aún faltan la suma y el peso perdidos.',
+  staysLost: 'A las estimaciones aún les falta lo perdido.',
   lostAtPartition: 'La partición pierde suma y peso: las estimaciones seguirán mal.',
   mayHang: 'Hasta que se note, las solicitudes pueden colgarse.',
   noCopy: (ranges) => `Una lectura en ${sideName(ranges)} no encontrará el valor.`,

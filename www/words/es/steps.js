@@ -128,7 +128,7 @@ const tellers = {
     entry: s.count > 1 ? `Llegaron ${s.count} negativas` : `Llegó la negativa del nodo ${s.from}`,
     caption:
       s.peer && s.count === 1
-        ? `El nodo ${s.from} aún sigue al ${s.peer}, así que niega su voto.`
+        ? `El nodo ${s.from} niega su voto: aún ${s.peer === s.from ? 'era el líder' : `seguía al ${s.peer}`}.`
         : 'Se niega quien ya votó, conoce a un líder o tiene datos más recientes.',
   }),
   elected: (s, { kind }) => {

@@ -6,7 +6,7 @@ use super::{
     ArrowRole, Case, Finding, Narrative, NarrativeArrow, NarrativeStep, NarrativeStepId as Id, NarrativeTally,
     client_of,
 };
-use crate::engine::reports::questions::{NodeAnswer, QuestionKind, Trigger};
+use crate::engine::reports::questions::{NodeAnswer, QuestionAction as Action, QuestionKind, Trigger};
 use crate::protocol::{Belief, NodeId, Shape};
 use std::cmp::Reverse;
 
@@ -50,7 +50,7 @@ impl Case<'_> {
         let shown: Vec<_> = self.incidents.iter().filter(is_shown).collect();
         // The read may have begun before the action.
         let is_read = client_of(self.question).is_some_and(|client| !client.is_write);
-        let first = shown.iter().find(|one| self.is_discovery(one));
+        let first = shown.iter().find(|one| self.is_discovery(one)).filter(|_| !self.continues_outage());
         let mut arrows = Vec::new();
         for (index, incident) in shown.iter().enumerate() {
             let (later, step) = (&shown[index + 1..], step_of(incident));
@@ -130,6 +130,14 @@ impl Case<'_> {
             || self.question.kind == QuestionKind::Left && incident.belief == Some(Belief::Left)
     }
 
+    /// Returns whether it asks about an outage that nodes may have noticed before its action.
+    fn continues_outage(&self) -> bool {
+        let is_outage = matches!(self.question.kind, QuestionKind::Service | QuestionKind::Leader);
+        let is_recovery =
+            matches!(self.question.action, Action::Restart | Action::Resume | Action::Heal | Action::Join);
+        is_outage && is_recovery || self.question.outage_cause.is_some()
+    }
+
     pub(super) fn says_yes(&self, node: NodeId, at: f64) -> bool {
         let latest = self.record.changes.iter().rfind(|change| change.node == node && change.at <= at);
         latest.map(|change| &change.answer).or(self.record.initial.get(node.index())) == Some(&NodeAnswer::Yes)
@@ -169,7 +177,8 @@ impl Case<'_> {
         let is_about_fault =
             !matches!(self.question.kind, QuestionKind::Update | QuestionKind::Replicas | QuestionKind::Service);
         let is_earliest = is_about_fault && self.record.skipped == 0 && earlier.iter().all(|one| one.at == at);
-        let is_known = earlier.iter().any(|one| one.message().is_some() && self.is_discovery(one));
+        let is_known =
+            self.continues_outage() || earlier.iter().any(|one| one.message().is_some() && self.is_discovery(one));
         let is_first = !is_known && (answer.is_none() || milestone.is_some() || is_earliest && findings.is_empty());
         findings.push(Finding { node, at, until, kind, answer, is_first });
     }

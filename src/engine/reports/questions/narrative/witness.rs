@@ -211,7 +211,13 @@ impl Witness {
         trigger: &Trigger,
     ) -> Vec<(What, Option<NodeId>)> {
         let old = &self.nodes[node.index()];
-        let tallies = new.tallies.iter().filter(|tally| tally.id != CONFIRMATIONS && !old.tallies.contains(tally));
+        let is_new = |tally: &&Count| match tally.id {
+            CONFIRMATIONS => false,
+            // Removing a voter changes how many are needed, which is no further refusal.
+            REFUSALS => !old.tallies.iter().any(|old| old.id == REFUSALS && old.nodes == tally.nodes),
+            _ => !old.tallies.contains(tally),
+        };
+        let tallies = new.tallies.iter().filter(is_new);
         let leader_of_last = |tally: &Count| world.leadership(*tally.nodes.last()?)?.leader;
         let describe = |tally: &Count| match tally.id {
             REFUSALS => (What::VoteRefused, leader_of_last(tally)),
