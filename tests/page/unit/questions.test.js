@@ -111,7 +111,11 @@ const STATEMENTS = [
   ['riak; nodes 6; at 1s isolate 5; at 47s heal', 300, ['56.7 s']],
   ['redis; nodes 6; at 1s partition 1 | 2-6; at 19s heal', 60, ['2.0 s']],
   ['redis; nodes 6; at 1s kill 4; at 30s kill 1; at 31s restart 4', 32, ['2 of 3', '2.0 s', 'You killed node 1']],
-  ['redis; nodes 6; at 1s kill 4; at 30s kill 1; at 31s restart 4', 90, ['0 of 3', 'no running node has its data']],
+  [
+    'redis; nodes 6; at 1s kill 4; at 30s kill 1; at 31s restart 4',
+    90,
+    ['0 of 3', 'no running node has a current copy'],
+  ],
   ['redis; nodes 6; seed 3; at 1s partition 1 | 2-6', 20.5, ['Two masters']],
   ['redis; nodes 6; seed 3; at 1s partition 1 | 2-6', 60, ['Node 4 won the vote', 'Node 1 stopped serving']],
   ['redis; nodes 6; at 1s kill 1; at 2s restart 1 empty', 99, ['2 of 3', 'came back empty', 'Stuck']],

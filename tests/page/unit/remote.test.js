@@ -165,3 +165,15 @@ test('a round under way has an empty bar, and the messages that brought news are
   assert.deepEqual([round, isPending], [4, true]);
   assert.equal(column.currentText(''), `round 4 · ${page.question.yes - 1} messages brought news so far`);
 });
+
+test('the round beside a result is the one in which the spread ended, although a node leaves later', async () => {
+  // Node 4 is the last to get the word, at 0.399 s. Node 3 exits at 1.603 s, six rounds later.
+  const page = await FreePlay.start(
+    'protocol serf; nodes 6; seed 6808; at 0.01375s leave 3; at 0.12716s kill 5; at 0.25656s inject 1 pizza',
+  );
+  await page.run.seek(5e6);
+  for (let i = 0; i < 20; i += 1) await page.tick(0);
+  const column = new Column(page);
+  assert.equal(column.update().stops.at(-1).round, 7);
+  assert.equal(column.currentText(''), 'round 1 · 5 messages, 4 brought news');
+});

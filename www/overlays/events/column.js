@@ -79,7 +79,9 @@ export class Column {
     }
     if (!summary?.round) return barText(stop);
     if (otherRound && otherRound !== summary.round) return this.#messagesText;
-    return [words.stage.round(stop.round), this.#previousText || this.#messagesText].filter(Boolean).join(' · ');
+    // The bars go on if a node leaves later, but the count of messages ends with the answer.
+    const round = Math.min(stop.round, Math.ceil(((question.end ?? Infinity) - summary.start) / summary.round));
+    return [words.stage.round(round), this.#previousText || this.#messagesText].filter(Boolean).join(' · ');
   }
 
   /** Lists the steps or rounds for a screen reader, where there is no room to show them. */

@@ -230,7 +230,7 @@ export const question = {
     'spread-stopped': 'Der Gossip ist verstummt, und keiner sagt es den Übrigen.',
     'update-lost': 'Kein aktiver Knoten hat das Update.',
     'no-live-nodes': 'Alle Knoten sind tot.',
-    'no-replica': 'Ein Shard bleibt weg: Kein laufender Knoten hat seine Daten.',
+    'no-replica': 'Ein Shard bleibt weg: Kein laufender Knoten hat eine aktuelle Kopie.',
     'replica-too-old': 'Ein Shard bleibt weg: Die Daten seiner Replik sind zu alt.',
     'failover-disabled': 'Ein Shard bleibt weg: Automatisches Failover ist aus.',
     overwritten: 'Ein anderer Schreibzugriff hat sich gegen diesen durchgesetzt.',

@@ -237,7 +237,7 @@ export const question = {
     'spread-stopped': 'The gossip has died down, and nobody tells the rest.',
     'update-lost': 'No live node has the update.',
     'no-live-nodes': 'All nodes are dead.',
-    'no-replica': 'A shard stays down: no running node has its data.',
+    'no-replica': 'A shard stays down: no running node has a current copy.',
     'replica-too-old': 'A shard stays down: its replica’s data is too old.',
     'failover-disabled': 'A shard stays down: automatic failover is turned off.',
     overwritten: 'Another write has won over this one.',

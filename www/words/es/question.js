@@ -241,7 +241,7 @@ export const question = {
     'spread-stopped': 'El gossip se ha apagado, y nadie avisa al resto.',
     'update-lost': 'Ningún nodo activo tiene la actualización.',
     'no-live-nodes': 'Todos los nodos están muertos.',
-    'no-replica': 'Un shard sigue caído: ningún nodo activo tiene sus datos.',
+    'no-replica': 'Un shard sigue caído: ningún nodo activo tiene una copia al día.',
     'replica-too-old': 'Un shard sigue caído: su réplica está demasiado atrasada.',
     'failover-disabled': 'Un shard sigue caído: el failover automático está desactivado.',
     overwritten: 'Otra escritura se impuso a esta.',
