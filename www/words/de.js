@@ -198,11 +198,11 @@ export default {
 
   ring: {
     killOne: (/** @type {number} */ owners) => `${upper(spelled(owners))} Knoten haben alle Schlüssel. Schalte einen aus: Wer übernimmt?`,
-    answers: (/** @type {number} */ node) => `Knoten ${node} hat den Schlüssel und antwortet dem Client.`,
+    answers: (/** @type {number} */ node) => `Knoten ${node} verwaltet den Schlüssel und antwortet dem Client.`,
     unreachable: (/** @type {number} */ owner) => `Das Lesen scheitert: Die Partition trennt den Client von Knoten ${owner}.`,
     reply: (/** @type {string} */ text) => `Antwort: ${text}`,
     noMaster: (/** @type {number} */ node) => `Das Lesen an Knoten ${node} scheitert: Kein aktiver Master hat den Schlüssel.`,
-    sendsOn: (/** @type {number} */ node, /** @type {number} */ owner) => `Knoten ${node} verweist den Client an Knoten ${owner}, der den Schlüssel hat.`,
+    sendsOn: (/** @type {number} */ node, /** @type {number} */ owner) => `Knoten ${node} verweist den Client an Knoten ${owner}, der den Schlüssel verwaltet.`,
   },
 
   badges,

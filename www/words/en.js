@@ -207,11 +207,11 @@ export default {
   /** Nodes that share a ring of keys. */
   ring: {
     killOne: (/** @type {number} */ owners) => `${upper(spelled(owners))} nodes serve all the keys. Kill one: who takes over?`,
-    answers: (/** @type {number} */ node) => `Node ${node} has the key and answers the client.`,
+    answers: (/** @type {number} */ node) => `Node ${node} owns the key and answers the client.`,
     unreachable: (/** @type {number} */ owner) => `The read fails: the client cannot reach node ${owner} across the partition.`,
     reply: (/** @type {string} */ text) => `reply: ${text}`,
     noMaster: (/** @type {number} */ node) => `The read at node ${node} fails: the key has no live master.`,
-    sendsOn: (/** @type {number} */ node, /** @type {number} */ owner) => `Node ${node} redirects the client to node ${owner}, which has the key.`,
+    sendsOn: (/** @type {number} */ node, /** @type {number} */ owner) => `Node ${node} redirects the client to node ${owner}, which owns the key.`,
   },
 
   /** Beside the stage, after the times at which it happened. */

@@ -200,11 +200,11 @@ export default {
 
   ring: {
     killOne: (/** @type {number} */ owners) => `${upper(spelled(owners))} nodos sirven todas las claves. Apaga uno: ¿quién lo releva?`,
-    answers: (/** @type {number} */ node) => `El nodo ${node} tiene la clave y responde al cliente.`,
+    answers: (/** @type {number} */ node) => `El nodo ${node} gestiona la clave y responde al cliente.`,
     unreachable: (/** @type {number} */ owner) => `La lectura falla: la partición separa al cliente del nodo ${owner}.`,
     reply: (/** @type {string} */ text) => `respuesta: ${text}`,
     noMaster: (/** @type {number} */ node) => `La lectura en el nodo ${node} falla: la clave no tiene maestro activo.`,
-    sendsOn: (/** @type {number} */ node, /** @type {number} */ owner) => `El nodo ${node} redirige al cliente al ${owner}, que tiene la clave.`,
+    sendsOn: (/** @type {number} */ node, /** @type {number} */ owner) => `El nodo ${node} redirige al cliente al ${owner}, que gestiona la clave.`,
   },
 
   badges,

@@ -115,13 +115,13 @@ test('a stuck question colors the button that helps', () => {
 test('a redirect across a partition says that the client cannot follow it', () => {
   const captionOf = (node) => keysStory(screenAt(`redis; nodes 6; at 1s isolate 1; at 3s get ${node}`, 3.1).app);
   assert.match(captionOf(1), /read fails.* cannot reach node 2/);
-  assert.match(captionOf(3), /to node 2, which has the key/);
+  assert.match(captionOf(3), /to node 2, which owns the key/);
 });
 
 test('a read that is redirected to a dead master fails', () => {
   const captionOf = (dead) => keysStory(screenAt(`redis; nodes 6; at 1s kill ${dead}; at 3s get 1`, 3.1).app);
   assert.equal(captionOf(2), 'The read at node 1 fails: the key has no live master.');
-  assert.match(captionOf(3), /to node 2, which has the key/);
+  assert.match(captionOf(3), /to node 2, which owns the key/);
 });
 
 test('the caption of a slow spread names a kill', () => {

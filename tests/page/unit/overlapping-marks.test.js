@@ -151,5 +151,12 @@ test('a vote does not carry the write that it lets a leader commit, and a pendin
   const { page, frame } = await at(11.41, scenario);
   const labels = (await page.draw()).arrows.map(({ label }) => label);
   assert.ok(labels.includes('vote'), String(labels));
-  assert.equal(otherCountText(frame.questions.questions[1]), '0 of 3 servers have update A; 1 pending');
+  assert.equal(otherCountText(frame.questions.questions[1]), '0 of 3 servers have committed update A; 1 pending');
+});
+
+test('a message that its receiver rejects is not labeled as lost', async () => {
+  // The log has “replicate from node 1 to node 3 was rejected” at 9.926 s.
+  const scenario = 'consul; nodes 5; seed 7413; at 0.01595s pause 1; at 5.15663s inject 4; at 9.8336s resume 1';
+  const labels = (await (await at(9.927, scenario)).page.draw()).arrows.map(({ label }) => label);
+  assert.ok(labels.includes('catalog replication (rejected)'), String(labels));
 });

@@ -1,4 +1,5 @@
 /** Messages as arrows that grow from sender to receiver, and stay for a moment after they have ended. */
+
 import { FATE, fateOf, nameOf, progress, sameMessage } from '../../engine/frame.js';
 import { words } from '../../words/words.js';
 import { drawnFlights, endOf, isNews } from '../flights.js';
@@ -9,6 +10,7 @@ import { labelOf, rowText } from '../staged.js';
 import { DIMMED } from '../visual-language.js';
 import { drawnQueues, isAwaited, isForClient, isHeld } from '../waiting.js';
 import { drawArrow, strokePart } from './arrow.js';
+import { failureLabel } from './failure-label.js';
 import { narratedArrows } from './narrated-arrows.js';
 import { reachOf } from './reach.js';
 
@@ -109,7 +111,7 @@ export function arrowOf(scene, flights, i, isLabeled) {
   const key = `${flights.from[i]} ${flights.to[i]} ${flights.kind[i]} ${flights.sent_at[i]}`;
   const isResent = flights.resent_after[i] > 0;
   const sent = isResent ? words.marks.resentLabel(text, flights.resent_after[i]) : text;
-  const failed = words.marks[fate === FATE.CUT ? 'blockedLabel' : 'lostLabel'](text);
+  const failed = failureLabel(text, fate);
   const ended = fate === FATE.ARRIVES ? sent : labelOf(view, spec.rejected ?? failed);
   const longestLabel = ended.length > sent.length ? ended : sent;
   return { ...reach, variant, color, key, isResent, label: isLost ? ended : sent, longestLabel };

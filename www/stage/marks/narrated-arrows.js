@@ -1,4 +1,5 @@
 /** The messages that matter to the question on the stage: its causes are bold, and what led up to them is dark. */
+
 import { FATE, isUp, nameOf, sameMessage } from '../../engine/frame.js';
 import { words } from '../../words/words.js';
 import { endOf } from '../flights.js';
@@ -8,6 +9,7 @@ import { arrowsAt, narrativeOf } from '../narrative.js';
 import { ARROWS, DIMMED } from '../visual-language.js';
 import { isForClient } from '../waiting.js';
 import { arrowScale } from './arrow.js';
+import { failureLabel } from './failure-label.js';
 import { reachOf } from './reach.js';
 
 /** @import { NarrativeArrow } from '../../engine/generated.js' */
@@ -82,7 +84,7 @@ function labelOf(scene, arrow, isStopped, passesWall) {
     const queue = frame.waiting.find((one) => one.from === from && one.to === to);
     // TCP's attempt at a partition takes no time. A queue that began later holds other messages.
     const isQueued = queue && ((arrow.arrives === sent && queue.since <= sent) || isForClient(question, arrow));
-    return isQueued ? say.waitingLabel(text, 0) : say[fate === FATE.CUT ? 'blockedLabel' : 'lostLabel'](text);
+    return isQueued ? say.waitingLabel(text, 0) : failureLabel(text, fate);
   }
   if (passesWall) return say.earlyLabel(text);
   const name = { from, to, kind, sent_at: sent };

@@ -91,6 +91,7 @@ export const question = {
         return `Wann ${q.noun === 'nodes' ? 'haben alle' : `hat ${nounOf(q).every}`} ${update(q)}?`;
       },
       counts(q, yes) {
+        if (q.doubt > 0) return [`${counted(q)}${has(yes)} ${update(q)} bestätigt`, `${has(yes)} es bestätigt`];
         if (isRemoval(q)) return [`${has(yes)} es gelöscht`];
         if (isWord(q)) return [`${by(yes, 'sagt', 'sagen')} ${quote(q.value)}`];
         return [`${counted(q)}${has(yes)} ${update(q)}`, `${counted(q)}${has(yes)} es`];

@@ -63,6 +63,7 @@ export const marks = {
   }),
   replicaOf: (/** @type {number} */ node) => `Replik von ${node}`,
   lostLabel: (/** @type {string} */ label) => `${label} (verloren)`,
+  rejectedLabel: (/** @type {string} */ label) => `${label} (abgelehnt)`,
   blockedLabel: (/** @type {string} */ label) => `${label} (blockiert)`,
   waitingLabel: (/** @type {string} */ label, /** @type {number} */ more) =>
     more > 0 ? `${label} und ${more} weitere (warten)` : `${label} (wartet)`,

@@ -82,6 +82,8 @@ const kinds = {
         ? 'When has everyone deleted it?'
         : `When does ${q.noun === 'nodes' ? 'everyone' : `every ${q.noun.replace(/s$/, '')}`} have ${q.action === 'inject' ? 'it' : update(q)}?`,
     counts(q, yes) {
+      // A server with a pending write has it, but is not counted.
+      if (q.doubt > 0) return [`${q.noun} have committed ${update(q)}`, 'committed it'];
       if (isRemoval(q)) return [`${by(yes, 'has', 'have')} deleted it`];
       if (isWord(q)) return [`${by(yes, 'says', 'say')} ${quote(q.value)}`];
       const have = q.noun === 'nodes' ? by(yes, 'has', 'have') : `${q.noun} have`;

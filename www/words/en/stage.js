@@ -63,6 +63,7 @@ export const marks = {
   }),
   replicaOf: (/** @type {number} */ node) => `replica of ${node}`,
   lostLabel: (/** @type {string} */ label) => `${label} (lost)`,
+  rejectedLabel: (/** @type {string} */ label) => `${label} (rejected)`,
   blockedLabel: (/** @type {string} */ label) => `${label} (blocked)`,
   waitingLabel: (/** @type {string} */ label, /** @type {number} */ more) =>
     `${label}${more > 0 ? ` and ${more} more` : ''} (waiting)`,

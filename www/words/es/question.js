@@ -97,6 +97,7 @@ export const question = {
         return `¿Cuándo llega ${q.action === 'inject' ? '' : `${update(q)} `}a ${everyone}?`;
       },
       counts(q, yes) {
+        if (q.doubt > 0) return [`${counted(q)}${by(yes, 'confirmó', 'confirmaron')} ${update(q)}`, 'con confirmación'];
         if (isRemoval(q)) return [`lo ${by(yes, 'ha', 'han')} borrado`];
         if (isWord(q)) return [`${by(yes, 'dice', 'dicen')} ${quote(q.value)}`];
         return [`${counted(q)}${has(yes)} ${update(q)}`, `${counted(q)}la ${has(yes)}`];

@@ -63,6 +63,7 @@ export const marks = {
   }),
   replicaOf: (/** @type {number} */ node) => `réplica de ${node}`,
   lostLabel: (/** @type {string} */ label) => `${label} (perdido)`,
+  rejectedLabel: (/** @type {string} */ label) => `${label} (rechazado)`,
   blockedLabel: (/** @type {string} */ label) => `${label} (bloqueado)`,
   waitingLabel: (/** @type {string} */ label, /** @type {number} */ more) =>
     `${label}${more > 0 ? ` y ${more} más` : ''} (en espera)`,
