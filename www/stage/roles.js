@@ -1,5 +1,6 @@
 /** The tag that names a node's role. */
 import { isUp, NODE } from '../engine/frame.js';
+import { ANSWER } from '../engine/questions.js';
 import { words } from '../words/words.js';
 import { questionOf, showsQuestions } from './question.js';
 
@@ -16,7 +17,8 @@ export const MAX_TAGGED_NODES = 12;
 export const groupTag = ({ name, label }) => words.marks.roles[name] ?? label;
 
 /**
- * Returns the node whose keys another keeps a copy of, or 0. It is also 0 if two live nodes claim them.
+ * Returns the node whose keys another keeps a copy of, or 0. It is also 0 if two live nodes claim them, or if the
+ * node may not have heard of a takeover yet.
  * @param {Frame} frame
  * @param {number} index
  */
@@ -25,7 +27,9 @@ export function ownerOf(frame, index) {
   const copy = nodes.findIndex((node, k) => node === index + 1 && !answers[k]);
   const owners = copy < 0 ? [] : [...nodes].filter((_, k) => answers[k] && firsts[k] === firsts[copy]);
   const live = owners.filter((node) => isUp(frame, node - 1));
-  return live.length > 1 ? 0 : (live[0] ?? owners[0] ?? 0);
+  const outage = frame.questions?.questions.find(({ kind }) => kind === 'service');
+  const mayBeUnaware = owners.length > 1 && outage?.answers[index] === ANSWER.NO;
+  return live.length > 1 || mayBeUnaware ? 0 : (live[0] ?? owners[0] ?? 0);
 }
 
 /**

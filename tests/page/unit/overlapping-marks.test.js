@@ -160,3 +160,10 @@ test('a message that its receiver rejects is not labeled as lost', async () => {
   const labels = (await (await at(9.927, scenario)).page.draw()).arrows.map(({ label }) => label);
   assert.ok(labels.includes('catalog replication (rejected)'), String(labels));
 });
+
+test('a replica names its new master only once it has heard of the takeover', async () => {
+  // Node 7 takes over from node 1 at 23.236 s. Its pong reaches node 4 at 23.277 s.
+  const scenario = 'redis; nodes 7; seed 8514; at 0.142858s isolate 2; at 0.248338s kill 1; at 1.285597s heal';
+  const ownerAt = async (seconds) => ownerOf((await at(seconds, scenario)).frame, 3);
+  assert.deepEqual([await ownerAt(23.2), await ownerAt(23.24), await ownerAt(23.5)], [1, 0, 7]);
+});

@@ -326,3 +326,9 @@ test('removing a voter is no refusal', async () => {
     ['action', 'election-timeout'],
   );
 });
+
+test('the network is not called healed while a link is still cut', async () => {
+  const script = 'at 0.01375s cut 1 | 2; at 0.80717s isolate 3; at 2.45584s heal 3 | 1-2,4-5';
+  const { entries } = await at(2.5, `swim; nodes 5; seed 8312; ${script}`);
+  assert.equal(entries[0], 'You restored some links');
+});

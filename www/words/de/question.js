@@ -215,7 +215,8 @@ export const question = {
     partition: partitioned,
     isolate: partitioned,
     cut: (q) => (q.sides.length > 0 ? partitioned(q) : 'Du hast einige Nachrichten blockiert.'),
-    heal: () => 'Du hast das Netz wieder verbunden.',
+    heal: (q) =>
+      `Du hast ${q.command === 'heal' ? 'das Netz wieder verbunden' : 'einige Verbindungen wiederhergestellt'}.`,
     join: (q) => `Du hast ${named(q.subjects)} dazugeholt.`,
     leave: (q) => `Du hast ${named(q.subjects)} abgemeldet.`,
     rolling: () => 'Du hast einen Rolling Restart begonnen.',

@@ -218,7 +218,7 @@ const actions = {
   partition: partitioned,
   isolate: partitioned,
   cut: (q) => (q.sides.length > 0 ? partitioned(q) : 'You blocked some messages.'),
-  heal: () => 'You healed the network.',
+  heal: (q) => (q.command === 'heal' ? 'You healed the network.' : 'You restored some links.'),
   join: (q) => `You told ${named(q.subjects)} to join.`,
   leave: (q) => `You told ${named(q.subjects)} to leave.`,
   rolling: () => 'You began a rolling restart.',

@@ -226,7 +226,7 @@ export const question = {
     partition: partitioned,
     isolate: partitioned,
     cut: (q) => (q.sides.length > 0 ? partitioned(q) : 'Has bloqueado algunos mensajes.'),
-    heal: () => 'Has reconectado la red.',
+    heal: (q) => (q.command === 'heal' ? 'Has reconectado la red.' : 'Has restablecido algunos enlaces.'),
     join: (q) => `Has pedido ${toNamed(q.subjects)} que se ${bySubjects(q, 'una', 'unan')}.`,
     leave: (q) => `Has pedido ${toNamed(q.subjects)} que ${bySubjects(q, 'salga', 'salgan')}.`,
     rolling: () => 'Has iniciado un reinicio escalonado.',
