@@ -139,8 +139,11 @@ export function currentReply({ run, view }) {
   const question = questionOf(run.shown, view);
   if (!reply || !question) return reply;
   // The story of a join tells of its commit, or of what blocks that.
-  const hasCommit = narrativeOf({ question, frame: run.shown })?.steps.some(({ id }) => id === 'committed');
-  if (hasCommit || question.newcomer?.blocker) return undefined;
+  const steps = narrativeOf({ question, frame: run.shown })?.steps ?? [];
+  if (steps.some(({ id }) => id === 'committed') || question.newcomer?.blocker) return undefined;
+  // Once an outage has moved on, the node might reply differently.
+  const isOutage = question.kind === 'service' && question.action !== 'failover';
+  if (isOutage && steps.some(({ at }) => reply.at < at && at <= run.shown.now)) return undefined;
   const isOutdated = (question.end ?? 0) > reply.at || since({ clock: run.clock, run }, reply.at) > REPLY_MS;
   return isOutdated ? undefined : reply;
 }

@@ -332,3 +332,10 @@ test('the network is not called healed while a link is still cut', async () => {
   const { entries } = await at(2.5, `swim; nodes 5; seed 8312; ${script}`);
   assert.equal(entries[0], 'You restored some links');
 });
+
+test('a reply is no longer the caption once its node refuses clients', async () => {
+  // Node 2 replies OK at 16.175 s, and rejects client requests from 19.250 s.
+  const scenario = 'redis; nodes 6; seed 9513; at 0.165716s isolate 1; at 0.457196s kill 4; at 16.174592s get 5';
+  assert.match((await at(16.18, scenario)).page.caption, /^Node 2 replies: OK/);
+  assert.doesNotMatch((await at(19.26, scenario)).page.caption, /replies/);
+});
