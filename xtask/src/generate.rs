@@ -6,7 +6,7 @@ use crate::{browsers, native, page, tools};
 /// The Rust modules whose tests rewrite a file if `REWRITE` is set.
 const SNAPSHOT_MODULES: &[&str] = &["grade::cli", "listings::snapshots", "stories", "typescript"];
 /// The Node tests that do.
-const SNAPSHOT_SCRIPTS: &[&str] = &["tests/page/unit/ids.test.js"];
+const SNAPSHOT_SCRIPTS: &[&str] = &["tests/page/unit/ids.test.js", "tests/page/unit/stage-snapshots.test.js"];
 
 /// Leaves the golden digests, which change only for a stated reason, and the large files that `renew` makes.
 pub fn generate(shell: &Shell) -> Result {

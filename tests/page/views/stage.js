@@ -50,8 +50,14 @@ function recorder() {
   return new Proxy(state, { get: (target, name) => target[name] ?? (() => {}) });
 }
 
-/** Returns a function that paints the engine's present moment, and returns the scene with all that was drawn. */
-export function stageOf(engine, size, settings = {}) {
+/** Stands in for the style sheet: each color is its own name. */
+const COLOR_NAMES = new Proxy({}, { get: (_, name) => name });
+
+/**
+ * Returns a function that paints the engine's present moment, and returns the scene with all that was drawn.
+ * The last argument can replace the recorder with two other canvases, and give the colors.
+ */
+export function stageOf(engine, size, settings = {}, { ground, air, palette = COLOR_NAMES } = {}) {
   const protocol = engine.protocol();
   const run = { protocol, playing: false, acts: [] };
   const app = { run, protocol, journal: { lines: [] } };
@@ -60,8 +66,7 @@ export function stageOf(engine, size, settings = {}) {
   repertoire.add({ dots: () => ({ paint() {} }) });
   const view = Object.assign(new View(), settings);
   const context = recorder();
-  const [painter, map] = [new Painter(context, context, repertoire), new NodeMap(repertoire)];
-  const palette = new Proxy({}, { get: (_, name) => name });
+  const [painter, map] = [new Painter(ground ?? context, air ?? context, repertoire), new NodeMap(repertoire)];
   const sized = { ...size, ratio: 1 };
   const hand = { hovered: 0, pointed: null, trace: null };
   return ({ motion = 'paused', now = 0, rate = 1 } = {}) => {

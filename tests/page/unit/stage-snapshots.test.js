@@ -1,0 +1,107 @@
+// Small scenes, painted by the real painter in the style sheets' colors, and compared with tests/snapshots/stage/.
+// With REWRITE set, this test writes those files. Open one in a browser to see it.
+import assert from 'node:assert/strict';
+import { mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { test } from 'node:test';
+import { OPENING } from '../../../www/session/opening.js';
+import { FONT } from '../../../www/stage/scene.js';
+import { play } from '../views/render.js';
+import { STAGES, stageOf } from '../views/stage.js';
+import { SvgCanvas } from '../views/svg-canvas.js';
+
+const FOLDER = new URL('../../snapshots/stage/', import.meta.url);
+const STYLE_SHEETS = ['colors.css', 'theme.css'];
+const THEME_SELECTORS = { light: [':root'], dark: [':root', ':root[data-theme="dark"]'] };
+
+const OPENING_RUN = [
+  `protocol ${OPENING.protocol}`,
+  `nodes ${OPENING.nodes}`,
+  ...Object.entries(OPENING.knobs).map(([name, value]) => `set ${name} ${value}`),
+].join('; ');
+const SLOW_RUMOR = 'protocol rumor; set latency 800ms';
+const KILL = 'protocol swim; nodes 6; set latency 100ms; at 1s kill 3';
+const PARTITION = `${SLOW_RUMOR}; nodes 6; at 0s partition 1-3 | 4-6; at 0s inject 1 pizza`;
+const FAILOVER = 'protocol redis; nodes 6; set node-timeout 2s; at 1s kill 1';
+/** Free play shows the question that the latest action raises. */
+const FREE_PLAY = { asks: true };
+
+/** Each scene is its scenario at the time `seconds`, with seed 1. */
+const SCENES = {
+  opening: { scenario: `${OPENING_RUN}; at 0s inject 1 pizza`, seconds: 1.2 },
+  spreading: { scenario: `${SLOW_RUMOR}; nodes 8; at 0s inject 1 pizza`, seconds: 2.5, view: FREE_PLAY },
+  'kill-suspected': { scenario: KILL, seconds: 4, view: FREE_PLAY },
+  'kill-detected': { scenario: KILL, seconds: 12, view: FREE_PLAY },
+  'lost-message': { scenario: `${SLOW_RUMOR}; nodes 4; set loss 50%; at 0s inject 1 pizza`, seconds: 1.5 },
+  partition: { scenario: PARTITION, seconds: 3.5, view: FREE_PLAY },
+  'cut-link': { scenario: `${SLOW_RUMOR}; nodes 4; at 0s cut 1 | 3; at 0s inject 1 pizza`, seconds: 1.5 },
+  grid: { scenario: `${SLOW_RUMOR}; nodes 64; at 0s inject 1`, seconds: 3.5 },
+  'ring-topology': { scenario: `${SLOW_RUMOR}; nodes 8; topology ring; at 0s inject 1 pizza`, seconds: 2.5 },
+  failover: { scenario: FAILOVER, seconds: 8, view: FREE_PLAY },
+  dark: { scenario: `${PARTITION}; at 3s kill 5`, seconds: 3.5, theme: 'dark' },
+  phone: { scenario: KILL, seconds: 4, view: FREE_PLAY, size: STAGES.phone },
+};
+
+/** Returns the colors that the style sheets give a theme. Asking for any other color throws. */
+function paletteOf(theme) {
+  const read = (file) => readFileSync(new URL(`../../../www/style/${file}`, import.meta.url), 'utf8');
+  const rules = [
+    ...STYLE_SHEETS.map(read)
+      .join('\n')
+      .matchAll(/^(:root\S*) \{([^}]*)\}/gm),
+  ];
+  const colors = new Map();
+  for (const selector of THEME_SELECTORS[theme]) {
+    for (const [, , body] of rules.filter((rule) => rule[1] === selector)) {
+      for (const [, name, value] of body.matchAll(/--([\w-]+): ([^;]+);/g)) colors.set(name, value);
+    }
+  }
+  return new Proxy({}, { get: (_, name) => colors.get(name) ?? assert.fail(`no style sheet defines --${name}`) });
+}
+
+function svgOf({ scenario, seconds, view = {}, size = STAGES.besideEvents, theme = 'light' }) {
+  const { engine } = play(scenario, seconds);
+  const ground = new SvgCanvas('ground');
+  const air = new SvgCanvas('air');
+  stageOf(engine, size, view, { ground, air, palette: paletteOf(theme) })();
+  engine.free();
+  const font = FONT.replaceAll('"', "'");
+  return [
+    `<svg xmlns="http://www.w3.org/2000/svg" width="${size.width}" height="${size.height}" font-family="${font}">`,
+    `<desc>${scenario}; shown at ${seconds} s</desc>`,
+    ...ground.lines(),
+    ...air.lines(),
+    '</svg>',
+    '',
+  ].join('\n');
+}
+
+if (process.env.REWRITE) {
+  const pictures = Object.entries(SCENES).map(([name, scene]) => [name, svgOf(scene)]);
+  rmSync(FOLDER, { recursive: true, force: true });
+  mkdirSync(FOLDER);
+  for (const [name, svg] of pictures) writeFileSync(new URL(`${name}.svg`, FOLDER), svg);
+}
+
+function assertUnchanged(name) {
+  const recorded = readFileSync(new URL(`${name}.svg`, FOLDER), 'utf8').split('\n');
+  const painted = svgOf(SCENES[name]).split('\n');
+  const line = painted.findIndex((text, i) => text !== recorded[i]);
+  const report = [
+    `tests/snapshots/stage/${name}.svg differs from line ${line + 1}.`,
+    `recorded: ${recorded[line]}`,
+    `painted:  ${painted[line]}`,
+    'If you meant to change the picture, run "cargo xtask generate" and review the diff.',
+  ];
+  assert.ok(line === -1, report.join('\n'));
+}
+
+test('the stage paints each scene as in its snapshot', async (t) => {
+  for (const name of Object.keys(SCENES)) await t.test(name, () => assertUnchanged(name));
+});
+
+test('every snapshot belongs to a scene', () => {
+  // macOS adds hidden files.
+  const files = readdirSync(FOLDER).filter((file) => !file.startsWith('.'));
+  const expected = Object.keys(SCENES).map((name) => `${name}.svg`);
+  assert.deepEqual(files.sort(), expected.sort());
+});
