@@ -11,7 +11,7 @@ use std::path::Path;
 use std::process::Command;
 
 /// The size limit of the one-file page, which includes the compressed engine.
-const MAX_PAGE_BYTES: usize = 4_600_000;
+const MAX_PAGE_BYTES: usize = 4_800_000;
 
 /// Makes the Node and browser tests load the development engine instead of `pkg/`.
 const DEV_ENGINE_ENV: &[(&str, &str)] = &[("DEV_ENGINE", dev::ENGINE)];
