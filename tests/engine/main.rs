@@ -31,6 +31,7 @@ mod program;
 mod questions;
 mod recorded;
 mod repair;
+mod rules;
 mod sampling;
 mod scenarios;
 mod sprint;

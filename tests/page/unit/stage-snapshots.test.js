@@ -105,3 +105,35 @@ test('every snapshot belongs to a scene', () => {
   const expected = Object.keys(SCENES).map((name) => `${name}.svg`);
   assert.deepEqual(files.sort(), expected.sort());
 });
+
+// These rules hold even when the snapshots are renewed.
+
+function paint({ scenario, seconds }) {
+  return stageOf(play(scenario, seconds).engine, STAGES.besideEvents)();
+}
+
+test('an arrowhead is about as wide as it is long', () => {
+  const { heads } = paint(SCENES.opening);
+  assert.ok(heads.length > 0);
+  for (const [tip, left, , right] of heads) {
+    const width = Math.hypot(left.x - right.x, left.y - right.y);
+    const length = Math.hypot(tip.x - (left.x + right.x) / 2, tip.y - (left.y + right.y) / 2);
+    assert.ok(width > 0.75 * length && width < 1.25 * length, `${width} px wide and ${length} px long`);
+  }
+});
+
+test('nodes in a grid are wider than the gaps between them', () => {
+  const { style, x, radius } = paint(SCENES.grid).scene.layout;
+  assert.equal(style, 'grid');
+  const gap = x[1] - x[0] - 2 * radius;
+  assert.ok(gap > 0 && gap < 2 * radius, `a gap of ${gap} px between nodes of radius ${radius} px`);
+});
+
+test('informed nodes are blue in both themes', () => {
+  for (const theme of Object.keys(THEME_SELECTORS)) {
+    // The first circle is node 1, which wrote the update.
+    const [, fill] = /<circle [^>]*fill="#(\w{6})"/.exec(svgOf({ ...SCENES.opening, theme }));
+    const [red, green, blue] = Buffer.from(fill, 'hex');
+    assert.ok(blue > green && blue > 2 * red, `${theme}: #${fill}`);
+  }
+});
