@@ -17,6 +17,8 @@ export interface Setup {
   topology: string;
   /** Only those that differ from their default, in the knob grammar: "3", "20ms", "30%", "push-pull". */
   knobs: Record<string, string>;
+  /** The settings that the user has chosen, as opposed to the page's preset. The engine ignores this. */
+  changed?: string[];
   /** Timed commands in the scenario grammar: "10s kill 3". */
   commands: string[];
   /** Futures that were left; none if missing. */

@@ -1,6 +1,5 @@
-/** The opening exercise, and the same rumor at other sizes and in other shapes. */
+/** The opening exercise, and the presets that continue it at other sizes and in other shapes. */
 import { shapeOf } from '../engine/network.js';
-import { isLocked } from './allowed.js';
 
 /** @import { Setup } from '../engine/types.js' */
 
@@ -18,87 +17,33 @@ export const OPENING = Object.freeze({
   commands: [],
 });
 
-/** The settings that follow the size. */
-export const SCALED_SETTINGS = ['clock', 'k'];
 /** After k sends each, about n·e⁻ᵏ nodes have not heard. With k = ln n + 5.5, that is one node in 245 runs. */
 const SPARE_SENDS = 5.5;
 
 /**
- * Returns the opening's stop rule. Outside a mesh, a node may be the only path to others, so it must keep sending.
- * @param {Pick<Setup, 'nodes' | 'topology'>} setup
+ * Returns the settings that the page gives a system at a size and in a shape. Only the opening's system has any.
+ * @param {Pick<Setup, 'protocol' | 'nodes' | 'topology'>} setup
  * @returns {Setup['knobs']}
  */
-function stopRuleFor({ nodes, topology }) {
-  if (shapeOf(topology) !== 'mesh') return { stop: 'never' };
-  return { stop: OPENING.knobs.stop, k: String(Math.ceil(Math.log(Number(nodes)) + SPARE_SENDS)) };
+export function presetOf({ protocol, nodes, topology }) {
+  if (protocol !== OPENING.protocol) return {};
+  // A size that is no positive integer is the engine's to refuse, so it must not spoil the other settings.
+  const size = Number.isInteger(Number(nodes)) && Number(nodes) > 0 ? Number(nodes) : Number(OPENING.nodes);
+  /** @type {Setup['knobs']} */
+  const preset = { latency: OPENING.knobs.latency };
+  // Outside a mesh, a node may be the only path to others, so it must keep sending.
+  if (shapeOf(topology) === 'mesh') {
+    preset.stop = OPENING.knobs.stop;
+    preset.k = String(Math.ceil(Math.log(size) + SPARE_SENDS));
+  }
+  // In synchronous rounds, 1 visibly becomes 2, 4 and 8.
+  if (size !== OPENING.nodes) preset.clock = 'rounds';
+  return preset;
 }
 
 /**
- * Returns the opening's settings for a size and a shape. In synchronous rounds, 1 visibly becomes 2, 4 and 8.
- * @param {Pick<Setup, 'nodes' | 'topology'>} setup
- * @returns {Setup['knobs']}
- */
-function settingsFor(setup) {
-  const settings = { ...stopRuleFor(setup), latency: OPENING.knobs.latency };
-  return Number(setup.nodes) === OPENING.nodes ? settings : { ...settings, clock: 'rounds' };
-}
-
-/**
- * Returns whether a setup's stop rule is the opening's, and not the user's.
- * @param {Setup} setup
- */
-function hasOpeningStopRule(setup) {
-  const [{ stop, k, latency }, rule] = [setup.knobs, stopRuleFor(setup)];
-  if (setup.protocol !== OPENING.protocol) return false;
-  if (rule.k) return stop === rule.stop && (k === rule.k || k === OPENING.knobs.k);
-  // The workbench leaves out `never`, which is the default.
-  return k === undefined && (stop === rule.stop || (stop === undefined && latency === OPENING.knobs.latency));
-}
-
-/**
- * Returns whether a setup still has the stop rule, latency and clock that the opening gives its size and shape.
- * @param {Setup} setup
- */
-export function followsOpening(setup) {
-  const expected = settingsFor(setup);
-  const names = ['latency', ...SCALED_SETTINGS];
-  return hasOpeningStopRule(setup) && names.every((name) => setup.knobs[name] === expected[name]);
-}
-
-/**
- * Returns the values that the opening gave a setup, before the user changed any. It is empty for any other run.
- * @param {Setup} setup
- * @returns {Setup['knobs']}
- */
-export function openingSettingsOf(setup) {
-  const { stop, k, latency } = setup.knobs;
-  const settings = { ...settingsFor(setup), clock: 'rounds' };
-  if (hasOpeningStopRule(setup)) return { ...settings, stop, k };
-  return setup.protocol === OPENING.protocol && latency === OPENING.knobs.latency ? settings : {};
-}
-
-/**
- * Returns a setup with another topology or size, and the stop rule that suits it, unless the user or a link has set that.
- * @param {Setup} setup
- * @param {string} topology
- * @param {Setup['nodes']} [nodes]
+ * Returns the opening's setup at another size.
+ * @param {number} nodes
  * @returns {Setup}
  */
-export function reshaped(setup, topology, nodes = setup.nodes) {
-  const changed = { ...setup, topology, nodes };
-  if (!hasOpeningStopRule(setup) || isLocked('stop') || isLocked('k')) return changed;
-  const { k: _, ...others } = setup.knobs;
-  return { ...changed, knobs: { ...others, ...stopRuleFor(changed) } };
-}
-
-/**
- * Returns a setup at another size, without its commands. Only the opening's own settings change with it.
- * @param {Setup} setup
- * @param {Setup['nodes']} nodes
- * @returns {Setup}
- */
-export function resized(setup, nodes) {
-  const { clock: _, ...others } = setup.knobs;
-  const knobs = followsOpening(setup) ? { ...others, ...settingsFor({ ...setup, nodes }) } : setup.knobs;
-  return { ...setup, nodes, knobs, commands: [], branches: [] };
-}
+export const openingAt = (nodes) => ({ ...OPENING, nodes, knobs: presetOf({ ...OPENING, nodes }) });

@@ -108,7 +108,7 @@ test('a link can fix the size or the system, and a lesson or an embed offers no 
   for (const query of sample(3, ['?lock=all', '?only=inject,kill', '?hide=settings', '?embed', '?hide=title'])) {
     await openRun(page, 'nodes 5', query);
     await page.keyboard.press(';');
-    await expect(title(page)).toHaveText('Rumor mongering · 5 nodes');
+    await expect(title(page)).toContainText('Rumor mongering · 5 nodes');
     await expect(title(page).locator('p')).toBeVisible({ visible: !/embed|title/.test(query) });
     await expect(menu(page)).toHaveCount(0);
   }
@@ -148,7 +148,7 @@ test('What if changes the stop rule with the shape, and says so', async ({ page 
 test('the menu adds a node, and the title counts it', async ({ page }) => {
   await openRun(page, 'nodes 6\ntopology line\nset fanout 2');
   await choose(page, 'Add a node');
-  await expect(opener(page)).toHaveText('Rumor mongering · 7 nodes · line fanout 2');
+  await expect(opener(page)).toHaveText('Rumor mongering · 7 nodes · line fanout 2 · latency 10ms–100ms · 1 more');
 });
 
 test('a system that ignores the topology says so, and offers no shapes', async ({ page }) => {

@@ -7,7 +7,8 @@ import { barsOf, barText, errorBarsOf } from '../../../www/overlays/events/bars.
 import { colorCounts } from '../../../www/overlays/events/color-legend.js';
 import { PreviousRun } from '../../../www/overlays/events/previous-run.js';
 import { keysStory } from '../../../www/overlays/keys/story.js';
-import { OPENING, reshaped, resized } from '../../../www/session/opening.js';
+import { openingAt } from '../../../www/session/opening.js';
+import { changeSetup } from '../../../www/session/setup.js';
 import { topologyView } from '../../../www/views/topology/index.js';
 import { statusSentence } from '../../../www/words/words.js';
 import { play } from '../views/render.js';
@@ -61,7 +62,7 @@ test('a spread of 2,000 rounds has few bars, evenly spaced', () => {
 });
 
 test('the previous result is recalled only after a change of size, shape or seed alone', () => {
-  const [first, larger] = [resized(OPENING, 50), resized(OPENING, 1000)];
+  const [first, larger] = [openingAt(50), openingAt(1000)];
   const { knobs } = play('protocol rumor', 0).run.protocol;
   const recalled = (next, result, verbs = []) => {
     const memory = new PreviousRun();
@@ -72,7 +73,10 @@ test('the previous result is recalled only after a change of size, shape or seed
   };
   const spread = { verbs: ['inject'], duration: 10e6, rounds: 10 };
   assert.equal(recalled(larger, spread), 'Previous run: 50 nodes took 10 rounds');
-  assert.equal(recalled(reshaped(first, 'tree'), spread), 'Previous run: the mesh took 10 rounds');
+  assert.equal(
+    recalled(changeSetup(first, { topology: 'tree' }, knobs), spread),
+    'Previous run: the mesh took 10 rounds',
+  );
   assert.equal(
     recalled({ ...first, seed: 2, knobs: { ...first.knobs, fanout: '1' } }, spread),
     'Previous run: 10 rounds',
@@ -80,7 +84,7 @@ test('the previous result is recalled only after a change of size, shape or seed
   assert.equal(recalled(larger, undefined), '');
   assert.equal(recalled(larger, spread, ['kill', 'inject']), '');
   assert.equal(recalled({ ...first }, spread), '');
-  assert.equal(recalled(reshaped(larger, 'tree'), spread), '');
+  assert.equal(recalled(changeSetup(larger, { topology: 'tree' }, knobs), spread), '');
   assert.equal(recalled({ ...larger, knobs: { ...larger.knobs, fanout: '2' } }, spread), '');
   const detection = { verbs: ['kill'], duration: 7.2e6 };
   assert.match(recalled({ ...first, seed: 2 }, detection, ['kill']), /^Previous run: 7\.2\ss$/);

@@ -4,7 +4,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { primaries } from '../../../www/actions/targets.js';
 import { stepWords } from '../../../www/captions/steps.js';
-import { OPENING, resized } from '../../../www/session/opening.js';
+import { openingAt } from '../../../www/session/opening.js';
 import { lingering } from '../../../www/stage/flights.js';
 import { FreePlay } from '../frames/free-play.js';
 
@@ -29,7 +29,7 @@ const MAIN_ACTIONS = {
 };
 
 async function start(protocol, nodes = 6) {
-  const setup = protocol === 'rumor' ? resized(OPENING, nodes) : `protocol ${protocol}; nodes ${nodes}; seed 1`;
+  const setup = protocol === 'rumor' ? openingAt(nodes) : `protocol ${protocol}; nodes ${nodes}; seed 1`;
   const page = await FreePlay.start(setup);
   await page.run.seek(1e6);
   return page;

@@ -1,7 +1,7 @@
 // Values of settings on screen: written as people write them, read as the engine wants them.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { OPENING, resized } from '../../../www/session/opening.js';
+import { OPENING, openingAt } from '../../../www/session/opening.js';
 import { Settings } from '../../../www/tools/workbench/settings.js';
 import { readable, written } from '../../../www/tools/workbench/values.js';
 import { loadEngine } from '../lessons/engine.js';
@@ -41,6 +41,6 @@ test('a new size scales the opening’s stop rule, but not one that the user cho
     return app.setup.knobs;
   }
   assert.deepEqual(await knobsAfter(OPENING, { nodes: '1000' }), { ...OPENING.knobs, clock: 'rounds', k: '13' });
-  assert.deepEqual(await knobsAfter(resized(OPENING, 50), { nodes: '4' }), OPENING.knobs);
+  assert.deepEqual(await knobsAfter(openingAt(50), { nodes: '4' }), OPENING.knobs);
   assert.equal((await knobsAfter(OPENING, { k: '5', nodes: '1000' })).k, '5');
 });

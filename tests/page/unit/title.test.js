@@ -1,9 +1,9 @@
 // A choice in the title's menu leads to a run that the engine accepts, and keeps what it can.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { OPENING, resized } from '../../../www/session/opening.js';
+import { OPENING, openingAt } from '../../../www/session/opening.js';
 import { candidatesFor, typedSize } from '../../../www/tools/title/choices.js';
-import { changedSettings } from '../../../www/tools/title/details.js';
+import { abridged, changedSettings } from '../../../www/tools/title/details.js';
 import { loadEngine } from '../lessons/engine.js';
 import { everyNth } from '../sampling.js';
 
@@ -20,7 +20,7 @@ test('another size keeps the settings, and the topology unless that lists its no
   const { knobs, topology, commands } = chosen('topology ring; set fanout 3; at 1s kill 2', { nodes: '12' });
   assert.deepEqual([knobs, topology, commands], [{ fanout: '3' }, 'ring', []]);
   const listed = chosen('nodes 5; topology lists 1:5 5:1; set fanout 3', { nodes: '4' });
-  assert.deepEqual([listed.knobs, listed.topology], [{ fanout: '3' }, 'mesh']);
+  assert.deepEqual([listed.knobs, listed.topology], [{ fanout: '3', stop: 'sends', k: '7' }, 'mesh']);
 });
 
 test('another system has its own defaults, except for locked settings', () => {
@@ -31,7 +31,7 @@ test('another system has its own defaults, except for locked settings', () => {
 
 test('another system keeps the size, if that is enough for it and within its limit', () => {
   const sizes = [4, 50, 10_000].map((nodes) => chosen(`nodes ${nodes}`, { protocol: 'redis' }).nodes);
-  assert.deepEqual(sizes, [6, 50, 6]);
+  assert.deepEqual(sizes, ['6', '50', '6']);
 });
 
 test('every system runs at every size of the menu', () => {
@@ -49,18 +49,18 @@ test('a typed size may have thousands separators, but a fraction stays one', () 
 test('the opening’s stop rule follows the size, unless it was changed or is locked', () => {
   const knobsOf = (setup, nodes, locked) => candidatesFor(setup, { nodes }, catalog, (one) => one === locked)[0].knobs;
   const changed = (knobs) => ({ ...OPENING, knobs: { ...OPENING.knobs, ...knobs } });
-  assert.deepEqual(knobsOf(resized(OPENING, 50), '1000'), changed({ clock: 'rounds', k: '13' }).knobs);
-  assert.deepEqual(knobsOf(resized(OPENING, 50), '4'), OPENING.knobs);
+  assert.deepEqual(knobsOf(openingAt(50), '1000'), changed({ clock: 'rounds', k: '13' }).knobs);
+  assert.deepEqual(knobsOf(openingAt(50), '4'), OPENING.knobs);
   assert.deepEqual(knobsOf(changed({ fanout: '2' }), '50'), changed({ fanout: '2', clock: 'rounds', k: '10' }).knobs);
-  assert.deepEqual(knobsOf(OPENING, '50', 'k'), OPENING.knobs);
-  for (const setup of [{ k: '2' }, { latency: '1s' }, { clock: 'poisson' }].map(changed)) {
-    assert.deepEqual(knobsOf(setup, '50'), setup.knobs);
-  }
+  assert.deepEqual(knobsOf(OPENING, '50', 'k'), changed({ clock: 'rounds' }).knobs);
+  assert.deepEqual(knobsOf(changed({ k: '2' }), '50'), changed({ k: '2', clock: 'rounds' }).knobs);
+  assert.deepEqual(knobsOf(changed({ latency: '1s' }), '50'), changed({ latency: '1s', k: '10' }).knobs);
+  assert.deepEqual(knobsOf(changed({ clock: 'poisson' }), '50'), changed({ clock: 'poisson', k: '10' }).knobs);
 });
 
 /** Returns how many nodes have the opening's rumor after each of some seconds. */
 function informed(nodes, seed, commands, seconds) {
-  const engine = new glue.Workshop({ ...resized(OPENING, nodes), seed, commands });
+  const engine = new glue.Workshop({ ...openingAt(nodes), seed, commands });
   const counts = seconds.map((second) => {
     engine.seek(second * 1e6);
     return engine.frame(engine.now()).knows;
@@ -89,7 +89,7 @@ const withShape = (setup, topology) => candidatesFor(setup, { topology }, catalo
 test('in any shape, the opening’s rumor reaches everyone in 99 runs of 100', () => {
   const shapes = catalog.topologies.filter(({ name }) => !/^(mesh|lists)/.test(name));
   for (const { name } of everyNth(3, shapes)) {
-    const setup = withShape(resized(OPENING, 50), name);
+    const setup = withShape(openingAt(50), name);
     let reached = 0;
     for (let seed = 1; seed <= 100; seed += 1) {
       const engine = new glue.Workshop({ ...setup, seed });
@@ -103,13 +103,13 @@ test('in any shape, the opening’s rumor reaches everyone in 99 runs of 100', (
 });
 
 test('a mesh gets its stop rule back, and the user’s own rule stays', () => {
-  const tree = resized(withShape(OPENING, 'tree'), 50);
-  assert.deepEqual(tree.knobs, { stop: 'never', latency: '700ms..900ms', clock: 'rounds' });
-  assert.deepEqual(withShape(tree, 'mesh').knobs, resized(OPENING, 50).knobs);
-  for (const knobs of [{}, ...[{ k: '2' }, { stop: 'never' }].map((own) => ({ ...OPENING.knobs, ...own }))]) {
-    const star = withShape({ ...OPENING, knobs }, 'star');
-    assert.deepEqual([star.knobs, withShape(star, 'mesh').knobs], [knobs, knobs]);
-  }
+  const tree = withShape(openingAt(50), 'tree');
+  assert.deepEqual(tree.knobs, { latency: '700ms..900ms', clock: 'rounds' });
+  assert.deepEqual(withShape(tree, 'mesh').knobs, openingAt(50).knobs);
+  const roundTrip = (knobs) => withShape(withShape({ ...OPENING, knobs }, 'star'), 'mesh').knobs;
+  assert.deepEqual(roundTrip({}), {});
+  assert.deepEqual(roundTrip({ ...OPENING.knobs, k: '2' }), { ...OPENING.knobs, k: '2' });
+  assert.equal(roundTrip({ ...OPENING.knobs, stop: 'never' }).stop, undefined);
 });
 
 test('another system keeps the shape only if it uses one, and four nodes can be a random graph', () => {
@@ -118,15 +118,19 @@ test('another system keeps the shape only if it uses one, and four nodes can be 
   assert.equal(chosen('nodes 4', { topology: 'random 4' }).topology, 'random 1');
 });
 
-test('the title names up to two changed settings, and none of the opening’s own', () => {
+test('the title names what differs from the preset, or says how many more', () => {
   const protocol = catalog.protocols.find(({ name }) => name === 'rumor');
-  const named = (setup, knobs, acts = []) =>
-    changedSettings({ protocol, setup: { ...setup, knobs: { ...setup.knobs, ...knobs } }, run: { acts, clock: 5 } });
-  for (const setup of [OPENING, resized(OPENING, 50), withShape(OPENING, 'tree')]) {
-    assert.deepEqual(named(setup, {}), []);
-    assert.deepEqual(named(setup, { latency: '3s' }), ['latency 3s']);
-    assert.equal(named(setup, { fanout: '3', loss: '10%', mode: 'pull' }).length, 2);
+  const named = (setup, knobs, acts = []) => {
+    const app = { protocol, setup: { ...setup, knobs: { ...setup.knobs, ...knobs } }, run: { acts, clock: 5 } };
+    return abridged(changedSettings(app));
+  };
+  for (const setup of [OPENING, openingAt(50), withShape(OPENING, 'tree')]) {
+    assert.equal(named(setup, { loss: '0%', latency: '0.7s..0.9s' }), '');
+    assert.equal(named(setup, { latency: '3s' }), 'latency 3s');
+    assert.equal(named(setup, { fanout: '3', loss: '10%', mode: 'pull' }), 'fanout 3 · packet loss 10% · 1 more');
   }
+  assert.equal(named(openingAt(50), { latency: '3s', clock: 'timers' }), 'latency 3s · timers');
+  assert.equal(named({ ...OPENING, knobs: {} }, {}), 'never stops · latency 10ms–100ms');
   const acts = [2, 9].map((at) => ({ at, text: `set fanout ${at}` }));
-  assert.deepEqual(named(OPENING, {}, acts), ['fanout 2']);
+  assert.equal(named(OPENING, {}, acts), 'fanout 2');
 });

@@ -81,13 +81,13 @@ test('stepping down to the value with which a run began does not bring back a la
     client: { ask: async (name, ...args) => requests[name](...args) },
     currentNavigation: () => new AbortController().signal,
     goBack: async () => true,
-    open: async (setup) => void opened.push(setup.knobs.loss),
+    open: async (setup) => void opened.push(setup.knobs),
     session: {},
   };
   const experiment = new Experiment(app);
   experiment.change = { name: 'loss', value: '10%', before, initial: '0', skipped: [], script: [], isSeen: false };
   await experiment.apply({ name: 'loss', value: '10%' }, '0%');
-  assert.deepEqual(opened, ['0%']);
+  assert.deepEqual(opened, [{}]);
 });
 
 test('a change updates a run from an old format, so that both values use the same model', () => {

@@ -1,6 +1,6 @@
 // Every step that a class can take in What if, from the run that `?protocol=NAME` opens.
+import { amountOf } from '../../../www/engine/amount.js';
 import { described } from '../../../www/tools/share/shape.js';
-import { amountOf } from '../../../www/tools/workbench/values.js';
 import { controlsOf } from '../../../www/tools/workbench/what-if/controls.js';
 
 /** @import { Glue, Setup } from '../../../www/engine/types.js' */

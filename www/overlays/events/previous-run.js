@@ -1,6 +1,6 @@
 /** Remembers a run's result, to compare it with the next run if only the size, the shape or the seed differs. */
 import { shapeOf } from '../../engine/network.js';
-import { reshaped, resized } from '../../session/opening.js';
+import { changeSetup } from '../../session/setup.js';
 import { durationText } from '../../stage/question.js';
 import { words } from '../../words/words.js';
 
@@ -16,7 +16,7 @@ import { words } from '../../words/words.js';
 const isFaultless = (verbs) => verbs.every((verb) => verb === 'inject');
 
 /**
- * Returns the one thing in which two runs differ, apart from the opening's settings that follow it.
+ * Returns the one thing in which two runs differ, apart from the preset's settings that follow it.
  * @param {Setup} before
  * @param {Setup} after
  * @param {Knob[]} all The protocol's settings. A setup may name a default, or leave it out.
@@ -27,8 +27,8 @@ function differenceOf(before, after, all) {
   const { nodes, topology } = after;
   const leadsThere = (/** @type {Setup[]} */ ...setups) => setups.map(settingsOf).includes(settingsOf(after));
   if (leadsThere(before)) return String(before.seed) === String(after.seed) ? undefined : 'seed';
-  if (leadsThere({ ...before, nodes }, resized(before, nodes))) return 'size';
-  return leadsThere({ ...before, topology }, reshaped(before, topology)) ? 'shape' : undefined;
+  if (leadsThere({ ...before, nodes }, changeSetup(before, { nodes: String(nodes) }, all))) return 'size';
+  return leadsThere({ ...before, topology }, changeSetup(before, { topology }, all)) ? 'shape' : undefined;
 }
 
 export class PreviousRun {

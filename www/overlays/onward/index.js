@@ -1,7 +1,7 @@
 /** The end of the opening exercise: once every live node is repaired, three ways on appear above the buttons. */
 import { followHash } from '../../session/address.js';
 import { allows } from '../../session/allowed.js';
-import { OPENING, resized } from '../../session/opening.js';
+import { openingAt } from '../../session/opening.js';
 import { el } from '../../ui/dom.js';
 import { button, keepFocus } from '../../ui/ui.js';
 import { pathBetween } from '../../stage/layout/paths.js';
@@ -19,7 +19,7 @@ const LESSON = '#lesson=restart-node-3';
 
 /** The same news in a bigger cluster, told as soon as it is there. @param {App} app @param {number} nodes @param {Record<string, string>} knobs */
 function bigger(app, nodes, knobs = {}) {
-  const setup = resized(OPENING, nodes);
+  const setup = openingAt(nodes);
   return app.open({ ...setup, knobs: { ...setup.knobs, ...knobs }, commands: [`0s inject 1 ${words.news[0]}`] });
 }
 

@@ -1,5 +1,5 @@
 /** What can differ between two compared runs: the protocol, size, topology, seed, or any knob. */
-import { reshaped } from '../../session/opening.js';
+import { changeSetup } from '../../session/setup.js';
 import { words } from '../../words/words.js';
 
 /** @import { Catalog, Knob, Setup } from '../../engine/types.js' */
@@ -54,11 +54,14 @@ export function variablesOf({ setup, knobs, catalog }) {
  * @returns {Setup}
  */
 export function varied(setup, name, value, catalog) {
-  if (name === 'topology') return reshaped(setup, value);
+  const knobsOf = (/** @type {string} */ protocol) =>
+    catalog.protocols.find((one) => one.name === protocol)?.knobs ?? [];
+  // The preset's stop rule suits only a mesh.
+  if (name === 'topology') return changeSetup(setup, { topology: value }, knobsOf(setup.protocol));
   if (['nodes', 'seed'].includes(name)) return { ...setup, [name]: value };
   if (name !== 'protocol') return { ...setup, knobs: { ...setup.knobs, [name]: value } };
   if (value === setup.protocol) return setup;
-  const known = catalog.protocols.find((protocol) => protocol.name === value)?.knobs ?? [];
+  const known = knobsOf(value);
   const shared = Object.entries(setup.knobs).filter(([key, setting]) =>
     known.some((knob) => knob.name === key && (knob.kind !== 'choice' || knob.choices.includes(setting))),
   );

@@ -1,6 +1,7 @@
 /** Leads to the link editor, and opens edge lists. */
 import { allows, isLocked, showsSettings } from '../../session/allowed.js';
-import { OPENING, reshaped, resized } from '../../session/opening.js';
+import { OPENING } from '../../session/opening.js';
+import { changeSetup } from '../../session/setup.js';
 import { el } from '../../ui/dom.js';
 import { MAX_EDITABLE_NODES } from '../../views/topology/link-editor.js';
 import { shortLabel, translated, words } from '../../words/words.js';
@@ -35,11 +36,15 @@ export async function offerCustom(app) {
   await app.press('editLinks');
 }
 
-/** It outlives each call, because Safari may otherwise collect it while the picker is open. */
-const picker = el('input', { type: 'file' });
+/**
+ * It outlives each call, because Safari may otherwise collect it while the picker is open.
+ * @type {HTMLInputElement | undefined}
+ */
+let picker;
 
 /** @param {App} app */
 export function pickEdgeList(app) {
+  picker ??= el('input', { type: 'file' });
   picker.onchange = (event) => app.files.openPicked(event, 'graph');
   picker.click();
 }
@@ -57,9 +62,9 @@ export async function openEdgeList(app, text, name) {
   if (isLocked('topology') || isLocked('nodes') || (switched && isLocked('protocol'))) throw new Error(say.locked);
   const navigation = app.currentNavigation();
   const { nodes, topology, summary } = await app.client.ask('readEdgeList', text);
-  const base = switched ? OPENING : app.setup;
-  const sized = isLocked('clock') || isLocked('k') ? { ...base, commands: [], branches: [] } : resized(base, nodes);
-  const setup = reshaped(sized, topology, nodes);
+  const { knobs } = app.catalog.protocols.find((one) => switched && one.name === OPENING.protocol) ?? app.protocol;
+  const choices = { nodes: String(nodes), topology, ...(switched && { protocol: OPENING.protocol }) };
+  const setup = changeSetup({ ...app.setup, commands: [], branches: [] }, choices, knobs);
   if (navigation.aborted || !(await app.open(setup))) return;
   app.notice.show(`${name}: ${translated(summary)} ${switched}`.trim(), []);
 }

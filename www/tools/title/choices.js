@@ -1,5 +1,6 @@
 /** The run that a choice in the title's menu starts. */
-import { followsOpening, reshaped, resized, SCALED_SETTINGS } from '../../session/opening.js';
+import { OPENING } from '../../session/opening.js';
+import { changeSetup } from '../../session/setup.js';
 import { words } from '../../words/words.js';
 
 /** @import { Catalog, Setup } from '../../engine/types.js' */
@@ -14,14 +15,14 @@ const MIN_SELF_STARTING_NODES = 13;
  * @returns {Setup}
  */
 function restarted(setup) {
-  const startsItself = followsOpening(setup) && Number(setup.nodes) >= MIN_SELF_STARTING_NODES;
+  const startsItself = setup.protocol === OPENING.protocol && Number(setup.nodes) >= MIN_SELF_STARTING_NODES;
   return { ...setup, commands: startsItself ? [`0s inject 1 ${words.news[0]}`] : [], branches: [] };
 }
 
 /**
  * Returns the setups that would satisfy a choice, the closest to the current one first.
  *
- * Another size keeps the settings and the topology, if they fit it. Another system has its own defaults, and enough
+ * Another size keeps the changes and the topology, if they fit it. Another system has its own preset, and enough
  * nodes to show its mechanism. It keeps the topology if it uses one.
  * @param {Setup} setup
  * @param {Choice} choice
@@ -30,29 +31,22 @@ function restarted(setup) {
  * @returns {Setup[]}
  */
 export function candidatesFor(setup, choice, catalog, isLocked) {
+  const name = 'protocol' in choice ? choice.protocol : setup.protocol;
+  const protocol = catalog.protocols.find((one) => one.name === name);
+  const after = (/** @type {Setup['knobs']} */ choices) =>
+    restarted(changeSetup(setup, choices, protocol?.knobs ?? [], isLocked));
   if ('topology' in choice) {
     // A small cluster has too few nodes for the usual number of random neighbors.
     const topologies = new Set([choice.topology, choice.topology.replace(/^random \d+/, 'random 1')]);
-    return [...topologies].map((topology) => restarted(reshaped(setup, topology)));
+    return [...topologies].map((topology) => after({ topology }));
   }
-  const name = 'protocol' in choice ? choice.protocol : setup.protocol;
-  const protocol = catalog.protocols.find((one) => one.name === name);
-  const isKept = (/** @type {string} */ knob) => isLocked(knob) && protocol?.knobs.some((one) => one.name === knob);
-  const defaults = {
-    topology: isLocked('topology') ? setup.topology : 'mesh',
-    knobs: Object.fromEntries(Object.entries(setup.knobs).filter(([knob]) => isKept(knob))),
-  };
-  if ('nodes' in choice) {
-    const plain = { ...setup, nodes: choice.nodes, commands: [], branches: [] };
-    const candidates = [plain, { ...plain, topology: defaults.topology }, { ...plain, ...defaults }];
-    if (!followsOpening(setup) || SCALED_SETTINGS.some(isLocked)) return candidates;
-    const scaled = restarted(resized(setup, choice.nodes));
-    return [scaled, reshaped(scaled, defaults.topology), ...candidates];
-  }
+  const topology = isLocked('topology') ? setup.topology : 'mesh';
+  if ('nodes' in choice) return [choice, { ...choice, topology }, { ...choice, topology, protocol: name }].map(after);
   const needed = protocol?.default_nodes ?? 1;
   const sizes = isLocked('nodes') ? [setup.nodes] : [Math.max(Number(setup.nodes), needed), needed];
-  const plain = sizes.map((nodes) => ({ protocol: name, nodes, seed: setup.seed, commands: [], ...defaults }));
-  return protocol?.topology === 'used' ? [{ ...plain[0], topology: setup.topology }, ...plain] : plain;
+  const plain = sizes.map((nodes) => ({ protocol: name, nodes: String(nodes), topology }));
+  const all = protocol?.topology === 'used' ? [{ ...plain[0], topology: setup.topology }, ...plain] : plain;
+  return all.map((choices) => ({ ...after(choices), program: '' }));
 }
 
 /**

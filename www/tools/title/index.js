@@ -5,7 +5,7 @@ import { OnDemand } from '../../ui/on-demand.js';
 import { keySign } from '../../ui/ui.js';
 import { html, nothing, render } from '../../vendor/lit-html-3.3.3.js';
 import { shortLabel, words } from '../../words/words.js';
-import { changedSettings } from './details.js';
+import { abridged, changedSettings } from './details.js';
 import { IgnoredTopologyNotice } from './ignored-topology.js';
 
 /** @import { App } from '../../app.js' */
@@ -33,7 +33,7 @@ function titleOf(app, isOpen) {
   const shape = network ? ` · ${words.title.shapes[network.shape]}` : '';
   const settings = isExploring || !showsSettings() ? [] : changedSettings(app);
   const text = html`<span class="title-text"><b>${shortLabel(protocol)}</b> <span ?data-shape=${Boolean(shape)}>· ${words.nodes(nodes)}${shape}</span>
-    ${settings.length > 0 ? html`<span class="changes">${settings.join(' · ')}</span>` : nothing}</span>`;
+    ${settings.length > 0 ? html`<span class="changes" title=${settings.join(' · ')}>${abridged(settings)}</span>` : nothing}</span>`;
   if (!offersChoice(app)) return html`<p class=${isExploring ? 'in-lesson' : nothing}>${text}</p>`;
   return html`<button type="button" class="button" data-action="title" aria-haspopup="dialog" aria-expanded=${isOpen}
     title="${words.actions.title[1]} (${keySign(KEY)})" @click=${() => app.press('title')}>${text}${CHEVRON}</button>`;

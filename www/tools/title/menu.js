@@ -1,12 +1,12 @@
 /** The title's menu: a few sizes, the shapes, and the systems by what they are for. */
 import { shapeOf } from '../../engine/network.js';
 import { allows, isLocked } from '../../session/allowed.js';
-import { resized } from '../../session/opening.js';
+import { changeSetup } from '../../session/setup.js';
 import { el } from '../../ui/dom.js';
 import { html, nothing, render } from '../../vendor/lit-html-3.3.3.js';
 import { count, shortLabel, translated, words } from '../../words/words.js';
 import { candidatesFor, typedSize } from './choices.js';
-import { currentSettings } from './details.js';
+import { commandedSettings } from './details.js';
 import { shapeIcon } from './shape-icons.js';
 
 /** @import { Choice } from './choices.js' */
@@ -92,11 +92,11 @@ export class Menu {
 
   /** The setup with the settings and the size that commands have given it so far. */
   get #currentSetup() {
-    const { setup, run } = this.#app;
-    const current = { ...setup, knobs: currentSettings(this.#app) };
+    const { setup, run, protocol } = this.#app;
     // A custom graph has no links for added nodes.
     const hasGrown = run.shown.nodes > Number(setup.nodes) && shapeOf(setup.topology) !== 'lists';
-    return hasGrown ? resized(current, run.shown.nodes) : current;
+    const nodes = String(hasGrown ? run.shown.nodes : setup.nodes);
+    return changeSetup(setup, { ...commandedSettings(run), nodes }, protocol.knobs);
   }
 
   /** @param {Choice} choice */

@@ -3,7 +3,7 @@
  * cannot disagree. What may change at once does; the rest waits for New run, which then stands out.
  */
 import { shapeOf } from '../../engine/network.js';
-import { reshaped, resized } from '../../session/opening.js';
+import { changeSetup } from '../../session/setup.js';
 import { translated, words } from '../../words/words.js';
 import { lastSet } from './marks.js';
 
@@ -79,20 +79,12 @@ export class Settings {
 
   /** All that can be set, in the order in which it is asked for. @returns {Field[]} */
   get fields() {
-    const { catalog, setup, run } = this.#app;
+    const { catalog, setup } = this.#app;
     const { nodes_on_page: [least, most] } = catalog.limits;
     const say = words.settings;
     const own = (/** @type {string} */ name, /** @type {unknown} */ now, /** @type {string} */ help, /** @type {Field['choices']} */ choices = []) =>
       this.#field({ name, label: say.labels[name], help, value: String(now), choices, group: say.cluster });
-    const isSame = this.#protocol.name === setup.protocol;
-    const nodes = Number(this.#wanted.get('nodes'));
-    const sized = nodes >= least && nodes <= most ? resized(setup, nodes) : setup;
-    const topology = this.#wanted.get('topology');
-    const { knobs } = topology ? reshaped(sized, topology) : sized;
-    const valueOf = (/** @type {Knob} */ knob) => {
-      const begun = isSame ? (knobs[knob.name] ?? knob.default) : knob.default;
-      return (isSame && run.shown && lastSet(run.acts, knob.name, run.clock)) || begun;
-    };
+    const { knobs } = this.#next;
     return [
       { ...own('nodes', setup.nodes, say.nodes(least, most)), kind: 'int', range: [least, most] },
       own('protocol', setup.protocol, this.#protocol.help, catalog.protocols),
@@ -102,7 +94,7 @@ export class Settings {
         name: knob.name,
         label: knob.label,
         help: say.help(knob.help, knob.default, knob.source, knob.live),
-        value: valueOf(knob),
+        value: knobs[knob.name] ?? knob.default,
         choices: knob.choices.map((name) => ({ name, label: name })),
         kind: knob.kind,
         range: knob.range,
@@ -122,11 +114,28 @@ export class Settings {
 
   /** What the next run is made from. @returns {Setup} */
   get #next() {
-    const { fields } = this;
-    const value = (/** @type {string} */ name) => fields.find((field) => field.name === name)?.value ?? '';
+    return this.#nextWithout('');
+  }
+
+  /**
+   * Returns what the next run would be made from without one of the waiting changes.
+   * @param {string} omitted
+   * @returns {Setup}
+   */
+  #nextWithout(omitted) {
+    const { setup, run } = this.#app;
     const { knobs, name: protocol } = this.#protocol;
-    const changed = knobs.filter(({ name, default: usual }) => name !== ELSEWHERE && value(name) !== usual);
-    return { protocol, nodes: value('nodes'), seed: value('seed'), topology: value('topology'), knobs: Object.fromEntries(changed.map(({ name }) => [name, value(name)])), commands: [] };
+    const commanded = knobs.flatMap(({ name }) => {
+      const value = run.shown && name !== ELSEWHERE && lastSet(run.acts, name, run.clock);
+      return value ? [[name, value]] : [];
+    });
+    const wanted = [...this.#wanted].filter(([name]) => name !== omitted && name !== 'protocol');
+    const carried = protocol === setup.protocol ? commanded : [['protocol', protocol]];
+    const choices = Object.fromEntries([...carried, ...wanted]);
+    // Each new run starts with the switch off.
+    const { [ELSEWHERE]: _, ...others } = setup.knobs;
+    const { program, branches, ...bare } = setup;
+    return changeSetup({ ...bare, knobs: others, commands: [] }, choices, knobs);
   }
 
   /** Somebody wrote or chose a value. @param {string} name @param {string} value */
@@ -144,7 +153,9 @@ export class Settings {
     if (!(await this.#check(this.#next))) return;
     const knob = this.#app.protocol.knobs.find((one) => one.name === name);
     const isRefused = this.#problems.some(({ field }) => field === name);
-    if (knob?.live && !isRefused && !this.#wanted.has('protocol')) {
+    // Synchronous rounds ignore latency, and only a new run can have another clock.
+    const needsOtherClock = name === 'latency' && this.#next.knobs.clock !== this.#nextWithout(name).knobs.clock;
+    if (knob?.live && !isRefused && !needsOtherClock && !this.#wanted.has('protocol')) {
       this.#wanted.delete(name);
       await this.#app.press('set', knob, value.trim());
     } else if (this.#problems.length === 0 && this.isPending) await this.#begin();

@@ -1,7 +1,7 @@
 /** The workbench's tabs: the cluster stage, or one of the views in its place. */
 import { firstLiving, isUp } from '../../engine/frame.js';
 import { allows, isLocked } from '../../session/allowed.js';
-import { reshaped } from '../../session/opening.js';
+import { changeSetup } from '../../session/setup.js';
 import { byId, el } from '../../ui/dom.js';
 import { keepFocus } from '../../ui/ui.js';
 import { html, nothing, render } from '../../vendor/lit-html-3.3.3.js';
@@ -155,7 +155,8 @@ export class Tabs {
     const { topology, added } = withLinkToggled(graph, a, b);
     const { scenario, at } = await client.ask('share');
     const edited = { graph: this.#layoutLike ?? { ...graph, network: run.shown.network }, topology };
-    const setup = reshaped(await client.ask('parse', scenario), topology);
+    const current = { ...(await client.ask('parse', scenario)), changed: app.setup.changed };
+    const setup = changeSetup(current, { topology }, app.protocol.knobs);
     if (navigation.aborted || !(await app.open(setup, { paused: true }))) return;
     const opened = app.currentNavigation();
     this.#edited = edited;

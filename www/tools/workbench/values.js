@@ -1,5 +1,5 @@
 /** Values of settings as people write them, and as the engine does: “10–100 ms” is `10ms..100ms`. */
-import { parseDuration } from '../../engine/duration.js';
+import { amountOf } from '../../engine/amount.js';
 import { asPercentage } from '../../ui/percentage.js';
 
 const RANGE = /^([\d.]+)(\D+)\.\.([\d.]+)(\D+)$/;
@@ -19,15 +19,6 @@ export function written(text, kind) {
   const [, least, unit, most, unitToo] = /^([\d.]+)\s*([a-zµ]*)\s*(?:–|-|\.\.|to|bis|a)\s*([\d.]+)\s*([a-zµ]+)$/.exec(value) ?? [];
   if (least) return `${least}${unit || unitToo}..${most}${unitToo}`;
   return value.replace(/^([\d.]+)\s+([a-zµ]+|%)$/, '$1$2');
-}
-
-/**
- * Returns a value in the unit of its knob's range: a count, a share of 1, or microseconds. NaN if it is none of them.
- * @param {string} value
- */
-export function amountOf(value) {
-  if (value.endsWith('%')) return Number(value.slice(0, -1)) / 100;
-  return /^[\d.]+$/.test(value) ? Number(value) : parseDuration(value);
 }
 
 /**

@@ -26,6 +26,8 @@ export const title = {
     lists: 'eigener Graph',
   },
   setting: (label, value) => `${label} ${{ true: 'an', false: 'aus' }[value] ?? value.replace('..', '–')}`,
+  phrases: { 'stop never': 'hört nie auf', 'clock timers': 'Timer' },
+  more: (settings) => `${settings} weitere`,
   ignoresTopology: (system) => `${system} ignoriert die Topologie: Jeder Knoten erreicht jeden.`,
   thisSystem: 'Dieses System',
   previous: (result) => `Voriger Lauf: ${result}`,

@@ -39,7 +39,8 @@ export const whatIf = {
     sends
       ? `Knoten senden jetzt nur ${sends}-mal; das passt zu diesem Netz.`
       : 'Knoten senden jetzt endlos, sonst könnte das Gerücht versiegen.',
-  usesTimers: 'Synchrone Runden ignorieren die Latenz, daher nutzen beide Läufe jetzt Timer.',
+  usesRounds: 'Beide Läufe nutzen jetzt synchrone Runden, die die Latenz ignorieren.',
+  usesTimers: 'Beide Läufe nutzen jetzt Timer statt synchroner Runden, die die Latenz ignorieren.',
   updated: 'Dieser ältere Lauf nutzt jetzt das aktuelle Modell.',
 
   measures: {

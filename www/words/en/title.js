@@ -28,6 +28,10 @@ export const title = {
     const name = label.replace(/^[A-Z][a-z]/, (start) => start.toLowerCase());
     return `${name} ${{ true: 'on', false: 'off' }[value] ?? value.replace('..', '–')}`;
   },
+  /** For values that `setting` would leave obscure. */
+  phrases: /** @type {Record<string, string>} */ ({ 'stop never': 'never stops', 'clock timers': 'timers' }),
+  /** @type {(settings: number) => string} */
+  more: (settings) => `${settings} more`,
   /** @type {(system: string) => string} */
   ignoresTopology: (system) => `${system} ignores the topology: any node can contact any other.`,
   thisSystem: 'This system',

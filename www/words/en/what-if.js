@@ -195,7 +195,8 @@ export const whatIf = {
     sends
       ? `Nodes now stop after ${sends} sends, which suits this mesh.`
       : 'Nodes now never stop sending, or the rumor could die out.',
-  usesTimers: 'Synchronous rounds ignore latency, so both runs now use timers.',
+  usesRounds: 'Both runs now use synchronous rounds, which ignore latency.',
+  usesTimers: 'Both runs now use timers instead of synchronous rounds, which ignore latency.',
   updated: 'This older run now uses the current model.',
 
   measures,

@@ -29,6 +29,8 @@ export const title = {
     const name = label.replace(/^\p{Lu}\p{Ll}/u, (start) => start.toLowerCase());
     return `${name}: ${{ true: 'sí', false: 'no' }[value] ?? value.replace('..', '–')}`;
   },
+  phrases: { 'stop never': 'nunca se detiene', 'clock timers': 'temporizadores' },
+  more: (settings) => `${settings} más`,
   ignoresTopology: (system) => `${system} ignora la topología: cada nodo puede hablar con cualquier otro.`,
   thisSystem: 'Este sistema',
   previous: (result) => `Ejecución anterior: ${result}`,

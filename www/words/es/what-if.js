@@ -42,7 +42,8 @@ export const whatIf = {
     sends
       ? `Ahora los nodos paran tras ${sends} envíos, lo adecuado en esta red.`
       : 'Ahora los nodos nunca paran, o el rumor podría extinguirse.',
-  usesTimers: 'Las rondas síncronas ignoran la latencia, así que ambas ejecuciones usan ahora temporizadores.',
+  usesRounds: 'Ambas ejecuciones usan ahora rondas síncronas, que ignoran la latencia.',
+  usesTimers: 'Ambas ejecuciones usan ahora temporizadores en vez de rondas síncronas, que ignoran la latencia.',
   updated: 'Esta ejecución antigua usa ahora el modelo actual.',
 
   measures: {

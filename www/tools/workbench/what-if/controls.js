@@ -1,7 +1,8 @@
 /** A protocol's main settings as workbench fields, with steps large enough for a class to see a difference. */
+import { amountOf } from '../../../engine/amount.js';
 import { isLocked } from '../../../session/allowed.js';
 import { shortLabel, words } from '../../../words/words.js';
-import { amountOf, stepped } from '../values.js';
+import { stepped } from '../values.js';
 
 /** @import { Catalog, Protocol, Setup } from '../../../engine/types.js' */
 /** @import { Field } from '../settings.js' */

@@ -1,9 +1,8 @@
 /** One change of a setting: replays the run's commands with it, and has both values measured. */
 import { readAct } from '../../../engine/acts.js';
+import { isSameValue } from '../../../engine/amount.js';
 import { ignoreAbort } from '../../../engine/pool.js';
-import { isLocked } from '../../../session/allowed.js';
-import { followsOpening, reshaped } from '../../../session/opening.js';
-import { amountOf } from '../values.js';
+import { changeSetup } from '../../../session/setup.js';
 import { commandedValue } from './controls.js';
 import { Measurement, SampleCache } from './measurement.js';
 
@@ -22,16 +21,10 @@ import { Measurement, SampleCache } from './measurement.js';
  * @property {Setup['nodes']} [scriptNodes] The size of the cluster that they were given to.
  * @property {boolean} [follows] Whether `before` takes the changed run's commands, because the user has added some.
  * @property {boolean} [isUpdated] Whether the run came from an earlier release, and now uses today's model.
- * @property {boolean} [usesTimers] Whether both runs have left synchronous rounds, in which latency has no effect.
- * @property {boolean} [adaptsStopRule] Whether the opening's stop rule has changed with the shape or the size.
+ * @property {boolean} [changesClock] Whether the preset's clock has changed with the size or the latency.
+ * @property {boolean} [adaptsStopRule] Whether the preset's stop rule has changed with the shape or the size.
  * @property {boolean} isSeen Whether a result was shown. Until then, more steps of the same control are one change.
  */
-
-/**
- * @param {string} a
- * @param {string} b
- */
-const isSameValue = (a, b) => a === b || amountOf(a) === amountOf(b);
 
 /**
  * Returns the value that the last of these commands gives a setting, if any does.
@@ -40,18 +33,23 @@ const isSameValue = (a, b) => a === b || amountOf(a) === amountOf(b);
  */
 const finalValue = (commands, name) => commandedValue(commands.map(readAct), name, Infinity);
 
+/** @param {Setup} setup */
+const clockOf = ({ knobs }) => knobs.clock ?? 'timers';
+
 /**
- * Returns a changed run with the opening's stop rule for its new shape, or for its new size if the rule was scaled.
- * @param {Setup} before
- * @param {Setup} after
- * @param {string} name The setting that has changed.
+ * Returns after how many sends a node stops; undefined under any other stop rule.
+ * @param {Setup} setup
+ */
+const sendLimitOf = ({ knobs }) => (knobs.stop === 'sends' ? knobs.k : undefined);
+
+/**
+ * @param {Setup} setup
+ * @param {string | undefined} clock Undefined for the default.
  * @returns {Setup}
  */
-function withStopRule(before, after, name) {
-  const adapts = name === 'topology' || (name === 'nodes' && before.knobs.clock === 'rounds');
-  return adapts
-    ? reshaped({ ...after, nodes: before.nodes, topology: before.topology }, after.topology, after.nodes)
-    : after;
+function withClock(setup, clock) {
+  const { clock: _, ...others } = setup.knobs;
+  return { ...setup, knobs: clock ? { ...others, clock } : others };
 }
 
 export class Experiment {
@@ -119,9 +117,7 @@ export class Experiment {
     const wasConstant = continued && finalValue(continued.before.commands, name) === undefined;
     if (wasConstant && isSameValue(value, initial) && (await app.goBack())) return '';
 
-    const { clock, ...knobs } = app.setup.knobs;
-    const usesTimers = name === 'latency' && clock === 'rounds' && followsOpening(app.setup) && !isLocked('clock');
-    const done = usesTimers ? { ...app.done, knobs } : app.done;
+    const { done } = app;
     const script = change?.script
       ? { ...done, commands: change.script, nodes: change.scriptNodes ?? done.nodes }
       : done;
@@ -130,7 +126,10 @@ export class Experiment {
     if (navigation.aborted) return '';
     if (prepared.problems.length > 0) return prepared.problems[0].message;
     const lost = (continued?.skipped ?? []).filter((command) => finalValue([command], name) !== undefined);
-    const [before, after] = [continued?.before ?? prepared.before, withStopRule(done, prepared.after, name)];
+    const after = name === 'protocol' ? prepared.after : this.#withPreset(prepared, { [name]: value });
+    const previous = continued?.before ?? prepared.before;
+    // Another clock would change the results by itself, so the old value is measured on that of the run on stage.
+    const before = name === 'protocol' ? previous : withClock(previous, after.knobs.clock);
     const next = {
       name,
       value,
@@ -140,12 +139,24 @@ export class Experiment {
       script: script.commands.filter((command) => !prepared.overridden.includes(command)),
       scriptNodes: script.nodes,
       isUpdated: continued?.isUpdated || prepared.is_updated,
-      usesTimers: continued?.usesTimers || usesTimers,
-      adaptsStopRule: after !== prepared.after && after.knobs.k !== before.knobs.k,
+      changesClock: continued?.changesClock || clockOf(before) !== clockOf(previous),
+      adaptsStopRule: ['nodes', 'topology'].includes(name) && sendLimitOf(after) !== sendLimitOf(before),
       isSeen: false,
     };
     await this.#replay(after, next, { isDetour: !continued });
     return '';
+  }
+
+  /**
+   * Returns the changed run with the settings that its title stands for.
+   * @param {{ before: Setup, after: Setup }} prepared Both runs, as the engine has prepared them.
+   * @param {Setup['knobs']} choice
+   * @returns {Setup}
+   */
+  #withPreset({ before, after }, choice) {
+    const { setup, protocol } = this.#app;
+    const changed = changeSetup({ ...before, changed: setup.changed }, choice, protocol.knobs);
+    return { ...changed, commands: after.commands, branches: after.branches };
   }
 
   /**
@@ -170,7 +181,7 @@ export class Experiment {
     const next = change && { ...change, before, skipped: [], script: null, follows: false, isSeen: false };
     // What the new run lacks must stay within reach.
     const isDetour = run.history.branches.length > 0 || dropped.length > 0 || offer.settings.length > 0;
-    await this.#replay(after, next, { isDetour, from: start, offer });
+    await this.#replay({ ...after, changed: done.changed }, next, { isDetour, from: start, offer });
   }
 
   /**

@@ -167,11 +167,13 @@ export class Row {
   }
 
   get #note() {
-    const { skipped = [], isUpdated, usesTimers, adaptsStopRule } = this.#experiment.change ?? {};
+    const { skipped = [], isUpdated, changesClock, adaptsStopRule } = this.#experiment.change ?? {};
     const listed = skipped.slice(0, MAX_LISTED_COMMANDS).map((command) => readAct(command).text);
     const list = skipped.length > 0 ? words.whatIf.skipped(listed, skipped.length - listed.length) : '';
-    const remarks = [isUpdated && words.whatIf.updated, usesTimers && words.whatIf.usesTimers].filter(Boolean);
-    if (adaptsStopRule) remarks.push(words.whatIf.stopRule(this.#app.setup.knobs.k));
+    const { clock, k } = this.#app.setup.knobs;
+    const remarks = isUpdated ? [words.whatIf.updated] : [];
+    if (changesClock) remarks.push(clock === 'rounds' ? words.whatIf.usesRounds : words.whatIf.usesTimers);
+    if (adaptsStopRule) remarks.push(words.whatIf.stopRule(k));
     return this.#wanted.problem || [remarks.map((text) => html`<span>${text}</span> `), list];
   }
 

@@ -1,0 +1,163 @@
+// The same system, size, shape and changes give the same setup, whichever way the user got there.
+import '../views/document.js';
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { OPENING, openingAt } from '../../../www/session/opening.js';
+import { changeSetup } from '../../../www/session/setup.js';
+import { varied } from '../../../www/tools/compare/variables.js';
+import { openEdgeList } from '../../../www/tools/custom-graph/custom-graph.js';
+import { candidatesFor } from '../../../www/tools/title/choices.js';
+import { Settings } from '../../../www/tools/workbench/settings.js';
+import { Experiment } from '../../../www/tools/workbench/what-if/experiment.js';
+import { whatIfRequests } from '../../../www/tools/workbench/what-if/requests.js';
+import { seedRandom } from '../browser/random.js';
+import { loadEngine } from '../lessons/engine.js';
+
+const glue = await loadEngine();
+const catalog = glue.catalog();
+const knobsOf = (protocol) => catalog.protocols.find(({ name }) => name === protocol).knobs;
+const requests = { ...whatIfRequests(() => glue), check: glue.check, readEdgeList: glue.readEdgeList };
+
+/** Returns as much of the app as the four routes use. Its run has had an inject, so the workbench waits for New run. */
+function appWith(setup) {
+  const app = {
+    catalog,
+    setup,
+    run: { acts: [{ verb: 'inject' }], shown: { estimates: [] }, replay: async () => false },
+    view: { since: null },
+    session: { leaveScript() {}, pause() {} },
+    client: { ask: async (name, ...args) => requests[name](...args) },
+    notice: { show() {} },
+    get done() {
+      return app.setup;
+    },
+    get protocol() {
+      // A live setting would become a command, which only a real run can take.
+      const protocol = catalog.protocols.find(({ name }) => name === app.setup.protocol);
+      return { ...protocol, knobs: protocol.knobs.map((knob) => ({ ...knob, live: false })) };
+    },
+    knob: (name) => app.setup.knobs[name] ?? '',
+    currentNavigation: () => ({}),
+    open: async (next) => Object.assign(app, { setup: next }),
+    fresh: (next) => app.open(next),
+    say() {},
+    refresh() {},
+  };
+  return app;
+}
+
+async function whatIf(app, name, value) {
+  const experiment = new Experiment(app);
+  assert.equal(await experiment.apply({ name, value: 'another' }, value), '');
+  return experiment.change;
+}
+
+const ROUTES = {
+  whatIf,
+  async title(app, name, value) {
+    const candidates = candidatesFor(app.setup, { [name]: value }, catalog, () => false);
+    app.setup = candidates.find((one) => glue.check(one).length === 0);
+  },
+  async workbench(app, name, value) {
+    const settings = new Settings(app);
+    await settings.change(name, value);
+    assert.ok(await settings.submit());
+  },
+};
+
+const CHOICES = {
+  protocol: ['rumor', 'anti-entropy', 'swim'],
+  nodes: ['4', '5', '50', '1000'],
+  topology: ['mesh', 'ring', 'tree'],
+  fanout: ['1', '3'],
+  loss: ['0%', '30%'],
+  latency: ['700ms..900ms', '10ms..100ms', '3s'],
+  stop: ['never', 'sends'],
+  k: ['7', '10'],
+};
+/** From docs/limits.md. */
+const SEND_LIMITS = { 4: '7', 5: '8', 6: '8', 50: '10', 1000: '13' };
+
+/** Returns the value of every setting, as the manual describes it. */
+function expectedSettings({ protocol, nodes, topology }, changes) {
+  const settings = Object.fromEntries(knobsOf(protocol).map((knob) => [knob.name, knob.default]));
+  settings.loss = '0%';
+  if (protocol === 'rumor') {
+    settings.latency = '700ms..900ms';
+    if (topology === 'mesh') Object.assign(settings, { stop: 'sends', k: SEND_LIMITS[nodes] });
+    if (nodes !== '4' && !changes.latency) settings.clock = 'rounds';
+  }
+  return { ...settings, ...changes };
+}
+
+const pick = (items) => items[Math.floor(Math.random() * items.length)];
+
+/** Makes one random choice that is possible, and records it in `changes`. Returns a line for the failure message. */
+async function chooseAtRandom(app, changes) {
+  const { protocol, topology } = app.setup;
+  const isCustom = topology.startsWith('lists');
+  const name = pick([...Object.keys(CHOICES), 'graph']);
+  if (name === 'graph') {
+    if (protocol === 'swim') changes.clear();
+    await openEdgeList(app, 'a b\nb c\nc d\nd e\n', 'path.txt');
+    return name;
+  }
+  const value = pick(CHOICES[name]);
+  const isInTitle = ['protocol', 'nodes', 'topology'].includes(name);
+  const isUnknown = !isInTitle && !knobsOf(protocol).some((knob) => knob.name === name);
+  if (isUnknown || app.setup[name] === value || (name === 'topology' && protocol === 'swim')) return '';
+  // What if's Protocol applies no preset, and only the title gives up a shape that no longer fits.
+  const needsTitle = (name === 'nodes' && isCustom) || (name === 'protocol' && topology !== 'mesh');
+  const routes = ['workbench', ...(isInTitle ? ['title'] : []), ...(name === 'protocol' ? [] : ['whatIf'])];
+  const route = needsTitle ? 'title' : pick(routes);
+  if (name === 'protocol') changes.clear();
+  if (!isInTitle) {
+    changes.delete(name);
+    if (expectedSettings(app.setup, Object.fromEntries(changes))[name] !== value) changes.set(name, value);
+  }
+  await ROUTES[route](app, name, value);
+  return `${route} ${name} ${value}`;
+}
+
+test('any sequence of choices ends at the preset plus the changes that were made', async () => {
+  seedRandom();
+  for (let sequence = 0; sequence < 40; sequence += 1) {
+    const app = appWith({ ...OPENING, nodes: '4' });
+    const changes = new Map();
+    const steps = [];
+    for (let step = 0; step < 15; step += 1) {
+      steps.push(await chooseAtRandom(app, changes));
+      const defaults = Object.fromEntries(knobsOf(app.setup.protocol).map((knob) => [knob.name, knob.default]));
+      const actual = { ...defaults, loss: '0%', ...app.setup.knobs };
+      const expected = expectedSettings(app.setup, Object.fromEntries(changes));
+      assert.deepEqual(actual, expected, steps.filter(Boolean).join(', '));
+    }
+  }
+});
+
+test('a link keeps its exact settings in a new run', () => {
+  const links = ['nodes 50', 'nodes 50; set clock rounds', 'nodes 9; topology ring; set stop sends', 'set stop coin'];
+  for (const link of links) {
+    const setup = glue.parse_scenario(`gossip 6; ${link}`);
+    assert.deepEqual(changeSetup(setup, {}, knobsOf('rumor')).knobs, setup.knobs, link);
+  }
+});
+
+test('What if measures the old value on the clock of the run on stage', async () => {
+  const clocksAfter = async (setup, name, value) => {
+    const app = appWith(setup);
+    const { before } = await whatIf(app, name, value);
+    return [before.knobs.clock, app.setup.knobs.clock];
+  };
+  assert.deepEqual(await clocksAfter(OPENING, 'nodes', '5'), ['rounds', 'rounds']);
+  assert.deepEqual(await clocksAfter(openingAt(5), 'nodes', '4'), [undefined, undefined]);
+  assert.deepEqual(await clocksAfter(openingAt(50), 'latency', '3s'), [undefined, undefined]);
+});
+
+test('Compare and What if’s Protocol apply no other system’s preset', async () => {
+  const setup = glue.parse_scenario('gossip 6; protocol anti-entropy; nodes 50; set loss 10%');
+  const app = appWith(setup);
+  await whatIf(app, 'protocol', 'rumor');
+  assert.deepEqual(app.setup.knobs, { loss: '10%' });
+  assert.deepEqual(varied(setup, 'protocol', 'rumor', catalog).knobs, { loss: '10%' });
+});

@@ -1,0 +1,88 @@
+/**
+ * Builds a run's settings: the preset for its system, size and shape, plus the user's changes.
+ *
+ * `setup.changed` records which settings are the user's, so that a change survives a size or shape whose preset happens
+ * to have the same value. A link, file or lesson has no such record: its changes are whatever differs from the preset.
+ */
+import { isSameValue } from '../engine/amount.js';
+import { isLocked as isLockedByLink } from './allowed.js';
+import { presetOf } from './opening.js';
+
+/** @import { Knob, Setup } from '../engine/types.js' */
+/** @typedef {Setup['knobs']} Values */
+
+/**
+ * Returns the value of every setting that the user has not changed.
+ * @param {Setup} setup
+ * @param {readonly Knob[]} knobs
+ * @param {string} [latency] The user's latency, if there is one.
+ * @returns {Values}
+ */
+function baselineOf(setup, knobs, latency) {
+  const preset = presetOf(setup);
+  // Synchronous rounds ignore latency, so another latency brings timers with it.
+  if (latency !== undefined && preset.latency && !isSameValue(latency, preset.latency)) delete preset.clock;
+  return { ...defaultsOf(knobs), ...preset };
+}
+
+/**
+ * @param {readonly Knob[]} knobs
+ * @returns {Values}
+ */
+const defaultsOf = (knobs) => Object.fromEntries(knobs.map((knob) => [knob.name, knob.default]));
+
+/** @type {(values: Values, keeps: (name: string, value: string) => boolean) => Values} */
+const filtered = (values, keeps) => Object.fromEntries(Object.entries(values).filter((entry) => keeps(...entry)));
+
+/** @type {(values: Values, name: string, value: string) => boolean} */
+const differs = (values, name, value) => !(name in values && isSameValue(values[name], value));
+
+/**
+ * Returns the settings that differ from the preset, with their values.
+ * @param {Setup} setup
+ * @param {readonly Knob[]} knobs Those of its protocol.
+ */
+export function differencesOf(setup, knobs) {
+  const preset = baselineOf(setup, knobs);
+  return filtered({ ...defaultsOf(knobs), ...setup.knobs }, (name, value) => differs(preset, name, value));
+}
+
+/**
+ * Returns the settings that keep their values at another size or shape.
+ * @param {Setup} setup
+ * @param {readonly Knob[]} knobs
+ * @param {(name: string) => boolean} isLocked
+ */
+function changesOf(setup, knobs, isLocked) {
+  const values = { ...defaultsOf(knobs), ...setup.knobs };
+  const baseline = baselineOf(setup, knobs, values.latency);
+  const recorded = new Set(setup.changed);
+  return filtered(values, (name, value) => recorded.has(name) || isLocked(name) || differs(baseline, name, value));
+}
+
+/**
+ * Returns a setup after the user's choices. Its commands stay, and the engine has yet to check it.
+ *
+ * Choosing a protocol drops all changes that the link does not lock. Choosing the preset's value drops that change.
+ * @param {Setup} setup
+ * @param {Values} choices Values for `protocol`, `nodes`, `topology`, `seed` or any setting.
+ * @param {readonly Knob[]} knobs Those of the resulting protocol.
+ * @param {(name: string) => boolean} [isLocked]
+ * @returns {Setup}
+ */
+export function changeSetup(setup, choices, knobs, isLocked = isLockedByLink) {
+  const { protocol, nodes = String(setup.nodes), topology = setup.topology, seed = setup.seed, ...chosen } = choices;
+  const next = { ...setup, protocol: protocol ?? setup.protocol, nodes, topology: topology || 'mesh', seed };
+  const defaults = defaultsOf(knobs);
+  const kept = protocol
+    ? filtered({ ...defaults, ...setup.knobs }, (name) => name in defaults && isLocked(name))
+    : changesOf(setup, knobs, isLocked);
+  const wanted = { ...kept, ...chosen };
+  const baseline = baselineOf(next, knobs, wanted.latency);
+  const changes = filtered(wanted, (name, value) => !(name in chosen) || differs(baseline, name, value));
+  return {
+    ...next,
+    knobs: filtered({ ...baseline, ...changes }, (name, value) => differs(defaults, name, value)),
+    changed: Object.keys(changes).sort(),
+  };
+}
