@@ -188,6 +188,7 @@ export class Sentence {
     if (this.#due > 0 && this.#due < SETTLED) return frameLoop.wake();
     const room = `${innerWidth} ${innerHeight} ${text.replace(/\d/g, '0')}`;
     if (before !== text) this.#show(text, isAnother, text === scene.text ? scene.topic : undefined);
+    app.session.activity.markCaption?.(this.#host);
     if (this.#room !== room) this.#fit();
     this.#room = room;
     if (isAnother && !wantsStillness()) this.#host.animate([{ opacity: 0 }, { opacity: 1 }], { duration: FADE_IN_MS });

@@ -52,8 +52,9 @@ export class Board {
     this.#host.hidden = false;
     const panels = specs.length > 0 ? html`<div class="lesson-panels">${this.#panel}</div>` : nothing;
     const key = hasStage ? legend(this.#app, track) : nothing;
-    render(html`${key}${panels}${hasSummary ? summary(track) : nothing}`, this.#host);
-    const resolved = specs.map((spec) => resolveSpec(spec, track));
+    render(html`${key}${panels}${hasSummary ? summary(this.#lessons, track) : nothing}`, this.#host);
+    const termsOf = (/** @type {string} */ kind) => (kind === 'text' ? this.#lessons.termsToMark('slide') : undefined);
+    const resolved = specs.map((spec) => ({ ...resolveSpec(spec, track), terms: termsOf(spec.kind) }));
     this.#views.show(resolved, { kinds: kindsOf(track.lesson) });
     const layout = [track.place, hasSummary].join();
     if (layout !== this.#layout) this.#cue.reset();

@@ -6,10 +6,12 @@ import { COURSE, sequenceOf } from './course.js';
 import { Loader } from './custom/loader.js';
 import { titleOf } from './custom/outline.js';
 import { builtIn, fileNameOf, packPlan, single, unpackPlan } from './plans/plan.js';
+import { fullTrack, quickTrack } from './prepare.js';
 import { LessonSlider } from './slider.js';
-import { bandOf } from './theory.js';
 import { finish, finished } from './progress.js';
-import { scriptsOf, singleRun, takesLong, takesOf, wordsOf } from './takes.js';
+import { wordsOf } from './takes.js';
+import { markElement } from './term-marks.js';
+import { unexplainedTerms } from './terms.js';
 import { Track } from './track.js';
 
 /** @import { App } from '../app.js' */
@@ -59,6 +61,7 @@ export class Lessons {
     suspend: () => this.#suspend(),
     lock: () => (this.asks ? words.lesson.held : ''),
     caption: () => this.#caption,
+    markCaption: (element) => markElement(element, this.termsToMark('headline')),
     hash: () => (this.track ? this.#addressOf(this.track) : ''),
     isReproducible: () => !this.track?.strayed,
   };
@@ -117,6 +120,16 @@ export class Lessons {
       fileName: fileNameOf(name),
       markdown: typeof item === 'string' ? undefined : item.markdown,
     };
+  }
+
+  /**
+   * Returns the ids of the terms to mark in one text of the step on screen. A class in a room has a teacher instead.
+   * @param {import('./terms.js').Slot} slot
+   */
+  termsToMark(slot) {
+    const { track } = this;
+    const isProjected = this.#app.session.modes.has('presenter');
+    return !track || track.strayed || isProjected ? [] : unexplainedTerms(track.lesson, track.place, slot);
   }
 
   /**
@@ -261,12 +274,7 @@ export class Lessons {
     const labels = wordsOf(lesson).labels ?? {};
     this.#view({ ...lesson.view, ...lesson.steps[0].view, cards: [], headline: null, labels, since: 0 }, lesson);
     if (!(await this.#player.open(setup))) return null;
-    const scripts = scriptsOf(lesson, setup);
-    const takes = await this.#play(scripts.map(([name, script]) => [name, singleRun(script)]), signal);
-    const track = new Track(lesson, scripts, takes, this.#player);
-    if (lesson.steps.some(takesLong)) track.wait(this.#play(scripts));
-    track.expected = await this.#expected(track);
-    return track;
+    return quickTrack(app, lesson, setup, this.#player, signal);
   }
 
   /**
@@ -276,17 +284,9 @@ export class Lessons {
    * @param {AbortSignal} [signal] Ends the work on a Markdown lesson, unless its author waits for the mistakes.
    */
   async rehearsed(item, forAuthor = false, signal) {
-    const app = this.#app;
-    if (typeof item !== 'string') {
-      const loading = this.loader.load(item.markdown, forAuthor, forAuthor ? undefined : signal);
-      const { lesson, scripts, takes } = await loading;
-      return new Track(lesson, scripts, takes, this.#player);
-    }
-    const lesson = builtIn(item);
-    const scripts = scriptsOf(lesson, await app.client.ask('parse', lesson.scenario));
-    const track = new Track(lesson, scripts, await this.#play(scripts), this.#player);
-    track.expected = await this.#expected(track);
-    return track;
+    if (typeof item === 'string') return fullTrack(this.#app, builtIn(item), this.#player);
+    const { lesson, scripts, takes } = await this.loader.load(item.markdown, forAuthor, forAuthor ? undefined : signal);
+    return new Track(lesson, scripts, takes, this.#player);
   }
 
   /**
@@ -295,12 +295,6 @@ export class Lessons {
    */
   #continueAt(neighbor, place) {
     return this.#openAt(neighbor, place, this.#app.beginNavigation()).catch(({ message }) => this.#app.refuse(message));
-  }
-
-  /** @param {ReturnType<typeof scriptsOf>} scripts @param {AbortSignal} [signal] */
-  async #play(scripts, signal) {
-    return takesOf(await Promise.all(scripts.map(async ([name, script]) =>
-      /** @type {[string, import('./types.js').Moment[]]} */ ([name, await this.#app.pool.ask(signal, 'rehearse', script)]))));
   }
 
   /** Hands the run to the user until the lesson moves again. Returns whether the lesson had it. */
@@ -448,15 +442,6 @@ export class Lessons {
   #urge() {
     this.urged = true;
     this.#app.refresh();
-  }
-
-  /** What theory says about the answer, if anything. @param {Track} track */
-  async #expected(track) {
-    const { expects } = track.lesson;
-    if (!expects) return '';
-    const setup = track.setup(expects.on);
-    const band = bandOf(await this.#app.client.ask('forecast', { ...setup, commands: [] }), expects.share, Number(setup.nodes));
-    return band ? words.lesson.between(...band) : '';
   }
 
   /**

@@ -12,6 +12,8 @@ import { stepMarks } from './step-marks.js';
 import { coming, exploring, strip, way } from './strip.js';
 import { wordsOf } from './takes.js';
 import { Teaching } from './teaching.js';
+import { marked } from './term-marks.js';
+import { TermTip } from './term-tip.js';
 
 /**
  * @param {import('../app.js').App} app
@@ -24,6 +26,7 @@ export function mountLessons(app, host) {
   const menu = new Menu((id) => lessons.open(id), app, teaching);
   const speaker = new Speaker(app, lessons);
   const board = new Board(app, lessons);
+  const termTip = new TermTip();
 
   const isBusy = () => lessons.track?.runs ?? lessons.coming !== '';
 
@@ -54,12 +57,14 @@ export function mountLessons(app, host) {
     host.classList.toggle('exploring', isExploring);
     app.session.modes.set('exploring', isExploring);
     const result = track && !isExploring && track.result;
-    render(html`<div class="lesson-bar"><p class="lesson-result" dir="auto" aria-live="polite">${result || nothing}</p>
+    const markedResult = result ? marked(result, lessons.termsToMark('result')) : nothing;
+    render(html`<div class="lesson-bar"><p class="lesson-result" dir="auto" aria-live="polite">${markedResult}</p>
       <div class="strip" aria-live="polite">${content(isExploring)}</div></div>
       <div class="lesson-line">${track ? stepMarks(track, (place) => lessons.goTo(place)) : nothing}
         ${way(words.lesson.leave, () => lessons.exit(), 'plain leave')}</div>`, host);
     board.update();
     speaker.update();
+    termTip.update();
   }
 
   return {

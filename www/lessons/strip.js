@@ -4,6 +4,7 @@ import { html, nothing } from '../vendor/lit-html-3.3.3.js';
 import { words } from '../words/words.js';
 import { hasSummary } from './summary.js';
 import { wordsOf } from './takes.js';
+import { marked } from './term-marks.js';
 
 /** @import { Lessons } from './lessons.js' */
 /** @import { Track } from './track.js' */
@@ -34,7 +35,7 @@ function question(lessons, track) {
   const counts = asks.every((name) => COUNT.test(track.option(name)));
   const isChosen = track.guess !== null;
   return html`<fieldset class="question" style="--options: ${asks.length}">
-    <legend dir="auto" class=${asked.length > TWO_LINES ? 'long' : ''}>${asked}</legend>
+    <legend dir="auto" class=${asked.length > TWO_LINES ? 'long' : ''}>${marked(asked, lessons.termsToMark('question'))}</legend>
     ${asks.map((name, place) => html`<div class="option">
       <label><input type="radio" name="guess" .checked=${track.guess === name} @change=${() => lessons.choose(name)}>
         <span><kbd aria-hidden="true">${'ABCDE'[place]}</kbd> <bdi>${counts ? largeNumber(track.option(name)) : track.option(name)}</bdi></span></label>

@@ -1,8 +1,12 @@
 /** The text, code, tables and images of a Markdown lesson, as a view. */
 import { FONT } from '../views/text.js';
 import { slideElement } from './custom/slide-view.js';
+import { markSlide } from './term-marks.js';
 
-/** @typedef {import('../views/types.js').BaseSpec & Parameters<typeof slideElement>[0] & { fill(text: string): string }} TextSpec */
+/**
+ * @typedef {{ fill(text: string): string, terms?: string[] }} TextFields `terms` has the glossary ids to mark.
+ * @typedef {import('../views/types.js').BaseSpec & Parameters<typeof slideElement>[0] & TextFields} TextSpec
+ */
 
 /**
  * Fitting a slide is slow, and a new element would lose the focus, so it is kept until its size changes.
@@ -21,6 +25,7 @@ export const textView = {
         size,
         html: slideElement(spec, spec.fill, { width: width * scale, height: height * scale, em: FONT * scale }),
       };
+      markSlide(slide.html, spec.terms ?? []);
       fitted.set(spec, slide);
     }
     return { title: '', description: '', body: null, html: slide.html };

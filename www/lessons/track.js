@@ -291,9 +291,16 @@ export class Track {
     this.#paused = true;
   }
 
-  /** To where the step before stood when it was over. */
+  /** Goes to the end of the previous step. If that has two sentences, it plays again, so that both can be read. */
   async back() {
-    if (!this.isFirst) await this.go(this.place - 1);
+    if (this.isFirst) return;
+    const place = this.place - 1;
+    if (this.said(place, true) === this.said(place, false)) return this.go(place);
+    await this.#move(async () => {
+      this.#jumpTo(place);
+      await this.#enter();
+      await this.#play();
+    });
   }
 
   /** To the end of this step, without waiting for it. */
@@ -304,14 +311,19 @@ export class Track {
   /** To the end of any step, as it was there. @param {number} place */
   async go(place) {
     await this.#move(async () => {
-      const lastAsked = () => this.lesson.steps.findLastIndex(({ asks }, index) => asks && index <= this.place);
-      const before = lastAsked();
-      this.place = Math.min(place, this.lesson.steps.length - 1);
-      // Whoever comes back to a question, or before it, may ask another class.
-      if (this.step.asks || lastAsked() !== before) [this.guess, this.locked] = [null, false];
+      this.#jumpTo(place);
       const { at, commands } = this.moment;
       await this.#stand(commands, at);
     });
+  }
+
+  /** @param {number} place */
+  #jumpTo(place) {
+    const lastAsked = () => this.lesson.steps.findLastIndex(({ asks }, index) => asks && index <= this.place);
+    const before = lastAsked();
+    this.place = Math.min(place, this.lesson.steps.length - 1);
+    // Whoever comes back to a question, or before it, may ask another class.
+    if (this.step.asks || lastAsked() !== before) [this.guess, this.locked] = [null, false];
   }
 
   /** The first step, played from its beginning. */

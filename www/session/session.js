@@ -15,6 +15,7 @@ import { UndoStack } from './undo.js';
  * @property {() => boolean} [suspend] Called when the user leaves the activity's script. Returns whether it was on it.
  * @property {() => string} [lock] Why the user may not move the run now, or ''.
  * @property {() => string} [caption] Replaces the run's own caption, unless it is ''.
+ * @property {(element: HTMLElement) => void} [markCaption] Adds markup to the caption on screen, and keeps its text.
  * @property {() => string} [hash] The address that opens this activity where it is now.
  * @property {() => boolean} [isReproducible] Whether that address alone brings back all that is worth keeping.
  * @property {(text: string) => Promise<boolean>} [command] Returns true if it ran a command in the engine's place.

@@ -77,11 +77,11 @@ const lesson = {
       stale: ['Node 6 asks again.', 'Node 8 has crashed, but the answer still includes it.'],
       suspect: [
         'All nodes ping each other in the background. Watch node 2.',
-        'Node 2’s ping gets no ack. It suspects node 8, and gossips that.',
+        'All nodes ping each other. Node 2 gets no ack, so it suspects node 8 and gossips that.',
       ],
       dead: [
         'A live node would refute this. As others confirm it, the timer gets shorter.',
-        'The timer runs out. Node 2 declares node 8 dead, and gossip tells the leader.',
+        'Node 8 never refutes, and confirmations shorten the timer. Node 2 gossips “dead” to the leader.',
       ],
       copy: 'The leader marks “web” on node 8 as critical, and copies that by Raft, not by gossip.',
       gone: ['Node 6 asks once more.', 'The next answer names only node 4.'],

@@ -86,7 +86,7 @@ export default {
       ],
       quiet: [
         'Now most messages are duplicates, so more nodes stop than start.',
-        'More nodes stop than start, until none is spreading. {missing} nodes never get the update.',
+        'Most messages are now duplicates, so every sender stops. {missing} nodes never get the update.',
       ],
       end: 'The infective nodes run out while {missing} nodes ({share}) are still susceptible.',
     },

@@ -58,7 +58,7 @@ export default {
     steps: {
       contact: [
         'Node 8 wants to join, but knows only node 1’s address.',
-        'Node 8 joins through node 1 and gets its member list. Nobody else knows of node 8 yet.',
+        'Node 8 knows only node 1, its seed node, and gets the member list there. No one else knows yet.',
       ],
       join: [
         'To be faster than piggybacking, the nodes that know also send gossip messages.',
@@ -71,11 +71,11 @@ export default {
       guess: 'Node 5 crashes without warning. Every other node still lists it as alive.',
       suspect: [
         'A crash is not announced. Some node must probe node 5 first.',
-        'Node 6’s probe has failed, but that is only a suspicion (“5:\u00a0?”). Now a timer must run out.',
+        'Nobody announces a crash. Node 6’s probe fails, but that only starts a suspicion timer (“5: ?”).',
       ],
       crash: [
         'The suspicion spreads. Each node starts its own timer, but only node 6’s is drawn.',
-        'Node 6’s timer runs out first. The others hear its verdict, or reach their own.',
+        'Each node runs its own timer. Node 6’s ends first; the rest hear its verdict or reach their own.',
       ],
       end: 'Everyone knew of the join in {join}, of the departure in {leave}, and of the crash in {crash}.',
     },

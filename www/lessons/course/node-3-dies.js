@@ -25,7 +25,10 @@ export default {
         'Node 1 writes “{sushi}” and picks a peer at random.',
         'In round 1, node 1 picks node 3, unaware of the crash. The message is lost.',
       ],
-      write: ['Every round brings a new random choice.', 'The update reaches node 4 through node {teller} instead of node 3.'],
+      write: [
+        'Every round brings a new random choice.',
+        'Each round brings a new random choice, so node 4 gets the update through node {teller} instead.',
+      ],
       end: 'Despite the crash, all three running nodes have {sushi}.',
     },
     question: 'Will {sushi} reach node 4?',

@@ -80,7 +80,7 @@ export default {
       ],
       kill: [
         'The same crash with gossip: each node swaps updates with one random peer per second.',
-        'With gossip, the same crash stops nothing: the other nodes tell each other.',
+        'With gossip, nodes swap updates with random peers, so the same crash stops nothing.',
       ],
       guess: 'Each node starts one swap per second, with a random peer. Now imagine 10,000 nodes.',
       all: [

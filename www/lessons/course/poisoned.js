@@ -54,7 +54,7 @@ export default {
       empty: 'The cure is to clear the gossiped state on all nodes at once: no corrupt copy is left.',
       checksum: [
         'Start over, with checksums. The same bit flips in the same message to node 2.',
-        'The checksum does not match, so the message is discarded. Node 2 keeps version 1.',
+        'Starting over with checksums, the same bit flips. Node 2 detects that and discards the message.',
       ],
       end: 'Node 3 writes {sushi} again. No corrupt version got in, so this time it survives.',
     },

@@ -66,7 +66,7 @@ export default {
     steps: {
       start: [
         'Push: every round, each informed node sends the update to one random peer.',
-        'Push starts fast: 9 of 12 nodes have the update after {startRounds}.',
+        'Push: each informed node tells one random peer per round. After {startRounds}, 9 of 12 know.',
       ],
       guess: 'Three nodes are left. They can wait for a push, or pull: ask a random peer.',
       pushTail: [
@@ -75,7 +75,7 @@ export default {
       ],
       pullTail: [
         'The same moment with pull. We draw only the messages of the last three nodes.',
-        'Pull, from the same moment: nearly any peer has the update, and all three get it.',
+        'With pull, nearly any peer has the update, so all three get it. Only their messages are drawn.',
       ],
       push: [
         'Now 500 nodes, with push. Watch how long the last few wait.',
@@ -83,7 +83,7 @@ export default {
       ],
       pull: [
         'The same 500 nodes, with pull. Every node asks in every round, even if nothing is new.',
-        'Pull starts no faster, but the last ten nodes take only {pullLast}.',
+        'With pull, every node asks in every round, news or not. The last ten take only {pullLast}.',
       ],
       both: [
         'Push-pull does both in every exchange.',

@@ -21,16 +21,16 @@ export default {
     steps: {
       pause: [
         'Node 3 pauses, as in a long garbage collection.',
-        'Node 3 is only paused, but it answers no ping. Node 1 suspects it and starts a timer.',
+        'Paused by garbage collection, node 3 answers no ping. Node 1 suspects it and starts a timer.',
       ],
       spread: [
         'The suspicion spreads on pings and acks.',
-        'Each claim has an incarnation number. Both have v{before}, and in a tie “suspect” wins.',
+        'The suspicion spreads: at the same incarnation number, v{before}, “suspect” overrides “alive”.',
       ],
       guess: 'Node 3 is about to resume. It must clear its name before the timer runs out.',
       refute: [
         'Node 3 resumes, and an ack tells it of the suspicion.',
-        'Node 3 reads the suspicion, and raises its own incarnation number from v{before} to v{after}.',
+        'An ack tells node 3 of the suspicion, so it raises its incarnation number from v{before} to v{after}.',
       ],
       cleared: [
         'Node 3’s messages now carry the new claim.',

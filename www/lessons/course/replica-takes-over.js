@@ -42,7 +42,7 @@ const lesson = {
       ],
       report: [
         'Every PING reports which nodes its sender suspects.',
-        'Master 3 reports PFAIL too. With a majority, PFAIL becomes FAIL: dead.',
+        'PINGs carry suspicions, and master 3 reports PFAIL too. A majority turns PFAIL into FAIL: dead.',
       ],
       broadcast: [
         'Master 2 broadcasts FAIL.',

@@ -39,7 +39,7 @@ export default {
       ],
       graft: [
         'Node 6 lacks that update, so it asks for it.',
-        'Node 6 replies GRAFT. That turns the link eager, and node 1 sends the update over it.',
+        'Node 6 lacks that update and replies GRAFT. The link turns eager, and node 1 sends the update.',
       ],
       end: 'The tree has repaired itself around the crashed node.',
     },

@@ -37,7 +37,7 @@ export default {
       guess: 'Each node forwards a new value for four rounds. The partition will heal at round 20.',
       stop: [
         'Each node uses up its four sends.',
-        'Nobody sends {sushi} after round {last}, long before the partition heals.',
+        'By round {last}, each node with {sushi} has used up its four sends, long before the partition heals.',
       ],
       heal: [
         'Messages can cross again.',

@@ -99,15 +99,15 @@ export default {
       'if its ack takes over 1 s, and then has about 6 s to refute the suspicion by gossip.',
     steps: {
       roll: [
-        'Server 1 is no leader. It is just the address through which a restarted node rejoins.',
-        'A rollout restarts ten nodes per second. Each asks server 1 for the member list.',
+        'A rollout begins. Server 1 is no leader, just the address through which nodes rejoin.',
+        'Ten nodes restart per second. Each gets the member list from server 1: a seed node, no leader.',
       ],
       late: 'Server 1’s ack to a ping queues behind the member lists, far past the 1 s deadline.',
       suspect: 'With no ack in time, other nodes suspect a healthy server.',
       guess: 'Server 1 queues its refutation. The suspicion timeout is about 6 s.',
       dead: [
         'The refutation crawls through the queue. Suspicions spread, about other busy nodes too.',
-        'The suspicion times out while the refutation is still in the queue.',
+        'The suspicion times out with the refutation still queued. Other busy nodes are suspected too.',
       ],
       loop: [
         'The refutation gets out at last, while gossip about suspicions fills the queue behind it.',
@@ -120,7 +120,7 @@ export default {
       ],
       cure: [
         'The cure: keep the probes, and restart only one node per second.',
-        'At one restart per second, the queue stays short, and the storm never starts.',
+        'With probes and one restart per second, the queue stays short, and the storm never starts.',
       ],
     },
     question: 'Which happens first?',

@@ -66,11 +66,11 @@ export default {
       spread: 'The suspicion needs no message of its own: it piggybacks on pings and acks.',
       dead: [
         'Pings to node 3 carry the suspicion too, so that it could object.',
-        'Node 3 never objects. The timer runs out, and node 1 declares it dead.',
+        'Pings invite node 3 to object, but it never does. The timer ends, and node 1 declares it dead.',
       ],
       end: [
         'Every node that suspects node 3 runs its own timer. The verdict piggybacks too.',
-        'Node 4 hears the verdict, and the timers of 2 and 5 run out. All know after {detected}.',
+        'Nodes 2 and 5 run their own timers out, and node 4 hears the verdict. All know after {detected}.',
       ],
     },
     question: 'How can node 1 rule out a broken link?',

@@ -49,8 +49,7 @@ export default {
       ],
       gossip: [
         'Each node is drawn below the one that told it first. Small circles are duplicates.',
-        'Gossip’s own tree has {useful} new copies and {duplicates} duplicates. ' +
-          'Not drawn: {lost} sent to crashed node 2.',
+        'Gossip brings {useful} new copies and {duplicates} duplicates (small circles). Not drawn: {lost} sent to node 2.',
       ],
       end: 'The plan is cheap but fragile. Gossip reached every running node.',
     },

@@ -51,11 +51,11 @@ export default {
       guess: 'One of 1,000 nodes has an update. Each round, every informed node tells 3 random peers.',
       start: [
         'One node tells three, then four nodes tell twelve.',
-        'The count almost quadruples each round: {counts}. On a log scale, that is a straight line.',
+        'Each tells three, so the count nearly quadruples: {counts}. On a log scale, a straight line.',
       ],
       all: [
         'If the count kept quadrupling, 5 rounds would be enough: the dashed line.',
-        'It takes {rounds}, not the estimated 5: near the end, most receivers already have it.',
+        'It takes {rounds}, not the 5 of steady quadrupling (dashed): most late messages are duplicates.',
       ],
       large: [
         'Now the cluster is ten times as large.',

@@ -49,7 +49,7 @@ export default {
       guess: 'Both ask at almost the same time, in the same epoch (election number).',
       split: [
         'Each master votes for the request that reaches it first.',
-        'A master votes once per epoch, so neither replica gets three votes.',
+        'A master votes once per epoch, for the first request it gets. Neither replica gets three votes.',
       ],
       wait: [
         'Nobody won. Each replica must wait four timeouts before it tries again.',

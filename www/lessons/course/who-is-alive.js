@@ -42,7 +42,7 @@ export default {
       ],
       patient: [
         'The same minute and the same losses, with a 4 s timeout.',
-        'It takes four losses in a row to fool a 4 s timeout, and that is rare.',
+        'Same minute, same losses. But it takes four in a row to fool a 4 s timeout, and that is rare.',
       ],
       kill: ['Now node 3 really crashes.', 'The price: when node 3 really crashes, node 1 takes {delay} to notice.'],
       end: 'With a 4 s timeout, false positives: {mistakes}. Time to detect the crash: {delay}.',

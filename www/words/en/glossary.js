@@ -1,4 +1,9 @@
-/** The standard terms. Lessons, the Glossary dialog and docs/glossary.md all read them from here. */
+/**
+ * The standard terms. Lessons, the Glossary dialog and docs/glossary.md all read them from here.
+ *
+ * A lesson marks the first use of a term that has `forms`. These are separated by commas, and `*` stands for any ending.
+ * Case matters only for a form in capitals.
+ */
 export default {
   title: 'Glossary',
   terms: {
@@ -23,23 +28,28 @@ export default {
     verdict: {
       term: 'verdict',
       definition: 'A node’s decision that a peer is dead. In What if and in grading, the result of a test.',
+      forms: 'verdict, verdicts',
     },
     rumorMongering: {
       term: 'rumor mongering',
       definition: 'Nodes forward a new update for a limited time, then stop.',
+      forms: 'rumor, rumors, rumor mongering',
     },
     antiEntropy: {
       term: 'anti-entropy',
       definition: 'Pairs of nodes periodically compare their data and repair any differences.',
+      forms: 'anti-entropy',
     },
-    convergence: { term: 'convergence', definition: 'All live nodes end up with the same state.' },
+    convergence: { term: 'convergence', definition: 'All live nodes end up with the same state.', forms: 'converge*' },
     eventualConsistency: {
       term: 'eventual consistency',
       definition: 'Replicas may disagree for a while, but they converge once updates stop.',
+      forms: 'eventual consistency, eventually consistent',
     },
     staleRead: {
       term: 'stale read',
       definition: 'A read that misses a write that was acknowledged before the read began.',
+      forms: 'stale read, stale reads',
     },
     epidemic: {
       term: 'epidemic protocol',
@@ -52,101 +62,249 @@ export default {
     logN: {
       term: 'O(log N)',
       definition: 'Each tenfold increase in cluster size adds about the same number of rounds.',
+      forms: 'O(log N)',
     },
     singlePointOfFailure: {
       term: 'single point of failure',
       definition: 'A component whose failure stops the whole system.',
+      forms: 'single point of failure',
     },
     redundancy: {
       term: 'redundancy',
       definition: 'An update travels along several paths, so losing one rarely matters.',
     },
-    push: { term: 'push', definition: 'A node sends its updates to a peer.' },
-    pull: { term: 'pull', definition: 'A node asks a peer for updates.' },
-    pushPull: { term: 'push-pull', definition: 'Two nodes exchange updates in both directions.' },
-    fanout: { term: 'fanout', definition: 'The number of peers a node contacts in a round when it gossips.' },
-    topology: { term: 'topology', definition: 'The links that determine which nodes can contact each other.' },
+    push: { term: 'push', definition: 'A node sends its updates to a peer.', forms: 'push, pushes, pushing' },
+    pull: { term: 'pull', definition: 'A node asks a peer for updates.', forms: 'pull, pulls' },
+    pushPull: { term: 'push-pull', definition: 'Two nodes exchange updates in both directions.', forms: 'push-pull' },
+    fanout: {
+      term: 'fanout',
+      definition: 'The number of peers a node contacts in a round when it gossips.',
+      forms: 'fanout',
+    },
+    topology: {
+      term: 'topology',
+      definition: 'The links that determine which nodes can contact each other.',
+      forms: 'topology',
+    },
     partition: {
       term: 'network partition',
       definition: 'A network failure that splits the cluster into groups that cannot communicate.',
+      forms: 'partition, partitions, partitioned, network partition',
     },
-    membership: { term: 'membership', definition: 'Each node’s list of the nodes in the cluster and their status.' },
+    membership: {
+      term: 'membership',
+      definition: 'Each node’s list of the nodes in the cluster and their status.',
+      forms: 'membership, member list, member lists',
+    },
     failureDetector: {
       term: 'failure detector',
       definition: 'The part of a protocol that decides when a silent node is declared dead.',
+      forms: 'failure detector, failure detectors',
     },
-    heartbeat: { term: 'heartbeat', definition: 'A periodic signal that shows a node is still running.' },
-    falsePositive: { term: 'false positive', definition: 'A live node is wrongly declared dead.' },
+    heartbeat: {
+      term: 'heartbeat',
+      definition: 'A periodic signal that shows a node is still running.',
+      forms: 'heartbeat, heartbeats',
+    },
+    falsePositive: {
+      term: 'false positive',
+      definition: 'A live node is wrongly declared dead.',
+      forms: 'false positive, false positives',
+    },
     indirectProbe: {
       term: 'indirect probe (ping-req)',
       definition: 'A node asks other nodes to ping a peer that did not answer.',
+      forms: 'indirect probe, indirect probes, ping-req, ping-reqs',
     },
     incarnation: {
       term: 'incarnation number',
       definition: 'A counter that a node increments to refute a suspicion about itself.',
+      forms: 'incarnation, incarnation number',
     },
     phiAccrual: {
       term: 'phi accrual',
       definition: 'A failure detector whose suspicion level, φ, rises the longer a heartbeat is overdue.',
+      forms: 'phi accrual, φ',
     },
-    digest: { term: 'digest', definition: 'A short summary of the versions a node holds, sent instead of the data.' },
+    digest: {
+      term: 'digest',
+      definition: 'A short summary of the versions a node holds, sent instead of the data.',
+      forms: 'digest, digests',
+    },
     merkleTree: {
       term: 'Merkle tree',
       definition: 'A tree of hashes that lets two nodes find differences without sending all their data.',
+      forms: 'Merkle tree, Merkle trees',
     },
     crdt: {
       term: 'CRDT',
       definition: 'A conflict-free replicated data type: copies merge to the same result in any order.',
+      forms: 'CRDT, CRDTs',
     },
     lastWriterWins: {
       term: 'last writer wins',
       definition: 'A merge rule that keeps the value with the latest timestamp and discards the rest.',
+      forms: 'last writer wins',
     },
     tombstone: {
       term: 'tombstone',
       definition: 'A record of a deletion, kept so that the deleted value does not come back.',
+      forms: 'tombstone, tombstones',
     },
     checksum: {
       term: 'checksum',
       definition: 'A value computed from a message that lets the receiver detect corruption.',
+      forms: 'checksum, checksums',
     },
     gossipStorm: {
       term: 'gossip storm',
       definition: 'Overload causes false positives, which create more gossip and more overload.',
+      forms: 'gossip storm',
     },
     consistentHashing: {
       term: 'consistent hashing',
       definition: 'Keys and nodes are placed on a ring, and each key belongs to the next nodes clockwise.',
+      forms: 'consistent hashing',
     },
     quorum: {
       term: 'quorum',
       definition: 'The minimum number of nodes that must respond for an operation to succeed.',
+      forms: 'quorum, quorums',
     },
     hintedHandoff: {
       term: 'hinted handoff',
       definition: 'Another node stores writes for a replica that is down and delivers them when it returns.',
+      forms: 'hinted handoff, handoff, hints',
     },
     vectorClock: {
       term: 'vector clock',
       definition: 'One counter per writer, used to tell whether two versions conflict.',
+      forms: 'vector clock, vector clocks',
     },
     eagerLazyPush: {
       term: 'eager and lazy push',
       definition: 'Eager links carry the update itself; lazy links only announce it.',
+      forms: 'eager, lazy',
     },
-    failover: { term: 'failover', definition: 'A replica is promoted to replace a failed master.' },
-    epoch: { term: 'epoch', definition: 'A counter that orders elections. Each master votes at most once per epoch.' },
+    failover: {
+      term: 'failover',
+      definition: 'A replica is promoted to replace a failed master.',
+      forms: 'failover, failovers',
+    },
+    epoch: {
+      term: 'epoch',
+      definition: 'A counter that orders elections. Each master votes at most once per epoch.',
+      forms: 'epoch, epochs',
+    },
     pfail: {
       term: 'PFAIL and FAIL',
       definition: 'In Redis, PFAIL is one node’s suspicion. It becomes FAIL when most masters agree.',
+      forms: 'PFAIL, FAIL',
     },
     serviceDiscovery: {
       term: 'service discovery',
       definition: 'Finding the nodes that currently run a healthy instance of a service.',
+      forms: 'service discovery',
     },
     failureDomain: {
       term: 'failure domain',
       definition: 'A group of machines that can fail together, such as a rack or a zone.',
+      forms: 'failure domain, failure domains',
+    },
+    ping: {
+      term: 'ping',
+      definition: 'A short message that asks a peer whether it is alive.',
+      forms: 'ping, pings, pinged',
+    },
+    ack: {
+      term: 'ack',
+      definition: 'An acknowledgment: the reply that confirms a ping or another message.',
+      forms: 'ack, acks',
+    },
+    probe: {
+      term: 'probe',
+      definition: 'A check on one peer: a node pings it and waits for the ack.',
+      forms: 'probe, probes',
+    },
+    suspicion: {
+      term: 'suspicion',
+      definition: 'A node’s belief that a silent peer may have crashed. The peer is not yet declared dead.',
+      forms: 'suspect*, suspicion, suspicions',
+    },
+    suspicionTimeout: {
+      term: 'suspicion timeout',
+      definition: 'The time that a suspected node has to prove it is alive before it is declared dead.',
+      forms: 'suspicion timeout, suspicion timer, suspicion timers',
+    },
+    refutation: {
+      term: 'refutation',
+      definition: 'A suspected node’s announcement that it is alive, which cancels the suspicion.',
+      forms: 'refut*',
+    },
+    seedNode: {
+      term: 'seed node',
+      definition: 'An ordinary node whose address a new or restarted node uses to join the cluster.',
+      forms: 'seed node, seed nodes',
+    },
+    piggybacking: {
+      term: 'piggybacking',
+      definition: 'Attaching updates to messages that are sent anyway, such as pings and acks.',
+      forms: 'piggyback*',
+    },
+    swim: {
+      term: 'SWIM',
+      definition: 'A membership protocol: nodes detect crashes with pings, and spread the news by gossip.',
+      forms: 'SWIM',
+    },
+    memberlist: {
+      term: 'memberlist',
+      definition: 'HashiCorp’s implementation of SWIM, which Consul uses.',
+      forms: 'memberlist',
+    },
+    replica: {
+      term: 'replica',
+      definition: 'A node that stores a copy of some data.',
+      forms: 'replica, replicas',
+    },
+    master: {
+      term: 'master',
+      definition: 'In Redis, the node that accepts writes for a share of the keys. Its replicas copy them.',
+      forms: 'master, masters',
+    },
+    shard: {
+      term: 'shard',
+      definition: 'One part of the keys, together with the nodes that store it.',
+      forms: 'shard, shards',
+    },
+    hash: {
+      term: 'hash',
+      definition: 'A short value computed from data. Different data almost always gives a different hash.',
+      forms: 'hash, hashes',
+    },
+    preferenceList: {
+      term: 'preference list',
+      definition: 'The nodes that may store a key, in clockwise order from its place on the ring.',
+      forms: 'preference list, preference lists',
+    },
+    raft: {
+      term: 'Raft',
+      definition: 'A consensus protocol: an elected leader commits each change once most servers have stored it.',
+      forms: 'Raft',
+    },
+    rollout: {
+      term: 'rollout',
+      definition: 'Restarting the nodes one after another, usually to install a new version.',
+      forms: 'rollout, rollouts',
+    },
+    garbageCollection: {
+      term: 'garbage collection',
+      definition: 'A program’s automatic cleanup of unused memory, which can pause it for seconds.',
+      forms: 'garbage collection',
+    },
+    logScale: {
+      term: 'log scale',
+      definition: 'An axis on which equal distances stand for equal factors, such as 1, 10, 100.',
+      forms: 'log scale',
     },
   },
 };

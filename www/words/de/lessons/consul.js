@@ -14,11 +14,11 @@ export default {
     stale: ['Knoten 6 fragt noch einmal.', 'Knoten 8 ist abgestürzt, steht aber noch in der Antwort.'],
     suspect: [
       'Im Hintergrund pingen alle Knoten einander. Achte auf Knoten 2.',
-      'Der Ping von Knoten 2 bleibt ohne Ack. Er verdächtigt 8 und sagt es weiter.',
+      'Alle pingen einander. Knoten 2 erhält kein Ack, verdächtigt Knoten 8 und sagt es weiter.',
     ],
     dead: [
       'Ein lebender Knoten würde widersprechen. Jede Bestätigung verkürzt den Timer.',
-      'Der Timer läuft ab. Knoten 2 erklärt 8 für tot, und Gossip meldet es dem Leader.',
+      'Kein Widerspruch, und Bestätigungen kürzen den Timer. Gossip von 2 meldet dem Leader: 8 ist tot.',
     ],
     copy: 'Der Leader markiert „web“ auf Knoten 8 als „critical“ und kopiert das per Raft, nicht Gossip.',
     gone: ['Knoten 6 fragt ein drittes Mal.', 'Die nächste Antwort nennt nur noch Knoten 4.'],

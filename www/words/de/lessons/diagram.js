@@ -19,7 +19,7 @@ export default {
     ],
     gossip: [
       'Jeder Knoten steht unter dem, der ihn zuerst informiert hat. Kleine Kreise sind Duplikate.',
-      'Der Gossip-Baum hat {useful} neue Kopien und {duplicates} Duplikate. Nicht gezeigt: {lost} an den toten Knoten 2.',
+      'Gossip bringt {useful} neue Kopien und {duplicates} Duplikate (kleine Kreise). Nicht gezeigt: {lost} an Knoten 2.',
     ],
     end: 'Der Plan ist billig, aber zerbrechlich. Gossip erreichte alle laufenden Knoten.',
   },

@@ -16,7 +16,7 @@ export default {
     ],
     quiet: [
       'Nun sind die meisten Nachrichten Duplikate: Mehr Knoten hören auf als anfangen.',
-      'Mehr Knoten hören auf als anfangen, bis keiner mehr sendet. {missing} erhalten das Update nie.',
+      'Fast nur noch Duplikate, also hören alle Sender auf. {missing} Knoten erhalten das Update nie.',
     ],
     end: 'Die ansteckenden Knoten gehen aus, während noch {missing} Knoten ({share}) anfällig sind.',
   },

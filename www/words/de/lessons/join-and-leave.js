@@ -7,7 +7,7 @@ export default {
   steps: {
     contact: [
       'Knoten 8 will beitreten, kennt aber nur die Adresse von Knoten 1.',
-      'Knoten 8 bittet Knoten 1 um Beitritt und erhält die Mitgliederliste. Sonst kennt ihn niemand.',
+      'Knoten 8 kennt nur den Seed-Knoten 1 und holt dort die Mitgliederliste. Sonst weiß es niemand.',
     ],
     join: [
       'Damit es schneller geht als huckepack, sendet, wer es weiß, auch Gossip-Nachrichten.',
@@ -17,11 +17,11 @@ export default {
     guess: 'Knoten 5 stürzt ohne Vorwarnung ab. Alle anderen führen ihn noch als aktiv.',
     suspect: [
       'Einen Absturz kündigt niemand an. Erst muss jemand Knoten 5 anpingen.',
-      'Die Probe von Knoten 6 scheitert, doch das ist nur ein Verdacht („5:\u00a0?“). Nun läuft ein Timer.',
+      'Niemand meldet einen Absturz. Die Probe von 6 scheitert: ein Verdacht („5: ?“), ein Timer läuft.',
     ],
     crash: [
       'Der Verdacht verbreitet sich. Jeder startet einen Timer; gezeigt ist nur der von Knoten 6.',
-      'Der Timer von Knoten 6 läuft zuerst ab. Die anderen hören sein Urteil oder fällen ihr eigenes.',
+      'Jeder hat seinen Timer. Der von 6 endet zuerst; die anderen hören sein Urteil oder fällen eines.',
     ],
     end: 'Vom Beitritt wussten alle nach {join}, vom Austritt nach {leave}, vom Absturz nach {crash}.',
   },

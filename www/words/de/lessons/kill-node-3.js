@@ -16,7 +16,7 @@ export default {
     ],
     write: [
       'Jede Runde bringt eine neue zufällige Wahl.',
-      'Das Update erreicht Knoten 4 über Knoten {teller} statt über Knoten 3.',
+      'Jede Runde wählt neu per Zufall. So erreicht das Update Knoten 4 über Knoten {teller} statt über 3.',
     ],
     end: 'Trotz des Absturzes haben alle drei laufenden Knoten {sushi}.',
   },

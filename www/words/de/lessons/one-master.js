@@ -16,7 +16,7 @@ export default {
     ],
     kill: [
       'Derselbe Absturz mit Gossip: Jeder tauscht pro Sekunde Updates mit einem zufälligen Knoten.',
-      'Bei Gossip hält derselbe Absturz nichts auf: Die anderen informieren einander.',
+      'Bei Gossip tauschen zufällige Paare ihre Updates, also hält derselbe Absturz nichts auf.',
     ],
     guess: 'Jeder beginnt pro Sekunde einen Tausch mit einem zufälligen Knoten. Nun denk an 10.000 Knoten.',
     all: [

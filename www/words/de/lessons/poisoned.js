@@ -24,7 +24,7 @@ export default {
     empty: 'Es hilft nur, den Gossip-Zustand überall zugleich zu löschen: Keine falsche Kopie bleibt.',
     checksum: [
       'Von vorn, mit Prüfsummen. Dasselbe Bit kippt in derselben Nachricht an Knoten 2.',
-      'Die Prüfsumme stimmt nicht: Die Nachricht wird verworfen. Knoten 2 behält Version 1.',
+      'Von vorn, mit Prüfsummen: Dasselbe Bit kippt. Knoten 2 merkt es und verwirft die Nachricht.',
     ],
     end: 'Knoten 3 schreibt wieder {sushi}. Keine verfälschte Version kam an, also bleibt der Wert.',
   },

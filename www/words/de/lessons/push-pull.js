@@ -7,7 +7,7 @@ export default {
   steps: {
     start: [
       'Push: Pro Runde sendet jeder informierte Knoten das Update an einen zufälligen anderen.',
-      'Push startet schnell: Nach {startRounds} haben 9 von 12 Knoten das Update.',
+      'Push: Wer das Update hat, sendet es pro Runde an einen Zufälligen. Nach {startRounds}: 9 von 12.',
     ],
     guess: 'Drei Knoten fehlen noch. Sie können auf einen Push warten oder per Pull jemanden fragen.',
     pushTail: [
@@ -16,7 +16,7 @@ export default {
     ],
     pullTail: [
       'Derselbe Moment mit Pull. Wir zeigen nur die Nachrichten der letzten drei Knoten.',
-      'Pull, vom selben Moment an: Fast jeder hat das Update, und alle drei erhalten es.',
+      'Bei Pull hat fast jeder Gefragte das Update: Alle drei erhalten es. Nur sie sind gezeichnet.',
     ],
     push: [
       'Nun 500 Knoten, mit Push. Achte darauf, wie lange die letzten warten.',
@@ -24,7 +24,7 @@ export default {
     ],
     pull: [
       'Dieselben 500 Knoten, mit Pull. Jeder fragt in jeder Runde, auch wenn es nichts Neues gibt.',
-      'Pull startet nicht schneller, braucht für die letzten zehn Knoten aber nur {pullLast}.',
+      'Bei Pull fragt jeder in jeder Runde, auch ohne Neues. Die letzten zehn brauchen {pullLast}.',
     ],
     both: [
       'Push-Pull tut bei jedem Austausch beides.',

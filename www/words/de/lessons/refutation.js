@@ -8,16 +8,16 @@ export default {
   steps: {
     pause: [
       'Knoten 3 pausiert, wie bei einer langen Garbage Collection.',
-      'Knoten 3 pausiert nur, beantwortet aber keinen Ping. Knoten 1 verdächtigt ihn; ein Timer läuft.',
+      'Knoten 3 pausiert (Garbage Collection) und schweigt. Knoten 1 verdächtigt ihn; ein Timer läuft.',
     ],
     spread: [
       'Der Verdacht verbreitet sich auf Pings und Acks.',
-      'Jede Aussage hat eine Inkarnationsnummer. Beide haben v{before}; dann gewinnt „verdächtig“.',
+      'Der Verdacht verbreitet sich: Bei gleicher Inkarnationsnummer, v{before}, gewinnt „verdächtig“.',
     ],
     guess: 'Knoten 3 läuft gleich weiter. Er muss sich entlasten, bevor der Timer abläuft.',
     refute: [
       'Knoten 3 läuft weiter und erfährt durch ein Ack vom Verdacht.',
-      'Knoten 3 liest den Verdacht und erhöht seine Inkarnationsnummer von v{before} auf v{after}.',
+      'Ein Ack nennt Knoten 3 den Verdacht. Er erhöht seine Inkarnationsnummer von v{before} auf v{after}.',
     ],
     cleared: [
       'Die Nachrichten von Knoten 3 tragen nun die neue Aussage.',

@@ -14,7 +14,7 @@ export default {
     ],
     report: [
       'Jedes PING meldet, wen sein Absender verdächtigt.',
-      'Auch Master 3 meldet PFAIL. Mit der Mehrheit wird daraus FAIL: tot.',
+      'PINGs tragen jeden Verdacht weiter: Auch Master 3 meldet PFAIL. Die Mehrheit macht daraus FAIL.',
     ],
     broadcast: [
       'Master 2 sendet FAIL an alle.',

@@ -22,7 +22,7 @@ export default {
     ],
     graft: [
       'Knoten 6 fehlt dieses Update, also fordert er es an.',
-      'Knoten 6 antwortet GRAFT. Die Verbindung wird eager, und Knoten 1 sendet das Update.',
+      'Knoten 6 fehlt das Update, er antwortet GRAFT. Die Verbindung wird eager, Knoten 1 sendet es.',
     ],
     end: 'Der Baum hat sich um den abgestürzten Knoten herum repariert.',
   },

@@ -12,7 +12,7 @@ export default {
     guess: 'Jeder sendet einen neuen Wert vier Runden lang. Die Partition endet in Runde 20.',
     stop: [
       'Jeder Knoten verbraucht seine vier Nachrichten.',
-      'Nach Runde {last} sendet niemand mehr {sushi}, lange bevor die Partition endet.',
+      'Nach Runde {last} hat jeder {sushi} viermal gesendet und hört auf, lange bevor die Partition endet.',
     ],
     heal: [
       'Nachrichten kommen wieder durch.',

@@ -7,15 +7,15 @@ export default {
     'Braucht ein Ack über 1 s, wird der Knoten verdächtigt und hat etwa 6 s, um per Gossip zu widersprechen.',
   steps: {
     roll: [
-      'Server 1 ist kein Leader, sondern nur die Adresse, über die neu gestartete Knoten beitreten.',
-      'Ein Rollout startet zehn Knoten pro Sekunde neu. Jeder holt die Mitgliederliste von Server 1.',
+      'Ein Rollout beginnt. Server 1 ist kein Leader, nur die Adresse, über die Knoten beitreten.',
+      'Zehn Neustarts pro Sekunde. Jeder holt die Mitgliederliste von Server 1, dem Seed-Knoten.',
     ],
     late: 'Das Ack auf einen Ping wartet hinter den Mitgliederlisten, weit über die Frist von 1 s hinaus.',
     suspect: 'Ohne rechtzeitiges Ack verdächtigen andere Knoten einen gesunden Server.',
     guess: 'Server 1 reiht seinen Widerspruch ein. Der Verdachts-Timeout beträgt etwa 6 s.',
     dead: [
       'Der Widerspruch kriecht durch die Schlange. Verdacht trifft auch andere ausgelastete Knoten.',
-      'Der Timer läuft ab, während der Widerspruch noch in der Schlange steht.',
+      'Der Timer läuft ab, der Widerspruch wartet noch. Verdacht trifft auch andere belastete Knoten.',
     ],
     loop: [
       'Endlich geht der Widerspruch hinaus, doch dahinter füllt Gossip über Verdacht die Schlange.',
@@ -28,7 +28,7 @@ export default {
     ],
     cure: [
       'Die Lösung: Die Proben bleiben, und nur ein Knoten pro Sekunde startet neu.',
-      'Bei einem Neustart pro Sekunde bleibt die Schlange kurz, und der Sturm bleibt aus.',
+      'Mit Proben und einem Neustart pro Sekunde bleibt die Schlange kurz, und der Sturm bleibt aus.',
     ],
   },
   question: 'Was geschieht zuerst?',

@@ -20,11 +20,11 @@ export default {
     spread: 'Der Verdacht braucht keine eigene Nachricht: Er reist huckepack auf Pings und Acks.',
     dead: [
       'Auch Pings an Knoten 3 tragen den Verdacht, damit er widersprechen kann.',
-      'Knoten 3 widerspricht nie. Der Timer läuft ab, und Knoten 1 erklärt ihn für tot.',
+      'Pings nennen Knoten 3 den Verdacht, doch er schweigt. Der Timer endet: 1 erklärt ihn für tot.',
     ],
     end: [
       'Wer Knoten 3 verdächtigt, hat einen eigenen Timer. Auch das Urteil reist huckepack.',
-      'Knoten 4 hört das Urteil, die Timer von 2 und 5 laufen ab. Nach {detected} wissen es alle.',
+      'Bei 2 und 5 läuft der eigene Timer ab, Knoten 4 hört das Urteil. Nach {detected} wissen es alle.',
     ],
   },
   question: 'Wie schließt Knoten 1 eine defekte Verbindung aus?',

@@ -8,11 +8,11 @@ export default {
     guess: 'Einer von 1.000 Knoten hat ein Update. Pro Runde sendet jeder Informierte an 3 zufällige andere.',
     start: [
       'Ein Knoten sendet an drei, dann senden vier an zwölf.',
-      'Die Zahl vervierfacht sich fast pro Runde: {counts}. Logarithmisch ist das eine Gerade.',
+      'Jeder informiert drei, also fast ×4 pro Runde: {counts}. Logarithmisch eine Gerade.',
     ],
     all: [
       'Vervierfachte sich die Zahl weiter, genügten 5 Runden: die gestrichelte Linie.',
-      'Es dauert {rounds} statt geschätzter 5: Am Ende treffen die meisten Nachrichten Informierte.',
+      'Bei ×4 (gestrichelt) wären es 5 Runden. Es sind {rounds}: Am Ende überwiegen Duplikate.',
     ],
     large: [
       'Nun ist der Cluster zehnmal so groß.',

@@ -18,7 +18,7 @@ export default {
     guess: 'Beide fragen fast zugleich, in derselben Epoche (Wahlnummer).',
     split: [
       'Jeder Master stimmt für die Anfrage, die ihn zuerst erreicht.',
-      'Ein Master stimmt pro Epoche einmal ab, also erhält keine Replik drei Stimmen.',
+      'Ein Master stimmt pro Epoche einmal ab, für die erste Anfrage. Keine Replik erhält drei Stimmen.',
     ],
     wait: [
       'Niemand hat gewonnen. Jede Replik muss vier Timeouts lang warten.',

@@ -17,7 +17,7 @@ export default {
     ],
     patient: [
       'Dieselbe Minute und dieselben Verluste, mit 4 s Timeout.',
-      'Ein Timeout von 4 s irrt erst nach vier Verlusten in Folge, und das ist selten.',
+      'Dieselben Verluste. Doch ein Timeout von 4 s irrt erst nach vieren in Folge, und das ist selten.',
     ],
     kill: [
       'Jetzt stürzt Knoten 3 wirklich ab.',

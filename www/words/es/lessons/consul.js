@@ -14,11 +14,11 @@ export default {
     stale: ['El nodo 6 vuelve a preguntar.', 'El nodo 8 se ha caído, pero la respuesta aún lo incluye.'],
     suspect: [
       'Todos los nodos se envían pings en segundo plano. Mira el nodo 2.',
-      'El ping del nodo 2 no recibe ack. Sospecha del nodo 8 y lo difunde.',
+      'Todos se hacen ping. El nodo 2 no recibe ack, así que sospecha del nodo 8 y lo difunde.',
     ],
     dead: [
       'Un nodo vivo lo refutaría. Cuando otros lo confirman, el plazo se acorta.',
-      'Vence el plazo. El nodo 2 da por muerto al 8, y el gossip avisa al líder.',
+      'El 8 no refuta y las confirmaciones acortan el plazo. El gossip del 2 avisa al líder: muerto.',
     ],
     copy: 'El líder marca «web» en el nodo 8 como «critical» y lo copia por Raft, no por gossip.',
     gone: ['El nodo 6 pregunta una vez más.', 'La siguiente respuesta solo nombra al nodo 4.'],

@@ -19,7 +19,7 @@ export default {
     ],
     gossip: [
       'Cada nodo aparece bajo el que le avisó primero. Los círculos pequeños son duplicados.',
-      'El árbol del gossip tiene {useful} copias nuevas y {duplicates} duplicados. No se ven {lost} al nodo 2, caído.',
+      'Gossip entrega {useful} copias nuevas y {duplicates} duplicados (círculos pequeños). No se ven {lost} al nodo 2.',
     ],
     end: 'El plan es barato pero frágil. El gossip llegó a todos los nodos activos.',
   },

@@ -16,7 +16,7 @@ export default {
     ],
     quiet: [
       'Ahora la mayoría de los mensajes son duplicados: paran más nodos de los que empiezan.',
-      'Paran más nodos de los que empiezan, hasta que nadie difunde. {missing} nunca reciben el valor.',
+      'Ya casi todo son duplicados, así que todos dejan de enviar. {missing} nodos nunca reciben el valor.',
     ],
     end: 'Los infecciosos se agotan cuando {missing} nodos ({share}) aún son susceptibles.',
   },

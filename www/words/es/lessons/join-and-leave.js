@@ -7,7 +7,7 @@ export default {
   steps: {
     contact: [
       'El nodo 8 quiere unirse, pero solo conoce la dirección del nodo 1.',
-      'El nodo 8 pide el alta al nodo 1 y recibe la lista de miembros. Los demás aún no lo conocen.',
+      'El nodo 8 solo conoce al 1, su nodo semilla, que le da la lista de miembros. Nadie más lo sabe.',
     ],
     join: [
       'Para ir más rápido que adjuntando la noticia, quienes la saben envían también mensajes gossip.',
@@ -17,11 +17,11 @@ export default {
     guess: 'El nodo 5 se cae sin avisar. Todos los demás aún lo dan por vivo.',
     suspect: [
       'Una caída no se anuncia. Antes, algún nodo debe sondear al nodo 5.',
-      'Falló el sondeo del nodo 6, pero es solo una sospecha («5:\u00a0?»). Ahora debe vencer un plazo.',
+      'Nadie anuncia una caída. Falla el sondeo del 6, y eso solo abre un plazo de sospecha («5: ?»).',
     ],
     crash: [
       'La sospecha se difunde. Cada nodo inicia su propio plazo, pero solo se dibuja el del nodo 6.',
-      'El plazo del nodo 6 vence primero. Los demás oyen su veredicto o llegan al suyo.',
+      'Cada nodo tiene su plazo. El del 6 vence primero; los demás oyen su veredicto o llegan al suyo.',
     ],
     end: 'Todos supieron del alta en {join}, de la baja en {leave} y de la caída en {crash}.',
   },

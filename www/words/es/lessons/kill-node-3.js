@@ -16,7 +16,7 @@ export default {
     ],
     write: [
       'Cada ronda trae una nueva elección al azar.',
-      'El valor llega al nodo 4 a través del nodo {teller}, en vez del nodo 3.',
+      'Cada ronda trae otra elección al azar, así que el valor llega al nodo 4 por el nodo {teller}.',
     ],
     end: 'Pese a la caída, los tres nodos activos tienen {sushi}.',
   },

@@ -16,7 +16,7 @@ export default {
     ],
     kill: [
       'La misma caída con gossip: cada nodo intercambia novedades con otro al azar cada segundo.',
-      'Con gossip, la misma caída no detiene nada: los demás se avisan entre sí.',
+      'Con gossip, cada nodo intercambia con otro al azar, así que la misma caída no detiene nada.',
     ],
     guess: 'Cada nodo inicia un intercambio por segundo con otro al azar. Imagina ahora 10.000 nodos.',
     all: [

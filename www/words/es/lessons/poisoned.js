@@ -24,7 +24,7 @@ export default {
     empty: 'El remedio es borrar el estado del gossip en todos a la vez: no queda copia corrupta.',
     checksum: [
       'De nuevo, con sumas de verificación. Cambia el mismo bit en el mismo mensaje al nodo 2.',
-      'La suma no coincide, así que el mensaje se descarta. El nodo 2 conserva la versión 1.',
+      'De nuevo, con sumas de verificación: cambia el mismo bit. El nodo 2 lo nota y lo descarta.',
     ],
     end: 'El nodo 3 vuelve a escribir {sushi}. No entró ninguna versión corrupta, y esta vez sobrevive.',
   },

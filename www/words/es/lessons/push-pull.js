@@ -7,7 +7,7 @@ export default {
   steps: {
     start: [
       'Push: en cada ronda, cada nodo informado envía el valor a otro al azar.',
-      'Push arranca rápido: 9 de 12 nodos tienen el valor tras {startRounds}.',
+      'Push: cada nodo informado avisa a uno al azar por ronda. Tras {startRounds}, lo saben 9 de 12.',
     ],
     guess: 'Faltan tres nodos. Pueden esperar un push, o hacer pull: preguntar a otro al azar.',
     pushTail: [
@@ -16,7 +16,7 @@ export default {
     ],
     pullTail: [
       'El mismo momento con pull. Solo dibujamos los mensajes de los tres últimos nodos.',
-      'Pull, desde el mismo momento: casi cualquiera tiene el valor, y los tres lo reciben.',
+      'Con pull, casi cualquiera tiene el valor y los tres lo reciben. Solo se ven sus mensajes.',
     ],
     push: [
       'Ahora 500 nodos, con push. Observa cuánto esperan los últimos.',
@@ -24,7 +24,7 @@ export default {
     ],
     pull: [
       'Los mismos 500 nodos, con pull. Todos preguntan en cada ronda, aunque no haya novedades.',
-      'Pull no arranca más rápido, pero los diez últimos nodos solo tardan {pullLast}.',
+      'Con pull, todos preguntan en cada ronda, haya novedad o no. Los diez últimos tardan {pullLast}.',
     ],
     both: [
       'Push-pull hace ambas cosas en cada intercambio.',

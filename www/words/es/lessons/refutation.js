@@ -8,16 +8,16 @@ export default {
   steps: {
     pause: [
       'El nodo 3 se pausa, como en una recolección de basura larga.',
-      'El nodo 3 solo está en pausa, pero no responde. El nodo 1 sospecha de él e inicia un plazo.',
+      'En pausa por recolección de basura, el nodo 3 no responde. El 1 sospecha e inicia un plazo.',
     ],
     spread: [
       'La sospecha se difunde en los pings y los acks.',
-      'Cada afirmación lleva un número de encarnación. Ambas tienen v{before}: gana «sospechoso».',
+      'La sospecha se difunde: con el mismo número de encarnación, v{before}, gana «sospechoso».',
     ],
     guess: 'El nodo 3 va a reanudarse. Debe limpiar su nombre antes de que venza el plazo.',
     refute: [
       'El nodo 3 se reanuda, y un ack le informa de la sospecha.',
-      'El nodo 3 lee la sospecha y sube su propio número de encarnación de v{before} a v{after}.',
+      'Un ack avisa al nodo 3 de la sospecha, y este sube su número de encarnación de v{before} a v{after}.',
     ],
     cleared: [
       'Los mensajes del nodo 3 llevan ahora la nueva afirmación.',

@@ -12,7 +12,7 @@ export default {
     ],
     report: [
       'Cada PING indica de qué nodos sospecha su emisor.',
-      'El maestro 3 también avisa de PFAIL. Con mayoría, pasa a FAIL: muerto.',
+      'Los PING llevan las sospechas: el maestro 3 también avisa de PFAIL. Con mayoría, pasa a FAIL.',
     ],
     broadcast: [
       'El maestro 2 difunde FAIL.',

@@ -22,7 +22,7 @@ export default {
     ],
     graft: [
       'Al nodo 6 le falta ese cambio, así que lo pide.',
-      'El nodo 6 responde GRAFT. El enlace pasa a ser inmediato, y el nodo 1 le envía el cambio.',
+      'Al nodo 6 le falta y responde GRAFT. El enlace pasa a ser inmediato, y el 1 le envía el cambio.',
     ],
     end: 'El árbol se ha reparado rodeando el nodo caído.',
   },

@@ -12,7 +12,7 @@ export default {
     guess: 'Cada nodo reenvía un valor nuevo cuatro rondas. La partición acaba en la ronda 20.',
     stop: [
       'Cada nodo agota sus cuatro envíos.',
-      'Nadie envía {sushi} tras la ronda {last}, mucho antes de que acabe la partición.',
+      'En la ronda {last} se agotan los cuatro envíos de {sushi}, mucho antes de que acabe la partición.',
     ],
     heal: [
       'Los mensajes vuelven a pasar.',

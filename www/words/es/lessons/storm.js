@@ -7,15 +7,15 @@ export default {
     's, el nodo pasa a ser sospechoso y tiene unos 6 s para refutarlo por gossip.',
   steps: {
     roll: [
-      'El servidor 1 no es un líder: solo es la dirección por la que reingresa un nodo reiniciado.',
-      'Un despliegue reinicia diez nodos por segundo. Cada uno pide la lista de miembros al servidor.',
+      'Empieza un despliegue. El servidor 1 no es líder: solo es la dirección por la que se reingresa.',
+      'Diez reinicios por segundo. Cada nodo pide la lista de miembros al servidor 1, el nodo semilla.',
     ],
     late: 'El ack a un ping hace cola tras las listas de miembros, mucho más que el plazo de 1 s.',
     suspect: 'Sin un ack a tiempo, otros nodos sospechan de un servidor sano.',
     guess: 'El servidor 1 pone en cola su refutación. El plazo de sospecha es de unos 6 s.',
     dead: [
       'La refutación avanza despacio por la cola. Se sospecha también de otros nodos ocupados.',
-      'El plazo de sospecha vence con la refutación aún en la cola.',
+      'El plazo vence con la refutación aún en la cola. Se sospecha también de otros nodos ocupados.',
     ],
     loop: [
       'La refutación sale por fin, mientras el gossip de sospechas llena la cola tras ella.',
@@ -28,7 +28,7 @@ export default {
     ],
     cure: [
       'La solución: mantener los sondeos y reiniciar solo un nodo por segundo.',
-      'Con un reinicio por segundo, la cola sigue corta y la tormenta no llega a empezar.',
+      'Con sondeos y un reinicio por segundo, la cola sigue corta y la tormenta no llega a empezar.',
     ],
   },
   question: '¿Qué ocurre primero?',

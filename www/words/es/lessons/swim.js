@@ -16,11 +16,11 @@ export default {
     spread: 'La sospecha no necesita mensaje propio: viaja adjunta a los pings y los acks.',
     dead: [
       'Los pings al nodo 3 también llevan la sospecha, para que pueda objetar.',
-      'El nodo 3 nunca objeta. El plazo vence y el nodo 1 lo declara muerto.',
+      'Los pings invitan al nodo 3 a objetar, pero calla. Vence el plazo y el 1 lo declara muerto.',
     ],
     end: [
       'Cada nodo que sospecha del 3 lleva su propio plazo. El veredicto también viaja adjunto.',
-      'El nodo 4 oye el veredicto, y vencen los plazos de 2 y 5. Todos lo saben tras {detected}.',
+      'A 2 y 5 les vence su propio plazo, y el 4 oye el veredicto. Todos lo saben tras {detected}.',
     ],
   },
   question: '¿Cómo puede el nodo 1 descartar un enlace roto?',

@@ -8,11 +8,11 @@ export default {
     guess: 'Uno de 1000 nodos tiene un valor nuevo. En cada ronda, cada informado avisa a 3 al azar.',
     start: [
       'Un nodo avisa a tres; luego, cuatro avisan a doce.',
-      'El número casi se cuadruplica por ronda: {counts}. En escala logarítmica, es una recta.',
+      'Cada uno avisa a tres: casi ×4 por ronda, {counts}. En escala logarítmica, una recta.',
     ],
     all: [
       'Si el número siguiera cuadruplicándose, bastarían 5 rondas: la línea discontinua.',
-      'Tarda {rounds}, no las 5 estimadas: al final, casi todo mensaje llega a un nodo ya informado.',
+      'Con ×4 (discontinua) serían 5 rondas. Son {rounds}: al final casi todo son duplicados.',
     ],
     large: [
       'Ahora el clúster es diez veces mayor.',

@@ -16,7 +16,7 @@ export default {
     guess: 'Las dos piden casi a la vez, en la misma época (número de elección).',
     split: [
       'Cada maestro vota por la petición que le llega primero.',
-      'Un maestro vota una vez por época, así que ninguna réplica logra tres votos.',
+      'Un maestro vota una vez por época, por la primera petición. Ninguna réplica logra tres votos.',
     ],
     wait: [
       'Nadie ha ganado. Cada réplica debe esperar cuatro plazos para reintentarlo.',

@@ -17,7 +17,7 @@ export default {
     ],
     patient: [
       'El mismo minuto y las mismas pérdidas, con una espera de 4 s.',
-      'Para engañar a una espera de 4 s hacen falta cuatro pérdidas seguidas, y eso es raro.',
+      'Las mismas pérdidas. Pero engañar a una espera de 4 s exige cuatro seguidas, y eso es raro.',
     ],
     kill: [
       'Ahora el nodo 3 se cae de verdad.',
