@@ -1,6 +1,7 @@
 /** The caption of free play. It names the action and asks; then it gives the answer, or says why none will come. */
 import { downIn, isUp, NODE } from '../engine/frame.js';
 import { ANSWER, hasStoppedNodes } from '../engine/questions.js';
+import { statedBelief } from '../stage/beliefs.js';
 import { narrativeOf } from '../stage/narrative.js';
 import { currentReply, durationText, questionOf, REPLY_MS, readOf, wordingOf } from '../stage/question.js';
 import { ownerOf } from '../stage/roles.js';
@@ -306,8 +307,8 @@ function answerCaption(app, question) {
   const passage = currentPassage(app, question);
   if (newcomer && kind === 'update') return [state, [say.newcomer.caughtUp(newcomer.node), say.newcomer.givenAddress]];
   if (passage?.id === 'committed') return [passage.id, [passage.text]];
-  const omitsPause = action === 'pause' && question.awareness.length > 0;
-  const isEvident = EVIDENT_ACTIONS[kind]?.includes(action) && end !== start && !omitsPause;
+  // What nodes believe does not say what happened.
+  const isEvident = EVIDENT_ACTIONS[kind]?.includes(action) && end !== start && !statedBelief(question);
   const cause =
     remedyText(question, shown) ||
     (isEvident || hasEarlierCause(question) ? '' : actionText(interruptionOf(question, shown) ?? question));

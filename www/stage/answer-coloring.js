@@ -2,7 +2,7 @@
 import { NODE } from '../engine/frame.js';
 import { ANSWER } from '../engine/questions.js';
 import { stateWord, words } from '../words/words.js';
-import { awarenessLegend } from './awareness.js';
+import { facesOf } from './beliefs.js';
 import { LOOKS, sorting } from './colors.js';
 import { answerLines, answerText, countLabels } from './question.js';
 
@@ -26,7 +26,7 @@ const colorings = new WeakMap();
  * @returns {Coloring}
  */
 export function answerColoring(question) {
-  const { answers, kind } = question;
+  const { answers } = question;
   const coloring =
     colorings.get(question) ??
     sorting({
@@ -37,7 +37,7 @@ export function answerColoring(question) {
       word: (frame, i) => answerText(question, frame, i) ?? stateWord(frame.state[i] & ~NODE.FROZEN, frame.updates > 0),
       rows() {
         const say = words.question;
-        const [no = say.notYet, doubt = say.pending] = awarenessLegend(question) ?? say.kinds[kind].faces;
+        const [no = say.notYet, doubt = say.pending] = facesOf(question).map((lines) => lines.join(' '));
         const [yes] = countLabels(question, 2);
         return [
           { label: yes, look: LOOKS.knows },

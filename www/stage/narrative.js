@@ -28,22 +28,6 @@ export const arrowsAt = ({ arrows }, now) =>
 export const findingsAt = ({ findings }, now) => findings.filter(({ at, until }) => isCurrent(at, until, now));
 
 /**
- * Returns the node that was first to find out, and after a suspicion the first to be sure; or null. If it has changed
- * its answer since, it `onlyNoticed` first: others may have reached that answer before it.
- * @param {Narrative} narrative
- * @param {number} now
- */
-export function firstAt({ findings, arrows }, now) {
-  const first = findings.findLast((one, i) => one.is_first && one.at <= now && (i === 0 || one.answer !== null));
-  const told = arrows.find((arrow) => arrow.is_first && arrow.role === 'cause');
-  if (told && told.arrives < (first?.at ?? Infinity))
-    return isCurrent(told.arrives, told.until, now) ? { node: told.to, onlyNoticed: false } : null;
-  if (!first) return null;
-  if (isCurrent(first.at, first.until, now)) return { node: first.node, onlyNoticed: false };
-  return first === findings[0] && first.answer === 'doubt' ? { node: first.node, onlyNoticed: true } : null;
-}
-
-/**
  * Returns whether a step or a round ends at this moment, as when a lecturer has returned to it.
  * @param {{ question: ActionQuestion | null, frame: Frame }} scene
  */

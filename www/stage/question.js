@@ -1,8 +1,8 @@
 /** Which of the engine's questions is on the stage, and what it reads like there. */
 import { settlesAgain } from '../engine/answer-summary.js';
-import { ANSWER, hadNoEffect, hasStoppedNodes, isUnnoticedReturn, omitsNodes, timedFrom } from '../engine/questions.js';
+import { ANSWER, hadNoEffect, hasStoppedNodes, omitsNodes, timedFrom } from '../engine/questions.js';
 import { decimal, words } from '../words/words.js';
-import { awarenessLines, awarenessWording, withPresumers } from './awareness.js';
+import { facesOf, statedBelief } from './beliefs.js';
 import { narrativeOf } from './narrative.js';
 import { since } from './scene.js';
 
@@ -81,7 +81,7 @@ function isAtCrashedReplica(question) {
 
 /**
  * Returns the words for a question's count and answer.
- * @param {ActionQuestion & { isTakenForLeave?: boolean }} question
+ * @param {ActionQuestion} question
  * @returns {Pick<import('../words/en/question.js').Kind, 'counts' | 'answer'>}
  */
 export function wordingOf(question) {
@@ -89,15 +89,17 @@ export function wordingOf(question) {
   const say = words.question;
   if (link && waiting === 'false-alarm' && revision === 0 && yes === total && total > 1 && !omitsNodes(question))
     return { ...say.kinds[kind], counts: () => [say.link.stillSee] };
-  if (outcome === 'unnoticed' || isUnnoticedReturn(question)) return say.unnoticed;
-  const usual = question.isTakenForLeave ? say.gone : say.kinds[kind];
-  const partial = awarenessWording(question, usual.counts);
-  if (partial) return partial;
+  const usual = say.kinds[kind];
   if (isAtCrashedReplica(question)) return { ...usual, counts: (q, count) => say.andUp(usual.counts(q, count), count) };
-  if (kind !== 'dead' || subjects.length < 2) return usual;
   // If some watch none of the subjects, the others need not watch all of them.
   const hasBystanders = answers.some((answer, i) => answer === ANSWER.UNASKED && !subjects.includes(i + 1));
-  return hasBystanders || unwatched.length > 0 ? say.deadNeighbors : usual;
+  if (kind === 'dead' && subjects.length > 1 && (hasBystanders || unwatched.length > 0)) return say.deadNeighbors;
+  const belief = statedBelief(question);
+  if (!belief) return usual;
+  return {
+    counts: (q, count) => say.belief.counts(q, count, belief),
+    answer: outcome === 'unnoticed' ? say.unnoticed : (q) => say.belief.answer(q, belief),
+  };
 }
 
 /**
@@ -118,7 +120,7 @@ export const countText = (question) => `${words.number.of(question.yes, question
  * @param {ActionQuestion} question
  */
 export function otherCountText(question) {
-  const text = withPresumers(countText(question), question);
+  const text = countText(question);
   return question.kind === 'update' && question.doubt > 0
     ? `${text}; ${question.doubt} ${words.question.pending}`
     : text;
@@ -234,8 +236,12 @@ export function stopwatchOf(question, frame) {
   const { dropout, final_count: count } = narrativeOf({ question, frame }) ?? {};
   if (end !== null && dropout) return stopped(end, say.untilStopped(dropout), true);
   // A node has left or joined since.
-  if (end !== null && count && count[1] !== question.total)
-    return stopped(end, say.untilCount(words.number.of(count[0], count[1])), true);
+  if (end !== null && count && count[1] !== question.total) {
+    const [informed, total] = count;
+    // Only an outage can be answered without every node, and `informed` leaves out some that said yes.
+    const yes = kind === 'service' || kind === 'leader' ? informed : total;
+    return stopped(end, say.untilCount(words.number.of(yes, total)), true);
+  }
   if (end !== null && kind === 'service' && sides.length > 0) return stopped(end, say.untilOneSideServes, true);
   // The client's acknowledgment can be a later step than the last replica's copy.
   const client = kind === 'replicas' ? question.store?.client : null;
@@ -330,12 +336,10 @@ export function answerLines(question, frame, index) {
   if (kind === 'leader' && answers[index] === ANSWER.YES && frame.questions?.leaders.includes(node)) return [say.leads];
   const leader = kind === 'leader' && frame.questions?.followers.find(([follower]) => follower === node)?.[1];
   if (leader) return [say.follows(leader)];
-  const awareness = awarenessLines(question, index, frame.now);
-  if (awareness) return awareness;
-  if (action === 'pause' && kind === 'dead' && answers[index] === ANSWER.YES) return [say.gaveUp];
+  const isUsual = statedBelief(question) === null;
+  if (isUsual && action === 'pause' && kind === 'dead' && answers[index] === ANSWER.YES) return [say.gaveUp];
   if (kind === 'service' && answers[index] === ANSWER.NO) return say.refusesClients;
-  const word = say.kinds[kind].faces[answers[index] - ANSWER.NO];
-  return word ? [word] : [];
+  return facesOf(question)[answers[index] - ANSWER.NO];
 }
 
 /**

@@ -52,7 +52,7 @@ test('long after a rumor has spread, each node still has the arrow from the node
 test('with heartbeats nobody is told of a crash, so there are clocks and no lasting arrows', () => {
   const screen = screenOf(play('protocol heartbeat; nodes 6; at 1s kill 3', 20).engine);
   assert.deepEqual(causesOn(screen), []);
-  assert.ok(screen.scene.drawn.has('ownTimer') && screen.texts.some(({ text }) => text === 'first'));
+  assert.ok(screen.scene.drawn.has('ownTimer'));
 });
 
 test('a split into halves is one vertical wall', () => {

@@ -6,17 +6,19 @@ import { NODE } from '../../../www/engine/frame.js';
 import { ANSWER } from '../../../www/engine/questions.js';
 import { keysStory } from '../../../www/overlays/keys/story.js';
 import { Glows } from '../../../www/stage/glows.js';
-import { firstAt } from '../../../www/stage/narrative.js';
 import { otherCountText } from '../../../www/stage/question.js';
 import { ownerOf } from '../../../www/stage/roles.js';
 import { statusSentence } from '../../../www/words/words.js';
 import { at } from '../frames/moment.js';
-import { textsOf } from '../frames/page.js';
+
+/** Returns the nodes that a narrative flags as the first to find out. */
+const firstNodes = ({ arrows, findings }) =>
+  [...arrows, ...findings].filter((one) => one.is_first).map((one) => one.to ?? one.node);
 
 test('a node that took a leave for a crash was not the first to know of it', async () => {
   const scenario = 'serf; nodes 6; seed 14; at 0.100884s add-node; at 0.125294s kill 1; at 0.373054s leave 4';
-  const { narrative, frame } = await at(2, scenario);
-  assert.equal(firstAt(narrative, frame.now).node, 6);
+  const { narrative } = await at(2, scenario);
+  assert.deepEqual(firstNodes(narrative), [6]);
   assert.ok(!narrative.arrows.some(({ role, from, to }) => role === 'cause' && from === 4 && to === 2));
 });
 
@@ -25,17 +27,6 @@ test('the status line still counts a crash that nodes have forgotten', async () 
     'heartbeats; nodes 6; seed 9; at 0.103799s kill 2; at 8.453019s partition 1-3 | 4-6; at 13.304839s kill 5';
   for (const seconds of [51.3, 52.7])
     assert.match(statusSentence((await at(seconds, scenario)).frame), /2 of 2 down no longer thought to be up/);
-});
-
-test('a node is “first” only to the answer that it still has', async () => {
-  const heal = await at(
-    40,
-    'heartbeats; nodes 6; seed 77; at 0.103414s isolate 4; at 1.296594s kill 1; at 25.760462s heal',
-  );
-  assert.notEqual(firstAt(heal.narrative, heal.frame.now)?.node, 2);
-  const kills = 'at 0.12375s kill 3; at 0.14233s kill 7';
-  const split = await at(25, `swim; nodes 9; seed 66; ${kills}; at 0.27599s partition 1-4 | 5-9`);
-  assert.deepEqual(firstAt(split.narrative, split.frame.now), { node: 2, onlyNoticed: true });
 });
 
 test('a replica names no master while two nodes claim its slots', async () => {
@@ -51,18 +42,18 @@ test('a ring does not show a timer that fires every second as one long wait', as
 });
 
 test('a late verdict of a cut-off node is not “first” if others have heard of the leave', async () => {
-  const { narrative, frame } = await at(30, 'consul; nodes 6; seed 2617; at 0.105309s isolate 5; at 0.153449s leave 4');
+  const { narrative } = await at(30, 'consul; nodes 6; seed 2617; at 0.105309s isolate 5; at 0.153449s leave 4');
   assert.ok(narrative.findings.some(({ node }) => node === 5));
-  assert.notEqual(firstAt(narrative, frame.now).node, 5);
+  assert.ok(!firstNodes(narrative).includes(5));
 });
 
 test('no later node is “first” if the first to learn of a leave had taken it for a crash', async () => {
   // Node 9 declares node 1 failed at 1.818 s and learns of its leave at 1.979 s. Node 4 learns of it at 2.042 s.
   const scenario = 'serf; nodes 9; seed 4120; at 0.01595s cut 1 | 2; at 1.44372s kill 7,8; at 1.47082s leave 1';
   for (const seconds of [3.2, 4.5]) {
-    const { narrative, frame } = await at(seconds, scenario);
+    const { narrative } = await at(seconds, scenario);
     assert.ok(narrative.arrows.some(({ role, to }) => role === 'cause' && to === 4));
-    assert.equal(firstAt(narrative, frame.now), null);
+    assert.ok(!firstNodes(narrative).includes(4));
   }
 });
 
@@ -73,16 +64,6 @@ test('a reply to a client points at the client', async () => {
   const { path } = labels.find(({ label }) => label === 'reply: MOVED 8058 to node 2');
   const distance = (i) => Math.hypot(path.at(i) - layout.x[5], path.at(i + 1) - layout.y[5]);
   assert.ok(distance(0) < distance(-2));
-});
-
-test('no node is “first” to notice a partition if it may have missed a crashed node instead', async () => {
-  const hasBubble = async (seconds, script, isEarlier) => {
-    const { page } = await at(seconds, `heartbeats; nodes 5; seed 5820; ${script}`, isEarlier);
-    return textsOf(await page.draw()).has('first');
-  };
-  const partition = 'at 25.224965s partition 1-2 | 3-5';
-  assert.equal(await hasBubble(55, partition, false), true);
-  assert.equal(await hasBubble(27, `at 0.102218s kill 2; ${partition}; at 25.447765s restart 2`, true), false);
 });
 
 test('a node stops glowing when it loses its answer, although its estimate has come to rest', () => {
@@ -122,20 +103,11 @@ test('a refusal is the caption while it holds, and leaves the stage with the out
   assert.equal((await stageAt(3.2)).hasClient, false);
 });
 
-test('no node is “first” in an outage that an earlier fault began', async () => {
-  const hasBubble = async (script) =>
-    textsOf(await (await at(16, `redis; nodes 6; seed 1708; ${script}`)).page.draw()).has('first');
-  assert.deepEqual(
-    [await hasBubble('at 0.142858s kill 1'), await hasBubble('at 0.142858s kill 1; at 0.157518s freeze 2')],
-    [true, false],
-  );
-});
-
 test('no node is “first” to miss a leader that was lost before a restart', async () => {
   const actions = 'at 0.01375s leave 1; at 3.91865s inject 5; at 7.08516s kill 3; at 8.08863s restart 3';
-  const { narrative, frame } = await at(8.4, `consul; nodes 7; seed 5020; ${actions}`);
+  const { narrative } = await at(8.4, `consul; nodes 7; seed 5020; ${actions}`);
   assert.ok(narrative.findings.some(({ node }) => node === 2));
-  assert.equal(firstAt(narrative, frame.now), null);
+  assert.deepEqual(firstNodes(narrative), []);
 });
 
 test('a late suspicion after a heal gets no clock', async () => {

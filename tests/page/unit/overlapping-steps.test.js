@@ -3,7 +3,6 @@ import '../views/document.js';
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { mechanismsText, stepWords } from '../../../www/captions/steps.js';
-import { withPresumers } from '../../../www/stage/awareness.js';
 import { answerText, countText, stopwatchOf } from '../../../www/stage/question.js';
 import { FreePlay } from '../frames/free-play.js';
 import { at } from '../frames/moment.js';
@@ -12,10 +11,11 @@ const timeOf = (step) => (step.at / 1e6).toFixed(3);
 
 test('a node that never joined has not given up on anyone', async () => {
   const pause = await at(20, 'serf; nodes 7; seed 6; at 110ms add-node; at 110ms kill 1; at 0.6s pause 4');
-  assert.equal(countText(pause.question), '5 of 6 think that node 4 is dead');
-  assert.equal(answerText(pause.question, pause.frame, 7), 'no verdict');
+  assert.equal(countText(pause.question), '6 of 6 consider node 4 absent');
+  assert.equal(answerText(pause.question, pause.frame, 7), 'says absent');
   const split = await at(2, 'riak; nodes 6; at 1s add-node; at 1s partition 1-3 | 4-7');
-  assert.deepEqual([split.question.yes, split.question.doubt], [0, 0]);
+  assert.deepEqual([split.question.informed, split.question.awareness[6]], [0, 'unaware']);
+  assert.match(countText(split.question), /no running node on the other side$/);
 });
 
 test('a verdict still counts after the entry is dropped', async () => {
@@ -25,7 +25,8 @@ test('a verdict still counts after the entry is dropped', async () => {
 
 test('an added node that first meets a resumed or restarted one has noticed no return', async () => {
   const { question } = await at(5, 'redis; nodes 5; seed 37; at 1.14s pause 3; at 1.14s add-node; at 1.19s resume 3');
-  assert.equal(question.outcome, 'unnoticed');
+  assert.equal(question.informed, 0);
+  assert.match(countText(question), /consider node 3 alive$/);
   const restart = await at(
     0.4,
     'consul; nodes 6; seed 2; at 110ms leave 4; at 110ms kill 4; at 0.207319s add-node; at 0.207319s restart 4',
@@ -33,9 +34,9 @@ test('an added node that first meets a resumed or restarted one has noticed no r
   assert.equal(restart.question.informed, 0);
 });
 
-test('nodes that take a crash for a leave know only that the node is gone', async () => {
+test('nodes that take a crash for a leave consider the node gone', async () => {
   const { question } = await at(20, 'serf; nodes 8; seed 33; at 110ms leave 6; at 0.33s kill 6');
-  assert.match(countText(question), /node 6 is gone$/);
+  assert.match(countText(question), /consider node 6 gone$/);
 });
 
 test('own timers are counted on both sides of a partition', async () => {
@@ -122,8 +123,9 @@ test('a step is no longer the caption after a handover, or during a long wait', 
 
 test('killing the whole other side makes nobody give up on it sooner', async () => {
   const scenario = 'heartbeats; nodes 6; seed 2; at 110ms isolate 5; at 0.616s kill 5';
-  assert.equal((await at(20, scenario, true)).question.yes, 0);
-  assert.match((await at(30, scenario, true)).page.caption, /5 of 5 gave up on the other side\.$/);
+  const { question } = await at(20, scenario, true);
+  assert.deepEqual([question.informed, countText(question)], [0, '5 of 5 see no running node on the other side']);
+  assert.match((await at(30, scenario, true)).page.caption, /Nobody sees a running node on the other side\.$/);
 });
 
 test('a ring change leaves no hints for reachable nodes', async () => {
@@ -136,7 +138,7 @@ test('a ring change leaves no hints for reachable nodes', async () => {
 
 test('nodes that never missed a restarted node stay counted when a cut-off node gives up on it', async () => {
   const { question } = await at(60, 'heartbeats; nodes 5; seed 6; at 1s isolate 1; at 2s kill 3; at 3s restart 3');
-  assert.equal(countText(question), '3 of 4 still think node 3 is alive');
+  assert.equal(countText(question), '3 of 4 consider node 3 alive');
 });
 
 test('a join under a partition is not stuck while the node meets its contact', async () => {
@@ -192,10 +194,10 @@ test('a lost update stays lost while another one is in flight', async () => {
   }
 });
 
-test('nodes that heard of one crash and presume the other are counted as presuming', async () => {
+test('nodes that heard of one crash and presume the other are not said to know of both', async () => {
   const kills = 'at 0.12375s kill 3; at 0.14233s kill 7';
   const { question } = await at(25, `swim; nodes 9; seed 66; ${kills}; at 0.27599s partition 1-4 | 5-9`, true);
-  assert.match(withPresumers(countText(question), question), /^0 of 7 know .*; 7 only take them for dead$/);
+  assert.equal(countText(question), '7 of 7 consider nodes 3 and 7 dead');
 });
 
 test('a message that did not bring a write is not one of its steps', async () => {
@@ -286,7 +288,7 @@ test('a return is unnoticed if nobody misses the node by then, whatever came bef
 test('a node that passes on the news of a return is not said to have missed the news', async () => {
   const script = 'at 0.01375s kill 2; at 0.01375s pause 5; at 25.324473s restart 2';
   const { page } = await at(30, `heartbeats; nodes 6; seed 3202; ${script}`);
-  assert.equal(page.caption, '3 nodes know that node 2 is back. The others simply take it for alive.');
+  assert.equal(page.caption, 'You restarted node 2. All five consider node 2 alive.');
 });
 
 test('a node that has restarted since is not said to have overlooked a return', async () => {
@@ -295,7 +297,7 @@ test('a node that has restarted since is not said to have overlooked a return', 
     'heartbeat; nodes 6; at 1s kill 4; at 30s restart 4; at 40s kill 5; at 40.1s restart 5',
     true,
   );
-  assert.equal(page.caption, '4 nodes know that node 4 is back. The other simply takes it for alive.');
+  assert.equal(page.caption, 'You restarted node 4. All five consider node 4 alive.');
 });
 
 test('a node that gives up its join is said to have stopped', async () => {

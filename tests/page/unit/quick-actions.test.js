@@ -30,7 +30,7 @@ test('nor while a node is paused, because they may take it for dead', async () =
 
 test('a leaving node says so during a later question, but not after its restart', async () => {
   assert.equal(faceOf(await after('serf', ['leave 3', 'kill 4']), 3), 'leaves');
-  assert.equal(faceOf(await after('serf', ['leave 3', 'kill 3', 'restart 3', 'kill 4']), 3), 'unaware');
+  assert.equal(faceOf(await after('serf', ['leave 3', 'kill 3', 'restart 3', 'kill 4']), 3), 'says absent');
 });
 
 test('a failover or an election is attributed only to its cause', async () => {
@@ -67,10 +67,7 @@ test('the last step counts the nodes behind a partition that take a crashed node
   const page = await after('swim', ['isolate 1-3', 'kill 3'], 30);
   await page.tick(100);
   const { question, run } = page;
-  assert.equal(
-    questionEvents(question, run.shown).at(-1).text,
-    '2 of 5 know that node 3 is dead; 3 only take it for dead',
-  );
+  assert.equal(questionEvents(question, run.shown).at(-1).text, '5 of 5 consider node 3 dead');
 });
 
 test('a write that another overtakes at its coordinator is not acknowledged with too few acks', async () => {

@@ -1,6 +1,5 @@
 /** The few events that lead from an action to its answer. */
 import { actionText, stepWords } from '../../captions/steps.js';
-import { withPresumers } from '../../stage/awareness.js';
 import { narrativeOf } from '../../stage/narrative.js';
 import { countText, readOf } from '../../stage/question.js';
 import { translated, words } from '../../words/words.js';
@@ -74,10 +73,10 @@ function actionEvents(question) {
  */
 function finalCountText(question, frame) {
   const narrative = narrativeOf({ question, frame });
-  const [yes, total] = narrative?.final_count ?? [question.yes, question.total];
+  const [informed, total] = narrative?.final_count ?? [question.yes, question.total];
+  const yes = narrative?.final_count && question.kind !== 'leader' ? total : informed;
   const text = countText({ ...question, yes, total });
-  if (narrative?.dropout) return words.steps.dropout(narrative.dropout, text);
-  return yes === question.yes && total === question.total ? withPresumers(text, question) : text;
+  return narrative?.dropout ? words.steps.dropout(narrative.dropout, text) : text;
 }
 
 /**

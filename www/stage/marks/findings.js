@@ -1,8 +1,5 @@
 /** Marks the nodes that found out for themselves: a clock for a timer, and a pulled plug for a connection. */
-import { ANSWER } from '../../engine/questions.js';
-import { words } from '../../words/words.js';
-import { findingsAt, firstAt, narrativeOf } from '../narrative.js';
-import { drawNote } from './badges.js';
+import { findingsAt, narrativeOf } from '../narrative.js';
 
 /** @import { Scene } from '../scene.js' */
 
@@ -20,13 +17,6 @@ const PLUG = [
   [-0.22, 0.19, 0.22, 0.19],
   [0, 0.19, 0, 0.65],
 ];
-
-/**
- * Returns whether a node has been paused, or is back from a crash.
- * @param {Scene} scene
- */
-const hasHadOutage = ({ run, frame }) =>
-  run.acts.some(({ at, verb }) => at <= frame.now && ['restart', 'freeze', 'pause'].includes(verb));
 
 /**
  * Returns whether a node's finding has nothing to do with the question, such as a late suspicion after a heal.
@@ -75,11 +65,4 @@ export function drawOwnFindings(context, scene) {
     space.reserve({ x, y, width: 2 * size, height: 2 * size });
     drawn.add(kind === 'timer' ? 'ownTimer' : 'disconnect');
   }
-  const first = firstAt(narrative, frame.now);
-  // It may have changed its mind again.
-  if (!first || scene.question?.answers[first.node - 1] === ANSWER.NO) return;
-  // A verdict on a node across the partition may be due to that node's own outage.
-  if (scene.question?.kind === 'split' && hasHadOutage(scene)) return;
-  const text = first.onlyNoticed ? words.steps.noticedFirst : words.steps.first;
-  drawNote(context, scene, { key: 'first', isBubble: true, index: first.node - 1, forms: [[{ text, weight: 700 }]] });
 }

@@ -3,7 +3,6 @@
 import { omitsNodes } from '../../engine/questions.js';
 import { numbersIn } from '../numbers.js';
 import { quoteIn } from '../values.js';
-import { awareness } from './awareness.js';
 import { link, newcomer, shape } from './network.js';
 
 /** @import { ActionQuestion } from '../../engine/types.js' */
@@ -21,6 +20,7 @@ const NOUNS = {
   shards: { only: 'Der einzige Shard', every: 'jeder Shard', plural: 'Shards', dative: 'Shards' },
   replicas: { only: 'Die einzige Replik', every: 'jede Replik', plural: 'Repliken', dative: 'Repliken' },
 };
+const BELIEFS = { dead: 'tot', gone: 'gegangen', absent: 'abwesend', alive: 'aktiv' };
 
 const spelled = (/** @type {number} */ number) => SPELLED[number] ?? count(number);
 const upper = (/** @type {string} */ text) => text.charAt(0).toUpperCase() + text.slice(1);
@@ -223,7 +223,26 @@ export const question = {
     failover: (q) => `Du hast ${named(q.subjects)} angewiesen zu übernehmen.`,
     repair: () => 'Du hast eine Reparatur gestartet.',
   },
-  awareness,
+  belief: {
+    counts(q, yes, state) {
+      const sees = by(yes, 'sieht', 'sehen');
+      if (state === 'apart') return [`${sees} drüben keinen laufenden Knoten`, `${sees} drüben keinen`];
+      const word = BELIEFS[state];
+      return [`${by(yes, 'hält', 'halten')} ${named(q.subjects)} für ${word}`, `${by(yes, 'sagt', 'sagen')} „${word}“`];
+    },
+    answer: (q, state) =>
+      state === 'apart'
+        ? 'Niemand sieht auf der anderen Seite einen laufenden Knoten.'
+        : `${all(q, 'hält', 'halten')} ${named(q.subjects)} für ${BELIEFS[state]}.`,
+    faces: {
+      dead: ['sagt', 'tot'],
+      gone: ['sagt', 'weg'],
+      absent: ['sagt', 'fehlt'],
+      alive: ['sagt', 'aktiv'],
+      apart: ['drüben', 'keiner'],
+    },
+    unsure: 'unsicher',
+  },
   link,
   newcomer,
   shape,
@@ -282,20 +301,10 @@ export const question = {
     refused: 'Das Schreiben ist gescheitert, und kein Knoten hat den Wert.',
     'timed-out': 'Das Failover lief in den Timeout.',
   },
-  unnoticed: {
-    counts: (q, yes) => [
-      `${by(yes, 'hält', 'halten')} ${named(q.subjects)} weiter für aktiv`,
-      `${by(yes, 'ahnt', 'ahnen')} nichts`,
-    ],
-    answer: (q) => `Niemand vermisst ${by(q.subjects.length, 'ihn', 'sie')}, die Rückkehr fällt nicht auf.`,
-  },
+  unnoticed: (q) => `Niemand vermisst ${by(q.subjects.length, 'ihn', 'sie')}, die Rückkehr fällt nicht auf.`,
   deadNeighbors: {
     counts: (_, yes) => [`${by(yes, 'hält', 'halten')} einen Nachbarn für tot`, `${has(yes)} es bemerkt`],
     answer: (q) => `${named(q.subjects)} wurden von ihren Nachbarn für tot erklärt.`,
-  },
-  gone: {
-    counts: (q, yes) => [`${knows(yes)}, ${thatSubjectIs(q, 'weg')}`, `${knows(yes)} es`],
-    answer: (q) => `${all(q, 'weiß', 'wissen')}, ${thatSubjectIs(q, 'weg')}.`,
   },
   andUp: (labels, yes) => labels.map((label) => `${label} und ${by(yes, 'läuft', 'laufen')}`),
   unwatched: (ids) => `Kein aktiver Knoten überwacht ${named(ids)}, also bemerkt es niemand.`,

@@ -2,10 +2,10 @@
 import { omitsNodes } from '../../engine/questions.js';
 import { numbersIn } from '../numbers.js';
 import { quoteIn } from '../values.js';
-import { awareness } from './awareness.js';
 import { link, newcomer, shape } from './network.js';
 
 /** @import { ActionQuestion, QuestionAction, QuestionKind, QuestionStep, StoreView } from '../../engine/types.js' */
+/** @import { StatedBelief } from '../../stage/beliefs.js' */
 /** @typedef {NonNullable<StoreView['client']>} Client */
 /** @typedef {(question: ActionQuestion) => string} Sentence */
 /**
@@ -191,6 +191,29 @@ const kinds = {
   },
 };
 
+/** Replaces a kind's own words where some nodes are right without having heard of the event. */
+const belief = {
+  /** @type {(question: ActionQuestion, yes: number, state: StatedBelief) => string[]} */
+  counts(q, yes, state) {
+    const sees = by(yes, 'sees', 'see');
+    if (state === 'apart') return [`${sees} no running node on the other side`, `${sees} none across`];
+    return [`${by(yes, 'considers', 'consider')} ${named(q.subjects)} ${state}`, `${by(yes, 'says', 'say')} ${state}`];
+  },
+  /** @type {(question: ActionQuestion, state: StatedBelief) => string} */
+  answer: (q, state) =>
+    state === 'apart'
+      ? 'Nobody sees a running node on the other side.'
+      : `${all(q, 'considers', 'consider')} ${named(q.subjects)} ${state}.`,
+  faces: {
+    dead: ['says', 'dead'],
+    gone: ['says', 'gone'],
+    absent: ['says', 'absent'],
+    alive: ['says', 'alive'],
+    apart: ['sees none', 'across'],
+  },
+  unsure: 'unsure',
+};
+
 /** @param {ActionQuestion} question */
 function partitioned({ sides }) {
   const lone = sides.length === 2 && sides.find(({ nodes }) => sizeOf(nodes) === 1);
@@ -229,7 +252,7 @@ const actions = {
 export const question = {
   kinds,
   actions,
-  awareness,
+  belief,
   link,
   newcomer,
   shape,
@@ -288,14 +311,8 @@ export const question = {
     },
   }),
   outcomes: { refused: 'The write failed, and no node has it.', 'timed-out': 'The failover timed out.' },
-  /**
-   * Replaces `back` if the nodes had not been missed.
-   * @type {Pick<Kind, 'counts' | 'answer'>}
-   */
-  unnoticed: {
-    counts: (q, yes) => [`still ${by(yes, 'thinks', 'think')} ${subjectIs(q)} alive`, 'noticed nothing'],
-    answer: (q) => `Nobody misses ${by(q.subjects.length, 'it, so its', 'them, so their')} return is no news.`,
-  },
+  /** @type {Sentence} The answer if nodes were back before anyone had missed them. */
+  unnoticed: (q) => `Nobody misses ${by(q.subjects.length, 'it, so its', 'them, so their')} return is no news.`,
   /**
    * Replaces `dead` if each node watches only some of the subjects.
    * @type {Pick<Kind, 'counts' | 'answer'>}
@@ -303,14 +320,6 @@ export const question = {
   deadNeighbors: {
     counts: (_question, _yes) => ['declared a neighbor dead', 'noticed'],
     answer: (q) => `The neighbors of ${named(q.subjects)} have declared them dead.`,
-  },
-  /**
-   * Replaces `dead` if nodes take the crash for a leave.
-   * @type {Pick<Kind, 'counts' | 'answer'>}
-   */
-  gone: {
-    counts: (q, yes) => [`${by(yes, 'knows', 'know')} that ${subjectIs(q)} gone`, by(yes, 'knows', 'know')],
-    answer: (q) => `${all(q, 'knows', 'know')} that ${subjectIs(q)} gone.`,
   },
   /** @type {(labels: string[], yes: number) => string[]} Extends a count that leaves out a crashed replica's copy. */
   andUp: ([full, short], yes) => [`${full} and are up`, `${short} and ${by(yes, 'is', 'are')} up`],

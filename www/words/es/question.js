@@ -3,7 +3,6 @@
 import { omitsNodes } from '../../engine/questions.js';
 import { numbersIn } from '../numbers.js';
 import { quoteIn } from '../values.js';
-import { awareness } from './awareness.js';
 import { link, newcomer, shape } from './network.js';
 
 /** @import { ActionQuestion } from '../../engine/types.js' */
@@ -21,6 +20,7 @@ const NOUNS = {
   shards: { only: 'El único', singular: 'shard', article: 'Los', plural: 'shards' },
   replicas: { only: 'La única', singular: 'réplica', article: 'Las', plural: 'réplicas' },
 };
+const BELIEFS = { dead: 'muerto', gone: 'retirado', absent: 'ausente', alive: 'vivo' };
 
 const spelled = (/** @type {number} */ number) => SPELLED[number] ?? count(number);
 const upper = (/** @type {string} */ text) => text.charAt(0).toUpperCase() + text.slice(1);
@@ -34,6 +34,11 @@ const named = (/** @type {readonly number[]} */ ids) =>
 const toNamed = (/** @type {readonly number[]} */ ids) => (ids.length === 1 ? `al nodo ${ids[0]}` : `a ${named(ids)}`);
 /** @type {(question: ActionQuestion, one: string, several: string) => string} */
 const bySubjects = ({ subjects }, one, several) => by(subjects.length, one, several);
+/**
+ * “muerto al nodo 3”, “vivos a los nodos 2 y 3”.
+ * @type {(question: ActionQuestion, state: keyof typeof BELIEFS) => string}
+ */
+const believed = (q, state) => `${BELIEFS[state]}${bySubjects(q, '', 's')} ${toNamed(q.subjects)}`;
 const thatDead = (/** @type {ActionQuestion} */ q) =>
   `que ${named(q.subjects)} ${bySubjects(q, 'está muerto', 'están muertos')}`;
 const thatLeft = (/** @type {ActionQuestion} */ q) => `que ${named(q.subjects)} ${bySubjects(q, 'salió', 'salieron')}`;
@@ -233,7 +238,23 @@ export const question = {
     failover: (q) => `Has pedido ${toNamed(q.subjects)} que ${bySubjects(q, 'tome', 'tomen')} el relevo.`,
     repair: () => 'Has iniciado una reparación.',
   },
-  awareness,
+  belief: {
+    counts(q, yes, state) {
+      const sees = by(yes, 've', 'ven');
+      if (state === 'apart') return [`no ${sees} nodos activos al otro lado`, `no ${sees} el otro lado`];
+      return [`${by(yes, 'da', 'dan')} por ${believed(q, state)}`, `${by(yes, 'dice', 'dicen')} «${BELIEFS[state]}»`];
+    },
+    answer: (q, state) =>
+      state === 'apart' ? 'Nadie ve nodos activos al otro lado.' : `${all(q, 'da', 'dan')} por ${believed(q, state)}.`,
+    faces: {
+      dead: ['dice', 'muerto'],
+      gone: ['dice', 'retirado'],
+      absent: ['dice', 'ausente'],
+      alive: ['dice', 'vivo'],
+      apart: ['nadie al', 'otro lado'],
+    },
+    unsure: 'duda',
+  },
   link,
   newcomer,
   shape,
@@ -289,20 +310,10 @@ export const question = {
     },
   },
   outcomes: { refused: 'La escritura falló, y ningún nodo la tiene.', 'timed-out': 'El failover agotó su plazo.' },
-  unnoticed: {
-    counts: (_, yes) => [`no ${by(yes, 'notó', 'notaron')} nada`],
-    answer: (_) => 'Nadie nota su falta, así que su regreso no es noticia.',
-  },
+  unnoticed: (_) => 'Nadie nota su falta, así que su regreso no es noticia.',
   deadNeighbors: {
     counts: (_, yes) => [`${by(yes, 'da', 'dan')} por muerto a un vecino`, `lo ${by(yes, 'notó', 'notaron')}`],
     answer: (q) => `Los vecinos de ${named(q.subjects)} los han declarado muertos.`,
-  },
-  gone: {
-    counts: (q, yes) => [
-      `${knows(yes)} que ${bySubjects(q, 'falta', 'faltan')} ${named(q.subjects)}`,
-      `lo ${knows(yes)}`,
-    ],
-    answer: (q) => `${all(q, 'sabe', 'saben')} que ${bySubjects(q, 'falta', 'faltan')} ${named(q.subjects)}.`,
   },
   andUp: (labels, yes) => labels.map((label) => `${label} y ${by(yes, 'está activa', 'están activas')}`),
   unwatched: (ids) => `Ningún nodo activo vigila ${toNamed(ids)}, así que nadie lo notará.`,

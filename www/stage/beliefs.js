@@ -1,0 +1,36 @@
+/** Decides when the stage says what nodes believe, because “know” would claim that each has heard of the event. */
+import { words } from '../words/words.js';
+
+/** @import { ActionQuestion } from '../engine/types.js' */
+/** @typedef {'dead' | 'gone' | 'absent' | 'alive' | 'apart'} StatedBelief */
+
+/**
+ * Returns what a node that says yes believes about the subjects, or null if the question's usual words hold.
+ * @param {ActionQuestion & { isTakenForLeave?: boolean }} question
+ * @returns {StatedBelief | null}
+ */
+export function statedBelief({ kind, awareness, outcome, sides, isTakenForLeave }) {
+  // A side whose nodes are all down has declared nothing.
+  const hasDeadSide = kind === 'split' && sides.some((side) => side.total === 0);
+  if (awareness.length === 0 && outcome !== 'unnoticed' && !isTakenForLeave && !hasDeadSide) return null;
+  if (kind === 'back') return 'alive';
+  // Only running nodes count as the other side, so a node that says yes may still list a crashed one as alive.
+  if (kind === 'split') return 'apart';
+  // A node that never listed the subjects says yes too, but holds no verdict on them.
+  if (awareness.includes('unaware')) return 'absent';
+  return kind === 'left' || isTakenForLeave ? 'gone' : 'dead';
+}
+
+/**
+ * Returns the lines of the faces for no, doubt and yes.
+ * @param {ActionQuestion} question
+ * @returns {string[][]}
+ */
+export function facesOf(question) {
+  const say = words.question;
+  const belief = statedBelief(question);
+  if (!belief) return say.kinds[question.kind].faces.map((word) => (word ? [word] : []));
+  // A node may also doubt because it has a verdict on some of the subjects, or does not list one.
+  const isSuspicion = question.subjects.length === 1 && ['dead', 'gone'].includes(belief);
+  return [[say.notYet], [isSuspicion ? say.kinds.dead.faces[1] : say.belief.unsure], say.belief.faces[belief]];
+}
