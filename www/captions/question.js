@@ -137,6 +137,12 @@ function accessText({ store, sides, side_of: sideOf, kind }) {
 }
 
 /**
+ * Returns the most versions that any node has of a store's current key. More than one are siblings.
+ * @param {ActionQuestion} question
+ */
+const versionCount = ({ store }) => Math.max(0, ...(store?.copies.map((copy) => copy.versions) ?? []));
+
+/**
  * Says why a read was stale or failed, if a removal or a partition explains it, or why a fresh one may lack a write.
  * @param {ActionQuestion} question
  * @param {NonNullable<ReturnType<typeof readOf>>} read
@@ -171,7 +177,7 @@ function answerText(question, frame) {
   if (isUndisturbed(question)) return `${answer} ${say.injectAgain}`;
   if (kind === 'update' && action === 'restart' && question.outcome) return `${words.steps.kept} ${answer}`;
   if (kind === 'average' && answers.includes(ANSWER.DOWN)) return `${answer} ${say.includesDead}`;
-  const versions = kind === 'replicas' ? Math.max(...(store?.copies.map((copy) => copy.versions) ?? [])) : 0;
+  const versions = kind === 'replicas' ? versionCount(question) : 0;
   const removal = question.is_removal
     ? question
     : question.writes.findLast((one) => one.is_removal && one.key === store?.key);
@@ -194,9 +200,11 @@ function waitingText({ run, protocol }, { kind, action, waiting, answers, sides,
   const say = words.question;
   const hasLeaders = protocol.category === 'failover' && !protocol.ring;
   const leaderHasIt = run.shown.questions?.leaders.some((node) => answers[node - 1] === ANSWER.YES);
-  if (waiting && kind === 'update' && hasLeaders && !leaderHasIt && !isUnwritten) return say.uncommitted;
+  if (waiting && kind === 'update' && hasLeaders && !leaderHasIt && !isUnwritten) return say.notAtLeader;
   if (waiting === 'resume' && kind === 'average' && hasLostShares(run.shown)) return say.pausedAndLost;
   if (waiting === 'join' && action === 'heal') return say.healedTooLate;
+  const down = waiting === 'restart' ? [...run.shown.state.keys()].filter((i) => !isUp(run.shown, i)) : [];
+  if (down.length === 1) return say.waitsForNode(down[0] + 1);
   if (waiting === 'heal' && sides.length === 0) return say.blocked;
   // Either fault may be the one to undo.
   const hasBoth = sides.length > 0 && run.shown.state.some((state) => state & NODE.FROZEN);
@@ -366,7 +374,9 @@ function sentencesOf(app, question) {
   const [read, shortfall] = [readOf(question), shortfallText(question)];
   const did = actionText(interruptionOf(question, shown) ?? question);
   if (read) {
-    const cause = shortfall || causeText(question, read) || accessText(question);
+    const versions = versionCount(question);
+    const siblings = read.values.length > 1 && versions > 1 ? say.client.siblings(versions) : '';
+    const cause = shortfall || causeText(question, read) || siblings || accessText(question);
     return [read.verdict, [say.client.reads[read.verdict](read), cause, remedyText(question, shown)]];
   }
   const preview = linkText(question) || arrivalText(question, shown);

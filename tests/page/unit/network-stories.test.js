@@ -21,7 +21,11 @@ async function watched(scenario, command) {
 
 /** A run, a command, and what the captions then say, in order. */
 const STORIES = [
-  ['protocol swim', 'cut 1 | 3', /^You cut link 1–3.*stops node 3’s ping.*3 helpers.*relays the ack.*not suspected\.$/],
+  [
+    'protocol swim',
+    'cut 1 | 3',
+    /^You cut link 1–3.*stops node 3’s ping.*3 helpers.*relays the ack.*probe succeeds\.$/,
+  ],
   ['protocol swim; set indirect off', 'cut 1 | 3', /stops node.*No ack means suspicion.*A false alarm/],
   ['protocol swim; nodes 51', 'cut 1 | 3', /only about every 25\.0 s/],
   ['protocol swim; at 0s cut 1 | 3', 'heal 1 | 3', /^You restored link 1–3\. All six see everyone\.$/],

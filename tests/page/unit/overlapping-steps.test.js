@@ -282,7 +282,7 @@ test('a return is unnoticed if nobody misses the node by then, whatever came bef
   // Node 3 declares node 5 dead as it resumes, and takes that back as it reads its messages.
   const script = 'at 0.01375s pause 3; at 20.73094s kill 5; at 36.92278s resume 3; at 36.92365s restart 5';
   const { page } = await at(36.924, `heartbeats; nodes 6; seed 2818; ${script}`);
-  assert.equal(page.caption, 'You restarted node 5. Nobody misses it, so its return is no news.');
+  assert.equal(page.caption, 'You restarted node 5. Nobody lists it as down.');
 });
 
 test('a node that passes on the news of a return is not said to have missed the news', async () => {

@@ -283,13 +283,13 @@ export const question = {
     repair: 'Der Cluster wartet auf die Anti-Entropie.',
     departure: 'Der Austritt ist noch nicht abgeschlossen.',
     rolling: 'Weitere Knoten müssen noch neu starten.',
-    'false-alarm': 'Jeder Verdacht ist jetzt ein Fehlalarm.',
+    'false-alarm': 'Jeder Verdacht gegen einen laufenden Knoten ist ein Fehlalarm.',
     detour: 'Einige Nachrichten sind blockiert: Vielleicht hilft erst das Verbinden.',
   },
   waitingIn: {
     average: {
       resume: 'Die Schätzung eines angehaltenen Knotens ändert sich nicht.',
-      heal: 'Jede Seite mittelt nur ihre Zahlen, und Anteile für die andere gehen verloren.',
+      heal: 'Jede Seite behält ihren Mittelwert, und Anteile für die andere gehen verloren.',
     },
     update: { heal: 'Das Update kommt nicht auf die andere Seite.' },
     replicas: {
@@ -301,7 +301,7 @@ export const question = {
     refused: 'Das Schreiben ist gescheitert, und kein Knoten hat den Wert.',
     'timed-out': 'Das Failover lief in den Timeout.',
   },
-  unnoticed: (q) => `Niemand vermisst ${by(q.subjects.length, 'ihn', 'sie')}, die Rückkehr fällt nicht auf.`,
+  unnoticed: (q) => `Niemand führt ${them(q)} als ausgefallen.`,
   deadNeighbors: {
     counts: (_, yes) => [`${by(yes, 'hält', 'halten')} einen Nachbarn für tot`, `${has(yes)} es bemerkt`],
     answer: (q) => `${named(q.subjects)} wurden von ihren Nachbarn für tot erklärt.`,
@@ -320,7 +320,7 @@ export const question = {
     answer: 'Jeder aktive Knoten hat das Update.',
   },
   stillSpreads: (q) => `Erreicht ${update(q)} trotzdem alle?`,
-  healedTooLate: 'Zu spät: Die Seiten haben einander aufgegeben. Drück Dazuholen.',
+  healedTooLate: 'Manche Knoten suchen keinen Kontakt mehr. Drück Dazuholen.',
   injectAgain: 'Gib jetzt etwas Neues ein.',
   pausedAndLost: 'Summe und Gewicht gingen verloren, und ein Knoten ist angehalten.',
   staysLost: 'Den Schätzungen fehlen weiter die verlorenen Anteile.',
@@ -331,8 +331,9 @@ export const question = {
   overshoot: 'Bei kleinem Gewicht schießen Schätzungen über.',
   includesDead: 'Die Zahlen toter Knoten zählen weiter mit.',
   siblings: (versions) => `Der Schlüssel hat ${count(versions)} Versionen (Siblings): Keine ersetzt eine andere.`,
+  waitsForNode: (node) => `Zum Weiterkommen fehlt der ausgefallene Knoten ${node}.`,
   stillListedDead: 'Noch gelten nicht alle laufenden Knoten als lebendig.',
-  uncommitted: 'Kein Leader hat es, also ist es nicht bestätigt.',
+  notAtLeader: 'Kein aktueller Leader hat es.',
   noLeader: 'Es gibt keinen Leader und keine Mehrheit, um einen zu wählen.',
   noLeaderIn: (ids) =>
     `${by(ids.length, 'Rechenzentrum', 'Die Rechenzentren')} ${list(ids)} ${has(ids.length)} keine Mehrheit für eine Leader-Wahl.`,
@@ -379,7 +380,8 @@ export const question = {
     acknowledged: 'Das Schreiben gelang.',
     removed: (items) => `Bereits gelöscht: ${values(items)}.`,
     resurrected: (items) => `Das Zusammenführen der Siblings brachte ${values(items)} zurück.`,
-    acrossPartition: 'Der Wert liegt nur auf der anderen Seite.',
+    siblings: (versions) => `Der Schlüssel hat ${spelled(versions)} Versionen (Siblings).`,
+    acrossPartition: 'Der neueste Wert liegt auf der anderen Seite.',
     mayHang: 'Die Anfrage kann hängen.',
     shortfall: (node, reachable, needed) =>
       `Knoten ${node} erreicht ${count(reachable)} ${by(reachable, 'Replik', 'Repliken')}, braucht aber ${count(needed)}.`,

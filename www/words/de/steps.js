@@ -208,7 +208,7 @@ const tellers = {
   },
   'ack-relayed': (s) => ({
     entry: `Das Ack kam über Knoten ${s.from}`,
-    caption: `Knoten ${s.from} gibt das Ack weiter: kein Verdacht gegen Knoten ${s.peer}.`,
+    caption: `Knoten ${s.from} gibt das Ack weiter: Die Probe von Knoten ${s.node} gelingt.`,
   }),
   tolerated: (s) => ({
     entry: 'Bisher kein Fehlalarm',
@@ -222,7 +222,7 @@ const tellers = {
     s.from === s.peer
       ? {
           entry: `Knoten ${s.node} traf Knoten ${s.peer}`,
-          caption: `Über die Mitgliederliste lernen sich Knoten ${s.node} und ${s.peer} kennen.`,
+          caption: `Knoten ${s.node} hört direkt von Knoten ${s.peer}.`,
         }
       : {
           entry: `Knoten ${s.from} sagte es Knoten ${s.node}`,

@@ -295,14 +295,14 @@ export const question = {
     repair: 'The cluster is waiting for anti-entropy.',
     departure: 'It has yet to finish leaving.',
     rolling: 'More nodes have yet to restart.',
-    'false-alarm': 'Any node that is doubted now is a false alarm.',
+    'false-alarm': 'Any suspicion of a running node is a false alarm.',
     detour: 'Some messages are blocked, so it may not finish until you heal.',
   }),
   /** The same, where a kind of question needs other words. */
   waitingIn: /** @type {Partial<Record<QuestionKind, Record<string, string>>>} */ ({
     average: {
       resume: 'A paused node’s estimate cannot change.',
-      heal: 'Each side averages only its own numbers, and shares that cross are lost.',
+      heal: 'Each side keeps its own average, and shares that cross are lost.',
     },
     update: { heal: 'The update cannot cross the partition.' },
     replicas: {
@@ -312,7 +312,7 @@ export const question = {
   }),
   outcomes: { refused: 'The write failed, and no node has it.', 'timed-out': 'The failover timed out.' },
   /** @type {Sentence} The answer if nodes were back before anyone had missed them. */
-  unnoticed: (q) => `Nobody misses ${by(q.subjects.length, 'it, so its', 'them, so their')} return is no news.`,
+  unnoticed: (q) => `Nobody lists ${by(q.subjects.length, 'it', 'them')} as down.`,
   /**
    * Replaces `dead` if each node watches only some of the subjects.
    * @type {Pick<Kind, 'counts' | 'answer'>}
@@ -336,7 +336,7 @@ export const question = {
     answer: 'Every live node has the update.',
   },
   stillSpreads: (/** @type {ActionQuestion} */ q) => `Does ${update(q)} still reach everyone?`,
-  healedTooLate: 'Too late: the sides gave up and no longer talk. Press Join.',
+  healedTooLate: 'Some nodes no longer contact each other. Press Join.',
   injectAgain: 'Now inject again.',
   pausedAndLost: 'Sum and weight were lost, and a node is paused.',
   staysLost: 'The estimates still lack the lost sum and weight.',
@@ -348,8 +348,9 @@ export const question = {
   includesDead: 'The numbers of dead nodes still count.',
   siblings: (/** @type {number} */ versions) =>
     `The key has ${count(versions)} versions (siblings), because none replaces another.`,
+  waitsForNode: (/** @type {number} */ node) => `Further progress waits for node ${node}, which is down.`,
   stillListedDead: 'Not every running node is listed as alive yet.',
-  uncommitted: 'No leader has it, so it is not committed.',
+  notAtLeader: 'No current leader has it.',
   noLeader: 'There is no leader, and no majority to elect one.',
   noLeaderIn: (/** @type {number[]} */ ids) =>
     `${by(ids.length, 'Datacenter', 'Datacenters')} ${list(ids)} ${by(ids.length, 'has', 'have')} no majority to elect a leader.`,
@@ -401,7 +402,8 @@ export const question = {
     acknowledged: 'The write succeeded.',
     removed: (/** @type {string[]} */ items) => `${upper(values(items))} had been removed.`,
     resurrected: (/** @type {string[]} */ items) => `Merging siblings brought ${values(items)} back.`,
-    acrossPartition: 'Only replicas across the partition have it.',
+    siblings: (/** @type {number} */ versions) => `The key has ${spelled(versions)} versions (siblings).`,
+    acrossPartition: 'The latest write is across the partition.',
     mayHang: 'It may hang.',
     /** @type {(node: number, reachable: number, needed: number) => string} */
     shortfall: (node, reachable, needed) =>

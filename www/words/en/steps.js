@@ -67,7 +67,7 @@ const tellers = {
     caption: `Node ${s.node} waits for node ${s.peer} to reply, then ${verdict(s)}.`,
   }),
   silence: (s) => ({
-    entry: `Node ${s.node} found its timer expired`,
+    entry: `Node ${s.node}’s timer expired`,
     caption: `Without news of node ${s.peer}, node ${s.node}’s timer runs out.`,
   }),
   phi: (s) => ({
@@ -86,7 +86,7 @@ const tellers = {
     const suspect = kind === 'split' ? 'a live node' : subjects.length === 1 ? `node ${s.peer}` : 'someone';
     return {
       entry: `${s.count === s.needed && s.count >= total ? 'All' : `${count(s.count)} nodes`} suspect ${suspect}`,
-      caption: 'Suspicions spread by gossip. Whoever suspects starts a timer.',
+      caption: 'Suspicions spread by gossip. Each one starts a timer.',
     };
   },
   confirmed: (s) => ({
@@ -113,7 +113,7 @@ const tellers = {
   }),
   'stepped-down': (s, { kind }) => ({
     entry: `Node ${s.node} ${kind === 'leader' ? 'stepped down' : 'stopped serving'}`,
-    caption: `Node ${s.node} hears from no majority, so it ${kind === 'leader' ? 'steps down' : 'stops serving'}.`,
+    caption: `Node ${s.node} cannot reach a majority, so it ${kind === 'leader' ? 'steps down' : 'stops serving'}.`,
   }),
   demoted: (s) => ({
     entry: `Node ${s.node} became a replica`,
@@ -125,7 +125,7 @@ const tellers = {
   }),
   'election-timeout': (s) => ({
     entry: `Node ${s.node}’s election timer ran out`,
-    caption: `Node ${s.node} hears no leader, so it starts an election.`,
+    caption: `Node ${s.node} hears from no leader, so it starts an election.`,
   }),
   'vote-refused': (s) => ({
     entry: s.count > 1 ? `${s.count} refusals arrived` : `Node ${s.from}’s refusal arrived`,
@@ -211,7 +211,7 @@ const tellers = {
   },
   'ack-relayed': (s) => ({
     entry: `The ack came through node ${s.from}`,
-    caption: `Node ${s.from} relays the ack, so node ${s.peer} is not suspected.`,
+    caption: `Node ${s.from} relays the ack, so node ${s.node}’s probe succeeds.`,
   }),
   tolerated: (s) => ({
     entry: 'No false alarm so far',
@@ -225,7 +225,7 @@ const tellers = {
     s.from === s.peer
       ? {
           entry: `Node ${s.node} met node ${s.peer}`,
-          caption: `The member list spreads, so nodes ${s.node} and ${s.peer} meet.`,
+          caption: `Node ${s.node} hears directly from node ${s.peer}.`,
         }
       : {
           entry: `Node ${s.from} told node ${s.node}`,

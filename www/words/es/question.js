@@ -295,13 +295,13 @@ export const question = {
     repair: 'El clúster espera a la antientropía.',
     departure: 'La salida aún no ha terminado.',
     rolling: 'Quedan nodos por reiniciar.',
-    'false-alarm': 'Ahora, toda sospecha es un falso positivo.',
+    'false-alarm': 'Sospechar de un nodo activo es un falso positivo.',
     detour: 'Hay mensajes bloqueados: quizá no termine hasta que reconectes la red.',
   },
   waitingIn: {
     average: {
       resume: 'La estimación de un nodo en pausa no puede cambiar.',
-      heal: 'Cada lado promedia solo sus números, y lo que envía al otro se pierde.',
+      heal: 'Cada lado conserva su promedio, y lo que envía al otro se pierde.',
     },
     update: { heal: 'El dato no puede cruzar la partición.' },
     replicas: {
@@ -310,7 +310,7 @@ export const question = {
     },
   },
   outcomes: { refused: 'La escritura falló, y ningún nodo la tiene.', 'timed-out': 'El failover agotó su plazo.' },
-  unnoticed: (_) => 'Nadie nota su falta, así que su regreso no es noticia.',
+  unnoticed: (q) => `Nadie ${bySubjects(q, 'lo da por caído', 'los da por caídos')}.`,
   deadNeighbors: {
     counts: (_, yes) => [`${by(yes, 'da', 'dan')} por muerto a un vecino`, `lo ${by(yes, 'notó', 'notaron')}`],
     answer: (q) => `Los vecinos de ${named(q.subjects)} los han declarado muertos.`,
@@ -329,7 +329,7 @@ export const question = {
     answer: 'Todos los nodos activos tienen la actualización.',
   },
   stillSpreads: (q) => `¿Aun así llega ${update(q)} a todos?`,
-  healedTooLate: 'Es tarde: los lados desistieron y ya no se hablan. Pulsa Unir.',
+  healedTooLate: 'Algunos nodos ya no se contactan. Pulsa Unir.',
   injectAgain: 'Ahora cuenta algo nuevo.',
   pausedAndLost: 'Se perdieron suma y peso, y un nodo está en pausa.',
   staysLost: 'A las estimaciones aún les falta lo perdido.',
@@ -340,8 +340,9 @@ export const question = {
   overshoot: 'Con poco peso, la estimación se dispara.',
   includesDead: 'Los números de los nodos caídos siguen contando.',
   siblings: (versions) => `La clave tiene ${count(versions)} versiones (hermanas): ninguna sustituye a otra.`,
+  waitsForNode: (node) => `Para avanzar falta el nodo ${node}, que está caído.`,
   stillListedDead: 'Aún no todos los nodos activos figuran como vivos.',
-  uncommitted: 'Ningún líder tiene el dato, así que no está confirmado.',
+  notAtLeader: 'Ningún líder actual tiene el dato.',
   noLeader: 'No hay líder, ni mayoría para elegirlo.',
   noLeaderIn: (ids) =>
     `${by(ids.length, 'El centro', 'Los centros')} de datos ${list(ids)} no ${has(ids.length)} mayoría para elegir líder.`,
@@ -388,7 +389,8 @@ export const question = {
     acknowledged: 'La escritura se confirmó.',
     removed: (items) => `Ya se había borrado ${values(items)}.`,
     resurrected: (items) => `Fusionar las versiones hermanas hizo reaparecer ${values(items)}.`,
-    acrossPartition: 'El valor solo está en el otro lado.',
+    siblings: (versions) => `La clave tiene ${spelled(versions)} versiones (hermanas).`,
+    acrossPartition: 'La última escritura está al otro lado.',
     mayHang: 'Puede colgarse.',
     shortfall: (node, reachable, needed) =>
       `El nodo ${node} alcanza ${count(reachable)} ${by(reachable, 'réplica', 'réplicas')}, pero necesita ${count(needed)}.`,

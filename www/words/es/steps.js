@@ -212,7 +212,7 @@ const tellers = {
   },
   'ack-relayed': (s) => ({
     entry: `El ack llegó por el nodo ${s.from}`,
-    caption: `El nodo ${s.from} reenvía el ack, así que no se sospecha del ${s.peer}.`,
+    caption: `El nodo ${s.from} reenvía el ack, y el sondeo del ${s.node} tiene éxito.`,
   }),
   tolerated: (s) => ({
     entry: 'Aún sin falsos positivos',
@@ -226,7 +226,7 @@ const tellers = {
     s.from === s.peer
       ? {
           entry: `El nodo ${s.node} conoció al ${s.peer}`,
-          caption: `La lista de miembros circula, y los nodos ${s.node} y ${s.peer} se conocen.`,
+          caption: `El nodo ${s.node} recibe un mensaje directo del ${s.peer}.`,
         }
       : {
           entry: `El nodo ${s.from} avisó al ${s.node}`,
