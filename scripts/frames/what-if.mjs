@@ -57,9 +57,9 @@ async function timeAnswer(latency) {
   const replay = await waitUntil(() => isOpen() && find('#deck [data-action=step].reserved'));
   const result = await waitUntil(() => {
     find('[data-action=revealResults]')?.click();
-    return find('#what-if-panel .before .value')?.textContent && /^(With|One run with) /.test(caption());
+    return find('#what-if-panel[aria-busy=false] .basis') && /^(With|One run with) /.test(caption());
   });
-  const seeds = document.querySelectorAll('.measure:first-child .after .dot').length;
+  const seeds = Number(/\d+/.exec(find('#what-if-panel .basis').textContent ?? '')?.[0] ?? 1);
   return { replay, result, seeds, hasProgress, intervals: frames.slice(1).map((time, i) => time - frames[i]) };
 }
 
@@ -70,7 +70,7 @@ async function timeAnswer(latency) {
  */
 async function timeAnswers(page, [name, value]) {
   await page.locator('#deck [data-action=whatIf]').click();
-  await page.locator('#what-if-panel :is(.measure, .offer)').first().waitFor();
+  await page.locator('#what-if-panel :is(.pairs, .offer)').first().waitFor();
   const field = page.locator(`#what-if-${name}`);
   if (await field.isVisible()) await field.fill(value).then(() => field.press('Enter'));
   else await page.locator(`fieldset:has([name=what-if-${name}])`).getByLabel(value, { exact: true }).click();

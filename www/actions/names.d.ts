@@ -80,6 +80,7 @@ type ToolAction =
   | 'acceptOffer'
   | 'sideBySide'
   | 'allValues'
+  | 'resultDetails'
   | 'findFailure'
   | 'startSearch'
   | 'cancelSearch'

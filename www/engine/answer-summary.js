@@ -40,7 +40,7 @@ export function narrativeWithin(engine, id, ms) {
  * @param {AnswerRecord} record
  * @param {number} length Of a round.
  */
-function roundsOf({ start, counts }, length) {
+export function roundsOf({ start, counts }, length) {
   const rounds = counts.map(({ at, yes }) => ({ round: Math.ceil((at - start) / length), yes }));
   return rounds.filter(({ yes }, i) => yes !== rounds[i - 1]?.yes);
 }

@@ -7,13 +7,22 @@ const cache = new WeakMap();
 const MAX_ROUND = 0xffff;
 
 /**
+ * Returns the summary of a current question that has bars, if there is one.
+ * @param {Frame} frame
+ */
+export function spreadOf({ questions, summaries }) {
+  const update = questions?.questions.find(({ kind }) => kind === 'update');
+  const summary = update && summaries?.[update.id];
+  return summary?.round ? summary : undefined;
+}
+
+/**
  * Returns the function from a time to its bar, if a current question has bars.
  * @param {Frame} frame
  * @returns {((time: number) => number) | undefined}
  */
-function barCounter({ questions, summaries }) {
-  const update = questions?.questions.find(({ kind }) => kind === 'update');
-  const { start = 0, round } = (update && summaries?.[update.id]) ?? {};
+function barCounter(frame) {
+  const { start = 0, round } = spreadOf(frame) ?? {};
   return round ? (time) => Math.max(0, Math.ceil((time - start) / round)) : undefined;
 }
 

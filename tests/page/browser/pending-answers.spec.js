@@ -59,6 +59,7 @@ for (const [index, [name, [request, act]]] of Object.entries(PENDING).entries())
   test(`Back wins over ${name}`, variant(index % 3 === 0), async ({ page }) => {
     await openTwoRuns(page);
     await action(page, 'revealResults');
+    await action(page, 'resultDetails');
     await expect(page.locator('.before .dot').first()).toBeVisible();
     await page.evaluate(holdRequests, [request]);
     await act(page);

@@ -86,12 +86,12 @@ const QUESTIONS = {
     [button('whatIf'), type('nodes', '1000'), button('revealResults')],
     async (page) => {
       await hasResult('1,000 nodes')(page);
-      await expect(panel(page).locator('[data-measure=last-delivery] .after .value')).toHaveText(/^[\d.]+\ss$/);
+      await expect(panel(page).locator('[data-measure=last-delivery] .new')).toHaveText(/^\d+\srounds$/);
     },
   ],
   'Was that luck?': [
     INJECTED,
-    [button('whatIf')],
+    [button('whatIf'), button('resultDetails')],
     async (page) => {
       await expect(panel(page).locator('[data-measure=last-delivery] .dot')).toHaveCount(20);
       await expect(panel(page)).toContainText(patternOf(say.spread(ANY, ANY, ANY)));
@@ -99,7 +99,7 @@ const QUESTIONS = {
   ],
   'How many messages was that?': [
     INJECTED,
-    [button('whatIf')],
+    [button('whatIf'), button('resultDetails')],
     // Each of the four nodes sends seven.
     (page) => expect(panel(page)).toContainText(say.sentSoFar(28)),
   ],

@@ -19,7 +19,8 @@ const RUMOR = 'nodes 8\nat 0s inject 1 pizza';
 
 async function expectResult(page, setting, previous) {
   await expect(caption(page)).toHaveText(patternOf(words.whatIf.result(words.whatIf.change(setting, ANY), [ANY], [])));
-  await expect(panel(page).locator('.before .label').first()).toHaveText(previous);
+  await expect(panel(page).locator('figcaption .before')).toHaveText(previous);
+  await expect(panel(page).locator('.pairs dd').first()).not.toContainText('?');
 }
 
 /** Presses the remote's back key until a control has its outline. */
@@ -56,7 +57,7 @@ test('a talk in Present: the opening, four questions, a lesson, a detour, and ba
   for (const [name, value, setting, previous] of [
     ['nodes', '20', '20 nodes', '4 nodes'],
     ['fanout', '3', 'fanout 3', 'fanout 1'],
-    ['loss', '30', 'packet loss 30%', '0%'],
+    ['loss', '30', 'packet loss 30%', 'packet loss 0%'],
   ]) {
     await field(page, name).click();
     await page.keyboard.type(`${value}\n`);
@@ -164,15 +165,19 @@ test('by keyboard: the offered fault, a prediction, the results, Side by side an
   await pressByKeyboard(offer);
   await expect(caption(page)).toHaveText(`${offer}.`);
   await expect(button(page, actions.revealResults[0])).toBeVisible();
-  await expect(dots(page)).toHaveCount(0);
+  await expect(panel(page).locator('.new')).toHaveText(['?', '?']);
 
   await pressByKeyboard(actions.revealResults[0]);
   const sooner = say.result(
     say.change('timeout 25 s', '60 s'),
-    [say.measures['detection-time'].less],
+    [say.inNumbers(say.measures['detection-time'].less, ANY, ANY)],
     [say.measures['believed-dead'].more],
   );
-  await expect(caption(page)).toHaveText(sooner);
+  await expect(caption(page)).toHaveText(patternOf(sooner));
+  await expect(panel(page).getByRole('term')).toContainText([say.measures['believed-dead'].label]);
+  await expect(panel(page).getByRole('definition').first()).toHaveText(/^\s*[\d.]+\ss → [\d.]+\ss\s*$/);
+  await expectAccessible(page);
+  await pressByKeyboard(actions.resultDetails[0]);
   await expect(dots(page)).toHaveCount(40);
   await expect(panel(page).getByRole('heading').first()).toHaveText(say.measures['detection-time'].label);
   await expect(panel(page)).toContainText(say.medianOf(20));
@@ -267,6 +272,7 @@ test('on a phone, long labels stay apart, and the changed setting comes into vie
   await field(page, 'protocol').selectOption('heartbeats');
   await expect(page.locator('#what-if .changed')).toBeVisible();
   await page.locator('[data-action=revealResults]').tap();
+  await page.locator('[data-action=resultDetails]').tap();
   await expect(page.locator('.before .value').first()).not.toBeEmpty();
   expect(await page.evaluate(overprinted)).toEqual([]);
 

@@ -6,7 +6,9 @@ import { Pool } from '../../../www/engine/pool.js';
 import { controlsOf } from '../../../www/tools/workbench/what-if/controls.js';
 import { axisEnd } from '../../../www/tools/workbench/what-if/dot-plot.js';
 import { Measurement, SampleCache } from '../../../www/tools/workbench/what-if/measurement.js';
+import { slotsOf } from '../../../www/tools/workbench/what-if/paired-bars.js';
 import { whatIfRequests } from '../../../www/tools/workbench/what-if/requests.js';
+import { mainFindings } from '../../../www/tools/workbench/what-if/summary.js';
 import { sweepOf } from '../../../www/tools/workbench/what-if/sweep.js';
 import {
   amountText,
@@ -16,6 +18,7 @@ import {
   differenceText,
   exceptionsText,
   findingsOf,
+  pairOf,
   settingText,
 } from '../../../www/tools/workbench/what-if/wording.js';
 import { words } from '../../../www/words/words.js';
@@ -53,12 +56,19 @@ const RUMOR = 'nodes 20; at 1s inject 1';
 
 test('a caption states the gain and the cost', async () => {
   const { caption } = await answer('protocol heartbeat; nodes 4; set loss 30%; at 5s kill 3', 'timeout', '2s');
-  assert.equal(caption, 'With timeout 2 s, the crash is detected sooner, but there are more false alarms.');
+  // The figures are those of `gossip-lab what-if` in docs/what-if.md.
+  assert.equal(
+    caption,
+    'With timeout 2 s, the crash is detected sooner (2.1 s instead of 5.1 s), but there are more false alarms.',
+  );
 });
 
 test('a cost that cannot appear comes with its reason', async () => {
   const { caption } = await answer(HEARTBEAT, 'timeout', '5s');
-  assert.equal(caption, `With timeout 5 s, the crash is detected later. ${words.whatIf.whyZero['no-loss']}`);
+  assert.equal(
+    caption,
+    `With timeout 5 s, the crash is detected later (5.1 s instead of 2.1 s). ${words.whatIf.whyZero['no-loss']}`,
+  );
 });
 
 test('a difference within the noise is about the same', async () => {
@@ -69,7 +79,12 @@ test('a difference within the noise is about the same', async () => {
 test('a spread that dies out sooner is no gain', async () => {
   const { caption, findings } = await answer('nodes 20; set stop sends; set k 3; at 1s inject 1', 'loss', '90%');
   assert.equal(findings.find(({ asked }) => asked.id === 'last-delivery').comparison.verdict, 'less');
-  assert.equal(caption, `With packet loss 90%, more nodes are missed. ${words.whatIf.onlyDiesOut}`);
+  assert.match(
+    caption,
+    /^With packet loss 90%, more nodes are missed \(\d+% instead of \d+%\)\. .* only because it dies out\.$/,
+  );
+  assert.equal(mainFindings(findings)[0].asked.id, 'missed');
+  assert.ok(mainFindings(findings).every(({ asked }) => asked.id !== 'last-delivery'));
 });
 
 test('medians that are far apart are not called about the same, and a median of zero hides nothing', () => {
@@ -114,6 +129,41 @@ test('runs that never finish are counted, even where the medians are equal or fa
   assert.equal(captionFor('spread-time', some(42, 'never'), all), 'With x, all 100 runs finish (was 58).');
 });
 
+test('the first view has the main gain, and every measure that got worse', () => {
+  const shownFor = (...afters) => {
+    const ids = ['missed', 'last-delivery', 'messages', 'bytes'];
+    const findings = afters.map((value, i) => madeUp(ids[i], 'per-second', [[20, 5]], [[20, value]]));
+    return mainFindings(findings).map(({ asked }) => asked.id);
+  };
+  assert.deepEqual(shownFor(5, 2, 9, 5), ['last-delivery', 'messages']);
+  assert.deepEqual(shownFor(9, 9, 2, 9), ['messages', 'missed', 'last-delivery', 'bytes']);
+  assert.deepEqual(shownFor(5, 5, 5, 5), ['last-delivery', 'messages']);
+});
+
+test('a spread is given in rounds only if both runs’ rounds are as long, and the earlier run has its bars', async () => {
+  const { measurement } = await answer('nodes 64; set clock rounds; at 0.5s inject 1', 'fanout', '3');
+  const { rounds, round } = measurement.previousSpread;
+  assert.deepEqual(
+    [round, rounds[0], rounds[1], rounds.at(-1).yes],
+    [1e6, { round: 0, yes: 1 }, { round: 1, yes: 2 }, 64],
+  );
+  assert.match(pairOf(findingsOf(measurement, 1e6)[0]).after, /^\d+\srounds$/);
+  assert.match(pairOf(findingsOf(measurement, 2e6)[0]).after, /^[\d.]+\ss$/);
+});
+
+test('each run’s bars end with its last round, also where one bar has several rounds', () => {
+  const linear = (last) => Array.from({ length: last + 1 }, (_, round) => ({ round, yes: round + 1 }));
+  const { slots, ends } = slotsOf(linear(100), linear(4));
+  assert.deepEqual(ends, { before: 34, after: 2 });
+  assert.deepEqual(
+    [slots[2], slots[34]],
+    [
+      { before: 7, after: 5 },
+      { before: 101, after: undefined },
+    ],
+  );
+});
+
 test('the panel never shows two equal figures for a difference that the caption claims', () => {
   const figuresOf = (...sides) => decisiveFigures(madeUp('false-alarms', 'per-minute', ...sides));
   const rare = [
@@ -127,7 +177,7 @@ test('the panel never shows two equal figures for a difference that the caption 
 test('heavy loss does not read as faster detection', async () => {
   const { caption } = await answer('protocol heartbeat; nodes 4; set timeout 2s; at 20s kill 3', 'loss', '90%');
   assert.equal(
-    caption,
+    caption.replace(/ \(.*\)/, ''),
     `With packet loss 90%, live nodes are believed dead more often. ${words.whatIf.onlySeemsFaster}`,
   );
 });

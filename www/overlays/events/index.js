@@ -112,13 +112,15 @@ function roomIn({ run: { shown }, view, session, beside, protocol, stage }) {
   const hasList = wantsList && !beside && !isOccupied && !(asks && (isUpright || isCramped));
   // Shards leave no room for the count in their middle.
   const hasShards = protocol.category === 'failover' && Boolean(protocol.ring);
+  // What if's first view stands below the count, in place of the list.
+  const lendsColumn = modes.has('summary') && wantsColumn && !hasWorkbench && !isUpright;
   return {
     isFree,
     isKept,
     hasList,
-    hasFooter: asks && isFree && view.number && !hasList && shownViews() === undefined,
+    hasFooter: asks && isFree && view.number && !hasList && !lendsColumn && shownViews() === undefined,
     hasLinks: asks && !modes.has('what-if', 'writing', 'stepping') && shownViews() === undefined,
-    hasColumn: hasList && (wantsColumn || isKept || (asks && hasShards)),
+    hasColumn: lendsColumn || (hasList && (wantsColumn || isKept || (asks && hasShards))),
   };
 }
 
@@ -138,7 +140,7 @@ export default (app) => {
     Object.assign(app.view, { countsAside: hasColumn, keepsLayout: !isFree, hasFooter });
     host.hidden = !hasList && !asks;
     host.classList.toggle('links-only', !hasList && !hasFooter);
-    host.classList.toggle('below-count', hasColumn);
+    host.classList.toggle('below-count', hasColumn && hasList);
     host.classList.toggle('below-strip', hasFooter);
     host.style.setProperty('--letters', `${app.stage.scene?.letters ?? 0}px`);
     modes.set('events', hasList && !hasColumn);

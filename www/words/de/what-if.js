@@ -16,6 +16,7 @@ export const whatIfActions = {
   revealResults: ['Ergebnisse zeigen', 'die Ergebnisse sofort zeigen, ohne auf die Wiederholung zu warten'],
   sideBySide: ['Nebeneinander', 'diesen Lauf neben dem mit dem vorigen Wert abspielen'],
   allValues: ['Alle Werte', 'diese Befehle im Labor mit jedem Wert dieser Einstellung ausführen'],
+  resultDetails: ['Details', 'alle Messgrößen mit dem Ergebnis jedes Seeds ein- oder ausblenden'],
   goBack: ['Voriger Lauf', 'zu dem Lauf zurückkehren, der vorher zu sehen war'],
   heal: ['Verbinden', 'die Partition beenden'],
 };
@@ -182,6 +183,7 @@ export const whatIf = {
         `${runs} von ${all} Läufen ${runs === 1 ? 'erholt' : 'erholen'} sich nicht binnen ${time}`,
     },
   },
+  inNumbers: (claim, now, before) => `${claim} (${now} statt ${before})`,
   insteadOf: (clause, before) => `${clause} (vorher ${before})`,
   unfinished: (now, before) => `${capitalized(now)}.${before && ` Vorher: ${capitalized(before)}.`}`,
   cannotShow: {
@@ -224,6 +226,7 @@ export const whatIf = {
   mean: 'Mittelwert',
   median: 'Median',
   medianOf: (seeds) => `Median aus ${count(seeds)} Seeds`,
+  mediansOf: (runs) => `Mediane aus ${count(runs)} Läufen`,
   seedsSoFar: (done, seeds) => `bisher ${done} von ${seeds} Seeds`,
   singleRuns: 'einzelne Läufe',
   test: 'Wilcoxon-Vorzeichen-Rang-Test zum Niveau 5 %.',

@@ -20,6 +20,7 @@ export const whatIfActions = {
   revealResults: ['Show the results', 'show the results now, without waiting for the replay'],
   sideBySide: ['Side by side', 'play this run beside the one with the previous value'],
   allValues: ['All values', 'run these commands with every value of this setting, in the lab'],
+  resultDetails: ['Details', 'show or hide every measure, with each seed’s result'],
   goBack: ['Previous run', 'return to the run that was on screen before this one'],
   heal: ['Heal', 'end the partition'],
 };
@@ -214,6 +215,8 @@ export const whatIf = {
   result: (/** @type {string} */ setting, /** @type {string[]} */ claims, /** @type {string[]} */ opposed) =>
     `With ${setting}, ${list(claims)}${opposed.length > 0 ? `, but ${list(opposed)}` : ''}.`,
   runs: { finish: outcomes('finish', 'finishes'), recover: outcomes('recover', 'recovers') },
+  /** @type {(claim: string, now: string, before: string) => string} */
+  inNumbers: (claim, now, before) => `${claim} (${now} instead of ${before})`,
   insteadOf: (/** @type {string} */ clause, /** @type {number} */ before) => `${clause} (was ${before})`,
   /** `before` is '' if no setting has changed. */
   unfinished: (/** @type {string} */ now, /** @type {string} */ before) =>
@@ -263,6 +266,7 @@ export const whatIf = {
   mean: 'mean',
   median: 'median',
   medianOf: (/** @type {number} */ seeds) => `median of ${count(seeds)} seeds`,
+  mediansOf: (/** @type {number} */ runs) => `Medians of ${count(runs)} runs`,
   seedsSoFar: (/** @type {number} */ done, /** @type {number} */ seeds) => `${done} of ${seeds} seeds so far`,
   singleRuns: 'single runs',
   test: 'Wilcoxon signed-rank test at the 5% level.',

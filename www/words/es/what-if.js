@@ -18,6 +18,7 @@ export const whatIfActions = {
   revealResults: ['Ver resultados', 'mostrar ya los resultados, sin esperar a la repetición'],
   sideBySide: ['Lado a lado', 'reproducir esta ejecución junto a la del valor anterior'],
   allValues: ['Todos los valores', 'ejecutar estos comandos con cada valor de este ajuste, en el laboratorio'],
+  resultDetails: ['Detalles', 'mostrar u ocultar todas las medidas, con el resultado de cada semilla'],
   goBack: ['Ejecución anterior', 'volver a la ejecución que estaba en pantalla antes'],
   heal: ['Reconectar', 'terminar la partición'],
 };
@@ -185,6 +186,7 @@ export const whatIf = {
         `${runs} de ${all} ejecuciones no se ${runs === 1 ? 'recupera' : 'recuperan'} en ${time}`,
     },
   },
+  inNumbers: (claim, now, before) => `${claim} (${now} en vez de ${before})`,
   insteadOf: (clause, before) => `${clause} (antes ${before})`,
   unfinished: (now, before) => `${capitalized(now)}.${before && ` Antes: ${before}.`}`,
   cannotShow: {
@@ -228,6 +230,7 @@ export const whatIf = {
   mean: 'media',
   median: 'mediana',
   medianOf: (seeds) => `mediana de ${count(seeds)} semillas`,
+  mediansOf: (runs) => `Medianas de ${count(runs)} ejecuciones`,
   seedsSoFar: (done, seeds) => `${done} de ${seeds} semillas por ahora`,
   singleRuns: 'ejecuciones únicas',
   test: 'Prueba de rangos con signo de Wilcoxon al nivel del 5 %.',

@@ -1,4 +1,5 @@
 /** What if…: change a main setting, see the same commands again, and learn what the change gains and costs. */
+import { spreadOf } from '../../../engine/rounds.js';
 import { allows, showsSettings } from '../../../session/allowed.js';
 import { shownViews } from '../../../views/stage-views.js';
 import { words } from '../../../words/words.js';
@@ -20,7 +21,7 @@ class WhatIf {
   experiment;
   row;
   finder;
-  #panel;
+  panel;
   #failurePanel;
   #wasInLesson = false;
   #hadResult = false;
@@ -30,7 +31,7 @@ class WhatIf {
     this.#app = app;
     this.experiment = new Experiment(app);
     this.row = new Row(app, this.experiment);
-    this.#panel = new Panel(app, this.experiment);
+    this.panel = new Panel(app, this.experiment);
     this.finder = new FailureFinder(app);
     this.#failurePanel = new FailurePanel(app, this.finder);
   }
@@ -106,7 +107,7 @@ class WhatIf {
     const { measurement, isRevealed } = this.experiment;
     const change = this.#changeText;
     if (!change || !isRevealed || !measurement?.comparisons) return '';
-    const findings = findingsOf(measurement).flatMap(({ comparison, ...rest }) =>
+    const findings = findingsOf(measurement, spreadOf(this.#app.run.shown)?.round).flatMap(({ comparison, ...rest }) =>
       comparison ? { ...rest, comparison } : [],
     );
     return captionOf(change, findings, this.#suggestion?.missing);
@@ -175,8 +176,9 @@ class WhatIf {
     if (hasResult && !this.#hadResult) app.say('');
     this.#hadResult = hasResult;
     row.paint();
-    if (this.hasPanel && experiment.measurement) this.#panel.paint(experiment.measurement, this.field, row.selected);
-    else this.#panel.hide();
+    app.session.modes.set('summary', this.hasPanel && !finder.isOpen && !this.panel.showsDetails);
+    if (this.hasPanel && experiment.measurement) this.panel.paint(experiment.measurement, this.field, row.selected);
+    else this.panel.hide();
     if (this.#hasRoom && finder.isOpen) this.#failurePanel.paint(row.selected);
     else this.#failurePanel.hide();
   }
@@ -226,6 +228,12 @@ function panelActions(whatIf) {
       can: () => whatIf.hasPanel && whatIf.offer !== undefined,
       name: () => whatIf.offerLabel ?? 'acceptOffer',
       act: () => whatIf.offer && experiment.accept(whatIf.offer),
+    },
+    resultDetails: {
+      needs: 'picture',
+      can: () => whatIf.hasPanel && experiment.measurement?.question?.offer === null,
+      on: () => whatIf.panel.showsDetails,
+      act: () => whatIf.panel.toggleDetails(),
     },
     sideBySide: {
       can: ({ gate }) => 'runBoth' in gate.actions && Boolean(experiment.measurement?.previous),

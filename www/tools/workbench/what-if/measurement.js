@@ -8,6 +8,8 @@ const SEEDS = 20;
 const BATCH_EVENTS = 100_000;
 const MAX_CACHED_SETUPS = 32;
 const SEED_RANGE = 2 ** 32;
+/** The measures of how long an update spreads. */
+export const SPREAD_TIMES = ['spread-time', 'last-delivery'];
 
 /**
  * Groups the missing samples into requests for consecutive seeds.
@@ -76,6 +78,11 @@ export class Measurement {
   setup;
   /** The run to compare it with, if a setting has changed. */
   previous;
+  /**
+   * How the update spread in that run, if it did so in rounds.
+   * @type {ReturnType<import('../../../engine/types.js').WorkerApi['spreadByRound']>}
+   */
+  previousSpread = null;
   /**
    * The commands that only the run on stage could take.
    * @type {string[]}
@@ -154,6 +161,8 @@ export class Measurement {
     };
 
     await fill(1);
+    const spread = this.before[0]?.results[question.measures.findIndex(({ id }) => SPREAD_TIMES.includes(id))];
+    if (spread) this.previousSpread = await pool.ask(signal, 'spreadByRound', before, spread.at);
     const events = this.#sides.reduce((sum, { samples }) => sum + samples[0].events, 0);
     const nodes = Math.max(...setups.map((setup) => Number(setup.nodes)));
     const affordable = (/** @type {number} */ wanted) => pool.ask(signal, 'seedCount', events, nodes, wanted);

@@ -1,10 +1,14 @@
 /** The panel beside the stage: what a change gains and what it costs, over many seeds. */
+import { spreadOf } from '../../../engine/rounds.js';
+import { isHidden } from '../../../session/allowed.js';
 import { byId, el } from '../../../ui/dom.js';
 import { button, keepFocus } from '../../../ui/ui.js';
 import { html, nothing, render } from '../../../vendor/lit-html-3.3.3.js';
 import { translated, words } from '../../../words/words.js';
 import { dotPlot } from './dot-plot.js';
 import { offerText } from './offers.js';
+import { pairedBars } from './paired-bars.js';
+import { pairList } from './summary.js';
 import { findingsOf, methodText, settingText, valueText } from './wording.js';
 
 /** @import { Field } from '../settings.js' */
@@ -12,10 +16,16 @@ import { findingsOf, methodText, settingText, valueText } from './wording.js';
 
 /** A row's label has room for this many characters. A longer one leaves out the setting's name. */
 const MAX_LABEL_LENGTH = 12;
+/** The same for the legend of the bars. */
+const MAX_LEGEND_LENGTH = 18;
 
 export class Panel {
+  /** Whether the plots have replaced the first view. They stay for later changes. */
+  showsDetails = false;
   #app;
   #experiment;
+  /** The action that the remote has selected. */
+  #selected = '';
   #host = el('section', { id: 'what-if-panel', className: 'what-if-panel', tabIndex: -1, hidden: true });
 
   /**
@@ -30,6 +40,10 @@ export class Panel {
     byId('foot').after(this.#host);
   }
 
+  toggleDetails() {
+    this.showsDetails = !this.showsDetails;
+  }
+
   hide() {
     this.#host.hidden = true;
     render(nothing, this.#host);
@@ -42,67 +56,107 @@ export class Panel {
    */
   paint(measurement, field, selected) {
     const app = this.#app;
-    const { isRevealed, accepted } = this.#experiment;
-    const { question, problem } = measurement;
-    const labels = this.#labels(field);
-    const findings = findingsOf(measurement).map((finding) =>
-      isRevealed ? finding : { ...finding, before: [], after: [], comparison: undefined },
-    );
-    const action = (/** @type {'revealResults' | 'acceptOffer'} */ name) =>
-      app.gate.can(name) ? button(app, name, { look: `primary ${name === selected ? 'selected' : ''}` }) : nothing;
+    const { accepted, isRevealed } = this.#experiment;
+    const { question, problem, before, after } = measurement;
     const missing = problem ? translated(problem) : question?.offer && words.whatIf.whyOffered[question.offer.id];
-    const look = `${missing ? '' : 'plain'} ${selected === 'findFailure' ? 'selected' : ''}`;
-    const search = app.gate.can('findFailure') ? button(app, 'findFailure', { look }) : nothing;
-    const plots = findings.map((one, index) => dotPlot(one, labels, index === 0 ? action('revealResults') : nothing));
+    const limited = [...before, ...after].filter((sample) => sample?.limits.length).length;
     const hadFocus = this.#host.contains(document.activeElement);
+    this.#selected = selected;
     this.#host.hidden = false;
     this.#host.ariaLabel = words.whatIf.results;
     this.#host.ariaBusy = String(isRevealed && !missing && !measurement.comparisons);
+    this.#host.classList.toggle('summary', !this.showsDetails);
+    this.#host.classList.toggle('below-count', !this.showsDetails && app.view.countsAside);
     render(
       missing
-        ? html`<div class="offer"><p>${missing}</p>${action('acceptOffer')}${search}</div>`
+        ? html`<div class="offer"><p>${missing}</p>${this.#button('acceptOffer', 'primary')}
+          ${this.#button('findFailure', '')}</div>`
         : html`${accepted ? html`<p class="experiment">${offerText(app, accepted)}:</p>` : nothing}
-          <div class="measures" tabindex="0">${plots}</div>
-          ${action('acceptOffer')}${this.#footer(measurement, search)}`,
+          ${this.showsDetails ? this.#plots(measurement, field) : this.#summary(measurement, field)}
+          ${this.#button('acceptOffer', 'primary')}
+          ${limited > 0 ? html`<p role="status">${words.notice.limitedRuns(limited)}</p>` : nothing}
+          ${this.#footer(measurement)}`,
       this.#host,
     );
     // Both of the panel's main buttons disappear when they are pressed.
     if (hadFocus && !this.#host.contains(document.activeElement)) this.#host.focus({ preventScroll: true });
   }
 
-  /** @param {Field | undefined} field */
-  #labels(field) {
+  /**
+   * Returns an action's button, unless the action is unavailable.
+   * @param {import('../../../actions/names.js').ActionName} name
+   * @param {string} look
+   */
+  #button(name, look = 'plain') {
+    const mark = name === this.#selected ? 'selected' : '';
+    return this.#app.gate.can(name) ? button(this.#app, name, { look: `${look} ${mark}` }) : nothing;
+  }
+
+  /**
+   * @param {Measurement} measurement
+   * @param {Field | undefined} field
+   */
+  #summary(measurement, field) {
+    const { shown } = this.#app.run;
+    const spread = spreadOf(shown);
+    const runs = { before: measurement.previousSpread?.rounds ?? [], after: spread?.rounds ?? [] };
+    const hasBars = runs.before.length + runs.after.length > 0 && !isHidden('curve');
+    const state = { hasChange: measurement.previous !== null, isRevealed: this.#experiment.isRevealed };
+    return html`${hasBars ? pairedBars(runs, this.#labels(field, MAX_LEGEND_LENGTH), shown.nodes) : nothing}
+      ${pairList(findingsOf(measurement, spread?.round), state)}`;
+  }
+
+  /**
+   * @param {Measurement} measurement
+   * @param {Field | undefined} field
+   */
+  #plots(measurement, field) {
+    const labels = this.#labels(field, MAX_LABEL_LENGTH);
+    const findings = findingsOf(measurement).map((finding) =>
+      this.#experiment.isRevealed ? finding : { ...finding, before: [], after: [], comparison: undefined },
+    );
+    const cover = this.#button('revealResults', 'primary');
+    const plots = findings.map((finding, index) => dotPlot(finding, labels, index === 0 ? cover : nothing));
+    return html`<div class="measures" tabindex="0">${plots}</div>`;
+  }
+
+  /**
+   * @param {Field | undefined} field
+   * @param {number} maxLength
+   */
+  #labels(field, maxLength) {
     const { change, previousValue } = this.#experiment;
     if (!field || !change || previousValue === null)
       return { after: this.#experiment.measurement?.seeds === 1 ? '' : words.whatIf.median };
     const values = [previousValue, change.value];
     const full = values.map((value) => settingText(field, value));
-    const fits = full.every(({ length }) => length <= MAX_LABEL_LENGTH);
+    const fits = full.every(({ length }) => length <= maxLength);
     const [before, after] = fits ? full : values.map((value) => valueText(field, value));
     return { before, after };
   }
 
-  /**
-   * @param {Measurement} measurement
-   * @param {unknown} search The button of Find a failure.
-   */
-  #footer({ question, seeds, seedsDone, previous, comparisons, before, after }, search) {
-    const app = this.#app;
+  /** @param {Measurement} measurement */
+  #footer({ question, seeds, seedsDone, previous, comparisons }) {
+    const { showsDetails } = this;
     const say = words.whatIf;
-    const median = comparisons ? say.medianOf(seeds) : say.seedsSoFar(seedsDone, seeds);
+    const median = comparisons
+      ? (showsDetails ? say.medianOf : say.mediansOf)(seeds)
+      : say.seedsSoFar(seedsDone, seeds);
+    const basis = seeds > 1 ? median : say.singleRuns;
     const progress = html`<progress max=${seeds} value=${seedsDone} aria-label=${median}></progress>`;
-    const limited = [...before, ...after].filter((sample) => sample?.limits.length).length;
+    const symbols = html`<p class="symbols"><span class="ring" aria-hidden="true">${say.thisRun}</span>
+      <span class=${seeds > 1 ? 'median' : ''}>${basis}</span></p>`;
+    const canReveal = this.#app.gate.can('revealResults');
+    const brief = canReveal ? this.#button('revealResults', 'primary') : html`<p class="basis">${basis}</p>`;
+    // The search has nothing to do with a change, so it makes way for the results of one.
+    const offersSearch = showsDetails || !previous || this.#selected === 'findFailure';
     const notes = [
-      previous ? (seeds > 1 ? say.test : say.untested) : say.sentSoFar(app.run.shown.sent),
+      previous ? (seeds > 1 ? say.test : say.untested) : say.sentSoFar(this.#app.run.shown.sent),
       question ? methodText(question) : '',
     ];
-    const link = (/** @type {'sideBySide' | 'allValues'} */ name) =>
-      app.gate.can(name) ? button(app, name, { look: 'plain' }) : nothing;
-    const warning = limited > 0 ? html`<p role="status">${words.notice.limitedRuns(limited)}</p>` : nothing;
-    return html`${warning}<footer>${comparisons ? nothing : progress}
-      <p class="symbols"><span class="ring" aria-hidden="true">${say.thisRun}</span>
-        <span class=${seeds > 1 ? 'median' : ''}>${seeds > 1 ? median : say.singleRuns}</span></p>
-      <p class="links">${link('sideBySide')}${link('allValues')}${search}</p>
-      <p class="method">${notes.join(' ')}</p></footer>`;
+    return html`<footer>${comparisons ? nothing : progress}${showsDetails ? symbols : brief}
+      <p class="links">${showsDetails ? [this.#button('sideBySide'), this.#button('allValues')] : nothing}
+        ${offersSearch ? this.#button('findFailure') : nothing}${this.#button('resultDetails')}</p>
+      ${showsDetails ? html`<p class="method">${notes.join(' ')}</p>` : nothing}</footer>`;
   }
 }

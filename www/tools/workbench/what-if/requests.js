@@ -1,4 +1,5 @@
 /** The worker's side of What if. The engine decides what to measure, when a run is over, and what the runs support. */
+import { roundsOf } from '../../../engine/answer-summary.js';
 import { findWithEvidence } from '../find-failure/evidence.js';
 
 /** @import { Glue, Sample, Scope, Setup } from '../../../engine/types.js' */
@@ -55,6 +56,23 @@ const measureRequests = (glue) => ({
   question(before, after, name, follows) {
     const { setup, skipped } = glue().with_commands(before, follows ? after : before, follows ? name : '');
     return { question: glue().question(setup, after, name), before: setup, skipped };
+  },
+
+  /**
+   * Plays a run, and returns how far its update had spread after each round; null if it does not spread in rounds.
+   * @param {Setup} setup
+   * @param {number} untilUs
+   */
+  spreadByRound(setup, untilUs) {
+    const engine = new (glue().Workshop)(setup);
+    try {
+      engine.advance(untilUs, Infinity);
+      const question = engine.questions().questions.find(({ kind }) => kind === 'update');
+      const record = question && engine.answer_record(question.id, question.revision, true);
+      return record?.round ? { round: record.round, rounds: roundsOf(record, record.round) } : null;
+    } finally {
+      engine.free();
+    }
   },
 
   /** @type {Glue['measure']} */

@@ -153,7 +153,7 @@ export class Row {
       ...names.slice(0, split),
       ...available(PANEL_ACTIONS),
       ...names.slice(split),
-      ...available([...SEARCH_ACTIONS, 'undoChange', 'title', 'closeWhatIf']),
+      ...available(['resultDetails', ...SEARCH_ACTIONS, 'undoChange', 'title', 'closeWhatIf']),
     ];
   }
 

@@ -3,6 +3,7 @@ import { readAct } from '../../../engine/acts.js';
 import { bytes, count, decimal, percent, words } from '../../../words/words.js';
 import { readable } from '../values.js';
 import { valueLabel } from './controls.js';
+import { SPREAD_TIMES } from './measurement.js';
 
 /** @import { Field } from '../settings.js' */
 /** @import { Asked, Comparison, Measured } from '../../../engine/types.js' */
@@ -14,6 +15,7 @@ import { valueLabel } from './controls.js';
  * @property {Measured[]} before
  * @property {Measured[]} after
  * @property {string[]} [skipped] The commands that the previous run could not take.
+ * @property {number} [round] For the time of a spread, the length of both runs' rounds, in microseconds.
  * @property {Comparison | undefined} comparison Undefined until all runs are done.
  */
 /** @typedef {Finding & { comparison: Comparison }} Compared */
@@ -73,7 +75,7 @@ function shareText(share) {
 }
 
 /**
- * Times are always in seconds, because a change of the interval or the protocol changes the length of a round.
+ * Times are in seconds, because a change of the interval or the protocol changes the length of a round.
  * @param {number} value
  * @param {Asked['unit']} unit
  */
@@ -97,6 +99,38 @@ export function decisiveFigures({ comparison, asked: { unit } }) {
   if (restsOn(comparison, 'finished') || !values.every(Number.isFinite)) return undefined;
   const texts = values.map((value) => amountText(value, unit));
   return { isMean, texts: texts[0] === texts[1] ? values.map((value) => preciseText(value, unit)) : texts };
+}
+
+/**
+ * Returns a spread's medians in rounds, as its bars count them, unless that would hide the difference between them.
+ * @param {Finding} finding
+ */
+function medianRounds({ comparison, round }) {
+  if (!comparison || !round || restsOn(comparison, 'mean')) return undefined;
+  const roundsOf = (/** @type {Measured} */ { value }) => Math.ceil(Math.round((value ?? NaN) * 1e6) / round);
+  const [before, after] = [roundsOf(comparison.before), roundsOf(comparison.after)];
+  const hidesDifference = before === after && comparison.before.value !== comparison.after.value;
+  return Number.isNaN(before + after) || hidesDifference ? undefined : { before, after };
+}
+
+/**
+ * Returns the two figures that sum up a measure; undefined until all runs are done. `before` may rely on the unit
+ * that follows `after`, and `beforeAlone` does not.
+ * @param {Finding} finding
+ * @returns {{ before: string, beforeAlone: string, after: string, isMean: boolean } | undefined}
+ */
+export function pairOf(finding) {
+  const { comparison } = finding;
+  if (!comparison) return undefined;
+  const rounds = medianRounds(finding);
+  if (rounds) {
+    const [beforeAlone, after] = [rounds.before, rounds.after].map((number) => words.rounds(number));
+    return { before: count(rounds.before), beforeAlone, after, isMean: false };
+  }
+  const figures = decisiveFigures(finding);
+  const [before, after] =
+    figures?.texts ?? [comparison.before, comparison.after].map((one) => resultText(one, finding));
+  return { before, beforeAlone: before, after, isMean: figures?.isMean ?? false };
 }
 
 /**
@@ -153,7 +187,7 @@ export function resultText({ kind, value }, { asked, horizon }) {
  * @param {Comparison} comparison
  * @param {'mean' | 'finished'} wanted
  */
-const restsOn = ({ verdict, basis }, wanted) => basis === wanted && (verdict === 'more' || verdict === 'less');
+export const restsOn = ({ verdict, basis }, wanted) => basis === wanted && (verdict === 'more' || verdict === 'less');
 
 /**
  * Returns a clause such as “42 of 100 runs never finish”.
@@ -176,7 +210,7 @@ function unfinishedText(finding, side) {
  * “No false alarms” must be true of every run, and not only of the medians.
  * @param {Finding} finding
  */
-const isAbsent = ({ before, after }) =>
+export const isAbsent = ({ before, after }) =>
   after.some(({ value }) => value === 0) &&
   [...before, ...after].every(({ kind, value }) => value === 0 || kind === 'none');
 
@@ -301,7 +335,7 @@ function claimOf(finding) {
  * @param {Compared} finding
  * @param {Compared[]} findings
  */
-function isSymptom({ asked, comparison }, findings) {
+export function isSymptom({ asked, comparison }, findings) {
   const [missed, believedDead] = ['missed', 'believed-dead'].map((id) => findings.find((one) => one.asked.id === id));
   if (asked.id === 'detection-time' && asked.role === 'cost') {
     const verdicts = [comparison.verdict, believedDead?.comparison.verdict];
@@ -325,7 +359,7 @@ export function captionOf(setting, findings, missing = null) {
   const caveats = [missing ? say.cannotShow[missing] : '', ...omitted.map(reasonText)];
   if (first.after.length === 1 && first.comparison.after.kind !== 'none') {
     const figures = findings.map((finding) => {
-      const [now, was] = [finding.after[0], finding.before[0]].map((result) => resultText(result, finding));
+      const { after: now = '', beforeAlone: was = '' } = pairOf(finding) ?? {};
       return say.figure(measureWords(finding.asked).label, now, was);
     });
     return [say.singleRun(setting), ...figures, caveats.find(Boolean) ?? ''].join(' ').trim();
@@ -342,8 +376,14 @@ export function captionOf(setting, findings, missing = null) {
   const isMentioned = claims.length === 0 || claims.some(({ id }) => id === told[0].asked.id);
   const reasons = told.slice(0, 2).filter((finding, index) => (index === 0 && isMentioned) || isExplained(finding));
   const lead = claims.find(({ direction }) => direction !== 0)?.direction ?? 0;
+  // Only the main gain, or else the main cost, has its numbers in the caption.
+  const main = claims.find(({ direction }) => direction < 0) ?? claims.find(({ direction }) => direction > 0);
+  const mainFinding = findings.find(({ asked }) => asked.id === main?.id);
+  const pair = mainFinding && decisiveFigures(mainFinding) && pairOf(mainFinding);
   const texts = (/** @type {boolean} */ isOpposed) =>
-    claims.filter(({ direction }) => direction * lead < 0 === isOpposed).map(({ text }) => text);
+    claims
+      .filter(({ direction }) => direction * lead < 0 === isOpposed)
+      .map((claim) => (claim === main && pair ? say.inNumbers(claim.text, pair.after, pair.before) : claim.text));
   const empty = told.every(isExplained) ? say.replaying(setting) : say.noResult(setting);
   const sentence = claims.length > 0 ? say.result(setting, texts(false), texts(true)) : empty;
   // The panel shows these shorter times, so the caption says why they are no gain.
@@ -357,10 +397,12 @@ export function captionOf(setting, findings, missing = null) {
 
 /**
  * @param {import('./measurement.js').Measurement} measurement
+ * @param {number | null} [round] The length of a round of the bars on stage, if there are any.
  * @returns {Finding[]}
  */
-export function findingsOf({ question, before, after, comparisons, skipped }) {
+export function findingsOf({ question, before, after, comparisons, skipped, previousSpread }, round) {
   if (!question) return [];
+  const sharedRound = round && round === previousSpread?.round ? round : undefined;
   return question.measures.map((asked, i) => ({
     asked,
     horizon: question.scope.horizon,
@@ -368,5 +410,6 @@ export function findingsOf({ question, before, after, comparisons, skipped }) {
     after: after.map(({ results }) => results[i]),
     comparison: comparisons?.[i],
     skipped,
+    round: SPREAD_TIMES.includes(asked.id) ? sharedRound : undefined,
   }));
 }

@@ -1,0 +1,80 @@
+/** What if's first view: the main gain and the main cost as pairs of numbers that the back row can read. */
+import { html, nothing } from '../../../vendor/lit-html-3.3.3.js';
+import { words } from '../../../words/words.js';
+import { differenceText, isAbsent, isSymptom, measureWords, pairOf, restsOn } from './wording.js';
+
+/** @import { Compared, Finding } from './wording.js' */
+
+const MAIN_MEASURES = 2;
+
+/**
+ * @param {Finding} finding
+ * @returns {finding is Compared}
+ */
+const isCompared = (finding) => finding.comparison !== undefined;
+
+/**
+ * Nodes missed are measured whenever a spread could die out, but say little unless they have changed.
+ * @param {Finding[]} findings
+ */
+const byImportance = (findings) => [
+  ...findings.filter(({ asked }) => asked.id !== 'missed'),
+  ...findings.filter(({ asked }) => asked.id === 'missed'),
+];
+
+/**
+ * Returns the measures for the first view: the main gain, and everything that got worse. Others fill it up to two.
+ * @param {Finding[]} findings
+ */
+export function mainFindings(findings) {
+  if (!findings.every(isCompared)) return byImportance(findings).slice(0, MAIN_MEASURES);
+  // Single runs have no verdicts, so any measure may be the one that got worse.
+  if (findings[0]?.after.length === 1) return findings;
+  const withVerdict = (/** @type {string} */ verdict) => findings.filter((one) => one.comparison.verdict === verdict);
+  const isShown = (/** @type {Compared} */ one) => one.comparison.verdict === 'more' || !isSymptom(one, findings);
+  const gains = withVerdict('less').filter(isShown);
+  const needed = [...gains.slice(0, 1), ...withVerdict('more')];
+  const all = new Set([...needed, ...gains, ...byImportance(findings.filter(isShown))]);
+  return [...all].slice(0, Math.max(MAIN_MEASURES, needed.length));
+}
+
+/**
+ * Returns the words that take the place of a pair of numbers, or ''.
+ * @param {Finding} finding
+ */
+function verdictText(finding) {
+  const { comparison } = finding;
+  if (!comparison || finding.before.length === 0 || isAbsent(finding)) return '';
+  const hasValues = comparison.before.kind === 'value' && comparison.after.kind === 'value';
+  // Medians can hide that more runs finish, and a pair of unequal medians would claim a difference.
+  const isMisleading = comparison.verdict === 'same' || restsOn(comparison, 'finished');
+  return hasValues && isMisleading ? differenceText(finding) : '';
+}
+
+/**
+ * @param {Finding} finding
+ * @param {{ hasChange: boolean, isRevealed: boolean }} state Until the new value is revealed, the class can predict it.
+ */
+function resultOf(finding, { hasChange, isRevealed }) {
+  const verdict = isRevealed ? verdictText(finding) : '';
+  if (verdict) return html`<b class="verdict">${verdict}</b>`;
+  const pair = pairOf(finding);
+  const after = html`<b class="new">${pair && isRevealed ? pair.after : '?'}</b>`;
+  if (!pair || !hasChange) return after;
+  return html`${pair.isMean && isRevealed ? html`<small>${words.whatIf.mean}</small> ` : nothing}
+    <b class="old">${isRevealed ? pair.before : pair.beforeAlone}</b> → ${after}`;
+}
+
+/**
+ * @param {Finding[]} findings
+ * @param {{ hasChange: boolean, isRevealed: boolean }} state
+ */
+export function pairList(findings, state) {
+  // Which measures have changed would give the result away.
+  const shown = state.isRevealed ? mainFindings(findings) : byImportance(findings).slice(0, MAIN_MEASURES);
+  const rows = shown.map(
+    (finding) => html`<div data-measure=${finding.asked.id}>
+      <dt>${measureWords(finding.asked).label}</dt><dd>${resultOf(finding, state)}</dd></div>`,
+  );
+  return html`<dl class="pairs" tabindex="0">${rows}</dl>`;
+}
