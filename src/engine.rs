@@ -1,6 +1,7 @@
 //! The small face of a run that page and command line talk to, whatever the protocol behind it.
 
 pub(crate) mod branches;
+pub(crate) mod commands;
 pub mod log;
 pub mod message;
 pub mod minds;
@@ -22,6 +23,7 @@ use crate::sim::network::Cuts;
 use crate::sim::{self, Simulation};
 use crate::time::{Duration, Instant};
 pub use branches::BranchView;
+pub use commands::{CommandView, SelectionView};
 use log::LogLine;
 use message::{MessageView, Name};
 use minds::{DetectionView, MindView, Others};

@@ -74,6 +74,7 @@ fn the_declarations_match_the_rust_types() {
         catalog::Catalog,
         catalog::ProtocolDetails,
         engine::BranchView,
+        engine::CommandView,
         engine::NodeView,
         engine::Status,
         engine::message::MessageView,

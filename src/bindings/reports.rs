@@ -22,6 +22,11 @@ impl Workshop {
         Ok(to_js(&reports_of(self)?.catalog()))
     }
 
+    /// Returns each of `setup().commands` as typed data.
+    pub fn commands(&self) -> Result<JsValue, JsValue> {
+        Ok(to_js(&reports_of(self)?.commands()))
+    }
+
     /// Returns `all`, `quiet` or `detected` if the lab would end the run now when waiting for `until`, or else null.
     /// Commands that are still to come are ignored. `all` is about the watched update, and `quiet` then means never.
     pub fn ending(&self, until: &str) -> Result<JsValue, JsValue> {

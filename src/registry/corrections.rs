@@ -3,6 +3,7 @@
 use crate::kit::content::MERGE;
 use crate::settings::Setup;
 use crate::sim::command::{self, Command, Selection, Timed};
+use crate::sim::operation::Operation;
 use crate::topology::Shape;
 
 /// A correction that affects only some settings and commands.
@@ -187,7 +188,7 @@ fn has_full_tcp(setup: &Setup) -> bool {
 }
 
 fn has_verb(commands: &[Command], verb: &str) -> bool {
-    commands.iter().any(|command| matches!(command, Command::Own(own) if own.deed == verb))
+    commands.iter().any(|command| matches!(command.decode(), Operation::Own(own) if own.deed == verb))
 }
 
 fn wipes(command: &Command) -> bool {
@@ -200,10 +201,10 @@ fn wipes(command: &Command) -> bool {
 fn can_delay_messages(setup: &Setup, commands: &[Command]) -> bool {
     const SETTINGS: [&str; 5] = ["loss", "latency", "zone-latency", "handling", "capacity"];
     SETTINGS.iter().any(|setting| setup.knobs.contains_key(*setting))
-        || has_verb(commands, "drop")
-        || commands.iter().any(|command| match command {
-            Command::Set(setting, _) => SETTINGS.contains(&setting.as_str()),
-            _ => matches!(command, Command::Freeze(_) | Command::Slow(..) | Command::Delay(..)),
+        || commands.iter().any(|command| match command.decode() {
+            Operation::Set(setting, _) => SETTINGS.contains(&setting),
+            Operation::Drop(_) | Operation::Freeze(_) | Operation::Slow(..) | Operation::Delay(..) => true,
+            _ => false,
         })
 }
 
@@ -213,17 +214,17 @@ fn reaches_paused_node(setup: &Setup, commands: &[Command]) -> bool {
     let mut paused: Vec<&Selection> = Vec::new();
     commands.iter().any(|command| {
         let is_paused = |nodes: &Selection| paused.iter().any(|other| may_overlap(nodes, other));
-        match command {
-            Command::Inject(nodes, _) | Command::Remove(nodes) => return is_paused(nodes),
-            Command::Own(own) if command::all().all(|(name, ..)| *name != own.deed) => {
+        match command.decode() {
+            Operation::Inject(nodes, _) | Operation::Remove(nodes) => return is_paused(nodes),
+            Operation::Own(own) => {
                 // A command about a node that is down goes to another, by default the first that runs.
                 let is_relayed =
                     ["down", "force-leave", "force-remove", "forget", "remove-node", "removenode", "assassinate"];
                 let others = own.others.as_ref().map_or(&Selection::All, |(_, others)| others);
                 return is_paused(&own.nodes) || is_relayed.contains(&own.deed.as_str()) && is_paused(others);
             }
-            Command::Freeze(nodes) => paused.push(nodes),
-            Command::Thaw(nodes) => paused.retain(|other| *nodes != Selection::All && *other != nodes),
+            Operation::Freeze(nodes) => paused.push(nodes),
+            Operation::Thaw(nodes) => paused.retain(|other| *nodes != Selection::All && *other != nodes),
             _ => {}
         }
         sees_closing && !paused.is_empty()

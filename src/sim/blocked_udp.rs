@@ -6,8 +6,6 @@
 //! block-udp 1,2 | 3,4        between two groups
 //! block-udp 1 > 2            in one direction
 //! ```
-//!
-//! [`Command`] is a public, exhaustive enum, so this is stored as a [`Command::Own`].
 
 use super::command::{Command, Own, Selection};
 
@@ -19,25 +17,10 @@ pub(crate) const BLOCK_UDP: (&str, &str, &str) = (
      works.",
 );
 
-/// What a `block-udp` command blocks.
-pub(super) struct Block<'a> {
-    pub from: &'a Selection,
-    pub to: &'a Selection,
-    pub is_two_way: bool,
-}
-
 /// Parses what follows the command's name.
 pub(super) fn parse(text: &str) -> Option<Command> {
     let split = |separator| text.split_once(separator).map(|(from, to)| (from, separator, to));
     let (from, separator, to) = split(">").or_else(|| split("|")).unwrap_or((text, "|", "all"));
     let (nodes, to) = (Selection::parse(from.trim())?, Selection::parse(to.trim())?);
     Some(Command::Own(Own { deed: BLOCK_UDP.0.into(), nodes, others: Some((separator, to)), words: Vec::new() }))
-}
-
-impl<'a> Block<'a> {
-    /// Returns what `command` blocks, if it is a `block-udp`.
-    pub fn of(command: &'a Command) -> Option<Self> {
-        let Command::Own(Own { deed, nodes, others: Some((separator, to)), .. }) = command else { return None };
-        (deed == BLOCK_UDP.0).then_some(Self { from: nodes, to, is_two_way: *separator == "|" })
-    }
 }

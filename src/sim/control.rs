@@ -1,10 +1,10 @@
 //! The operations that commands consist of. Only these are compiled for each protocol; [`obey`](super::obey) uses them
 //! through a trait object.
 
-use super::command::Command;
 use super::dropping::Target;
 use super::machine::{self, Machines, Waiting};
 use super::network::Network;
+use super::operation::Operation;
 use super::paused::Instruction;
 use super::{Cause, Errand, Piece, Simulation};
 use crate::observe::event::Process;
@@ -33,7 +33,7 @@ pub(super) trait Control {
     /// Makes a running node write `word`.
     fn write(&mut self, node: NodeId, word: &Rc<str>);
     /// Applies a command that is about a node's machine.
-    fn tamper(&mut self, node: NodeId, command: &Command);
+    fn tamper(&mut self, node: NodeId, operation: Operation<'_>);
     /// Flips a bit in the next update that each of these nodes sends.
     fn corrupt_next(&mut self, nodes: Vec<NodeId>);
     fn drop_in_flight(&mut self, target: &Target<'_>);
@@ -93,25 +93,25 @@ impl<P: Protocol, O: Observer> Control for Simulation<P, O> {
         self.instruct(node, Instruction::Write(word.clone()));
     }
 
-    fn tamper(&mut self, node: NodeId, command: &Command) {
-        match command {
-            Command::Drift(..) => self.copy_outcomes(node),
-            Command::Thaw(_) if self.held.contains_key(&node) => self.send_on_errand(self.now, Errand::Resume(node)),
+    fn tamper(&mut self, node: NodeId, operation: Operation<'_>) {
+        match operation {
+            Operation::Drift(..) => self.copy_outcomes(node),
+            Operation::Thaw(_) if self.held.contains_key(&node) => self.send_on_errand(self.now, Errand::Resume(node)),
             _ => {}
         }
         let now = self.now;
         let machines = self.machines();
-        match command {
-            Command::Freeze(_) => machines.freeze(node),
-            Command::Thaw(_) => machines.thaw(node),
-            Command::Slow(_, handling) => machines.slow(node, *handling),
-            Command::Clock(_, offset) => machines.set_clock(node, offset.micros(), now),
-            Command::Drift(_, drift) => machines.set_drift(node, drift.millionths(), now),
+        match operation {
+            Operation::Freeze(_) => machines.freeze(node),
+            Operation::Thaw(_) => machines.thaw(node),
+            Operation::Slow(_, handling) => machines.slow(node, handling),
+            Operation::Clock(_, offset) => machines.set_clock(node, offset.micros(), now),
+            Operation::Drift(_, drift) => machines.set_drift(node, drift.millionths(), now),
             _ => {}
         }
-        match command {
-            Command::Freeze(_) => self.trace(|tracer, now| tracer.process(now, node, Process::Pause)),
-            Command::Thaw(_) => self.trace(|tracer, now| tracer.process(now, node, Process::Resume)),
+        match operation {
+            Operation::Freeze(_) => self.trace(|tracer, now| tracer.process(now, node, Process::Pause)),
+            Operation::Thaw(_) => self.trace(|tracer, now| tracer.process(now, node, Process::Resume)),
             _ => {}
         }
         self.resume(node);

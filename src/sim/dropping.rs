@@ -9,10 +9,10 @@
 //! TCP resends a stream message, and the later ones on its connection wait for it. Under a round clock, nothing is
 //! in flight between rounds, so the command names a message of the next round.
 //!
-//! A message is named by its arrival time, which the queue knows under every observer. [`Command`] is a public,
-//! exhaustive enum, so a drop is stored as a [`Command::Own`] with the separator `>`, which no protocol's command has.
+//! A message is named by its arrival time, which the queue knows under every observer.
 
 use super::command::{Command, Own, Selection};
+use super::operation::{Links, Operation};
 use super::{Gate, Happening, Simulation};
 use crate::knob::{Problem, parse_duration};
 use crate::observe::Observer;
@@ -30,9 +30,10 @@ pub(crate) const DROP: (&str, &str, &str) = (
 const SENT_BY_COMMAND: &str = "With synchronous rounds, a message that an action sends arrives at once, so cut its link before the action instead.";
 
 /// The message that a `drop` command names.
-pub(super) struct Target<'a> {
-    from: NodeId,
-    to: NodeId,
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct Target<'a> {
+    pub from: NodeId,
+    pub to: NodeId,
     name: Option<&'a str>,
     due: Option<Instant>,
 }
@@ -72,23 +73,19 @@ pub(super) fn parse(text: &str) -> Option<Command> {
     let (nodes, to) = (Selection::parse(from.trim())?, Selection::parse(words.next()?)?);
     let words = words.map(String::from).collect();
     let command = Command::Own(Own { deed: DROP.0.into(), nodes, others: Some((">", to)), words });
-    Target::of(&command).is_some().then_some(command)
+    matches!(command.decode(), Operation::Drop(_)).then_some(command)
 }
 
 impl<'a> Target<'a> {
-    /// Returns the target of `command`, if it is a drop.
-    pub fn of(command: &'a Command) -> Option<Self> {
-        let Command::Own(Own { deed, nodes, others: Some((">", to)), words }) = command else { return None };
-        if deed != DROP.0 {
-            return None;
-        }
+    /// Returns the message that `words` name on one link, or `None` if the command is malformed.
+    pub(super) fn new(link: Links<'_>, words: &'a [String]) -> Option<Self> {
         let due = words.last().and_then(|word| parse_duration(word)).map(|time| Instant::from_micros(time.micros()));
         let name = match &words[..words.len() - usize::from(due.is_some())] {
             [] => None,
             [name] => Some(name.as_str()),
             _ => return None,
         };
-        Some(Self { from: single(nodes)?, to: single(to)?, name, due })
+        Some(Self { from: single(link.from)?, to: single(link.to)?, name, due })
     }
 
     /// Refuses a message name that the protocol does not have.

@@ -6,11 +6,10 @@
 //! ```
 //!
 //! Every per-node table grows when the command acts. Nothing is reserved in advance, so it cannot change the past.
-//! [`Command`] is a public, exhaustive enum, so this is stored as a [`Command::Own`] with the separator `+`, which no
-//! protocol's command has.
 
 use super::command::{Command, Own, Selection, Timed};
 use super::dropping::single;
+use super::operation::Operation;
 use super::{Host, Simulation, check};
 use crate::knob::Problem;
 use crate::observe::Observer;
@@ -35,12 +34,7 @@ pub(super) fn parse(text: &str) -> Option<Command> {
 }
 
 pub(crate) fn is_add_node(command: &Command) -> bool {
-    matches!(command, Command::Own(Own { others: Some(("+", _)), .. }))
-}
-
-/// Returns the contact that an `add-node` command names.
-pub(crate) fn named_contact(command: &Command) -> Option<NodeId> {
-    single(command.selections().first()?)
+    matches!(command.decode(), Operation::AddNode(_))
 }
 
 pub(super) fn refusal(reason: &str) -> Problem {
@@ -104,13 +98,11 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
 
     /// Refuses an `add-node` that cannot act now. Other commands pass.
     pub(crate) fn check_growth(&self, command: &Command) -> Result<(), Problem> {
-        if !is_add_node(command) {
-            return Ok(());
-        }
+        let Operation::AddNode(contact) = command.decode() else { return Ok(()) };
         if cfg!(target_arch = "wasm32") && self.settings.nodes >= MAX_NODES_ON_PAGE {
             return Err(refusal(&format!("the page supports up to {MAX_NODES_ON_PAGE} nodes")));
         }
-        self.live_contact(named_contact(command))?;
+        self.live_contact(contact)?;
         let planned = self.commands.iter().filter(|timed| is_add_node(&timed.command)).count();
         resized(&self.protocol, &self.settings.with_added(planned as u32 + 1)).map(drop)
     }

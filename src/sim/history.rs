@@ -1,7 +1,7 @@
 //! Rewind and branch. The truth is settings, seed and commands; checkpoints only make seeking fast.
 
 use super::command::{self, Timed};
-use super::dropping::Target;
+use super::operation::Operation;
 use super::{Simulation, check};
 use crate::knob::Problem;
 use crate::observe::recorder::Recorder;
@@ -190,10 +190,11 @@ impl<P: Protocol> History<P> {
         check(simulation.protocol(), simulation.settings(), &command)?;
         // A step may stand amid an instant. What is left of it comes first, as it has in a checkpoint of this instant.
         self.simulation.advance(now, u64::MAX);
-        if let Some(target) = Target::of(&command) {
+        let operation = command.decode();
+        if let Operation::Drop(target) = operation {
             self.simulation.check_drop(&target)?;
         }
-        self.simulation.network.check_links(&command)?;
+        self.simulation.network.check_links(operation)?;
         self.simulation.check_growth(&command)?;
         if now < self.seen {
             let commands = self.simulation.commands().to_vec();

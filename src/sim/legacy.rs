@@ -1,11 +1,8 @@
 //! The models that scenario formats 1 to 5 imply, so that old files and links replay to their saved digests.
 
-use super::blocked_udp::Block;
 use super::command::{Command, Timed};
-use super::dropping::Target;
-use super::growth::is_add_node;
-use super::link_commands::{LinkCommand, is_cut};
 use super::network::{KNOBS, TCP};
+use super::operation::Operation;
 use super::scenario::{CONNECTIONS, GROWTH, RESENDS};
 use crate::knob::Value;
 use crate::settings::Setup;
@@ -59,8 +56,12 @@ fn has_old_tcp(setup: &Setup) -> bool {
 }
 
 fn needs_format_7(setup: &Setup, command: &Command) -> bool {
-    let has_rounds = || has(setup, ("clock", "rounds")) || has(setup, ("clock", "sweep"));
-    is_add_node(command) || LinkCommand::of(command).is_some() || Target::of(command).is_some() && has_rounds()
+    match command.decode() {
+        Operation::AddNode(_) | Operation::Restore(_) => true,
+        Operation::Cut(links) => !links.is_one_way,
+        Operation::Drop(_) => has(setup, ("clock", "rounds")) || has(setup, ("clock", "sweep")),
+        _ => false,
+    }
 }
 
 /// Returns the oldest format that can express the setup's network and commands, or `None` if all can.
@@ -74,7 +75,7 @@ pub(super) fn needed_format(setup: &Setup) -> Option<u32> {
     }
     let fits_oldest = implied(&setup.protocol, OLDEST).iter().all(|setting| has(setup, *setting))
         && (has_streams(setup) || !names_tcp)
-        && !commands(setup).any(|command| Block::of(&command).is_some());
+        && !commands(setup).any(|command| matches!(command.decode(), Operation::BlockUdp(_)));
     (!fits_oldest).then_some(RESENDS)
 }
 
@@ -90,7 +91,9 @@ pub fn updated(setup: &Setup) -> Setup {
 
 /// Returns whether the run has a partition or a cut that discards TCP messages, which should wait instead.
 pub fn discards_at_partitions(setup: &Setup) -> bool {
-    let closes_links = |command| is_cut(&command) || matches!(command, Command::Partition(..) | Command::Isolate(..));
+    let closes_links = |command: Command| {
+        matches!(command.decode(), Operation::Cut(_) | Operation::Partition(_) | Operation::Isolate(_))
+    };
     has_streams(setup) && has_old_tcp(setup) && commands(setup).any(closes_links)
 }
 

@@ -9,7 +9,7 @@ pub(crate) mod aliases;
 mod arrive;
 mod audit;
 mod beliefs;
-pub(crate) mod blocked_udp;
+mod blocked_udp;
 pub mod clock;
 pub mod command;
 mod control;
@@ -29,6 +29,7 @@ pub(crate) mod monitor;
 pub mod network;
 mod obey;
 mod old_news;
+pub(crate) mod operation;
 mod paused;
 mod prefetch;
 pub mod queue;
@@ -375,8 +376,9 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
         self.observer.commanded(self.now, timed.text().to_string());
         self.trace(|tracer, now| tracer.command(now, timed.text(), matches!(timed.command, command::Command::Own(_))));
         self.old_news.forget();
-        <dyn Control>::obey(self, &timed.command);
-        self.update_connections(&timed.command);
+        let operation = timed.command.decode();
+        <dyn Control>::obey(self, operation);
+        self.update_connections(operation);
         self.after_command(self.next_command - 1);
         self.settle();
     }

@@ -1,12 +1,12 @@
 //! How commands act on a run.
 
-use super::blocked_udp::Block;
 use super::clock::Clock;
 use super::command::{Command, LONGEST_ROLL, Own, Rolling, Selection, unknown};
 use super::control::Control;
-use super::dropping::{DROP, Target};
+use super::dropping::DROP;
 use super::growth::{self, ADD_NODE, is_add_node};
-use super::link_commands::LinkCommand;
+use super::network::Network;
+use super::operation::{Links, Operation};
 use super::{Simulation, machine, network};
 use crate::dice::{Dice, Purpose};
 use crate::knob::Problem;
@@ -15,37 +15,41 @@ use crate::protocol::{Deed, MessageKind, Needs, NodeId, Order, Protocol, Request
 use crate::settings::Settings;
 
 impl dyn Control + '_ {
-    pub(super) fn obey(&mut self, command: &Command) {
-        match command {
-            Command::Inject(selection, None) => {
+    pub(super) fn obey(&mut self, operation: Operation<'_>) {
+        match operation {
+            Operation::Inject(selection, None) => {
                 self.each_running(selection, &|run, node| run.order(node, Order::Inject))
             }
-            Command::Inject(selection, Some(word)) => self.each_running(selection, &|run, node| run.write(node, word)),
-            Command::Remove(selection) => self.each_running(selection, &|run, node| run.order(node, Order::Remove)),
-            Command::Kill(selection) => self.each_running(selection, &|run, node| run.kill(node)),
-            Command::Restart(selection, empty) => {
-                let how = if *empty { Start::Wiped } else { Start::Recovered };
+            Operation::Inject(selection, Some(word)) => {
+                self.each_running(selection, &|run, node| run.write(node, word))
+            }
+            Operation::Remove(selection) => self.each_running(selection, &|run, node| run.order(node, Order::Remove)),
+            Operation::Kill(selection) => self.each_running(selection, &|run, node| run.kill(node)),
+            Operation::Restart(selection, empty) => {
+                let how = if empty { Start::Wiped } else { Start::Recovered };
                 self.select(selection, &|up| !up).into_iter().for_each(|node| self.start(node, how));
             }
-            Command::Own(_) if let Some(links) = LinkCommand::of(command) => self.change_links(&links),
-            Command::Own(_) if is_add_node(command) => self.add_node(growth::named_contact(command)),
-            Command::Own(own) => match (Target::of(command), Block::of(command)) {
-                (Some(target), _) => self.drop_in_flight(&target),
-                (_, Some(block)) => self.block_udp(&block),
-                _ => self.obey_own(own),
-            },
-            Command::Rolling(rolling) => self.roll(rolling),
-            Command::Set(knob, value) => self.set(knob, value),
-            Command::Heal => self.network().heal(),
-            Command::Partition(..) | Command::Cut(..) | Command::Isolate(..) | Command::Delay(..) => {
-                self.reroute(command)
+            Operation::Own(own) => self.obey_own(own),
+            Operation::AddNode(contact) => self.add_node(contact),
+            Operation::Drop(target) => self.drop_in_flight(&target),
+            Operation::Rolling(rolling) => self.roll(rolling),
+            Operation::Set(knob, value) => self.set(knob, value),
+            Operation::Heal => self.network().heal(),
+            Operation::Partition(groups) => self.partition(groups),
+            Operation::Isolate(selection) => self.isolate(selection),
+            Operation::Cut(links) => self.change_links(links, Network::cut),
+            Operation::Restore(links) => self.change_links(links, Network::restore),
+            Operation::BlockUdp(links) => self.block_udp(links),
+            Operation::Delay(from, to, latency) => {
+                let [from, to] = [from, to].map(|selection| self.select(selection, &|_| true));
+                self.network().reroute(from, to, latency);
             }
-            Command::Freeze(selection)
-            | Command::Thaw(selection)
-            | Command::Slow(selection, _)
-            | Command::Clock(selection, _)
-            | Command::Drift(selection, _) => self.each_running(selection, &|run, node| run.tamper(node, command)),
-            Command::Corrupt(selection) => self.corrupt_next(self.select(selection, &|up| up)),
+            Operation::Freeze(selection)
+            | Operation::Thaw(selection)
+            | Operation::Slow(selection, _)
+            | Operation::Clock(selection, _)
+            | Operation::Drift(selection, _) => self.each_running(selection, &|run, node| run.tamper(node, operation)),
+            Operation::Corrupt(selection) => self.corrupt_next(self.select(selection, &|up| up)),
         }
     }
 
@@ -86,36 +90,32 @@ impl dyn Control + '_ {
         }
     }
 
-    /// Commands about roads.
-    fn reroute(&mut self, command: &Command) {
+    fn partition(&mut self, groups: &[Selection]) {
         let nodes = self.settings().nodes;
-        let of = |selection: &Selection| self.select(selection, &|_| true);
-        match command {
-            Command::Partition(groups) => {
-                let groups: Vec<_> = groups.iter().map(of).collect();
-                self.network().partition(&groups, nodes);
-            }
-            Command::Cut(from, to) => {
-                let (from, to) = (of(from), of(to));
-                self.network().cut(from, to);
-            }
-            Command::Isolate(selection) => {
-                let inside = of(selection);
-                let outside: Vec<_> = (1..=nodes).map(NodeId::new).filter(|node| !inside.contains(node)).collect();
-                self.network().cut(inside.clone(), outside.clone());
-                self.network().cut(outside, inside);
-            }
-            Command::Delay(from, to, latency) => {
-                let (from, to) = (of(from), of(to));
-                self.network().reroute(from, to, *latency);
-            }
-            _ => {}
+        let groups: Vec<_> = groups.iter().map(|group| self.select(group, &|_| true)).collect();
+        self.network().partition(&groups, nodes);
+    }
+
+    fn isolate(&mut self, selection: &Selection) {
+        let nodes = self.settings().nodes;
+        let inside = self.select(selection, &|_| true);
+        let outside: Vec<_> = (1..=nodes).map(NodeId::new).filter(|node| !inside.contains(node)).collect();
+        self.network().cut(inside.clone(), outside.clone());
+        self.network().cut(outside, inside);
+    }
+
+    /// Calls `change` with the senders and receivers of each direction.
+    fn change_links(&mut self, links: Links<'_>, change: fn(&mut Network, Vec<NodeId>, Vec<NodeId>)) {
+        let [from, to] = [links.from, links.to].map(|selection| self.select(selection, &|_| true));
+        change(self.network(), from.clone(), to.clone());
+        if !links.is_one_way {
+            change(self.network(), to, from);
         }
     }
 
-    fn block_udp(&mut self, block: &Block<'_>) {
-        let [from, to] = [block.from, block.to].map(|selection| self.select(selection, &|_| true));
-        if block.is_two_way {
+    fn block_udp(&mut self, links: Links<'_>) {
+        let [from, to] = [links.from, links.to].map(|selection| self.select(selection, &|_| true));
+        if !links.is_one_way {
             self.network().block_udp(to.clone(), from.clone());
         }
         self.network().block_udp(from, to);
@@ -172,17 +172,17 @@ struct Vocabulary<'a> {
 }
 
 fn check_command(protocol: &Vocabulary<'_>, settings: &Settings, command: &Command) -> Result<(), Problem> {
+    let operation = command.decode();
     // Someone who writes “add-node 7” needs the usage, not the news that there is no node 7.
-    if let Command::Own(own) = command
+    if let Operation::Own(own) = operation
         && own.deed == ADD_NODE.0
-        && !is_add_node(command)
     {
         check_own(protocol, own)?;
     }
     let zones = settings.int("zones");
     command.selections().into_iter().try_for_each(|selection| selection.check(settings.nodes, zones))?;
-    match command {
-        Command::Set(name, value) => {
+    match operation {
+        Operation::Set(name, value) => {
             let knob = settings.knob(name)?;
             if !knob.live {
                 let message =
@@ -193,19 +193,19 @@ fn check_command(protocol: &Vocabulary<'_>, settings: &Settings, command: &Comma
             turned.set(name, value)?;
             check_clock(&turned)
         }
-        Command::Inject(_, Some(_)) => (protocol.check)(Order::Tell(Update::default())),
-        Command::Own(_) if is_add_node(command) => growth::check_support(protocol.can_add_nodes, settings),
-        Command::Remove(_) => (protocol.check)(Order::Remove),
-        Command::Own(_) if let Some(links) = LinkCommand::of(command) => links.check(),
-        Command::Own(_) if Block::of(command).is_some() => Ok(()),
-        Command::Own(own) => match Target::of(command) {
-            Some(target) => target.check(protocol.messages),
-            None => check_own(protocol, own),
-        },
-        Command::Delay(..) | Command::Slow(..) if Clock::new(settings).period().is_some() => Err(timeless("command")),
-        Command::Delay(.., latency) => check_as(settings, "latency", &latency.to_string()),
-        Command::Slow(_, handling) => check_as(settings, "handling", &handling.to_string()),
-        Command::Rolling(Rolling { gap, down, .. }) if *gap.max(down) > LONGEST_ROLL => {
+        Operation::Inject(_, Some(_)) => (protocol.check)(Order::Tell(Update::default())),
+        Operation::AddNode(_) => growth::check_support(protocol.can_add_nodes, settings),
+        Operation::Remove(_) => (protocol.check)(Order::Remove),
+        Operation::Cut(links) if !links.is_one_way => links.check(),
+        Operation::Restore(links) => links.check(),
+        Operation::Drop(target) => target.check(protocol.messages),
+        Operation::Own(own) => check_own(protocol, own),
+        Operation::Delay(..) | Operation::Slow(..) if Clock::new(settings).period().is_some() => {
+            Err(timeless("command"))
+        }
+        Operation::Delay(.., latency) => check_as(settings, "latency", &latency.to_string()),
+        Operation::Slow(_, handling) => check_as(settings, "handling", &handling.to_string()),
+        Operation::Rolling(Rolling { gap, down, .. }) if *gap.max(down) > LONGEST_ROLL => {
             let message = format!("Rolling restart delays must be at most {LONGEST_ROLL}, not {}.", gap.max(down));
             Err(Problem::new("command", message))
         }

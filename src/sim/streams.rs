@@ -1,9 +1,8 @@
 //! Sends a simulation's stream messages through [`Tcp`], and carries out what that asks for.
 
-use super::command::Command;
 use super::effects::{Departure, Label};
-use super::link_commands::is_heal;
 use super::network::{Model, Verdict};
+use super::operation::Operation;
 use super::resending::Resend;
 use super::tcp::{Closed, Loss, MIN_RTO, Output, Path, Process, StreamId, Tcp, Ticket, Write};
 use super::{Cause, Errand, Happening, Letter, Simulation};
@@ -217,9 +216,10 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
     }
 
     /// Tells TCP that a command has acted.
-    pub(super) fn update_connections(&mut self, command: &Command) {
+    pub(super) fn update_connections(&mut self, operation: Operation<'_>) {
         self.tcp.forget_network();
-        let may_unblock = is_heal(command) || matches!(command, Command::Partition(_) | Command::Thaw(_));
+        let may_unblock =
+            matches!(operation, Operation::Heal | Operation::Restore(_) | Operation::Partition(_) | Operation::Thaw(_));
         if may_unblock && self.tcp.model == Model::Full {
             self.tcp.wake_handshakes(self.now);
             self.apply_tcp();

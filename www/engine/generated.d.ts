@@ -439,6 +439,9 @@ export type ClusterStage = {
   /** How many seeds. */
   runs: number, };
 
+/** What a command does, and to which nodes. Durations and amounts are only in its text. */
+export type CommandView = { "kind": "inject", nodes: SelectionView, word: string | null, } | { "kind": "remove", nodes: SelectionView, } | { "kind": "kill", nodes: SelectionView, } | { "kind": "restart", nodes: SelectionView, empty: boolean, } | { "kind": "set", knob: string, value: string, } | { "kind": "partition", groups: Array<SelectionView>, } | { "kind": "cut", from: SelectionView, to: SelectionView, one_way: boolean, } | { "kind": "restore", from: SelectionView, to: SelectionView, one_way: boolean, } | { "kind": "block-udp", from: SelectionView, to: SelectionView, one_way: boolean, } | { "kind": "isolate", nodes: SelectionView, } | { "kind": "heal" } | { "kind": "delay", from: SelectionView, to: SelectionView, } | { "kind": "drop", from: NodeId, to: NodeId, } | { "kind": "add-node", via: NodeId | null, } | { "kind": "freeze", nodes: SelectionView, } | { "kind": "thaw", nodes: SelectionView, } | { "kind": "slow", nodes: SelectionView, } | { "kind": "clock", nodes: SelectionView, } | { "kind": "drift", nodes: SelectionView, } | { "kind": "corrupt", nodes: SelectionView, } | { "kind": "rolling", nodes: SelectionView, } | { "kind": "own", name: string, nodes: SelectionView, words: Array<string>, };
+
 /** How one measure differs between two sets of runs with the same seeds. */
 export type Comparison = {
   /** The second set against the first. */
@@ -1751,6 +1754,9 @@ export type SearchPlan = {
 
 /** The parts of a card, in order. */
 export type Section = "data" | "members" | "details";
+
+/** The nodes that a command names. */
+export type SelectionView = { "kind": "all" } | { "kind": "random" } | { "kind": "percent", percent: number, } | { "kind": "zone", zone: number, } | { "kind": "numbers", ranges: Array<[number, number]>, };
 
 /** One of the commands that a question is about. */
 export type SeriesCommand = {

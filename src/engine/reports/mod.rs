@@ -28,6 +28,7 @@ pub use gauge::{Gauge, Mark, MarkKind, Period, Threshold};
 pub use graph::{Bar, BarPart, Edge, EdgeStyle, Graph, Layout, LegendEntry, Note, Vertex, VertexShape};
 pub use progress::{NodeProgress, RunningTimer};
 
+use crate::engine::CommandView;
 use crate::kit::shop::LUNCH;
 use crate::knob::Problem;
 use crate::lab::{Ending, Until};
@@ -141,6 +142,11 @@ impl<'a> Reports<'a> {
         let keys = self.keys();
         let listings = self.present.listings().iter().map(|listing| info(listing.id, listing.title, &[])).collect();
         Catalog { gauges: self.gauges(), graphs: self.graphs(&keys), listings, keys }
+    }
+
+    /// Returns the run's commands, past and planned, in the order of its setup.
+    pub fn commands(&self) -> Vec<CommandView> {
+        self.present.commands().iter().map(|timed| CommandView::from(&timed.command)).collect()
     }
 
     /// Returns the protocol's own captions.

@@ -9,9 +9,8 @@ use crate::protocol::{NodeId, Protocol, Silence};
 use crate::report::{Action, Clients, Measure, TradeOff};
 use crate::settings::Settings;
 use crate::sim::Simulation;
-use crate::sim::command::{self, Command, Own, Timed};
-use crate::sim::growth::ADD_NODE;
-use crate::sim::link_commands::{is_cut, is_heal};
+use crate::sim::command::{self, Command, Timed};
+use crate::sim::operation::Operation;
 use crate::time::{Duration, Instant};
 
 /// A checked scenario, and what its protocol says about it.
@@ -67,11 +66,6 @@ fn after_commands(settings: &Settings, commands: &[Timed]) -> Result<Settings, P
     Ok(settings)
 }
 
-/// Returns whether a command is one of the simulator's, such as `drop` or `block-udp`, rather than the protocol's.
-fn is_fault(own: &Own) -> bool {
-    own.deed != ADD_NODE.0 && command::all().any(|(name, ..)| *name == own.deed)
-}
-
 /// Returns whether a command makes some running nodes look dead to the others.
 pub(super) fn cuts_off(command: &Command) -> bool {
     matches!(command, Command::Partition(_) | Command::Isolate(_) | Command::Freeze(_))
@@ -117,7 +111,7 @@ impl Model {
 
     /// Returns whether a command is a client's read or write.
     pub(super) fn is_request(&self, command: &Command) -> bool {
-        let Command::Own(own) = command else { return false };
+        let Operation::Own(own) = command.decode() else { return false };
         self.clients.is_some_and(|clients| clients.read == own.deed || clients.is_write(&own.deed))
     }
 
@@ -134,14 +128,17 @@ impl Model {
 
     /// Returns whether a command blocks links or pauses nodes, even if only for a while.
     pub(super) fn silences_live_nodes(&self) -> bool {
-        self.commands.iter().any(|timed| cuts_off(&timed.command) || is_cut(&timed.command))
+        let silences = |command: &Command| cuts_off(command) || matches!(command.decode(), Operation::Cut(_));
+        self.commands.iter().any(|timed| silences(&timed.command))
     }
 
     /// Returns whether every message between live nodes is delivered.
     pub(super) fn is_lossless(&self) -> bool {
         let sets_loss = |timed: &Timed| matches!(&timed.command, Command::Set(name, _) if name == "loss");
         let has_loss = self.settings.share("loss") > 0.0 || self.commands.iter().any(sets_loss);
-        let drops = self.commands.iter().any(|timed| matches!(&timed.command, Command::Own(own) if is_fault(own)));
+        let drops = self.commands.iter().any(|timed| {
+            matches!(timed.command.decode(), Operation::Drop(_) | Operation::BlockUdp(_) | Operation::Restore(_))
+        });
         !(has_loss || drops || self.silences_live_nodes())
     }
 
@@ -153,9 +150,9 @@ impl Model {
 
     /// Returns the times of the commands that perform an action.
     pub(super) fn times_of(&self, action: Action) -> Vec<Instant> {
-        let performs = |command: &Command| match (action, command) {
-            (Action::Inject | Action::Average, Command::Inject(..)) | (Action::Crash, Command::Kill(_)) => true,
-            (Action::Average, Command::Own(own)) => !is_fault(own),
+        let performs = |command: &Command| match (action, command.decode()) {
+            (Action::Inject | Action::Average, Operation::Inject(..)) | (Action::Crash, Operation::Kill(_)) => true,
+            (Action::Average, Operation::Own(_) | Operation::AddNode(_)) => true,
             (Action::Requests, _) => self.is_request(command),
             _ => false,
         };
@@ -169,10 +166,10 @@ impl Model {
 
     /// Returns the time of the last command that writes, or that brings a replica back.
     pub(super) fn last_write_or_repair(&self) -> Option<Instant> {
-        let times = self.times_when(|command| match command {
-            _ if is_heal(command) => true,
-            Command::Own(own) => self.clients.is_some_and(|clients| clients.is_write(&own.deed)),
-            _ => matches!(command, Command::Restart(..) | Command::Thaw(_)),
+        let times = self.times_when(|command| match command.decode() {
+            Operation::Heal | Operation::Restore(_) | Operation::Restart(..) | Operation::Thaw(_) => true,
+            Operation::Own(own) => self.clients.is_some_and(|clients| clients.is_write(&own.deed)),
+            _ => false,
         });
         times.last().copied()
     }

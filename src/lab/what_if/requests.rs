@@ -8,7 +8,7 @@ use crate::lab::summary::Summary;
 use crate::protocol::NodeId;
 use crate::report::{Action, Holding, Measure, Reason, RequestLog, RequestStatus, Row, Status};
 use crate::sim::command::{Command, Rolling};
-use crate::sim::link_commands::LinkCommand;
+use crate::sim::operation::Operation;
 
 /// Returns the meter of a share of the requests, or of their latency.
 pub fn meter(measure: Measure, model: &Model) -> Meter {
@@ -26,11 +26,12 @@ pub fn meter(measure: Measure, model: &Model) -> Meter {
 /// disks, the clocks agree, and neither the ring nor the quorums change.
 pub fn why_fresh(model: &Model) -> Option<Reason> {
     let clients = model.clients?;
-    let voids_guarantee = |command: &Command| match command {
-        Command::Restart(_, empty) | Command::Rolling(Rolling { empty, .. }) => *empty,
-        Command::Clock(..) | Command::Drift(..) | Command::Corrupt(_) => true,
-        Command::Set(name, _) => !["loss", "latency"].contains(&name.as_str()),
-        Command::Own(_) => !model.is_request(command) && LinkCommand::of(command).is_none(),
+    let voids_guarantee = |command: &Command| match command.decode() {
+        Operation::Restart(_, empty) | Operation::Rolling(&Rolling { empty, .. }) => empty,
+        Operation::Clock(..) | Operation::Drift(..) | Operation::Corrupt(_) => true,
+        Operation::AddNode(_) | Operation::Drop(_) | Operation::BlockUdp(_) => true,
+        Operation::Set(name, _) => !["loss", "latency"].contains(&name),
+        Operation::Own(_) => !model.is_request(command),
         _ => false,
     };
     if model.is_sloppy {

@@ -3,8 +3,8 @@
 
 use super::faults::node_list;
 use crate::sim::command::{Command, Selection, Timed};
-use crate::sim::growth::{ADD_NODE, is_add_node, named_contact};
-use crate::sim::link_commands::LinkCommand;
+use crate::sim::growth::{ADD_NODE, is_add_node};
+use crate::sim::operation::{Links, Operation};
 use std::collections::BTreeSet;
 
 /// Returns the commands of a cluster of `from` nodes for one of `to` nodes. All others stay as they were written.
@@ -60,7 +60,7 @@ impl Renumbering {
             return None;
         }
         let is_gone = |node: u32| (self.to + 1..=self.from).contains(&node);
-        if is_add_node(&timed.command) && named_contact(&timed.command).is_some_and(|node| is_gone(node.number())) {
+        if matches!(timed.command.decode(), Operation::AddNode(Some(contact)) if is_gone(contact.number())) {
             return Some(format!("{} {}", timed.at, ADD_NODE.0));
         }
         let (mut text, mut rest) = (format!("{} ", timed.at), timed.text());
@@ -88,14 +88,11 @@ fn split_around<'a>(text: &'a str, selection: &Selection) -> Option<(&'a str, &'
 
 /// Returns the verb of a command that divides the cluster, and what stands between its sides.
 fn division(command: &Command) -> Option<(&'static str, &'static str)> {
-    match command {
-        Command::Partition(_) => Some(("partition", " | ")),
-        Command::Cut(..) => Some(("cut", " > ")),
-        Command::Own(_) => Some(match LinkCommand::of(command)? {
-            LinkCommand::Cut(..) => ("cut", " | "),
-            LinkCommand::Heal(..) => ("heal", " | "),
-            LinkCommand::HealOneWay(..) => ("heal", " > "),
-        }),
+    let separator = |links: Links<'_>| if links.is_one_way { " > " } else { " | " };
+    match command.decode() {
+        Operation::Partition(_) => Some(("partition", " | ")),
+        Operation::Cut(links) => Some(("cut", separator(links))),
+        Operation::Restore(links) => Some(("heal", separator(links))),
         _ => None,
     }
 }

@@ -5,8 +5,7 @@ use crate::engine::reports::world::World;
 use crate::lab::facts::is_member;
 use crate::protocol::NodeId;
 use crate::report::Detector;
-use crate::sim::command::Command;
-use crate::sim::link_commands::ends_of;
+use crate::sim::operation::{Links, Operation};
 use serde::Serialize;
 
 /// A link that was cut or restored, as it stood at that moment.
@@ -42,9 +41,10 @@ pub enum UnusedLink {
 
 impl QuestionLink {
     /// Returns the link of the command that has just acted, if that names exactly one.
-    pub(super) fn of(world: &dyn World, command: &Command) -> Option<Self> {
-        let (from, to, is_one_way) = ends_of(command)?;
-        let (from, to) = (world.selected(&from, false), world.selected(&to, false));
+    pub(super) fn of(world: &dyn World, operation: Operation<'_>) -> Option<Self> {
+        let (Operation::Cut(links) | Operation::Restore(links)) = operation else { return None };
+        let Links { from, to, is_one_way } = links;
+        let (from, to) = (world.selected(from, false), world.selected(to, false));
         let (&[a], &[b]) = (&from[..], &to[..]) else { return None };
         // A probe needs both directions, so those of both ends count.
         let is_probed = |node: &NodeId| *node != a && world.monitors(a, *node) && is_member(world.belief(a, *node));

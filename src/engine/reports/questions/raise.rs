@@ -12,10 +12,8 @@ use crate::engine::reports::{Truth, micros};
 use crate::lab::facts;
 use crate::protocol::{Needs, NodeId};
 use crate::report::Intent;
-use crate::sim::blocked_udp::BLOCK_UDP;
 use crate::sim::command::{Command, Own, Selection};
-use crate::sim::growth::is_add_node;
-use crate::sim::link_commands::LinkCommand;
+use crate::sim::operation::Operation;
 use crate::time::Instant;
 
 /// What a command has asked.
@@ -83,11 +81,16 @@ impl Before {
             Topic::Held { writer, position: None } => Some(writer),
             _ => None,
         };
-        let may_recover = matches!(command, Command::Restart(..) | Command::Thaw(_) | Command::Heal)
-            || LinkCommand::of(command).is_some();
+        let operation = command.decode();
+        let may_recover =
+            matches!(operation, Operation::Restart(..) | Operation::Thaw(_) | Operation::Heal | Operation::Restore(_));
         let may_disturb = matches!(
-            command,
-            Command::Kill(_) | Command::Freeze(_) | Command::Partition(_) | Command::Isolate(_) | Command::Cut(..)
+            operation,
+            Operation::Kill(_)
+                | Operation::Freeze(_)
+                | Operation::Partition(_)
+                | Operation::Isolate(_)
+                | Operation::Cut(_)
         );
         let is_extensible = reports.first().is_some_and(|latest| series::can_extend(latest, micros(world.now())));
         let is_spreading = |question: &ActionQuestion| {
@@ -129,8 +132,8 @@ pub(super) fn opening(world: &dyn World) -> Option<Raised> {
 
 /// Returns the effect of the command that has just acted. A node that refuses a command replies to it at once.
 pub(super) fn effect(world: &dyn World, before: &Before, has_reply: bool) -> Effect {
-    let command = &world.commands()[world.acted() - 1].command;
-    if let (Command::Own(own), Some(index)) = (command, (before.requests..world.request_count()).next_back()) {
+    let operation = world.commands()[world.acted() - 1].command.decode();
+    if let (Operation::Own(own), Some(index)) = (operation, (before.requests..world.request_count()).next_back()) {
         let request = world.request(index);
         let write = Write::of_request(world, index);
         let question = |action, write| raised(world, action, vec![request.node], Topic::Write(write));
@@ -143,25 +146,28 @@ pub(super) fn effect(world: &dyn World, before: &Before, has_reply: bool) -> Eff
         };
     }
     let waiting = before.waiting.filter(|index| world.truth(world.request(*index).node) != Truth::Paused);
-    let question = action(world, before, command, has_reply).and_then(|(action, subjects)| {
+    let question = action(world, before, operation, has_reply).and_then(|(action, subjects)| {
         let (subjects, series) = match before.extensible.as_ref().filter(|latest| latest.action == action) {
             Some(latest) => latest.extended(world, subjects),
             None => (subjects, Series::default()),
         };
         let topic = match waiting.filter(|_| matches!(action, Action::Heal | Action::Resume)) {
             Some(index) => Topic::Write(backlog::with_request(world, index, &subjects)),
-            None => topic(world, before, command, action, &subjects)?,
+            None => topic(world, before, operation, action, &subjects)?,
         };
-        let earliest_end = match command {
-            Command::Rolling(rolling) => {
+        let earliest_end = match operation {
+            Operation::Rolling(rolling) => {
                 let batches = subjects.len().div_ceil(rolling.batch as usize) as u64;
                 world.now() + rolling.gap * (batches - 1) + rolling.down
             }
             _ if action == Action::Cut && topic == Topic::Members => Instant::NEVER,
             _ => Instant::ZERO,
         };
-        let link = QuestionLink::of(world, command);
-        let newcomer = is_add_node(command).then(|| Newcomer::new(world, subjects[0])).flatten();
+        let link = QuestionLink::of(world, operation);
+        let newcomer = match operation {
+            Operation::AddNode(_) => Newcomer::new(world, subjects[0]),
+            _ => None,
+        };
         let interrupts = before.was_spreading && matches!(topic, Topic::Dead(_));
         let was_disturbed = before.was_disturbed;
         let mut question = Raised {
@@ -202,27 +208,33 @@ pub(super) fn raised(world: &dyn World, action: Action, subjects: Vec<NodeId>, t
 }
 
 /// Names a command, and returns the nodes that it acted on. Returns `None` if it had no effect or raises no question.
-fn action(world: &dyn World, before: &Before, command: &Command, has_reply: bool) -> Option<(Action, Vec<NodeId>)> {
-    let (action, subjects) = match command {
-        Command::Partition(_) => return Some((Action::Partition, Vec::new())),
-        Command::Cut(..) => return Some((Action::Cut, Vec::new())),
-        Command::Heal => return Some((Action::Heal, Vec::new())),
-        Command::Inject(nodes, _) => (Action::Inject, world.selected(nodes, true)),
-        Command::Remove(nodes) => (Action::Remove, world.selected(nodes, true)),
-        Command::Kill(_) => (Action::Kill, before.changed(world, |_, new| new == Truth::Crashed)),
-        Command::Restart(..) => (Action::Restart, before.changed(world, |old, _| old == Truth::Crashed)),
-        Command::Freeze(_) => (Action::Pause, before.changed(world, |_, new| new == Truth::Paused)),
-        Command::Thaw(_) => (Action::Resume, before.changed(world, |old, _| old == Truth::Paused)),
-        Command::Isolate(nodes) => (Action::Isolate, world.selected(nodes, false)),
-        Command::Rolling(rolling) => (Action::Rolling, world.selected(&rolling.nodes, true)),
-        Command::Own(own) if own.deed == BLOCK_UDP.0 => return Some((Action::Cut, Vec::new())),
-        _ if is_add_node(command) => (Action::Join, world.nodes().skip(before.truths.len()).collect()),
-        Command::Own(own) => match LinkCommand::of(command) {
-            Some(LinkCommand::Cut(..)) => return Some((Action::Cut, Vec::new())),
-            Some(_) => return Some((Action::Heal, Vec::new())),
-            None => own_action(world, before, own, has_reply)?,
-        },
-        _ => return None,
+fn action(
+    world: &dyn World,
+    before: &Before,
+    operation: Operation<'_>,
+    has_reply: bool,
+) -> Option<(Action, Vec<NodeId>)> {
+    let (action, subjects) = match operation {
+        Operation::Partition(_) => return Some((Action::Partition, Vec::new())),
+        Operation::Cut(_) | Operation::BlockUdp(_) => return Some((Action::Cut, Vec::new())),
+        Operation::Heal | Operation::Restore(_) => return Some((Action::Heal, Vec::new())),
+        Operation::Inject(nodes, _) => (Action::Inject, world.selected(nodes, true)),
+        Operation::Remove(nodes) => (Action::Remove, world.selected(nodes, true)),
+        Operation::Kill(_) => (Action::Kill, before.changed(world, |_, new| new == Truth::Crashed)),
+        Operation::Restart(..) => (Action::Restart, before.changed(world, |old, _| old == Truth::Crashed)),
+        Operation::Freeze(_) => (Action::Pause, before.changed(world, |_, new| new == Truth::Paused)),
+        Operation::Thaw(_) => (Action::Resume, before.changed(world, |old, _| old == Truth::Paused)),
+        Operation::Isolate(nodes) => (Action::Isolate, world.selected(nodes, false)),
+        Operation::Rolling(rolling) => (Action::Rolling, world.selected(&rolling.nodes, true)),
+        Operation::AddNode(_) => (Action::Join, world.nodes().skip(before.truths.len()).collect()),
+        Operation::Own(own) => own_action(world, before, own, has_reply)?,
+        Operation::Set(..)
+        | Operation::Delay(..)
+        | Operation::Drop(_)
+        | Operation::Slow(..)
+        | Operation::Clock(..)
+        | Operation::Drift(..)
+        | Operation::Corrupt(_) => return None,
     };
     (!subjects.is_empty()).then_some((action, subjects))
 }
@@ -250,7 +262,13 @@ fn own_action(world: &dyn World, before: &Before, own: &Own, is_refused: bool) -
     Some((action, nodes))
 }
 
-fn topic(world: &dyn World, before: &Before, command: &Command, action: Action, subjects: &[NodeId]) -> Option<Topic> {
+fn topic(
+    world: &dyn World,
+    before: &Before,
+    operation: Operation<'_>,
+    action: Action,
+    subjects: &[NodeId],
+) -> Option<Topic> {
     let nodes = subjects.to_vec();
     let disturbed = || failover(world).filter(|topic| !is_answered(world, topic));
     let believed = |topic| world.census().is_some().then_some(topic);
@@ -268,7 +286,8 @@ fn topic(world: &dyn World, before: &Before, command: &Command, action: Action, 
         }
         Action::Kill | Action::Pause => disturbed().or_else(|| believed(Topic::Dead(nodes))),
         Action::Leave => {
-            let is_staged = matches!(command, Command::Own(own) if world.intent(&own.deed) == Some(Intent::StageLeave));
+            let is_staged =
+                matches!(operation, Operation::Own(own) if world.intent(&own.deed) == Some(Intent::StageLeave));
             disturbed().or_else(|| believed(Topic::Left { nodes, is_staged }))
         }
         Action::Partition | Action::Isolate | Action::Cut if is_split => disturbed().or_else(|| believed(Topic::Split)),
@@ -276,10 +295,10 @@ fn topic(world: &dyn World, before: &Before, command: &Command, action: Action, 
         Action::Resume if held_writer.is_some() => {
             held_writer.map(|&writer| Topic::Held { writer, position: Some(before.updates) })
         }
-        Action::Join if is_add_node(command) => believed(Topic::Back(nodes)),
+        Action::Join if matches!(operation, Operation::AddNode(_)) => believed(Topic::Back(nodes)),
         // Restoring some links may leave the cluster split.
         Action::Heal if is_split => disturbed().or_else(|| believed(Topic::Split)),
-        Action::Heal if LinkCommand::of(command).is_some() => {
+        Action::Heal if matches!(operation, Operation::Restore(_)) => {
             disturbed().or_else(|| missed(world, action, &[])).or_else(|| believed(Topic::Members))
         }
         Action::Restart | Action::Resume | Action::Join => {
