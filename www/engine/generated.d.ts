@@ -1250,7 +1250,9 @@ export type Narrative = {
   /** The question's `informed` and `total` at the moment when it was answered. */
   final_count: [number, number] | null,
   /** The last node to lack the answer, if it ended the question by crashing or leaving. */
-  dropout: NodeId | null, };
+  dropout: NodeId | null,
+  /** When a majority of the voting servers had the update, or the action if that came later. */
+  majority_at: number | null, };
 
 /** A message that matters to the answer. */
 export type NarrativeArrow = { from: NodeId, to: NodeId, kind: number, sent: number,
@@ -1302,7 +1304,9 @@ export type NarrativeStep = { id: NarrativeStepId,
   /** The label of the sender's timer that began it, or that ran out. */
   timer: string | null,
   /** The length of the timeout that it is about. */
-  timeout: number | null, };
+  timeout: number | null,
+  /** If `node` pulled an update from `from`, the kind of its request. Unset above 24 nodes. */
+  request: number | null, };
 
 /** What happens in a [`NarrativeStep`]. */
 export type NarrativeStepId = "action" | "first-told" | "noticed" | "probe-failed" | "unanswered" | "silence" | "phi" | "connection-closed" | "connection-refused" | "suspicion-spread" | "confirmed" | "suspicion-expired" | "reported" | "verdict-spread" | "stepped-down" | "demoted" | "rejoined" | "election-timeout" | "vote-refused" | "elected" | "first-message" | "crossed" | "resent" | "refuted" | "verified" | "answered" | "followed" | "forwarded" | "read-first" | "asked" | "hinted" | "quorum" | "replied" | "handed-off" | "read-repaired" | "repaired" | "settled" | "blocked" | "helpers-asked" | "ack-relayed" | "tolerated" | "admitted" | "introduced" | "committed" | "took-ranges";

@@ -7,6 +7,7 @@ mod network;
 mod overlap;
 mod random;
 mod record;
+mod steps;
 
 use gossip_workshop::engine::Engine;
 use gossip_workshop::engine::reports::questions::{ActionQuestion, Questions};

@@ -107,6 +107,12 @@ pub(super) fn collect(question: &ActionQuestion, record: &AnswerRecord, witness:
     for step in &question.steps {
         let handler = handlers(step.at, step.node).find(|handler| handler.has_notes);
         let change = record.changes.iter().find(|change| (change.at, change.node) == (step.at, step.node));
+        let trigger = handler.map(|handler| &handler.trigger).or(change.map(|change| &change.trigger));
+        // A restarted node reports the verdicts that it loads from disk, but it has detected nothing.
+        let is_accusation = matches!(step.id, StepId::Suspected | StepId::DeclaredDead);
+        if is_accusation && matches!(trigger, Some(Trigger::Command { .. })) {
+            continue;
+        }
         incidents.push(Incident {
             at: step.at,
             node: step.node,
@@ -119,7 +125,7 @@ pub(super) fn collect(question: &ActionQuestion, record: &AnswerRecord, witness:
                 StepId::SeenAlive => Some(Belief::Alive),
                 _ => None,
             },
-            trigger: handler.map(|handler| &handler.trigger).or(change.map(|change| &change.trigger)).cloned(),
+            trigger: trigger.cloned(),
             handler: handler.and_then(|handler| handler.event.clone()),
         });
     }

@@ -105,6 +105,7 @@ impl Reports<'_> {
             messages: shown.record.messages,
             final_count: shown.final_count(),
             dropout: case.dropout(),
+            majority_at: case.majority_at(),
             ..Narrative::default()
         };
         if let Some(errors) = &shown.errors {

@@ -118,7 +118,7 @@ impl Case<'_> {
             Dead if self.question.subjects.len() > 1 => self.detection_of_each(),
             Dead | Left | Split => self.detection(),
             Back => self.question.newcomer.map_or_else(|| self.reunion(), |newcomer| self.join(newcomer)),
-            Members => self.link_failure().into_iter().chain(self.reunion()).collect(),
+            Members => self.link_failure().into_iter().chain(self.own_reunion()).collect(),
             Service => self.failover(),
             Leader => self.election(),
             Replicas => self.replication(),
@@ -166,12 +166,33 @@ impl Case<'_> {
 
     fn first_delivery(&self) -> Option<Draft<'_>> {
         let mut draft = Draft::of(Id::FirstTold, self.first_told()?);
+        draft.step.request = self.pull_behind(draft.incidents[0]);
         let (at, from) = (draft.step.at, draft.step.from);
         let commit = What::Answer { old: NodeAnswer::Doubt, new: NodeAnswer::Yes };
         if self.window().any(|one| (one.at, one.node) == (at, from) && one.what == commit) {
             draft.step.peer = from;
         }
         Some(draft)
+    }
+
+    /// Returns the kind of the request with which a node fetched an update, or `None` if it was pushed.
+    fn pull_behind(&self, delivery: &Incident) -> Option<u8> {
+        let request = self.request_behind(delivery).filter(|_| delivery.exchange().count() == 2)?;
+        // An update may ride on the ack of a probe, which did not ask for it.
+        (self.kinds[usize::from(request.kind)].shape != Shape::Probe).then_some(request.kind)
+    }
+
+    /// Returns when a majority of the voting servers first had the question's update.
+    pub(super) fn majority_at(&self) -> Option<f64> {
+        if self.question.kind != QuestionKind::Update {
+            return None;
+        }
+        let holder = self.question.answers.iter().position(|answer| *answer == NodeAnswer::Yes)?;
+        let voters = self.world.leadership(NodeId::at(holder))?.voters;
+        let has_majority =
+            |at: &f64| 2 * voters.iter().filter(|voter| self.says_yes(**voter, *at)).count() > voters.len();
+        let arrivals = self.changes_to(NodeAnswer::Yes).map(|arrival| arrival.at);
+        std::iter::once(self.start).chain(arrivals).find(has_majority)
     }
 
     /// Returns how one of a node's tallies grew to what it was at an incident, the latest change first.
@@ -246,6 +267,8 @@ impl Case<'_> {
 
     fn detection(&self) -> Vec<Option<Draft<'_>>> {
         let (suspicion, verdict) = (self.milestone(StepId::Suspected), self.milestone(StepId::DeclaredDead));
+        // News of a leave can make a node mark the leaver dead for a moment. That is no failure detection.
+        let verdict = verdict.filter(|first| !self.is_misread_leave(first));
         let mut confirmations = verdict.and_then(|verdict| self.confirmations(verdict));
         let mut accusation = verdict.map(|first| self.accusation(first));
         // The last confirmation may cut the timeout to less than has already passed.
@@ -262,6 +285,12 @@ impl Case<'_> {
             accusation,
             self.milestone(StepId::SeenLeaving).map(|first| Draft::of(Id::Noticed, first)),
         ]
+    }
+
+    /// Returns whether a node marked a leaving node dead without a timeout or a suspicion behind that.
+    fn is_misread_leave(&self, verdict: &Incident) -> bool {
+        let was_suspected = self.record.counts.iter().any(|count| count.doubt > 0 && count.at < verdict.at);
+        self.question.kind == QuestionKind::Left && !verdict.is_own_finding() && !was_suspected
     }
 
     /// The count of doubters mixes the subjects, so only the first suspicion and the verdicts are steps.

@@ -5,7 +5,7 @@ use super::outline::Draft;
 use super::{Case, NarrativeArrow, NarrativeStepId as Id};
 use crate::engine::reports::micros;
 use crate::engine::reports::questions::{NodeAnswer, QuestionAction, QuestionKind, StepId};
-use crate::protocol::{NodeId, Shape};
+use crate::protocol::{Belief, NodeId, Shape};
 use crate::report::Detector;
 
 impl Case<'_> {
@@ -63,6 +63,18 @@ impl Case<'_> {
         let refutation = self.window().find(|incident| incident.what == What::Refuted && self.concerns(incident.node));
         let mut drafts = vec![refutation.map(|first| Draft::of(Id::Refuted, first))];
         drafts.extend(self.milestones(StepId::SeenAlive).map(|first| Some(self.sighting(first))));
+        drafts
+    }
+
+    /// Returns the steps of a reunion that the question's action can account for. After a cut, those must follow an
+    /// accusation: any other is late news of an earlier restart or heal.
+    pub(super) fn own_reunion(&self) -> Vec<Option<Draft<'_>>> {
+        let mut drafts = self.reunion();
+        if self.question.action == QuestionAction::Cut {
+            let is_accusation = |one: &&Incident| matches!(one.belief, Some(Belief::Suspect | Belief::Dead));
+            let accused_at = self.window().find(is_accusation).map_or(f64::INFINITY, |first| first.at);
+            drafts.retain(|draft| draft.as_ref().is_some_and(|draft| draft.step.at >= accused_at));
+        }
         drafts
     }
 

@@ -31,6 +31,8 @@ pub struct Narrative {
     pub final_count: Option<[u32; 2]>,
     /// The last node to lack the answer, if it ended the question by crashing or leaving.
     pub dropout: Option<NodeId>,
+    /// When a majority of the voting servers had the update, or the action if that came later.
+    pub majority_at: Option<f64>,
 }
 
 /// How many messages were sent, and how many of them brought news.
@@ -72,6 +74,8 @@ pub struct NarrativeStep {
     pub timer: Option<String>,
     /// The length of the timeout that it is about.
     pub timeout: Option<f64>,
+    /// If `node` pulled an update from `from`, the kind of its request. Unset above 24 nodes.
+    pub request: Option<u8>,
 }
 
 /// What happens in a [`NarrativeStep`].
