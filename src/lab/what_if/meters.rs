@@ -94,8 +94,12 @@ pub fn new(measure: Measure, span: Span, model: &Model) -> Meter {
 
 /// As in the lab, an outcome counts only after the last command, which may restart a node that lacks the update.
 fn spread(measure: Measure, span: Span, why_none_missed: Option<Reason>, run: &dyn Trial) -> Next {
-    if run.awaits_commands() {
+    if run.awaits_commands() && run.now() < span.last_command {
         return Next::At(span.last_command);
+    }
+    // A rolling restart goes on after the last command.
+    if run.awaits_commands() && run.now() < span.deadline {
+        return Next::Event(span.deadline);
     }
     let tally = run.tally();
     let updates = || tally.updates().iter().filter(|entry| entry.born >= span.from && !entry.forgotten);

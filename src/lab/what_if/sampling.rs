@@ -11,6 +11,8 @@ use crate::time::{Duration, Instant};
 
 /// The work after which a run is given up, so that it cannot hold up the next question for minutes.
 const MAX_EVENTS: u64 = 4_000_000;
+/// A run is also given up after this many looks in a row at one moment, so that no meter can wait forever.
+const MAX_IDLE_LOOKS: u32 = 10_000;
 /// The number of seeds between two tests.
 pub const SEED_BATCH: u32 = 20;
 /// The events that all runs of a change should take, for each node. The costliest events take about 1 µs, and the goal
@@ -44,7 +46,7 @@ struct Pending {
 
 /// Runs a scenario with one seed until every measure has a result.
 pub fn sample(model: &Model, scope: &Scope, seed: u32) -> Result<Sample, Problem> {
-    let mut run = Budgeted { run: model.start(seed)?, events: 0 };
+    let mut run = Budgeted { run: model.start(seed)?, events: 0, idle_looks: 0 };
     let (mut results, mut pending) = set_up(model, scope)?;
     let start = pending.iter().map(|one| one.from).min().unwrap_or_default();
     // Traffic that the command at `start` causes counts too, so the counters are read just before it.
@@ -136,15 +138,17 @@ fn set_up(model: &Model, scope: &Scope) -> Result<(Vec<Measured>, Vec<Pending>),
 struct Budgeted {
     run: Box<dyn Trial>,
     events: u64,
+    idle_looks: u32,
 }
 
 impl Budgeted {
     fn is_exhausted(&self) -> bool {
-        self.events >= MAX_EVENTS
+        self.events >= MAX_EVENTS || self.idle_looks >= MAX_IDLE_LOOKS
     }
 
     /// Returns whether the run reached `until` within its budget.
     fn advance(&mut self, until: Instant) -> bool {
+        self.idle_looks = if until > self.run.now() { 0 } else { self.idle_looks + 1 };
         self.events += self.run.advance(until, MAX_EVENTS.saturating_sub(self.events));
         !self.is_exhausted()
     }

@@ -144,3 +144,12 @@ fn runs_that_never_finish_are_a_difference() {
         assert_eq!((&comparison["verdict"], &comparison["basis"]), (&json!("more"), &json!("finished")), "{name}");
     }
 }
+
+#[test]
+fn a_spread_is_measured_when_a_rolling_restart_outlasts_the_last_command() {
+    let answer = case("rolling-outlasts-commands", "fanout=2");
+    let spread = &answer["measures"][0]["comparison"];
+    for side in ["before", "after"] {
+        assert!(spread[side]["value"].as_f64().is_some_and(|seconds| seconds > 0.0), "{spread}");
+    }
+}
