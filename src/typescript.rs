@@ -117,6 +117,7 @@ fn the_declarations_match_the_rust_types() {
         reports::questions::AnswerRecord,
         reports::questions::Narrative,
         reports::questions::Questions,
+        reports::questions::Story,
         sim::network::Cuts,
         stepper::Call,
     ];

@@ -48,6 +48,11 @@ impl Workshop {
         Ok(object)
     }
 
+    /// Returns every action so far with what came of it, and the consequences between them.
+    pub fn story(&self) -> Result<JsValue, JsValue> {
+        Ok(to_js(&reports_of(self)?.story()))
+    }
+
     /// Returns who changed their answer to the question with this id, without the first `from` changes.
     /// With `by_round`, it has only the last count of each round, and no single node's answer.
     pub fn answer_record(&self, id: i32, from: u32, by_round: Option<bool>) -> Result<JsValue, JsValue> {

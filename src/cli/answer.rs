@@ -221,7 +221,7 @@ fn awareness(question: &ActionQuestion) -> Option<String> {
     Some(text + ".")
 }
 
-fn writes(writes: &[StoreWrite]) -> String {
+pub fn writes(writes: &[StoreWrite]) -> String {
     let name = |write: &StoreWrite| {
         let value = write.value.as_ref().filter(|_| write.key == writes[0].key)?;
         Some(format!("the {} of “{value}”", if write.is_removal { "removal" } else { "write" }))
@@ -343,7 +343,7 @@ fn competing_writes(rumor: &ActionQuestion) -> String {
     )
 }
 
-fn because(reason: Reason) -> &'static str {
+pub fn because(reason: Reason) -> &'static str {
     match reason {
         Reason::SpreadStopped => "no node passes the update on any more",
         Reason::UpdateLost => "no running node has the update",

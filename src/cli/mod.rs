@@ -25,6 +25,7 @@ mod run;
 mod saved;
 mod shorthand;
 mod source;
+mod story;
 mod summarise;
 mod sweep;
 mod sweep_answers;

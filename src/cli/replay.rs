@@ -30,19 +30,23 @@ pub fn replay(registry: &Registry, args: &Replay, out: &mut impl Write) -> Resul
     let Source { setup, text } = source;
     let mut run = registry.begin(&setup)?;
     let saved = Saved::find(&text);
-    let (end, reason, answered) = find_end(registry, &setup, &args.plan, saved)?;
+    let Ends { end, reason, answered, told_until } = find_end(registry, &setup, &args.plan, saved)?;
     let error = console::find_error(&setup, Until::Time(answered))?;
     let mut out = BufWriter::new(out);
     writeln!(out, "{}\n", Described::new(&setup).line())?;
     let told = tell(run.as_mut(), 0, end, &mut out)?;
     let result = run.digest();
-    tell(run.as_mut(), told, answered, &mut out)?;
+    let told = tell(run.as_mut(), told, answered, &mut out)?;
     let answers = Answers::new(run.reports().map(|reports| reports.questions().questions).unwrap_or_default());
+    tell(run.as_mut(), told, told_until, &mut out)?;
+    let story = run.reports().map(|reports| super::story::text(&reports.story()));
     let reason = checked_reason(registry, &setup, args.plan.until, reason);
     let reason = error.as_ref().map_or_else(|| reason.into(), ToString::to_string);
-    write!(out, "{}", answers.text())?;
+    write!(out, "{}{}", answers.text(), story.unwrap_or_default())?;
     writeln!(out, "\nended at {end}: {reason}")?;
-    if answered > end {
+    if told_until > answered {
+        writeln!(out, "The log follows the story until {told_until}; the digest is from {end}.")?;
+    } else if answered > end {
         writeln!(out, "The log follows the question until {answered}; the digest is from {end}.")?;
     }
     if saved.is_some_and(|saved| saved.digest == result) {
@@ -61,23 +65,29 @@ pub fn replay(registry: &Registry, args: &Replay, out: &mut impl Write) -> Resul
     Err(Failure::Failed)
 }
 
-/// Returns when the run ends, why, and how far its question is followed.
-fn find_end(
-    registry: &Registry,
-    setup: &Setup,
-    args: &PlanArgs,
-    saved: Option<Saved>,
-) -> Result<(Instant, &'static str, Instant), Failure> {
+/// When a run ends and why, and how much further it is followed.
+struct Ends {
+    end: Instant,
+    reason: &'static str,
+    /// For its latest question.
+    answered: Instant,
+    /// For its story.
+    told_until: Instant,
+}
+
+fn find_end(registry: &Registry, setup: &Setup, args: &PlanArgs, saved: Option<Saved>) -> Result<Ends, Failure> {
     let from_file = saved.map(|saved| (saved.at, "the run was saved at this time"));
     let from_file = from_file.or_else(|| Some((recording_end(setup)?, "the recording ends here")));
     let plan = args.plan(setup, Digest::Whole);
+    let exactly = |end, reason| Ends { end, reason, answered: end, told_until: end };
     Ok(match (args.until, from_file, plan.cap.map(|cap| Instant::ZERO + cap)) {
-        (Some(Until::Time(at)), ..) => (at, ending(Ending::Time), at),
-        (None, Some((at, _)), Some(cap)) if cap < at => (cap, ending(Ending::Cap), cap),
-        (None, Some((at, reason)), _) => (at, reason, at),
+        (Some(Until::Time(at)), ..) => exactly(at, ending(Ending::Time)),
+        (None, Some((at, _)), Some(cap)) if cap < at => exactly(cap, ending(Ending::Cap)),
+        (None, Some((at, reason)), _) => exactly(at, reason),
         _ => {
             let found = conclude(registry, setup, plan, horizon(registry, setup, args)?)?;
-            (found.outcome.at, impasse(&found).unwrap_or(ending_of(&found.outcome)), found.at)
+            let reason = impasse(&found).unwrap_or(ending_of(&found.outcome));
+            Ends { end: found.outcome.at, reason, answered: found.at, told_until: found.story_end }
         }
     })
 }

@@ -40,7 +40,7 @@ pub fn run(registry: &Registry, args: &Run, out: &mut impl Write) -> Result<(), 
     }
     let impasse = impasse(&conclusion);
     let cannot_finish = impasse.is_some();
-    let Conclusion { outcome, questions, limits, estimates, at, replies, .. } = conclusion;
+    let Conclusion { outcome, questions, story, limits, estimates, at, replies, .. } = conclusion;
     let answers = Answers::new(if error.is_none() { questions } else { Vec::new() });
     let ending = checked_reason(registry, &setup, plan.until, impasse.unwrap_or(ending_of(&outcome)));
     if outcome.ending == Ending::Cap {
@@ -54,7 +54,8 @@ pub fn run(registry: &Registry, args: &Run, out: &mut impl Write) -> Result<(), 
             let report = RunReport::new(&setup, &outcome, limits, course.map(Course::by_name));
             let (error, question) = (error.as_ref(), answers.json());
             let replies = super::replies::json(&replies);
-            write_json(&RunReport { error, question, replies, estimate_error, cannot_finish, ..report }, out)?;
+            let story = story.as_ref().map(super::story::json);
+            write_json(&RunReport { error, question, story, replies, estimate_error, cannot_finish, ..report }, out)?;
         }
         (false, Some(course)) => course.write_csv(out)?,
         (false, None) => {
@@ -63,6 +64,7 @@ pub fn run(registry: &Registry, args: &Run, out: &mut impl Write) -> Result<(), 
             if at > outcome.at && error.is_none() {
                 answers += &format!("\nThe metrics end at {}; the question was followed until {at}.\n", outcome.at);
             }
+            answers += &story.as_ref().map(super::story::text).unwrap_or_default();
             let ending = error.as_ref().map_or_else(|| ending.into(), ProgramError::to_string);
             out.write_all(in_words(registry, &setup, &outcome, &ending, &answers, cannot_finish).as_bytes())?
         }
@@ -87,6 +89,8 @@ struct RunReport<'a> {
     #[serde(flatten)]
     metrics: ByName<Value>,
     question: Option<QuestionJson<'a>>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    story: Option<Vec<Value>>,
     #[serde(skip_serializing_if = "Vec::is_empty")]
     replies: Vec<Value>,
     /// The largest relative error of an estimate of the average, where the question was left.
@@ -108,6 +112,7 @@ impl<'a> RunReport<'a> {
             delays_in: delays_in(outcome.in_rounds),
             metrics: ByName(values.map(|(metric, value)| (metric.name, figure(metric, value))).collect()),
             question: None,
+            story: None,
             replies: Vec::new(),
             estimate_error: None,
             digest: digest(outcome.digest),

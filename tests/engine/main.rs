@@ -39,6 +39,7 @@ mod sprint;
 mod stepper;
 mod store_answers;
 mod stories;
+mod story;
 mod systems;
 mod tcp;
 mod theory;

@@ -1069,6 +1069,9 @@ export type LogLine = {
   /** By how many votes of how many it was decided, if it was. */
   votes: [number, number] | null, };
 
+/** Why one value won over another. */
+export type LossCause = "version" | "timestamp" | "tie";
+
 /** An event on a gauge. */
 export type Mark = {
   /** When it happened. */
@@ -1379,6 +1382,16 @@ export type NodeProgress = {
   /** The φ above which it marks a node dead. */
   phi_threshold?: number, };
 
+/** What sets a node apart from the others. */
+export type NodeRole = "leader" | "master" | "hub";
+
+/** Some nodes. */
+export type NodeSet = {
+  /** How many. */
+  count: number,
+  /** Ascending ranges that include both ends. Empty if it would take more than eight. */
+  ranges: Array<[NodeId, NodeId]>, };
+
 /** One node, for the inspector. */
 export type NodeView = {
   /** Its number. */
@@ -1552,7 +1565,7 @@ export type Question = {
   suggestion: Offer | null, };
 
 /** What raised a question. */
-export type QuestionAction = "start" | "inject" | "remove" | "write" | "read" | "kill" | "restart" | "pause" | "resume" | "partition" | "isolate" | "cut" | "heal" | "join" | "leave" | "rolling" | "failover" | "repair";
+export type QuestionAction = "start" | "inject" | "remove" | "write" | "read" | "kill" | "restart" | "pause" | "resume" | "partition" | "isolate" | "cut" | "heal" | "join" | "leave" | "rolling" | "failover" | "repair" | "set";
 
 /** Why no path leads to the remaining nodes. */
 export type QuestionGap = {
@@ -1961,6 +1974,97 @@ export type StoreWrite = {
   /** Whether the item was removed. */
   is_removal: boolean, };
 
+/** What was done to a run, in order, and what came of it. */
+export type Story = {
+  /** In order of time. */
+  lines: Array<StoryLine>,
+  /** Set while a result or a late update is on its way: the time after which it is no longer worth waiting for. */
+  open_until: number | null, };
+
+/** What was done. */
+export type StoryAction = {
+  /** The indices of its commands among the run's commands. */
+  commands: Array<number>,
+  /** The text of the last of them. */
+  command: string,
+  /** `None` for a command that only its text describes, or that affected no node. */
+  action: QuestionAction | null,
+  /** The id of the question that it brought up. */
+  question: number | null,
+  /** The nodes that it acted on. */
+  nodes: NodeSet,
+  /** What all of them were just before a kill or a pause. */
+  role: NodeRole | null,
+  /** The name of the update, the item, or the number that was written or removed. */
+  value: string | null,
+  /** For `set`, the name of the setting and its new value. */
+  setting: [string, string] | null,
+  /** The link that was cut or restored, if the command named just one. */
+  link: QuestionLink | null,
+  /** After a change of the network that leaves it split, its sides. */
+  sides: Array<NodeSet>,
+  /** How far an update had spread just before, if an earlier line is waiting for it. */
+  during: StoryCount | null, };
+
+/** A question's count at one moment. */
+export type StoryCount = {
+  /** What was asked. */
+  kind: QuestionKind,
+  /** How it ended. */
+  ending: StoryEnding,
+  /** When the line's action came. */
+  since: number,
+  /** When the answer came, when a stuck count last changed, or when a command interrupted it. */
+  at: number,
+  /** For an update that spreads in rounds, the round of `at`, counted from `since`. */
+  rounds: number | null,
+  /** How many nodes said yes; for `service`, how many shards they served. */
+  yes: number,
+  /** How many could have. */
+  total: number,
+  /** What is counted, in the plural. */
+  noun: string,
+  /** For `dead`, `left` and `back`, the nodes that the count is about. A later command may have taken some out. */
+  subjects: NodeSet,
+  /** The update or item. `None` for several, and under a merge rule, where having an update is not showing it. */
+  value: string | null,
+  /** Whether `value` is an item that was removed. */
+  is_removal: boolean,
+  /** The writes, if it follows several. */
+  writes: Array<StoreWrite>,
+  /** If it is stuck, either why no answer will come, or `waiting`. */
+  reason: Reason | null,
+  /** If it is stuck, the action that would help. */
+  waiting: Waiting | null,
+  /** What happened instead, if there was nothing to time. */
+  outcome: QuestionOutcome | null,
+  /** Whether a majority of the servers that elect a leader have the update. */
+  is_majority: boolean,
+  /** The takeovers from nodes that the action stopped or cut off, or that followed its repair of a stuck outage. */
+  takeovers: Array<Takeover>, };
+
+/** How a question ended. */
+export type StoryEnding = "answered" | "stuck" | "interrupted";
+
+/** What a [`StoryLine`] tells. Every variant but the first is a consequence. */
+export type StoryEvent = { "type": "action" } & StoryAction | { "type": "false-death", nodes: NodeSet, } | { "type": "takeover", takeovers: Array<Takeover>, count: number, } | { "type": "value-lost", value: string, winner: string, cause: LossCause, } | { "type": "late-update" } & StoryCount | { "type": "stopped", nodes: NodeSet, error: string | null, };
+
+/** An action with its result, or a consequence. It claims order, never cause. */
+export type StoryLine = {
+  /** When its last command acted, or when the consequence first occurred. */
+  at: number,
+  /** What happened. */
+  event: StoryEvent,
+  /** What came of an action. Many actions have none. */
+  result: StoryResult | null,
+  /** Whether a result is on its way. */
+  is_open: boolean,
+  /** Whether `result` can no longer change. One that is stuck, or may relapse, is final at the next command. */
+  is_final: boolean, };
+
+/** What came of an action. */
+export type StoryResult = { "type": "count" } & StoryCount | { "type": "requests", clients: Array<StoreClient>, } | { "type": "reply", at: number, node: NodeId, text: string, };
+
 /** Statistics of the runs in which a metric had a value. */
 export type Summary = {
   /** How many runs had a value. */
@@ -1979,6 +2083,17 @@ export type Summary = {
   min: number,
   /** The most. */
   max: number, };
+
+/** A node has become leader or master. */
+export type Takeover = {
+  /** When. */
+  at: number,
+  /** Who. */
+  node: NodeId,
+  /** Its predecessor, if it knew one. That is the node itself if it was re-elected. */
+  replaced: NodeId | null,
+  /** What it has become. */
+  role: NodeRole, };
 
 /** A test with its rules. */
 export type TestDescription = {

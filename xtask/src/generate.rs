@@ -4,7 +4,7 @@ use crate::shell::{Result, Shell, run};
 use crate::{browsers, native, page, tools};
 
 /// The Rust modules whose tests rewrite a file if `REWRITE` is set.
-const SNAPSHOT_MODULES: &[&str] = &["grade::cli", "listings::snapshots", "stories", "typescript"];
+const SNAPSHOT_MODULES: &[&str] = &["grade::cli", "listings::snapshots", "stories", "story::snapshots", "typescript"];
 /// The Node tests that do.
 const SNAPSHOT_SCRIPTS: &[&str] = &["tests/page/unit/ids.test.js", "tests/page/unit/stage-snapshots.test.js"];
 

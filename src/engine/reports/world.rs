@@ -58,6 +58,8 @@ pub(super) trait World: Cluster {
     fn short_name(&self, update: Update) -> Option<String>;
     fn facts(&self, node: NodeId) -> Vec<Fact>;
     fn truth(&self, node: NodeId) -> Truth;
+    fn fault(&self, node: NodeId) -> Option<&str>;
+    fn wall_clock(&self, node: NodeId) -> Instant;
     fn countdowns(&self, observer: NodeId) -> Vec<Countdown>;
     fn alarms(&self, node: NodeId) -> Vec<(Instant, Alarm<'_>)>;
     fn progress(&self, node: NodeId) -> Progress;
@@ -214,6 +216,14 @@ impl<P: Protocol, O: Observer> World for Simulation<P, O> {
             (true, true) => Truth::Paused,
             (true, false) => Truth::Running,
         }
+    }
+
+    fn fault(&self, node: NodeId) -> Option<&str> {
+        self.fault(node)
+    }
+
+    fn wall_clock(&self, node: NodeId) -> Instant {
+        self.clocks(node).wall
     }
 
     fn countdowns(&self, observer: NodeId) -> Vec<Countdown> {

@@ -3,7 +3,7 @@
 use super::sides::Sides;
 use super::timeline::Timeline;
 use super::topic::{Outlook, Poll, Topic};
-use super::{ActionQuestion, QuestionAction, QuestionKind, QuestionState, Waiting};
+use super::{ActionQuestion, QuestionAction, QuestionKind, QuestionState, Story, Waiting};
 use crate::engine::reports::world::World;
 use crate::engine::reports::{Estimates, instant, micros};
 use crate::knob::Problem;
@@ -33,6 +33,10 @@ pub(crate) struct Conclusion {
     pub at: Instant,
     /// The latest first. Empty in a cluster that is too large for the page.
     pub questions: Vec<ActionQuestion>,
+    /// `None` if the run keeps no questions.
+    pub story: Option<Story>,
+    /// How far the story was followed. An earlier action's result may come after the latest one's.
+    pub story_end: Instant,
     /// The limits of the simulator that the run had reached by then.
     pub limits: Limits,
     /// The nodes' estimates of the average by then, if they compute one.
@@ -62,6 +66,8 @@ impl Conclusion {
                     failed_additions: 0,
                     at: outcome.at,
                     questions,
+                    story: None,
+                    story_end: outcome.at,
                     limits: tally.limits,
                     estimates: Estimates::default(),
                     replies: Vec::new(),
@@ -87,17 +93,24 @@ impl Conclusion {
         let spreads = |node| run.protocol().spreading(run.node(node)) > 0;
         let is_endless = is_asked && awaits_silence && has_endless_spreader(&*run, &spreads);
         let questions = if is_asked { follow(run, horizon) } else { Vec::new() };
-        Self {
+        let mut conclusion = Self {
             outcome,
             is_hopeless,
             is_endless,
             failed_additions: failed_additions(&*run),
             at: run.now(),
             questions,
+            story: None,
+            story_end: run.now(),
             limits: run.tally().limits,
             estimates: Estimates::of(&*run),
             replies: run.take_replies(),
+        };
+        if is_asked {
+            conclusion.story = Some(follow_story(run, horizon));
+            conclusion.story_end = run.now();
         }
+        conclusion
     }
 }
 
@@ -121,6 +134,17 @@ fn follow(world: &mut dyn World, horizon: Instant) -> Vec<ActionQuestion> {
         let (next, was_answered) = (next.min(horizon), is_answered(world));
         while is_answered(world) == was_answered && world.happen(next) {}
         world.advance(if is_answered(world) == was_answered { next } else { world.now() }, u64::MAX);
+    }
+}
+
+/// Runs on until the story waits for nothing more, and returns it.
+fn follow_story(world: &mut dyn World, horizon: Instant) -> Story {
+    loop {
+        let story = Timeline::of(world).story(world);
+        let is_due = world.now() < horizon && world.acted() == world.commands().len();
+        let Some(deadline) = story.open_until.filter(|_| is_due) else { return story };
+        let next = world.now() + world.interval();
+        world.advance(next.min(horizon).min(instant(deadline)), u64::MAX);
     }
 }
 

@@ -1,7 +1,8 @@
 //! Each action raises one question. This report gives each node's answer, and when the cluster had the whole answer.
 //!
 //! [`raise`] chooses a command's [`Topic`](topic::Topic), which polls every node. From then on, the [`timeline`] is told
-//! of each handler, a [`tracker`] asks only that handler's node, and any change goes into the [`record`].
+//! of each handler, a [`tracker`] asks only that handler's node, and any change goes into the [`record`]. The
+//! [`story`] lists every action with its question's result.
 
 mod access;
 mod accusers;
@@ -31,6 +32,7 @@ mod staged_leave;
 mod steps;
 mod stopwatch;
 mod store;
+mod story;
 mod survey;
 mod timeline;
 mod topic;
@@ -56,6 +58,10 @@ pub use report::{
 };
 pub use series::SeriesCommand;
 pub use store::StoreWrite;
+pub use story::{
+    LossCause, NodeRole, NodeSet, Story, StoryAction, StoryCount, StoryEnding, StoryEvent, StoryLine, StoryResult,
+    Takeover,
+};
 pub(crate) use timeline::Timeline;
 
 use super::Reports;
@@ -66,6 +72,13 @@ impl Reports<'_> {
     /// The result depends only on the run and the moment, not on when or how often it is asked for.
     pub fn questions(&self) -> Questions {
         Timeline::of(self.present).report(self.present)
+    }
+
+    /// Returns every action so far with what came of it, and the consequences between them.
+    ///
+    /// Like the questions, it depends only on the run and the moment.
+    pub fn story(&self) -> Story {
+        Timeline::of(self.present).story(self.present)
     }
 
     /// Returns who changed their answer to one of the [`questions`](Self::questions), without the first `from` changes.

@@ -44,7 +44,7 @@ impl OpenOutage {
 }
 
 impl Raised {
-    fn is_about_outage(&self) -> bool {
+    pub fn is_about_outage(&self) -> bool {
         matches!(self.topic, Topic::Service(_) | Topic::Leader)
     }
 

@@ -104,6 +104,16 @@ impl Question {
         }
     }
 
+    /// Returns when the stopwatch stopped.
+    pub fn end(&self) -> Option<Instant> {
+        self.stopwatch.end()
+    }
+
+    /// See [`ActionQuestion::aftermath_end`].
+    pub fn aftermath_end(&self) -> Instant {
+        self.stopwatch.aftermath_end
+    }
+
     pub fn needs_every_handler(&self) -> bool {
         self.tracker.needs_every_handler() || self.raised.newcomer.is_some_and(|newcomer| newcomer.awaits_ring)
     }
@@ -248,7 +258,7 @@ impl Question {
     }
 
     /// Returns the answers with the outlook of this moment.
-    fn current(&self, world: &dyn World, sides: &Sides) -> Poll {
+    pub fn current(&self, world: &dyn World, sides: &Sides) -> Poll {
         let Raised { topic, action, subjects, .. } = &self.raised;
         let mut poll = match self.poll.outlook {
             Outlook::Answered => self.poll.clone(),
@@ -291,7 +301,7 @@ impl Question {
     }
 
     /// Says what happened instead, if the action left nothing to time.
-    fn outcome(&self, world: &dyn World) -> Option<QuestionOutcome> {
+    pub fn outcome(&self, world: &dyn World) -> Option<QuestionOutcome> {
         use QuestionAction::{Failover, Inject, Join, Leave, Remove, Restart, Resume, Start, Write};
         match (&self.raised.topic, self.raised.action) {
             (Topic::Write(write), _) if store::is_refused(world, write) => Some(QuestionOutcome::Refused),

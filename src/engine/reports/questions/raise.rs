@@ -68,6 +68,13 @@ pub(super) enum Effect {
     Read(Raised, usize),
 }
 
+impl Raised {
+    /// Returns what identifies it. A replayed write has no command of its own, so `acted` is not enough.
+    pub fn key(&self) -> (usize, Instant) {
+        (self.acted, self.start)
+    }
+}
+
 impl Before {
     /// `reports` describes the `shown` questions. Only a kill and a restart need it.
     pub fn new(
@@ -358,15 +365,16 @@ fn missed(world: &dyn World, action: Action, nodes: &[NodeId]) -> Option<Topic> 
     })
 }
 
+pub(super) fn is_about_process(action: Action) -> bool {
+    matches!(action, Action::Kill | Action::Restart | Action::Pause | Action::Resume | Action::Join | Action::Leave)
+}
+
 pub(super) fn is_about_network(action: Action) -> bool {
     matches!(action, Action::Partition | Action::Isolate | Action::Cut | Action::Heal)
 }
 
 /// Returns whether a new question leaves no room for an old one, because it asks the same or undoes its action.
 pub(super) fn ends(new: &Raised, old: &Raised) -> bool {
-    let is_about_process = |action| {
-        matches!(action, Action::Kill | Action::Restart | Action::Pause | Action::Resume | Action::Join | Action::Leave)
-    };
     let has_same_nodes = old.subjects.iter().all(|node| new.subjects.binary_search(node).is_ok());
     // An update that is still spreading must outlast a second kill, even if the first was noticed at once.
     new.interrupts && old.action == Action::Kill

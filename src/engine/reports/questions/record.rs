@@ -153,6 +153,11 @@ impl RecordWriter {
         record
     }
 
+    /// Returns when the count last changed.
+    pub fn last_change(&self) -> f64 {
+        self.record.counts.last().map_or(self.record.start, |count| count.at)
+    }
+
     /// Makes room for an added node, which counts as down until then.
     pub fn add_node(&mut self) {
         if !self.record.initial.is_empty() {

@@ -204,6 +204,8 @@ pub enum QuestionAction {
     Rolling,
     Failover,
     Repair,
+    /// A setting was changed. That raises a question only if it frees a stuck update.
+    Set,
 }
 
 /// Whether a question has its answer.

@@ -244,7 +244,7 @@ pub(super) fn view(world: &dyn World, key: &str, request: Option<usize>) -> Stor
     StoreView { key: key.into(), copies, client: request.map(|index| client(world, index)), replicas, is_resurrected }
 }
 
-fn client(world: &dyn World, index: usize) -> StoreClient {
+pub(super) fn client(world: &dyn World, index: usize) -> StoreClient {
     let log = world.requests();
     let request = &log.requests()[index];
     let (removals, additions): (Vec<_>, Vec<_>) =

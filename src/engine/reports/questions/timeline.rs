@@ -4,8 +4,12 @@
 use super::question::{Question, RUMOR_ID_OFFSET};
 use super::raise::{self, Before, Effect, Raised};
 use super::sides::Sides;
+use super::story::{Scene, Story, StoryWriter};
 use super::topic::Topic;
-use super::{ActionQuestion, QuestionKind, Questions, Reply, StoreView, access, failover, replayed, spread, store};
+use super::{
+    ActionQuestion, QuestionAction, QuestionKind, QuestionState, Questions, Reply, StoreView, access, failover,
+    replayed, spread, store,
+};
 use crate::engine::reports::micros;
 use crate::engine::reports::world::World;
 use crate::observe::Observer;
@@ -34,6 +38,11 @@ pub(crate) struct Timeline {
     sent_before: u64,
     /// Set while a command acts.
     before: Option<Before>,
+    /// While a setting is changed, the update that was stuck before.
+    stuck_update: Option<Topic>,
+    /// The questions that have left the stage, but whose lines still wait for them. The latest first.
+    background: Vec<Question>,
+    story: StoryWriter,
 }
 
 impl Timeline {
@@ -126,13 +135,43 @@ impl Timeline {
         Questions { questions, replies, leaders, followers }
     }
 
+    pub(super) fn story(&self, world: &dyn World) -> Story {
+        self.story.report(&Scene { world, sides: &self.sides, staged: &self.questions, background: &self.background })
+    }
+
+    /// Lets the story's writer look at the run.
+    fn write_story(&mut self, world: &dyn World, write: impl FnOnce(&mut StoryWriter, &Scene<'_>)) {
+        let scene = Scene { world, sides: &self.sides, staged: &self.questions, background: &self.background };
+        write(&mut self.story, &scene);
+        // A read brings back a copy of its question, which then takes the original's place.
+        self.background.retain(|question| {
+            let is_staged = self.questions.iter().any(|(_, staged)| staged.raised.key() == question.raised.key());
+            !is_staged && self.story.watches(&question.raised)
+        });
+    }
+
+    /// Returns every question that is followed, those for the stage first.
+    fn followed(&self) -> impl Iterator<Item = &Question> {
+        self.questions.iter().map(|(_, question)| question).chain(&self.background)
+    }
+
+    /// Returns the topic of the latest question about an update, if that is in this state.
+    fn latest_update(&self, world: &dyn World, state: QuestionState) -> Option<&Topic> {
+        let question = self.followed().find(|question| question.raised.topic.kind().is_about_write())?;
+        (question.current(world, &self.sides).outlook.state() == state).then_some(&question.raised.topic)
+    }
+
     fn prepare(&mut self, world: &dyn World) {
+        self.write_story(world, StoryWriter::prepare);
         let shown: Vec<_> = self.shown().iter().map(|(_, question)| &question.raised).collect();
         let command = &world.commands()[world.acted()].command;
         let described = self.shown().iter().filter(|_| matches!(command, Command::Kill(_) | Command::Restart(..)));
         let reports = Vec::from_iter(described.map(|(id, question)| question.describe(world, &self.sides, *id)));
-        let outage = self.shown().iter().find_map(|(_, question)| question.open_outage(world, &self.sides));
+        let outage = self.followed().find_map(|question| question.open_outage(world, &self.sides));
+        let is_setting = matches!(command, Command::Set(..));
+        let stuck_update = if is_setting { self.latest_update(world, QuestionState::Stuck).cloned() } else { None };
         self.before = Some(Before::new(world, command, &shown, &reports, outage));
+        self.stuck_update = stuck_update;
         self.sent_before = world.tally().sent;
         self.replies.clear();
     }
@@ -144,7 +183,7 @@ impl Timeline {
         if self.before.is_some() {
             self.survey_cluster(world);
         }
-        for (_, question) in &mut self.questions {
+        for question in self.questions.iter_mut().map(|(_, question)| question).chain(&mut self.background) {
             if self.before.is_some() {
                 question.raised.drop_undone_subjects(world);
             }
@@ -153,12 +192,16 @@ impl Timeline {
         }
         if let Some(before) = self.before.take() {
             self.raise(world, &before, activity);
-        } else if let Some((id, raised)) = replayed::write(world, activity) {
-            self.show(world, self.begin(world, raised), None);
-            self.questions[0].0 = id;
+            self.write_story(world, |story, scene| story.record_command(scene, activity));
+        } else {
+            if let Some((id, raised)) = replayed::write(world, activity) {
+                self.show(world, self.begin(world, raised), None);
+                self.questions[0].0 = id;
+            }
+            self.write_story(world, |story, scene| story.observe(scene, activity));
         }
         self.drop_overwritten(world);
-        self.questions.iter().any(|(_, question)| question.needs_every_handler())
+        self.followed().any(Question::needs_every_handler)
     }
 
     /// Drops the earlier question once a resumed node has written an update that replaces it.
@@ -168,14 +211,19 @@ impl Timeline {
             && let written @ [_] = &spread::written(topic, world)[..]
             && Topic::Updates(written.to_vec()).replaces(&earlier.raised.topic)
         {
-            self.questions.remove(1);
+            let (_, overwritten) = self.questions.remove(1);
+            self.story.discard(&overwritten.raised);
             self.shown = 1;
         }
     }
 
     fn raise(&mut self, world: &dyn World, before: &Before, activity: &Activity<'_>) {
         let (mut question, request) = match raise::effect(world, before, !self.replies.is_empty()) {
-            Effect::None => return,
+            Effect::None => {
+                let Some(topic) = self.freed_update(world) else { return };
+                let raised = raise::raised(world, QuestionAction::Set, Vec::new(), topic);
+                (self.begin(world, raised), world.latest_waiting())
+            }
             Effect::Raise(raised, request) => (self.begin(world, raised), request),
             Effect::Read(raised, request) => {
                 let old = self.questions.iter().find(|(_, old)| raised.topic.replaces(&old.raised.topic));
@@ -188,6 +236,12 @@ impl Timeline {
         question.raised.note_milestones(world, activity.notes);
         question.add_steps(world, activity);
         self.show(world, question, request);
+    }
+
+    /// Returns the update that was stuck before a setting was changed, if it can now go on.
+    fn freed_update(&mut self, world: &dyn World) -> Option<Topic> {
+        let topic = self.stuck_update.take()?;
+        self.latest_update(world, QuestionState::Open).is_some().then_some(topic)
     }
 
     fn begin(&self, world: &dyn World, raised: Raised) -> Question {
@@ -214,6 +268,7 @@ impl Timeline {
         let mut old: Vec<_> = self.questions.drain(..).map(Some).collect();
         self.questions.push((world.acted() as i32 - 1, new));
         self.questions.extend([earlier, write].into_iter().filter_map(|index| old[index?].take()));
+        self.background.splice(..0, old.into_iter().flatten().map(|(_, question)| question));
         (self.shown, self.request) = (1 + usize::from(earlier.is_some()), request);
     }
 }
@@ -232,6 +287,6 @@ impl<P: Protocol, O: Observer> Monitor<Simulation<P, O>> for Timeline {
     }
 
     fn size(&self) -> usize {
-        self.questions.iter().map(|(_, question)| question.size()).sum()
+        self.followed().map(Question::size).sum::<usize>() + self.story.size()
     }
 }

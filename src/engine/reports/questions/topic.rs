@@ -110,6 +110,12 @@ impl Topic {
     }
 }
 
+impl QuestionKind {
+    pub(super) fn is_about_write(self) -> bool {
+        matches!(self, Self::Update | Self::Replicas)
+    }
+}
+
 impl Outlook {
     /// Returns the outlook of a question whose nodes are not running.
     pub fn without_nodes(world: &dyn World) -> Self {

@@ -1,0 +1,241 @@
+//! A run's story, in words and as JSON.
+
+use super::answer::{because, writes};
+use crate::engine::reports::questions::{
+    ClientVerdict, LossCause, NodeRole, NodeSet, QuestionAction as Action, QuestionKind as Kind, QuestionOutcome,
+    StoreClient, Story, StoryAction, StoryCount, StoryEnding, StoryEvent, StoryLine, StoryResult, Takeover, Waiting,
+};
+use crate::report::Reason;
+use serde_json::Value;
+
+/// The fields of a line that hold a time, at any depth.
+const TIME_FIELDS: [&str; 4] = ["at", "since", "answered_at", "probe_period"];
+/// A set of more nodes than this is named by its ranges.
+const MAX_LISTED_NODES: u32 = 5;
+
+/// Returns a paragraph after an empty line, or nothing if nothing has happened.
+pub fn text(story: &Story) -> String {
+    let mut text = String::from(if story.lines.is_empty() { "" } else { "\nStory\n" });
+    for line in &story.lines {
+        let mark = if line.action().is_some() { "" } else { "! " };
+        text += &format!("{:>9.3} s  {mark}{}\n", line.at / 1e6, sentence(line));
+    }
+    text
+}
+
+/// Returns the `story` of `run --json`: each line with its `text`. Times are in seconds.
+pub fn json(story: &Story) -> Vec<Value> {
+    let line = |line: &StoryLine| {
+        let mut value = serde_json::to_value(line).expect("a line is plain data");
+        to_seconds(&mut value);
+        value["text"] = sentence(line).into();
+        value
+    };
+    story.lines.iter().map(line).collect()
+}
+
+fn to_seconds(value: &mut Value) {
+    match value {
+        Value::Array(items) => items.iter_mut().for_each(to_seconds),
+        Value::Object(fields) => {
+            for (name, field) in fields {
+                match field.as_f64() {
+                    Some(micros) if TIME_FIELDS.contains(&name.as_str()) => *field = (micros / 1e6).into(),
+                    _ => to_seconds(field),
+                }
+            }
+        }
+        _ => {}
+    }
+}
+
+fn sentence(line: &StoryLine) -> String {
+    let action = match &line.event {
+        StoryEvent::Action(action) => action,
+        StoryEvent::FalseDeath { nodes } => {
+            return format!("Marked dead while running: {}", named(nodes));
+        }
+        StoryEvent::Takeover { takeovers, count } => {
+            let listed = Vec::from_iter(takeovers.iter().map(takeover)).join(", then ");
+            let prefix = if *count as usize > takeovers.len() {
+                format!("{count} takeovers, lastly")
+            } else {
+                "Takeover".into()
+            };
+            return format!("{prefix}: {listed}");
+        }
+        StoryEvent::ValueLost { value, winner, cause } => {
+            return format!("“{value}” is lost: “{winner}” {}", why_it_won(*cause));
+        }
+        StoryEvent::LateUpdate(count) => {
+            return format!("Late update: {} {}", tally(count), duration(count.since, count.at));
+        }
+        StoryEvent::Stopped { nodes, error } => {
+            let error = error.as_ref().map(|error| format!(": {}", first_line(error)));
+            return format!("Stopped without being told to, {}{}", named(nodes), error.unwrap_or_default());
+        }
+    };
+    let mut text = deed(action);
+    if let Some(count) = &action.during {
+        text += &format!(" while {}", tally(count));
+    }
+    match &line.result {
+        Some(StoryResult::Count(count)) => format!("{text}: {}", result(count)),
+        Some(StoryResult::Requests { clients }) => {
+            format!("{text}: {}", Vec::from_iter(clients.iter().map(verdict)).join("; "))
+        }
+        Some(StoryResult::Reply { node, text: reply, .. }) => {
+            format!("{text}: node {node} replied “{}”", first_line(reply))
+        }
+        None if line.is_open => format!("{text}: no result yet"),
+        None => text,
+    }
+}
+
+/// Returns what was done.
+fn deed(done: &StoryAction) -> String {
+    let nodes = named(&done.nodes);
+    let role = match (done.role, done.nodes.count) {
+        (Some(NodeRole::Leader), 1) => " (the leader)",
+        (Some(NodeRole::Master), 1) => " (a master)",
+        (Some(NodeRole::Master), _) => " (masters)",
+        (Some(NodeRole::Hub), _) => " (the server)",
+        _ => "",
+    };
+    let value = done.value.as_ref().map(|value| format!(" “{value}”")).unwrap_or_default();
+    let link = done.link.map(|link| {
+        let [from, to] = link.ends;
+        if link.is_one_way { format!("the link from {from} to {to}") } else { format!("link {from}-{to}") }
+    });
+    match (done.action, link, &done.setting) {
+        (_, _, Some([name, value])) => format!("Set {name} to {value}"),
+        (Some(Action::Cut), Some(link), _) => format!("Cut {link}"),
+        (Some(Action::Heal), Some(link), _) => format!("Restored {link}"),
+        (Some(Action::Partition), ..) if done.sides.len() == 2 => {
+            format!("Split {} from {}", named(&done.sides[0]), named(&done.sides[1]))
+        }
+        (Some(Action::Inject | Action::Write), ..) => format!("Wrote{value} at {nodes}"),
+        (Some(Action::Remove), ..) => format!("Removed{value} at {nodes}"),
+        (Some(Action::Read), ..) => format!("Read at {nodes}"),
+        (Some(Action::Kill), ..) => format!("Killed {nodes}{role}"),
+        (Some(Action::Pause), ..) => format!("Paused {nodes}{role}"),
+        (Some(Action::Restart), ..) => format!("Restarted {nodes}"),
+        (Some(Action::Resume), ..) => format!("Resumed {nodes}"),
+        (Some(Action::Isolate), ..) => format!("Isolated {nodes}"),
+        (Some(Action::Join), ..) => format!("Told {nodes} to join"),
+        (Some(Action::Leave), ..) => format!("Told {nodes} to leave"),
+        (Some(Action::Rolling), ..) => format!("Began a rolling restart of {nodes}"),
+        _ => format!("Ran “{}”", done.command),
+    }
+}
+
+fn result(count: &StoryCount) -> String {
+    let mut parts = Vec::new();
+    for one in &count.takeovers {
+        parts.push(format!("{} {}", takeover(one), duration(count.since, one.at)));
+    }
+    let tally = tally(count);
+    parts.push(match (count.outcome, count.ending) {
+        (Some(QuestionOutcome::Unnoticed), _) => "no node had noticed the absence".into(),
+        (Some(QuestionOutcome::TimedOut), _) => "the failover timed out".into(),
+        (Some(QuestionOutcome::Refused), _) => "the write was refused".into(),
+        (Some(QuestionOutcome::Unaffected), _) => "no change".into(),
+        (None, StoryEnding::Answered) => format!("{tally} {}", duration(count.since, count.at)),
+        (None, StoryEnding::Stuck) if count.is_majority => format!("{tally}, a majority"),
+        (None, StoryEnding::Stuck) => format!("{tally}; stuck, {}", obstacle(count)),
+        (None, StoryEnding::Interrupted) => format!("{tally} by {:.3} s", count.at / 1e6),
+    });
+    parts.join("; ")
+}
+
+/// Returns a count, and what was true of those that it counts.
+fn tally(count: &StoryCount) -> String {
+    let StoryCount { yes, total, noun, .. } = count;
+    let subjects = named(&count.subjects);
+    let value = count.value.as_ref().map(|value| format!("“{value}”"));
+    let claim = match count.kind {
+        Kind::Replicas if !count.writes.is_empty() => format!("had {}", writes(&count.writes)),
+        Kind::Replicas if count.is_removal => format!("had the removal of {}", value.as_deref().unwrap_or("the item")),
+        Kind::Update | Kind::Replicas => format!("had {}", value.as_deref().unwrap_or("the update")),
+        Kind::Average => "were within 1% of the average".into(),
+        Kind::Dead => format!("considered {subjects} dead"),
+        Kind::Left => format!("considered {subjects} gone"),
+        Kind::Back => format!("considered {subjects} alive"),
+        Kind::Split => "considered the nodes across the partition dead".into(),
+        Kind::Members => "saw every running node".into(),
+        Kind::Service => "were served".into(),
+        Kind::Leader => "had a leader".into(),
+    };
+    format!("{yes} of {total} {noun} {claim}")
+}
+
+fn obstacle(count: &StoryCount) -> &'static str {
+    match (count.reason, count.waiting) {
+        (Some(Reason::Unwatched), _) => "no live node watches it",
+        (Some(reason), _) => because(reason),
+        (_, Some(Waiting::Heal)) => "needs a heal",
+        (_, Some(Waiting::Resume)) => "needs a resume",
+        (_, Some(Waiting::Restart)) => "needs a restart",
+        (_, Some(Waiting::Join)) => "needs a new join",
+        (_, Some(Waiting::Commit)) => "needs a commit",
+        (_, Some(Waiting::Loss)) => "the network loses every packet",
+        _ => "needs another action",
+    }
+}
+
+fn verdict(client: &StoreClient) -> String {
+    let list = |items: &[String]| if items.is_empty() { "nothing".into() } else { items.join(", ") };
+    match client.verdict {
+        ClientVerdict::Waiting => "no answer yet".into(),
+        ClientVerdict::Acknowledged => "acknowledged".into(),
+        ClientVerdict::Failed => format!("failed {}", duration(client.at, client.answered_at.unwrap_or(client.at))),
+        ClientVerdict::Fresh => format!("got {}", list(&client.values)),
+        ClientVerdict::Stale if client.missing.is_empty() => {
+            format!("got {}; stale, {} had been removed", list(&client.values), list(&client.removed))
+        }
+        ClientVerdict::Stale => format!("got {}; stale, without {}", list(&client.values), list(&client.missing)),
+    }
+}
+
+fn takeover(Takeover { node, replaced, role, .. }: &Takeover) -> String {
+    match replaced {
+        Some(replaced) if replaced == node => format!("node {node} was re-elected"),
+        _ if *role == NodeRole::Leader => format!("node {node} was elected"),
+        Some(replaced) => format!("node {node} replaced node {replaced}"),
+        None => format!("node {node} became a master"),
+    }
+}
+
+fn why_it_won(cause: LossCause) -> &'static str {
+    match cause {
+        LossCause::Version => "was written later",
+        LossCause::Timestamp => "has the later timestamp",
+        LossCause::Tie => "won the tie-break",
+    }
+}
+
+fn duration(from: f64, to: f64) -> String {
+    if from == to { "at once".into() } else { format!("after {:.3} s", (to - from) / 1e6) }
+}
+
+fn named(set: &NodeSet) -> String {
+    let mut names = Vec::new();
+    for &[first, last] in &set.ranges {
+        if set.count <= MAX_LISTED_NODES || first == last {
+            names.extend((first.number()..=last.number()).map(|number| number.to_string()));
+        } else {
+            names.push(format!("{first}-{last}"));
+        }
+    }
+    match &names[..] {
+        [] => format!("{} nodes", set.count),
+        [only] if set.count == 1 => format!("node {only}"),
+        [only] => format!("nodes {only}"),
+        [others @ .., last] => format!("nodes {} and {last}", others.join(", ")),
+    }
+}
+
+/// A reply or a program's error may have many lines, and the story has one for it.
+fn first_line(text: &str) -> &str {
+    text.lines().next().unwrap_or_default()
+}

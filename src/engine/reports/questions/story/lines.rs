@@ -1,0 +1,125 @@
+//! The story's lines, and how similar ones are folded into one.
+
+use super::{NodeSet, StoryAction, StoryEvent, StoryLine, StoryResult, Takeover};
+use crate::engine::reports::micros;
+use crate::engine::reports::world::World;
+use crate::protocol::NodeId;
+use std::collections::BTreeSet;
+use std::rc::Rc;
+
+/// A line lists only this many of its takeovers, the latest.
+const MAX_TAKEOVERS: usize = 8;
+
+/// A line that further nodes can join. Its [`NodeSet`] may not name them all.
+#[derive(Clone)]
+struct Fold {
+    line: usize,
+    nodes: BTreeSet<NodeId>,
+}
+
+#[derive(Clone, Default)]
+pub(super) struct Lines {
+    /// Checkpoints share the lines that have not changed between them.
+    all: Vec<Rc<StoryLine>>,
+    /// The nodes of the latest action's line.
+    acted_on: BTreeSet<NodeId>,
+    false_deaths: Option<Fold>,
+    stops: Option<Fold>,
+    takeovers: Option<usize>,
+}
+
+impl Lines {
+    pub fn len(&self) -> usize {
+        self.all.len()
+    }
+
+    pub fn last(&self) -> Option<(usize, &StoryLine)> {
+        let line = self.all.last()?;
+        Some((self.all.len() - 1, line))
+    }
+
+    pub fn to_vec(&self) -> Vec<StoryLine> {
+        self.all.iter().map(|line| StoryLine::clone(line)).collect()
+    }
+
+    /// Adds a line, and returns its index. That of an action stays open until it is frozen.
+    pub fn push(&mut self, world: &dyn World, event: StoryEvent) -> usize {
+        let is_final = !matches!(event, StoryEvent::Action(_));
+        self.all.push(Rc::new(StoryLine { at: micros(world.now()), event, result: None, is_open: false, is_final }));
+        self.all.len() - 1
+    }
+
+    pub fn freeze(&mut self, line: usize, result: Option<StoryResult>) {
+        let line = Rc::make_mut(&mut self.all[line]);
+        debug_assert!(!line.is_final, "a frozen result never changes");
+        line.result = result;
+        line.is_final = true;
+    }
+
+    /// Call it before an action on these nodes gets a line of its own.
+    pub fn begin_action(&mut self, nodes: &[NodeId]) {
+        self.acted_on = nodes.iter().copied().collect();
+        self.stops = None;
+        self.takeovers = None;
+    }
+
+    /// Takes the last line, which must be an action, into `action`. Returns the index that it had.
+    pub fn merge_with_last(&mut self, action: &mut StoryAction, nodes: &[NodeId]) -> usize {
+        let last = self.all.pop().expect("there is a line to merge with");
+        let earlier = last.action().expect("it is an action");
+        self.acted_on.extend(nodes);
+        action.nodes = NodeSet::of(self.acted_on.iter().copied());
+        action.commands = [&earlier.commands[..], &action.commands].concat();
+        action.role = action.role.filter(|role| earlier.role == Some(*role));
+        self.all.len()
+    }
+
+    /// Makes the next false death begin a new line.
+    pub fn close_false_deaths(&mut self) {
+        self.false_deaths = None;
+    }
+
+    pub fn add_false_death(&mut self, world: &dyn World, node: NodeId) {
+        let empty = StoryEvent::FalseDeath { nodes: NodeSet::default() };
+        let fold = self.false_deaths.take().unwrap_or_else(|| self.begin_fold(world, empty));
+        self.false_deaths = Some(self.add_node(fold, node));
+    }
+
+    pub fn add_stop(&mut self, world: &dyn World, node: NodeId, error: Option<&str>) {
+        let has_same_error = |fold: &Fold| match &self.all[fold.line].event {
+            StoryEvent::Stopped { error: earlier, .. } => earlier.as_deref() == error,
+            _ => false,
+        };
+        let same = self.stops.take().filter(has_same_error);
+        let empty = StoryEvent::Stopped { nodes: NodeSet::default(), error: error.map(String::from) };
+        let fold = same.unwrap_or_else(|| self.begin_fold(world, empty));
+        self.stops = Some(self.add_node(fold, node));
+    }
+
+    pub fn add_takeover(&mut self, world: &dyn World, takeover: Takeover) {
+        let empty = StoryEvent::Takeover { takeovers: Vec::new(), count: 0 };
+        let line = self.takeovers.unwrap_or_else(|| self.push(world, empty));
+        self.takeovers = Some(line);
+        if let StoryEvent::Takeover { takeovers, count } = &mut Rc::make_mut(&mut self.all[line]).event {
+            if takeovers.len() == MAX_TAKEOVERS {
+                takeovers.remove(0);
+            }
+            takeovers.push(takeover);
+            *count += 1;
+        }
+    }
+
+    fn begin_fold(&mut self, world: &dyn World, event: StoryEvent) -> Fold {
+        Fold { line: self.push(world, event), nodes: BTreeSet::new() }
+    }
+
+    fn add_node(&mut self, mut fold: Fold, node: NodeId) -> Fold {
+        if fold.nodes.insert(node)
+            && let StoryEvent::FalseDeath { nodes } | StoryEvent::Stopped { nodes, .. } =
+                &mut Rc::make_mut(&mut self.all[fold.line]).event
+        {
+            *nodes = NodeSet::of(fold.nodes.iter().copied());
+        }
+        fold
+    }
+}

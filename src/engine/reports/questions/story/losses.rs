@@ -1,0 +1,150 @@
+//! Finds the values that are lost to a concurrent write.
+
+use super::count::merge_rule;
+use super::lines::Lines;
+use super::{LossCause, Scene, StoryEvent};
+use crate::engine::reports::questions::StoreWrite;
+use crate::engine::reports::questions::store::{self, Write};
+use crate::engine::reports::questions::topic::Outlook;
+use crate::engine::reports::world::World;
+use crate::lab::facts::is_incomplete;
+use crate::protocol::{Means, NodeId, Note, Update};
+use crate::report::Reason;
+use crate::time::Instant;
+use std::ops::Range;
+
+/// Of more undecided conflicts than this, the oldest is forgotten.
+const MAX_CONFLICTS: usize = 16;
+
+/// Two updates of which only one can stand.
+#[derive(Clone, Copy)]
+struct Conflict {
+    loser: Update,
+    winner: Update,
+    cause: LossCause,
+}
+
+#[derive(Clone, Default)]
+pub(super) struct Losses {
+    conflicts: Vec<Conflict>,
+    /// Under `merge last-writer`, the write with the latest timestamp so far, and that timestamp.
+    last_writer: Option<(Update, Instant)>,
+    /// Pairs of writes to one key of a store, of which the second was sent to a side that lacked the first.
+    requests: Vec<[usize; 2]>,
+}
+
+impl Losses {
+    pub fn observe(&mut self, world: &dyn World, note: (NodeId, Note), lines: &mut Lines) {
+        let (node, Note::Learned { update, held, means, .. }) = note else { return };
+        if means == Means::Own {
+            self.record_write(world, node, update, held);
+        }
+        self.conflicts.retain(|conflict| {
+            let Conflict { loser, winner, cause } = *conflict;
+            if update.subject != winner.subject && update.subject != loser.subject {
+                return true;
+            }
+            let knowing = |update| world.tally().of(update).map_or(0, |entry| entry.knowing);
+            let is_decided = match loser.subject {
+                // A shared word's count includes the nodes that have a newer one.
+                NodeId::NOBODY => held == loser.version && knowing(loser) == knowing(winner),
+                _ => !is_incomplete(world, winner),
+            };
+            // A writer that had the value has replaced it on purpose.
+            let is_deliberate = loser.subject == NodeId::NOBODY && means == Means::Own;
+            if is_decided && !is_deliberate {
+                let winner = if loser.subject == NodeId::NOBODY { update } else { winner };
+                tell(world, lines, world.update_name(loser), world.update_name(winner), cause);
+            }
+            !is_decided
+        });
+    }
+
+    fn record_write(&mut self, world: &dyn World, node: NodeId, update: Update, held: u32) {
+        let conflict = if update.subject == NodeId::NOBODY {
+            skipped_version(world, update, held)
+        } else if merge_rule(world) == Some("last-writer") {
+            self.compare_timestamps(world, node, update)
+        } else {
+            None
+        };
+        self.conflicts.extend(conflict);
+        if self.conflicts.len() > MAX_CONFLICTS {
+            self.conflicts.remove(0);
+        }
+    }
+
+    /// The later timestamp wins, and then the higher node, as in [`LastWriter`](crate::kit::last_writer::LastWriter).
+    fn compare_timestamps(&mut self, world: &dyn World, node: NodeId, update: Update) -> Option<Conflict> {
+        let timestamp = world.wall_clock(node);
+        let (leader, leading) = *self.last_writer.get_or_insert((update, timestamp));
+        let cause = if timestamp == leading { LossCause::Tie } else { LossCause::Timestamp };
+        if (timestamp, node) < (leading, leader.subject) {
+            return Some(Conflict { loser: update, winner: leader, cause });
+        }
+        self.last_writer = Some((update, timestamp));
+        (!world.knows(node, leader)).then_some(Conflict { loser: leader, winner: update, cause })
+    }
+
+    /// Looks at the requests that a command has sent to a store.
+    pub fn record_requests(&mut self, scene: &Scene<'_>, requests: Range<usize>) {
+        let Scene { world, sides, .. } = *scene;
+        for index in requests {
+            let request = world.request(index);
+            if request.written.is_none() {
+                continue;
+            }
+            let is_acknowledged_write = |earlier: &usize| {
+                let earlier = world.request(*earlier);
+                earlier.key == request.key && earlier.written.is_some() && earlier.answer.is_some()
+            };
+            let Some(earlier) = (0..index).rfind(is_acknowledged_write) else { continue };
+            let holders = store::holders(world, &Write::of_request(world, earlier));
+            let is_in_reach = |holder: &NodeId| world.is_up(*holder) && sides.side(*holder) == sides.side(request.node);
+            if !holders.is_empty() && !holders.iter().any(is_in_reach) {
+                self.requests.push([earlier, index]);
+            }
+        }
+        let excess = self.requests.len().saturating_sub(MAX_CONFLICTS);
+        self.requests.drain(..excess);
+    }
+
+    /// Tells the writes that every replica has dropped for a concurrent one.
+    pub fn check_stores(&mut self, scene: &Scene<'_>, lines: &mut Lines) {
+        let Scene { world, sides, .. } = *scene;
+        let is_overwritten = |index: usize| {
+            let poll = store::poll(world, sides, &Write::of_request(world, index));
+            poll.outlook == Outlook::Never(Reason::Overwritten)
+        };
+        let value = |index: usize| StoreWrite::of(&world.request(index)).value;
+        let mut told = Vec::new();
+        self.requests.retain(|&[first, second]| {
+            let (loser, winner) = match (is_overwritten(first), is_overwritten(second)) {
+                (false, false) => return true,
+                (true, false) => (first, second),
+                (false, true) => (second, first),
+                // A third write has replaced both.
+                (true, true) => return false,
+            };
+            if let Some((lost, won)) = value(loser).zip(value(winner)).filter(|_| !told.contains(&loser)) {
+                tell(world, lines, lost, won, LossCause::Timestamp);
+                told.push(loser);
+            }
+            false
+        });
+    }
+}
+
+/// Returns the conflict of a shared word whose writer had not seen the one before it.
+fn skipped_version(world: &dyn World, update: Update, held: u32) -> Option<Conflict> {
+    let loser = Update { version: update.version.checked_sub(1).filter(|version| *version > held)?, ..update };
+    let cause = if world.tally().of(loser)?.born == world.now() { LossCause::Tie } else { LossCause::Version };
+    Some(Conflict { loser, winner: update, cause })
+}
+
+fn tell(world: &dyn World, lines: &mut Lines, value: String, winner: String, cause: LossCause) {
+    // Nothing is lost if both wrote the same.
+    if value != winner {
+        lines.push(world, StoryEvent::ValueLost { value, winner, cause });
+    }
+}

@@ -1,0 +1,304 @@
+//! Keeps one list for the whole run: a line for each action, what came of it, and the consequences between them.
+//!
+//! The [`Timeline`](super::Timeline) follows the questions. A [`watch`] ties one of them to a line, until an answer or
+//! a later command freezes the line's result. [`verdicts`] and [`losses`] find consequences in the nodes' notes.
+
+mod action;
+mod count;
+mod lines;
+mod losses;
+mod report;
+mod verdicts;
+mod watch;
+
+pub use report::{
+    LossCause, NodeRole, NodeSet, Story, StoryAction, StoryCount, StoryEnding, StoryEvent, StoryLine, StoryResult,
+    Takeover,
+};
+
+use super::question::Question;
+use super::raise::Raised;
+use super::sides::Sides;
+use super::{QuestionAction, QuestionKind, store};
+use crate::engine::reports::micros;
+use crate::engine::reports::world::World;
+use crate::lab::facts::is_master;
+use crate::protocol::{NodeId, Note};
+use crate::sim::monitor::Activity;
+use crate::sim::operation::Operation;
+use action::{Acted, Before};
+use lines::Lines;
+use losses::Losses;
+use std::ops::Range;
+use verdicts::Verdicts;
+use watch::{Ruling, Watch};
+
+/// Each watched question takes time after every handler, and memory in every checkpoint.
+const MAX_WATCHES: usize = 4;
+/// Some results never come, such as a repair that needs a read. This many detection times after the last command, the
+/// story stops waiting.
+const MAX_WAIT_IN_DETECTION_TIMES: u64 = 5;
+
+/// The run as the story sees it.
+pub(super) struct Scene<'a> {
+    pub world: &'a dyn World,
+    pub sides: &'a Sides,
+    /// The questions that the timeline keeps for the stage, the latest first.
+    pub staged: &'a [(i32, Question)],
+    /// Those that it keeps only because the story watches them.
+    pub background: &'a [Question],
+}
+
+impl Scene<'_> {
+    fn question(&self, watch: &Watch) -> &Question {
+        let mut all = self.staged.iter().map(|(_, question)| question).chain(self.background);
+        all.find(|question| watch.follows(&question.raised)).expect("the timeline keeps every watched question")
+    }
+}
+
+/// Writes the [`Story`].
+#[derive(Clone, Default)]
+pub(super) struct StoryWriter {
+    lines: Lines,
+    /// Oldest first.
+    watches: Vec<Watch>,
+    /// The lines whose clients are still waiting, with the indices of their requests.
+    requests: Vec<(usize, Range<usize>)>,
+    /// The latest line, if the next reply is its result.
+    awaits_reply: Option<usize>,
+    verdicts: Verdicts,
+    losses: Losses,
+    /// What the next line needs to know of the moment before its command.
+    before: Before,
+}
+
+impl StoryWriter {
+    /// Returns whether the timeline must keep following a question.
+    pub fn watches(&self, raised: &Raised) -> bool {
+        self.watches.iter().any(|watch| watch.follows(raised))
+    }
+
+    /// Gives up on a question whose update was overwritten without a command.
+    pub fn discard(&mut self, raised: &Raised) {
+        for watch in self.watches.extract_if(.., |watch| watch.follows(raised)) {
+            watch.freeze(&mut self.lines, None);
+        }
+    }
+
+    /// Returns roughly how many bytes a copy takes. Copies share their lines.
+    pub fn size(&self) -> usize {
+        self.lines.len() * size_of::<usize>() + self.watches.len() * size_of::<Watch>()
+    }
+
+    /// Call it before a command acts, because the command may change the counts.
+    pub fn prepare(&mut self, scene: &Scene<'_>) {
+        self.before = Before::of(scene.world);
+        if let Some(line) = self.awaits_reply.take() {
+            self.lines.freeze(line, None);
+        }
+        self.watches.retain_mut(|watch| {
+            let count = watch.count(scene);
+            if count.ending == StoryEnding::Answered {
+                watch.finish(scene.world, &mut self.lines, count);
+                return false;
+            }
+            watch.before = Some(count);
+            true
+        });
+    }
+
+    /// Call it once the timeline has raised the question of the command that has just acted.
+    pub fn record_command(&mut self, scene: &Scene<'_>, activity: &Activity<'_>) {
+        let acted = Acted::new(scene, &self.before);
+        let mut action = acted.describe(scene, &self.before);
+        self.verdicts.record_command(scene.world, &action, acted.raised(), &mut self.lines);
+        self.losses.record_requests(scene, acted.requests.clone());
+
+        let mut has_own_result = acted.has_result();
+        if self.joins_last_line(&acted, &action) {
+            let line = self.lines.merge_with_last(&mut action, &acted.nodes);
+            self.watches.retain(|watch| watch.line != line);
+        } else {
+            self.lines.begin_action(&acted.nodes);
+        }
+        for mut watch in std::mem::take(&mut self.watches) {
+            let before = watch.before.take().expect("`prepare` has counted");
+            let ruling = watch.rule(scene, &acted, &before);
+            if matches!(ruling, Ruling::Continue | Ruling::Defer) && watch.is_asked_again(scene, &acted) {
+                has_own_result = false;
+                let is_spreading = before.kind == QuestionKind::Update && before.ending == StoryEnding::Interrupted;
+                action.during = is_spreading.then(|| before.clone());
+            }
+            match ruling {
+                Ruling::Continue => self.watches.push(watch),
+                Ruling::Freeze => watch.freeze(&mut self.lines, Some(before)),
+                Ruling::Discard => watch.freeze(&mut self.lines, None),
+                Ruling::Defer => {
+                    watch.freeze(&mut self.lines, Some(before));
+                    watch.is_late = true;
+                    self.watches.push(watch);
+                }
+            }
+        }
+
+        let is_unnamed = action.action.is_none();
+        let line = self.lines.push(scene.world, StoryEvent::Action(action));
+        match acted.raised() {
+            Some(raised) if has_own_result => self.watch(scene, Watch::new(line, raised)),
+            _ if !acted.requests.is_empty() => self.requests.push((line, acted.requests.clone())),
+            // A protocol's own command may be answered later. Any other is refused at once or not at all.
+            _ if is_unnamed && (matches!(acted.operation, Operation::Own(_)) || !activity.replies.is_empty()) => {
+                self.awaits_reply = Some(line);
+            }
+            _ => self.lines.freeze(line, None),
+        }
+        self.observe(scene, activity);
+    }
+
+    /// Kills in a row share a line, as do restarts, if they make one question or none of them has a result.
+    fn joins_last_line(&self, acted: &Acted<'_>, action: &StoryAction) -> bool {
+        let Some((index, last)) = self.lines.last() else { return false };
+        let is_repeated = matches!(action.action, Some(QuestionAction::Kill | QuestionAction::Restart))
+            && last.action().is_some_and(|earlier| earlier.action == action.action);
+        if !is_repeated || last.result.is_some() {
+            return false;
+        }
+        match self.watches.iter().find(|watch| watch.line == index) {
+            Some(watch) => acted.has_result() && acted.is_series() && watch.takeovers.is_empty(),
+            None => !acted.has_result(),
+        }
+    }
+
+    fn watch(&mut self, scene: &Scene<'_>, new: Watch) {
+        if self.watches.len() == MAX_WATCHES {
+            // An open outage is the last to go, because later actions are timed from it.
+            let worth = |watch: &Watch| (!watch.is_late, watch.is_about_outage(scene));
+            let index = (0..MAX_WATCHES).min_by_key(|index| worth(&self.watches[*index])).unwrap_or_default();
+            self.watches.remove(index).freeze(&mut self.lines, None);
+        }
+        self.watches.push(new);
+    }
+
+    /// Call it after each handler, once the questions have seen it.
+    pub fn observe(&mut self, scene: &Scene<'_>, activity: &Activity<'_>) {
+        for &(node, note) in activity.notes {
+            match note {
+                Note::Believes { .. } => self.verdicts.observe(scene, activity, (node, note), &mut self.lines),
+                Note::Learned { .. } => self.losses.observe(scene.world, (node, note), &mut self.lines),
+                Note::TookOver { from, .. } => self.record_takeover(scene, node, from),
+                _ => {}
+            }
+        }
+        let has_stopped = !activity.is_local && activity.node != NodeId::NOBODY && !scene.world.is_up(activity.node);
+        if has_stopped {
+            self.record_stop(scene, activity.node);
+        }
+        self.record_reply(scene.world, activity);
+        let has_request_ended = self.collect_requests(scene.world);
+        let has_answer = self.collect_answers(scene);
+        // Asking every replica is too slow for each handler, and these are the moments at which they converge.
+        if has_request_ended || has_answer {
+            self.losses.check_stores(scene, &mut self.lines);
+        }
+    }
+
+    fn record_takeover(&mut self, scene: &Scene<'_>, node: NodeId, from: NodeId) {
+        let takeover = Takeover {
+            at: micros(scene.world.now()),
+            node,
+            replaced: (from != NodeId::NOBODY).then_some(from),
+            role: if scene.world.has_shards() { NodeRole::Master } else { NodeRole::Leader },
+        };
+        match self.watches.iter_mut().find(|watch| watch.expects(scene, &takeover)) {
+            Some(watch) => watch.takeovers.push(takeover),
+            None => self.lines.add_takeover(scene.world, takeover),
+        }
+    }
+
+    fn record_stop(&mut self, scene: &Scene<'_>, node: NodeId) {
+        let error = scene.world.fault(node);
+        if error.is_some() || !self.verdicts.is_leaving(node) {
+            self.lines.add_stop(scene.world, node, error);
+        }
+        for watch in self.watches.extract_if(.., |watch| watch.is_ended_by_stop(scene, node)) {
+            watch.freeze(&mut self.lines, None);
+        }
+    }
+
+    fn record_reply(&mut self, world: &dyn World, activity: &Activity<'_>) {
+        let Some((line, (node, text))) = self.awaits_reply.zip(activity.replies.first()) else { return };
+        // While a store's client is waiting, a handler's reply may be for that client.
+        if activity.node == NodeId::NOBODY || self.requests.is_empty() {
+            let reply = StoryResult::Reply { at: micros(world.now()), node: *node, text: text.to_string() };
+            self.lines.freeze(line, Some(reply));
+            self.awaits_reply = None;
+        }
+    }
+
+    /// Freezes the lines whose requests have all ended. Returns whether there were any.
+    fn collect_requests(&mut self, world: &dyn World) -> bool {
+        let open = self.requests.len();
+        self.requests.retain(|(line, requests)| {
+            let is_waiting = requests.clone().any(|index| world.request(index).is_waiting());
+            if !is_waiting {
+                self.lines.freeze(*line, outcomes(world, requests.clone()));
+            }
+            is_waiting
+        });
+        self.requests.len() < open
+    }
+
+    /// Freezes the lines whose questions have their answer. Returns whether there were any.
+    fn collect_answers(&mut self, scene: &Scene<'_>) -> bool {
+        let open = self.watches.len();
+        self.watches.retain_mut(|watch| {
+            let Some(answer) = watch.final_answer(scene) else { return true };
+            watch.finish(scene.world, &mut self.lines, answer);
+            false
+        });
+        self.watches.len() < open
+    }
+
+    pub fn report(&self, scene: &Scene<'_>) -> Story {
+        let world = scene.world;
+        let mut lines = self.lines.to_vec();
+        let mut is_open = has_joining_node(world);
+        for watch in &self.watches {
+            let count = watch.count(scene);
+            let is_waiting = count.ending == StoryEnding::Interrupted;
+            is_open |= is_waiting;
+            if !watch.is_late {
+                let line = &mut lines[watch.line];
+                line.is_open = is_waiting;
+                line.is_final = watch.has_lasting_answer(world);
+                line.result = (!is_waiting).then_some(StoryResult::Count(count));
+            }
+        }
+        for (line, requests) in &self.requests {
+            let is_served = |index| {
+                let request = world.request(index);
+                request.is_waiting() && world.is_running(request.node)
+            };
+            let line = &mut lines[*line];
+            line.result = outcomes(world, requests.clone());
+            line.is_open = requests.clone().any(is_served);
+            is_open |= line.is_open;
+        }
+        let last_command = world.commands()[..world.acted()].last().filter(|_| is_open);
+        let deadline = last_command.map(|command| command.at + world.detection_time() * MAX_WAIT_IN_DETECTION_TIMES);
+        Story { lines, open_until: deadline.filter(|deadline| world.now() < *deadline).map(micros) }
+    }
+}
+
+/// Returns what came of those of some requests that have ended.
+fn outcomes(world: &dyn World, requests: Range<usize>) -> Option<StoryResult> {
+    let ended = requests.filter(|index| !world.request(*index).is_waiting());
+    let clients = Vec::from_iter(ended.map(|index| store::client(world, index)));
+    (!clients.is_empty()).then_some(StoryResult::Requests { clients })
+}
+
+/// Returns whether a node that was added to a store has yet to get its part of the ring. It may still fail to.
+fn has_joining_node(world: &dyn World) -> bool {
+    let mut added = world.nodes().skip(world.settings().founders() as usize);
+    world.clients().is_some() && added.any(|node| world.is_running(node) && !is_master(world, node))
+}

@@ -1,0 +1,82 @@
+//! Finds the running nodes that are marked dead, except where a fault explains that.
+
+use super::lines::Lines;
+use super::watch::is_repair;
+use super::{Scene, StoryAction};
+use crate::engine::reports::questions::QuestionAction as Action;
+use crate::engine::reports::questions::raise::{Raised, is_about_network};
+use crate::engine::reports::world::World;
+use crate::protocol::{Belief, NodeId, Note};
+use crate::sim::monitor::Activity;
+use crate::time::Instant;
+use std::collections::BTreeSet;
+
+/// A fault that is over, but whose timeouts may still fire.
+#[derive(Clone)]
+struct Aftermath {
+    until: Instant,
+    /// The nodes that were away, in ascending order. Empty after a heal, which concerns all.
+    nodes: Vec<NodeId>,
+}
+
+impl Aftermath {
+    fn concerns(&self, node: NodeId) -> bool {
+        self.nodes.is_empty() || self.nodes.binary_search(&node).is_ok()
+    }
+}
+
+#[derive(Clone, Default)]
+pub(super) struct Verdicts {
+    /// The nodes that were told to leave, and have yet to stop.
+    leaving: BTreeSet<NodeId>,
+    aftermaths: Vec<Aftermath>,
+}
+
+impl Verdicts {
+    pub fn is_leaving(&self, node: NodeId) -> bool {
+        self.leaving.contains(&node)
+    }
+
+    pub fn record_command(
+        &mut self,
+        world: &dyn World,
+        action: &StoryAction,
+        raised: Option<&Raised>,
+        lines: &mut Lines,
+    ) {
+        self.leaving.retain(|node| world.is_up(*node));
+        self.aftermaths.retain(|aftermath| world.now() <= aftermath.until);
+        if action.action.is_some_and(|action| is_about_network(action) || action == Action::Set) {
+            lines.close_false_deaths();
+        }
+        let Some(Raised { action, subjects, earliest_end, .. }) = raised else { return };
+        let mut add_aftermath = |end: Instant| {
+            self.aftermaths.push(Aftermath { until: end + world.detection_time(), nodes: subjects.clone() });
+        };
+        match *action {
+            action if is_repair(action) => add_aftermath(world.now()),
+            Action::Rolling => add_aftermath(*earliest_end),
+            Action::Leave => self.leaving.extend(subjects),
+            // A verdict may now be due to this cut, and not to the one that was healed.
+            Action::Cut => self.aftermaths.retain(|aftermath| !aftermath.nodes.is_empty()),
+            _ => {}
+        }
+    }
+
+    pub fn observe(&self, scene: &Scene<'_>, activity: &Activity<'_>, note: (NodeId, Note), lines: &mut Lines) {
+        let Scene { world, sides, .. } = *scene;
+        let (node, Note::Believes { subject, belief: Belief::Dead, source }) = note else { return };
+        // A node that only repeats a verdict, or loads one from its disk as it starts, has not reached it.
+        let is_own_verdict = source == NodeId::NOBODY && activity.is_local && subject != node;
+        if !is_own_verdict || !world.is_running(subject) {
+            return;
+        }
+        let is_explained = |aftermath: &Aftermath| {
+            world.now() <= aftermath.until && (aftermath.concerns(subject) || aftermath.concerns(node))
+        };
+        let is_cut_off = sides.side(node) != sides.side(subject);
+        if !is_cut_off && !self.is_leaving(subject) && !self.aftermaths.iter().any(is_explained) {
+            lines.add_false_death(world, subject);
+        }
+    }
+}

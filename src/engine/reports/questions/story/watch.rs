@@ -1,0 +1,210 @@
+//! Ties a question to a line, and decides what later commands do to that line's result.
+
+use super::action::Acted;
+use super::lines::Lines;
+use super::{Scene, StoryCount, StoryEnding, StoryEvent, StoryResult, Takeover, count};
+use crate::engine::reports::questions::raise::{Raised, is_about_network, is_about_process};
+use crate::engine::reports::questions::topic::Topic;
+use crate::engine::reports::questions::{QuestionAction as Action, QuestionKind as Kind};
+use crate::engine::reports::world::World;
+use crate::protocol::NodeId;
+use crate::report::Reason;
+use crate::time::Instant;
+
+/// What a command does to a watch.
+#[derive(Clone, Copy)]
+pub(super) enum Ruling {
+    /// The line keeps waiting for its answer.
+    Continue,
+    /// The line keeps the count from just before the command.
+    Freeze,
+    /// The line gets no result.
+    Discard,
+    /// Like `Freeze`, but the question stays watched. If an update still arrives, that gets a line of its own.
+    Defer,
+}
+
+#[derive(Clone)]
+pub(super) struct Watch {
+    pub line: usize,
+    /// The [key](Raised::key) of its question.
+    key: (usize, Instant),
+    /// Whether its line is frozen already.
+    pub is_late: bool,
+    /// The takeovers that belong to its result.
+    pub takeovers: Vec<Takeover>,
+    /// An answer that may still relapse, and until when.
+    answer: Option<(StoryCount, Instant)>,
+    /// The count just before the command that is acting.
+    pub before: Option<StoryCount>,
+}
+
+impl Watch {
+    pub fn new(line: usize, raised: &Raised) -> Self {
+        Self { line, key: raised.key(), is_late: false, takeovers: Vec::new(), answer: None, before: None }
+    }
+
+    pub fn follows(&self, raised: &Raised) -> bool {
+        raised.key() == self.key
+    }
+
+    pub fn is_about_outage(&self, scene: &Scene<'_>) -> bool {
+        scene.question(self).raised.is_about_outage()
+    }
+
+    /// Returns the answer, or else the count of this moment.
+    pub fn count(&self, scene: &Scene<'_>) -> StoryCount {
+        match &self.answer {
+            Some((answer, _)) => answer.clone(),
+            None => StoryCount { takeovers: self.takeovers.clone(), ..count::of(scene, scene.question(self)) },
+        }
+    }
+
+    /// Returns whether it has an answer that can no longer relapse.
+    pub fn has_lasting_answer(&self, world: &dyn World) -> bool {
+        self.answer.as_ref().is_some_and(|(_, until)| world.now() > *until)
+    }
+
+    /// Looks at the question after a handler. Returns the answer once that is final.
+    pub fn final_answer(&mut self, scene: &Scene<'_>) -> Option<StoryCount> {
+        let world = scene.world;
+        if self.has_lasting_answer(world) {
+            return Some(self.count(scene));
+        }
+        let question = count::as_shown(scene.question(self));
+        if !question.is_answered(world) {
+            self.answer = None;
+            return None;
+        }
+        if self.answer.is_some() || question.expects_news(world) {
+            return None;
+        }
+        let answer = self.count(scene);
+        if answer.ending != StoryEnding::Answered {
+            return None;
+        }
+        // A timeout that the latest action came too late to prevent can still undo these answers.
+        let may_relapse = matches!(answer.kind, Kind::Back | Kind::Members | Kind::Service | Kind::Leader)
+            && question.raised.acted == world.acted()
+            && world.now() <= question.aftermath_end();
+        if may_relapse {
+            self.answer = Some((answer, question.aftermath_end()));
+            return None;
+        }
+        Some(answer)
+    }
+
+    /// Tells its answer.
+    pub fn finish(&self, world: &dyn World, lines: &mut Lines, answer: StoryCount) {
+        if !self.is_late {
+            lines.freeze(self.line, Some(StoryResult::Count(answer)));
+        } else if answer.kind.is_about_write() {
+            lines.push(world, StoryEvent::LateUpdate(answer));
+        }
+    }
+
+    /// Freezes its line without an answer.
+    pub fn freeze(&self, lines: &mut Lines, count: Option<StoryCount>) {
+        if !self.is_late {
+            lines.freeze(self.line, count.map(StoryResult::Count));
+        }
+    }
+
+    /// Returns whether a takeover is part of its result, rather than a consequence.
+    pub fn expects(&self, scene: &Scene<'_>, takeover: &Takeover) -> bool {
+        let raised = &scene.question(self).raised;
+        if !raised.is_about_outage() || self.is_late || self.answer.is_some() {
+            return false;
+        }
+        // Only the first takeover from a node follows from its loss. Later ones have causes of their own.
+        if self.takeovers.iter().any(|earlier| earlier.replaced == takeover.replaced) {
+            return false;
+        }
+        let is_subject = |node: NodeId| raised.subjects.contains(&node);
+        let is_cut_off = |node: NodeId| scene.sides.side(node) != scene.sides.side(takeover.node);
+        match raised.action {
+            Action::Kill | Action::Pause | Action::Leave | Action::Rolling => takeover.replaced.is_some_and(is_subject),
+            Action::Partition | Action::Isolate | Action::Cut => takeover.replaced.is_some_and(is_cut_off),
+            Action::Failover => is_subject(takeover.node),
+            // An outage that was still open has a cause, and would have ended without the repair.
+            action if is_repair(action) => raised.was_disturbed && raised.outage_cause.is_none(),
+            _ => false,
+        }
+    }
+
+    /// Returns whether a node's own stop leaves nothing to tell.
+    pub fn is_ended_by_stop(&self, scene: &Scene<'_>, node: NodeId) -> bool {
+        let question = count::as_shown(scene.question(self));
+        if self.answer.is_some() || !self.takeovers.is_empty() {
+            return false;
+        }
+        match &question.raised.topic {
+            Topic::Back(nodes) if nodes.contains(&node) => true,
+            // The last node that said no is gone, which is no answer.
+            _ => !question.raised.subjects.contains(&node) && question.is_answered(scene.world),
+        }
+    }
+
+    /// Returns whether a command has raised the same question again.
+    pub fn is_asked_again(&self, scene: &Scene<'_>, acted: &Acted<'_>) -> bool {
+        acted.raised().is_some_and(|new| new.topic == scene.question(self).raised.topic)
+    }
+
+    /// Decides what becomes of it after a command. `before` is its count just before that.
+    pub fn rule(&self, scene: &Scene<'_>, acted: &Acted<'_>, before: &StoryCount) -> Ruling {
+        let question = scene.question(self);
+        let old = &question.raised;
+        let after = count::of(scene, question);
+        let was_stuck = before.ending == StoryEnding::Stuck;
+        let is_stuck = after.ending == StoryEnding::Stuck;
+        let is_write = before.kind.is_about_write();
+
+        // A command that removes the last node to say no gives no answer.
+        if after.ending == StoryEnding::Answered || after.reason == Some(Reason::Overwritten) {
+            return Ruling::Freeze;
+        }
+        let mut requests = acted.requests.clone().map(|index| scene.world.request(index));
+        if let Some(request) = requests.rfind(|request| old.topic.key() == Some(&request.key)) {
+            // A read may repair the replicas, and that must not appear above the read.
+            return if request.written.is_none() { Ruling::Defer } else { Ruling::Freeze };
+        }
+        if let Some(new) = acted.raised() {
+            if matches!(new.action, Action::Inject | Action::Remove) && new.topic.replaces(&old.topic) {
+                // An overwritten value that was on its way goes on spreading, so its count would mislead.
+                return if is_write && !was_stuck { Ruling::Discard } else { Ruling::Freeze };
+            }
+            let is_same = new.topic == old.topic || was_stuck && new.topic.replaces(&old.topic);
+            let is_turning_point = was_stuck != is_stuck || was_stuck && is_repair(new.action);
+            if is_same && is_turning_point && acted.has_result() {
+                return Ruling::Freeze;
+            }
+            // An update does not stop spreading because the action that asked about it is undone.
+            if undoes(new, old) && !(is_write && is_same) || hides_news(scene, new, old) {
+                return Ruling::Freeze;
+            }
+        }
+        if !was_stuck {
+            return Ruling::Continue;
+        }
+        // A stuck outage stays watched, or each further fault would report it again.
+        if is_write || old.is_about_outage() && is_stuck { Ruling::Defer } else { Ruling::Freeze }
+    }
+}
+
+pub(super) fn is_repair(action: Action) -> bool {
+    matches!(action, Action::Restart | Action::Resume | Action::Heal)
+}
+
+/// Returns whether a new action changes what an earlier one did to the same processes, or to the network.
+fn undoes(new: &Raised, old: &Raised) -> bool {
+    let has_same_nodes = old.subjects.iter().all(|node| new.subjects.binary_search(node).is_ok());
+    is_about_process(new.action) && is_about_process(old.action) && has_same_nodes
+        || is_about_network(new.action) && is_about_network(old.action)
+}
+
+/// Returns whether a partition has come while news of a node was spreading. From then on, it decides the beliefs.
+fn hides_news(scene: &Scene<'_>, new: &Raised, old: &Raised) -> bool {
+    matches!(new.action, Action::Partition | Action::Isolate | Action::Cut)
+        && scene.sides.is_split()
+        && matches!(old.topic, Topic::Dead(_) | Topic::Left { .. } | Topic::Back(_))
+}

@@ -1,0 +1,20 @@
+//! The story of a run: `snapshots` by example, `oracle` against the log, and `stage` for what it changes in questions.
+
+mod oracle;
+#[cfg(feature = "cli")]
+mod snapshots;
+mod stage;
+
+use gossip_workshop::engine::Engine;
+use gossip_workshop::engine::reports::questions::Story;
+use gossip_workshop::registry;
+use gossip_workshop::sim::scenario::{self, VERSION};
+
+fn begin(scenario: &str) -> Box<dyn Engine> {
+    let setup = scenario::read(&format!("gossip {VERSION}; {scenario}")).unwrap();
+    registry::begin(&setup).unwrap_or_else(|problems| panic!("{scenario}: {problems:?}"))
+}
+
+fn story(run: &dyn Engine) -> Story {
+    run.reports().unwrap().story()
+}

@@ -1,0 +1,252 @@
+//! Plays quick random actions in every protocol, and judges the story from the commands and the log.
+
+use super::{begin, story};
+use crate::sampling::every_nth;
+use gossip_workshop::dice::{Dice, Purpose};
+use gossip_workshop::engine::Engine;
+use gossip_workshop::engine::reports::questions::{
+    ClientVerdict, NodeSet, QuestionAction, QuestionKind, Story, StoryCount, StoryEnding, StoryEvent, StoryLine,
+    StoryResult, Takeover,
+};
+use gossip_workshop::observe::frame::bits;
+use gossip_workshop::protocol::NodeId;
+use gossip_workshop::registry::Registry;
+use gossip_workshop::time::{Duration, Instant};
+
+const NODES: u32 = 6;
+/// Of all protocols together.
+const RUNS: usize = 1_000;
+/// The log is read after this many events, before it forgets any.
+const STRIDE: u64 = 500;
+const GAPS_IN_MILLISECONDS: [u64; 7] = [0, 1, 40, 400, 1_500, 6_000, 25_000];
+/// Longer than any request's timeout.
+const FINAL_WAIT: Duration = Duration::from_secs(70);
+
+/// A line of the log.
+struct Event {
+    index: u64,
+    at_us: f64,
+    kind: &'static str,
+    node: NodeId,
+    peer: NodeId,
+}
+
+/// A run, with all that it has logged and told.
+struct Played {
+    run: Box<dyn Engine>,
+    log: Vec<Event>,
+    stories: Vec<(Instant, Story)>,
+}
+
+impl Played {
+    fn wait(&mut self, duration: Duration) {
+        let until = self.run.now() + duration;
+        loop {
+            let events = self.run.advance(until, STRIDE);
+            let next = self.log.last().map_or(0, |line| line.index + 1);
+            for line in self.run.log(next, usize::MAX) {
+                let index = line.index as u64;
+                self.log.push(Event { index, at_us: line.at_us, kind: line.kind, node: line.node, peer: line.peer });
+            }
+            if events < STRIDE {
+                break;
+            }
+        }
+        // A seek goes past every command of its moment, so only the last story of a moment can be compared.
+        self.stories.pop_if(|(at, _)| *at == until);
+        self.stories.push((until, story(&*self.run)));
+    }
+
+    fn has_event(&self, at: f64, kinds: &[&str], fits: impl Fn(&Event) -> bool) -> bool {
+        self.log.iter().any(|line| line.at_us == at && kinds.contains(&line.kind) && fits(line))
+    }
+
+    fn state(&self, node: u32) -> (bool, bool) {
+        let state = self.run.frame(self.run.now()).state[node as usize - 1];
+        (state & bits::UP > 0, state & bits::FROZEN > 0)
+    }
+}
+
+fn choose(played: &Played, dice: &mut Dice) -> String {
+    let node = 1 + dice.below(NODES);
+    let other = node % NODES + 1;
+    let (is_up, is_paused) = played.state(node);
+    let has = |name: &str| played.run.describe().deeds.iter().any(|deed| deed.name == name);
+    match dice.below(20) {
+        0..=3 if played.run.status().cut => "heal".into(),
+        0 | 1 => format!("partition 1-{} | {}-{NODES}", node.min(5), node.min(5) + 1),
+        2 => format!("isolate {node}"),
+        3 => format!("cut {node} | {other}"),
+        4 => ["set loss 30%", "set loss 100%", "set loss 0%", "anti-entropy on"][dice.below(4) as usize].into(),
+        5 => "add-node".into(),
+        6 => "restart all".into(),
+        _ if !is_up => format!("restart {node}"),
+        _ if is_paused && dice.below(3) > 0 => format!("thaw {node}"),
+        7 => format!("freeze {node}"),
+        8 if has("leave") => format!("leave {node}"),
+        9 => format!("rolling {node},{other} 1 2s 1s"),
+        8 | 10..=13 => format!("kill {node}"),
+        14..=16 if has("put") => format!("put {node}"),
+        17 | 18 if has("get") => format!("get {node}"),
+        14..=17 => format!("inject {node} {}", ["pizza", "sushi", "soup"][dice.below(3) as usize]),
+        _ => format!("inject {node}"),
+    }
+}
+
+fn play(protocol: &str, seed: u32) -> Played {
+    let run = begin(&format!("protocol {protocol}; nodes {NODES}; seed {seed}"));
+    let mut played = Played { run, log: Vec::new(), stories: Vec::new() };
+    let mut dice = Dice::new(seed.into(), Purpose::Command, protocol.bytes().map(u64::from).sum());
+    played.wait(Duration::from_millis(500));
+    let actions = 3 + dice.below(6) as usize;
+    while played.run.setup().commands.len() < actions {
+        let command = choose(&played, &mut dice);
+        // Not every protocol has every command.
+        if played.run.command(&command).is_ok() {
+            played.wait(Duration::ZERO);
+            played.wait(Duration::from_millis(GAPS_IN_MILLISECONDS[dice.below(7) as usize]));
+        }
+    }
+    played.wait(Duration::from_secs(5));
+    played.wait(FINAL_WAIT);
+    played
+}
+
+fn contains(set: &NodeSet, node: NodeId) -> bool {
+    set.ranges.iter().any(|[first, last]| (*first..=*last).contains(&node))
+}
+
+fn check_every_command_is_listed(played: &Played, story: &Story) {
+    let commands = Vec::from_iter(played.log.iter().filter(|line| line.kind == "command"));
+    let listed = story.lines.iter().filter_map(StoryLine::action).flat_map(|action| action.commands.clone());
+    assert_eq!(Vec::from_iter(listed), Vec::from_iter(0..played.run.setup().commands.len() as u32));
+    assert!(story.lines.is_sorted_by(|a, b| a.at <= b.at));
+    for line in &story.lines {
+        let Some(action) = line.action() else { continue };
+        let last = *action.commands.last().unwrap() as usize;
+        assert_eq!(line.at, commands[last].at_us);
+        assert!(played.run.setup().commands[last].ends_with(&action.command));
+    }
+}
+
+fn check_takeover(played: &Played, takeover: &Takeover) {
+    assert!(played.has_event(takeover.at, &["takeover"], |line| line.node == takeover.node), "{takeover:?}");
+}
+
+fn check_count(played: &Played, count: &StoryCount) {
+    assert!(count.since <= count.at && count.yes <= count.total, "{count:?}");
+    count.takeovers.iter().for_each(|takeover| check_takeover(played, takeover));
+    const DELIVERIES: [&str; 4] = ["message", "useful", "redundant", "refused"];
+    let kinds: &[&str] = match (count.ending, count.kind) {
+        (StoryEnding::Interrupted, _) => &["command"],
+        // A count that is stuck may last have changed for any reason.
+        (StoryEnding::Stuck, _) => return,
+        _ if count.at == count.since => &["command"],
+        (_, QuestionKind::Update) => &["learned", "repaired", "wrote"],
+        (_, QuestionKind::Dead | QuestionKind::Left | QuestionKind::Split) => &["belief", "accused"],
+        (_, QuestionKind::Back | QuestionKind::Members) => &["belief", "accused", "up"],
+        (_, QuestionKind::Service) => &["serves", "takeover", "belief", "accused", "up"],
+        _ => &DELIVERIES,
+    };
+    assert!(played.has_event(count.at, kinds, |_| true), "no {kinds:?} for {count:?}");
+}
+
+fn check_line(played: &Played, line: &StoryLine) {
+    let has_event = |kinds: &[&str], fits: &dyn Fn(&Event) -> bool| played.has_event(line.at, kinds, fits);
+    match &line.event {
+        StoryEvent::FalseDeath { nodes, .. } => {
+            assert!(has_event(&["belief", "accused"], &|event| contains(nodes, event.peer)), "{line:?}");
+        }
+        StoryEvent::Stopped { nodes, .. } => {
+            assert!(has_event(&["down"], &|event| contains(nodes, event.node)), "{line:?}");
+        }
+        StoryEvent::ValueLost { .. } => {
+            let kinds = ["learned", "repaired", "wrote", "said", "message", "useful"];
+            assert!(has_event(&kinds, &|_| true), "{line:?}");
+        }
+        StoryEvent::Takeover { takeovers, .. } => takeovers.iter().for_each(|one| check_takeover(played, one)),
+        StoryEvent::LateUpdate(count) => check_count(played, count),
+        _ => {}
+    }
+    match &line.result {
+        Some(StoryResult::Count(count)) => check_count(played, count),
+        Some(StoryResult::Reply { at, node, .. }) => {
+            assert!(played.has_event(*at, &["said"], |event| event.node == *node), "{line:?}");
+        }
+        Some(StoryResult::Requests { clients, .. }) => {
+            for client in clients {
+                assert_ne!(client.verdict, ClientVerdict::Waiting);
+                let is_own = |event: &Event| event.node == client.node;
+                assert!(played.has_event(client.answered_at.unwrap(), &["said", "down"], is_own), "{line:?}");
+            }
+        }
+        _ => {}
+    }
+}
+
+/// After the final wait, only a request to a node that is still paused has not ended.
+fn check_requests_have_outcomes(played: &Played, story: &Story) {
+    use QuestionAction::{Read, Write};
+    for line in &story.lines {
+        let Some(action) = line.action().filter(|action| matches!(action.action, Some(Read | Write))) else { continue };
+        let (_, is_paused) = played.state(action.nodes.ranges[0][0].number());
+        assert!(is_paused || line.is_final && line.result.is_some(), "{line:?}");
+    }
+}
+
+/// A takeover is a consequence, or part of a result, or its line is still open.
+fn check_takeovers_are_told(played: &Played, story: &Story) {
+    let count = |line: &StoryLine| match (&line.event, &line.result) {
+        (StoryEvent::Takeover { count, .. }, _) => *count as usize,
+        (_, Some(StoryResult::Count(count))) => count.takeovers.len(),
+        _ => 0,
+    };
+    let told: usize = story.lines.iter().map(count).sum();
+    let logged = played.log.iter().filter(|line| line.kind == "takeover").count();
+    assert!(told == logged || told < logged && story.lines.iter().any(|line| line.is_open), "{told} of {logged}");
+}
+
+fn check_frozen_results_stay(played: &Played) {
+    for pair in played.stories.windows(2) {
+        let [(_, earlier), (_, later)] = pair else { unreachable!() };
+        for (old, new) in earlier.lines.iter().zip(&later.lines).filter(|(old, _)| old.is_final) {
+            assert_eq!(old.result, new.result);
+            assert!(new.is_final);
+        }
+        assert!(earlier.lines.len() <= later.lines.len());
+    }
+}
+
+fn check_seeking(played: &mut Played) {
+    let there_and_back = played.stories.iter().rev().step_by(3).chain(played.stories.last());
+    for (at, expected) in there_and_back {
+        played.run.seek(*at);
+        assert_eq!(story(&*played.run), *expected, "at {at}");
+    }
+}
+
+#[test]
+fn the_story_agrees_with_the_commands_and_the_log() {
+    let registry = Registry::builtin();
+    let protocols = Vec::from_iter(registry.entries().iter().map(|entry| entry.info.name));
+    let seeds = 1..=RUNS.div_ceil(protocols.len()) as u32;
+    let mut results = 0;
+    for seed in every_nth(10, seeds) {
+        for protocol in &protocols {
+            let mut played = play(protocol, seed);
+            println!(
+                "protocol {protocol}; nodes {NODES}; seed {seed}; at {}",
+                played.run.setup().commands.join("; at ")
+            );
+            let story = story(&*played.run);
+            check_every_command_is_listed(&played, &story);
+            story.lines.iter().for_each(|line| check_line(&played, line));
+            check_requests_have_outcomes(&played, &story);
+            check_takeovers_are_told(&played, &story);
+            check_frozen_results_stay(&played);
+            check_seeking(&mut played);
+            results += story.lines.iter().filter(|line| line.result.is_some()).count();
+        }
+    }
+    assert!(results >= 100, "only {results} results were judged");
+}
