@@ -154,6 +154,7 @@ export class App {
       open: (target, stage) => this.press('card', target, stage),
       pick: (node, stage) => this.press('pick', node, stage),
       select: (node) => this.select(node),
+      dismiss: () => this.run.shown && this.gate.now('endModes'),
       choose: (nodes) => this.choose(nodes),
     }, this.repertoire);
   }

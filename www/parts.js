@@ -23,6 +23,7 @@ import program from './tools/program/index.js';
 import replay from './tools/replay/index.js';
 import rule from './overlays/rule/index.js';
 import share from './tools/share/index.js';
+import stopRule from './overlays/stop-rule/index.js';
 import thousands from './overlays/thousands/index.js';
 import title from './tools/title/index.js';
 import whatIf from './tools/workbench/what-if/index.js';
@@ -36,5 +37,5 @@ const real = isServedAs('node') || isServedAs('phone') ? import('./tools/real/in
 /** @type {readonly (import('./app.js').Part | Promise<import('./app.js').Part>)[]} */
 export const PARTS = [
   replay, card, why, whatIf, lessons, program, network, real, share, workbench, looks, closer, thousands, keys, beliefs, compare, lab, cluster, glossary, help, onward,
-  rule, events, drop, hurry, handover, ignoredLoss, limits, title, customGraph,
+  rule, events, drop, hurry, handover, ignoredLoss, limits, title, customGraph, stopRule,
 ];

@@ -2,7 +2,19 @@
 export type ActionName = TimeAction | ClusterAction | ViewAction | ToolAction | OpeningAction | PageAction;
 
 type TimeAction =
-  'play' | 'back' | 'step' | 'seek' | 'start' | 'end' | 'enter' | 'speed' | 'forward' | 'backward' | 'live';
+  | 'play'
+  | 'back'
+  | 'step'
+  | 'backEvent'
+  | 'stepEvent'
+  | 'seek'
+  | 'start'
+  | 'end'
+  | 'enter'
+  | 'speed'
+  | 'forward'
+  | 'backward'
+  | 'live';
 
 type ClusterAction =
   | 'inject'
@@ -60,7 +72,8 @@ type ViewAction =
   | 'letGo'
   | 'why'
   | 'closeWhy'
-  | 'cancel';
+  | 'cancel'
+  | 'endModes';
 
 type ToolAction =
   | 'lessons'

@@ -41,9 +41,20 @@ export const PAGE = {
   cancel: {
     keys: ['Escape'],
     needs: 'picture',
-    act({ stage, view, run }) {
+    act({ stage, view, gate }) {
       stage.cancel();
       view.select(0);
+      // Only the sort by who heard first shows an earlier moment.
+      if (view.at !== null) return gate.now('sort');
+      return gate.now('endModes');
+    },
+  },
+  /** Ends what singles out one node or message: an update's path, a node's own view, or a followed message. */
+  endModes: {
+    needs: 'picture',
+    act({ view, run }) {
+      // A lesson's step sets these itself, and so does the sort by who heard first.
+      if (view.since === null && view.at === null) Object.assign(view, { followed: 0, eyes: 0 });
       return run.track(null);
     },
   },

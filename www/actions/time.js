@@ -1,4 +1,5 @@
 /** Through time: on and back, to any moment, and into futures that were left. */
+import { questionOf } from '../stage/question.js';
 
 /** @import { App } from '../app.js' */
 /** @import { Action } from './gate.js' */
@@ -11,6 +12,45 @@ async function seek({ run, journal, session, view }, us) {
   journal.rewind(run.frame.now);
 }
 
+/**
+ * Returns the start and the length of the rounds that Step and Back go by: those of the bars, where they show.
+ * @param {App} app
+ */
+function roundsOnScreen({ run, view, session }) {
+  const question = questionOf(run.shown, view);
+  const { start = 0, round = null } = (question && run.shown.summaries?.[question.id]) ?? {};
+  const hasWorkbench = session.modes.has('workbench') && !session.modes.has('presenter');
+  return round && !hasWorkbench ? { start, round } : undefined;
+}
+
+/** @param {App} app */
+function step(app) {
+  const rounds = roundsOnScreen(app);
+  if (!rounds) return app.run.step();
+  const { start, round } = rounds;
+  return app.run.step(start + round * (Math.floor((app.run.goal - start) / round) + 1));
+}
+
+/** @param {App} app */
+function back(app) {
+  const rounds = roundsOnScreen(app);
+  if (!rounds || app.run.goal <= rounds.start) return backEvent(app);
+  const { start, round } = rounds;
+  return seek(app, start + round * (Math.ceil((app.run.goal - start) / round) - 1));
+}
+
+/**
+ * Goes to the event before; where there are too many to be listed, a round back.
+ * @param {App} app
+ */
+async function backEvent(app) {
+  const { run, journal } = app;
+  app.session.pause();
+  const from = run.goal;
+  await journal.read();
+  await seek(app, journal.before(from) ?? from - run.shown.interval);
+}
+
 /** @type {Record<string, Action>} */
 export const TIME = {
   play: {
@@ -19,20 +59,10 @@ export const TIME = {
     name: ({ run }) => (run.playing ? 'pause' : 'play'),
     act: ({ run, session }) => session.setPlaying(!run.playing),
   },
-  back: {
-    keys: ['ArrowLeft'],
-    place: 'deck',
-    icon: 'back',
-    /** To the event before; where there are too many to be listed, a round back. */
-    async act(app) {
-      const { run, journal } = app;
-      app.session.pause();
-      const from = run.goal;
-      await journal.read();
-      await seek(app, journal.before(from) ?? from - run.shown.interval);
-    },
-  },
-  step: { keys: ['ArrowRight'], place: 'deck', icon: 'step', act: ({ run }) => run.step() },
+  back: { keys: ['ArrowLeft'], place: 'deck', icon: 'back', act: back },
+  step: { keys: ['ArrowRight'], place: 'deck', icon: 'step', act: step },
+  backEvent: { keys: ['Shift+ArrowLeft'], act: backEvent },
+  stepEvent: { keys: ['Shift+ArrowRight'], act: ({ run }) => run.step() },
   seek: { act: seek },
   start: { keys: ['Home'], act: (app) => seek(app, 0) },
   end: { keys: ['End'], act: (app) => seek(app, app.run.shown.seen) },

@@ -12,6 +12,7 @@ import { gestureHint } from './gesture-hint.js';
 import { arrivalText, bottleneckText, contactText, gapText, latecomerText, linkText, ringText } from './network.js';
 import { currentPassage, MAX_SMALL_NODES, ruleText } from './passages.js';
 import { actionText, remedyText } from './steps.js';
+import { stopRuleText } from './stop-rule.js';
 
 /** @import { ActionQuestion, Frame, QuestionSide } from '../engine/types.js' */
 /** @import { Scene } from './story.js' */
@@ -55,7 +56,7 @@ const MISSING_NODES = [
  * @param {Frame} frame
  * @returns {Scene['button']}
  */
-function remedyFor({ reason, waiting, store, gap }, frame) {
+function remedyFor({ reason, waiting, store, gap, sides }, frame) {
   if (gap) return REMEDIES[gap.kind];
   if (MISSING_NODES.includes(reason ?? '')) {
     if (downIn(frame) > 0) return 'restart';
@@ -63,8 +64,8 @@ function remedyFor({ reason, waiting, store, gap }, frame) {
     if (frame.cut) return 'partition';
   }
   if (['no-update', 'update-lost', 'no-answers', 'overwritten'].includes(reason ?? '')) return store ? 'put' : 'inject';
-  // Anti-entropy cannot cross a partition either.
-  if (frame.cut && reason === 'spread-stopped') return 'partition';
+  // Anti-entropy cannot cross a partition either, but it finds a way around a cut link.
+  if (sides.length > 0 && reason === 'spread-stopped') return 'partition';
   const remedy = REMEDIES[reason ?? waiting ?? ''];
   return remedy === 'antiEntropy' && frame.anti_entropy !== false ? undefined : remedy;
 }
@@ -320,13 +321,15 @@ function answerCaption(app, question) {
   const cause =
     remedyText(question, shown) ||
     (isEvident || hasEarlierCause(question) ? '' : actionText(interruptionOf(question, shown) ?? question));
+  const stopRule = stopRuleText(app, question);
   const remarks = [
+    stopRule,
     ringText(question, app.protocol),
     relapseText(question),
     verdictText(question),
     accessText(question),
   ];
-  return [newcomer?.awaits_ring ? 'awaits ring' : state, [cause, answerText(question, shown), ...remarks]];
+  return [newcomer?.awaits_ring ? 'awaits ring' : stopRule || state, [cause, answerText(question, shown), ...remarks]];
 }
 
 /**

@@ -1,10 +1,17 @@
-/** Counts rounds as an update's bars do: in gossip intervals since its injection. Without bars, the run's own apply. */
+/** Counts rounds as an update's bars do: in gossip intervals since its injection. */
 
 /** @import { Frame } from './types.js' */
 
 /** @type {WeakMap<Frame, { summaries: Frame['summaries'], rounds: Uint16Array, latest: number }>} */
 const cache = new WeakMap();
 const MAX_ROUND = 0xffff;
+
+/** @type {(start: number, length: number) => (time: number) => number} */
+const counterFrom = (start, length) => (time) => Math.max(0, Math.ceil((time - start) / length));
+
+/** @param {Float64Array} times NaN for never. */
+const firstOf = (times) =>
+  times.reduce((first, time) => (Number.isNaN(time) ? first : Math.min(first, time)), Infinity);
 
 /**
  * Returns the summary of a current question that has bars, if there is one.
@@ -23,10 +30,13 @@ export function spreadOf({ questions, summaries }) {
  */
 function barCounter(frame) {
   const { start = 0, round } = spreadOf(frame) ?? {};
-  return round ? (time) => Math.max(0, Math.ceil((time - start) / round)) : undefined;
+  return round ? counterFrom(start, round) : undefined;
 }
 
-/** @param {Frame} frame */
+/**
+ * Without bars, the run's own rounds apply.
+ * @param {Frame} frame
+ */
 export const currentRound = (frame) => barCounter(frame)?.(frame.now) ?? Math.floor(frame.round);
 
 /**
@@ -37,8 +47,8 @@ export function receivedRounds(frame) {
   const { summaries, heard_round: heard, heard_at: times } = frame;
   const known = cache.get(frame);
   if (known && known.summaries === summaries) return known;
-  const barAt = barCounter(frame);
-  const rounds = barAt ? heard.map((round, i) => round && Math.min(MAX_ROUND, barAt(times[i]) + 1)) : heard;
+  const roundAt = barCounter(frame) ?? counterFrom(firstOf(times), frame.interval);
+  const rounds = heard.map((round, i) => round && Math.min(MAX_ROUND, roundAt(times[i]) + 1));
   const result = { summaries, rounds, latest: rounds.reduce((most, round) => Math.max(most, round), 0) };
   cache.set(frame, result);
   return result;

@@ -176,10 +176,13 @@ export class Run {
     if (this.playing) this.clock = this.frame.now;
   }
 
-  /** Goes on to the next event that can be seen. */
-  async step() {
+  /**
+   * Glides to a moment, or else to the next event that can be seen.
+   * @param {number} [us]
+   */
+  async step(us) {
     this.#playback.playing = false;
-    const next = await this.#move('step', this.#tail());
+    const next = await (us === undefined ? this.#move('step', this.#tail()) : this.#move('seek', us, this.#tail()));
     // Messages cannot glide from a node that is not on screen yet.
     if (next.frame.nodes !== this.shown.nodes) return this.#jump(next);
     this.frame = next.frame;

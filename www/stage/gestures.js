@@ -13,6 +13,7 @@
  * @property {(node: number) => void} act
  * @property {(node: number) => void} inspect
  * @property {(node: number) => void} pick
+ * @property {() => void} dismiss
  * @property {(target: Target) => void} open
  * @property {(event: MouseEvent) => Target} targetUnder
  * @property {(event: PointerEvent) => number} linkStartUnder The node from which a drag would draw a link, or 0.
@@ -173,7 +174,7 @@ export class Gestures {
     const target = this.#callbacks.targetUnder(event);
     if (target.link || target.message) return this.#open(target);
     const node = target.nodes?.[0];
-    if (!node) return;
+    if (!node) return this.#callbacks.dismiss();
     if (this.#view.picking || event.ctrlKey || event.metaKey) this.#callbacks.pick(node);
     else if (event.shiftKey) this.#callbacks.inspect(node);
     else this.#callbacks.act(node);

@@ -7,6 +7,7 @@
  * @property {number[]} [nodes]
  * @property {number[]} [link] Its two nodes.
  * @property {import('../engine/types.js').MessageName} [message]
+ * @property {import('../engine/types.js').MessageName} [via] The message from whose card a link's card was opened.
  * @property {{ x: number, y: number }} [point] In viewport coordinates, if the stage does not show where it is.
  * @property {boolean} [selects] Whether even a single node becomes the selection.
  */

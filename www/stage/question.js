@@ -246,7 +246,6 @@ export function stopwatchOf(question, frame) {
   // The client's acknowledgment can be a later step than the last replica's copy.
   const client = kind === 'replicas' ? question.store?.client : null;
   if (end !== null && client && (client.answered_at ?? Infinity) > end) return stopped(end, say.untilReplicated, true);
-  if (end !== null && kind === 'update' && question.newcomer) return stopped(end, say.untilReplicated, true);
   // After a heal, the majority may have served every shard all along.
   const isServiceHeal = kind === 'service' && action === 'heal' && !question.outage_cause;
   if (end !== null) return stopped(end, isServiceHeal ? say.untilFullService : say.after(event), true);

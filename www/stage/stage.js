@@ -40,6 +40,7 @@ import { previewIn, previewQueryOf, queryOf } from './staged.js';
 /**
  * @typedef {object} Callbacks  What the visitor does here is the page's to carry out.
  * @property {(node: number) => void} act
+ * @property {() => void} dismiss  After a click on empty space.
  * @property {(node: number) => void} inspect
  * @property {(target: Target, stage: Stage) => void} open Opens a card.
  * @property {(node: number, stage: Stage) => void} pick
@@ -124,6 +125,7 @@ export class Stage {
     this.#gestures = new Gestures(host, view, {
       act: callbacks.act,
       inspect: callbacks.inspect,
+      dismiss: callbacks.dismiss,
       pick: (node) => callbacks.pick(node, this),
       open: (target) => callbacks.open(target, this),
       targetUnder: (event) => this.#targetUnder(event),

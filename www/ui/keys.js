@@ -74,7 +74,8 @@ function handle(app, event) {
   if (wants(target, key)) return false;
   if (hasAudience && key === '.') return press('blank');
   if (app.offer({ key, shiftKey: event.shiftKey, repeat: event.repeat, target })) return true;
-  return press(hasAudience && /^b$/i.test(key) ? 'blank' : actionOf(key));
+  if (hasAudience && /^b$/i.test(key)) return press('blank');
+  return press((event.shiftKey && actionOf(`Shift+${key}`)) || actionOf(key));
 }
 
 /** Closes the open menu, and returns whether there was one. */

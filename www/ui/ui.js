@@ -25,7 +25,8 @@ export function named(app, name) {
 }
 
 /** Sign of a key, as it is printed on keyboards. @type {Record<string, string>} */
-const SIGNS = Object.freeze({ ' ': 'Space', ArrowLeft: '←', ArrowRight: '→', Escape: 'Esc', '-': '−' });
+const SIGNS = Object.freeze({ ' ': 'Space', ArrowLeft: '←', ArrowRight: '→', 'Shift+ArrowLeft': 'Shift+←', 'Shift+ArrowRight': 'Shift+→',
+  Escape: 'Esc', '-': '−' });
 /** @param {string} key */
 export const keySign = (key) => SIGNS[key] ?? (key.length === 1 ? key.toUpperCase() : key);
 

@@ -62,3 +62,49 @@ test('the opening still ends with its ways on after a reload', async ({ page }) 
   await press(page, 'Anti-entropy');
   await expect(page.locator('#onward')).toBeVisible();
 });
+
+test('Step and Back move one round of the bars, and with Shift one event', async ({ page }) => {
+  await openRun(page, 'nodes 5\nset latency 800ms\nat 0.3s inject 1 pizza');
+  const currentBar = page.locator('.round-bars [aria-current=true]');
+  await expect(currentBar).toBeVisible();
+  await press(page, 'Pause');
+  await page.getByRole('button', { name: /^Round 0:/ }).click();
+  await page.evaluate(() => document.activeElement.blur());
+  for (const [key, round] of [
+    ['ArrowRight', 1],
+    ['ArrowRight', 2],
+    ['ArrowRight', 3],
+    ['ArrowLeft', 2],
+    ['ArrowLeft', 1],
+    // Five nodes have more than two events in a round.
+    ['Shift+ArrowRight', 2],
+    ['Shift+ArrowRight', 2],
+    ['ArrowLeft', 1],
+  ]) {
+    await page.keyboard.press(key);
+    await expect(status(page)).toContainText(new RegExp(`^round ${round}\\b`, 'i'));
+  }
+});
+
+test('Esc, a click on empty space and the next action each end an update’s path', async ({ page }) => {
+  await openRun(page, 'nodes 4\nat 0s inject 1 pizza');
+  await expect(status(page)).toContainText(words.status.know(4, 4));
+  const showPath = async () => {
+    await page.getByRole('button', { name: /^Node 4,/ }).click({ button: 'right' });
+    // While the path is shown, this button has another name.
+    await press(page, words.card.showPath);
+  };
+  const exits = [
+    () => page.keyboard.press('Escape'),
+    () => page.locator('#stage').click({ position: { x: 4, y: 4 } }),
+    async () => {
+      await press(page, 'Inject');
+      await expect(caption(page)).toContainText('sushi');
+    },
+  ];
+  await showPath();
+  for (const exit of exits) {
+    await exit();
+    await showPath();
+  }
+});

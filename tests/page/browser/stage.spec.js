@@ -84,11 +84,23 @@ test('ten thousand have one button that travels; seen close, each shows what it 
   }).toPass({ intervals: [0], timeout: 120_000 });
 });
 
+test('cutting a link from a message’s card says that the message still arrives', async ({ page }) => {
+  await open(page, 'nodes 4\nprotocol rumor\nseed 1\nset latency 500ms\nat 0s inject 1');
+  for (let events = 0; events < 4; events += 1) await page.keyboard.press('Shift+ArrowRight');
+  await expect(async () => {
+    await page.keyboard.press('u');
+    expect(await sentence(page).textContent()).toContain('in flight');
+  }).toPass({ timeout: 60_000 });
+  await page.keyboard.press('/');
+  for (const name of [words.card.message.cutLink, words.card.link.cutBoth]) await page.getByRole('button', { name }).click();
+  await expect(sentence(page)).toContainText(words.card.message.afterCut.inFlight);
+});
+
 test('an arrow’s card follows that message, and Esc lets it go', async ({ page }) => {
   await open(page, 'nodes 4\nprotocol rumor\nseed 1\nset latency 500ms\nat 0s inject 1');
   const way = /from node (\d+) to node (\d+): in flight/;
   // In this run, the fourth event leaves a message in flight. The stage may take a frame to show it.
-  for (let events = 0; events < 4; events += 1) await page.keyboard.press('ArrowRight');
+  for (let events = 0; events < 4; events += 1) await page.keyboard.press('Shift+ArrowRight');
   let [from, to] = [];
   await expect(async () => {
     await page.keyboard.press('u');

@@ -1,7 +1,7 @@
 // The title names the system and its size, and its menu changes both.
 import { words } from '../../../www/words/words.js';
 import { speedUpClock } from './clock.js';
-import { expect, expectAccessible, newProfile, openRun, status, test } from './fixtures.js';
+import { expect, expectAccessible, newProfile, openRun, press, status, test } from './fixtures.js';
 import { settled, stepOf } from './lesson.js';
 import { sample } from './sampling.js';
 
@@ -49,6 +49,29 @@ test('two clicks show the doubling, the next size recalls it, and latency still 
   await expect(page.locator('#sentence')).toContainText('the spread takes longer');
   await expect(page.getByRole('list', { name: words.how.steps })).toContainText('Round 0: 1 node');
 });
+
+for (const nodes of [4, 6, 12]) {
+  test(`after a visit to SWIM, node 3 of ${nodes} still needs anti-entropy`, async ({ page }) => {
+    await speedUpClock(page);
+    await page.goto('index.html');
+    await choose(page, 'SWIM');
+    await expect(opener(page)).toHaveText('SWIM · 6 nodes');
+    await choose(page, 'Rumor mongering');
+    await expect(opener(page)).toHaveText('Rumor mongering · 6 nodes');
+    await choose(page, String(nodes));
+    await expect(opener(page)).toHaveText(`Rumor mongering · ${nodes} nodes`);
+    const third = page.getByRole('button', { name: /^Node 3,/ });
+    await third.click();
+    await press(page, 'Inject');
+    await expect(page.locator('#sentence')).toContainText('The gossip has died down');
+    await press(page, 'Restart');
+    await expect(page.locator('#sentence')).toContainText('nobody');
+    await expect(page.locator('#deck .proposed')).toHaveText('Anti-entropy');
+    await expect(third).not.toContainText(words.about.says('pizza'));
+    await press(page, 'Anti-entropy');
+    await expect(third).toContainText(words.about.says('pizza'));
+  });
+}
 
 test('by keyboard, a size over the limit is refused with the limit, and dismissing kills no node', async ({ page }) => {
   await openRun(page, 'protocol redis\nnodes 6');

@@ -113,7 +113,7 @@ test('a long seek shows its progress, and can be stopped', async ({ page }) => {
   expect((await saved(page)).at).toBeLessThan(79_000e6);
 });
 
-test('New run draws a seed, while Same as before and Replay keep the seed and the actions', async ({ page }) => {
+test('New run draws a seed, while both replays keep the seed and the actions', async ({ page }) => {
   await page.goto('index.html');
   await press(page, 'Inject');
   await kill(page, 3);

@@ -63,10 +63,10 @@ export class Card {
    * @param {Target} target
    * @param {Source} source
    */
-  async #read({ nodes, link, message, selects }, source) {
+  async #read({ nodes, link, message, via, selects }, source) {
     const app = this.#app;
     if (nodes) return nodeCard(app, source, nodes, selects);
-    if (link) return linkCard(app, source, link);
+    if (link) return linkCard(app, source, link, via);
     if (!message) return spaceCard(app);
     return messageCard(app, source, message);
   }

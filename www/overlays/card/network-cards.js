@@ -27,15 +27,16 @@ function explained(app, content) {
  * @param {App} app
  * @param {Source} source
  * @param {number[]} ends
+ * @param {import('../../engine/types.js').MessageName} [message] The message that led to this link.
  * @returns {Content}
  */
-export function linkCard(app, { run: { cuts, shown } }, [a, b]) {
+export function linkCard(app, { run: { cuts, shown } }, [a, b], message) {
   const say = words.card.link;
   const title = words.card.nodes(list([a, b]));
   const { sides } = sidesOf(cuts, shown.nodes);
   if (sides[a - 1] !== sides[b - 1]) return { title, summary: say.partitioned, buttons: [heal(app)] };
   const [forward, backward] = [isCut(cuts, a, b), isCut(cuts, b, a)];
-  const cutBoth = (/** @type {string} */ look) => offer(app, say.cutBoth, ['cutLink', a, b], look);
+  const cutBoth = (/** @type {string} */ look) => offer(app, say.cutBoth, ['cutLink', a, b, { message }], look);
   if (forward || backward) {
     const isOneWay = forward !== backward;
     const summary = !isOneWay ? say.isCut : forward ? say.isCutFrom(a, b) : say.isCutFrom(b, a);
@@ -45,7 +46,7 @@ export function linkCard(app, { run: { cuts, shown } }, [a, b]) {
   const isUnlinked = shown.edges?.length && !shown.edges.some((edge) => edge.includes(a) && edge.includes(b));
   if (isUnlinked) return { title, summary: say.unlinked, buttons: [] };
   const cutOnly = (/** @type {number} */ from, /** @type {number} */ to) =>
-    offer(app, say.cutOnly(from, to), ['cutLink', from, to, { isOneWay: true }], 'whole');
+    offer(app, say.cutOnly(from, to), ['cutLink', from, to, { isOneWay: true, message }], 'whole');
   return explained(app, { title, buttons: [cutBoth('whole primary'), cutOnly(a, b), cutOnly(b, a)] });
 }
 
@@ -84,7 +85,8 @@ export async function messageCard(app, { run, client, stage }, name) {
     note: lockOf(app) || obstacle,
     buttons: [
       !obstacle && offer(app, isInFlight ? say.drop : say.rewindAndDrop, ['drop', name], 'whole primary'),
-      offers(app, 'cutLink') && offer(app, say.cutLink, ['card', { link: [name.from, name.to] }, stage], 'whole'),
+      offers(app, 'cutLink') &&
+        offer(app, say.cutLink, ['card', { link: [name.from, name.to], via: name }, stage], 'whole'),
     ],
     shortcuts: obstacle ? {} : shortcutsOf(app, ['drop'], name),
   };

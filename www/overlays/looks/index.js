@@ -17,6 +17,10 @@ export default (page) => ({
     const frames = [page.run.shown, page.beside?.run.shown];
     if (frames.some((frame) => frame && needsForceLayout(frame))) forceLayout.loadInBackground(page);
   },
+  /** The nodes off an update's path are pale, which would hide what a command does to them. */
+  async command() {
+    page.view.followed = 0;
+  },
   stage: {
     colorings,
     arrangements: [{ name: 'rounds', moves: true, place: placeRounds }, { name: 'tree', moves: true, place: placeTree }],

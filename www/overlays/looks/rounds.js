@@ -2,7 +2,7 @@
 import { receivedRounds } from '../../engine/rounds.js';
 import { evenPitch } from '../../stage/layout/grid.js';
 import { emptyLayout } from '../../stage/layout/layout.js';
-import { words } from '../../words/words.js';
+import { count, words } from '../../words/words.js';
 
 /** @import { Frame } from '../../engine/types.js' */
 /** @import { Layout, Size } from '../../stage/layout/layout.js' */
@@ -22,12 +22,21 @@ export const nameSize = ({ height, letters = 0 }) => Math.max(letters, NAME_SHAR
 
 /** @param {Frame} frame @param {Size} size */
 export function placeRounds(frame, size) {
-  const { rounds, latest: last } = receivedRounds(frame);
-  const grouped = Math.max(1, Math.ceil(last / MOST_BANDS));
-  const bands = Array.from({ length: Math.ceil(last / grouped) }, (_, i) => ({ name: words.stage.round(i * grouped), nodes: /** @type {number[]} */ ([]) }));
-  const unheard = { name: words.stage.untold, nodes: /** @type {number[]} */ ([]) };
-  rounds.forEach((round, i) => (round === 0 ? unheard : bands[Math.floor((round - 1) / grouped)]).nodes.push(i));
-  return placeBands([...bands, unheard].filter(({ nodes }) => nodes.length > 0), frame.nodes, size);
+  const { rounds } = receivedRounds(frame);
+  // Rounds in which nobody heard get no band, so one late node does not merge all the others.
+  const eventful = [...new Set(rounds)].filter(Boolean).sort((a, b) => a - b);
+  const perBand = Math.max(1, Math.ceil(eventful.length / MOST_BANDS));
+  /** @type {Map<number, Band>} */
+  const bandOf = new Map();
+  for (let i = 0; i < eventful.length; i += perBand) {
+    const own = eventful.slice(i, i + perBand);
+    const [first, last] = [own[0] - 1, own[own.length - 1] - 1];
+    const band = { name: first === last ? words.stage.round(first) : `${count(first)}–${count(last)}`, nodes: [] };
+    for (const round of own) bandOf.set(round, band);
+  }
+  bandOf.set(0, { name: words.stage.untold, nodes: [] });
+  for (const [i, round] of rounds.entries()) bandOf.get(round)?.nodes.push(i);
+  return placeBands([...new Set(bandOf.values())].filter(({ nodes }) => nodes.length > 0), frame.nodes, size);
 }
 
 /**

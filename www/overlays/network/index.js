@@ -1,4 +1,5 @@
 /** Partitions the network, cuts nodes off, and cuts and restores single links. */
+import { FATE, fateOf } from '../../engine/frame.js';
 import { commandAndSay } from '../../actions/cluster.js';
 import { everybody, primaries } from '../../actions/targets.js';
 import { namesOf } from '../../engine/acts.js';
@@ -53,6 +54,36 @@ function reconnect(app, nodes) {
   return commandAndSay(app, `heal ${namesOf(nodes)} | ${namesOf(rest)}`, words.did.reconnected(nodes));
 }
 
+/**
+ * Returns what becomes of a message on a link that has just been cut; '' if the run has forgotten it.
+ * @param {import('../../session/run.js').Run} run
+ * @param {import('../../engine/types.js').MessageName} name
+ */
+async function fateText(run, name) {
+  const followed = run.tracked;
+  await run.track(name);
+  const { tracked: message, now } = run.frame;
+  await run.track(followed);
+  if (!message) return '';
+  const say = words.card.message.afterCut;
+  if (fateOf(message.fate) !== FATE.ARRIVES) return say.lost;
+  return message.arrives_at > now ? say.inFlight : say.arrived;
+}
+
+/**
+ * @param {App} app
+ * @param {number} a
+ * @param {number} b
+ * @param {{ isOneWay?: boolean, message?: import('../../engine/types.js').MessageName }} [options] `message` is the one
+ *   from whose card the cut was made.
+ */
+async function cutLink(app, a, b, { isOneWay = false, message } = {}) {
+  const did = isOneWay ? words.did.closed([a], [b]) : words.did.cutLink([a, b]);
+  await commandAndSay(app, `cut ${a} ${isOneWay ? '>' : '|'} ${b}`, did);
+  const fate = message && (await fateText(app.run, message));
+  if (fate) app.say(`${did} ${fate}`);
+}
+
 /** @type {(act: Action['act']) => Action} */
 const cutAction = (act) => ({ commands: true, allowedAs: 'partition', can: ({ run }) => run.shown.nodes > 1, act });
 
@@ -73,11 +104,7 @@ export default () => ({
     blockUdp,
     cutOff: cutAction((app, nodes) => commandAndSay(app, `isolate ${namesOf(nodes)}`, words.did.cutOff(nodes))),
     reconnect: cutAction(reconnect),
-    cutLink: cutAction((app, a, b, { isOneWay = false } = {}) =>
-      isOneWay
-        ? commandAndSay(app, `cut ${a} > ${b}`, words.did.closed([a], [b]))
-        : commandAndSay(app, `cut ${a} | ${b}`, words.did.cutLink([a, b])),
-    ),
+    cutLink: cutAction(cutLink),
     restoreLink: cutAction((app, a, b) => commandAndSay(app, `heal ${a} | ${b}`, words.did.restoredLink([a, b]))),
   },
 });

@@ -1,4 +1,5 @@
 /** The end of the opening exercise: once every live node is repaired, three ways on appear above the buttons. */
+import { gestureHint } from '../../captions/gesture-hint.js';
 import { followHash } from '../../session/address.js';
 import { allows } from '../../session/allowed.js';
 import { openingAt } from '../../session/opening.js';
@@ -70,7 +71,8 @@ function ways(app) {
   const way = (/** @type {import('../../actions/names.js').ActionName} */ name, /** @type {unknown} */ sign, /** @type {readonly string[]} */ [title, about]) =>
     button(app, name, { look: 'way', text: html`${sign}<span><b>${title}</b><i>${about}</i></span>` });
   const { why, fifty, thousands } = words.onward;
-  return html`${way('repairLesson', WHY, why)}${way('fifty', FIFTY, fifty)}${way('thousands', THOUSANDS, thousands)}`;
+  return html`${way('repairLesson', WHY, why)}${way('fifty', FIFTY, fifty)}${way('thousands', THOUSANDS, thousands)}
+    <p class="touch-hint">${gestureHint(app, 'more')}</p>`;
 }
 
 /** @type {import('../../app.js').Part} */

@@ -84,7 +84,8 @@ export class Share {
       <div class="share">
         <canvas class="code" role="img" aria-label=${say.code} ?hidden=${!scans}></canvas>
         <div>
-          <p>${about}</p><output class="digest" aria-label=${say.digest} ?hidden=${kind !== 'run'}>${say.thisRun(this.#digest)}</output>
+          <p>${about}</p>
+          ${this.#leadsWithPage ? html`<div class="group">${this.#savePageButton('button primary')}</div>` : nothing}
           ${this.#showField()}
           ${this.#shape.show === 'embed' ? this.#copyFields(link) : nothing}
           <div ?hidden=${!needsLink}>
@@ -95,6 +96,7 @@ export class Share {
           ${this.#shape.show === 'embed' ? nothing : this.#copyFields(link)}
           ${this.#shapeFields()}
           ${this.#files()}
+          <output class="digest" aria-label=${say.digest} ?hidden=${kind !== 'run'}>${say.thisRun(this.#digest)}</output>
         </div>
       </div>
       <div class="group foot"><button type="button" class="button" @click=${() => this.#dialog.close()}>${words.notice.close}</button></div>`, this.#dialog);
@@ -145,6 +147,22 @@ export class Share {
     return this.#shared.kind === 'run' && this.#shape.show !== 'embed' && !this.#link;
   }
 
+  get #canSavePage() {
+    return Boolean(self.copy) && this.#shared.hash.length <= MAX_SAVED_PAGE_HASH;
+  }
+
+  /** A link from a local file works only on this computer, so a copy of the page is the way to share. */
+  get #leadsWithPage() {
+    return this.#canSavePage && location.protocol === 'file:' && this.#shape.show !== 'embed' && !this.#offersFile;
+  }
+
+  /** @param {string} look */
+  #savePageButton(look) {
+    const { fileName, hash } = this.#shared;
+    const act = () => save(`${fileName}.html`, /** @type {Blob} */ (self.copy?.(hash, this.#images)));
+    return html`<button type="button" class=${look} @click=${act}>${words.share.savePage}</button>`;
+  }
+
   #saveButton() {
     const act = () => save(`${this.#shared.fileName}.gossip`, textFile(this.#text));
     const look = this.#offersFile ? 'button primary' : 'button';
@@ -177,7 +195,7 @@ export class Share {
     return html`<div class="group">
         ${markdown ? button(say.saveMarkdown, async () => save(`${name}.md`, textFile(await inlineImages(markdown), 'text/markdown'))) : nothing}
         ${hasRun && !this.#offersFile ? this.#saveButton() : nothing}
-        ${self.copy && this.#shared.hash.length <= MAX_SAVED_PAGE_HASH ? button(say.savePage, () => save(`${name}.html`, /** @type {Blob} */ (self.copy?.(this.#shared.hash, this.#images)))) : nothing}
+        ${this.#canSavePage && !this.#leadsWithPage ? this.#savePageButton('button') : nothing}
         ${hasRun ? button(say.openFile, () => /** @type {HTMLElement} */ (this.#dialog.querySelector('[type=file]')).click()) : nothing}
         <input type="file" multiple accept=".gossip,.md,.markdown,.qmd,.txt,.csv,.tsv,.edges,.edgelist,text/plain,image/*" class="unseen" tabindex="-1" aria-hidden="true" @change=${chosen}>
       </div>
@@ -196,7 +214,8 @@ export class Share {
         /** @type {HTMLElement} */ (this.#dialog.querySelector(text === this.#link ? '#share-link' : '#share-frame')).focus();
       }
     };
-    return html`<button type="button" class="button primary" ?disabled=${!text} @click=${copy}>${text && text === this.#copied ? words.share.copied : label}</button>`;
+    const look = this.#leadsWithPage && text.startsWith('file:') ? 'button' : 'button primary';
+    return html`<button type="button" class=${look} ?disabled=${!text} @click=${copy}>${text && text === this.#copied ? words.share.copied : label}</button>`;
   }
 }
 

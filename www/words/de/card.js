@@ -51,6 +51,11 @@ export const card = {
     rewindAndDrop: 'Zurückspulen und verwerfen',
     cutLink: 'Verbindung kappen…',
     neverArrives: 'Diese Nachricht kommt nie an: Es gibt nichts zu verwerfen.',
+    afterCut: {
+      inFlight: 'Diese Nachricht war schon unterwegs und kommt noch an.',
+      arrived: 'Diese Nachricht war schon angekommen.',
+      lost: 'Diese Nachricht kommt nie an.',
+    },
     rightOnly: 'Verwerfen lassen sich nur Nachrichten, die auch der linke Lauf sendet.',
     none: 'Keine Nachricht gewählt. Klick erst auf einen Pfeil.',
   },

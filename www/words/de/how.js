@@ -27,14 +27,17 @@ export const how = {
     'anti-entropy': 'Anti-Entropie',
   }),
   /** @type {(sent: number, news: number) => string} */
-  messages: (sent, news) => `${count(sent)} ${sent === 1 ? 'Nachricht' : 'Nachrichten'}, ${count(news)} mit Neuem`,
+  messages: (sent, news) =>
+    `${count(sent)} ${sent === 1 ? 'Nachricht' : 'Nachrichten'} bis dahin, ${count(news)} mit Neuem`,
   /** @type {(news: number) => string} */
   told: (news) => `${count(news)} Knoten informiert`,
   /** @type {(sent: number) => string} */
-  allMessages: (sent) => `insgesamt ${count(sent)} ${sent === 1 ? 'Nachricht' : 'Nachrichten'}`,
+  allMessages: (sent) => `${count(sent)} ${sent === 1 ? 'Nachricht' : 'Nachrichten'} bis dahin`,
   /** @type {(news: number) => string} */
   newsSoFar: (news) => `bisher ${count(news)} ${news === 1 ? 'Nachricht' : 'Nachrichten'} mit Neuem`,
   /** @type {(nodes: string, rounds: string) => string} */
   previous: (nodes, rounds) => `Voriger Lauf: ${nodes}, ${rounds}`,
+  diedDown: 'Der Gossip ist verstummt.',
+  stillSpreading: 'Das Gerücht verbreitete sich noch.',
   steps: 'Bisherige Schritte',
 };

@@ -5,7 +5,7 @@ export const replayActions = {
   undo: ['Rückgängig', 'deine letzte Aktion zurücknehmen'],
   redo: ['Wiederholen', 'die zurückgenommene Aktion wieder ausführen'],
   replay: ['Noch einmal', 'diesen Lauf mit demselben Seed und denselben Aktionen abspielen'],
-  sameAsBefore: ['Wie vorher', 'den vorigen Lauf mit seinem Seed und seinen Aktionen abspielen'],
+  sameAsBefore: ['Vorigen Lauf abspielen', 'den vorigen Lauf mit seinem Seed und seinen Aktionen abspielen'],
   slower: ['Langsamer', 'halb so schnell abspielen'],
   faster: ['Schneller', 'doppelt so schnell abspielen'],
 };

@@ -23,6 +23,7 @@ export const badges = {
 export const marks = {
   outdated: 'veraltet',
   spreading: 'verbreitet',
+  stoppedBrief: 'verstummt',
   stopped: 'sendet\nnicht mehr',
   otherMessage: 'andere Nachricht',
   legend: {

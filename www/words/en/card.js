@@ -55,6 +55,11 @@ export const card = {
     rewindAndDrop: 'Rewind and drop',
     cutLink: 'Cut this link…',
     neverArrives: 'This message never arrives, so there is nothing to drop.',
+    afterCut: {
+      inFlight: 'That message was already on its way, so it still arrives.',
+      arrived: 'That message had already arrived.',
+      lost: 'That message never arrives.',
+    },
     rightOnly: 'Only messages that the left run also sends can be dropped.',
     none: 'No message is selected. Click an arrow first.',
   },

@@ -27,14 +27,17 @@ export const how = {
     'anti-entropy': 'anti-entropy',
   }),
   /** @type {(sent: number, news: number) => string} */
-  messages: (sent, news) => `${count(sent)} ${sent === 1 ? 'message' : 'messages'}, ${count(news)} brought news`,
+  messages: (sent, news) =>
+    `${count(sent)} ${sent === 1 ? 'message' : 'messages'} until then, ${count(news)} brought news`,
   /** @type {(news: number) => string} */
   told: (news) => `${count(news)} ${news === 1 ? 'node' : 'nodes'} told`,
   /** @type {(sent: number) => string} */
-  allMessages: (sent) => `${count(sent)} ${sent === 1 ? 'message' : 'messages'} in all`,
+  allMessages: (sent) => `${count(sent)} ${sent === 1 ? 'message' : 'messages'} until then`,
   /** @type {(news: number) => string} */
   newsSoFar: (news) => `${count(news)} ${news === 1 ? 'message' : 'messages'} brought news so far`,
   /** @type {(nodes: string, rounds: string) => string} */
   previous: (nodes, rounds) => `Previous run: ${nodes} took ${rounds}`,
+  diedDown: 'The gossip has died down.',
+  stillSpreading: 'The rumor was still spreading.',
   steps: 'Steps so far',
 };

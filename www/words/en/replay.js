@@ -3,7 +3,7 @@ export const replayActions = {
   undo: ['Undo action', 'take back your last action'],
   redo: ['Redo', 'bring back the action that you undid'],
   replay: ['Replay', 'play this run again, with the same seed and actions'],
-  sameAsBefore: ['Same as before', 'replay the previous run, with its seed and actions'],
+  sameAsBefore: ['Replay the previous run', 'replay the previous run, with its seed and actions'],
   slower: ['Slower', 'halve the playback speed'],
   faster: ['Faster', 'double the playback speed'],
 };

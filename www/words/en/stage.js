@@ -24,6 +24,7 @@ export const marks = {
   outdated: 'out of date',
   spreading: 'spreading',
   stopped: 'stopped\nspreading',
+  stoppedBrief: 'stopped',
   otherMessage: 'other message',
   legend: {
     glow: 'just changed',

@@ -51,6 +51,11 @@ export const card = {
     rewindAndDrop: 'Rebobinar y descartar',
     cutLink: 'Cortar este enlace…',
     neverArrives: 'Este mensaje nunca llega, así que no hay nada que descartar.',
+    afterCut: {
+      inFlight: 'Ese mensaje ya estaba en camino, así que aún llega.',
+      arrived: 'Ese mensaje ya había llegado.',
+      lost: 'Ese mensaje nunca llega.',
+    },
     rightOnly: 'Solo se pueden descartar mensajes que también envía la ejecución de la izquierda.',
     none: 'No hay ningún mensaje elegido. Haz clic en una flecha.',
   },

@@ -27,14 +27,17 @@ export const how = {
     'anti-entropy': 'antientropía',
   }),
   /** @type {(sent: number, news: number) => string} */
-  messages: (sent, news) => `${count(sent)} ${sent === 1 ? 'mensaje' : 'mensajes'}, ${count(news)} con novedades`,
+  messages: (sent, news) =>
+    `${count(sent)} ${sent === 1 ? 'mensaje' : 'mensajes'} hasta entonces, ${count(news)} con novedades`,
   /** @type {(news: number) => string} */
   told: (news) => `${count(news)} ${news === 1 ? 'nodo informado' : 'nodos informados'}`,
   /** @type {(sent: number) => string} */
-  allMessages: (sent) => `${count(sent)} ${sent === 1 ? 'mensaje' : 'mensajes'} en total`,
+  allMessages: (sent) => `${count(sent)} ${sent === 1 ? 'mensaje' : 'mensajes'} hasta entonces`,
   /** @type {(news: number) => string} */
   newsSoFar: (news) => `${count(news)} ${news === 1 ? 'mensaje' : 'mensajes'} con novedades hasta ahora`,
   /** @type {(nodes: string, rounds: string) => string} */
   previous: (nodes, rounds) => `Ejecución anterior: ${nodes}, ${rounds}`,
+  diedDown: 'El gossip se ha apagado.',
+  stillSpreading: 'El rumor aún se estaba propagando.',
   steps: 'Pasos hasta ahora',
 };

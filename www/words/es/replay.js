@@ -5,7 +5,7 @@ export const replayActions = {
   undo: ['Deshacer acción', 'deshacer tu última acción'],
   redo: ['Rehacer', 'recuperar la acción que deshiciste'],
   replay: ['Repetir', 'repetir esta ejecución, con la misma semilla y las mismas acciones'],
-  sameAsBefore: ['Igual que antes', 'repetir la ejecución anterior, con su semilla y sus acciones'],
+  sameAsBefore: ['Repetir la ejecución anterior', 'repetir la ejecución anterior, con su semilla y sus acciones'],
   slower: ['Más lento', 'reducir la velocidad a la mitad'],
   faster: ['Más rápido', 'duplicar la velocidad'],
 };

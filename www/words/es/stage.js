@@ -23,6 +23,7 @@ export const badges = {
 export const marks = {
   outdated: 'desactualizado',
   spreading: 'difunde',
+  stoppedBrief: 'calla',
   stopped: 'ya no\ndifunde',
   otherMessage: 'otro mensaje',
   legend: {

@@ -9,7 +9,25 @@ export const whatIfRequests = (glue) => ({
   ...changeRequests(glue),
   ...measureRequests(glue),
   ...searchRequests(glue),
+  /** @type {(setup: Setup, untilUs: number) => ReturnType<typeof spreadByRound>} */
+  spreadByRound: (setup, untilUs) => spreadByRound(new (glue().Workshop)(setup), untilUs),
 });
+
+/**
+ * Plays a run and frees it. Returns how far its update had spread after each round; null if not in rounds.
+ * @param {import('../../../engine/types.js').Workshop} engine
+ * @param {number} untilUs
+ */
+function spreadByRound(engine, untilUs) {
+  try {
+    engine.advance(untilUs, Infinity);
+    const question = engine.questions().questions.find(({ kind }) => kind === 'update');
+    const record = question && engine.answer_record(question.id, question.revision, true);
+    return record?.round ? { round: record.round, rounds: roundsOf(record, record.round) } : null;
+  } finally {
+    engine.free();
+  }
+}
 
 /** @param {() => Glue} glue */
 const searchRequests = (glue) => ({
@@ -56,23 +74,6 @@ const measureRequests = (glue) => ({
   question(before, after, name, follows) {
     const { setup, skipped } = glue().with_commands(before, follows ? after : before, follows ? name : '');
     return { question: glue().question(setup, after, name), before: setup, skipped };
-  },
-
-  /**
-   * Plays a run, and returns how far its update had spread after each round; null if it does not spread in rounds.
-   * @param {Setup} setup
-   * @param {number} untilUs
-   */
-  spreadByRound(setup, untilUs) {
-    const engine = new (glue().Workshop)(setup);
-    try {
-      engine.advance(untilUs, Infinity);
-      const question = engine.questions().questions.find(({ kind }) => kind === 'update');
-      const record = question && engine.answer_record(question.id, question.revision, true);
-      return record?.round ? { round: record.round, rounds: roundsOf(record, record.round) } : null;
-    } finally {
-      engine.free();
-    }
   },
 
   /** @type {Glue['measure']} */
