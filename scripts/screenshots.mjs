@@ -10,6 +10,7 @@ import { fileURLToPath } from 'node:url';
 import { chromium } from '@playwright/test';
 import config from '../playwright.config.js';
 import { GUIDE } from '../tests/page/browser/guide.js';
+import { addressOf } from '../www/lessons/address.js';
 import { COURSE } from '../www/lessons/course.js';
 import { MODEL_REVISION } from '../www/tools/cluster/address.js';
 import { words } from '../www/words/words.js';
@@ -43,9 +44,9 @@ const awaitStatus = (page, text) => page.getByRole('status').first().filter({ ha
  * @param {(step: import('../www/lessons/types.js').Step) => unknown} [matches] Default: the last step.
  */
 async function openLesson(page, id, matches = () => true) {
-  const step = 1 + (COURSE.find((lesson) => lesson.id === id)?.steps.findLastIndex(matches) ?? 0);
-  await page.goto(`${PAGE}#lesson=${id}&step=${step}`);
-  await page.locator(`body:not(:has([aria-busy=true])) .lesson[data-step="${id}/${step}"]`).waitFor();
+  const place = COURSE.find((lesson) => lesson.id === id)?.steps.findLastIndex(matches) ?? 0;
+  await page.goto(PAGE + addressOf(id, place));
+  await page.locator(`body:not(:has([aria-busy=true])) .lesson[data-step="${id}/${place + 1}"]`).waitFor();
 }
 
 /**
@@ -54,7 +55,7 @@ async function openLesson(page, id, matches = () => true) {
  */
 async function openVerdict(page) {
   await openLesson(page, 'swim');
-  await press(page, words.lesson.playOn);
+  await press(page, words.lesson.leave);
   await page.keyboard.press('s');
 }
 

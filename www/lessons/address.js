@@ -1,7 +1,25 @@
-/** A lesson and a step in the page's address: `#lesson=four-nodes&step=3`, from step 1. `&value=15s` sets the slider. */
+/** A lesson and a step in the page's address: `#lesson=four-nodes&step=3`. `&value=15s` sets the slider. */
+import { COURSE } from './course.js';
+
+/** @param {unknown} id */
+const firstStepOf = (id) => COURSE.find((lesson) => lesson.id === id)?.firstStep ?? 1;
+
+/**
+ * Returns a step's number, as links and the screen have it.
+ * @param {string} id
+ * @param {number} place
+ */
+export const stepNumber = (id, place) => place + firstStepOf(id);
+
+/**
+ * Returns the place of a step's number. Anything else stands for the lesson's start.
+ * @param {unknown} id
+ * @param {string | null} number
+ */
+export const placeOfStep = (id, number) => Math.max(0, Math.trunc(Number(number)) - firstStepOf(id) || 0);
 
 /** @param {string} id @param {number} place */
-export const addressOf = (id, place) => `#lesson=${id}&step=${place + 1}`;
+export const addressOf = (id, place) => `#lesson=${id}&step=${stepNumber(id, place)}`;
 
 /** @param {string | undefined} value The slider's, if it has moved. */
 export const valueField = (value) => (value === undefined ? '' : `&value=${encodeURIComponent(value)}`);
@@ -14,7 +32,7 @@ export const valueIn = (hash) => new URLSearchParams(hash.replace(/^#/, '')).get
  * @param {string} id
  * @param {number} place
  */
-export const hadSlider = (id, place) => id === 'storm' && place === 7;
+export const hadSlider = (id, place) => id === 'storm' && stepNumber(id, place) === 8;
 
 /** Released links can name the tombstone steps as part of `split-and-heal`, which now ends at this place. */
 const TOMBSTONES_START = 5;
@@ -23,7 +41,7 @@ const TOMBSTONES_START = 5;
 export function placeIn(hash) {
   const query = new URLSearchParams(hash.replace(/^#/, ''));
   const id = query.get('lesson');
-  const place = Math.max(0, Math.trunc(Number(query.get('step') ?? 1)) - 1 || 0);
+  const place = placeOfStep(id, query.get('step'));
   if (id === 'split-and-heal' && place > TOMBSTONES_START) return { id: 'tombstones', place: place - TOMBSTONES_START };
   return id === null ? null : { id, place };
 }

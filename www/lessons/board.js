@@ -12,6 +12,17 @@ import { kindsOf, resolveSpec } from './view-specs.js';
 
 const root = document.documentElement;
 
+/**
+ * The summary leaves room for the stage or the panels, but not for both.
+ * @param {Track} track
+ * @returns {import('./types.js').Shown[]}
+ */
+function mainPicture({ shows, phone }) {
+  const panels = shows.filter((spec) => spec !== 'stage');
+  const prefersStage = shows.includes('stage') && phone === 'stage';
+  return prefersStage || panels.length === 0 ? ['stage'] : panels;
+}
+
 export class Board {
   #app;
   #lessons;
@@ -23,6 +34,12 @@ export class Board {
   #track = null;
   #panel = el('div');
   #views;
+  /** The most that this step's legend has needed. It never shrinks within a step, which would move the nodes. */
+  #legendHeight = 0;
+  #legendResizes = new ResizeObserver(([{ target }]) => {
+    this.#legendHeight = Math.max(this.#legendHeight, target.clientHeight);
+    root.style.setProperty('--legend-height', `${this.#legendHeight}px`);
+  });
 
   /**
    * @param {import('../app.js').App} app
@@ -43,12 +60,13 @@ export class Board {
     this.#track = track;
     this.#host.classList.toggle('moving', Boolean(track?.moving));
     if (!track || track.moving || track.isVarying) return; // Between steps, the run on screen belongs to neither.
-    const { shows } = track;
+    const hasSummary = track.over && this.#lessons.showsSummary;
+    const shows = hasSummary ? mainPicture(track) : track.shows;
     const hasStage = shows.includes('stage');
     const specs = shows.filter((spec) => spec !== 'stage');
     root.dataset.board = specs.length === 0 ? 'stage' : hasStage ? 'both' : 'panels';
     root.dataset.narrow = track.phone;
-    const hasSummary = track.over && this.#lessons.showsSummary;
+    root.toggleAttribute('data-summary', hasSummary);
     this.#host.hidden = false;
     const panels = specs.length > 0 ? html`<div class="lesson-panels">${this.#panel}</div>` : nothing;
     const key = hasStage ? legend(this.#app, track) : nothing;
@@ -56,9 +74,18 @@ export class Board {
     const termsOf = (/** @type {string} */ kind) => (kind === 'text' ? this.#lessons.termsToMark('slide') : undefined);
     const resolved = specs.map((spec) => ({ ...resolveSpec(spec, track), terms: termsOf(spec.kind) }));
     this.#views.show(resolved, { kinds: kindsOf(track.lesson) });
-    const layout = [track.place, hasSummary].join();
-    if (layout !== this.#layout) this.#cue.reset();
+    const layout = [track.place, hasSummary, hasStage, innerWidth].join();
+    if (layout === this.#layout) return;
     this.#layout = layout;
+    this.#cue.reset();
+    this.#watchLegend();
+  }
+
+  #watchLegend() {
+    this.#legendHeight = 0;
+    this.#legendResizes.disconnect();
+    const list = this.#host.querySelector('.lesson-legend');
+    if (list) this.#legendResizes.observe(list);
   }
 
   #clear() {
@@ -68,5 +95,6 @@ export class Board {
     render(nothing, this.#host);
     root.removeAttribute('data-board');
     root.removeAttribute('data-narrow');
+    root.removeAttribute('data-summary');
   }
 }

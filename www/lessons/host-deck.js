@@ -132,7 +132,7 @@ export class HostDeck {
     const lessons = this.#lessons();
     const { track, offersBack, plan, coming } = lessons ?? {};
     const goesBack = pageKey === 'PageUp' ? !track?.asks : offersBack;
-    const isAtEnd = goesBack ? track?.isFirst : pageKey === 'PageDown' && track?.over;
+    const isAtEnd = goesBack ? track?.isFirst : pageKey === 'PageDown' && (track?.over || lessons?.turn.isOn);
     const hasNeighbor = Boolean(plan && lessons?.neighbor(goesBack ? -1 : 1));
     const isUsed = this.#app.session.modes.has('what-if') || (track ? !isAtEnd || hasNeighbor : coming);
     if (isUsed) document.body.dispatchEvent(new KeyboardEvent('keydown', { key: pageKey, bubbles: true }));

@@ -1,7 +1,7 @@
 /** The course on the page: opens lessons, keeps the class on the track, and lets it off. */
 import { ignoreAbort } from '../engine/pool.js';
 import { translated, words } from '../words/words.js';
-import { addressOf, hadSlider, placeIn, valueField, valueIn } from './address.js';
+import { addressOf, hadSlider, placeIn, stepNumber, valueField, valueIn } from './address.js';
 import { COURSE, sequenceOf } from './course.js';
 import { Loader } from './custom/loader.js';
 import { titleOf } from './custom/outline.js';
@@ -13,6 +13,7 @@ import { wordsOf } from './takes.js';
 import { markElement } from './term-marks.js';
 import { unexplainedTerms } from './terms.js';
 import { Track } from './track.js';
+import { Turn } from './turn.js';
 
 /** @import { App } from '../app.js' */
 /** @import { Plan, PlanItem } from './plans/plan.js' */
@@ -38,6 +39,7 @@ export class Lessons {
   /** Whether the last step's summary is open. */
   showsSummary = false;
   loader;
+  turn;
   slider = new LessonSlider(this);
   #app;
   #menu;
@@ -73,6 +75,7 @@ export class Lessons {
     this.#app = app;
     this.#menu = menu;
     this.loader = new Loader(app);
+    this.turn = new Turn(app, this);
     this.#player = {
       run: app.run,
       open: (setup) => app.open(setup, { owner: this.#activity, paused: true }),
@@ -115,7 +118,7 @@ export class Lessons {
     const item = this.#position.plan.lessons[this.#position.index];
     return {
       kind: 'step',
-      about: `${name} · ${words.lesson.step(track.place + 1, track.lesson.steps.length)}`,
+      about: `${name} · ${track.progress}`,
       hash: this.#addressOf(track).slice(1),
       fileName: fileNameOf(name),
       markdown: typeof item === 'string' ? undefined : item.markdown,
@@ -144,12 +147,13 @@ export class Lessons {
   /** @param {Track} track */
   #addressOf({ lesson, place, value }) {
     const { hash, index } = this.#position;
-    return (hash ? `#${hash}&item=${index + 1}&step=${place + 1}` : addressOf(lesson.id, place)) + valueField(value);
+    const inPlan = `#${hash}&item=${index + 1}&step=${stepNumber(lesson.id, place)}`;
+    return (hash ? inPlan : addressOf(lesson.id, place)) + valueField(value);
   }
 
   /** What stands over the stage. */
   get #caption() {
-    return this.track?.strayed === false ? this.track.sentence : '';
+    return this.track?.strayed === false ? this.turn.task || this.track.sentence : '';
   }
 
   /**
@@ -335,10 +339,15 @@ export class Lessons {
   next() {
     const { track } = this;
     if (!track) return;
+    if (this.turn.isOn) return this.#moveOn();
     if (track.strayed) return this.#go(() => track.skip());
     if (track.asks && track.guess === null && !this.urged) return this.#urge();
     if (track.answers && performance.now() - this.#answered < READ_MS) return;
-    if (!track.over) return this.#go(() => track.next());
+    return track.over ? this.#moveOn() : this.#go(() => track.next());
+  }
+
+  /** Opens whatever follows this lesson. */
+  #moveOn() {
     const following = this.neighbor(1);
     if (following) return this.#continueAt(following, 0);
     if (this.endsInWriting) return this.#app.press('program');
@@ -423,6 +432,7 @@ export class Lessons {
   update() {
     const { session } = this.#app;
     if (this.track && !session.isIn('lesson') && !session.isIn('free')) this.track = null; // It was only on offer.
+    this.turn.update();
     const { track } = this;
     const strayed = track?.strayed ?? false;
     const { view, run } = this.#app;

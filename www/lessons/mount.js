@@ -9,7 +9,7 @@ import { Menu } from './menu.js';
 import { Speaker } from './speaker.js';
 import { stepFigure } from './step-figure.js';
 import { stepMarks } from './step-marks.js';
-import { coming, exploring, strip, way } from './strip.js';
+import { coming, exploring, onward, strip, way } from './strip.js';
 import { wordsOf } from './takes.js';
 import { Teaching } from './teaching.js';
 import { marked } from './term-marks.js';
@@ -23,7 +23,7 @@ export function mountLessons(app, host) {
   host.addEventListener('mousedown', keepFocus);
   const lessons = new Lessons(app, () => menu.open());
   const teaching = new Teaching(app, lessons);
-  const menu = new Menu((id) => lessons.open(id), app, teaching);
+  const menu = new Menu(lessons, app, teaching);
   const speaker = new Speaker(app, lessons);
   const board = new Board(app, lessons);
   const termTip = new TermTip();
@@ -39,7 +39,8 @@ export function mountLessons(app, host) {
   function content(isExploring) {
     const { track } = lessons;
     if (!track) return coming(lessons.coming);
-    return isExploring ? exploring(resume) : strip(lessons, track);
+    if (!isExploring) return strip(lessons, track);
+    return lessons.turn.isOn ? onward(lessons) : exploring(resume);
   }
 
   function paint() {
@@ -58,7 +59,9 @@ export function mountLessons(app, host) {
     app.session.modes.set('exploring', isExploring);
     const result = track && !isExploring && track.result;
     const markedResult = result ? marked(result, lessons.termsToMark('result')) : nothing;
-    render(html`<div class="lesson-bar"><p class="lesson-result" dir="auto" aria-live="polite">${markedResult}</p>
+    const task = isExploring && lessons.turn.task;
+    render(html`${task ? html`<p class="lesson-task" dir="auto">${task}</p>` : nothing}
+      <div class="lesson-bar"><p class="lesson-result" dir="auto" aria-live="polite">${markedResult}</p>
       <div class="strip" aria-live="polite">${content(isExploring)}</div></div>
       <div class="lesson-line">${track ? stepMarks(track, (place) => lessons.goTo(place)) : nothing}
         ${way(words.lesson.leave, () => lessons.exit(), 'plain leave')}</div>`, host);

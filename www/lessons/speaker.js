@@ -88,7 +88,7 @@ export class Speaker {
     return {
       ...page,
       heading: wordsOf(track.lesson).name,
-      step: words.lesson.step(track.place + 1, track.lesson.steps.length),
+      step: track.progress,
       sections: [now, this.#options(track), ...notesOf(track)].filter(({ lines }) => lines.length > 0),
       buttons: [
         { label: words.lesson.previous, move: 'back', disabled: isBehindDialog() || isAtStart },

@@ -1,6 +1,7 @@
 /** Describes the current step of a lesson as a slide, for export and for print. */
 import { stagePanel, viewPanel } from '../views/slides/panels.js';
 import { words } from '../words/words.js';
+import { stepNumber } from './address.js';
 import { kindsOf, resolveSpec } from './view-specs.js';
 
 /** The stage's share of the width beside other panels, as in board.css. */
@@ -24,7 +25,7 @@ export function stepFigure({ track, app }) {
     panels.unshift({ ...stagePanel(app, track.view), weight: (others * STAGE_SHARE) / (1 - STAGE_SHARE) });
   }
   return {
-    name: `step-${place + 1}`,
+    name: `step-${stepNumber(track.lesson.id, place)}`,
     label: words.share.step,
     title: ({ run }) => track.caption(run.shown.now < moment.at),
     panels,

@@ -25,6 +25,12 @@ export const strip = (lessons, track) => (track.asks ? question(lessons, track) 
 export const exploring = (resume) =>
   html`<p class="where">${words.lesson.strayed}</p>${way(words.lesson.return, resume, 'primary')}`;
 
+/**
+ * The way on, after the lesson has handed over the controls.
+ * @param {Lessons} lessons
+ */
+export const onward = (lessons) => way(lastWay(lessons), () => lessons.next());
+
 /** So many letters of a question fit above its answers in the larger size. */
 const TWO_LINES = 42;
 
@@ -45,13 +51,13 @@ function question(lessons, track) {
 
 /** @param {Lessons} lessons @param {Track} track */
 function tale(lessons, track) {
-  const { lesson, place } = track;
+  const { lesson } = track;
   const shown = track.answers ? answer(track) : html`<p class="where"><b dir="auto">${wordsOf(lesson).name}</b>
-    ${track.over ? lessons.progress : words.lesson.step(place + 1, lesson.steps.length)}</p>`;
+    ${track.over ? lessons.progress : track.progress}</p>`;
   const summary = html`<button type="button" class="button" aria-expanded=${lessons.showsSummary}
     @click=${() => lessons.toggleSummary()}>${words.lesson.summary}</button>`;
   const ending = html`<div class="ending">${hasSummary(track) ? summary : nothing}
-    ${way(words.lesson.playOn, () => lessons.close(), 'aside')}</div>`;
+    ${way(words.lesson.playOn, () => lessons.turn.begin(), 'aside')}</div>`;
   return html`${track.over && lesson.slider ? lessons.slider.template(track, lesson.slider) : shown}
     ${track.over ? ending : nothing}
     ${ways(lessons, track, track.over ? lastWay(lessons) : words.lesson.next, !track.runs)}`;

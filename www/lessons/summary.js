@@ -3,6 +3,7 @@ import { html, nothing } from '../vendor/lit-html-3.3.3.js';
 import { words } from '../words/words.js';
 import { wordsOf } from './takes.js';
 import { marked } from './term-marks.js';
+import { taskOf } from './turn.js';
 
 /** @param {import('./track.js').Track} track */
 export function hasSummary({ lesson }) {
@@ -15,14 +16,15 @@ export function hasSummary({ lesson }) {
  * @param {import('./track.js').Track} track
  */
 export function summary(lessons, track) {
-  const { why, next } = wordsOf(track.lesson);
+  const { why } = wordsOf(track.lesson);
   const terms = track.lesson.terms.map((id) => words.glossary.terms[id]);
   const text = words.lesson;
   const entries = terms.map(({ term, definition }) => html`<p class="term"><dfn>${term}</dfn>: ${definition}</p>`);
+  const task = taskOf(track) || text.playOn;
   const explanation = marked(track.words(why), lessons.termsToMark('summary'));
   return html`<section class="lesson-summary" aria-label=${text.summary} tabindex="0">
     ${why ? html`<div><h2>${text.why}</h2><p dir="auto">${explanation}</p></div>` : nothing}
-    ${terms.length > 0 ? html`<div><h2>${text.terms(terms.length)}</h2>${entries}</div>` : nothing}
-    ${next ? html`<p class="try" dir="auto">${text.tryNext(track.words(next))}</p>` : nothing}
+    ${terms.length > 0 ? html`<div class="terms"><h2>${text.terms(terms.length)}</h2>${entries}</div>` : nothing}
+    <button type="button" class="button primary" dir="auto" @click=${() => lessons.turn.begin()}>${task}</button>
   </section>`;
 }

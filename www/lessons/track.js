@@ -3,6 +3,7 @@
  * Each step was rehearsed, so going back or jumping means to open the run as it was there.
  */
 import { words } from '../words/words.js';
+import { stepNumber } from './address.js';
 import { factsOf, filled, shownOn, takesLong, wordsOf } from './takes.js';
 import { runVariation, variedCaption } from './variation.js';
 
@@ -54,6 +55,12 @@ export class Track {
 
   get step() {
     return this.lesson.steps[this.place];
+  }
+
+  /** Such as “Step 2 of 7”. */
+  get progress() {
+    const { id, steps } = this.lesson;
+    return words.lesson.step(stepNumber(id, this.place), stepNumber(id, steps.length - 1));
   }
 
   /** The name of the run on screen. */

@@ -79,7 +79,8 @@ export interface ViewSpec {
   until?: string | number;
   /** Its width relative to the other views. Default: 1. */
   weight?: number;
-  /** These two are keys of `words.labels`. */
+  /** These three are keys of `words.labels`. A `text` view shows its `paragraph` instead of `items`. */
+  paragraph?: string;
   title?: string;
   merge?: string;
   /** Reads what a lesson's own view needs from the rehearsed runs. The view gets the result as `spec.data`. */
@@ -161,7 +162,7 @@ export interface Cast {
   nodes?: number;
   topology?: string;
   knobs?: Record<string, string>;
-  /** Timed commands, such as `at 2s kill 1`, in place of the scenario's. */
+  /** Timed commands, such as `2s kill 1`, in place of the scenario's. */
   commands?: string[];
   /** Commands to be given in place of others. */
   instead?: Record<string, string>;
@@ -230,7 +231,7 @@ export interface Words {
   teacher: string;
   /** `result` replaces the last step's caption once the slider has moved, and must be true at every `{value}`. */
   slider?: { label: string; result: string };
-  /** One thing to try when the lesson is over, for the summary. */
+  /** One thing to try when the lesson is over: the task of “Your turn”. */
   next: string;
 }
 
@@ -251,6 +252,8 @@ export interface Lesson {
   scenario: string;
   /** The last step shows the takeaway over its picture. Summary opens the explanation and the terms. */
   steps: Step[];
+  /** The number of the first step. 0 puts a step in front without renumbering those in released links. Default: 1. */
+  firstStep?: 0;
   /** The glossary terms that the lesson teaches. */
   terms: (keyof import('../words/words.js').Words['glossary']['terms'])[];
   /** Defaults for every step. Without `show`, steps show the stage. */
@@ -262,6 +265,8 @@ export interface Lesson {
   /** Drawings that only this lesson uses, by the `kind` of its specs. They live in `course/<lesson>/`. */
   views?: Record<string, import('../views/types.js').ViewKind<any, any>>;
   slider?: Slider;
+  /** Where the task in `words.next` is done. Default: the last step's run, in free play. */
+  nextIn?: 'slider' | 'whatIf' | 'program';
   /** For the author of a Markdown lesson; never projected. */
   warnings?: { line: number; text: string }[];
   /** Beside `main`, which is the scenario as it stands. */

@@ -1,6 +1,6 @@
 // What a learner needs when no teacher is there: explained terms, a second look at a step, and a task to try.
 import words from '../../../www/words/en.js';
-import { expect, expectAccessible, expectCaption, test } from './fixtures.js';
+import { expect, expectAccessible, expectCaption, press, status, test } from './fixtures.js';
 import { finishStep, lessonOf, settled, stepOf } from './lesson.js';
 
 test.describe('on a phone', () => {
@@ -36,4 +36,39 @@ test('Page Up plays the previous step again, with both of its sentences', async 
   await expectCaption(page, lessonOf('one-master').words.steps.dead[0]);
   await finishStep(page, step.key);
   await expect(page.locator('#sentence')).toHaveText(step.caption);
+});
+
+test('“Your turn” continues the run with the task on screen, one press before the next lesson', async ({ page }) => {
+  const last = stepOf('kill-node-3', 'last');
+  const task = words.lesson.tryNext(lessonOf('kill-node-3').words.next);
+  await page.goto(`index.html${last.hash}`);
+  await settled(page, last.key);
+  await press(page, words.lesson.summary);
+  const [stage, summary] = await Promise.all(
+    ['#stage', '.lesson-summary'].map((one) => page.locator(one).boundingBox()),
+  );
+  expect(stage.x + stage.width).toBeLessThanOrEqual(summary.x + 1);
+  await press(page, task);
+  await page.getByRole('button', { name: /^Node 2,/ }).click();
+  await expect(status(page)).toContainText(words.status.down(2));
+  await expect(page.getByText(task)).toBeVisible();
+  await page.keyboard.press('PageDown');
+  await page.locator('.lesson[data-step="restart-node-3/1"]').waitFor();
+});
+
+test('a task that changes a setting opens What if', async ({ page }) => {
+  const last = stepOf('ask-any-node', 'last');
+  await page.goto(`index.html${last.hash}`);
+  await settled(page, last.key);
+  await press(page, words.lesson.playOn);
+  await expect(page.locator('html')).toHaveAttribute('data-what-if');
+  await expect(page.getByText(lessonOf('ask-any-node').words.next)).toBeVisible();
+});
+
+test('the menu starts the short plan', async ({ page }) => {
+  await page.goto('index.html');
+  await press(page, words.course.title);
+  await press(page, words.plans.preset('10'));
+  await page.locator('.lesson[data-step="four-nodes/1"]').waitFor();
+  await expect(page).toHaveURL(/#plan=/);
 });

@@ -103,7 +103,7 @@ test('a finger opens a lesson, answers it, strays, and returns to the very momen
     await finishStep(page, `${id}/${lesson.steps.indexOf(step) + 1}`);
   }
   await press(page, words.lesson.playOn);
-  await expect(stripOf(page, id)).toBeHidden();
+  await expect(page.locator('#lesson-slider')).toBeFocused();
   await press(page, words.course.title);
   await expect(page.getByRole('dialog', { name: words.course.title })).toContainText(words.course.done(1, COURSE.length));
 });

@@ -45,7 +45,7 @@ async function look(track, textWatch = new TextWatch()) {
       const scene = await page.draw();
       faults.push(...record.faultsOfScene(scene, page.setup), ...textWatch.faultsOf(scene, textsOf(scene)));
       if (!track.runs) faults.push(...faultsOfCauses(scene, textsOf(scene), page.setup));
-    } else {
+    } else if (shown.kind !== 'text') {
       const spec = resolveSpec(shown, track);
       const kind = track.lesson.views?.[spec.kind] ?? VIEW_KINDS[spec.kind];
       const drawing = kind.draw(await kind.load(page, spec), spec, { ...PROJECTOR, clock: page.run.clock });

@@ -4,8 +4,9 @@ import { readFile } from 'node:fs/promises';
 import { test } from 'node:test';
 import { addressOf, placeIn } from '../../../www/lessons/address.js';
 import { COURSE } from '../../../www/lessons/course.js';
-import storm, { JOIN } from '../../../www/lessons/course/storm.js';
+import storm, { JOIN, VICTIMS } from '../../../www/lessons/course/storm.js';
 import { treeOf } from '../../../www/lessons/gossip-tree.js';
+import { packPlan, unpackPlan } from '../../../www/lessons/plans/plan.js';
 import { informedByRound } from '../../../www/lessons/reading.js';
 import { rehearse } from '../../../www/lessons/rehearse.js';
 import { bandOf } from '../../../www/lessons/theory.js';
@@ -132,6 +133,15 @@ test('a rejoin has the size that the storm lesson states', () => {
   engine.free();
 });
 
+test('the storm lesson marks the nodes that the engine reports as wrongly declared dead', () => {
+  const [rollout] = storm.steps.find(({ name }) => name === 'roll').does;
+  const engine = new glue.Workshop(glue.parse_scenario(`${storm.scenario}; at 0s ${rollout}`));
+  engine.advance(30_000_000, Infinity);
+  const marks = engine.gauge({ name: 'load', since: 0 }).marks.filter(({ kind }) => kind === 'false-positive');
+  assert.deepEqual(marks.map(({ node }) => node).sort((a, b) => a - b), VICTIMS);
+  engine.free();
+});
+
 test('a step ends exactly at the message, event or time that it waits for', () => {
   const setup = glue.parse_scenario('gossip 4; protocol swim; nodes 5; seed 4; set latency 50ms');
   const play = (...steps) => rehearse(glue, { setup, steps });
@@ -161,14 +171,18 @@ test('a lesson and a step come out of an address as they went in', () => {
   assert.equal(placeIn('#run=1.abc'), null);
 });
 
-test('released links open the same step', () => {
+test('released links open the same step', async () => {
   const nameAt = (hash) => COURSE.find(({ id }) => id === placeIn(hash).id).steps[placeIn(hash).place].name;
   for (const [id, names] of Object.entries({
-    storm: 'roll late suspect guess dead loop compare end',
+    storm: 'roll late suspect guess dead loop compare end cure',
     thousand: 'guess start all large end',
     'push-pull': 'start guess pushTail pullTail push pull both',
     'one-way': 'block accuse guess refute verdict end',
   })) {
     for (const [i, name] of names.split(' ').entries()) assert.equal(nameAt(`#lesson=${id}&step=${i + 1}`), name);
   }
+  for (const hash of ['#lesson=storm', '#lesson=storm&step=0', addressOf('storm', 0)]) assert.equal(nameAt(hash), 'basics');
+  const plan = await packPlan({ name: 'Two', lessons: ['lost', 'storm'] });
+  assert.equal(storm.steps[(await unpackPlan(`#${plan}&item=2&step=1`)).place].name, 'roll');
+  assert.equal((await unpackPlan(`#${plan}&item=1&step=1`)).place, 0);
 });

@@ -28,6 +28,7 @@ export default {
   id: 'a-third-dies',
   minutes: 4,
   terms: ['failureDomain'],
+  nextIn: 'whatIf',
   words: {
     name: 'Redis: failure domains',
     goal: 'Compare independent and correlated failures, and decide where replicas should run.',

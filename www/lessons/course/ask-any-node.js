@@ -14,6 +14,7 @@ export default {
   id: 'ask-any-node',
   minutes: 3,
   terms: ['eventualConsistency', 'staleRead'],
+  nextIn: 'whatIf',
   words: {
     name: 'Eventual consistency',
     goal: 'Say what a client can and cannot assume when it reads from any node.',

@@ -43,6 +43,7 @@ export default {
   id: 'cassandra',
   minutes: 3,
   terms: ['phiAccrual'],
+  nextIn: 'whatIf',
   words: {
     name: 'Cassandra: phi accrual',
     goal: 'Explain how a phi accrual detector turns silence into a verdict, and predict how it handles pauses.',
@@ -54,7 +55,7 @@ export default {
       calm: 'Is a silent node dead, or just late? φ (phi) rates the silence, and each heartbeat resets it.',
       baseline: [
         'Node 2 crashes, and its silence drives φ up.',
-        'Node 2 crashes. φ passes 8 after 18 times the mean gap between heartbeats.',
+        'φ ≈ 0.43 × silence ÷ mean gap between heartbeats. So 18 gaps after a crash, it passes 8: dead.',
       ],
       adapt: [
         'Now node 2 is alive, but overloaded: it keeps pausing.',

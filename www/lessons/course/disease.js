@@ -68,6 +68,7 @@ export default {
   id: 'disease',
   minutes: 5,
   terms: ['epidemic'],
+  nextIn: 'whatIf',
   words: {
     name: 'Epidemic protocols',
     goal: 'Model a rumor as an epidemic, and relate its reach to the rule for stopping.',

@@ -25,8 +25,8 @@ export default {
       add: 'The link is down. Node 1 adds A to a shared set, and node 2 adds B. How can both survive?',
       first: 'Only B gets across. Node 1 merges it into its set by taking the union.',
       second: 'Then A gets across. Node 2 merges in the opposite order, and gets the same set.',
-      again: 'Merging again changes nothing, so duplicates are harmless.',
-      increment: 'Now a counter: node 1 increments only its own count, n1, and node 2 only n2.',
+      again: 'Merging again changes nothing, so duplicates are harmless. Such a data type is called a CRDT.',
+      increment: 'Now a counter: node 1 increments only n1, and node 2 only n2. Its value is the sum of the two.',
       share: 'Only node 2’s counts get across, so node 1 learns of its increment.',
       guess: 'Node 2 increments again, and node 1 has not heard yet.',
       counter: [

@@ -103,6 +103,7 @@ export default {
     takeaway: 'Gossip is slower, but has no bottleneck and no single point of failure.',
     labels: {
       server: 'server',
+      swap: 'swap',
       central: 'Central server',
       gossip: 'Gossip',
       nodes: 'Nodes',
@@ -117,7 +118,14 @@ export default {
   },
   scenario: `gossip 6; protocol central; nodes ${NODES}; seed 1; set latency 100ms..200ms`,
   steps: [
-    { name: 'poll', on: 'main', until: '1200 ms', duration: 4, view: { ...SERVER, traffic: { kinds: ['poll'] } } },
+    {
+      name: 'poll',
+      on: 'main',
+      until: '1200 ms',
+      duration: 4,
+      // One node's second poll is still under way.
+      view: { ...SERVER, traffic: { kinds: ['poll'] }, inFlight: true },
+    },
     {
       name: 'write',
       on: 'main',
@@ -140,7 +148,7 @@ export default {
       does: CRASH,
       until: 'all know',
       duration: 5,
-      view: { ...HUB, traffic: { kinds: [] } },
+      view: { ...HUB, traffic: { kinds: [] }, messages: { exchange: { label: 'swap' } } },
     },
     {
       name: 'guess',

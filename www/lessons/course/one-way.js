@@ -5,6 +5,7 @@ import { mournedBy } from '../reading.js';
 const [ACCUSED, WITNESS, CUT_OFF] = [1, 2, 4];
 const OTHERS = [1, 2, 3, 5];
 const SWIM = ['main', 'lifeguard'];
+const FIREWALL = `cut ${OTHERS} > ${CUT_OFF}`;
 
 /** @param {number} about */
 const member = (about) => ({ row: 'member', about });
@@ -20,6 +21,8 @@ const lists = (subjects, versions = false) =>
     versions,
     side: node === CUT_OFF ? ['left', 'below'] : ['right', 'above'],
   }));
+/** The lists show versions only once a caption has explained them. */
+const UNVERSIONED = { cards: lists([ACCUSED, CUT_OFF]) };
 const PROBE = { traffic: { nodes: [CUT_OFF], kinds: ['ping', 'ack'] }, messages: { ping: { to: [ACCUSED] } }, dim: [2, 3, 5] };
 /**
  * @param {number} subject
@@ -47,9 +50,9 @@ export default {
       block: 'The SWIM protocol detects crashes with pings. A firewall lets node 4 send, but not receive.',
       accuse: [
         'Node 4 pings node 1, and waits for the reply.',
-        'The reply, an ack, is blocked. So node 4 suspects that healthy node 1 has crashed.',
+        'The ack is blocked. Node 4’s own timer runs out, so it suspects that healthy node 1 has crashed.',
       ],
-      guess: 'Node 4 can still gossip its suspicions. But no ping or gossip reaches it.',
+      guess: 'No ping reaches node 4, so the others will suspect it. But it can still gossip its suspicions.',
       refute: [
         'Node 1 hears the suspicion, and refutes it: it announces that it is alive.',
         'Node 1 raises its version, called its incarnation number: “alive v2” refutes “suspect v1”.',
@@ -59,6 +62,10 @@ export default {
         'Node 4 never hears that it is suspected, so it can’t refute. It is declared dead.',
       ],
       end: 'To node 4, all the others are dead. To them, only node 4 is.',
+      relay: [
+        'Start over, with only the link from node 1 to node 4 blocked.',
+        'The remedy if only some links fail: in an indirect probe, another node relays ping and ack.',
+      ],
     },
     question: 'Whom will the other nodes end up declaring dead?',
     options: {
@@ -69,7 +76,7 @@ export default {
     why:
       'Node 4 hears nothing, so it can’t refute. The others can, and a newer incarnation beats even “dead”. That is ' +
       'memberlist’s rule; in the SWIM paper, “dead” is final.',
-    takeaway: 'To SWIM, a node that nobody can reach is dead.',
+    takeaway: 'SWIM works around a blocked link, but a node that nobody can reach is dead.',
     labels: {
       list: 'Member list',
       aboutOne: '1: {value}',
@@ -81,7 +88,7 @@ export default {
       'half-connected agent made healthy ones fail. To keep the picture small, a probe here has one helper and no ' +
       'TCP fallback. The timeout is a fixed 4 s: in a few runs, one node misses a refutation and declares a healthy ' +
       'peer dead. Lifeguard, which Consul uses, guards against that by waiting longer on an unconfirmed suspicion.',
-    next: 'Heal the network. How does node 4 get back in?',
+    next: 'Cut node 4’s other links, one by one. When is it suspected?',
   },
   scenario:
     'gossip 6; protocol swim; nodes 5; seed 137; set latency 5ms..20ms; set indirect-checks 1; ' +
@@ -95,9 +102,15 @@ export default {
     trail: true,
   },
   steps: [
-    { name: 'block', does: [`cut ${OTHERS} > ${CUT_OFF}`], view: { cards: [] } },
-    { name: 'accuse', on: SWIM, until: { event: 'accused', node: CUT_OFF }, duration: 4, view: PROBE },
-    { name: 'guess', on: 'main', asks: ['none', 'one', 'all'] },
+    { name: 'block', does: [FIREWALL], view: { cards: [] } },
+    {
+      name: 'accuse',
+      on: SWIM,
+      until: { event: 'accused', node: CUT_OFF },
+      duration: 4,
+      view: { ...PROBE, ...UNVERSIONED },
+    },
+    { name: 'guess', on: 'main', asks: ['none', 'one', 'all'], view: UNVERSIONED },
     {
       name: 'refute',
       on: SWIM,
@@ -127,11 +140,31 @@ export default {
       duration: 2,
       view: { traffic: { kinds: [] }, cards: lists([1, 2, 3, 4, 5]) },
     },
+    {
+      name: 'relay',
+      on: 'link',
+      // The first ack is the one that is blocked.
+      until: { message: 'ack', to: CUT_OFF, count: 2 },
+      duration: 6,
+      view: {
+        traffic: { senders: [ACCUSED, WITNESS, CUT_OFF] },
+        messages: { ping: { to: [ACCUSED] }, ack: { to: [WITNESS, CUT_OFF] } },
+        places: { 1: [32, 12], 2: [58, 50], 3: [76, 88], 4: [32, 88], 5: [76, 12] },
+        upright: { 1: [20, 10], 2: [86, 50], 3: [86, 90], 4: [20, 90], 5: [86, 10] },
+        dim: [3, 5],
+        cards: [],
+      },
+    },
   ],
-  casts: { lifeguard: { knobs: { detector: 'lifeguard' } }, heartbeat: { protocol: 'heartbeat' } },
+  casts: {
+    lifeguard: { knobs: { detector: 'lifeguard' } },
+    heartbeat: { protocol: 'heartbeat' },
+    link: { instead: { [FIREWALL]: `cut ${ACCUSED} > ${CUT_OFF}` } },
+  },
   facts: ({ heartbeat }) => ({ heartbeat: count(mournedBy(heartbeat.end, CUT_OFF).length) }),
   answer: ({ main: { verdict, end } }) => (agree(end) ? 'one' : verdict.came ? 'all' : 'none'),
-  holds: ({ main, lifeguard, heartbeat }) =>
+  holds: ({ main, lifeguard, heartbeat, link }) =>
+    link.relay.frame.false_suspicions === 0 &&
     OTHERS.every((node) => mournedBy(main.end, node).includes(CUT_OFF)) &&
     agree(lifeguard.end) &&
     OTHERS.every((node) => mournedBy(heartbeat.end, node).length === 0),

@@ -1,11 +1,11 @@
 import { bytes, count, words } from '../../words/words.js';
-import { curvesSoFar, plotCurves } from '../growth.js';
+import { COLORS, curvesSoFar, plotCurves } from '../growth.js';
 import { allLivingKnow, informedByRound, knows, roundsOf, unaware } from '../reading.js';
 
 /** @import { Take, Takes } from '../types.js' */
 
-/** Two runs of 12 nodes that are the same until three nodes are left. */
-const SMALL = ['main', 'asking'];
+/** Runs of 12 nodes that are the same until three nodes are left. */
+const SMALL = ['main', 'asking', 'swapping'];
 /** Those three, with this seed. */
 const WAITING = [2, 7, 12];
 const INFORMED = [1, 3, 4, 5, 6, 8, 9, 10, 11];
@@ -30,6 +30,8 @@ const toAll = (take) => countsOf(take).length - 1;
 const toHalf = (take) => countsOf(take).findIndex((informed) => 2 * informed >= NODES);
 /** @param {Take} take */
 const sentIn = (take) => Object.values(take)[0].frame.sent;
+/** @param {import('../types.js').Moment} moment */
+const copiesIn = ({ frame }) => frame.useful + frame.redundant;
 
 /**
  * Plots the nodes that still wait on a log axis, which keeps the last few in sight.
@@ -52,11 +54,27 @@ function waitingPlot(takes, label, shown) {
   };
 }
 
+/**
+ * Plots the bytes that push and pull have sent, round by round.
+ * @param {Takes} takes
+ * @param {(name: string) => string} label
+ * @returns {import('../../views/types.js').Plot}
+ */
+function trafficPlot(takes, label) {
+  const lines = Object.entries({ push: COLORS.other, pull: COLORS.informed }).map(([cast, color]) => {
+    const { series, frame } = takes[cast][cast];
+    const x = [...series.at.keys(), series.at.length];
+    return { label: label(cast), x, y: [...series.bytes, frame.bytes].map((total) => total / 1000), color, dots: true };
+  });
+  return { title: '', x: { label: label('rounds'), max: 20 }, y: { label: label('traffic'), suffix: ' kB' }, lines };
+}
+
 /** @type {import('../types.js').Lesson} */
 export default {
   id: 'push-pull',
   minutes: 4,
   terms: ['push', 'pull', 'pushPull'],
+  nextIn: 'whatIf',
   words: {
     name: 'Push, pull, and push-pull',
     goal: 'Compare push and pull at the start and at the end of an update’s spread.',
@@ -90,6 +108,11 @@ export default {
         'Push: {pushAll} rounds, {pushSent} messages. Pull: {pullAll} and {pullSent}. ' +
           'Push-pull: {bothAll} and {bothSent}.',
       ],
+      swap: [
+        'Back to the last three of 12 nodes, now with push-pull.',
+        'Push-pull is one exchange: a node sends what it has, and the reply brings what it lacks.',
+      ],
+      cost: 'Pull keeps asking with no news, but its requests are small. In all: push {pushBytes}, pull {pullBytes}.',
     },
     question: 'Push or pull: which reaches the last few nodes faster?',
     options: {
@@ -98,15 +121,16 @@ export default {
       same: 'No difference',
     },
     why:
-      'Near the end, a push rarely hits an uninformed node, but a pull almost always finds an informed one. ' +
-      'Push-pull does both, so it also starts faster.',
-    takeaway: 'Pull and push-pull finish sooner, but send more messages per round.',
+      'Near the end, a push rarely hits an uninformed node, but a pull almost always finds an informed one. So pull ' +
+      'finishes sooner, with fewer copies of the update. But its requests never stop.',
+    takeaway: 'Pull costs more when updates are rare, and less when they are large.',
     labels: {
       push: 'Push',
       pull: 'Pull',
       both: 'Push-pull',
       rounds: 'Rounds',
       waiting: 'Nodes still waiting (log scale)',
+      traffic: 'Traffic until all 500 know',
     },
     teacher:
       'If a share p of nodes is uninformed, a round of pull leaves p² and a round of push leaves at least p/e ' +
@@ -132,14 +156,24 @@ export default {
     { name: 'push', on: 'push', ...RACE, duration: 8 },
     { name: 'pull', on: 'pull', ...RACE, duration: 6 },
     { name: 'both', on: 'both', ...RACE, duration: 4, phone: 'panels' },
+    {
+      name: 'swap',
+      on: 'swapping',
+      does: ['set mode push-pull'],
+      until: '1 round',
+      duration: 3,
+      view: { traffic: { nodes: WAITING }, trail: true, counts: false },
+    },
+    { name: 'cost', on: 'pull', show: [{ kind: 'plot', plot: 'traffic' }] },
   ],
   casts: {
     asking: {},
+    swapping: {},
     push: MANY,
     pull: { ...MANY, knobs: { mode: 'pull' } },
     both: { ...MANY, knobs: { mode: 'push-pull' } },
   },
-  plots: { waiting: waitingPlot },
+  plots: { waiting: waitingPlot, traffic: trafficPlot },
   facts(takes) {
     const { start, pushTail } = takes.main;
     const lastTen = (/** @type {Take} */ take) => countsOf(take).filter((informed) => NODES - informed <= 10).length - 1;
@@ -160,11 +194,13 @@ export default {
   answer: ({ push, pull }) => (toAll(push) === toAll(pull) ? 'same' : toAll(push) < toAll(pull) ? 'push' : 'pull'),
   holds: ({ push, pull, both }) =>
     [push.push, pull.pull, both.both].every(allLivingKnow) &&
+    copiesIn(pull.pull) < copiesIn(push.push) &&
     [pull, both].every((take) => sentIn(take) / toAll(take) > sentIn(push) / toAll(push)) &&
     [push, pull].every((take) => toAll(both) < toAll(take)) && toAll(pull) - toHalf(pull) < toAll(push) - toHalf(push),
   picked: ({ main, asking, push, pull }) =>
     main.start.frame.knows === 9 && WAITING.every((node) => !knows(main.start, node)) &&
     unaware(main.pushTail) === 2 && unaware(asking.pullTail) === 0 &&
+    pull.pull.frame.bytes < push.push.frame.bytes &&
     toHalf(pull) >= toHalf(push) && toAll(push) < 20,
   odds: {
     start: { share: 0.3975, runs: 400, happens: ({ push, pull }) => toHalf(push) < toHalf(pull) },

@@ -8,6 +8,7 @@ export default {
   id: 'recap',
   minutes: 3,
   terms: ['logN', 'eventualConsistency'],
+  nextIn: 'program',
   words: {
     name: 'Recap: why gossip?',
     goal: 'Weigh gossip’s strengths against its costs, and decide which data it suits.',

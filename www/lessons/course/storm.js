@@ -22,6 +22,10 @@ const [FIRST, LAST] = [11, 40];
  */
 export const rollout = (rate) => `rolling ${FIRST}-${LAST} 1 ${Math.round(1000 / rate)}ms 80ms`;
 
+/** The healthy nodes that are declared dead in the storm. A test compares this with the engine's report. */
+export const VICTIMS = [SERVER, 24, 30];
+const SPARED = Array.from({ length: LAST }, (_, i) => i + 1).filter((node) => !VICTIMS.includes(node));
+
 const BOTH = ['main', 'unprobed'];
 
 /**
@@ -58,7 +62,7 @@ const withQueue = (fields) => [
 
 /**
  * Puts both runs on one chart: the one on screen as far as it has come, and the other to the end of a step.
- * @param {string} step
+ * @param {string} step Of the other run.
  * @returns {import('../types.js').ViewSpec['data']}
  */
 const bothUntil = (step) => (takes, text, _, shown) => ({
@@ -81,6 +85,7 @@ const againstStorm = ({ main }, text) => ({
 
 /** @type {(value: string) => import('../types.js').StageView} */
 const toll = (value) => ({ headline: { value, note: 'declaredDead', at: [21, 14] }, badges: false });
+const BASICS = { kind: 'sequence', why: { node: 2, about: { node: 1 } }, since: 'basics', until: 'basics', weight: 2 };
 const ON_SERVER = { focus: [SERVER] };
 const ONSET = withQueue({ limit: DEADLINE, follow: 'ack' });
 const RACE = withQueue({ limit: TIMEOUT, follow: 'refutation', isChartOptional: true });
@@ -89,7 +94,9 @@ const RACE = withQueue({ limit: TIMEOUT, follow: 'refutation', isChartOptional: 
 export default {
   id: 'storm',
   minutes: 5,
+  firstStep: 0,
   terms: ['gossipStorm'],
+  nextIn: 'slider',
   words: {
     name: 'Gossip storm',
     goal: 'Trace how a routine rollout can overload a cluster, and choose a safe restart rate.',
@@ -98,6 +105,10 @@ export default {
       'server sends everything through one queue, whose delay reaches about 8 s within 2 s. A node is suspected ' +
       'if its ack takes over 1 s, and then has about 6 s to refute the suspicion by gossip.',
     steps: {
+      basics: [
+        'First, the basics: nodes check on each other with pings, and expect an ack in reply.',
+        'A ping gets no ack, so node 2 suspects node 1. Then a refutation clears the suspicion.',
+      ],
       roll: [
         'A rollout begins. Server 1 is no leader, just the address through which nodes rejoin.',
         'Ten nodes restart per second. Each gets the member list from server 1: a seed node, no leader.',
@@ -116,7 +127,7 @@ export default {
       compare: 'Without probes, there is no loop. But that is no cure: a real crash would go unnoticed.',
       end: [
         'With probes, the loop keeps the queue full for longer.',
-        'With probes, {victims} healthy nodes were declared dead by at least one peer.',
+        'The loop keeps the queue full for longer, and {victims} healthy nodes (marked) were declared dead.',
       ],
       cure: [
         'The cure: keep the probes, and restart only one node per second.',
@@ -131,6 +142,9 @@ export default {
     why: 'Restarts fill the server’s queue. Late acks cause suspicions, and gossip about them delays more acks.',
     takeaway: 'Overload looks like failure, so limit the restart rate.',
     labels: {
+      incident:
+        'This lesson is inspired by Slack’s outage of February 22, 2022, which began with Consul restarts. It is not ' +
+        'a reconstruction: at Slack, the restarts emptied caches, and cache misses overloaded the database.',
       server: 'server',
       join: 'rejoin',
       queue: 'Server 1’s send queue',
@@ -182,6 +196,13 @@ export default {
   views: { queue: queueView },
   steps: [
     {
+      name: 'basics',
+      on: 'pair',
+      until: { event: 'belief', belief: 'alive', node: 2 },
+      duration: 6,
+      show: [BASICS, { kind: 'text', paragraph: 'incident' }],
+    },
+    {
       name: 'roll',
       on: BOTH,
       does: [rollout(RATE)],
@@ -216,15 +237,15 @@ export default {
       until: '6 s',
       duration: 6,
       sends: SERVER,
-      show: withQueue({ limit: TIMEOUT, follow: 'ack', isChartOptional: true }),
+      show: withQueue({ limit: TIMEOUT, follow: 'ack', data: bothUntil('compare') }),
       view: ON_SERVER,
-      phone: 'strip',
     },
     {
       name: 'compare',
       on: 'unprobed',
       until: '6 s',
       duration: 3,
+      sends: SERVER,
       show: withQueue({ limit: TIMEOUT, title: 'unprobed', data: bothUntil('loop') }),
       view: toll('spared'),
     },
@@ -235,7 +256,8 @@ export default {
       duration: 3,
       sends: SERVER,
       show: withQueue({ limit: TIMEOUT, data: bothUntil('end') }),
-      view: toll('victims'),
+      view: { ...toll('victims'), focus: VICTIMS, dim: SPARED },
+      phone: 'stage',
     },
     {
       name: 'cure',
@@ -248,7 +270,15 @@ export default {
       view: toll('slowVictims'),
     },
   ],
-  casts: { unprobed: { knobs: { 'probe-interval': '60min' } }, slow: {} },
+  casts: {
+    pair: {
+      nodes: 2,
+      knobs: { latency: '100ms', 'tcp-fallback': 'false' },
+      commands: ['450ms drop 1 > 2 ack'],
+    },
+    unprobed: { knobs: { 'probe-interval': '60min' } },
+    slow: {},
+  },
   slider: {
     setting: 'restart rate',
     values: ['1', '2', '3', '5', '10', '20'],
@@ -274,7 +304,9 @@ export default {
     end.frame.false_suspicions > dead.frame.false_suspicions &&
     unprobed.compare.frame.false_suspicions === 0 &&
     delayUntil(cure).peak < delayUntil(end).peak / 4,
-  picked: ({ main: { late, suspect, dead, loop, end }, slow }) =>
+  picked: ({ main: { late, suspect, dead, loop, end }, slow, pair: { basics } }) =>
+    basics.frame.false_suspicions === 1 &&
+    basics.frame.false_positives === 0 &&
     slow.cure.frame.falsely_accused === 0 &&
     late.frame.suspect[SERVER - 1] === 1 &&
     suspect.frame.suspect[SERVER - 1] > 1 &&
@@ -282,7 +314,7 @@ export default {
     dead.frame.dead[SERVER - 1] > 20 &&
     loop.frame.dead[SERVER - 1] === 0 &&
     loop.frame.suspect[SERVER - 1] > 20 &&
-    end.frame.falsely_accused > 1,
+    end.frame.falsely_accused === VICTIMS.length,
   odds: { unlucky: { share: 0.035, runs: 200, happens: ({ slow }) => slow.cure.frame.falsely_accused > 0 } },
   others: { seeds: 20 },
 };

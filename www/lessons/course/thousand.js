@@ -43,6 +43,7 @@ export default {
   id: 'thousand',
   minutes: 3,
   terms: ['exponentialGrowth', 'logN'],
+  nextIn: 'slider',
   words: {
     name: 'Exponential growth',
     goal: 'Estimate how many rounds gossip needs in a large cluster.',

@@ -36,6 +36,7 @@ export default {
   id: 'what-buys-speed',
   minutes: 3,
   terms: ['fanout'],
+  nextIn: 'whatIf',
   words: {
     name: 'Fanout: speed and traffic',
     goal: 'Describe how fanout affects spreading time and traffic.',
@@ -83,7 +84,7 @@ export default {
       label: 'Fanout',
       result: 'Fanout {value} typically takes {typical}, and sends {load} messages per round.',
     },
-    next: 'In the lab, vary message loss from 0 to 50%.',
+    next: 'Raise the packet loss to 50%. How many rounds does that add?',
   },
   scenario: 'gossip 6; protocol rumor; nodes 1000; seed 3; set mode push; set fanout 3; set clock rounds',
   show: ['stage', { kind: 'plot', plot: 'fanouts' }],

@@ -23,6 +23,7 @@ const outcome = (/** @type {Take} */ take) => ({
 export default {
   id: 'who-is-alive',
   minutes: 4,
+  nextIn: 'whatIf',
   words: {
     name: 'Heartbeats and false positives',
     goal: 'Explain how a timeout detects crashes, and what to weigh when you choose one.',

@@ -6,6 +6,7 @@
 
 import { pack, unpack } from '../../session/link.js';
 import { bytes, words } from '../../words/words.js';
+import { placeOfStep } from '../address.js';
 import { COURSE } from '../course.js';
 import { placeOfOlderLink } from '../custom/older-links.js';
 import { titleOf } from '../custom/outline.js';
@@ -113,8 +114,9 @@ export async function unpackPlan(hash) {
   if (!isPlan(plan) || plan.lessons.length === 0) throw new Error(words.link.changed);
   for (const item of plan.lessons) if (typeof item === 'string') builtIn(item);
   const query = new URLSearchParams(hash.slice(1));
-  const [index, place] = ['item', 'step'].map((name) => Math.max(0, Math.trunc(Number(query.get(name))) - 1 || 0));
+  const index = Math.max(0, Math.trunc(Number(query.get('item'))) - 1 || 0);
   const shown = Math.min(index, plan.lessons.length - 1);
+  const place = placeOfStep(plan.lessons[shown], query.get('step'));
   const { markdown } = plan.lessons[shown];
   if (knowsDialects || !markdown || place === 0) return { plan, index: shown, place };
   return { plan, index: shown, place: placeOfOlderLink(markdown, place, countsFragments === true) };

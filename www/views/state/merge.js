@@ -10,6 +10,8 @@ import { messageArrow, messageCards } from './exchange.js';
 /** @import { Item, NodeCard, Row } from '../reports.js' */
 /** @import { NamedMessage, StateData } from './index.js' */
 
+const TOTAL_SIZE = 28;
+
 /** @param {Row} row With a key of the form `update:WRITER:ENTRY`. */
 const writerOf = ({ key }) => Number(key.split(':')[1]);
 
@@ -55,6 +57,12 @@ function readItem(item) {
 }
 
 /**
+ * Returns a counter's value, or NaN if the items are not counts.
+ * @param {Item[]} items
+ */
+const totalOf = (items) => items.reduce((sum, item) => sum + readItem(item).count, 0);
+
+/**
  * Returns what is merged: the value or, without one, a count per writer.
  * @param {Row[]} rows
  */
@@ -96,7 +104,9 @@ function drawSum(sum, columns, resultLabel, { width, height }) {
   const names = [words.views.had, words.views.received, resultLabel];
   const left = 34 + Math.max(...names.map((name) => textWidth(name, 24)));
   const step = (height - 32) / 3;
-  const room = width - left - 8;
+  const total = totalOf(sum[2]);
+  const totalText = total > 0 ? `= ${total}` : '';
+  const room = width - left - 8 - textWidth(totalText, TOTAL_SIZE);
   const span = (/** @type {string[]} */ texts, /** @type {number} */ size, limit = Infinity) =>
     texts.reduce((total, text) => total + chip(text, 'current', size, limit).width + 8, 0);
   const aligned = sum.some((items) => items.length > 1) && span(columns, 24) <= room;
@@ -110,7 +120,10 @@ function drawSum(sum, columns, resultLabel, { width, height }) {
       const earlier = slots[line].slice(0, aligned ? columns.indexOf(readItem(item).column) : index);
       return translate(left + span(earlier, size, limit), y, chip(itemText(item), item.status, size, limit).body);
     });
-    return [label(20, y, names[line], line === 2 ? { size: 24, weight: 700 } : { size: 24, color: COLOR.soft }), chips];
+    if (line < 2) return [label(20, y, names[line], { size: 24, color: COLOR.soft }), chips];
+    const end = left + span(slots[line], size, limit);
+    const value = totalText ? label(end, y, totalText, { size: TOTAL_SIZE, weight: 700 }) : nothing;
+    return [label(20, y, names[line], { size: 24, weight: 700 }), chips, value];
   });
   const rule = path(`M20 ${16 + 2 * step}H${width - 20}`, { color: COLOR.ink, width: 3 });
   return [rectangle({ x: 0, y: 0, width, height }), rule, lines];
@@ -125,7 +138,7 @@ function drawAgreement(sums, width) {
   const [first, second] = sums.map((sum) => sum[2].map(itemText).sort().join(', '));
   if (first === '' || first !== second || width < 160) return nothing;
   const counts = sums[0][2].map((item) => readItem(item).count);
-  const total = counts.reduce((sum, one) => sum + one, 0);
+  const total = totalOf(sums[0][2]);
   const set = counts.length > 1 ? `{${first}}` : first;
   const text = Number.isNaN(total) ? set : `${counts.join(' + ')} = ${total}`;
   const size = Math.max(24, Math.min(68, width / textWidth(text, 1.05)));

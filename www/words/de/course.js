@@ -37,7 +37,7 @@ export default {
     allDone: 'Alle Lektionen',
     write: 'Schreib den Knoten selbst',
     leave: 'Verlassen',
-    playOn: 'Ausprobieren',
+    playOn: 'Jetzt du',
     return: 'Zurück zur Lektion',
     strayed: 'Jetzt bist du allein unterwegs. Die Lektion wartet.',
     held: 'Wähl erst eine Antwort und leg dich fest.',

@@ -36,7 +36,7 @@ export default {
     allDone: 'All lessons',
     write: 'Write your own node',
     leave: 'Leave',
-    playOn: 'Free play',
+    playOn: 'Your turn',
     return: 'Return to the lesson',
     strayed: 'You’re exploring on your own. The lesson is paused.',
     held: 'Choose an answer and lock it in first.',

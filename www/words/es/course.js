@@ -37,7 +37,7 @@ export default {
     allDone: 'Todas las lecciones',
     write: 'Escribe tú el nodo',
     leave: 'Salir',
-    playOn: 'Modo libre',
+    playOn: 'Ahora tú',
     return: 'Volver a la lección',
     strayed: 'Ahora vas por tu cuenta. La lección espera.',
     held: 'Primero elige una respuesta y confírmala.',

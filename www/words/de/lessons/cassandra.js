@@ -9,7 +9,7 @@ export default {
     calm: 'Ist ein stiller Knoten tot oder nur spät? φ (Phi) misst die Stille bis zum nächsten Heartbeat.',
     baseline: [
       'Knoten 2 stürzt ab, und seine Stille treibt φ hoch.',
-      'Knoten 2 stürzt ab. Nach 18 mittleren Heartbeat-Abständen übersteigt φ die 8.',
+      'φ ≈ 0,43 × Stille ÷ mittlerer Heartbeat-Abstand. 18 Abstände nach dem Absturz: über 8, also tot.',
     ],
     adapt: [
       'Jetzt lebt Knoten 2, ist aber überlastet: Er pausiert immer wieder.',

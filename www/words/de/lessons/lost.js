@@ -34,6 +34,7 @@ export default {
   labels: {
     sent: '{value} von 4 gesendet',
     sends: 'Gesendet',
+    state: 'Daten',
     informed: 'Knoten mit dem Update',
     rounds: 'Runden',
     rumor: 'Gerücht',

@@ -8,8 +8,8 @@ export default {
     add: 'Ohne Verbindung fügt Knoten 1 einer Menge A hinzu, Knoten 2 B. Wie bleibt beides erhalten?',
     first: 'Nur B kommt durch. Knoten 1 bildet die Vereinigung mit seiner Menge.',
     second: 'Dann kommt A durch. Knoten 2 vereinigt in umgekehrter Reihenfolge und erhält dasselbe.',
-    again: 'Erneutes Zusammenführen ändert nichts: Duplikate sind harmlos.',
-    increment: 'Nun ein Zähler: Knoten 1 erhöht nur seinen Stand n1, Knoten 2 nur n2.',
+    again: 'Erneutes Zusammenführen ändert nichts: Duplikate sind harmlos. So ein Datentyp heißt CRDT.',
+    increment: 'Nun ein Zähler: Knoten 1 erhöht nur n1, Knoten 2 nur n2. Sein Wert ist die Summe der beiden.',
     share: 'Nur die Stände von Knoten 2 kommen an: Knoten 1 erfährt von dessen Erhöhung.',
     guess: 'Knoten 2 erhöht noch einmal, und Knoten 1 weiß noch nichts davon.',
     counter: [

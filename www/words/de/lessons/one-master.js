@@ -39,6 +39,7 @@ export default {
   takeaway: 'Gossip ist langsamer, aber ohne Engpass und Single Point of Failure.',
   labels: {
     server: 'Server',
+    swap: 'Tausch',
     central: 'Zentraler Server',
     gossip: 'Gossip',
     nodes: 'Knoten',

@@ -9,9 +9,9 @@ export default {
     block: 'Das Protokoll SWIM erkennt Abstürze per Ping. Eine Firewall lässt Knoten 4 nur noch senden.',
     accuse: [
       'Knoten 4 pingt Knoten 1 an und wartet auf die Antwort.',
-      'Die Antwort, ein Ack, wird blockiert. Also verdächtigt Knoten 4 den gesunden Knoten 1.',
+      'Das Ack wird blockiert. Der eigene Timer von Knoten 4 endet: Er verdächtigt Knoten 1.',
     ],
-    guess: 'Knoten 4 kann seinen Verdacht noch verbreiten. Doch kein Ping und kein Gossip erreicht ihn.',
+    guess: 'Kein Ping erreicht Knoten 4, also gerät er unter Verdacht. Seinen eigenen verbreitet er noch.',
     refute: [
       'Knoten 1 erfährt von dem Verdacht und widerlegt ihn: Er meldet, dass er lebt.',
       'Knoten 1 erhöht seine Version, die Inkarnationsnummer: „lebt v2“ widerlegt „verdächtig v1“.',
@@ -21,6 +21,10 @@ export default {
       'Knoten 4 erfährt nie von dem Verdacht, kann ihn nicht widerlegen und wird für tot erklärt.',
     ],
     end: 'Knoten 4 hält alle anderen für tot, sie dagegen nur ihn.',
+    relay: [
+      'Von vorn, doch nur die Verbindung von Knoten 1 zu Knoten 4 ist blockiert.',
+      'Die Abhilfe, wenn nur manche Wege ausfallen: Eine indirekte Probe leitet Ping und Ack um.',
+    ],
   },
   question: 'Wen erklären die anderen am Ende für tot?',
   options: {
@@ -31,7 +35,7 @@ export default {
   why:
     'Nur Knoten 4 kann nichts widerlegen. In memberlist schlägt eine neuere Inkarnation sogar „tot“; im SWIM-Paper ' +
     'ist „tot“ endgültig.',
-  takeaway: 'Für SWIM ist tot, wen niemand erreicht.',
+  takeaway: 'SWIM umgeht eine blockierte Verbindung. Doch wen niemand erreicht, der ist tot.',
   labels: {
     list: 'Mitgliederliste',
     aboutOne: '1: {value}',
@@ -43,5 +47,5 @@ export default {
     'ließ ein halb verbundener Agent gesunde ausfallen. Der Übersicht halber hat eine Probe hier nur einen ' +
     'Helfer und kein TCP. Der Timeout beträgt fest 4 s: In wenigen Läufen verpasst ein Knoten eine Widerlegung und ' +
     'erklärt einen gesunden für tot. Lifeguard, das Consul nutzt, wartet deshalb bei unbestätigtem Verdacht länger.',
-  next: 'Repariere das Netz. Wie kommt Knoten 4 zurück?',
+  next: 'Trenne nach und nach die übrigen Verbindungen von Knoten 4. Wann wird er verdächtigt?',
 };

@@ -31,6 +31,11 @@ export default {
       'Push: {pushAll} Runden, {pushSent} Nachrichten. Pull: {pullAll} und {pullSent}. ' +
         'Push-Pull: {bothAll} und {bothSent}.',
     ],
+    swap: [
+      'Zurück zu den letzten drei von 12 Knoten, nun mit Push-Pull.',
+      'Push-Pull ist ein Austausch: Ein Knoten sendet, was er hat, und die Antwort bringt, was fehlt.',
+    ],
+    cost: 'Pull fragt auch ohne Neues, doch Anfragen sind klein. Insgesamt: Push {pushBytes}, Pull {pullBytes}.',
   },
   question: 'Push oder Pull: Was erreicht die letzten Knoten schneller?',
   options: {
@@ -39,15 +44,16 @@ export default {
     same: 'Kein Unterschied',
   },
   why:
-    'Am Ende trifft Push selten Uninformierte, Pull aber fast immer Informierte. Push-Pull tut beides und startet ' +
-    'schneller.',
-  takeaway: 'Pull und Push-Pull sind schneller, senden aber mehr Nachrichten pro Runde.',
+    'Am Ende trifft Push selten Uninformierte, Pull aber fast immer Informierte. So ist Pull früher fertig, mit ' +
+    'weniger Kopien des Updates. Doch seine Anfragen hören nie auf.',
+  takeaway: 'Pull kostet mehr, wenn Updates selten sind, und weniger, wenn sie groß sind.',
   labels: {
     push: 'Push',
     pull: 'Pull',
     both: 'Push-Pull',
     rounds: 'Runden',
     waiting: 'Wartende Knoten (logarithmisch)',
+    traffic: 'Verkehr, bis alle 500 informiert sind',
   },
   teacher:
     'Ist ein Anteil p uninformiert, lässt eine Runde Pull p² übrig, eine Runde Push mindestens p/e (Demers et al. ' +

@@ -6,6 +6,10 @@ export default {
     '1. Der Server sendet alles über eine Warteschlange, deren Wartezeit binnen 2 s auf etwa 8 s steigt. ' +
     'Braucht ein Ack über 1 s, wird der Knoten verdächtigt und hat etwa 6 s, um per Gossip zu widersprechen.',
   steps: {
+    basics: [
+      'Zuerst die Grundlagen: Knoten prüfen einander mit Pings und erwarten ein Ack als Antwort.',
+      'Ein Ping bleibt ohne Ack, also verdächtigt Knoten 2 den Knoten 1. Ein Widerspruch hebt das auf.',
+    ],
     roll: [
       'Ein Rollout beginnt. Server 1 ist kein Leader, nur die Adresse, über die Knoten beitreten.',
       'Zehn Neustarts pro Sekunde. Jeder holt die Mitgliederliste von Server 1, dem Seed-Knoten.',
@@ -24,7 +28,7 @@ export default {
     compare: 'Ohne Proben fehlt die Rückkopplung. Eine Lösung ist das nicht: Echte Abstürze blieben unbemerkt.',
     end: [
       'Mit Proben hält die Rückkopplung die Schlange länger voll.',
-      'Mit Proben galten {victims} gesunde Knoten bei mindestens einem als tot.',
+      'Die Rückkopplung hält die Schlange voll. {victims} gesunde Knoten (markiert) wurden für tot erklärt.',
     ],
     cure: [
       'Die Lösung: Die Proben bleiben, und nur ein Knoten pro Sekunde startet neu.',
@@ -41,6 +45,9 @@ export default {
     'Verdacht, und der Gossip darüber hält weitere Acks auf.',
   takeaway: 'Überlast sieht aus wie Ausfall: Drossle Neustarts.',
   labels: {
+    incident:
+      'Anlass dieser Lektion ist Slacks Ausfall vom 22. Februar 2022, der mit Consul-Neustarts begann. Sie bildet ' +
+      'ihn nicht nach: Bei Slack leerten die Neustarts Caches, und Cache-Misses überlasteten die Datenbank.',
     server: 'Server',
     join: 'Beitritt',
     queue: 'Sendewarteschlange von Server 1',

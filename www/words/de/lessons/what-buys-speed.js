@@ -45,5 +45,5 @@ export default {
     label: 'Fanout',
     result: 'Fanout {value} braucht typisch {typical} und sendet {load} Nachrichten pro Runde.',
   },
-  next: 'Variiere im Labor den Verlust von 0 bis 50 %.',
+  next: 'Erhöhe den Paketverlust auf 50 %. Wie viele Runden kostet das?',
 };

@@ -11,7 +11,7 @@ export default {
     calm: '¿Un nodo callado ha caído o llega tarde? φ (phi) mide el silencio, y cada latido lo reinicia.',
     baseline: [
       'El nodo 2 se cae, y su silencio hace subir φ.',
-      'El nodo 2 se cae. φ supera 8 tras 18 veces el intervalo medio entre latidos.',
+      'φ ≈ 0,43 × silencio ÷ intervalo medio entre latidos. Tras 18 intervalos caído, supera 8: muerto.',
     ],
     adapt: [
       'Ahora el nodo 2 está vivo, pero sobrecargado: se pausa una y otra vez.',

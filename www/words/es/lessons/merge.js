@@ -8,8 +8,8 @@ export default {
     add: 'Sin enlace, el nodo 1 añade A a un conjunto, y el nodo 2, B. ¿Cómo conservar ambos?',
     first: 'Solo B llega al otro lado. El nodo 1 toma la unión con su conjunto.',
     second: 'Luego llega A. El nodo 2 fusiona en el orden contrario y obtiene el mismo conjunto.',
-    again: 'Volver a fusionar no cambia nada: los duplicados son inofensivos.',
-    increment: 'Ahora, un contador: el nodo 1 incrementa solo su cuenta, n1, y el nodo 2, solo n2.',
+    again: 'Volver a fusionar no cambia nada: los duplicados son inofensivos. Un tipo así se llama CRDT.',
+    increment: 'Ahora, un contador: el nodo 1 incrementa solo n1, y el nodo 2, solo n2. Su valor es la suma.',
     share: 'Solo llegan las cuentas del nodo 2, así que el nodo 1 conoce su incremento.',
     guess: 'El nodo 2 vuelve a incrementar, y el nodo 1 aún no lo sabe.',
     counter: [

@@ -39,6 +39,7 @@ export default {
   takeaway: 'El gossip es más lento, pero sin cuello de botella ni punto único de fallo.',
   labels: {
     server: 'servidor',
+    swap: 'intercambio',
     central: 'Servidor central',
     gossip: 'Gossip',
     nodes: 'Nodos',

@@ -9,9 +9,9 @@ export default {
     block: 'El protocolo SWIM detecta caídas con pings. Un cortafuegos deja al nodo 4 enviar, no recibir.',
     accuse: [
       'El nodo 4 envía un ping al nodo 1 y espera la respuesta.',
-      'La respuesta, un ack, queda bloqueada. El nodo 4 sospecha que el nodo 1, sano, se ha caído.',
+      'El ack queda bloqueado. Al nodo 4 le vence su propio plazo y sospecha del nodo 1, que está sano.',
     ],
-    guess: 'El nodo 4 aún puede difundir sus sospechas. Pero no le llega ningún ping ni gossip.',
+    guess: 'Al nodo 4 no le llega ningún ping, así que sospecharán de él. Pero aún difunde sus sospechas.',
     refute: [
       'El nodo 1 se entera de la sospecha y la refuta: anuncia que está vivo.',
       'El nodo 1 sube su versión, llamada encarnación: «vivo v2» refuta «sospechoso v1».',
@@ -21,6 +21,10 @@ export default {
       'El nodo 4 nunca se entera de la sospecha y no puede refutarla. Lo declaran muerto.',
     ],
     end: 'El nodo 4 da por muertos a todos los demás. Ellos, solo al nodo 4.',
+    relay: [
+      'De nuevo, pero solo está bloqueado el enlace del nodo 1 al nodo 4.',
+      'El remedio si solo fallan algunos enlaces: en un sondeo indirecto, otro nodo reenvía ping y ack.',
+    ],
   },
   question: '¿A quién acabarán declarando muerto los demás?',
   options: {
@@ -31,7 +35,7 @@ export default {
   why:
     'Solo el nodo 4 no puede refutar. En memberlist, una encarnación más reciente gana incluso a «muerto»; en el ' +
     'artículo de SWIM, «muerto» es definitivo.',
-  takeaway: 'Para SWIM, un nodo al que nadie llega está muerto.',
+  takeaway: 'SWIM sortea un enlace bloqueado, pero un nodo al que nadie llega está muerto.',
   labels: {
     list: 'Lista de miembros',
     aboutOne: '1: {value}',
@@ -43,5 +47,5 @@ export default {
     'conectado a medias hizo fallar a otros sanos. Para simplificar, aquí un sondeo tiene un solo ayudante y no usa ' +
     'TCP. El plazo es fijo, de 4 s: en unas pocas ejecuciones, un nodo se pierde una refutación y declara muerto a ' +
     'uno sano. Por eso Lifeguard, que Consul usa, espera más ante una sospecha sin confirmar.',
-  next: 'Repara la red. ¿Cómo vuelve a entrar el nodo 4?',
+  next: 'Corta uno a uno los demás enlaces del nodo 4. ¿Cuándo sospechan de él?',
 };

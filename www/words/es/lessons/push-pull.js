@@ -31,6 +31,11 @@ export default {
       'Push: {pushAll} rondas, {pushSent} mensajes. Pull: {pullAll} y {pullSent}. ' +
         'Push-pull: {bothAll} y {bothSent}.',
     ],
+    swap: [
+      'Volvemos a los tres últimos de 12 nodos, ahora con push-pull.',
+      'Push-pull es un intercambio: un nodo envía lo que tiene, y la respuesta trae lo que le falta.',
+    ],
+    cost: 'Pull pregunta aun sin novedad, pero pide con pocos bytes. Total: push {pushBytes}, pull {pullBytes}.',
   },
   question: '¿Push o pull: cuál llega antes a los últimos nodos?',
   options: {
@@ -39,15 +44,16 @@ export default {
     same: 'Da igual',
   },
   why:
-    'Al final, un push rara vez da con un nodo sin informar, pero un pull casi siempre da con uno informado. ' +
-    'Push-pull hace ambos y arranca más rápido.',
-  takeaway: 'Pull y push-pull terminan antes, pero envían más mensajes por ronda.',
+    'Al final, un push rara vez da con un nodo sin informar, pero un pull casi siempre da con uno informado. Así, ' +
+    'pull acaba antes y con menos copias. Pero nunca deja de preguntar.',
+  takeaway: 'Pull cuesta más si las actualizaciones son raras, y menos si son grandes.',
   labels: {
     push: 'Push',
     pull: 'Pull',
     both: 'Push-pull',
     rounds: 'Rondas',
     waiting: 'Nodos que esperan (escala log.)',
+    traffic: 'Tráfico hasta informar a los 500',
   },
   teacher:
     'Si falta una proporción p, una ronda de pull deja p² y una de push, al menos p/e (Demers et al. 1987, sección ' +

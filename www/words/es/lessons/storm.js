@@ -6,6 +6,10 @@ export default {
     '1. El servidor lo envía todo por una cola, cuya espera llega a unos 8 s en 2 s. Si un ack tarda más de 1 ' +
     's, el nodo pasa a ser sospechoso y tiene unos 6 s para refutarlo por gossip.',
   steps: {
+    basics: [
+      'Primero, lo básico: los nodos se comprueban con pings y esperan un ack como respuesta.',
+      'Un ping no recibe ack, así que el nodo 2 sospecha del 1. Su refutación anula la sospecha.',
+    ],
     roll: [
       'Empieza un despliegue. El servidor 1 no es líder: solo es la dirección por la que se reingresa.',
       'Diez reinicios por segundo. Cada nodo pide la lista de miembros al servidor 1, el nodo semilla.',
@@ -24,7 +28,7 @@ export default {
     compare: 'Sin sondeos no hay realimentación. Pero no es la solución: nadie detectaría una caída real.',
     end: [
       'Con sondeos, la realimentación mantiene la cola llena más tiempo.',
-      'Con sondeos, {victims} nodos sanos fueron declarados muertos por algún otro.',
+      'La realimentación mantiene la cola llena. {victims} nodos sanos (marcados) fueron declarados muertos.',
     ],
     cure: [
       'La solución: mantener los sondeos y reiniciar solo un nodo por segundo.',
@@ -39,6 +43,9 @@ export default {
   why: 'Los reinicios llenan la cola del servidor. Los acks tardíos causan sospechas, y su gossip retrasa más acks.',
   takeaway: 'La sobrecarga parece un fallo: limita los reinicios.',
   labels: {
+    incident:
+      'Esta lección se inspira en la caída de Slack del 22 de febrero de 2022, que empezó con reinicios de Consul. ' +
+      'No la reconstruye: en Slack, los reinicios vaciaron cachés y la base de datos se saturó.',
     server: 'servidor',
     join: 'reingreso',
     queue: 'Cola de envío del servidor 1',

@@ -45,5 +45,5 @@ export default {
     label: 'Fanout',
     result: 'El fanout {value} suele tardar {typical} y envía {load} mensajes por ronda.',
   },
-  next: 'En el laboratorio, varía las pérdidas del 0 al 50 %.',
+  next: 'Sube la pérdida de paquetes al 50 %. ¿Cuántas rondas añade?',
 };
