@@ -17,6 +17,8 @@ const MAX_FULL_SIZE_LEAVES = 16;
 const SHRUNK = 0.35;
 const LINE = 32;
 const SIDE = 76;
+/** The height of a row that has room for its name below its total. */
+const MIN_STACKED_PITCH = 58;
 const DUPLICATE = { fill: COLOR.paper, stroke: COLOR.edge, width: 2 };
 
 /**
@@ -140,7 +142,7 @@ export const treeView = {
       description: `${text.columns(totals)}. ${text.duplicates(duplicates)}.`,
       body: [
         label(width, LINE / 2, text.informed, { color: COLOR.soft, anchor: 'end' }),
-        rows.slice(1).map(drawRowName),
+        left > 0 || pitch >= MIN_STACKED_PITCH ? rows.slice(1).map(drawRowName) : nothing,
         totals.map((total, row) => label(width, rowY(row), total, { size: 38, weight: 700, anchor: 'end' })),
         vertices,
         duplicates > 0 ? key : nothing,

@@ -71,19 +71,19 @@ const lesson = {
     steps: {
       lookup: [
         'Node 6 needs the service “web”. It asks a server where that runs.',
-        'Node 6 needs the service “web”. A server answers from its catalog.',
+        'Three Consul nodes, the servers, keep a catalog of what runs where. Node 6 asks for “web”.',
       ],
       guess: 'Node 8 crashes. Right afterward, node 6 will ask again.',
       stale: ['Node 6 asks again.', 'Node 8 has crashed, but the answer still includes it.'],
       suspect: [
         'All nodes ping each other in the background. Watch node 2.',
-        'All nodes ping each other. Node 2 gets no ack, so it suspects node 8 and gossips that.',
+        'All nodes ping each other. Node 2 gets no ack, so it gossips a suspicion and starts a timer.',
       ],
       dead: [
         'A live node would refute this. As others confirm it, the timer gets shorter.',
-        'Node 8 never refutes, and confirmations shorten the timer. Node 2 gossips “dead” to the leader.',
+        'No refutation comes, and more failed pings shorten the timer. “8 dead” spreads to the leader.',
       ],
-      copy: 'The leader marks “web” on node 8 as critical, and copies that by Raft, not by gossip.',
+      copy: 'The leader marks “web” on 8 as critical (unhealthy), and Raft copies that to the other servers.',
       gone: ['Node 6 asks once more.', 'The next answer names only node 4.'],
     },
     question: 'Which nodes will the answer name?',
@@ -93,8 +93,8 @@ const lesson = {
       none: 'None',
     },
     why:
-      'Servers answer from the catalog without checking the node. The leader copies each change with Raft, a ' +
-      'consensus protocol, rather than by gossip.',
+      'Servers answer from the catalog without checking the node. The leader copies each change with Raft, which, ' +
+      'unlike gossip, makes the servers agree on it before it counts.',
     takeaway: 'Gossip tracks who is alive; the catalog says what runs where.',
     labels: {
       catalog: 'Catalog',

@@ -83,7 +83,7 @@ export default {
       guess: 'Now 1,000 nodes. Each spreads the update until it meets a peer that has it.',
       half: [
         'The update spreads like an infection.',
-        'As in an epidemic, nodes are susceptible, infective (spreading) or removed (stopped).',
+        'As in an epidemic, nodes are susceptible (unaware), infective (spreading) or removed (stopped).',
       ],
       quiet: [
         'Now most messages are duplicates, so more nodes stop than start.',

@@ -86,7 +86,7 @@ function ringOrder({ frame: { range_node: nodes, range_last: tokens } }) {
 export default {
   id: 'dynamo',
   minutes: 4,
-  terms: ['quorum', 'hintedHandoff'],
+  terms: ['consistentHashing', 'quorum', 'hintedHandoff'],
   words: {
     name: 'Dynamo: hinted handoff',
     goal: 'Trace a write to Dynamo’s replicas, and work out when it reaches its quorum.',
@@ -94,13 +94,12 @@ export default {
       'A shopping cart’s preference list begins with nodes 2, 3, 4, 5 and 7, and the first N = 3 store it. A write ' +
       'succeeds once W = 2 nodes have stored it. Nodes 3 and 4 crash, and then the client adds soup.',
     steps: {
-      ring: 'Consistent hashing puts the cart on a ring. The first N = 3 of its preference list store it.',
-      write: 'To add pizza, node 2 reads the cart, writes it, and replies once W = 2 have it: a write quorum.',
-      read:
-        'The client’s read waits for R\u00a0=\u00a02 copies. Since R\u00a0+\u00a0W\u00a0>\u00a0N, one has the latest write.',
+      ring: 'Dynamo stores a shopping cart on N = 3 nodes: the first three of its preference list.',
+      write: 'Node 2 adds pizza for the client, and replies once W = 2 nodes have written it: a write quorum.',
+      read: 'A read waits for R = 2 of the 3. Any two overlap the two that took the write: R + W > N.',
       guess: 'Two of the three replicas crash. A write still needs W = 2 copies.',
-      fallback: 'To add soup, node 2 must read the cart. With 3 and 4 down, it asks the next two.',
-      hint: 'The fallbacks store hints for the crashed replicas. Hints count toward W: a sloppy quorum.',
+      fallback: 'To add soup, node 2 first needs two replies. With 3 and 4 down, it asks the next two: 5 and 7.',
+      hint: 'Fallbacks 5 and 7 keep the write for 3 and 4, as hints. These count toward W: a sloppy quorum.',
       stale: 'The price: if 3 and 4 restart and 2 crashes now, the client reads a cart without the soup.',
       handoff: 'Rewind, with node 2 still up. The handoff: 5 and 7 deliver their hints, then delete them.',
       end: 'Nodes 3 and 4 have the soup that was added while they were down.',

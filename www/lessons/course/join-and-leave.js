@@ -62,7 +62,7 @@ export default {
       ],
       join: [
         'To be faster than piggybacking, the nodes that know also send gossip messages.',
-        'Gossip messages are faster than piggybacking alone: everyone knows of node 8 in {join}.',
+        'News rides on routine pings, and faster on extra gossip messages: all know of node 8 in {join}.',
       ],
       leave: [
         'Node 3 announces that it is leaving.',
@@ -89,7 +89,7 @@ export default {
     why:
       'Joins and departures are updates, and spread by gossip. A crashed node announces nothing: a probe must ' +
       'fail and a suspicion must time out first.',
-    takeaway: 'Leave gracefully: a crash costs a timeout.',
+    takeaway: 'Announce that you leave: a crash costs a timeout.',
     labels: {
       request: 'join request',
       reply: 'member list',

@@ -22,7 +22,7 @@ export default {
       'the nodes compare timestamps.',
     steps: {
       first: 'The link is down. Node 1 writes A, with a timestamp from its own clock.',
-      second: 'Two seconds later, node 2 writes a conflicting value, B.',
+      second: 'Two seconds later, node 2 writes a conflicting value, B, to the same key.',
       heal: [
         'The link recovers, and the nodes compare timestamps.',
         'The higher timestamp wins: both nodes keep B, and A is lost.',

@@ -44,12 +44,12 @@ const lesson = {
     steps: {
       calm: 'Master 1 copies its writes to replica 4. Is a short network glitch harmless?',
       cut: 'Master 1 is cut off. It keeps accepting writes, which its replica does not get.',
-      guess: 'After the timeout, node 1 stops accepting writes, and the others mark it FAIL (dead).',
-      heal: 'Node 1 answers again, but the masters keep it marked FAIL for two timeouts.',
-      vote: ['The replica asks for votes.', 'Both masters vote for the replica, although node 1 is back.'],
+      guess: 'Node 1 stops taking writes and is marked FAIL. Replica 4 will soon ask for votes to replace it.',
+      heal: 'Node 1 answers again, but FAIL stays for two timeouts, to give the replica time.',
+      vote: ['The replica asks for votes.', 'The other two masters vote for the replica, although node 1 is back.'],
       claim: [
         'Two masters now claim the same keys.',
-        'The newer claim wins. Node 1 steps down, and loses any write that node 4 lacks.',
+        'Node 4’s claim wins by its higher epoch. Node 1 steps down and loses its uncopied writes.',
       ],
       end: 'Node 1 never crashed, and the partition had healed before the vote.',
     },

@@ -22,7 +22,7 @@ export default {
         'Node 3 has crashed, with {pizza} on its disk. Now node 1 writes {sushi}.',
         'Node 3 is down, so it misses the change from {pizza} to {sushi}.',
       ],
-      guess: 'Node 3 restarts with {pizza}. Its peers all have {sushi}. Assume no message loss.',
+      guess: 'Node 3 restarts with {pizza}. All its peers still spread {sushi}: a hot rumor. No message is lost.',
       push: [
         'Push: each peer sends {sushi} to a random node.',
         'With push, node 3 must wait to be picked. In this round, all three peers miss it.',

@@ -41,7 +41,7 @@ export default {
         'A single bit flips in one message from node 1.',
         'One flipped bit turns version 1 into {high} in a message to node 2.',
       ],
-      guess: 'Nodes keep the highest version that they see. Node 3 now writes “{sushi}” as version 2.',
+      guess: 'Nodes keep the highest version that they see. Node 3, still at 1, writes “{sushi}” as version 2.',
       reject: [
         'Node 3 gossips with node 2.',
         'Version 2 looks older, so node 2 ignores {sushi} and replies with the corrupt version.',

@@ -28,7 +28,7 @@ export default {
       heal: ['The partition heals.', 'The partition heals, and all nodes agree: gossip is eventually consistent.'],
       scale: [
         'The same rule runs on a hundred times as many nodes.',
-        'Gossip is scalable: these nodes take {large} rounds. Twelve nodes, with no crashes, take {small}.',
+        'Gossip is scalable: 100 times as many nodes take {large} rounds. Twelve, with no crashes, take {small}.',
       ],
       end: 'Gossip is decentralized, scalable, and eventually consistent.',
     },

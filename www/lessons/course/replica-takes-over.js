@@ -35,7 +35,7 @@ const lesson = {
       'Three Redis masters share the keys, and each has a replica. Master 1 crashes. After 2 s without a reply, ' +
       'master 2 suspects it.',
     steps: {
-      calm: 'Master 1 holds a third of the keys. If it crashes, who lets its replica take over?',
+      calm: 'Redis master 1 holds a third of the keys. If it crashes, who lets its replica take over?',
       guess: [
         'Master 1 crashes, and master 2’s PING gets no reply.',
         'After 2 s without a reply, master 2 marks node 1 PFAIL: possibly failed.',
@@ -46,7 +46,7 @@ const lesson = {
       ],
       broadcast: [
         'Master 2 broadcasts FAIL.',
-        'Master 2 broadcasts FAIL. By default, every node now rejects requests for all keys.',
+        'Master 2 broadcasts FAIL. Some keys have no master, so by default all nodes reject all requests.',
       ],
       wait: 'The replica waits briefly, so that FAIL can reach every master.',
       vote: [
@@ -63,8 +63,8 @@ const lesson = {
       all: 'Every live node',
     },
     why:
-      'Suspicion takes a full timeout. Reports then travel with the next PINGs, and the replica waits 0.5 s ' +
-      'plus a random time.',
+      'A majority must agree, so that a node that is merely cut off cannot create a second master. Suspicion takes a ' +
+      'full timeout. Reports travel with the next PINGs, and the replica waits 0.5 s plus a random time.',
     takeaway: 'Timeouts raise suspicion, gossip spreads it, a majority decides.',
     labels: {
       clients: 'Cluster',

@@ -24,13 +24,13 @@ export default {
       'parent, node 3, and a lazy link to node 1. Node 3 crashes.',
     steps: {
       first: [
-        'Riak broadcasts cluster metadata, such as bucket types, but not stored data.',
-        'Flooding a metadata update is wasteful: {second} new copies, but also {duplicates} duplicates.',
+        'Riak sends its cluster’s settings, but not stored data, to every node with Plumtree.',
+        'At first, Riak’s Plumtree floods: it forwards on all links. {second} new copies, but {duplicates} duplicates.',
       ],
       prune: 'A node that gets a duplicate replies PRUNE: “no more full updates on this link.”',
       second: [
         'Node 1 sends a second update.',
-        'Pruned links are lazy. The rest form a tree: the next update needs only {second} copies.',
+        'Pruned links are lazy. The eager rest form a tree, with one route per node: only {second} copies.',
       ],
       guess: 'Lazy links carry only update IDs, once a second. Next, node 3 crashes and node 1 writes.',
       announce: [

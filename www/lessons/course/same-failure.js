@@ -76,8 +76,8 @@ export default {
       'every second; Redis, Cassandra, and Riak nodes wait out a long silence; a Dynamo node notices only when one ' +
       'of its own requests fails. Only Consul and Redis tell the other nodes.',
     steps: {
-      calm: 'Nodes 6, 17, and 25 lose power and crash. Node 12 only pauses, for 10 s.',
-      guess: 'Five systems face this, with these timeouts. Only Consul and Redis tell the other nodes.',
+      calm: 'Five systems face this: nodes 6, 17, and 25 lose power, and node 12 only pauses, for 10 s.',
+      guess: 'Dynamo times requests; the rest watch for silence. Only Consul and Redis share their verdicts.',
       crash: [
         'In Consul, a probe fails, a suspicion times out, and gossip spreads the verdict.',
         'In Consul, all but paused node 12 know in about {all}: a probe, its timeout, and gossip.',

@@ -34,7 +34,7 @@ export default {
         'The network splits in two, and node 5 writes “{sushi}”.',
         'A network partition keeps node 5’s write, {sushi}, from reaching nodes 1–4.',
       ],
-      guess: 'Each node forwards a new value for four rounds. The partition will heal at round 20.',
+      guess: 'Each node forwards a new value, a rumor, for four rounds. The partition will heal at round 20.',
       stop: [
         'Each node uses up its four sends.',
         'By round {last}, each node with {sushi} has used up its four sends, long before the partition heals.',

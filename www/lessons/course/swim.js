@@ -55,7 +55,7 @@ export default {
       'Five nodes are all linked to each other. Every second, each pings one peer and expects a reply, called an ' +
       'ack. Node 1 pings node 3 and gets no ack: either node 3 has crashed, or the link between the two is broken.',
     steps: {
-      calm: 'Heartbeats to all do not scale. A SWIM node pings one peer per second and expects an ack.',
+      calm: 'Heartbeats to all cost N² messages. A SWIM node pings one peer per second and expects an ack.',
       ping: ['Node 3 crashes.', 'Node 1’s ping gets no ack. It cannot tell a crash from a broken link.'],
       request: 'No ack, so node 1 asks two others to ping node 3. This is a ping-req.',
       detour: 'If only the link is broken, the helpers reach node 3 and relay its ack.',

@@ -40,16 +40,16 @@ export default {
     steps: {
       kill: [
         'Two of five masters crash at the same moment.',
-        'Once it detects the two crashes, Redis rejects all requests until both masters are replaced.',
+        'Two masters crash, so some keys have none. Redis rejects all requests until both are replaced.',
       ],
       delay: [
         'Each replica waits a random time before it asks for votes.',
-        'Each replica waits a random time. By chance, both waits end together.',
+        'Each replica needs votes to replace its own master. By chance, their random waits end together.',
       ],
       guess: 'Both ask at almost the same time, in the same epoch (election number).',
       split: [
         'Each master votes for the request that reaches it first.',
-        'A master votes once per epoch, for the first request it gets. Neither replica gets three votes.',
+        'A master has one vote per epoch, even for separate failovers. Neither replica gets three.',
       ],
       wait: [
         'Nobody won. Each replica must wait four timeouts before it tries again.',

@@ -51,7 +51,7 @@ export default {
       guess: 'To make it faster, we double the fanout: each informed node will tell 6 peers.',
       double: [
         'Fanout 6: one node tells six, then seven nodes tell six each.',
-        'One round of fanout 6 gives {first} informed nodes, but two rounds of fanout 3 give {second}.',
+        'To halve the time, one round of fanout 6 ({first} know) would have to match two of fanout 3 ({second}).',
       ],
       cost: 'These nodes never stop, so traffic doubles: {load} messages per round instead of {mainLoad}.',
       end: 'Going from fanout 3 to 6 saves {saved}, but doubles the traffic per round.',

@@ -39,7 +39,7 @@ export default {
       ],
       minute: [
         'The network loses one message in five. We let it run for a minute.',
-        'In one minute at 20% loss, all 12 pairs have {early} false positives. The chart shows one pair.',
+        'A minute at 20% loss: {early} false positives in all, as each node watches three. One pair is shown.',
       ],
       patient: [
         'The same minute and the same losses, with a 4 s timeout.',

@@ -51,6 +51,8 @@ export function placeAsStaged(count, size, { places, upright, headline }) {
   const middle = { x: width / 2, y: height / 2 };
   const digits = Math.min(3.2 * letters, 0.11 * width);
   const at = headline && pointOf((isUpright ? headline.upright : null) ?? headline.at ?? [50, 50]);
-  const number = at && { x: at.x, y: at.y - 0.3 * digits, size: digits, below: 0.55 * digits + 0.7 * letters };
+  // On a short stage, as above a lesson's summary, the digits would reach over the top edge.
+  const y = Math.max(0.4 * digits, (at?.y ?? 0) - 0.3 * digits);
+  const number = at && { x: at.x, y, size: digits, below: 0.55 * digits + 0.7 * letters };
   return { ...layout, style: 'ring', middle, number, tagWidth, tagWidths, isPlaced: true, isUpright };
 }

@@ -30,13 +30,16 @@ export default {
     },
     verdict: {
       term: 'Urteil',
-      definition:
-        'Die Entscheidung eines Knotens, dass ein anderer tot ist. In „Was wäre…“ und beim Bewerten das Ergebnis eines Tests.',
+      definition: 'Die Entscheidung eines Knotens, dass ein anderer tot ist.',
       forms: 'Urteil, Urteile',
+    },
+    testVerdict: {
+      term: 'Urteil eines Tests',
+      definition: 'In „Was wäre…“ und beim Bewerten das Ergebnis eines Tests.',
     },
     rumorMongering: {
       term: 'Rumor Mongering',
-      definition: 'Knoten leiten ein neues Update eine Zeit lang weiter und hören dann auf.',
+      definition: 'Knoten leiten ein neues Update, das Gerücht, eine Zeit lang weiter und hören dann auf.',
       forms: 'Gerücht, Gerüchte, Rumor Mongering',
     },
     antiEntropy: {
@@ -187,7 +190,7 @@ export default {
     hintedHandoff: {
       term: 'Hinted Handoff',
       definition:
-        'Ein anderer Knoten speichert Schreibzugriffe für ein ausgefallenes Replikat und liefert sie später nach.',
+        'Ein anderer Knoten speichert Schreibzugriffe (Hints) für ein ausgefallenes Replikat und liefert sie nach.',
       forms: 'Hinted Handoff, Handoff, Hints',
     },
     vectorClock: {
@@ -277,7 +280,8 @@ export default {
     },
     replica: {
       term: 'Replikat',
-      definition: 'Ein Knoten, der eine Kopie bestimmter Daten speichert.',
+      definition:
+        'Ein Knoten mit einer Kopie bestimmter Daten. In Redis kopiert er einen Master und kann ihn ersetzen.',
       forms: 'Replik, Repliken, Replikat*',
     },
     master: {
@@ -298,12 +302,13 @@ export default {
     },
     preferenceList: {
       term: 'Präferenzliste',
-      definition: 'Die Knoten, die einen Schlüssel speichern können, im Uhrzeigersinn ab seinem Platz im Ring.',
+      definition: 'Die Knoten, die einen Schlüssel speichern können: die nächsten im Ring, ab der Stelle seines Hashs.',
       forms: 'Präferenzliste*',
     },
     raft: {
       term: 'Raft',
-      definition: 'Ein Konsensprotokoll: Ein gewählter Leader bestätigt jede Änderung, sobald die Mehrheit sie hat.',
+      definition:
+        'Ein Protokoll, mit dem sich Server einigen: Eine Änderung gilt, sobald die Mehrheit sie gespeichert hat.',
       forms: 'Raft',
     },
     rollout: {
@@ -320,6 +325,41 @@ export default {
       term: 'logarithmische Skala',
       definition: 'Eine Achse, auf der gleiche Abstände gleiche Faktoren bedeuten, etwa 1, 10, 100.',
       forms: 'logarithmisch*',
+    },
+    leader: {
+      term: 'Leader',
+      definition: 'Der eine Server, den die anderen gewählt haben, um über Änderungen zu entscheiden.',
+      forms: 'Leader',
+    },
+    plumtree: {
+      term: 'Plumtree',
+      definition: 'Ein Broadcast-Protokoll, das Updates entlang eines Baums sendet und ihn per Gossip repariert.',
+      forms: 'Plumtree',
+    },
+    consul: {
+      term: 'Consul',
+      definition: 'Ein Dienstverzeichnis: Es sagt Programmen, auf welchen Knoten ein Dienst fehlerfrei läuft.',
+      forms: 'Consul',
+    },
+    redis: {
+      term: 'Redis',
+      definition: 'Ein Key-Value-Speicher im Arbeitsspeicher. Ein Cluster verteilt die Schlüssel auf mehrere Master.',
+      forms: 'Redis',
+    },
+    dynamo: {
+      term: 'Dynamo',
+      definition: 'Amazons Key-Value-Speicher von 2007, der auch bei Ausfällen Schreibzugriffe annimmt.',
+      forms: 'Dynamo',
+    },
+    cassandra: {
+      term: 'Cassandra',
+      definition: 'Eine verteilte Datenbank, deren Knoten Heartbeats per Gossip teilen und Stille selbst beurteilen.',
+      forms: 'Cassandra',
+    },
+    riak: {
+      term: 'Riak',
+      definition: 'Ein verteilter Key-Value-Speicher nach dem Vorbild von Dynamo.',
+      forms: 'Riak, Riaks',
     },
   },
 };

@@ -27,12 +27,16 @@ export default {
     offer: { term: 'offer', definition: 'An experiment that What if proposes when a run has nothing to measure.' },
     verdict: {
       term: 'verdict',
-      definition: 'A node’s decision that a peer is dead. In What if and in grading, the result of a test.',
+      definition: 'A node’s decision that a peer is dead.',
       forms: 'verdict, verdicts',
+    },
+    testVerdict: {
+      term: 'verdict of a test',
+      definition: 'In What if and in grading, the result of a test.',
     },
     rumorMongering: {
       term: 'rumor mongering',
-      definition: 'Nodes forward a new update for a limited time, then stop.',
+      definition: 'Nodes forward a new update, the rumor, for a limited time. It is hot until they stop.',
       forms: 'rumor, rumors, rumor mongering',
     },
     antiEntropy: {
@@ -173,7 +177,7 @@ export default {
     },
     hintedHandoff: {
       term: 'hinted handoff',
-      definition: 'Another node stores writes for a replica that is down and delivers them when it returns.',
+      definition: 'Another node keeps writes, called hints, for a replica that is down, and delivers them later.',
       forms: 'hinted handoff, handoff, hints',
     },
     vectorClock: {
@@ -263,7 +267,8 @@ export default {
     },
     replica: {
       term: 'replica',
-      definition: 'A node that stores a copy of some data.',
+      definition:
+        'A node that stores a copy of some data. In Redis, a standby that copies one master and can replace it.',
       forms: 'replica, replicas',
     },
     master: {
@@ -283,12 +288,13 @@ export default {
     },
     preferenceList: {
       term: 'preference list',
-      definition: 'The nodes that may store a key, in clockwise order from its place on the ring.',
+      definition:
+        'The nodes that may store a key. Its hash is a position on a ring of nodes, and they follow clockwise.',
       forms: 'preference list, preference lists',
     },
     raft: {
       term: 'Raft',
-      definition: 'A consensus protocol: an elected leader commits each change once most servers have stored it.',
+      definition: 'A protocol by which servers keep one agreed copy: a change counts once most of them have stored it.',
       forms: 'Raft',
     },
     rollout: {
@@ -305,6 +311,41 @@ export default {
       term: 'log scale',
       definition: 'An axis on which equal distances stand for equal factors, such as 1, 10, 100.',
       forms: 'log scale',
+    },
+    leader: {
+      term: 'leader',
+      definition: 'The one server that the others have elected to decide on changes.',
+      forms: 'leader',
+    },
+    plumtree: {
+      term: 'Plumtree',
+      definition: 'A broadcast protocol that sends updates along a tree, and repairs the tree by gossip.',
+      forms: 'Plumtree',
+    },
+    consul: {
+      term: 'Consul',
+      definition: 'A service directory: it tells programs which nodes run a healthy instance of a service.',
+      forms: 'Consul',
+    },
+    redis: {
+      term: 'Redis',
+      definition: 'An in-memory key-value store. A cluster splits its keys among several masters.',
+      forms: 'Redis',
+    },
+    dynamo: {
+      term: 'Dynamo',
+      definition: 'Amazon’s key-value store of 2007, built to accept writes even while nodes are down.',
+      forms: 'Dynamo',
+    },
+    cassandra: {
+      term: 'Cassandra',
+      definition: 'A distributed database whose nodes gossip heartbeats, and each judge the silences on their own.',
+      forms: 'Cassandra',
+    },
+    riak: {
+      term: 'Riak',
+      definition: 'A distributed key-value store, modeled on Dynamo.',
+      forms: 'Riak',
     },
   },
 };

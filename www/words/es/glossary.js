@@ -27,13 +27,16 @@ export default {
     },
     verdict: {
       term: 'veredicto',
-      definition:
-        'La decisión de un nodo de dar a otro por muerto. En «¿Y si…?» y al evaluar, el resultado de una comprobación.',
+      definition: 'La decisión de un nodo de dar a otro por muerto.',
       forms: 'veredicto, veredictos',
+    },
+    testVerdict: {
+      term: 'veredicto de una prueba',
+      definition: 'En «¿Y si…?» y al evaluar, el resultado de una comprobación.',
     },
     rumorMongering: {
       term: 'propagación de rumores',
-      definition: 'Los nodos reenvían una actualización durante un tiempo limitado y luego paran.',
+      definition: 'Los nodos reenvían una actualización, el rumor, durante un tiempo limitado y luego paran.',
       forms: 'rumor, rumores',
     },
     antiEntropy: {
@@ -182,7 +185,7 @@ export default {
     },
     hintedHandoff: {
       term: 'hinted handoff',
-      definition: 'Otro nodo guarda las escrituras de una réplica caída y se las entrega cuando vuelve.',
+      definition: 'Otro nodo guarda las escrituras (hints) de una réplica caída y se las entrega cuando vuelve.',
       forms: 'hinted handoff, handoff, hints',
     },
     vectorClock: {
@@ -272,7 +275,7 @@ export default {
     },
     replica: {
       term: 'réplica',
-      definition: 'Un nodo que guarda una copia de ciertos datos.',
+      definition: 'Un nodo con una copia de ciertos datos. En Redis, copia a un maestro y puede relevarlo.',
       forms: 'réplica, réplicas',
     },
     master: {
@@ -292,12 +295,13 @@ export default {
     },
     preferenceList: {
       term: 'lista de preferencia',
-      definition: 'Los nodos que pueden guardar una clave, en sentido horario desde su lugar en el anillo.',
+      definition: 'Los nodos que pueden guardar una clave: los que siguen en el anillo a la posición de su hash.',
       forms: 'lista de preferencia, listas de preferencia',
     },
     raft: {
       term: 'Raft',
-      definition: 'Un protocolo de consenso: un líder electo confirma cada cambio cuando la mayoría lo ha guardado.',
+      definition:
+        'Un protocolo con el que los servidores se ponen de acuerdo: un cambio cuenta cuando la mayoría lo guarda.',
       forms: 'Raft',
     },
     rollout: {
@@ -314,6 +318,41 @@ export default {
       term: 'escala logarítmica',
       definition: 'Un eje en el que distancias iguales representan factores iguales, como 1, 10, 100.',
       forms: 'escala logarítmica',
+    },
+    leader: {
+      term: 'líder',
+      definition: 'El servidor que los demás han elegido para decidir los cambios.',
+      forms: 'líder',
+    },
+    plumtree: {
+      term: 'Plumtree',
+      definition: 'Un protocolo de difusión que envía los cambios por un árbol y lo repara con gossip.',
+      forms: 'Plumtree',
+    },
+    consul: {
+      term: 'Consul',
+      definition: 'Un directorio de servicios: dice a los programas qué nodos ejecutan una instancia sana.',
+      forms: 'Consul',
+    },
+    redis: {
+      term: 'Redis',
+      definition: 'Un almacén clave-valor en memoria. Un clúster reparte sus claves entre varios maestros.',
+      forms: 'Redis',
+    },
+    dynamo: {
+      term: 'Dynamo',
+      definition: 'El almacén clave-valor de Amazon de 2007, hecho para aceptar escrituras aun con nodos caídos.',
+      forms: 'Dynamo',
+    },
+    cassandra: {
+      term: 'Cassandra',
+      definition: 'Una base de datos distribuida cuyos nodos difunden latidos y juzgan los silencios por su cuenta.',
+      forms: 'Cassandra',
+    },
+    riak: {
+      term: 'Riak',
+      definition: 'Un almacén clave-valor distribuido, inspirado en Dynamo.',
+      forms: 'Riak',
     },
   },
 };

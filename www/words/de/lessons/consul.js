@@ -8,19 +8,19 @@ export default {
   steps: {
     lookup: [
       'Knoten 6 braucht den Dienst „web“. Er fragt einen Server, wo der läuft.',
-      'Knoten 6 braucht den Dienst „web“. Ein Server antwortet aus seinem Katalog.',
+      'Drei Consul-Knoten, die Server, führen einen Katalog aller Dienste. Knoten 6 fragt nach „web“.',
     ],
     guess: 'Knoten 8 stürzt ab. Gleich danach fragt Knoten 6 noch einmal.',
     stale: ['Knoten 6 fragt noch einmal.', 'Knoten 8 ist abgestürzt, steht aber noch in der Antwort.'],
     suspect: [
       'Im Hintergrund pingen alle Knoten einander. Achte auf Knoten 2.',
-      'Alle pingen einander. Knoten 2 erhält kein Ack, verdächtigt Knoten 8 und sagt es weiter.',
+      'Alle pingen einander. Knoten 2 erhält kein Ack, verbreitet den Verdacht und startet einen Timer.',
     ],
     dead: [
       'Ein lebender Knoten würde widersprechen. Jede Bestätigung verkürzt den Timer.',
-      'Kein Widerspruch, und Bestätigungen kürzen den Timer. Gossip von 2 meldet dem Leader: 8 ist tot.',
+      'Kein Widerspruch, und weitere erfolglose Pings kürzen den Timer. „8 tot“ erreicht den Leader.',
     ],
-    copy: 'Der Leader markiert „web“ auf Knoten 8 als „critical“ und kopiert das per Raft, nicht Gossip.',
+    copy: 'Der Leader markiert „web“ auf 8 als „critical“ (gestört). Raft kopiert das an alle Server.',
     gone: ['Knoten 6 fragt ein drittes Mal.', 'Die nächste Antwort nennt nur noch Knoten 4.'],
   },
   question: 'Welche Knoten nennt die Antwort?',
@@ -30,8 +30,8 @@ export default {
     none: 'Keinen',
   },
   why:
-    'Server antworten aus dem Katalog, ohne den Knoten zu prüfen. Der Leader kopiert Änderungen mit dem ' +
-    'Konsensprotokoll Raft, nicht per Gossip.',
+    'Server antworten aus dem Katalog, ohne den Knoten zu prüfen. Der Leader kopiert Änderungen mit Raft: Anders als ' +
+    'bei Gossip gelten sie erst, wenn sich die Server einig sind.',
   takeaway: 'Gossip weiß, wer lebt; der Katalog weiß, was wo läuft.',
   labels: {
     catalog: 'Katalog',

@@ -12,7 +12,7 @@ export default {
     guess: 'Nun 1.000 Knoten. Jeder sendet das Update, bis er einen schon informierten trifft.',
     half: [
       'Das Update breitet sich aus wie eine Infektion.',
-      'Wie bei einer Epidemie sind Knoten anfällig, ansteckend (senden) oder ausgeschieden (gestoppt).',
+      'Wie bei einer Epidemie: anfällig (uninformiert), ansteckend (sendet), ausgeschieden (gestoppt).',
     ],
     quiet: [
       'Nun sind die meisten Nachrichten Duplikate: Mehr Knoten hören auf als anfangen.',

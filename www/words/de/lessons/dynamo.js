@@ -6,14 +6,12 @@ export default {
     'Ein Schreibzugriff gelingt, sobald W = 2 Knoten ihn gespeichert haben. Knoten 3 und 4 stürzen ab, dann fügt der ' +
     'Kunde Suppe hinzu.',
   steps: {
-    ring: 'Konsistentes Hashing legt den Korb auf einen Ring: zu den ersten N\u00a0=\u00a03 seiner Präferenzliste.',
-    write: 'Pizza dazu: Knoten 2 liest den Korb, schreibt ihn und antwortet ab W\u00a0=\u00a02 Kopien: Schreibquorum.',
-    read:
-      'Der Kunde liest und wartet auf R\u00a0=\u00a02 Kopien. Da R\u00a0+\u00a0W\u00a0>\u00a0N ist, ist eine davon ' +
-      'aktuell.',
+    ring: 'Dynamo speichert einen Warenkorb auf N = 3 Knoten: den ersten drei seiner Präferenzliste.',
+    write: 'Knoten 2 fügt Pizza hinzu und antwortet dem Kunden, sobald W = 2 sie haben: ein Schreibquorum.',
+    read: 'Lesen wartet auf R = 2 der 3. Unter je zweien ist einer, der geschrieben hat: R + W > N.',
     guess: 'Zwei der drei Replikate stürzen ab. Zum Schreiben braucht es weiter W = 2 Kopien.',
-    fallback: 'Für die Suppe muss Knoten 2 den Korb lesen. Da 3 und 4 fehlen, fragt er die nächsten zwei.',
-    hint: 'Ersatzknoten speichern Hints für die abgestürzten Replikate. Sie zählen für W: Sloppy Quorum.',
+    fallback: 'Für die Suppe braucht Knoten 2 zwei Antworten. Ohne 3 und 4 fragt er die nächsten: 5 und 7.',
+    hint: '5 und 7 heben die Daten für 3 und 4 als Hints auf. Diese zählen für W: ein Sloppy Quorum.',
     stale: 'Der Preis: Starten 3 und 4 jetzt neu und 2 stürzt ab, liest der Kunde einen Korb ohne Suppe.',
     handoff: 'Zurückgespult, Knoten 2 läuft noch. Die Übergabe: 5 und 7 liefern ihre Hints ab und löschen sie.',
     end: 'Knoten 3 und 4 haben die Suppe, die während ihres Ausfalls hinzukam.',

@@ -11,7 +11,7 @@ export default {
     ],
     join: [
       'Damit es schneller geht als huckepack, sendet, wer es weiß, auch Gossip-Nachrichten.',
-      'Gossip-Nachrichten sind schneller als nur huckepack: Nach {join} kennen alle Knoten 8.',
+      'Neues reist mit den üblichen Pings, schneller per Gossip: Nach {join} kennen alle Knoten 8.',
     ],
     leave: ['Knoten 3 meldet sich ab.', 'Knoten 3 meldet sich ab. Das verbreitet sich genauso, in {leave}.'],
     guess: 'Knoten 5 stürzt ohne Vorwarnung ab. Alle anderen führen ihn noch als aktiv.',

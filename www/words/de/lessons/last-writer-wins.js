@@ -7,7 +7,7 @@ export default {
     'Verbindung wieder, vergleichen sie die Zeitstempel.',
   steps: {
     first: 'Die Verbindung fehlt. Knoten 1 schreibt A, mit einem Zeitstempel seiner Uhr.',
-    second: 'Zwei Sekunden später schreibt Knoten 2 einen widersprechenden Wert, B.',
+    second: 'Zwei Sekunden später schreibt Knoten 2 unter demselben Schlüssel einen anderen Wert, B.',
     heal: [
       'Die Verbindung steht wieder, die Knoten vergleichen Zeitstempel.',
       'Der höhere Zeitstempel gewinnt: Beide behalten B, A geht verloren.',

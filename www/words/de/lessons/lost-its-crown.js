@@ -7,12 +7,12 @@ export default {
   steps: {
     calm: 'Master 1 kopiert alles an Replik 4. Ist eine kurze Netzstörung harmlos?',
     cut: 'Master 1 ist abgetrennt. Er nimmt weiter Schreibzugriffe an, die seine Replik nicht erhält.',
-    guess: 'Nach dem Timeout nimmt Knoten 1 nichts mehr an, und die anderen setzen FAIL (tot).',
-    heal: 'Knoten 1 antwortet wieder, doch die Master halten FAIL zwei Timeouts lang.',
-    vote: ['Die Replik bittet um Stimmen.', 'Beide Master wählen die Replik, obwohl Knoten 1 zurück ist.'],
+    guess: 'Knoten 1 nimmt nichts mehr an und gilt als FAIL. Replik 4 wirbt bald um Stimmen als Ersatz.',
+    heal: 'Knoten 1 antwortet wieder, doch FAIL bleibt zwei Timeouts lang, damit die Replik Zeit hat.',
+    vote: ['Die Replik bittet um Stimmen.', 'Die beiden anderen Master wählen die Replik, obwohl Knoten 1 zurück ist.'],
     claim: [
       'Zwei Master beanspruchen nun dieselben Schlüssel.',
-      'Der neuere Anspruch gewinnt. Knoten 1 tritt ab und verliert, was Knoten 4 fehlt.',
+      'Knoten 4 gewinnt mit der höheren Epoche. Knoten 1 tritt ab und verliert, was Knoten 4 fehlt.',
     ],
     end: 'Knoten 1 ist nie abgestürzt, und die Partition endete vor der Wahl.',
   },

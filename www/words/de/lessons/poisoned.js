@@ -11,7 +11,7 @@ export default {
       'In einer Nachricht von Knoten 1 kippt ein Bit.',
       'Ein gekipptes Bit macht auf dem Weg zu Knoten 2 aus Version 1 die Version {high}.',
     ],
-    guess: 'Jeder behält die höchste Version. Nun schreibt Knoten 3 „{sushi}“ als Version 2.',
+    guess: 'Jeder behält die höchste Version. Knoten 3, noch bei 1, schreibt „{sushi}“ als Version 2.',
     reject: [
       'Knoten 3 tauscht sich mit Knoten 2 aus.',
       'Version 2 wirkt älter: Knoten 2 ignoriert {sushi} und antwortet mit der verfälschten Version.',

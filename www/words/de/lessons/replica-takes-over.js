@@ -7,7 +7,7 @@ export default {
     'Drei Redis-Master teilen sich die Schlüssel, jeder hat eine Replik. Master 1 stürzt ab. Nach 2 s ohne ' +
     'Antwort verdächtigt ihn Master 2.',
   steps: {
-    calm: 'Master 1 hat ein Drittel der Schlüssel. Wer lässt seine Replik übernehmen, wenn er abstürzt?',
+    calm: 'Redis-Master 1 hat ein Drittel der Schlüssel. Wer lässt notfalls seine Replik übernehmen?',
     guess: [
       'Master 1 stürzt ab, und das PING von Master 2 bleibt ohne Antwort.',
       'Nach 2 s Stille markiert Master 2 Knoten 1 als PFAIL: vielleicht ausgefallen.',
@@ -18,7 +18,7 @@ export default {
     ],
     broadcast: [
       'Master 2 sendet FAIL an alle.',
-      'Master 2 sendet FAIL an alle. Standardmäßig lehnt nun jeder Knoten alle Anfragen ab.',
+      'Master 2 meldet allen FAIL. Schlüssel sind ohne Master, also lehnen standardmäßig alle alles ab.',
     ],
     wait: 'Die Replik wartet kurz, damit FAIL jeden Master erreicht.',
     vote: [
@@ -34,7 +34,9 @@ export default {
     majority: 'Die Mehrheit der Master',
     all: 'Jeder lebende Knoten',
   },
-  why: 'Der Verdacht braucht einen Timeout. Die nächsten PINGs melden ihn, dann wartet die Replik 0,5 s plus Zufall.',
+  why:
+    'Die Mehrheit muss zustimmen, damit ein bloß abgetrennter Knoten keinen zweiten Master schafft. Der Verdacht ' +
+    'braucht einen Timeout, dann wartet die Replik 0,5 s plus Zufall.',
   takeaway: 'Timeout verdächtigt, Gossip meldet, Mehrheit entscheidet.',
   labels: {
     clients: 'Cluster',

@@ -9,7 +9,7 @@ export default {
       'Knoten 3 ist abgestürzt, mit {pizza} auf der Platte. Nun schreibt Knoten 1 {sushi}.',
       'Knoten 3 ist ausgefallen und verpasst den Wechsel von {pizza} zu {sushi}.',
     ],
-    guess: 'Knoten 3 startet mit {pizza} neu. Die anderen haben {sushi}. Annahme: Nichts geht verloren.',
+    guess: 'Knoten 3 startet mit {pizza} neu. Alle anderen verbreiten noch {sushi}. Nichts geht verloren.',
     push: [
       'Push: Jeder sendet {sushi} an einen zufälligen Knoten.',
       'Bei Push muss Knoten 3 warten, bis er gewählt wird. In dieser Runde verfehlen ihn alle drei.',

@@ -7,13 +7,13 @@ export default {
     'eager mit Knoten 3 über ihm verbunden und lazy mit Knoten 1. Knoten 3 stürzt ab.',
   steps: {
     first: [
-      'Riak verteilt so Cluster-Metadaten wie Bucket-Typen, keine gespeicherten Daten.',
-      'Ein Metadaten-Update zu fluten ist teuer: {second} neue Kopien, aber auch {duplicates} Duplikate.',
+      'Riak verteilt die Einstellungen des Clusters, keine gespeicherten Daten, mit Plumtree.',
+      'Anfangs flutet Riaks Plumtree: Jeder sendet auf allen Wegen. {second} neue Kopien, {duplicates} Duplikate.',
     ],
     prune: 'Wer ein Duplikat erhält, antwortet PRUNE: „Keine ganzen Updates mehr auf diesem Weg.“',
     second: [
       'Knoten 1 sendet ein zweites Update.',
-      'Diese Verbindungen sind nun lazy. Der Rest ist ein Baum: Das nächste Update kostet {second} Kopien.',
+      'Diese Verbindungen sind nun lazy. Der Rest ist eager: ein Baum, ein Weg pro Knoten, {second} Kopien.',
     ],
     guess: 'Lazy-Verbindungen tragen jede Sekunde nur IDs. Gleich fällt Knoten 3 aus, und 1 schreibt.',
     announce: [

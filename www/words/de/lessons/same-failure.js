@@ -6,8 +6,8 @@ export default {
     'prüft jede Sekunde einen anderen; Redis, Cassandra und Riak warten eine lange Stille ab; ein Dynamo-Knoten' +
     ' merkt es erst, wenn eine eigene Anfrage scheitert. Nur Consul und Redis sagen es den anderen Knoten.',
   steps: {
-    calm: 'Knoten 6, 17 und 25 verlieren den Strom. Knoten 12 pausiert nur, für 10 s.',
-    guess: 'Fünf Systeme erleben das, mit diesen Timeouts. Nur Consul und Redis sagen es weiter.',
+    calm: 'Fünf Systeme erleben dies: Knoten 6, 17 und 25 verlieren den Strom, 12 pausiert nur, für 10 s.',
+    guess: 'Dynamo misst Anfragen, die anderen messen Stille. Nur Consul und Redis teilen ihre Urteile.',
     crash: [
       'In Consul scheitert eine Prüfung, ein Timeout läuft ab, und Gossip verbreitet das Urteil.',
       'In Consul wissen es nach etwa {all} alle außer Knoten 12: Prüfung, Timeout, Gossip.',

@@ -9,7 +9,7 @@ export default {
       'Das Netz zerfällt, und Knoten 5 schreibt „{sushi}“.',
       'Eine Netzwerkpartition hält den Wert von Knoten 5, {sushi}, von den Knoten 1–4 fern.',
     ],
-    guess: 'Jeder sendet einen neuen Wert vier Runden lang. Die Partition endet in Runde 20.',
+    guess: 'Jeder sendet einen neuen Wert, ein Gerücht, vier Runden lang. Die Partition endet in Runde 20.',
     stop: [
       'Jeder Knoten verbraucht seine vier Nachrichten.',
       'Nach Runde {last} hat jeder {sushi} viermal gesendet und hört auf, lange bevor die Partition endet.',

@@ -6,7 +6,7 @@ export default {
     'Antwort, das Ack. Knoten 1 erhält von Knoten 3 kein Ack: Entweder ist Knoten 3 abgestürzt, oder die ' +
     'Verbindung zwischen beiden ist defekt.',
   steps: {
-    calm: 'Heartbeats an alle skalieren nicht. Bei SWIM pingt jeder pro Sekunde einen und erwartet ein Ack.',
+    calm: 'Heartbeats an alle kosten N² Nachrichten. Bei SWIM genügt jedem ein Ping samt Ack pro Sekunde.',
     ping: [
       'Knoten 3 stürzt ab.',
       'Der Ping von Knoten 1 bleibt ohne Ack. Absturz oder defekte Verbindung? Er weiß es nicht.',

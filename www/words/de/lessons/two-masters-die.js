@@ -9,16 +9,16 @@ export default {
   steps: {
     kill: [
       'Zwei von fünf Mastern stürzen im selben Moment ab.',
-      'Sobald Redis die zwei Abstürze erkennt, lehnt es alle Anfragen ab, bis beide ersetzt sind.',
+      'Zwei Master fallen aus, Schlüssel verwaisen. Redis lehnt alles ab, bis beide ersetzt sind.',
     ],
     delay: [
       'Jede Replik wartet zufällig lange, ehe sie um Stimmen bittet.',
-      'Jede Replik wartet zufällig lange. Diesmal enden beide Wartezeiten zugleich.',
+      'Jede Replik braucht Stimmen, um ihren Master zu ersetzen. Ihre Zufallszeiten enden zugleich.',
     ],
     guess: 'Beide fragen fast zugleich, in derselben Epoche (Wahlnummer).',
     split: [
       'Jeder Master stimmt für die Anfrage, die ihn zuerst erreicht.',
-      'Ein Master stimmt pro Epoche einmal ab, für die erste Anfrage. Keine Replik erhält drei Stimmen.',
+      'Ein Master hat pro Epoche eine Stimme, auch bei zwei Failovers. Keine Replik erhält drei.',
     ],
     wait: [
       'Niemand hat gewonnen. Jede Replik muss vier Timeouts lang warten.',

@@ -12,7 +12,7 @@ export default {
     guess: 'Für mehr Tempo verdoppeln wir den Fanout: Jeder informierte Knoten sendet an 6 andere.',
     double: [
       'Fanout 6: Ein Knoten sendet an sechs, dann senden sieben an je sechs.',
-      'Eine Runde mit Fanout 6 ergibt {first} Informierte, zwei Runden mit Fanout 3 aber {second}.',
+      'Für die halbe Zeit müsste eine Runde mit Fanout 6 ({first} Informierte) zwei mit 3 ({second}) ersetzen.',
     ],
     cost: 'Die Knoten hören nie auf, der Verkehr verdoppelt sich: {load} Nachrichten pro Runde statt {mainLoad}.',
     end: 'Fanout 6 statt 3 spart {saved}, verdoppelt aber den Verkehr pro Runde.',

@@ -13,7 +13,7 @@ export default {
     ],
     minute: [
       'Das Netz verliert jede fünfte Nachricht. Wir lassen es eine Minute laufen.',
-      'Eine Minute mit 20 % Verlust: {early} Fehlalarme bei allen 12 Paaren. Das Diagramm zeigt ein Paar.',
+      'Eine Minute, 20 % Verlust, jeder beobachtet drei: zusammen {early} Fehlalarme. Gezeigt: ein Paar.',
     ],
     patient: [
       'Dieselbe Minute und dieselben Verluste, mit 4 s Timeout.',

@@ -8,19 +8,19 @@ export default {
   steps: {
     lookup: [
       'El nodo 6 necesita el servicio «web». Pregunta a un servidor dónde corre.',
-      'El nodo 6 necesita el servicio «web». Un servidor responde con su catálogo.',
+      'Tres nodos de Consul, los servidores, llevan un catálogo de servicios. El nodo 6 busca «web».',
     ],
     guess: 'El nodo 8 se cae. Justo después, el nodo 6 volverá a preguntar.',
     stale: ['El nodo 6 vuelve a preguntar.', 'El nodo 8 se ha caído, pero la respuesta aún lo incluye.'],
     suspect: [
       'Todos los nodos se envían pings en segundo plano. Mira el nodo 2.',
-      'Todos se hacen ping. El nodo 2 no recibe ack, así que sospecha del nodo 8 y lo difunde.',
+      'Todos se hacen ping. El nodo 2 no recibe ack, así que difunde una sospecha e inicia un plazo.',
     ],
     dead: [
       'Un nodo vivo lo refutaría. Cuando otros lo confirman, el plazo se acorta.',
-      'El 8 no refuta y las confirmaciones acortan el plazo. El gossip del 2 avisa al líder: muerto.',
+      'Nadie refuta, y más pings fallidos acortan el plazo. «8 muerto» se difunde y llega al líder.',
     ],
-    copy: 'El líder marca «web» en el nodo 8 como «critical» y lo copia por Raft, no por gossip.',
+    copy: 'El líder marca «web» en el 8 como «critical» (falla), y Raft lo copia a los demás servidores.',
     gone: ['El nodo 6 pregunta una vez más.', 'La siguiente respuesta solo nombra al nodo 4.'],
   },
   question: '¿Qué nodos nombrará la respuesta?',
@@ -30,8 +30,8 @@ export default {
     none: 'Ninguno',
   },
   why:
-    'Los servidores responden con el catálogo, sin comprobar el nodo. El líder copia cada cambio con Raft, un ' +
-    'protocolo de consenso, no por gossip.',
+    'Los servidores responden con el catálogo, sin comprobar el nodo. El líder copia cada cambio con Raft: a ' +
+    'diferencia del gossip, solo cuenta cuando los servidores lo acuerdan.',
   takeaway: 'El gossip sabe quién vive; el catálogo, qué corre dónde.',
   labels: {
     catalog: 'Catálogo',

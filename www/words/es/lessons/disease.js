@@ -12,7 +12,7 @@ export default {
     guess: 'Ahora 1000 nodos. Cada uno difunde el valor hasta dar con otro que ya lo tiene.',
     half: [
       'El valor se propaga como una infección.',
-      'Como en una epidemia, hay nodos susceptibles, infecciosos (difunden) y retirados (pararon).',
+      'Como en una epidemia: susceptibles (no saben), infecciosos (difunden) y retirados (pararon).',
     ],
     quiet: [
       'Ahora la mayoría de los mensajes son duplicados: paran más nodos de los que empiezan.',

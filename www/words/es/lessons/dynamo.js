@@ -5,14 +5,12 @@ export default {
     'La lista de preferencia de un carrito empieza con los nodos 2, 3, 4, 5 y 7, y los N = 3 primeros lo guardan. ' +
     'Una escritura tiene éxito cuando W = 2 nodos la han guardado. Caen los nodos 3 y 4, y el cliente añade sopa.',
   steps: {
-    ring: 'El hashing consistente pone el carrito en un anillo: en los N\u00a0=\u00a03 primeros de su lista.',
-    write: 'Para añadir pizza, el nodo 2 lee, escribe y responde con W\u00a0=\u00a02 copias: un cuórum de escritura.',
-    read:
-      'La lectura del cliente espera R\u00a0=\u00a02 copias. Como R\u00a0+\u00a0W\u00a0>\u00a0N, una tiene la última ' +
-      'escritura.',
+    ring: 'Dynamo guarda un carrito en N = 3 nodos: los tres primeros de su lista de preferencia.',
+    write: 'El nodo 2 añade pizza y responde al cliente cuando W = 2 la tienen: un cuórum de escritura.',
+    read: 'Una lectura espera a R = 2 de los 3. Entre dos cualesquiera, uno tiene la escritura: R + W > N.',
     guess: 'Caen dos de las tres réplicas. Una escritura sigue necesitando W = 2 copias.',
-    fallback: 'Para añadir sopa, el nodo 2 debe leer el carrito. Sin 3 ni 4, pregunta a los dos siguientes.',
-    hint: 'Los suplentes guardan hints para las réplicas caídas. Los hints cuentan para W: un cuórum laxo.',
+    fallback: 'Para añadir sopa, el nodo 2 necesita dos respuestas. Sin 3 ni 4, pregunta al 5 y al 7.',
+    hint: '5 y 7 guardan la escritura para 3 y 4, como hints. Estos cuentan para W: un cuórum laxo.',
     stale: 'El precio: si ahora 3 y 4 se reinician y 2 se cae, el cliente lee un carrito sin la sopa.',
     handoff: 'Rebobinamos, con el nodo 2 aún activo. La entrega: 5 y 7 pasan sus hints y luego los borran.',
     end: 'Los nodos 3 y 4 tienen la sopa que se añadió mientras estaban caídos.',

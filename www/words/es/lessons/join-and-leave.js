@@ -11,7 +11,7 @@ export default {
     ],
     join: [
       'Para ir más rápido que adjuntando la noticia, quienes la saben envían también mensajes gossip.',
-      'Los mensajes gossip son más rápidos que solo adjuntar: todos conocen al nodo 8 en {join}.',
+      'La noticia viaja en los pings habituales y, más rápido, por gossip: todos lo saben en {join}.',
     ],
     leave: ['El nodo 3 anuncia su salida.', 'El nodo 3 anuncia su salida, que se difunde igual, en {leave}.'],
     guess: 'El nodo 5 se cae sin avisar. Todos los demás aún lo dan por vivo.',

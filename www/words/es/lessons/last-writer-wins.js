@@ -7,7 +7,7 @@ export default {
     'enlace, comparan las marcas de tiempo.',
   steps: {
     first: 'No hay enlace. El nodo 1 escribe A, con una marca de tiempo de su propio reloj.',
-    second: 'Dos segundos después, el nodo 2 escribe un valor en conflicto, B.',
+    second: 'Dos segundos después, el nodo 2 escribe en la misma clave un valor en conflicto, B.',
     heal: [
       'El enlace vuelve, y los nodos comparan marcas de tiempo.',
       'Gana la marca más alta: ambos guardan B, y A se pierde.',

@@ -7,12 +7,12 @@ export default {
   steps: {
     calm: 'El maestro 1 copia sus escrituras a la réplica 4. ¿Importa un corte breve?',
     cut: 'El maestro 1 queda aislado. Sigue aceptando escrituras que su réplica no recibe.',
-    guess: 'Vence el plazo: el nodo 1 deja de aceptar escrituras y los demás lo marcan FAIL (muerto).',
-    heal: 'El nodo 1 vuelve a responder, pero los maestros mantienen el FAIL dos plazos.',
-    vote: ['La réplica pide votos.', 'Los dos maestros votan a la réplica, aunque el nodo 1 ha vuelto.'],
+    guess: 'El nodo 1 ya no acepta escrituras y lo marcan FAIL. La réplica 4 pedirá votos para relevarlo.',
+    heal: 'El nodo 1 vuelve a responder, pero el FAIL dura dos plazos, para dar tiempo a la réplica.',
+    vote: ['La réplica pide votos.', 'Los otros dos maestros votan a la réplica, aunque el nodo 1 ha vuelto.'],
     claim: [
       'Dos maestros reclaman ahora las mismas claves.',
-      'Gana la época más alta. El nodo 1 cede y pierde lo que no tenga el nodo 4.',
+      'El nodo 4 gana por su época más alta. El nodo 1 cede y pierde lo que no tenga el nodo 4.',
     ],
     end: 'El nodo 1 nunca se cayó, y la partición terminó antes de la votación.',
   },

@@ -11,7 +11,7 @@ export default {
       'Un solo bit cambia en un mensaje del nodo 1.',
       'Un bit alterado convierte la versión 1 en {high} de camino al nodo 2.',
     ],
-    guess: 'Cada nodo guarda la versión más alta. Ahora el nodo 3 escribe «{sushi}» como versión 2.',
+    guess: 'Cada nodo guarda la versión más alta. El nodo 3, aún en la 1, escribe «{sushi}» como versión 2.',
     reject: [
       'El nodo 3 habla con el nodo 2.',
       'La versión 2 parece anterior: el nodo 2 ignora {sushi} y responde con la versión corrupta.',

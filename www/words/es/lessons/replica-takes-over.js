@@ -5,7 +5,7 @@ export default {
     'Tres maestros de Redis se reparten las claves y cada uno tiene una réplica. El maestro 1 se cae. Tras 2 s ' +
     'sin respuesta, el maestro 2 sospecha de él.',
   steps: {
-    calm: 'El maestro 1 tiene un tercio de las claves. Si se cae, ¿quién da el relevo a su réplica?',
+    calm: 'El maestro 1 de Redis tiene un tercio de las claves. Si cae, ¿quién da el relevo a su réplica?',
     guess: [
       'El maestro 1 se cae, y el PING del maestro 2 no recibe respuesta.',
       'Tras 2 s sin respuesta, el maestro 2 marca al nodo 1 como PFAIL: posible fallo.',
@@ -16,7 +16,7 @@ export default {
     ],
     broadcast: [
       'El maestro 2 difunde FAIL.',
-      'El maestro 2 difunde FAIL. Por defecto, cada nodo rechaza ahora todas las peticiones.',
+      'El maestro 2 difunde FAIL. Hay claves sin maestro: por defecto, todos rechazan toda petición.',
     ],
     wait: 'La réplica espera un poco, para que FAIL llegue a todos los maestros.',
     vote: [
@@ -32,7 +32,9 @@ export default {
     majority: 'La mayoría de los maestros',
     all: 'Todos los nodos vivos',
   },
-  why: 'Sospechar lleva todo el plazo. Los siguientes PING avisan, y la réplica espera 0,5 s más un tiempo al azar.',
+  why:
+    'Hace falta mayoría para que un nodo aislado no cree un segundo maestro. Sospechar lleva todo el plazo, y luego ' +
+    'la réplica espera 0,5 s más un tiempo al azar.',
   takeaway: 'El plazo sospecha, el gossip avisa, la mayoría decide.',
   labels: {
     clients: 'Clúster',

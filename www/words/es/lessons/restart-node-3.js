@@ -9,7 +9,7 @@ export default {
       'El nodo 3 se ha caído, con {pizza} en su disco. Ahora el nodo 1 escribe {sushi}.',
       'El nodo 3 está caído y se pierde el cambio de {pizza} a {sushi}.',
     ],
-    guess: 'El nodo 3 se reinicia con {pizza}. Los demás tienen {sushi}. Supón que nada se pierde.',
+    guess: 'El nodo 3 se reinicia con {pizza}. Los demás aún difunden {sushi}, un rumor activo. Nada se pierde.',
     push: [
       'Push: cada nodo envía {sushi} a otro al azar.',
       'Con push, el nodo 3 debe esperar a que lo elijan. En esta ronda, ninguno de los tres lo hace.',

@@ -7,13 +7,13 @@ export default {
     'inmediato con su padre, el nodo 3, y uno diferido con el nodo 1. Cae el nodo 3.',
   steps: {
     first: [
-      'Riak difunde así metadatos del clúster, como tipos de bucket, no los datos guardados.',
-      'Inundar con un cambio de metadatos es caro: {second} copias nuevas, pero también {duplicates} duplicados.',
+      'Riak difunde con Plumtree los ajustes del clúster, no los datos guardados.',
+      'Al inicio, el Plumtree de Riak reenvía por todos los enlaces: {second} copias nuevas, {duplicates} duplicados.',
     ],
     prune: 'Quien recibe un duplicado responde PRUNE: «no más valores completos por este enlace».',
     second: [
       'El nodo 1 envía una segunda actualización.',
-      'Los enlaces podados ya son diferidos. El resto forma un árbol: ahora bastan {second} copias.',
+      'Los podados son diferidos. Los inmediatos forman un árbol, con una ruta por nodo: {second} copias.',
     ],
     guess: 'Los enlaces diferidos solo llevan ID, cada segundo. Ahora caerá el nodo 3 y escribirá el 1.',
     announce: [

@@ -6,8 +6,8 @@ export default {
     'a otro cada segundo; Redis, Cassandra y Riak esperan un silencio largo; un nodo de Dynamo solo lo nota ' +
     'cuando falla una petición suya. Solo Consul y Redis avisan a los demás nodos.',
   steps: {
-    calm: 'Los nodos 6, 17 y 25 se quedan sin luz. El 12 solo hace una pausa de 10 s.',
-    guess: 'Cinco sistemas lo sufren, con estos plazos. Solo Consul y Redis avisan a los demás nodos.',
+    calm: 'Cinco sistemas sufren esto: los nodos 6, 17 y 25 se apagan, y el 12 solo se pausa, 10 s.',
+    guess: 'Dynamo vigila peticiones; el resto, el silencio. Solo Consul y Redis comparten sus veredictos.',
     crash: [
       'En Consul, falla un sondeo, vence un plazo, y el gossip difunde el veredicto.',
       'En Consul, todos salvo el 12, en pausa, lo saben en unos {all}: sondeo, plazo y gossip.',

@@ -9,7 +9,7 @@ export default {
       'La red se parte, y el nodo 5 escribe «{sushi}».',
       'Una partición de red impide que el valor del nodo 5, {sushi}, llegue a los nodos 1–4.',
     ],
-    guess: 'Cada nodo reenvía un valor nuevo cuatro rondas. La partición acaba en la ronda 20.',
+    guess: 'Cada nodo reenvía un valor nuevo, un rumor, cuatro rondas. La partición acaba en la ronda 20.',
     stop: [
       'Cada nodo agota sus cuatro envíos.',
       'En la ronda {last} se agotan los cuatro envíos de {sushi}, mucho antes de que acabe la partición.',

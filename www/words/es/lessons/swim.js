@@ -5,7 +5,7 @@ export default {
     'Cinco nodos están enlazados entre sí. Cada segundo, cada uno envía un ping a otro y espera una respuesta, el ' +
     'ack. El nodo 1 no recibe ack del nodo 3: o el nodo 3 se ha caído, o el enlace entre ambos está roto.',
   steps: {
-    calm: 'Enviar latidos a todos no escala. En SWIM, un nodo hace ping a uno por segundo y espera un ack.',
+    calm: 'Latidos a todos son N² mensajes. En SWIM, un nodo hace ping a uno por segundo y espera un ack.',
     ping: ['El nodo 3 se cae.', 'El ping del nodo 1 no recibe ack. No puede distinguir una caída de un enlace roto.'],
     request: 'Sin ack, el nodo 1 pide a otros dos que hagan ping al 3: es un ping-req.',
     detour: 'Si solo falla el enlace, los ayudantes llegan al nodo 3 y reenvían su ack.',

@@ -7,16 +7,16 @@ export default {
   steps: {
     kill: [
       'Dos de cinco maestros se caen en el mismo instante.',
-      'Al detectar las dos caídas, Redis rechaza toda petición hasta relevar a ambos maestros.',
+      'Caen dos maestros y hay claves sin dueño. Redis rechaza toda petición hasta relevar a ambos.',
     ],
     delay: [
       'Cada réplica espera un tiempo al azar antes de pedir votos.',
-      'Cada réplica espera un tiempo al azar. Esta vez, las dos esperas acaban a la vez.',
+      'Cada réplica necesita votos para relevar a su maestro. Sus esperas al azar acaban a la vez.',
     ],
     guess: 'Las dos piden casi a la vez, en la misma época (número de elección).',
     split: [
       'Cada maestro vota por la petición que le llega primero.',
-      'Un maestro vota una vez por época, por la primera petición. Ninguna réplica logra tres votos.',
+      'Un maestro tiene un voto por época, aunque haya dos relevos. Ninguna réplica logra tres.',
     ],
     wait: [
       'Nadie ha ganado. Cada réplica debe esperar cuatro plazos para reintentarlo.',

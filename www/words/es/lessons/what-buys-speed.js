@@ -12,7 +12,7 @@ export default {
     guess: 'Para acelerarlo, duplicamos el fanout: cada nodo informado avisará a 6.',
     double: [
       'Fanout 6: un nodo avisa a seis; luego, siete avisan a seis cada uno.',
-      'Una ronda con fanout 6 da {first} nodos informados, pero dos con fanout 3 dan {second}.',
+      'Para tardar la mitad, una ronda con fanout 6 ({first} informados) debería igualar a dos con 3 ({second}).',
     ],
     cost: 'Estos nodos nunca paran, así que el tráfico se duplica: {load} mensajes por ronda en vez de {mainLoad}.',
     end: 'Pasar de fanout 3 a 6 ahorra {saved}, pero duplica el tráfico por ronda.',

@@ -13,7 +13,7 @@ export default {
     ],
     minute: [
       'La red pierde uno de cada cinco mensajes. La dejamos funcionar un minuto.',
-      'En un minuto con 20 % de pérdida, los 12 pares suman {early} falsos positivos. Aquí se ve un par.',
+      'Un minuto con 20 % de pérdida, cada nodo vigila a tres: {early} falsos positivos. Se ve un par.',
     ],
     patient: [
       'El mismo minuto y las mismas pérdidas, con una espera de 4 s.',
