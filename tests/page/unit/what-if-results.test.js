@@ -59,7 +59,7 @@ test('a caption states the gain and the cost', async () => {
   // The figures are those of `gossip-lab what-if` in docs/what-if.md.
   assert.equal(
     caption,
-    'With timeout 2 s, the crash is detected sooner (2.1 s instead of 5.1 s), but there are more false alarms.',
+    'With timeout 2 s, the crash is detected sooner (typically 2.1 s instead of 5.1 s), but there are more false alarms.',
   );
 });
 
@@ -67,7 +67,7 @@ test('a cost that cannot appear comes with its reason', async () => {
   const { caption } = await answer(HEARTBEAT, 'timeout', '5s');
   assert.equal(
     caption,
-    `With timeout 5 s, the crash is detected later (5.1 s instead of 2.1 s). ${words.whatIf.whyZero['no-loss']}`,
+    `With timeout 5 s, the crash is detected later (typically 5.1 s instead of 2.1 s). ${words.whatIf.whyZero['no-loss']}`,
   );
 });
 
@@ -81,7 +81,7 @@ test('a spread that dies out sooner is no gain', async () => {
   assert.equal(findings.find(({ asked }) => asked.id === 'last-delivery').comparison.verdict, 'less');
   assert.match(
     caption,
-    /^With packet loss 90%, more nodes are missed \(\d+% instead of \d+%\)\. .* only because it dies out\.$/,
+    /^With packet loss 90%, more nodes are missed \(typically \d+% instead of \d+%\)\. .* only because it dies out\.$/,
   );
   assert.equal(mainFindings(findings)[0].asked.id, 'missed');
   assert.ok(mainFindings(findings).every(({ asked }) => asked.id !== 'last-delivery'));

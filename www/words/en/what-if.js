@@ -216,7 +216,7 @@ export const whatIf = {
     `With ${setting}, ${list(claims)}${opposed.length > 0 ? `, but ${list(opposed)}` : ''}.`,
   runs: { finish: outcomes('finish', 'finishes'), recover: outcomes('recover', 'recovers') },
   /** @type {(claim: string, now: string, before: string) => string} */
-  inNumbers: (claim, now, before) => `${claim} (${now} instead of ${before})`,
+  inNumbers: (claim, now, before) => `${claim} (typically ${now} instead of ${before})`,
   insteadOf: (/** @type {string} */ clause, /** @type {number} */ before) => `${clause} (was ${before})`,
   /** `before` is '' if no setting has changed. */
   unfinished: (/** @type {string} */ now, /** @type {string} */ before) =>
@@ -224,6 +224,7 @@ export const whatIf = {
   cannotShow: {
     gain: 'This run cannot show the gain.',
     cost: 'This run cannot show the cost.',
+    mainCost: 'The main cost needs another run.',
     effect: 'This run cannot show what the setting is for.',
   },
   onlyDiesOut: 'The spread ends sooner only because it dies out.',

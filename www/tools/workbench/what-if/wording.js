@@ -356,7 +356,8 @@ export function captionOf(setting, findings, missing = null) {
   const say = words.whatIf;
   const [first] = findings;
   const omitted = findings.filter(({ asked, comparison }) => isOmission(asked.reason) && comparison.verdict === 'same');
-  const caveats = [missing ? say.cannotShow[missing] : '', ...omitted.map(reasonText)];
+  const showsOtherCost = missing === 'cost' && findings.some(({ comparison }) => comparison.verdict === 'more');
+  const caveats = [missing ? say.cannotShow[showsOtherCost ? 'mainCost' : missing] : '', ...omitted.map(reasonText)];
   if (first.after.length === 1 && first.comparison.after.kind !== 'none') {
     const figures = findings.map((finding) => {
       const { after: now = '', beforeAlone: was = '' } = pairOf(finding) ?? {};
