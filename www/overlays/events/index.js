@@ -95,11 +95,14 @@ function footer(app, column, hasLinks) {
  * Decides what there is room for beside the stage.
  * @param {App} app
  */
-function roomIn({ run: { shown }, view, session, beside, protocol, stage }) {
+function roomIn({ run: { shown, acts }, view, session, beside, protocol, stage, isOpening }) {
   const { modes } = session;
   const asks = showsQuestions(view);
   const isUpright = innerWidth / innerHeight <= 3 / 4;
-  const isFree = session.isIn('free') || (session.isIn('real') && !isServedAs('class'));
+  // A cut link ends the opening's story, but the next click must find the nodes where they were.
+  const isOnlyCut = acts.some(({ verb }) => verb === 'cut') && acts.every(({ verb }) => verb !== 'add-node');
+  const keepsOpening = isOpening && isOnlyCut && !modes.has('what-if', 'workbench') && !beside;
+  const isFree = (session.isIn('free') && !keepsOpening) || (session.isIn('real') && !isServedAs('class'));
   const wantsColumn = asks && isFree && view.number && innerWidth >= MIN_COLUMN_WINDOW_PX;
   const byDefault = (wantsColumn || (shown.believes && shown.nodes <= MAX_NODES)) && !modes.has('lesson', 'embed');
   const hasWorkbench = modes.has('workbench') && !modes.has('presenter', 'lesson');
