@@ -16,8 +16,6 @@ const LATE_MS = 3500;
 const SHOWN_MS = 2000;
 /** A repair is what everybody waited for: comparisons that find nothing do not talk over it so soon. */
 const REPAIR_MS = 4000;
-/** How the engine tells news with words: `inject 1 pizza`, `inject 1 "Oak St"`. */
-const INJECT = /^inject \S+ (?:"(.*)"|(\S+))$/;
 
 export class Events {
   #app;
@@ -39,8 +37,7 @@ export class Events {
   /** What was injected so far, the newest last; null if any of it has no words. */
   get told() {
     const { acts, shown } = this.#app.run;
-    const injects = acts.filter(({ at, verb }) => verb === 'inject' && at <= shown.now);
-    const told = injects.map(({ text }) => INJECT.exec(text)).map((found) => found && (found[1] ?? found[2]));
+    const told = acts.flatMap(({ at, command }) => (command?.kind === 'inject' && at <= shown.now ? [command.word] : []));
     return told.includes(null) ? null : /** @type {string[]} */ (told);
   }
 

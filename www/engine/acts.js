@@ -1,13 +1,38 @@
 /** What was done to a run, read from the engine's timed commands, in order of time. */
 import { durationUs } from './pace.js';
 
-/** @typedef {{ at: number, verb: string, text: string }} Act  Something done, and when, in microseconds. */
+/** @import { CommandView, SelectionView } from './generated.js' */
+/**
+ * @typedef {object} Act A command that was given.
+ * @property {number} at In microseconds.
+ * @property {string} verb
+ * @property {string} text
+ * @property {CommandView} [command] What it does. Missing if the act was read from text alone.
+ */
 
 /** Reads the engine's timed commands: "10s kill 3". The engine counts whole microseconds. @param {string} timed @returns {Act} */
 export function readAct(timed) {
   const gap = timed.indexOf(' ');
   const text = timed.slice(gap + 1);
   return { at: Math.round(durationUs(timed.slice(0, gap))), verb: text.split(' ', 1)[0], text };
+}
+
+/**
+ * Returns the acts of a history, with their typed commands.
+ * @param {import('./types.js').History} history
+ * @returns {Act[]}
+ */
+export function actsOf({ commands, decoded = [] }) {
+  return commands.map((timed, i) => ({ ...readAct(timed), command: decoded[i] }));
+}
+
+/**
+ * Returns the nodes that a selection names by number, or none for a selection such as `10%` or `all`.
+ * @param {SelectionView} selection
+ */
+export function numberedNodes(selection) {
+  if (selection.kind !== 'numbers') return [];
+  return selection.ranges.flatMap(([first, last]) => Array.from({ length: last - first + 1 }, (_, i) => first + i));
 }
 
 /** Nodes as a command names them: "1,3-5". @param {Iterable<number>} nodes */

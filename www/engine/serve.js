@@ -99,7 +99,7 @@ class Played {
     const { commands } = setup;
     this.#lookAhead?.update(setup);
     this.commands = commands.join('\n');
-    return { commands, branches: this.engine.branches() };
+    return { commands, decoded: this.engine.commands(), branches: this.engine.branches() };
   }
 
   /** Everything since the last answer, and what ended within the tail. @param {number} tailUs @param {number} [before] @returns {Snapshot} */

@@ -119,6 +119,8 @@ export interface Cuts extends Rust.Cuts {
 export interface History {
   /** Of this future, past and planned: "10s kill 3". */
   commands: string[];
+  /** Each of `commands` as typed data. Only a history that comes from the engine has it. */
+  decoded?: Rust.CommandView[];
   branches: Branch[];
 }
 
@@ -171,6 +173,8 @@ export interface Workshop extends CallApi, Tracing, ReportApi {
   ending(until: 'all' | 'quiet'): 'all' | 'quiet' | null;
   now(): number;
   command(text: string): void;
+  /** Returns each of `setup().commands` as typed data. */
+  commands(): Rust.CommandView[];
   /** More of a scenario that is still being written: its commands and program. */
   append(more: Setup): void;
   seek(us: number): void;

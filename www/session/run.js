@@ -3,7 +3,7 @@
  * The wall clock enters here, as the length of an animation frame, and nowhere else.
  */
 
-import { readAct } from '../engine/acts.js';
+import { actsOf } from '../engine/acts.js';
 import { sameMessage } from '../engine/frame.js';
 import { Reached } from '../engine/pace.js';
 import { endingsOf, MAX_LINGER_MS } from '../stage/flights.js';
@@ -452,7 +452,7 @@ export class Run {
     if (protocol) this.protocol = protocol;
     if (history) {
       this.history = history;
-      this.acts = history.commands.map(readAct);
+      this.acts = actsOf(history);
     }
     this.frame = this.shown = frame;
     this.tables = tables;

@@ -7,6 +7,7 @@
 /**
  * @typedef {object} Gesture All that one click or key did. Times are in microseconds.
  * @property {string[]} texts Its commands, without their times. A switch to another branch has none.
+ * @property {import('../engine/acts.js').Act[]} [acts] The same, as the engine took them. Older releases saved none.
  * @property {number} start The time of its first command.
  * @property {number} end The time of its last.
  * @property {number} seen How far the run had been played before it.
@@ -89,7 +90,12 @@ export class UndoStack {
     const gesture = continues ? latest : { texts: [], start: now, end: now, seen: frame.seen, other: history };
     if (!continues) this.#done.push(gesture);
     if (this.#group) this.#group.gesture = gesture;
-    if (text) gesture.texts.push(text);
+    if (text) {
+      gesture.texts.push(text);
+      // A new command comes after all others up to its time.
+      const given = run.acts.filter(({ at }) => at <= now).slice(-1);
+      gesture.acts = [...(gesture.acts ?? []), ...given];
+    }
     gesture.end = now;
     this.#undone = [];
     this.#commands = run.history.commands;
@@ -126,7 +132,7 @@ export class UndoStack {
     this.#dropIfOutdated();
     const pack = (/** @type {Gesture} */ { other, ...rest }) => {
       const shared = commonPrefixLength(other.commands, this.#commands);
-      return { ...rest, shared, other: { ...other, commands: other.commands.slice(shared) } };
+      return { ...rest, shared, other: { commands: other.commands.slice(shared), branches: other.branches } };
     };
     return [this.#done.map(pack), this.#undone.map(pack)];
   }

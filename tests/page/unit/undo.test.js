@@ -192,18 +192,44 @@ test('a compared run loses and gains the same commands, and keeps its own', () =
   assert.deepEqual(changed(['a'], ['a'], ['a', 'a']), ['a', 'a']);
 });
 
-test('a gesture is named after its commands', () => {
+test('a gesture is named after its commands', async () => {
   const labels = {
+    'add-node via 2': 'add a node',
     'kill 2': 'kill node 2',
     'kill 10%': 'kill 10%',
     'freeze 1,3-5': 'pause 4 nodes',
     'inject 1 pizza;inject 4 "a | b"': 'inject at nodes 1 and 4',
     'cut 1 | 3': 'cut 1–3',
     'heal 1 > 3': 'restore 1→3',
-    'drop 1 > 2 ping 5us': 'drop 1→2',
+    'cut 1,2 | 4': 'cut',
+    'block-udp 3': 'block UDP node 3',
+    'block-udp 3 | 4': 'block UDP',
+    heal: 'heal',
     'partition 1-2 | 3-4': 'partition',
-    'add-node via 2': 'add a node',
     'anti-entropy on': 'anti-entropy on',
   };
-  for (const [texts, label] of Object.entries(labels)) assert.equal(labelOf({ texts: texts.split(';') }), label);
+  const page = await open(parse('nodes 8; at 0s inject 1 soup; at 60s kill 8'));
+  const labelAfter = async (texts) => {
+    await page.stack.group(async () => {
+      for (const text of texts) await page.give(text);
+    });
+    return labelOf(page.stack.nextUndo);
+  };
+  await page.run.seek(5 * SECOND);
+  const [drop] = await rewindToDrop(page);
+  const [, from, , to] = drop.split(' ');
+  assert.equal(await labelAfter([drop]), `drop ${from}→${to}`);
+  for (const [texts, label] of Object.entries(labels)) assert.equal(await labelAfter(texts.split(';')), label);
+});
+
+test('a saved gesture keeps its name, and one from an older release is named by its text', async () => {
+  const { stack, give } = await open(parse('nodes 4'));
+  await give('freeze 2');
+  await stack.undo();
+  const saved = JSON.parse(JSON.stringify(stack.save()));
+  stack.load(saved);
+  assert.equal(labelOf(stack.nextRedo), 'pause node 2');
+  delete saved[1][0].acts;
+  stack.load(saved);
+  assert.equal(labelOf(stack.nextRedo), 'freeze 2');
 });

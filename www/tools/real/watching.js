@@ -1,5 +1,5 @@
 /** Real nodes on the stage: a moment behind what they do, or wherever in its past somebody looks. */
-import { readAct } from '../../engine/acts.js';
+import { actsOf } from '../../engine/acts.js';
 import { Refusal } from '../../engine/client.js';
 import { frameLoop } from '../../ui/frame-loop.js';
 import { words } from '../../words/words.js';
@@ -125,7 +125,7 @@ export class Watching {
   async #append(news) {
     const { run, client, setup } = this.#app;
     const history = await client.ask('append', { ...setup, ...news });
-    if (history) Object.assign(run, { history, acts: history.commands.map(readAct) });
+    if (history) Object.assign(run, { history, acts: actsOf(history) });
   }
 
   /** Lets real nodes write. @param {number[]} nodes */

@@ -1,25 +1,50 @@
 /** Names a gesture in a few words, from its commands. */
-import { parseNodes } from '../../views/focus.js';
+import { numberedNodes } from '../../engine/acts.js';
 import { words } from '../../words/words.js';
 
-const LINK = /^(cut|heal|drop) (\d+) ([|>]) (\d+)(?: |$)/;
-const NODES = /^\d+(?:[-,]\d+)*$/;
+/** @import { CommandView } from '../../engine/generated.js' */
+
+/**
+ * Returns “1–3” or “1→3” if a command cuts or restores one link or drops a message, and otherwise ''.
+ * @param {CommandView} command
+ */
+function linkName(command) {
+  if (command.kind === 'drop') return `${command.from}→${command.to}`;
+  if (command.kind !== 'cut' && command.kind !== 'restore') return '';
+  const [from, to] = [command.from, command.to].map(numberedNodes);
+  if (from.length !== 1 || to.length !== 1) return '';
+  return `${from[0]}${command.one_way ? '→' : '–'}${to[0]}`;
+}
+
+/**
+ * Returns the selection that a command acts on, or null if it has none or is about two or more groups.
+ * @param {CommandView} command
+ */
+function targetOf(command) {
+  if ('nodes' in command) return command.nodes;
+  // `block-udp 3` is short for `block-udp 3 | all`.
+  if (command.kind === 'block-udp' && command.to.kind === 'all' && !command.one_way) return command.from;
+  return null;
+}
 
 /**
  * Returns a label such as “kill node 2” or “cut 1–3”.
- * @param {Pick<import('../../session/undo.js').Gesture, 'texts'>} gesture
+ * @param {Pick<import('../../session/undo.js').Gesture, 'texts' | 'acts'>} gesture
  */
-export function labelOf({ texts }) {
+export function labelOf({ texts, acts = [] }) {
   const say = words.replay;
   if (texts.length === 0) return say.switchBranch;
-  const commands = texts.map((text) => text.split(' '));
-  const [[verb, target = '', separator]] = commands;
+  // A gesture that an older release saved has only its text.
+  if (!acts[0]?.command) return texts[0];
+  const { verb, text, command } = acts[0];
   const name = Object.hasOwn(say.verbs, verb) ? say.verbs[verb] : verb;
-  const [, , from, sign, to] = LINK.exec(texts[0]) ?? [];
-  if (sign) return `${verb === 'heal' ? say.restore : name} ${from}${sign === '|' ? '–' : '→'}${to}`;
-  if (verb === 'add-node' || separator === '|' || separator === '>') return name;
-  if (!NODES.test(target)) return [name, ...commands[0].slice(1)].join(' ');
-  const alike = commands.filter((command) => command[0] === verb && NODES.test(command[1]));
-  const nodes = parseNodes(alike.map(([, list]) => list).join(), Infinity, Infinity) ?? [];
-  return `${name} ${words.named(nodes)}`;
+  const link = linkName(command);
+  if (link) return `${command.kind === 'restore' ? say.restore : name} ${link}`;
+  if (command.kind === 'set') return text;
+  const target = targetOf(command);
+  if (!target) return name;
+  if (target.kind !== 'numbers') return name + text.slice(verb.length);
+  const targets = acts.map((act) => (act.verb === verb && act.command ? targetOf(act.command) : null));
+  const nodes = new Set(targets.flatMap((selection) => (selection ? numberedNodes(selection) : [])));
+  return `${name} ${words.named([...nodes])}`;
 }

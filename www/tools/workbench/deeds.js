@@ -1,7 +1,7 @@
 /** What can be done to the cluster from within the workbench alone, and the protocol's own commands. */
 import { deedOf } from '../../actions/cluster.js';
 import { everybody } from '../../actions/targets.js';
-import { namesOf } from '../../engine/acts.js';
+import { namesOf, numberedNodes } from '../../engine/acts.js';
 import { isLocked } from '../../session/allowed.js';
 import { isUp } from '../../engine/frame.js';
 import { words } from '../../words/words.js';
@@ -61,8 +61,10 @@ function someone(app, name) {
   const chosen = running(view.chosen);
   if (chosen.length > 0) return chosen;
   // Each node has its own client, and only the one that has read can write without creating a sibling.
-  const reader = /^get (\d+)$/.exec(acts.findLast(({ at }) => at <= shown.now)?.text ?? '')?.[1];
-  if (name === 'put' && reader && isUp(shown, Number(reader) - 1)) return [Number(reader)];
+  const latest = acts.findLast(({ at }) => at <= shown.now)?.command;
+  const isPlainRead = latest?.kind === 'own' && latest.name === 'get' && latest.words.length === 0;
+  const readers = isPlainRead ? numberedNodes(latest.nodes) : [];
+  if (name === 'put' && readers.length === 1 && isUp(shown, readers[0] - 1)) return readers;
   const all = running(everybody(app));
   const group = protocol.groups.findIndex((one) => one.name === TAKEN_BY[name]);
   const fit = all.filter((node) => shown.group[node - 1] === group);
