@@ -3,7 +3,7 @@ import { downIn, isUp, NODE } from '../engine/frame.js';
 import { ANSWER, hasStoppedNodes } from '../engine/questions.js';
 import { statedBelief } from '../stage/beliefs.js';
 import { narrativeOf } from '../stage/narrative.js';
-import { currentReply, durationText, questionOf, REPLY_MS, readOf, wordingOf } from '../stage/question.js';
+import { currentReply, durationText, majorityAt, questionOf, REPLY_MS, readOf, wordingOf } from '../stage/question.js';
 import { ownerOf } from '../stage/roles.js';
 import { since } from '../stage/scene.js';
 import { translated, words } from '../words/words.js';
@@ -391,6 +391,7 @@ function sentencesOf(app, question) {
   if (outcome === 'refused' || outcome === 'timed-out')
     return [outcome, [did, say.outcomes[outcome], accessText(question)]];
   if (state !== 'stuck') return (state === 'open' ? openCaption : answerCaption)(app, question);
+  if (majorityAt(question, shown) !== null) return ['majority', [did, say.reachedMajority(question)]];
   const obstacle =
     gapText(question) ||
     contactText(question, shown) ||

@@ -28,12 +28,14 @@ export function actionText(question) {
  * Returns a step's words. The question's own words tell the action and the answer.
  * @param {NarrativeStep} step
  * @param {ActionQuestion} question
- * @param {MessageKind[]} [kinds] Without them, no message is called a ping.
+ * @param {MessageKind[]} [kinds] Without them, no message is called a ping or a poll.
  */
 export function stepWords(step, question, kinds = []) {
   if (step.id === 'action' || step.id === 'settled') return undefined;
   const isPing = Boolean(question.link?.probe_period) && kinds[step.kind ?? -1]?.shape === 'probe';
-  return words.steps.steps[step.id]({ ...step, isPing, nodes: step.nodes.toSorted((a, b) => a - b) }, question);
+  const isPoll = kinds[step.request ?? step.kind ?? -1]?.name === 'poll';
+  const nodes = step.nodes.toSorted((a, b) => a - b);
+  return words.steps.steps[step.id]({ ...step, isPing, isPoll, nodes }, question);
 }
 
 /**

@@ -182,6 +182,16 @@ export function stalledAt({ id, kind, state, start, answers }, { heard_at: heard
 }
 
 /**
+ * Returns when a stuck update reached a majority of the servers, or null. Such a write has succeeded.
+ * @param {ActionQuestion} question
+ * @param {Frame} frame
+ */
+export function majorityAt(question, frame) {
+  const at = narrativeOf({ question, frame })?.majority_at ?? Infinity;
+  return question.state === 'stuck' && at <= frame.now ? at : null;
+}
+
+/**
  * Returns a stopwatch that shows a word in place of a time.
  * @param {string} time
  * @param {string} label
@@ -254,6 +264,8 @@ export function stopwatchOf(question, frame) {
     return { ...running, time: durationText(frame.now - relapse.start), label: say.sinceRelapse };
   }
   if (state === 'open') return running;
+  const majority = majorityAt(question, frame);
+  if (majority !== null) return stopped(majority, say.untilMajority, true);
   const stalled = stalledAt(question, frame);
   if (stalled !== null) return stopped(stalled, action === 'inject' ? say.stalled : say.after(event), false);
   // No action brings back the shares of an average that were lost meanwhile.

@@ -8,7 +8,15 @@ import { actionText } from '../../../www/captions/steps.js';
 import { isSettled } from '../../../www/engine/questions.js';
 import { questionEvents } from '../../../www/overlays/events/question-events.js';
 import { faceOf } from '../../../www/stage/marks/nodes.js';
-import { currentReply, durationText, hasCount, readOf, stalledAt, wordingOf } from '../../../www/stage/question.js';
+import {
+  currentReply,
+  durationText,
+  hasCount,
+  majorityAt,
+  readOf,
+  stalledAt,
+  wordingOf,
+} from '../../../www/stage/question.js';
 import { words } from '../../../www/words/words.js';
 import { moments, PROTOCOLS } from '../questions/play.js';
 import { glue, play } from '../views/render.js';
@@ -48,7 +56,7 @@ function expectedTime(question, frame) {
   if (read) return durationText((read.answered_at ?? frame.now) - read.at);
   if (outcome) return say.outcomes[outcome];
   if (state === 'open') return durationText(frame.now - (relapses.at(-1)?.start ?? start));
-  const end = question.end ?? stalledAt(question, frame);
+  const end = question.end ?? majorityAt(question, frame) ?? stalledAt(question, frame);
   if (end === null) return question.kind === 'replicas' ? say.incomplete : say.stuck;
   return durationText(end - start);
 }

@@ -26,10 +26,13 @@ const remedy = (name) => (s) => ({
   caption: `${name} bringt es ${s.count > 1 ? `zu ${s.count} Repliken` : `von Knoten ${s.from} zu Knoten ${s.node}`}.`,
 });
 /** @type {Teller} */
-const contact = (s) => ({
-  entry: `Knoten ${s.node} hörte von Knoten ${s.from}`,
-  caption: `Eine Nachricht von Knoten ${s.from} erreicht Knoten ${s.node}${s.belief && s.belief !== 'dead' && s.peer === s.from ? `; der ${verdict(s)}` : ''}.`,
-});
+const contact = (s) =>
+  s.isPoll
+    ? { entry: `Knoten ${s.from} fragte Knoten ${s.node} ab`, caption: `Knoten ${s.from} fragt Knoten ${s.node} ab.` }
+    : {
+        entry: `Knoten ${s.node} hörte von Knoten ${s.from}`,
+        caption: `Eine Nachricht von Knoten ${s.from} erreicht Knoten ${s.node}${s.belief && s.belief !== 'dead' && s.peer === s.from ? `; der ${verdict(s)}` : ''}.`,
+      };
 const RESULTS = {
   waiting: 'offen',
   acknowledged: 'bestätigt',
@@ -40,10 +43,18 @@ const RESULTS = {
 
 /** @type {Partial<Tellers>} */
 const tellers = {
-  'first-told': (s) => ({
-    entry: `Knoten ${s.from} sagte es Knoten ${s.node}`,
-    caption: `Knoten ${s.from} sendet ${s.peer ? 'seinen offenen Schreibzugriff' : 'es'} an Knoten ${s.node}.`,
-  }),
+  'first-told': (s) => {
+    if (s.request === null) {
+      return {
+        entry: `Knoten ${s.from} sagte es Knoten ${s.node}`,
+        caption: `Knoten ${s.from} sendet ${s.peer ? 'seinen offenen Schreibzugriff' : 'es'} an Knoten ${s.node}.`,
+      };
+    }
+    return {
+      entry: `Knoten ${s.node} holte es von Knoten ${s.from}`,
+      caption: `Knoten ${s.node} fragt Knoten ${s.from}${s.isPoll ? ' ab' : ''} und erhält es.`,
+    };
+  },
   noticed: (s) => {
     const entry = `Knoten ${s.node} ${verdict(s, `Knoten ${s.peer}`)}`;
     const result = s.from === s.peer ? verdict(s) : verdict(s, `Knoten ${s.peer}`);

@@ -349,6 +349,7 @@ export const question = {
   siblings: (/** @type {number} */ versions) =>
     `The key has ${count(versions)} versions (siblings), because none replaces another.`,
   waitsForNode: (/** @type {number} */ node) => `Further progress waits for node ${node}, which is down.`,
+  reachedMajority: (/** @type {ActionQuestion} */ q) => `${upper(update(q))} reached a majority of the servers.`,
   stillListedDead: 'Not every running node is listed as alive yet.',
   notAtLeader: 'No current leader has it.',
   noLeader: 'There is no leader, and no majority to elect one.',
@@ -436,6 +437,7 @@ export const question = {
     after: (/** @type {string} */ event) => `after ${event}`,
     stalled: 'to get this far',
     untilReplicated: 'until all had it',
+    untilMajority: 'until a majority had it',
     untilStopped: (/** @type {number} */ node) => `until node ${node} stopped`,
     untilCount: (/** @type {string} */ tally) => `until it was ${tally}`,
     untilFullService: 'until full service',

@@ -2,7 +2,7 @@
 import { numbersIn } from '../numbers.js';
 
 /** @import { NarrativeStep, NarrativeStepId } from '../../engine/generated.js' */
-/** @typedef {NarrativeStep & { isPing: boolean }} Step Its `nodes` are sorted. */
+/** @typedef {NarrativeStep & { isPing: boolean, isPoll: boolean }} Step Its `nodes` are sorted. */
 /**
  * @typedef {object} StepWords
  * @property {string} entry In the list of steps, once it has happened.
@@ -39,17 +39,28 @@ const remedy = (name) => (s) => ({
   caption: `${name} brings it ${s.count > 1 ? `to ${s.count} replicas` : `from node ${s.from} to node ${s.node}`}.`,
 });
 /** @type {Teller} */
-const contact = (s) => ({
-  entry: `Node ${s.node} heard from node ${s.from}`,
-  caption: `Node ${s.from}’s message reaches node ${s.node}${s.belief && s.belief !== 'dead' && s.peer === s.from ? `, which ${verdict(s)}` : ''}.`,
-});
+const contact = (s) =>
+  s.isPoll
+    ? { entry: `Node ${s.from} polled node ${s.node}`, caption: `Node ${s.from} polls node ${s.node}.` }
+    : {
+        entry: `Node ${s.node} heard from node ${s.from}`,
+        caption: `Node ${s.from}’s message reaches node ${s.node}${s.belief && s.belief !== 'dead' && s.peer === s.from ? `, which ${verdict(s)}` : ''}.`,
+      };
 
 /** @type {Tellers} */
 const tellers = {
-  'first-told': (s) => ({
-    entry: `Node ${s.from} told node ${s.node}`,
-    caption: `Node ${s.from} sends ${s.peer ? 'its pending write' : 'it'} to node ${s.node}.`,
-  }),
+  'first-told': (s) => {
+    if (s.request === null) {
+      return {
+        entry: `Node ${s.from} told node ${s.node}`,
+        caption: `Node ${s.from} sends ${s.peer ? 'its pending write' : 'it'} to node ${s.node}.`,
+      };
+    }
+    return {
+      entry: `Node ${s.node} ${s.isPoll ? 'polled' : 'pulled it from'} node ${s.from}`,
+      caption: `Node ${s.node} ${s.isPoll ? 'polls' : 'asks'} node ${s.from} and gets it.`,
+    };
+  },
   noticed: (s) => {
     const entry = `Node ${s.node} ${verdict(s, `node ${s.peer}`)}`;
     const result = s.from === s.peer ? verdict(s) : verdict(s, `node ${s.peer}`);

@@ -29,10 +29,13 @@ const remedy = (name) => (s) => ({
   caption: `${name} lleva el dato ${s.count > 1 ? `a ${s.count} réplicas` : `del nodo ${s.from} al ${s.node}`}.`,
 });
 /** @type {Teller} */
-const contact = (s) => ({
-  entry: `El nodo ${s.node} recibió un mensaje del ${s.from}`,
-  caption: `Un mensaje del nodo ${s.from} llega al ${s.node}${s.belief && s.belief !== 'dead' && s.peer === s.from ? `, que ${verdict(s)}` : ''}.`,
-});
+const contact = (s) =>
+  s.isPoll
+    ? { entry: `El nodo ${s.from} consultó al ${s.node}`, caption: `El nodo ${s.from} consulta al ${s.node}.` }
+    : {
+        entry: `El nodo ${s.node} recibió un mensaje del ${s.from}`,
+        caption: `Un mensaje del nodo ${s.from} llega al ${s.node}${s.belief && s.belief !== 'dead' && s.peer === s.from ? `, que ${verdict(s)}` : ''}.`,
+      };
 const RESULTS = {
   waiting: 'pendiente',
   acknowledged: 'confirmada',
@@ -43,10 +46,18 @@ const RESULTS = {
 
 /** @type {Partial<Tellers>} */
 const tellers = {
-  'first-told': (s) => ({
-    entry: `El nodo ${s.from} avisó al ${s.node}`,
-    caption: `El nodo ${s.from} envía ${s.peer ? 'su escritura pendiente' : 'el dato'} al ${s.node}.`,
-  }),
+  'first-told': (s) => {
+    if (s.request === null) {
+      return {
+        entry: `El nodo ${s.from} avisó al ${s.node}`,
+        caption: `El nodo ${s.from} envía ${s.peer ? 'su escritura pendiente' : 'el dato'} al ${s.node}.`,
+      };
+    }
+    return {
+      entry: `El nodo ${s.node} lo obtuvo del ${s.from}`,
+      caption: `El nodo ${s.node} ${s.isPoll ? 'consulta' : 'pregunta'} al ${s.from} y recibe el dato.`,
+    };
+  },
   noticed: (s) => {
     const entry = `El nodo ${s.node} ${verdict(s, true)}`;
     const result = verdict(s, s.from !== s.peer);
