@@ -88,17 +88,17 @@ const SCREENS = {
     const actAt = async (/** @type {number} */ node, /** @type {string} */ action, /** @type {RegExp} */ outcome) => {
       await page.getByRole('button', { name: new RegExp(`^Node ${node},`) }).focus();
       await page.locator(`#deck [data-action=${action}]`).click();
-      await page.locator('.event-list').getByText(outcome).waitFor();
+      await page.locator('.story [data-current] > button').getByText(outcome).waitFor();
       // Otherwise the next action would apply to this node, too.
       await page.evaluate(() => /** @type {HTMLElement} */ (document.activeElement).blur());
       await page.keyboard.press('Escape');
     };
     await page.goto(`${PAGE}?protocol=dynamo&nodes=6&seed=1`);
-    await actAt(1, 'put', /acknowledged/);
+    await actAt(1, 'put', /accepted/);
     await awaitStatus(page, '3 of 3');
     await press(page, 'Partition');
     await awaitStatus(page, 'the partition');
-    await actAt(6, 'put', /acknowledged/);
+    await actAt(6, 'put', /accepted/);
     await actAt(2, 'get', /stale/);
     await press(page, 'Pause');
     await page.evaluate(() => /** @type {HTMLElement} */ (document.activeElement).blur());

@@ -54,6 +54,7 @@ type ViewAction =
   | 'follow'
   | 'eyes'
   | 'earlier'
+  | 'storyLine'
   | 'nextStep'
   | 'playStep'
   | 'sort'

@@ -1,6 +1,5 @@
 /** Puts the steps of the engine's narrative into words. */
-import { ANSWER } from '../engine/questions.js';
-import { arrowsAt, findingsAt, narrativeOf } from '../stage/narrative.js';
+import { narrativeOf } from '../stage/narrative.js';
 import { words } from '../words/words.js';
 
 /** @import { NarrativeStep } from '../engine/generated.js' */
@@ -11,7 +10,6 @@ import { words } from '../words/words.js';
  * @type {NarrativeStep['id'][]}
  */
 const REMEDIES = ['handed-off', 'read-repaired', 'repaired', 'rejoined'];
-const NO_BREAK_SPACE = '\u00a0';
 
 /**
  * Says what the user did.
@@ -48,31 +46,4 @@ export function remedyText(question, frame) {
     ({ id, at }) => REMEDIES.includes(id) && at <= frame.now,
   );
   return step ? `${stepWords(step, question)?.entry}.` : '';
-}
-
-/**
- * Says how those that know of a crash or a comeback found out, or returns ''. It explains their marks.
- * @param {ActionQuestion} question
- * @param {Frame} frame
- */
-export function mechanismsText(question, frame) {
-  const narrative = narrativeOf({ question, frame });
-  // A node may find out about each of several subjects in a different way.
-  if (!narrative || !['dead', 'back'].includes(question.kind) || question.subjects.length > 1) return '';
-  const knows = (/** @type {number} */ node) =>
-    question.answers[node - 1] === ANSWER.YES || question.awareness[node - 1] === 'presumes';
-  const told = arrowsAt(narrative, frame.now).filter(
-    ({ role, to, arrives }) => role === 'cause' && knows(to) && arrives <= frame.now,
-  );
-  const found = findingsAt(narrative, frame.now).filter(({ node, answer }) => answer === 'yes' && knows(node));
-  /** @type {string[]} */
-  const ways = [
-    ...found.map(({ kind }) => kind),
-    ...told.map(({ from, subject }) => (from === subject ? 'subject' : 'message')),
-  ];
-  return Object.entries(words.steps.by)
-    .filter(([way]) => ways.includes(way))
-    .map(([way, name]) => `${name}: ${words.steps.nodes(ways.filter((one) => one === way).length)}`)
-    .map((text) => text.replaceAll(' ', NO_BREAK_SPACE))
-    .join('; ');
 }

@@ -26,6 +26,8 @@ import { traceApi } from './tracing.js';
 const SLICE_MS = 25;
 /** Above a dozen nodes their tables are not printed, so they need not be sent. */
 const PRINTED_TABLES = 12;
+/** A script's story can have thousands of lines. While playing, each frame pays for only this many of them. */
+const STORY_LINES_PER_FRAME = 20;
 
 /**
  * @param {() => Promise<Glue>} loadGlue  How the glue is had differs between modules and bundle.
@@ -68,6 +70,8 @@ class Played {
   #lookAhead;
   /** Whether the stage shows questions, so that frames need their summaries. */
   narrates = false;
+  /** How many frames of playback pass before the story is read again. */
+  #storyDelay = 0;
 
   /**
    * @param {Workshop} engine
@@ -102,13 +106,18 @@ class Played {
     return { commands, decoded: this.engine.commands(), branches: this.engine.branches() };
   }
 
-  /** Everything since the last answer, and what ended within the tail. @param {number} tailUs @param {number} [before] @returns {Snapshot} */
-  snapshot(tailUs, before = this.engine.now()) {
+  /** Everything since the last answer, and what ended within the tail. @param {number} tailUs @param {number} [before] @param {boolean} [isPlaying] @returns {Snapshot} */
+  snapshot(tailUs, before = this.engine.now(), isPlaying = false) {
     const { engine } = this;
     const frame = this.frame(Math.max(0, Math.min(before, engine.now()) - tailUs));
     frame.questions = stageQuestions(engine);
     const { summaries, narration } = this.#summarize(frame.questions.questions);
     frame.summaries = summaries;
+    if (isPlaying && this.#storyDelay > 0) this.#storyDelay -= 1;
+    else {
+      frame.story = engine.story();
+      this.#storyDelay = Math.floor(frame.story.lines.length / STORY_LINES_PER_FRAME);
+    }
     const tables = this.lookedTables(frame.nodes);
     return { frame, tables, narration };
   }
@@ -229,7 +238,7 @@ export function runApi(glue, seeker = new Seeker(Infinity)) {
     advance(untilUs, tailUs) {
       const before = run.engine.now();
       const amid = !playFor(run.engine, untilUs, SLICE_MS);
-      return { ...run.snapshot(tailUs, before), amid };
+      return { ...run.snapshot(tailUs, before, true), amid };
     },
     step(tailUs) {
       const before = run.engine.now();

@@ -76,6 +76,8 @@ export interface Frame extends Status, Rust.FrameColumns, Rust.FrameUpdates, Rus
   attached?: import('./attached.js').Attached;
   /** What the latest two actions ask. Previews have none. */
   questions?: Rust.Questions;
+  /** Each action so far, with its result. The worker leaves out a long one while playing, and `Run` keeps the last. */
+  story?: Rust.Story;
   /** By the id of their question. */
   summaries?: Record<number, import('./answer-summary.js').AnswerSummary>;
   /** The links of a topology other than the full mesh. */
@@ -198,6 +200,7 @@ export interface Workshop extends CallApi, Tracing, ReportApi {
   /** Does about `maxEvents` of the replay that `narrative` needs. Returns fewer once that is complete. */
   prepare_narrative(id: number, maxEvents: number): number;
   questions(): Rust.Questions;
+  story(): Rust.Story;
   answer_record(id: number, from: number, byRound?: boolean): Rust.AnswerRecord | null;
   tables(): NodeView[];
   zones(): Uint16Array<ArrayBuffer>;

@@ -454,6 +454,7 @@ export class Run {
       this.history = history;
       this.acts = actsOf(history);
     }
+    frame.story ??= this.shown?.story;
     this.frame = this.shown = frame;
     this.tables = tables;
     this.version += 1;

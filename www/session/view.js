@@ -65,6 +65,11 @@ export class View extends Staged {
   asks = false;
   /** The id of the latest question, while the one before it is on the stage. @type {number | null} */
   earlierThan = null;
+  /**
+   * The line of the story that the user has gone to. It holds only at that moment, and for those commands.
+   * @type {{ line: number, at: number, acts: unknown } | null}
+   */
+  picked = null;
   /** When the stage last went from one question to the other by itself. @type {number | null} */
   handedOverAt = null;
   /** Whether the count stands above the event list. */

@@ -115,17 +115,6 @@ export const countLabels = (question, yes = question.yes) => wordingOf(question)
  */
 export const countText = (question) => `${words.number.of(question.yes, question.total)} ${countLabels(question)[0]}`;
 
-/**
- * Returns the count of a question that is not on the stage, with what its nodes' faces would have added.
- * @param {ActionQuestion} question
- */
-export function otherCountText(question) {
-  const text = countText(question);
-  return question.kind === 'update' && question.doubt > 0
-    ? `${text}; ${question.doubt} ${words.question.pending}`
-    : text;
-}
-
 /** @param {number} us */
 export function durationText(us) {
   const seconds = us / SECOND_US;
@@ -202,8 +191,9 @@ const untimed = (time, label) => ({ isStopped: true, isSuccess: false, time, lab
  * Names the moment from which a question is timed.
  * @param {ActionQuestion} question
  */
-function timedEvent({ action, series, outage_cause: cause }) {
+function timedEvent({ action, command, series, outage_cause: cause }) {
   const say = words.question.stopwatch;
+  if (command === 'anti-entropy on') return say.antiEntropyBegan;
   if (cause) return hasStoppedNodes(cause) ? say.outageBegan : say.events[cause.action];
   return (series.length > 0 && say.lastEvents[action]) || say.events[action];
 }

@@ -6,7 +6,7 @@ import { words } from '../words/words.js';
 /** @import { Milestone } from './milestones.js' */
 
 /** @param {{ at: number, since?: number }[]} steps */
-export const startOf = ([first]) => first?.since ?? first?.at;
+const startOf = ([first]) => first?.since ?? first?.at;
 
 /**
  * @param {Milestone[]} steps They are timed from `start`, or else from the first.

@@ -14,6 +14,7 @@ import { findFailure, findFailureActions } from './de/find-failure.js';
 import glossary from './de/glossary.js';
 import { how } from './de/how.js';
 import { steps } from './de/steps.js';
+import { storyLines } from './de/story.js';
 import { question } from './de/question.js';
 import { replay, replayActions } from './de/replay.js';
 import reports from './de/reports.js';
@@ -85,8 +86,8 @@ export default {
     ...findFailureActions,
     ...titleActions,
     ...replayActions,
-    nextStep: ['Nächster Schritt', 'zum nächsten Schritt oder zur nächsten Runde der Frage gehen'],
-    earlier: ['Vorige Frage', 'zwischen der neuesten Frage und der davor wechseln'],
+    nextStep: ['Nächster Schritt', 'im Verlauf zum nächsten Schritt, zur nächsten Runde oder Zeile gehen'],
+    earlier: ['Vorige Zeile', 'zur vorigen Zeile des Verlaufs zurückgehen'],
     glossary: ['Glossar', 'Fachbegriffe nachschlagen'],
     play: ['Abspielen', 'abspielen oder anhalten'],
     pause: ['Pause', 'abspielen oder anhalten'],
@@ -196,6 +197,7 @@ export default {
 
   question,
   how,
+  storyLines,
   steps,
 
   ring: {

@@ -10,6 +10,7 @@ import glossary from './en/glossary.js';
 import { program } from './en/program.js';
 import { how } from './en/how.js';
 import { steps } from './en/steps.js';
+import { storyLines } from './en/story.js';
 import { question } from './en/question.js';
 import { replay, replayActions } from './en/replay.js';
 import share from './en/share.js';
@@ -114,8 +115,8 @@ export default {
     leave: ['Leave', 'make the selected nodes leave the cluster gracefully'],
     join: ['Join', 'join a stopped node to the cluster, or else add a new one'],
     partition: ['Partition', 'cut off the selected nodes, or else a leader, a master, or half the cluster'],
-    nextStep: ['Next step', 'go on to the question’s next step or round'],
-    earlier: ['Earlier question', 'switch between the latest question and the one before it'],
+    nextStep: ['Next step', 'go on to the story’s next step, round or line'],
+    earlier: ['Previous line', 'go back to the previous line of the story'],
     blockUdp: ['Block UDP', 'block UDP between the selected nodes and the rest, or in the whole cluster'],
     unblockUdp: ['Unblock UDP', 'let UDP through again, and end any partition'],
     oneWay: ['One way', 'block messages from the selected nodes to the rest'],
@@ -197,6 +198,7 @@ export default {
 
   question,
   how,
+  storyLines,
   steps,
 
   /** A protocol that computes an average. */

@@ -14,6 +14,7 @@ import { findFailure, findFailureActions } from './es/find-failure.js';
 import glossary from './es/glossary.js';
 import { how } from './es/how.js';
 import { steps } from './es/steps.js';
+import { storyLines } from './es/story.js';
 import { question } from './es/question.js';
 import { replay, replayActions } from './es/replay.js';
 import reports from './es/reports.js';
@@ -87,8 +88,8 @@ export default {
     ...findFailureActions,
     ...titleActions,
     ...replayActions,
-    nextStep: ['Paso siguiente', 'ir al siguiente paso o ronda de la pregunta'],
-    earlier: ['Pregunta anterior', 'alternar entre la última pregunta y la anterior'],
+    nextStep: ['Paso siguiente', 'ir al siguiente paso, ronda o línea de la historia'],
+    earlier: ['Línea anterior', 'volver a la línea anterior de la historia'],
     glossary: ['Glosario', 'Consultar los términos técnicos'],
     play: ['Seguir', 'seguir o parar'],
     pause: ['Pausa', 'seguir o parar'],
@@ -198,6 +199,7 @@ export default {
 
   question,
   how,
+  storyLines,
   steps,
 
   ring: {

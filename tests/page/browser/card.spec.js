@@ -97,7 +97,7 @@ test('the run waits for the card, which pauses, resumes and removes a node', asy
   await expect(status(page)).not.toHaveText(held);
   await openCard(page, 2);
   await choose(page, say.pause);
-  await expect(page.getByRole('list', { name: 'Events' })).toContainText('You paused node 2');
+  await expect(page.getByRole('list', { name: words.storyLines.title })).toContainText(/Paused (node )?2/);
   await openCard(page, 2);
   await choose(page, say.resume);
   await expect(node(page, 2)).toHaveText(/^Node 2, up/);

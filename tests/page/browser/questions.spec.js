@@ -10,9 +10,7 @@ const node = (page, number) => page.getByRole('button', { name: new RegExp(`^Nod
 
 test.beforeEach(({ page }) => speedUpClock(page));
 
-test('a kill is asked and answered once, and the earlier question comes back by key and by remote @journey', async ({
-  page,
-}) => {
+test('a kill is asked and answered once, and the earlier question comes back by key @journey', async ({ page }) => {
   await openRun(page, 'protocol swim\nnodes 6\nat 0s inject 1 pizza');
   await expect(caption(page)).toContainText('All six say pizza.');
   await page.evaluate(recordAnnouncements);
@@ -21,15 +19,17 @@ test('a kill is asked and answered once, and the earlier question comes back by 
   await expect(caption(page)).toHaveText(answer);
   await expect(status(page)).toContainText(/5 of 5 know that node 3 is dead, [\d.]+ s after the kill/);
   await expect(node(page, 1)).toHaveText(/knows$/);
-  await expect(page.getByRole('list', { name: 'Events' }).getByRole('listitem').first()).toHaveText(/^0\ss You killed/);
+  await expect(page.getByRole('list', { name: words.storyLines.title }).locator('> li > button')).toHaveText([
+    /^Injected pizza at 1: all 6 in \d rounds?$/,
+    /^Killed 3: all 5 marked it dead in [\d.]+\ss$/,
+  ]);
   await expectAccessible(page);
-  await expect(page.getByRole('button', { name: 'Earlier: 5 of 5 say pizza' })).toBeVisible();
   const announced = await page.evaluate(() => window.announced);
   expect([announced[0], announced.at(-1)]).toEqual(['You killed node 3. When does everyone know?', answer]);
   expect(announced).toEqual([...new Set(announced)]);
   await page.keyboard.press('Backspace');
-  await expect(caption(page)).toContainText('All five say pizza.');
-  await page.keyboard.press('PageUp');
+  await expect(caption(page)).toContainText('All six say pizza.');
+  await page.getByRole('button', { name: /^Killed 3/ }).click();
   await expect(caption(page)).toHaveText(answer);
 });
 

@@ -1,6 +1,7 @@
 // Free play with its questions and its pacing, on a clock that the test drives.
 
 import { questionScene } from '../../../www/captions/question.js';
+import { lineWords } from '../../../www/captions/story-lines.js';
 import { isSettled } from '../../../www/engine/questions.js';
 import hurry from '../../../www/overlays/hurry/index.js';
 import { glue } from '../views/render.js';
@@ -38,6 +39,14 @@ export class FreePlay extends Page {
 
   get caption() {
     return questionScene(this).text;
+  }
+
+  /** The story's lines, as the column words them. */
+  get lines() {
+    return this.run.shown.story.lines.map((line) => {
+      const { what, result } = lineWords(this, line);
+      return (result ? `${what}: ${result}` : what).replaceAll('\u00a0', ' ');
+    });
   }
 
   knob(name) {

@@ -1,6 +1,5 @@
 // Free play at one moment of a scenario.
 import '../views/document.js';
-import { questionEvents } from '../../../www/overlays/events/question-events.js';
 import { questionOf } from '../../../www/stage/question.js';
 import { FreePlay } from './free-play.js';
 
@@ -14,5 +13,5 @@ export async function at(seconds, scenario, isEarlier = false) {
   const question = questionOf(frame, page.view);
   const { narrative } = frame.summaries[question.id];
   const step = (id) => narrative.steps.find((one) => one.id === id);
-  return { page, frame, question, narrative, step, entries: questionEvents(question, frame).map(({ text }) => text) };
+  return { page, frame, question, narrative, step, lines: page.lines };
 }

@@ -31,35 +31,24 @@ test('an interrupted update stays until its answer has been read', () => {
   assert.equal(play([kill, update], 2), 'inject 1', 'a redo begins again');
 });
 
-test('a stuck question makes way for an open one, and then returns', () => {
+test('the stage does not turn back to an open question by itself', () => {
+  for (const latest of [stuck, answered(stuck)]) assert.equal(stage().play([latest, partition], 2, 10_000), 'inject 1');
+});
+
+test('a line that the user has picked decides the question, until playback has shown its answer', () => {
+  const { view, play } = stage();
+  view.picked = { at: 2 };
+  assert.equal(play([kill, update], 2), 'kill 1');
+  Object.assign(view, { picked: { at: 5 }, earlierThan: stuck.id });
+  assert.equal(play([stuck, answered(partition)], 5), 'isolate 1');
+  view.picked = null;
+  assert.equal(play([stuck, answered(partition)], 6, 4000), 'inject 1');
+  assert.equal(view.handedOverAt, 6);
+});
+
+test('a kill that changed nothing does not take the stage from an answer', () => {
   const { play } = stage();
-  assert.equal(play([stuck, partition], 2, 2000), 'inject 1');
-  assert.equal(play([stuck, partition], 3, 2000), 'isolate 1');
-  assert.equal(play([stuck, answered(partition)], 4, 4000), 'inject 1');
-  assert.equal(play([stuck, partition], 2, 4000), 'isolate 1', 'again after a rewind');
-});
-
-test('an answered question makes way too, unless it shows a request', () => {
-  assert.equal(stage().play([answered(stuck), partition], 2, 4000), 'isolate 1');
-  const write = answered({ ...stuck, kind: 'replicas', command: 'put 1' });
-  assert.equal(stage().play([write, partition], 2, 4000), 'put 1');
-});
-
-test('a wait that may never end does not take the stage', () => {
-  assert.equal(stage().play([stuck, { ...partition, waiting: 'false-alarm' }], 2, 10_000), 'inject 1');
-});
-
-test('a question that the user has chosen stays', () => {
-  const { view, play } = stage();
-  play([kill, answered(update)], 9);
-  view.earlierThan = kill.id;
-  assert.equal(play([kill, answered(update)], 10, 10_000), 'inject 1');
-});
-
-test('an action that changed nothing does not take the stage back from an answer', () => {
-  const { view, play } = stage();
-  const unnoticed = { id: 1, start: 2, command: 'resume 2', state: 'answered', outcome: 'unnoticed' };
-  assert.equal(play([unnoticed, partition], 3, 4000), 'isolate 1');
-  assert.equal(view.handedOverAt, 3);
-  assert.equal(play([unnoticed, answered(partition)], 4, 4000), 'isolate 1');
+  const unaffected = { ...answered(kill), outcome: 'unaffected' };
+  assert.equal(play([unaffected, update], 2), 'inject 1');
+  assert.equal(play([unaffected, answered(update)], 4, 4000), 'inject 1');
 });

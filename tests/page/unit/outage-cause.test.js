@@ -2,35 +2,20 @@
 import '../views/document.js';
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { questionEvents } from '../../../www/overlays/events/question-events.js';
 import { durationText, stopwatchOf } from '../../../www/stage/question.js';
-import { stepList } from '../../../www/views/step-list.js';
 import { at } from '../frames/moment.js';
-import { markupOf } from '../views/render.js';
 
 const REDIS = 'redis; nodes 6; seed 2';
 
-/** Returns the first two rows of the list of steps, with their times. */
-function firstRows({ question, frame }) {
-  const markup = markupOf(stepList(questionEvents(question, frame), { current: 0, visit() {} }));
-  return [...markup.matchAll(/<b>(.*?)<\/b> (.*?)<\/button>/g)].slice(0, 2).map(([, time, text]) => `${time} ${text}`);
-}
+const causeOf = ({ question: { outage_cause: cause } }) => [cause.action, cause.start];
 
 test('a failover is timed from its kill, whatever is done meanwhile', async () => {
   const scenario = `${REDIS}; at 1s kill 1; at 3s pause 6; at 3.5s resume 6; at 4s pause 5`;
   assert.equal((await at(4, scenario)).page.caption, 'You paused node 5. The outage goes on.');
   const end = await at(40, scenario);
-  assert.deepEqual(firstRows(end), ['0 s You killed node 1', '3.0 s You paused node 5']);
+  assert.match(end.lines[0], /^Killed master 1: 4 replaced 1 in/);
   const { time, label } = stopwatchOf(end.question, end.frame);
   assert.deepEqual([time, label], [durationText(end.question.end - 1e6), 'after the outage began']);
-  assert.ok(end.entries.length <= 6);
-});
-
-test('each kill of a series is listed once', async () => {
-  const apart = await at(7, `${REDIS}; at 1s kill 1; at 4s kill 5; at 6s kill 6`);
-  assert.deepEqual(firstRows(apart), ['0 s You killed node 1', '5.0 s You killed node 6, after node 5']);
-  const together = await at(7, `${REDIS}; at 1s kill 1; at 1s kill 5; at 5s pause 6`);
-  assert.deepEqual(firstRows(together), ['0 s You killed nodes 1 and 5', '4.0 s You paused node 6']);
 });
 
 test('a partition is not called an outage', async () => {
@@ -41,9 +26,9 @@ test('a partition is not called an outage', async () => {
 
 test('a partition stays the cause after a cut, but not after a master or a leader is stopped', async () => {
   const cut = await at(13, `${REDIS}; at 1s isolate 1; at 10s cut 5 | 6; at 12s pause 6`);
-  assert.deepEqual(firstRows(cut), ['0 s You cut off node 1', '11.0 s You paused node 6']);
+  assert.deepEqual(causeOf(cut), ['isolate', 1e6]);
   const heal = await at(6, `${REDIS}; at 1s isolate 1; at 3s kill 2; at 5s heal`);
-  assert.deepEqual(firstRows(heal), ['0 s You killed node 2', '2.0 s You healed the network']);
+  assert.deepEqual(causeOf(heal), ['kill', 3e6]);
   for (const fault of ['pause', 'kill']) {
     const leader = await at(2.1, `consul; nodes 6; seed 2; at 1s isolate 3; at 2s ${fault} 1`);
     assert.equal(stopwatchOf(leader.question, leader.frame).label, `since the ${fault}`);
@@ -53,7 +38,7 @@ test('a partition stays the cause after a cut, but not after a master or a leade
 test('a partition stays the cause if the leader or master that it cut off is killed', async () => {
   for (const system of ['consul; nodes 6; seed 2', REDIS]) {
     const killed = await at(40, `${system}; at 1s isolate 1; at 3s kill 1`);
-    assert.deepEqual(firstRows(killed), ['0 s You cut off node 1', '2.0 s You killed node 1']);
+    assert.deepEqual(causeOf(killed), ['isolate', 1e6]);
     assert.equal(stopwatchOf(killed.question, killed.frame).time, durationText(killed.question.end - 1e6));
   }
 });

@@ -6,7 +6,6 @@ import { NODE } from '../../../www/engine/frame.js';
 import { ANSWER } from '../../../www/engine/questions.js';
 import { keysStory } from '../../../www/overlays/keys/story.js';
 import { Glows } from '../../../www/stage/glows.js';
-import { otherCountText } from '../../../www/stage/question.js';
 import { ownerOf } from '../../../www/stage/roles.js';
 import { statusSentence } from '../../../www/words/words.js';
 import { at } from '../frames/moment.js';
@@ -117,13 +116,12 @@ test('a late suspicion after a heal gets no clock', async () => {
   assert.ok(!(await page.draw()).drawn.has('ownTimer'));
 });
 
-test('a vote does not carry the write that it lets a leader commit, and a pending write is named', async () => {
+test('a vote does not carry the write that it lets a leader commit', async () => {
   const scenario =
     'consul; nodes 7; seed 2919; at 0.01375s isolate 1; at 0.94729s inject 1; at 2.28565s inject 2; at 11.401378s heal';
-  const { page, frame } = await at(11.41, scenario);
+  const { page } = await at(11.41, scenario);
   const labels = (await page.draw()).arrows.map(({ label }) => label);
   assert.ok(labels.includes('vote'), String(labels));
-  assert.equal(otherCountText(frame.questions.questions[1]), '0 of 3 servers have committed update A; 1 pending');
 });
 
 test('a message that its receiver rejects is not labeled as lost', async () => {

@@ -2,7 +2,7 @@
 import '../views/document.js';
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { mechanismsText, stepWords } from '../../../www/captions/steps.js';
+import { stepWords } from '../../../www/captions/steps.js';
 import { answerText, countText, stopwatchOf } from '../../../www/stage/question.js';
 import { FreePlay } from '../frames/free-play.js';
 import { at } from '../frames/moment.js';
@@ -39,24 +39,18 @@ test('nodes that take a crash for a leave consider the node gone', async () => {
   assert.match(countText(question), /consider node 6 gone$/);
 });
 
-test('own timers are counted on both sides of a partition', async () => {
-  const { question, frame } = await at(40, 'heartbeats; nodes 7; seed 8; at 110ms partition 1-3 | 4-7; at 1s kill 2');
-  assert.match(mechanismsText(question, frame), /^Own\stimer:\s6\snodes$/);
-});
-
-test('the last step keeps its count when a node stops later', async () => {
-  const { question, entries } = await at(30, 'serf; nodes 6; at 1s kill 3; at 20s pause 5; at 21s kill 5', true);
+test('a result keeps its count when a node stops later', async () => {
+  const { question, lines } = await at(30, 'serf; nodes 6; at 1s kill 3; at 20s pause 5; at 21s kill 5', true);
   assert.equal(question.total, 4);
-  assert.equal(entries.at(-1), '5 of 5 know that node 3 is dead');
+  assert.match(lines[0], /^Killed 3: all 5 marked it dead/);
 });
 
 test('a question that ends because a node stops says so', async () => {
-  const { question, frame, entries } = await at(
+  const { question, frame } = await at(
     9,
     'consul; nodes 7; seed 9; at 110ms pause 6; at 110ms leave 2; at 110ms leave 3; at 0.211431s resume 6',
     true,
   );
-  assert.equal(entries.at(-1), 'Node 2 stopped, so 5 of 5 know that node 3 left');
   assert.equal(stopwatchOf(question, frame).label, 'until node 2 stopped');
 });
 
@@ -209,11 +203,6 @@ test('a message that did not bring a write is not one of its steps', async () =>
   assert.notEqual(step('crossed')?.at, 224_834);
 });
 
-test('of kills at different times, only the last is listed at 0 s', async () => {
-  const { entries } = await at(3, 'swim; nodes 7; seed 9; at 110ms kill 1; at 2.644655s kill 4');
-  assert.equal(entries[0], 'You killed node 4, after node 1');
-});
-
 test('a stopwatch names the count that it timed, if a node has left since', async () => {
   const { question, frame } = await at(
     8,
@@ -331,8 +320,8 @@ test('removing a voter is no refusal', async () => {
 
 test('the network is not called healed while a link is still cut', async () => {
   const script = 'at 0.01375s cut 1 | 2; at 0.80717s isolate 3; at 2.45584s heal 3 | 1-2,4-5';
-  const { entries } = await at(2.5, `swim; nodes 5; seed 8312; ${script}`);
-  assert.equal(entries[0], 'You restored some links');
+  const { lines } = await at(2.5, `swim; nodes 5; seed 8312; ${script}`);
+  assert.match(lines[2], /^Restored some links/);
 });
 
 test('a reply is no longer the caption once its node refuses clients', async () => {

@@ -114,7 +114,7 @@ const STATEMENTS = [
   ['riak; nodes 6; at 1s put 4; at 2s partition 1-3 | 4-6; at 3s get 3; at 5s heal', 5, ['waiting…', '2.0 s']],
   ['riak; nodes 6; at 1s isolate 5; at 47s heal', 300, ['56.7 s']],
   ['redis; nodes 6; at 1s partition 1 | 2-6; at 19s heal', 60, ['2.0 s']],
-  ['redis; nodes 6; at 1s kill 4; at 30s kill 1; at 31s restart 4', 32, ['2 of 3', '2.0 s', 'You killed node 1']],
+  ['redis; nodes 6; at 1s kill 4; at 30s kill 1; at 31s restart 4', 32, ['2 of 3', '2.0 s']],
   [
     'redis; nodes 6; at 1s kill 4; at 30s kill 1; at 31s restart 4',
     90,

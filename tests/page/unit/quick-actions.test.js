@@ -63,11 +63,10 @@ test('a write that a kill sends to stand-ins is not acknowledged with too few ac
   assert.match(questionEvents(shown.questions.questions[1], shown).at(-1).text, /^Write acknowledged: 2 of 2 acks$/);
 });
 
-test('the last step counts the nodes behind a partition that take a crashed node for dead', async () => {
+test('a result counts the nodes behind a partition that take a crashed node for dead', async () => {
   const page = await after('swim', ['isolate 1-3', 'kill 3'], 30);
   await page.tick(100);
-  const { question, run } = page;
-  assert.equal(questionEvents(question, run.shown).at(-1).text, '5 of 5 consider node 3 dead');
+  assert.match(page.lines[1], /^Killed 3: all 5 marked it dead/);
 });
 
 test('a write that another overtakes at its coordinator is not acknowledged with too few acks', async () => {
@@ -78,7 +77,8 @@ test('a write that another overtakes at its coordinator is not acknowledged with
   await page.tick(100);
   const { shown } = page.run;
   const events = questionEvents(shown.questions.questions[1], shown);
-  assert.equal(events.at(-1).text, 'Write acknowledged');
+  assert.equal(page.lines[0], 'Wrote rice at 1: accepted');
+  assert.doesNotMatch(events.map(({ text }) => text).join(), /acks/);
   // In the log, the stand-in gets beans at 0.29 s, and rice at 0.38 s.
   assert.equal((events.find(({ text }) => /hint/i.test(text)).at / 1e6).toFixed(2), '0.29');
 });

@@ -1,4 +1,4 @@
-// A lecturer can walk through a question again, with the remote or by clicking its steps.
+// A lecturer can walk through the story again, with the remote or by clicking its lines and steps.
 import '../views/document.js';
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -34,25 +34,51 @@ async function lecture(scenario, commands, mode = '') {
   return page;
 }
 
-const timesOf = ({ column }) => column.update().stops.map(({ at }) => at);
+function stopsOf(column) {
+  column.update();
+  return column.stops;
+}
+
+const timesOf = ({ column }) => stopsOf(column).map(({ at }) => at);
 const kindOnStage = ({ run, view }) => questionOf(run.shown, view).kind;
 const handlersIn = (part) =>
   typeof part === 'function' ? [part] : (Array.isArray(part) ? part : (part?.values ?? [])).flatMap(handlersIn);
 
-test('Back pauses and walks to the earlier question; Forward returns the same way, and then plays', async () => {
-  const page = await lecture('protocol swim; nodes 6', ['inject 1', 'kill 3']);
-  const [present, times] = [page.run.clock, page.summary.narrative.steps.map(({ at }) => at)];
-  assert.ok(page.run.playing && times.length > 3);
-  for (const at of times.slice(0, -1).reverse()) assert.equal(await page.press('backward'), at);
-  await page.press('backward');
-  assert.equal(kindOnStage(page), 'update');
-  await page.draw();
-  assert.equal(page.run.shown.summaries[0].narrative.arrows.filter(({ role }) => role === 'cause').length, 5);
-  for (const at of [...times, present]) {
-    assert.deepEqual([await page.press('forward'), kindOnStage(page), page.run.playing], [at, 'dead', false]);
-  }
+test('Back walks through the steps and lines to the first action; Forward returns the same way, and then plays', async () => {
+  const page = await lecture('protocol swim; nodes 6', ['kill 2', 'kill 3', 'restart 2']);
+  const { story } = page.column;
+  const present = page.run.clock;
+  const steps = page.summary.narrative.steps.map(({ at }) => at);
+  const placeAfter = async (action) => [await page.press(action), story.current];
+  const places = [];
+  while (places.at(-1)?.[0] !== 1e6 && places.length < 40) places.push(await placeAfter('backward'));
+  assert.deepEqual([...new Set(places.map(([, line]) => line))], [2, 1, 0]);
+  const timesIn = (index) => places.filter(([, line]) => line === index).map(([at]) => at);
+  assert.deepEqual(timesIn(2), [...new Set(steps)].slice(0, -1).reverse());
+  assert.ok(timesIn(0).length > 3 && !page.run.playing);
+  assert.deepEqual([story.lines.length, story.happened], [3, 1]);
+  assert.deepEqual(await placeAfter('backward'), [1e6, 0]);
+  for (const place of places.toReversed().slice(1)) assert.deepEqual(await placeAfter('forward'), place);
+  for (const at of new Set([steps.at(-1), present])) assert.equal(await page.press('forward'), at);
   await page.press('forward');
   assert.ok(page.run.playing);
+});
+
+test('a line leads to its result and its question, even if that came after the next action', async () => {
+  const page = await lecture('protocol consul; nodes 6; at 1s kill 1; at 6s inject 5', []);
+  await page.press('seek', 40e6);
+  const [{ result }] = page.run.shown.story.lines;
+  assert.ok(result.at > 6e6);
+  assert.equal(await page.press('earlier'), result.at);
+  assert.deepEqual([page.column.story.current, kindOnStage(page)], [0, 'leader']);
+  assert.equal(page.gate.can('earlier'), false);
+  assert.equal(await page.press('nextStep'), 6e6);
+  assert.deepEqual([page.column.story.current, kindOnStage(page)], [1, 'update']);
+});
+
+test('Backspace visits each of several actions in one instant', async () => {
+  const page = await lecture('protocol swim; nodes 6; at 1s set loss 1%; at 1s cut 1 | 2; at 1s set loss 0%', []);
+  for (const line of [1, 0]) assert.deepEqual([await page.press('earlier'), page.column.story.current], [1e6, line]);
 });
 
 /** Gives a command while paused. */
@@ -114,24 +140,25 @@ test('on the way to a step, Forward pauses, and Play then runs past all steps', 
   assert.equal(await stopAfter(await asked('protocol swim; nodes 6', 'kill 3', 'embed')), undefined);
 });
 
-test('the remote walks through the rounds of a stuck update, and stays at the first', async () => {
+test('the remote walks through the rounds of a stuck update', async () => {
   const page = await lecture('protocol rumor; nodes 50; at 0s isolate 41-50', ['inject 1']);
   const times = timesOf(page);
   assert.ok(page.question.state === 'stuck' && times.length > 5);
-  for (const at of [...times.slice(0, -1).reverse(), 1e6]) assert.equal(await page.press('backward'), at);
+  const earlier = times.filter((at) => at < page.run.shown.now);
+  for (const at of earlier.toReversed()) assert.equal(await page.press('backward'), at);
   assert.equal(await page.press('forward'), times[1]);
 });
 
 test('a click on a step pauses there, and the later steps stay until an action branches the run', async () => {
   const page = await lecture('protocol redis; nodes 6', ['kill 1']);
   const times = timesOf(page);
-  for (const index of [1, 3, 2]) {
-    assert.equal(await handlersIn(page.column.render())[index](), times[index]);
+  for (const index of [0, 2, 1]) {
+    // The line's own handler comes first.
+    assert.equal(await handlersIn(page.column.render()).slice(-times.length)[index](), times[index]);
     assert.deepEqual([page.run.playing, timesOf(page)], [false, times]);
   }
   await page.run.command('restart 1');
-  // The kill stays listed as the outage's cause, and leads to the restart too.
-  assert.deepEqual([timesOf(page), page.run.history.branches.length], [[times[2], times[2]], 1]);
+  assert.deepEqual([timesOf(page), page.run.history.branches.length], [[], 1]);
 });
 
 test('in What if and in an embed, Back goes to the previous event, and Forward plays', async () => {
@@ -145,23 +172,21 @@ test('in What if and in an embed, Back goes to the previous event, and Forward p
   }
 });
 
-test('after reads, Earlier returns to the steps of their write, and Forward to the present', async () => {
+test('after reads, Backspace returns to the steps of their write', async () => {
   const page = await lecture('protocol cassandra; nodes 6', ['put 2']);
   const times = timesOf(page);
   for (const command of ['get 5', 'get 4']) await page.watch(command, 500);
   assert.notDeepEqual(timesOf(page), times);
-  const present = page.run.shown.now;
+  await page.press('earlier');
   await page.press('earlier');
   assert.deepEqual(timesOf(page), times);
-  await page.press('nextStep');
-  assert.equal(page.run.shown.now, present);
 });
 
 test('a round under way has an empty bar, and the messages that brought news are counted as they arrive', async () => {
   const page = await lecture('protocol rumor; nodes 12; set clock rounds; set latency 800ms', ['inject 1']);
   await page.press('seek', page.question.start + 3.5e6);
   const column = new Column(page);
-  const { round, isPending } = column.update().stops.at(-1);
+  const { round, isPending } = stopsOf(column).at(-1);
   assert.deepEqual([round, isPending], [4, true]);
   assert.equal(column.currentText(''), `round 4 · ${page.question.yes - 1} messages brought news so far`);
 });
@@ -174,6 +199,6 @@ test('the round beside a result is the one in which the spread ended, although a
   await page.run.seek(5e6);
   for (let i = 0; i < 20; i += 1) await page.tick(0);
   const column = new Column(page);
-  assert.equal(column.update().stops.at(-1).round, 7);
+  assert.equal(stopsOf(column).at(-1).round, 7);
   assert.equal(column.currentText(''), 'round 1 · 5 messages until then, 4 brought news');
 });

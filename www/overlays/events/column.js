@@ -1,38 +1,52 @@
-/** What stands below a question's count: its bars or its steps, each of which leads back to its moment. */
-import { mechanismsText } from '../../captions/steps.js';
+/** What stands below a question's count: its bars, and the story with the current line's steps. */
+import { lineWords } from '../../captions/story-lines.js';
 import { isSettled, timedFrom } from '../../engine/questions.js';
 import { isHidden } from '../../session/allowed.js';
-import { countText, durationText, hasCount, questionOf, roundsTaken } from '../../stage/question.js';
+import { durationText, hasCount, questionOf, roundsTaken } from '../../stage/question.js';
 import { html, nothing } from '../../vendor/lit-html-3.3.3.js';
-import { startOf, stepList } from '../../views/step-list.js';
+import { stepList } from '../../views/step-list.js';
 import { words } from '../../words/words.js';
 import { barChart, barsOf, barText, errorBarsOf } from './bars.js';
+import { Furthest } from './furthest.js';
 import { PreviousRun } from './previous-run.js';
 import { questionEvents } from './question-events.js';
-import { Walkthrough } from './walkthrough.js';
+import { resultTime, Story, tellsOf } from './story.js';
+import { storyList } from './story-list.js';
 
 /** @import { Milestone } from '../../views/milestones.js' */
-
-/** A longer list of steps has room for only one footer. */
-const MAX_ROOMY_STEPS = 4;
+/** @typedef {Milestone | import('./bars.js').Bar} Stop */
 
 export class Column {
-  #app;
+  story;
   /**
-   * A look at the earlier question must not lose the latest one's later steps.
-   * @type {Record<'latest' | 'earlier', Walkthrough<Milestone | import('./bars.js').Bar>>}
+   * The bars, or else the current line's steps, as far as they were seen. They are in order of time.
+   * @type {Stop[]}
    */
-  #walkthroughs = { latest: new Walkthrough(), earlier: new Walkthrough() };
+  stops = [];
+  #app;
+  /** @type {Furthest<Stop>} */
+  #furthest = new Furthest();
   #previousRun = new PreviousRun();
 
   /** @param {Pick<import('../../app.js').App, 'run' | 'view' | 'setup' | 'protocol' | 'press'>} app */
   constructor(app) {
     this.#app = app;
+    this.story = new Story(app);
   }
 
-  get #walkthrough() {
-    const { run, view } = this.#app;
-    return this.#walkthroughs[run.shown.questions?.questions[0]?.id === view.earlierThan ? 'earlier' : 'latest'];
+  /** The index of the stop on screen: -1 before the first, and one past the last once a result has followed the steps. */
+  get #current() {
+    const { now } = this.#app.run.shown;
+    const index = this.stops.findLastIndex(({ at }) => at <= now);
+    const stop = this.stops[index];
+    const line = this.story.lines[this.story.current];
+    const isPassed = stop && 'text' in stop && line && (resultTime(line) ?? -1) > stop.at;
+    return isPassed ? this.stops.length : index;
+  }
+
+  /** The moment from which steps are timed. */
+  get #start() {
+    return this.story.lines[this.story.current]?.at ?? this.#subject.question?.start ?? 0;
   }
 
   get #subject() {
@@ -65,17 +79,17 @@ export class Column {
   }
 
   /**
-   * Returns the current step or round in one line, or '' if the count or the caption says the same.
+   * Returns the current step or round in one line, or '' if the caption says the same.
    * @param {string} caption
    * @param {number} [otherRound] The length of the rounds that are on screen elsewhere.
    */
   currentText(caption, otherRound) {
     const { question, summary } = this.#subject;
-    const stop = this.#walkthrough.stops[this.#walkthrough.current];
+    const stop = this.stops[this.#current];
     if (!question || !stop) return this.#previousText;
     if ('text' in stop) {
       const isTold = caption.includes(stop.text) || (caption !== '' && !isSettled(question));
-      return isTold || stop.text === countText(question) ? this.#previousText : stop.text;
+      return isTold ? this.#previousText : stop.text;
     }
     if (!summary?.round) return barText(stop);
     if (otherRound && otherRound !== summary.round) return this.#messagesText;
@@ -86,57 +100,92 @@ export class Column {
 
   /** Lists the steps or rounds for a screen reader, where there is no room to show them. */
   renderUnseen() {
-    const { stops, current } = this.#walkthrough;
-    const start = startOf(stops);
-    const items = stops.slice(0, current + 1).map((stop) => {
-      return html`<li>${'text' in stop ? `${durationText((stop.since ?? stop.at) - start)} ${stop.text}` : barText(stop)}</li>`;
-    });
+    const { now } = this.#app.run.shown;
+    const textOf = (/** @type {Stop} */ stop) =>
+      'text' in stop
+        ? `${durationText(Math.max(0, (stop.since ?? stop.at) - this.#start))} ${stop.text}`
+        : barText(stop);
+    const items = this.stops.filter(({ at }) => at <= now).map((stop) => html`<li>${textOf(stop)}</li>`);
     return items.length > 0 ? html`<ol class="unseen" aria-label=${words.how.steps}>${items}</ol>` : nothing;
   }
 
-  /** Brings the stops up to date with the frame on screen, and returns them. */
+  /** Brings the story and the stops up to date with the frame on screen. */
   update() {
     const { shown, acts } = this.#app.run;
-    const { question, summary } = this.#subject;
-    const isOver = !question || isSettled(question);
+    const { question } = this.#subject;
+    this.story.update();
     const duration = question?.state === 'answered' ? (question.end ?? question.start) - timedFrom(question) : 0;
     const verbs = acts.filter(({ at }) => at <= shown.now).map(({ verb }) => verb);
     const result = question && duration > 0 ? { verbs, duration, rounds: roundsTaken(question, shown) } : undefined;
     this.#previousRun.update(this.#app.setup, this.#app.protocol.knobs, result);
-    const errorBars = question && summary?.narrative ? errorBarsOf(summary.narrative, question, shown.now) : [];
-    if (errorBars.length > 0 && !isHidden('curve')) {
-      this.#walkthrough.update([acts, 'errors', question?.id], shown.now, errorBars, isOver);
-    } else if (summary?.round && !isHidden('curve')) {
-      const bars = barsOf(summary, shown.now, acts, isOver ? 0 : roundsTaken(question, shown));
-      // The bars outlast later questions about the same update.
-      this.#walkthrough.update([acts, 'bars', summary.start], shown.now, bars, isOver);
-    } else {
-      const steps = question ? questionEvents(question, shown, this.#app.protocol.messages) : [];
-      this.#walkthrough.update([acts, 'steps', question?.id], shown.now, steps, isOver);
-    }
-    return this.#walkthrough;
+    const [name, stops] = this.#stopsNow();
+    this.stops = name ? this.#furthest.update(acts, name, shown.now, stops).entries : [];
   }
 
-  /** @param {boolean} [hasLink] Whether a link to another question follows. */
-  render(hasLink = false) {
+  /**
+   * Returns the stops up to now, and the name under which they are remembered.
+   * @returns {[string, Stop[]]}
+   */
+  #stopsNow() {
+    const { shown, acts } = this.#app.run;
+    const { question, summary } = this.#subject;
+    if (!question) return ['', []];
+    const errorBars = summary?.narrative ? errorBarsOf(summary.narrative, question, shown.now) : [];
+    if (errorBars.length > 0 && !isHidden('curve')) return [`errors ${question.id}`, errorBars];
+    if (summary?.round && !isHidden('curve')) {
+      const round = isSettled(question) ? 0 : roundsTaken(question, shown);
+      // The bars outlast later questions about the same update.
+      return [`bars ${summary.start}`, barsOf(summary, shown.now, acts, round)];
+    }
+    const { lines, current } = this.story;
+    if (!lines[current] || !tellsOf(question, lines[current])) return ['', []];
+    // An outage's earlier steps belong to the line of its cause.
+    const steps = questionEvents(question, shown, this.#app.protocol.messages).filter(({ at }) => at >= this.#start);
+    return [`steps ${current}`, steps];
+  }
+
+  /** @param {number} index */
+  wordsOf(index) {
+    return lineWords(this.#app, this.story.lines[index]);
+  }
+
+  /** @param {() => void} [onVisit] Called when the user picks a line or a step. */
+  renderStory(onVisit) {
+    const { story } = this;
+    /** @type {(line: number, at?: number) => Promise<void>} */
+    const visit = (line, at) => {
+      onVisit?.();
+      return this.#app.press('storyLine', line, at);
+    };
+    const start = this.#start;
+    const steps = this.stops
+      .filter((stop) => 'text' in stop)
+      .map((step) => ({ ...step, since: Math.max(start, step.since ?? step.at) }));
+    const state = {
+      current: this.#current,
+      start,
+      visit: (/** @type {number} */ i) => visit(story.current, steps[i].at),
+    };
+    const unfolded = steps.length > 0 ? stepList(steps, state) : nothing;
+    return storyList(story, { wordsOf: (index) => this.wordsOf(index), steps: unfolded, visit });
+  }
+
+  #renderBars() {
     const { question } = this.#subject;
-    const { stops, current } = this.#walkthrough;
-    const previous = this.#previousText && html`<p class="note">${this.#previousText}</p>`;
-    if (!question) return previous;
-    const visit = (/** @type {number} */ index) => this.#app.press('seek', stops[index].at);
-    const [bars, steps] = [stops.filter((stop) => 'round' in stop), stops.filter((stop) => 'text' in stop)];
+    const bars = this.stops.filter((stop) => 'round' in stop);
+    if (!question || bars.length === 0) return nothing;
     // One flat bar between its value and its round would read as a fraction.
     if (bars.length === 1 && bars[0].error !== undefined && isSettled(question))
       return html`<p class="note">${barText(bars[0])}</p>`;
-    if (bars.length > 0) {
-      // An error that is within the goal of 1% must look small, even beside no larger one.
-      const total = question.average === null ? question.total : Math.abs(question.average) / 10;
-      return html`${barChart(bars, { total, current, visit })}
-        <p class="note">${this.#messagesText}</p>${previous}`;
-    }
-    const isCrowded = steps.length > MAX_ROOMY_STEPS && (hasLink || previous);
-    const mechanisms = isCrowded ? '' : mechanismsText(question, this.#app.run.shown);
-    return html`${stepList(steps, { current, visit })}${mechanisms && html`<p class="mechanisms">${mechanisms}</p>`}
-      ${previous}`;
+    // An error that is within the goal of 1% must look small, even beside no larger one.
+    const total = question.average === null ? question.total : Math.abs(question.average) / 10;
+    const visit = (/** @type {number} */ index) => this.#app.press('seek', bars[index].at);
+    return html`${barChart(bars, { total, current: Math.max(0, this.#current), visit })}
+      <p class="note">${this.#messagesText}</p>`;
+  }
+
+  render() {
+    const previous = this.#previousText && html`<p class="note">${this.#previousText}</p>`;
+    return html`${this.#renderBars()}${this.renderStory()}${previous}`;
   }
 }

@@ -1,23 +1,24 @@
 /**
- * What stands beside the stage: the event list, the link to the earlier question, and an action that the caption
- * offers. The workbench has a column of its own for events.
+ * What stands beside the stage: the story of the run, or else the event list, and an action that the caption offers.
+ * The workbench has a column of its own for events.
  */
 
-import { actionText } from '../../captions/steps.js';
+import { lineCaption } from '../../captions/story-lines.js';
 import { isServedAs } from '../../session/address.js';
 import { allows, isHidden } from '../../session/allowed.js';
-import { currentReply, hasCount, otherCountText, showsQuestions } from '../../stage/question.js';
+import { questionOf, showsQuestions } from '../../stage/question.js';
 import { el } from '../../ui/dom.js';
 import { button, keepFocus } from '../../ui/ui.js';
 import { html, nothing, render } from '../../vendor/lit-html-3.3.3.js';
 import { eventList } from '../../views/event-list.js';
 import { shownViews } from '../../views/stage-views.js';
-import { stepList } from '../../views/step-list.js';
 import { words } from '../../words/words.js';
 import { colorLegend } from './color-legend.js';
 import { Column } from './column.js';
-import { replyEvents } from './question-events.js';
-import { otherQuestion, remoteActions, writeBeforeRead } from './remote.js';
+import { News } from './news.js';
+import { remoteActions } from './remote.js';
+import { tellsOf } from './story.js';
+import { closeSheet, StoryScroller, storyLine } from './story-list.js';
 
 /** @import { App } from '../../app.js' */
 
@@ -39,43 +40,37 @@ const offerOf = ({ scene, gate }) =>
 const offersPreviousSeed = ({ gate, view, run }) =>
   gate.placeOf('sameAsBefore') && gate.can('sameAsBefore') && (view.countsAside || run.acts.length === 0);
 
-/** @param {App} app */
-function links(app) {
-  const { view } = app;
-  const write = writeBeforeRead(app)?.question;
-  const [other, offer] = [write ?? otherQuestion(app), offerOf(app)];
-  const say = words.question;
-  const text = other && (hasCount(other) && !write ? otherCountText(other) : actionText(other));
-  const previousSeed = html`<button type="button" class="other-question centered" data-action="sameAsBefore"
+/**
+ * Returns the action that the caption offers, or else the previous seed.
+ * @param {App} app
+ */
+function offers(app) {
+  const offer = offerOf(app);
+  if (offer) return button(app, offer, { look: 'proposed' });
+  if (!offersPreviousSeed(app)) return nothing;
+  return html`<button type="button" class="previous-seed" data-action="sameAsBefore"
     @click=${() => app.press('sameAsBefore')}><u>${words.actions.sameAsBefore?.[0]}</u></button>`;
-  return html`${offer ? button(app, offer, { look: 'proposed' }) : nothing}${
-    other
-      ? html`<button type="button" class="other-question" data-action="earlier" @click=${() => app.press('earlier')}>
-          ${other.id === view.earlierThan ? say.latest : say.earlier} <u>${text}</u></button>`
-      : nothing
-  }${!offer && !other && offersPreviousSeed(app) ? previousSeed : nothing}`;
 }
 
 /**
+ * Returns the caption of a line that the user has picked, unless the question on the stage tells of that line.
  * @param {App} app
  * @param {Column} column
  */
-function events(app, column) {
-  if (!showsQuestions(app.view)) return eventList(app, innerWidth < innerHeight ? 3 : 7);
-  if (!currentReply(app)) return column.render(app.gate.can('earlier'));
-  const replies = replyEvents(app);
-  return stepList(replies, { current: replies.length - 1, visit: (index) => app.press('seek', replies[index].at) });
+function pickedCaption(app, { story }) {
+  story.update();
+  const line = story.isPicked ? story.lines[story.current] : undefined;
+  return line && !tellsOf(questionOf(app.run.shown, app.view), line) ? lineCaption(app, line) : '';
 }
 
 /**
- * Fills the two lines below a count's strip. Links take one, or both if they have a button.
+ * Fills what the story's line and a button leave of the two lines below a count's strip.
  * @param {App} app
  * @param {Column} column
- * @param {boolean} hasLinks
+ * @param {number} lines
  */
-function footer(app, column, hasLinks) {
+function footer(app, column, lines) {
   const { run, view, setup, protocol, session, scene, beside } = app;
-  const lines = hasLinks && offerOf(app) ? 0 : hasLinks && app.gate.can('earlier') ? 1 : 2;
   const caption = beside || isHidden('sentence') || isHidden('caption') ? '' : (scene?.text ?? '');
   const otherRound = session.modes.has('workbench') ? run.shown.interval : undefined;
   /** @type {(stage: App['stage'], own: Column) => unknown} */
@@ -134,12 +129,30 @@ export default (app) => {
   app.region('over').append(host);
   host.addEventListener('mousedown', keepFocus);
   const column = new Column(app);
+  const news = new News(app);
+  const scroller = new StoryScroller();
+  let isSheetOpen = false;
   let revisions = '';
+
+  const tellsNews = () => app.session.isIn('free') && showsQuestions(app.view) && !modes.has('what-if') && !app.beside;
+
+  /** Returns the current line of the story, with the sheet that it opens. */
+  function currentLine() {
+    const { current } = column.story;
+    const list = isSheetOpen ? column.renderStory(closeSheet) : nothing;
+    return storyLine(current < 0 ? undefined : column.wordsOf(current), list, (isOpen) => {
+      isSheetOpen = isOpen;
+      paint();
+    });
+  }
 
   function paint() {
     const { isFree, isKept, hasList, hasLinks, hasColumn, hasFooter } = roomIn(app);
     const asks = showsQuestions(app.view);
     column.update();
+    // Of two runs side by side, one line would tell only the first.
+    const hasLine = hasLinks && !hasList && !app.beside && column.story.lines.length > 0;
+    isSheetOpen &&= hasLine;
     Object.assign(app.view, { countsAside: hasColumn, keepsLayout: !isFree, hasFooter });
     host.hidden = !hasList && !asks;
     host.classList.toggle('links-only', !hasList && !hasFooter);
@@ -148,18 +161,36 @@ export default (app) => {
     host.style.setProperty('--letters', `${app.stage.scene?.letters ?? 0}px`);
     modes.set('events', hasList && !hasColumn);
     modes.set('links', hasLinks && !hasList && !hasFooter && !isKept && app.run.shown.believes);
-    const above = hasFooter ? footer(app, column, hasLinks) : hasList ? colorLegend(app.stage.scene) : nothing;
-    const list = hasList ? events(app, column) : app.view.failure ? nothing : column.renderUnseen();
-    render(html`${above}${list}${hasLinks ? html`<p class="links">${links(app)}</p>` : nothing}`, host);
+    const links = hasLinks
+      ? html`<div class="links">${hasLine ? currentLine() : nothing}${offers(app)}</div>`
+      : nothing;
+    if (hasList) {
+      const list = asks ? column.render() : eventList(app, innerWidth < innerHeight ? 3 : 7);
+      render(html`${colorLegend(app.stage.scene)}${list}${links}`, host);
+    } else {
+      const lines = hasLinks && offerOf(app) ? 0 : hasLine ? 1 : 2;
+      const unseen = app.view.failure ? nothing : column.renderUnseen();
+      render(html`${links}${hasFooter ? footer(app, column, lines) : nothing}${unseen}`, host);
+    }
+    scroller.follow(host);
   }
 
-  /** In a small cluster, a bar or a count that trails the nodes by a tenth of a second would be seen. */
-  function frame() {
-    const { nodes, questions } = app.run.shown;
+  /** @param {number} ms */
+  function frame(ms) {
+    const { run, view, session } = app;
+    const { nodes, questions, now } = run.shown;
+    if (view.picked?.at !== now || view.picked.acts !== run.acts) view.picked = null;
+    if (tellsNews()) news.update(session.isTicking ? ms : 0, app.scene?.text);
+    else news.reset();
+    // In a small cluster, a bar or a count that trails the nodes by a tenth of a second would be seen.
     const latest = nodes <= MAX_NODES ? String(questions?.questions.map(({ revision }) => revision)) : '';
     if (latest !== revisions) app.refresh();
     revisions = latest;
   }
 
-  return { ...remoteActions(app, column), opened: paint, paint, frame };
+  app.session.addPacer(() =>
+    news.isPending && app.session.hasDefaultSpeed ? { clock: app.run.clock, tempo: 1 } : undefined,
+  );
+  const sentence = () => (app.view.picked && pickedCaption(app, column)) || news.text;
+  return { ...remoteActions(app, column), opened: paint, paint, frame, sentence };
 };

@@ -1,80 +1,127 @@
-/** What a presenter's remote does in free play: it walks through the steps or rounds, and on to the earlier question. */
-import { hasCount, questionsOf, readOf } from '../../stage/question.js';
+/** Going back and forth in the story: by a click, with Backspace, or with a presenter's remote. */
+import { showsQuestions } from '../../stage/question.js';
+import { tellsOf } from './story.js';
 
 /** @import { App, Hooks } from '../../app.js' */
+/** @import { Column } from './column.js' */
+/** @typedef {{ line: number, at: number }} Place A line of the story, or -1 for none, and a moment. */
 
 /**
- * Returns the question that is not on the stage, if it has a count.
- * @param {App} app
+ * Returns the moments at which the remote stops within the current line, in order: its action, its steps or rounds,
+ * and its result.
+ * @param {Column} column
  */
-export function otherQuestion({ run, view }) {
-  const [, other] = questionsOf(run.shown, view);
-  return other && (hasCount(other) || other.id === view.earlierThan) ? other : undefined;
+function momentsOf({ story, stops }) {
+  const { lines, current } = story;
+  const line = lines[current];
+  if (line && line.event.type !== 'action') return [line.at];
+  const ends = line ? [line.at, story.endOf(current)] : [];
+  const last = Math.max(story.lastMomentOf(current), ...ends);
+  // An update's bars go on through several lines.
+  const own = stops.map(({ at }) => at).filter((at) => at >= (line?.at ?? 0) && at <= last);
+  return [...new Set([...ends, ...own])].sort((a, b) => a - b);
 }
 
 /**
- * Returns the question of a write that only reads have followed, and the last moment that shows the write's own steps.
- * A read takes over that question, so the way back to them is to rewind.
- * @param {App} app
+ * Returns where Back goes, or undefined if there is nothing to walk through.
+ * @param {Column} column
+ * @param {number} now
+ * @returns {Place | undefined}
  */
-export function writeBeforeRead({ run: { shown, acts }, view, gate }) {
-  const [question] = questionsOf(shown, view);
-  if (question?.action !== 'write' || question.id !== shown.questions?.questions[0].id) return undefined;
-  const later = acts.filter(({ at }) => at > question.start && at <= shown.now);
-  const areReads = readOf(question) && new Set(later.map(({ verb }) => verb)).size === 1;
-  return areReads && gate.can('seek') ? { question, at: later[0].at - 1 } : undefined;
+function previousPlace(column, now) {
+  const { story } = column;
+  const line = story.current;
+  // The last of these is on screen already.
+  const passed = momentsOf(column).filter((at) => at <= now);
+  if (passed.length > 1) return { line, at: passed[passed.length - 2] };
+  if (line > 0) return { line: line - 1, at: story.endOf(line - 1) };
+  return passed.length > 0 ? { line, at: passed[0] } : undefined;
+}
+
+/**
+ * Returns where Forward goes, or undefined at the present.
+ * @param {Column} column
+ * @param {number} now
+ * @returns {Place | undefined}
+ */
+function nextPlace(column, now) {
+  const { lines, current, happened, isPicked, present } = column.story;
+  const at = momentsOf(column).find((moment) => moment > now);
+  if (at !== undefined) return { line: current, at };
+  // A result can come after the next line's action, so a walk through the lines may go back in time.
+  const next = isPicked ? current + 1 : happened;
+  if (next < lines.length) return { line: next, at: lines[next].at };
+  return now < present && (lines.length > 0 || column.stops.length > 0) ? { line: -1, at: present } : undefined;
+}
+
+/**
+ * Pauses at a place, with its line's question on the stage if the engine still has that.
+ * @param {App} app
+ * @param {Column} column
+ * @param {Place} place
+ */
+async function visit({ gate, run, view }, column, { line, at }) {
+  await gate.now('seek', at);
+  // The activity may have refused, or the user may have stopped a long seek.
+  if (run.shown.now !== at) return;
+  const { story, questions } = run.shown;
+  const picked = story?.lines[line];
+  const [latest, earlier] = questions?.questions ?? [];
+  view.picked = picked ? { line, at, acts: run.acts } : null;
+  view.earlierThan = picked && !tellsOf(latest, picked) && tellsOf(earlier, picked) ? latest.id : null;
+  column.update();
 }
 
 /**
  * @param {App} app
- * @param {import('./column.js').Column} column
+ * @param {Column} column
  * @returns {Pick<Hooks, 'actions' | 'overrides'>}
  */
 export function remoteActions(app, column) {
   const { gate, run, view, session } = app;
-  const showsEarlier = () => otherQuestion(app)?.id === view.earlierThan;
-  const hasOther = () => Boolean(writeBeforeRead(app) ?? otherQuestion(app));
-  const mayWalk = () => !session.modes.has('what-if', 'embed');
-  /** @type {{ acts: typeof run.acts, at: number, present: number } | undefined} The last rewind to a write. */
-  let rewind;
-  const present = () => (rewind?.acts === run.acts && run.shown.now <= rewind.at ? rewind.present : undefined);
-  const nextStop = () => walkthrough()?.next ?? (mayWalk() ? present() : undefined);
+  const { story } = column;
 
-  /** Returns the stops, if the remote walks through them now. */
-  function walkthrough() {
-    const stops = column.update();
-    return stops.isActive && mayWalk() && !showsEarlier() ? stops : undefined;
+  /** @param {typeof nextPlace} find */
+  function placeBy(find) {
+    if (!showsQuestions(view) || session.modes.has('what-if', 'embed')) return undefined;
+    column.update();
+    return find(column, run.shown.now);
   }
 
-  function goBack() {
-    const stops = walkthrough();
-    if (stops?.previous !== undefined) return gate.now('seek', stops.previous);
-    if (hasOther() && (stops || run.playing || showsEarlier())) return gate.now('earlier');
-    // Before the first stop there is no question, so Forward could not return.
-    return stops ? gate.now('seek', stops.stops[0].at) : gate.declared('backward').act(app);
-  }
+  /** @type {(place: Place | undefined) => unknown} */
+  const goTo = (place) => place && visit(app, column, place);
+  /** @type {(line: number, at?: number) => unknown} */
+  const goToLine = (line, at) => {
+    column.update();
+    // A click may have waited for its turn behind an Undo.
+    return line < story.lines.length && goTo({ line, at: at ?? story.endOf(line) });
+  };
 
   return {
     actions: {
       nextStep: {
-        can: () => !run.playing && (showsEarlier() ? mayWalk() && !gate.can('playStep') : nextStop() !== undefined),
-        act: () => (showsEarlier() ? gate.now('earlier') : gate.now('seek', nextStop())),
+        can: () => !run.playing && placeBy(nextPlace) !== undefined,
+        act: () => goTo(placeBy(nextPlace)),
       },
+      storyLine: { act: (_, line, at) => goToLine(line, at) },
       earlier: {
         keys: ['Backspace'],
-        needs: 'picture',
-        can: hasOther,
-        async act() {
-          const write = writeBeforeRead(app);
-          const latest = run.shown.questions?.questions[0].id ?? null;
-          if (write) {
-            rewind = { acts: run.acts, at: write.at, present: run.shown.now };
-            await gate.now('seek', write.at);
-          } else view.earlierThan = view.earlierThan === latest ? null : latest;
-          app.say('');
+        can() {
+          story.update();
+          return story.current > 0 && !session.modes.has('what-if');
+        },
+        act: () => goToLine(story.current - 1),
+      },
+    },
+    overrides: {
+      free: {
+        backward: {
+          act() {
+            const place = placeBy(previousPlace);
+            return place ? goTo(place) : gate.declared('backward').act(app);
+          },
         },
       },
     },
-    overrides: { free: { backward: { act: goBack } } },
   };
 }

@@ -1,29 +1,21 @@
 /**
- * Decides when the stage goes from one of its two questions to the other by itself. An update that a kill interrupts
- * finishes first, and a question that is over makes way for an open one. Both times, the latest question returns,
- * unless its action changed nothing.
+ * Decides which of its two questions the stage shows, unless the user has picked a line of the story. An update that a
+ * kill interrupts finishes first. Once the earlier question is over, the latest one takes the stage and keeps it.
  */
 import { hadNoEffect, isSettled } from '../../engine/questions.js';
 
 /** @import { ActionQuestion } from '../../engine/types.js' */
-
-/** These waits may never end. */
-const ENDLESS = ['false-alarm', 'detour'];
+/** @typedef {Pick<import('../../session/view.js').View, 'earlierThan' | 'handedOverAt' | 'picked'>} HandoverView */
 
 export class Handover {
-  /** @type {Pick<import('../../session/view.js').View, 'earlierThan' | 'handedOverAt'>} */
   #view;
   /** Identifies the latest question. */
   #latest = '';
-  /** @type {'latest' | 'earlier' | 'done'} Once it is done, only the user changes the question. */
-  #phase = 'done';
   #now = 0;
-  /** @type {number | null} The view's `earlierThan`, unless the user has changed that. */
-  #chosen = null;
-  /** How long the question on the stage has played with nothing left to show. */
+  /** How long the earlier question has played with nothing left to show. */
   #idleMs = 0;
 
-  /** @param {Pick<import('../../session/view.js').View, 'earlierThan' | 'handedOverAt'>} view */
+  /** @param {HandoverView} view */
   constructor(view) {
     this.#view = view;
   }
@@ -34,16 +26,20 @@ export class Handover {
    * @param {number} now
    */
   follow([latest, earlier], now) {
+    const view = this.#view;
     const key = latest ? `${latest.id} ${latest.start} ${latest.command}` : '';
-    const isSwitched = this.#view.earlierThan !== this.#chosen;
-    if (key !== this.#latest || now < this.#now || isSwitched) this.#view.handedOverAt = null;
-    if (key !== this.#latest) {
-      this.#latest = key;
+    const isNew = key !== this.#latest;
+    const isPicked = view.picked?.at === now;
+    if (isNew || isPicked || now < this.#now) {
+      view.handedOverAt = null;
+      this.#idleMs = 0;
+    }
+    if (isNew && !isPicked) {
       // A kill that ends a spread at once shows that too.
       const waits = latest?.interrupts && (earlier.state === 'open' || now === latest.start);
-      this.#enter(waits ? 'earlier' : 'latest', latest);
-    } else if ((this.#phase === 'earlier') !== (this.#view.earlierThan !== null)) this.#phase = 'done';
-    else if (now < this.#now) this.#enter(this.#phase === 'earlier' ? 'earlier' : 'latest', latest);
+      view.earlierThan = waits ? latest.id : null;
+    }
+    this.#latest = key;
     this.#now = now;
   }
 
@@ -55,27 +51,13 @@ export class Handover {
    * @param {boolean} [isOverdue] Whether the question on the stage has no answer in sight.
    */
   idle([latest, earlier], ms, readingMs, isOverdue = false) {
-    if (!earlier || this.#phase === 'done') return;
+    const view = this.#view;
+    if (!earlier || view.earlierThan === null) return;
     // An action that changed nothing must not replace an answer.
-    if (this.#phase === 'earlier' && isSettled(earlier) && hadNoEffect(latest)) return;
-    const isOpen = earlier.state === 'open' && !ENDLESS.includes(earlier.waiting ?? '');
-    // What a client got is the point of its request.
-    const keepsStage = latest.state === 'answered' && latest.kind === 'replicas';
-    const isOver =
-      this.#phase === 'earlier' ? isSettled(earlier) || isOverdue : !keepsStage && isSettled(latest) && isOpen;
-    this.#idleMs = isOver ? this.#idleMs + ms : 0;
+    if (isSettled(earlier) && hadNoEffect(latest)) return;
+    this.#idleMs = isSettled(earlier) || isOverdue ? this.#idleMs + ms : 0;
     if (this.#idleMs <= readingMs) return;
-    this.#enter(this.#phase === 'earlier' ? 'done' : 'earlier', latest);
-    this.#view.handedOverAt = this.#now;
-  }
-
-  /**
-   * @param {'latest' | 'earlier' | 'done'} phase
-   * @param {ActionQuestion} latest
-   */
-  #enter(phase, latest) {
-    [this.#phase, this.#idleMs] = [phase, 0];
-    this.#chosen = phase === 'earlier' ? latest.id : null;
-    this.#view.earlierThan = this.#chosen;
+    view.earlierThan = null;
+    view.handedOverAt = this.#now;
   }
 }

@@ -1,7 +1,11 @@
-/** In free play, gives the stage to the earlier question while that is the one to watch. It must follow `hurry`. */
+/**
+ * In free play, lets an update that a kill interrupts finish on the stage, and then hurries to the story's open
+ * results. It must follow `hurry`.
+ */
 import { readingMs } from '../../captions/passages.js';
 import { showsQuestions } from '../../stage/question.js';
 import { Handover } from './handover.js';
+import { OpenResults } from './open-results.js';
 
 /** A short answer still needs time for its picture. */
 const MIN_ANSWER_MS = 3000;
@@ -10,16 +14,18 @@ const MIN_ANSWER_MS = 3000;
 export default (app) => {
   const { run, view, session } = app;
   let handover = new Handover(view);
+  const openResults = new OpenResults();
   const isActive = () => session.isIn('free') && showsQuestions(view) && !session.modes.has('what-if') && !view.failure;
   const questions = () => (isActive() && run.shown.questions?.questions) || [];
-
-  /** @param {number} ms */
-  function idle(ms) {
-    handover.idle(questions(), ms, Math.max(MIN_ANSWER_MS, readingMs(app.scene?.text ?? '')), view.isOverdue);
-  }
+  const answerMs = () => Math.max(MIN_ANSWER_MS, readingMs(app.scene?.text ?? ''));
+  const idle = (/** @type {number} */ ms) => handover.idle(questions(), ms, answerMs(), view.isOverdue);
 
   // A pacer is asked only if no earlier one has a move.
-  session.addPacer((ms) => void (view.isOverdue || idle(ms)));
+  session.addPacer((ms) => {
+    if (!view.isOverdue) idle(ms);
+    const mayHurry = isActive() && session.hasDefaultSpeed && view.earlierThan === null;
+    return mayHurry ? openResults.move(run, ms, answerMs()) : undefined;
+  });
   return {
     opened() {
       handover = new Handover(view);

@@ -222,6 +222,8 @@ export const question = {
     rolling: () => 'Du hast einen Rolling Restart begonnen.',
     failover: (q) => `Du hast ${named(q.subjects)} angewiesen zu übernehmen.`,
     repair: () => 'Du hast eine Reparatur gestartet.',
+    set: (q) =>
+      q.command === 'anti-entropy on' ? 'Du hast Anti-Entropie eingeschaltet.' : 'Du hast eine Einstellung geändert.',
   },
   belief: {
     counts(q, yes, state) {
@@ -396,17 +398,6 @@ export const question = {
     failed: (isWrite) => `Der ${request(isWrite)} des Clients ist gescheitert.`,
   },
 
-  events: {
-    served(q) {
-      if (q.sides.length > 0) return 'Nur eine Seite bedient, mit allen Shards';
-      return q.action === 'heal'
-        ? 'Auch der letzte Knoten bediente wieder Clients'
-        : `${count(q.yes)} von ${count(q.total)} ${nounOf(q).dative} verfügbar, kein Knoten weist ab`;
-    },
-    read: (node) => `Du hast an Knoten ${node} gelesen`,
-    following: (action, earlier) => `${action}, zuvor ${named(earlier)}`,
-  },
-
   stopwatch: {
     since: (event) => `seit ${event}`,
     after: (event) => `nach ${event}`,
@@ -427,6 +418,7 @@ export const question = {
     instant: 'ohne Wartezeit',
     later: 'später',
     outageBegan: 'Beginn der Störung',
+    antiEntropyBegan: 'Beginn der Anti-Entropie',
     hurried: 'Zeitraffer',
     lastEvents: { kill: 'dem letzten Ausfall', restart: 'dem letzten Neustart' },
     /** In the dative. */
@@ -449,6 +441,7 @@ export const question = {
       rolling: 'dem Beginn',
       failover: 'dem Befehl',
       repair: 'der Reparatur',
+      set: 'der Änderung',
     },
   },
   sideNames: (ranges) => [sideName(ranges), spans(ranges), `${count(sizeOf(ranges))} Knoten`],
@@ -473,6 +466,4 @@ export const question = {
         : `hat ${held.join(', ')}`,
     hint: (owners) => `Hint für ${owners.join(', ')}`,
   },
-  earlier: 'Vorher:',
-  latest: 'Zuletzt:',
 };

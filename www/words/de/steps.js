@@ -270,10 +270,7 @@ export const steps = {
       left: (node) => `${node} ist ausgetreten`,
     },
   },
-  dropout: (node, tally) => `Knoten ${node} ist weg: ${tally}`,
   longWait: 'Der Rest dauert länger.',
   due: 'bei der nächsten Prüfung',
   kept: 'Gespeichertes ist noch da.',
-  nodes: (n) => `${n} Knoten`,
-  by: { timer: 'Eigener Timer', disconnect: 'Eigene Verbindung', subject: 'Direkter Kontakt', message: 'Von anderen' },
 };

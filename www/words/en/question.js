@@ -247,6 +247,7 @@ const actions = {
   rolling: () => 'You began a rolling restart.',
   failover: (q) => `You told ${named(q.subjects)} to take over.`,
   repair: () => 'You started a repair.',
+  set: (q) => (q.command === 'anti-entropy on' ? 'You turned anti-entropy on.' : 'You changed a setting.'),
 };
 
 export const question = {
@@ -419,19 +420,6 @@ export const question = {
     failed: (/** @type {boolean} */ isWrite) => `The client’s ${isWrite ? 'write' : 'read'} failed.`,
   },
 
-  /** The event list. */
-  events: {
-    served(/** @type {ActionQuestion} */ q) {
-      if (q.sides.length > 0) return 'Only one side serves, with all shards';
-      return q.action === 'heal'
-        ? 'The last node stopped refusing clients'
-        : `${count(q.yes)} of ${count(q.total)} ${q.noun} served, no refusals`;
-    },
-    read: (/** @type {number} */ node) => `You read at node ${node}`,
-    /** @type {(action: string, earlier: number[]) => string} The last of several kills or restarts. */
-    following: (action, earlier) => `${action}, after ${named(earlier)}`,
-  },
-
   stopwatch: {
     since: (/** @type {string} */ event) => `since ${event}`,
     after: (/** @type {string} */ event) => `after ${event}`,
@@ -456,6 +444,7 @@ export const question = {
     instant: 'nothing to wait for',
     later: 'later',
     outageBegan: 'the outage began',
+    antiEntropyBegan: 'anti-entropy began',
     hurried: 'fast-forward',
     /** @type {Partial<Record<QuestionAction, string>>} */
     lastEvents: { kill: 'the last kill', restart: 'the last restart' },
@@ -479,6 +468,7 @@ export const question = {
       rolling: 'the start',
       failover: 'the command',
       repair: 'the repair',
+      set: 'the new setting',
     },
   },
   /** From the full wording to the shortest. */
@@ -515,6 +505,4 @@ export const question = {
         : `has ${held.join(', ')}`,
     hint: (/** @type {number[]} */ owners) => `hint for ${owners.join(', ')}`,
   },
-  earlier: 'Earlier:',
-  latest: 'Latest:',
 };

@@ -274,15 +274,7 @@ export const steps = {
       left: (node) => `${node} left`,
     },
   },
-  dropout: (/** @type {number} */ node, /** @type {string} */ tally) => `Node ${node} stopped, so ${tally}`,
   longWait: 'The rest takes longer.',
   due: 'at the next check',
   kept: 'Stored data survives a restart.',
-  nodes: (/** @type {number} */ n) => `${n} ${by(n, 'node', 'nodes')}`,
-  by: {
-    timer: 'Own timer',
-    disconnect: 'Own connection',
-    subject: 'Direct contact',
-    message: 'Told by others',
-  },
 };

@@ -237,6 +237,7 @@ export const question = {
     rolling: () => 'Has iniciado un reinicio escalonado.',
     failover: (q) => `Has pedido ${toNamed(q.subjects)} que ${bySubjects(q, 'tome', 'tomen')} el relevo.`,
     repair: () => 'Has iniciado una reparación.',
+    set: (q) => (q.command === 'anti-entropy on' ? 'Has activado la antientropía.' : 'Has cambiado un ajuste.'),
   },
   belief: {
     counts(q, yes, state) {
@@ -405,17 +406,6 @@ export const question = {
     failed: (isWrite) => `La ${request(isWrite)} del cliente falló.`,
   },
 
-  events: {
-    served(q) {
-      if (q.sides.length > 0) return 'Solo un lado atiende, con todos los shards';
-      return q.action === 'heal'
-        ? 'El último nodo dejó de rechazar clientes'
-        : `${count(q.yes)} de ${count(q.total)} ${nounOf(q).plural} en servicio, sin rechazos`;
-    },
-    read: (node) => `Has leído en el nodo ${node}`,
-    following: (action, earlier) => `${action}, tras ${named(earlier)}`,
-  },
-
   stopwatch: {
     since: (event) => `desde ${event}`,
     after: (event) => `tras ${event}`,
@@ -436,6 +426,7 @@ export const question = {
     instant: 'sin espera',
     later: 'después',
     outageBegan: 'el inicio de la interrupción',
+    antiEntropyBegan: 'activar la antientropía',
     hurried: 'avance rápido',
     lastEvents: { kill: 'la última caída', restart: 'el último reinicio' },
     events: {
@@ -457,6 +448,7 @@ export const question = {
       rolling: 'el inicio',
       failover: 'la orden',
       repair: 'la reparación',
+      set: 'el nuevo ajuste',
     },
   },
   sideNames(ranges) {
@@ -484,6 +476,4 @@ export const question = {
         : `tiene ${held.join(', ')}`,
     hint: (owners) => `hint para ${owners.join(', ')}`,
   },
-  earlier: 'Anterior:',
-  latest: 'Última:',
 };

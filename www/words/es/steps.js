@@ -274,10 +274,7 @@ export const steps = {
       left: (node) => `${node} se retiró`,
     },
   },
-  dropout: (node, tally) => `El nodo ${node} se detuvo: ${tally}`,
   longWait: 'El resto tarda más.',
   due: 'en la próxima revisión',
   kept: 'Lo guardado se conserva.',
-  nodes: (n) => `${n} ${n === 1 ? 'nodo' : 'nodos'}`,
-  by: { timer: 'Plazo propio', disconnect: 'Conexión propia', subject: 'Contacto directo', message: 'Por otros' },
 };

@@ -1,0 +1,265 @@
+/** Puts the lines of the engine's story into words. */
+import { numberedNodes } from '../engine/acts.js';
+import { isHidden } from '../session/allowed.js';
+import { durationText } from '../stage/question.js';
+import { count, list, translated, words } from '../words/words.js';
+
+/** @import { NodeRole, NodeSet, StoreClient, StoryAction, StoryCount, StoryLine } from '../engine/generated.js' */
+/** @typedef {Pick<import('../app.js').App, 'run' | 'protocol'>} Context */
+/** @typedef {{ ids: string, size: number }} Nodes `ids` is '' if they are too many to name. */
+/**
+ * @typedef {object} ActionFacts
+ * @property {Nodes} nodes
+ * @property {NodeRole | null} role
+ * @property {string} value
+ * @property {Nodes[]} sides
+ * @property {boolean} hasResult Whether more follows in the line, so that the action should be brief.
+ * @property {boolean} isItem Whether a write adds to a collection.
+ * @property {boolean} isEmpty Whether a restart wipes the disk.
+ * @property {boolean} isNew Whether the node that joins was added.
+ * @property {boolean} isPartial Whether a heal names only some links.
+ */
+/**
+ * @typedef {object} CountFacts
+ * @property {number} yes
+ * @property {number} total
+ * @property {string} noun
+ * @property {boolean} hasNoun Whether to say what is counted.
+ * @property {boolean} isPast Whether the count is from just before a later action.
+ * @property {string} value
+ * @property {number} writes
+ * @property {boolean} isRemoval
+ * @property {Nodes} subjects
+ * @property {boolean} namesSubjects Whether they differ from the nodes that the action names.
+ */
+/** @typedef {{ result: string, tone: 'good' | 'worrying' | 'plain' }} ResultWords */
+/** @typedef {ResultWords & { what: string }} LineWords */
+
+/** More nodes are written as ranges, and more ranges or values are only counted. */
+const MAX_LISTED = 3;
+/** @type {ResultWords} */
+const NO_RESULT = { result: '', tone: 'plain' };
+
+const capitalized = (/** @type {string} */ text) => text.charAt(0).toUpperCase() + text.slice(1);
+
+/**
+ * @param {NodeSet} nodes
+ * @returns {Nodes}
+ */
+function asRanges({ ranges, count: size }) {
+  const spans = ranges.map(([first, last]) => (first === last ? `${first}` : `${first}–${last}`));
+  return { ids: spans.length > MAX_LISTED ? '' : spans.join(', '), size };
+}
+
+/**
+ * @param {NodeSet} nodes
+ * @returns {Nodes}
+ */
+function asList(nodes) {
+  if (nodes.count > MAX_LISTED) return asRanges(nodes);
+  return { ids: list(numberedNodes({ kind: 'numbers', ranges: nodes.ranges })), size: nodes.count };
+}
+
+/**
+ * @param {StoryCount} tally
+ * @param {NodeSet} [named] The nodes that the line has named already.
+ * @returns {CountFacts}
+ */
+function factsOf(tally, named) {
+  const { yes, total, noun, ending, value, writes, subjects } = tally;
+  return {
+    yes,
+    total,
+    noun,
+    hasNoun: noun === 'servers' || noun === 'shards',
+    isPast: ending === 'interrupted',
+    value: value ?? '',
+    writes: writes.length,
+    isRemoval: tally.is_removal,
+    subjects: asList(subjects),
+    namesSubjects: JSON.stringify(subjects) !== JSON.stringify(named),
+  };
+}
+
+/**
+ * Says how long an answer took: in rounds where the bars count those, and otherwise in seconds.
+ * @param {StoryCount} tally
+ */
+const timeTaken = ({ rounds, since, at }) =>
+  rounds && !isHidden('curve') ? words.rounds(rounds) : durationText(at - since);
+
+/**
+ * Names a command that raised no question.
+ * @param {Context} app
+ * @param {StoryAction} action
+ */
+function commandText({ run, protocol }, action) {
+  const say = words.storyLines;
+  const command = run.acts[action.commands[0]]?.command;
+  const deed = command?.kind === 'own' && protocol.deeds.find(({ name }) => name === command.name);
+  if (!deed || command.nodes.kind !== 'numbers') return say.command(action.command);
+  const size = numberedNodes(command.nodes).length;
+  return say.ownCommand(deed.label, asList({ ranges: command.nodes.ranges, count: size }));
+}
+
+/**
+ * @param {Context} app
+ * @param {StoryAction} action
+ * @param {boolean} hasResult
+ */
+function actionText(app, action, hasResult) {
+  const say = words.storyLines;
+  const { action: verb, link, setting } = action;
+  if (setting) {
+    const [name, value] = setting;
+    const label = app.protocol.knobs.find((knob) => knob.name === name)?.label ?? name;
+    return value === 'on' || value === 'off' ? say.switched(label, value === 'on') : say.set(label, value);
+  }
+  if (link) {
+    const ends = link.ends.join(link.is_one_way ? '→' : '–');
+    return verb === 'heal' ? say.restoredLink(ends) : say.cutLink(ends);
+  }
+  if (verb === null || verb === 'start' || verb === 'set') return commandText(app, action);
+  const commands = action.commands.map((index) => app.run.acts[index]?.command);
+  return say.actions[verb === 'isolate' || verb === 'cut' ? 'partition' : verb]({
+    nodes: asList(action.nodes),
+    role: action.role,
+    value: action.value ?? '',
+    sides: action.sides.map(asRanges),
+    hasResult,
+    isItem: app.protocol.deeds.some(({ name }) => name === 'take'),
+    isEmpty: commands.every((command) => command?.kind === 'restart' && command.empty),
+    isNew: commands[0]?.kind === 'add-node',
+    isPartial: commands[0]?.kind === 'restore',
+  });
+}
+
+/**
+ * @param {StoryCount} tally
+ * @param {CountFacts} facts
+ * @returns {ResultWords}
+ */
+function stuckResult({ kind, reason, waiting, total, is_majority: isMajority }, facts) {
+  const say = words.storyLines;
+  const state = say.states[kind](facts);
+  // A write needs no more than a majority.
+  if (isMajority) return { result: state, tone: 'good' };
+  const obstacle = say.obstacles[reason ?? waiting ?? ''];
+  const isAboutBeliefs = ['dead', 'left', 'back', 'split', 'members'].includes(kind);
+  let progress = isAboutBeliefs ? say.stuck(state) : say.stuckAt(say.who(facts));
+  // “Stuck at all 3” would read as an answer, and without a majority no count matters.
+  if (obstacle && (facts.yes === total || reason === 'no-majority')) progress = '';
+  return { result: progress ? [progress, obstacle].filter(Boolean).join(', ') : say.stuck(obstacle), tone: 'worrying' };
+}
+
+/**
+ * @param {StoryCount} tally
+ * @param {StoryAction} action
+ * @returns {ResultWords}
+ */
+function countResult(tally, action) {
+  const say = words.storyLines;
+  const { kind, ending, outcome, since, at, takeovers } = tally;
+  if (outcome) {
+    const isFailure = outcome === 'refused' || outcome === 'timed-out';
+    return { result: say.outcomes[outcome], tone: isFailure ? 'worrying' : 'plain' };
+  }
+  const facts = factsOf(tally, action.nodes);
+  const state = say.states[kind](facts);
+  const last = takeovers.at(-1);
+  const tookOver = last && say.within(list(takeovers.map(say.takeover)), durationText(last.at - since));
+  if (ending === 'answered') {
+    // The action names the update, or else the line above does.
+    const isEvident = kind === 'update' && (action.action === 'inject' || action.action === 'set');
+    const answer = isEvident ? say.who(facts) : state;
+    return { result: tookOver ?? (at > since ? say.within(answer, timeTaken(tally)) : state), tone: 'good' };
+  }
+  const { result, tone } = ending === 'stuck' ? stuckResult(tally, facts) : { ...NO_RESULT, result: state };
+  return { result: tookOver ? `${tookOver}; ${result}` : result, tone };
+}
+
+/**
+ * @param {StoreClient[]} clients
+ * @returns {ResultWords}
+ */
+function requestsResult(clients) {
+  const say = words.storyLines.requests;
+  const verdicts = clients.map(({ verdict }) => verdict);
+  const tone = verdicts.includes('stale') || verdicts.includes('failed') ? 'worrying' : 'good';
+  if (clients.length > 1) {
+    const tallies = [...new Set(verdicts)].map(
+      (verdict) => `${count(verdicts.filter((one) => one === verdict).length)} ${say.verdicts[verdict]}`,
+    );
+    return { result: tallies.join(', '), tone };
+  }
+  const [{ verdict, values, missing, at, answered_at: answeredAt }] = clients;
+  const got = values.length > MAX_LISTED ? say.values(values.length) : list(values) || say.nothing;
+  const waited = (answeredAt ?? at) - at;
+  if (verdict === 'fresh') return { result: got, tone };
+  if (verdict === 'stale') return { result: say.stale(got, values.length > 0 && missing.length > 0), tone };
+  if (verdict === 'failed' && waited > 0) return { result: say.failedAfter(durationText(waited)), tone };
+  return { result: say.verdicts[verdict], tone };
+}
+
+/**
+ * @param {StoryLine['result']} result
+ * @param {StoryAction} action
+ * @returns {ResultWords}
+ */
+function resultOf(result, action) {
+  if (!result) return NO_RESULT;
+  if (result.type === 'count') return countResult(result, action);
+  if (result.type === 'requests') return requestsResult(result.clients);
+  return { result: translated(result.text).replace(/\.$/, ''), tone: 'plain' };
+}
+
+/** @param {Exclude<StoryLine['event'], { type: 'action' }>} event */
+function consequenceText(event) {
+  const say = words.storyLines;
+  switch (event.type) {
+    case 'false-death':
+      return say.falseDeath(asList(event.nodes));
+    case 'takeover': {
+      const latest = say.tookOver(event.takeovers[event.takeovers.length - 1]);
+      return event.count > 1 ? say.lastTakeover(latest, event.count) : latest;
+    }
+    case 'value-lost':
+      return say.valueLost(event.value, event.winner);
+    case 'late-update': {
+      const state = say.states[event.kind]({ ...factsOf(event), hasNoun: event.noun !== 'nodes' });
+      return say.lateUpdate(state, timeTaken(event));
+    }
+    case 'stopped': {
+      const stopped = say.stopped(asList(event.nodes));
+      return event.error ? `${stopped}: ${translated(event.error).replace(/\.$/, '')}` : stopped;
+    }
+  }
+}
+
+/**
+ * @param {Context} app
+ * @param {StoryLine} line
+ * @returns {LineWords}
+ */
+export function lineWords(app, { event, result }) {
+  if (event.type !== 'action') return { what: capitalized(consequenceText(event)), ...NO_RESULT };
+  const say = words.storyLines;
+  const { during } = event;
+  const what = actionText(app, event, Boolean(result ?? during));
+  return {
+    what: during ? say.during(what, say.states[during.kind](factsOf(during))) : what,
+    ...resultOf(result, event),
+  };
+}
+
+/**
+ * Returns a line as a caption.
+ * @param {Context} app
+ * @param {StoryLine} line
+ */
+export function lineCaption(app, line) {
+  const { event } = line;
+  if (event.type === 'value-lost') return words.storyLines.lossCaptions[event.cause](event.value, event.winner);
+  const { what, result } = lineWords(app, line);
+  return result ? `${what}: ${result}.` : `${what}.`;
+}

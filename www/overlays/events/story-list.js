@@ -1,0 +1,83 @@
+/** Draws the story: as a list in the column, or as one line that opens the list in a sheet. */
+import { html, nothing } from '../../vendor/lit-html-3.3.3.js';
+import { words } from '../../words/words.js';
+
+/** @import { LineWords } from '../../captions/story-lines.js' */
+/** @import { Story } from './story.js' */
+
+/** A script may have thousands of commands, so only this many lines on each side of the current one are drawn. */
+const MAX_NEIGHBORS = 50;
+const SHEET_ID = 'story-sheet';
+
+/** @param {LineWords} line */
+const lineContent = ({ what, result, tone }) => html`${what}${result && html`: <b data-tone=${tone}>${result}</b>`}`;
+
+/**
+ * Marks the ends of a list at which more lines are out of view.
+ * @param {HTMLElement} list
+ */
+function markOverflow(list) {
+  const { scrollTop, scrollHeight, clientHeight } = list;
+  list.parentElement?.toggleAttribute('data-more-above', scrollTop > 1);
+  list.parentElement?.toggleAttribute('data-more-below', scrollHeight - clientHeight - scrollTop > 1);
+}
+
+/**
+ * @param {Story} story
+ * @param {object} parts
+ * @param {(index: number) => LineWords} parts.wordsOf
+ * @param {unknown} parts.steps They unfold below the current line.
+ * @param {(index: number) => void} parts.visit
+ */
+export function storyList({ lines, current, happened, isPicked }, { wordsOf, steps, visit }) {
+  if (lines.length === 0) return nothing;
+  const first = Math.max(0, current - MAX_NEIGHBORS);
+  const items = lines.slice(first, current + MAX_NEIGHBORS + 1).map(({ event }, offset) => {
+    const index = first + offset;
+    const isCurrent = index === current;
+    const isLater = isPicked ? index > current : index >= happened;
+    return html`<li ?data-consequence=${event.type !== 'action'} ?data-later=${isLater} ?data-current=${isCurrent}>
+      <button type="button" aria-current=${isCurrent ? 'step' : nothing}
+        @click=${() => visit(index)}>${lineContent(wordsOf(index))}</button>${isCurrent ? steps : nothing}</li>`;
+  });
+  const onScroll = (/** @type {Event} */ event) => markOverflow(/** @type {HTMLElement} */ (event.target));
+  return html`<div class="story"><ol aria-label=${words.storyLines.title} @scroll=${onScroll}>${items}</ol></div>`;
+}
+
+/**
+ * @param {LineWords | undefined} current Before the first action, there is none.
+ * @param {unknown} list It is needed only while the sheet is open.
+ * @param {(isOpen: boolean) => void} onToggle
+ */
+export function storyLine(current, list, onToggle) {
+  const line = current ? lineContent(current) : words.storyLines.title;
+  const toggled = (/** @type {ToggleEvent} */ event) => onToggle(event.newState === 'open');
+  return html`<button type="button" class="story-line" popovertarget=${SHEET_ID}
+      title=${words.storyLines.open}>${line}</button>
+    <div id=${SHEET_ID} class="story-sheet" popover @toggle=${toggled}>${list}</div>`;
+}
+
+export function closeSheet() {
+  document.getElementById(SHEET_ID)?.hidePopover();
+}
+
+/** Keeps the current line in view. In between, the user may scroll freely. */
+export class StoryScroller {
+  #drawn = '';
+
+  /**
+   * Call it after each render.
+   * @param {HTMLElement} host
+   */
+  follow(host) {
+    const list = /** @type {HTMLElement | null} */ (host.querySelector('.story > ol'));
+    const current = /** @type {HTMLElement | null} */ (host.querySelector('[data-current]'));
+    const drawn = list ? `${list.clientHeight} ${list.scrollHeight} ${list.children.length} ${current?.offsetTop}` : '';
+    if (drawn === this.#drawn) return;
+    this.#drawn = drawn;
+    if (!list) return;
+    // The end of the story shows too, unless that would push out the current line.
+    list.scrollTop = Math.min(list.scrollHeight, /** @type {HTMLElement} */ (current ?? list).offsetTop - 1);
+    markOverflow(list);
+  }
+}

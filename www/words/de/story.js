@@ -1,0 +1,155 @@
+/** Free play: the story of a run, with one line for each action or consequence. */
+import { numbersIn } from '../numbers.js';
+
+/** @import { ActionFacts, CountFacts, Nodes } from '../../captions/story-lines.js' */
+
+const { count } = numbersIn('de-DE');
+
+const ROLES = { leader: 'Leader', master: 'Master', hub: 'Server' };
+/** @type {Record<string, { only: string, plural: string, dative: string }>} */
+const NOUNS = {
+  nodes: { only: 'der einzige Knoten', plural: 'Knoten', dative: 'Knoten' },
+  servers: { only: 'der einzige Server', plural: 'Server', dative: 'Servern' },
+  shards: { only: 'der einzige Shard', plural: 'Shards', dative: 'Shards' },
+  replicas: { only: 'die einzige Replik', plural: 'Repliken', dative: 'Repliken' },
+};
+
+/** @type {(number: number, one: string, several: string) => string} */
+const by = (number, one, several) => (number === 1 ? one : several);
+/** @type {(nodes: Nodes, noun?: string) => string} */
+const named = ({ ids, size }, noun = 'Knoten') => (ids ? `${noun} ${ids}` : `${count(size)} ${noun}`);
+const subject = (/** @type {ActionFacts} */ { nodes, role }) => named(nodes, role ? ROLES[role] : undefined);
+const place = (/** @type {ActionFacts} */ { nodes, hasResult }) => `an ${(hasResult && nodes.ids) || named(nodes)}`;
+
+/** @param {CountFacts} facts */
+function who({ yes, total, noun, hasNoun }) {
+  const { only, plural, dative } = NOUNS[noun] ?? NOUNS.nodes;
+  if (yes < total) return `${count(yes)} von ${count(total)}${hasNoun ? ` ${dative}` : ''}`;
+  if (total === 1) return only;
+  return `${total === 2 ? 'beide' : `alle ${count(total)}`}${hasNoun ? ` ${plural}` : ''}`;
+}
+
+const have = (/** @type {CountFacts} */ { yes, isPast }) =>
+  isPast ? by(yes, 'hatte', 'hatten') : by(yes, 'hat', 'haben');
+const were = (/** @type {CountFacts} */ { yes, isPast }) => (isPast ? `${by(yes, 'war', 'waren')} ` : '');
+const consider = (/** @type {CountFacts} */ { yes, isPast }) =>
+  isPast ? by(yes, 'hielt', 'hielten') : by(yes, 'hält', 'halten');
+
+/** @param {CountFacts} facts */
+function held(facts) {
+  const { value, writes, isRemoval } = facts;
+  if (isRemoval) return `${who(facts)} ${have(facts)} ${value || 'es'} gelöscht`;
+  const several = writes === 2 ? 'beides' : `alle ${count(writes)} Änderungen`;
+  return `${who(facts)} ${have(facts)} ${writes > 1 ? several : value || 'das Update'}`;
+}
+
+/** @type {(belief: string) => (facts: CountFacts) => string} */
+const marked = (belief) => (facts) => {
+  const subjects = facts.namesSubjects ? named(facts.subjects) : by(facts.subjects.size, 'ihn', 'sie');
+  return `${who(facts)} ${consider(facts)} ${subjects} für ${belief}`;
+};
+
+/** @type {import('../fallback.js').Translation<typeof import('../en/story.js').storyLines>} */
+export const storyLines = {
+  title: 'Verlauf',
+  open: 'Den Verlauf anzeigen',
+
+  actions: {
+    inject: (a) => `${a.value || 'Update'} ${place(a)} eingespeist`,
+    write: (a) => `${a.value || 'Wert'} ${place(a)} ${a.isItem ? 'hinzugefügt' : 'geschrieben'}`,
+    remove: (a) => `${a.value || 'Wert'} ${place(a)} gelöscht`,
+    read: (a) => `Gelesen ${place(a)}`,
+    kill: (a) => `${subject(a)} ausgeschaltet`,
+    restart: (a) => `${subject(a)} ${a.isEmpty ? 'leer ' : ''}neu gestartet`,
+    pause: (a) => `${subject(a)} angehalten`,
+    resume: (a) => `${subject(a)} fortgesetzt`,
+    partition({ sides }) {
+      if (sides.length < 2) return 'Einige Nachrichten blockiert';
+      const [one, other] = sides.map((side) => side.ids || named(side));
+      return sides.length === 2 ? `${one} von ${other} getrennt` : `In ${count(sides.length)} Gruppen getrennt`;
+    },
+    heal: (a) => (a.isPartial ? 'Einige Verbindungen wiederhergestellt' : 'Netz verbunden'),
+    join: (a) => `${subject(a)} ${a.isNew ? 'hinzugefügt' : 'dazugeholt'}`,
+    leave: (a) => `${subject(a)} abgemeldet`,
+    rolling: (_action) => 'Rolling Restart begonnen',
+    failover: (a) => `Failover ${place(a)} angefordert`,
+    repair: (_action) => 'Reparatur gestartet',
+  },
+  cutLink: (link) => `Verbindung ${link} getrennt`,
+  restoredLink: (link) => `Verbindung ${link} wiederhergestellt`,
+  switched: (label, isOn) => `${label} ${isOn ? 'an' : 'aus'}`,
+  set: (label, value) => `${label} auf ${value} gesetzt`,
+  ownCommand: (label, nodes) => `${label} an ${named(nodes)}`,
+  command: (text) => `„${text}“ ausgeführt`,
+  during: (action, state) => `${action} (${state})`,
+
+  states: {
+    update: held,
+    replicas: held,
+    average: (c) => `${who(c)} ${were(c)}auf 1 % genau`,
+    dead: marked('tot'),
+    left: marked('ausgeschieden'),
+    back: marked('lebendig'),
+    split: (c) => `${who(c)} ${consider(c)} die andere Seite für tot`,
+    members: (c) =>
+      `${who(c)} ${c.isPast ? by(c.yes, 'sah', 'sahen') : by(c.yes, 'sieht', 'sehen')} alle laufenden Knoten`,
+    service: (c) => `${who(c)} ${were(c)}verfügbar`,
+    leader: (c) => `${who(c)} ${have(c)} einen Leader`,
+  },
+  who,
+  within: (state, time) => `${state} nach ${time}`,
+  stuckAt: (tally) => `stockt bei ${tally}`,
+  stuck: (state) => `stockt, ${state}`,
+  obstacles: {
+    'no-live-nodes': 'kein Knoten läuft',
+    'update-lost': 'kein laufender Knoten hat es',
+    'no-majority': 'keine Mehrheit',
+    'too-few-masters': 'zu wenige Master',
+    'no-replica': 'keine Replik',
+    'replica-too-old': 'Replik zu alt',
+    'failover-disabled': 'Failover ist aus',
+    'mass-lost': 'Gewicht ging verloren',
+    overwritten: 'überschrieben',
+    join: 'neuer Beitritt nötig',
+    commit: 'Commit nötig',
+  },
+  outcomes: {
+    refused: 'fehlgeschlagen',
+    unnoticed: 'nicht vermisst',
+    'timed-out': 'Zeit abgelaufen',
+    unaffected: 'keine Änderung',
+  },
+  takeover({ node, replaced, role }) {
+    if (role === 'leader') return `${node} ${node === replaced ? 'wiedergewählt' : 'gewählt'}`;
+    return replaced ? `${node} ersetzt ${replaced}` : `${node} übernimmt`;
+  },
+
+  requests: {
+    verdicts: {
+      waiting: 'wartet',
+      acknowledged: 'angenommen',
+      fresh: 'aktuell',
+      stale: 'veraltet',
+      failed: 'fehlgeschlagen',
+    },
+    failedAfter: (time) => `nach ${time} fehlgeschlagen`,
+    nothing: 'nichts',
+    stale: (values, isPartial) => `${isPartial ? 'nur ' : ''}${values}, veraltet`,
+    values: (number) => `${count(number)} Werte`,
+  },
+
+  falseDeath: (nodes) => `${named(nodes)} ${by(nodes.size, 'lief, wurde', 'liefen, wurden')} aber für tot erklärt`,
+  tookOver({ node, replaced, role }) {
+    if (role === 'leader') return `Knoten ${node} wurde ${node === replaced ? 'erneut ' : ''}zum Leader gewählt`;
+    return replaced ? `Knoten ${node} hat Master ${replaced} ersetzt` : `Knoten ${node} wurde Master`;
+  },
+  lastTakeover: (latest, takeovers) => `${latest}, die letzte von ${count(takeovers)} Übernahmen`,
+  valueLost: (value, winner) => `Verloren: ${value}, ersetzt durch ${winner}`,
+  lossCaptions: {
+    version: (value, winner) => `Der spätere Wert, ${winner}, hat gewonnen, und ${value} ist verloren.`,
+    timestamp: (value, winner) => `Der spätere Zeitstempel gewinnt: ${winner} bleibt, ${value} ist verloren.`,
+    tie: (value, winner) => `Bei Gleichstand gilt eine feste Reihenfolge: ${winner} bleibt, ${value} ist verloren.`,
+  },
+  lateUpdate: (state, time) => `${state}, nach ${time}`,
+  stopped: (nodes) => `${named(nodes)} ${by(nodes.size, 'hat', 'haben')} sich beendet`,
+};

@@ -1,0 +1,159 @@
+/** Free play: the story of a run, with one line for each action or consequence. Keys are the engine's ids. */
+import { numbersIn } from '../numbers.js';
+
+/** @import { ActionFacts, CountFacts, Nodes } from '../../captions/story-lines.js' */
+/** @import { LossCause, QuestionAction, QuestionKind, Takeover } from '../../engine/generated.js' */
+
+const { count } = numbersIn('en-US');
+
+const ROLES = { leader: 'leader', master: 'master', hub: 'server' };
+
+/** @type {(number: number, one: string, several: string) => string} */
+const by = (number, one, several) => (number === 1 ? one : several);
+/** @type {(nodes: Nodes, noun?: string) => string} */
+const named = ({ ids, size }, noun = 'node') =>
+  ids ? `${noun}${by(size, '', 's')} ${ids}` : `${count(size)} ${noun}s`;
+
+/**
+ * Beside a result, a number is enough.
+ * @param {ActionFacts} action
+ */
+function target({ nodes, role, hasResult }) {
+  if (role) return named(nodes, ROLES[role]);
+  return (hasResult && nodes.ids) || named(nodes);
+}
+
+/**
+ * Returns “all 6”, “both servers” or “4 of 5”.
+ * @param {CountFacts} facts
+ */
+function who({ yes, total, noun, hasNoun }) {
+  if (yes < total) return `${count(yes)} of ${count(total)}${hasNoun ? ` ${noun}` : ''}`;
+  if (total === 1) return `the only ${noun.replace(/s$/, '')}`;
+  return `${total === 2 ? 'both' : `all ${count(total)}`}${hasNoun ? ` ${noun}` : ''}`;
+}
+
+const have = (/** @type {CountFacts} */ { yes, isPast }) => (isPast ? 'had' : by(yes, 'has', 'have'));
+const had = (/** @type {CountFacts} */ { isPast }) => (isPast ? 'had ' : '');
+
+/** @param {CountFacts} facts */
+function held(facts) {
+  const { value, writes, isRemoval } = facts;
+  if (isRemoval) return `${who(facts)} ${had(facts)}dropped ${value || 'it'}`;
+  const several = writes === 2 ? 'both' : `all ${count(writes)} writes`;
+  return `${who(facts)} ${have(facts)} ${writes > 1 ? several : value || 'the update'}`;
+}
+
+/** @type {(belief: string) => (facts: CountFacts) => string} */
+const marked = (belief) => (facts) => {
+  const subjects = facts.namesSubjects ? named(facts.subjects) : by(facts.subjects.size, 'it', 'them');
+  return `${who(facts)} ${had(facts)}marked ${subjects} ${belief}`;
+};
+
+export const storyLines = {
+  title: 'Story of this run',
+  open: 'Show the story of this run',
+
+  /** @type {Record<Exclude<QuestionAction, 'start' | 'set' | 'isolate' | 'cut'>, (action: ActionFacts) => string>} */
+  actions: {
+    inject: (a) => `Injected ${a.value || 'an update'} at ${target(a)}`,
+    write: (a) => `${a.isItem ? 'Added' : 'Wrote'} ${a.value || 'a value'} at ${target(a)}`,
+    remove: (a) => `Removed ${a.value || 'the value'} at ${target(a)}`,
+    read: (a) => `Read at ${target(a)}`,
+    kill: (a) => `Killed ${target(a)}`,
+    restart: (a) => `Restarted ${target(a)}${a.isEmpty ? ' empty' : ''}`,
+    pause: (a) => `Paused ${target(a)}`,
+    resume: (a) => `Resumed ${target(a)}`,
+    partition({ sides }) {
+      if (sides.length < 2) return 'Blocked some messages';
+      const [one, other] = sides.map((side) => side.ids || named(side));
+      return sides.length === 2 ? `Split ${one} from ${other}` : `Split the cluster into ${count(sides.length)} groups`;
+    },
+    heal: (a) => (a.isPartial ? 'Restored some links' : `Healed${a.hasResult ? '' : ' the network'}`),
+    join: (a) => (a.isNew ? `Added ${named(a.nodes)}` : `Told ${target(a)} to join`),
+    leave: (a) => `Told ${target(a)} to leave`,
+    rolling: (_action) => 'Began a rolling restart',
+    failover: (a) => `Told ${target(a)} to take over`,
+    repair: (_action) => 'Started a repair',
+  },
+  cutLink: (/** @type {string} */ link) => `Cut link ${link}`,
+  restoredLink: (/** @type {string} */ link) => `Restored link ${link}`,
+  /** @type {(label: string, isOn: boolean) => string} */
+  switched: (label, isOn) => `${label} ${isOn ? 'on' : 'off'}`,
+  /** @type {(label: string, value: string) => string} */
+  set: (label, value) => `${label} set to ${value}`,
+  /** @type {(label: string, nodes: Nodes) => string} */
+  ownCommand: (label, nodes) => `${label} at ${named(nodes)}`,
+  command: (/** @type {string} */ text) => `Ran “${text}”`,
+  /** @type {(action: string, state: string) => string} */
+  during: (action, state) => `${action} while ${state}`,
+
+  /** @type {Record<QuestionKind, (facts: CountFacts) => string>} */
+  states: {
+    update: held,
+    replicas: held,
+    average: (c) => `${who(c)} ${c.isPast ? `${by(c.yes, 'was', 'were')} ` : ''}within 1%`,
+    dead: marked('dead'),
+    left: marked('gone'),
+    back: marked('alive'),
+    split: (c) => `${who(c)} ${had(c)}marked the other side dead`,
+    members: (c) => `${who(c)} ${c.isPast ? 'saw' : by(c.yes, 'sees', 'see')} every running node`,
+    service: (c) => `${who(c)} ${c.isPast ? `${by(c.yes, 'was', 'were')} ` : ''}served`,
+    leader: (c) => `${who(c)} ${have(c)} a leader`,
+  },
+  who,
+  /** @type {(state: string, time: string) => string} */
+  within: (state, time) => `${state} in ${time}`,
+  stuckAt: (/** @type {string} */ tally) => `stuck at ${tally}`,
+  stuck: (/** @type {string} */ state) => `stuck, ${state}`,
+  /** By the reason, or by the action that would help. Other obstacles are evident from the lines above. */
+  obstacles: /** @type {Record<string, string>} */ ({
+    'no-live-nodes': 'no live nodes',
+    'update-lost': 'no live node has it',
+    'no-majority': 'no majority',
+    'too-few-masters': 'too few masters',
+    'no-replica': 'no replica',
+    'replica-too-old': 'replica too old',
+    'failover-disabled': 'failover is off',
+    'mass-lost': 'weight was lost',
+    overwritten: 'overwritten',
+    join: 'needs a new join',
+    commit: 'needs a commit',
+  }),
+  outcomes: { refused: 'failed', unnoticed: 'not missed', 'timed-out': 'timed out', unaffected: 'no change' },
+  /** @param {Takeover} takeover */
+  takeover({ node, replaced, role }) {
+    if (role === 'leader') return `${node} ${node === replaced ? 're-elected' : 'elected'}`;
+    return replaced ? `${node} replaced ${replaced}` : `${node} took over`;
+  },
+
+  requests: {
+    verdicts: { waiting: 'waiting', acknowledged: 'accepted', fresh: 'fresh', stale: 'stale', failed: 'failed' },
+    failedAfter: (/** @type {string} */ time) => `failed after ${time}`,
+    nothing: 'nothing',
+    /** @type {(values: string, isPartial: boolean) => string} */
+    stale: (values, isPartial) => `${isPartial ? 'only ' : ''}${values}, stale`,
+    values: (/** @type {number} */ number) => `${count(number)} values`,
+  },
+
+  falseDeath: (/** @type {Nodes} */ nodes) =>
+    `${named(nodes, nodes.ids ? 'Live node' : 'live node')} ${by(nodes.size, 'was', 'were')} marked dead`,
+  /** @param {Takeover} takeover */
+  tookOver({ node, replaced, role }) {
+    if (role === 'leader') return `Node ${node} was ${node === replaced ? 're-elected' : 'elected'} leader`;
+    return replaced ? `Node ${node} replaced master ${replaced}` : `Node ${node} became a master`;
+  },
+  /** @type {(latest: string, takeovers: number) => string} */
+  lastTakeover: (latest, takeovers) => `${latest}, the last of ${count(takeovers)} takeovers`,
+  /** @type {(value: string, winner: string) => string} */
+  valueLost: (value, winner) => `Lost ${value}: ${winner} replaced it`,
+  /** @type {Record<LossCause, (value: string, winner: string) => string>} */
+  lossCaptions: {
+    version: (value, winner) => `The later write, ${winner}, has won, and ${value} is lost.`,
+    timestamp: (value, winner) => `The later timestamp wins: ${winner} stays, and ${value} is lost.`,
+    tie: (value, winner) => `Two writes tied. A fixed order kept ${winner}, and ${value} is lost.`,
+  },
+  /** @type {(state: string, time: string) => string} */
+  lateUpdate: (state, time) => `${state}, after ${time}`,
+  stopped: (/** @type {Nodes} */ nodes) => `${named(nodes)} stopped`,
+};

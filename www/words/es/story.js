@@ -1,0 +1,166 @@
+/** Free play: the story of a run, with one line for each action or consequence. */
+import { numbersIn } from '../numbers.js';
+
+/** @import { ActionFacts, CountFacts, Nodes } from '../../captions/story-lines.js' */
+
+const { count } = numbersIn('es-ES');
+
+const NODE = ['nodo', 'nodos'];
+const ROLES = { leader: ['líder', 'líderes'], master: ['maestro', 'maestros'], hub: ['servidor', 'servidores'] };
+/** @type {Record<string, { only: string, article: string, plural: string }>} */
+const NOUNS = {
+  nodes: { only: 'el único nodo', article: 'los', plural: 'nodos' },
+  servers: { only: 'el único servidor', article: 'los', plural: 'servidores' },
+  shards: { only: 'el único shard', article: 'los', plural: 'shards' },
+  replicas: { only: 'la única réplica', article: 'las', plural: 'réplicas' },
+};
+
+/** @type {(number: number, one: string, several: string) => string} */
+const by = (number, one, several) => (number === 1 ? one : several);
+const upper = (/** @type {string} */ text) => text.charAt(0).toUpperCase() + text.slice(1);
+/** @type {(nodes: Nodes, noun?: string[]) => string} */
+const named = ({ ids, size }, [one, several] = NODE) =>
+  ids ? `${by(size, one, several)} ${ids}` : `${count(size)} ${several}`;
+/** @type {(nodes: Nodes) => string} */
+const withArticle = (nodes) => `${nodes.ids ? by(nodes.size, 'el ', 'los ') : ''}${named(nodes)}`;
+const place = (/** @type {ActionFacts} */ { nodes, hasResult }) =>
+  `en ${(hasResult && nodes.ids) || withArticle(nodes)}`;
+/** @type {(participle: string) => (action: ActionFacts) => string} */
+const done =
+  (participle) =>
+  ({ nodes, role }) =>
+    `${upper(named(nodes, role ? ROLES[role] : NODE))} ${participle}${by(nodes.size, '', 's')}`;
+
+/** @param {CountFacts} facts */
+function who({ yes, total, noun, hasNoun }) {
+  const { only, article, plural } = NOUNS[noun] ?? NOUNS.nodes;
+  if (yes < total) return `${count(yes)} de ${count(total)}${hasNoun ? ` ${plural}` : ''}`;
+  return total === 1 ? only : `${article} ${count(total)}${hasNoun ? ` ${plural}` : ''}`;
+}
+
+/** @type {(present: string, past: string) => (facts: CountFacts) => string} */
+const verb = (present, past) => (facts) => `${facts.isPast ? past : present}${by(facts.yes, '', 'n')}`;
+const have = verb('tiene', 'tenía');
+const consider = verb('da', 'daba');
+const are = verb('está', 'estaba');
+
+/** @param {CountFacts} facts */
+function held(facts) {
+  const { value, writes, isRemoval } = facts;
+  if (isRemoval) return `${who(facts)} ${verb('ha', 'había')(facts)} borrado ${value || 'el valor'}`;
+  const several = writes === 2 ? 'ambos' : `las ${count(writes)} escrituras`;
+  return `${who(facts)} ${have(facts)} ${writes > 1 ? several : value || 'la actualización'}`;
+}
+
+/** @type {(belief: string) => (facts: CountFacts) => string} */
+const marked = (belief) => (facts) => {
+  const { subjects, namesSubjects } = facts;
+  const verdict = `${consider(facts)} por ${belief}${by(subjects.size, '', 's')}`;
+  if (!namesSubjects) return `${who(facts)} ${by(subjects.size, 'lo', 'los')} ${verdict}`;
+  return `${who(facts)} ${verdict} ${subjects.size === 1 ? `al ${named(subjects)}` : `a ${withArticle(subjects)}`}`;
+};
+
+/** @type {import('../fallback.js').Translation<typeof import('../en/story.js').storyLines>} */
+export const storyLines = {
+  title: 'Historia de la simulación',
+  open: 'Mostrar la historia de la simulación',
+
+  actions: {
+    inject: (a) => `Inyección ${a.value ? `de ${a.value} ` : ''}${place(a)}`,
+    write: (a) => `${a.isItem ? 'Se añadió' : 'Se escribió'} ${a.value || 'un valor'} ${place(a)}`,
+    remove: (a) => `Se borró ${a.value || 'el valor'} ${place(a)}`,
+    read: (a) => `Lectura ${place(a)}`,
+    kill: done('apagado'),
+    restart: (a) => `${done('reiniciado')(a)}${a.isEmpty ? ' sin datos' : ''}`,
+    pause: done('pausado'),
+    resume: done('reanudado'),
+    partition({ sides }) {
+      if (sides.length < 2) return 'Algunos mensajes bloqueados';
+      const [one, other] = sides.map((side) => side.ids || named(side));
+      return sides.length === 2 ? `Partición entre ${one} y ${other}` : `Partición en ${count(sides.length)} grupos`;
+    },
+    heal: (a) => (a.isPartial ? 'Algunos enlaces restablecidos' : 'Red reconectada'),
+    join: (a) => (a.isNew ? done('añadido')(a) : `Entrada pedida ${place(a)}`),
+    leave: (a) => `Salida pedida ${place(a)}`,
+    rolling: (_action) => 'Reinicio escalonado iniciado',
+    failover: (a) => `Relevo pedido ${place(a)}`,
+    repair: (_action) => 'Reparación iniciada',
+  },
+  cutLink: (link) => `Enlace ${link} cortado`,
+  restoredLink: (link) => `Enlace ${link} restablecido`,
+  switched: (label, isOn) => `Se ${isOn ? 'activó' : 'desactivó'} «${label}»`,
+  set: (label, value) => `«${label}» pasa a ${value}`,
+  ownCommand: (label, nodes) => `${label} en ${withArticle(nodes)}`,
+  command: (text) => `Se ejecutó «${text}»`,
+  during: (action, state) => `${action} cuando ${state}`,
+
+  states: {
+    update: held,
+    replicas: held,
+    average: (c) => `${who(c)} ${are(c)} a menos del 1 %`,
+    dead: marked('muerto'),
+    left: marked('retirado'),
+    back: marked('vivo'),
+    split: (c) => `${who(c)} ${consider(c)} por muerto al otro lado`,
+    members: (c) => `${who(c)} ${verb('ve', 'veía')(c)} todos los nodos en marcha`,
+    service: (c) => `${who(c)} ${are(c)} en servicio`,
+    leader: (c) => `${who(c)} ${have(c)} líder`,
+  },
+  who,
+  within: (state, time) => `${state} en ${time}`,
+  stuckAt: (tally) => `se queda en ${tally}`,
+  stuck: (state) => `sin avance, ${state}`,
+  obstacles: {
+    'no-live-nodes': 'no hay nodos vivos',
+    'update-lost': 'ningún nodo vivo la tiene',
+    'no-majority': 'sin mayoría',
+    'too-few-masters': 'faltan maestros',
+    'no-replica': 'sin réplica',
+    'replica-too-old': 'réplica demasiado antigua',
+    'failover-disabled': 'relevo desactivado',
+    'mass-lost': 'se perdió peso',
+    overwritten: 'sobrescrito',
+    join: 'debe unirse de nuevo',
+    commit: 'falta confirmar el plan',
+  },
+  outcomes: {
+    refused: 'falló',
+    unnoticed: 'nadie notó la ausencia',
+    'timed-out': 'plazo agotado',
+    unaffected: 'sin cambios',
+  },
+  takeover({ node, replaced, role }) {
+    if (role === 'leader') return `${node} ${node === replaced ? 'reelegido' : 'elegido'}`;
+    return replaced ? `${node} sustituye a ${replaced}` : `${node} toma el relevo`;
+  },
+
+  requests: {
+    verdicts: {
+      waiting: 'en espera',
+      acknowledged: 'con éxito',
+      fresh: 'al día',
+      stale: 'con datos obsoletos',
+      failed: 'con error',
+    },
+    failedAfter: (time) => `falló tras ${time}`,
+    nothing: 'nada',
+    stale: (values, isPartial) => `${isPartial ? 'solo ' : ''}${values}, obsoleta`,
+    values: (number) => `${count(number)} valores`,
+  },
+
+  falseDeath: (nodes) =>
+    `${withArticle(nodes)} ${by(nodes.size, 'fue dado por muerto estando vivo', 'fueron dados por muertos estando vivos')}`,
+  tookOver({ node, replaced, role }) {
+    if (role === 'leader') return `El nodo ${node} fue ${node === replaced ? 'reelegido' : 'elegido'} líder`;
+    return replaced ? `El nodo ${node} sustituyó al maestro ${replaced}` : `El nodo ${node} pasó a ser maestro`;
+  },
+  lastTakeover: (latest, takeovers) => `${latest}, el último de ${count(takeovers)} relevos`,
+  valueLost: (value, winner) => `Se perdió ${value}: queda ${winner}`,
+  lossCaptions: {
+    version: (value, winner) => `Gana la escritura posterior, ${winner}, y se pierde ${value}.`,
+    timestamp: (value, winner) => `Gana la marca de tiempo posterior: queda ${winner} y se pierde ${value}.`,
+    tie: (value, winner) => `Un orden fijo decide el empate: queda ${winner} y se pierde ${value}.`,
+  },
+  lateUpdate: (state, time) => `${state}, tras ${time}`,
+  stopped: (nodes) => `${withArticle(nodes)} se ${by(nodes.size, 'detuvo', 'detuvieron')}`,
+};
