@@ -1,6 +1,5 @@
 /** Puts the lines of the engine's story into words. */
 import { numberedNodes } from '../engine/acts.js';
-import { isHidden } from '../session/allowed.js';
 import { durationText } from '../stage/question.js';
 import { count, list, translated, words } from '../words/words.js';
 
@@ -85,8 +84,7 @@ function factsOf(tally, named) {
  * Says how long an answer took: in rounds where the bars count those, and otherwise in seconds.
  * @param {StoryCount} tally
  */
-const timeTaken = ({ rounds, since, at }) =>
-  rounds && !isHidden('curve') ? words.rounds(rounds) : durationText(at - since);
+const timeTaken = ({ rounds, since, at }) => (rounds ? words.rounds(rounds) : durationText(at - since));
 
 /**
  * Names a command that raised no question.

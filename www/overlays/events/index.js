@@ -53,14 +53,29 @@ function offers(app) {
 }
 
 /**
- * Returns the caption of a line that the user has picked, unless the question on the stage tells of that line.
+ * Gives the caption to a line that the question on the stage does not tell of: one that the user has picked, or news.
+ * The clock waits while news is read.
  * @param {App} app
  * @param {Column} column
  */
-function pickedCaption(app, { story }) {
-  story.update();
-  const line = story.isPicked ? story.lines[story.current] : undefined;
-  return line && !tellsOf(questionOf(app.run.shown, app.view), line) ? lineCaption(app, line) : '';
+function storyCaptions(app, { story }) {
+  const { run, view, session } = app;
+  const news = new News(app);
+  session.addPacer(() => (news.isPending && session.hasDefaultSpeed ? { clock: run.clock, tempo: 1 } : undefined));
+  return {
+    /** @param {number} ms */
+    update(ms) {
+      const tellsNews = session.isIn('free') && showsQuestions(view) && !session.modes.has('what-if') && !app.beside;
+      if (tellsNews) news.update(session.isTicking ? ms : 0, app.scene?.text);
+      else news.reset();
+    },
+    sentence() {
+      if (!view.picked) return news.text;
+      story.update();
+      const line = story.isPicked ? story.lines[story.current] : undefined;
+      return line && !tellsOf(questionOf(run.shown, view), line) ? lineCaption(app, line) : '';
+    },
+  };
 }
 
 /**
@@ -129,12 +144,10 @@ export default (app) => {
   app.region('over').append(host);
   host.addEventListener('mousedown', keepFocus);
   const column = new Column(app);
-  const news = new News(app);
+  const captions = storyCaptions(app, column);
   const scroller = new StoryScroller();
   let isSheetOpen = false;
   let revisions = '';
-
-  const tellsNews = () => app.session.isIn('free') && showsQuestions(app.view) && !modes.has('what-if') && !app.beside;
 
   /** Returns the current line of the story, with the sheet that it opens. */
   function currentLine() {
@@ -177,20 +190,15 @@ export default (app) => {
 
   /** @param {number} ms */
   function frame(ms) {
-    const { run, view, session } = app;
+    const { run, view } = app;
     const { nodes, questions, now } = run.shown;
     if (view.picked?.at !== now || view.picked.acts !== run.acts) view.picked = null;
-    if (tellsNews()) news.update(session.isTicking ? ms : 0, app.scene?.text);
-    else news.reset();
+    captions.update(ms);
     // In a small cluster, a bar or a count that trails the nodes by a tenth of a second would be seen.
     const latest = nodes <= MAX_NODES ? String(questions?.questions.map(({ revision }) => revision)) : '';
     if (latest !== revisions) app.refresh();
     revisions = latest;
   }
 
-  app.session.addPacer(() =>
-    news.isPending && app.session.hasDefaultSpeed ? { clock: app.run.clock, tempo: 1 } : undefined,
-  );
-  const sentence = () => (app.view.picked && pickedCaption(app, column)) || news.text;
-  return { ...remoteActions(app, column), opened: paint, paint, frame, sentence };
+  return { ...remoteActions(app, column), opened: paint, paint, frame, sentence: captions.sentence };
 };
