@@ -101,7 +101,9 @@ pub fn run(setup: &Setup, plan: Plan) -> Result<(SeedResult, Option<ProgramError
 /// Runs a program, shows what it prints, and follows its question at most until `horizon`.
 pub fn conclude(setup: &Setup, plan: Plan, horizon: Instant) -> Result<(Conclusion, Option<ProgramError>), Problems> {
     let mut run = start::<true>(setup)?;
-    Ok((Conclusion::of_run(&mut run, plan, horizon), run.observer().error.clone()))
+    let conclusion = Conclusion::of_run(&mut run, plan, horizon);
+    let error = run.observer().error.clone();
+    Ok((conclusion.with_story(&mut run, horizon), error))
 }
 
 /// Repeats a run of a program to see whether it crashes. Other protocols are not run.

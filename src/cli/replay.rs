@@ -44,10 +44,11 @@ pub fn replay(registry: &Registry, args: &Replay, out: &mut impl Write) -> Resul
     let reason = error.as_ref().map_or_else(|| reason.into(), ToString::to_string);
     write!(out, "{}{}", answers.text(), story.unwrap_or_default())?;
     writeln!(out, "\nended at {end}: {reason}")?;
-    if told_until > answered {
-        writeln!(out, "The log follows the story until {told_until}; the digest is from {end}.")?;
-    } else if answered > end {
+    if answered > end {
         writeln!(out, "The log follows the question until {answered}; the digest is from {end}.")?;
+    }
+    if told_until > answered {
+        writeln!(out, "The log and the story go on until {told_until}, to wait for earlier actions.")?;
     }
     if saved.is_some_and(|saved| saved.digest == result) {
         writeln!(out, "The result matches the saved run.")?;

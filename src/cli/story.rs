@@ -10,8 +10,6 @@ use serde_json::Value;
 
 /// The fields of a line that hold a time, at any depth.
 const TIME_FIELDS: [&str; 4] = ["at", "since", "answered_at", "probe_period"];
-/// A set of more nodes than this is named by its ranges.
-const MAX_LISTED_NODES: u32 = 5;
 
 /// Returns a paragraph after an empty line, or nothing if nothing has happened.
 pub fn text(story: &Story) -> String {
@@ -58,7 +56,7 @@ fn sentence(line: &StoryLine) -> String {
         StoryEvent::Takeover { takeovers, count } => {
             let listed = Vec::from_iter(takeovers.iter().map(takeover)).join(", then ");
             let prefix = if *count as usize > takeovers.len() {
-                format!("{count} takeovers, lastly")
+                format!("{count} takeovers, most recently")
             } else {
                 "Takeover".into()
             };
@@ -75,7 +73,7 @@ fn sentence(line: &StoryLine) -> String {
             return format!("Stopped without being told to, {}{}", named(nodes), error.unwrap_or_default());
         }
     };
-    let mut text = deed(action);
+    let mut text = describe(action);
     if let Some(count) = &action.during {
         text += &format!(" while {}", tally(count));
     }
@@ -93,7 +91,7 @@ fn sentence(line: &StoryLine) -> String {
 }
 
 /// Returns what was done.
-fn deed(done: &StoryAction) -> String {
+fn describe(done: &StoryAction) -> String {
     let nodes = named(&done.nodes);
     let role = match (done.role, done.nodes.count) {
         (Some(NodeRole::Leader), 1) => " (the leader)",
@@ -111,6 +109,7 @@ fn deed(done: &StoryAction) -> String {
         (_, _, Some([name, value])) => format!("Set {name} to {value}"),
         (Some(Action::Cut), Some(link), _) => format!("Cut {link}"),
         (Some(Action::Heal), Some(link), _) => format!("Restored {link}"),
+        (Some(Action::Heal), ..) if done.command == "heal" => "Healed the network".into(),
         (Some(Action::Partition), ..) if done.sides.len() == 2 => {
             format!("Split {} from {}", named(&done.sides[0]), named(&done.sides[1]))
         }
@@ -221,7 +220,7 @@ fn duration(from: f64, to: f64) -> String {
 fn named(set: &NodeSet) -> String {
     let mut names = Vec::new();
     for &[first, last] in &set.ranges {
-        if set.count <= MAX_LISTED_NODES || first == last {
+        if last.number() - first.number() < 2 {
             names.extend((first.number()..=last.number()).map(|number| number.to_string()));
         } else {
             names.push(format!("{first}-{last}"));

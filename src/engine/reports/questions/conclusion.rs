@@ -74,10 +74,11 @@ impl Conclusion {
                 });
             }
         }
-        Ok(Self::of_run(&mut Simulation::<P, Bare>::new(settings, commands)?, plan, horizon))
+        let mut run = Simulation::<P, Bare>::new(settings, commands)?;
+        Ok(Self::of_run(&mut run, plan, horizon).with_story(&mut run, horizon))
     }
 
-    /// Like [`of`](Self::of), for a run that stands at its start.
+    /// Like [`of`](Self::of), for a run that stands at its start, and without the story.
     pub fn of_run<P: Protocol, O: Observer>(run: &mut Simulation<P, O>, plan: Plan, horizon: Instant) -> Self {
         let (scale, is_asked) = (Scale::new(run.settings()), run.settings().nodes <= MAX_NODES_ON_PAGE);
         if is_asked {
@@ -93,7 +94,7 @@ impl Conclusion {
         let spreads = |node| run.protocol().spreading(run.node(node)) > 0;
         let is_endless = is_asked && awaits_silence && has_endless_spreader(&*run, &spreads);
         let questions = if is_asked { follow(run, horizon) } else { Vec::new() };
-        let mut conclusion = Self {
+        Self {
             outcome,
             is_hopeless,
             is_endless,
@@ -105,12 +106,13 @@ impl Conclusion {
             limits: run.tally().limits,
             estimates: Estimates::of(&*run),
             replies: run.take_replies(),
-        };
-        if is_asked {
-            conclusion.story = Some(follow_story(run, horizon));
-            conclusion.story_end = run.now();
         }
-        conclusion
+    }
+
+    /// Follows the run's story further, at most until `horizon`. Nothing else is taken from that time.
+    pub fn with_story<P: Protocol, O: Observer>(self, run: &mut Simulation<P, O>, horizon: Instant) -> Self {
+        let story = run.monitor().is_some().then(|| follow_story(run, horizon));
+        Self { story, story_end: run.now(), ..self }
     }
 }
 

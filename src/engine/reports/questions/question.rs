@@ -118,6 +118,11 @@ impl Question {
         self.tracker.needs_every_handler() || self.raised.newcomer.is_some_and(|newcomer| newcomer.awaits_ring)
     }
 
+    /// Returns whether a handler is sure to leave its answers as they are.
+    pub fn ignores(&self, activity: &Activity<'_>) -> bool {
+        activity.is_local && self.tracker.ignores(activity.notes)
+    }
+
     pub fn is_answered(&self, world: &dyn World) -> bool {
         self.poll.outlook == Outlook::Answered && !self.is_action_under_way(world)
     }

@@ -183,7 +183,9 @@ impl Timeline {
         if self.before.is_some() {
             self.survey_cluster(world);
         }
-        for question in self.questions.iter_mut().map(|(_, question)| question).chain(&mut self.background) {
+        // With several updates on their way, most handlers concern only one of them.
+        let background = self.background.iter_mut().filter(|question| !question.ignores(activity));
+        for question in self.questions.iter_mut().map(|(_, question)| question).chain(background) {
             if self.before.is_some() {
                 question.raised.drop_undone_subjects(world);
             }

@@ -72,6 +72,17 @@ impl Tracker {
         !matches!(self, Self::Updates(_) | Self::Beliefs(_) | Self::Idle)
     }
 
+    /// Returns whether it follows updates, and these notes are only about those of other writers.
+    pub fn ignores(&self, notes: &[(NodeId, Note)]) -> bool {
+        let Self::Updates(updates) = self else { return false };
+        let is_unrelated = |note: &Note| match note {
+            Note::Learned { update, .. } => updates.iter().all(|own| own.subject != update.subject),
+            Note::Needed(_) | Note::Spreading(_) => true,
+            _ => false,
+        };
+        !updates.is_empty() && notes.iter().all(|(_, note)| is_unrelated(note))
+    }
+
     /// Looks at a node whose handler has written `notes`. `old` is its answer before that.
     pub fn check(
         &mut self,

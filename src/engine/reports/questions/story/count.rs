@@ -26,7 +26,11 @@ pub(super) fn of(scene: &Scene<'_>, question: &Question) -> StoryCount {
     let kind = question.raised.topic.kind();
     let since = micros(question.raised.start);
     let (ending, at) = match poll.outlook.state() {
-        QuestionState::Answered => (StoryEnding::Answered, micros(question.end().unwrap_or(world.now()))),
+        QuestionState::Answered => {
+            // No handler stops the stopwatch if the answer waited only for a rolling restart to end.
+            let end = question.end().unwrap_or(question.raised.earliest_end.max(question.raised.start));
+            (StoryEnding::Answered, micros(end))
+        }
         // The record may go back to an earlier action that asked the same.
         QuestionState::Stuck => (StoryEnding::Stuck, question.record.last_change().max(since)),
         QuestionState::Open => (StoryEnding::Interrupted, micros(world.now())),

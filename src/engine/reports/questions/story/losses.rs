@@ -24,13 +24,21 @@ struct Conflict {
     cause: LossCause,
 }
 
+/// An acknowledged write to a store, and the next write to its key. Both are indices of requests.
+#[derive(Clone, Copy)]
+struct WritePair {
+    first: usize,
+    second: usize,
+    /// Whether the second was sent to a side that lacked the first.
+    is_concurrent: bool,
+}
+
 #[derive(Clone, Default)]
 pub(super) struct Losses {
     conflicts: Vec<Conflict>,
     /// Under `merge last-writer`, the write with the latest timestamp so far, and that timestamp.
     last_writer: Option<(Update, Instant)>,
-    /// Pairs of writes to one key of a store, of which the second was sent to a side that lacked the first.
-    requests: Vec<[usize; 2]>,
+    requests: Vec<WritePair>,
 }
 
 impl Losses {
@@ -39,24 +47,30 @@ impl Losses {
         if means == Means::Own {
             self.record_write(world, node, update, held);
         }
-        self.conflicts.retain(|conflict| {
-            let Conflict { loser, winner, cause } = *conflict;
-            if update.subject != winner.subject && update.subject != loser.subject {
+        self.conflicts.retain(|&Conflict { loser, winner, cause }| {
+            if loser.subject != NodeId::NOBODY {
+                let is_decided = !is_incomplete(world, winner);
+                if is_decided {
+                    tell(world, lines, world.update_name(loser), world.update_name(winner), cause);
+                }
+                return !is_decided;
+            }
+            if update.subject != NodeId::NOBODY || held != loser.version {
                 return true;
             }
-            let knowing = |update| world.tally().of(update).map_or(0, |entry| entry.knowing);
-            let is_decided = match loser.subject {
-                // A shared word's count includes the nodes that have a newer one.
-                NodeId::NOBODY => held == loser.version && knowing(loser) == knowing(winner),
-                _ => !is_incomplete(world, winner),
-            };
-            // A writer that had the value has replaced it on purpose.
-            let is_deliberate = loser.subject == NodeId::NOBODY && means == Means::Own;
-            if is_decided && !is_deliberate {
-                let winner = if loser.subject == NodeId::NOBODY { update } else { winner };
-                tell(world, lines, world.update_name(loser), world.update_name(winner), cause);
+            // A writer that had the word has replaced it on purpose.
+            if means == Means::Own {
+                return false;
             }
-            !is_decided
+            // A word's count includes the nodes that have a newer one.
+            let knowing = |update| world.tally().of(update).map_or(0, |entry| entry.knowing);
+            let is_gone = knowing(loser) == knowing(winner);
+            if is_gone {
+                // The last copy may fall to a third word, which was written later than both.
+                let cause = if update == winner { cause } else { LossCause::Version };
+                tell(world, lines, world.update_name(loser), world.update_name(update), cause);
+            }
+            !is_gone
         });
     }
 
@@ -101,15 +115,14 @@ impl Losses {
             let Some(earlier) = (0..index).rfind(is_acknowledged_write) else { continue };
             let holders = store::holders(world, &Write::of_request(world, earlier));
             let is_in_reach = |holder: &NodeId| world.is_up(*holder) && sides.side(*holder) == sides.side(request.node);
-            if !holders.is_empty() && !holders.iter().any(is_in_reach) {
-                self.requests.push([earlier, index]);
-            }
+            let is_concurrent = !holders.is_empty() && !holders.iter().any(is_in_reach);
+            self.requests.push(WritePair { first: earlier, second: index, is_concurrent });
         }
         let excess = self.requests.len().saturating_sub(MAX_CONFLICTS);
         self.requests.drain(..excess);
     }
 
-    /// Tells the writes that every replica has dropped for a concurrent one.
+    /// Tells the writes that every replica has dropped for a concurrent one, or for an earlier one with a fast clock.
     pub fn check_stores(&mut self, scene: &Scene<'_>, lines: &mut Lines) {
         let Scene { world, sides, .. } = *scene;
         let is_overwritten = |index: usize| {
@@ -118,14 +131,18 @@ impl Losses {
         };
         let value = |index: usize| StoreWrite::of(&world.request(index)).value;
         let mut told = Vec::new();
-        self.requests.retain(|&[first, second]| {
+        self.requests.retain(|&WritePair { first, second, is_concurrent }| {
             let (loser, winner) = match (is_overwritten(first), is_overwritten(second)) {
-                (false, false) => return true,
-                (true, false) => (first, second),
+                (false, false) => return is_concurrent || world.request(second).is_waiting(),
+                (true, false) if is_concurrent => (first, second),
                 (false, true) => (second, first),
-                // A third write has replaced both.
-                (true, true) => return false,
+                // The first was replaced on purpose, or a third write has replaced both.
+                (true, _) => return false,
             };
+            // A write that no node has, as after a refusal, has replaced nothing.
+            if store::holders(world, &Write::of_request(world, winner)).is_empty() {
+                return false;
+            }
             if let Some((lost, won)) = value(loser).zip(value(winner)).filter(|_| !told.contains(&loser)) {
                 tell(world, lines, lost, won, LossCause::Timestamp);
                 told.push(loser);
@@ -139,7 +156,8 @@ impl Losses {
 fn skipped_version(world: &dyn World, update: Update, held: u32) -> Option<Conflict> {
     let loser = Update { version: update.version.checked_sub(1).filter(|version| *version > held)?, ..update };
     let cause = if world.tally().of(loser)?.born == world.now() { LossCause::Tie } else { LossCause::Version };
-    Some(Conflict { loser, winner: update, cause })
+    // One word that is written at several nodes is one rumor.
+    (world.update_name(loser) != world.update_name(update)).then_some(Conflict { loser, winner: update, cause })
 }
 
 fn tell(world: &dyn World, lines: &mut Lines, value: String, winner: String, cause: LossCause) {

@@ -64,8 +64,10 @@ pub(super) struct StoryWriter {
     watches: Vec<Watch>,
     /// The lines whose clients are still waiting, with the indices of their requests.
     requests: Vec<(usize, Range<usize>)>,
-    /// The latest line, if the next reply is its result.
-    awaits_reply: Option<usize>,
+    /// The latest line, if a reply can be its result, and the nodes that its command addressed.
+    awaits_reply: Option<(usize, Vec<NodeId>)>,
+    /// How many of the run's crashes have been looked at.
+    crashes_seen: usize,
     verdicts: Verdicts,
     losses: Losses,
     /// What the next line needs to know of the moment before its command.
@@ -93,7 +95,7 @@ impl StoryWriter {
     /// Call it before a command acts, because the command may change the counts.
     pub fn prepare(&mut self, scene: &Scene<'_>) {
         self.before = Before::of(scene.world);
-        if let Some(line) = self.awaits_reply.take() {
+        if let Some((line, _)) = self.awaits_reply.take() {
             self.lines.freeze(line, None);
         }
         self.watches.retain_mut(|watch| {
@@ -127,7 +129,7 @@ impl StoryWriter {
             if matches!(ruling, Ruling::Continue | Ruling::Defer) && watch.is_asked_again(scene, &acted) {
                 has_own_result = false;
                 let is_spreading = before.kind == QuestionKind::Update && before.ending == StoryEnding::Interrupted;
-                action.during = is_spreading.then(|| before.clone());
+                action.during = is_spreading.then(|| Box::new(before.clone()));
             }
             match ruling {
                 Ruling::Continue => self.watches.push(watch),
@@ -141,15 +143,13 @@ impl StoryWriter {
             }
         }
 
-        let is_unnamed = action.action.is_none();
         let line = self.lines.push(scene.world, StoryEvent::Action(action));
-        match acted.raised() {
-            Some(raised) if has_own_result => self.watch(scene, Watch::new(line, raised)),
+        match (acted.raised(), acted.operation) {
+            (Some(raised), _) if has_own_result => self.watch(scene, Watch::new(line, raised)),
             _ if !acted.requests.is_empty() => self.requests.push((line, acted.requests.clone())),
             // A protocol's own command may be answered later. Any other is refused at once or not at all.
-            _ if is_unnamed && (matches!(acted.operation, Operation::Own(_)) || !activity.replies.is_empty()) => {
-                self.awaits_reply = Some(line);
-            }
+            (None, Operation::Own(own)) => self.awaits_reply = Some((line, scene.world.selected(&own.nodes, true))),
+            (None, _) if !activity.replies.is_empty() => self.awaits_reply = Some((line, Vec::new())),
             _ => self.lines.freeze(line, None),
         }
         self.observe(scene, activity);
@@ -189,9 +189,8 @@ impl StoryWriter {
                 _ => {}
             }
         }
-        let has_stopped = !activity.is_local && activity.node != NodeId::NOBODY && !scene.world.is_up(activity.node);
-        if has_stopped {
-            self.record_stop(scene, activity.node);
+        if !activity.is_local {
+            self.find_stops(scene, activity.node);
         }
         self.record_reply(scene.world, activity);
         let has_request_ended = self.collect_requests(scene.world);
@@ -215,9 +214,25 @@ impl StoryWriter {
         }
     }
 
-    fn record_stop(&mut self, scene: &Scene<'_>, node: NodeId) {
+    /// Looks for nodes that have stopped: in the handler of `node` or, for nobody, by a command or a rolling restart.
+    fn find_stops(&mut self, scene: &Scene<'_>, node: NodeId) {
+        let world = scene.world;
+        let crashes = world.tally().detection.crashes();
+        let new_crashes = &crashes[self.crashes_seen..];
+        self.crashes_seen = crashes.len();
+        if node == NodeId::NOBODY {
+            for crash in new_crashes {
+                self.record_stop(scene, crash.node, true);
+            }
+        } else if !world.is_up(node) {
+            self.record_stop(scene, node, false);
+        }
+    }
+
+    fn record_stop(&mut self, scene: &Scene<'_>, node: NodeId, is_commanded: bool) {
         let error = scene.world.fault(node);
-        if error.is_some() || !self.verdicts.is_leaving(node) {
+        let has_left = self.verdicts.end_leave(node);
+        if error.is_some() || !has_left && !is_commanded {
             self.lines.add_stop(scene.world, node, error);
         }
         for watch in self.watches.extract_if(.., |watch| watch.is_ended_by_stop(scene, node)) {
@@ -226,11 +241,14 @@ impl StoryWriter {
     }
 
     fn record_reply(&mut self, world: &dyn World, activity: &Activity<'_>) {
-        let Some((line, (node, text))) = self.awaits_reply.zip(activity.replies.first()) else { return };
+        let Some(((line, addressed), (node, text))) = self.awaits_reply.as_ref().zip(activity.replies.first()) else {
+            return;
+        };
+        let is_immediate = activity.node == NodeId::NOBODY;
         // While a store's client is waiting, a handler's reply may be for that client.
-        if activity.node == NodeId::NOBODY || self.requests.is_empty() {
+        if is_immediate || addressed.contains(node) && self.requests.is_empty() {
             let reply = StoryResult::Reply { at: micros(world.now()), node: *node, text: text.to_string() };
-            self.lines.freeze(line, Some(reply));
+            self.lines.freeze(*line, Some(reply));
             self.awaits_reply = None;
         }
     }

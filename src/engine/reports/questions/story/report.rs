@@ -88,7 +88,7 @@ pub struct StoryAction {
     /// After a change of the network that leaves it split, its sides.
     pub sides: Vec<NodeSet>,
     /// How far an update had spread just before, if an earlier line is waiting for it.
-    pub during: Option<StoryCount>,
+    pub during: Option<Box<StoryCount>>,
 }
 
 /// What came of an action.

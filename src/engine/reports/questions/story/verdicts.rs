@@ -33,8 +33,9 @@ pub(super) struct Verdicts {
 }
 
 impl Verdicts {
-    pub fn is_leaving(&self, node: NodeId) -> bool {
-        self.leaving.contains(&node)
+    /// Call it when a node has stopped. Returns whether it was told to leave.
+    pub fn end_leave(&mut self, node: NodeId) -> bool {
+        self.leaving.remove(&node)
     }
 
     pub fn record_command(
@@ -75,7 +76,7 @@ impl Verdicts {
             world.now() <= aftermath.until && (aftermath.concerns(subject) || aftermath.concerns(node))
         };
         let is_cut_off = sides.side(node) != sides.side(subject);
-        if !is_cut_off && !self.is_leaving(subject) && !self.aftermaths.iter().any(is_explained) {
+        if !is_cut_off && !self.leaving.contains(&subject) && !self.aftermaths.iter().any(is_explained) {
             lines.add_false_death(world, subject);
         }
     }

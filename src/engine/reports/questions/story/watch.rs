@@ -132,16 +132,19 @@ impl Watch {
         }
     }
 
-    /// Returns whether a node's own stop leaves nothing to tell.
+    /// Returns whether a node's stop leaves nothing to tell.
     pub fn is_ended_by_stop(&self, scene: &Scene<'_>, node: NodeId) -> bool {
         let question = count::as_shown(scene.question(self));
         if self.answer.is_some() || !self.takeovers.is_empty() {
             return false;
         }
-        match &question.raised.topic {
-            Topic::Back(nodes) if nodes.contains(&node) => true,
+        let Raised { topic, action, subjects, .. } = &question.raised;
+        match topic {
+            Topic::Back(nodes) if nodes.binary_search(&node).is_ok() => true,
+            // That is what its action was for.
+            _ if matches!(action, Action::Kill | Action::Leave) && subjects.binary_search(&node).is_ok() => false,
             // The last node that said no is gone, which is no answer.
-            _ => !question.raised.subjects.contains(&node) && question.is_answered(scene.world),
+            _ => question.is_answered(scene.world),
         }
     }
 
