@@ -103,7 +103,11 @@ const captionAt = (scenario, seconds) => screenOf(play(scenario, seconds).engine
 
 /** A run, a second in it, and what the caption, the stage or the events then say. */
 const STATEMENTS = [
-  ['swim; nodes 6; at 1s partition 1-3 | 4-6; at 30s leave 3', 40, ['5 of 5', 'All five consider node 3 gone']],
+  [
+    'swim; nodes 6; at 1s partition 1-3 | 4-6; at 30s leave 3',
+    40,
+    ['3 of 3', '2 of 2', 'All five consider node 3 gone'],
+  ],
   ['cassandra; nodes 6; at 1s kill 3; at 2s restart 3', 2.01, ['5 of 5', 'consider node 3 alive']],
   ['redis; nodes 6; at 10s kill 1,2; at 240s restart 2', 300, ['too old']],
   ['consul; nodes 12; set zones 2; at 2s kill 1,2', 60, ['Datacenter 1']],

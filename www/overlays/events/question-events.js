@@ -13,10 +13,11 @@ const DEPARTURES = ['asked', 'helpers-asked'];
  */
 export function questionEvents(question, frame, kinds) {
   const steps = narrativeOf({ question, frame })?.steps ?? [];
+  const isServedRead = ['fresh', 'stale'].includes(question.store?.client?.verdict ?? '');
   return steps.flatMap((step) => {
     const text = stepWords(step, question, kinds)?.entry;
-    // Without a tally of acks, a reply only repeats the result.
-    const isBareReply = step.id === 'replied' && step.needed === 0;
+    // A reply only repeats the result, unless it counts a write's acks, or the answers that a failed read got.
+    const isBareReply = step.id === 'replied' && (step.needed === 0 || isServedRead);
     if (!text || isBareReply || step.at > frame.now) return [];
     return { at: step.at, since: DEPARTURES.includes(step.id) ? step.since : undefined, mark: 'change', text };
   });

@@ -7,6 +7,8 @@ import { words } from '../../words/words.js';
 
 /** A script may have thousands of commands, so only this many lines on each side of the current one are drawn. */
 const MAX_NEIGHBORS = 50;
+/** With no more than this out of view, a line is still legible. */
+const MAX_HIDDEN_PX = 10;
 const SHEET_ID = 'story-sheet';
 
 /** @param {LineWords} line */
@@ -18,8 +20,8 @@ const lineContent = ({ what, result, tone }) => html`${what}${result && html`: <
  */
 function markOverflow(list) {
   const { scrollTop, scrollHeight, clientHeight } = list;
-  list.parentElement?.toggleAttribute('data-more-above', scrollTop > 1);
-  list.parentElement?.toggleAttribute('data-more-below', scrollHeight - clientHeight - scrollTop > 1);
+  list.parentElement?.toggleAttribute('data-more-above', scrollTop > MAX_HIDDEN_PX);
+  list.parentElement?.toggleAttribute('data-more-below', scrollHeight - clientHeight - scrollTop > MAX_HIDDEN_PX);
 }
 
 /**
