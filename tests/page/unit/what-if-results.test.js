@@ -233,6 +233,11 @@ test('a run without the action that a setting is about gets an offer, and no run
   assert.deepEqual([measurement.question.offer.id, context.measured], ['crash', []]);
 });
 
+test('a spread is measured even if a rolling restart outlasts the last command', async () => {
+  const { findings } = await answer('nodes 6; at 0s inject 3 pizza; at 1s rolling 1-2 1 2s 1s', 'fanout', '2');
+  assert.deepEqual([findings[0].comparison.before.kind, findings[0].comparison.after.kind], ['value', 'value']);
+});
+
 test('seeds that share a request keep their order, also past the last seed', async () => {
   const { measurement } = await answer(`${RUMOR}; seed ${2 ** 32 - 5}`, 'fanout', '4');
   const seeds = Array.from({ length: 20 }, (_, index) => (2 ** 32 - 5 + index) % 2 ** 32);
