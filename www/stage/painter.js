@@ -11,6 +11,7 @@ import { clearDiscs } from './marks/messages.js';
 import { drawStopwatch, stopwatchIn } from './marks/stopwatch.js';
 import { measure } from './marks/text.js';
 import { questionOf, showsQuestions } from './question.js';
+import { rivalIn, withRival } from './race.js';
 import { possibleTags, questionTag, tagOf } from './roles.js';
 import { Space } from './space.js';
 import { previewIn, stagedTag } from './staged.js';
@@ -126,6 +127,7 @@ export class Painter {
     this.#deaths.note(frame, now);
     const question = questionOf(frame, view);
     this.#glows.note(frame, now, run.rate, question);
+    const rival = rivalIn({ frame, view, question });
     const previous = run.playing || given.motion === 'flight' ? this.#last : null;
     return {
       ...given,
@@ -134,11 +136,12 @@ export class Painter {
       preview,
       plan,
       question,
+      rival,
       kinds,
       groups,
       clock,
       letters: layout.letters,
-      coloring: this.#repertoire.coloringOf(frame, view, groups),
+      coloring: withRival(this.#repertoire.coloringOf(frame, view, groups), rival, run.tables),
       chosen: new Set(view.chosen),
       tags: layout.tagWidth ? tagsOf(frame, groups, view) : [],
       attached: attachmentsOf({ view, frame, clock, layout, question }),

@@ -28,6 +28,7 @@
  * @property {import('./palette.js').Palette} palette
  * @property {number} letters  The least size of words, in pixels.
  * @property {import('../engine/types.js').ActionQuestion | null} question  The one that the stage answers.
+ * @property {string} rival The update that races the newest one, or ''.
  * @property {import('./colors.js').Coloring} coloring
  * @property {import('./stage.js').View} view
  * @property {ReadonlySet<number>} chosen  All nodes that Kill, Restart and Inject act on.

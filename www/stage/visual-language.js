@@ -22,6 +22,7 @@ export const MIN_TEXT_PX = 20;
 export const FILLS = /** @type {const} */ ({
   latest: { fill: 'knows', ink: 'on-knows' },
   hollow: { fill: 'empty', ink: 'on-empty', edge: 'edge' },
+  rival: { fill: 'rival', ink: 'on-rival' },
   doubt: { fill: 'suspect', ink: 'on-suspect' },
   crashed: { fill: 'dead', ink: 'on-dead' },
 });

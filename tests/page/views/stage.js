@@ -75,6 +75,7 @@ export function stageOf(engine, size, settings = {}, { ground, air, palette = CO
       Math.max(0, engine.now() - endingsOf(rate)),
     );
     Object.assign(frame, new NetworkReader(engine).read(frame.nodes));
+    frame.story = engine.story();
     if (view.asks) {
       frame.questions = stageQuestions(engine);
       frame.summaries = new AnswerSummaries(engine).read(frame.questions.questions);

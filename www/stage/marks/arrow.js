@@ -24,6 +24,7 @@ import { ARROWHEAD, ARROWS, GLOW, LOST_BAR, MIN_TEXT_PX } from '../visual-langua
  * @property {boolean} [isCause] Whether it changed its receiver's answer, and so stays.
  * @property {number} [labelRank] Set if it belongs to a question's story. Of equal labels, only the lowest is written.
  * @property {boolean} [isFaint] Whether it is thinner, and text may cover it.
+ * @property {boolean} [isDouble] Whether its shaft is two lines, which sets it apart without its color.
  * @property {boolean} [isUrgent] Whether its label goes before all others.
  */
 /** @typedef {{ x: number, y: number, cos: number, sin: number, length: number }} Head Its tip, direction and length. */
@@ -67,6 +68,8 @@ export function drawArrow(context, scene, arrow) {
   if (variant === 'lost') context.setLineDash(style.dashes.map((dash) => dash * scale));
   strokePart(context, path, 0, share - (0.7 * head.length) / length, color, style.width * scale);
   if (variant === 'lost') context.setLineDash([]);
+  if (arrow.isDouble)
+    strokePart(context, path, 0, share - head.length / length, palette.paper, 0.35 * style.width * scale);
   if (variant === 'lost' && !arrow.endsAtWall) {
     const bar = { length: LOST_BAR.length * scale, width: LOST_BAR.width * scale, gap: LOST_BAR.gap * scale };
     drawBar(context, head, bar, palette[LOST_BAR.color]);

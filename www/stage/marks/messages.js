@@ -48,7 +48,9 @@ export function drawMessages(context, scene) {
     arrow.opacity = opacity * (isAside ? DIMMED : 1);
     const fate = fateOf(flights.fate[i]);
     const mayMatter = fate !== FATE.ARRIVES || (arrow.variant === 'news' && !isForeseen);
-    if (isQuiet && !(mayMatter && isAwaited(question, to, flights.told[flights.tells[i] - 1]))) makeFaint(arrow);
+    const isRival = scene.rival && flights.told[flights.tells[i] - 1]?.name === scene.rival;
+    if (isRival && arrow.variant === 'news') Object.assign(arrow, { color: 'rival', isDouble: true });
+    else if (isQuiet && !(mayMatter && isAwaited(question, to, flights.told[flights.tells[i] - 1]))) makeFaint(arrow);
     // A message that has ended would seem to have passed through a later partition.
     const isOver = arrow.isFaint && flights.arrives_at[i] <= clock;
     if (isOver && fate !== FATE.CUT && shareAtCrossing(arrow.path, scene.walls) !== null) continue;

@@ -23,6 +23,7 @@ export const badges = {
 export const marks = {
   outdated: 'veraltet',
   spreading: 'verbreitet',
+  holdRival: (/** @type {string} */ value) => `sagen ${value}`,
   stoppedBrief: 'verstummt',
   stopped: 'sendet\nnicht mehr',
   otherMessage: 'andere Nachricht',

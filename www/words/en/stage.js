@@ -24,6 +24,8 @@ export const marks = {
   outdated: 'out of date',
   spreading: 'spreading',
   stopped: 'stopped\nspreading',
+  /** @type {(value: string) => string} */
+  holdRival: (value) => `say ${value}`,
   stoppedBrief: 'stopped',
   otherMessage: 'other message',
   legend: {

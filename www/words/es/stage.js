@@ -23,6 +23,7 @@ export const badges = {
 export const marks = {
   outdated: 'desactualizado',
   spreading: 'difunde',
+  holdRival: (/** @type {string} */ value) => `dicen ${value}`,
   stoppedBrief: 'calla',
   stopped: 'ya no\ndifunde',
   otherMessage: 'otro mensaje',
