@@ -24,6 +24,8 @@ import { closeSheet, StoryScroller, storyLine } from './story-list.js';
 
 /** Outside free play, a larger cluster needs the whole stage. */
 const MAX_NODES = 30;
+/** Counting more nodes' colors in every frame would slow the stage. */
+const MAX_PROMPT_NODES = 1000;
 const MIN_COLUMN_WINDOW_PX = 900;
 
 /**
@@ -194,8 +196,8 @@ export default (app) => {
     const { nodes, questions, now } = run.shown;
     if (view.picked?.at !== now || view.picked.acts !== run.acts) view.picked = null;
     captions.update(ms);
-    // In a small cluster, a bar or a count that trails the nodes by a tenth of a second would be seen.
-    const latest = nodes <= MAX_NODES ? String(questions?.questions.map(({ revision }) => revision)) : '';
+    // A bar or a legend that trails the stage by a tenth of a second would contradict its count.
+    const latest = nodes <= MAX_PROMPT_NODES ? String(questions?.questions.map(({ revision }) => revision)) : '';
     if (latest !== revisions) app.refresh();
     revisions = latest;
   }
