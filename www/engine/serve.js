@@ -14,7 +14,7 @@ import { NetworkReader } from './network.js';
 import { playFor } from './play.js';
 import { previewOf } from './preview.js';
 import { BROKEN } from './problem.js';
-import { stageQuestions } from './questions.js';
+import { isSettled, stageQuestions } from './questions.js';
 import { takeRun } from './rehearsed-runs.js';
 import { Seeker } from './seeker.js';
 import { traceApi } from './tracing.js';
@@ -26,8 +26,8 @@ import { traceApi } from './tracing.js';
 const SLICE_MS = 25;
 /** Above a dozen nodes their tables are not printed, so they need not be sent. */
 const PRINTED_TABLES = 12;
-/** A script's story can have thousands of lines. While playing, each frame pays for only this many of them. */
-const STORY_LINES_PER_FRAME = 20;
+/** Reading the story takes longer with more lines and more nodes. While playing, a frame pays for only this many. */
+const STORY_BUDGET = { lines: 20, nodes: 2000 };
 
 /**
  * @param {() => Promise<Glue>} loadGlue  How the glue is had differs between modules and bundle.
@@ -70,8 +70,9 @@ class Played {
   #lookAhead;
   /** Whether the stage shows questions, so that frames need their summaries. */
   narrates = false;
-  /** How many frames of playback pass before the story is read again. */
+  /** How many frames of playback pass before the story is read again, unless the questions' states change. */
   #storyDelay = 0;
+  #questionStates = '';
 
   /**
    * @param {Workshop} engine
@@ -113,13 +114,27 @@ class Played {
     frame.questions = stageQuestions(engine);
     const { summaries, narration } = this.#summarize(frame.questions.questions);
     frame.summaries = summaries;
-    if (isPlaying && this.#storyDelay > 0) this.#storyDelay -= 1;
-    else {
-      frame.story = engine.story();
-      this.#storyDelay = Math.floor(frame.story.lines.length / STORY_LINES_PER_FRAME);
-    }
+    frame.story = this.#readStory(frame.questions.questions, frame.nodes, isPlaying);
     const tables = this.lookedTables(frame.nodes);
     return { frame, tables, narration };
+  }
+
+  /**
+   * Returns the story, or undefined if the page should keep the last one.
+   * @param {import('./types.js').ActionQuestion[]} questions
+   * @param {number} nodes
+   * @param {boolean} isPlaying
+   */
+  #readStory(questions, nodes, isPlaying) {
+    const states = questions.map((question) => `${question.id} ${question.state} ${isSettled(question)}`).join();
+    if (isPlaying && this.#storyDelay > 0 && states === this.#questionStates) {
+      this.#storyDelay -= 1;
+      return undefined;
+    }
+    const story = this.engine.story();
+    this.#questionStates = states;
+    this.#storyDelay = Math.floor(story.lines.length / STORY_BUDGET.lines + nodes / STORY_BUDGET.nodes);
+    return story;
   }
 
   /** @param {number} nodes How many there are now. A rewind removes those that were added later. */

@@ -76,7 +76,7 @@ export interface Frame extends Status, Rust.FrameColumns, Rust.FrameUpdates, Rus
   attached?: import('./attached.js').Attached;
   /** What the latest two actions ask. Previews have none. */
   questions?: Rust.Questions;
-  /** Each action so far, with its result. The worker leaves out a long one while playing, and `Run` keeps the last. */
+  /** Each action so far, with its result. The worker may leave out a costly one while playing, and `Run` keeps the last. */
   story?: Rust.Story;
   /** By the id of their question. */
   summaries?: Record<number, import('./answer-summary.js').AnswerSummary>;

@@ -136,3 +136,15 @@ test('after the latest answer, playback hurries to an earlier line’s result, w
   assert.match(told[0], /^Split 1–3 from 4–6: all 6 marked the other side dead in 2\d\.\d s\.$/);
   assert.ok(40 * page.run.speed < 20, 'the usual speed would not have got there');
 });
+
+test('a large cluster’s story is read only now and then, but has a result as soon as the stage does', async () => {
+  const page = await FreePlay.start('protocol rumor; nodes 4000; set fanout 8; seed 1');
+  await page.run.command('inject 1');
+  const stories = [];
+  while (page.question.state === 'open') {
+    await page.tick(50);
+    stories.push(page.run.shown.story);
+  }
+  assert.ok(new Set(stories).size < stories.length / 2, `${new Set(stories).size} of ${stories.length}`);
+  assert.match(page.lines[0], /all 4,000 in \d+ rounds$/);
+});
