@@ -65,7 +65,13 @@ export const TIME = {
   stepEvent: { keys: ['Shift+ArrowRight'], act: ({ run }) => run.step() },
   seek: { act: seek },
   start: { keys: ['Home'], act: (app) => seek(app, 0) },
-  end: { keys: ['End'], act: (app) => seek(app, app.run.shown.seen) },
+  end: {
+    keys: ['End'],
+    act(app) {
+      if (app.view.picked) app.view.earlierThan = null;
+      return seek(app, app.run.shown.seen);
+    },
+  },
   enter: {
     async act({ run, journal, session, view }, /** @type {number} */ branch) {
       session.pause();

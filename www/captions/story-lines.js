@@ -27,6 +27,7 @@ import { count, list, translated, words } from '../words/words.js';
  * @property {boolean} isPast Whether the count is from just before a later action.
  * @property {string} value
  * @property {number} writes
+ * @property {boolean} hasSeveralKeys Whether each replica needs only some of the writes.
  * @property {boolean} isRemoval
  * @property {Nodes} subjects
  * @property {boolean} namesSubjects Whether they differ from the nodes that the action names.
@@ -74,6 +75,7 @@ function factsOf(tally, named) {
     isPast: ending === 'interrupted',
     value: value ?? '',
     writes: writes.length,
+    hasSeveralKeys: writes.some(({ key }) => key !== writes[0].key),
     isRemoval: tally.is_removal,
     subjects: asList(subjects),
     namesSubjects: JSON.stringify(subjects) !== JSON.stringify(named),
@@ -165,7 +167,7 @@ function countResult(tally, action) {
   const facts = factsOf(tally, action.nodes);
   const state = say.states[kind](facts);
   const last = takeovers.at(-1);
-  const tookOver = last && say.within(list(takeovers.map(say.takeover)), durationText(last.at - since));
+  const tookOver = last && say.within(takeovers.map(say.takeover).join(', '), durationText(last.at - since));
   if (ending === 'answered') {
     // The action names the update, or else the line above does.
     const isEvident = kind === 'update' && (action.action === 'inject' || action.action === 'set');

@@ -233,7 +233,7 @@ function workerApi(loadGlue, answersOf, seeker) {
  * What is asked of the run on screen.
  * @param {() => Glue} glue
  * @param {Seeker} [seeker] By default, seeks are not sliced.
- * @returns {import('../views/trace.js').TraceApi & import('../views/listings.js').CodeApi & import('../tools/program/calls.js').CallApi & Pick<WorkerApi, 'create' | 'advance' | 'step' | 'command' | 'append' | 'seek' | 'restore' | 'enter' | 'inspect' | 'mind' | 'beliefs' | 'detection' | 'regard' | 'narrate' | 'track' | 'cuts' | 'look' | 'series' | 'log' | 'setup' | 'share'> & import('../views/reports.js').ReportApi}
+ * @returns {import('../views/trace.js').TraceApi & import('../views/listings.js').CodeApi & import('../tools/program/calls.js').CallApi & Pick<WorkerApi, 'create' | 'advance' | 'step' | 'command' | 'append' | 'seek' | 'restore' | 'enter' | 'inspect' | 'mind' | 'beliefs' | 'detection' | 'regard' | 'narrate' | 'track' | 'cuts' | 'story' | 'look' | 'series' | 'log' | 'setup' | 'share'> & import('../views/reports.js').ReportApi}
  */
 export function runApi(glue, seeker = new Seeker(Infinity)) {
   /** @type {Played} */
@@ -279,6 +279,7 @@ export function runApi(glue, seeker = new Seeker(Infinity)) {
     },
     narrate: (...args) => run.narrate(...args),
     cuts: () => run.engine.cuts(),
+    story: () => run.engine.story(),
     findCall: (query) => run.engine.findCall(query),
     look(nodes) {
       run.looked = nodes;

@@ -374,6 +374,7 @@ export interface WorkerApi extends CallApi, TraceApi, CodeApi, ClusterGlue, Repo
   /** The message of which the frames from now on tell; null = none. */
   track(name: MessageName | null, tailUs: number): Snapshot;
   cuts(): Cuts;
+  story(): Rust.Story;
   /** Whose tables to send from now on, when there are too many nodes for all; answers with them. */
   look(nodes: number[]): NodeView[];
   series(): Series;

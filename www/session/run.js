@@ -96,6 +96,8 @@ export class Run {
   #narration;
   #isNarrating = false;
   #showsEarlier = false;
+  /** Whether the frame on screen has an earlier frame's story. */
+  #isStoryStale = false;
   /** False once the future of this run has crashed an engine. */
   #looksAhead = true;
   /** The number of pending `create` requests. Their runs may lack the nodes that are on screen. */
@@ -305,6 +307,7 @@ export class Run {
       this.regard(eyes, about, attached),
       hasOtherTables && this.look(tables),
       this.#readCuts(),
+      this.#readStory(),
       this.#narrate(narrates, showsEarlier),
       this.#readPreview(ahead ? [ahead, { eyes, subject: about }, attached] : null),
     ]);
@@ -342,6 +345,15 @@ export class Run {
     const preview = args && (await this.#client.ask('preview', ...args));
     if (!preview || this.#previewed !== wanted) return;
     this.preview = preview;
+    this.version += 1;
+  }
+
+  /** Playback may skip the story in some frames, but a run at rest must have its own. */
+  async #readStory() {
+    if (!this.#isStoryStale || this.playing || this.#pending > 0 || this.#glide) return;
+    this.#isStoryStale = false;
+    const { shown } = this;
+    shown.story = await this.#client.ask('story');
     this.version += 1;
   }
 
@@ -454,6 +466,7 @@ export class Run {
       this.history = history;
       this.acts = actsOf(history);
     }
+    this.#isStoryStale = !frame.story;
     frame.story ??= this.shown?.story;
     this.frame = this.shown = frame;
     this.tables = tables;

@@ -84,6 +84,6 @@ test('a consequence gets a line, and takes the caption once', async ({ page }) =
   await expectCaption(page, lost);
   await expect(caption(page)).toContainText('All six say sushi.');
   await expect(status(page)).toContainText('6 of 6 say sushi');
-  await press(page, 'Lost pizza: sushi replaced it');
+  await press(page, 'Lost pizza to sushi');
   await expect(caption(page)).toHaveText(lost);
 });

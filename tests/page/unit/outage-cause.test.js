@@ -13,7 +13,7 @@ test('a failover is timed from its kill, whatever is done meanwhile', async () =
   const scenario = `${REDIS}; at 1s kill 1; at 3s pause 6; at 3.5s resume 6; at 4s pause 5`;
   assert.equal((await at(4, scenario)).page.caption, 'You paused node 5. The outage goes on.');
   const end = await at(40, scenario);
-  assert.match(end.lines[0], /^Killed master 1: 4 replaced 1 in/);
+  assert.match(end.lines[0], /^Killed master 1: node 4 replaced 1 in/);
   const { time, label } = stopwatchOf(end.question, end.frame);
   assert.deepEqual([time, label], [durationText(end.question.end - 1e6), 'after the outage began']);
 });

@@ -76,6 +76,25 @@ test('a line leads to its result and its question, even if that came after the n
   assert.deepEqual([page.column.story.current, kindOnStage(page)], [1, 'update']);
 });
 
+test('after a click on an early line, Forward stops at the steps of the next one', async () => {
+  const page = await lecture('protocol swim; nodes 6; at 1s kill 2; at 20s kill 3; at 40s kill 4', []);
+  await page.press('seek', 60e6);
+  const { result } = page.run.shown.story.lines[1];
+  await page.press('storyLine', 0);
+  assert.equal(await page.press('forward'), 20e6);
+  assert.ok((await page.press('forward')) < result.at);
+  assert.equal(page.run.playing, false);
+});
+
+test('going back visits a consequence that followed the only action', async () => {
+  const page = await lecture('protocol swim; nodes 4; at 1s set loss 100%', []);
+  for (const action of ['earlier', 'backward']) {
+    await page.press('seek', 60e6);
+    const { at, event } = page.run.shown.story.lines[1];
+    assert.deepEqual([event.type, await page.press(action)], ['false-death', at]);
+  }
+});
+
 test('Backspace visits each of several actions in one instant', async () => {
   const page = await lecture('protocol swim; nodes 6; at 1s set loss 1%; at 1s cut 1 | 2; at 1s set loss 0%', []);
   for (const line of [1, 0]) assert.deepEqual([await page.press('earlier'), page.column.story.current], [1e6, line]);

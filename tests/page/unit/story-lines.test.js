@@ -50,7 +50,7 @@ const STORIES = [
   ],
   [
     'consul; nodes 6; seed 1; at 0.297927s kill 1; at 5.290637s inject 5; at 17.631706s restart 1',
-    'Killed leader 1: 3 elected in 15.9 s',
+    'Killed leader 1: node 3 elected in 15.9 s',
     'Injected A at 5: both servers in 11.7 s',
     'Restarted 1: all 3 servers have A in 0.65 s',
   ],
@@ -58,7 +58,7 @@ const STORIES = [
     'consul; nodes 6; seed 1; at 0.330039s kill 3; at 0.843019s kill 2; at 3.277097s inject 5; at 4.051831s restart 2',
     'Killed 2 and 3: stuck, no majority',
     'Injected A at 5: stuck, no majority',
-    'Restarted 2: 1 re-elected in 4.1 s',
+    'Restarted 2: node 1 re-elected in 4.1 s',
     'Both servers have A, after 5.1 s',
   ],
   [
@@ -147,4 +147,14 @@ test('a large cluster’s story is read only now and then, but has a result as s
   }
   assert.ok(new Set(stories).size < stories.length / 2, `${new Set(stories).size} of ${stories.length}`);
   assert.match(page.lines[0], /all 4,000 in \d+ rounds$/);
+});
+
+test('a long story is complete once playback rests', async () => {
+  const script = Array.from({ length: 70 }, (_, i) => `at ${i + 1}ms set loss ${i % 2}%`).join('; ');
+  const page = await FreePlay.start(`protocol rumor; nodes 4; ${script}`);
+  await page.run.seek(68_000);
+  page.playback.playing = false;
+  await page.run.replay(69_000, () => {});
+  await page.tick(0);
+  assert.equal(page.lines.length, 69);
 });

@@ -144,6 +144,14 @@ export class Column {
     return [`steps ${current}`, steps];
   }
 
+  /**
+   * Returns whether any of a line's steps were seen.
+   * @param {number} index
+   */
+  hasSeen(index) {
+    return this.#furthest.has(`steps ${index}`);
+  }
+
   /** @param {number} index */
   wordsOf(index) {
     return lineWords(this.#app, this.story.lines[index]);

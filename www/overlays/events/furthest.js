@@ -9,6 +9,11 @@ export class Furthest {
   /** @type {Map<string, { at: number, entries: Entry[] }>} */
   #lists = new Map();
 
+  /** @param {string} name */
+  has(name) {
+    return this.#lists.has(name);
+  }
+
   /**
    * Returns a list at the latest moment at which it was seen.
    * @param {unknown} branch Differs after each change of the run's commands, which forgets all lists.

@@ -18,6 +18,7 @@ export class News {
   #acts;
   /** What has happened by the end of a jump in time is no news. */
   #jumps = -1;
+  #now = 0;
   /** @type {StoryLine[]} */
   #lines = [];
   /**
@@ -61,10 +62,11 @@ export class News {
    * @param {string | undefined} caption That of the question on the stage, if it is on screen.
    */
   update(ms, caption) {
-    const { acts, jumps, shown } = this.#app.run;
+    const { acts, jumps, shown, playing } = this.#app.run;
     const before = this.#lines;
     this.#lines = shown.story?.lines ?? [];
-    const hasJumped = jumps !== this.#jumps;
+    // Single steps count as jumps.
+    const hasJumped = jumps !== this.#jumps || (!playing && shown.now !== this.#now);
     if (hasJumped || acts !== this.#acts) this.reset();
     if (!hasJumped && this.#lines !== before) {
       const news = [...this.#lines.keys()].filter((index) => this.#isNews(this.#lines[index], before[index]));
@@ -72,6 +74,7 @@ export class News {
     }
     this.#acts = acts;
     this.#jumps = jumps;
+    this.#now = shown.now;
     if (caption !== undefined) this.#own = { text: caption, ms: caption === this.#own.text ? this.#own.ms + ms : 0 };
     if (this.isPending) this.#pass(ms);
   }

@@ -30,11 +30,11 @@ function momentsOf({ story, stops }) {
  */
 function previousPlace(column, now) {
   const { story } = column;
-  const line = story.current;
+  const { current: line, previous } = story;
   // The last of these is on screen already.
   const passed = momentsOf(column).filter((at) => at <= now);
-  if (passed.length > 1) return { line, at: passed[passed.length - 2] };
-  if (line > 0) return { line: line - 1, at: story.endOf(line - 1) };
+  if (passed.length > 1 && previous < line) return { line, at: passed[passed.length - 2] };
+  if (previous >= 0) return { line: previous, at: story.endOf(previous) };
   return passed.length > 0 ? { line, at: passed[0] } : undefined;
 }
 
@@ -101,16 +101,22 @@ export function remoteActions(app, column) {
     actions: {
       nextStep: {
         can: () => !run.playing && placeBy(nextPlace) !== undefined,
-        act: () => goTo(placeBy(nextPlace)),
+        async act() {
+          const place = placeBy(nextPlace);
+          const isUnseen = place && place.line > story.current && !column.hasSeen(place.line);
+          // The engine tells a line's steps only once they have happened.
+          if (isUnseen) await goToLine(place.line);
+          await goTo(place);
+        },
       },
       storyLine: { act: (_, line, at) => goToLine(line, at) },
       earlier: {
         keys: ['Backspace'],
         can() {
           story.update();
-          return story.current > 0 && !session.modes.has('what-if');
+          return story.previous >= 0 && !session.modes.has('what-if');
         },
-        act: () => goToLine(story.current - 1),
+        act: () => goToLine(story.previous),
       },
     },
     overrides: {

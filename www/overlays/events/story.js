@@ -66,6 +66,15 @@ export class Story {
     return this.#seen.at;
   }
 
+  /** The index of the line that going back leads to first, or -1. */
+  get previous() {
+    const line = this.lines[this.current];
+    const last = this.lines[this.happened - 1];
+    // Unless the user has picked a line, a consequence that followed the current one's result has not been visited.
+    const isPassed = line && !this.isPicked && last.event.type !== 'action' && last.at > (resultTime(line) ?? line.at);
+    return isPassed ? this.happened - 1 : Math.max(-1, this.current - 1);
+  }
+
   /** Brings the lines up to date with the frame on screen. */
   update() {
     const { run, view } = this.#app;

@@ -39,6 +39,7 @@ const consider = (/** @type {CountFacts} */ { yes, isPast }) =>
 function held(facts) {
   const { value, writes, isRemoval } = facts;
   if (isRemoval) return `${who(facts)} ${have(facts)} ${value || 'es'} gelöscht`;
+  if (facts.hasSeveralKeys) return `${who(facts)} ${have(facts)} den eigenen Teil von ${count(writes)} Änderungen`;
   const several = writes === 2 ? 'beides' : `alle ${count(writes)} Änderungen`;
   return `${who(facts)} ${have(facts)} ${writes > 1 ? several : value || 'das Update'}`;
 }
@@ -48,6 +49,9 @@ const marked = (belief) => (facts) => {
   const subjects = facts.namesSubjects ? named(facts.subjects) : by(facts.subjects.size, 'ihn', 'sie');
   return `${who(facts)} ${consider(facts)} ${subjects} für ${belief}`;
 };
+
+const detected = (/** @type {CountFacts} */ facts) =>
+  `${who(facts)} ${have(facts)} den Ausfall${facts.namesSubjects ? ` von ${named(facts.subjects)}` : ''} erkannt`;
 
 /** @type {import('../fallback.js').Translation<typeof import('../en/story.js').storyLines>} */
 export const storyLines = {
@@ -87,7 +91,7 @@ export const storyLines = {
     update: held,
     replicas: held,
     average: (c) => `${who(c)} ${were(c)}auf 1 % genau`,
-    dead: marked('tot'),
+    dead: (c) => (c.subjects.size > 1 ? detected(c) : marked('tot')(c)),
     left: marked('ausgeschieden'),
     back: marked('lebendig'),
     split: (c) => `${who(c)} ${consider(c)} die andere Seite für tot`,
@@ -115,13 +119,13 @@ export const storyLines = {
   },
   outcomes: {
     refused: 'fehlgeschlagen',
-    unnoticed: 'nicht vermisst',
+    unnoticed: 'unbemerkt',
     'timed-out': 'Zeit abgelaufen',
     unaffected: 'keine Änderung',
   },
   takeover({ node, replaced, role }) {
-    if (role === 'leader') return `${node} ${node === replaced ? 'wiedergewählt' : 'gewählt'}`;
-    return replaced ? `${node} ersetzt ${replaced}` : `${node} übernimmt`;
+    if (role === 'leader') return `Knoten ${node} ${node === replaced ? 'wiedergewählt' : 'gewählt'}`;
+    return replaced ? `Knoten ${node} ersetzt ${replaced}` : `Knoten ${node} übernimmt`;
   },
 
   requests: {
@@ -144,7 +148,7 @@ export const storyLines = {
     return replaced ? `Knoten ${node} hat Master ${replaced} ersetzt` : `Knoten ${node} wurde Master`;
   },
   lastTakeover: (latest, takeovers) => `${latest}, die letzte von ${count(takeovers)} Übernahmen`,
-  valueLost: (value, winner) => `Verloren: ${value}, ersetzt durch ${winner}`,
+  valueLost: (value, winner) => `Verloren: ${value}, es bleibt ${winner}`,
   lossCaptions: {
     version: (value, winner) => `Der spätere Wert, ${winner}, hat gewonnen, und ${value} ist verloren.`,
     timestamp: (value, winner) => `Der spätere Zeitstempel gewinnt: ${winner} bleibt, ${value} ist verloren.`,

@@ -196,7 +196,7 @@ const belief = {
   /** @type {(question: ActionQuestion, yes: number, state: StatedBelief) => string[]} */
   counts(q, yes, state) {
     const sees = by(yes, 'sees', 'see');
-    if (state === 'apart') return [`${sees} no running node on the other side`, `${sees} none across`];
+    if (state === 'apart') return [`${sees} no running node on the other side`, `${sees} no other side`];
     return [`${by(yes, 'considers', 'consider')} ${named(q.subjects)} ${state}`, `${by(yes, 'says', 'say')} ${state}`];
   },
   /** @type {(question: ActionQuestion, state: StatedBelief) => string} */
@@ -209,7 +209,7 @@ const belief = {
     gone: ['says', 'gone'],
     absent: ['says', 'absent'],
     alive: ['says', 'alive'],
-    apart: ['sees none', 'across'],
+    apart: ['sees no', 'other side'],
   },
   unsure: 'unsure',
 };

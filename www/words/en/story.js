@@ -40,7 +40,8 @@ const had = (/** @type {CountFacts} */ { isPast }) => (isPast ? 'had ' : '');
 function held(facts) {
   const { value, writes, isRemoval } = facts;
   if (isRemoval) return `${who(facts)} ${had(facts)}dropped ${value || 'it'}`;
-  const several = writes === 2 ? 'both' : `all ${count(writes)} writes`;
+  if (facts.hasSeveralKeys) return `${who(facts)} ${have(facts)} their share of ${count(writes)} writes`;
+  const several = writes === 2 ? `both${facts.total === 2 ? ' writes' : ''}` : `all ${count(writes)} writes`;
   return `${who(facts)} ${have(facts)} ${writes > 1 ? several : value || 'the update'}`;
 }
 
@@ -49,6 +50,13 @@ const marked = (belief) => (facts) => {
   const subjects = facts.namesSubjects ? named(facts.subjects) : by(facts.subjects.size, 'it', 'them');
   return `${who(facts)} ${had(facts)}marked ${subjects} ${belief}`;
 };
+
+/**
+ * Of several nodes, each of the others may watch only some.
+ * @param {CountFacts} facts
+ */
+const detected = (facts) =>
+  `${who(facts)} ${had(facts)}detected the failure${facts.namesSubjects ? ` of ${named(facts.subjects)}` : ''}`;
 
 export const storyLines = {
   title: 'Story of this run',
@@ -93,7 +101,7 @@ export const storyLines = {
     update: held,
     replicas: held,
     average: (c) => `${who(c)} ${c.isPast ? `${by(c.yes, 'was', 'were')} ` : ''}within 1%`,
-    dead: marked('dead'),
+    dead: (c) => (c.subjects.size > 1 ? detected(c) : marked('dead')(c)),
     left: marked('gone'),
     back: marked('alive'),
     split: (c) => `${who(c)} ${had(c)}marked the other side dead`,
@@ -120,11 +128,11 @@ export const storyLines = {
     join: 'needs a new join',
     commit: 'needs a commit',
   }),
-  outcomes: { refused: 'failed', unnoticed: 'not missed', 'timed-out': 'timed out', unaffected: 'no change' },
+  outcomes: { refused: 'failed', unnoticed: 'unnoticed', 'timed-out': 'timed out', unaffected: 'no change' },
   /** @param {Takeover} takeover */
   takeover({ node, replaced, role }) {
-    if (role === 'leader') return `${node} ${node === replaced ? 're-elected' : 'elected'}`;
-    return replaced ? `${node} replaced ${replaced}` : `${node} took over`;
+    if (role === 'leader') return `node ${node} ${node === replaced ? 're-elected' : 'elected'}`;
+    return replaced ? `node ${node} replaced ${replaced}` : `node ${node} took over`;
   },
 
   requests: {
@@ -146,7 +154,7 @@ export const storyLines = {
   /** @type {(latest: string, takeovers: number) => string} */
   lastTakeover: (latest, takeovers) => `${latest}, the last of ${count(takeovers)} takeovers`,
   /** @type {(value: string, winner: string) => string} */
-  valueLost: (value, winner) => `Lost ${value}: ${winner} replaced it`,
+  valueLost: (value, winner) => `Lost ${value} to ${winner}`,
   /** @type {Record<LossCause, (value: string, winner: string) => string>} */
   lossCaptions: {
     version: (value, winner) => `The later write, ${winner}, has won, and ${value} is lost.`,

@@ -48,6 +48,7 @@ const are = verb('está', 'estaba');
 function held(facts) {
   const { value, writes, isRemoval } = facts;
   if (isRemoval) return `${who(facts)} ${verb('ha', 'había')(facts)} borrado ${value || 'el valor'}`;
+  if (facts.hasSeveralKeys) return `${who(facts)} ${have(facts)} su parte de ${count(writes)} escrituras`;
   const several = writes === 2 ? 'ambos' : `las ${count(writes)} escrituras`;
   return `${who(facts)} ${have(facts)} ${writes > 1 ? several : value || 'la actualización'}`;
 }
@@ -59,6 +60,12 @@ const marked = (belief) => (facts) => {
   if (!namesSubjects) return `${who(facts)} ${by(subjects.size, 'lo', 'los')} ${verdict}`;
   return `${who(facts)} ${verdict} ${subjects.size === 1 ? `al ${named(subjects)}` : `a ${withArticle(subjects)}`}`;
 };
+
+/** @param {CountFacts} facts */
+function detected(facts) {
+  const subjects = facts.namesSubjects ? ` de ${withArticle(facts.subjects)}` : '';
+  return `${who(facts)} ${verb('ha', 'había')(facts)} detectado el fallo${subjects}`;
+}
 
 /** @type {import('../fallback.js').Translation<typeof import('../en/story.js').storyLines>} */
 export const storyLines = {
@@ -98,7 +105,7 @@ export const storyLines = {
     update: held,
     replicas: held,
     average: (c) => `${who(c)} ${are(c)} a menos del 1 %`,
-    dead: marked('muerto'),
+    dead: (c) => (c.subjects.size > 1 ? detected(c) : marked('muerto')(c)),
     left: marked('retirado'),
     back: marked('vivo'),
     split: (c) => `${who(c)} ${consider(c)} por muerto al otro lado`,
@@ -130,8 +137,8 @@ export const storyLines = {
     unaffected: 'sin cambios',
   },
   takeover({ node, replaced, role }) {
-    if (role === 'leader') return `${node} ${node === replaced ? 'reelegido' : 'elegido'}`;
-    return replaced ? `${node} sustituye a ${replaced}` : `${node} toma el relevo`;
+    if (role === 'leader') return `nodo ${node} ${node === replaced ? 'reelegido' : 'elegido'}`;
+    return replaced ? `el nodo ${node} sustituye al ${replaced}` : `el nodo ${node} toma el relevo`;
   },
 
   requests: {
