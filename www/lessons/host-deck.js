@@ -122,20 +122,39 @@ export class HostDeck {
   }
 
   /**
-   * Gives a key to the lesson if that has a step left in its direction, and otherwise to the host.
+   * Gives a key to the page if What if or the lesson has a use for it, and otherwise to the host.
    * @param {string} key
    */
   #press(key) {
     if (this.#speakerCopy?.forward(key)) return;
     if (this.#isLoading()) return; // The host would skip the slide.
     const pageKey = REMOTE_KEYS[key];
-    const lessons = this.#lessons();
-    const { track, offersBack, plan, coming } = lessons ?? {};
-    const goesBack = pageKey === 'PageUp' ? !track?.asks : offersBack;
-    const isAtEnd = goesBack ? track?.isFirst : pageKey === 'PageDown' && (track?.over || lessons?.turn.isOn);
-    const hasNeighbor = Boolean(plan && lessons?.neighbor(goesBack ? -1 : 1));
-    const isUsed = this.#app.session.modes.has('what-if') || (track ? !isAtEnd || hasNeighbor : coming);
+    const { track, offersBack } = this.#lessons() ?? {};
+    const goesBack = Boolean(pageKey === 'PageUp' ? !track?.asks : offersBack);
+    const isUsed = this.#whatIfUses(pageKey) || this.#lessonUses(pageKey, goesBack);
     if (isUsed) document.body.dispatchEvent(new KeyboardEvent('keydown', { key: pageKey, bubbles: true }));
     else send({ key: offersBack && goesBack ? 'PageUp' : key });
+  }
+
+  /** @param {string} pageKey */
+  #whatIfUses(pageKey) {
+    if (!this.#app.session.modes.has('what-if')) return false;
+    // Beside a lesson, the forward key is What if's only to confirm what the back key has selected.
+    const hasSelection = Boolean(document.getElementById('what-if')?.dataset.selected);
+    return pageKey === 'PageUp' || hasSelection || !this.#lessons()?.track;
+  }
+
+  /**
+   * @param {string} pageKey
+   * @param {boolean} goesBack
+   */
+  #lessonUses(pageKey, goesBack) {
+    const lessons = this.#lessons();
+    if (!lessons?.track) return Boolean(lessons?.coming);
+    // In free play, as after “Your turn”, the back key would only rewind the run.
+    if (pageKey === 'PageUp' && this.#app.session.isIn('free')) return false;
+    const { track, turn, plan } = lessons;
+    const isAtEnd = goesBack ? track.isFirst : pageKey === 'PageDown' && (track.over || turn.isOn);
+    return !isAtEnd || Boolean(plan && lessons.neighbor(goesBack ? -1 : 1));
   }
 }

@@ -12,6 +12,8 @@ export class Turn {
   #track = null;
   /** Whether the slider is yet to take the focus. A phone shows it only once the summary has closed. */
   #awaitsSlider = false;
+  /** The system that the task is about. */
+  #protocol = '';
 
   /**
    * @param {import('../app.js').App} app
@@ -41,23 +43,39 @@ export class Turn {
     if (lessons.showsSummary) lessons.toggleSummary();
     // The editor states its own task.
     if (nextIn === 'program' && nextIn in app.gate.actions) return app.press(nextIn);
+    // What if would hide the slider.
+    if (nextIn === 'slider' && this.#showsWhatIf) await app.press('closeWhatIf');
     this.#track = track;
+    this.#protocol = app.setup.protocol;
     app.refresh();
     this.#awaitsSlider = nextIn === 'slider';
     if (this.#awaitsSlider) return;
     if (taskOf(track) || lessons.neighbor(1)) app.session.end(app.session.activity);
     else lessons.close();
     app.session.play();
-    if (nextIn === 'whatIf' && nextIn in app.gate.actions) await app.press(nextIn);
+    if (nextIn === 'whatIf' && nextIn in app.gate.actions && !this.#showsWhatIf) await app.press(nextIn);
   }
 
-  /** Ends the turn once the user has gone back into the lesson. */
+  /** Ends the turn once the task can no longer be done on screen. */
   update() {
     const track = this.#track;
     if (!track) return;
-    const isBack = track.lesson.nextIn !== 'slider' && this.#app.session.isIn('lesson');
-    if (!this.isOn || !track.isLast || isBack) this.#track = null;
+    if (!this.isOn || !track.isLast || this.#hasLeftTask(track)) this.#track = null;
     else if (this.#awaitsSlider) this.#focusSlider();
+  }
+
+  get #showsWhatIf() {
+    return this.#app.session.modes.has('what-if');
+  }
+
+  /**
+   * A slider's task is done within the lesson. Any other is done in free play, on the lesson's system.
+   * @param {import('./track.js').Track} track
+   */
+  #hasLeftTask(track) {
+    if (track.lesson.nextIn === 'slider') return track.strayed || this.#showsWhatIf;
+    const { session, setup } = this.#app;
+    return session.isIn('lesson') || setup.protocol !== this.#protocol;
   }
 
   #focusSlider() {

@@ -2,10 +2,11 @@
 import { copyFile, mkdir, readFile } from 'node:fs/promises';
 import { dirname } from 'node:path';
 import { pathToFileURL } from 'node:url';
+import { slideSnippet } from '../../../www/tools/share/snippets.js';
 import words from '../../../www/words/en.js';
 import { block } from '../lessons/markdown.js';
 import { dropFile, expect, expectAccessible, lenientTest, linkTo, openRun, press, status, test } from './fixtures.js';
-import { settled } from './lesson.js';
+import { settled, stepOf } from './lesson.js';
 import { variant } from './sampling.js';
 import { lessonSnippet, playLongDeck, readFrame, SLIDE_TOOLS, writeDeck, writeLongDeck } from './slide-deck.js';
 
@@ -170,6 +171,25 @@ for (const [tool, { current, build }] of Object.entries(SLIDE_TOOLS)) {
     await settled(embedIn(deck), 'four-nodes/1');
     await deck.keyboard.press('PageDown');
     await expect(embedIn(deck).locator('.lesson')).toHaveAttribute('data-step', 'four-nodes/2');
+    expect(errors).toEqual([]);
+  });
+}
+
+for (const [id, key, slide] of [
+  ['kill-node-3', 'PageUp', 'First'],
+  ['ask-any-node', 'PageDown', 'Last'],
+]) {
+  test(`after “Your turn” in ${id}, ${key} leaves the slide`, async ({ context }, info) => {
+    const last = stepOf(id, 'last');
+    const code = slideSnippet('reveal', `gossip-workshop.html?embed&lang=en${last.hash}`);
+    const address = await writeDeck('reveal', info.outputPath(), ['First', code, 'Last']);
+    const { deck, errors } = await openDeck(context, `${address}#/1`);
+    const lesson = embedIn(deck);
+    await settled(lesson, last.key);
+    await press(lesson, words.lesson.playOn);
+    await expect(lesson.locator('.lesson-task')).toBeVisible();
+    await deck.keyboard.press(key);
+    await expect(deck.locator(SLIDE_TOOLS.reveal.current)).toContainText(slide);
     expect(errors).toEqual([]);
   });
 }

@@ -65,6 +65,48 @@ test('a task that changes a setting opens What if', async ({ page }) => {
   await expect(page.getByText(lessonOf('ask-any-node').words.next)).toBeVisible();
 });
 
+test('“Your turn” leaves What if open', async ({ page }) => {
+  const last = stepOf('ask-any-node', 'last');
+  const task = words.lesson.tryNext(lessonOf('ask-any-node').words.next);
+  await page.goto(`index.html${last.hash}`);
+  await settled(page, last.key);
+  await press(page, words.lesson.summary);
+  await page.keyboard.press(',');
+  await expect(page.locator('html')).toHaveAttribute('data-what-if');
+  await press(page, task);
+  await expect(page.locator('.lesson-task')).toHaveText(task);
+  await expect(page.locator('html')).toHaveAttribute('data-what-if');
+});
+
+test('a slider’s turn ends when the slider goes, and the lesson offers the way back', async ({ page }) => {
+  const last = stepOf('thousand', 'last');
+  await page.goto(`index.html${last.hash}`);
+  await settled(page, last.key);
+  await press(page, words.lesson.playOn);
+  await expect(page.locator('#lesson-slider')).toBeFocused();
+  await page.locator('#lesson-slider').blur();
+  await page.keyboard.press(',');
+  await expect(page.getByRole('button', { name: words.lesson.return })).toBeVisible();
+  await expect(page.getByText(lessonOf('thousand').words.next)).toBeHidden();
+  await press(page, words.lesson.return);
+  await expect(page.locator('#lesson-slider')).toBeVisible();
+});
+
+test('another system ends the turn, and Page Down returns to the lesson', async ({ page }) => {
+  const last = stepOf('kill-node-3', 'last');
+  await page.goto(`index.html${last.hash}`);
+  await settled(page, last.key);
+  await press(page, words.lesson.playOn);
+  await expect(page.locator('.lesson-task')).toBeVisible();
+  await page.locator('#title button').click();
+  await page.getByRole('dialog').getByRole('button', { name: 'Redis Cluster', exact: true }).click();
+  await expect(page.locator('#title')).toContainText('Redis Cluster');
+  await expect(page.locator('.lesson-task')).toBeHidden();
+  await page.keyboard.press('PageDown');
+  await expect(page.locator('html')).toHaveAttribute('data-lesson');
+  await settled(page, last.key);
+});
+
 test('the menu starts the short plan', async ({ page }) => {
   await page.goto('index.html');
   await press(page, words.course.title);
