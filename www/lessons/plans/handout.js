@@ -2,6 +2,7 @@
 import { el } from '../../ui/dom.js';
 import { html, nothing, render } from '../../vendor/lit-html-3.3.3.js';
 import { words } from '../../words/words.js';
+import { stepNumber } from '../address.js';
 import { wordsOf } from '../takes.js';
 
 /** @import { Chapter } from './handout-data.js' */
@@ -109,7 +110,7 @@ function answerKey(chapter) {
   );
   return [
     labeled(words.lesson.takeaway, track.words(takeaway)),
-    html`<ol>${steps}</ol>`,
+    html`<ol start=${stepNumber(track.lesson.id, 0)}>${steps}</ol>`,
     imageAt(chapter, steps.length - 1),
     labeled(words.lesson.why, track.words(why)),
     termsOf(chapter).map(({ term, definition }) => labeled(term, definition)),
