@@ -28,7 +28,7 @@ export default {
       heal: ['The partition heals.', 'The partition heals, and all nodes agree: gossip is eventually consistent.'],
       scale: [
         'The same rule runs on a hundred times as many nodes.',
-        'Gossip is scalable: 100 times as many nodes take {large} rounds. Twelve, with no crashes, take {small}.',
+        'Gossip is scalable: with no crashes, 12 nodes take {small} rounds, and 1,200 take only {large}.',
       ],
       end: 'Gossip is decentralized, scalable, and eventually consistent.',
     },

@@ -30,7 +30,7 @@ export default {
       prune: 'A node that gets a duplicate replies PRUNE: “no more full updates on this link.”',
       second: [
         'Node 1 sends a second update.',
-        'Pruned links are lazy. The eager rest form a tree, with one route per node: only {second} copies.',
+        'Pruned links are lazy. The rest are eager and form a tree with one route per node: {second} copies.',
       ],
       guess: 'Lazy links carry only update IDs, once a second. Next, node 3 crashes and node 1 writes.',
       announce: [

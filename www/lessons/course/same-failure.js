@@ -77,7 +77,7 @@ export default {
       'of its own requests fails. Only Consul and Redis tell the other nodes.',
     steps: {
       calm: 'Five systems face this: nodes 6, 17, and 25 lose power, and node 12 only pauses, for 10 s.',
-      guess: 'Dynamo times requests; the rest watch for silence. Only Consul and Redis share their verdicts.',
+      guess: 'Dynamo uses request timeouts; the rest watch for silence. Only Consul and Redis share verdicts.',
       crash: [
         'In Consul, a probe fails, a suspicion times out, and gossip spreads the verdict.',
         'In Consul, all but paused node 12 know in about {all}: a probe, its timeout, and gossip.',

@@ -110,8 +110,8 @@ export default {
         'A ping gets no ack, so node 2 suspects node 1. Then a refutation clears the suspicion.',
       ],
       roll: [
-        'A rollout begins. Server 1 is no leader, just the address through which nodes rejoin.',
-        'Ten nodes restart per second. Each gets the member list from server 1: a seed node, no leader.',
+        'A rollout begins. Server 1 is not a leader, just the address through which nodes rejoin.',
+        'Ten nodes restart per second. Each gets a member list from server 1: a seed node, not a leader.',
       ],
       late: 'Server 1’s ack to a ping queues behind the member lists, far past the 1 s deadline.',
       suspect: 'With no ack in time, other nodes suspect a healthy server.',

@@ -70,7 +70,7 @@ export default {
       ],
       end: [
         'Every node that suspects node 3 runs its own timer. The verdict piggybacks too.',
-        'Nodes 2 and 5 run their own timers out, and node 4 hears the verdict. All know after {detected}.',
+        'The timers on nodes 2 and 5 expire, and node 4 hears the verdict. All know after {detected}.',
       ],
     },
     question: 'How can node 1 rule out a broken link?',

@@ -353,7 +353,7 @@ export default {
     },
     cassandra: {
       term: 'Cassandra',
-      definition: 'Eine verteilte Datenbank, deren Knoten Heartbeats per Gossip teilen und Stille selbst beurteilen.',
+      definition: 'Eine verteilte Datenbank, deren Knoten Heartbeats per Gossip teilen und Ausfälle selbst erkennen.',
       forms: 'Cassandra',
     },
     riak: {

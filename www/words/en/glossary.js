@@ -339,7 +339,7 @@ export default {
     },
     cassandra: {
       term: 'Cassandra',
-      definition: 'A distributed database whose nodes gossip heartbeats, and each judge the silences on their own.',
+      definition: 'A distributed database whose nodes gossip heartbeats. Each node detects failures on its own.',
       forms: 'Cassandra',
     },
     riak: {

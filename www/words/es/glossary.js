@@ -346,7 +346,7 @@ export default {
     },
     cassandra: {
       term: 'Cassandra',
-      definition: 'Una base de datos distribuida cuyos nodos difunden latidos y juzgan los silencios por su cuenta.',
+      definition: 'Una base de datos distribuida cuyos nodos difunden latidos y detectan los fallos por su cuenta.',
       forms: 'Cassandra',
     },
     riak: {

@@ -17,7 +17,7 @@ export default {
     heal: ['Die Partition endet.', 'Die Partition endet, und alle sind sich einig: Eventual Consistency.'],
     scale: [
       'Dieselbe Regel läuft auf hundertmal so vielen Knoten.',
-      'Gossip skaliert: Hundertmal so viele Knoten brauchen {large} Runden, zwölf ohne Abstürze {small}.',
+      'Gossip skaliert: Ohne Abstürze brauchen 12 Knoten {small} Runden und 1.200 Knoten nur {large}.',
     ],
     end: 'Gossip ist dezentral, skalierbar und letztlich konsistent.',
   },

@@ -17,7 +17,7 @@ export default {
     heal: ['La partición termina.', 'La partición termina y todos los nodos coinciden: consistencia eventual.'],
     scale: [
       'La misma regla, con cien veces más nodos.',
-      'El gossip escala: cien veces más nodos tardan {large} rondas. Doce, sin caídas, tardan {small}.',
+      'El gossip escala: sin caídas, 12 nodos tardan {small} rondas, y 1200 tardan solo {large}.',
     ],
     end: 'El gossip es descentralizado, escalable y de consistencia eventual.',
   },
