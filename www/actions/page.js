@@ -49,13 +49,16 @@ export const PAGE = {
       return gate.now('endModes');
     },
   },
-  /** Ends what singles out one node or message: an update's path, a node's own view, or a followed message. */
+  /** Ends an update's path, a node's own view, a followed message, and the sort by who heard first. */
   endModes: {
     needs: 'picture',
-    act({ view, run }) {
-      // A lesson's step sets these itself, and so does the sort by who heard first.
-      if (view.since === null && view.at === null) Object.assign(view, { followed: 0, eyes: 0 });
-      return run.track(null);
+    async act({ view, run, gate }) {
+      // A lesson's step sets these itself.
+      if (view.since === null) {
+        Object.assign(view, { followed: 0, eyes: 0 });
+        if (view.at !== null) await gate.now('sort');
+      }
+      await run.track(null);
     },
   },
   ...SPEAK,

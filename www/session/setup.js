@@ -11,6 +11,9 @@ import { presetOf } from './opening.js';
 /** @import { Knob, Setup } from '../engine/types.js' */
 /** @typedef {Setup['knobs']} Values */
 
+/** These settings make one rule, so a lock on either keeps both. */
+const STOP_RULE = ['stop', 'k'];
+
 /**
  * Returns the value of every setting that the user has not changed.
  * @param {Setup} setup
@@ -38,6 +41,19 @@ const filtered = (values, keeps) => Object.fromEntries(Object.entries(values).fi
 const differs = (values, name, value) => !(name in values && isSameValue(values[name], value));
 
 /**
+ * Returns the values that commands have given settings so far.
+ * @param {Pick<import('./run.js').Run, 'acts' | 'clock'>} run
+ * @returns {Values}
+ */
+export function commandedSettings({ acts, clock }) {
+  const commanded = acts.flatMap(({ at, text }) => {
+    const [, knob, value] = /^set (\S+) (.+)$/.exec(text) ?? [];
+    return knob && at <= clock ? [[knob, value]] : [];
+  });
+  return Object.fromEntries(commanded);
+}
+
+/**
  * Returns the settings that differ from the preset, with their values.
  * @param {Setup} setup
  * @param {readonly Knob[]} knobs Those of its protocol.
@@ -57,7 +73,13 @@ function changesOf(setup, knobs, isLocked) {
   const values = { ...defaultsOf(knobs), ...setup.knobs };
   const baseline = baselineOf(setup, knobs, values.latency);
   const recorded = new Set(setup.changed);
-  return filtered(values, (name, value) => recorded.has(name) || isLocked(name) || differs(baseline, name, value));
+  return filtered(values, (name, value) => {
+    const lockedWith = STOP_RULE.includes(name) ? STOP_RULE : [name];
+    if (recorded.has(name) || lockedWith.some(isLocked)) return true;
+    // A clock that is missing from the record came with a latency, which a command may have set.
+    if (name === 'clock' && setup.changed) return false;
+    return differs(baseline, name, value);
+  });
 }
 
 /**
@@ -85,4 +107,16 @@ export function changeSetup(setup, choices, knobs, isLocked = isLockedByLink) {
     knobs: filtered({ ...baseline, ...changes }, (name, value) => differs(defaults, name, value)),
     changed: Object.keys(changes).sort(),
   };
+}
+
+/**
+ * Returns a setup in another shape, for a comparison. The preset's stop rule suits only a mesh, but a rule with the
+ * user's own k stays whole.
+ * @param {Setup} setup
+ * @param {string} topology
+ * @param {readonly Knob[]} knobs
+ */
+export function reshapedToCompare(setup, topology, knobs) {
+  const hasOwnRule = 'k' in differencesOf(setup, knobs);
+  return changeSetup(setup, { topology }, knobs, (name) => (hasOwnRule && name === 'k') || isLockedByLink(name));
 }

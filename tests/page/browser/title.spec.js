@@ -177,7 +177,7 @@ test('the menu adds a node, and the title counts it', async ({ page }) => {
 test('a system that ignores the topology says so, and offers no shapes', async ({ page }) => {
   await openRun(page, 'protocol redis\nnodes 6\ntopology ring');
   await expect(page.locator('#notice')).toContainText('Redis Cluster ignores the topology');
-  await expect(opener(page)).toHaveText('Redis Cluster · 6 nodes');
+  await expect(opener(page)).toHaveText('Redis Cluster · 6 nodes TCP model ideal');
   await opener(page).click();
   await expect(option(page, 'SWIM')).toBeVisible();
   await expect(option(page, 'Ring')).toHaveCount(0);

@@ -219,5 +219,5 @@ test('the round beside a result is the one in which the spread ended, although a
   for (let i = 0; i < 20; i += 1) await page.tick(0);
   const column = new Column(page);
   assert.equal(stopsOf(column).at(-1).round, 7);
-  assert.equal(column.currentText(''), 'round 1 · 5 messages until then, 4 brought news');
+  assert.equal(column.currentText(''), 'round 1 · 5 messages while spreading, 4 brought news');
 });

@@ -2,8 +2,9 @@
 import '../views/document.js';
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { readAct } from '../../../www/engine/acts.js';
 import { OPENING, openingAt } from '../../../www/session/opening.js';
-import { changeSetup } from '../../../www/session/setup.js';
+import { changeSetup, commandedSettings } from '../../../www/session/setup.js';
 import { varied } from '../../../www/tools/compare/variables.js';
 import { openEdgeList } from '../../../www/tools/custom-graph/custom-graph.js';
 import { candidatesFor } from '../../../www/tools/title/choices.js';
@@ -18,12 +19,22 @@ const catalog = glue.catalog();
 const knobsOf = (protocol) => catalog.protocols.find(({ name }) => name === protocol).knobs;
 const requests = { ...whatIfRequests(() => glue), check: glue.check, readEdgeList: glue.readEdgeList };
 
+/** These become commands. So would `stop` and `k`, but What if replays a command at sizes that have another preset. */
+const LIVE_SETTINGS = ['fanout', 'loss', 'latency'];
+
 /** Returns as much of the app as the four routes use. Its run has had an inject, so the workbench waits for New run. */
 function appWith(setup) {
   const app = {
     catalog,
     setup,
-    run: { acts: [{ verb: 'inject' }], shown: { estimates: [] }, replay: async () => false },
+    run: {
+      get acts() {
+        return ['0s inject 1', ...app.setup.commands].map(readAct);
+      },
+      clock: 1e6,
+      shown: { estimates: [] },
+      replay: async () => false,
+    },
     view: { since: null },
     session: { leaveScript() {}, pause() {} },
     client: { ask: async (name, ...args) => requests[name](...args) },
@@ -32,14 +43,20 @@ function appWith(setup) {
       return app.setup;
     },
     get protocol() {
-      // A live setting would become a command, which only a real run can take.
       const protocol = catalog.protocols.find(({ name }) => name === app.setup.protocol);
-      return { ...protocol, knobs: protocol.knobs.map((knob) => ({ ...knob, live: false })) };
+      return {
+        ...protocol,
+        knobs: protocol.knobs.map((knob) => ({ ...knob, live: LIVE_SETTINGS.includes(knob.name) })),
+      };
     },
     knob: (name) => app.setup.knobs[name] ?? '',
     currentNavigation: () => ({}),
     open: async (next) => Object.assign(app, { setup: next }),
     fresh: (next) => app.open(next),
+    press(action, knob, value) {
+      assert.equal(action, 'set');
+      app.setup = { ...app.setup, commands: [...app.setup.commands, `1s set ${knob.name} ${value}`] };
+    },
     say() {},
     refresh() {},
   };
@@ -55,13 +72,14 @@ async function whatIf(app, name, value) {
 const ROUTES = {
   whatIf,
   async title(app, name, value) {
-    const candidates = candidatesFor(app.setup, { [name]: value }, catalog, () => false);
+    const current = changeSetup(app.setup, commandedSettings(app.run), app.protocol.knobs);
+    const candidates = candidatesFor(current, { [name]: value }, catalog, () => false);
     app.setup = candidates.find((one) => glue.check(one).length === 0);
   },
   async workbench(app, name, value) {
     const settings = new Settings(app);
     await settings.change(name, value);
-    assert.ok(await settings.submit());
+    if (settings.isPending) assert.ok(await settings.submit());
   },
 };
 
@@ -128,7 +146,7 @@ test('any sequence of choices ends at the preset plus the changes that were made
     for (let step = 0; step < 15; step += 1) {
       steps.push(await chooseAtRandom(app, changes));
       const defaults = Object.fromEntries(knobsOf(app.setup.protocol).map((knob) => [knob.name, knob.default]));
-      const actual = { ...defaults, loss: '0%', ...app.setup.knobs };
+      const actual = { ...defaults, loss: '0%', ...app.setup.knobs, ...commandedSettings(app.run) };
       const expected = expectedSettings(app.setup, Object.fromEntries(changes));
       assert.deepEqual(actual, expected, steps.filter(Boolean).join(', '));
     }
@@ -152,6 +170,22 @@ test('What if measures the old value on the clock of the run on stage', async ()
   assert.deepEqual(await clocksAfter(OPENING, 'nodes', '5'), ['rounds', 'rounds']);
   assert.deepEqual(await clocksAfter(openingAt(5), 'nodes', '4'), [undefined, undefined]);
   assert.deepEqual(await clocksAfter(openingAt(50), 'latency', '3s'), [undefined, undefined]);
+});
+
+test('a latency that was set live keeps timers at another size, until it returns to the preset', async () => {
+  const app = appWith(OPENING);
+  await ROUTES.workbench(app, 'latency', '3s');
+  assert.deepEqual(app.setup.commands, ['1s set latency 3s']);
+  await whatIf(app, 'nodes', '5');
+  assert.equal(app.setup.knobs.clock, undefined);
+  await whatIf(app, 'latency', OPENING.knobs.latency);
+  assert.equal(app.setup.knobs.clock, 'rounds');
+});
+
+test('Compare keeps a stop rule with the user’s own k in another shape', () => {
+  const setup = glue.parse_scenario('gossip 6; nodes 50; set stop sends; set k 3');
+  assert.deepEqual(varied(setup, 'topology', 'ring', catalog).knobs, { stop: 'sends', k: '3' });
+  assert.equal(varied(openingAt(50), 'topology', 'ring', catalog).knobs.stop, undefined);
 });
 
 test('Compare and What if’s Protocol apply no other system’s preset', async () => {

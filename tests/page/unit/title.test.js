@@ -58,6 +58,13 @@ test('the opening’s stop rule follows the size, unless it was changed or is lo
   assert.deepEqual(knobsOf(changed({ clock: 'poisson' }), '50'), changed({ clock: 'poisson', k: '10' }).knobs);
 });
 
+test('a lock on the stop rule or on k keeps both in another shape', () => {
+  for (const locked of ['stop', 'k']) {
+    const [ring] = candidatesFor(OPENING, { topology: 'ring' }, catalog, (name) => name === locked);
+    assert.deepEqual(ring.knobs, OPENING.knobs, locked);
+  }
+});
+
 /** Returns how many nodes have the opening's rumor after each of some seconds. */
 function informed(nodes, seed, commands, seconds) {
   const engine = new glue.Workshop({ ...openingAt(nodes), seed, commands });
@@ -120,8 +127,9 @@ test('another system keeps the shape only if it uses one, and four nodes can be 
 
 test('the title names what differs from the preset, or says how many more', () => {
   const protocol = catalog.protocols.find(({ name }) => name === 'rumor');
-  const named = (setup, knobs, acts = []) => {
-    const app = { protocol, setup: { ...setup, knobs: { ...setup.knobs, ...knobs } }, run: { acts, clock: 5 } };
+  const named = (setup, knobs, acts = [], nodes = Number(setup.nodes)) => {
+    const run = { acts, clock: 5, shown: { nodes } };
+    const app = { protocol, setup: { ...setup, knobs: { ...setup.knobs, ...knobs } }, run };
     return abridged(changedSettings(app));
   };
   for (const setup of [OPENING, openingAt(50), withShape(OPENING, 'tree')]) {
@@ -133,4 +141,7 @@ test('the title names what differs from the preset, or says how many more', () =
   assert.equal(named({ ...OPENING, knobs: {} }, {}), 'never stops · latency 10ms–100ms');
   const acts = [2, 9].map((at) => ({ at, text: `set fanout ${at}` }));
   assert.equal(named(OPENING, {}, acts), 'fanout 2');
+  assert.equal(named(OPENING, {}, [], 6), 'k 7 · timers');
+  assert.equal(named(withShape(OPENING, 'ring'), { k: '3' }), '');
+  assert.equal(named(OPENING, { tcp: 'ideal', zones: '2' }), 'zones 2 · TCP model ideal');
 });

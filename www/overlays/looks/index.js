@@ -17,9 +17,10 @@ export default (page) => ({
     const frames = [page.run.shown, page.beside?.run.shown];
     if (frames.some((frame) => frame && needsForceLayout(frame))) forceLayout.loadInBackground(page);
   },
-  /** The nodes off an update's path are pale, which would hide what a command does to them. */
+  /** An update's path, a node's own view or a followed message would hide what a command does to the cluster. */
   async command() {
-    page.view.followed = 0;
+    Object.assign(page.view, { followed: 0, eyes: 0 });
+    await page.run.track(null);
   },
   stage: {
     colorings,

@@ -61,9 +61,9 @@ export default (app) => {
     view.select(0);
   }
 
-  function leave() {
+  function leave(arrange = 'usual') {
     playing = false;
-    Object.assign(view, { arrange: 'usual', at: null, followed: 0 });
+    Object.assign(view, { arrange, at: null, followed: 0 });
   }
 
   /** @param {Event} event */
@@ -99,6 +99,7 @@ export default (app) => {
     },
     paint() {
       if (isSorted() && view.at === null) sort(); // it was chosen among the arrangements
+      if (!isSorted() && view.at !== null) leave(view.arrange); // another arrangement was chosen
       if (isSorted() && run.playing) leave();
       const alone = !app.session.modes.has('workbench', 'what-if');
       const open = isSorted() && alone;

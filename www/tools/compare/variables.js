@@ -1,5 +1,5 @@
 /** What can differ between two compared runs: the protocol, size, topology, seed, or any knob. */
-import { changeSetup } from '../../session/setup.js';
+import { reshapedToCompare } from '../../session/setup.js';
 import { words } from '../../words/words.js';
 
 /** @import { Catalog, Knob, Setup } from '../../engine/types.js' */
@@ -56,8 +56,7 @@ export function variablesOf({ setup, knobs, catalog }) {
 export function varied(setup, name, value, catalog) {
   const knobsOf = (/** @type {string} */ protocol) =>
     catalog.protocols.find((one) => one.name === protocol)?.knobs ?? [];
-  // The preset's stop rule suits only a mesh.
-  if (name === 'topology') return changeSetup(setup, { topology: value }, knobsOf(setup.protocol));
+  if (name === 'topology') return reshapedToCompare(setup, value, knobsOf(setup.protocol));
   if (['nodes', 'seed'].includes(name)) return { ...setup, [name]: value };
   if (name !== 'protocol') return { ...setup, knobs: { ...setup.knobs, [name]: value } };
   if (value === setup.protocol) return setup;

@@ -1,7 +1,7 @@
 /** Leads to the link editor, and opens edge lists. */
 import { allows, isLocked, showsSettings } from '../../session/allowed.js';
 import { OPENING } from '../../session/opening.js';
-import { changeSetup } from '../../session/setup.js';
+import { changeSetup, commandedSettings } from '../../session/setup.js';
 import { el } from '../../ui/dom.js';
 import { MAX_EDITABLE_NODES } from '../../views/topology/link-editor.js';
 import { shortLabel, translated, words } from '../../words/words.js';
@@ -63,7 +63,8 @@ export async function openEdgeList(app, text, name) {
   const navigation = app.currentNavigation();
   const { nodes, topology, summary } = await app.client.ask('readEdgeList', text);
   const { knobs } = app.catalog.protocols.find((one) => switched && one.name === OPENING.protocol) ?? app.protocol;
-  const choices = { nodes: String(nodes), topology, ...(switched && { protocol: OPENING.protocol }) };
+  const carried = switched ? { protocol: OPENING.protocol } : commandedSettings(app.run);
+  const choices = { ...carried, nodes: String(nodes), topology };
   const setup = changeSetup({ ...app.setup, commands: [], branches: [] }, choices, knobs);
   if (navigation.aborted || !(await app.open(setup))) return;
   app.notice.show(`${name}: ${translated(summary)} ${switched}`.trim(), []);

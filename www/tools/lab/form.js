@@ -1,6 +1,6 @@
 /** The question as a form: one knob, its values, cluster sizes, seeds, a measure. Each refusal stands at its field. */
 import { shapeOf } from '../../engine/network.js';
-import { changeSetup } from '../../session/setup.js';
+import { reshapedToCompare } from '../../session/setup.js';
 import { el } from '../../ui/dom.js';
 import { count, translated, words } from '../../words/words.js';
 import { SEEDS, excesses } from './bounds.js';
@@ -169,7 +169,7 @@ export class Form {
   /** The setup to sweep. Shapes are compared under one stop rule, and the preset's suits only a mesh. */
   get #base() {
     if (this.preset || this.#controls.knob.value !== 'topology') return this.#setup;
-    return { ...changeSetup(this.#setup, { topology: 'line' }, this.#knobs), topology: 'mesh' };
+    return { ...reshapedToCompare(this.#setup, 'line', this.#knobs), topology: 'mesh' };
   }
 
   /** Whether the sweep runs on the user's own graph, which has only one size. */

@@ -1,12 +1,11 @@
 /** The title's menu: a few sizes, the shapes, and the systems by what they are for. */
 import { shapeOf } from '../../engine/network.js';
 import { allows, isLocked } from '../../session/allowed.js';
-import { changeSetup } from '../../session/setup.js';
+import { changeSetup, commandedSettings } from '../../session/setup.js';
 import { el } from '../../ui/dom.js';
 import { html, nothing, render } from '../../vendor/lit-html-3.3.3.js';
 import { count, shortLabel, translated, words } from '../../words/words.js';
 import { candidatesFor, typedSize } from './choices.js';
-import { commandedSettings } from './details.js';
 import { shapeIcon } from './shape-icons.js';
 
 /** @import { Choice } from './choices.js' */
@@ -108,8 +107,11 @@ export class Menu {
 
   /** @param {Choice} choice */
   #choose(choice) {
+    // A cluster that has grown to a size still has the preset of the size that it began with.
+    const isOtherSize = 'nodes' in choice && Number(choice.nodes) !== Number(this.#app.setup.nodes);
+    const isRunning = this.#isCurrent(choice) && !isOtherSize;
     if ('topology' in choice && shapeOf(choice.topology) === 'lists') this.#closeAndPress('customTopology');
-    else if (this.#isCurrent(choice) || !this.isOpen) this.close();
+    else if (isRunning || !this.isOpen) this.close();
     else this.#app.press('startChosen', choice);
   }
 

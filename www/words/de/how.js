@@ -28,11 +28,11 @@ export const how = {
   }),
   /** @type {(sent: number, news: number) => string} */
   messages: (sent, news) =>
-    `${count(sent)} ${sent === 1 ? 'Nachricht' : 'Nachrichten'} bis dahin, ${count(news)} mit Neuem`,
+    `${count(sent)} ${sent === 1 ? 'Nachricht' : 'Nachrichten'} beim Verbreiten, ${count(news)} mit Neuem`,
   /** @type {(news: number) => string} */
   told: (news) => `${count(news)} Knoten informiert`,
   /** @type {(sent: number) => string} */
-  allMessages: (sent) => `${count(sent)} ${sent === 1 ? 'Nachricht' : 'Nachrichten'} bis dahin`,
+  allMessages: (sent) => `${count(sent)} ${sent === 1 ? 'Nachricht' : 'Nachrichten'} beim Verbreiten`,
   /** @type {(news: number) => string} */
   newsSoFar: (news) => `bisher ${count(news)} ${news === 1 ? 'Nachricht' : 'Nachrichten'} mit Neuem`,
   /** @type {(nodes: string, rounds: string) => string} */

@@ -28,11 +28,11 @@ export const how = {
   }),
   /** @type {(sent: number, news: number) => string} */
   messages: (sent, news) =>
-    `${count(sent)} ${sent === 1 ? 'message' : 'messages'} until then, ${count(news)} brought news`,
+    `${count(sent)} ${sent === 1 ? 'message' : 'messages'} while spreading, ${count(news)} brought news`,
   /** @type {(news: number) => string} */
   told: (news) => `${count(news)} ${news === 1 ? 'node' : 'nodes'} told`,
   /** @type {(sent: number) => string} */
-  allMessages: (sent) => `${count(sent)} ${sent === 1 ? 'message' : 'messages'} until then`,
+  allMessages: (sent) => `${count(sent)} ${sent === 1 ? 'message' : 'messages'} while spreading`,
   /** @type {(news: number) => string} */
   newsSoFar: (news) => `${count(news)} ${news === 1 ? 'message' : 'messages'} brought news so far`,
   /** @type {(nodes: string, rounds: string) => string} */

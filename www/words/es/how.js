@@ -28,11 +28,11 @@ export const how = {
   }),
   /** @type {(sent: number, news: number) => string} */
   messages: (sent, news) =>
-    `${count(sent)} ${sent === 1 ? 'mensaje' : 'mensajes'} hasta entonces, ${count(news)} con novedades`,
+    `${count(sent)} ${sent === 1 ? 'mensaje' : 'mensajes'} en la difusión, ${count(news)} con novedades`,
   /** @type {(news: number) => string} */
   told: (news) => `${count(news)} ${news === 1 ? 'nodo informado' : 'nodos informados'}`,
   /** @type {(sent: number) => string} */
-  allMessages: (sent) => `${count(sent)} ${sent === 1 ? 'mensaje' : 'mensajes'} hasta entonces`,
+  allMessages: (sent) => `${count(sent)} ${sent === 1 ? 'mensaje' : 'mensajes'} en la difusión`,
   /** @type {(news: number) => string} */
   newsSoFar: (news) => `${count(news)} ${news === 1 ? 'mensaje' : 'mensajes'} con novedades hasta ahora`,
   /** @type {(nodes: string, rounds: string) => string} */

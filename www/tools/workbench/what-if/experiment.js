@@ -155,8 +155,12 @@ export class Experiment {
    */
   #withPreset({ before, after }, choice) {
     const { setup, protocol } = this.#app;
-    const changed = changeSetup({ ...before, changed: setup.changed }, choice, protocol.knobs);
-    return { ...changed, commands: after.commands, branches: after.branches };
+    const current = { ...before, changed: setup.changed };
+    const changed = changeSetup(current, choice, protocol.knobs);
+    // Synchronous rounds would also ignore a latency that a command sets.
+    const latency = finalValue(after.commands, 'latency');
+    const { clock } = (latency ? changeSetup(current, { ...choice, latency }, protocol.knobs) : changed).knobs;
+    return { ...withClock(changed, clock), commands: after.commands, branches: after.branches };
   }
 
   /**

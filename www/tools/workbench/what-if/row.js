@@ -170,10 +170,10 @@ export class Row {
     const { skipped = [], isUpdated, changesClock, adaptsStopRule } = this.#experiment.change ?? {};
     const listed = skipped.slice(0, MAX_LISTED_COMMANDS).map((command) => readAct(command).text);
     const list = skipped.length > 0 ? words.whatIf.skipped(listed, skipped.length - listed.length) : '';
-    const { clock, k } = this.#app.setup.knobs;
+    const { clock, stop, k } = this.#app.setup.knobs;
     const remarks = isUpdated ? [words.whatIf.updated] : [];
     if (changesClock) remarks.push(clock === 'rounds' ? words.whatIf.usesRounds : words.whatIf.usesTimers);
-    if (adaptsStopRule) remarks.push(words.whatIf.stopRule(k));
+    if (adaptsStopRule) remarks.push(words.whatIf.stopRule(stop === 'sends' ? k : undefined));
     return this.#wanted.problem || [remarks.map((text) => html`<span>${text}</span> `), list];
   }
 
