@@ -5,7 +5,7 @@ import { test } from 'node:test';
 import { AnswerSummaries } from '../../../www/engine/answer-summary.js';
 import { FATE, fateOf } from '../../../www/engine/frame.js';
 import { barsOf } from '../../../www/overlays/events/bars.js';
-import { Walkthrough } from '../../../www/overlays/events/walkthrough.js';
+import { Furthest } from '../../../www/overlays/events/furthest.js';
 import { distanceTo } from '../../../www/stage/layout/boxes.js';
 import { pointAt } from '../../../www/stage/layout/paths.js';
 import { moments, PROTOCOLS } from '../questions/play.js';
@@ -75,21 +75,13 @@ test('each bar has the count of its moment, and idle rounds are left out', () =>
   }
 });
 
-test('a walkthrough keeps the later steps until the run branches', () => {
-  const stops = [10, 20, 20, 30].map((at) => ({ at }));
-  const walk = new Walkthrough();
+test('a list keeps its later entries after a rewind, until the run branches', () => {
+  const furthest = new Furthest();
   const visit = (branch, now) => {
-    walk.update(
-      [branch],
-      now,
-      stops.filter(({ at }) => at <= now),
-      now >= 30,
-    );
-    return [walk.isActive, walk.previous, walk.next];
+    const entries = [10, 20, 30].filter((at) => at <= now);
+    return furthest.update(branch, 'steps', now, entries).entries;
   };
-  assert.deepEqual(visit('a', 45), [true, 20, undefined]);
-  assert.deepEqual(visit('a', 20), [true, 10, 30]);
-  assert.deepEqual(visit('a', 10), [true, undefined, 20]);
-  assert.deepEqual(visit('a', 30), [true, 20, 45]);
-  assert.deepEqual(visit('b', 20), [false, 10, undefined]);
+  assert.deepEqual(visit('a', 45), [10, 20, 30]);
+  assert.deepEqual(visit('a', 10), [10, 20, 30]);
+  assert.deepEqual(visit('b', 20), [10, 20]);
 });
