@@ -19,8 +19,8 @@ const RUNS: usize = 1_000;
 /// The log is read after this many events, before it forgets any.
 const STRIDE: u64 = 500;
 const GAPS_IN_MILLISECONDS: [u64; 7] = [0, 1, 40, 400, 1_500, 6_000, 25_000];
-/// How long `rolling A,B 1 2s 1s` takes.
-const ROLLING_MICROS: f64 = 3e6;
+/// How long `rolling A,B 1 2s 1s` takes if one of the nodes is up, and if both are.
+const ROLLING_MICROS: [f64; 2] = [1e6, 3e6];
 /// Longer than any request's timeout.
 const FINAL_WAIT: Duration = Duration::from_secs(70);
 
@@ -68,7 +68,7 @@ impl Played {
         let is_rolling = |command: &String| command.contains("rolling");
         let commands = self.log.iter().filter(|line| line.kind == "command").zip(self.run.setup().commands);
         let mut starts = commands.filter(|(_, command)| is_rolling(command)).map(|(line, _)| line.at_us);
-        starts.any(|start| count.since == start && count.at == start + ROLLING_MICROS)
+        starts.any(|start| count.since == start && ROLLING_MICROS.contains(&(count.at - start)))
     }
 
     fn state(&self, node: u32) -> (bool, bool) {
