@@ -174,7 +174,9 @@ function countResult(tally, action) {
     const answer = isEvident ? say.who(facts) : state;
     return { result: tookOver ?? (at > since ? say.within(answer, timeTaken(tally)) : state), tone: 'good' };
   }
-  const { result, tone } = ending === 'stuck' ? stuckResult(tally, facts) : { ...NO_RESULT, result: state };
+  // Without its time, a count that a later action cut short would read as the outcome.
+  const interrupted = { ...NO_RESULT, result: at > since ? say.after(state, timeTaken(tally)) : state };
+  const { result, tone } = ending === 'stuck' ? stuckResult(tally, facts) : interrupted;
   return { result: tookOver ? `${tookOver}; ${result}` : result, tone };
 }
 
@@ -227,7 +229,7 @@ function consequenceText(event) {
       return say.valueLost(event.value, event.winner);
     case 'late-update': {
       const state = say.states[event.kind]({ ...factsOf(event), hasNoun: event.noun !== 'nodes' });
-      return say.lateUpdate(state, timeTaken(event));
+      return say.after(state, timeTaken(event));
     }
     case 'stopped': {
       const stopped = say.stopped(asList(event.nodes));

@@ -59,7 +59,7 @@ const STORIES = [
     'Killed 2 and 3: stuck, no majority',
     'Injected A at 5: stuck, no majority',
     'Restarted 2: node 1 re-elected in 4.1 s',
-    'Both servers have A, after 5.1 s',
+    'Both servers have A after 5.1 s',
   ],
   [
     'cassandra; nodes 6; seed 1; at 1s partition 1-3 | 4-6; at 1.1s put 1 item tea; at 1.2s put 5 item rice',

@@ -11,8 +11,12 @@ const MAX_NEIGHBORS = 50;
 const MAX_HIDDEN_PX = 10;
 const SHEET_ID = 'story-sheet';
 
+/** Keeps a short unit, such as “s”, from wrapping onto a line of its own. */
+const withUnitAttached = (/** @type {string} */ text) => text.replace(/(\d) (\p{L}{1,3})$/u, '$1\u00a0$2');
+
 /** @param {LineWords} line */
-const lineContent = ({ what, result, tone }) => html`${what}${result && html`: <b data-tone=${tone}>${result}</b>`}`;
+const lineContent = ({ what, result, tone }) =>
+  html`${withUnitAttached(what)}${result && html`: <b data-tone=${tone}>${withUnitAttached(result)}</b>`}`;
 
 /**
  * Marks the ends of a list at which more lines are out of view.

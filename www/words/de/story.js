@@ -154,6 +154,6 @@ export const storyLines = {
     timestamp: (value, winner) => `Der spätere Zeitstempel gewinnt: ${winner} bleibt, ${value} ist verloren.`,
     tie: (value, winner) => `Bei Gleichstand gilt eine feste Reihenfolge: ${winner} bleibt, ${value} ist verloren.`,
   },
-  lateUpdate: (state, time) => `${state}, nach ${time}`,
+  after: (state, time) => `${state} nach ${time}`,
   stopped: (nodes) => `${named(nodes)} ${by(nodes.size, 'hat', 'haben')} sich beendet`,
 };

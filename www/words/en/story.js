@@ -162,6 +162,6 @@ export const storyLines = {
     tie: (value, winner) => `Two writes tied. A fixed order kept ${winner}, and ${value} is lost.`,
   },
   /** @type {(state: string, time: string) => string} */
-  lateUpdate: (state, time) => `${state}, after ${time}`,
+  after: (state, time) => `${state} after ${time}`,
   stopped: (/** @type {Nodes} */ nodes) => `${named(nodes)} stopped`,
 };

@@ -168,6 +168,6 @@ export const storyLines = {
     timestamp: (value, winner) => `Gana la marca de tiempo posterior: queda ${winner} y se pierde ${value}.`,
     tie: (value, winner) => `Un orden fijo decide el empate: queda ${winner} y se pierde ${value}.`,
   },
-  lateUpdate: (state, time) => `${state}, tras ${time}`,
+  after: (state, time) => `${state} tras ${time}`,
   stopped: (nodes) => `${withArticle(nodes)} se ${by(nodes.size, 'detuvo', 'detuvieron')}`,
 };
