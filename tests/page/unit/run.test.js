@@ -5,11 +5,13 @@ import { Playback } from '../../../www/session/playback.js';
 import { Run } from '../../../www/session/run.js';
 import { loadEngine } from '../lessons/engine.js';
 
+const story = { lines: [], open_until: null };
+
 test('frames tell what the stage needs, and the engine is asked only for what differs', async () => {
   /** @type {string[]} */
   const asked = [];
   const sides = { sides: [1, 1, 2, 2], one_way: [] };
-  const frame = { now: 5, nodes: 4, cut: true };
+  const frame = { now: 5, nodes: 4, cut: true, story };
   const answers = { look: [], cuts: sides };
   const ask = async (name, ...args) => {
     asked.push([name, ...args.filter((arg) => typeof arg !== 'object')].join(' '));
@@ -30,16 +32,29 @@ test('frames tell what the stage needs, and the engine is asked only for what di
   assert.deepEqual(asked.slice(1).map((one) => one.split(' ')[0]), ['regard', 'look']);
 });
 
+test('a run at rest asks once for the story that its frame lacks', async () => {
+  const asked = [];
+  const ask = async (name) => {
+    asked.push(name);
+    return name === 'story' ? story : { frame: { now: 0, nodes: 4 }, tables: [] };
+  };
+  const run = new Run({ ask });
+  await run.create({});
+  for (const _ of [1, 2]) await run.heed({ endings: false, tables: [], eyes: 0, about: 0 });
+  assert.deepEqual(asked, ['create', 'story']);
+  assert.equal(run.shown.story, story);
+});
+
 test('while one of two new runs has opened, the other is not asked about its nodes', async () => {
   const asked = [];
   const ask = (name) => new Promise((resolve) => asked.push({ name, resolve }));
   const run = new Run({ ask });
   const needs = { endings: false, tables: [1, 2, 3, 4], eyes: 0, about: 0 };
   const [first, second] = [run.create({}), run.create({})];
-  asked[0].resolve({ frame: { now: 0, nodes: 4 }, tables: [] });
+  asked[0].resolve({ frame: { now: 0, nodes: 4, story }, tables: [] });
   await first;
   run.heed(needs);
-  asked[1].resolve({ frame: { now: 0, nodes: 3 }, tables: [] });
+  asked[1].resolve({ frame: { now: 0, nodes: 3, story }, tables: [] });
   await second;
   assert.deepEqual(asked.map(({ name }) => name), ['create', 'create']);
   run.heed({ ...needs, tables: [1, 2, 3] });

@@ -95,7 +95,7 @@ for (const { name, place: arrange } of stage.arrangements) {
 
 test('of two runs side by side, the same color means the same rounds', () => {
   const heard = /** @type {any} */ (COLORINGS.find(({ name }) => name === 'heard'));
-  const [early, late] = [{ ...FRAME }, { ...FRAME, heard_round: Uint16Array.of(1, 2, 2, 20, 0, 0) }];
+  const [early, late] = [{ ...FRAME }, { ...FRAME, heard_round: Uint16Array.of(1, 2, 2, 20, 0, 0), heard_at: Float64Array.of(0, 1, 1, 19, NaN, NaN) }];
   const labels = (frame) => heard.legend(frame).map(({ label }) => label);
   assert.notEqual(labels(early)[1], labels(late)[1]);
   early.latest = late.latest = 20;
