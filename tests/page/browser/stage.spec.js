@@ -89,7 +89,8 @@ test('cutting a link from a message’s card says that the message still arrives
   for (let events = 0; events < 4; events += 1) await page.keyboard.press('Shift+ArrowRight');
   await expect(async () => {
     await page.keyboard.press('u');
-    expect(await sentence(page).textContent()).toContain('in flight');
+    // A second press lets the message go, so the caption must have time to follow the first.
+    await expect(sentence(page)).toContainText(/to node \d+: in flight/, { timeout: 5_000 });
   }).toPass({ timeout: 60_000 });
   await page.keyboard.press('/');
   for (const name of [words.card.message.cutLink, words.card.link.cutBoth]) await page.getByRole('button', { name }).click();

@@ -83,7 +83,8 @@ test('by keyboard, a size over the limit is refused with the limit, and dismissi
   await expect(menu(page)).toContainText('up to 2000 nodes, not 3000');
   await menu(page).getByRole('textbox').fill('9');
   await page.keyboard.press('Enter');
-  await expect(opener(page)).toHaveText('Redis Cluster · 9 nodes');
+  // The link's format has the older TCP model, which a new size keeps.
+  await expect(opener(page)).toHaveText('Redis Cluster · 9 nodes TCP model ideal');
 
   await opener(page).click();
   await expect(menu(page)).toBeVisible();
