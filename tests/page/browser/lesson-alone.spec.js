@@ -44,6 +44,7 @@ test('“Your turn” continues the run with the task on screen, one press befor
   await page.goto(`index.html${last.hash}`);
   await settled(page, last.key);
   await press(page, words.lesson.summary);
+  await page.locator('.lesson-summary').waitFor();
   const [stage, summary] = await Promise.all(
     ['#stage', '.lesson-summary'].map((one) => page.locator(one).boundingBox()),
   );
