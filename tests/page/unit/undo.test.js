@@ -10,6 +10,7 @@ import { UndoStack } from '../../../www/session/undo.js';
 import { withSameChange } from '../../../www/tools/compare/futures.js';
 import { labelOf } from '../../../www/tools/replay/label.js';
 import { loadEngine } from '../lessons/engine.js';
+import { Random } from '../random-play/random.js';
 
 const glue = await loadEngine();
 const SECOND = 1e6;
@@ -32,15 +33,6 @@ function straightDigest(setup, commands, at) {
   const digest = engine.digest();
   engine.free();
   return digest;
-}
-
-/** Returns a function that draws a whole number below its argument (Park and Miller). */
-function seeded(seed) {
-  let state = 7919 * seed;
-  return (limit) => {
-    state = (state * 48271) % 2147483647;
-    return state % limit;
-  };
 }
 
 /** Rewinds to just before the latest message arrived, and returns the command that drops it. */
@@ -73,16 +65,21 @@ const GESTURES = [
 ];
 
 /** Tries every gesture once, in random order: later, at the same time or in the past. Returns those that were accepted. */
-async function actAtRandom(page, draw) {
+async function actAtRandom(page, random) {
   const { run, stack, give } = page;
   const steps = [];
   for (const left = [...GESTURES]; left.length > 0; ) {
-    const [gesture] = left.splice(draw(left.length), 1);
+    const [gesture] = left.splice(random.below(left.length), 1);
     const { now } = run.frame;
     // Checkpoints are taken at whole seconds.
-    const times = [now, now - draw(2 * SECOND), now + draw(3 * SECOND), (Math.floor(now / SECOND) + 2) * SECOND];
-    await run.seek(times[draw(times.length)]);
-    const [before, a] = [run.history, 1 + draw(run.frame.nodes)];
+    const times = [
+      now,
+      now - random.below(2 * SECOND),
+      now + random.below(3 * SECOND),
+      (Math.floor(now / SECOND) + 2) * SECOND,
+    ];
+    await run.seek(times[random.below(times.length)]);
+    const [before, a] = [run.history, 1 + random.below(run.frame.nodes)];
     const texts = await gesture(a, 1 + (a % run.frame.nodes), page);
     const isAccepted = await stack.group(async () => {
       for (const text of texts) await give(text).catch((error) => assert.ok(error.field, error));
@@ -104,7 +101,7 @@ for (const { name, can_add_nodes: canGrow, more = '' } of [...protocols, ...vari
     for (let seed = 1; seed <= SEEDS; seed += 1) {
       const setup = parse(`protocol ${name}; nodes 6; seed ${seed}; at 0ms inject 1; at 5s inject 2; ${more}`);
       let page = await open(setup);
-      const steps = await actAtRandom(page, seeded(seed));
+      const steps = await actAtRandom(page, new Random(seed));
       const expectRun = async (history, at) => {
         assert.deepEqual([page.run.history, page.run.frame.now], [history, at], `seed ${seed}`);
         for (const time of [at, at + 3 * SECOND]) {
