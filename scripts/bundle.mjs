@@ -10,7 +10,7 @@ import { mkdir, readFile, writeFile } from 'node:fs/promises';
 import { fileURLToPath } from 'node:url';
 import { gzipSync } from 'node:zlib';
 import { gzipAsync as zopfli } from '@gfx/zopfli';
-import { MIN_VERSIONS } from '../www/ui/browser-support.js';
+import { BUNDLE_TARGETS } from '../www/ui/browser-support.js';
 import { chunksOf } from './chunks.mjs';
 import { inlined } from './inline.mjs';
 import { notices } from './notices.mjs';
@@ -19,8 +19,6 @@ const root = fileURLToPath(new URL('..', import.meta.url));
 const engineDir = process.env.ENGINE_DIR ?? 'pkg';
 const bindings = `${engineDir}/gossip_workshop_bg.js`;
 
-const BROWSERS = Object.entries(MIN_VERSIONS).map(([name, version]) => name.toLowerCase() + version);
-
 const OPTIONS = {
   absWorkingDir: root,
   bundle: true,
@@ -28,7 +26,7 @@ const OPTIONS = {
   charset: 'utf8',
   write: false,
   outdir: 'www/dist',
-  target: BROWSERS,
+  target: BUNDLE_TARGETS,
   alias: { 'engine-bindings': `./${bindings}` },
   loader: { '.woff2': 'dataurl' },
   // Modules find their neighbours by it; a bundle has none and never asks.
@@ -48,7 +46,7 @@ function packed(name, gzipped, imports = []) {
 }
 
 /** One entry with all that it imports, as text. */
-async function bundle(entry, define = {}, target = BROWSERS) {
+async function bundle(entry, define = {}, target = BUNDLE_TARGETS) {
   const { outputFiles } = await build({ ...optionsWith(define), entryPoints: [entry], format: 'iife', target });
   return outputFiles[0].text;
 }

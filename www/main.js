@@ -18,8 +18,9 @@ import { setUpLook } from './ui/look.js';
  * @param {Worker[]} [engine.startedWorkers] Used before any new one, because they are already loading the engine.
  */
 export async function start({ worker = moduleWorker, wasm = async () => null, startedWorkers = [] } = {}) {
+  const isBundled = worker !== moduleWorker;
   try {
-    checkBrowser();
+    checkBrowser({ isBundled });
     if (isSpeakerWindow()) {
       await installFallbacks();
       return (await import('./lessons/speaker-window.js')).startSpeakerWindow();
@@ -40,6 +41,6 @@ export async function start({ worker = moduleWorker, wasm = async () => null, st
     await app.begin();
     dismissSlowStartNotice();
   } catch (error) {
-    showStartupFailure(error, worker === moduleWorker ? 'If the engine is missing from pkg/ or was built with “--target”, run “wasm-pack build” and reload.' : undefined);
+    showStartupFailure(error, { isBundled });
   }
 }

@@ -1,7 +1,10 @@
 /** What the page needs of a browser, and what it says when it cannot start. The loader runs this before anything else. */
 
-/** The bundler's targets, and the versions that the notice and the README name. */
+/** The oldest browsers that run the one-file page. A test compares the style sheets and the README with them. */
 export const MIN_VERSIONS = { Safari: '16.4', Chrome: '111', Edge: '111', Firefox: '121' };
+export const BUNDLE_TARGETS = Object.entries(MIN_VERSIONS).map(([name, version]) => name.toLowerCase() + version);
+/** The sources use CSS nesting, which the bundler removes. */
+export const UNBUNDLED_MIN_VERSIONS = { ...MIN_VERSIONS, Safari: '16.5', Chrome: '112', Edge: '112' };
 
 /** @type {Record<string, () => unknown>} */
 const REQUIRED_FEATURES = {
@@ -14,11 +17,15 @@ const REQUIRED_FEATURES = {
   'recent JavaScript': () => 'toSorted' in Array.prototype && 'toWellFormed' in String.prototype,
 };
 
+/** @type {Record<string, () => unknown>} */
+const UNBUNDLED_FEATURES = { ...REQUIRED_FEATURES, 'CSS nesting': () => 'cssRules' in CSSStyleRule.prototype };
+
 /** Throws an error that names the features this browser lacks, if any. */
-export function checkBrowser() {
-  const missing = Object.keys(REQUIRED_FEATURES).filter((name) => {
+export function checkBrowser({ isBundled = true } = {}) {
+  const features = isBundled ? REQUIRED_FEATURES : UNBUNDLED_FEATURES;
+  const missing = Object.keys(features).filter((name) => {
     try {
-      return !REQUIRED_FEATURES[name]();
+      return !features[name]();
     } catch {
       return true;
     }
@@ -50,14 +57,16 @@ export function watchSecurityPolicy() {
   });
 }
 
-/**
- * @param {unknown} error
- * @param {string} [advice] For a cause that only the caller knows.
- */
-export function showStartupFailure(error, advice = 'If the browser is recent, download the page again.') {
+const BUNDLED_ADVICE = 'If the browser is recent, download the page again.';
+const UNBUNDLED_ADVICE =
+  'If the engine is missing from pkg/ or was built with “--target”, run “wasm-pack build” and reload.';
+
+/** @param {unknown} error */
+export function showStartupFailure(error, { isBundled = true } = {}) {
   const cause = String(error instanceof Error ? error.message : error).replace(/\.$/, '');
   if (isWorkerForbidden || POLICY_ERROR.test(cause)) return showStartupNotice(POLICY_NOTICE);
-  const browsers = Object.entries(MIN_VERSIONS).map((entry) => entry.join(' '));
+  const browsers = Object.entries(isBundled ? MIN_VERSIONS : UNBUNDLED_MIN_VERSIONS).map((entry) => entry.join(' '));
+  const advice = isBundled ? BUNDLED_ADVICE : UNBUNDLED_ADVICE;
   const needs = `It needs one of these browsers, or a later version: ${browsers.join(', ')}.`;
   showStartupNotice(`Gossip Workshop could not start. ${cause}. ${needs} ${advice}`);
 }

@@ -1,6 +1,6 @@
 // Remotes, keyboards, screens and browsers that a teacher may find in a classroom.
 import { readFileSync } from 'node:fs';
-import { MIN_VERSIONS } from '../../../www/ui/browser-support.js';
+import { MIN_VERSIONS, UNBUNDLED_MIN_VERSIONS } from '../../../www/ui/browser-support.js';
 import words from '../../../www/words/en.js';
 import { dropFile, expect, press, status, test } from './fixtures.js';
 import { stepOf } from './lesson.js';
@@ -172,11 +172,21 @@ test('a browser that is too old is told what it lacks and which versions work @d
   await page.addInitScript(() => delete window.DecompressionStream);
   await page.goto(BUILT_PAGE);
   await expect(page.getByRole('alert')).toContainText('compression streams');
-  const readme = readFileSync(new URL('../../../README.md', import.meta.url), 'utf8');
   for (const [name, version] of Object.entries(MIN_VERSIONS)) {
     await expect(page.getByRole('alert')).toContainText(`${name} ${version}`);
-    expect(readme).toMatch(new RegExp(`${name}( or \\w+)? ${version}`));
   }
+});
+
+test('only the unbundled sources need CSS nesting, and they name their own minimum', async ({ page }) => {
+  await page.addInitScript(() => {
+    delete CSSStyleRule.prototype.cssRules;
+    delete CSSGroupingRule.prototype.cssRules;
+  });
+  await page.goto('index.html');
+  await expect(page.getByRole('alert')).toContainText('CSS nesting');
+  await expect(page.getByRole('alert')).toContainText(`Safari ${UNBUNDLED_MIN_VERSIONS.Safari}`);
+  await open(page, BUILT_PAGE);
+  await expect(page.getByRole('alert')).toBeHidden();
 });
 
 test('an error in the first script, or an incomplete download, shows a notice @disk-only', async ({
