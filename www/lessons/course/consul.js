@@ -63,7 +63,7 @@ const lesson = {
   terms: ['serviceDiscovery', 'membership'],
   words: {
     name: 'Consul: service discovery',
-    goal: 'Tell apart what Consul’s gossip does and what its servers’ catalog does when a service is looked up.',
+    goal: 'Distinguish the roles of Consul’s gossip and its catalog in looking up a service.',
     setup:
       'Eight Consul agents probe each other and gossip about who is alive. Three of them are servers, which ' +
       'answer lookups from a catalog that lists the service “web” on nodes 4 and 8. Node 8 crashes, and node 6 ' +
