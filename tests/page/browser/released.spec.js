@@ -2,12 +2,12 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { unpack } from '../../../www/session/link.js';
 import words from '../../../www/words/en.js';
-import { dropFile, expect, expectCaption, status, test } from './fixtures.js';
+import { dropFile, expect, expectCaption, press, status, test } from './fixtures.js';
 import { sample } from './sampling.js';
 
 const FOLDER = new URL('../../fixtures/released/', import.meta.url);
 const read = (path) => readFileSync(new URL(path, FOLDER), 'utf8');
-/** `corrections` has those that change a run, by protocol. */
+/** `corrections` has those that change a run, by protocol. `lesson` is the title of a stored lesson. */
 const RELEASES = [
   {
     commit: '612d7fb',
@@ -15,6 +15,7 @@ const RELEASES = [
     corrections: { consul: 'every join address', riak: 'a coordinator that responds' },
   },
   { commit: 'b8884bb', lesson: 'Confirmations in SWIM', corrections: {} },
+  { commit: 'ee7a223', corrections: {} },
 ];
 
 async function openOtherRun(page) {
@@ -59,6 +60,8 @@ for (const { commit, lesson, corrections } of RELEASES) {
     }
   });
 
+  if (!lesson) continue;
+
   test(`a lesson link of release ${commit} opens`, async ({ page }) => {
     await page.goto(`index.html${links.at(-1)}`);
     await expect(page.locator('body')).toContainText('Node 3 crashes');
@@ -81,4 +84,24 @@ test('the failure that release b8884bb found keeps its explanation', async ({ pa
   await openOtherRun(page);
   await dropFile(page, 'found.gossip', read('b8884bb/cassandra-found-failure.gossip'));
   await expectExplanation(page);
+});
+
+test('the run that release ee7a223 kept for a reload keeps its undo steps', async ({ page }) => {
+  const key = 'gossip-workshop.run.1';
+  const stored = JSON.parse(JSON.parse(read('ee7a223/sessionStorage.json'))[key]);
+  await page.goto(stored.address.replace('gossip-workshop.html', 'index.html'));
+  await expect(status(page)).toBeVisible();
+  // Runs after the unloading page has saved its own run.
+  const item = JSON.stringify({ ...stored, address: page.url() });
+  await page.addInitScript(([name, value]) => sessionStorage.setItem(name, value), [key, item]);
+  await page.reload();
+  const undo = page.locator('#top > [data-action=undo]');
+  await expect(undo).toHaveText('Undo: add a node');
+  await expect(page.getByRole('button', { name: /^Node \d+,/ })).toHaveCount(7);
+  for (const label of ['cut 1 | 7', 'kill 3']) {
+    await press(page, words.top.more);
+    await press(page.locator('#more'), `Redo: ${label}`);
+    await expect(undo).toHaveText(`Undo: ${label}`);
+  }
+  await expect(page.getByRole('button', { name: /^Node 3,/ })).toHaveText(/down/);
 });

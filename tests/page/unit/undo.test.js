@@ -228,5 +228,5 @@ test('a saved gesture keeps its name, and one from an older release is named by 
   assert.equal(labelOf(stack.nextRedo), 'pause node 2');
   delete saved[1][0].acts;
   stack.load(saved);
-  assert.equal(labelOf(stack.nextRedo), 'freeze 2');
+  assert.equal(labelOf(stack.nextRedo), 'pause 2');
 });

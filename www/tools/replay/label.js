@@ -1,5 +1,5 @@
 /** Names a gesture in a few words, from its commands. */
-import { numberedNodes } from '../../engine/acts.js';
+import { numberedNodes, readAct } from '../../engine/acts.js';
 import { words } from '../../words/words.js';
 
 /** @import { CommandView } from '../../engine/generated.js' */
@@ -35,15 +35,16 @@ export function labelOf({ texts, acts = [] }) {
   const say = words.replay;
   if (texts.length === 0) return say.switchBranch;
   // A gesture that an older release saved has only its text.
-  if (!acts[0]?.command) return texts[0];
-  const { verb, text, command } = acts[0];
+  const { verb, text, command } = acts[0] ?? readAct(`0s ${texts[0]}`);
   const name = Object.hasOwn(say.verbs, verb) ? say.verbs[verb] : verb;
+  const asWritten = name + text.slice(verb.length);
+  if (!command) return asWritten;
   const link = linkName(command);
   if (link) return `${command.kind === 'restore' ? say.restore : name} ${link}`;
   if (command.kind === 'set') return text;
   const target = targetOf(command);
   if (!target) return name;
-  if (target.kind !== 'numbers') return name + text.slice(verb.length);
+  if (target.kind !== 'numbers') return asWritten;
   const targets = acts.map((act) => (act.verb === verb && act.command ? targetOf(act.command) : null));
   const nodes = new Set(targets.flatMap((selection) => (selection ? numberedNodes(selection) : [])));
   return `${name} ${words.named([...nodes])}`;
