@@ -73,7 +73,16 @@ export const GUIDE = [
     async follow(page, takePicture) {
       await choose(page, /^1,000/);
       await expectSpreadInAbout(page, 18);
+      await press(page, /^What if/);
+      const fanout = page.locator('#what-if-fanout');
+      const numbers = page.getByRole('region', { name: words.whatIf.results }).locator('.pairs');
+      await fanout.locator('..').getByText('+').click();
+      await eventually(numbers).toHaveText(/^[^?]*→[^?]*$/);
       await takePicture();
+      await fanout.locator('..').getByText('−').click();
+      await eventually(page.locator('#title')).not.toContainText('fanout');
+      await press(page, /^What if/);
+      await eventually(numbers).toBeHidden();
     },
   },
   {
@@ -106,6 +115,7 @@ export const GUIDE = [
     async follow(page, takePicture) {
       await choose(page, /Add a node/);
       await expectStatus(page, /7 of 7 up; 6 of 6 .*node 7/);
+      await eventually(page.locator('.story [data-current]')).toContainText('all 6');
       await takePicture();
       await page.getByRole('button', { name: /^Undo/ }).click();
       await eventually(node(page, 7)).toBeHidden();
