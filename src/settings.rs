@@ -3,7 +3,7 @@
 
 use crate::knob::{Kind, Knob, Latency, Problem, Value, nearest};
 use crate::time::Duration;
-use crate::topology::Shape;
+use crate::topology::{Shape, node_names};
 use serde::{Deserialize, Deserializer, Serialize};
 use std::collections::BTreeMap;
 use std::rc::Rc;
@@ -128,7 +128,7 @@ impl Settings {
         let topology = if setup.topology.trim().is_empty() { "mesh" } else { &setup.topology };
         let shape = Shape::parse(topology).map_err(&mut keep).ok();
         if let (Some(shape), Some(nodes)) = (&shape, nodes) {
-            let _ = shape.check(nodes).map_err(&mut keep);
+            let _ = shape.check(nodes).and_then(|()| node_names::check_count(topology, nodes)).map_err(&mut keep);
         }
         let mut values: Vec<_> = knobs.iter().map(|knob| (*knob, knob.default_value())).collect();
         for (name, text) in &setup.knobs {

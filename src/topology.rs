@@ -1,6 +1,7 @@
 //! Who may talk to whom: neighbour lists as data.
 
 pub mod edge_list;
+pub(crate) mod node_names;
 
 use crate::dice::{Dice, Purpose};
 use crate::knob::{Problem, edits, nearest};
@@ -64,7 +65,7 @@ pub(crate) fn canonical_name(text: &str) -> &str {
 const MOST_PICKS: u32 = 2_000_000;
 
 impl Shape {
-    /// Reads the scenario's text.
+    /// Reads the scenario's text. The nodes' names, which may follow `lists`, are checked and left out.
     pub fn parse(text: &str) -> Result<Self, Problem> {
         let mut words = canonical_name(text).split_whitespace();
         let name = words.next().unwrap_or("");
@@ -80,7 +81,11 @@ impl Shape {
             },
             "tree" => Shape::Tree,
             "random" => Shape::Random(words.next().and_then(|k| k.parse().ok()).ok_or_else(|| wrong(text))?),
-            "lists" => Shape::Lists(parse_lists(words.by_ref(), text)?),
+            "lists" => {
+                let lists = parse_lists(words.by_ref().take_while(|word| *word != node_names::KEYWORD), text)?;
+                words.try_for_each(|word| node_names::decode(word).map(drop))?;
+                Shape::Lists(lists)
+            }
             _ => return Err(unknown(name)),
         };
         if words.next().is_some() { Err(wrong(text)) } else { Ok(shape) }

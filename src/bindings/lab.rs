@@ -36,7 +36,7 @@ pub fn cells(setup: JsValue, axes: JsValue) -> Result<JsValue, JsValue> {
     Ok(to_js(&cells.collect::<Vec<_>>()))
 }
 
-/// Reads an edge list. Returns a setup's `nodes` and `topology`, and a `summary` for the user. Throws a problem.
+/// Reads an edge list. Returns `nodes`, `topology`, `named_topology` and a `summary` for the user. Throws a problem.
 #[wasm_bindgen(js_name = readEdgeList)]
 pub fn read_edge_list(text: &str) -> Result<JsValue, JsValue> {
     edge_list::read(text).map(|graph| to_js(&graph)).map_err(|problem| refusal(&problem))

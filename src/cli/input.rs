@@ -9,6 +9,8 @@ use std::path::Path;
 
 /// Far more than any program or challenge file that the engine accepts.
 pub const MAX_SOURCE_BYTES: u64 = 1 << 20;
+/// How the files of gzip, bzip2, xz and Zstandard begin.
+const COMPRESSED: [&[u8]; 4] = [b"\x1f\x8b", b"BZh", b"\xfd7zXZ", b"\x28\xb5\x2f\xfd"];
 
 /// Returns a path, which someone else may have chosen, as one line without control characters.
 pub fn printable(path: &Path) -> String {
@@ -45,7 +47,13 @@ pub fn read_within(path: &Path, max_bytes: u64) -> Result<Option<String>, String
     if bytes.starts_with(b"PK\x03\x04") {
         return Err(format!("{name} is a workbook or a ZIP archive. Save or extract it as text, such as CSV."));
     }
-    text::decode(&bytes).map(Some).map_err(|error| format!("{name} cannot be read: {error}"))
+    match text::decode(&bytes) {
+        Ok(text) => Ok(Some(text)),
+        Err(_) if COMPRESSED.iter().any(|start| bytes.starts_with(start)) => {
+            Err(format!("{name} is compressed. Unpack it first."))
+        }
+        Err(error) => Err(format!("{name} cannot be read: {error}")),
+    }
 }
 
 /// Reads a program to run. An empty one is refused, because the engine would run the starter in its place.

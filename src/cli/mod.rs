@@ -14,6 +14,7 @@ mod hints;
 mod input;
 mod limits;
 mod list;
+mod named_nodes;
 mod output;
 mod progress;
 mod reasons;

@@ -6,6 +6,7 @@ use crate::lab::{Ending, Outcome, Until};
 use crate::registry::Registry;
 use crate::settings::Setup;
 use crate::sim::command::{Command, Timed};
+use crate::topology::node_names;
 use serde::{Serialize, Serializer};
 use std::collections::BTreeMap;
 
@@ -48,7 +49,7 @@ impl<'a> Described<'a> {
     pub fn new(setup: &'a Setup) -> Self {
         let whole = |text: &str| text.trim().parse().expect("a checked set-up holds numbers");
         let Setup { protocol, nodes, seed, topology, knobs, commands, branches: _, program: _ } = setup;
-        let topology = if topology.is_empty() { "mesh" } else { topology };
+        let topology = if topology.is_empty() { "mesh" } else { node_names::split(topology).0 };
         Self { protocol, nodes: whole(nodes), seed: whole(seed), topology, set: knobs, commands }
     }
 

@@ -78,5 +78,5 @@ pub fn warn_about_ignored_loss<'a>(setups: impl IntoIterator<Item = &'a Setup>) 
     } else {
         return;
     };
-    note(format!("{flaw} “gossip {}” has the current model.", scenario::VERSION));
+    note(format!("{flaw} “gossip {}” has the current model.", scenario::SUGGESTED));
 }

@@ -4,7 +4,7 @@ use super::args::{default_protocol, parse_pair};
 use super::output::note;
 use super::saved::Saved;
 use super::source::Source;
-use super::{console, hints, input, shorthand, topology};
+use super::{console, hints, input, named_nodes, shorthand, topology};
 use crate::knob::Problem;
 use crate::lab::grid::{Axis, Cell};
 use crate::registry::Registry;
@@ -219,12 +219,12 @@ impl World {
         match &self.topology {
             Some(file) if topology::is_file(file) => {
                 let graph = topology::read(file, self.nodes.as_deref())?;
-                (setup.nodes, setup.topology) = (graph.nodes.to_string(), graph.topology);
+                (setup.nodes, setup.topology) = (graph.nodes.to_string(), graph.named_topology);
             }
             Some(shape) => setup.topology = canonical_name(shape).into(),
             None => {}
         }
-        setup.commands.extend(self.at.iter().cloned());
+        setup.commands.extend(named_nodes::resolve(&self.at, &setup.topology)?);
         let source = Source { setup, text };
         source.warn_about_program();
         Ok(source)

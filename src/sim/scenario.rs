@@ -32,7 +32,7 @@
 //!
 //! Version 4 times memberlist as it was measured. Version 5 has TCP resend lost packets, and the command `block-udp`.
 //! In version 6, every packet of a connection meets the same network. Version 7 has `add-node`, commands for single
-//! links, and `drop` under a round clock.
+//! links, and `drop` under a round clock. In version 8, `topology lists` can end with the names of the nodes.
 //!
 //! The first statement names the version. Statements end at a line break or a semicolon. A comment runs from `#` to the
 //! end of its line, semicolons included. Omitted settings have the defaults of that version.
@@ -40,9 +40,12 @@
 use super::legacy;
 use crate::knob::Problem;
 use crate::settings::{Branch, Setup};
+use crate::topology::node_names;
 
 /// The newest version that [`read`] reads. [`write`] writes the oldest that can say what there is to say.
-pub const VERSION: u32 = 7;
+pub const VERSION: u32 = 8;
+/// The version that messages suggest. It has the current models, and more releases read it.
+pub(crate) const SUGGESTED: u32 = GROWTH;
 /// The first version with branches.
 const BRANCHES: u32 = 2;
 /// The first version with a program.
@@ -55,6 +58,8 @@ pub(super) const RESENDS: u32 = 5;
 pub(super) const CONNECTIONS: u32 = 6;
 /// The first version in which a cluster can grow.
 pub(super) const GROWTH: u32 = 7;
+/// The first version in which nodes can have names.
+const NAMES: u32 = 8;
 /// Who stands on memberlist, and what held for them before: a link that was shared opens the same run.
 const MEMBERLIST: [&str; 3] = ["swim", "serf", "consul"];
 const EARLY: [(&str, &str); 2] = [("model", "early"), ("compression", "false")];
@@ -174,7 +179,9 @@ fn version_of(line: &str) -> Result<u32, Problem> {
         Some(newer) if newer > VERSION => Err(refused(format!(
             "This scenario uses format version {newer}. Open it with a newer release; this one reads up to {VERSION}."
         ))),
-        _ => Err(refused(format!("This is not a scenario. It must start with a version, such as “gossip {VERSION}”."))),
+        _ => {
+            Err(refused(format!("This is not a scenario. It must start with a version, such as “gossip {SUGGESTED}”.")))
+        }
     }
 }
 
@@ -186,6 +193,7 @@ fn refused(message: String) -> Problem {
 pub fn write(setup: &Setup) -> String {
     let Setup { protocol, nodes, seed, topology, .. } = setup;
     let version = match (setup.program.as_str(), setup.branches.as_slice()) {
+        _ if !node_names::split(topology).1.is_empty() => NAMES,
         _ if let Some(version) = legacy::needed_format(setup) => version,
         _ if MEMBERLIST.contains(&protocol.as_str()) => MEASURED,
         ("", []) => 1,
@@ -246,7 +254,7 @@ mod tests {
     fn what_is_no_scenario_is_refused_with_the_reason() {
         let refusal = |text: &str| read(text).unwrap_err().message;
         assert!(refusal("").contains("not a scenario"));
-        assert!(refusal("gossip 8\nnodes 4").contains("newer release"));
+        assert!(refusal("gossip 9\nnodes 4").contains("newer release"));
         assert!(refusal("gossip 1\nbranch 8s seen 9s").contains("“gossip 2” or later"));
         assert!(refusal("gossip 2\nbranch 8s").contains("branch TIME seen TIME"));
         assert!(refusal("gossip 1\nnodes 4\nnode 5").contains("Line 3"));

@@ -1,6 +1,9 @@
 /** Decodes the files that users open, by the same rules as src/text.rs. */
 import { words } from '../words/words.js';
 
+/** How the files of gzip, bzip2, xz and Zstandard begin, as in src/cli/input.rs. */
+const COMPRESSED = ['\x1f\x8b', 'BZh', '\xfd7zXZ', '\x28\xb5\x2f\xfd'];
+
 /**
  * Recognizes UTF-16 by its byte order mark, or by a first character that is ASCII.
  * @param {Uint8Array} bytes
@@ -22,6 +25,8 @@ export async function readText(file) {
   try {
     return new TextDecoder(encodingOf(bytes), { fatal: true }).decode(bytes).replace(/\r\n?/g, '\n');
   } catch (cause) {
-    throw new Error(words.notice.encoding, { cause });
+    const start = String.fromCharCode(...bytes.subarray(0, 8));
+    const isCompressed = COMPRESSED.some((signature) => start.startsWith(signature));
+    throw new Error(isCompressed ? words.notice.compressed : words.notice.encoding, { cause });
   }
 }

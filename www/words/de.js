@@ -303,6 +303,7 @@ export default {
 
   notice: {
     encoding: 'Diese Datei ist kein UTF-8- oder UTF-16-Text. Speichere sie als UTF-8.',
+    compressed: 'Diese Datei ist komprimiert. Entpacke sie zuerst.',
     discardsAtPartitions:
       'Dieser Lauf nutzt das TCP-Modell früherer Versionen, in dem eine Partition TCP-Nachrichten verwirft. ' +
       'Aktualisiere ihn, um zu sehen, wie sie warten und später ankommen. Die Ergebnisse ändern sich dabei.',

@@ -321,6 +321,7 @@ export default {
   /** Over the page, until it is closed. */
   notice: {
     encoding: 'This file is not UTF-8 or UTF-16 text. Save it as UTF-8.',
+    compressed: 'This file is compressed. Unpack it first.',
     close: 'Close',
     fresh: 'Start a fresh run',
     untouched: 'The current run has not changed.',

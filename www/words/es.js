@@ -305,6 +305,7 @@ export default {
 
   notice: {
     encoding: 'Este archivo no es texto UTF-8 ni UTF-16. Guárdalo como UTF-8.',
+    compressed: 'Este archivo está comprimido. Descomprímelo primero.',
     discardsAtPartitions:
       'Esta ejecución usa el modelo de TCP de versiones anteriores, en el que una partición descarta los mensajes ' +
       'TCP. Actualízala para ver cómo esperan y cruzan después. Los resultados cambiarán.',

@@ -3,7 +3,7 @@
 mod columns;
 mod rows;
 
-use super::Shape;
+use super::{Shape, node_names};
 use crate::knob::Problem;
 use crate::text;
 use columns::Columns;
@@ -17,6 +17,8 @@ pub const MAX_LINKS: usize = 100_000;
 /// The size of the largest file.
 pub const MAX_BYTES: usize = 32 << 20;
 const MAX_NODES: usize = 2 * MAX_LINKS;
+/// The longest topology with names, which leaves a MiB of a scenario for its commands.
+const MAX_NAMED_BYTES: usize = 3 << 20;
 /// The summary gives every node's number in a graph of up to this size.
 const MAX_LISTED_NODES: usize = 15;
 
@@ -28,6 +30,8 @@ pub struct EdgeList {
     pub nodes: u32,
     /// The links, as [`Shape::Lists`] writes them.
     pub topology: String,
+    /// The topology for a setup: the links, then the nodes' names if the file has any and they fit in a scenario.
+    pub named_topology: String,
     /// Tells the user the graph's size, how its nodes were numbered, and what was ignored.
     pub summary: String,
 }
@@ -49,7 +53,7 @@ pub fn read(text: &str) -> Result<EdgeList, Problem> {
     let heading = header.map(|index| &table.rows[index]);
     let mut rows = Vec::from_iter(&table.rows[header.map_or(0, |index| index + 1)..]);
     rows.retain(|row| heading.is_none_or(|heading| heading.fields != row.fields));
-    let graph = Graph::of(&rows, ends)?;
+    let graph = Graph::of(&rows, ends, table.is_bipartite)?;
     graph.links.first().ok_or_else(empty)?;
 
     let ignored = [
@@ -70,7 +74,18 @@ pub fn read(text: &str) -> Result<EdgeList, Problem> {
         summary += &format!(" Ignored: {}.", ignored.join(", "));
     }
     summary.extend(spelling_warning(&order));
-    Ok(EdgeList { nodes: order.len() as u32, topology: graph.shape(&order).to_string(), summary })
+    let topology = graph.shape(&order).to_string();
+    let mut named_topology = topology.clone();
+    if order.iter().any(Id::is_name) {
+        // CSV doubles the quotation marks within a field.
+        let named = node_names::append(&topology, graph.spellings.iter().map(|name| name.replace("\"\"", "\"")));
+        if named.len() <= MAX_NAMED_BYTES {
+            named_topology = named;
+        } else {
+            summary += " The names are too long to keep.";
+        }
+    }
+    Ok(EdgeList { nodes: order.len() as u32, topology, named_topology, summary })
 }
 
 fn at_line(line: usize, cause: &str) -> Problem {
@@ -85,6 +100,8 @@ fn counted(count: usize, noun: &str) -> String {
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 enum Id<'a> {
     Number(i128),
+    /// A number in the second column of a bipartite graph, where each column counts from 1.
+    SecondSet(i128),
     Name(&'a str),
 }
 
@@ -94,9 +111,7 @@ impl<'a> Id<'a> {
             return Ok(Self::Number(number));
         }
         if field.is_empty() {
-            return Err(
-                "Expected two nodes, separated by a space, tab, comma or semicolon. Start other text with #.".into()
-            );
+            return Err("A node is missing, because its column is empty. Fill it in, or delete the row.".into());
         }
         // Without a point or a sign, 12e3 is more likely a hash.
         let decimal = field.split_once(['.', '+', '-']).zip(field.parse::<f64>().ok());
@@ -119,7 +134,7 @@ impl<'a> Id<'a> {
 impl fmt::Display for Id<'_> {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            Self::Number(number) => write!(f, "id {number}"),
+            Self::Number(number) | Self::SecondSet(number) => write!(f, "id {number}"),
             Self::Name(name) => write!(f, "“{name:.40}”"),
         }
     }
@@ -129,22 +144,29 @@ impl fmt::Display for Id<'_> {
 struct Graph<'a> {
     /// Each node's index, in order of appearance.
     indexes: BTreeMap<Id<'a>, usize>,
+    /// How each node was first written, by index.
+    spellings: Vec<&'a str>,
     /// Pairs of indexes, the lower one first.
     links: BTreeSet<(usize, usize)>,
     loops: usize,
 }
 
 impl<'a> Graph<'a> {
-    fn of(rows: &[&Row<'a>], ends: [usize; 2]) -> Result<Self, Problem> {
+    fn of(rows: &[&Row<'a>], ends: [usize; 2], is_bipartite: bool) -> Result<Self, Problem> {
         let (mut graph, mut names) = (Self::default(), Vec::new());
         for row in rows {
+            if !row.has_delimiter {
+                let cause =
+                    "Expected two nodes, separated by a space, tab, comma or semicolon. Start other text with #.";
+                return Err(at_line(row.line, cause));
+            }
             let [a, b] = ends.map(|column| Id::parse(row.field(column)).map_err(|cause| at_line(row.line, &cause)));
-            let ids = [a?, b?];
+            let ids = match [a?, b?] {
+                [first, Id::Number(second)] if is_bipartite => [first, Id::SecondSet(second)],
+                ids => ids,
+            };
             names.extend(ids.into_iter().find(Id::is_name).map(|name| (row.line, name)));
-            let [a, b] = ids.map(|id| {
-                let next = graph.indexes.len();
-                *graph.indexes.entry(id).or_insert(next)
-            });
+            let [a, b] = [0, 1].map(|end| graph.index_of(ids[end], row.field(ends[end])));
             graph.loops += usize::from(a == b);
             graph.links.extend((a != b).then_some((a.min(b), a.max(b))));
             if graph.links.len() > MAX_LINKS || graph.indexes.len() > MAX_NODES {
@@ -157,6 +179,14 @@ impl<'a> Graph<'a> {
             Some((line, name)) => Err(at_line(*line, &format!("{name} is not a number, but most other nodes are."))),
             None => Ok(graph),
         }
+    }
+
+    /// Returns a node's index, and adds the node if it is new.
+    fn index_of(&mut self, id: Id<'a>, spelling: &'a str) -> usize {
+        *self.indexes.entry(id).or_insert_with(|| {
+            self.spellings.push(spelling);
+            self.spellings.len() - 1
+        })
     }
 
     /// Returns the ids of nodes 1, 2 and so on.
@@ -185,7 +215,7 @@ fn spelling_warning(ids: &[Id<'_>]) -> Option<String> {
     let narrow = |letter: char| if ('！'..='～').contains(&letter) { (letter as u8 + 0x20) as char } else { letter };
     let mut spellings = BTreeMap::new();
     for name in names() {
-        let letters = name.trim_end_matches('.').chars().filter(|letter| *letter > ' ').map(narrow);
+        let letters = name.trim_end_matches('.').chars().filter(|letter| *letter > ' ' && *letter != '"').map(narrow);
         if let Some(other) = spellings.insert(String::from_iter(letters.flat_map(char::to_lowercase)), name) {
             return Some(format!(" Warning: “{other:.40}” and “{name:.40}” are different nodes."));
         }
@@ -199,6 +229,11 @@ fn describe_numbering(order: &[Id<'_>]) -> String {
     let count = order.len();
     let rule = match (order[0], order[count - 1]) {
         _ if order.iter().any(Id::is_name) => "order of appearance",
+        (_, Id::SecondSet(_)) => {
+            let first = order.partition_point(|id| matches!(id, Id::Number(_)));
+            let next = first + 1;
+            return format!("The columns are two sets, which became nodes 1 to {first} and {next} to {count}.");
+        }
         (Id::Number(1), Id::Number(last)) if last == count as i128 => return "Nodes keep their numbers.".into(),
         (Id::Number(first), Id::Number(last)) if last.abs_diff(first) < count as u128 => {
             return format!("Ids {first} to {last} became nodes 1 to {count}.");

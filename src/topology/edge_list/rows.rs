@@ -6,6 +6,8 @@ use crate::knob::Problem;
 
 /// Repeated links do not count as links, so rows need a limit of their own.
 const MAX_ROWS: usize = 1_000_000;
+const MAX_COLUMNS: usize = 1_000;
+const MAX_LINE_BYTES: usize = 1 << 20;
 /// The number of rows that decide the delimiter.
 const SAMPLE_ROWS: usize = 100;
 /// How the files of other graph formats begin, in lowercase.
@@ -21,6 +23,7 @@ pub struct Row<'a> {
     pub line: usize,
     /// Without quotes, and without the empty fields at the end.
     pub fields: Vec<&'a str>,
+    pub has_delimiter: bool,
 }
 
 impl<'a> Row<'a> {
@@ -35,6 +38,27 @@ pub struct Table<'a> {
     /// A space stands for any run of whitespace.
     pub delimiter: char,
     pub comments: usize,
+    /// Whether the file starts with KONECT's `% bip`, which means that each column numbers its own set of nodes.
+    pub is_bipartite: bool,
+}
+
+/// Why a line cannot be split.
+#[derive(PartialEq)]
+enum SplitError {
+    OpenQuote,
+    /// A bracket that is never closed hides a delimiter.
+    OpenBracket,
+    TooManyColumns,
+}
+
+impl SplitError {
+    fn message(&self) -> String {
+        match self {
+            Self::OpenQuote => "A quotation mark is not closed.".into(),
+            Self::OpenBracket => "A bracket is not closed. Close it, or put its field in double quotes.".into(),
+            Self::TooManyColumns => format!("An edge list can have at most {MAX_COLUMNS} columns."),
+        }
+    }
 }
 
 impl<'a> Table<'a> {
@@ -43,13 +67,18 @@ impl<'a> Table<'a> {
         if let Some((format, _)) = OTHER_FORMATS.iter().find(|(_, all)| all.iter().any(|one| start.starts_with(one))) {
             return Err(at_line(1, &format!("This is {format}. Save it as an edge list, with one link per line.")));
         }
+        if let Some(index) = text.lines().position(|line| line.len() > MAX_LINE_BYTES) {
+            let cause = format!("This line is longer than {} MiB. List one link per line.", MAX_LINE_BYTES >> 20);
+            return Err(at_line(index + 1, &cause));
+        }
         let lines = (1..).zip(text.lines()).filter(|(_, line)| !line.trim().is_empty() && !is_comment(line));
         let delimiter = delimiter_of(&Vec::from_iter(lines.clone().take(SAMPLE_ROWS).map(|(_, line)| line)));
         let mut rows: Vec<Row<'a>> = Vec::new();
         for (line, text) in lines {
-            let mut fields = split(text, delimiter).ok_or_else(|| at_line(line, "A quotation mark is not closed."))?;
+            let mut fields = split(text, delimiter).map_err(|error| at_line(line, &error.message()))?;
+            let has_delimiter = fields.len() > 1;
             while fields.pop_if(|field| field.is_empty()).is_some() {}
-            rows.extend((!fields.is_empty()).then_some(Row { line, fields }));
+            rows.extend((!fields.is_empty()).then_some(Row { line, fields, has_delimiter }));
             if rows.len() > MAX_ROWS {
                 return Err(at_line(line, &format!("An edge list can have at most {MAX_ROWS} rows.")));
             }
@@ -57,8 +86,16 @@ impl<'a> Table<'a> {
         // A spreadsheet's table need not start in its first column.
         let margin = rows.iter().filter_map(|row| row.fields.iter().position(|field| !field.is_empty())).min();
         rows.iter_mut().for_each(|row| drop(row.fields.drain(..margin.unwrap_or(0))));
-        Ok(Self { rows, delimiter, comments: text.lines().filter(|line| is_comment(line)).count() })
+        let comments = text.lines().filter(|line| is_comment(line)).count();
+        let mut preamble = text.lines().take_while(|line| is_comment(line) || line.trim().is_empty());
+        let is_bipartite = preamble.any(declares_bipartite);
+        Ok(Self { rows, delimiter, comments, is_bipartite })
     }
+}
+
+fn declares_bipartite(line: &str) -> bool {
+    let Some(comment) = line.trim_start().strip_prefix('%') else { return false };
+    comment.trim_start().split(|character: char| !character.is_alphanumeric()).next() == Some("bip")
 }
 
 fn is_comment(line: &str) -> bool {
@@ -72,7 +109,11 @@ pub fn starts_with_error(text: &str) -> bool {
 
 /// Returns the delimiter that splits the most lines, or a space if none splits more than half.
 fn delimiter_of(lines: &[&str]) -> char {
-    let splits = |line: &str, delimiter| split(line.trim(), delimiter).is_some_and(|fields| fields.len() > 1);
+    let splits = |line: &str, delimiter| match split(line.trim(), delimiter) {
+        Ok(fields) => fields.len() > 1,
+        // The other errors arise only in a line that has this delimiter.
+        Err(error) => error != SplitError::OpenQuote,
+    };
     let count = |delimiter: &char| lines.iter().filter(|line| splits(line, *delimiter)).count();
     // The last one wins a tie: beside the others, a comma is part of a name or a number.
     let best = [',', '|', ';', '\t'].into_iter().max_by_key(count).filter(|best| 2 * count(best) > lines.len());
@@ -81,8 +122,9 @@ fn delimiter_of(lines: &[&str]) -> char {
     best.filter(|best| *best != '\t' || count(best) == lines.len() || has_names()).unwrap_or(' ')
 }
 
-/// Splits a line outside quotes and brackets, up to a comment. Returns `None` if a quoted field does not end.
-fn split(line: &str, delimiter: char) -> Option<Vec<&str>> {
+/// Splits a line outside quotes and brackets, up to a comment.
+fn split(line: &str, delimiter: char) -> Result<Vec<&str>, SplitError> {
+    let is_delimiter = |character: char| character == delimiter || delimiter == ' ' && character.is_whitespace();
     let (mut fields, mut start, mut end) = (Vec::new(), 0, line.len());
     let (mut first, mut is_quoted, mut depth) = (None, false, 0u32);
     for (index, character) in line.char_indices() {
@@ -97,14 +139,36 @@ fn split(line: &str, delimiter: char) -> Option<Vec<&str>> {
                 end = index;
                 break;
             }
-            _ if character == delimiter || delimiter == ' ' && character.is_whitespace() => {
-                fields.push(&line[start..index]);
+            _ if is_delimiter(character) => {
+                push_field(&mut fields, &line[start..index], delimiter)?;
                 (start, first) = (index + character.len_utf8(), None);
             }
             _ => {}
         }
     }
-    fields.push(&line[start..end]);
-    fields.retain(|field| delimiter != ' ' || !field.is_empty());
-    (!is_quoted).then(|| fields.into_iter().map(|field| field.trim().trim_matches('"').trim()).collect())
+    let last = &line[start..end];
+    if is_quoted {
+        return Err(SplitError::OpenQuote);
+    }
+    // An open bracket does no harm if it hides no delimiter, or is in one of networkx's attributes.
+    if depth > 0 && last.trim_end().contains(is_delimiter) && !last.trim_start().starts_with("{'") {
+        return Err(SplitError::OpenBracket);
+    }
+    push_field(&mut fields, last, delimiter)?;
+    Ok(fields)
+}
+
+/// Adds a field to a row, without the quotes around it.
+fn push_field<'a>(fields: &mut Vec<&'a str>, field: &'a str, delimiter: char) -> Result<(), SplitError> {
+    let is_full = fields.len() == MAX_COLUMNS;
+    // A run of spaces is one delimiter, and a spreadsheet may write thousands of empty columns.
+    if field.is_empty() && (delimiter == ' ' || is_full) {
+        return Ok(());
+    }
+    if is_full {
+        return Err(SplitError::TooManyColumns);
+    }
+    let field = field.trim();
+    fields.push(field.strip_prefix('"').and_then(|rest| rest.strip_suffix('"')).map_or(field, str::trim));
+    Ok(())
 }

@@ -73,7 +73,19 @@ fn ambiguous_input_is_refused_with_its_line_and_cause() {
         ("who,whom\nAl,Bo\nBo,Cy", 1, "a header or a link"),
         ("Al Lee Bo Kim\nAl Lee Cy Day", 1, "which words"),
         ("from to\n1 5 6\n2 6 7", 2, "more columns"),
-        ("1,2\n2,3\n3,", 3, "Expected two nodes"),
+        ("1,2\n2,3\n3", 3, "Expected two nodes"),
+        ("1,2\n2,3\n3,", 3, "its column is empty"),
+        ("source,target,weight\nAnn,Bob,1\nBob,,2", 3, "its column is empty"),
+        ("source,target\nAnn :(,Bob\nBob,Cy", 2, "bracket is not closed"),
+        ("source,target\nAnn :(,Bob", 2, "bracket is not closed"),
+        ("(0, 1) (0, 2)\n(0, 2 (0, 3)", 2, "bracket is not closed"),
+        ("0 2\n1 {'weight': 4}\n2 {'weight': 5}\n1 1\n2 {'weight': 6}\n2 0", 2, "multiline adjacency list"),
+        ("Al 1\nBo {}\nBo 0", 2, "multiline adjacency list"),
+        // networkx reads these as five weighted links, or as an adjacency list with seven.
+        ("0 1 2\n1 2\n2 3\n3 4 5\n4 5", 2, "missing weights"),
+        ("4 4 3\n2 1\n3 1\n3 2", 2, "adjacency list"),
+        ("1,2\n1,3\n2,1,000", 3, "adjacency list"),
+        ("a\tpp\tb\nb\tpp\tc\nc\tpp\ta", 1, "Columns 1 and 3 share their ids"),
         ("1,2\n2,3\nTotal,2", 3, "“Total” is not a number"),
         ("1;2\n2;1.000", 2, "“1.000” is not a node"),
         ("1:2,4\n2:1,3\n3:2,4\n4:1,3", 1, "names and the other numbers"),
@@ -90,6 +102,67 @@ fn ambiguous_input_is_refused_with_its_line_and_cause() {
     for text in ["", "# nothing", "source,target", "1 1"] {
         assert!(read(text).unwrap_err().message.contains("no links"));
     }
+}
+
+/// Returns the numbers of nodes and links.
+fn size(text: &str) -> (u32, usize) {
+    let graph = read(text).unwrap();
+    let Ok(Shape::Lists(lists)) = Shape::parse(&graph.topology) else { panic!("{}", graph.topology) };
+    (graph.nodes, lists.iter().map(|(_, peers)| peers.len()).sum::<usize>() / 2)
+}
+
+#[test]
+fn the_columns_of_a_bipartite_konect_file_are_two_sets() {
+    let graph = read("% bip unweighted\n% 5 4 3\n1 1\n2 1\n2 2\n3 3\n4 3\n").unwrap();
+    assert_eq!(graph.topology, "lists 1:5 2:5,6 3:7 4:7 5:1,2 6:2 7:3,4");
+    assert!(
+        graph.summary.starts_with(
+            "7 nodes and 5 two-way links. The columns are two sets, which became nodes 1 to 4 and 5 to 7."
+        )
+    );
+    assert_eq!(size("% bipolar cells\n1 2\n2 3"), (3, 2));
+}
+
+#[test]
+fn contacts_that_start_with_a_time_need_a_header() {
+    let pairs = ["301\t302", "302\t305", "305\t308", "308\t311", "311\t314", "301\t305", "308\t314"];
+    let contacts: String = (0..24).map(|row| format!("{}\t{}\tA\tB\n", 1000 + 20 * row, pairs[row % 7])).collect();
+    for header in ["", "t\ti\tj\tCi\tCj\n"] {
+        let message = read(&format!("{header}{contacts}")).unwrap_err().message;
+        assert!(message.starts_with("Line 1: Columns 2 and 3 share their ids, so column 1 may be a time"), "{message}");
+    }
+    assert_eq!(size(&format!("time\tsource\ttarget\tCi\tCj\n{contacts}")), (6, 7));
+    assert_eq!(size("1 2 1\n1 3 2\n1 4 1"), (4, 3), "small weights are not nodes");
+}
+
+#[test]
+fn some_links_may_lack_a_weight_if_the_file_cannot_be_an_adjacency_list() {
+    assert_eq!(size("0 1 2.0\n1 2\n2 3\n3 4 0.5\n4 5"), (6, 5));
+    assert_eq!(size("0 1 2\n0 2\n2 3\n3 4 5\n4 5"), (6, 5));
+    assert_eq!(size("source target weight\n0 1 2\n1 2\n2 3\n3 4 5\n4 5"), (6, 5));
+}
+
+#[test]
+fn an_open_bracket_is_text_if_it_hides_no_delimiter() {
+    assert_eq!(size("source,target\nBob,Ann :(\n\"Ann :(\",Cy"), (3, 2));
+}
+
+#[test]
+fn long_and_wide_lines_are_refused_before_they_are_split() {
+    assert!(read(&"a ".repeat(15 << 20)).unwrap_err().message.starts_with("Line 1: This line is longer than 1 MiB"));
+    assert!(read(&"a ".repeat(1001)).unwrap_err().message.contains("at most 1000 columns"));
+    assert_eq!(size(&format!("1,2{}", ",".repeat(16_382))), (2, 1), "a spreadsheet's empty columns do not count");
+}
+
+#[test]
+fn a_compressed_file_is_refused_as_such() {
+    let lab = Lab::new("edge-list-gzip");
+    // The output of `echo 1 2 | gzip -n`.
+    lab.write(
+        "edges.txt.gz",
+        b"\x1f\x8b\x08\x00\x00\x00\x00\x00\x00\x03\x33\x54\x30\xe2\x02\x00\x57\xbb\x3b\x5c\x04\x00\x00\x00",
+    );
+    lab.refuses("run --topology edges.txt.gz", "edges.txt.gz is compressed. Unpack it first.");
 }
 
 #[test]
@@ -125,7 +198,7 @@ proptest! {
     #[test]
     fn whatever_is_accepted_is_a_valid_topology(text in "(([0-3aé\"(#.]{0,2}|from|to)[ ,;\t\n\n]){0,16}") {
         if let Ok(graph) = read(&text) {
-            Shape::parse(&graph.topology).unwrap().check(graph.nodes).unwrap();
+            Shape::parse(&graph.named_topology).unwrap().check(graph.nodes).unwrap();
         }
     }
 }

@@ -46,6 +46,11 @@ test('other encodings and Markdown styles give the same lesson', async () => {
   }
 });
 
+test('a compressed file is refused as such', async () => {
+  const packed = new Blob([MINIMAL]).stream().pipeThrough(new CompressionStream('gzip'));
+  await assert.rejects(readText(await new Response(packed).blob()), { message: words.notice.compressed });
+});
+
 test('a mistake gets its line and a suggestion', async () => {
   for (const [right, wrong, line, advice] of [
     ['gossip 4', 'gossip 99', 4, /version 99/],

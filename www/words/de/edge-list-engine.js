@@ -24,8 +24,22 @@ export default {
     '„#“ und „#“ können eine Kopfzeile oder eine Verbindung sein. Beginne eine Kopfzeile mit #; ist es eine Verbindung, ergänze eine Kopfzeile mit den Spalten „source“ und „target“.',
   'It is unclear which words are the two nodes. Write only those, with a comma between them.':
     'Es ist unklar, welche Wörter die beiden Knoten sind. Schreib nur diese, mit einem Komma dazwischen.',
-  'This row has # columns and line # has #, as in an adjacency list. List one link per line, or add a header with the columns “source” and “target”.':
-    'Diese Zeile hat # Spalten und Zeile # hat #, wie in einer Adjazenzliste. Schreib eine Verbindung pro Zeile, oder ergänze eine Kopfzeile mit den Spalten „source“ und „target“.',
+  'This row has # columns and line # has #, as in an adjacency list or with missing weights. List one link per line, under a header such as “source”, “target” and “weight”.':
+    'Diese Zeile hat # Spalten und Zeile # hat #, wie in einer Adjazenzliste oder bei fehlenden Gewichten. Schreib eine Verbindung pro Zeile, unter einer Kopfzeile wie „source“, „target“ und „weight“.',
+  'This has one node and its attributes, as in a multiline adjacency list. List one link per line.':
+    'Hier steht ein Knoten mit Attributen, wie in einer mehrzeiligen Adjazenzliste. Schreib eine Verbindung pro Zeile.',
+  'Columns # and 3 share their ids, so column # may be a time or a label. In a header, name the columns of nodes “source” and “target”.':
+    'Die Spalten # und 3 haben gemeinsame IDs, also ist Spalte # vielleicht eine Zeit oder eine Beschriftung. Nenn die Knotenspalten in einer Kopfzeile „source“ und „target“.',
+  'A node is missing, because its column is empty. Fill it in, or delete the row.':
+    'Ein Knoten fehlt, denn seine Spalte ist leer. Trag ihn ein oder lösch die Zeile.',
+  'A bracket is not closed. Close it, or put its field in double quotes.':
+    'Eine schließende Klammer fehlt. Ergänze sie, oder setz das Feld in doppelte Anführungszeichen.',
+  'An edge list can have at most # columns.': 'Eine Kantenliste darf höchstens # Spalten haben.',
+  'This line is longer than # MiB. List one link per line.':
+    'Diese Zeile ist länger als # MiB. Schreib eine Verbindung pro Zeile.',
+  'The topology has # names, but only # nodes.': 'Die Topologie hat # Namen, aber nur # Knoten.',
+  'Invalid node name “#”. Use percent-encoding, as in “Ann%20Lee”.':
+    'Ungültiger Knotenname „#“. Verwende Prozentkodierung, etwa „Ann%20Lee“.',
   'One column has names and the other numbers. If both are nodes, add a header with the columns “source” and “target”.':
     'Eine Spalte enthält Namen, die andere Zahlen. Wenn beides Knoten sind, ergänze eine Kopfzeile mit den Spalten „source“ und „target“.',
   'This could be a link, or the counts of nodes and links. Start counts with #; above a link, add a header with the columns “source” and “target”.':
@@ -45,6 +59,9 @@ export default {
     '# Knoten und 1 beidseitige Verbindung, aus den Spalten „#“ und „#“. #',
   'Nodes keep their numbers.': 'Die Knoten behalten ihre Nummern.',
   'Ids # to # became nodes 1 to #': 'Aus den IDs # bis # wurden die Knoten 1 bis #',
+  'The columns are two sets, which became nodes 1 to # and # to #':
+    'Die Spalten sind zwei Mengen; daraus wurden die Knoten 1 bis # und # bis #',
+  '# The names are too long to keep.': '# Die Namen sind zu lang und werden nicht übernommen.',
   'Nodes are numbered in order of appearance: #': 'Die Knoten sind der Reihe nach nummeriert: #',
   'Nodes are numbered in ascending order: #': 'Die Knoten sind aufsteigend nummeriert: #',
   '# is id #': '# ist ID #',

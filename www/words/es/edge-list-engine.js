@@ -24,8 +24,22 @@ export default {
     '«#» y «#» pueden ser una cabecera o un enlace. Si es una cabecera, antepón #; si es un enlace, añade una cabecera con las columnas «source» y «target».',
   'It is unclear which words are the two nodes. Write only those, with a comma between them.':
     'No está claro qué palabras son los dos nodos. Escribe solo esas, separadas por una coma.',
-  'This row has # columns and line # has #, as in an adjacency list. List one link per line, or add a header with the columns “source” and “target”.':
-    'Esta fila tiene # columnas y la línea # tiene #, como en una lista de adyacencia. Escribe un enlace por línea, o añade una cabecera con las columnas «source» y «target».',
+  'This row has # columns and line # has #, as in an adjacency list or with missing weights. List one link per line, under a header such as “source”, “target” and “weight”.':
+    'Esta fila tiene # columnas y la línea # tiene #, como en una lista de adyacencia o cuando faltan pesos. Escribe un enlace por línea, bajo una cabecera como «source», «target» y «weight».',
+  'This has one node and its attributes, as in a multiline adjacency list. List one link per line.':
+    'Aquí hay un nodo y sus atributos, como en una lista de adyacencia multilínea. Escribe un enlace por línea.',
+  'Columns # and 3 share their ids, so column # may be a time or a label. In a header, name the columns of nodes “source” and “target”.':
+    'Las columnas # y 3 comparten sus ID, así que la columna # puede ser un tiempo o una etiqueta. En una cabecera, llama «source» y «target» a las columnas de nodos.',
+  'A node is missing, because its column is empty. Fill it in, or delete the row.':
+    'Falta un nodo, porque su columna está vacía. Rellénala o borra la fila.',
+  'A bracket is not closed. Close it, or put its field in double quotes.':
+    'Hay un paréntesis sin cerrar. Ciérralo o pon su campo entre comillas dobles.',
+  'An edge list can have at most # columns.': 'Una lista de aristas puede tener como máximo # columnas.',
+  'This line is longer than # MiB. List one link per line.':
+    'Esta línea ocupa más de # MiB. Escribe un enlace por línea.',
+  'The topology has # names, but only # nodes.': 'La topología tiene # nombres, pero solo # nodos.',
+  'Invalid node name “#”. Use percent-encoding, as in “Ann%20Lee”.':
+    'Nombre de nodo no válido: «#». Usa codificación porcentual, como «Ann%20Lee».',
   'One column has names and the other numbers. If both are nodes, add a header with the columns “source” and “target”.':
     'Una columna tiene nombres y la otra, números. Si ambas son nodos, añade una cabecera con las columnas «source» y «target».',
   'This could be a link, or the counts of nodes and links. Start counts with #; above a link, add a header with the columns “source” and “target”.':
@@ -45,6 +59,9 @@ export default {
     '# nodos y 1 enlace bidireccional, de las columnas «#» y «#». #',
   'Nodes keep their numbers.': 'Los nodos conservan sus números.',
   'Ids # to # became nodes 1 to #': 'Los ID del # al # son ahora los nodos del 1 al #',
+  'The columns are two sets, which became nodes 1 to # and # to #':
+    'Las columnas son dos conjuntos, que ahora son los nodos del 1 al # y del # al #',
+  '# The names are too long to keep.': '# Los nombres son demasiado largos para conservarlos.',
   'Nodes are numbered in order of appearance: #': 'Los nodos se numeran por orden de aparición: #',
   'Nodes are numbered in ascending order: #': 'Los nodos se numeran en orden ascendente: #',
   '# is id #': '# es el ID #',
