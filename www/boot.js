@@ -82,5 +82,8 @@ function startModules() {
   // The page then starts another worker, and reports why that fails.
   started[0].addEventListener('error', function () { started.pop(); });
   started[0].postMessage({ id: 0, name: 'open', args: [null] });
-  return import('./main.js').then(function (page) { return page.start({ startedWorkers: started }); });
+  var drops = import('./ui/file-drops.js').then(function (module) { return new module.FileDrops(); });
+  return Promise.all([import('./main.js'), drops]).then(function (loaded) {
+    return loaded[0].start(loaded[1], { startedWorkers: started });
+  });
 }

@@ -12,12 +12,13 @@ import { inLanguage, setUpLanguage } from './ui/language.js';
 import { setUpLook } from './ui/look.js';
 
 /**
+ * @param {import('./ui/file-drops.js').FileDrops} drops Has been listening since before this code was loaded.
  * @param {object} [engine]
  * @param {() => Worker} [engine.worker] Given by a bundle, which carries the worker and the wasm.
  * @param {() => Promise<BufferSource | string | null>} [engine.wasm]
  * @param {Worker[]} [engine.startedWorkers] Used before any new one, because they are already loading the engine.
  */
-export async function start({ worker = moduleWorker, wasm = async () => null, startedWorkers = [] } = {}) {
+export async function start(drops, { worker = moduleWorker, wasm = async () => null, startedWorkers = [] } = {}) {
   const isBundled = worker !== moduleWorker;
   try {
     checkBrowser({ isBundled });
@@ -36,10 +37,14 @@ export async function start({ worker = moduleWorker, wasm = async () => null, st
       return { client, catalog: inLanguage(await client.ask('open', bytes)) };
     };
     const [first, parts] = await Promise.all([engine(), Promise.all(PARTS), setUpLanguage(query), installFallbacks()]);
+    const onReady = () => {
+      dismissSlowStartNotice();
+      drops.deliverTo((drop) => app.files.openDropped(drop));
+    };
     // A lesson's link still has code to download before its run opens.
-    const app = new App(first, engine, OPENING, [...parts, () => ({ opened: dismissSlowStartNotice })], modes);
+    const app = new App(first, engine, OPENING, [...parts, () => ({ opened: onReady })], modes);
     await app.begin();
-    dismissSlowStartNotice();
+    onReady();
   } catch (error) {
     showStartupFailure(error, { isBundled });
   }

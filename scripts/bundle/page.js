@@ -29,5 +29,5 @@ async function verify(local) {
 // A saved copy always contains and runs the built-in engine.
 const local = document.documentElement.dataset.run ? null : storedEngine();
 if (!local) offerCopies();
-start(engineOf(local));
+start(self.bundled.drops, engineOf(local));
 showEngineNote({ builtAt: BUILT_AT * 1000, local, verify });

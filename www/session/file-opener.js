@@ -1,5 +1,5 @@
 /** Opens dropped and picked files. A file's content decides what it is; its name only breaks a tie. */
-import { droppedItems } from '../ui/dropped-files.js';
+import { IGNORED_PATH } from '../ui/file-drops.js';
 import { readText } from '../ui/text.js';
 import { translated, words } from '../words/words.js';
 import { MAX_RECORDING_BYTES, unpack } from './link.js';
@@ -16,8 +16,6 @@ import { MAX_RECORDING_BYTES, unpack } from './link.js';
 const IMAGE = /\.(png|jpe?g|gif|webp|avif|svg|bmp)$/i;
 const MARKDOWN = /\.([qr]?md|mdx|markdown)$/i;
 const GOSSIP_BLOCK = /^ {0,3}(```|~~~)[`~ ]*\{?\.?gossip\b/m;
-/** Version control and installed packages are no part of a lesson. */
-const IGNORED = /(^|\/)(\.[^/]|node_modules(\/|$))/;
 const MAX_NAMED_FILES = 5;
 
 /** The first lines are enough to recognize a file, however long a recording is. */
@@ -115,20 +113,11 @@ export class FileOpener {
   /** @param {(message: string) => void} refuse */
   constructor(refuse) {
     this.#refuse = refuse;
-    for (const type of /** @type {const} */ (['dragover', 'drop']))
-      addEventListener(type, (event) => this.#drag(event));
   }
 
-  /**
-   * Opens a dropped file, which the browser would otherwise navigate to. Ignores dragged text.
-   * @param {DragEvent} event
-   */
-  #drag(event) {
-    if (!event.dataTransfer?.types.includes('Files')) return;
-    event.preventDefault();
-    if (event.type !== 'drop') return;
-    const files = droppedItems(event.dataTransfer, (name) => !IGNORED.test(name)).then((lists) => lists.flat());
-    this.#openAll(files, 'scenario');
+  /** @param {import('../ui/file-drops.js').Drop} drop */
+  openDropped(drop) {
+    return this.#openAll(drop, 'scenario');
   }
 
   /**
@@ -141,7 +130,7 @@ export class FileOpener {
     const files = [...(input.files ?? [])].map((file) => ({ file, path: file.webkitRelativePath || file.name }));
     // Otherwise picking the same file again, after editing it, would not be a change.
     input.value = '';
-    const wanted = files.filter(({ path }) => !IGNORED.test(path.replace(/^[^/]*/, '')));
+    const wanted = files.filter(({ path }) => !IGNORED_PATH.test(path.replace(/^[^/]*/, '')));
     if (files.length > 0) await this.#openAll(wanted, expected);
   }
 

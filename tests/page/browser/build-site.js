@@ -18,7 +18,7 @@ export default async function buildSite() {
   }
   await build({
     absWorkingDir: root,
-    entryPoints: ['www/main.js', 'www/worker.js', 'www/style.css'],
+    entryPoints: ['www/main.js', 'www/ui/file-drops.js', 'www/worker.js', 'www/style.css'],
     outdir: `${SITE}/www`,
     bundle: true,
     format: 'esm',

@@ -96,7 +96,7 @@ const OWNED = [
   [/navigator\.clipboard/, ['ui/clipboard.js']],
   [/requestAnimationFrame\(/, ['ui/frame-loop.js']],
   // My cluster reads several files and whole folders, within its own dialog.
-  [/dataTransfer/, ['session/file-opener.js', 'tools/cluster/']],
+  [/dataTransfer/, ['ui/file-drops.js', 'tools/cluster/']],
   [/(hasAttribute|matches)\(.\[?data-/, ['session/address.js']],
 ];
 
