@@ -6,11 +6,12 @@
  * @property {number} founders How many nodes the run began with. Only these form the shape.
  * @property {number[]} contacts The node that each added node is linked to.
  * @property {number[][]} [oneWay] The links that have no reverse, each as sender and receiver.
+ * @property {boolean} [isTooLarge] Whether it has too many nodes or links for a frame to list its links.
  */
 
 /** A larger network is drawn without its links. */
-const MAX_LINKED_NODES = 120;
-const MAX_EDGES = 600;
+const MAX_LINKED_NODES = 300;
+const MAX_EDGES = 1500;
 
 /**
  * Returns a topology's name without its numbers.
@@ -24,11 +25,13 @@ export const shapeOf = (topology = '') => /^\D*/.exec(topology)?.[0].trim() || '
  * @param {number} count
  */
 function linksOf(engine, count) {
-  const tables = count > MAX_LINKED_NODES ? [] : engine.tables();
-  const arcs = tables.flatMap(({ node, neighbours }) => neighbours.map((other) => [node, other]));
-  const oneWay = new Set(arcs.filter(([from, to]) => !tables[to - 1].neighbours.includes(from)));
+  const tooLarge = { edges: [], oneWay: [], isTooLarge: true };
+  if (count > MAX_LINKED_NODES) return tooLarge;
+  const neighbors = Array.from({ length: count }, (_, i) => engine.inspect(i + 1).neighbours);
+  const arcs = neighbors.flatMap((others, i) => others.map((other) => [i + 1, other]));
+  const oneWay = new Set(arcs.filter(([from, to]) => !neighbors[to - 1].includes(from)));
   const edges = arcs.filter((arc) => arc[0] < arc[1] || oneWay.has(arc)).map((arc) => arc.toSorted((a, b) => a - b));
-  return edges.length > MAX_EDGES ? { edges: [], oneWay: [] } : { edges, oneWay: [...oneWay] };
+  return edges.length > MAX_EDGES ? tooLarge : { edges, oneWay: [...oneWay], isTooLarge: false };
 }
 
 export class NetworkReader {
@@ -61,11 +64,11 @@ export class NetworkReader {
     const [engine, shape, founders] = [this.#engine, this.#shape, this.#founders];
     if (shape === 'mesh') return { edges: [] };
     if (this.#cached?.count !== count) {
-      const { edges, oneWay } = linksOf(engine, count);
+      const { edges, ...links } = linksOf(engine, count);
       // Neighbors are in ascending order, and only its contact is older than an added node.
       const contactOf = (/** @type {number} */ node) => engine.inspect(node).neighbours[0];
       const contacts = Array.from({ length: count - founders }, (_, i) => contactOf(founders + i + 1));
-      this.#cached = { count, fields: { edges, network: { shape, founders, contacts, oneWay } } };
+      this.#cached = { count, fields: { edges, network: { shape, founders, contacts, ...links } } };
     }
     return this.#cached.fields;
   }

@@ -18,7 +18,17 @@ export class Notice {
       html`<button type="button" class="button" @click=${() => (this.clear(), act())}>${label}</button>`;
     render(html`<p>${sentence}</p><div class="group">${[...ways, { label: words.notice.close, act: () => {} }].map(button)}</div>`, this.#host);
     this.sentence = sentence;
+    this.#host.classList.remove('docked');
     this.#host.hidden = false;
+  }
+
+  /**
+   * Shows a note about what is on the stage, which makes room for it.
+   * @param {string} sentence
+   */
+  dock(sentence) {
+    this.show(sentence, []);
+    this.#host.classList.add('docked');
   }
 
   clear() {

@@ -3,6 +3,7 @@ import { readFile } from 'node:fs/promises';
 import words from '../../../www/words/en.js';
 import { dropFile, expect, expectCaption, openRun, press, status, test } from './fixtures.js';
 import { patternOf } from './text.js';
+import { holdRequests, releaseRequests } from './workers.js';
 
 const EDGES = '0 1\n0 2\n1 2\n2 3\n3 4\n';
 const notice = (page) => page.locator('#notice');
@@ -60,6 +61,7 @@ test('a graph of 100,000 links is shared as a file, and reopens as the same run'
   await openRun(page, 'nodes 4');
   await dropFile(page, 'large.txt', rows.join(''));
   await expect(notice(page)).toContainText('20000 nodes and 100000 two-way links');
+  await expect(notice(page)).toContainText(words.customGraph.undrawn);
   await page.keyboard.press('l');
   await expect(page.locator('#share')).toContainText(words.share.tooLong);
   const [download] = await Promise.all([page.waitForEvent('download'), press(page, words.share.saveRun)]);
@@ -68,6 +70,35 @@ test('a graph of 100,000 links is shared as a file, and reopens as the same run'
   await openRun(page, 'nodes 4');
   await dropFile(page, 'saved.gossip', saved);
   await expectCaption(page, patternOf(words.share.same));
+  await expect(notice(page)).toContainText(words.customGraph.undrawn);
+});
+
+test('the note about a file leaves the stage free, on a desktop and on a phone', async ({ page }) => {
+  await openRun(page, 'nodes 4');
+  await dropFile(page, 'friends.csv', 'source,target\nAnn,Bob\nCy,Bob\n');
+  await expect(notice(page)).toContainText('3 nodes');
+  for (const viewport of [
+    { width: 1366, height: 768 },
+    { width: 390, height: 844 },
+  ]) {
+    await page.setViewportSize(viewport);
+    const [caption, note, stage] = await page.evaluate(() =>
+      ['sentence', 'notice', 'stage'].map((id) => document.getElementById(id).getBoundingClientRect().toJSON()),
+    );
+    expect(note.top).toBeGreaterThanOrEqual(caption.bottom);
+    expect(note.bottom).toBeLessThanOrEqual(stage.top);
+    expect(stage.height).toBeGreaterThan(viewport.height / 3);
+  }
+});
+
+test('a file that is dropped while the engine starts opens afterward @disk', async ({ page }, { project }) => {
+  await page.addInitScript(holdRequests, ['open']);
+  await page.goto(project.name === 'disk' ? 'www/dist/gossip-workshop.html' : 'index.html');
+  // The page's own code asks a second time, once it has loaded.
+  await expect.poll(() => page.evaluate(() => window.heldRequests.get('open').length)).toBe(2);
+  await dropFile(page, 'run.gossip', 'gossip 4\nnodes 9\n');
+  await releaseRequests(page, ['open']);
+  await expect(status(page)).toContainText('of 9 ');
 });
 
 test('the Lab opens push-sum on time against size, with one curve per shape', async ({ page }) => {

@@ -1,13 +1,17 @@
 // The stage shows a network as its topology links it.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { NetworkReader } from '../../../www/engine/network.js';
+import { project } from '../../../www/overlays/closer/camera.js';
 import { cutLinks } from '../../../www/overlays/network/links.js';
 import { linkAt } from '../../../www/overlays/network/splits.js';
+import { advanceForce, forcePoints, isForcePending } from '../../../www/stage/layout/force.js';
 import { lineCells, ringCells } from '../../../www/stage/layout/lattice.js';
 import { NodeMap } from '../../../www/stage/layout/map.js';
 import { lengthOf, pathBetween, pointAt } from '../../../www/stage/layout/paths.js';
-import { forceLayout } from '../../../www/stage/layout/shaped.js';
+import { forceLayout, foundingGraph } from '../../../www/stage/layout/shaped.js';
 import { crossingOf } from '../../../www/stage/layout/wall-cost.js';
+import { targetAt } from '../../../www/stage/picking.js';
 import { Repertoire } from '../../../www/stage/repertoire.js';
 import { layOut } from '../../../www/views/topology/graph-layout.js';
 import { glue, play, view } from '../views/render.js';
@@ -40,7 +44,7 @@ function crossings(scene) {
 
 test('every shape fits the stage, with separate discs and visible links', () => {
   for (const shape of [...PLANAR, ...OTHERS]) {
-    for (const [i, nodes] of [2, 3, 12, 12, 50, 50, 61, 120].entries()) {
+    for (const [i, nodes] of [2, 3, 12, 12, 50, 50, 61, 120, 121].entries()) {
       const scene = sceneOf(`nodes ${nodes}; topology ${shape}`, 0, i % 2 ? STAGES.phone : STAGES.lesson);
       const [{ layout, frame }, points, name] = [scene, pointsOf(scene), `${shape} of ${nodes}`];
       const { radius, bounds } = layout;
@@ -88,8 +92,60 @@ test('the force layout untangles a custom cycle', () => {
   assert.deepEqual(crossings(sceneOf(`nodes 24; topology lists ${lists.join(' ')}`)), []);
 });
 
+/** Links each node to the next ones around a circle, `links` times in all. */
+function circulant(nodes, links) {
+  const rows = Array.from({ length: links }, (_, i) => `${i % nodes} ${(i + 1 + Math.floor(i / nodes)) % nodes}\n`);
+  return `nodes ${nodes}; topology ${glue.readEdgeList(rows.join('')).topology}`;
+}
+
+test('two stars of 65 nodes are drawn as two stars, joined at their hubs', () => {
+  const leaves = [1, 66].flatMap((hub) => Array.from({ length: 64 }, (_, i) => [hub, hub + i + 1]));
+  const { topology } = glue.readEdgeList([[1, 66], ...leaves].map((ends) => ends.join(' ')).join('\n'));
+  const scene = sceneOf(`nodes 130; topology ${topology}`);
+  const points = pointsOf(scene);
+  assert.equal(scene.frame.edges.length, 129);
+  assert.ok(scene.drawn.has('link'));
+  for (const [hub, leaf] of leaves) {
+    const [own, other] = [hub, 67 - hub].map((node) => distance(points[node - 1], points[leaf - 1]));
+    assert.ok(own < other, `node ${leaf}`);
+  }
+});
+
+test('300 nodes and 1,500 links are drawn, with messages, and each node can be pointed at', () => {
+  const scene = sceneOf(`${circulant(300, 1500)}; set latency 800ms; at 0s inject 1`, 4.5);
+  assert.ok(scene.drawn.has('link') && scene.arrows.length > 0);
+  assert.equal(scene.frame.edges.length, 1500);
+  for (const [i, { x, y }] of pointsOf(scene).entries())
+    assert.deepEqual(targetAt(scene, {}, x, y), { nodes: [i + 1] });
+  assert.notEqual(project(scene.layout, { scale: 1.1, x: 0, y: 0 }).style, 'dots');
+});
+
+test('one more node or link is too large to draw', () => {
+  for (const scenario of [circulant(301, 301), circulant(300, 1501)]) {
+    const { frame, drawn } = sceneOf(scenario);
+    assert.deepEqual([frame.network.isTooLarge, drawn.has('link')], [true, false]);
+  }
+});
+
+test('the stage does not wait for a layout in progress, and slices give the same points', (t) => {
+  const scenario = circulant(40, 80);
+  const engine = new glue.Workshop(glue.parse_scenario(`gossip 7; ${scenario}`));
+  const graph = foundingGraph(new NetworkReader(engine).read(40));
+  let ms = 0;
+  t.mock.method(performance, 'now', () => ms++);
+  assert.equal(advanceForce(...graph), undefined);
+  assert.ok(sceneOf(scenario).layout.isProvisional && isForcePending(...graph));
+  while (isForcePending(...graph)) advanceForce(...graph);
+  assert.ok(sceneOf(scenario).drawn.has('link'));
+  const sliced = forcePoints(...graph, 1);
+  // Other graphs push it out of the cache.
+  for (let count = 2; count < 12; count += 1) forcePoints(count, [[1, 2]], 1);
+  assert.equal(advanceForce(...graph, 0), undefined);
+  assert.deepEqual(forcePoints(...graph, 1), sliced);
+});
+
 test('zones, large trees and systems that ignore the topology stand as in a mesh', async () => {
-  for (const run of ['nodes 12; set zones 3', 'nodes 121', 'protocol central; nodes 6', 'protocol redis; nodes 6']) {
+  for (const run of ['nodes 12; set zones 3', 'nodes 301', 'protocol central; nodes 6', 'protocol redis; nodes 6']) {
     const scene = sceneOf(`${run}; topology tree`);
     assert.deepEqual(pointsOf(scene), pointsOf(sceneOf(run)), run);
     assert.equal(scene.drawn.has('link'), run.includes('zones'), run);

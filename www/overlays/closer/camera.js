@@ -75,7 +75,7 @@ export function project(layout, camera) {
   return {
     ...layout,
     zoomed: true,
-    style: layout.count / scale ** 2 <= AS_DISCS ? 'grid' : 'dots',
+    style: layout.style !== 'dots' || layout.count / scale ** 2 <= AS_DISCS ? 'grid' : 'dots',
     x: layout.x.map((value) => value * scale + x),
     y: layout.y.map((value) => value * scale + y),
     radius: Math.max(layout.radius, Math.min(layout.radius * scale, ZOOMED_RADIUS_MAX)),

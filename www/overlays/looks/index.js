@@ -1,6 +1,7 @@
 /** Other ways to look at a run: colors that tell a number, places that tell how the news came to each node, and its way to one of them. */
 import { heardLast } from '../../engine/frame.js';
-import { forceLayout, needsForceLayout } from '../../stage/layout/shaped.js';
+import { forceLayout, foundingGraph, needsForceLayout } from '../../stage/layout/shaped.js';
+import { frameLoop } from '../../ui/frame-loop.js';
 import { words } from '../../words/words.js';
 import { colorings } from './colorings.js';
 import { placeRounds } from './rounds.js';
@@ -13,9 +14,13 @@ const next = (list, name) => list[(list.findIndex((one) => one.name === name) + 
 
 /** @type {import('../../app.js').Part} */
 export default (page) => ({
-  paint() {
-    const frames = [page.run.shown, page.beside?.run.shown];
-    if (frames.some((frame) => frame && needsForceLayout(frame))) forceLayout.loadInBackground(page);
+  /** Lays out a graph a slice at a time, before the stage would do it all at once. */
+  frame() {
+    for (const frame of [page.run.shown, page.beside?.run.shown]) {
+      if (!frame || !needsForceLayout(frame)) continue;
+      if (!forceLayout.value) forceLayout.loadInBackground(page);
+      else if (!forceLayout.value.advanceForce(...foundingGraph(frame))) frameLoop.wake();
+    }
   },
   /** An update's path, a node's own view or a followed message would hide what a command does to the cluster. */
   async command() {

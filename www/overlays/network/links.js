@@ -91,6 +91,7 @@ export function cutLinks(layout, edges, blocks, sides) {
 export function intactLinks({ layout, frame, view }, cuts) {
   // A protocol's own links say more, and an arrangement by hearing has its own lines.
   if (!view.links || frame.link_from.length > 0 || view.arrange !== 'usual') return [];
+  if (layout.style === 'dots' || layout.isProvisional) return [];
   const cut = new Set(cuts.map(({ ends }) => `${ends}`));
   const oneWay = new Set(layout.isShaped ? frame.network?.oneWay?.map(String) : []);
   return (frame.edges ?? []).flatMap(([a, b]) => {

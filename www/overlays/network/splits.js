@@ -30,7 +30,8 @@ function splitsOf({ cuts, shown }, layout, size) {
     const lines = sides.length > 0 ? bordersOf(resting, sides, size) : [];
     if (layout.sides) layout.walls = layout.target ? [] : lines;
     const blocks = [...ways, ...udpLinksOf(cuts)];
-    const blocked = cutLinks(layout, shown.edges ?? [], blocks, lines.length > 0 ? [] : sides);
+    const edges = layout.style === 'dots' ? [] : (shown.edges ?? []);
+    const blocked = cutLinks(layout, edges, blocks, lines.length > 0 ? [] : sides);
     layout.crosses = blocked.map(({ path, cross }) => ({ ...pointAt(path, cross), path }));
     found.set(layout, (known = { cuts, blocked, lines }));
   }

@@ -13,6 +13,7 @@ import { crossingOf } from './wall-cost.js';
 /** @import { Point } from './paths.js' */
 
 const TICKS = 200;
+const COLLISION_TICKS = 50;
 /** A small graph gets several starts, until this many links have been laid out in all. */
 const LINK_BUDGET = 150;
 const LINK_LENGTH = 60;
@@ -20,8 +21,16 @@ const NODE_RADIUS = 34;
 /** How far a layout may be stretched along one axis to fill its room. */
 const MAX_STRETCH = 1.7;
 
-/** The simulation is too slow to repeat for every drawing. */
-let cached = { key: '', points: /** @type {Point[]} */ ([]) };
+/** How long `advanceForce` works at a time. */
+const SLICE_MS = 25;
+/** Two stages and their views may show different graphs at once. */
+const MAX_CACHED = 8;
+
+/**
+ * The layouts of recent graphs, finished or not. The simulation is too slow to repeat for every drawing.
+ * @type {Map<string, { steps: Generator<void, Point[]>, points?: Point[] }>}
+ */
+const layouts = new Map();
 
 /**
  * Returns each node's distance from `start`, in hops. Unreachable nodes count as one hop beyond the farthest.
@@ -69,26 +78,32 @@ function leveled(points) {
 }
 
 /**
+ * Yields after each tick.
  * @param {number} count
  * @param {number[][]} edges
  * @param {number} attempt
  */
-function simulate(count, edges, attempt) {
+function* simulate(count, edges, attempt) {
   const links = edges.map(([a, b]) => ({ source: a - 1, target: b - 1 }));
-  const neighbors = Array.from({ length: count }, (_, i) =>
-    links.flatMap(({ source, target }) => (source === i ? target : target === i ? source : [])),
-  );
+  /** @type {number[][]} */
+  const neighbors = Array.from({ length: count }, () => []);
+  for (const { source, target } of links) {
+    neighbors[source].push(target);
+    neighbors[target].push(source);
+  }
   const points = startingPoints(neighbors, attempt);
-  forceSimulation(points)
+  const simulation = forceSimulation(points)
     .force('links', forceLink(links).distance(LINK_LENGTH))
     .force('charge', forceManyBody().strength(-300))
     .force('x', forceX().strength(0.05))
     .force('y', forceY().strength(0.05))
-    .stop()
-    .tick(TICKS)
+    .stop();
+  for (let tick = 0; tick < TICKS + COLLISION_TICKS; tick += 1) {
     // Collisions come last, because they would keep nodes from passing each other to untangle.
-    .force('collide', forceCollide(NODE_RADIUS))
-    .tick(TICKS / 4);
+    if (tick === TICKS) simulation.force('collide', forceCollide(NODE_RADIUS));
+    simulation.tick();
+    yield;
+  }
   return leveled(points);
 }
 
@@ -97,10 +112,12 @@ function simulate(count, edges, attempt) {
  * @param {number} count
  * @param {number[][]} edges
  */
-function leastTangled(count, edges) {
+function* leastTangled(count, edges) {
+  // With a single attempt, there is no need to count crossings, which takes quadratic time.
+  if (edges.length >= LINK_BUDGET) return yield* simulate(count, edges, 1);
   let best = { points: /** @type {Point[]} */ ([]), crossings: Infinity };
   for (let attempt = 1; best.crossings > 0 && (attempt - 1) * edges.length < LINK_BUDGET; attempt += 1) {
-    const points = simulate(count, edges, attempt);
+    const points = yield* simulate(count, edges, attempt);
     const links = edges.map((ends) => ends.map((node) => points[node - 1]));
     const { length: crossings } = links.flatMap(([a, b], i) =>
       links.slice(0, i).filter(([c, d]) => crossingOf(a, b, [c.x, c.y, d.x, d.y]) && new Set([a, b, c, d]).size === 4),
@@ -110,12 +127,56 @@ function leastTangled(count, edges) {
   return best.points;
 }
 
-/** @type {import('./shapes.js').ForcePlacement} */
+/**
+ * Identifies a graph, whatever the order and direction of its edges.
+ * @param {number} count
+ * @param {number[][]} edges
+ */
+function keyOf(count, edges) {
+  const codes = Uint32Array.from(edges, ([a, b]) => Math.min(a, b) * count + Math.max(a, b));
+  return `${count} ${codes.sort()}`;
+}
+
+/**
+ * Works on a graph's layout for up to `ms`. Returns its points once it is finished.
+ * @param {number} count
+ * @param {number[][]} edges
+ * @param {number} [ms]
+ */
+export function advanceForce(count, edges, ms = SLICE_MS) {
+  const key = keyOf(count, edges);
+  let layout = layouts.get(key);
+  if (!layout) {
+    const sorted = edges.map((ends) => ends.toSorted((a, b) => a - b)).sort((a, b) => a[0] - b[0] || a[1] - b[1]);
+    layout = { steps: leastTangled(count, sorted) };
+    layouts.set(key, layout);
+    if (layouts.size > MAX_CACHED) layouts.delete([...layouts.keys()][0]);
+  }
+  const deadline = performance.now() + ms;
+  while (!layout.points && performance.now() < deadline) {
+    const step = layout.steps.next();
+    if (step.done) layout.points = step.value;
+  }
+  return layout.points;
+}
+
+/**
+ * Returns whether `advanceForce` has begun a graph's layout, but not finished it.
+ * @param {number} count
+ * @param {number[][]} edges
+ */
+export function isForcePending(count, edges) {
+  const layout = layouts.get(keyOf(count, edges));
+  return layout !== undefined && !layout.points;
+}
+
+/**
+ * Does all the work that is left, so the page calls `advanceForce` first until none is.
+ * @type {import('./shapes.js').ForcePlacement}
+ */
 export function forcePoints(count, edges, aspect) {
-  const sorted = edges.map((ends) => ends.toSorted((a, b) => a - b)).sort((a, b) => a[0] - b[0] || a[1] - b[1]);
-  const key = `${count} ${sorted}`;
-  if (key !== cached.key) cached = { key, points: leastTangled(count, sorted) };
-  const points = aspect < 1 ? cached.points.map(({ x, y }) => ({ x: y, y: x })) : cached.points;
+  const level = /** @type {Point[]} */ (advanceForce(count, edges, Infinity));
+  const points = aspect < 1 ? level.map(({ x, y }) => ({ x: y, y: x })) : level;
   const { width, height } = extentOf(points);
   const stretch = Math.max(1 / MAX_STRETCH, Math.min(MAX_STRETCH, (aspect * height) / (width || 1)));
   return points.map(({ x, y }) => ({ x: x * stretch, y }));

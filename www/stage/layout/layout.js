@@ -58,6 +58,8 @@ import { placeRing } from './ring.js';
  * @property {boolean} [isCountInline]  Whether the count stands left of its label and stopwatch, to save height.
  * @property {Block[]} blocks
  * @property {boolean} [isShaped]  Whether the nodes stand as the topology links them.
+ * @property {boolean} [hasStraightLinks]  Whether its links pass behind the nodes in their way.
+ * @property {boolean} [isProvisional]  Whether a large graph waits in a circle for its layout, without links or names.
  * @property {import('./paths.js').Point[]} [cells]  The column and row of each dot of such a shape.
  * @property {{ x: number, y: number, path: import('./paths.js').Path }[]} [crosses]  The cross of each cut link.
  * @property {boolean} [isEllipse]  Whether that track is an ellipse.

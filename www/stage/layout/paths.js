@@ -62,21 +62,33 @@ function makePath(layout, from, to, aside) {
  * @param {number} from
  * @param {number} to
  */
-function alongLink({ x, y, radius, count, cells, bounds }, from, to) {
+function alongLink({ x, y, radius, count, cells, bounds, hasStraightLinks }, from, to) {
   const [a, b] = [from, to].map((i) => ({ x: x[i], y: y[i] }));
-  const others = Array.from({ length: cells ? 0 : count }, (_, i) => ({ x: x[i], y: y[i] }));
+  const others = Array.from({ length: cells || hasStraightLinks ? 0 : count }, (_, i) => ({ x: x[i], y: y[i] }));
   const near = others.filter((point, i) => i !== from && i !== to && distanceToSegment(point, a, b) < 5 * radius);
   if (near.every((point) => distanceToSegment(point, a, b) > LINK_CLEARANCE * radius)) {
     const share = Math.min(0.49, radius / Math.hypot(b.x - a.x, b.y - a.y));
-    return straightPath([share, 1 - share].flatMap((t) => [a.x + t * (b.x - a.x), a.y + t * (b.y - a.y)]));
+    const ends = [share, 1 - share].flatMap((t) => [a.x + t * (b.x - a.x), a.y + t * (b.y - a.y)]);
+    // The points in between only keep text off a link, which is hopeless among so many.
+    return hasStraightLinks ? Float32Array.from(ends) : straightPath(ends);
   }
+  const length = Math.hypot(b.x - a.x, b.y - a.y);
+  const [dx, dy] = [(b.x - a.x) / length, (b.y - a.y) / length];
+  // Building each curve would take too long, so each node is compared with the curve's point beside it.
+  const shares = near.map((point) => Math.max(0, Math.min(1, ((point.x - a.x) * dx + (point.y - a.y) * dy) / length)));
   const rated = LINK_BENDS.map((bend) => {
-    const path = openPath(a, b, radius, bend * radius);
-    const overlaps = near.map((point) => Math.max(0, LINK_CLEARANCE * radius - distanceToPath(point, path)));
-    const isOutside = bounds && path.some((value, i) => value < 0 || value > (i % 2 ? bounds.y : bounds.x));
-    return { path, cost: isOutside ? Infinity : overlaps.reduce((sum, overlap) => sum + overlap) };
+    const curveAt = (/** @type {number} */ share) => {
+      const depth = 4 * share * (1 - share) * bend * radius;
+      return { x: a.x + share * length * dx + depth * dy, y: a.y + share * length * dy - depth * dx };
+    };
+    const distances = shares.map(curveAt).map((at, i) => Math.hypot(at.x - near[i].x, at.y - near[i].y));
+    const overlap = distances.reduce((sum, distance) => sum + Math.max(0, LINK_CLEARANCE * radius - distance), 0);
+    const samples = [0.25, 0.5, 0.75].map(curveAt);
+    const isOutside = bounds && samples.some((at) => Math.min(at.x, at.y, bounds.x - at.x, bounds.y - at.y) < 0);
+    return { bend, cost: isOutside ? Infinity : overlap };
   });
-  return rated.reduce((best, one) => (one.cost < best.cost ? one : best)).path;
+  const { bend } = rated.reduce((best, one) => (one.cost < best.cost ? one : best));
+  return openPath(a, b, radius, bend * radius);
 }
 
 /**

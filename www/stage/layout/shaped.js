@@ -5,7 +5,7 @@ import { TAG_HEIGHT } from './boxes.js';
 import { evenPitch, reserveArea, SHARES } from './grid.js';
 import { withAddedCells } from './lattice.js';
 import { emptyLayout } from './layout.js';
-import { distance, extentOf, networkPoints, placementsOf } from './shapes.js';
+import { distance, edgesUpTo, extentOf, networkPoints, placementsOf } from './shapes.js';
 
 /** @import { Frame } from '../../engine/types.js' */
 /** @import { Area } from './grid.js' */
@@ -14,20 +14,45 @@ import { distance, extentOf, networkPoints, placementsOf } from './shapes.js';
 
 /** The largest radius: in ems, of the shortest link, which needs room for an arrow, and of the smallest distance. */
 const MAX_RADIUS = { ems: 2.4, link: 0.31, gap: 0.42 };
+/** Among more links, there is no room for one to bend around a node, and trying takes too long. */
+const MAX_BENDING_LINKS = 300;
+/** More links would only be a tangle in the circle where nodes wait for the force layout. */
+const MAX_PROVISIONAL_LINKS = 30;
 
 export const forceLayout = new OnDemand(
   () => import('./force.js'),
-  ({ forcePoints }) => forcePoints,
+  (module) => module,
 );
 
 /** @param {Frame} frame */
 export const needsForceLayout = ({ network, edges }) => Boolean(network && edges?.length && !placementsOf(network));
 
 /**
+ * Returns the part of a network that the force layout places.
+ * @param {Frame} frame
+ * @returns {[count: number, edges: number[][]]}
+ */
+export function foundingGraph({ network, nodes, edges = [] }) {
+  const count = network?.founders ?? nodes;
+  return [count, edgesUpTo(count, edges)];
+}
+
+/**
+ * Returns the force layout, if a frame needs it and it is neither loading nor still at work.
+ * @param {Frame} frame
+ */
+function readyForce(frame) {
+  const force = forceLayout.value;
+  if (!force || !needsForceLayout(frame) || force.isForcePending(...foundingGraph(frame))) return undefined;
+  return force.forcePoints;
+}
+
+/**
  * Returns a key that changes whenever the places do, within one run.
  * @param {Frame} frame
  */
-export const shapeKey = ({ network }) => network && `${network.shape} ${network.contacts} ${!forceLayout.value}`;
+export const shapeKey = (frame) =>
+  frame.network && `${frame.network.shape} ${frame.network.contacts} ${!readyForce(frame)}`;
 
 /**
  * @param {Layout} layout
@@ -37,13 +62,14 @@ export const shapeKey = ({ network }) => network && `${network.shape} ${network.
  */
 function fitDiscs(layout, points, edges, area) {
   const { left, top, width, height } = extentOf(points);
-  const gaps = points.flatMap((a, i) => points.slice(0, i).map((b) => distance(a, b)));
-  const gap = gaps.length > 0 ? Math.min(...gaps) : 1;
+  const gaps = points.map((a, i) => Math.min(...points.slice(0, i).map((b) => distance(a, b))));
+  const gap = points.length > 1 ? Math.min(...gaps) : 1;
   const link = Math.min(...edges.map(([a, b]) => distance(points[a - 1], points[b - 1])));
   const radius = Math.min(MAX_RADIUS.gap * gap, MAX_RADIUS.link * link);
   const scale = Math.min(area.width / (width + 2 * radius), area.height / (height + 2 * radius));
   layout.radius = Math.min(radius * scale, MAX_RADIUS.ems * layout.letters);
   layout.pitch = gap * scale;
+  layout.hasStraightLinks = edges.length > MAX_BENDING_LINKS;
   for (const [i, { x, y }] of points.entries()) {
     layout.x[i] = area.left + area.width / 2 + (x - left - width / 2) * scale;
     layout.y[i] = area.top + area.height / 2 + (y - top - height / 2) * scale;
@@ -77,9 +103,12 @@ function fitDots(layout, cells, area, ratio) {
  * @param {Size} size
  * @returns {Layout | null}
  */
-export function placeShape({ network, nodes, edges = [] }, size) {
+export function placeShape(frame, size) {
+  const { network, nodes, edges = [] } = frame;
   if (!network) return null;
   const layout = { ...emptyLayout(nodes), letters: size.letters ?? MIN_TEXT_PX, isShaped: true };
+  // Links need discs, even among so many nodes that a mesh has dots.
+  if (edges.length > 0) layout.style = 'grid';
   const room = reserveArea(layout, size);
   const tagHeight = size.tagWidth && layout.style !== 'dots' ? TAG_HEIGHT * layout.letters : 0;
   const area = { ...room, height: Math.max(1, room.height - tagHeight) };
@@ -88,7 +117,11 @@ export function placeShape({ network, nodes, edges = [] }, size) {
     const cells = placementsOf(network)?.dots?.(network.founders, aspect);
     if (!cells) return null;
     fitDots(layout, withAddedCells(cells, network.contacts), area, size.ratio);
-  } else if (edges.length === 0) return null;
-  else fitDiscs(layout, networkPoints(network, edges, aspect, forceLayout.value), edges, area);
+    return layout;
+  }
+  if (edges.length === 0) return null;
+  const force = readyForce(frame);
+  fitDiscs(layout, networkPoints(network, edges, aspect, force), edges, area);
+  layout.isProvisional = edges.length > MAX_PROVISIONAL_LINKS && needsForceLayout(frame) && !force;
   return layout;
 }

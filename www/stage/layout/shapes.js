@@ -99,6 +99,13 @@ const SHAPES = {
 export const placementsOf = ({ shape }) => SHAPES[shape.replace('imperfect ', '')];
 
 /**
+ * Returns the edges among the first `count` nodes.
+ * @param {number} count
+ * @param {number[][]} edges
+ */
+export const edgesUpTo = (count, edges) => edges.filter(([a, b]) => a <= count && b <= count);
+
+/**
  * Returns the place beside a contact where a new node and its link are farthest from all others.
  * @param {Point} contact
  * @param {Point[]} points
@@ -129,11 +136,10 @@ function besideContact(contact, points, links) {
  */
 export function networkPoints(network, edges, aspect, force) {
   const { founders, contacts } = network;
-  const edgesUpTo = (/** @type {number} */ node) => edges.filter(([a, b]) => a <= node && b <= node);
   const own = placementsOf(network)?.discs(founders, aspect);
-  const points = own ?? force?.(founders, edgesUpTo(founders), aspect) ?? ellipse(founders, aspect);
+  const points = own ?? force?.(founders, edgesUpTo(founders, edges), aspect) ?? ellipse(founders, aspect);
   for (const contact of contacts) {
-    const links = edgesUpTo(points.length).map((ends) => ends.map((node) => points[node - 1]));
+    const links = edgesUpTo(points.length, edges).map((ends) => ends.map((node) => points[node - 1]));
     points.push(besideContact(points[contact - 1], points, links));
   }
   return points;

@@ -149,7 +149,9 @@ export function drawNode(context, scene, i, face) {
   const [x, y] = [layout.x[i] + face.shift, layout.y[i]];
   if (isPale) disc(context, x, y, radius, palette.paper); // Lines must not show through.
   context.globalAlpha = isPale ? DIMMED : 1;
-  const outline = look.edge ? Math.min(radius * 0.1, look.thin ? 1.7 : 2.4 + radius * 0.018) : 0;
+  // Among links, a fainter outline would hide a small node.
+  const widest = Math.max(radius * 0.1, layout.isShaped ? Math.min(1.3, radius / 2) : 0);
+  const outline = look.edge ? Math.min(widest, look.thin ? 1.7 : 2.4 + radius * 0.018) : 0;
   disc(context, x, y, radius - outline / 2, palette[look.fill]);
   if (look.edge) {
     context.lineWidth = outline;

@@ -67,5 +67,7 @@ export async function openEdgeList(app, text, name) {
   const choices = { ...carried, nodes: String(nodes), topology };
   const setup = changeSetup({ ...app.setup, commands: [], branches: [] }, choices, knobs);
   if (navigation.aborted || !(await app.open(setup))) return;
-  app.notice.show(`${name}: ${translated(summary)} ${switched}`.trim(), []);
+  // It comes first, because a phone shows only the start of a long note.
+  const undrawn = app.run.shown.network?.isTooLarge ? say.undrawn : '';
+  app.notice.dock([undrawn, `${name}: ${translated(summary)}`, switched].filter(Boolean).join(' '));
 }

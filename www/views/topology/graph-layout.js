@@ -1,6 +1,6 @@
 /** Positions a graph's vertices by its shape. The same graph always gets the same positions. */
-import { forcePoints } from '../../stage/layout/force.js';
-import { networkPoints } from '../../stage/layout/shapes.js';
+import { advanceForce, forcePoints } from '../../stage/layout/force.js';
+import { edgesUpTo, networkPoints, placementsOf } from '../../stage/layout/shapes.js';
 import { hierarchy, tree } from '../../vendor/d3-hierarchy-3.1.3.js';
 
 /** @import { Graph, Vertex } from '../reports.js' */
@@ -34,19 +34,40 @@ export function forestLayout(vertices, { cousinGap = 1.2, deepestLast = false } 
 }
 
 /**
+ * Returns a graph as a network, with links between the vertices' positions from 1.
+ * @param {Graph} graph
+ */
+function asNetwork({ layout, vertices, edges, network }) {
+  const numbers = new Map(vertices.map(({ id }, index) => [id, index + 1]));
+  const links = edges.map(({ from, to }) => [numbers.get(from) ?? 1, numbers.get(to) ?? 1]);
+  return { network: network ?? { shape: layout, founders: vertices.length, contacts: [] }, links };
+}
+
+/**
+ * Runs the force layout in slices, so that `layOut` does not block the page.
+ * @param {Graph} graph
+ */
+export async function prepareLayout(graph) {
+  if (graph.layout !== 'force') return;
+  const { network, links } = asNetwork(graph);
+  if (placementsOf(network)) return;
+  const edges = edgesUpTo(network.founders, links);
+  while (!advanceForce(network.founders, edges)) await new Promise((resolve) => setTimeout(resolve));
+}
+
+/**
  * @param {Graph} graph
  * @param {number} aspect
  * @returns {Point[]}
  */
-function unscaledLayout({ name, layout, vertices, edges, network }, aspect) {
-  if (!network && layout === 'tree') return forestLayout(vertices, { deepestLast: name !== 'neighbors' });
-  if (!network && (layout === 'mesh' || layout === 'ring')) {
+function unscaledLayout(graph, aspect) {
+  const { name, layout, vertices } = graph;
+  if (!graph.network && layout === 'tree') return forestLayout(vertices, { deepestLast: name !== 'neighbors' });
+  if (!graph.network && (layout === 'mesh' || layout === 'ring')) {
     return vertices.map((_, i) => onCircle((i - 0.5) / vertices.length));
   }
-  const numbers = new Map(vertices.map(({ id }, index) => [id, index + 1]));
-  const links = edges.map(({ from, to }) => [numbers.get(from) ?? 1, numbers.get(to) ?? 1]);
-  const whole = network ?? { shape: layout, founders: vertices.length, contacts: [] };
-  return networkPoints(whole, links, aspect, forcePoints);
+  const { network, links } = asNetwork(graph);
+  return networkPoints(network, links, aspect, forcePoints);
 }
 
 /**

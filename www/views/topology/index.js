@@ -5,7 +5,7 @@ import { translated, words } from '../../words/words.js';
 import { describeCard } from '../card.js';
 import { neutralRow, withPlainClock } from '../rows.js';
 import { COLOR, heading, legend, paragraph, translate } from '../shapes.js';
-import { layOut } from './graph-layout.js';
+import { layOut, prepareLayout } from './graph-layout.js';
 import { barBytes, drawBars, noteText } from './graph-notes.js';
 import { withBrokenLinks, withPartition, withRoute } from './graph-route.js';
 import { drawHashRing, ringLegend } from './hash-ring.js';
@@ -130,6 +130,7 @@ export const topologyView = {
   async load({ client, run }, spec) {
     const { graph: name = 'neighbors', nodes, key, since, neutral, clocks, bars, route } = spec;
     const plain = withNetwork(await client.ask('graph', { name, nodes, key, since }), run);
+    if (name === 'neighbors' && !spec.layout) await prepareLayout(plain);
     const links = bars === false ? { ...plain, bars: [] } : plain;
     const whole = name === 'broadcast' ? withBrokenLinks(links) : links;
     const reported = clocks === undefined || clocks === true ? whole : withCounters(whole, clocks || []);

@@ -69,6 +69,8 @@ export default {
       `${system} nutzt keine Topologie, also verbreitet dieser Lauf ein Gerücht.`,
     tooLarge: (/** @type {number} */ limit) =>
       `Du kannst die Verbindungen von bis zu ${nodes(limit)} bearbeiten. Öffne für mehr eine Datei mit einer Verbindung pro Zeile, etwa „1 2“.`,
+    undrawn:
+      'Dieser Graph ist zu groß, um ihn mit seinen Verbindungen zu zeichnen. Die Lage der Knoten bedeutet daher nichts.',
     hasGrown:
       'Ist ein Knoten dazugekommen, lassen sich Verbindungen nicht mehr bearbeiten. Starte erst einen neuen Lauf.',
     notHere: 'Verbindungen lassen sich nur im freien Modus bearbeiten, mit einem einzigen Lauf auf dem Bildschirm.',

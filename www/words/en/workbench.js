@@ -66,6 +66,7 @@ export default {
     switched: (/** @type {string} */ system) => `${system} does not use a topology, so this run spreads a rumor.`,
     tooLarge: (/** @type {number} */ limit) =>
       `You can edit the links of up to ${nodes(limit)}. For more, open a file with one link per line, such as “1 2”.`,
+    undrawn: 'This graph is too large to draw with its links, so the nodes’ positions mean nothing.',
     hasGrown: 'Links cannot be edited after a node was added. Start a new run first.',
     notHere: 'Links can be edited only in free play, with one run on screen.',
     locked: 'This link does not allow changing the network.',

@@ -69,6 +69,8 @@ export default {
       `${system} no usa una topología, así que esta ejecución propaga un rumor.`,
     tooLarge: (/** @type {number} */ limit) =>
       `Puedes editar los enlaces de hasta ${nodes(limit)}. Para más, abre un archivo con un enlace por línea, como «1 2».`,
+    undrawn:
+      'Este grafo es demasiado grande para dibujarlo con sus enlaces, así que la posición de los nodos no significa nada.',
     hasGrown: 'Los enlaces no se pueden editar tras añadir un nodo. Inicia antes otra ejecución.',
     notHere: 'Los enlaces solo se pueden editar en el modo libre, con una sola ejecución en pantalla.',
     locked: 'El enlace que abrió esta página no permite cambiar la red.',
