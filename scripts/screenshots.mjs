@@ -141,6 +141,10 @@ const SCREENS = {
     kill(3);
     await awaitStatus(page, '1 down');
     await update();
+    await page
+      .getByRole('button', { name: /^Node 4,/ })
+      .getByText('1:2')
+      .waitFor();
   },
   async 'images/my-cluster'(page) {
     await page.goto(`${PAGE}#cluster=consul&nodes=10&model=${MODEL_REVISION}&set=gossip_lan.probe_interval%3D2s`);
