@@ -142,7 +142,7 @@ pub struct NodeView {
     pub facts: Vec<(String, String)>,
     /// Why it crashed by itself, if it did and has not started again.
     pub fault: Option<String>,
-    /// Its neighbours, the first hundred and twenty.
+    /// Its neighbours, the first 300.
     pub neighbours: Vec<NodeId>,
     /// How many neighbours it has.
     pub degree: u32,
@@ -164,7 +164,9 @@ pub struct Run<P: Protocol> {
     replays: reports::Replays,
 }
 
-/// How many neighbours the inspector lists.
+/// How many neighbors the inspector lists. The page draws the links of up to 300 nodes from these.
+const LISTED_NEIGHBORS: usize = 300;
+/// How many writers it lists.
 const LISTED: usize = 120;
 
 impl<P: Protocol> Run<P> {
@@ -363,7 +365,7 @@ impl<P: Protocol> Engine for Run<P> {
             truth: newest(run.tally()),
             facts: [view.facts, self.truth_about(node)].concat(),
             fault: run.fault(node).map(str::to_string),
-            neighbours: run.topology().neighbours(node).take(LISTED).collect(),
+            neighbours: run.topology().neighbours(node).take(LISTED_NEIGHBORS).collect(),
             degree: run.topology().degree(node),
             parent: story.map_or(NodeId::NOBODY, |story| story.parent[node.index()]),
             times_heard: story.map_or(0, |story| story.times[node.index()]),

@@ -1410,7 +1410,7 @@ export type NodeView = {
   facts: Array<[string, string]>,
   /** Why it crashed by itself, if it did and has not started again. */
   fault: string | null,
-  /** Its neighbours, the first hundred and twenty. */
+  /** Its neighbours, the first 300. */
   neighbours: Array<NodeId>,
   /** How many neighbours it has. */
   degree: number,

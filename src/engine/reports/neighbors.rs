@@ -6,6 +6,9 @@ use crate::protocol::NodeId;
 use crate::time::Instant;
 use crate::topology::{Shape, Topology};
 
+/// A graph within both of these limits is drawn whole.
+const MAX_WHOLE_NODES: u32 = 300;
+const MAX_WHOLE_LINKS: u32 = 1_500;
 const MAX_VERTICES: usize = 100;
 /// A full mesh has an edge for every pair.
 const MAX_MESH_VERTICES: usize = 32;
@@ -14,7 +17,12 @@ impl Reports<'_> {
     pub(super) fn neighbors(&self, focus: &[NodeId], since: Option<Instant>) -> Graph {
         let world = self.present;
         let (topology, shape, count) = (world.topology(), &world.settings().shape, world.settings().nodes);
-        let limit = if matches!(shape, Shape::Mesh) { MAX_MESH_VERTICES } else { MAX_VERTICES };
+        let link_count = || world.nodes().map(|node| topology.degree(node)).sum::<u32>() / 2;
+        let limit = match shape {
+            Shape::Mesh => MAX_MESH_VERTICES,
+            _ if count <= MAX_WHOLE_NODES && link_count() <= MAX_WHOLE_LINKS => count as usize,
+            _ => MAX_VERTICES,
+        };
         let nodes = if count as usize <= limit { world.nodes().collect() } else { nearest(topology, focus, limit) };
         let omitted = count as usize - nodes.len();
         let layout = match shape {

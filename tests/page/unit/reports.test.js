@@ -259,6 +259,15 @@ test('the neighbor graph has exactly the engine’s links', () => {
   }
 });
 
+test('the neighbor graph is whole up to 300 nodes and 1,500 links', () => {
+  const star = start('protocol rumor; nodes 300; seed 1; topology star');
+  assert.equal(star.inspect(1).neighbours.length, 299);
+  assert.equal(star.graph({ name: 'neighbors' }).edges.length, 299);
+  for (const larger of ['nodes 301; topology star', 'nodes 300; topology random 6']) {
+    assert.equal(start(`protocol rumor; ${larger}`).graph({ name: 'neighbors' }).vertices.length, 100);
+  }
+});
+
 test('a broadcast tree keeps its layout through a graft, and its arrows are the real route', () => {
   const run = start('protocol riak; nodes 12; seed 35', 'inject 1', 2, 'inject 1', 4);
   const before = run.frame(0).parent;
