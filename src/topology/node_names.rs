@@ -8,6 +8,7 @@
 //! name can end a statement, split a CSV field or drive a terminal. The simulation never sees them.
 
 use crate::knob::Problem;
+use crate::text::escape_controls;
 
 pub(super) const KEYWORD: &str = "names";
 
@@ -54,6 +55,9 @@ pub(super) fn decode(word: &str) -> Result<String, Problem> {
         let message = format!("Invalid node name “{word:.40}”. Use percent-encoding, as in “Ann%20Lee”.");
         Problem::new("topology", message)
     };
+    if escape_controls(word) != word {
+        return Err(invalid());
+    }
     let mut parts = word.split('%');
     let mut bytes = Vec::from(parts.next().unwrap_or(""));
     for part in parts {

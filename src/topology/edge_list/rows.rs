@@ -124,6 +124,11 @@ fn delimiter_of(lines: &[&str]) -> char {
 
 /// Splits a line outside quotes and brackets, up to a comment.
 fn split(line: &str, delimiter: char) -> Result<Vec<&str>, SplitError> {
+    split_outside(line, delimiter, &['(', '{', '['])
+}
+
+/// Like [`split`], where only these characters open a bracket.
+fn split_outside<'a>(line: &'a str, delimiter: char, brackets: &[char]) -> Result<Vec<&'a str>, SplitError> {
     let is_delimiter = |character: char| character == delimiter || delimiter == ' ' && character.is_whitespace();
     let (mut fields, mut start, mut end) = (Vec::new(), 0, line.len());
     let (mut first, mut is_quoted, mut depth) = (None, false, 0u32);
@@ -132,7 +137,7 @@ fn split(line: &str, delimiter: char) -> Result<Vec<&str>, SplitError> {
         match character {
             '"' if first == Some('"') => is_quoted = !is_quoted,
             _ if is_quoted => {}
-            '(' | '{' | '[' => depth += 1,
+            _ if brackets.contains(&character) => depth += 1,
             ')' | '}' | ']' => depth = depth.saturating_sub(1),
             _ if depth > 0 => {}
             '#' if line[..index].ends_with([' ', '\t']) && (delimiter == ' ' || line[index..].starts_with("# ")) => {
@@ -152,7 +157,9 @@ fn split(line: &str, delimiter: char) -> Result<Vec<&str>, SplitError> {
     }
     // An open bracket does no harm if it hides no delimiter, or is in one of networkx's attributes.
     if depth > 0 && last.trim_end().contains(is_delimiter) && !last.trim_start().starts_with("{'") {
-        return Err(SplitError::OpenBracket);
+        // In a table, it is part of a name such as “Ann :(”, unless it starts a tuple.
+        let is_text = delimiter != ' ' && !last.trim_start().starts_with(brackets);
+        return if is_text { split_outside(line, delimiter, &[]) } else { Err(SplitError::OpenBracket) };
     }
     push_field(&mut fields, last, delimiter)?;
     Ok(fields)

@@ -76,8 +76,7 @@ fn ambiguous_input_is_refused_with_its_line_and_cause() {
         ("1,2\n2,3\n3", 3, "Expected two nodes"),
         ("1,2\n2,3\n3,", 3, "its column is empty"),
         ("source,target,weight\nAnn,Bob,1\nBob,,2", 3, "its column is empty"),
-        ("source,target\nAnn :(,Bob\nBob,Cy", 2, "bracket is not closed"),
-        ("source,target\nAnn :(,Bob", 2, "bracket is not closed"),
+        ("source,target\n(0, 1,(0, 2)", 2, "bracket is not closed"),
         ("(0, 1) (0, 2)\n(0, 2 (0, 3)", 2, "bracket is not closed"),
         ("0 2\n1 {'weight': 4}\n2 {'weight': 5}\n1 1\n2 {'weight': 6}\n2 0", 2, "multiline adjacency list"),
         ("Al 1\nBo {}\nBo 0", 2, "multiline adjacency list"),
@@ -143,7 +142,10 @@ fn some_links_may_lack_a_weight_if_the_file_cannot_be_an_adjacency_list() {
 }
 
 #[test]
-fn an_open_bracket_is_text_if_it_hides_no_delimiter() {
+fn an_open_bracket_within_a_name_is_text() {
+    let graph = read("source,target\nAnn :(,Bob\nBob,Cy").unwrap();
+    assert_eq!(graph.named_topology, "lists 1:2 2:1,3 3:2 names Ann%20%3A%28 Bob Cy");
+    assert_eq!(size("Source,Target,Weight\nAl [cut,\"Bo, B\",1\nAl [cut,Cy [whole],2"), (3, 2));
     assert_eq!(size("source,target\nBob,Ann :(\n\"Ann :(\",Cy"), (3, 2));
 }
 

@@ -114,6 +114,7 @@ fn ambiguous_unknown_and_invalid_names_are_refused() {
         ("Zoë", "Zoë Cy", "Line 5: The topology has 4 names, but only 3 nodes"),
         ("%20", "%2", "Line 5: Invalid node name"),
         ("%20", "%+2", "Line 5: Invalid node name"),
+        ("%20", "\x1b", "Line 5: Invalid node name"),
         ("%20", "%FF", "Line 5: Invalid node name"),
     ] {
         lab.write("bad.gossip", SAVED.replace(from, to));
