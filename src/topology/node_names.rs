@@ -25,7 +25,7 @@ pub fn read(topology: &str) -> Result<Vec<String>, Problem> {
 
 /// Refuses more names than nodes.
 pub fn check_count(topology: &str, nodes: u32) -> Result<(), Problem> {
-    let count = split(topology).1.split_whitespace().count();
+    let count = read(topology)?.len();
     if count > nodes as usize {
         return Err(Problem::new("topology", format!("The topology has {count} names, but only {nodes} nodes.")));
     }
