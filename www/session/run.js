@@ -5,6 +5,7 @@
 
 import { actsOf } from '../engine/acts.js';
 import { sameMessage } from '../engine/frame.js';
+import { nodeNamesOf } from '../engine/node-names.js';
 import { Reached } from '../engine/pace.js';
 import { endingsOf, MAX_LINGER_MS } from '../stage/flights.js';
 import { Playback } from './playback.js';
@@ -39,6 +40,8 @@ export class Run {
   tables = [];
   /** Of each node, from 1. */
   zones = new Uint16Array();
+  /** The names from an edge list, from node 1. @type {string[]} */
+  names = [];
   /** The run's protocol with the names that it has here. @type {import('../engine/types.js').Protocol | null} */
   protocol = null;
   /** Whether frames tell how messages ended. */
@@ -147,6 +150,7 @@ export class Run {
     this.#looksAhead = true;
     this.#coming += 1;
     this.#jump(await this.#move('create', setup).finally(() => (this.#coming -= 1)));
+    this.names = nodeNamesOf(setup.topology);
     this.generation += 1;
   }
 

@@ -5,6 +5,7 @@
  * to have the same value. A link, file or lesson has no such record: its changes are whatever differs from the preset.
  */
 import { isSameValue } from '../engine/amount.js';
+import { withoutNames } from '../engine/node-names.js';
 import { isLocked as isLockedByLink } from './allowed.js';
 import { presetOf } from './opening.js';
 
@@ -95,6 +96,8 @@ function changesOf(setup, knobs, isLocked) {
 export function changeSetup(setup, choices, knobs, isLocked = isLockedByLink) {
   const { protocol, nodes = String(setup.nodes), topology = setup.topology, seed = setup.seed, ...chosen } = choices;
   const next = { ...setup, protocol: protocol ?? setup.protocol, nodes, topology: topology || 'mesh', seed };
+  // The names belong to the graph as it was read, and another size makes it another graph.
+  if (Number(nodes) !== Number(setup.nodes) && topology === setup.topology) next.topology = withoutNames(next.topology);
   const defaults = defaultsOf(knobs);
   const kept = protocol
     ? filtered({ ...defaults, ...setup.knobs }, (name) => name in defaults && isLocked(name))

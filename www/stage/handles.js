@@ -66,7 +66,7 @@ export class Handles {
   #say(button, run) {
     const node = nodeOf(button);
     if (!button) return;
-    const name = nodeName(run.shown, node, run.tables.find((table) => table.node === node));
+    const name = nodeName(run.shown, node, run.tables.find((table) => table.node === node), run.names[node - 1]);
     say(button, [name, ...this.#details(node)].join(', '));
   }
 

@@ -8,6 +8,7 @@ import { attachmentsOf, drawAttachments, placeAttachments } from './marks/attach
 import { Ground } from './marks/ground.js';
 import { drawLabels } from './marks/labels.js';
 import { clearDiscs } from './marks/messages.js';
+import { nameBoxesOf } from './marks/node-names.js';
 import { drawStopwatch, stopwatchIn } from './marks/stopwatch.js';
 import { measure } from './marks/text.js';
 import { questionOf, showsQuestions } from './question.js';
@@ -206,6 +207,7 @@ export class Painter {
   /** @param {Scene} scene */
   #paintAir(scene) {
     reserveGround(scene);
+    for (const box of nameBoxesOf(this.#air, scene)) scene.space.reserve(box);
     const { behind, above } = this.#repertoire.marks;
     const marks = [placeAttachments, ...behind, clearDiscs, drawAttachments, ...above, drawLabels, drawStopwatch];
     for (const mark of marks) mark(this.#air, scene);

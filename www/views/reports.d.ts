@@ -116,6 +116,8 @@ export interface Graph extends Omit<Rust.Graph, 'vertices' | 'notes'> {
   sides?: number[];
   /** Set by the view for a whole network, which then stands as it does on the stage. */
   network?: import('../engine/network.js').Network;
+  /** The nodes' names from an edge list, from node 1. The view adds them. */
+  names?: string[];
   /** Set by the view if the system ignores the run's topology. */
   isIgnored?: boolean;
 }

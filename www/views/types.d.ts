@@ -14,7 +14,7 @@ import type { Graph, Row } from './reports.js';
 export interface Source {
   client: Pick<EngineClient, 'ask'>;
   run: Pick<Run, 'shown' | 'clock' | 'version' | 'protocol' | 'acts' | 'playing'> &
-    Partial<Pick<Run, 'cuts' | 'generation'>>;
+    Partial<Pick<Run, 'cuts' | 'generation' | 'names'>>;
   journal?: Pick<import('../engine/journal.js').Journal, 'lines'>;
 }
 

@@ -159,10 +159,11 @@ export function stateWord(state, anyUpdate) {
 /**
  * What a screen reader says about one node.
  * @param {Frame} frame @param {number} node @param {NodeView | undefined} view  Given while tables are printed.
+ * @param {string} [name]  From an edge list.
  */
-export function nodeName(frame, node, view) {
+export function nodeName(frame, node, view, name = '') {
   const state = frame.state[node - 1];
-  const parts = [words.node(node), presence(state)];
+  const parts = [words.node(node), name, presence(state)].filter(Boolean);
   const estimate = frame.estimates[node - 1];
   if (Number.isFinite(estimate)) parts.push(words.estimates.estimate(decimal(estimate, 1)));
   if (frame.estimates.length > 0) return parts.join(', ');

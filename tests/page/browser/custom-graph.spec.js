@@ -91,6 +91,24 @@ test('the note about a file leaves the stage free, on a desktop and on a phone',
   }
 });
 
+test('a node keeps its name on its card, through a reload, and when a link is added', async ({ page }) => {
+  const node = page.getByRole('button', { name: /^Node 2, <b>Bo, up/ });
+  await openRun(page, 'nodes 4');
+  await dropFile(page, 'friends.csv', 'source,target\nAnn,<b>Bo\nCy,<b>Bo\n');
+  await expect(node).toBeAttached();
+  await page.reload();
+  await node.focus();
+  await page.locator('.node-more').press('Enter');
+  await expect(page.locator('#card')).toContainText('<b>Bo');
+  await page.keyboard.press('Escape');
+  await page.keyboard.press('s');
+  await page.getByRole('tab', { name: 'Topology', exact: true }).click();
+  await expect(links(page)).toHaveCount(2);
+  for (const end of [1, 3]) await page.locator(`[data-handle="${end}"]`).press('Enter');
+  await expect(links(page)).toHaveCount(3);
+  await expect(page.locator('#views')).toContainText('<b>Bo');
+});
+
 test('a file that is dropped while the engine starts opens afterward @disk', async ({ page }, { project }) => {
   await page.addInitScript(holdRequests, ['open']);
   await page.goto(project.name === 'disk' ? 'www/dist/gossip-workshop.html' : 'index.html');

@@ -3,6 +3,7 @@ import './document.js';
 import { AnswerSummaries } from '../../../www/engine/answer-summary.js';
 import { AttachedReader } from '../../../www/engine/attached.js';
 import { NetworkReader } from '../../../www/engine/network.js';
+import { nodeNamesOf } from '../../../www/engine/node-names.js';
 import { stageQuestions } from '../../../www/engine/questions.js';
 import beliefs from '../../../www/overlays/beliefs/index.js';
 import keys from '../../../www/overlays/keys/index.js';
@@ -59,7 +60,7 @@ const COLOR_NAMES = new Proxy({}, { get: (_, name) => name });
  */
 export function stageOf(engine, size, settings = {}, { ground, air, palette = COLOR_NAMES } = {}) {
   const protocol = engine.protocol();
-  const run = { protocol, playing: false, acts: [] };
+  const run = { protocol, playing: false, acts: [], names: nodeNamesOf(engine.setup().topology) };
   const app = { run, protocol, journal: { lines: [] } };
   const repertoire = new Repertoire();
   for (const part of [looks, beliefs, keys, network]) repertoire.add(part(app).stage);

@@ -85,6 +85,7 @@ async function describeNode(app, { run, client, stage }, node) {
   const isFirst = run === app.run;
   return {
     title: isRunning(state[node - 1]) ? words.node(node) : `${words.node(node)} · ${words.state[stopped]}`,
+    name: run.names[node - 1],
     summary: translated(card.title) || (isEmpty ? say.noData : ''),
     facts,
     links: [

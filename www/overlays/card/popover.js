@@ -73,7 +73,7 @@ export class Popover {
   /** @param {string} [problem] Why the field's value was refused. */
   #render(problem = '') {
     if (!this.#content) return;
-    const { title, summary, facts = [], links = [], note, form, buttons } = this.#content;
+    const { title, name, summary, facts = [], links = [], note, form, buttons } = this.#content;
     const shown = this.#isExpanded || facts.length <= MAX_FACTS ? facts : facts.slice(0, MAX_FACTS - 1);
     const expander = html`<div class="card-links">
       <button type="button" class="button plain" @click=${() => this.#expand()}>${words.card.showMore}</button></div>`;
@@ -82,6 +82,7 @@ export class Popover {
       html`<h2 id="card-title">${title}</h2>
         <button type="button" class="button plain soft dismiss" aria-label=${words.notice.close}
           @click=${this.#close}>×</button>
+        ${name ? html`<p><strong><bdi>${name}</bdi></strong></p>` : nothing}
         ${summary ? html`<p>${summary}</p>` : nothing}
         ${terms.length > 0 ? html`<dl>${terms}</dl>` : nothing}
         ${shown === facts ? nothing : expander}

@@ -32,6 +32,8 @@ export type Fact = [label: string, value: string];
 /** What a card shows, from the top down. A button that does not apply is `false`. */
 export interface Content {
   title: string;
+  /** A node's name from an edge list. */
+  name?: string;
   summary?: string;
   facts?: Fact[];
   /** Ways to look closer, which change nothing. */

@@ -1,7 +1,9 @@
 /** The node under the pointer: its name, and where nodes are dots a lens over those around it. */
+import { isolated } from '../../engine/node-names.js';
 import { drawNode, faceOf } from '../../stage/marks/nodes.js';
 import { drawBrackets } from '../../stage/marks/pointer.js';
 import { drawBackdrop, measure, write } from '../../stage/marks/text.js';
+import { truncate } from '../../views/text.js';
 import { words } from '../../words/words.js';
 
 /** @import { Scene } from '../../stage/scene.js' */
@@ -15,6 +17,7 @@ const NEEDS_LENS = 9;
 const SEEN = 22;
 /** Radius of the lens: this share of the stage's height, at most so many pixels; and how far beside the pointer it stands. */
 const LENS = Object.freeze({ share: 0.17, most: 150, beside: 26 });
+const MAX_NAME_EMS = 14;
 
 /** @param {Context} context @param {Scene} scene */
 export function drawHovered(context, scene) {
@@ -22,7 +25,9 @@ export function drawHovered(context, scene) {
   if (hovered < 1 || hovered > layout.count || (layout.radius > NAMES_ITSELF && layout.style !== 'dots')) return;
   const lens = layout.radius < NEEDS_LENS ? drawLens(context, scene, hovered - 1) : 0;
   const [x, y, radius] = [layout.x[hovered - 1], layout.y[hovered - 1], layout.radius];
-  const text = words.stage.hovered(hovered, coloring.word(frame, hovered - 1));
+  const name = scene.run.names?.[hovered - 1];
+  const details = [name && isolated(truncate(name, MAX_NAME_EMS, 1)), coloring.word(frame, hovered - 1)];
+  const text = words.stage.hovered(hovered, details.filter(Boolean).join(' · '));
   const width = measure(context, text, 600, letters) + letters * 1.3;
   const height = letters * 1.8;
   const left = Math.min(Math.max(4, x - (lens * width) / 2 - width / 2), size.width - width - 4);

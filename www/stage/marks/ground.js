@@ -1,6 +1,7 @@
 /** The lower canvas: nodes, names and the number. It is painted again only where something would look different. */
 import { drawCount } from './count.js';
 import { drawNames, drawNumber, textOf } from './names.js';
+import { drawNodeNames } from './node-names.js';
 import { drawGlow, drawNode, faceOf, isSameFace, nodesInSight } from './nodes.js';
 import { drawTags } from './tags.js';
 
@@ -55,6 +56,7 @@ export class Ground {
     for (const mark of this.#below) mark(this.#context, own);
     this.#write(scene);
     drawTags(this.#context, scene);
+    drawNodeNames(this.#context, scene);
     for (const [i, face] of faces) drawNode(this.#context, scene, i, face);
   }
 

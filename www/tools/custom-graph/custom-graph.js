@@ -1,4 +1,5 @@
 /** Leads to the link editor, and opens edge lists. */
+import { isolated, printable } from '../../engine/node-names.js';
 import { allows, isLocked, showsSettings } from '../../session/allowed.js';
 import { OPENING } from '../../session/opening.js';
 import { changeSetup, commandedSettings } from '../../session/setup.js';
@@ -61,13 +62,14 @@ export async function openEdgeList(app, text, name) {
   const switched = app.protocol.topology === 'used' ? '' : say.switched(shortLabel(app.protocol));
   if (isLocked('topology') || isLocked('nodes') || (switched && isLocked('protocol'))) throw new Error(say.locked);
   const navigation = app.currentNavigation();
-  const { nodes, topology, summary } = await app.client.ask('readEdgeList', text);
+  const { nodes, named_topology: topology, summary } = await app.client.ask('readEdgeList', text);
   const { knobs } = app.catalog.protocols.find((one) => switched && one.name === OPENING.protocol) ?? app.protocol;
   const carried = switched ? { protocol: OPENING.protocol } : commandedSettings(app.run);
   const choices = { ...carried, nodes: String(nodes), topology };
   const setup = changeSetup({ ...app.setup, commands: [], branches: [] }, choices, knobs);
   if (navigation.aborted || !(await app.open(setup))) return;
+  const note = printable(summary).replace(/“([^”]*)”/g, (_, quoted) => `“${isolated(quoted)}”`);
   // It comes first, because a phone shows only the start of a long note.
   const undrawn = app.run.shown.network?.isTooLarge ? say.undrawn : '';
-  app.notice.dock([undrawn, `${name}: ${translated(summary)}`, switched].filter(Boolean).join(' '));
+  app.notice.dock([undrawn, `${name}: ${translated(note)}`, switched].filter(Boolean).join(' '));
 }

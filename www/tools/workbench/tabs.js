@@ -1,5 +1,7 @@
 /** The workbench's tabs: the cluster stage, or one of the views in its place. */
+
 import { firstLiving, isUp } from '../../engine/frame.js';
+import { namesSuffixOf } from '../../engine/node-names.js';
 import { allows, isLocked } from '../../session/allowed.js';
 import { changeSetup } from '../../session/setup.js';
 import { byId, el } from '../../ui/dom.js';
@@ -152,7 +154,8 @@ export class Tabs {
     const navigation = app.currentNavigation();
     const graph = await client.ask('graph', { name: 'neighbors' });
     if (navigation.aborted) return;
-    const { topology, added } = withLinkToggled(graph, a, b);
+    const { topology: links, added } = withLinkToggled(graph, a, b);
+    const topology = links + namesSuffixOf(app.setup.topology);
     const { scenario, at } = await client.ask('share');
     const edited = { graph: this.#layoutLike ?? { ...graph, network: run.shown.network }, topology };
     const current = { ...(await client.ask('parse', scenario)), changed: app.setup.changed };

@@ -105,13 +105,13 @@ function sampleOfMesh({ layout, vertices }) {
 /**
  * Adds the stage's shape to a complete graph of neighbors, or removes its links if the system ignores them.
  * @param {Graph} graph
- * @param {Pick<import('../../session/run.js').Run, 'shown' | 'protocol'>} run
+ * @param {Pick<import('../../session/run.js').Run, 'shown' | 'protocol'> & { names?: string[] }} run
  * @returns {Graph}
  */
-function withNetwork(graph, { shown, protocol }) {
+function withNetwork(graph, { shown, protocol, names }) {
   if (graph.name !== 'neighbors' || graph.layout === 'mesh') return graph;
   if (protocol?.topology === 'ignored') return { ...graph, layout: 'ring', edges: [], isIgnored: true };
-  return graph.vertices.length === shown.nodes ? { ...graph, network: shown.network } : graph;
+  return { ...graph, names, network: graph.vertices.length === shown.nodes ? shown.network : undefined };
 }
 
 /**

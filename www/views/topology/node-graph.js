@@ -1,7 +1,9 @@
 /** A graph of nodes and their links: a network's shape, or a broadcast tree. */
+import { placeNames } from '../../stage/layout/name-boxes.js';
 import { nothing, svg } from '../../vendor/lit-html-3.3.3.js';
 import { translated } from '../../words/words.js';
-import { arrow, COLOR, disc, GLOW_STYLE, glow, legend, NARROW, pill, toward } from '../shapes.js';
+import { arrow, COLOR, disc, GLOW_STYLE, glow, label, legend, NARROW, pill, toward } from '../shapes.js';
+import { FONT, textWidth } from '../text.js';
 
 /** @import { Edge, Graph } from '../reports.js' */
 /** @import { LineStyle, Point } from '../shapes.js' */
@@ -89,6 +91,25 @@ function messageLegend({ layout, edges }, { centers, radius, width }) {
 }
 
 /**
+ * Draws the names that have room beside their nodes.
+ * @param {Graph} graph
+ * @param {Layout} layout
+ */
+function drawNames({ vertices, edges, names = [] }, { centers, ...room }) {
+  if (names.length === 0) return nothing;
+  const centerOf = (/** @type {string} */ id) => centers.get(id) ?? { x: 0, y: 0 };
+  const nodes = vertices.map(({ id, node }) => ({
+    ...centerOf(id),
+    name: names[node - 1] ?? '',
+    neighbors: edges
+      .filter(({ from, to }) => from === id || to === id)
+      .map(({ from, to }) => centerOf(from === id ? to : from)),
+  }));
+  const boxes = placeNames(nodes, { ...room, fontSize: FONT, widthOf: textWidth });
+  return boxes.map(({ x, y, text }) => label(x, y, text, { weight: 600, anchor: 'middle', halo: true }));
+}
+
+/**
  * @param {Graph} graph
  * @param {Layout} layout
  */
@@ -155,6 +176,7 @@ export function drawNodeGraph(graph, layout) {
   return [
     lines,
     key ?? nothing,
+    drawNames(graph, layout),
     graph.vertices.map((vertex) => disc(centers.get(vertex.id) ?? { x: 0, y: 0 }, radius, vertex)),
     routed.filter(({ text }) => text).map((one) => pill(labelPlace(one), one.text, COLOR.edge)),
   ];
