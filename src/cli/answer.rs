@@ -369,9 +369,7 @@ fn awaited(waiting: Waiting) -> &'static str {
         Waiting::Heal => "The cluster is still split, and only “heal” can change that.",
         Waiting::Resume => "Nothing changes until the paused nodes resume.",
         Waiting::Restart => "Nothing changes until a node that is down restarts.",
-        Waiting::Join => {
-            "The cluster is still split: its parts have given each other up, and only a join reunites them."
-        }
+        Waiting::Join => "Some nodes are outside the cluster, and only a new join (in Redis, “meet”) brings them in.",
         Waiting::Commit => "Nothing changes until the plan is committed.",
         Waiting::Loss => "Nothing changes while the network loses every packet.",
         Waiting::Gossip => "The others were still waiting for gossip.",

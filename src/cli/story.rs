@@ -121,6 +121,7 @@ fn describe(done: &StoryAction) -> String {
         (Some(Action::Restart), ..) => format!("Restarted {nodes}"),
         (Some(Action::Resume), ..) => format!("Resumed {nodes}"),
         (Some(Action::Isolate), ..) => format!("Isolated {nodes}"),
+        (Some(Action::Join), ..) if done.command.starts_with("add-node") => format!("Added {nodes}"),
         (Some(Action::Join), ..) => format!("Told {nodes} to join"),
         (Some(Action::Leave), ..) => format!("Told {nodes} to leave"),
         (Some(Action::Rolling), ..) => format!("Began a rolling restart of {nodes}"),

@@ -185,6 +185,12 @@ pub trait Reporter<P: Protocol> {
         true
     }
 
+    /// Returns whether a running node accepts gossip from another, now or after a handshake that needs no operator.
+    /// `None` if the protocol accepts gossip from strangers.
+    fn trusts_gossip(&self, node: &P::Node, sender: &P::Node, commons: &P::Commons) -> Option<bool> {
+        None
+    }
+
     /// Returns whether a client at this node awaits a reply, other than to one of a store's [`requests`](Self::requests).
     fn has_pending_query(&self, node: &P::Node) -> bool {
         false

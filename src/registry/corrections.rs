@@ -3,6 +3,7 @@
 use crate::kit::content::MERGE;
 use crate::settings::Setup;
 use crate::sim::command::{self, Command, Selection, Timed};
+use crate::sim::growth::is_add_node;
 use crate::sim::operation::Operation;
 use crate::topology::Shape;
 
@@ -57,6 +58,15 @@ const SINCE_FORMAT_6: &[Correction] = &[
         text: "The Consul model was corrected: servers now forward a registration any number of times.",
         // A chain of more than three hops, the old limit, needs more than the default three servers.
         applies: |setup, _| setup.protocol == "consul" && has_full_tcp(setup) && setup.knobs.contains_key("servers"),
+    },
+    Correction {
+        text: "The Redis model was corrected: a new node now adopts gossiped failure flags, and a MEET can be repeated.",
+        applies: |setup, commands| {
+            let changes_members = has_verb(commands, "meet")
+                || has_verb(commands, "forget")
+                || commands.iter().any(|command| wipes(command) || is_add_node(command));
+            setup.protocol == "redis" && has_full_tcp(setup) && changes_members
+        },
     },
     Correction {
         text: "The Redis model was corrected: a manual failover no longer resets the election timer.",

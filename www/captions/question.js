@@ -197,13 +197,12 @@ function answerText(question, frame) {
  * @param {Context} app
  * @param {ActionQuestion} question
  */
-function waitingText({ run, protocol }, { kind, action, waiting, answers, sides, is_unwritten: isUnwritten }) {
+function waitingText({ run, protocol }, { kind, waiting, answers, sides, is_unwritten: isUnwritten }) {
   const say = words.question;
   const hasLeaders = protocol.category === 'failover' && !protocol.ring;
   const leaderHasIt = run.shown.questions?.leaders.some((node) => answers[node - 1] === ANSWER.YES);
   if (waiting && kind === 'update' && hasLeaders && !leaderHasIt && !isUnwritten) return say.notAtLeader;
   if (waiting === 'resume' && kind === 'average' && hasLostShares(run.shown)) return say.pausedAndLost;
-  if (waiting === 'join' && action === 'heal') return say.healedTooLate;
   const down = waiting === 'restart' ? [...run.shown.state.keys()].filter((i) => !isUp(run.shown, i)) : [];
   if (down.length === 1) return say.waitsForNode(down[0] + 1);
   if (waiting === 'heal' && sides.length === 0) return say.blocked;

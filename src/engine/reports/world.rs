@@ -95,6 +95,7 @@ pub(super) trait World: Cluster {
     fn contact_of(&self, node: NodeId) -> Option<NodeId>;
     fn is_silence_final(&self) -> bool;
     fn reconnects(&self, node: NodeId) -> bool;
+    fn trusts_gossip(&self, node: NodeId, sender: NodeId) -> Option<bool>;
     #[cfg(feature = "cli")]
     fn has_pending_query(&self, node: NodeId) -> bool;
     fn intent(&self, command: &str) -> Option<Intent>;
@@ -373,6 +374,10 @@ impl<P: Protocol, O: Observer> World for Simulation<P, O> {
 
     fn reconnects(&self, node: NodeId) -> bool {
         self.protocol().reporter().reconnects(self.node(node))
+    }
+
+    fn trusts_gossip(&self, node: NodeId, sender: NodeId) -> Option<bool> {
+        self.protocol().reporter().trusts_gossip(self.node(node), self.node(sender), self.commons())
     }
 
     fn intent(&self, command: &str) -> Option<Intent> {

@@ -23,7 +23,8 @@ impl Redis {
         let now = self.clock(ctx);
         node.turns = node.turns.wrapping_add(1);
         node.counted = node.suspects.len();
-        self.end_handshakes(node, now);
+        self.expire_handshakes(node, ctx, now);
+        self.repeat_meets(node, ctx, now);
         if self.config.version >= Version::Valkey90 {
             self.throttle_reconnects(node, now);
         }
@@ -110,12 +111,15 @@ impl Redis {
         }
         node.links.buffers.drain(to, |message| ctx.send(to, message.clone()));
         if let Some(handshake) = node.handshakes.iter_mut().find(|handshake| handshake.with == to) {
-            let greeting = if std::mem::take(&mut handshake.asks) { Greeting::Meet } else { Greeting::Ping };
+            let greeting = if handshake.asks { Greeting::Meet } else { Greeting::Ping };
+            // Redis sends only one MEET, even if that is lost.
+            handshake.asks &= self.config.repeats_meet();
             return self.greet(node, ctx, to, greeting);
         }
         if !node.peers.awaited().contains(to) {
             node.peers.ping(to, self.clock(ctx));
         }
-        self.greet(node, ctx, to, Greeting::Ping);
+        let greeting = if node.meet_retries.unconfirmed.contains(&to) { Greeting::Meet } else { Greeting::Ping };
+        self.greet(node, ctx, to, greeting);
     }
 }

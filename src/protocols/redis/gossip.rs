@@ -93,9 +93,18 @@ impl Redis {
         if matches!(greeting, Greeting::Ping | Greeting::Meet) {
             if !is_known && greeting == Greeting::Meet {
                 node.shake_hands(from, self.clock(ctx), false);
+                // Since pull request 1307, Valkey ties the link to the handshake, and so trusts the MEET's gossip.
+                if self.config.repeats_meet() {
+                    self.take_strangers(node, ctx, from, gossip);
+                }
             }
             ctx.mark("pong");
-            self.greet(node, ctx, from, Greeting::Pong);
+            let is_to_stranger = !is_known && !node.has_handshake(from);
+            let gossip = Gossip { is_to_stranger, ..self.gossip(node, ctx) };
+            ctx.send(from, Message::Greeting(Greeting::Pong, self.header(node, ctx), gossip));
+        }
+        if is_known && self.config.repeats_meet() {
+            node.meet_retries.observe(from, !gossip.is_to_stranger, self.clock(ctx));
         }
         if greeting == Greeting::Pong && !self.take_pong(node, ctx, from, header, is_known) {
             return;
@@ -112,11 +121,13 @@ impl Redis {
         if node.links.state(from) != State::Up {
             return false;
         }
-        let shook_hands = node.handshakes.iter().any(|handshake| handshake.with == from);
-        node.handshakes.retain(|handshake| handshake.with != from);
-        if shook_hands && !is_known {
+        let handshake = node.handshakes.extract_if(.., |handshake| handshake.with == from).next();
+        if !is_known && let Some(handshake) = handshake {
             self.acquaint(node, ctx, from, header.birth);
             node.links.set(from, State::Up, self.clock(ctx));
+            if handshake.asks && self.config.repeats_meet() {
+                node.meet_retries.unconfirmed.push(from);
+            }
         } else if !is_known {
             // Another node answers at this address: that of the old one is not known any more.
             node.links.set(from, State::Lost, 0);
@@ -132,7 +143,7 @@ impl Redis {
     /// `clusterProcessGossipSection`, from a node that is known.
     fn take_gossip(&self, node: &mut Node, ctx: &mut Ctx<'_>, from: NodeId, gossip: &Gossip) {
         let now = self.clock(ctx);
-        let strangers = self.take_strangers(node, ctx, gossip);
+        let strangers = self.take_strangers(node, ctx, from, gossip);
         self.take_reports(node, ctx, from, gossip, &strangers);
         // Of a node that anybody doubts, only one's own pongs count.
         let doubted = strangers | *node.peers.awaited() | *node.reports.named();
@@ -146,21 +157,28 @@ impl Redis {
         node.peers.refresh_recent(now);
     }
 
-    /// Gets to know those in a gossip section that are new to this node; the answer is who they are.
-    fn take_strangers(&self, node: &mut Node, ctx: &mut Ctx<'_>, gossip: &Gossip) -> NodeSet {
+    /// Adds the nodes in a gossip section that are new to this node, with their gossiped flags, and returns them.
+    fn take_strangers(&self, node: &mut Node, ctx: &mut Ctx<'_>, from: NodeId, gossip: &Gossip) -> NodeSet {
         let flags = flags(ctx);
         if node.known == self.config.nodes && flags.reborn.is_empty() && !gossip.knows_reborn {
             return NodeSet::default();
         }
         let is_strange = |name: &Name| !flags.known.contains(name.node()) || name.birth != birth(ctx, name.node());
-        let names = gossip.rumors.iter().map(|rumor| rumor.name).chain(gossip.suspects.iter().copied());
-        let strangers: Vec<Name> = names.filter(is_strange).collect();
-        for name in &strangers {
-            if name.node() != ctx.me && !node.is_banned(name.node(), self.clock(ctx)) {
+        let rumors = gossip.rumors.iter().map(|rumor| (rumor.name, rumor.belief()));
+        let suspects = gossip.suspects.iter().map(|name| (*name, Belief::Suspect));
+        let strangers: Vec<_> = rumors.chain(suspects).filter(|(name, _)| is_strange(name)).collect();
+        for &(name, belief) in &strangers {
+            if name.node() == ctx.me || node.is_banned(name.node(), self.clock(ctx)) {
+                continue;
+            }
+            if belief == Belief::Alive || self.config.is_legacy {
                 self.acquaint(node, ctx, name.node(), name.birth);
+            } else if !node.knows(ctx, name.node()) {
+                // The model keeps one ID per machine, and a failed ID must not displace its successor.
+                self.add_peer(node, ctx, name, belief, from);
             }
         }
-        strangers.into_iter().map(Name::node).collect()
+        strangers.into_iter().map(|(name, _)| name.node()).collect()
     }
 
     /// What goes with a ping: nodes drawn by lot; then all that were PFAIL when the cron began.
@@ -180,7 +198,7 @@ impl Redis {
             true => Rc::new(node.suspects[..node.counted].to_vec()),
             false => node.suspects.clone(),
         };
-        Gossip { rumors, suspects, knows_reborn }
+        Gossip { rumors, suspects, knows_reborn, is_to_stranger: false }
     }
 
     /// Draws `ping-gossip` of a hundred nodes, each once at most. As in Redis, draws may run out before.
@@ -241,7 +259,7 @@ fn birth(ctx: &Ctx<'_>, of: NodeId) -> u8 {
 impl Node {
     /// Begins to get in touch with a node; `asks` to be taken in.
     pub fn shake_hands(&mut self, with: NodeId, now: super::Millis, asks: bool) {
-        if !self.handshakes.iter().any(|handshake| handshake.with == with) {
+        if !self.has_handshake(with) {
             self.handshakes.push(Handshake { with, since: now, asks });
             self.links.drop(with);
         }

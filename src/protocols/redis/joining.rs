@@ -1,5 +1,6 @@
 //! How nodes get to know each other, and how they are made to forget.
 
+use super::links::State;
 use super::message::{Message, Name};
 use super::peers::{NEVER_DUE, Peers};
 use super::slots::Change;
@@ -81,35 +82,72 @@ impl Redis {
         }
     }
 
-    /// `CLUSTER MEET`.
+    /// `CLUSTER MEET`. It starts a handshake even with a known node, which may not know this one.
     pub fn meet(&self, node: &mut Node, ctx: &mut Ctx<'_>, other: NodeId) {
-        if !node.knows(ctx, other) {
-            node.shake_hands(other, self.clock(ctx), true);
+        let is_known = node.knows(ctx, other);
+        if other == ctx.me || node.has_handshake(other) || is_known && self.config.is_legacy {
+            return;
+        }
+        let now = self.clock(ctx);
+        let has_link = is_known && matches!(node.links.state(other), State::Opening | State::Up);
+        if !has_link {
+            return node.shake_hands(other, now, true);
+        }
+        // A real handshake has a second link. The model has one, so it reconnects at once and buffers meanwhile.
+        node.handshakes.push(Handshake { with: other, since: now, asks: true });
+        if node.links.state(other) == State::Up {
+            node.links.set(other, State::Opening, now);
+            ctx.send(other, Message::Connect);
         }
     }
 
-    /// A handshake that takes longer than a timeout, and than a second, has failed.
+    /// Ends the handshakes that have timed out, as formats 1 to 5 do: silently, and even a known node loses its link.
     pub fn end_handshakes(&self, node: &mut Node, now: Millis) {
-        let longest = self.config.timeout.max(1_000);
-        let (handshakes, links) = (&mut node.handshakes, &mut node.links);
-        handshakes.retain(|handshake| {
-            let goes_on = now.saturating_sub(handshake.since) <= longest;
-            if !goes_on {
-                links.forget(handshake.with);
+        for other in self.take_overdue_handshakes(node, now) {
+            node.links.forget(other);
+        }
+    }
+
+    /// Ends the handshakes that have timed out, and reports them.
+    pub(super) fn expire_handshakes(&self, node: &mut Node, ctx: &mut Ctx<'_>, now: Millis) {
+        if self.config.is_legacy {
+            return self.end_handshakes(node, now);
+        }
+        for other in self.take_overdue_handshakes(node, now) {
+            ctx.say(format!("Handshake with node {other} timed out."));
+            if !node.knows(ctx, other) {
+                node.links.forget(other);
             }
-            goes_on
-        });
+        }
+    }
+
+    fn take_overdue_handshakes(&self, node: &mut Node, now: Millis) -> Vec<NodeId> {
+        let timeout = self.config.handshake_timeout();
+        let overdue = node.handshakes.extract_if(.., |handshake| now.saturating_sub(handshake.since) > timeout);
+        overdue.map(|handshake| handshake.with).collect()
     }
 
     /// From now on this node knows `other`, and connects to it.
     pub fn acquaint(&self, node: &mut Node, ctx: &mut Ctx<'_>, other: NodeId, birth: u8) {
-        if !node.knows(ctx, other) {
+        self.add_peer(node, ctx, Name::new(other, birth), Belief::Alive, NodeId::NOBODY);
+    }
+
+    /// Like [`acquaint`](Self::acquaint), with the flags that `source` has gossiped.
+    pub(super) fn add_peer(&self, node: &mut Node, ctx: &mut Ctx<'_>, other: Name, belief: Belief, source: NodeId) {
+        let peer = other.node();
+        if !node.knows(ctx, peer) {
             node.known += 1;
         }
-        node.acquit(other);
-        hold(ctx, other, Standing::well(birth, 0), NodeId::NOBODY);
-        node.peers.reset(other, 0);
-        node.links.drop(other);
+        node.acquit(peer);
+        hold(ctx, peer, Standing { belief, ..Standing::well(other.birth, 0) }, source);
+        match belief {
+            Belief::Suspect => Rc::make_mut(&mut node.suspects).push(other),
+            // `createClusterNode` leaves `fail_time` at 0, so the first PONG clears the flag.
+            Belief::Dead => node.failed.push((peer, 0)),
+            _ => {}
+        }
+        node.peers.reset(peer, 0);
+        node.links.drop(peer);
     }
 
     /// `CLUSTER FORGET`. The answer is why not.
@@ -129,6 +167,7 @@ impl Redis {
         node.known -= 1;
         node.acquit(other);
         node.reports.forget(other);
+        node.meet_retries.forget(other);
         node.links.forget(other);
         node.peers.reset(other, NEVER_DUE);
         hold(ctx, other, Standing::default(), NodeId::NOBODY);
@@ -168,6 +207,10 @@ impl Redis {
 }
 
 impl Node {
+    pub(super) fn has_handshake(&self, with: NodeId) -> bool {
+        self.handshakes.iter().any(|handshake| handshake.with == with)
+    }
+
     /// Whether it was told to forget this node, not long ago.
     pub fn is_banned(&self, node: NodeId, now: Millis) -> bool {
         // Redis counts the ban in whole seconds.

@@ -26,7 +26,7 @@ pub struct Config {
     pub abstains: bool,
     pub full_coverage: bool,
     pub version: Version,
-    /// Whether elections work as in formats 1 to 5.
+    /// Whether elections and joins work as in formats 1 to 5.
     pub(super) is_legacy: bool,
     /// Whether a link that is connecting takes messages. It does not in the legacy TCP models.
     pub buffers_while_connecting: bool,
@@ -82,6 +82,16 @@ impl Config {
     /// Returns whether masters may vote again at once, and a replica retries an epoch that another has won.
     pub(super) fn retries_elections_early(&self) -> bool {
         self.version >= if self.is_legacy { Version::Valkey90 } else { Version::Valkey81 }
+    }
+
+    /// Returns whether a node sends another MEET to a peer that does not know it.
+    pub(super) fn repeats_meet(&self) -> bool {
+        self.version >= Version::Valkey81 && !self.is_legacy
+    }
+
+    /// Returns how long a handshake may take.
+    pub(super) fn handshake_timeout(&self) -> Millis {
+        self.timeout.max(1_000)
     }
 
     /// Reads the settings, and refuses what contradicts each other.

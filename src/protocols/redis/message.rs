@@ -4,7 +4,7 @@ use super::Millis;
 use super::entries::Entries;
 use super::knobs::Version;
 use super::slots::Claim;
-use crate::protocol::{Connection, MessageKind, NodeId, Shape, Update, Wire};
+use crate::protocol::{Belief, Connection, MessageKind, NodeId, Shape, Update, Wire};
 use crate::time::Duration;
 use std::rc::Rc;
 
@@ -70,6 +70,8 @@ pub struct Gossip {
     pub suspects: Names,
     /// Whether any name may be another than its machine's first. Not on the wire: it spares the receiver a look at each.
     pub knows_reborn: bool,
+    /// Whether this is a PONG from a node that opens no link to its receiver. Not on the wire: a real node sees that.
+    pub(super) is_to_stranger: bool,
 }
 
 /// What a ping or pong says of a third node.
@@ -79,6 +81,12 @@ pub struct Rumor {
     pub has_failed: bool,
     /// When the sender last got a pong of it, or heard of one: in whole seconds.
     pub pong: Millis,
+}
+
+impl Rumor {
+    pub(super) fn belief(&self) -> Belief {
+        if self.has_failed { Belief::Dead } else { Belief::Alive }
+    }
 }
 
 /// Why a ping, pong or meet is sent.

@@ -21,7 +21,7 @@
 //! | [`claims`] | `clusterUpdateSlotsConfigWith`, `clusterHandleConfigEpochCollision`, `clusterSendUpdate` | the newer claim wins |
 //! | [`slots`] | the array `slots` | who serves what |
 //! | [`state`] | `clusterUpdateState` | when a node refuses its clients |
-//! | [`joining`] | `clusterStartHandshake`, the blacklist | `CLUSTER MEET` and `FORGET` |
+//! | [`joining`], [`meet_retries`] | `clusterStartHandshake`, the blacklist | `CLUSTER MEET` and `FORGET` |
 //! | [`client`] | `clusterCommand`, `getNodeByQuery` | what people order, and where a key is |
 //! | [`standings`], [`peers`] | `clusterNode` | what a node has of another: flags, times |
 //! | [`valkey`] | Valkey's `cluster_legacy.c` | what Valkey 9 does differently |
@@ -41,6 +41,7 @@ mod joining;
 mod knobs;
 mod links;
 mod listing;
+mod meet_retries;
 mod message;
 mod migration;
 mod node_set;
@@ -68,6 +69,7 @@ use failover::{Election, Handover};
 use joining::{Banned, Handshake};
 use knobs::Config;
 use links::Links;
+use meet_retries::MeetRetries;
 use message::{Message, Names};
 use migration::Survey;
 use peers::Peers;
@@ -136,6 +138,7 @@ pub struct Node {
     handover: Option<Handover>,
     survey: Survey,
     handshakes: Vec<Handshake>,
+    meet_retries: MeetRetries,
     banned: Vec<Banned>,
     /// The newest message about each thing that its subscribers have got.
     heard: Vec<(NodeId, u32)>,
@@ -242,6 +245,7 @@ impl Protocol for Redis {
             handover: None,
             survey: Survey::default(),
             handshakes: Vec::new(),
+            meet_retries: MeetRetries::default(),
             banned: Vec::new(),
             heard: Vec::new(),
             saved: None,
@@ -314,7 +318,7 @@ impl Protocol for Redis {
 
     fn refused(&self, node: &mut Node, ctx: &mut Ctx<'_>, to: NodeId) {
         // Every node hears of a closed connection, but only those that had one redial.
-        let had_link = node.knows(ctx, to) || node.handshakes.iter().any(|handshake| handshake.with == to);
+        let had_link = node.knows(ctx, to) || node.has_handshake(to);
         if had_link || !self.keeps_connections() {
             node.links.refuse(to);
         }
@@ -473,6 +477,7 @@ impl Node {
         self.handover = None;
         self.survey = Survey::default();
         self.handshakes.clear();
+        self.meet_retries = MeetRetries::default();
         self.banned.clear();
         self.heard.clear();
     }

@@ -3,7 +3,7 @@
 use super::links::State;
 use super::message::{Header, Message};
 use super::slots::Claim;
-use super::{Millis, Node, Redis, listing};
+use super::{Commons, Millis, Node, Redis, listing};
 use crate::protocol::{Belief, NodeId, Reporter, Update};
 use crate::report::Measure::{BelievedDead, DetectionTime, FalseAlarms, Messages, OutageTime, StandbyNodes};
 use crate::report::Trend::{Falls, Rises, Varies};
@@ -62,8 +62,7 @@ impl Reporter<Self> for Redis {
             Message::Connect | Message::Accept => Card::titled("TCP handshake"),
             Message::Greeting(_, header, gossip) => {
                 let suspects = gossip.suspects.iter().map(|name| member(name.node(), Belief::Suspect));
-                let belief = |has_failed| if has_failed { Belief::Dead } else { Belief::Alive };
-                let others = gossip.rumors.iter().map(|rumor| member(rumor.name.node(), belief(rumor.has_failed)));
+                let others = gossip.rumors.iter().map(|rumor| member(rumor.name.node(), rumor.belief()));
                 header.card().with(suspects.chain(others))
             }
             Message::Fail(header, nodes) => header.card().with(nodes.iter().map(|node| member(*node, Belief::Dead))),
@@ -106,6 +105,16 @@ impl Reporter<Self> for Redis {
     /// A node that knows nobody must be introduced with `CLUSTER MEET`.
     fn reconnects(&self, node: &Node) -> bool {
         node.known > 1
+    }
+
+    /// A handshake introduces both of its nodes, unless it times out.
+    fn trusts_gossip(&self, node: &Node, sender: &Node, commons: &Commons) -> Option<bool> {
+        let knows = |node: &Node, other: &Node| {
+            let standing = commons.standings.views().get(node.me, other.me);
+            standing.belief != Belief::Unknown && standing.birth == other.birth
+        };
+        let is_meeting = node.has_handshake(sender.me) || sender.has_handshake(node.me);
+        Some(knows(node, sender) || is_meeting || self.config.repeats_meet() && knows(sender, node))
     }
 
     fn command_phase(&self, node: &Node, intent: Intent, subject: NodeId) -> Option<CommandPhase> {

@@ -127,7 +127,12 @@ impl Swim {
                 node.suspend(ctx, Pass { asked, ..pass }, self.config.tcp_timeout);
             }
             None if pass.answers > 0 || is_snapshot || pass.order.is_none() => {}
-            None => node.suspend(ctx, Pass { order: None, asked: NodeId::NOBODY, ..pass }, RETRY_INTERVAL),
+            None => {
+                if let Addresses::Named(seed) = pass.addresses {
+                    ctx.say(format!("Join through node {seed} failed, will retry."));
+                }
+                node.suspend(ctx, Pass { order: None, asked: NodeId::NOBODY, ..pass }, RETRY_INTERVAL);
+            }
         }
     }
 

@@ -155,6 +155,15 @@ macro_rules! forward_reporter {
                 match self { $(Self::$name(one) => one.reporter().reconnects(own!(Node::$name, node)),)* }
             }
 
+            fn trusts_gossip(&self, node: &Node, sender: &Node, commons: &Commons) -> Option<bool> {
+                match self {
+                    $(Self::$name(one) => {
+                        let (node, sender) = (own!(Node::$name, node), own!(Node::$name, sender));
+                        one.reporter().trusts_gossip(node, sender, &commons.$name)
+                    })*
+                }
+            }
+
             fn intent(&self, command: &str) -> Option<Intent> {
                 match self { $(Self::$name(one) => one.reporter().intent(command),)* }
             }

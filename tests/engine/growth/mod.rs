@@ -1,8 +1,10 @@
 //! `add-node`: a running cluster grows.
 
 mod commands;
+mod failed_joins;
 mod history;
 mod outside;
+mod redis_joins;
 mod systems;
 
 use gossip_workshop::engine::Engine;

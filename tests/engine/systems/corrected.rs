@@ -44,7 +44,11 @@ fn a_run_of_format_6_names_only_later_corrections() {
     for (text, topics) in [
         ("riak; at 1s freeze 2; at 2s put 2", &["vnodes", "coordinator"][..]),
         ("redis; nodes 6; set version valkey-8.1; at 1s failover 4", &["second vote", "new primary"]),
-        ("redis; nodes 6; set version valkey-9.1; at 1s restart 1 empty", &["in 9.1", "restarts empty", "new primary"]),
+        (
+            "redis; nodes 6; set version valkey-9.1; at 1s restart 1 empty",
+            &["in 9.1", "restarts empty", "new primary", "failure flags"],
+        ),
+        ("redis; nodes 6; at 1s add-node", &["failure flags"]),
         ("redis; nodes 6; at 1s failover 4", &["election timer"]),
         ("cassandra; nodes 3; at 1s repair 1; at 2s decommission 3", &["decommission"]),
         ("cassandra; nodes 3; at 1s inject 1 \"exam\"", &["newer schema"]),

@@ -39,7 +39,7 @@ test('SWIM that stays split after Heal offers Join, which the remote presses', a
     'protocol swim\nnodes 6\nat 0s partition 1-3 | 4-6\nat 90s heal\n# stands at 91000000 us, digest 0123456789abcdef',
   );
   await press(page, 'Close');
-  await expect(caption(page)).toContainText(words.question.healedTooLate);
+  await expect(caption(page)).toContainText(words.question.waiting.join);
   await expect(page.getByRole('button', { name: 'Join', exact: true })).toBeVisible();
   await page.keyboard.press('PageDown');
   await press(page, 'Play');

@@ -134,7 +134,7 @@ const STATEMENTS = [
   ['cassandra; nodes 3; at 1s put 1 item tea; at 2s isolate 1; at 40s put 1 item tea', 50, ['0 of 3', 'Failed']],
   ['swim; nodes 6; at 1s kill 5; at 30s cut 1 | 3; at 30.1s heal', 31, ['All five see every running node']],
   ['cassandra; nodes 3; at 1s isolate 1; at 40s put 1', 50, ['Node 1 reaches one replica but needs two']],
-  ['swim; nodes 6; at 1s isolate 1-3; at 90s heal', 99, ['no longer contact each other. Press Join']],
+  ['swim; nodes 6; at 1s isolate 1-3; at 90s heal', 99, ['out of touch. Join connects them']],
   ['swim; nodes 12; at 1s kill 3; at 1.2s kill 7; at 1.4s kill 10', 1.4, ['You killed nodes 3, 7, and 10']],
   ['heartbeat; nodes 8; topology ring; at 10s kill 2,6', 60, ['The neighbors of nodes 2 and 6', '4 of 4', '5.1 s']],
   ['heartbeat; nodes 8; topology ring; at 10s kill 3-5', 60, ['No live node watches node 4', 'Stuck']],

@@ -21,6 +21,10 @@ export default {
   'Can you coordinate a write?': 'Kannst du einen Schreibvorgang koordinieren?',
   'I can coordinate it.': 'Ich kann ihn koordinieren.',
   'I am coordinating it.': 'Ich koordiniere ihn.',
+  'Handshake with node # timed out.': 'Zeitüberschreitung beim Handshake mit Knoten #.',
+  'Join through node # failed, will retry.': 'Der Beitritt über Knoten # ist gescheitert und wird wiederholt.',
+  'The Redis model was corrected: a new node now adopts gossiped failure flags, and a MEET can be repeated.':
+    'Das Redis-Modell wurde korrigiert: Ein neuer Knoten übernimmt jetzt Ausfallmarkierungen aus dem Gossip, und ein MEET lässt sich wiederholen.',
   'Manual failover timed out.': 'Zeitüberschreitung beim manuellen Failover.',
   'No other node is in the ring, so this node cannot be decommissioned.':
     'Kein anderer Knoten ist im Ring, daher kann dieser nicht außer Dienst gestellt werden.',

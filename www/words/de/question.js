@@ -322,7 +322,6 @@ export const question = {
     answer: 'Jeder aktive Knoten hat das Update.',
   },
   stillSpreads: (q) => `Erreicht ${update(q)} trotzdem alle?`,
-  healedTooLate: 'Manche Knoten suchen keinen Kontakt mehr. Drück Dazuholen.',
   injectAgain: 'Gib jetzt etwas Neues ein.',
   pausedAndLost: 'Summe und Gewicht gingen verloren, und ein Knoten ist angehalten.',
   staysLost: 'Den Schätzungen fehlen weiter die verlorenen Anteile.',

@@ -337,7 +337,6 @@ export const question = {
     answer: 'Every live node has the update.',
   },
   stillSpreads: (/** @type {ActionQuestion} */ q) => `Does ${update(q)} still reach everyone?`,
-  healedTooLate: 'Some nodes no longer contact each other. Press Join.',
   injectAgain: 'Now inject again.',
   pausedAndLost: 'Sum and weight were lost, and a node is paused.',
   staysLost: 'The estimates still lack the lost sum and weight.',

@@ -21,6 +21,10 @@ export default {
   'Can you coordinate a write?': '¿Puedes coordinar una escritura?',
   'I can coordinate it.': 'Puedo coordinarla.',
   'I am coordinating it.': 'La estoy coordinando.',
+  'Handshake with node # timed out.': 'Se agotó el plazo del handshake con el nodo #.',
+  'Join through node # failed, will retry.': 'Falló la unión a través del nodo #; se reintentará.',
+  'The Redis model was corrected: a new node now adopts gossiped failure flags, and a MEET can be repeated.':
+    'Se corrigió el modelo de Redis: ahora un nodo nuevo adopta las marcas de fallo que recibe por gossip, y un MEET se puede repetir.',
   'Manual failover timed out.': 'Se agotó el plazo de la conmutación manual.',
   'No other node is in the ring, so this node cannot be decommissioned.':
     'No hay otro nodo en el anillo, así que este no se puede retirar.',

@@ -330,7 +330,6 @@ export const question = {
     answer: 'Todos los nodos activos tienen la actualización.',
   },
   stillSpreads: (q) => `¿Aun así llega ${update(q)} a todos?`,
-  healedTooLate: 'Algunos nodos ya no se contactan. Pulsa Unir.',
   injectAgain: 'Ahora cuenta algo nuevo.',
   pausedAndLost: 'Se perdieron suma y peso, y un nodo está en pausa.',
   staysLost: 'A las estimaciones aún les falta lo perdido.',

@@ -111,9 +111,16 @@ fn outlook(world: &dyn World, sides: &Sides, survey: &Survey, poll: &Poll) -> Ou
 /// Waiting helps as long as some node is wrong about a subject that it can hear from.
 fn reunion_outlook(world: &dyn World, sides: &Sides, survey: &Survey, poll: &Poll) -> Outlook {
     let islands = Islands::of(world, sides);
+    // Where membership is one-sided, the node that knows the other still gets its answers.
+    let can_ask = |node, subject| {
+        world.is_running(node)
+            && world.is_running(subject)
+            && sides.side(node) == sides.side(subject)
+            && world.trusts_gossip(node, subject) == Some(true)
+    };
     let can_learn = |node: NodeId| {
         let subjects = survey.mistake(node).into_iter().chain(survey.subjects.iter().copied());
-        let mut near = subjects.filter(|subject| islands.get(*subject) == islands.get(node));
+        let mut near = subjects.filter(|subject| islands.get(*subject) == islands.get(node) || can_ask(node, *subject));
         near.any(|subject| survey.is_wrong(world, sides, node, subject))
     };
     let is_crossing = |from, to| world.is_running(to) && islands.get(from) != islands.get(to) && !world.has_shards();

@@ -150,6 +150,9 @@ impl Islands {
 
     /// Merges the nodes of one side, except for groups that have given each other up and will not try again.
     fn merge_members(&mut self, world: &dyn World, mut rest: Vec<NodeId>) {
+        if rest.first().is_some_and(|node| world.trusts_gossip(*node, *node).is_some()) {
+            return self.merge_trusted(world, rest);
+        }
         let is_alone = |node| !world.nodes().any(|other| other != node && is_member(world.belief(node, other)));
         // A node that starts with a ring of its own is new, so it does not help that others remember the old one.
         let has_ring = world.has_shards() || world.clients().is_some();
@@ -179,6 +182,18 @@ impl Islands {
         }
     }
 
+    /// Merges nodes that ignore strangers, if gossip can pass between them in both directions.
+    fn merge_trusted(&mut self, world: &dyn World, mut rest: Vec<NodeId>) {
+        let trusts = |node, sender| world.trusts_gossip(node, sender) == Some(true);
+        while let Some(node) = rest.pop() {
+            let mut sources = extract_reachable(node, &mut rest, &trusts);
+            for member in extract_reachable(node, &mut sources, &|sender, node| trusts(node, sender)) {
+                self.merge(node, member);
+            }
+            rest.append(&mut sources);
+        }
+    }
+
     fn merge(&mut self, a: NodeId, b: NodeId) {
         let (a, b) = (self.root(a), self.root(b));
         self.0[b.index()] = Some(a);
@@ -196,6 +211,26 @@ impl Islands {
     pub fn get(&self, node: NodeId) -> Option<NodeId> {
         self.0[node.index()]
     }
+}
+
+/// Returns whether some running nodes of a network without partitions will never hear from each other.
+pub(super) fn needs_join(world: &dyn World, sides: &Sides) -> bool {
+    let islands = Islands::of(world, sides);
+    let distinct: BTreeSet<_> = world.nodes().filter_map(|node| islands.get(node)).collect();
+    distinct.len() > 1 && !follows_topology(world)
+}
+
+/// Removes the nodes to which a path leads from `start`, and returns them.
+fn extract_reachable(start: NodeId, nodes: &mut Vec<NodeId>, leads: &dyn Fn(NodeId, NodeId) -> bool) -> Vec<NodeId> {
+    let mut reached = Vec::new();
+    let mut frontier = vec![start];
+    while let Some(from) = frontier.pop() {
+        for to in nodes.extract_if(.., |to| leads(from, *to)) {
+            reached.push(to);
+            frontier.push(to);
+        }
+    }
+    reached
 }
 
 /// Returns the nodes that `node` was last told to join through, if any were named.

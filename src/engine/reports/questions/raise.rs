@@ -6,11 +6,13 @@ use super::series::{self, Series};
 use super::sides::Sides;
 use super::store::Write;
 use super::topic::{Outlook, Topic};
-use super::{ActionQuestion, Newcomer, OutageCause, QuestionKind, QuestionLink, Waiting, backlog};
+use super::{
+    ActionQuestion, Newcomer, OutageCause, QuestionKind, QuestionLink, QuestionState, Waiting, backlog, obstacles,
+};
 use crate::engine::reports::world::World;
 use crate::engine::reports::{Truth, micros};
 use crate::lab::facts;
-use crate::protocol::{Needs, NodeId};
+use crate::protocol::{Belief, Needs, NodeId};
 use crate::report::Intent;
 use crate::sim::command::{Command, Own, Selection};
 use crate::sim::operation::Operation;
@@ -318,6 +320,7 @@ fn topic(
             recovery.or_else(missed).or_else(|| believed(back))
         }
         Action::Heal => match failover(world) {
+            Some(service) if hides_failed_join(world, &service) => Some(Topic::Members),
             Some(Topic::Leader) => missed(world, action, &[]).or(Some(Topic::Leader)),
             service => service.or_else(|| missed(world, action, &[])).or_else(|| believed(Topic::Members)),
         },
@@ -340,6 +343,19 @@ fn failover(world: &dyn World) -> Option<Topic> {
         return Some(Topic::Service(Vec::new()));
     }
     world.nodes().any(|node| world.leadership(node).is_some()).then_some(Topic::Leader)
+}
+
+/// Returns whether a question about shards or a leader would end well while a node is still outside the cluster.
+fn hides_failed_join(world: &dyn World, service: &Topic) -> bool {
+    let sides = Sides::of(world);
+    let knows_nobody = |node| world.nodes().all(|other| other == node || world.belief(node, other) == Belief::Unknown);
+    let needs_join = obstacles::needs_join(world, &sides);
+    match service.poll(world, &sides).outlook.state() {
+        QuestionState::Answered => needs_join || Topic::Members.poll(world, &sides).dissenters().any(knows_nobody),
+        // An outage matters more than a join that is retried without an operator.
+        QuestionState::Open => needs_join,
+        QuestionState::Stuck => false,
+    }
 }
 
 fn is_answered(world: &dyn World, topic: &Topic) -> bool {

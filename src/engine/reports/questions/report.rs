@@ -253,7 +253,7 @@ pub enum Waiting {
     Resume,
     /// A replica to restart.
     Restart,
-    /// A join, because the nodes no longer contact each other.
+    /// A join, because some nodes never met, or no longer contact each other.
     Join,
     /// The commit of a staged change.
     Commit,
