@@ -75,6 +75,12 @@ pub(super) fn has_majority(reason: Reason) -> bool {
     !matches!(reason, Reason::NoMajority | Reason::TooFewMasters)
 }
 
+/// Returns whether a majority of the voting servers, as `server` lists them, pass a test. Those that are down count too.
+pub(super) fn is_voter_majority(world: &dyn World, server: NodeId, test: &dyn Fn(NodeId) -> bool) -> bool {
+    let Some(Leadership { voters, .. }) = world.leadership(server) else { return false };
+    2 * voters.iter().filter(|voter| test(**voter)).count() > voters.len()
+}
+
 /// Returns the outlook of a poll whose sides have their reasons.
 fn conclude(world: &dyn World, sides: &Sides, poll: &Poll, waiting: Option<Waiting>) -> Outlook {
     match (waiting, poll.sides[0].reason) {

@@ -5,7 +5,7 @@ use super::witness::VOTES;
 use super::{Case, NarrativeArrow, NarrativeStep, NarrativeStepId as Id};
 use crate::engine::reports::micros;
 use crate::engine::reports::questions::{
-    ActionQuestion, NodeAnswer, QuestionAction, QuestionKind, QuestionState, StepId, Trigger,
+    ActionQuestion, NodeAnswer, QuestionAction, QuestionKind, QuestionState, StepId, Trigger, failover,
 };
 use crate::lab::facts;
 use crate::observe::event::Kind;
@@ -188,9 +188,9 @@ impl Case<'_> {
             return None;
         }
         let holder = self.question.answers.iter().position(|answer| *answer == NodeAnswer::Yes)?;
-        let voters = self.world.leadership(NodeId::at(holder))?.voters;
+        let holder = NodeId::at(holder);
         let has_majority =
-            |at: &f64| 2 * voters.iter().filter(|voter| self.says_yes(**voter, *at)).count() > voters.len();
+            |at: &f64| failover::is_voter_majority(self.world, holder, &|voter| self.says_yes(voter, *at));
         let arrivals = self.changes_to(NodeAnswer::Yes).map(|arrival| arrival.at);
         std::iter::once(self.start).chain(arrivals).find(has_majority)
     }

@@ -4,8 +4,9 @@ use super::{NodeSet, Scene, StoryCount, StoryEnding};
 use crate::engine::reports::micros;
 use crate::engine::reports::questions::question::Question;
 use crate::engine::reports::questions::topic::{Outlook, Topic};
-use crate::engine::reports::questions::{QuestionKind, QuestionState, spread};
+use crate::engine::reports::questions::{NodeAnswer, QuestionKind, QuestionState, failover};
 use crate::engine::reports::world::World;
+use crate::protocol::NodeId;
 
 /// Returns the question that the stage asks: a word that was written at several nodes at once is one rumor.
 pub(super) fn as_shown(question: &Question) -> &Question {
@@ -57,7 +58,7 @@ pub(super) fn of(scene: &Scene<'_>, question: &Question) -> StoryCount {
         noun: poll.noun,
         subjects,
         outcome: poll.outcome.or_else(|| question.outcome(world)),
-        is_majority: is_update && poll.yes > 0 && has_majority(world, question, poll.yes),
+        is_majority: is_update && has_majority(world, &poll.answers),
         value: poll.value.filter(|_| merge_rule(world).is_none()),
         is_removal: poll.is_removal,
         writes: poll.writes,
@@ -67,10 +68,9 @@ pub(super) fn of(scene: &Scene<'_>, question: &Question) -> StoryCount {
     }
 }
 
-/// Returns whether `holders` servers are a majority of those that an update is meant for, including any that are down.
-fn has_majority(world: &dyn World, question: &Question, holders: u32) -> bool {
-    let updates = spread::written(&question.raised.topic, world);
-    let [update] = updates[..] else { return false };
-    let Some(servers) = world.recipients(update) else { return false };
-    servers.iter().any(|server| world.leadership(*server).is_some()) && 2 * holders as usize > servers.len()
+/// Returns whether a majority of the voting servers have an update.
+fn has_majority(world: &dyn World, answers: &[NodeAnswer]) -> bool {
+    let has_update = |node: NodeId| answers.get(node.index()) == Some(&NodeAnswer::Yes);
+    let holder = world.nodes().find(|node| has_update(*node));
+    holder.is_some_and(|holder| failover::is_voter_majority(world, holder, &has_update))
 }
