@@ -2,7 +2,6 @@
 
 use crate::protocol::{Range, Ring};
 use serde::Serialize;
-use std::collections::BTreeMap;
 
 /// How the parts of the ring stand, each counted with the node that answers for it or did so last.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
@@ -34,16 +33,19 @@ impl Shards {
         // The living first: what the dead remember as theirs may have moved on.
         let (living, dead): (Vec<_>, Vec<_>) = nodes.partition(|(is_up, _)| *is_up);
         // The ring, cut wherever a range begins or ends: whether anybody has claimed a piece, and whether a running node has it.
-        let mut pieces = BTreeMap::<u64, (bool, bool)>::new();
-        for (range, _) in living.iter().chain(&dead).flat_map(|(_, ranges)| ranges) {
-            pieces.extend([range.first, range.last.saturating_add(1)].map(|cut| (cut, (false, false))));
-        }
+        let all_ranges = living.iter().chain(&dead).flat_map(|(_, ranges)| ranges);
+        let mut cuts = Vec::from_iter(all_ranges.flat_map(|(range, _)| [range.first, range.last.saturating_add(1)]));
+        cuts.sort_unstable();
+        cuts.dedup();
+        let mut pieces = vec![(false, false); cuts.len()];
         let mut shards = Self::default();
         for (is_up, ranges) in living.into_iter().chain(dead) {
             let (mut is_shard, mut is_lost) = (false, false);
             for (Range { first, last }, answers) in ranges {
+                let start = cuts.partition_point(|cut| *cut < first);
                 // One that goes past the end is judged by what lies before it.
-                for (_, (claimed, kept)) in pieces.range_mut(first..=if first <= last { last } else { u64::MAX }) {
+                let end = if first <= last { cuts.partition_point(|cut| *cut <= last) } else { cuts.len() };
+                for (claimed, kept) in &mut pieces[start..end] {
                     *kept |= is_up;
                     if answers && !std::mem::replace(claimed, true) {
                         (is_shard, is_lost) = (true, is_lost || !*kept);

@@ -29,7 +29,8 @@ pub(super) fn service(world: &dyn World, sides: &Sides, candidates: &[NodeId]) -
         let is_here = |node: NodeId| sides.side(node) == index && world.is_running(node);
         let (here, absent): (Vec<_>, Vec<_>) =
             world.nodes().filter(|node| has_keys[node.index()]).partition(|node| is_here(*node));
-        (side.yes, side.total) = served(&is_here);
+        // Counting shards is the costly part, and a single side has the cluster's count.
+        (side.yes, side.total) = if sides.count() == 1 { (poll.yes, poll.total) } else { served(&is_here) };
         let service = facts::service(world, &here);
         side.reason = if let Some(Service::Lost(reason)) = service { Some(reason) } else { None };
         // It will refuse clients once it notices whom it has lost. Without a majority, it can only suspect them.
