@@ -55,7 +55,8 @@ pub(super) fn decode(word: &str) -> Result<String, Problem> {
         let message = format!("Invalid node name “{word:.40}”. Use percent-encoding, as in “Ann%20Lee”.");
         Problem::new("topology", message)
     };
-    if escape_controls(word) != word {
+    // These would not survive in a saved scenario or in a terminal.
+    if word.contains([';', '#']) || escape_controls(word) != word {
         return Err(invalid());
     }
     let mut parts = word.split('%');

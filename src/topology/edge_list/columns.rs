@@ -19,21 +19,22 @@ const INDEX_HEADINGS: [&str; 6] = ["id", "index", "edge", "link", "edge_id", "no
 const MAX_TITLE_ROWS: usize = 10;
 /// A square of numbers with more rows is a matrix, whatever its values.
 const MAX_SQUARE_LIST: usize = 5;
-/// The number of rows in which the columns' ids are compared.
-const COMPARED_ROWS: usize = 10_000;
 const ADD_HEADER: &str = "add a header with the columns “source” and “target”";
 
 pub struct Columns {
     /// The index of the header's row. Any rows above it are a title.
     pub header: Option<usize>,
     pub ends: [usize; 2],
+    /// Whether the two columns were assumed, among more, and have almost no id in common.
+    pub is_doubtful: bool,
 }
 
 impl Columns {
     /// The table must have a row.
     pub fn find(Table { rows, delimiter, is_bipartite, .. }: &Table<'_>) -> Result<Self, Problem> {
         let mut top = rows.iter().take(MAX_TITLE_ROWS).take_while(|row| !has_numbers(row)).enumerate();
-        let named = top.find_map(|(index, row)| Some(Self { header: Some(index), ends: named_ends(row)? }));
+        let named =
+            top.find_map(|(index, row)| Some(Self { header: Some(index), ends: named_ends(row)?, is_doubtful: false }));
         if named.is_none() && is_matrix(rows) {
             return Err(at_line(
                 rows[0].line,
@@ -48,18 +49,14 @@ impl Columns {
                     return Err(at_line(rows[0].line, cause));
                 }
                 let has_index = rows[0].field(0).is_empty();
-                if !has_index {
-                    check_first_columns(&rows[1..], rows[0].line)?;
-                }
-                Self { header: Some(0), ends: if has_index { [1, 2] } else { [0, 1] } }
+                let is_doubtful = !has_index && check_first_columns(&rows[1..], rows[0].line)?;
+                Self { header: Some(0), ends: if has_index { [1, 2] } else { [0, 1] }, is_doubtful }
             }
             None => {
                 check_without_header(rows, *delimiter)?;
                 // KONECT's format fixes the columns.
-                if !is_bipartite {
-                    check_first_columns(rows, rows[0].line)?;
-                }
-                return Ok(Self { header: None, ends: [0, 1] });
+                let is_doubtful = !is_bipartite && check_first_columns(rows, rows[0].line)?;
+                return Ok(Self { header: None, ends: [0, 1], is_doubtful });
             }
         };
         let rows = &rows[columns.header.unwrap_or(0)..];
@@ -143,20 +140,29 @@ fn is_matrix(rows: &[Row<'_>]) -> bool {
     has_labels || is_square || rows.len() > 2 && rows.iter().all(is_binary)
 }
 
-/// Refuses to take the first two columns if another pair has far more ids in common, as in “time person person”.
-fn check_first_columns(rows: &[Row<'_>], line: usize) -> Result<(), Problem> {
-    let rows = &rows[..rows.len().min(COMPARED_ROWS)];
-    if rows.is_empty() || rows.iter().any(|row| row.fields.len() < 3) {
-        return Ok(());
+/// Checks the assumption that the first two columns are the nodes. Refuses it if another pair has far more ids in
+/// common, as in “time person person”. Otherwise returns whether it is doubtful.
+fn check_first_columns(rows: &[Row<'_>], line: usize) -> Result<bool, Problem> {
+    if rows.iter().any(|row| row.fields.len() < 3) {
+        return Ok(false);
     }
     let ids = [0, 1, 2].map(|column| BTreeSet::from_iter(rows.iter().map(|row| row.field(column))));
-    let shared = |a: usize, b: usize| ids[a].intersection(&ids[b]).count();
+    // A star's first column may hold only its center.
+    if ids[0].len() < 2 {
+        return Ok(false);
+    }
     // The Jaccard index, in percent.
-    let overlap = |a: usize, b: usize| 100 * shared(a, b) / ids[a].union(&ids[b]).count();
-    // One or two weights equal a node's id by chance.
-    let is_better = |column: &usize| shared(*column, 2) > 2 && overlap(*column, 2) > (4 * overlap(0, 1)).max(40);
-    let Some(column) = (0..2).find(is_better) else { return Ok(()) };
-    let (nodes, other) = (column + 1, 2 - column);
+    let overlap = |a: usize, b: usize| 100 * ids[a].intersection(&ids[b]).count() / ids[a].union(&ids[b]).count();
+    let assumed = overlap(0, 1);
+    let is_ascending = rows.iter().map(|row| (number(row.field(0)), row.field(0))).is_sorted();
+    let (nodes, other) = if is_ascending && overlap(1, 2) > 4 * assumed {
+        (2, 1)
+    } else if ids[0].len() > 2 && overlap(0, 2) > (4 * assumed).max(40) {
+        // As in Cytoscape's “node interaction node”.
+        (1, 2)
+    } else {
+        return Ok(assumed == 0);
+    };
     let cause = format!(
         "Columns {nodes} and 3 share their ids, so column {other} may be a time or a label. \
          In a header, name the columns of nodes “source” and “target”."
@@ -169,20 +175,12 @@ fn is_attributes(field: &str) -> bool {
     field == "{}" || field.starts_with("{'")
 }
 
-/// Returns whether a third column, which only some rows have, holds weights rather than further neighbors.
-fn is_partly_weighted(rows: &[Row<'_>], delimiter: char) -> bool {
-    let weights = || rows.iter().filter_map(|row| row.fields.get(2).copied());
-    if rows.iter().any(|row| row.fields.len() > 3) || !weights().all(|it| number(it).is_some() || is_attributes(it)) {
-        return false;
+/// Returns whether a row is a link with at most a weight, which cannot be mistaken for a further neighbor.
+fn is_plain_link(row: &Row<'_>) -> bool {
+    match row.fields[..] {
+        [_, _, third] => is_attributes(third) || number(third).is_some_and(|weight| weight.fract() != 0.0),
+        _ => row.fields.len() < 3,
     }
-    if weights().any(|weight| weight.parse::<i128>().is_err()) {
-        return true;
-    }
-    // An adjacency list has one row for each node.
-    let repeats_node = BTreeSet::from_iter(rows.iter().map(|row| row.field(0))).len() < rows.len();
-    // A third number in the first row alone may be the graph's size, and one after a comma may be part of “1,000”.
-    let has_later_weight = rows[1..].iter().any(|row| row.fields.len() == 3);
-    repeats_node && has_later_weight && delimiter != ',' && rows.iter().all(has_numbers)
 }
 
 /// Refuses adjacency lists, unquoted names with spaces, and a first line with the graph's size.
@@ -192,14 +190,14 @@ fn check_without_header(rows: &[Row<'_>], delimiter: char) -> Result<(), Problem
         let cause = "This has one node and its attributes, as in a multiline adjacency list. List one link per line.";
         return Err(at_line(row.line, cause));
     }
-    let is_partly_weighted = is_partly_weighted(rows, delimiter);
+    let has_only_links = rows.iter().all(is_plain_link);
     // A row without two nodes is refused later, with a plainer message.
     for row in rows.iter().take_while(|row| row.fields.len() > 1) {
         let has_third_name = row.field(2).starts_with(char::is_alphabetic) && !has_numbers(row);
         let is_arrow = row.field(1).chars().all(|character| "<->=→".contains(character));
         let cause = if delimiter == ' ' && (has_third_name || is_arrow || row.field(0).ends_with(':')) {
             "It is unclear which words are the two nodes. Write only those, with a comma between them.".into()
-        } else if row.fields.len() != first.fields.len() && !is_partly_weighted {
+        } else if row.fields.len() != first.fields.len() && !has_only_links {
             let (found, line, expected) = (row.fields.len(), first.line, first.fields.len());
             format!(
                 "This row has {found} columns and line {line} has {expected}, as in an adjacency list or with missing \

@@ -49,7 +49,7 @@ pub fn read(text: &str) -> Result<EdgeList, Problem> {
     let table = Table::read(&text)?;
     let empty = || Problem::new("topology", "This file has no links. List one per line, as in “1 2”.");
     table.rows.first().ok_or_else(empty)?;
-    let Columns { header, ends } = Columns::find(&table)?;
+    let Columns { header, ends, is_doubtful } = Columns::find(&table)?;
     let heading = header.map(|index| &table.rows[index]);
     let mut rows = Vec::from_iter(&table.rows[header.map_or(0, |index| index + 1)..]);
     rows.retain(|row| heading.is_none_or(|heading| heading.fields != row.fields));
@@ -74,6 +74,10 @@ pub fn read(text: &str) -> Result<EdgeList, Problem> {
         summary += &format!(" Ignored: {}.", ignored.join(", "));
     }
     summary.extend(spelling_warning(&order));
+    if is_doubtful {
+        summary += " Warning: the first two columns share few nodes, if any. If one is a time or a label, \
+                    name the columns of nodes “source” and “target”.";
+    }
     let topology = graph.shape(&order).to_string();
     let mut named_topology = topology.clone();
     if order.iter().any(Id::is_name) {

@@ -157,9 +157,15 @@ fn split_outside<'a>(line: &'a str, delimiter: char, brackets: &[char]) -> Resul
     }
     // An open bracket does no harm if it hides no delimiter, or is in one of networkx's attributes.
     if depth > 0 && last.trim_end().contains(is_delimiter) && !last.trim_start().starts_with("{'") {
-        // In a table, it is part of a name such as “Ann :(”, unless it starts a tuple.
-        let is_text = delimiter != ' ' && !last.trim_start().starts_with(brackets);
-        return if is_text { split_outside(line, delimiter, &[]) } else { Err(SplitError::OpenBracket) };
+        let is_in_first_two = fields.len() < 2;
+        // In a table, it is part of a name such as “Ann :(”, unless it starts a node's tuple.
+        let starts_tuple = is_in_first_two && last.trim_start().starts_with(brackets);
+        if delimiter != ' ' && !starts_tuple {
+            return split_outside(line, delimiter, &[]);
+        }
+        if is_in_first_two {
+            return Err(SplitError::OpenBracket);
+        }
     }
     push_field(&mut fields, last, delimiter)?;
     Ok(fields)

@@ -82,6 +82,11 @@ fn ambiguous_input_is_refused_with_its_line_and_cause() {
         ("Al 1\nBo {}\nBo 0", 2, "multiline adjacency list"),
         // networkx reads these as five weighted links, or as an adjacency list with seven.
         ("0 1 2\n1 2\n2 3\n3 4 5\n4 5", 2, "missing weights"),
+        ("1.0 2.0 3.0\n2.0 3.0\n3.0 4.0", 2, "adjacency list"),
+        ("1 2 3\n1 4\n2 3 4\n3 4", 2, "adjacency list"),
+        ("Ann Bob 0.5\nBob Cy\nAnn Room 12", 2, "adjacency list"),
+        ("t i j\n20 1 2\n40 1 3\n60 1 4\n80 2 5\n100 2 6\n120 3 7", 1, "may be a time"),
+        ("20,Ann,Bob\n40,Ann,Cy\n60,Bob,Cy\n80,Ann,Dee", 1, "may be a time"),
         ("4 4 3\n2 1\n3 1\n3 2", 2, "adjacency list"),
         ("1,2\n1,3\n2,1,000", 3, "adjacency list"),
         ("a\tpp\tb\nb\tpp\tc\nc\tpp\ta", 1, "Columns 1 and 3 share their ids"),
@@ -131,18 +136,22 @@ fn contacts_that_start_with_a_time_need_a_header() {
         assert!(message.starts_with("Line 1: Columns 2 and 3 share their ids, so column 1 may be a time"), "{message}");
     }
     assert_eq!(size(&format!("time\tsource\ttarget\tCi\tCj\n{contacts}")), (6, 7));
-    assert_eq!(size("1 2 1\n1 3 2\n1 4 1"), (4, 3), "small weights are not nodes");
+    assert_eq!(size("0 1 1\n0 2 2\n0 3 3\n0 4 1\n0 5 2"), (6, 5), "a star's weights are not nodes");
+    // These may be times and pairs, or weighted links between two sets.
+    for text in ["20 1 5\n40 2 6\n60 1 7\n80 2 5", "125 2 3\n104 4 2\n110 3 4\n125 4 5"] {
+        assert!(read(text).unwrap().summary.contains("Warning: the first two columns"), "{text}");
+    }
 }
 
 #[test]
 fn some_links_may_lack_a_weight_if_the_file_cannot_be_an_adjacency_list() {
-    assert_eq!(size("0 1 2.0\n1 2\n2 3\n3 4 0.5\n4 5"), (6, 5));
-    assert_eq!(size("0 1 2\n0 2\n2 3\n3 4 5\n4 5"), (6, 5));
+    assert_eq!(size("0 1 2.5\n1 2\n2 3\n3 4 0.5\n4 5"), (6, 5));
     assert_eq!(size("source target weight\n0 1 2\n1 2\n2 3\n3 4 5\n4 5"), (6, 5));
 }
 
 #[test]
 fn an_open_bracket_within_a_name_is_text() {
+    assert_eq!(size("1 2 (old link\n2 3 x"), (3, 2));
     let graph = read("source,target\nAnn :(,Bob\nBob,Cy").unwrap();
     assert_eq!(graph.named_topology, "lists 1:2 2:1,3 3:2 names Ann%20%3A%28 Bob Cy");
     assert_eq!(size("Source,Target,Weight\nAl [cut,\"Bo, B\",1\nAl [cut,Cy [whole],2"), (3, 2));

@@ -109,6 +109,7 @@ fn ambiguous_unknown_and_invalid_names_are_refused() {
     lab.refuses(&run("2"), "“2” is ambiguous, because node 4 is named “2”");
     lab.refuses(&run("jon"), "no node is named “jon”");
     assert_eq!(lab.json(&run("\"Jon Snow\",\"2\",5"))["commands"], json!(["0s inject 2,4,5"]));
+    lab.refuses("run -n 2 --topology 'lists 1:2 2:1 names a;b c'", "Invalid node name");
     for (from, to, cause) in [
         ("inject 2", "inject Ann", "Line 6: Invalid command"),
         ("Zoë", "Zoë Cy", "Line 5: The topology has 4 names, but only 3 nodes"),

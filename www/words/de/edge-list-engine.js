@@ -79,6 +79,8 @@ export default {
   '# self-loop.': '# Schleife.',
   '# self-loops.': '# Schleifen.',
   '# Warning: “#” and “#” are different nodes.': '# Achtung: „#“ und „#“ sind verschiedene Knoten.',
+  '# Warning: the first two columns share few nodes, if any. If one is a time or a label, name the columns of nodes “source” and “target”.':
+    '# Achtung: Die ersten beiden Spalten haben kaum gemeinsame Knoten. Ist eine davon eine Zeit oder Beschriftung, nenn die Knotenspalten „source“ und „target“.',
   '# Warning: accents are encoded in two ways, so “#” may appear as two nodes.':
     '# Achtung: Akzente sind auf zwei Arten kodiert, daher kann „#“ als zwei Knoten erscheinen.',
 };

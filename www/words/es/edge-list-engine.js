@@ -79,6 +79,8 @@ export default {
   '# self-loop.': '# bucle.',
   '# self-loops.': '# bucles.',
   '# Warning: “#” and “#” are different nodes.': '# Atención: «#» y «#» son nodos distintos.',
+  '# Warning: the first two columns share few nodes, if any. If one is a time or a label, name the columns of nodes “source” and “target”.':
+    '# Atención: las dos primeras columnas apenas comparten nodos. Si una es un tiempo o una etiqueta, llama «source» y «target» a las columnas de nodos.',
   '# Warning: accents are encoded in two ways, so “#” may appear as two nodes.':
     '# Atención: los acentos están codificados de dos formas, así que «#» puede aparecer como dos nodos.',
 };
