@@ -90,7 +90,7 @@ test('the run that release ee7a223 kept for a reload keeps its undo steps', asyn
   const key = 'gossip-workshop.run.1';
   const stored = JSON.parse(JSON.parse(read('ee7a223/sessionStorage.json'))[key]);
   await page.goto(stored.address.replace('gossip-workshop.html', 'index.html'));
-  await expect(status(page)).toBeVisible();
+  await expect(page.getByRole('button', { name: /^Node \d+,/ })).toHaveCount(6);
   // Runs after the unloading page has saved its own run.
   const item = JSON.stringify({ ...stored, address: page.url() });
   await page.addInitScript(([name, value]) => sessionStorage.setItem(name, value), [key, item]);
