@@ -22,6 +22,7 @@ const SLOW_RUMOR = 'protocol rumor; set latency 800ms';
 const KILL = 'protocol swim; nodes 6; set latency 100ms; at 1s kill 3';
 const PARTITION = `${SLOW_RUMOR}; nodes 6; at 0s partition 1-3 | 4-6; at 0s inject 1 pizza`;
 const FAILOVER = 'protocol redis; nodes 6; set node-timeout 2s; at 1s kill 1';
+const NAMED_GRAPH = 'nodes 4; topology lists 1:2,3 2:1,3 3:1,2,4 4:3 names Ann Bob%20Jr. Cy Zoë';
 /** Free play shows the question that the latest action raises. */
 const FREE_PLAY = { asks: true };
 
@@ -36,6 +37,7 @@ const SCENES = {
   'cut-link': { scenario: `${SLOW_RUMOR}; nodes 4; at 0s cut 1 | 3; at 0s inject 1 pizza`, seconds: 1.5 },
   grid: { scenario: `${SLOW_RUMOR}; nodes 64; at 0s inject 1`, seconds: 3.5 },
   'ring-topology': { scenario: `${SLOW_RUMOR}; nodes 8; topology ring; at 0s inject 1 pizza`, seconds: 2.5 },
+  names: { scenario: `${SLOW_RUMOR}; ${NAMED_GRAPH}; at 0s inject 1 pizza`, seconds: 1.5 },
   failover: { scenario: FAILOVER, seconds: 8, view: FREE_PLAY },
   dark: { scenario: `${PARTITION}; at 3s kill 5`, seconds: 3.5, theme: 'dark' },
   phone: { scenario: KILL, seconds: 4, view: FREE_PLAY, size: STAGES.phone },
