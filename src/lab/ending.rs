@@ -1,8 +1,9 @@
 //! When a run is over. The lab, “What if” and the lessons all ask here.
 
+use super::cluster::Cluster;
 use super::{Ending, Until};
 use crate::observe::Observer;
-use crate::protocol::{Protocol, Update};
+use crate::protocol::{NodeId, Protocol, Update};
 use crate::sim::Simulation;
 use crate::time::Instant;
 
@@ -35,6 +36,25 @@ pub fn ending_for<P: Protocol, O: Observer>(run: &Simulation<P, O>, until: Until
 #[inline]
 pub fn has_spread_ended<P: Protocol, O: Observer>(run: &Simulation<P, O>) -> bool {
     is_quiet(run) && run.protocol().silence().is_final
+}
+
+/// Returns whether an update may never reach all nodes, because nobody relays it and some nodes have no direct link.
+pub(super) fn may_miss_nodes<P: Protocol, O: Observer>(run: &Simulation<P, O>) -> bool {
+    let topology = run.topology();
+    let lacks_link = |node| topology.degree(node) + 1 < topology.nodes();
+    !run.protocol().reporter().relays() && (1..=topology.nodes()).map(NodeId::new).any(lacks_link)
+}
+
+/// Returns whether each update has reached its writer's live neighbors, or has lost its writer. Where nodes do not
+/// relay updates, it gets no further.
+pub(super) fn has_reached_neighbors<P: Protocol, O: Observer>(run: &Simulation<P, O>) -> bool {
+    // A word has no writer whose neighbors could be asked.
+    let has_arrived = |update: Update| {
+        let lacks_it = |node| run.is_up(node) && !Cluster::knows(run, node, update);
+        update.subject != NodeId::NOBODY
+            && !(run.is_up(update.subject) && run.topology().neighbours(update.subject).any(lacks_it))
+    };
+    run.tally().order().iter().copied().all(has_arrived)
 }
 
 #[inline]

@@ -1,6 +1,6 @@
 //! One seed after another, as fast as the protocol allows.
 
-use super::ending::ending;
+use super::ending::{ending, has_reached_neighbors, may_miss_nodes};
 use super::metrics::{self, Scale};
 use super::{Digest, Ending, Outcome, Plan, Until};
 use crate::fingerprint::Fingerprint;
@@ -80,9 +80,11 @@ pub fn drive<P: Protocol, O: Observer>(run: &mut Simulation<P, O>, plan: Plan) -
     // Unless somebody says when to end, nodes that watch each other are also to notice who has crashed.
     let watches = plan.until.is_none() && run.census().is_some();
     let detects = watches || until == Until::Detected;
+    let stays_local = plan.until.is_none() && may_miss_nodes(run);
     loop {
+        let local_ending = || (stays_local && has_reached_neighbors(run)).then_some(Ending::Quiet);
         if !run.awaits_commands()
-            && let Some(ending) = ending(run, until)
+            && let Some(ending) = ending(run, until).or_else(local_ending)
             && (!watches || run.tally().detection.all_noticed())
         {
             run.advance(run.now(), u64::MAX);
