@@ -312,6 +312,9 @@ fn outcome(question: &ActionQuestion) -> String {
         (_, _, Some(Waiting::Heal)) if question.sides.is_empty() => {
             "The cut blocks the messages that are needed, and only “heal” can change that.".into()
         }
+        (_, _, Some(Waiting::Commit)) if question.action == QuestionAction::Join => {
+            "The join is only staged, which stops the transfers. The ring cannot change until the next “commit”.".into()
+        }
         (_, _, Some(waiting)) if question.kind == QuestionKind::Service => {
             format!("The cluster had not recovered. {}", awaited(waiting))
         }

@@ -211,6 +211,11 @@ pub trait Reporter<P: Protocol> {
         None
     }
 
+    /// Returns the nodes whose staged joins keep committed transfers from finishing, if this node decides on the ring.
+    fn transfer_blockers(&self, node: &P::Node) -> Vec<NodeId> {
+        Vec::new()
+    }
+
     /// Returns the intent of the operator's command that a message passes on, if it does.
     fn forwards(&self, message: &P::Message) -> Option<Intent> {
         None

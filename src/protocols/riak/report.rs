@@ -167,6 +167,17 @@ impl Reporter<Self> for Riak {
         Some(PendingLeave { members, recipients, needs_commit: ring.members.iter().any(is_staged) })
     }
 
+    fn transfer_blockers(&self, node: &Node) -> Vec<NodeId> {
+        let ring = &node.ring;
+        if ring.claimant != node.me || ring.transfers.is_empty() {
+            return Vec::new();
+        }
+        let mut staged = ring.with(|status| status == ring::Status::Joining);
+        // A node that was marked down rejoins without a commit.
+        staged.retain(|member| !ring.members[member.index()].returns);
+        staged
+    }
+
     fn forwards(&self, message: &Message) -> Option<Intent> {
         match message {
             Message::Errand(Errand::Plan(_, Change::Leave)) => Some(Intent::StageLeave),

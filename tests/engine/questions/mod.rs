@@ -7,6 +7,7 @@ mod network;
 mod overlap;
 mod random;
 mod record;
+mod staged_join;
 mod steps;
 
 use gossip_workshop::engine::Engine;

@@ -28,6 +28,7 @@ mod round_errors;
 mod series;
 mod sides;
 mod spread;
+mod staged_join;
 mod staged_leave;
 mod steps;
 mod stopwatch;

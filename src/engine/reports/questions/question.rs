@@ -12,7 +12,7 @@ use super::topic::{Outlook, Poll, Topic};
 use super::tracker::{Finding, Tracker};
 use super::{
     ActionQuestion, Gap, Newcomer, NodeAnswer, QuestionAction, QuestionKind, QuestionOutcome, QuestionState,
-    QuestionStep, Waiting, failover, membership, replayed, spread, steps, store,
+    QuestionStep, Waiting, failover, membership, replayed, spread, staged_join, steps, store,
 };
 use crate::engine::reports::world::World;
 use crate::engine::reports::{Truth, micros};
@@ -287,6 +287,7 @@ impl Question {
             _ if self.is_action_under_way(world) && *action == QuestionAction::Rolling => Waiting::Rolling,
             _ if self.is_action_under_way(world) => Waiting::FalseAlarm,
             Outlook::Answered if self.expects_news(world) => Waiting::Gossip,
+            Outlook::Answered if staged_join::freezes_transfers(world, &self.raised) => Waiting::Commit,
             Outlook::Waiting(Waiting::Join) if is_joining(world) => Waiting::Reconnect,
             Outlook::Waiting(Waiting::Heal | Waiting::Resume) if is_meeting_contact && is_joining(world) => {
                 Waiting::Reconnect
@@ -313,6 +314,7 @@ impl Question {
             _ if self.timed_out.is_some() && self.timed_out == self.stopwatch.end() => Some(QuestionOutcome::TimedOut),
             _ if !self.is_answered(world) || self.stopwatch.end() != Some(self.raised.start) => None,
             _ if !self.held_before || self.expects_news(world) => None,
+            _ if staged_join::freezes_transfers(world, &self.raised) => None,
             (Topic::Left { .. }, _) => Some(QuestionOutcome::Unaffected),
             // These can take effect at once.
             (_, Start | Inject | Remove | Write | Failover | Leave) => None,

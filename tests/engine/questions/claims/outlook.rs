@@ -3,7 +3,9 @@
 use super::cluster::Cluster;
 use super::{Verdict, summary, verdict};
 use crate::questions::latest;
-use gossip_workshop::engine::reports::questions::{ActionQuestion, QuestionKind, QuestionState, Waiting};
+use gossip_workshop::engine::reports::questions::{
+    ActionQuestion, QuestionAction, QuestionKind, QuestionState, Waiting,
+};
 use gossip_workshop::protocol::NodeId;
 use gossip_workshop::report::Reason;
 use gossip_workshop::time::Duration;
@@ -53,6 +55,9 @@ pub fn check_waiting(cluster: &Cluster, question: &ActionQuestion) -> Verdict {
 pub fn check_stuck(cluster: &Cluster, question: &ActionQuestion) -> Verdict {
     let is_stuck = question.state == QuestionState::Stuck && question.reason != Some(Reason::NoUpdate);
     let mut fork = (is_stuck && !super::has_removal(question)).then(|| cluster.fork())?;
+    if question.action == QuestionAction::Join && question.waiting == Some(Waiting::Commit) {
+        return check_frozen_ring(fork, question);
+    }
     let informed = cluster.state().yeses(question).len();
     let has_moved = |fork: &Cluster| match question.kind {
         QuestionKind::Update => fork.state().yeses(question).len() > informed,
@@ -66,6 +71,24 @@ pub fn check_stuck(cluster: &Cluster, question: &ActionQuestion) -> Verdict {
         Some(action) => try_action(without_loss(fork), &later, action),
         None => Some(Ok(())),
     }
+}
+
+/// Every node knows of a join that has frozen the transfers. What it waits for is a part of the ring.
+fn check_frozen_ring(mut fork: Cluster, question: &ActionQuestion) -> Verdict {
+    let owners = |fork: &Cluster| fork.run.frame(fork.run.now()).range_node;
+    let before = owners(&fork);
+    let staged =
+        Vec::from_iter(question.subjects.iter().map(|node| node.number()).filter(|node| !before.contains(node)));
+    let has_joined = |fork: &Cluster| owners(fork).iter().any(|owner| staged.contains(owner));
+    if run_until(&mut fork, LONG, has_joined) {
+        return Some(Err(format!("the ring changes by itself before {}", fork.run.now())));
+    }
+    let mut fork = without_loss(fork);
+    for action in [Waiting::Heal, Waiting::Resume, Waiting::Restart, Waiting::Commit] {
+        commands(&fork, question, action).iter().for_each(|command| fork.command(command));
+        fork.wait(LONG);
+    }
+    verdict(run_until(&mut fork, VERY_LONG, has_joined), || "Commit does not help".into())
 }
 
 /// The action must bring a node to say yes. If there are several obstacles, it must do so once the others are gone.

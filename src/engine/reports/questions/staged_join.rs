@@ -1,0 +1,21 @@
+//! A join that is staged while committed transfers are under way freezes them until the next commit.
+
+use super::QuestionAction;
+use super::raise::Raised;
+use crate::engine::reports::world::World;
+use crate::protocol::NodeId;
+use crate::report::Intent;
+
+/// Returns whether a question is about such a join, and no commit is on its way.
+pub(super) fn freezes_transfers(world: &dyn World, raised: &Raised) -> bool {
+    if raised.action != QuestionAction::Join {
+        return false;
+    }
+    let running = world.nodes().filter(|node| world.is_running(*node));
+    let staged = Vec::from_iter(running.flat_map(|node| world.transfer_blockers(node)));
+    // A node that `add-node` has added commits the whole plan by itself.
+    let will_commit = |node: &NodeId| world.contact_of(*node).is_some() && world.is_running(*node);
+    raised.subjects.iter().any(|subject| staged.contains(subject))
+        && !staged.iter().any(will_commit)
+        && world.forwarded_command(Intent::Commit).is_none()
+}
