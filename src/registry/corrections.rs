@@ -84,10 +84,20 @@ const SINCE_FORMAT_6: &[Correction] = &[
         },
     },
     Correction {
-        text: "The Cassandra model was corrected: a node now pulls a newer schema from a peer that it marks up.",
+        text: "The Cassandra model was corrected: a node now keeps asking for a newer schema until it has it.",
         applies: |setup, commands| {
             let has_word = commands.iter().any(|command| matches!(command, Command::Inject(_, Some(_))));
             setup.protocol == "cassandra" && has_full_tcp(setup) && has_word
+        },
+    },
+    Correction {
+        text: "The Cassandra model was corrected: a joining node now waits for gossip to settle, refuses clients, and \
+               stops if another node is joining or leaving.",
+        applies: |setup, commands| {
+            let adds = commands.iter().any(|command| is_add_node(command) || wipes(command));
+            setup.protocol == "cassandra"
+                && has_full_tcp(setup)
+                && (adds || has_verb(commands, "join") || setup.knobs.contains_key("absent"))
         },
     },
     Correction {

@@ -115,6 +115,9 @@ impl Cassandra {
         }
         let is_normal = node.status(ctx) == Status::Normal;
         let refusal = match request.deed {
+            "put" | "get" if !self.has_client_port(node) => {
+                Some("This node is still joining, and accepts no clients yet.".into())
+            }
             "put" | "get" => {
                 self.coordinate(node, ctx, request);
                 None
@@ -136,6 +139,12 @@ impl Cassandra {
         if let Some(refusal) = refusal {
             ctx.say(refusal);
         }
+    }
+
+    /// Returns whether clients can connect, which takes a complete bootstrap
+    /// (`CassandraDaemon.validateTransportsCanStart`).
+    pub(super) fn has_client_port(&self, node: &Node) -> bool {
+        node.phase == Phase::Gossips && (node.has_joined || !self.config.checks_join)
     }
 
     /// Starts to leave the ring, or returns why not (CASSANDRA-12510). Despite the error's wording, every member of the

@@ -2,8 +2,8 @@
 //! `Gossiper.doShadowRound, maybeFinishShadowRound, stop, advertiseRemoving, assassinateEndpoint`.
 //!
 //! ```text
-//!   shadow round          BOOT                      NORMAL           LEAVING        LEFT
-//!   who is there? ──▶ takes over data, 30 s ──▶ serves its keys ──▶ hands over, 30 s ──▶ 30 s, then it stops
+//!   shadow round      no status            BOOT                      NORMAL           LEAVING        LEFT
+//!   who is there? ──▶ settles, 8 s ──▶ takes over data, 30 s ──▶ serves its keys ──▶ hands over, 30 s ──▶ 30 s, then it stops
 //! ```
 
 use super::gossip::INTERVAL;
@@ -22,6 +22,8 @@ const HOUR: u32 = 3_600;
 pub const LOAD_INTERVAL: Duration = Duration::from_secs(60);
 /// After so many seconds without an answer the seeds are asked again (CASSANDRA-8072).
 const ASKS_AGAIN: u64 = 5;
+/// The shortest `Gossiper.waitToSettle`: five seconds, and then three polls a second apart.
+const SETTLE_TIME: Duration = Duration::from_secs(8);
 
 /// A node that has not begun to gossip: it asks who is there, so that it does not take a place that is not its own.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -35,6 +37,8 @@ pub struct Asking {
     predecessor: Status,
     /// The other members of the ring, by the answer.
     members: Vec<NodeId>,
+    /// Another node that is joining or leaving, by the answer.
+    conflict: Option<(NodeId, Status)>,
 }
 
 /// An operator's order to remove a node, and what was known of it then.
@@ -123,6 +127,8 @@ impl Cassandra {
             asking.answered = true;
             asking.predecessor = own.map_or(Status::None, |own| ctx.commons.pool.get(own.values).status);
             let others = ack.deltas.iter().filter(|delta| delta.subject != ctx.me);
+            let mut statuses = others.clone().map(|delta| (delta.subject, ctx.commons.pool.get(delta.values).status));
+            asking.conflict = statuses.find(|(_, status)| matches!(status, Status::Boot | Status::Leaving));
             let members = others.filter(|delta| ctx.commons.pool.get(delta.values).status.has_tokens());
             asking.members = members.map(|delta| delta.subject).collect();
         } else if !asking.alike.contains(&from) {
@@ -163,6 +169,13 @@ impl Cassandra {
             _ if is_seed => Status::Normal,
             _ => Status::Boot,
         };
+        // `checkForEndpointCollision`, which a node that replaces itself skips.
+        if self.config.checks_join
+            && status == Status::Boot
+            && let Phase::Asks(Asking { conflict: Some(conflict), .. }) = node.phase
+        {
+            return refuse_bootstrap(ctx, conflict);
+        }
         // Nobody gossips to a node that hibernates, so it learns only of the members that it asks about.
         if let (Phase::Asks(asking), Status::Hibernate) = (std::mem::replace(&mut node.phase, Phase::Gossips), status) {
             node.saved = asking.members;
@@ -178,13 +191,35 @@ impl Cassandra {
         node.change(ctx, Key::Fixed, |values| *values = Values { schema, written, ..Values::default() });
         node.change(ctx, Key::Written, |_| ());
         node.change(ctx, Key::Schema, |_| ());
+        node.is_settling = self.config.checks_join && !node.has_joined;
+        // A new node has no status until gossip has settled.
+        let status = if node.is_settling && status == Status::Boot { Status::None } else { status };
         node.change(ctx, Key::Status, |values| values.status = status);
-        if !node.has_joined {
+        if node.is_settling {
+            ctx.set_timer(SETTLE_TIME, Timer::Joined);
+        } else if !node.has_joined {
             ctx.set_timer(self.config.ring_delay, Timer::Joined);
         }
         ctx.set_timer(INTERVAL, Timer::Gossip);
         ctx.set_timer(INTERVAL * 2, Timer::Load);
         node.dispatch(ctx);
+    }
+
+    /// Gossip has settled. The node stops if it has learned of another ring change (`prepareForBootstrap`), and
+    /// otherwise gives the others a ring delay to learn of its own.
+    pub(super) fn announce_bootstrap(&self, node: &mut Node, ctx: &mut Ctx<'_>) {
+        node.is_settling = false;
+        let others = (0..node.peers.len()).map(NodeId::at).filter(|other| *other != ctx.me);
+        let mut statuses = others.map(|other| (other, node.values_of(ctx, other).status));
+        let conflict = statuses.find(|(_, status)| matches!(status, Status::Boot | Status::Leaving | Status::Removing));
+        if let Some(conflict) = conflict {
+            return refuse_bootstrap(ctx, conflict);
+        }
+        // A node that replaces itself goes on hibernating.
+        if node.status(ctx) == Status::None {
+            node.change(ctx, Key::Status, |values| values.status = Status::Boot);
+        }
+        ctx.set_timer(self.config.ring_delay, Timer::Joined);
     }
 
     /// From now on it answers for its share.
@@ -277,4 +312,10 @@ impl Cassandra {
             self.excise(node, ctx, subject, NodeId::NOBODY);
         }
     }
+}
+
+/// Stops a node that may not bootstrap during another ring change (`cassandra.consistent.rangemovement`).
+fn refuse_bootstrap(ctx: &mut Ctx<'_>, (other, status): (NodeId, Status)) {
+    let change = if status == Status::Boot { "joining" } else { "leaving" };
+    ctx.fail(&format!("Unable to bootstrap while node {other} is {change}. Restart this node later"));
 }

@@ -29,8 +29,11 @@ pub struct Config {
     pub request_timeout: Duration,
     /// Whether a decommission can be refused. In formats 1 to 5 it cannot.
     pub(super) checks_decommission: bool,
-    /// Whether marking a peer up plans a schema pull (`StorageService.onAlive`). In formats 1 to 5 it does not.
-    pub(super) pulls_on_alive: bool,
+    /// Whether a failed schema pull is retried (`MigrationCoordinator.pullComplete`). In formats 1 to 5 it is not.
+    pub(super) retries_schema_pull: bool,
+    /// Whether a joining node waits for gossip to settle, stops if the ring is changing, and refuses clients. In
+    /// formats 1 to 5 it does none of these.
+    pub(super) checks_join: bool,
     pub connections: Connections,
     pub longest_pause: Duration,
     pub ring_delay: Duration,
@@ -82,7 +85,8 @@ impl Config {
             sends_whole_state: !matches!(version, "5.0.2" | "4.1.7"),
             single_echo: version == "5.0.9",
             checks_decommission: settings.has_full_tcp(),
-            pulls_on_alive: settings.has_full_tcp(),
+            retries_schema_pull: settings.has_full_tcp(),
+            checks_join: settings.has_full_tcp(),
             request_timeout: settings.time("request-timeout"),
             connections: Connections::new(settings),
             longest_pause: settings.time("max-local-pause"),

@@ -137,9 +137,6 @@ impl Cassandra {
             node.graves.retain(|(other, _)| *other != subject);
             ctx.mark("up").about(subject);
             judge(node, ctx, subject, Belief::Alive, NodeId::NOBODY);
-            if self.config.pulls_on_alive && schema::is_behind(node, ctx, subject) {
-                schema::plan_pull(node, ctx, subject);
-            }
         }
     }
 

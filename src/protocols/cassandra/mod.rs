@@ -17,7 +17,7 @@
 //! | [`joining`] | `gms/Gossiper.java`, `service/StorageService.java` | how nodes come and go |
 //! | [`bootstrap`] | `dht/RangeStreamer.java` | whom a joining node must stream from |
 //! | [`state`] | `gms/EndpointState.java` and what it is made of | what is known of a node |
-//! | [`schema`] | `schema/MigrationManager.java` | what all share |
+//! | [`schema`] | `schema/MigrationCoordinator.java` | what all share |
 //! | [`storage`] | `service/StorageProxy.java` | reads and writes |
 //! | [`streaming`] | `hints/`, `streaming/`, `repair/` | how data get where they belong |
 //! | [`warmup`] | `gms/FailureDetector.java` | what the detectors have learned before the run |
@@ -125,6 +125,8 @@ pub struct Node {
     warm_until: Instant,
     /// Whether it has its share of the keys.
     has_joined: bool,
+    /// Whether it waits for gossip to settle before it bootstraps.
+    is_settling: bool,
     /// Its only seed, if it was told one.
     door: NodeId,
     /// How many updates of each writer it has heard of, and which schema it has, as nobody's.
@@ -158,7 +160,7 @@ pub enum Timer {
     Shadow,
     /// Every minute the node says how much data it has.
     Load,
-    /// The node has taken over its share.
+    /// The next step of a bootstrap.
     Joined,
     /// The next step on the way out.
     Depart,
@@ -247,6 +249,7 @@ impl Protocol for Cassandra {
             began: None,
             warm_until: Instant::ZERO,
             has_joined: false,
+            is_settling: false,
             door: NodeId::NOBODY,
             heard: Vec::new(),
             saved: Vec::new(),
@@ -287,11 +290,12 @@ impl Protocol for Cassandra {
                 node.change(ctx, Key::Load, |_| ());
                 ctx.set_timer(LOAD_INTERVAL, Timer::Load);
             }
+            Timer::Joined if node.is_settling => self.announce_bootstrap(node, ctx),
             Timer::Joined => self.complete(node, ctx),
             Timer::Depart => self.depart(node, ctx),
             Timer::HandedOn => self.leave(node, ctx),
             Timer::Remove(subject) => self.remove(node, ctx, subject),
-            Timer::PullSchema(other) => schema::pull(node, ctx, other),
+            Timer::PullSchema(other) => schema::pull(&self.config, node, ctx, other),
             Timer::Hints => node.dispatch(ctx),
             Timer::Speculate(job) => self.speculate(node, ctx, job),
             Timer::Expire(job) => self.expire(node, ctx, job),

@@ -162,7 +162,7 @@ impl Reporter<Self> for Cassandra {
     }
 
     fn accepts_clients(&self, node: &Node) -> bool {
-        node.phase == Phase::Gossips
+        self.has_client_port(node)
     }
 
     fn quorums(&self) -> Option<Quorums> {

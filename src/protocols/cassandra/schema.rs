@@ -1,14 +1,17 @@
-//! What all nodes share and none owns: the schema (`schema/MigrationManager.java`). A change is sent to all who are up. Gossip carries only its
+//! What all nodes share and none owns: the schema (`schema/MigrationCoordinator.java`). A change is sent to all who are up. Gossip carries only its
 //! version, and who sees a newer one for a minute asks for it.
 
+use super::knobs::Config;
 use super::message::Message;
 use super::state::Key;
 use super::{Ctx, Node, Phase, Timer};
 use crate::protocol::{Means, NodeId, Note, Update};
-use crate::time::Duration;
+use crate::time::{Duration, Instant};
 
-/// `MigrationManager.MIGRATION_DELAY_IN_MS`: most changes come by themselves within that.
+/// `MigrationCoordinator.MIGRATION_DELAY_IN_MS`: most changes come by themselves within that.
 const MIGRATION_DELAY: Duration = Duration::from_secs(60);
+/// `MigrationCoordinator.PULL_BACKOFF_INTERVAL_MS`.
+const PULL_BACKOFF: Duration = Duration::from_secs(1);
 
 /// Somebody changes the schema here.
 pub fn change(node: &mut Node, ctx: &mut Ctx<'_>, version: u32) {
@@ -39,18 +42,33 @@ pub fn adopt(node: &mut Node, ctx: &mut Ctx<'_>, version: u32, from: NodeId) {
 
 /// `other` has a newer schema. Who has just started asks for it at once.
 pub fn plan_pull(node: &Node, ctx: &mut Ctx<'_>, other: NodeId) {
-    let is_new = node.began.is_some_and(|began| ctx.steady.since(began) < MIGRATION_DELAY);
-    ctx.set_timer(if is_new { Duration::ZERO } else { MIGRATION_DELAY }, Timer::PullSchema(other));
+    let delay = if has_just_started(node, ctx.steady) { Duration::ZERO } else { MIGRATION_DELAY };
+    ctx.set_timer(delay, Timer::PullSchema(other));
 }
 
-/// It has not come by itself.
-pub fn pull(node: &Node, ctx: &mut Ctx<'_>, other: NodeId) {
-    if is_behind(node, ctx, other) && node.live.contains(&other) {
+/// Asks `other` for its schema if this node still lacks it, and plans the retry in case that fails.
+pub fn pull(config: &Config, node: &Node, ctx: &mut Ctx<'_>, other: NodeId) {
+    if !is_behind(node, ctx, other) {
+        return;
+    }
+    // A pull from a peer that is marked down fails at once.
+    let mut until_failure = Duration::ZERO;
+    if node.live.contains(&other) {
         ctx.send(other, Message::AskSchema);
+        until_failure = config.request_timeout;
+    }
+    if config.retries_schema_pull {
+        let delay = if has_just_started(node, ctx.steady + until_failure) { PULL_BACKOFF } else { MIGRATION_DELAY };
+        ctx.set_timer(until_failure + delay, Timer::PullSchema(other));
     }
 }
 
+/// `MigrationCoordinator.shouldPullImmediately`.
+fn has_just_started(node: &Node, at: Instant) -> bool {
+    node.began.is_some_and(|began| at.since(began) < MIGRATION_DELAY)
+}
+
 /// Returns whether gossip says that `other` has a newer schema.
-pub fn is_behind(node: &Node, ctx: &Ctx<'_>, other: NodeId) -> bool {
+fn is_behind(node: &Node, ctx: &Ctx<'_>, other: NodeId) -> bool {
     ctx.commons.pool.get(node.peers[other.index()].values).schema > node.heard_of(NodeId::NOBODY)
 }

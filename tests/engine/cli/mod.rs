@@ -17,6 +17,7 @@ mod resaved;
 mod scenario_files;
 mod sweep_answers;
 mod topologies;
+mod unfinished;
 mod verdicts;
 mod what_if;
 

@@ -116,8 +116,11 @@ fn a_store_hands_over_part_of_its_ring_and_loses_no_acknowledged_write() {
                 .iter()
                 .cycle(),
         ) {
-            let joins = "at 10s add-node; at 70s add-node via 2; at 72s add-node via 3; at 200s set loss 0";
-            let text = format!("protocol {protocol}; seed {seed}; {faults}; {joins}");
+            // Cassandra stops a node that hears of another join, so only joins that start together can overlap.
+            let last = if protocol == "cassandra" { "70s" } else { "72s" };
+            let joins = format!("at 10s add-node; at 70s add-node via 2; at {last} add-node via 3; at 200s set loss 0");
+            // Under loss, one of them may still start too late.
+            let text = format!("protocol {protocol}; seed {seed}; {faults}; {joins}; at 130s restart 6-7");
             let mut run = run(&text, 0);
             let mut acknowledged = Vec::new();
             for index in 0..40 {

@@ -52,6 +52,8 @@ fn a_run_of_format_6_names_only_later_corrections() {
         ("redis; nodes 6; at 1s failover 4", &["election timer"]),
         ("cassandra; nodes 3; at 1s repair 1; at 2s decommission 3", &["decommission"]),
         ("cassandra; nodes 3; at 1s inject 1 \"exam\"", &["newer schema"]),
+        ("cassandra; nodes 4; set absent 1; at 1s join 4", &["gossip to settle"]),
+        ("cassandra; nodes 3; at 1s kill 3; at 2s restart 3 empty", &["gossip to settle"]),
         ("consul; nodes 8; set servers 5", &["any number of times"]),
         ("swim; at 1s kill 1-3; at 2s restart 1-3", &["join address"]),
         ("heartbeat; nodes 3; topology lists 1:2 2:3 3:1", &["monitors"]),
@@ -111,7 +113,7 @@ fn format_5_keeps_valkeys_fail_messages() {
     }
 }
 
-/// `StorageService.onAlive` calls `MigrationManager.scheduleSchemaPull`, which does not wait on a node that has just started.
+/// `MigrationCoordinator.scheduleSchemaPull` retries a failed pull after a second on a node that has just started.
 #[test]
 fn a_restarted_cassandra_node_pulls_the_schema_that_it_missed_except_in_old_formats() {
     for (format, pulls) in [(6, true), (5, false)] {

@@ -2,6 +2,7 @@
 
 mod cassandra;
 mod cassandra_data;
+mod cassandra_joins;
 mod cassandra_real;
 mod cluster;
 mod consul;

@@ -30,7 +30,7 @@ fn a_joining_node_that_is_cut_off_loses_no_key() {
     let faults = "nodes 4; set absent 1; at 1s put 1 item soup; at 10s join 4";
     for (protocol, settings) in [("cassandra", "set consistency one"), ("dynamo", "set r 1"), ("riak", "set r 1")] {
         // Before it knows anyone, long before it streams, and while it asks for its data.
-        for (seed, cut) in [(8, "16s"), (1, "10.5s"), (2, "11.5s"), (3, "35s"), (4, "41s")] {
+        for (seed, cut) in [(8, "16s"), (1, "10.5s"), (2, "11.5s"), (3, "35s"), (4, "41s"), (4, "49s")] {
             let commit = if protocol == "riak" { "at 10.4s commit 1;" } else { "" };
             let text = format!(
                 "protocol {protocol}; seed {seed}; {settings}; set latency 0.2ms..1ms; {faults}; {commit} \
@@ -52,7 +52,7 @@ fn cassandra_refuses_to_join_while_a_displaced_replica_is_down() {
     let mut run = cassandra(text, 155);
     assert_eq!(fault(&run, 4).unwrap(), "Unable to bootstrap: node 3 must hand over a token range, but is down");
     assert!(said(&run)[0].contains("3 (down)") && !said(&run)[0].contains("4 ("), "{:?}", said(&run));
-    advance(&mut run, 210);
+    advance(&mut run, 218);
     run.command("decommission 4").unwrap();
     assert_eq!((run.status().up, said(&run).len()), (4, 1), "only a full member can leave without an objection");
 }
@@ -64,7 +64,7 @@ fn a_cassandra_node_that_replaces_itself_needs_any_replica() {
         ("", false),
         ("at 6.5s isolate 3; at 80s heal; at 90s restart 3", true),
         // The last source crashes before it is convicted, so the stream waits for it.
-        ("at 30s kill 1; at 80s restart 1", false),
+        ("at 38s kill 1; at 80s restart 1", false),
     ] {
         let run = cassandra(&format!("{text}; {faults}"), 130);
         assert_eq!(fault(&run, 3).is_some(), fails, "{faults}");
@@ -76,7 +76,7 @@ fn a_cassandra_node_that_replaces_itself_needs_any_replica() {
 fn a_cassandra_node_that_replaces_itself_gets_its_keys_back() {
     for seed in 1..=10 {
         let faults = "at 1s put 1 item soup; at 5s kill 4; at 6s restart 4 empty";
-        let run = run(&format!("protocol cassandra; nodes 8; seed {seed}; set replication-factor 8; {faults}"), 45);
+        let run = run(&format!("protocol cassandra; nodes 8; seed {seed}; set replication-factor 8; {faults}"), 53);
         assert_eq!(facts(&run, 8, "Key").len(), 8, "seed {seed}: {:?}", fault(&run, 4));
     }
 }

@@ -291,7 +291,7 @@ test('a node that has restarted since is not said to have overlooked a return', 
 
 test('a node that gives up its join is said to have stopped', async () => {
   // It cannot get a token range from node 4, and exits.
-  const { page } = await at(47, 'cassandra; nodes 6; seed 59; at 0.41s isolate 4; at 0.841s add-node via 5');
+  const { page } = await at(55, 'cassandra; nodes 6; seed 59; at 0.41s isolate 4; at 0.841s add-node via 5');
   assert.equal(page.caption, 'You added node 7. Node 7 has stopped.');
 });
 

@@ -44,6 +44,16 @@ export default {
     'Das Redis-Modell wurde korrigiert: Ein manuelles Failover setzt den Wahl-Timer nicht mehr zurück.',
   'The Cassandra model was corrected: a decommission that leaves fewer nodes than replicas needs “force”.':
     'Das Cassandra-Modell wurde korrigiert: Bleiben nach einer Stilllegung weniger Knoten als Replikate, ist „force“ nötig.',
+  'The Cassandra model was corrected: a node now keeps asking for a newer schema until it has it.':
+    'Das Cassandra-Modell wurde korrigiert: Ein Knoten fordert ein neueres Schema jetzt so lange an, bis er es hat.',
+  'The Cassandra model was corrected: a joining node now waits for gossip to settle, refuses clients, and stops if another node is joining or leaving.':
+    'Das Cassandra-Modell wurde korrigiert: Ein beitretender Knoten wartet jetzt, bis sich der Gossip beruhigt hat, weist Clients ab und beendet sich, wenn gerade ein anderer beitritt oder austritt.',
+  'This node is still joining, and accepts no clients yet.':
+    'Dieser Knoten tritt noch bei und nimmt noch keine Clients an.',
+  'Unable to bootstrap while node # is joining. Restart this node later':
+    'Kein Bootstrap möglich, solange Knoten # beitritt. Diesen Knoten später neu starten',
+  'Unable to bootstrap while node # is leaving. Restart this node later':
+    'Kein Bootstrap möglich, solange Knoten # austritt. Diesen Knoten später neu starten',
   'The memberlist model was corrected: a starting node now contacts every join address.':
     'Das memberlist-Modell wurde korrigiert: Ein startender Knoten kontaktiert jetzt jede Beitrittsadresse.',
   'The heartbeat model was corrected: a node now monitors the nodes that send heartbeats to it.':

@@ -44,6 +44,16 @@ export default {
     'Se corrigió el modelo de Redis: una conmutación manual ya no reinicia el temporizador de la elección.',
   'The Cassandra model was corrected: a decommission that leaves fewer nodes than replicas needs “force”.':
     'Se corrigió el modelo de Cassandra: una retirada que deja menos nodos que réplicas requiere «force».',
+  'The Cassandra model was corrected: a node now keeps asking for a newer schema until it has it.':
+    'Se corrigió el modelo de Cassandra: ahora un nodo sigue pidiendo un esquema más reciente hasta que lo obtiene.',
+  'The Cassandra model was corrected: a joining node now waits for gossip to settle, refuses clients, and stops if another node is joining or leaving.':
+    'Se corrigió el modelo de Cassandra: ahora un nodo que se une espera a que el gossip se estabilice, rechaza a los clientes y se detiene si otro nodo se está uniendo o retirando.',
+  'This node is still joining, and accepts no clients yet.':
+    'Este nodo aún se está uniendo y todavía no acepta clientes.',
+  'Unable to bootstrap while node # is joining. Restart this node later':
+    'No se puede hacer el bootstrap mientras el nodo # se une. Reinicia este nodo más tarde',
+  'Unable to bootstrap while node # is leaving. Restart this node later':
+    'No se puede hacer el bootstrap mientras el nodo # se retira. Reinicia este nodo más tarde',
   'The memberlist model was corrected: a starting node now contacts every join address.':
     'Se corrigió el modelo de memberlist: un nodo que arranca ahora contacta con todas las direcciones de entrada.',
   'The heartbeat model was corrected: a node now monitors the nodes that send heartbeats to it.':

@@ -1,0 +1,51 @@
+//! What `run` says when a join, or the default update, cannot finish.
+
+use super::Lab;
+
+#[test]
+fn a_refused_cassandra_join_is_told_with_its_remedy() {
+    let lab = Lab::new("refused-join");
+    for (flags, line) in [
+        ("-n 3 --at '5s add-node' --at '20s add-node'", "node 5: Unable to bootstrap while node 4 is joining"),
+        ("-n 5 --at '1s decommission 5' --at '10s add-node'", "node 6: Unable to bootstrap while node 5 is leaving"),
+    ] {
+        let text = lab.text(&format!("run cassandra {flags}"));
+        assert!(text.contains(&format!("Stopped without being told to, {line}. Restart this node later")), "{text}");
+        let question = &lab.json(&format!("run cassandra {flags}"))["question"];
+        assert_eq!([&question["state"], &question["waiting"]], ["stuck", "restart"]);
+    }
+}
+
+#[test]
+fn frozen_riak_transfers_are_told_with_their_remedy() {
+    let lab = Lab::new("frozen-transfers");
+    let run = "run riak -n 6 --set absent=5 --at '1s join 2-4 via 1' --at '10s commit 1' --at '12s join 5-6 via 1'";
+    let text = lab.text(run);
+    assert!(text.contains("The ring cannot change until the next “commit”."), "{text}");
+    assert!(text.contains("nodes 5 and 6 alive; stuck, needs a commit"), "{text}");
+    assert_eq!(lab.json(run)["question"]["waiting"], "commit");
+}
+
+#[test]
+fn a_heartbeat_run_outside_a_mesh_ends_when_the_crash_is_detected() {
+    let lab = Lab::new("heartbeat-end");
+    lab.write("path.txt", "1 2\n2 3\n3 4\n4 5\n5 6\n6 7\n7 8\n");
+    for topology in ["ring", "grid", "cube", "path.txt"] {
+        // Node 1 writes the default update, and may crash before it has sent it.
+        for kill in ["5s kill 3", "0s kill 1"] {
+            let run = format!("run heartbeat -n 8 --topology {topology} --at '{kill}'");
+            let (by_default, detected) = (lab.json(&run), lab.json(&format!("{run} --until detected")));
+            assert_eq!(by_default["ended"], "quiet", "{run}");
+            assert_eq!(by_default["seconds"], detected["seconds"], "{run}");
+        }
+    }
+}
+
+#[test]
+fn a_heartbeat_run_without_a_crash_ends_when_the_writers_neighbors_have_the_update() {
+    let lab = Lab::new("heartbeat-neighbors");
+    let report = lab.json("run heartbeat -n 8 --topology ring");
+    assert_eq!(report["ended"], "quiet");
+    assert_eq!(report["question"]["yes"], 3);
+    assert!(!lab.text("sweep heartbeat -n 8 --topology ring,mesh --runs 2").contains("time limit"));
+}

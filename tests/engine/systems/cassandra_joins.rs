@@ -1,0 +1,97 @@
+//! A Cassandra node joins, and pulls a schema, as the source of 5.0.9 says.
+
+use super::cluster::{Run, advance, said};
+use gossip_workshop::protocol::NodeId;
+use gossip_workshop::registry;
+use gossip_workshop::sim::scenario::{self, VERSION};
+
+fn run_in_format(format: u32, text: &str, seconds: u64) -> Run {
+    let setup = scenario::read(&format!("gossip {format}; protocol cassandra; {text}")).unwrap();
+    let mut run = registry::begin(&setup).unwrap_or_else(|problems| panic!("{text}: {problems:?}"));
+    advance(&mut run, seconds);
+    run
+}
+
+fn run(text: &str, seconds: u64) -> Run {
+    run_in_format(VERSION, text, seconds)
+}
+
+fn error(run: &Run, node: u32) -> Option<String> {
+    run.inspect(NodeId::new(node)).unwrap().fault
+}
+
+fn is_on_ring(run: &mut Run, node: u32) -> bool {
+    run.frame(run.now()).range_node.contains(&node)
+}
+
+fn has_logged(run: &Run, text: &str) -> bool {
+    run.log(0, usize::MAX).iter().any(|line| line.text.contains(text))
+}
+
+/// `StorageService.checkForEndpointCollision`, right after the shadow round.
+#[test]
+fn a_second_join_stops_at_startup_and_works_after_a_restart() {
+    let mut run = run("nodes 3; at 5s add-node; at 20s add-node; at 60s restart 5", 22);
+    assert_eq!(error(&run, 5).unwrap(), "Unable to bootstrap while node 4 is joining. Restart this node later");
+    advance(&mut run, 59);
+    assert_eq!(run.status().up, 4);
+    assert!(is_on_ring(&mut run, 4));
+    advance(&mut run, 105);
+    assert!(is_on_ring(&mut run, 5));
+}
+
+#[test]
+fn a_join_during_a_decommission_stops_at_startup_and_works_after_a_restart() {
+    let mut run = run("nodes 5; at 1s decommission 5; at 10s add-node; at 70s restart 6", 12);
+    assert_eq!(error(&run, 6).unwrap(), "Unable to bootstrap while node 5 is leaving. Restart this node later");
+    advance(&mut run, 115);
+    assert!(is_on_ring(&mut run, 6));
+}
+
+/// `StorageService.prepareForBootstrap` checks again, also for a node that replaces itself.
+#[test]
+fn a_ring_change_that_the_shadow_round_lets_pass_stops_the_node_once_gossip_has_settled() {
+    for (commands, node, conflict) in [
+        ("at 35s add-node; at 40s add-node", 7, "node 6 is joining"),
+        ("at 40s add-node; at 43s decommission 5", 6, "node 5 is leaving"),
+        ("at 1s kill 5; at 30s decommission 4; at 40s restart 5 empty", 5, "node 4 is leaving"),
+    ] {
+        let mut run = run(&format!("nodes 5; {commands}"), 48);
+        assert_eq!(error(&run, node), None, "{commands}");
+        advance(&mut run, 50);
+        assert!(error(&run, node).is_some_and(|error| error.contains(conflict)), "{commands}");
+    }
+}
+
+/// After the shadow round come `Gossiper.waitToSettle` (5 s and three polls of 1 s) and the ring delay of 30 s.
+#[test]
+fn a_joining_node_streams_after_gossip_has_settled_and_a_ring_delay_has_passed() {
+    for (format, streams_at) in [(VERSION, 40), (5, 32)] {
+        let mut run = run_in_format(format, "nodes 6; set absent 1; at 1s join 6", streams_at);
+        assert!(!has_logged(&run, "ask-share"), "format {format}");
+        advance(&mut run, streams_at + 1);
+        assert!(has_logged(&run, "ask-share"), "format {format}");
+    }
+}
+
+/// `CassandraDaemon.validateTransportsCanStart`.
+#[test]
+fn a_node_serves_no_clients_until_its_bootstrap_is_complete() {
+    for (start, node) in [("at 1s add-node", 6), ("at 0s kill 5; at 1s restart 5 empty", 5)] {
+        let requests = format!("at 10s put {node} item soup; at 12s get {node}; at 60s put {node} item tea");
+        let replies = said(&run(&format!("nodes 5; {start}; {requests}"), 62));
+        assert_eq!(replies[..2], ["This node is still joining, and accepts no clients yet."; 2], "{start}");
+        assert!(replies[2].starts_with("Stored"), "{replies:?}");
+    }
+}
+
+/// Node 2 sees the newer schema just after 40 s. Its pull fails a minute later, in the second partition, and
+/// `MigrationCoordinator.pullComplete` retries after another minute.
+#[test]
+fn a_failed_schema_pull_is_retried_a_minute_later() {
+    let faults = "at 1s partition 1 | 2; at 35s inject 1 pizza; at 40s heal; at 70s partition 1 | 2; at 140s heal";
+    let mut run = run(&format!("nodes 2; {faults}"), 160);
+    assert!(!has_logged(&run, "Node 2 received “pizza”"));
+    advance(&mut run, 163);
+    assert!(has_logged(&run, "Node 2 received “pizza”"));
+}
