@@ -38,7 +38,7 @@ function appWith(setup) {
     view: { since: null },
     session: { leaveScript() {}, pause() {} },
     client: { ask: async (name, ...args) => requests[name](...args) },
-    notice: { show() {} },
+    notice: { dock() {} },
     get done() {
       return app.setup;
     },
