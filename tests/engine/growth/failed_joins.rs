@@ -51,6 +51,17 @@ fn a_heal_does_not_hide_an_expired_handshake() {
     assert_eq!(questions(&*run)[0].state, QuestionState::Answered);
 }
 
+/// The handshake outlives a pause of its contact until the node timeout, 15 s.
+#[test]
+fn a_handshake_with_a_paused_contact_needs_only_a_resume() {
+    let paused = "protocol redis; nodes 6; at 1s pause 4; at 5s add-node via 4";
+    assert_eq!(questions(&*run(paused, 17))[0].waiting, Some(Waiting::Resume));
+    assert_needs_join(&questions(&*run(paused, 30))[0]);
+
+    let resumed = run(&format!("{paused}; at 18s resume 4"), 60);
+    assert!(questions(&*resumed).iter().all(|question| question.state == QuestionState::Answered));
+}
+
 #[test]
 fn a_heal_that_ends_an_outage_does_not_hide_a_failed_join() {
     let text = "protocol redis; nodes 6; at 5s add-node via 1; at 5s partition 1 | 2-7; at 40s heal";

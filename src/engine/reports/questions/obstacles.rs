@@ -259,7 +259,9 @@ pub(super) fn between(world: &dyn World, sides: &Sides, a: NodeId, b: NodeId) ->
     } else if !world.is_running(a) || !world.is_running(b) {
         Waiting::Resume
     } else if !follows_topology(world) {
-        Waiting::Join
+        // A handshake with a paused node goes on when that node resumes.
+        let has_handshakes = world.trusts_gossip(a, b).is_some();
+        if has_handshakes && joins(sides, &|node| world.is_up(node)) { Waiting::Resume } else { Waiting::Join }
     } else if joins(sides, &|node| world.is_up(node)) {
         Waiting::Resume
     } else if joins(sides, &|_| true) {
