@@ -25,6 +25,14 @@ fn a_join_that_freezes_transfers_is_stuck_until_a_commit() {
     }
 }
 
+/// `riak_core_claimant:maybe_commit_staged` refuses until the ring is ready.
+#[test]
+fn frozen_transfers_first_need_a_member_that_is_down() {
+    let mut run = begin(&format!("{COMMITTED}; at 11s kill 3; at 12s join 5 via 1"));
+    run.advance(micros(200e6), u64::MAX);
+    assert_eq!(latest(&*run).waiting, Some(Waiting::Restart));
+}
+
 #[test]
 fn a_join_that_freezes_nothing_is_not_stuck() {
     // The transfers are over by then, or the added node commits by itself.

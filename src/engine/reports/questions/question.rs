@@ -287,7 +287,9 @@ impl Question {
             _ if self.is_action_under_way(world) && *action == QuestionAction::Rolling => Waiting::Rolling,
             _ if self.is_action_under_way(world) => Waiting::FalseAlarm,
             Outlook::Answered if self.expects_news(world) => Waiting::Gossip,
-            Outlook::Answered if staged_join::freezes_transfers(world, &self.raised) => Waiting::Commit,
+            Outlook::Answered if staged_join::freezes_transfers(world, &self.raised) => {
+                staged_join::needed_action(world, sides)
+            }
             Outlook::Waiting(Waiting::Join) if is_joining(world) => Waiting::Reconnect,
             Outlook::Waiting(Waiting::Heal | Waiting::Resume) if is_meeting_contact && is_joining(world) => {
                 Waiting::Reconnect

@@ -1,7 +1,8 @@
 //! A join that is staged while committed transfers are under way freezes them until the next commit.
 
-use super::QuestionAction;
 use super::raise::Raised;
+use super::sides::Sides;
+use super::{QuestionAction, Waiting, staged_leave};
 use crate::engine::reports::world::World;
 use crate::protocol::NodeId;
 use crate::report::Intent;
@@ -18,4 +19,14 @@ pub(super) fn freezes_transfers(world: &dyn World, raised: &Raised) -> bool {
     raised.subjects.iter().any(|subject| staged.contains(subject))
         && !staged.iter().any(will_commit)
         && world.forwarded_command(Intent::Commit).is_none()
+}
+
+/// Returns the first action that frozen transfers need. A commit is refused until every member has seen the ring.
+pub(super) fn needed_action(world: &dyn World, sides: &Sides) -> Waiting {
+    let fault = world.nodes().filter(|node| world.is_running(*node)).find_map(|claimant| {
+        let staged = *world.transfer_blockers(claimant).first()?;
+        let members = world.pending_leave(claimant, staged)?.members;
+        members.into_iter().find_map(|member| staged_leave::obstacle(world, sides, claimant, member))
+    });
+    fault.unwrap_or(Waiting::Commit)
 }

@@ -43,7 +43,7 @@ fn needed_action(world: &dyn World, sides: &Sides, node: NodeId, subject: NodeId
 }
 
 /// Returns the action without which a running node cannot hear from `peer`.
-fn obstacle(world: &dyn World, sides: &Sides, node: NodeId, peer: NodeId) -> Option<Waiting> {
+pub(super) fn obstacle(world: &dyn World, sides: &Sides, node: NodeId, peer: NodeId) -> Option<Waiting> {
     match world.truth(peer) {
         _ if sides.side(node) != sides.side(peer) => Some(Waiting::Heal),
         Truth::Crashed => Some(Waiting::Restart),
