@@ -68,6 +68,9 @@ fn sentence(line: &StoryLine) -> String {
         StoryEvent::LateUpdate(count) => {
             return format!("Late update: {} {}", tally(count), duration(count.since, count.at));
         }
+        StoryEvent::JoinStalled { node, source } => {
+            return format!("Node {node} cannot finish joining until it reaches node {source}");
+        }
         StoryEvent::Stopped { nodes, error } => {
             let error = error.as_ref().map(|error| format!(": {}", first_line(error)));
             return format!("Stopped without being told to, {}{}", named(nodes), error.unwrap_or_default());

@@ -211,6 +211,11 @@ pub trait Reporter<P: Protocol> {
         None
     }
 
+    /// Returns the member that a joining node has asked for its data in vain, and cannot finish without.
+    fn missing_source(&self, node: &P::Node) -> Option<NodeId> {
+        None
+    }
+
     /// Returns the nodes whose staged joins keep committed transfers from finishing, if this node decides on the ring.
     fn transfer_blockers(&self, node: &P::Node) -> Vec<NodeId> {
         Vec::new()

@@ -231,6 +231,8 @@ function consequenceText(event) {
       const state = say.states[event.kind]({ ...factsOf(event), hasNoun: event.noun !== 'nodes' });
       return say.after(state, timeTaken(event));
     }
+    case 'join-stalled':
+      return say.joinStalled(event.node, event.source);
     case 'stopped': {
       const stopped = say.stopped(asList(event.nodes));
       return event.error ? `${stopped}: ${translated(event.error).replace(/\.$/, '')}` : stopped;

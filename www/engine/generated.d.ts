@@ -2047,7 +2047,7 @@ export type StoryCount = {
 export type StoryEnding = "answered" | "stuck" | "interrupted";
 
 /** What a [`StoryLine`] tells. Every variant but the first is a consequence. */
-export type StoryEvent = { "type": "action" } & StoryAction | { "type": "false-death", nodes: NodeSet, } | { "type": "takeover", takeovers: Array<Takeover>, count: number, } | { "type": "value-lost", value: string, winner: string, cause: LossCause, } | { "type": "late-update" } & StoryCount | { "type": "stopped", nodes: NodeSet, error: string | null, };
+export type StoryEvent = { "type": "action" } & StoryAction | { "type": "false-death", nodes: NodeSet, } | { "type": "takeover", takeovers: Array<Takeover>, count: number, } | { "type": "value-lost", value: string, winner: string, cause: LossCause, } | { "type": "late-update" } & StoryCount | { "type": "stopped", nodes: NodeSet, error: string | null, } | { "type": "join-stalled", node: NodeId, source: NodeId, };
 
 /** An action with its result, or a consequence. It claims order, never cause. */
 export type StoryLine = {

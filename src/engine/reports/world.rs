@@ -84,6 +84,7 @@ pub(super) trait World: Cluster {
     fn is_undelivered(&self, counts: &dyn Fn(NodeId, NodeId, bool) -> bool) -> bool;
     fn command_phase(&self, node: NodeId, intent: Intent, subject: NodeId) -> Option<CommandPhase>;
     fn pending_leave(&self, node: NodeId, subject: NodeId) -> Option<PendingLeave>;
+    fn missing_source(&self, node: NodeId) -> Option<NodeId>;
     fn transfer_blockers(&self, node: NodeId) -> Vec<NodeId>;
     fn forwarded_command(&self, intent: Intent) -> Option<(NodeId, NodeId)>;
     fn has_held_input(&self, node: NodeId) -> bool;
@@ -318,6 +319,10 @@ impl<P: Protocol, O: Observer> World for Simulation<P, O> {
 
     fn pending_leave(&self, node: NodeId, subject: NodeId) -> Option<PendingLeave> {
         self.protocol().reporter().pending_leave(self.node(node), subject)
+    }
+
+    fn missing_source(&self, node: NodeId) -> Option<NodeId> {
+        self.protocol().reporter().missing_source(self.node(node))
     }
 
     fn transfer_blockers(&self, node: NodeId) -> Vec<NodeId> {

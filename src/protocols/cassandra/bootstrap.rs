@@ -27,15 +27,24 @@ impl Cassandra {
         let is_source =
             |other: &NodeId| node.values_of(ctx, *other).status.has_tokens() && (is_first || !streamed.contains(other));
         let sources: Vec<_> = node.live.iter().copied().filter(is_source).collect();
-        match self.check_sources(node, ctx, &|other| sources.contains(&other) || streamed.contains(&other)) {
-            Err(reason) if is_first => {
-                ctx.fail(&reason);
+        let check = self.check_sources(node, ctx, &|other| sources.contains(&other) || streamed.contains(&other));
+        let missing = match check {
+            Err(None) if is_first => {
+                ctx.fail("Unable to contact any seeds");
                 return false;
             }
-            Err(_) => {}
+            Err(Some(down)) if is_first => {
+                ctx.fail(&format!("Unable to bootstrap: node {down} must hand over a token range, but is down"));
+                return false;
+            }
+            Err(down) => down,
             Ok(()) if sources.is_empty() => return true,
-            Ok(()) => node.storage.sources.clear(),
-        }
+            Ok(()) => {
+                let asked = std::mem::take(&mut node.storage.sources);
+                asked.into_iter().find(|source| sources.contains(source))
+            }
+        };
+        self.report_missing(node, ctx, missing);
         for source in sources {
             ctx.send(source, Message::AskShare);
             if !node.storage.sources.contains(&source) {
@@ -46,14 +55,28 @@ impl Cassandra {
         false
     }
 
-    /// Checks that each range that this node takes over has an available source.
+    /// Tells the operator once that a source holds up the bootstrap.
+    fn report_missing(&self, node: &mut Node, ctx: &mut Ctx<'_>, missing: Option<NodeId>) {
+        let previous = std::mem::replace(&mut node.storage.missing_source, missing);
+        if let Some(source) = missing.filter(|_| missing != previous && self.config.checks_join) {
+            ctx.say(format!("Streaming from node {source} has failed. The bootstrap resumes once it is reachable."));
+        }
+    }
+
+    /// Checks that each range that this node takes over has an available source. The error is a source that is down,
+    /// or `None` if this node knows no member.
     ///
     /// A new node must stream from the replica that it displaces (`cassandra.consistent.rangemovement`). Any replica
     /// will do if it displaces none, or replaces itself. A range of which no disk is left needs no source.
-    fn check_sources(&self, node: &Node, ctx: &Ctx<'_>, is_available: &dyn Fn(NodeId) -> bool) -> Result<(), String> {
+    fn check_sources(
+        &self,
+        node: &Node,
+        ctx: &Ctx<'_>,
+        is_available: &dyn Fn(NodeId) -> bool,
+    ) -> Result<(), Option<NodeId>> {
         let is_member = |other: &NodeId| *other == ctx.me || node.counts(ctx, *other, Status::has_tokens);
         if !(0..node.digests.len()).map(NodeId::at).any(|other| other != ctx.me && is_member(&other)) {
-            return Err("Unable to contact any seeds".into());
+            return Err(None);
         }
         let (copies, is_new) = (self.config.copies as usize, node.status(ctx) == Status::Boot);
         let has_disk = |other: &NodeId| node.values_of(ctx, *other).status != Status::Hibernate;
@@ -66,7 +89,7 @@ impl Cassandra {
             replicas.retain(|replica| *replica != ctx.me && has_disk(replica));
             let sources = members.next().filter(|_| is_new).map_or(replicas, |displaced| vec![displaced]);
             if let Some(down) = sources.first().filter(|_| !sources.iter().copied().any(is_available)) {
-                return Err(format!("Unable to bootstrap: node {down} must hand over a token range, but is down"));
+                return Err(Some(*down));
             }
         }
         Ok(())

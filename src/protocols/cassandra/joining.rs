@@ -317,5 +317,6 @@ impl Cassandra {
 /// Stops a node that may not bootstrap during another ring change (`cassandra.consistent.rangemovement`).
 fn refuse_bootstrap(ctx: &mut Ctx<'_>, (other, status): (NodeId, Status)) {
     let change = if status == Status::Boot { "joining" } else { "leaving" };
-    ctx.fail(&format!("Unable to bootstrap while node {other} is {change}. Restart this node later"));
+    let remedy = "Restart this node once that node has finished or is removed";
+    ctx.fail(&format!("Unable to bootstrap while node {other} is {change}. {remedy}"));
 }

@@ -40,6 +40,8 @@ pub struct Storage {
     pub sources: Vec<NodeId>,
     /// The nodes that have done so.
     pub streamed: Vec<NodeId>,
+    /// A source whose share was still missing at the latest retry.
+    pub missing_source: Option<NodeId>,
     /// The nodes that take over a range from this one. The hints for them stand for a stream, which does not expire.
     pub successors: Vec<NodeId>,
     pub requests: RequestLog,

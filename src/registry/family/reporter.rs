@@ -176,6 +176,10 @@ macro_rules! forward_reporter {
                 match self { $(Self::$name(one) => one.reporter().pending_leave(own!(Node::$name, node), of),)* }
             }
 
+            fn missing_source(&self, node: &Node) -> Option<NodeId> {
+                match self { $(Self::$name(one) => one.reporter().missing_source(own!(Node::$name, node)),)* }
+            }
+
             fn transfer_blockers(&self, node: &Node) -> Vec<NodeId> {
                 match self { $(Self::$name(one) => one.reporter().transfer_blockers(own!(Node::$name, node)),)* }
             }

@@ -10,10 +10,26 @@ fn a_refused_cassandra_join_is_told_with_its_remedy() {
         ("-n 5 --at '1s decommission 5' --at '10s add-node'", "node 6: Unable to bootstrap while node 5 is leaving"),
     ] {
         let text = lab.text(&format!("run cassandra {flags}"));
-        assert!(text.contains(&format!("Stopped without being told to, {line}. Restart this node later")), "{text}");
+        assert!(text.contains(&format!("Stopped without being told to, {line}. Restart this node once")), "{text}");
         let question = &lab.json(&format!("run cassandra {flags}"))["question"];
         assert_eq!([&question["state"], &question["waiting"]], ["stuck", "restart"]);
     }
+}
+
+#[test]
+fn a_cassandra_bootstrap_that_loses_its_source_is_told_and_resumes() {
+    let lab = Lab::new("stalled-join");
+    let line = "Node 5 cannot finish joining until it reaches node 3";
+    for (fault, repair) in [("kill 3", "restart 3"), ("cut 5 | 3", "heal")] {
+        let stalled = format!("run cassandra -n 4 --at '5s add-node' --at '40s {fault}'");
+        let text = lab.text(&stalled);
+        assert_eq!(text.matches(line).count(), 1, "{text}");
+
+        let text = lab.text(&format!("{stalled} --at '200s {repair}' --at '300s put 5'"));
+        assert_eq!(text.matches(line).count(), 1, "{text}");
+        assert!(!text.contains("still joining"), "{text}");
+    }
+    assert!(!lab.text("run cassandra -n 4 --at '5s add-node' --until 200s").contains("cannot finish"));
 }
 
 #[test]

@@ -32,7 +32,7 @@ fn has_logged(run: &Run, text: &str) -> bool {
 #[test]
 fn a_second_join_stops_at_startup_and_works_after_a_restart() {
     let mut run = run("nodes 3; at 5s add-node; at 20s add-node; at 60s restart 5", 22);
-    assert_eq!(error(&run, 5).unwrap(), "Unable to bootstrap while node 4 is joining. Restart this node later");
+    assert!(error(&run, 5).unwrap().starts_with("Unable to bootstrap while node 4 is joining."));
     advance(&mut run, 59);
     assert_eq!(run.status().up, 4);
     assert!(is_on_ring(&mut run, 4));
@@ -43,7 +43,7 @@ fn a_second_join_stops_at_startup_and_works_after_a_restart() {
 #[test]
 fn a_join_during_a_decommission_stops_at_startup_and_works_after_a_restart() {
     let mut run = run("nodes 5; at 1s decommission 5; at 10s add-node; at 70s restart 6", 12);
-    assert_eq!(error(&run, 6).unwrap(), "Unable to bootstrap while node 5 is leaving. Restart this node later");
+    assert!(error(&run, 6).unwrap().starts_with("Unable to bootstrap while node 5 is leaving."));
     advance(&mut run, 115);
     assert!(is_on_ring(&mut run, 6));
 }

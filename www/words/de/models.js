@@ -48,12 +48,16 @@ export default {
     'Das Cassandra-Modell wurde korrigiert: Ein Knoten fordert ein neueres Schema jetzt so lange an, bis er es hat.',
   'The Cassandra model was corrected: a joining node now waits for gossip to settle, refuses clients, and stops if another node is joining or leaving.':
     'Das Cassandra-Modell wurde korrigiert: Ein beitretender Knoten wartet jetzt, bis sich der Gossip beruhigt hat, weist Clients ab und beendet sich, wenn gerade ein anderer beitritt oder austritt.',
+  'Streaming from node # has failed. The bootstrap resumes once it is reachable.':
+    'Das Streaming von Knoten # ist fehlgeschlagen. Der Bootstrap geht weiter, sobald er erreichbar ist.',
+  'Unable to bootstrap: node # must hand over a token range, but is down':
+    'Kein Bootstrap möglich: Knoten # muss einen Token-Bereich übergeben, ist aber ausgefallen',
   'This node is still joining, and accepts no clients yet.':
     'Dieser Knoten tritt noch bei und nimmt noch keine Clients an.',
-  'Unable to bootstrap while node # is joining. Restart this node later':
-    'Kein Bootstrap möglich, solange Knoten # beitritt. Diesen Knoten später neu starten',
-  'Unable to bootstrap while node # is leaving. Restart this node later':
-    'Kein Bootstrap möglich, solange Knoten # austritt. Diesen Knoten später neu starten',
+  'Unable to bootstrap while node # is joining. Restart this node once that node has finished or is removed':
+    'Kein Bootstrap möglich, solange Knoten # beitritt. Diesen Knoten neu starten, sobald jener fertig oder entfernt ist',
+  'Unable to bootstrap while node # is leaving. Restart this node once that node has finished or is removed':
+    'Kein Bootstrap möglich, solange Knoten # austritt. Diesen Knoten neu starten, sobald jener fertig oder entfernt ist',
   'The memberlist model was corrected: a starting node now contacts every join address.':
     'Das memberlist-Modell wurde korrigiert: Ein startender Knoten kontaktiert jetzt jede Beitrittsadresse.',
   'The heartbeat model was corrected: a node now monitors the nodes that send heartbeats to it.':

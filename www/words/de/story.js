@@ -155,5 +155,6 @@ export const storyLines = {
     tie: (value, winner) => `Bei Gleichstand gilt eine feste Reihenfolge: ${winner} bleibt, ${value} ist verloren.`,
   },
   after: (state, time) => `${state} nach ${time}`,
+  joinStalled: (node, source) => `Knoten ${node} kann erst fertig beitreten, wenn er Knoten ${source} erreicht`,
   stopped: (nodes) => `${named(nodes)} ${by(nodes.size, 'hat', 'haben')} sich beendet`,
 };

@@ -163,5 +163,7 @@ export const storyLines = {
   },
   /** @type {(state: string, time: string) => string} */
   after: (state, time) => `${state} after ${time}`,
+  /** @type {(node: number, source: number) => string} */
+  joinStalled: (node, source) => `node ${node} cannot finish joining until it reaches node ${source}`,
   stopped: (/** @type {Nodes} */ nodes) => `${named(nodes)} stopped`,
 };

@@ -48,12 +48,16 @@ export default {
     'Se corrigió el modelo de Cassandra: ahora un nodo sigue pidiendo un esquema más reciente hasta que lo obtiene.',
   'The Cassandra model was corrected: a joining node now waits for gossip to settle, refuses clients, and stops if another node is joining or leaving.':
     'Se corrigió el modelo de Cassandra: ahora un nodo que se une espera a que el gossip se estabilice, rechaza a los clientes y se detiene si otro nodo se está uniendo o retirando.',
+  'Streaming from node # has failed. The bootstrap resumes once it is reachable.':
+    'Falló la transferencia desde el nodo #. El bootstrap continúa en cuanto sea accesible.',
+  'Unable to bootstrap: node # must hand over a token range, but is down':
+    'No se puede hacer el bootstrap: el nodo # debe entregar un rango de tokens, pero está caído',
   'This node is still joining, and accepts no clients yet.':
     'Este nodo aún se está uniendo y todavía no acepta clientes.',
-  'Unable to bootstrap while node # is joining. Restart this node later':
-    'No se puede hacer el bootstrap mientras el nodo # se une. Reinicia este nodo más tarde',
-  'Unable to bootstrap while node # is leaving. Restart this node later':
-    'No se puede hacer el bootstrap mientras el nodo # se retira. Reinicia este nodo más tarde',
+  'Unable to bootstrap while node # is joining. Restart this node once that node has finished or is removed':
+    'No se puede hacer el bootstrap mientras el nodo # se une. Reinicia este nodo cuando aquel termine o sea eliminado',
+  'Unable to bootstrap while node # is leaving. Restart this node once that node has finished or is removed':
+    'No se puede hacer el bootstrap mientras el nodo # se retira. Reinicia este nodo cuando aquel termine o sea eliminado',
   'The memberlist model was corrected: a starting node now contacts every join address.':
     'Se corrigió el modelo de memberlist: un nodo que arranca ahora contacta con todas las direcciones de entrada.',
   'The heartbeat model was corrected: a node now monitors the nodes that send heartbeats to it.':

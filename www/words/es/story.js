@@ -169,5 +169,6 @@ export const storyLines = {
     tie: (value, winner) => `Un orden fijo decide el empate: queda ${winner} y se pierde ${value}.`,
   },
   after: (state, time) => `${state} tras ${time}`,
+  joinStalled: (node, source) => `el nodo ${node} no puede terminar de unirse hasta que alcance al nodo ${source}`,
   stopped: (nodes) => `${withArticle(nodes)} se ${by(nodes.size, 'detuvo', 'detuvieron')}`,
 };

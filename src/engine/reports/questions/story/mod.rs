@@ -68,6 +68,8 @@ pub(super) struct StoryWriter {
     awaits_reply: Option<(usize, Vec<NodeId>)>,
     /// How many of the run's crashes have been looked at.
     crashes_seen: usize,
+    /// The joining nodes and their sources that have had a line.
+    stalled_joins: Vec<(NodeId, NodeId)>,
     verdicts: Verdicts,
     losses: Losses,
     /// What the next line needs to know of the moment before its command.
@@ -193,6 +195,7 @@ impl StoryWriter {
             self.find_stops(scene, activity.node);
         }
         self.record_reply(scene.world, activity);
+        self.find_stalled_joins(scene.world, activity);
         let has_request_ended = self.collect_requests(scene.world);
         let has_answer = self.collect_answers(scene);
         // Asking every replica is too slow for each handler, and these are the moments at which they converge.
@@ -250,6 +253,17 @@ impl StoryWriter {
             let reply = StoryResult::Reply { at: micros(world.now()), node: *node, text: text.to_string() };
             self.lines.freeze(*line, Some(reply));
             self.awaits_reply = None;
+        }
+    }
+
+    /// A node whose join stalls tells its operator, so only those that have replied need a look.
+    fn find_stalled_joins(&mut self, world: &dyn World, activity: &Activity<'_>) {
+        for &(node, _) in activity.replies {
+            let Some(source) = world.missing_source(node) else { continue };
+            if !self.stalled_joins.contains(&(node, source)) {
+                self.stalled_joins.push((node, source));
+                self.lines.push(world, StoryEvent::JoinStalled { node, source });
+            }
         }
     }
 

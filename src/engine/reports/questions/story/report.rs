@@ -60,6 +60,9 @@ pub enum StoryEvent {
     /// Nodes stopped without being told to. More with the same error are added until the next command.
     #[non_exhaustive]
     Stopped { nodes: NodeSet, error: Option<String> },
+    /// A joining node has asked `source` for its data in vain.
+    #[non_exhaustive]
+    JoinStalled { node: NodeId, source: NodeId },
 }
 
 /// What was done.
