@@ -149,9 +149,11 @@ export function advanceForce(count, edges, ms = SLICE_MS) {
   if (!layout) {
     const sorted = edges.map((ends) => ends.toSorted((a, b) => a - b)).sort((a, b) => a[0] - b[0] || a[1] - b[1]);
     layout = { steps: leastTangled(count, sorted) };
-    layouts.set(key, layout);
-    if (layouts.size > MAX_CACHED) layouts.delete([...layouts.keys()][0]);
   }
+  // A map keeps the order of insertion, so the least recently used layout goes first.
+  layouts.delete(key);
+  layouts.set(key, layout);
+  if (layouts.size > MAX_CACHED) layouts.delete([...layouts.keys()][0]);
   const deadline = performance.now() + ms;
   while (!layout.points && performance.now() < deadline) {
     const step = layout.steps.next();

@@ -1,6 +1,7 @@
 /** The stage and the views, as panels of a slide. */
 
 import { View } from '../../session/view.js';
+import { forceLayout, foundingGraph, needsForceLayout } from '../../stage/layout/shaped.js';
 import { legendOf, SWATCH } from '../../stage/legend.js';
 import { write } from '../../stage/marks/text.js';
 import { Stage } from '../../stage/stage.js';
@@ -64,6 +65,11 @@ function drawLegend(canvas, scene, box) {
 export const stagePanel = (app, settings) => ({
   weight: 1,
   async mount({ element, box, source: { run }, isVideo }) {
+    // A figure must not show the circle in which a large graph waits for its layout.
+    if (needsForceLayout(run.shown)) {
+      const force = await forceLayout.load();
+      while (!force.advanceForce(...foundingGraph(run.shown))) await new Promise((resolve) => setTimeout(resolve));
+    }
     const height = Math.min(box.width, box.height - LEGEND_HEIGHT);
     const top = box.y + Math.floor((box.height - LEGEND_HEIGHT - height) / 2);
     element.style.height = `${height}px`;
