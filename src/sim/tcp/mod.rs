@@ -283,9 +283,11 @@ impl Tcp {
         self.streams.iter().filter_map(|(_, entry)| entry.stream.as_deref())
     }
 
-    /// Returns the number of letters that wait in streams.
+    /// Returns the number of letters that wait in streams, or to be discarded. If a message that needs no stream finds
+    /// its connection closed, the old letters are discarded only at the next TCP event. Digests count that moment.
     pub fn letters(&self) -> usize {
-        self.open_streams().map(|stream| stream.flights().len()).sum()
+        let discarded = self.outputs.iter().filter(|output| matches!(output, Output::Discard(..))).count();
+        discarded + self.open_streams().map(|stream| stream.flights().len()).sum::<usize>()
     }
 
     /// Returns roughly how many bytes a copy takes.

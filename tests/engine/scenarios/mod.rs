@@ -75,6 +75,16 @@ fn time_goes_on_under_a_fast_clock() {
     assert_eq!(run.now(), end);
 }
 
+/// Found by the search: a SYN found its old connection closed, and the audit missed the letters of that connection.
+#[test]
+fn letters_that_wait_to_be_discarded_are_counted() {
+    let text = "gossip 6; protocol redis; nodes 6; seed 3517886510; set latency lognormal(3.954107s,3.2661202049474634)
+        at 21us set loss 0.22559871923813718; at 3.457091s rolling 3-5 4 2s 0ms; at 5s meet all via 3";
+    let mut run = registry::begin(&scenario::read(text).expect("a scenario")).expect("a valid setup");
+    run.advance(Instant::ZERO + Duration::from_secs(5), u64::MAX);
+    assert_eq!(run.audit(), Ok(()));
+}
+
 /// Plays scenarios drawn from this seed. `patience`: what a call of the engine may take.
 fn search(seed: u64, cases: u32, patience: Duration) {
     println!("seed {seed}; the same again: SEED={seed} cargo test --test engine -- scenarios::");
