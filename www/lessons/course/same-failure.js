@@ -143,7 +143,8 @@ export default {
   views: { comparison: comparisonView },
   steps: [
     { name: 'calm', until: '6100 ms', duration: 1 },
-    { name: 'guess', asks: ['main', 'redis', 'cassandra', 'dynamo', 'riak'] },
+    // Five options leave a phone no room for badges between the nodes.
+    { name: 'guess', asks: ['main', 'redis', 'cassandra', 'dynamo', 'riak'], view: { badges: false } },
     { name: 'crash', on: 'main', ...DURING_PAUSE, reveals: true, view: CRASHES },
     { name: 'mistake', on: 'main', view: { focus: [FAILURE.paused] } },
     { name: 'request', on: 'dynamo', ...DURING_PAUSE, duration: 5, view: CRASHES },
