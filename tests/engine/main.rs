@@ -8,6 +8,7 @@ mod aliases;
 mod central;
 #[cfg(feature = "cli")]
 mod cli;
+#[cfg(feature = "cli")]
 mod command_views;
 mod contract;
 mod deprecated;
