@@ -1,0 +1,62 @@
+// The names from an edge list stay whole, and stay text, in everything that Share makes.
+import { readFile } from 'node:fs/promises';
+import { pathToFileURL } from 'node:url';
+import words from '../../../www/words/en.js';
+import { dropFile, expect, expectCaption, openRun, press, test } from './fixtures.js';
+import { patternOf } from './text.js';
+
+/** Each has characters that mean something in HTML, in a scenario, in a URL or in a replacement string. */
+const NAMES = ['</script>', 'a#b; c', '50% & $&', '李 Zoë'];
+const EDGES = `source,target\n${NAMES[0]},${NAMES[1]}\n${NAMES[1]},${NAMES[2]}\n${NAMES[2]},${NAMES[3]}\n`;
+
+async function expectNames(page) {
+  for (const [index, name] of NAMES.entries()) {
+    await expect(page.getByRole('button', { name: `Node ${index + 1}, ${name}, up` })).toBeAttached();
+  }
+}
+
+async function openNamedGraph(page) {
+  await openRun(page, 'nodes 5', '', 'www/dist/gossip-workshop.html');
+  await dropFile(page, 'friends.csv', EDGES);
+  await expectNames(page);
+}
+
+async function save(page, button, path) {
+  const [download] = await Promise.all([page.waitForEvent('download'), press(page, button)]);
+  await download.saveAs(path);
+}
+
+test('a link and a saved page keep the names @disk-only', async ({ page, context }, info) => {
+  await openNamedGraph(page);
+  await press(page, 'Share');
+  const link = await page.getByLabel('Link', { exact: true }).inputValue();
+  const copy = info.outputPath('copy.html');
+  await save(page, words.share.savePage, copy);
+
+  for (const address of [link, pathToFileURL(copy).href]) {
+    const other = await context.newPage();
+    await other.goto(address);
+    await expectCaption(other, patternOf(words.share.same));
+    await expectNames(other);
+    await other.close();
+  }
+});
+
+test('an exported Topology view shows the names @disk-only', async ({ page }, info) => {
+  await openNamedGraph(page);
+  await page.keyboard.press('s');
+  await page.getByRole('tab', { name: 'Topology', exact: true }).click();
+  await expect(page.locator('#views')).toContainText(NAMES[0]);
+  await press(page, 'Share');
+  const figure = info.outputPath('topology.svg');
+  await save(page, words.share.svg, figure);
+
+  const labels = await page.evaluate(
+    (svg) => {
+      const parsed = new DOMParser().parseFromString(svg, 'image/svg+xml');
+      return Array.from(parsed.querySelectorAll('text'), (label) => label.textContent.trim());
+    },
+    await readFile(figure, 'utf8'),
+  );
+  expect(labels).toEqual(expect.arrayContaining(NAMES));
+});
