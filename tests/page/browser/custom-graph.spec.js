@@ -98,7 +98,7 @@ test('a node keeps its name on its card, through a reload, and when a link is ad
   await expect(node).toBeAttached();
   await page.reload();
   await node.focus();
-  // A role waits until the button is shown. Before that, Enter would go to the node and kill it.
+  // getByRole waits until the button is visible. Before that, Enter would go to the node and kill it.
   await page.getByRole('button', { name: words.card.button(2) }).press('Enter');
   await expect(page.locator('#card')).toContainText('<b>Bo');
   await page.keyboard.press('Escape');

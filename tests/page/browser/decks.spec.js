@@ -3,6 +3,7 @@ import { mkdir, readFile, truncate, writeFile } from 'node:fs/promises';
 import { pathToFileURL } from 'node:url';
 import words from '../../../www/words/en.js';
 import { block } from '../lessons/markdown.js';
+import { saveAs } from './downloads.js';
 import { dropFile, expect, expectAccessible, newProfile, openRun, press, test } from './fixtures.js';
 import { settled } from './lesson.js';
 
@@ -19,12 +20,6 @@ const expectTree = (page) => expect(page.getByRole('img', { name: 'A tree' })).t
 async function pick(page, button, files) {
   const [chooser] = await Promise.all([page.waitForEvent('filechooser'), press(page, button)]);
   await chooser.setFiles(files);
-}
-
-async function saveAs(page, button, path) {
-  const [file] = await Promise.all([page.waitForEvent('download'), press(page, button)]);
-  await file.saveAs(path);
-  return path;
 }
 
 test('images come from a folder, and stay in the browser, in Markdown and in HTML', async ({ page, browser }, info) => {

@@ -1,7 +1,8 @@
-// The names from an edge list stay whole, and stay text, in everything that Share makes.
+// Node names with special characters survive a link, a saved page and an SVG export.
 import { readFile } from 'node:fs/promises';
 import { pathToFileURL } from 'node:url';
 import words from '../../../www/words/en.js';
+import { saveAs } from './downloads.js';
 import { dropFile, expect, expectCaption, openRun, press, test } from './fixtures.js';
 import { patternOf } from './text.js';
 
@@ -21,17 +22,11 @@ async function openNamedGraph(page) {
   await expectNames(page);
 }
 
-async function save(page, button, path) {
-  const [download] = await Promise.all([page.waitForEvent('download'), press(page, button)]);
-  await download.saveAs(path);
-}
-
 test('a link and a saved page keep the names @disk-only', async ({ page, context }, info) => {
   await openNamedGraph(page);
   await press(page, 'Share');
   const link = await page.getByLabel('Link', { exact: true }).inputValue();
-  const copy = info.outputPath('copy.html');
-  await save(page, words.share.savePage, copy);
+  const copy = await saveAs(page, words.share.savePage, info.outputPath('copy.html'));
 
   for (const address of [link, pathToFileURL(copy).href]) {
     const other = await context.newPage();
@@ -48,8 +43,7 @@ test('an exported Topology view shows the names @disk-only', async ({ page }, in
   await page.getByRole('tab', { name: 'Topology', exact: true }).click();
   await expect(page.locator('#views')).toContainText(NAMES[0]);
   await press(page, 'Share');
-  const figure = info.outputPath('topology.svg');
-  await save(page, words.share.svg, figure);
+  const figure = await saveAs(page, words.share.svg, info.outputPath('topology.svg'));
 
   const labels = await page.evaluate(
     (svg) => {

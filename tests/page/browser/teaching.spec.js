@@ -4,6 +4,7 @@ import { pathToFileURL } from 'node:url';
 import words from '../../../www/words/en.js';
 import { deck, MINIMAL } from '../lessons/markdown.js';
 import { speedUpClock } from './clock.js';
+import { download, saveAs } from './downloads.js';
 import { dropFile, expect, expectAccessible, newProfile, openRun, press, status, test } from './fixtures.js';
 import { lessonOf, readAnswer, settled, stepOf } from './lesson.js';
 import { patternOf } from './text.js';
@@ -15,11 +16,6 @@ const link = (page) => page.getByLabel('Link', { exact: true }).inputValue();
 async function remote(page, key, step) {
   await page.keyboard.press(key);
   await settled(page, step);
-}
-
-async function download(page, button) {
-  const [file] = await Promise.all([page.waitForEvent('download'), press(page, button)]);
-  return file;
 }
 
 const saved = async (page, button) => readFile(await (await download(page, button)).path());
@@ -41,7 +37,7 @@ test('a run becomes a lesson that plays by remote, offline, in a fresh profile',
   expect(String(await saved(page, words.share.saveMarkdown))).toMatch(/## One crash.*\n\n```gossip\nkill \d+\n/);
   await press(page, 'Share…');
   const path = info.outputPath('week-3.html');
-  await (await download(page, words.share.savePage)).saveAs(path);
+  await saveAs(page, words.share.savePage, path);
 
   await page.goto('about:blank');
   const student = await newProfile(browser, { offline: true });
