@@ -1,10 +1,10 @@
-//! The knobs of anti-entropy, for whoever runs it: beside something else ([`SWITCH`], [`INTERVAL`], [`MODE`]) or alone.
+//! Anti-entropy settings. [`SWITCH`], [`INTERVAL`] and [`MODE`] apply only when it backs up another protocol.
 
 use super::DIRECTIONS;
 use crate::knob::{Kind, Knob};
 use crate::time::Duration;
 
-/// Knob: whether anti-entropy runs beside rumors or mail.
+/// Setting: whether anti-entropy runs as a backup for rumor mongering or direct mail.
 pub const SWITCH: Knob = Knob {
     name: "anti-entropy",
     label: "Anti-entropy",
@@ -17,7 +17,7 @@ pub const SWITCH: Knob = Knob {
     live: true,
 };
 
-/// Knob: how often, where it runs beside something else.
+/// Setting: the time between a node's exchanges, when anti-entropy is a backup.
 pub const INTERVAL: Knob = Knob {
     name: "repair-interval",
     label: "Repair interval",
@@ -29,7 +29,7 @@ pub const INTERVAL: Knob = Knob {
     live: true,
 };
 
-/// Knob: the direction, where it runs beside something else.
+/// Setting: push, pull or push-pull, when anti-entropy is a backup.
 pub const MODE: Knob = Knob {
     name: "repair-mode",
     label: "Repair direction",
@@ -41,7 +41,7 @@ pub const MODE: Knob = Knob {
     live: true,
 };
 
-/// Knob: how differences are found.
+/// Setting: how replicas find their differences.
 pub const COMPARE: Knob = Knob {
     name: "compare",
     label: "Comparison method",
@@ -54,7 +54,7 @@ pub const COMPARE: Knob = Knob {
     live: false,
 };
 
-/// Knob: how much one message carries.
+/// Setting: the maximum number of updates in one message.
 pub const BUDGET: Knob = Knob {
     name: "budget",
     label: "Updates per message",
@@ -67,7 +67,7 @@ pub const BUDGET: Knob = Knob {
     live: true,
 };
 
-/// Knob: which updates go first when not all fit.
+/// Setting: which updates are sent first when not all fit in a message.
 pub const ORDER: Knob = Knob {
     name: "order",
     label: "Update priority",
@@ -81,7 +81,7 @@ pub const ORDER: Knob = Knob {
     live: false,
 };
 
-/// Knob: how many children a cell of the tree has.
+/// Setting: the number of children per Merkle tree node.
 pub const MERKLE_FANOUT: Knob = Knob {
     name: "merkle-fanout",
     label: "Merkle branching",
@@ -94,7 +94,7 @@ pub const MERKLE_FANOUT: Knob = Knob {
     live: false,
 };
 
-/// Knob: how many levels the tree has below its root.
+/// Setting: the number of levels below the Merkle tree's root.
 pub const MERKLE_DEPTH: Knob = Knob {
     name: "merkle-depth",
     label: "Merkle depth",

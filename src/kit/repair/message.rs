@@ -1,4 +1,4 @@
-//! What two replicas say to each other, and how long it is on the wire.
+//! Anti-entropy messages and their sizes on the wire.
 
 use super::{Direction, Exchange};
 use crate::kit::content::Payload;
@@ -11,46 +11,46 @@ use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
-/// What two replicas say to each other. What is long is shared, so that a message stays cheap to move.
+/// An anti-entropy message. Large payloads are reference-counted, so that a message is cheap to move.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub enum Message<V = ()> {
-    /// This is all I have.
+    /// Starts a push with the sender's entries.
     State(Updates<V>),
-    /// What do you have?
+    /// Starts a pull by requesting all of the receiver's entries.
     Ask,
-    /// This is all I have; what do you have?
+    /// Starts a push-pull with the sender's entries. The receiver replies with those that the sender lacks.
     Swap(Updates<V>),
-    /// What you lack.
+    /// Ends an exchange with the entries that were requested or found missing.
     Rest(Updates<V>),
-    /// These versions I have.
+    /// Lists the versions that the sender has.
     Digest(Rc<Digest>),
-    /// What you lack, and what I lack.
+    /// Carries entries that the receiver lacks, and requests those that the sender lacks.
     Deltas(Rc<Deltas<V>>),
-    /// Hashes over what I have.
+    /// Carries hashes from one level of the sender's Merkle tree.
     Hashes(Rc<Hashes>),
 }
 
-/// What a replica has, by name.
+/// A summary of a replica that lists versions without their values.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Digest {
     pub(super) versions: Versions,
     pub(super) scope: Scope,
-    /// As its sender sees it.
+    /// The direction of the exchange, from the sender's point of view.
     pub(super) direction: Direction,
-    /// How fine the names are: by key, or only the newest of each writer.
+    /// The number of keys listed per writer. [`Keys::ONE`] lists only each writer's highest version.
     pub(super) grain: Keys,
 }
 
-/// Versions by writer and key; 0 is none.
+/// Maps a writer and a key to a version. Version 0 means that there is no entry.
 pub(super) type Versions = BTreeMap<(NodeId, u32), u32>;
 
-/// What a digest speaks of.
+/// The set of entries that a digest covers.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub(super) enum Scope {
     Everything,
-    /// What falls into these buckets of the tree.
+    /// The entries in these Merkle tree buckets.
     Buckets(Vec<u32>),
-    /// What it names: the sender wants anything newer.
+    /// Only the entries that the digest lists. The sender requests newer versions of them.
     Listed,
 }
 
@@ -61,20 +61,20 @@ pub struct Deltas<V> {
     pub(super) wants: Digest,
 }
 
-/// Some of a tree's hashes.
+/// Hashes from one level of a Merkle tree.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Hashes {
     pub(super) shown: Shown,
-    /// As the sender sees it.
+    /// The direction of the exchange, from the sender's point of view.
     pub(super) direction: Direction,
 }
 
-/// Bytes of a key on the wire, where a writer has several.
+/// Bytes of a key on the wire. Keys are sent only if a writer has more than one.
 const KEY_BYTES: u32 = 4;
-/// Bytes of a time of writing on the wire, where the order needs it.
+/// Bytes of a write's timestamp on the wire. Timestamps are sent only under the precise orders.
 const TIME_BYTES: u32 = 8;
 
-/// The kinds of message; a [`Message::kind`] is a position here.
+/// The message kinds, indexed by [`Message::kind`].
 pub const MESSAGES: [MessageKind; 4] = [
     MessageKind { name: "state", label: "entries", shape: Shape::Repair },
     MessageKind { name: "ask", label: "state request", shape: Shape::Request },
@@ -83,7 +83,7 @@ pub const MESSAGES: [MessageKind; 4] = [
 ];
 
 impl<V> Message<V> {
-    /// The updates told.
+    /// Returns the updates that this message carries.
     pub fn updates(&self) -> &[Told<V>] {
         match self {
             Self::State(updates) | Self::Swap(updates) | Self::Rest(updates) => updates,
@@ -92,7 +92,7 @@ impl<V> Message<V> {
         }
     }
 
-    /// These updates, written nobody knows when.
+    /// Creates a push message that carries `updates`, each with a timestamp of zero.
     pub fn telling(updates: Vec<Update>) -> Self
     where
         V: Payload,
@@ -100,7 +100,9 @@ impl<V> Message<V> {
         Self::State(updates.into_iter().map(|update| Told { update, says: V::plain(Instant::ZERO) }).collect())
     }
 
-    /// The same with a bit flipped in the version of each update; `None` if it tells none.
+    /// Returns a corrupted copy, with one bit flipped in each update's version.
+    ///
+    /// Returns `None` for the variants that never carry updates.
     pub fn poisoned(&self) -> Option<Self>
     where
         V: Payload,
@@ -117,7 +119,7 @@ impl<V> Message<V> {
         }
     }
 
-    /// Whether it opens an exchange.
+    /// Returns `true` if this message starts an exchange.
     pub fn opens(&self) -> bool {
         match self {
             Self::State(_) | Self::Ask | Self::Swap(_) => true,
@@ -127,7 +129,7 @@ impl<V> Message<V> {
         }
     }
 
-    /// Position in [`MESSAGES`].
+    /// Returns the index of this message's kind in [`MESSAGES`].
     pub fn kind(&self) -> u8 {
         match self {
             Self::Deltas(deltas) if deltas.told.is_empty() => 2,
@@ -140,7 +142,7 @@ impl<V> Message<V> {
 }
 
 impl Exchange {
-    /// Size on the wire.
+    /// Returns the size of `message` on the wire, in bytes.
     pub fn bytes<V: Payload>(&self, message: &Message<V>) -> u32 {
         let digest = |digest: &Digest| {
             let key = if digest.grain == Keys::ONE { 0 } else { KEY_BYTES };

@@ -1,7 +1,7 @@
-//! Anti-entropy: two replicas compare what they have and repair the difference.
+//! Anti-entropy: two replicas compare their entries and repair the differences.
 //!
-//! The exchange is a pure function of a table and a message, so that any protocol can run it beside its own, or alone.
-//! Three ways to compare, each in three directions; A is who calls:
+//! Each step is a pure function of a table and a message, so a protocol can run anti-entropy alone or as a backup.
+//! There are three comparison methods, each with three directions. Below, A starts the exchange:
 //!
 //! ```text
 //!              push                    pull                   push-pull
@@ -13,12 +13,13 @@
 //!   merkle     hashes go back and forth, from the root to the buckets that differ; then as versions, for those buckets
 //! ```
 //!
-//! A digest says “I have 5”, wants say “I have 5, you have 7: send me 6 and 7”. With a budget a message carries so many
-//! updates and no more; [`Order`] says which. Replicas that turn out equal say nothing more.
+//! A digest says “I have version 5”. `wants` says “I have 5 and you have 7, so send me 6 and 7”. A budget limits the
+//! updates per message, and [`Order`] decides which go first. The exchange ends once the replicas are found to be
+//! equal.
 //!
 //! Sources: Demers et al. 1987, section 1.3 (push, pull, push-pull; comparing checksums first); van Renesse et al. 2008
-//! (Scuttlebutt: digests, budget, orders), with wants as Cassandra sends them (gms: `GossipDigestAckMessage`); Merkle trees
-//! as Dynamo compares replicas (DeCandia et al. 2007, section 4.7).
+//! (Scuttlebutt: digests, budget, orders); Cassandra's `gms/GossipDigestAckMessage` (`wants`); DeCandia et al. 2007,
+//! section 4.7 (Dynamo's Merkle trees).
 
 mod knobs;
 mod message;
@@ -41,25 +42,25 @@ use order::Order;
 use serde::{Deserialize, Serialize};
 use std::rc::Rc;
 
-/// Most keys of one writer.
+/// The maximum number of keys per writer.
 pub const MOST_KEYS: u64 = 1 << 10;
 
-/// In which direction differences are repaired.
+/// The direction in which updates flow during an exchange.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Direction {
-    /// The caller shows all it has.
+    /// The initiator sends updates to its peer.
     Push,
-    /// The caller asks for all the other has.
+    /// The initiator requests updates from its peer.
     Pull,
-    /// Both.
+    /// Updates flow both ways.
     PushPull,
 }
 
-/// The words of [`Direction`], in its order.
+/// The setting values that name each [`Direction`], in declaration order.
 pub const DIRECTIONS: &[&str] = &["push", "pull", "push-pull"];
 
 impl Direction {
-    /// Reads a knob whose words are [`DIRECTIONS`].
+    /// Reads the direction from the setting named `knob`, whose choices must be [`DIRECTIONS`].
     pub fn new(settings: &Settings, knob: &str) -> Self {
         match settings.choice(knob) {
             "push" => Self::Push,
@@ -68,7 +69,7 @@ impl Direction {
         }
     }
 
-    /// The same, as the other side sees it.
+    /// Returns this direction from the peer's point of view.
     fn reversed(self) -> Self {
         match self {
             Self::Push => Self::Pull,
@@ -78,7 +79,7 @@ impl Direction {
     }
 }
 
-/// How replicas find out what differs.
+/// The method by which replicas find their differences.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Compare {
     Full,
@@ -86,13 +87,13 @@ enum Compare {
     Merkle,
 }
 
-/// An exchange with its settings.
+/// The anti-entropy algorithm and its settings. Holds no state between messages.
 #[derive(Clone, Debug)]
 pub struct Exchange {
     direction: Direction,
     compare: Compare,
     order: Order,
-    /// Most updates in one message.
+    /// The maximum number of updates in one message.
     budget: usize,
     keys: Keys,
     fanout: u32,
@@ -101,7 +102,9 @@ pub struct Exchange {
 }
 
 impl Exchange {
-    /// Reads the knobs [`COMPARE`] to [`MERKLE_DEPTH`], and the direction from the knob `mode`.
+    /// Reads the settings from [`COMPARE`] to [`MERKLE_DEPTH`], and the direction from the setting named by `mode`.
+    ///
+    /// Returns an error if the Merkle tree would have more than [`MOST_BUCKETS`] buckets.
     pub fn new(settings: &Settings, mode: &str, keys: Keys) -> Result<Self, Problem> {
         let (fanout, depth) = (settings.int(MERKLE_FANOUT.name), settings.int(MERKLE_DEPTH.name));
         if u64::from(fanout).pow(depth) > MOST_BUCKETS {
@@ -127,7 +130,7 @@ impl Exchange {
         })
     }
 
-    /// The first message of an exchange.
+    /// Returns the first message of an exchange.
     pub fn open<T: Copy, V: Payload>(
         &self,
         table: &Table<T, V>,
@@ -151,7 +154,7 @@ impl Exchange {
         }
     }
 
-    /// The answer to a message, given the table before the message was merged. `None` if there is nothing to say.
+    /// Returns the reply to `message`, or `None` if none is needed. Call this before merging `message` into `table`.
     pub fn answer<T: Copy, V: Payload>(
         &self,
         table: &Table<T, V>,
@@ -173,7 +176,9 @@ impl Exchange {
         }
     }
 
-    /// What the sender of a digest lacks of these rows, and what they lack that it has.
+    /// Builds the reply to `digest`: the rows that its sender lacks, and a request for those that this replica lacks.
+    ///
+    /// A push omits the rows, and a pull omits the request.
     fn compare_versions<'a, T: Copy + 'a, V: Payload>(
         &self,
         rows: impl Iterator<Item = &'a Row<T, V>> + Clone,
@@ -206,7 +211,8 @@ impl Exchange {
         Some(Message::Deltas(Rc::new(Deltas { told, wants })))
     }
 
-    /// One level down the tree, wherever hashes differ; at the buckets, their versions.
+    /// Compares Merkle hashes. Replies with the next level below those that differ or, at the leaves, with a digest of
+    /// the differing buckets.
     fn descend<'a, T: Copy + 'a, V: Payload>(
         &self,
         rows: impl Iterator<Item = &'a Row<T, V>> + Clone,
@@ -224,7 +230,7 @@ impl Exchange {
         Some(Message::Digest(Rc::new(Digest { versions, scope, direction, grain: self.keys })))
     }
 
-    /// Whether a replica of a cluster of `nodes`, with the same settings, could have said this.
+    /// Returns `true` if a replica with the same settings, in a cluster of size `nodes`, could have sent `message`.
     pub fn is_plausible<V: Payload>(&self, message: &Message<V>, nodes: u32) -> bool {
         let is_digest = |digest: &Digest| {
             let exists = |((node, key), version): (&(NodeId, u32), &u32)| {
@@ -250,12 +256,12 @@ impl Exchange {
         bucket_of(self.key(row), self.fanout.pow(self.depth))
     }
 
-    /// One number for writer and key: node numbers have 20 bits, keys at most 10 ([`MOST_KEYS`]).
+    /// Packs a row's writer (20 bits) and key (10 bits, see [`MOST_KEYS`]) into one Merkle tree key.
     fn key<T: Copy, V: Payload>(&self, row: &Row<T, V>) -> u32 {
         row.update.subject.number() << 10 | self.keys.slot(row.update.version)
     }
 
-    /// As many as the budget allows, in the order of the knob.
+    /// Selects as many rows as the budget allows, in the configured [`Order`].
     fn first<'a, T: Copy + 'a, V: Payload>(
         &self,
         rows: impl Iterator<Item = &'a Row<T, V>>,
@@ -268,7 +274,8 @@ impl Exchange {
         self.cut(by_writer.collect(), self.order, dice)
     }
 
-    /// As many as the budget allows, at random: who shows all it has does not know what is missing.
+    /// Selects as many rows as the budget allows, at random: without a digest, the sender cannot know which are
+    /// missing.
     fn some<'a, T: Copy + 'a, V: Payload>(
         &self,
         rows: impl Iterator<Item = &'a Row<T, V>>,
@@ -290,7 +297,7 @@ impl Exchange {
     }
 }
 
-/// Whether the repair cares for the time of writing, which plain updates don't carry.
+/// Returns `true` if the configured order needs write timestamps, which plain updates do not carry.
 pub fn needs_times(settings: &Settings) -> bool {
     order(settings).is_precise()
 }
@@ -304,12 +311,12 @@ fn order(settings: &Settings) -> Order {
     }
 }
 
-/// The place of an update in [`Versions`].
+/// Returns the key of `update` in [`Versions`].
 fn place(update: Update, grain: Keys) -> (NodeId, u32) {
     (update.subject, grain.slot(update.version))
 }
 
-/// The newest version in each place.
+/// Returns the highest version among `updates` for each writer and key.
 fn versions(updates: impl Iterator<Item = Update>, grain: Keys) -> Versions {
     let mut versions = Versions::new();
     for update in updates {

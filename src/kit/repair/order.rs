@@ -1,7 +1,9 @@
-//! Which entries go first where a budget leaves no room for all (Scuttlebutt: van Renesse, Dumitriu, Gough, Thomas 2008).
+//! Orders that decide which entries to send first when not all fit in a message (Scuttlebutt: van Renesse, Dumitriu,
+//! Gough, Thomas 2008).
 //!
-//! A *scuttle* digest holds one number per writer, the highest version known. That only works if nobody ever has a gap: so its
-//! orders send the lowest version first. A *precise* digest lists the version of every entry, which is long, but any may go first.
+//! A *scuttle* digest holds only the highest known version per writer. That works only if no replica has gaps, so the
+//! scuttle orders send the lowest version first. A *precise* digest lists every entry's version. It is larger, but
+//! allows any order.
 
 use crate::dice::Dice;
 use crate::kit::ranking::in_order;
@@ -11,23 +13,23 @@ use rand::seq::SliceRandom;
 /// Which deltas go first when not all fit.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Order {
-    /// The latest written.
+    /// Most recent write first.
     PreciseNewest,
-    /// The earliest written.
+    /// Oldest write first.
     PreciseOldest,
-    /// One of each participant, then the next of each.
+    /// Round-robin: one delta from each writer, then the next from each.
     ScuttleBreadth,
-    /// All of the participant with most deltas, then of the next.
+    /// All deltas of the writer that has the most, then those of the next writer.
     ScuttleDepth,
 }
 
 impl Order {
-    /// Whether it needs a [`Digest::Precise`].
+    /// Returns `true` if this order needs a precise digest, which lists every entry's version.
     pub fn is_precise(self) -> bool {
         matches!(self, Self::PreciseNewest | Self::PreciseOldest)
     }
 
-    /// The first `budget` of what is `missing`, which lists each participant's deltas, lowest version first.
+    /// Returns the first `budget` deltas in this order. `missing` holds each writer's deltas, lowest version first.
     pub fn first<D>(
         self,
         mut missing: Vec<Vec<D>>,
@@ -55,7 +57,7 @@ mod tests {
     use super::*;
     use crate::dice::Purpose;
 
-    /// Writer 1 wrote keys 1, 2, 3 at 30, 20 and 10 s of its clock, writer 2 key 9 at 25 s.
+    /// Returns the keys that are sent. Writer 1 wrote keys 1, 2 and 3 at 30, 20 and 10 s; writer 2 wrote key 9 at 25 s.
     fn first(order: Order, budget: usize) -> Vec<u32> {
         let missing = vec![vec![(1, 30), (2, 20), (3, 10)], vec![(9, 25)]];
         let written = |(_, second): &(u32, u64)| Instant::from_micros(second * 1_000_000);

@@ -9,7 +9,7 @@ use crate::names::Update;
 use crate::report::{Card, Causality, Merkle, MerkleEntry, MerkleStep, Row, Section};
 
 impl Exchange {
-    /// Returns what a message carries.
+    /// Returns the card that displays a message's contents.
     pub(crate) fn card<V: Payload>(&self, message: &Message<V>) -> Card {
         let card = match message {
             Message::Hashes(hashes) => return hashes.shown.card(0),
@@ -22,7 +22,7 @@ impl Exchange {
         card.with(cards::updates(message.updates(), self.keys).rows).in_comparison(MerkleStep::default())
     }
 
-    /// Returns a table's Merkle tree, if replicas compare that way.
+    /// Returns a table's Merkle tree, or `None` if replicas use another comparison method.
     pub(crate) fn merkle<T: Copy, V: Payload>(&self, table: &Table<T, V>) -> Option<Merkle> {
         let entries = table.all(None).map(|row| MerkleEntry {
             leaf: self.bucket(row),
