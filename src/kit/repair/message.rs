@@ -103,6 +103,7 @@ impl<V> Message<V> {
     /// Returns a corrupted copy, with one bit flipped in each update's version.
     ///
     /// Returns `None` for the variants that never carry updates.
+    #[doc(alias = "corrupted")]
     pub fn poisoned(&self) -> Option<Self>
     where
         V: Payload,

@@ -43,6 +43,7 @@ use serde::{Deserialize, Serialize};
 use std::rc::Rc;
 
 /// The maximum number of keys per writer.
+#[doc(alias = "MAX_KEYS")]
 pub const MOST_KEYS: u64 = 1 << 10;
 
 /// The direction in which updates flow during an exchange.
