@@ -1,4 +1,4 @@
-//! What may be set about rumors.
+//! The settings of rumor mongering.
 
 use crate::kit::content::{GRACE, MERGE};
 use crate::kit::repair::{self, DIRECTIONS};
@@ -6,7 +6,7 @@ use crate::kit::table::VALUE_BYTES;
 use crate::knob::{Kind, Knob};
 use crate::protocol::MAX_PEERS;
 
-/// Every knob, in the order of the page.
+/// All settings, in the order in which the web page shows them.
 pub(super) const KNOBS: &[Knob] = &[
     Knob {
         name: "mode",

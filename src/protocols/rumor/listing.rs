@@ -31,7 +31,7 @@ const fn contact(text: &'static str, only: &'static [Condition]) -> Line {
     Line::new(text).runs("contact").sends(&["push", "request", "exchange"]).only(only)
 }
 
-/// Returns the first line of the stop rule under some settings. The handler marks it only when it stops.
+/// Builds the stop rule's first line for the settings in `only`. The handler marks it only when spreading stops.
 const fn stop(text: &'static str, only: &'static [Condition]) -> Line {
     Line::block("stop", text).compares("stop", AtLeast).only(only)
 }
@@ -65,7 +65,7 @@ const LINES: &[Line] = &[
     stop("after receiving it {k} times:", &[HEARD, K_IS_MORE]),
     stop("after receiving it once:", &[HEARD, K_IS_ONE]),
     stop("after a send, if random() < 1/{k}:", &[COIN, BLIND, K_IS_MORE]),
-    // With feedback, each push counts. A round's replies count once, and only if no asker needed the update.
+    // With feedback, each push counts. A round's replies count once, and only if no requester needed the update.
     stop("after {k} peers in a row already had it:", &[COUNTER, FEEDBACK, K_IS_MORE, PUSH, RESETS]),
     stop("after {k} peers already had it:", &[COUNTER, FEEDBACK, K_IS_MORE, PUSH, NO_RESET]),
     stop("after {k} useless reply rounds in a row:", &[COUNTER, FEEDBACK, K_IS_MORE, PULL, RESETS]),
@@ -81,7 +81,7 @@ const LINES: &[Line] = &[
     Line::new("    spreading = False").runs("stop").only(&[STOPS]),
     Line::block("repair", "every {repair-interval}:").on(&[Timer("anti-entropy")]).needs(&[REPAIRS]).only(&[STOPS]),
     RECONCILE.needs(&[REPAIRS]).only(&[STOPS]),
-    // A rumor that never stops misses nobody, so the absence of a backup is not worth a dimmed block.
+    // Without a stop rule, rumors reach every node, so disabled anti-entropy is hidden instead of dimmed.
     Line::new("every {repair-interval}:").only(&[NEVER_STOPS, REPAIRS]),
     RECONCILE.only(&[NEVER_STOPS, REPAIRS]),
 ];

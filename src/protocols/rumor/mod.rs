@@ -1,4 +1,4 @@
-//! Rumor mongering: nodes spread what is hot, and lose interest by a stop rule.
+//! Rumor mongering: a node spreads each new ("hot") update to random peers until a stop rule applies.
 //!
 //! ```text
 //!   push       Push(hot) ───▶        ◀─── Feedback
@@ -6,12 +6,12 @@
 //!   push-pull  Exchange(hot) ───▶    ◀─── Reply(hot), Feedback    Feedback ───▶
 //! ```
 //!
-//! Feedback travels only where a stop rule listens to it. With a connection limit, a node that has taken its share of
-//! contacts since its own last turn answers Busy, and the caller may hunt for another.
+//! `Feedback` is sent only if the stop rule uses it. Under a connection limit, a node that has accepted its quota of
+//! contacts since its own last round replies `Busy`, and the caller may try another peer ("hunting").
 //!
-//! Source: Demers et al. 1987, *Epidemic algorithms for replicated database maintenance*, sections 1.3 and 1.4. How their
-//! tables are to be read (states frozen at the start of a cycle, a counter that a useful contact resets) is in
-//! `tests/engine/papers/demers.rs`.
+//! Source: Demers et al. 1987, *Epidemic algorithms for replicated database maintenance*, sections 1.3 and 1.4.
+//! `tests/engine/papers/demers.rs` explains the assumptions that reproduce their tables: state is frozen at the start
+//! of a cycle, and a useful contact resets the counter.
 
 mod knobs;
 mod listing;
@@ -34,7 +34,7 @@ use crate::settings::Settings;
 use crate::time::Duration;
 use serde::{Deserialize, Serialize};
 
-/// The protocol with its settings.
+/// The rumor mongering protocol and its settings, for updates with a payload of type `V`.
 #[derive(Clone, Debug)]
 pub struct RumorOf<V: Payload> {
     mode: Direction,
@@ -48,41 +48,41 @@ pub struct RumorOf<V: Payload> {
     repair: Exchange,
     repair_interval: Duration,
     repairing: bool,
-    /// Whether nodes have repair timers: from the first time that anti-entropy was on.
+    /// Whether nodes run repair timers. Stays `true` once anti-entropy has been enabled.
     repair_armed: bool,
     value_bytes: u32,
     rule: V::Rule,
-    /// The merge rule, whether updates carry contents or not.
+    /// The configured merge rule. Unlike `rule`, it is available for any `V`.
     merge: Option<Rule>,
     grace: Duration,
 }
 
-/// Rumors in which a version is all there is to say.
+/// Rumor mongering in which updates carry only a version, and no payload.
 pub type Rumor = RumorOf<()>;
 
-/// When a node loses interest in an update.
+/// The rule for when a node stops spreading an update.
 #[derive(Clone, Copy, Debug, PartialEq)]
 enum Stop {
     Never,
-    /// After this many contacts that were useless, or, blind, after this many contacts.
+    /// Stop after this many redundant contacts. Without feedback, every contact counts.
     Counter(u32),
-    /// With probability 1/k after each such contact.
+    /// Stop with probability 1/k after each redundant contact. Without feedback, every contact counts.
     Coin(u32),
-    /// After this many sends.
+    /// Stop after sending the update this many times.
     Sends(u32),
-    /// After having been told this many times.
+    /// Stop after receiving the update this many times.
     Heard(u32),
 }
 
-/// What one node holds.
+/// The state of one node.
 #[derive(Clone, Debug)]
 pub struct Node<V = ()> {
     table: Table<Heat, V>,
-    /// Contacts taken since the last turn, against the connection limit.
+    /// Incoming contacts since this node's last round, counted toward the connection limit.
     taken: u16,
-    /// Further peers that may be tried this turn, after a refusal.
+    /// How many more peers this node may try in this round after a `Busy` reply.
     hunts: u16,
-    /// How often it has written: a deletion that was forgotten must not make it count from the start.
+    /// The number of local writes. Kept outside the table, so that purging a tombstone does not reset the version.
     writes: u32,
 }
 
@@ -92,58 +92,60 @@ impl<V> Default for Node<V> {
     }
 }
 
-/// How eager a node is to tell a row.
+/// Per-rumor state: whether the node is spreading an update, and its progress toward the stop rule.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Heat {
     hot: bool,
     count: u16,
-    /// What askers said of it since the last turn: [`WANTED`] and [`UNWANTED`].
+    /// Feedback on this node's replies since its last round, as the flags [`WANTED`] and [`UNWANTED`].
     feedback: u8,
 }
 
 const WANTED: u8 = 1;
 const UNWANTED: u8 = 2;
 
-/// Heat of an update that is to be spread.
+/// The initial state of an update that the node will spread.
 const HOT: Heat = Heat { hot: true, count: 0, feedback: 0 };
-/// Heat of an update that is not.
+/// The state of an update that the node stores without spreading it.
 const COLD: Heat = Heat { hot: false, ..HOT };
 
-/// What travels. Its tag is a whole word: after a single byte the rest would be copied in other pieces than it was written, which stalls.
+/// A rumor mongering message.
+///
+/// The tag is a full word because a one-byte tag causes a store-forwarding stall when the message is copied.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 #[repr(u64)]
 pub enum Message<V = ()> {
-    /// News.
+    /// Pushes the sender's hot updates.
     Push(Updates<V>),
-    /// What is new?
+    /// Requests the receiver's hot updates.
     Request,
-    /// News; what is new with you?
+    /// Pushes the sender's hot updates and requests the receiver's.
     Exchange(Updates<V>),
-    /// The answer to the last two.
+    /// Answers a `Request` or an `Exchange` with the sender's hot updates.
     Reply(Updates<V>),
-    /// Which of the updates that you told me I needed; and whether I had asked for them.
+    /// Reports which of the received updates were new. `asked` is `true` if they arrived in a `Reply`.
     Feedback { judged: Few<Judged>, asked: bool },
-    /// I have taken all the contacts I take.
+    /// Rejects a contact because the sender has reached its connection limit.
     Busy,
-    /// Anti-entropy.
+    /// An anti-entropy message.
     Repair(repair::Message<V>),
 }
 
-/// A receiver's opinion of an update.
+/// Feedback on one update: whether it was new to the receiver.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Judged {
     update: Update,
     needed: bool,
 }
 
-/// What timers say.
+/// The timers of a node.
 #[derive(Clone, Copy, Debug)]
 pub enum Timer {
-    /// A turn of gossip.
+    /// Starts a gossip round.
     Turn,
-    /// A turn of anti-entropy.
+    /// Starts an anti-entropy exchange.
     Repair,
-    /// A deletion has become old.
+    /// Purges expired tombstones.
     Purge,
 }
 
@@ -221,7 +223,7 @@ impl<V: Payload> Protocol for RumorOf<V> {
 
     fn start(&self, node: &mut Node<V>, ctx: &mut Context<'_, Self>, how: Start) {
         if how == Start::Recovered && self.stop != Stop::Never {
-            // What a node was spreading stood in memory only.
+            // The hot flags are not persisted, so a restarted node stops spreading its updates.
             for row in node.table.rows_mut().iter_mut().filter(|row| row.mark.hot) {
                 spread::cool(row, ctx);
             }
@@ -348,7 +350,7 @@ impl<V: Payload> Protocol for RumorOf<V> {
     #[inline(always)]
     fn merely_tells(&self, message: &Message<V>) -> bool {
         let counts = self.limit > 0 || self.listens() || matches!(self.stop, Stop::Heard(_));
-        // Where updates have contents, deletions are forgotten.
+        // With payloads, a node can purge a tombstone and later learn the update again, so the handler must run.
         size_of::<V>() == 0 && !counts && matches!(message, Message::Push(_) | Message::Reply(_))
     }
 
@@ -421,20 +423,20 @@ impl Portable for Rumor {
     }
 }
 
-/// Whether updates must carry what they say: a version alone is not enough for this merge rule or order of repair.
+/// Returns `true` if updates need a payload, because the merge rule or the repair order uses more than the version.
 pub fn needs_contents(settings: &Settings) -> bool {
     Content::rule(settings).is_some() || repair::needs_times(settings)
 }
 
 impl Rumor {
-    /// A node of a plain run before and after it has heard the first update of `writer`.
+    /// Returns a node's state on the fast path, before and after it receives the first update of `writer`.
     fn plain_nodes(&self, writer: NodeId) -> (Node, Node) {
         let mut knowing = Node::default();
         knowing.table.take(&Told::from(Update { subject: writer, version: 1 }), Keys::ONE, 0, HOT);
         (Node::default(), knowing)
     }
 
-    /// Kind and size of a contact that tells this many updates.
+    /// Returns the kind and size of an `Exchange` message that carries `told` updates.
     fn wire_of(&self, told: u32) -> Wire {
         let update = Told::from(Update::default());
         self.wire(&Message::Exchange((0..told).map(|_| update).collect()))
@@ -442,7 +444,7 @@ impl Rumor {
 }
 
 impl<V> Message<V> {
-    /// The updates told.
+    /// Returns the updates that this message carries.
     #[inline(always)]
     pub fn updates(&self) -> &[Told<V>] {
         match self {

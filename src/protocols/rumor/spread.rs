@@ -1,4 +1,4 @@
-//! How a node spreads rumors: turns, contacts, feedback, loss of interest.
+//! How a node spreads rumors: gossip rounds, contacts, feedback and stop rules.
 
 use super::{COLD, HOT, Heat, Judged, Message, Node, RumorOf, Stop, Timer};
 use crate::kit::content::Payload;
@@ -8,7 +8,7 @@ use crate::protocol::{Context, Means, NodeId, Note, Update};
 use crate::time::{Duration, Instant};
 
 impl<V: Payload> RumorOf<V> {
-    /// One turn of gossip: settle what askers said, then open contacts.
+    /// Runs one gossip round: applies the feedback on the last round's replies, then contacts peers.
     #[inline(always)]
     pub(super) fn turn(&self, node: &mut Node<V>, ctx: &mut Context<'_, Self>) {
         node.taken = 0;
@@ -28,7 +28,7 @@ impl<V: Payload> RumorOf<V> {
         }
     }
 
-    /// What the node would open a contact with now.
+    /// Returns the message that starts a contact, or `None` in push mode if there is nothing to push.
     #[inline(always)]
     fn opening(&self, node: &Node<V>, ctx: &Context<'_, Self>) -> Option<Message<V>> {
         let news = hot(node, ctx);
@@ -39,7 +39,9 @@ impl<V: Payload> RumorOf<V> {
         }
     }
 
-    /// So many contacts, one after the other: where each `counts`, the node may lose interest in between.
+    /// Contacts `peers` random peers, one at a time.
+    ///
+    /// If `counts` is set, each contact counts toward the stop rule, so the node may stop spreading partway through.
     #[inline(never)]
     fn contact(&self, node: &mut Node<V>, ctx: &mut Context<'_, Self>, peers: u32, counts: bool) {
         for peer in ctx.choose(peers).iter() {
@@ -53,7 +55,7 @@ impl<V: Payload> RumorOf<V> {
         }
     }
 
-    /// Blind rules count what was told, whatever the receiver thought of it.
+    /// Counts one send of each hot update toward the stop rule. Used by the rules that ignore feedback.
     pub(super) fn told(&self, node: &mut Node<V>, ctx: &mut Context<'_, Self>) {
         let frozen_round = ctx.frozen_round;
         for row in node.table.rows_mut().iter_mut().filter(|row| row.mark.hot && !is_fresh(row, frozen_round)) {
@@ -61,19 +63,19 @@ impl<V: Payload> RumorOf<V> {
         }
     }
 
-    /// Whether what was told counts, whatever comes back.
+    /// Returns `true` if every send counts toward the stop rule, without feedback ("blind" in Demers et al.).
     #[inline]
     pub(super) fn is_blind(&self) -> bool {
         !matches!(self.stop, Stop::Never | Stop::Heard(_)) && !self.listens()
     }
 
-    /// Whether receivers send feedback.
+    /// Returns `true` if the stop rule uses feedback from receivers.
     #[inline]
     pub(super) fn listens(&self) -> bool {
         self.feedback && matches!(self.stop, Stop::Counter(_) | Stop::Coin(_))
     }
 
-    /// Whether the node takes one more contact this turn.
+    /// Counts an incoming contact, and returns `true` if it is within the connection limit.
     #[inline]
     pub(super) fn admits(&self, node: &mut Node<V>) -> bool {
         if self.limit == 0 {
@@ -101,7 +103,7 @@ impl<V: Payload> RumorOf<V> {
         }
     }
 
-    /// Takes in news, and says what of it was needed if somebody listens.
+    /// Handles received updates, and sends feedback on them if the stop rule uses it.
     #[inline(always)]
     pub(super) fn hear(
         &self,
@@ -112,7 +114,7 @@ impl<V: Payload> RumorOf<V> {
         asked: bool,
     ) {
         if !self.listens() {
-            // Not `for_each`: that is compiled as a function of its own, called for each message.
+            // A plain loop, because `for_each` is not inlined here and would cost a call per message.
             for told in updates.iter() {
                 self.weigh(node, ctx, from, told);
             }
@@ -126,7 +128,7 @@ impl<V: Payload> RumorOf<V> {
         }
     }
 
-    /// Takes in one piece of news; the answer is whether it was needed.
+    /// Handles one received update, and returns `true` if the node needed it.
     #[inline(always)]
     pub(super) fn weigh(&self, node: &mut Node<V>, ctx: &mut Context<'_, Self>, from: NodeId, told: &Told<V>) -> bool {
         let needed = self.learn(node, ctx, told, from, Means::Rumor) || is_news(node, ctx, told.update);
@@ -145,7 +147,7 @@ impl<V: Payload> RumorOf<V> {
         needed
     }
 
-    /// Takes one update if it is newer; the answer is whether it was.
+    /// Stores an update if it is newer than the local version. Returns `true` if it was stored.
     #[inline(always)]
     pub(super) fn learn(
         &self,
@@ -178,8 +180,10 @@ impl<V: Payload> RumorOf<V> {
         true
     }
 
-    /// Feedback about what this node told. A push is judged contact by contact; an answer to askers counts once a turn,
-    /// however many asked (Demers et al. 1987, footnote to Table 3).
+    /// Handles feedback on updates that this node sent.
+    ///
+    /// Feedback on a push counts at once. Feedback on replies counts once per round, however many peers asked (Demers
+    /// et al. 1987, footnote to Table 3).
     pub(super) fn judge(&self, node: &mut Node<V>, ctx: &mut Context<'_, Self>, judged: &[Judged], asked: bool) {
         for Judged { update, needed } in judged {
             let row = node.table.row_mut(update.subject);
@@ -213,9 +217,9 @@ impl<V: Payload> RumorOf<V> {
         }
     }
 
-    /// One contact that, by the stop rule, speaks for losing interest.
+    /// Counts one contact toward the stop rule, and stops spreading the update if the rule is met.
     pub(super) fn bored(&self, row: &mut Row<Heat, V>, ctx: &mut Context<'_, Self>) {
-        // Saved digests have counts up to 255, so only a higher limit counts further.
+        // Existing run digests depend on the count saturating at 255, so only a higher limit raises the ceiling.
         let ceiling = if let Stop::Sends(limit) = self.stop { limit.max(255) } else { 255 };
         row.mark.count += u16::from(u32::from(row.mark.count) < ceiling);
         let stops = match self.stop {
@@ -256,7 +260,7 @@ impl<V: Payload> RumorOf<V> {
         }
     }
 
-    /// Sees to it that a deletion is forgotten in time.
+    /// Schedules a purge for just after the tombstone's grace period ends.
     pub(super) fn remember(&self, ctx: &mut Context<'_, Self>, deleted_at: Instant) {
         let left = (deleted_at + self.grace).since(ctx.now);
         ctx.set_timer(left + Duration::from_micros(1), Timer::Purge);
@@ -272,20 +276,21 @@ impl<V: Payload> RumorOf<V> {
     }
 }
 
-/// Whether a row was learned in this very round, under the synchronous clock: then it does not count yet.
+/// Returns `true` if `row` was learned in the current synchronous round. Such a row is not spread until the next.
 #[inline]
 pub(super) fn is_fresh<V>(row: &Row<Heat, V>, frozen_round: Option<u32>) -> bool {
     frozen_round.is_some_and(|round| row.round == round)
 }
 
-/// Whether `update` was news at the start of this round, although it has come twice since.
+/// Returns `true` if the node learned `update` earlier in this synchronous round, so a duplicate still counts as
+/// needed.
 #[inline]
 pub(super) fn is_news<V: Payload>(node: &Node<V>, ctx: &Context<'_, RumorOf<V>>, update: Update) -> bool {
     let fresh = |row: &Row<Heat, V>| is_fresh(row, ctx.frozen_round) && row.update == update;
     ctx.frozen_round.is_some() && node.table.row(update.subject).is_some_and(fresh)
 }
 
-/// What the node would tell now.
+/// Returns the hot updates that the node may send now.
 #[inline(always)]
 pub(super) fn hot<V: Payload>(node: &Node<V>, ctx: &Context<'_, RumorOf<V>>) -> Updates<V> {
     let told = node.table.rows().iter().filter(|row| row.mark.hot && !is_fresh(row, ctx.frozen_round));

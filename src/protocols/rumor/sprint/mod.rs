@@ -1,8 +1,8 @@
-//! Plain runs of rumors, at the speed of memory.
+//! Fast paths for the simplest rumor mongering runs.
 //!
-//! One update, a full mesh, nobody stops, nobody crashes: the textbook's epidemic. Then a node is a bit or two, and nothing has
-//! to be kept of a message but whom it reaches and when. The dice are those of the general engine, draw by draw, so the
-//! digest is the same; if it were not, this would be another simulator and not worth having.
+//! They cover the textbook epidemic: one update, a full mesh, no stop rule and no crashes. A node's state is then one
+//! or two bits, and a message is only a target and an arrival time. The fast paths draw exactly the same random numbers
+//! as the general engine, so a run has the same digest either way.
 
 mod rounds;
 mod timers;
@@ -12,11 +12,11 @@ use crate::protocol::Sprint;
 use crate::settings::Settings;
 use crate::topology::Shape;
 
-/// The knobs that may be turned in a plain run. Whatever else there is, or will be, stands at its default: no stop rule, no
-/// anti-entropy, no limits, an ideal network of ideal machines.
+/// The settings that a run may change and still use a fast path. All others must have their defaults: no stop rule, no
+/// anti-entropy, no limits, and an ideal network and machines.
 const TURNED: [&str; 8] = ["clock", "fanout", "interval", "latency", "loss", "mode", "value-bytes", "zones"];
 
-/// The way through runs of these settings, if they are plain.
+/// Returns the fast path for these settings, or `None` if none applies.
 pub(super) fn of(rumor: Rumor, settings: &Settings) -> Option<Box<dyn Sprint>> {
     let plain = settings.shape == Shape::Mesh
         && settings.nodes > 2

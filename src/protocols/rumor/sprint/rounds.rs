@@ -1,4 +1,6 @@
-//! Synchronous rounds, fanout 1: a node is two bits (knew it at the start of the round, knows it now), a round is one pass.
+//! The fast path for synchronous rounds with fanout 1.
+//!
+//! A node is two bits: informed at the start of the round, and informed now. A round is one pass over the nodes.
 
 use super::super::Rumor;
 use crate::dice::{self, Dice, GAMMA, Purpose, mix, scale};
@@ -8,15 +10,16 @@ use crate::protocol::{Course, NodeId, Protocol, Sprint, Sprinted, Update};
 use crate::settings::Settings;
 use crate::time::Instant;
 
-/// The state of a plain run of rounds; its memory serves run after run.
+/// The state of a fast-path run in synchronous rounds. Its buffers are reused across runs.
 pub struct Rounds {
     rumor: Rumor,
     nodes: u32,
-    /// Thirty-two nodes in a word: what they knew at the start of the round below, what they know now above.
+    /// 32 nodes per word. The low half marks those informed at the start of the round, the high half those informed
+    /// now.
     words: Vec<u64>,
-    /// Where each listed node's dice start. Under push, of those that know, in the order they learned; else of all.
+    /// Initial RNG states. In push mode they parallel `informed`; otherwise they are indexed by node.
     starts: Vec<u64>,
-    /// Under push, those that know (from 0), in the order they learned, and where each round's learners begin.
+    /// In push mode, the informed nodes' indices, in the order they learned. `begins` holds each round's offset.
     informed: Vec<u32>,
     begins: Vec<usize>,
     writer: NodeId,
@@ -24,19 +27,19 @@ pub struct Rounds {
     key: u64,
 }
 
-/// What one round adds up.
+/// The counters of one round.
 #[derive(Default)]
 struct Count {
-    /// Nodes that knew at the start.
+    /// Nodes that were informed at the start of the round.
     knew: u64,
-    /// Contacts whose target knew at the start.
+    /// Contacts whose target was informed at the start of the round.
     target_knew: u64,
-    /// Contacts whose caller and target both knew.
+    /// Contacts whose caller and target were both informed at the start of the round.
     both_knew: u64,
 }
 
 impl Rounds {
-    /// A plain run, if single contacts are all that these settings ask for.
+    /// Creates the fast path, or returns `None` unless the fanout is 1 and there is no packet loss.
     pub(super) fn new(rumor: Rumor, settings: &Settings) -> Option<Self> {
         let nodes = settings.nodes;
         let words = vec![0; nodes.div_ceil(32) as usize];
@@ -77,7 +80,7 @@ impl Rounds {
         Dice::from_key(self.key, u64::from(index) + 1).state()
     }
 
-    /// Everybody who knows tells one other.
+    /// Runs a push round, in which each informed node sends to one random peer.
     fn push(&mut self) -> Count {
         let others = self.nodes - 1;
         let senders = self.informed_count();
@@ -92,7 +95,7 @@ impl Rounds {
                 let word = &mut self.words[target as usize >> 5];
                 let known = *word >> (target & 31);
                 *word |= 1 << (32 + (target & 31));
-                // The target is always written past the end; the end moves only if it is new.
+                // Branchless append: always write the target, but advance `end` only if it is newly informed.
                 self.informed[end] = target;
                 end += usize::from(known >> 32 & 1 == 0);
                 count.target_knew += known & 1;
@@ -106,7 +109,7 @@ impl Rounds {
         count
     }
 
-    /// Everybody asks one other, and under push-pull tells it too.
+    /// Runs a pull or push-pull round, in which every node contacts one random peer.
     fn exchange(&mut self) -> Count {
         let others = self.nodes - 1;
         let draws = self.rounds.wrapping_mul(GAMMA);
@@ -135,7 +138,7 @@ impl Rounds {
         count
     }
 
-    /// What is known now is what was known at the start of the next round; the answer is by how many.
+    /// Copies the current bits to the start-of-round bits for the next round. Returns the number of informed nodes.
     fn turn_over(&mut self) -> u64 {
         let mut known = 0;
         for word in &mut self.words {

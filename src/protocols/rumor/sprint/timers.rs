@@ -1,11 +1,11 @@
-//! Every node by its own timer: push, in exact order of microseconds.
+//! The fast path for push gossip with per-node timers. Events keep their exact order, to the microsecond.
 //!
-//! Timers never need a queue: their order is that of their phases, round after round. Messages on their way stand in a wheel, four
-//! bytes each, and a slot of it is sorted when it comes due. Once all know, a message can tell nothing new whenever it comes;
-//! then it is enough to count those that come in time.
+//! Timers need no queue, because they fire in the order of their phases in every round. In-flight messages take four
+//! bytes each in a timing wheel, whose slots are sorted when they come due. Once every node is informed, arrival order
+//! no longer matters, and the remaining messages are only counted.
 //!
-//! At one microsecond, timers ring before messages arrive: a latency below the interval means that they were set before
-//! those were sent.
+//! Within one microsecond, timers fire before messages arrive. The latency is below the interval, so the timers were
+//! set before the messages were sent.
 
 use super::super::Rumor;
 use crate::dice::{self, Dice, Purpose};
@@ -16,52 +16,55 @@ use crate::protocol::{Course, MAX_PEERS, NodeId, Protocol, Sprint, Sprinted, Upd
 use crate::settings::{MAX_NODES, Settings};
 use crate::time::{Duration, Instant};
 
-/// Microseconds in a slot of the wheel, as a power of two. No message may arrive in the slot in which it is sent.
+/// Log2 of a wheel slot's length in microseconds. No message may arrive in the slot in which it is sent.
 const SLOT_BITS: u32 = 10;
-/// Slots in the wheel. Every message must arrive within one turn of it.
+/// The number of slots in the wheel. Every message must arrive within one revolution.
 const SLOTS: usize = 1_024;
-/// Bits of a node's position, from 0.
+/// The number of bits in a zero-based node index.
 const NODE_BITS: u32 = 20;
 const NODE: u32 = (1 << NODE_BITS) - 1;
 const _: () = assert!(MAX_NODES <= 1 << NODE_BITS && NODE_BITS + SLOT_BITS <= u32::BITS);
 
-/// The state of a plain run by timers; its memory serves run after run.
+/// The state of a fast-path run with per-node timers. Its buffers are reused across runs.
 pub struct Timers {
     rumor: Rumor,
     nodes: u32,
     road: Road,
-    /// Turns in the order in which they come: the phase above, the node's position below.
+    /// The timers in firing order, each packed as `phase << NODE_BITS | node index`.
     turns: Vec<u64>,
-    /// Of the node whose turn it is: its dice, and how many messages it has sent.
+    /// Each node's RNG, in the order of `turns`. `sent` counts each node's messages, in the same order.
     dice: Vec<Dice>,
     sent: Vec<u32>,
-    /// A bit per node, by position.
+    /// Bit set of the informed nodes.
     knows: Vec<u64>,
-    /// Messages on their way, by the slot in which they arrive: the microsecond within it above, the target's position below.
+    /// In-flight messages by arrival slot, each packed as `microsecond in the slot << NODE_BITS | target index`.
     wheel: Vec<Vec<u32>>,
     on_their_way: usize,
-    /// Whose turn comes next, and when its round began.
+    /// The index in `turns` of the next timer to fire. `round` is the start of its round, in microseconds.
     next: usize,
     round: u64,
     writer: NodeId,
 }
 
-/// What one turn of a node that knows is made of; as `sim::network` has it.
+/// The fanout and network parameters for sending a node's messages. Mirrors the model in `sim::network`.
 #[derive(Clone, Copy)]
 struct Road {
     fanout: usize,
     others: u32,
-    /// In microseconds: the shortest delay, and how many delays there are.
+    /// The minimum delay in microseconds. Delays are uniform in `shortest..shortest + span`.
     shortest: u64,
     span: u64,
-    /// As a threshold on 32 random bits.
+    /// The loss probability, scaled to 2^32.
     loss: u64,
-    /// The key of the network's streams.
+    /// The key of the network's RNG streams.
     key: u64,
 }
 
 impl Timers {
-    /// A plain run, if timers are all that these settings ask for.
+    /// Creates the fast path, or returns `None` if it does not apply.
+    ///
+    /// It needs push mode, a fanout below the number of peers, and a constant or uniform latency that is shorter than
+    /// the interval and fits the wheel.
     pub(super) fn new(rumor: Rumor, settings: &Settings) -> Option<Self> {
         let (shortest, longest) = match settings.latency("latency") {
             Latency::Constant(delay) => (delay, delay),
@@ -113,7 +116,7 @@ impl Timers {
         self.road.key = key(Purpose::Network);
     }
 
-    /// Whether the node at this position knew; now it does.
+    /// Marks the node at `index` as informed. Returns `true` if it was informed already.
     fn learn(&mut self, index: u32) -> bool {
         let word = &mut self.knows[index as usize >> 6];
         let knew = *word >> (index & 63) & 1 == 1;
@@ -121,7 +124,7 @@ impl Timers {
         knew
     }
 
-    /// When the next timer rings.
+    /// Returns the time at which the next timer fires, in microseconds.
     fn next_turn(&self) -> u64 {
         self.round + (self.turns[self.next] >> NODE_BITS)
     }
@@ -134,7 +137,7 @@ impl Timers {
         }
     }
 
-    /// Lets ring what rings by `until`, while some do not know.
+    /// Fires all timers due by `until`, and adds the informed nodes' messages to the wheel.
     fn ring(&mut self, until: u64, count: &mut Count) {
         while self.next_turn() <= until {
             let (at, node) = (self.next_turn(), node_of(self.turns[self.next]));
@@ -155,7 +158,9 @@ impl Timers {
         }
     }
 
-    /// Runs until all know it, to the end of that slot, or until `end`; the answer is the slot.
+    /// Processes wheel slots until every node is informed or `end` is reached. Returns the next unprocessed slot.
+    ///
+    /// With `ends_when_all_know`, sets `end` to the time at which the last node is informed.
     fn spread(&mut self, end: &mut u64, ends_when_all_know: bool, count: &mut Count) -> u64 {
         let mut slot = 0;
         while count.heard + 1 < u64::from(self.nodes) {
@@ -192,7 +197,7 @@ impl Timers {
         slot
     }
 
-    /// The rest of a run in which all know: what arrives by `end` is counted.
+    /// Finishes a run in which every node is informed, by counting the messages that arrive by `end`.
     fn saturate(&mut self, slot: u64, end: u64, count: &mut Count) {
         for slot in slot..slot + SLOTS as u64 {
             let in_time = |arrival: &&u32| slot << SLOT_BITS | u64::from(**arrival >> NODE_BITS) <= end;
@@ -213,13 +218,15 @@ impl Timers {
     }
 }
 
-/// The position of the node whose turn this is.
+/// Unpacks the node index from an entry of `Timers::turns`.
 fn node_of(turn: u64) -> u32 {
     turn as u32 & NODE
 }
 
 impl Road {
-    /// One node's turn: `arrives` gets the delay and the target of each message that is not lost; the answer is how many are.
+    /// Sends one node's messages for a round, and returns the number lost.
+    ///
+    /// Calls `arrives` with the delay and target of each message that is not lost.
     #[inline(always)]
     fn tell(&self, node: u32, dice: &mut Dice, sent: &mut u32, mut arrives: impl FnMut(u64, u32)) -> u64 {
         let mut picks = [u32::MAX; MAX_PEERS];
@@ -246,7 +253,7 @@ impl Road {
     }
 }
 
-/// What a run adds up.
+/// The counters of one run.
 #[derive(Default)]
 struct Count {
     turns: u64,
@@ -254,7 +261,7 @@ struct Count {
     lost: u64,
     delivered: u64,
     heard: u64,
-    /// Sum of the delays of all first hearings, and when the last was.
+    /// The sum of the times at which nodes were first informed, in microseconds. `last` is the latest of them.
     delays: u64,
     last: u64,
 }
@@ -263,7 +270,7 @@ impl Sprint for Timers {
     fn run(&mut self, seed: u32, writer: NodeId, course: Course) -> Sprinted {
         self.begin(seed, writer);
         let (mut count, mut end) = (Count::default(), course.latest.micros());
-        // What rings at the very start rings before anything is written.
+        // Timers due at time zero fire before the update is written.
         self.ring(0, &mut count);
         self.learn(writer.index() as u32);
         let slot = self.spread(&mut end, course.ends_when_all_know, &mut count);
