@@ -93,6 +93,7 @@ impl<V> Default for Node<V> {
 }
 
 /// Per-rumor state: whether the node is spreading an update, and its progress toward the stop rule.
+#[doc(alias = "RumorState")]
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Heat {
     hot: bool,
