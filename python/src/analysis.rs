@@ -1,4 +1,4 @@
-//! What a program's text shows without running it.
+//! Static analysis of a program's variables and functions.
 
 use crate::Program;
 use crate::tree::{Code, Expr, Kind, Statement};

@@ -1,4 +1,4 @@
-//! What travels between nodes: plain data, which no two nodes can share and change.
+//! Immutable data that nodes exchange in messages.
 
 use crate::run::{bytes_repr, quoted, written};
 use crate::value::{Mixer, short_name};
@@ -9,7 +9,7 @@ use std::rc::Rc;
 /// Starts the first item of a tuple that encodes an instance.
 pub(crate) const INSTANCE_TAG: &str = "\0class ";
 
-/// A message, or what a program is called with.
+/// An immutable Python value outside any node's memory, such as a message or an argument from the host.
 ///
 /// `bytes` and instances of classes are encoded as tuples: a tag with the class's name, the primitive value that the
 /// instance extends or `None`, and then a name and a value for each attribute. The methods here decode them.
@@ -40,7 +40,7 @@ impl Data {
         if let Some((_, base, [])) = self.as_instance() { base } else { self }
     }
 
-    /// Returns what an instance holds, as plain data.
+    /// Returns an instance's contents as plain data, or `None` if `self` is not an instance.
     fn contents(&self) -> Option<Self> {
         let (_, base, attributes) = self.as_instance()?;
         let dict = || Self::Dict(attributes.iter().map(|[name, value]| (name.clone(), value.clone())).collect());
@@ -51,7 +51,7 @@ impl Data {
         })
     }
 
-    /// How many bytes it takes as JSON, without blanks.
+    /// Returns the size of this data in bytes, as JSON without whitespace.
     pub fn bytes(&self) -> u32 {
         if let Some(("bytes", Self::Text(bytes), [])) = self.as_instance() {
             return bytes.chars().count() as u32 + 2;
@@ -66,7 +66,7 @@ impl Data {
             Self::Int(number) => digits(*number),
             Self::Float(number) => {
                 let mut length = Length(0);
-                // Counting letters can't fail.
+                // Writing to a `Length` cannot fail.
                 let _ = write!(length, "{number}");
                 length.0
             }
@@ -74,7 +74,7 @@ impl Data {
             Self::Tuple(parts) | Self::List(parts) | Self::Set(parts) => inside(parts),
             Self::Dict(entries) => {
                 let entry = |(key, value): &(Self, Self)| {
-                    // JSON knows texts only as keys.
+                    // JSON keys are strings, so other keys need two quotes.
                     let quotes = if matches!(key, Self::Text(_)) { 0 } else { 2 };
                     key.bytes() + quotes + 1 + value.bytes() + 1
                 };
@@ -83,8 +83,7 @@ impl Data {
         }
     }
 
-    /// A number of 32 bits that two pieces of data share if they are equal, whatever the order in which their entries came, and else
-    /// only by a rare chance.
+    /// Returns a 32-bit hash that is the same for equal data. The order of dict and set entries does not affect it.
     pub fn checksum(&self) -> u32 {
         (self.mixed() >> 32) as u32
     }
@@ -102,7 +101,7 @@ impl Data {
         let row = |parts: &[Self]| parts.iter().fold(7, |sum, part| mix(sum, part.mixed()));
         match self {
             Self::None => 1,
-            // Equal numbers are equal, whatever their kind.
+            // Equal numbers hash alike, whatever their type.
             Self::Bool(truth) => mix(2, f64::from(u8::from(*truth)).to_bits()),
             Self::Int(number) => mix(2, (*number as f64).to_bits()),
             Self::Float(number) => mix(2, if *number == 0.0 { 0 } else { number.to_bits() }),
@@ -121,7 +120,8 @@ impl Data {
         }
     }
 
-    /// Tells `each` all numbers that stand beside a text, in dicts and in pairs, however deep.
+    /// Calls `each` for every string key and its integer value, in dicts and pairs at any depth. A tuple or list value
+    /// counts if its first item is an integer.
     pub fn numbers(&self, each: &mut dyn FnMut(&str, i64)) {
         if let Some(contents) = self.contents() {
             return contents.numbers(each);
@@ -145,7 +145,7 @@ impl Data {
     }
 }
 
-/// As Python would print it.
+/// Formats the data in Python syntax.
 impl fmt::Display for Data {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match (self.as_instance(), self.contents()) {
@@ -181,12 +181,12 @@ impl fmt::Display for Data {
     }
 }
 
-/// How long a whole number is when written.
+/// Returns the length of `number` in decimal, including a minus sign.
 fn digits(number: i64) -> u32 {
     number.unsigned_abs().checked_ilog10().map_or(1, |tens| tens + 1) + u32::from(number < 0)
 }
 
-/// Counts what is written to it.
+/// A writer that only counts bytes.
 struct Length(u32);
 
 impl Write for Length {

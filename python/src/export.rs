@@ -13,7 +13,7 @@ pub(crate) enum NoCopy {
     TooDeep,
     /// This iterator has to be run to its end first.
     Pending(Value),
-    /// This value is no data, or the receiver could not find its class by name.
+    /// This value is not data, or the receiver could not find its class by name.
     Opaque(Value),
 }
 
@@ -45,7 +45,7 @@ impl Export<'_> {
             Value::Bool(truth) => Data::Bool(*truth),
             Value::Int(number) => Data::Int(*number),
             Value::Float(number) => Data::Float(*number),
-            // A forged tag would carry bytes that are not counted.
+            // Reject strings that imitate an instance tag, which could smuggle bytes past the message size count.
             Value::Text(text) if !text.starts_with(INSTANCE_TAG) => Data::Text(text.clone()),
             Value::Bytes(bytes) => Data::Tuple([tag("bytes"), Data::Text(bytes.clone())].into()),
             Value::Tuple(tuple) => Data::Tuple(self.all(&mut tuple.values.iter().cloned(), depth)?),
@@ -81,7 +81,7 @@ impl Export<'_> {
         Ok(pairs)
     }
 
-    /// Copies values as a list, and keys and items as a set if they are hashable.
+    /// Copies a dict view. Values become a list. Keys become a set, and so do items if they are hashable.
     fn view(&mut self, entries: &Dict, part: Part, depth: u32) -> Result<Data, NoCopy> {
         Ok(match part {
             Part::Key => Data::Set(self.all(&mut entries.keys().map(Key::value), depth)?),
@@ -98,7 +98,7 @@ impl Export<'_> {
         let (memory, opaque) = (self.memory, || NoCopy::Opaque(value.clone()));
         let class = self.library.class(memory, &instance.class).ok_or_else(opaque)?;
         let attributes = memory.attributes(value).ok_or_else(opaque)?;
-        // An enum member travels as its value alone.
+        // An enum member is sent as its value, without its attributes.
         let member = class.members.named("__members__").and(attributes.named("_value_"));
         let base =
             member.cloned().or_else(|| memory.base(value)).map(|base| self.copy(&base, depth + 1)).transpose()?;

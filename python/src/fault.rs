@@ -1,19 +1,19 @@
-//! What a program did wrong, said to somebody who writes their first one.
+//! Errors in a Python program, with messages for beginners.
 
 use std::fmt;
 
-/// A mistake in a program: where, what Python calls it, and what is wrong in plain words.
+/// An error in a Python program: its line, exception name and message.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Fault {
-    /// The line, from 1; 0 if it is about the whole program.
+    /// The line number, starting at 1, or 0 if the error concerns the whole program.
     pub line: u32,
-    /// Python's name for it, such as `NameError`.
+    /// The exception's name, such as `NameError`.
     pub name: &'static str,
-    /// What is wrong, and where possible what to do.
+    /// The error message, with a hint where possible.
     pub says: String,
 }
 
-/// A value, or a mistake in the program.
+/// A `Result` whose error is a [`Fault`].
 pub type Outcome<T> = Result<T, Box<Fault>>;
 
 impl fmt::Display for Fault {
@@ -25,17 +25,17 @@ impl fmt::Display for Fault {
     }
 }
 
-/// A mistake that is found before the program runs.
+/// Returns a `SyntaxError`.
 pub(crate) fn syntax<T>(line: u32, says: impl Into<String>) -> Outcome<T> {
     Err(Box::new(Fault { line, name: "SyntaxError", says: says.into() }))
 }
 
-/// A fault in the indentation, which is found before the program runs.
+/// Returns an `IndentationError`.
 pub(crate) fn indentation<T>(line: u32, says: impl Into<String>) -> Outcome<T> {
     Err(Box::new(Fault { line, name: "IndentationError", says: says.into() }))
 }
 
-/// Indentation whose meaning depends on the width of a tab.
+/// Returns a `TabError`, for indentation whose meaning depends on the tab width.
 pub(crate) fn mixed_tabs<T>(line: u32) -> Outcome<T> {
     let says = "inconsistent use of tabs and spaces in indentation".into();
     Err(Box::new(Fault { line, name: "TabError", says }))
@@ -43,20 +43,20 @@ pub(crate) fn mixed_tabs<T>(line: u32) -> Outcome<T> {
 
 /// The name of the fault for valid Python that this interpreter does not implement.
 pub(crate) const UNSUPPORTED: &str = "UnsupportedFeature";
-/// The feature that an integer overflow is reported as.
+/// The unsupported feature that the error for an integer overflow names.
 pub(crate) const BIG_INTEGER: &str = "an integer beyond 64 bits";
 
-/// Words the refusal of `feature`, with advice if there is any.
+/// Builds the error message for an unsupported `feature`, followed by `advice` if that is not empty.
 pub(crate) fn refusal(feature: &str, advice: &str) -> String {
     format!("{feature} is not supported{}{advice}", if advice.is_empty() { "" } else { ". " })
 }
 
-/// Refuses `feature` before the program runs.
+/// Returns an `UnsupportedFeature` error at parse time.
 pub(crate) fn unsupported<T>(line: u32, feature: &str, advice: &str) -> Outcome<T> {
     Err(Box::new(Fault { line, name: UNSUPPORTED, says: refusal(feature, advice) }))
 }
 
-/// “Did you mean: 'known'?”, if one of `names` is a slip of the finger away from `name`, else nothing.
+/// Returns a hint such as "Did you mean: 'known'?" if `name` looks like a typo of one of `names`, or else "".
 pub(crate) fn did_you_mean<'a>(name: &str, names: impl Iterator<Item = &'a str>) -> String {
     let allowed = if name.chars().count() < 5 { 1 } else { 2 };
     let names = names.filter(|other| other.len().abs_diff(name.len()) <= allowed);
@@ -67,7 +67,7 @@ pub(crate) fn did_you_mean<'a>(name: &str, names: impl Iterator<Item = &'a str>)
     }
 }
 
-/// How many letters must be added, dropped, changed or swapped with their neighbour.
+/// Returns the edit distance between the first 40 characters of each string. Swapping neighbors counts as one edit.
 fn distance(a: &str, b: &str) -> usize {
     let (a, b): (Vec<char>, Vec<char>) = (a.chars().take(40).collect(), b.chars().take(40).collect());
     let mut rows = vec![vec![0; b.len() + 1]; a.len() + 1];

@@ -1,8 +1,8 @@
-//! A small Python, for programs of a page that are written in class and run by the thousand.
+//! An interpreter for a subset of Python, made to run a short classroom program on thousands of simulated nodes.
 //!
-//! A [`Program`] is read once; each node that runs it has a [`Memory`] of its own, which is plain data: cloning it keeps a moment,
-//! and two nodes share nothing. What the program does to the world goes through a [`Host`]. There is no file, and no clock and no
-//! chance but the host's, so that a call is a pure function of memory, message and dice, on every machine.
+//! A [`Program`] is parsed once. Each node that runs it has its own [`Memory`], which can be cloned as a checkpoint.
+//! All side effects go through a [`Host`], which also supplies the clock and random numbers. There is no file access. A
+//! call is therefore deterministic on every machine, given the memory, the arguments and the host's responses.
 //!
 //! ```
 //! use small_python::{Data, Host, Program};
@@ -27,10 +27,10 @@
 //! # Ok::<(), Box<small_python::Fault>>(())
 //! ```
 //!
-//! Beside Python's own functions there are `send(peer, message)`, `random_peers(count)`, `me`, and `checksum(data)`, a short number by which
-//! two nodes see whether they hold the same.
+//! Besides Python's builtins, a program can use `send(peer, message)`, `random_peers(count)`, `me`, and
+//! `checksum(data)`, a short hash with which two nodes can compare their data.
 //!
-//! # What is Python here, and what is not
+//! # Supported subset
 //!
 //! A program behaves as it does in CPython 3.11, or it ends with a [`Fault`] called `UnsupportedFeature` that names the
 //! feature and its line. No `except` catches that fault. `docs/python.md` lists the subset and the known differences.
@@ -40,13 +40,13 @@
 //!
 //! # Limits
 //!
-//! A call has [`STEPS`] steps, counted and not timed, and a node a million values; brackets, blocks and calls may lie so deep in each
-//! other that a browser's stack holds them. Beyond that comes a [`Fault`], never a panic.
+//! A call may take [`STEPS`] interpreter steps, and a node may hold a million values. The nesting of brackets, blocks
+//! and calls is limited to fit a browser's stack. Exceeding a limit returns a [`Fault`] and never panics.
 //!
 //! # Why not an existing interpreter
 //!
-//! Asked again in December 2026: starlark and RustPython make a page two and more times as heavy, rhai is another language, and monty has
-//! no limit but the clock, so that the same program would pass on one machine and fail on the next.
+//! As of December 2026, starlark and RustPython at least double the size of the page, and rhai is a different language.
+//! monty limits only wall-clock time, so the same program could pass on one machine and fail on another.
 
 mod analysis;
 mod data;
@@ -76,41 +76,41 @@ use std::rc::Rc;
 use stdlib::LIBRARY;
 use value::Value;
 
-/// How many steps a call has: about a thousandth of a second.
+/// The maximum number of interpreter steps in one call, which take about a millisecond.
 pub const STEPS: u64 = 100_000;
 
-/// What a program can do to the world, and learn from it.
+/// The environment of a running program: its network, RNG, clock and output.
 pub trait Host {
-    /// The number of the node that runs.
+    /// Returns the number of the node that runs the program.
     fn me(&self) -> i64;
-    /// Sends a message to another node; the answer may be a sentence that says why that can't be.
+    /// Sends a message to node `to`. An `Err` is raised in the program as a `ValueError` with that text.
     fn send(&mut self, to: i64, message: Data) -> Result<(), String>;
-    /// Up to `count` different peers.
+    /// Returns up to `count` distinct peers.
     fn peers(&mut self, count: usize) -> Vec<i64>;
-    /// 64 random bits.
+    /// Returns 64 random bits.
     fn random(&mut self) -> u64;
-    /// What the node's own clock shows, in seconds; `steady` is one that nobody ever sets.
+    /// Returns the node's local time in seconds: the monotonic clock if `steady`, and otherwise the wall clock.
     fn now(&self, steady: bool) -> f64;
-    /// Shows a line.
+    /// Prints a line of the program's output.
     fn print(&mut self, line: &str);
     /// Receives the steps used by each [`Program::begin`] and [`Program::call`], even one that fails. Garbage
     /// collection is included.
     fn spent(&mut self, _steps: u64) {}
 }
 
-/// A program that was read and can be run.
+/// A parsed program, ready to run.
 #[derive(Clone, Debug)]
 pub struct Program {
     codes: Vec<tree::Code>,
     names: Vec<Rc<str>>,
-    /// What each name means as long as the program gives it no value.
+    /// The builtin for each of `names`, used while the program has no global of that name.
     builtins: Vec<Value>,
     /// Whether an undefined name might be an unsupported one that `import *` would have provided.
     has_star_import: bool,
 }
 
 impl Program {
-    /// Reads a program.
+    /// Parses a program.
     pub fn new(text: &str) -> Outcome<Self> {
         let text = text.strip_prefix('\u{feff}').unwrap_or(text).replace("\r\n", "\n").replace('\r', "\n");
         LIBRARY.with(|library| {
@@ -126,14 +126,14 @@ impl Program {
         })
     }
 
-    /// The line where the program defines this function, if it does so outside all others.
+    /// Returns the line where the program first binds the name `function` at the top level, if it does.
     pub fn defines(&self, function: &str) -> Option<u32> {
         let name = self.name(function)?;
         let module = &self.codes[0];
         module.bound.iter().position(|bound| usize::from(*bound) == name).map(|index| module.bound_at[index])
     }
 
-    /// The functions that the program defines outside all others, and where.
+    /// Returns the name and line of each top-level function.
     pub fn functions(&self) -> impl Iterator<Item = (&str, u32)> {
         self.codes[0].body.iter().filter_map(|statement| match &statement.kind {
             tree::Kind::Assign(targets, tree::Expr::Function(..) | tree::Expr::Decorated(..)) => match targets[..] {
@@ -146,7 +146,7 @@ impl Program {
         })
     }
 
-    /// Runs the program from its first line on, in a new memory.
+    /// Runs the program's top level, and returns the resulting memory.
     pub fn begin(&self, host: &mut dyn Host) -> Outcome<Memory> {
         let mut memory = self.new_memory(host);
         self.metered(&mut memory, host, &|run| run.main())?;
@@ -163,7 +163,7 @@ impl Program {
         memory
     }
 
-    /// Calls one of the program's functions. The answer is how many steps it took.
+    /// Calls one of the program's functions with the arguments `given`. Returns the number of steps taken.
     pub fn call(&self, memory: &mut Memory, host: &mut dyn Host, function: &str, given: &[Data]) -> Outcome<u64> {
         let outcome = self.metered(memory, host, &|run| self.call_by_name(run, function, given));
         outcome.map_err(|fault| self.locate(fault, function))
@@ -202,7 +202,7 @@ impl Program {
         run.call(&value, Given { plain, named: Vec::new() }).map(drop)
     }
 
-    /// Gives a fault without a line, such as a wrong number of parameters, the line where `function` is defined.
+    /// Sets the line of a fault that has none, such as a wrong argument count, to the definition of `function`.
     fn locate(&self, mut fault: Box<Fault>, function: &str) -> Box<Fault> {
         if fault.line == 0 {
             fault.line = self.defines(function).unwrap_or_default();
@@ -232,22 +232,23 @@ impl Program {
         outcome.map(|()| steps)
     }
 
-    /// What a variable of the program holds; `None` if it has no value, or one that can't travel.
+    /// Returns a copy of a global variable, or `None` if it is unset or cannot be represented as [`Data`].
     pub fn read(&self, memory: &Memory, variable: &str) -> Option<Data> {
         inspect(memory, memory.look(self.name(variable)?)?, 2_000_000)
     }
 
-    /// Tells `each` the entries of a dict in a variable whose key is a text and whose value is a whole number, or begins with one.
+    /// Calls `each` for every entry of the dict `variable` that has a string key and an integer value. A tuple or list
+    /// value counts if its first item is an integer.
     pub fn numbers(&self, memory: &Memory, variable: &str, each: &mut dyn FnMut(&str, i64)) {
         if let Some(value) = self.name(variable).and_then(|name| memory.look(name)) {
             memory.numbers(value, each);
         }
     }
 
-    /// All variables of the program that hold data, in the order of its text.
+    /// Returns the global variables that hold data, in order of first appearance in the source.
     pub fn variables(&self, memory: &Memory) -> Vec<(Rc<str>, Data)> {
         let named = self.names.iter().zip(&memory.globals).filter(|(name, _)| !matches!(&***name, "me" | "__name__"));
-        // What nobody could read needn't be copied.
+        // Skip values that are too large to display.
         let data = |value: &Value| inspect(memory, value, 5_000);
         named.filter_map(|(name, value)| Some((name.clone(), data(value)?))).collect()
     }
@@ -257,7 +258,7 @@ impl Program {
     }
 }
 
-/// Copies a value for an observer, unless it holds more than `limit` values.
+/// Copies a value for inspection. Returns `None` if it is not data or holds more than `limit` values.
 fn inspect(memory: &Memory, value: &Value, limit: u32) -> Option<Data> {
     LIBRARY.with(|library| Export { memory, library, purpose: Purpose::Inspection, left: limit }.copy(value, 0).ok())
 }

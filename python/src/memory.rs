@@ -1,11 +1,11 @@
-//! All that a node holds: its variables, and the lists, dicts and sets that they point to.
+//! A node's global variables and heap, and the garbage collector.
 
 use crate::run::Walk;
 use crate::stdlib::has_stable_id;
 use crate::value::{Dict, Instance, Key, Object, Tuple, Value};
 use std::rc::Rc;
 
-/// A node's whole memory. To keep a moment, clone it: nothing in it is shared with another node.
+/// A node's entire Python state. Nodes share no mutable state, so a clone is a checkpoint.
 #[derive(Clone, Debug, Default)]
 pub struct Memory {
     pub(crate) globals: Vec<Value>,
@@ -14,14 +14,14 @@ pub struct Memory {
     pub(crate) state: Value,
     /// The hash and address of each distinct key that defines `__eq__`, sorted by hash. These references are weak.
     pub(crate) interned: Vec<(i64, u32)>,
-    /// Room that was taken since the last clean-up, and what was left then, in values.
+    /// Memory in use, in values: those that survived the last garbage collection, plus those allocated since.
     pub(crate) cells: u32,
-    /// When to clean up next.
+    /// The value of `cells` above which garbage is collected next.
     pub(crate) full: u32,
 }
 
 impl Object {
-    /// The room that it takes, in values.
+    /// Returns the object's size in values, for the memory limit.
     pub(crate) fn weight(&self) -> u32 {
         let sum = |sum: u32, value: &Value| sum.saturating_add(value.weight());
         let all = |entries: &Dict| {
@@ -41,20 +41,21 @@ impl Object {
 }
 
 impl Memory {
-    /// Roughly how many bytes it takes.
+    /// Returns the approximate size of this memory in bytes.
     pub fn bytes(&self) -> usize {
         (self.globals.len() + self.cells as usize) * size_of::<Value>()
     }
 
-    /// Returns how many values it holds, uncollected garbage included. The count is the same on every platform.
+    /// Returns how many values this memory holds, including uncollected garbage. The count is the same on every
+    /// platform.
     pub fn cells(&self) -> u32 {
         self.cells
     }
 
-    /// Tells `print` everything that can make a difference later, as numbers. What no variable leads to can't.
+    /// Feeds the globals and all reachable objects to the hash function `print`, as 64-bit words.
     pub fn fingerprint(&self, print: &mut dyn FnMut(u64)) {
         let mut held = self.clone();
-        // Saved digests count a `Counter` or an unbounded `deque` as the dict or list that it holds.
+        // To keep saved digests valid, hash a `Counter` or an unbounded `deque` as its underlying dict or list.
         for object in &mut held.heap {
             if let Object::Thing(instance) = object
                 && has_stable_id(&instance.class)
@@ -72,7 +73,7 @@ impl Memory {
         }
     }
 
-    /// Throws away what no variable leads to. Only between two calls: while the program runs it holds values elsewhere, too.
+    /// Collects garbage. Call this only between calls, because a running program also holds references on the stack.
     pub(crate) fn clean(&mut self) {
         let old = std::mem::take(&mut self.heap).into_iter().map(Some).collect::<Vec<_>>();
         let mut mover = Mover { moved: vec![0; old.len()], old, kept: Vec::new() };
@@ -133,7 +134,7 @@ impl Memory {
         instance.exposed.map_or(Some(&instance.attributes), |place| self.entries(&Value::Object(place)))
     }
 
-    /// What a variable holds, if it holds anything.
+    /// Returns the value of the global with index `variable`, or `None` if it is unset.
     pub(crate) fn look(&self, variable: usize) -> Option<&Value> {
         self.globals.get(variable).filter(|value| !matches!(value, Value::Unset))
     }
@@ -156,10 +157,10 @@ impl Memory {
     }
 }
 
-/// Moves what is still needed to a new heap.
+/// A copying garbage collector, which moves reachable objects to a new heap.
 struct Mover {
     old: Vec<Option<Object>>,
-    /// Where each object lies now, from 1; 0 if it has not been moved.
+    /// Each old object's new address plus 1, or 0 if it has not been moved.
     moved: Vec<u32>,
     kept: Vec<Object>,
 }
@@ -238,7 +239,7 @@ impl Mover {
     }
 }
 
-/// Whether a tuple holds an object somewhere.
+/// Returns whether a tuple contains a heap reference at any depth.
 fn leads_on(tuple: &Rc<Tuple>) -> bool {
     tuple.values.iter().any(|value| match value {
         Value::Object(_) | Value::Shared(_) => true,
@@ -269,7 +270,7 @@ fn print_object(object: &Object, print: &mut dyn FnMut(u64)) {
         }
         Object::Variable(value) | Object::Super(_, value) => print_value(value, print),
         Object::View(dict, part) => print(u64::from(*dict) << 2 | *part as u64),
-        // Saved digests count a range as the list of its values.
+        // To keep saved digests valid, hash a range as the list of its values.
         Object::Range(range) if range.len() <= 100_000 => range.values().for_each(|value| print_value(&value, print)),
         Object::Range(range) => [range.start, range.stop, range.step].iter().for_each(|part| print(*part as u64)),
         Object::Iterator(_, walk) => print_walk(walk, print),

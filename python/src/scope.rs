@@ -1,8 +1,8 @@
-//! Decides where each name's value lives: in the frame of a function, in that of one around it, or in the node's memory.
+//! Resolves each name to a local, captured or global variable.
 //!
-//! The rules are Python's. A function that gives a name a value has it to itself, unless it says `global` or `nonlocal`. Otherwise
-//! the nearest function around it that has the name lends its variable (not its value: both see each other's changes), and
-//! what nobody has is global. The names of a comprehension are its own.
+//! The rules are Python's. A name that a function assigns to is local, unless it is declared `global` or `nonlocal`.
+//! Any other name is captured by reference from the nearest enclosing function that has it, or else is global. The
+//! variables of a comprehension are local to it.
 
 use crate::fault::{Outcome, syntax};
 use crate::parse::{Origin, Parsed};
@@ -12,7 +12,7 @@ use crate::tree::{
 use crate::value::Value;
 use std::rc::Rc;
 
-/// Stands for a place in a frame that no name leads to any more.
+/// Marks a frame slot that cannot be looked up by name.
 const NAMELESS: u16 = u16::MAX;
 
 struct Scopes<'a> {
@@ -23,14 +23,14 @@ struct Scopes<'a> {
     open: Vec<Scope>,
 }
 
-/// A function on the way in.
+/// A function or class body whose names are being resolved.
 struct Scope {
     code: Code,
-    /// Names of comprehensions that are open here.
+    /// The name and frame slot of each variable of the comprehensions that are open in this scope.
     aliases: Vec<(u16, u16)>,
 }
 
-/// Replaces every name in the program by its place.
+/// Replaces every name in the program with the location of its variable.
 pub(crate) fn resolve(parsed: &mut Parsed, origin: Origin) -> Outcome<()> {
     let mut scopes = Scopes { codes: &mut parsed.codes, names: &parsed.names, origin, line: 0, open: Vec::new() };
     scopes.enter(origin.code)
@@ -63,7 +63,7 @@ impl Scopes<'_> {
         Ok(())
     }
 
-    /// The place of `name` in the frame at `level`, if it isn't global.
+    /// Returns the slot of `name` in the frame at `level`, capturing it if necessary. Returns `None` for a global.
     fn local(&mut self, level: usize, name: u16) -> Option<u16> {
         let scope = &self.open[level];
         if let Some((_, place)) = scope.aliases.iter().rev().find(|(alias, _)| *alias == name) {
@@ -350,7 +350,7 @@ impl Scopes<'_> {
         Ok(())
     }
 
-    /// Gives the names of a comprehension places of their own.
+    /// Allocates a new frame slot for each variable in a comprehension's `target`, and appends the slots to `own`.
     fn own(&mut self, target: &Target, own: &mut Vec<u16>) {
         match target {
             Target::Name(Place::Named(name)) => {

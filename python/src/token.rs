@@ -1,23 +1,23 @@
-//! From text to words: names, numbers, signs, and where lines and blocks begin and end.
+//! The lexer, which splits source text into names, literals, punctuation, line ends and changes of indentation.
 
 use crate::fault::{BIG_INTEGER, Outcome, indentation, mixed_tabs, syntax, unsupported};
 use std::rc::Rc;
 
-/// One word of a program.
+/// A token of Python source.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) enum Token {
     Name(Rc<str>),
-    /// A word with a meaning of its own, such as `if`.
+    /// A keyword, such as `if`.
     Word(&'static str),
-    /// An operator, a bracket, a comma.
+    /// An operator or a delimiter, such as a bracket or a comma.
     Sign(&'static str),
     Int(i64),
     Float(f64),
     Text(Rc<str>),
     Bytes(Rc<str>),
-    /// What stands between the quotes of an f-text, its backslashes still as written.
+    /// The contents of an f-string, with its escape sequences not yet decoded.
     Format(Rc<str>),
-    /// The end of a line that says something.
+    /// The end of a logical line that is not blank.
     Line,
     Indent,
     Dedent,
@@ -30,7 +30,7 @@ const WORDS: [&str; 35] = [
     "return", "try", "while", "with", "yield", "True", "False", "None",
 ];
 
-/// Longer signs first: `**=` is no `**`.
+/// Operators and delimiters. Longer ones come first, so that `**=` is not read as `**`.
 const SIGNS: [&str; 46] = [
     "**=", "//=", "<<=", ">>=", "...", "**", "//", "==", "!=", "<=", ">=", "+=", "-=", "*=", "/=", "%=", "|=", "&=",
     "^=", "->", ":=", "<<", ">>", "+", "-", "*", "/", "%", "(", ")", "[", "]", "{", "}", ",", ":", ".", "=", "<", ">",
@@ -46,17 +46,17 @@ struct Lexer<'a> {
     line: u32,
     /// How far each open block is indented.
     indents: Vec<Indent>,
-    /// Lines of the brackets that are open: inside them line ends mean nothing.
+    /// Each open bracket and its line. Newlines inside brackets are ignored.
     brackets: Vec<(&'static str, u32)>,
     tokens: Vec<(Token, u32)>,
 }
 
-/// The whitespace before a statement. It is consistent if both measures order the lines in the same way.
+/// A line's indentation, measured in two ways. Mixed tabs and spaces are valid only if both order the lines alike.
 #[derive(Clone, Copy, Default, PartialEq, Eq)]
 struct Indent {
-    /// A tab advances to the next eighth column.
+    /// The width in columns, with tab stops every 8 columns.
     width: usize,
-    /// A tab counts as one.
+    /// The number of characters, counting a tab as one.
     length: usize,
 }
 
@@ -74,13 +74,13 @@ impl Indent {
     }
 }
 
-/// Splits a program into words, each with its line.
+/// Splits source text into tokens, each with its line number.
 pub(crate) fn tokens(text: &str, first_line: u32) -> Outcome<Vec<(Token, u32)>> {
     let indents = vec![Indent::default()];
     let mut lexer = Lexer { text, at: 0, line: first_line, indents, brackets: Vec::new(), tokens: Vec::new() };
     let mut fresh = true;
     while lexer.at < text.len() {
-        // An empty line leaves the next one as fresh.
+        // After skipping a blank line, the lexer is still at the start of a line.
         if !fresh || lexer.indentation()? {
             fresh = lexer.word()?;
         }
@@ -111,7 +111,7 @@ impl Lexer<'_> {
         self.rest().chars().next()
     }
 
-    /// Moves over everything that fits, and returns it.
+    /// Consumes characters while `fits` holds, and returns them.
     fn take(&mut self, fits: impl Fn(char) -> bool) -> &str {
         let start = self.at;
         let rest = &self.text[start..];
@@ -119,7 +119,7 @@ impl Lexer<'_> {
         &self.text[start..self.at]
     }
 
-    /// Reads the beginning of a line; false if the line is empty.
+    /// Reads a line's indentation and emits `Indent` or `Dedent` tokens. Returns `false` for a blank or comment line.
     fn indentation(&mut self) -> Outcome<bool> {
         let whitespace = self.take(|letter| matches!(letter, ' ' | '\t' | '\u{c}'));
         let indent = whitespace.chars().fold(Indent::default(), Indent::extended);
@@ -156,7 +156,7 @@ impl Lexer<'_> {
         }
     }
 
-    /// Reads one word; true if it ended the line.
+    /// Reads one token, or skips whitespace or a comment. Returns `true` at the end of a logical line.
     fn word(&mut self) -> Outcome<bool> {
         let Some(letter) = self.peek() else { return Ok(false) };
         match letter {
@@ -283,7 +283,7 @@ impl Lexer<'_> {
         self.at += if rest.starts_with('{') { 1 } else { field_end(rest).map_or(0, |(_, end)| end + 1) };
     }
 
-    /// Reads a text from its opening quote on; `prefix` is what stands before it, such as `f`.
+    /// Reads a string literal, starting at its opening quote. `prefix` holds the letters before it, such as `f`.
     fn quoted(&mut self, prefix: &str) -> Outcome<()> {
         let (first, quote) = (self.line, &self.rest()[..1]);
         let triple = quote.repeat(3);
@@ -307,7 +307,7 @@ impl Lexer<'_> {
         let (text, line) = (&self.text[start..self.at], self.line);
         let raw = prefix.contains('r');
         let token = match prefix.contains('f') {
-            // A raw one's backslashes are doubled, so that they are read as backslashes.
+            // Double the backslashes of a raw f-string, because the parser decodes its escapes later.
             true if raw => Token::Format(text.replace('\\', "\\\\").into()),
             true => Token::Format(text.into()),
             false if prefix.contains('b') => {
@@ -325,7 +325,7 @@ impl Lexer<'_> {
     }
 }
 
-/// Reads what backslashes mean in a text.
+/// Decodes the escape sequences in a string or bytes literal.
 pub(crate) fn unescape(text: &str, line: u32, is_bytes: bool) -> Outcome<String> {
     if !text.contains('\\') {
         return Ok(text.into());

@@ -2,7 +2,7 @@
 
 use crate::{Data, Fault};
 
-/// What one call did.
+/// A line-by-line record of one call.
 #[derive(Clone, Debug, Default)]
 #[non_exhaustive]
 pub struct Trace {
@@ -30,11 +30,11 @@ pub struct Step {
     pub condition: Option<bool>,
     /// That condition with its operands' values, such as `1 != 2`, if it is a single comparison.
     pub comparison: Option<String>,
-    /// What the line changes.
+    /// The changes that the line makes to variables.
     pub changes: Vec<Change>,
-    /// The receivers and contents of the messages that it sends.
+    /// The receiver and contents of each message that the line sends.
     pub sent: Vec<(i64, Data)>,
-    /// What it prints.
+    /// The output that the line prints.
     pub printed: Vec<String>,
 }
 
@@ -42,9 +42,9 @@ pub struct Step {
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Change {
-    /// The variable that holds it.
+    /// The name of the variable that holds the changed value.
     pub variable: String,
-    /// The way from the variable to the value, such as `['x3']` or `.count`; empty for the variable itself.
+    /// The path from the variable to the value, such as `['x3']` or `.count`; empty for the variable itself.
     pub path: String,
     /// The old value, if there was one.
     pub before: Option<String>,

@@ -1,24 +1,24 @@
-//! A program as a tree, as the parser leaves it and the interpreter walks it.
+//! The syntax tree, which the parser builds and the interpreter walks.
 //!
 //! Chains such as `a + b - c` and `a.b[c](d)` are flat lists, so that the tree is only as deep as its brackets and blocks.
 
 use crate::value::Value;
 use std::rc::Rc;
 
-/// Where a name's value lives.
+/// The location of a variable.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Place {
-    /// Not known yet: the position of the name in the program's list. Only between parser and [`crate::scope`].
+    /// An unresolved name, as its index in the table of names. [`crate::scope`] replaces it after parsing.
     Named(u16),
-    /// In the frame of the function that runs.
+    /// A slot in the frame of the running function.
     Local(u16),
-    /// In the node's memory.
+    /// An index into the node's global variables.
     Global(u16),
     /// A global name in library code: an index into the library's constants.
     Library(u16),
 }
 
-/// One function, or the program itself (the first).
+/// The code of a function, a class body, or the program's top level, which has index 0.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Code {
     pub name: Rc<str>,
@@ -45,22 +45,22 @@ pub(crate) struct Code {
     pub bound_at: Vec<u32>,
     /// The name and line of each assignment with `=` to a plain name.
     pub assignments: Vec<(u16, u32)>,
-    /// The names that it or a function inside it reads.
+    /// The names that this function or a nested one reads.
     pub reads: Vec<u16>,
     /// `locals` as text; empty for a slot that has no name.
     pub local_names: Vec<Rc<str>>,
-    /// Whether `*values` and `**named` follow the parameters, and take what is left.
+    /// Whether the function takes `*args`, and whether it takes `**kwargs`.
     pub takes_more: [bool; 2],
-    /// Whether it is the block of a class, whose names belong to that.
+    /// Whether this is a class body, whose variables become the members of the class.
     pub is_class: bool,
     pub body: Vec<Statement>,
-    /// Names that the function gives a value to, and those that it declares to be of outside.
+    /// The names that the function binds. The next two fields list those that it declares `global` and `nonlocal`.
     pub bound: Vec<u16>,
     pub globals: Vec<u16>,
     pub outer: Vec<u16>,
-    /// The names of the frame's places.
+    /// The name of each slot in the frame.
     pub locals: Vec<u16>,
-    /// Variables of the function around this one: place there, place here.
+    /// The captured variables, each as its slot in the enclosing frame and its slot in this one.
     pub shared: Vec<(u16, u16)>,
 }
 
@@ -96,7 +96,7 @@ pub(crate) enum Kind {
     Assign(Vec<Target>, Expr),
     Change(Target, Operator, Expr),
     Return(Option<Expr>),
-    /// Each branch has the line of its condition.
+    /// The `if` and `elif` branches, each with its condition, body and line, and then the `else` body.
     If(Vec<(Expr, Vec<Statement>, u32)>, Vec<Statement>),
     While(Expr, Vec<Statement>, Vec<Statement>),
     For(Target, Expr, Vec<Statement>, Vec<Statement>),
@@ -105,7 +105,7 @@ pub(crate) enum Kind {
     Pass,
     Delete(Vec<Target>),
     Try(Box<Try>),
-    /// The exception and its cause, as far as they are given.
+    /// The operands of `raise`: none, the exception, or the exception and its cause.
     Raise(Vec<Expr>),
     Assert(Expr, Option<Expr>),
     With(Expr, Option<Target>, Vec<Statement>),
@@ -146,14 +146,14 @@ pub(crate) struct Try {
 
 #[derive(Clone, Debug)]
 pub(crate) struct Handler {
-    /// The errors that it takes; all if there are none.
+    /// The exception classes to catch, or `None` for a bare `except`.
     pub catches: Option<Expr>,
     pub line: u32,
     pub name: Option<Place>,
     pub body: Vec<Statement>,
 }
 
-/// What can stand left of `=`.
+/// The target of an assignment.
 #[derive(Clone, Debug)]
 pub(crate) enum Target {
     Name(Place),
@@ -161,7 +161,7 @@ pub(crate) enum Target {
     Attribute(Expr, Rc<str>),
     Slice(Expr, Box<[Option<Expr>; 3]>),
     Several(Vec<Target>),
-    /// `*rest` among several.
+    /// A starred target, as in `first, *rest = values`.
     Rest(Box<Target>),
 }
 
@@ -176,18 +176,18 @@ pub(crate) enum Expr {
     Not(Box<Expr>),
     /// `-`, `+` or `~`, and its operand.
     Unary(char, Box<Expr>),
-    /// Condition, value, other value.
+    /// A conditional expression: the condition, the value if true, and the value if false.
     If(Box<[Expr; 3]>),
     Postfix(Box<Expr>, Vec<Trailer>),
     List(Vec<Expr>),
     Tuple(Vec<Expr>),
     Set(Vec<Expr>),
-    /// Keys and values; a [`Expr::Spread`] has no value of its own.
+    /// Keys and values. For `**other`, the key is an [`Expr::Spread`] and the value is a placeholder.
     Dict(Vec<(Expr, Expr)>),
     /// `*list` or `**dict`, inside brackets.
     Spread(Box<Expr>),
     Comprehension(Box<Comprehension>),
-    /// A function's position in the program, and the defaults of its last parameters.
+    /// A function definition: its code index, and the default values of its parameters.
     Function(u16, Vec<Expr>),
     /// A class body, and its bases and keywords.
     Class(u16, Box<Arguments>),
@@ -214,7 +214,7 @@ pub(crate) enum Trailer {
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Arguments {
     pub plain: Vec<Expr>,
-    /// A dict after `**` has no name.
+    /// Keyword arguments. A `**dict` argument has an empty name.
     pub named: Vec<(Rc<str>, Expr)>,
 }
 
@@ -223,23 +223,23 @@ pub(crate) enum Shape {
     List,
     Set,
     Dict,
-    /// Only until [`crate::scope`] turns it into an [`Expr::Generator`].
+    /// A generator expression, until [`crate::scope`] turns it into an [`Expr::Generator`].
     Generator,
 }
 
 #[derive(Clone, Debug)]
 pub(crate) struct Comprehension {
     pub shape: Shape,
-    /// What is kept; of a dict the key.
+    /// The element expression, or the key in a dict comprehension.
     pub item: Expr,
-    /// Of a dict.
+    /// The value expression of a dict comprehension.
     pub value: Option<Expr>,
     pub clauses: Vec<Clause>,
-    /// The places of its own variables, which begin anew each time.
+    /// The frame slots of the comprehension's variables, which are reset each time it runs.
     pub own: Vec<u16>,
 }
 
-/// `for target in source if condition`.
+/// One `for target in source if condition` clause of a comprehension.
 #[derive(Clone, Debug)]
 pub(crate) struct Clause {
     pub target: Target,
@@ -247,7 +247,7 @@ pub(crate) struct Clause {
     pub conditions: Vec<Expr>,
 }
 
-/// A piece of an f-text.
+/// A literal part or a replacement field of an f-string.
 #[derive(Clone, Debug)]
 pub(crate) struct Piece {
     pub value: Expr,
@@ -272,7 +272,7 @@ pub(crate) enum Operator {
     ShiftRight,
 }
 
-/// Sign, meaning, and how strongly it binds.
+/// Each binary operator with its symbol and precedence. Higher binds tighter.
 pub(crate) const OPERATORS: [(&str, Operator, u8); 12] = [
     ("|", Operator::BitOr, 1),
     ("^", Operator::BitXor, 2),

@@ -1,7 +1,6 @@
-//! Values: small ones are held, large ones lie in the node's memory and are pointed to by number.
+//! Python values. Immutable values are held directly, and mutable objects by their index in the node's heap.
 //!
-//! Nothing here owns a chain of boxes that could be as long as the program likes, so that dropping a value never runs out of
-//! stack: tuples count how deep they lie in each other.
+//! Only tuples nest by ownership, and their depth is limited, so dropping a value cannot overflow the stack.
 
 use crate::run::{Part, Range, Walk};
 use indexmap::{Equivalent, IndexMap};
@@ -9,29 +8,29 @@ use std::hash::{BuildHasherDefault, Hash, Hasher};
 use std::ops::{Deref, DerefMut};
 use std::rc::Rc;
 
-/// One value of a program.
+/// A Python value.
 #[derive(Clone, Debug, Default)]
 pub enum Value {
-    /// A variable that has none yet.
+    /// The state of a variable that has no value.
     #[default]
     Unset,
     /// Python's `None`.
     None,
     /// `True` or `False`.
     Bool(bool),
-    /// A whole number.
+    /// An `int`, limited to 64 bits.
     Int(i64),
-    /// Any other number.
+    /// A `float`.
     Float(f64),
-    /// A text.
+    /// A `str`.
     Text(Rc<str>),
-    /// A row of values that can't be changed.
+    /// A `tuple`.
     Tuple(Rc<Tuple>),
-    /// A list, a dict, a set or a function with a memory: its place in the [`crate::Memory`].
+    /// The address of a list, dict, instance or other object in the heap of a [`crate::Memory`].
     Object(u32),
-    /// A variable that two functions share.
+    /// The heap address of a variable that a closure has captured.
     Shared(u32),
-    /// A function of the program.
+    /// The code index of a function that needs no heap object.
     Function(u16),
     /// A function, class or module of the library.
     Builtin(u16),
@@ -39,18 +38,18 @@ pub enum Value {
     Bytes(Rc<str>),
     /// The name of something unsupported. It can be imported, but reading it ends the program.
     Missing(Rc<str>),
-    /// Only inside a [`Key`] that refers to objects: the value it is compared by, and the program's own value.
+    /// A [`Key`] that refers to objects: the canonical value for comparisons, and the program's original value.
     Keyed(Rc<[Value; 2]>),
 }
 
-/// What lies in a node's memory.
+/// An object in a node's heap.
 #[derive(Clone, Debug)]
 pub(crate) enum Object {
     List(Vec<Value>),
     Dict(Dict),
-    /// The values are all `None`.
+    /// A set, stored as a dict whose values are all `None`.
     Set(Dict),
-    /// A function with its defaults, the variables that it shares, and the dict of its attributes if it has any.
+    /// A function's code index, default arguments, captured variables, and attribute dict if it has one.
     Function(u16, Vec<Value>, Vec<u32>, Value),
     /// A bound method: the receiver, the name, and the function.
     Method(Value, Rc<str>, Value),
@@ -63,16 +62,16 @@ pub(crate) enum Object {
     Range(Range),
     /// An iterator, with the library name of its class.
     Iterator(&'static str, Box<Walk>),
-    /// A variable that two functions share.
+    /// A variable that a closure has captured.
     Variable(Value),
 }
 
 /// A class of the program or of the library.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Class {
-    /// The qualified name. A library class's includes its module.
+    /// The qualified name, which includes the module for a library class.
     pub name: Rc<str>,
-    /// The class body; 0 for a class that was built at run time.
+    /// The code index of the class body, or 0 for a class that was built at run time.
     pub code: u16,
     /// The method resolution order, without the class itself.
     pub ancestors: Vec<Value>,
@@ -97,11 +96,11 @@ pub(crate) fn short_name(name: &str) -> &str {
     name.rsplit('.').next().unwrap_or(name)
 }
 
-/// A dict keeps the order in which its keys came.
+/// A Python dict, which keeps its keys in insertion order.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Dict {
     pub entries: IndexMap<Key, Value, BuildHasherDefault<Mixer>>,
-    /// What makes a value for a key that isn't there, as `defaultdict` has it.
+    /// The default factory of a `defaultdict`; unset for a plain dict.
     pub missing: Value,
 }
 
@@ -166,11 +165,11 @@ impl FromIterator<(Key, Value)> for Dict {
     }
 }
 
-/// How deep lists may lie in each other when they are compared, written or sent.
+/// The maximum nesting of data that is copied out of a node's memory, such as a message.
 pub(crate) const DEEPEST_DATA: u32 = 50;
-/// The deepest that tuples may lie in each other.
+/// The limit on the nesting of tuples.
 const DEEPEST: u8 = 50;
-/// The most values that a tuple may hold, those of its tuples included.
+/// The limit on a tuple's size in values, including nested tuples.
 const LARGEST: u32 = 10_000;
 
 /// The values of a tuple.
@@ -178,12 +177,12 @@ const LARGEST: u32 = 10_000;
 pub struct Tuple {
     pub(crate) values: Vec<Value>,
     depth: u8,
-    /// How much there is to walk through: a tuple that holds another twice counts it twice.
+    /// The size in values, including nested tuples. A tuple that appears twice counts twice.
     weight: u32,
 }
 
 impl Tuple {
-    /// A tuple of these values; `None` if it would be too deep or too large.
+    /// Creates a tuple. Returns `None` if it would be too deeply nested or too large.
     pub(crate) fn of(values: Vec<Value>) -> Option<Value> {
         let depth = |value: &Value| if let Value::Tuple(tuple) = value { tuple.depth + 1 } else { 0 };
         let depth = values.iter().map(depth).max().unwrap_or_default();
@@ -193,7 +192,7 @@ impl Tuple {
 }
 
 impl Value {
-    /// The room that it takes, in values.
+    /// Returns the size for the memory limit, in values. A string counts one more for every 16 bytes.
     pub(crate) fn weight(&self) -> u32 {
         match self {
             Self::Keyed(pair) => pair[1].weight(),
@@ -207,7 +206,7 @@ impl Value {
         if let Self::Text(text) = self { Some(text) } else { None }
     }
 
-    /// Whether it can be a key as it is: it refers to no object.
+    /// Returns whether this value can be a key without conversion, because it refers to no heap object.
     pub(crate) fn is_key(&self) -> bool {
         match self {
             Self::Unset | Self::Object(_) | Self::Shared(_) => false,
@@ -217,7 +216,7 @@ impl Value {
     }
 }
 
-/// A value that can be a key: it never changes, and it is hashed by what it says.
+/// An immutable dict or set key, which can be hashed and compared without running Python code.
 #[derive(Clone, Debug)]
 pub(crate) struct Key(pub Value);
 
@@ -246,7 +245,7 @@ impl Hash for Key {
             Value::Text(text) | Value::Bytes(text) => state.write(text.as_bytes()),
             Value::Tuple(tuple) => tuple.values.iter().for_each(|value| Key(value.clone()).hash(state)),
             value => match number(value) {
-                // Equal numbers are equal keys, whatever their kind: 1, 1.0 and True.
+                // Equal numbers hash alike, whatever their type: 1, 1.0 and True.
                 Some(number) => state.write_u64(if number == 0.0 { 0 } else { number.to_bits() }),
                 None => state.write_u64(match value {
                     Value::Function(code) => 1 + u64::from(*code),
@@ -259,7 +258,7 @@ impl Hash for Key {
     }
 }
 
-/// Whether two values that hold no object are equal.
+/// Compares two values without running Python code. Heap objects are compared by address.
 pub(crate) fn same(a: &Value, b: &Value) -> bool {
     match (a, b) {
         (Value::Int(a), Value::Int(b)) => a == b,
@@ -283,7 +282,7 @@ pub(crate) fn numeric_order(a: &Value, b: &Value) -> Option<std::cmp::Ordering> 
     Some(first.partial_cmp(&second)?.then_with(|| exact(a).cmp(&exact(b))))
 }
 
-/// The value as a number, if it is one.
+/// Returns an `int`, `float` or `bool` as a float, and `None` for any other value.
 pub(crate) fn number(value: &Value) -> Option<f64> {
     match value {
         Value::Int(number) => Some(*number as f64),
@@ -293,7 +292,7 @@ pub(crate) fn number(value: &Value) -> Option<f64> {
     }
 }
 
-/// The value as a whole number, if it is one.
+/// Returns an `int` or `bool` as an integer, and `None` for any other value.
 pub(crate) fn whole(value: &Value) -> Option<i64> {
     match value {
         Value::Int(number) => Some(*number),
@@ -302,7 +301,7 @@ pub(crate) fn whole(value: &Value) -> Option<i64> {
     }
 }
 
-/// Mixes what is written into one number, the same on every machine.
+/// A fast hasher that gives the same result on every machine.
 #[derive(Default)]
 pub(crate) struct Mixer(u64);
 
@@ -321,7 +320,7 @@ impl Hasher for Mixer {
     }
 
     fn finish(&self) -> u64 {
-        // Tables take the lowest bits and the highest seven.
+        // The hash table uses the lowest bits and the highest seven, so both ends must be well mixed.
         self.0 ^ self.0 << 32
     }
 }

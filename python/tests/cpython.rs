@@ -1,5 +1,5 @@
-//! Holds the small Python to the real one: expressions and programs made at random give the same, or a refusal that the crate's
-//! documentation names. Where there is no `python3` there is nothing to compare with, and the test says so.
+//! Differential tests against CPython. Random expressions and programs must give the same output, or report an
+//! unsupported feature or the memory limit. Tests that need `python3` are ignored by default.
 
 mod common;
 
@@ -8,12 +8,13 @@ use std::fmt::Write;
 use std::io::Write as _;
 use std::process::{Command, Stdio};
 
-/// How many expressions, and three times as many as programs; `CASES=100000 cargo test -p small-python --test cpython` tries more.
+/// Returns the number of random expressions to test. The number of programs is a third of that. To test more, run
+/// `CASES=100000 cargo test -p small-python --test cpython -- --ignored`.
 fn cases() -> usize {
     std::env::var("CASES").ok().and_then(|cases| cases.parse().ok()).unwrap_or(3_000)
 }
 
-/// Makes program text at random, the same at each run.
+/// A seeded generator of random Python source.
 struct Author(u64);
 
 impl Author {
@@ -74,7 +75,7 @@ impl Author {
         let (a, b, c) = (self.expression(depth - 1), self.expression(depth - 1), self.expression(depth - 1));
         match self.below(38) {
             0..=5 => format!("({a} {} {b})", self.one(&["+", "-", "*", "//", "%", "/", "+", "-", "&", "|", "^"])),
-            // The real Python would work for hours at a power of a power.
+            // Use small exponents only, because CPython could take hours for a power of a power.
             6 => format!("({a} {})", self.one(&["** 2", "** 3", "** -1", "** 0.5", "<< 3", ">> 1"])),
             7..=9 => format!("({a} {} {b})", self.one(&["<", ">", "==", "!=", "<=", ">=", "in", "not in"])),
             10 => format!("({a} and {b} or {c})"),
@@ -132,7 +133,7 @@ impl Author {
         }
     }
 
-    /// A few statements that change the variables.
+    /// Generates a few statements that change the variables.
     fn block(&mut self, depth: usize, indent: &str) -> String {
         let mut text = String::new();
         for _ in 0..=self.below(3) {
@@ -194,7 +195,7 @@ class C:
 c = C(4)
 ";
 
-/// What the real Python prints; `None` if there is none here.
+/// Runs `program` in CPython and returns its output, or `None` if `python3` is not installed.
 fn real(program: &str) -> Option<Vec<String>> {
     let mut python = Command::new("python3")
         .args(["-W", "ignore", "-"])
@@ -208,7 +209,7 @@ fn real(program: &str) -> Option<Vec<String>> {
     Some(String::from_utf8_lossy(&output.stdout).lines().map(String::from).collect())
 }
 
-/// Compares what both print, case by case: a mistake is a mistake, in whatever words.
+/// Asserts that each program prints the same here as in CPython. Any two errors count as equal.
 fn compare(programs: &[String]) {
     let mut whole = String::from("import resource\nresource.setrlimit(resource.RLIMIT_AS, (1 << 30, 1 << 30))\n");
     for (number, program) in programs.iter().enumerate() {
@@ -290,7 +291,7 @@ class L(list): pass
     compare(&(0..cases() / 2).map(program).collect::<Vec<_>>());
 }
 
-/// An `AttributeError` or `NameError` for something that CPython has could be swallowed by `except`.
+/// A name that CPython has must not raise `AttributeError` or `NameError` here, because `except` could swallow that.
 #[test]
 #[ignore = "needs python3"]
 fn every_public_name_works_or_is_refused() {

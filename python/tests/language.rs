@@ -1,4 +1,4 @@
-//! What programs of a beginner do, and what they are told when something is wrong.
+//! Tests typical beginners' programs and their error messages.
 
 mod common;
 
@@ -9,7 +9,7 @@ fn text(text: &str) -> Data {
     Data::Text(text.into())
 }
 
-/// Prints each expression and compares.
+/// Asserts that `program` prints the `expected` lines and ends without a fault.
 #[track_caller]
 fn prints(program: &str, expected: &[&str]) {
     let (lines, fault) = printed(program);
@@ -19,7 +19,7 @@ fn prints(program: &str, expected: &[&str]) {
     );
 }
 
-/// The sentence about a mistake.
+/// Returns the message of the fault that ends `program`.
 #[track_caller]
 fn says(program: &str) -> String {
     printed(program).1.expect("a mistake").to_string()
@@ -129,7 +129,7 @@ fn mistakes_are_told_to_a_beginner() {
     }
 }
 
-/// The same number of steps on every machine: this is the number.
+/// A typical handler uses under 1% of the step limit, and fewer steps for updates that it already has.
 #[test]
 fn steps_are_counted() {
     let (program, mut memory, mut world) = begin(include_str!("programs/starter.py")).unwrap();
@@ -156,7 +156,7 @@ fn what_is_thrown_away_is_cleaned_up() {
     assert_eq!(program.read(&memory, "both"), Some(Data::Tuple([inside, Data::Int(1)].into())));
 }
 
-/// Whatever a program asks for, it gets an answer on a stack half as large as a browser's.
+/// Deeply nested or recursive programs must not overflow a stack half as large as a browser's.
 #[test]
 fn the_deepest_program_runs_on_a_small_stack() {
     let brackets = |count: usize| format!("x = {}{}", "[".repeat(count), "]".repeat(count));

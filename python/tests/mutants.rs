@@ -1,4 +1,4 @@
-//! Half-written programs: words of good ones dropped, doubled and swapped. Whatever comes out gets an answer, soon.
+//! Fuzzes the interpreter by deleting, inserting and replacing words in valid programs. No mutant may panic or hang.
 
 mod common;
 
@@ -17,7 +17,7 @@ fn words(source: &'static str) -> Vec<&'static str> {
     source.split_inclusive([' ', '(', ')', '\n', ',', '.', '[', ']', ':', '\'', '{', '}']).collect()
 }
 
-/// Runs so many mutants of one seed; how many could be run, the others being refused with a sentence.
+/// Runs `cases` mutants generated from `seed`. Returns how many parsed and ran their top level without a fault.
 fn search(seed: u64, cases: usize) -> usize {
     let all: Vec<&str> = SOURCES.into_iter().flat_map(words).collect();
     let mut state = seed;
@@ -41,7 +41,7 @@ fn search(seed: u64, cases: usize) -> usize {
     ran
 }
 
-/// Calls each handler; whether the program could be run at all.
+/// Calls each handler of `program`. Returns `false` if the program fails to parse or start.
 fn calls_come_back(program: &str) -> bool {
     let Ok((program, mut memory, mut world)) = begin(program) else { return false };
     let news = Data::Dict([(Data::Text("x1".into()), Data::Int(2))].into());
@@ -65,7 +65,7 @@ fn no_program_makes_it_panic_or_hang() {
     assert!((500..4_500).contains(&ran), "{ran} of 5000 ran");
 }
 
-/// Part of `cargo xtask soak`, which says for how many minutes, and from which seed on.
+/// Run by `cargo xtask soak`, which sets the duration in minutes (`SOAK`) and the first seed (`SEED`).
 #[test]
 #[ignore = "a search for whoever has time"]
 fn no_program_of_a_million_does() {

@@ -1,4 +1,4 @@
-//! What CPython cannot check: refusals, messages between nodes, checkpoints and digests.
+//! Tests that have no CPython equivalent: unsupported features, messages between nodes, checkpoints and digests.
 
 mod common;
 

@@ -42,7 +42,7 @@ impl Parser<'_> {
         Ok(Kind::Assign(vec![Target::Name(place)], function))
     }
 
-    /// Reads a function from its first parameter on; `end` is what closes the parameters.
+    /// Parses a function, starting at its first parameter. `end` is the token that closes the parameter list.
     pub(super) fn function(&mut self, name: Rc<str>, end: &str) -> Outcome<Expr> {
         let binding = match &*name {
             "__new__" => Binding::Static,
@@ -112,7 +112,7 @@ impl Parser<'_> {
         Ok(name)
     }
 
-    /// Registers `code`, reads its body in a new scope, and returns its position.
+    /// Registers `code`, parses its body in a new scope, and returns the function's index.
     fn body(&mut self, mut code: Code, read: &dyn Fn(&mut Self) -> Outcome<Vec<Statement>>) -> Outcome<u16> {
         let index = self.codes.len();
         if index > 1_000 {
@@ -172,7 +172,8 @@ impl Parser<'_> {
         }
     }
 
-    /// Reads the annotation of `target`. It is never evaluated, but a class records its fields.
+    /// Parses the type annotation of `target`. Annotations are never evaluated, but a class records the annotated
+    /// names.
     pub(super) fn annotation(&mut self, target: &Expr) -> Outcome<()> {
         let head = self.ahead(if *self.ahead(1) == Token::Sign(".") { 2 } else { 0 });
         let head = if let Token::Name(text) | Token::Text(text) = head { text.split('[').next() } else { None };

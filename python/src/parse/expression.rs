@@ -1,4 +1,4 @@
-//! Expressions, from the weakest binding to the strongest.
+//! Parses expressions. The functions are ordered from lowest to highest precedence.
 
 use super::Parser;
 use crate::fault::{Outcome, syntax, unsupported};
@@ -8,11 +8,11 @@ use crate::tree::{
 };
 use crate::value::Value;
 
-/// How strongly a sign before a value binds: `-2 ** 2` is `-(2 ** 2)`.
+/// The precedence of unary `-`, `+` and `~`. It is below that of `**`, so `-2 ** 2` is `-(2 ** 2)`.
 const SIGN: u8 = 7;
 
 impl Parser<'_> {
-    /// One expression, or several with commas between them, which make a tuple.
+    /// Parses one expression, or a comma-separated list of expressions as a tuple.
     pub(super) fn several(&mut self) -> Outcome<Expr> {
         let first = self.item()?;
         if !self.is(",") {
@@ -29,7 +29,7 @@ impl Parser<'_> {
         Ok(Expr::Tuple(parts))
     }
 
-    /// An expression that may be spread out: `*list`.
+    /// Parses an expression that may be starred, as in `*list`.
     fn item(&mut self) -> Outcome<Expr> {
         if self.eat("*") { Ok(Expr::Spread(Box::new(self.expression()?))) } else { self.expression() }
     }
@@ -134,7 +134,7 @@ impl Parser<'_> {
         Ok(Some(comparison))
     }
 
-    /// Operators that bind at least as strongly as `least`.
+    /// Parses a chain of binary operators whose precedence is `least` or higher.
     fn chain(&mut self, least: u8) -> Outcome<Expr> {
         let first = self.signed()?;
         let mut links: Vec<(Operator, Expr)> = Vec::new();
@@ -145,7 +145,7 @@ impl Parser<'_> {
             if *binds < least {
                 break;
             }
-            // A weaker operator takes all before it as its left side.
+            // An operator of lower precedence takes the whole chain so far as its left operand.
             if *binds < strength && !links.is_empty() {
                 chain = Expr::Chain(Box::new(chain), std::mem::take(&mut links));
             }
@@ -153,7 +153,7 @@ impl Parser<'_> {
             self.advance();
             let depth = self.depth;
             self.deeper()?;
-            // Powers are read from the right.
+            // `**` is right-associative.
             let right = self.chain(if *operator == Operator::Power { SIGN } else { binds + 1 })?;
             self.depth = depth;
             links.push((*operator, right));
@@ -179,7 +179,7 @@ impl Parser<'_> {
         })
     }
 
-    /// A value with what is done to it: calls, methods, entries.
+    /// Parses an atom followed by any calls, attribute accesses and subscripts.
     fn postfix(&mut self) -> Outcome<Expr> {
         let object = self.atom()?;
         let mut trailers = Vec::new();
@@ -338,7 +338,7 @@ impl Parser<'_> {
         Ok(Expr::List(parts))
     }
 
-    /// A dict or a set.
+    /// Parses a dict or set literal or comprehension, after its `{`.
     fn braces(&mut self) -> Outcome<Expr> {
         let (mut entries, mut values) = (Vec::new(), Vec::new());
         while !self.is("}") {
@@ -373,7 +373,7 @@ impl Parser<'_> {
         }
     }
 
-    /// Reads a comprehension from its first `for` on.
+    /// Parses a comprehension, starting at its first `for`.
     fn comprehension(&mut self, shape: Shape, item: Expr, value: Option<Expr>) -> Outcome<Expr> {
         if matches!(item, Expr::Spread(_)) {
             return self.surprise();
@@ -394,7 +394,8 @@ impl Parser<'_> {
         Ok(Expr::Comprehension(Box::new(Comprehension { shape, item, value, clauses, own: Vec::new() })))
     }
 
-    /// The names after `for`. Those of a comprehension are its own: the function around it doesn't see them.
+    /// Parses the target after `for`. `binds` is false in a comprehension, whose variables are hidden from the
+    /// function.
     pub(super) fn loop_target(&mut self, binds: bool) -> Outcome<Target> {
         let mut parts = Vec::new();
         let mut several = false;

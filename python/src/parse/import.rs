@@ -1,7 +1,7 @@
 //! Imports, which bind names to constants.
 //!
-//! An unsupported name is refused where it is used, not where it is imported. Only where the program is prepared for it
-//! does the import itself raise an exception, so that the program's fallback runs.
+//! An unsupported name is an error where it is used, not where it is imported. The import itself raises an exception
+//! only under a handler that can catch it, so that the program's fallback runs.
 
 use super::Parser;
 use crate::fault::{Outcome, syntax, unsupported};
@@ -11,7 +11,7 @@ use crate::tree::{Arguments, Expr, Kind, Statement, Target, Trailer};
 use crate::value::Value;
 use std::rc::Rc;
 
-/// Names that `import *` binds only if the program has them, because saved digests include every global variable.
+/// Names that `import *` binds only if the program mentions them. Binding more globals would change saved digests.
 const BOUND_ON_USE: [&str; 2] = ["erf", "erfc"];
 
 /// Which unsupported imports raise an exception, according to the enclosing handlers.
@@ -19,14 +19,14 @@ const BOUND_ON_USE: [&str; 2] = ["erf", "erfc"];
 pub(super) enum ImportGuard {
     #[default]
     None,
-    /// Under a catch-all handler, which would hide a refusal: only modules that CPython lacks too.
+    /// Under a catch-all handler, only modules that CPython also lacks raise. It would hide any other import error.
     CatchAll,
-    /// Under a handler that names `ImportError` or `ModuleNotFoundError`: all of them.
+    /// Under a handler that names `ImportError` or `ModuleNotFoundError`, every unsupported import raises.
     Explicit,
 }
 
 impl ImportGuard {
-    /// Returns the guard of a line that lists exception classes up to a colon.
+    /// Returns the guard for an `except` or `with` header, from the exception classes that it names before its colon.
     fn of(header: &[(Token, u32)]) -> Self {
         let guard = |(token, _): &(Token, u32)| match token {
             Token::Name(name) if matches!(&**name, "ImportError" | "ModuleNotFoundError") => Self::Explicit,
@@ -37,12 +37,12 @@ impl ImportGuard {
     }
 }
 
-/// What one import statement does.
+/// The assignments that one import statement makes.
 #[derive(Default)]
 struct Bindings {
     targets: Vec<Target>,
     values: Vec<Expr>,
-    /// The class and message of the exception that it raises after binding `targets`.
+    /// The class and message of the exception that the statement raises after binding `targets`.
     error: Option<(&'static str, String)>,
 }
 
@@ -62,7 +62,7 @@ impl Parser<'_> {
         Ok(())
     }
 
-    /// Looks ahead from the colon of a `try` to its `except` clauses.
+    /// Returns the guard for the body of a `try`, by looking ahead from its colon to its `except` clauses.
     pub(super) fn handlers_guard(&self) -> ImportGuard {
         let (mut depth, mut guard) = (0, ImportGuard::None);
         for mut line in self.tokens[self.at..].split(|(token, _)| *token == Token::Line).skip(1) {
@@ -79,7 +79,7 @@ impl Parser<'_> {
         guard
     }
 
-    /// Looks at the context managers of a `with`, which may be `contextlib.suppress(ImportError)`.
+    /// Returns the guard for the body of a `with`, which may use `contextlib.suppress(ImportError)`.
     pub(super) fn suppress_guard(&self) -> ImportGuard {
         ImportGuard::of(&self.tokens[self.at..])
     }
@@ -92,7 +92,7 @@ impl Parser<'_> {
         body
     }
 
-    /// Makes the statement fail from here on if `module` is missing and the program is prepared for that.
+    /// Records a `ModuleNotFoundError` in `bindings` if `module` is missing and an enclosing handler expects that.
     fn require_module(&self, module: &str, bindings: &mut Bindings) {
         let package = module.split('.').next().unwrap_or_default();
         let fails = match self.import_guard {

@@ -1,4 +1,5 @@
-//! From words to a tree: blocks here, what fits on a line in [`simple`], expressions in [`expression`].
+//! Parses tokens into a syntax tree. Compound statements are here, one-line statements in [`simple`], and expressions
+//! in [`expression`].
 
 mod definition;
 mod expression;
@@ -15,12 +16,12 @@ use crate::value::Value;
 use import::ImportGuard;
 use std::rc::Rc;
 
-/// How deep brackets and blocks may lie in each other: the parser and the interpreter call themselves once for each.
+/// The maximum nesting of brackets and blocks. The parser and the interpreter recurse once per level.
 const DEEPEST: u32 = 40;
-/// The longest program, in bytes.
+/// The maximum length of a program, in bytes.
 const LONGEST: usize = 100_000;
 
-/// What the parser finds: all functions, the program itself first, and all names.
+/// The parser's output: the code of the top level and then of each function and class, and the table of names.
 pub(crate) struct Parsed {
     pub codes: Vec<Code>,
     pub names: Vec<Rc<str>>,
@@ -29,12 +30,12 @@ pub(crate) struct Parsed {
     pub has_star_import: bool,
 }
 
-/// Where the numbering of a source file starts. Library modules are numbered after any program.
+/// The first line number, function index and constant index of a source file. Library modules come after any program.
 #[derive(Clone, Copy, Default)]
 pub(crate) struct Origin {
     pub line: u32,
     pub code: u16,
-    /// The first of a library module's constants; `None` for a program.
+    /// The index of a library module's first constant, or `None` for a program.
     pub constant: Option<u16>,
 }
 
@@ -45,20 +46,20 @@ struct Parser<'a> {
     has_star_import: bool,
     /// How many `try` and `with` statements are open in the innermost function.
     guards: u32,
-    /// What those statements do about a failed import.
+    /// How the enclosing `try` and `with` statements handle a failed import.
     import_guard: ImportGuard,
     tokens: Vec<(Token, u32)>,
     at: usize,
     depth: u32,
     codes: Vec<Code>,
-    /// The functions that are being read, the innermost last.
+    /// The indices in `codes` of the functions being parsed, innermost last.
     open: Vec<usize>,
-    /// Blocks of loops that are open in the innermost function.
+    /// How many loops are open in the innermost function.
     loops: u32,
     names: Vec<Rc<str>>,
 }
 
-/// Reads a program.
+/// Parses the source of a program or library module.
 pub(crate) fn parse(text: &str, library: &Library, origin: Origin) -> Outcome<Parsed> {
     if text.len() > LONGEST {
         return syntax(0, format!("this program is longer than {LONGEST} bytes"));
@@ -110,7 +111,7 @@ impl Parser<'_> {
         self.tokens[self.at].1
     }
 
-    /// The line of the word before, where something that is missing should have stood.
+    /// Returns the line of the previous token, which is where a missing token is reported.
     fn last_line(&self) -> u32 {
         self.tokens[self.at.saturating_sub(1)].1
     }
@@ -144,7 +145,7 @@ impl Parser<'_> {
         syntax(self.last_line(), format!("expected '{text}' {place}"))
     }
 
-    /// Goes one bracket or block deeper; whoever calls this comes up again by [`Self::depth`].
+    /// Enters one more level of nesting, or fails at the limit. The caller must restore [`Self::depth`].
     fn deeper(&mut self) -> Outcome<()> {
         self.depth += 1;
         if self.depth > DEEPEST { unsupported(self.line(), "nesting deeper than 40 levels", "") } else { Ok(()) }
@@ -161,7 +162,7 @@ impl Parser<'_> {
         }
     }
 
-    /// The number of a name in the program's list.
+    /// Returns the index of `name` in the table of names, adding it if it is new.
     fn number(&mut self, name: &Rc<str>) -> Outcome<u16> {
         let name = &self.mangled(name);
         if let Some(known) = self.names.iter().position(|other| other == name) {
@@ -179,7 +180,7 @@ impl Parser<'_> {
         &mut self.codes[innermost]
     }
 
-    /// Notes that the innermost function gives this name a value.
+    /// Records that the innermost function assigns to `name`.
     fn bind(&mut self, name: u16) -> Place {
         let (line, code) = (self.last_line(), self.code());
         if !code.bound.contains(&name) {

@@ -38,7 +38,7 @@ impl Parser<'_> {
         Ok(Kind::Match(subject, cases))
     }
 
-    /// Rejects a pattern that matches everything, such as `case PUSH:`, because others follow it.
+    /// Rejects a pattern that matches everything, such as `case PUSH:`. Called for patterns that are not the last.
     fn require_refutable(&self, pattern: &Pattern, line: u32) -> Outcome<()> {
         match pattern {
             Pattern::Wildcard => syntax(line, "wildcard makes remaining patterns unreachable"),

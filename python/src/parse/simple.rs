@@ -1,4 +1,4 @@
-//! Statements that fit on a line.
+//! Parses simple statements, which have no block.
 
 use super::Parser;
 use crate::fault::{Outcome, did_you_mean, syntax, unsupported};
@@ -27,7 +27,7 @@ impl Parser<'_> {
         }
     }
 
-    /// Says what is wrong with a word that nothing can be made of.
+    /// Returns a syntax error for the unexpected current token, with a hint for common mistakes.
     pub(super) fn surprise<T>(&self) -> Outcome<T> {
         let before = self.at.checked_sub(1).map(|at| &self.tokens[at].0);
         let says = match (before, self.peek()) {
@@ -144,7 +144,7 @@ impl Parser<'_> {
     }
 
     fn yield_statement(&mut self, line: u32) -> Outcome<Kind> {
-        // CPython unwinds these blocks when it frees an unfinished generator, which takes reference counting.
+        // CPython unwinds `try` and `with` when it frees an unfinished generator. That needs reference counting.
         if self.guards > 0 {
             return unsupported(line, "'yield' inside 'try' or 'with'", "");
         }
@@ -193,7 +193,7 @@ impl Parser<'_> {
         }
     }
 
-    /// Turns what was read as an expression into something that can be given a value.
+    /// Converts a parsed expression into an assignment target.
     pub(super) fn target(&mut self, expression: Expr) -> Outcome<Target> {
         match expression {
             Expr::Name(Place::Named(name)) => Ok(Target::Name(self.bind(name))),
@@ -218,7 +218,7 @@ impl Parser<'_> {
     }
 }
 
-/// A value with all that is done to it but the last.
+/// Rebuilds a postfix expression from `object` and its remaining trailers, after the last one was removed.
 fn rest(object: Box<Expr>, trailers: Vec<Trailer>) -> Expr {
     if trailers.is_empty() { *object } else { Expr::Postfix(object, trailers) }
 }

@@ -1,4 +1,4 @@
-//! Texts, and what stands in the braces of an f-text.
+//! Parses string and bytes literals, including the replacement fields of f-strings.
 
 use super::Parser;
 use crate::fault::{Outcome, syntax};
@@ -22,7 +22,7 @@ impl Parser<'_> {
         Ok(Expr::Constant(Value::Bytes(joined.into())))
     }
 
-    /// One text or several side by side, which are one.
+    /// Parses adjacent string literals as one.
     pub(super) fn text(&mut self) -> Outcome<Expr> {
         let mut plain = String::new();
         let mut pieces: Vec<Piece> = Vec::new();
@@ -99,7 +99,7 @@ impl Parser<'_> {
     }
 }
 
-/// Puts the plain text so far among the pieces.
+/// Moves the pending literal text from `plain` to the end of `pieces`.
 fn settle(plain: &mut String, pieces: &mut Vec<Piece>) {
     if !plain.is_empty() {
         let value = Expr::Constant(Value::Text(std::mem::take(plain).into()));

@@ -1,4 +1,4 @@
-//! What stands left of `=`: names, entries, attributes, slices, and several of them.
+//! Assignment to and deletion of names, subscripts, attributes, slices and unpacking targets.
 
 use super::{Frame, Outcome, Run};
 use crate::tree::{Expr, Operator, Target};
@@ -58,7 +58,7 @@ impl Run<'_> {
         Ok(())
     }
 
-    /// `first, *others, last = values`.
+    /// Unpacks `value` into `targets`, as in `first, *others, last = value`.
     fn spread(&mut self, targets: &[Target], value: &Value, frame: &mut Frame) -> Outcome<()> {
         if !self.is_iterable(value) {
             return self.type_error("cannot unpack non-iterable {} object", &[value]);

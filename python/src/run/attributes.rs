@@ -7,13 +7,14 @@ use crate::tree::Binding;
 use crate::value::{Dict, Key, Object, Value, same, short_name};
 use std::rc::Rc;
 
-/// Special attributes that an object lacks here only if it lacks them in CPython. Other missing ones are refused.
+/// Special attributes that are missing here only where CPython lacks them too. Any other missing special attribute is
+/// reported as unsupported.
 const TRACKED_SPECIALS: &str = "__call__ __contains__ __dataclass_fields__ __dict__ __enter__ __exit__ __getitem__ \
     __isabstractmethod__ __iter__ __len__ __match_args__ __members__ __name__ __next__ __post_init__ __qualname__ \
     __setitem__ __wrapped__";
 
 impl Run<'_> {
-    /// `object.name(...)`, without creating a bound method where that can be avoided.
+    /// Evaluates `object.name(...)`, without creating a bound method where possible.
     pub fn method(&mut self, object: &Value, name: &str, given: Given) -> Outcome<Value> {
         if let Some(class) = self.memory.instance(object).map(|instance| instance.class.clone()) {
             if let Some(result) = self.collection_method(object, name, &given)? {
@@ -40,7 +41,7 @@ impl Run<'_> {
         self.call(&function, given)
     }
 
-    /// Returns the position of a function that is written in Python.
+    /// Returns the code index of `value` if it is a function written in Python.
     pub fn function_code(&self, value: &Value) -> Option<u16> {
         match (value, self.memory.object(value)) {
             (Value::Function(code), _) | (_, Some(Object::Function(code, ..))) => Some(*code),
@@ -73,7 +74,7 @@ impl Run<'_> {
         }
     }
 
-    /// Returns an attribute that an instance or a function holds itself.
+    /// Returns an attribute stored on the instance or function itself, ignoring its class.
     pub fn own(&self, object: &Value, name: &str) -> Option<Value> {
         let attributes = self.memory.attributes(object).or_else(|| self.memory.entries(self.function_dict(object)?));
         attributes?.named(name).cloned()
@@ -88,12 +89,12 @@ impl Run<'_> {
         }
     }
 
-    /// `object.name`.
+    /// Evaluates `object.name`.
     pub fn attribute(&mut self, object: &Value, name: &str) -> Outcome<Value> {
         self.find_attribute(object, name)?.map_or_else(|| self.no_attribute(object, name), Ok)
     }
 
-    /// `object.name`, or `None` instead of an `AttributeError`.
+    /// Evaluates `object.name`. Returns `None` instead of raising `AttributeError`.
     pub fn optional_attribute(&mut self, object: &Value, name: &str) -> Outcome<Option<Value>> {
         let found = self.find_attribute(object, name);
         Ok(self.rescue(found, "AttributeError")?.flatten())
@@ -126,7 +127,7 @@ impl Run<'_> {
         }
     }
 
-    /// Looks where modules, classes, `super()` and bound methods keep their attributes.
+    /// Looks up an attribute of a module, a class, a `super()` object or a bound method.
     fn delegated(&mut self, object: &Value, name: &str) -> Outcome<Option<Value>> {
         match (object, self.memory.object(object)) {
             (Value::Builtin(id), _) if self.library.item(*id).kind == ItemKind::Module => {
@@ -186,7 +187,7 @@ impl Run<'_> {
         })
     }
 
-    /// Returns `object.__dict__`, which is live except for a class.
+    /// Returns `object.__dict__`: a copy for a class, and otherwise the dict that holds the attributes.
     fn attribute_dict(&mut self, object: &Value) -> Outcome<Option<Value>> {
         if let Some(class) = self.as_class(object) {
             return self.new_object(Object::Dict(class.members.clone())).map(Some);
@@ -235,7 +236,7 @@ impl Run<'_> {
         self.fail("AttributeError", format!("{owner} has no attribute '{name}'\n{hint}"))
     }
 
-    /// `object.name = value`, or `del object.name` if `value` is unset.
+    /// Runs `object.name = value`, or `del object.name` if `value` is unset.
     pub fn set_attribute(&mut self, object: &Value, name: &Rc<str>, value: Value) -> Outcome<()> {
         let key = Value::Text(name.clone());
         let handled = match value {
@@ -245,7 +246,7 @@ impl Run<'_> {
         if handled.is_some() { Ok(()) } else { self.assign_attribute(object, name, value) }
     }
 
-    /// `object.__setattr__`, which honors descriptors and `__slots__`.
+    /// Implements the default `object.__setattr__`, which honors descriptors and `__slots__`.
     pub fn assign_attribute(&mut self, object: &Value, name: &Rc<str>, value: Value) -> Outcome<()> {
         let class = self.type_of(object);
         let member = self.lookup(&class, name).unwrap_or_default();
@@ -289,7 +290,7 @@ impl Run<'_> {
     }
 }
 
-/// Returns the names that a hint may suggest: none that is refused, and none of the library's private ones.
+/// Returns the member names that a hint may suggest, which excludes unsupported names and the library's private ones.
 fn usable_names(members: &Dict, is_library: bool) -> impl Iterator<Item = &str> {
     let is_private = move |name: &str| is_library && name.starts_with('_') && !name.ends_with("__");
     members.names().filter(move |name| !is_private(name) && !matches!(members.named(name), Some(Value::Missing(_))))

@@ -1,15 +1,15 @@
-//! The functions that are written in Rust: a line each in a table.
+//! The table of builtin functions that are written in Rust.
 
 use super::{Given, Outcome, Range, Run, Source, Walk};
 use crate::tree::{Comparison, Operator};
 use crate::value::{Dict, Object, Value};
 
-/// A function that is always there.
+/// A builtin function that is written in Rust.
 pub(crate) struct Builtin {
     pub name: &'static str,
-    /// How many values it takes.
+    /// The accepted number of positional arguments.
     pub takes: std::ops::RangeInclusive<usize>,
-    /// The keywords that it takes; `**` stands for any.
+    /// The accepted keyword arguments. `**` accepts any.
     pub keywords: &'static [&'static str],
     pub run: fn(&mut Run, &Given) -> Outcome<Value>,
 }
@@ -160,7 +160,7 @@ impl Run<'_> {
     fn next(&mut self, given: &[Value]) -> Outcome<Value> {
         let mut walk = self.walk_iterator(&given[0], "'{}' object is not an iterator")?;
         if matches!(walk.source, Source::Custom) && given.len() == 1 {
-            // Its own `StopIteration` passes through, with its arguments.
+            // Let the iterator's own `StopIteration` propagate, with its arguments.
             return Ok(self.nested(|run| run.call_special(&given[0], "__next__", &[]))?.unwrap_or(Value::None));
         }
         self.generator_result = Value::None;

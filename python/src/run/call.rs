@@ -6,7 +6,7 @@ use crate::tree::Code;
 use crate::value::{Dict, Object, Value, short_name};
 use std::rc::Rc;
 
-/// What a call is given.
+/// The positional and keyword arguments of a call.
 #[derive(Clone, Default)]
 pub(crate) struct Given {
     pub plain: Vec<Value>,
@@ -43,7 +43,7 @@ impl std::ops::Deref for Given {
 }
 
 impl Run<'_> {
-    /// Calls anything that can be called.
+    /// Calls any callable value.
     pub fn call(&mut self, function: &Value, given: Given) -> Outcome<Value> {
         match (function, self.memory.object(function)) {
             (Value::Function(code), _) => self.enter(*code, &self.code(*code).defaults, &[], given),
@@ -101,7 +101,8 @@ impl Run<'_> {
         }
     }
 
-    /// Native functions take all of CPython's positional arguments, but not necessarily all of its keywords.
+    /// Rejects a call to a native function. A wrong positional count is a `TypeError`. Keywords are reported as
+    /// unsupported, because CPython may accept them.
     #[cold]
     fn bad_arguments(&self, function: &str, given: &Given) -> Outcome<Value> {
         if given.named.is_empty() {
@@ -128,7 +129,7 @@ impl Run<'_> {
         Ok(if let Flow::Return(value) = flow { value } else { Value::None })
     }
 
-    /// Runs `body` as part of the function at `position`.
+    /// Runs `body` with the function at index `position` as the current function.
     pub(super) fn within(
         &mut self,
         position: u16,

@@ -7,7 +7,7 @@ use crate::stdlib::{ItemKind, Library};
 use crate::tree::{Arguments, Place};
 use crate::value::{Class, Dict, Instance, Object, Value, same, short_name};
 
-/// The most ancestors of one class. It bounds the cost of an attribute lookup, which is not counted.
+/// The maximum number of ancestors of a class. This bounds attribute lookups, which are not charged as steps.
 const MAX_ANCESTORS: usize = 32;
 
 impl Library {
@@ -30,7 +30,7 @@ impl Library {
 }
 
 impl Run<'_> {
-    /// Runs the block of a class: what has a value there belongs to the class.
+    /// Runs a class body, and creates the class with the body's variables as its members.
     #[inline(never)]
     pub fn class(&mut self, position: u16, bases: &Arguments, outer: &mut Frame) -> Outcome<Value> {
         let (code, bases, mut frame) = (self.code(position), self.arguments(bases, outer)?, Vec::new());
@@ -71,7 +71,7 @@ impl Run<'_> {
         Ok(class)
     }
 
-    /// Makes a thing of a class.
+    /// Instantiates `class`, calling `__new__` and `__init__`.
     pub fn thing(&mut self, class: &Value, given: Given) -> Outcome<Value> {
         if self.lookup(class, "_abstract_").is_some_and(|names| !matches!(names, Value::None)) {
             self.call_library("abc._reject", &[class])?;
@@ -124,7 +124,7 @@ impl Run<'_> {
         self.new_object(Object::Super(class.clone(), receiver.clone()))
     }
 
-    /// Returns the class of `self`, or `cls` itself.
+    /// Returns `receiver` if it is a class, and otherwise its type.
     pub fn receiver_class(&self, receiver: &Value) -> Value {
         if self.as_class(receiver).is_some() { receiver.clone() } else { self.type_of(receiver) }
     }
@@ -150,7 +150,7 @@ impl Run<'_> {
         }
     }
 
-    /// Finds a special method, unless it is a primitive class's, whose behavior the caller implements.
+    /// Finds a special method of `value`. Ignores those of primitive classes, which the caller implements natively.
     pub fn special(&self, value: &Value, name: &str) -> Option<Value> {
         if !self.has_specials(value) {
             return None;
@@ -255,7 +255,7 @@ impl Run<'_> {
         if self.derives(class, classes) {
             return Ok(true);
         }
-        // Unions and abstract classes such as `Mapping` decide for themselves.
+        // Unions and abstract classes such as `Mapping` implement their own subclass check.
         if self.lookup(&self.receiver_class(classes), "_includes_").is_some() {
             let included = self.method(classes, "_includes_", Given::of(&[class]))?;
             return self.truth(&included);

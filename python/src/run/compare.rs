@@ -1,4 +1,4 @@
-//! What is equal, what is less, what is in what.
+//! Truth values, comparisons and membership tests.
 
 use super::{Outcome, Part, Run};
 use crate::tree::Comparison;
@@ -53,7 +53,7 @@ impl Run<'_> {
         }))
     }
 
-    /// Compares as containers do: an object always equals itself.
+    /// Tests equality as Python's containers do, where an object always equals itself.
     pub fn equal(&mut self, a: &Value, b: &Value) -> Outcome<bool> {
         match (a, b) {
             (Value::Object(a), Value::Object(b)) if a == b => Ok(true),
@@ -223,7 +223,7 @@ fn holds(comparison: Comparison, order: Option<Ordering>) -> bool {
     }
 }
 
-/// Returns a comparison's sign, its special method, and the reflected method, if it has them.
+/// Returns a comparison's symbol, special method and reflected method. The methods are empty for `in` and `is`.
 pub(super) fn spelling(comparison: Comparison) -> (&'static str, &'static str, &'static str) {
     match comparison {
         Comparison::Equal => ("==", "__eq__", "__eq__"),

@@ -108,7 +108,7 @@ impl Run<'_> {
         }
     }
 
-    /// `math.floor`, `math.ceil` and `math.trunc`.
+    /// Implements `math.floor`, `math.ceil` and `math.trunc`.
     pub fn integral(&mut self, value: &Value, round: fn(f64) -> f64) -> Outcome<Value> {
         let rounded = Value::Float(round(self.real(value)?));
         self.int(if whole(value).is_some() { value } else { &rounded })

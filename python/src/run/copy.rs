@@ -1,10 +1,10 @@
-//! The module `copy`.
+//! Python's `copy` module.
 
 use super::{Outcome, Run};
 use crate::value::{Dict, Key, Object, Value};
 
 impl Run<'_> {
-    /// `copy.copy(value)`: lists, dicts and sets are new, and hold the same.
+    /// Implements `copy.copy(value)`, a shallow copy.
     pub fn copied(&mut self, value: &Value) -> Outcome<Value> {
         self.call_special(value, "__copy__", &[])?.map_or_else(|| self.shallow_copy(value), Ok)
     }

@@ -1,11 +1,11 @@
-//! Order and chance: sorting, choosing, peers and messages.
+//! Builtins for sorting, `min` and `max`, random choices, peers and sending.
 
 use super::{Given, Outcome, Range, Run, Walk};
 use crate::tree::Comparison;
 use crate::value::{Object, Value, whole};
 
 impl Run<'_> {
-    /// Sorts `source` by the keywords `key` and `reverse` of `given`.
+    /// Returns the items of `source`, sorted according to the keyword arguments `key` and `reverse`.
     pub fn sorted(&mut self, source: &Value, given: &Given) -> Outcome<Vec<Value>> {
         let values = self.items(source)?;
         let keys = given
@@ -14,7 +14,7 @@ impl Run<'_> {
             .transpose()?;
         let keys = keys.as_ref().unwrap_or(&values);
         let reverse = given.keyword("reverse").map_or(Ok(false), |reverse| self.truth(reverse))?;
-        // Rows of one, two, four … that are in order are merged two by two. The standard library's sort can't be left at a mistake.
+        // A bottom-up merge sort, because the standard library's sort cannot stop when a comparison raises.
         let mut places: Vec<usize> = (0..values.len()).collect();
         let mut width = 1;
         while width < places.len() {
@@ -36,13 +36,13 @@ impl Run<'_> {
         Ok(places.into_iter().map(|place| values[place].clone()).collect())
     }
 
-    /// `min` and `max`: of equal values the first.
+    /// Implements `min` and `max`. The first of several equal values wins.
     pub fn extreme(&mut self, given: &Given, name: &str, beats: Comparison) -> Outcome<Value> {
         if let ([first, second], []) = (&given[..], &given.named[..]) {
             return Ok(if self.compare(beats, second, first)? { second } else { first }.clone());
         }
         let mut walk = match &given[..] {
-            // A generator runs faster in one go, and without a key function nothing can tell the difference.
+            // Draining a generator at once is faster, and without a key function the program cannot tell.
             [source] if given.keyword("key").is_none() => Walk::over(self.items(source)?),
             [source] => self.walk_through(source)?,
             values => Walk::over(values.to_vec()),
@@ -58,7 +58,7 @@ impl Run<'_> {
         best.map_or_else(|| self.fail("ValueError", format!("{name}() arg is an empty sequence")), Ok)
     }
 
-    /// A whole number below `limit`.
+    /// Returns a random integer in `0..limit`.
     fn below(&mut self, limit: u64) -> u64 {
         ((u128::from(self.host.random()) * u128::from(limit)) >> 64) as u64
     }
@@ -100,7 +100,7 @@ impl Run<'_> {
         Ok(values)
     }
 
-    /// So many values, each chosen from all.
+    /// Implements `random.choices`, which draws `k` values with replacement.
     pub fn choices(&mut self, given: &Given) -> Outcome<Value> {
         let count = given.keyword("k").map_or(Ok(1), |count| self.count(count))?.max(0);
         self.take_room(count.min(u32::MAX.into()) as u32)?;

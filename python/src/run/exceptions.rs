@@ -12,13 +12,13 @@ pub(crate) type Outcome<T> = Result<T, Box<Error>>;
 #[derive(Clone)]
 pub(crate) struct Error {
     line: u32,
-    /// The builtin class; empty if Python code raised the exception.
+    /// The name of the builtin exception class, or "" if Python code raised the exception.
     name: &'static str,
     /// CPython's message. A hint may follow a newline; the program never sees the hint.
     message: String,
     /// The exception object. For the interpreter's own errors it is created when a handler needs it.
     pub value: Value,
-    /// Limits and refusals end the program without running any handler.
+    /// Whether the error ends the program without running any handler, as limits and unsupported features do.
     is_fatal: bool,
 }
 
@@ -51,7 +51,7 @@ impl Run<'_> {
         Err(self.error(name, message, true))
     }
 
-    /// Refuses something that CPython can do.
+    /// Ends the program with an `UnsupportedFeature` fault, for valid Python that is not implemented.
     pub fn unsupported<T>(&self, feature: &str, advice: &str) -> Outcome<T> {
         self.abort(UNSUPPORTED, &refusal(feature, advice))
     }
@@ -100,7 +100,7 @@ impl Run<'_> {
         Ok(error.value.clone())
     }
 
-    /// Turns the builtin exception `name` into `None`.
+    /// Catches the builtin exception `name` and returns `None` for it. Other outcomes pass through.
     pub fn rescue<T>(&self, outcome: Outcome<T>, name: &str) -> Outcome<Option<T>> {
         match outcome {
             Err(error) if !error.is_fatal && (error.name == name || self.is_a(&error.value, name)) => Ok(None),
@@ -108,7 +108,7 @@ impl Run<'_> {
         }
     }
 
-    /// Describes an exception that nothing caught.
+    /// Converts an uncaught exception into a [`Fault`].
     pub fn report(&mut self, error: Error) -> Box<Fault> {
         let Error { line, name, message, value, .. } = error;
         if !message.is_empty() || matches!(value, Value::Unset) {

@@ -1,4 +1,4 @@
-//! What expressions are worth.
+//! Evaluates expressions.
 
 use super::{Frame, Given, Outcome, Run};
 use crate::tree::{Arguments, Comprehension, Expr, Shape, Trailer};
@@ -119,7 +119,7 @@ impl Run<'_> {
         Ok(value)
     }
 
-    /// The values of several expressions, with lists after `*` spread out.
+    /// Evaluates `parts` in order, unpacking starred ones.
     pub fn all(&mut self, parts: &[Expr], frame: &mut Frame) -> Outcome<Vec<Value>> {
         let mut values = Vec::with_capacity(parts.len());
         for part in parts {
@@ -141,7 +141,7 @@ impl Run<'_> {
             functions.push((self.expression(decorator, frame)?, *line));
         }
         let mut value = self.expression(definition, frame)?;
-        // A decorator may set attributes on the function, which takes an object of its own.
+        // A decorator may set attributes on the function, so the function needs a heap object.
         if let Value::Function(code) = value {
             value = self.new_object(Object::Function(code, Vec::new(), Vec::new(), Value::Unset))?;
         }
@@ -234,7 +234,7 @@ impl Run<'_> {
         Ok(value)
     }
 
-    /// Where a slice begins and ends, and in which steps it goes.
+    /// Evaluates the start, stop and step of a slice. An omitted part is Python's `None`.
     pub fn bounds(&mut self, parts: &[Option<Expr>; 3], frame: &mut Frame) -> Outcome<[Value; 3]> {
         let mut bounds = [Value::None, Value::None, Value::None];
         for (bound, part) in bounds.iter_mut().zip(parts) {
@@ -268,7 +268,7 @@ impl Run<'_> {
     ) -> Outcome<()> {
         let Some(this) = comprehension.clauses.get(clause) else {
             let item = self.expression(&comprehension.item, frame)?;
-            // Room is counted once the whole is there; until then every value has cost a step.
+            // Memory is charged when the result is complete. Until then, the step limit bounds its size.
             if comprehension.shape == Shape::List {
                 list.push(item);
             } else {

@@ -49,7 +49,7 @@ impl Spec {
         (rest.chars().count() <= 1).then_some(spec)
     }
 
-    /// Consumes a printf-style spec, from after its `%` and key.
+    /// Consumes a printf-style spec, starting after its `%` and optional mapping key.
     fn parse_percent(rest: &mut &str) -> Self {
         let flags: String = std::iter::from_fn(|| eat(rest, "-+ #0")).collect();
         let width = digits(rest).unwrap_or_default();
@@ -133,7 +133,7 @@ fn float(number: f64, kind: Option<char>, precision: Option<usize>) -> Option<St
 }
 
 impl Run<'_> {
-    /// Lays a value out as `style` says, in the words of Python's format.
+    /// Formats `value` with the format spec `style`, like Python's `format()`.
     pub fn styled(&mut self, value: &Value, style: &str) -> Outcome<String> {
         if self.has_specials(value)
             && let Some(text) = self.shown(value, "__format__", &[&style.into()])?
@@ -205,7 +205,7 @@ impl Run<'_> {
         Ok(text)
     }
 
-    /// `"{} knows {}".format(me, news)`. `next` counts the automatically numbered fields.
+    /// Implements `str.format`. `next` is the index for the next automatically numbered field.
     pub fn format_method(&mut self, pattern: &str, given: &Given, next: &mut usize) -> Outcome<String> {
         let (mut text, mut rest) = (String::new(), pattern);
         while let Some(brace) = rest.find(['{', '}']) {
@@ -253,7 +253,7 @@ impl Run<'_> {
         Ok(value)
     }
 
-    /// The old way to lay out values: `"%s knows %d" % (me, 3)`.
+    /// Implements printf-style formatting, as in `"%s has %d" % (name, 3)`.
     pub fn percent(&mut self, pattern: &str, operand: &Value) -> Outcome<Value> {
         self.work(pattern.len() as u64 / 16)?;
         let is_tuple = self.is_a(operand, "tuple");
@@ -277,7 +277,7 @@ impl Run<'_> {
                 None => self.fail("TypeError", "not enough arguments for format string"),
             }?;
         }
-        // Python lets anything that might be a mapping go unused.
+        // Leftover arguments are an error, unless the operand might be a mapping.
         if values.next().is_some()
             && (is_tuple || self.is_a(operand, "str") || self.lookup(&self.type_of(operand), "__getitem__").is_none())
         {

@@ -32,7 +32,7 @@ impl Run<'_> {
         self.generator(code, frame, vec![branch(1), walk, branch(0)])
     }
 
-    /// Records `index` if the generator is being suspended.
+    /// Appends the statement or branch `index` to the resume path if `flow` is a `yield`. Returns `flow`.
     pub(super) fn mark(&mut self, flow: Flow, index: usize) -> Flow {
         if matches!(flow, Flow::Yield(_)) {
             self.path.push(branch(index));

@@ -26,7 +26,7 @@ pub(super) const INTRINSICS: &[Builtin] = builtins! {
     "_index", 1..=1, |run, given| run.count(&given[0]).map(Value::Int);
     "_real", 1..=1, |run, given| run.real(&given[0]).map(Value::Float);
     "_str", 1..=1, |run, given| run.string(&given[0]).map(Value::Text);
-    // The node.
+    // The node's state, errors and output.
     "_active_exception", 0..=0, |run, _| run.active_exception();
     "_deadlock", 1..=1, |run, given| run.abort("RuntimeError", &run.string(&given[0])?);
     "_function", 0..=0, |run, _| Ok(Value::Text(run.code(run.caller).name.clone()));
@@ -71,7 +71,7 @@ impl Run<'_> {
         if matches!(dict.missing, Value::Unset) { Value::None } else { dict.missing.clone() }
     }
 
-    /// `type(name, bases, members)`.
+    /// Implements `type(name, bases, members)`.
     fn dynamic_class(&mut self, given: &[Value]) -> Outcome<Value> {
         let (name, plain, members) = (self.string(&given[0])?, self.items(&given[1])?, self.dict_of(&given[2])?);
         self.new_class(&name, 0, members, Given { plain, named: Vec::new() })
@@ -131,7 +131,7 @@ impl Run<'_> {
         }
     }
 
-    /// `_digest(algorithm, chunks, size)`.
+    /// Implements `_digest(algorithm, chunks, size)`, the hash functions behind `hashlib`.
     fn digest(&mut self, given: &[Value]) -> Outcome<Value> {
         let (name, size, mut data) = (self.string(&given[0])?, self.count(&given[2])?, Vec::new());
         for chunk in self.items(&given[1])? {
@@ -155,7 +155,7 @@ impl Run<'_> {
         }
     }
 
-    /// `_zlib_checksum(algorithm, data, running value)`.
+    /// Implements `_zlib_checksum(algorithm, data, start)`: Adler-32 or CRC-32, continued from the checksum `start`.
     fn zlib_checksum(&mut self, given: &[Value]) -> Outcome<Value> {
         static CRC: crc::Crc<u32> = crc::Crc::<u32>::new(&crc::CRC_32_ISO_HDLC);
         let (data, start) = (self.buffer(&given[1])?, self.count(&given[2])? as u32);

@@ -219,7 +219,7 @@ fn translate(error: &serde_json::Error, text: &str) -> Option<(&'static str, usi
 }
 
 impl Run<'_> {
-    /// Takes the value, and then the options in the order of [`Encoder`]'s fields.
+    /// Implements `json.dumps`. `given` holds the value, and then the options in the order of [`Encoder`]'s fields.
     pub fn json_dumps(&mut self, given: &[Value]) -> Outcome<Value> {
         let mut encoder = Encoder {
             indent: given[1].as_str(),

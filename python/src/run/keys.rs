@@ -9,7 +9,7 @@ use std::hash::{Hash, Hasher};
 use std::rc::Rc;
 
 impl Run<'_> {
-    /// A value that can be a key.
+    /// Converts `value` into a dict or set key. Raises `TypeError` if it is unhashable.
     #[inline]
     pub fn key(&mut self, value: Value) -> Outcome<Key> {
         self.work(u64::from(value.weight() / 4))?;
@@ -50,7 +50,7 @@ impl Run<'_> {
         let first = self.memory.interned.partition_point(|(other, _)| *other < hash);
         let candidates = self.memory.interned[first..].iter().take_while(|(other, _)| *other == hash);
         for candidate in candidates.map(|(_, place)| Value::Object(*place)).collect::<Vec<_>>() {
-            // The table serves all dicts, so it must not introduce unrelated classes to each other's `__eq__`.
+            // All dicts share this table, so skip unrelated classes, whose `__eq__` may not expect each other.
             if self.are_related(&candidate, value) && self.equal(&candidate, value)? {
                 return Ok(candidate);
             }
@@ -68,7 +68,8 @@ impl Run<'_> {
         self.lineage(&a).filter(|class| self.derives(&b, class)).count() > 1
     }
 
-    /// `hash(value)`. CPython salts the hash of a string per process, so only `__hash__` may hash more than numbers.
+    /// Implements `hash(value)`. Only numbers and objects with `__hash__` are supported outside a dict or set lookup,
+    /// because CPython salts string hashes per process.
     pub fn hash(&mut self, value: &Value) -> Outcome<i64> {
         const MODULUS: i64 = (1 << 61) - 1;
         if self.special(value, "__hash__").is_some_and(|method| !matches!(method, Value::None)) {
@@ -95,7 +96,7 @@ impl Run<'_> {
                     mixer.write_u64(self.nested(|run| run.hash(part))? as u64);
                 }
             }
-            // An address changes when garbage is collected.
+            // Do not hash the address, which changes when garbage is collected.
             Value::Object(_) => {}
             _ => Key(value).hash(&mut mixer),
         }

@@ -82,7 +82,7 @@ impl Run<'_> {
     }
 
     pub fn extend(&mut self, list: &Value, more: &Value) -> Outcome<()> {
-        // A generator may look at the list while it grows.
+        // Append one value at a time, because a generator may read the list as it grows.
         if matches!(self.memory.object(more), Some(Object::Iterator(..))) {
             return self.each(more, &mut |run, value| run.append(list, value));
         }
@@ -179,7 +179,7 @@ impl Run<'_> {
         self.memory.instance(value).is_some_and(|instance| self.lookup(&instance.class, "keys").is_some())
     }
 
-    /// The entries of a mapping.
+    /// Returns a copy of a mapping's entries.
     pub fn dict_of(&mut self, source: &Value) -> Outcome<Dict> {
         if let Some(Object::Dict(entries)) = self.memory.object(&self.memory.unwrapped(source)) {
             let entries = Dict { missing: Value::Unset, ..entries.clone() };

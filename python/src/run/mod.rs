@@ -1,4 +1,4 @@
-//! Runs a program: calls, statements, and the limits that hold for them.
+//! The tree-walking interpreter: its state, its statements, and its limits on steps, memory and recursion.
 
 mod assign;
 mod attributes;
@@ -45,13 +45,13 @@ use std::rc::Rc;
 pub(crate) use tracer::Tracer;
 pub(crate) use walk::{Part, Range, Source, Walk};
 
-/// How many expressions may be unfinished inside each other. It keeps the interpreter within the stack of a browser's worker; a
-/// function that calls itself gets some sixty calls deep.
+/// The maximum nesting of expressions and blocks under evaluation. This fits the stack of a browser's worker, and
+/// allows about 60 recursive calls.
 const DEEPEST: u32 = 200;
-/// The most that one node may hold, in values.
+/// The memory limit of one node, in values.
 const ROOM: u32 = 1_000_000;
 
-/// What one call of a program holds while it runs.
+/// The interpreter's state during one call into the program.
 pub(crate) struct Run<'a> {
     pub program: &'a Program,
     pub memory: &'a mut Memory,
@@ -59,9 +59,9 @@ pub(crate) struct Run<'a> {
     pub steps: u64,
     pub depth: u32,
     pub line: u32,
-    /// The function that runs: its position in the program.
+    /// The code index of the running function.
     pub inside: u16,
-    /// The mistake that an `except` takes care of.
+    /// The exception that an `except` block or `__exit__` method is handling.
     pub caught: Option<Box<Error>>,
     /// Present only in a call that is traced.
     pub tracer: Option<Box<Tracer>>,
@@ -72,7 +72,7 @@ pub(crate) struct Run<'a> {
     path: Vec<Walk>,
     /// Collects the values of a generator that runs to its end without being suspended.
     sink: Option<Vec<Value>>,
-    /// What the generator that ended last returned, for the `StopIteration` of `next()`.
+    /// The return value of the most recently finished generator, for the `StopIteration` that `next()` raises.
     generator_result: Value,
     /// The objects whose `repr()` is being computed, to detect cycles.
     printing: Vec<u32>,
@@ -82,7 +82,7 @@ pub(crate) struct Run<'a> {
     pending_output: String,
 }
 
-/// The variables of one function.
+/// The local variables of one function call.
 type Frame = Vec<Value>;
 
 /// How a statement ends.
@@ -124,7 +124,7 @@ impl<'a> Run<'a> {
         }
     }
 
-    /// Notes the current line, unless it is in the library.
+    /// Sets the current line, unless `line` is in library code.
     #[inline]
     fn reach(&mut self, line: u32) {
         if line < FIRST_LINE {
@@ -132,7 +132,7 @@ impl<'a> Run<'a> {
         }
     }
 
-    /// Counts steps, which end an endless loop at the same place on every machine.
+    /// Charges `steps` against the step limit, which ends an infinite loop at the same point on every machine.
     pub fn work(&mut self, steps: u64) -> Outcome<()> {
         if self.steps < steps {
             self.steps = 0;
@@ -142,7 +142,7 @@ impl<'a> Run<'a> {
         Ok(())
     }
 
-    /// Counts room for values.
+    /// Charges `cells` values against the memory limit, and one step for every 16 of them.
     pub fn take_room(&mut self, cells: u32) -> Outcome<()> {
         self.memory.cells = self.memory.cells.saturating_add(cells);
         if self.memory.cells > ROOM {
@@ -151,7 +151,7 @@ impl<'a> Run<'a> {
         self.work(u64::from(cells / 16))
     }
 
-    /// Counts room for a value that may be huge, before it is built.
+    /// Charges a possibly huge value against the memory limit, before it is built.
     pub fn reserve(&mut self, cells: u64) -> Outcome<()> {
         self.take_room(u32::try_from(cells).unwrap_or(u32::MAX))
     }
@@ -261,7 +261,7 @@ impl<'a> Run<'a> {
         self.within(0, &mut frame, |run, frame| run.block(&program.codes[0].body, frame)).map(|_| ())
     }
 
-    /// Goes one expression or block deeper; whoever calls this comes up again.
+    /// Enters one more level of recursion, or fails at the limit. The caller must decrement `depth` afterward.
     fn deeper(&mut self) -> Outcome<()> {
         if self.depth == DEEPEST {
             let says = "maximum recursion depth exceeded. The limit here is about 60 calls";
@@ -300,7 +300,7 @@ impl<'a> Run<'a> {
         Ok(Flow::Next)
     }
 
-    /// Runs the branch number `index` of a statement.
+    /// Runs `body`, which is branch number `index` of its statement.
     fn branch(&mut self, body: &[Statement], index: usize, frame: &mut Frame) -> Outcome<Flow> {
         if body.is_empty() {
             return Ok(Flow::Next);

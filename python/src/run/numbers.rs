@@ -1,8 +1,8 @@
-//! Numbers as Python has them: division that rounds down, and the shortest way to write a float.
+//! Python's arithmetic on integers and floats, and its formatting of floats.
 
 use crate::tree::Operator;
 
-/// What two floats make; `None` if that is a division by zero.
+/// Applies an arithmetic operator to two floats. Returns `None` for a division by zero.
 pub(super) fn floats(operator: Operator, a: f64, b: f64) -> Option<f64> {
     match operator {
         Operator::Add => Some(a + b),
@@ -16,13 +16,13 @@ pub(super) fn floats(operator: Operator, a: f64, b: f64) -> Option<f64> {
             let whole = (a - remainder(a, b)) / b;
             let floor = whole.floor();
             let floor = if whole - floor > 0.5 { floor + 1.0 } else { floor };
-            // Nothing has a sign, too, and Python shows it.
+            // Keep the sign of a zero result, because Python prints `-0.0`.
             Some(if floor == 0.0 { 0.0_f64.copysign(a / b) } else { floor })
         }
     }
 }
 
-/// The remainder, which has the sign of what was divided by.
+/// Returns Python's `a % b`, which has the sign of `b`.
 fn remainder(a: f64, b: f64) -> f64 {
     let rest = a % b;
     if rest == 0.0 {
@@ -34,7 +34,7 @@ fn remainder(a: f64, b: f64) -> f64 {
     }
 }
 
-/// What two whole numbers make; `None` if it does not fit 64 bits. The right one is no zero where that is divided by.
+/// Applies an operator to two integers. Returns `None` on overflow. The caller handles `/` and division by zero.
 pub(super) fn whole(operator: Operator, a: i64, b: i64) -> Option<i64> {
     match operator {
         Operator::Add => a.checked_add(b),
@@ -67,7 +67,7 @@ pub(super) fn whole(operator: Operator, a: i64, b: i64) -> Option<i64> {
     }
 }
 
-/// A float in the shortest way that reads back as the same, laid out as Python does.
+/// Formats a float like Python's `repr()`, with the fewest digits that round-trip.
 pub(crate) fn written(number: f64) -> String {
     if number.is_nan() {
         return "nan".into();
@@ -86,7 +86,7 @@ pub(crate) fn written(number: f64) -> String {
     format!("{digits}e{sign}{:02}", exponent.abs())
 }
 
-/// `round(number, places)`.
+/// Implements `round(number, places)`.
 pub(super) fn rounded(number: f64, places: i64) -> f64 {
     if !number.is_finite() || places > 300 {
         return number;

@@ -1,4 +1,4 @@
-//! What operators make of values.
+//! Unary, binary and augmented operators.
 
 use super::{Outcome, Part, Run, numbers};
 use crate::tree::{OPERATORS, Operator};
@@ -110,7 +110,7 @@ impl Run<'_> {
         self.set_of(kept)
     }
 
-    /// `a += b`: lists, dicts and sets change themselves, everything else is made anew.
+    /// Applies an augmented operator such as `a += b`. Lists, dicts and sets change in place.
     pub fn change_by(&mut self, operator: Operator, a: Value, b: Value) -> Outcome<Value> {
         if let (Value::Int(first), Value::Int(second)) = (&a, &b) {
             return self.whole(operator, *first, *second, false);

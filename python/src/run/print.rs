@@ -5,7 +5,7 @@ use crate::stdlib::ItemKind;
 use crate::value::{Object, Value, short_name};
 
 impl Run<'_> {
-    /// As `str()` has it.
+    /// Returns `str(value)`.
     pub fn written(&mut self, value: &Value) -> Outcome<String> {
         match (self.shown(value, "__str__", &[])?, self.memory.unwrapped(value)) {
             (Some(text), _) => Ok(text),
@@ -23,7 +23,7 @@ impl Run<'_> {
         }
     }
 
-    /// As it would stand in a program.
+    /// Returns `repr(value)`.
     pub fn quoted(&mut self, value: &Value) -> Outcome<String> {
         self.work(1 + u64::from(value.weight()) / 8)?;
         Ok(match value {
@@ -148,7 +148,7 @@ impl Run<'_> {
     }
 }
 
-/// A text as it would stand in a program.
+/// Returns a string as a quoted and escaped Python literal.
 pub(crate) fn quoted(letters: &str) -> String {
     let quote = if letters.contains('\'') && !letters.contains('"') { '"' } else { '\'' };
     let mut text = String::from(quote);

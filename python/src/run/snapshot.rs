@@ -16,7 +16,7 @@ const MAX_ENTRIES: usize = 1_000;
 /// How many levels of containers are shown.
 const MAX_NESTING: u32 = 8;
 
-/// A value at one moment.
+/// A description of a value at one step of a trace.
 pub(super) struct Snapshot {
     pub text: String,
     /// The entries of a dict or the attributes of an instance, each with its subscript or dotted name.

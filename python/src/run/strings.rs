@@ -9,7 +9,7 @@ fn is_space(letter: char) -> bool {
 }
 
 impl Run<'_> {
-    /// Returns `None` for a name or for arguments that it does not handle.
+    /// Calls the string method `name`. Returns `None` if the method or these arguments are not implemented natively.
     #[inline(never)]
     pub fn text_method(&mut self, text: &str, name: &str, given: &Given) -> Outcome<Option<Value>> {
         use Value::{Bool, Int, Text};

@@ -24,7 +24,7 @@ impl Run<'_> {
         })
     }
 
-    /// The position that an index means in a row of `length`. `what` starts the message of an `IndexError`.
+    /// Resolves a possibly negative `index` in a sequence of `length` items. `what` starts the `IndexError` message.
     pub fn position(&self, object: &Value, index: &Value, length: u64, what: &str) -> Outcome<u64> {
         let Some(index) = whole(index).or_else(|| whole(&self.memory.base(index)?)) else {
             return match object {
@@ -129,7 +129,7 @@ impl Run<'_> {
         Ok(self.list_mut(list)?.remove(position as usize))
     }
 
-    /// `del object[index]`.
+    /// Runs `del object[index]`.
     pub fn remove_entry(&mut self, object: &Value, index: &Value) -> Outcome<Value> {
         match self.memory.object(object) {
             Some(Object::List(_)) => self.take_item(object, index, "list assignment"),
@@ -181,7 +181,7 @@ impl Run<'_> {
         Ok((sequence, Range { start: numbers[0].map_or(first, clamp), stop: numbers[1].map_or(last, clamp), step }))
     }
 
-    /// Puts other values in the place of a slice, or deletes it.
+    /// Replaces a slice of a list with `values`, or deletes the slice if `values` is `None`.
     pub fn replace(&mut self, object: &Value, bounds: &[Value; 3], values: Option<Vec<Value>>) -> Outcome<()> {
         let (list, range) =
             self.select(object, bounds, if values.is_some() { "__setitem__" } else { "__delitem__" })?;

@@ -21,7 +21,7 @@ pub(crate) struct Tracer {
     window: Range<usize>,
     /// The program's running functions, the innermost last.
     scopes: Vec<Scope>,
-    /// The current step's scope, and the locals and globals before it, while its changes are unknown.
+    /// The current step's scope index, and the locals and globals before the step. Kept until its changes are computed.
     pending: Option<(usize, [Variables; 2])>,
     last_comparison: Option<(Value, Comparison, Value)>,
 }
@@ -100,7 +100,7 @@ impl Run<'_> {
                 scope.frame.clone_from(frame);
             }
             run.finish_step(tracer);
-            // The handler's variables remain for the last step.
+            // Keep the outermost scope, so that the last step can show its variables.
             let [.., caller, _] = &tracer.scopes[..] else { return };
             let (line, discards_result) = (caller.line, caller.discards_result);
             tracer.scopes.pop();
@@ -141,7 +141,7 @@ impl Run<'_> {
         tracer.trace
     }
 
-    /// Calls `hook` if the running function is one whose lines are steps.
+    /// Calls `hook` if the call is traced and is not in library code, a class body or an anonymous function.
     fn in_program(&mut self, hook: &dyn Fn(&Self, &mut Tracer)) {
         let code = self.code(self.inside);
         let is_anonymous = self.inside > 0 && code.name.starts_with('<');

@@ -1,11 +1,11 @@
-//! Between a node's memory and the world: messages are copies, so that no node reaches into another.
+//! Copies messages into and out of a node's memory, so that nodes share no mutable state.
 
 use super::{Given, Outcome, Run, Walk};
 use crate::Data;
 use crate::export::{Export, NoCopy, Purpose};
 use crate::value::{Dict, Object, Value};
 
-/// The longest message, in values.
+/// The maximum size of a message, in values.
 const LONGEST: u32 = 20_000;
 
 impl Run<'_> {

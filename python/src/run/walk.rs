@@ -1,14 +1,14 @@
-//! Going through the values of something, one by one.
+//! Iterators and iteration.
 
 use super::{Frame, Given, Outcome, Run};
 use crate::tree::{Expr, Operator, Target, Trailer};
 use crate::value::{Key, Object, Value};
 
-/// Where a loop stands: the state of an iterator. The default one is exhausted.
+/// The state of an iterator. The default is an exhausted iterator.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Walk {
     pub source: Source,
-    /// How many values it has produced.
+    /// How many values the iterator has produced.
     pub at: usize,
     pub subject: Value,
     pub values: Vec<Value>,
@@ -18,14 +18,14 @@ pub(crate) struct Walk {
 /// Where a [`Walk`] gets its values.
 #[derive(Clone, Copy, Debug, Default)]
 pub(crate) enum Source {
-    /// Its own `values`.
+    /// The iterator's own `values`.
     #[default]
     Values,
     /// The list `subject`, which may change meanwhile.
     List,
     /// The list `subject`, backward from this length.
     Reversed(usize),
-    /// The list `subject` of a deque, which must keep this length and the first item in `values`.
+    /// The list `subject` behind a deque. Iteration fails if its length or first item (saved in `values`) changes.
     Deque(usize),
     /// The dict or set `subject`, which must keep this size.
     Dict(usize, Part),
@@ -33,24 +33,24 @@ pub(crate) enum Source {
     Range(Range),
     /// The iterator `subject`, which others may advance too.
     Shared,
-    /// `subject.__next__()`.
+    /// Calls to `subject.__next__()`.
     Custom,
     Zip,
     /// The function `subject`, applied to the values of `inner`.
     Map,
     Filter,
-    /// The values of `inner`, counted from `subject`.
+    /// The values of `inner`, numbered starting at `subject`.
     Enumerate,
-    /// This function, with its frame in `values` and the path to its `yield` in `inner`.
+    /// The generator with this code index. Its frame is in `values`, and the path to its `yield` in `inner`.
     Generator(u16),
-    /// A step of such a path: the statement or branch number `at`.
+    /// One step of a generator's resume path: the statement or branch number `at`.
     Branch,
     /// Stands in for an iterator while it runs.
     Running,
     Exhausted,
 }
 
-/// What is wanted of each entry.
+/// The part of each dict entry that an iterator or view yields.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(crate) enum Part {
     Key,
@@ -91,17 +91,17 @@ impl Walk {
         Self { values, ..Self::default() }
     }
 
-    /// The room that it takes, in values.
+    /// Returns the iterator's size in values, for the memory limit.
     pub fn weight(&self) -> u32 {
         self.values.iter().map(Value::weight).chain(self.inner.iter().map(Self::weight)).fold(4, u32::saturating_add)
     }
 }
 
 impl Run<'_> {
-    /// Begins to go through what an expression is worth.
+    /// Evaluates `source` and returns an iterator over the result.
     #[inline(never)]
     pub fn walk(&mut self, source: &Expr, frame: &mut Frame) -> Outcome<Walk> {
-        // `known.items()` and its like go through the dict itself, without a view.
+        // For `keys()`, `values()` and `items()`, iterate over the dict directly, without allocating a view.
         if let Expr::Postfix(object, trailers) = source
             && let [Trailer::Method(name, arguments, line)] = &trailers[..]
             && let Some(part) = part(name)
@@ -160,7 +160,7 @@ impl Run<'_> {
         self.type_error(&format!("'{{}}' object is not iterable\n{hint}"), &[value])
     }
 
-    /// Continues an iterator; raises `complaint` for any other value.
+    /// Wraps an existing iterator. Raises a `TypeError` with the message `complaint` for any other value.
     pub fn walk_iterator(&mut self, iterator: &Value, complaint: &str) -> Outcome<Walk> {
         match self.memory.object(iterator) {
             Some(Object::Iterator(..)) => Ok(Walk::new(Source::Shared, iterator.clone())),
@@ -192,7 +192,7 @@ impl Run<'_> {
         self.iterator(class, walk)
     }
 
-    /// Gives `target` the next value; false if there is none.
+    /// Assigns the iterator's next value to `target`. Returns `false` if the iterator is exhausted.
     pub fn next_into(&mut self, walk: &mut Walk, target: &Target, frame: &mut Frame) -> Outcome<bool> {
         // `for key, value in ...items()` needs no tuple.
         if let (Source::Dict(size, Part::Both), Target::Several(names)) = (&walk.source, target)
@@ -221,7 +221,7 @@ impl Run<'_> {
         }
     }
 
-    /// Returns the next value for a builtin, at the cost of one step for every few values.
+    /// Returns the iterator's next value to a builtin, charging one step for every 8 values.
     pub fn pull(&mut self, walk: &mut Walk) -> Outcome<Option<Value>> {
         self.work(u64::from(walk.at % 8 == 7))?;
         self.advance(walk)
@@ -346,7 +346,7 @@ impl Run<'_> {
         self.nested(|run| values.iter().map(|value| map(run, value)).collect())
     }
 
-    /// All values of something that can be gone through.
+    /// Collects all values of an iterable.
     pub fn items(&mut self, source: &Value) -> Outcome<Vec<Value>> {
         let values = match (source, self.memory.object(source)) {
             (Value::Tuple(tuple), _) => tuple.values.clone(),
@@ -378,7 +378,7 @@ impl Run<'_> {
     }
 }
 
-/// What a method of dicts gives of each entry.
+/// Returns the part of each entry that the dict method `keys`, `values` or `items` yields.
 pub(super) fn part(method: &str) -> Option<Part> {
     Some(match method {
         "keys" => Part::Key,

@@ -1,6 +1,6 @@
 //! What to use instead of an unsupported name.
 
-/// Modules and functions, and the advice for them.
+/// Space-separated names of unsupported modules and functions, each with the advice to show.
 const ADVICE: [(&str, &str); 19] = [
     ("pickle marshal struct base64", "send(peer, message) takes dicts, lists and objects as they are"),
     (

@@ -9,7 +9,7 @@
 //! * Mutable state lives in the dict that `_state()` returns, which belongs to the node.
 //! * `_native` lists a primitive class's methods that are written in Rust. A `def` with the name of a native function
 //!   or method handles the arguments that the native one does not.
-//! * `_unsupported` lists names that CPython has. Using one is refused, so that it cannot pass for an `AttributeError`.
+//! * `_unsupported` lists names that only CPython has. Using one is an `UnsupportedFeature`, not an `AttributeError`.
 
 pub(crate) mod advice;
 
@@ -25,7 +25,7 @@ thread_local! {
     pub(crate) static LIBRARY: Library = Library::link();
 }
 
-/// The position of the library's first function. A program's functions come before it.
+/// The code index of the library's first function. A program's functions have lower indices.
 pub(crate) const FIRST_CODE: u16 = 1 << 15;
 /// Library lines are numbered from here, so that a fault keeps the line of the program's own call.
 pub(crate) const FIRST_LINE: u32 = 1 << 20;
@@ -67,7 +67,7 @@ const MODULES: &[(&str, &str)] = &[
     ("zlib", include_str!("zlib.py")),
 ];
 
-/// The first items, in order. Saved digests contain their ids, so this list must not change.
+/// The names of the library's first items, in ID order. Saved digests contain these IDs, so the list must not change.
 const STABLE: &str = "abs all any bool checksum choice choices chr collections collections.Counter \
     collections.defaultdict collections.deque copy copy.copy copy.deepcopy dict divmod enumerate filter float \
     functools functools.reduce int isinstance iter len list map math math.ceil math.exp math.floor math.log math.log2 \
@@ -117,7 +117,7 @@ pub(crate) struct Resolved {
 #[derive(Default)]
 pub(crate) struct Item {
     pub kind: ItemKind,
-    /// The name of any item, the members of a class or module, and the code of a class or function.
+    /// Holds the item's name, its members if it is a class or module, and its code if it is a class or function.
     pub class: Class,
     pub native: Option<&'static Builtin>,
     resolved: OnceCell<Resolved>,
@@ -138,7 +138,7 @@ impl Library {
         &self.items[usize::from(id)]
     }
 
-    /// Returns all members of a class; none for any other item.
+    /// Returns all members of the class `id`, including inherited ones. They are empty if the item is not a class.
     pub fn resolved(&self, id: u16) -> &Resolved {
         let item = self.item(id);
         item.resolved.get_or_init(|| {
@@ -158,7 +158,7 @@ impl Library {
         })
     }
 
-    /// Returns the definition with this dotted name; unset if there is none.
+    /// Returns the definition with this dotted name, or `Value::Unset` if there is none.
     pub fn get(&self, name: &str) -> Value {
         self.names.named(name).cloned().unwrap_or_default()
     }
@@ -189,7 +189,7 @@ impl Library {
         self.names.named(&path).filter(|_| !name.starts_with('_')).cloned().unwrap_or(Value::Missing(path.into()))
     }
 
-    /// Returns the class that `value` is, whether of the library or of the program.
+    /// Returns `value` as a class, if it is a class of the library or of the program.
     pub fn class<'a>(&'a self, memory: &'a Memory, value: &Value) -> Option<&'a Class> {
         match (value, memory.object(value)) {
             (Value::Builtin(id), _) if self.item(*id).kind == ItemKind::Class => Some(&self.item(*id).class),
@@ -198,7 +198,7 @@ impl Library {
         }
     }
 
-    /// Finds a class by its name in a message; unset if there is none.
+    /// Finds a class by the name that a message uses for it. Returns `Value::Unset` if there is none.
     pub fn find_class(&self, memory: &Memory, name: &str) -> Value {
         let is_it = |object: &Object| matches!(object, Object::Class(class) if *class.name == *name);
         match self.get(name) {
@@ -207,9 +207,11 @@ impl Library {
         }
     }
 
+    /// Parses the library's modules and links them into one table.
+    ///
     /// # Panics
     ///
-    /// If a module breaks the rules above, in which case every test fails.
+    /// If a module breaks the rules at the top of this file, in which case every test fails.
     fn link() -> Self {
         let mut library = Self::default();
         for name in STABLE.split(' ') {
@@ -301,7 +303,7 @@ impl Linker<'_> {
                     ("_unsupported", _) => {
                         listed.for_each(|path| self.library.define(&path, Value::Missing(path.as_str().into())));
                     }
-                    // Public functions are items, which do not bind as methods.
+                    // Public functions become items, so that they do not bind as methods, like CPython's builtins.
                     (_, Value::Function(code)) if !self.code(scope).is_class && !name.starts_with('_') => {
                         self.library.declare(&path).class.code = *code;
                     }

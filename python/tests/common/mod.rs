@@ -1,8 +1,8 @@
-//! A world of one node, for tests.
+//! A single-node host and helpers for tests.
 
 use small_python::{Data, Fault, Host, Memory, Program};
 
-/// Keeps what the program does.
+/// A host that records what the program prints and sends.
 #[derive(Default)]
 pub struct World {
     pub lines: Vec<String>,
@@ -39,7 +39,7 @@ impl Host for World {
     }
 }
 
-/// Reads a program and runs it from its first line on.
+/// Parses a program and runs its top level.
 #[allow(dead_code)]
 pub fn begin(text: &str) -> Result<(Program, Memory, World), Box<Fault>> {
     let (program, mut world) = (Program::new(text)?, World::default());
@@ -47,7 +47,7 @@ pub fn begin(text: &str) -> Result<(Program, Memory, World), Box<Fault>> {
     Ok((program, memory, world))
 }
 
-/// What a program prints, and the mistake that ended it.
+/// Runs a program. Returns its output, and the fault that ended it, if any.
 #[allow(dead_code)]
 pub fn printed(text: &str) -> (Vec<String>, Option<Box<Fault>>) {
     let mut world = World::default();
