@@ -4,16 +4,19 @@ use std::fmt;
 
 /// An error in a Python program: its line, exception name and message.
 #[derive(Clone, Debug, PartialEq, Eq)]
+#[doc(alias = "error")]
 pub struct Fault {
     /// The line number, starting at 1, or 0 if the error concerns the whole program.
     pub line: u32,
     /// The exception's name, such as `NameError`.
     pub name: &'static str,
     /// The error message, with a hint where possible.
+    #[doc(alias = "message")]
     pub says: String,
 }
 
 /// A `Result` whose error is a [`Fault`].
+#[doc(alias = "Result")]
 pub type Outcome<T> = Result<T, Box<Fault>>;
 
 impl fmt::Display for Fault {

@@ -53,6 +53,7 @@ impl Memory {
     }
 
     /// Feeds the globals and all reachable objects to the hash function `print`, as 64-bit words.
+    #[doc(alias = "hash")]
     pub fn fingerprint(&self, print: &mut dyn FnMut(u64)) {
         let mut held = self.clone();
         // To keep saved digests valid, hash a `Counter` or an unbounded `deque` as its underlying dict or list.
