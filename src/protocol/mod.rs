@@ -1,9 +1,11 @@
-//! The boundary between a protocol and the world.
+//! The [`Protocol`] trait: the interface between a gossip protocol and the simulator.
 //!
-//! A protocol is one node's view: a state machine without I/O. It gets an input (start, timer, message, order),
-//! may read this node's own clock and roll this node's own dice through its [`Context`], and writes effects (send,
-//! set a timer, note) into a buffer. One loop in the simulator applies them. Handlers return nothing: a stale or absurd message is
-//! ignored, and a program that cannot go on says so by [`Context::fail`].
+//! A protocol is the state machine of one node, and does no I/O. It has a handler for each input: a process start, a
+//! timer, a message or a command. Through its [`Context`], a handler reads the node's clocks, draws random numbers, and
+//! queues [`Effect`]s such as sending a message. The simulator applies the effects after the handler returns.
+//!
+//! Handlers return no errors. They ignore stale or invalid messages, and call [`Context::fail`] if the process cannot
+//! continue. For a complete example, see the [guide](crate::guide).
 //!
 //! ```text
 //!            start / timer / message / order
@@ -12,16 +14,21 @@
 //!     └──────────── Effect: send, timer, tick, note ◀┘
 //! ```
 //!
-//! What a handler may rely on:
+//! # Guarantees
 //!
-//! - It runs only while its node is up, after [`start`](Protocol::start), and no other runs at the same time.
-//! - Timers of an earlier life never fire. Those of this one always do: they are not called off, so look at the node's state.
-//! - An order has passed [`check`](Protocol::check).
-//! - `ctx.steady` never goes back. `ctx.now` may: somebody sets clocks.
+//! - A handler runs only while its node is up, after [`start`](Protocol::start), and never concurrently with another.
+//! - A crash cancels all of a node's timers. Nothing else does, so a timer's handler must check whether the timer is
+//!   still relevant.
+//! - Commands have passed [`check`](Protocol::check).
+//! - `ctx.steady` is monotonic. `ctx.now` is a wall clock, and can be set back.
 //!
-//! And what not: a message may be lost, come twice, late or out of order, and from a node that has crashed or forgotten since.
-//! A node never sends to itself. Whatever differs between two runs with the same seed (an unordered container, an address, a clock of
-//! one's own) makes rewinding and links lie; `src/contract/` looks for that.
+//! # Requirements
+//!
+//! - Expect messages to be lost, duplicated, delayed or reordered. The sender may have crashed or lost its state since
+//!   sending.
+//! - Never send a message from a node to itself.
+//! - Be deterministic: do not depend on hash map order, memory addresses or the system clock. Rewinding and shared URLs
+//!   replay a run from its seed. The tests in `src/contract/` check for this.
 
 mod connection;
 mod context;
@@ -54,161 +61,90 @@ use serde::Serialize;
 pub use sprint::{Course, Sprint, Sprinted};
 use std::borrow::Cow;
 
-/// One node's view of a gossip protocol, and what the workshop must know to show it.
+/// A gossip protocol: the state machine of one node, and the methods that the simulator uses to inspect it.
+///
+/// The implementing type holds the configuration, which all nodes share. Each node's state is a [`Node`](Self::Node).
+/// The [module documentation](self) lists what handlers may assume, and the [guide](crate::guide) has an example.
 #[allow(unused_variables)]
 pub trait Protocol: Clone + Sized + 'static {
-    /// How it describes itself.
+    // Required: metadata and types
+
+    /// The protocol's name, settings, message kinds and commands.
     const INFO: Info;
 
-    /// The settings that a class is most likely to ask about, for “What if…”: names of knobs, `nodes` and `topology`.
-    const MAIN_SETTINGS: &'static [&'static str] = &["nodes", "loss"];
-
-    /// What it does with a topology other than the mesh.
-    const TOPOLOGY: TopologyUse = TopologyUse::Used;
-
-    /// Whether it accepts `add-node`. The protocol is then [`turned`](Self::turned) to the larger size, and the new node
-    /// is made by [`wiped`](Self::wiped). After [`grow`](Self::grow), that node starts with [`Start::Joining`].
-    const CAN_ADD_NODES: bool = false;
-
-    /// Returns [`TOPOLOGY`](Self::TOPOLOGY). Override it only if that depends on the run.
-    fn topology_use(&self) -> TopologyUse {
-        Self::TOPOLOGY
-    }
-
-    /// Returns [`CAN_ADD_NODES`](Self::CAN_ADD_NODES). Override it only if that depends on the run.
-    fn can_add_nodes(&self) -> bool {
-        Self::CAN_ADD_NODES
-    }
-
-    /// The kinds of message of this very run, if they are not known before.
-    fn messages(&self) -> Cow<'_, [MessageKind<'_>]> {
-        Cow::Borrowed(Self::INFO.messages)
-    }
-
-    /// The protocol's own commands in this very run, if they are not known before.
-    fn deeds(&self) -> Cow<'_, [Deed<'_>]> {
-        Cow::Borrowed(Self::INFO.deeds)
-    }
-
-    /// Takes in more of what the settings' program has begun, where that is still being written. What was played up to `played` stays.
-    fn read_on(&self, text: &str, played: Instant) -> Result<(), Problem> {
-        Err(Problem::new("program", "Only a recording of real nodes can be extended."))
-    }
-
-    /// The program as it stands now, if it has grown.
-    fn written(&self) -> Option<String> {
-        None
-    }
-
-    /// The groups of nodes of this very run, if they are not known before.
-    fn groups(&self) -> Cow<'_, [Group<'_>]> {
-        Cow::Borrowed(Self::INFO.groups)
-    }
-
-    /// What one node holds. Cloned for checkpoints.
+    /// The state of one node. The simulator clones it for checkpoints.
     type Node: Clone;
-    /// What travels.
+
+    /// A message that nodes send to each other.
     type Message: Clone;
-    /// What a timer says when it fires. Timers are never cancelled: a late one checks the node's state.
+
+    /// The value that [`timer`](Self::timer) receives when a timer fires.
     type Timer: Copy;
-    /// Storage that all nodes share so that equal entries are kept once; `()` if nodes are small. A handler touches only
-    /// what is its own node's, so that sharing saves room and tells nobody anything. Cloned for checkpoints.
+
+    /// Storage shared by all nodes, to save memory by storing equal entries once. Use `()` if nodes are small.
+    ///
+    /// A handler must access only its own node's entries, so that no information leaks between nodes. The simulator
+    /// clones the storage for checkpoints.
     type Commons: Clone + Default;
 
-    /// Reads the settings, which have passed their knobs; what contradicts each other is refused here.
+    // Required: construction
+
+    /// Creates the protocol from its settings, each of which has already been validated on its own.
+    ///
+    /// # Errors
+    ///
+    /// Returns an error if the settings contradict each other.
     fn new(settings: &Settings) -> Result<Self, Problem>;
 
-    /// A node that has never run.
+    /// Returns the initial state of node `me`, before its first start.
     fn node(&self, me: NodeId) -> Self::Node;
 
-    /// A node that has lost its disk. It is as one that has never run, unless those begin with something.
-    fn wiped(&self, me: NodeId) -> Self::Node {
-        self.node(me)
-    }
+    // Required: handlers
 
-    /// The process starts: for the first time, or again.
+    /// Handles the start or restart of the node's process.
     fn start(&self, node: &mut Self::Node, ctx: &mut Context<'_, Self>, how: Start);
 
-    /// A timer fires.
+    /// Handles a timer that was set with [`Context::set_timer`] or [`Context::tick`].
     fn timer(&self, node: &mut Self::Node, ctx: &mut Context<'_, Self>, timer: Self::Timer);
 
-    /// What a timer is to people who watch.
-    fn alarm(&self, timer: Self::Timer) -> Alarm<'_>;
-
-    /// A message arrives.
-    fn message(&self, node: &mut Self::Node, ctx: &mut Context<'_, Self>, from: NodeId, message: &Self::Message);
-
-    /// Takes out of a message that a node has just read what it keeps for when it has nothing better to do, each piece a
-    /// message of its own; the rest it handles now. Asked only where handling takes time. By default all is handled now.
-    fn put_aside(&self, message: &mut Self::Message) -> Vec<(Urgency, Self::Message)> {
-        Vec::new()
-    }
-
-    /// Whether every two nodes are connected all the time. Then each is told by [`refused`](Self::refused) when another's process ends.
-    fn keeps_connections(&self) -> bool {
-        false
-    }
-
-    /// A stream could not be opened, or was closed: no process listens at `to`, whose machine answers all the same.
-    fn refused(&self, node: &mut Self::Node, ctx: &mut Context<'_, Self>, to: NodeId) {}
-
-    /// Returns the connection on which `node` sends a [stream](Wire::stream) message, and its deadlines.
-    fn connection(&self, node: &Self::Node, message: &Self::Message) -> Connection {
-        Connection::PERSISTENT
-    }
-
-    /// A timeout of a persistent [`Connection`] to `peer` has passed. It is closed, and its undelivered messages are lost.
-    fn timed_out(&self, node: &mut Self::Node, ctx: &mut Context<'_, Self>, peer: NodeId) {}
-
-    /// Refuses, with the reason, what nodes of this protocol cannot do. Only its own [`Deed`]s come here, as they are written.
-    fn check(&self, order: Order<'_>) -> Result<(), Problem> {
-        match order {
-            Order::Remove => Err(Problem::new("command", "This protocol does not support deletion.")),
-            _ => Ok(()),
-        }
-    }
-
-    /// Somebody at the keyboard wants something of this node, and [`check`](Self::check) has let it through.
+    /// Handles a user's command for this node. The command has passed [`check`](Self::check).
     fn order(&self, node: &mut Self::Node, ctx: &mut Context<'_, Self>, order: Order<'_>);
 
-    /// The process of `me` has crashed: what stood in its memory is gone, what is on its disk stays.
-    fn crashed(&self, me: NodeId, node: &mut Self::Node, commons: &mut Self::Commons) {}
+    /// Handles a message from node `from`.
+    fn message(&self, node: &mut Self::Node, ctx: &mut Context<'_, Self>, from: NodeId, message: &Self::Message);
 
-    /// The same protocol after a live knob has turned.
-    fn turned(&self, settings: &Settings) -> Result<Self, Problem> {
-        Self::new(settings)
-    }
+    // Required: descriptions for the network and the display
 
-    /// Extends per-node tables for an added node, the last of `nodes`, without telling the others of it. Messages in
-    /// flight keep their shorter tables.
-    fn grow(&self, nodes: &mut dyn Iterator<Item = &mut Self::Node>, commons: &mut Self::Commons) {}
+    /// Describes a timer for display.
+    fn alarm(&self, timer: Self::Timer) -> Alarm<'_>;
 
-    /// A live knob has turned, and `self` was `before`. Called for every running node, so that it may start a timer.
-    fn adapt(&self, before: &Self, node: &mut Self::Node, ctx: &mut Context<'_, Self>) {}
-
-    /// Kind and size of a message by the real system's format.
+    /// Returns a message's kind, its transport, and its size in the real system's wire format.
     fn wire(&self, message: &Self::Message) -> Wire;
 
-    /// What becomes of a message in which a bit has flipped, and that still reads: where `checksum` is off, it reaches its target
-    /// like this. `None` if the protocol's messages are protected anyway.
-    fn corrupted(&self, message: &Self::Message) -> Option<Self::Message> {
-        None
-    }
+    /// Returns the node's state as the inspector panel shows it.
+    fn view(&self, node: &Self::Node) -> View;
 
-    /// Whether a message tells `update` or something newer about the same.
-    fn carries(&self, message: &Self::Message, update: Update) -> bool {
-        false
-    }
+    // Required: digests and checkpoints
 
-    /// Whether all that this message does to a node that knows every update is [`Context::knew_it`]; the world may then spare itself the
-    /// handler. Only where no node ever writes, forgets or stops without an order.
-    fn merely_tells(&self, message: &Self::Message) -> bool {
-        false
-    }
+    /// Hashes the node's state into the run's digest. Include everything that can affect later behavior.
+    fn fingerprint(&self, node: &Self::Node, print: &mut Fingerprint);
 
-    /// How a node stands to `update` or something newer about the same.
+    /// Estimates the heap memory of `nodes` and the shared storage, in bytes, to keep checkpoints within their budget.
+    fn heap<'a>(&self, nodes: impl Iterator<Item = &'a Self::Node>, commons: &Self::Commons) -> usize;
+
+    // Everything below has a default.
+
+    // Tracking updates
+
+    /// Returns whether `node` lacks `update`, is spreading it, or has stopped. A newer version of the same subject
+    /// counts.
     fn knowledge(&self, node: &Self::Node, update: Update) -> Knowledge {
         Knowledge::Susceptible
+    }
+
+    /// Returns whether `message` contains `update`, or a newer version of the same subject.
+    fn carries(&self, message: &Self::Message, update: Update) -> bool {
+        false
     }
 
     /// Returns the nodes that are meant to get `update`, or `None` if all are. The others do not count as uninformed,
@@ -217,122 +153,274 @@ pub trait Protocol: Clone + Sized + 'static {
         None
     }
 
-    /// How many updates a node is spreading: as many as it has said [`Note::Spreading`] of, less those that it has taken back.
+    /// Returns the number of updates that `node` is spreading. This must equal its [`Note::Spreading`] notes with
+    /// `true` minus those with `false`.
     fn spreading(&self, node: &Self::Node) -> u32 {
         0
     }
 
-    /// What `observer` believes of `subject`, where a protocol tells the living from the dead.
+    /// Returns whether nodes eventually stop spreading updates, and whether an update can still propagate afterward.
+    fn silence(&self) -> Silence {
+        Silence::default()
+    }
+
+    /// Returns the update that [`Order::Inject`] would write at this node, if a merge rule combines the nodes' writes.
+    ///
+    /// In that case, `inject NODE VALUE` also arrives as [`Order::Inject`], and `VALUE` labels the returned update.
+    fn next_merged_write(&self, me: NodeId, node: &Self::Node) -> Option<Update> {
+        None
+    }
+
+    // Settings and commands
+
+    /// Whether the protocol uses, ignores or rejects topologies other than the full mesh.
+    const TOPOLOGY: TopologyUse = TopologyUse::Used;
+
+    /// Returns [`TOPOLOGY`](Self::TOPOLOGY). Override it only if that depends on the run.
+    fn topology_use(&self) -> TopologyUse {
+        Self::TOPOLOGY
+    }
+
+    /// Returns the protocol reconfigured with `settings`, after a setting or the cluster size changed during a run.
+    fn turned(&self, settings: &Settings) -> Result<Self, Problem> {
+        Self::new(settings)
+    }
+
+    /// Handles a settings change during a run, for example by starting a timer. Called on every running node, with the
+    /// previous configuration in `before`.
+    fn adapt(&self, before: &Self, node: &mut Self::Node, ctx: &mut Context<'_, Self>) {}
+
+    /// Returns the protocol-specific commands, [`Info::deeds`]. Override it only if they depend on the run.
+    fn deeds(&self) -> Cow<'_, [Deed<'_>]> {
+        Cow::Borrowed(Self::INFO.deeds)
+    }
+
+    /// Validates a command before any node receives it. The only [`Deed`]s that reach it are the protocol's own.
+    ///
+    /// # Errors
+    ///
+    /// Returns an error if the protocol cannot execute the command. The default rejects only [`Order::Remove`].
+    fn check(&self, order: Order<'_>) -> Result<(), Problem> {
+        match order {
+            Order::Remove => Err(Problem::new("command", "This protocol does not support deletion.")),
+            _ => Ok(()),
+        }
+    }
+
+    // Crashes and corruption
+
+    /// Discards the in-memory state of node `me` when its process stops, and keeps what is on disk. The default keeps
+    /// everything.
+    fn crashed(&self, me: NodeId, node: &mut Self::Node, commons: &mut Self::Commons) {}
+
+    /// Returns the state of node `me` with an empty disk. Override it if [`node`](Self::node) includes initial data.
+    fn wiped(&self, me: NodeId) -> Self::Node {
+        self.node(me)
+    }
+
+    /// Returns `message` with a flipped bit, as the receiver gets it after a `corrupt` command if `checksum` is off.
+    ///
+    /// `None`, the default, delivers the message intact.
+    fn corrupted(&self, message: &Self::Message) -> Option<Self::Message> {
+        None
+    }
+
+    // Failure detection
+
+    /// Returns the membership status of `subject` as seen by `observer`. Override it if the protocol detects failures.
     fn belief(&self, commons: &Self::Commons, observer: NodeId, subject: NodeId) -> Belief {
         Belief::Unknown
     }
 
-    /// How many believe what of each node; `None` if the protocol does not tell the living from the dead.
+    /// Returns, for each node, how many nodes consider it alive, suspect, dead or left. Returns `None` if the protocol
+    /// does not detect failures.
     fn census<'a>(&self, commons: &'a Self::Commons) -> Option<Cow<'a, Census>> {
         None
     }
 
-    /// Returns the [`census`](Self::census) entry of one node. It is read whenever a belief about a crashed node
-    /// changes, so override it if the census must be computed.
+    /// Returns the status counts for `subject`: its entry in the [`census`](Self::census).
+    ///
+    /// Called whenever a belief about a crashed node changes, so override it if the census is expensive to compute.
     #[inline]
     fn opinion(&self, commons: &Self::Commons, subject: NodeId) -> Option<Opinion> {
         self.census(commons)?.opinions().get(subject.index()).copied()
     }
 
-    /// A node's suspicions that run out.
+    /// Returns the suspicion timeouts that are running on `node`.
     fn countdowns(&self, node: &Self::Node) -> Vec<Countdown> {
         Vec::new()
     }
 
-    /// Which of the protocol's [`groups`](Self::groups) a node belongs to, by its position there.
-    fn group(&self, node: &Self::Node) -> usize {
-        0
+    // TCP connections
+
+    /// Returns the connection on which `node` sends a [stream](Wire::stream) message, and its deadlines.
+    fn connection(&self, node: &Self::Node, message: &Self::Message) -> Connection {
+        Connection::PERSISTENT
     }
 
-    /// The ring of keys that the nodes of this very run share among them, if they do.
-    fn ring(&self) -> Option<Ring> {
-        None
+    /// Returns whether every pair of nodes keeps a TCP connection open. If so, the simulator calls
+    /// [`refused`](Self::refused) on the other nodes when a process exits.
+    fn keeps_connections(&self) -> bool {
+        false
     }
 
-    /// The parts of the ring that `me` has by its own word, and of each whether it answers for it; else it keeps a copy for who does.
-    fn ranges(&self, me: NodeId, node: &Self::Node, commons: &Self::Commons) -> Vec<(Range, bool)> {
+    /// Handles a TCP connection to `to` being refused or closed, because the host is reachable but its process has
+    /// exited.
+    fn refused(&self, node: &mut Self::Node, ctx: &mut Context<'_, Self>, to: NodeId) {}
+
+    /// Handles the timeout of a persistent [`Connection`] to `peer`. The connection is already closed, and its
+    /// undelivered messages are lost.
+    fn timed_out(&self, node: &mut Self::Node, ctx: &mut Context<'_, Self>, peer: NodeId) {}
+
+    // Overload
+
+    /// Defers the parts of `message` that can wait: removes them, and returns each as a message with its priority.
+    ///
+    /// The node handles the rest now, and the deferred parts when its inbox is empty. Called only if handling a message
+    /// takes simulated time. The default defers nothing.
+    fn put_aside(&self, message: &mut Self::Message) -> Vec<(Urgency, Self::Message)> {
         Vec::new()
     }
 
-    /// To whom a node passes news on, where its protocol grows trees for that: at once (true), or only if asked. None before there were news.
-    fn links(&self, node: &Self::Node) -> Vec<(NodeId, bool)> {
-        Vec::new()
+    // Adding nodes
+
+    /// Whether the protocol supports the `add-node` command.
+    ///
+    /// To add a node, the simulator calls [`turned`](Self::turned) with the larger cluster size, creates the node with
+    /// [`wiped`](Self::wiped), calls [`grow`](Self::grow), and starts the node with [`Start::Joining`].
+    const CAN_ADD_NODES: bool = false;
+
+    /// Returns [`CAN_ADD_NODES`](Self::CAN_ADD_NODES). Override it only if that depends on the run.
+    fn can_add_nodes(&self) -> bool {
+        Self::CAN_ADD_NODES
     }
 
-    /// What the inspector shows.
-    fn view(&self, node: &Self::Node) -> View;
+    /// Extends per-node tables to make room for a new node, which is the last of `nodes`.
+    ///
+    /// The other nodes must not learn of the new one here. Tables in messages that are in flight keep their old size.
+    fn grow(&self, nodes: &mut dyn Iterator<Item = &mut Self::Node>, commons: &mut Self::Commons) {}
 
-    /// Returns what describes nodes and messages for the State, Chart and Topology views.
+    // Display
+
+    /// Returns the [`Reporter`] that describes nodes and messages for the State, Chart and Topology views.
     fn reporter(&self) -> &dyn Reporter<Self> {
         &reporter::DefaultReporter
     }
 
-    /// What would have been the right answer to the last question that was asked at a node, if it has been answered.
+    /// Returns [`Info::messages`]. Override it only if the message kinds depend on the run.
+    fn messages(&self) -> Cow<'_, [MessageKind<'_>]> {
+        Cow::Borrowed(Self::INFO.messages)
+    }
+
+    /// Returns [`Info::groups`]. Override it only if the node groups depend on the run.
+    fn groups(&self) -> Cow<'_, [Group<'_>]> {
+        Cow::Borrowed(Self::INFO.groups)
+    }
+
+    /// Returns the index of the node's group in [`groups`](Self::groups).
+    fn group(&self, node: &Self::Node) -> usize {
+        0
+    }
+
+    /// Returns the hash ring that the nodes divide among themselves, if the protocol has one.
+    fn ring(&self) -> Option<Ring> {
+        None
+    }
+
+    /// Returns the ranges of the hash ring that node `me` believes it holds. The flag is `true` if the node serves the
+    /// range, and `false` if it is a standby replica.
+    fn ranges(&self, me: NodeId, node: &Self::Node, commons: &Self::Commons) -> Vec<(Range, bool)> {
+        Vec::new()
+    }
+
+    /// Returns the node's peers in a broadcast tree, with `true` for an eager link and `false` for a lazy one. Empty if
+    /// the protocol builds no trees, or before the first broadcast.
+    fn links(&self, node: &Self::Node) -> Vec<(NodeId, bool)> {
+        Vec::new()
+    }
+
+    /// Returns the correct result of the node's latest service lookup, for comparison with the result that it got.
+    /// Returns `None` if no lookup has completed.
     fn answer(&self, node: &Self::Node) -> Option<Answer> {
         None
     }
 
-    /// For how long after the last command a run is worth measuring, if nobody says. `None`: until all know what was written.
+    // Measurement
+
+    /// The settings that the “What if…” dialog offers. Each is the name of a knob, `nodes` or `topology`.
+    const MAIN_SETTINGS: &'static [&'static str] = &["nodes", "loss"];
+
+    /// Returns how long a measurement runs after the last command, unless the user chooses an end.
+    ///
+    /// With `None`, it runs until every node has the updates, or until spreading stops if [`Silence::comes`] is set.
     fn horizon(settings: &Settings) -> Option<Duration> {
         None
     }
 
-    /// Returns the update that [`Order::Inject`] would write at this node, if a merge rule combines the nodes' writes.
-    /// A write with a word then arrives as [`Order::Inject`] too, and the word names that update.
-    fn next_merged_write(&self, me: NodeId, node: &Self::Node) -> Option<Update> {
-        None
+    // Optimizations
+
+    /// Hashes the shared storage into the run's digest.
+    fn fingerprint_commons(&self, commons: &Self::Commons, print: &mut Fingerprint) {}
+
+    /// Returns whether the simulator may count `message` as redundant, without running the handler, if the receiver
+    /// already has every update. This is an optimization.
+    ///
+    /// Return `true` only if the handler would do nothing but call [`Context::knew_it`], and if nodes never write,
+    /// forget an update or exit except on a command.
+    fn merely_tells(&self, message: &Self::Message) -> bool {
+        false
     }
 
-    /// What to make of it when nobody spreads anything.
-    fn silence(&self) -> Silence {
-        Silence::default()
-    }
-
-    /// A faster way through runs of these settings, if the protocol has one. It must end in the same digest, and
-    /// is for runs in which no [`silence`](Self::silence) comes.
+    /// Returns a fast path that replaces the general simulator for sweeps with these settings, if the protocol has one.
+    ///
+    /// The fast path must produce the same digest. It is only for runs in which nodes never stop spreading: see
+    /// [`silence`](Self::silence).
     fn sprint(settings: &Settings) -> Option<Box<dyn Sprint>> {
         None
     }
 
-    /// Adds everything that can make a difference later to the run's digest.
-    fn fingerprint(&self, node: &Self::Node, print: &mut Fingerprint);
+    // Recordings of real nodes
 
-    /// Adds what nodes keep in common storage.
-    fn fingerprint_commons(&self, commons: &Self::Commons, print: &mut Fingerprint) {}
+    /// Appends `text` to a recording of real nodes that is still in progress. The default returns an error.
+    ///
+    /// The run has already been simulated up to `played`, and that part must not change.
+    fn read_on(&self, text: &str, played: Instant) -> Result<(), Problem> {
+        Err(Problem::new("program", "Only a recording of real nodes can be extended."))
+    }
 
-    /// Roughly how many bytes nodes hold on the heap and in common storage: checkpoints have a budget.
-    fn heap<'a>(&self, nodes: impl Iterator<Item = &'a Self::Node>, commons: &Self::Commons) -> usize;
+    /// Returns the full text of a recording, including what [`read_on`](Self::read_on) has appended. `None` means that
+    /// the setup's `program` is unchanged.
+    fn written(&self) -> Option<String> {
+        None
+    }
 }
 
-/// That no node is [spreading](Protocol::spreading) anything: where a measurement may end.
+/// How a protocol reaches quiescence, the state in which no node is [spreading](Protocol::spreading) an update.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct Silence {
-    /// Whether nodes lose interest by themselves, so that it is worth waiting for.
+    /// Whether nodes eventually stop spreading on their own, so that a measurement can wait for that.
     pub comes: bool,
-    /// Whether news travels in no other way, so that who has not heard by then never will.
+    /// Whether a node that lacks an update at that point will never get it, as there is no anti-entropy or other
+    /// repair.
     pub is_final: bool,
 }
 
-/// How a process comes up.
+/// The circumstances in which a node's process starts.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Start {
-    /// At the beginning of the run.
+    /// The run is beginning.
     First,
-    /// After a crash; the node is as its disk has it.
+    /// The node restarts with the state on its disk.
     Recovered,
-    /// After a crash that took the disk; the node is new.
+    /// The node restarts with an empty disk.
     Wiped,
-    /// The node knows nothing but this one other, whom it is to join through.
+    /// The node joins the cluster through this seed node, the only member that it knows.
     Joining(NodeId),
 }
 
-/// In which of its two heaps a node keeps what it has put aside. It takes from the urgent heap first, and from each what came
-/// last.
+/// The priority of a message that [`Protocol::put_aside`] has deferred.
+///
+/// A node handles urgent messages first. Within a priority, it handles the newest first.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[allow(missing_docs)]
 pub enum Urgency {
@@ -340,68 +428,69 @@ pub enum Urgency {
     Plain,
 }
 
-/// What somebody at the keyboard wants of one node.
+/// A user's command, as delivered to one node.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Order<'a> {
-    /// Write something new of its own.
+    /// Write a new version of the node's own value, as in `inject 1`.
     Inject,
-    /// Write this about what all share.
+    /// Write this version of the cluster-wide value, as in `inject 1 pizza`.
     Tell(Update),
-    /// Take back what was written, where the protocol or its merge rule knows how.
+    /// Delete a written value. Only some protocols and merge rules support this.
     Remove,
-    /// One of the protocol's own commands.
+    /// Execute a protocol-specific command.
     Do(Request<'a>),
 }
 
-/// A protocol's own command, as it reaches a node.
+/// A protocol-specific command with its arguments, as delivered to one node.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Request<'a> {
-    /// Which: [`Deed::name`].
+    /// The command's [name](Deed::name).
     pub deed: &'a str,
-    /// The other node in it: through whom, or about whom.
+    /// The second node involved, such as the seed to join through or the member to remove.
     pub other: NodeId,
-    /// What else was written.
+    /// The remaining arguments.
     pub words: &'a [String],
 }
 
 impl Request<'_> {
-    /// Whether it says this word.
+    /// Returns whether the arguments include `word`.
     pub fn says(&self, word: &str) -> bool {
         self.words.iter().any(|said| said == word)
     }
 }
 
-/// How a node stands to an update.
+/// A node's state with respect to one update, in the terms of the SIR epidemic model.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Knowledge {
-    /// Has not heard it.
+    /// The node does not have the update.
     Susceptible,
-    /// Has it and spreads it.
+    /// The node has the update and is spreading it.
     Infective,
-    /// Has it and is silent.
+    /// The node has the update but is not spreading it.
     Removed,
 }
 
-/// What a message is to the network and the meters.
+/// The properties of a message that the network model and the metrics need: its kind, size and transport.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Wire {
-    /// Position in [`Info::messages`].
+    /// The index of the message's kind in [`Info::messages`].
     pub kind: u8,
-    /// Its own size by the real system's format, without the headers of what carries it.
+    /// The size in bytes in the real system's wire format, without IP, UDP or TCP headers.
     pub payload: u32,
-    /// Whether it carries updates, as opposed to questions and thanks.
+    /// Whether the message carries updates, unlike a bare request or acknowledgment.
     pub tells: bool,
-    /// Whether it opens a contact. Under round clocks `loss` fails whole contacts, so only openers can be lost.
+    /// Whether the message begins an exchange. In synchronous rounds, `loss` applies to whole exchanges, so only such
+    /// messages can be lost.
     pub opens: bool,
-    /// Whether it travels over TCP: in order, at most once, and resent if it is lost. See [`Connection`].
+    /// Whether the message travels over TCP: in order, at most once, and retransmitted if lost. See [`Connection`].
     pub stream: bool,
 }
 
 impl Wire {
-    /// Bytes on the wire: the payload, and the headers of the transport and of IPv4 for each packet that an Ethernet needs
-    /// for it. A datagram has 8 bytes of UDP, and each fragment 20 of IP; a stream has 32 of TCP (its time stamps included,
-    /// as Linux sends them) and 20 of IP in each segment. Bare acknowledgements, and opening and closing a
-    /// connection, are not counted.
+    /// Returns the size on the wire in bytes: the payload plus the packet headers, at an MTU of 1,500 bytes.
+    ///
+    /// A datagram adds 8 bytes for UDP, and 20 for IPv4 per fragment. Each TCP segment adds 20 bytes for IPv4 and 32
+    /// for TCP, including the timestamps that Linux sends. Bare ACKs and connection setup and teardown are not counted.
     #[inline]
     pub const fn bytes(&self) -> u32 {
         const MTU: u32 = 1_500;
@@ -419,42 +508,42 @@ impl Wire {
     }
 }
 
-/// What the inspector shows of one node.
+/// One node's state, as the inspector panel shows it.
 #[derive(Clone, Debug, Default, Serialize)]
 pub struct View {
-    /// The state table `{writer: version}`.
+    /// The latest version that the node has of each subject.
     pub known: Vec<Known>,
-    /// Anything else worth reading, as label and value.
+    /// Other details to display, as pairs of label and value.
     pub facts: Vec<(String, String)>,
 }
 
-/// The right answer to “where is this service?”, as far as the protocol can know it.
+/// The correct result of a service lookup. The engine filters out the nodes that are down.
 #[derive(Clone, Debug)]
 pub struct Answer {
-    /// All nodes that run the service while they are up.
+    /// All nodes that provide the service, whether they are up or not.
     pub right: Vec<NodeId>,
-    /// When the answer came.
+    /// When the node's lookup completed.
     pub at: Instant,
 }
 
-/// One row of a node's state table.
+/// The latest update that a node has for one subject.
 #[derive(Clone, Debug, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub struct Known {
-    /// What it is about: see [`Update::subject`].
+    /// The update's subject: the node that wrote it, or 0 for the cluster-wide value.
     pub origin: NodeId,
     /// The newest version that the node has.
     pub version: u32,
-    /// Whether the node is spreading it.
+    /// Whether the node is spreading the update.
     pub hot: bool,
-    /// What it says, if anybody can read that. Where the protocol leaves it out, the run fills in the words that were injected.
+    /// The update's value as text. If the protocol omits it, the engine fills in the text of the `inject` command.
     pub says: Option<String>,
-    /// How many more times the node will tell it, where the protocol counts that.
+    /// The number of remaining retransmissions, if the protocol counts them.
     pub left: Option<u32>,
 }
 
 impl Known {
-    /// A row that says no more than its version.
+    /// Creates a row without a text or a retransmission count.
     pub fn new(update: Update, hot: bool) -> Self {
         Self { origin: update.subject, version: update.version, hot, says: None, left: None }
     }
@@ -467,9 +556,9 @@ mod tests {
     #[test]
     fn headers_are_those_of_every_packet_that_an_ethernet_needs() {
         let bytes = |payload, stream| Wire { kind: 0, payload, tells: false, opens: true, stream }.bytes();
-        // A datagram of 1,472 is the largest in one piece.
+        // 1,472 bytes is the largest UDP payload that needs no fragmentation.
         assert_eq!([0, 100, 1_472, 1_473].map(|payload| bytes(payload, false)), [28, 128, 1_500, 1_521]);
-        // Segments carry 1,448 each.
+        // A TCP segment carries up to 1,448 bytes.
         assert_eq!([0, 1, 1_448, 1_449].map(|payload| bytes(payload, true)), [52, 53, 1_500, 1_553]);
     }
 }
