@@ -1,8 +1,8 @@
-//! How a joining node gets its data: `dht/BootStrapper.java` and `dht/RangeStreamer.java`.
+//! Streams data to a joining node: `dht/BootStrapper.java` and `dht/RangeStreamer.java`.
 //!
-//! It asks every live member, and joins the ring only when each of its ranges has come from a node that may supply it.
-//! If such a node is down at the start, the process ends. If one goes down later, the node stays in the joining state
-//! and keeps asking, as with `nodetool bootstrap resume`.
+//! The node asks every live member, and joins the ring only when each of its ranges has arrived from a valid source. If
+//! a required source is down at the start, the process exits. If one goes down later, the node stays in the joining
+//! state and keeps retrying, as with `nodetool bootstrap resume`.
 
 use super::gossip::INTERVAL;
 use super::message::{Entry, Message};
@@ -13,7 +13,7 @@ use crate::protocol::NodeId;
 use std::rc::Rc;
 
 impl Cassandra {
-    /// Starts streaming once the others have had time to hear of this node, or retries what is still missing.
+    /// Starts streaming after the ring delay, or retries the missing streams. Joins the ring if none are missing.
     pub fn complete(&self, node: &mut Node, ctx: &mut Ctx<'_>) {
         let is_first = node.storage.sources.is_empty();
         if !node.has_joined && self.has_share(node, ctx, is_first) {
@@ -21,7 +21,8 @@ impl Cassandra {
         }
     }
 
-    /// Returns whether the node has all of its data. If not, it asks for the rest and schedules a retry, or fails.
+    /// Returns `true` if the node has all of its data. Otherwise requests the rest and schedules a retry, or stops the
+    /// node if this is the first attempt and a required source is unavailable.
     pub fn has_share(&self, node: &mut Node, ctx: &mut Ctx<'_>, is_first: bool) -> bool {
         let streamed = &node.storage.streamed;
         let is_source =
@@ -55,7 +56,7 @@ impl Cassandra {
         false
     }
 
-    /// Tells the operator once that a source holds up the bootstrap.
+    /// Records the source that is blocking the bootstrap, and reports it to the operator if it has changed.
     fn report_missing(&self, node: &mut Node, ctx: &mut Ctx<'_>, missing: Option<NodeId>) {
         let previous = std::mem::replace(&mut node.storage.missing_source, missing);
         if let Some(source) = missing.filter(|_| missing != previous && self.config.checks_join) {
@@ -63,11 +64,12 @@ impl Cassandra {
         }
     }
 
-    /// Checks that each range that this node takes over has an available source. The error is a source that is down,
-    /// or `None` if this node knows no member.
+    /// Checks that each range that this node takes over has an available source. The error holds a source that is down,
+    /// or `None` if this node knows no other member.
     ///
     /// A new node must stream from the replica that it displaces (`cassandra.consistent.rangemovement`). Any replica
-    /// will do if it displaces none, or replaces itself. A range of which no disk is left needs no source.
+    /// will do if the node displaces none or is replacing itself. A range whose replicas have all lost their disks
+    /// needs no source.
     fn check_sources(
         &self,
         node: &Node,
@@ -95,9 +97,10 @@ impl Cassandra {
         Ok(())
     }
 
-    /// Sends a joining node the keys of its ranges. It names those ranges itself, so this node need not know of it.
+    /// Sends the joining node `to` the keys in its ranges. Works even if gossip about `to` has not arrived yet, because
+    /// a real stream request lists the ranges.
     pub fn give_share(&self, node: &Node, ctx: &mut Ctx<'_>, to: NodeId) {
-        // Other nodes that are joining or leaving may finish before it, or after.
+        // Other joins and leaves may finish before or after this one, so check both the current and the future ring.
         let is_meant = |key: &str| {
             [Status::has_tokens, Status::keeps_tokens].into_iter().any(|counts| {
                 let members = self.config.ring.from(place(key));
@@ -110,7 +113,7 @@ impl Cassandra {
         ctx.send(to, Message::Share(Rc::new(share)));
     }
 
-    /// Stores what a source has streamed, and joins the ring if that was the last.
+    /// Stores the data streamed by `from`, and joins the ring if no other source is pending.
     pub fn take_share(&self, node: &mut Node, ctx: &mut Ctx<'_>, from: NodeId, share: &[Entry]) {
         share.iter().for_each(|(key, value)| node.storage.data.keep(key, value));
         let Some(position) = node.storage.sources.iter().position(|source| *source == from) else { return };

@@ -1,4 +1,4 @@
-//! What people do at a node, by the names of `nodetool`.
+//! Operator and client commands, named after their `nodetool` equivalents.
 
 use super::Timer;
 use super::state::{Key, Status};
@@ -7,7 +7,7 @@ use crate::kit::{ring, shop};
 use crate::knob::Problem;
 use crate::protocol::{Deed, Needs, NodeId, Request};
 
-/// A process that starts with one node as its seed, or is told another (`nodetool reloadseeds`).
+/// Starts a node with a single seed node, or changes the seed node of a running one (`nodetool reloadseeds`).
 pub const JOIN: Deed = Deed {
     name: "join",
     label: "Join",
@@ -63,7 +63,7 @@ pub const GET_ENDPOINTS: Deed = Deed {
     needs: Needs::Running,
 };
 
-/// An `INSERT`.
+/// A CQL `INSERT`.
 pub const PUT: Deed = Deed {
     name: "put",
     label: "Write a value",
@@ -73,7 +73,7 @@ pub const PUT: Deed = Deed {
     needs: Needs::Running,
 };
 
-/// A `SELECT`.
+/// A CQL `SELECT`.
 pub const GET: Deed = Deed {
     name: "get",
     label: "Read",
@@ -91,7 +91,7 @@ pub const REPAIR: Deed = Deed {
     needs: Needs::Running,
 };
 
-/// Refuses what no node could do.
+/// Validates a command's arguments.
 pub fn check(request: Request<'_>) -> Result<(), Problem> {
     if [PUT.name, GET.name].contains(&request.deed) {
         return shop::read(request.words, "key").map(|_| ());
@@ -103,7 +103,7 @@ pub fn check(request: Request<'_>) -> Result<(), Problem> {
 }
 
 impl Cassandra {
-    /// Does what was ordered, or says why not.
+    /// Runs a command at this node, or reports why it cannot run.
     pub fn serve(&self, node: &mut Node, ctx: &mut Ctx<'_>, request: Request<'_>) {
         let other = request.other;
         if request.deed == JOIN.name {
@@ -141,14 +141,14 @@ impl Cassandra {
         }
     }
 
-    /// Returns whether clients can connect, which takes a complete bootstrap
+    /// Returns whether clients can connect, which requires a completed bootstrap
     /// (`CassandraDaemon.validateTransportsCanStart`).
     pub(super) fn has_client_port(&self, node: &Node) -> bool {
         node.phase == Phase::Gossips && (node.has_joined || !self.config.checks_join)
     }
 
-    /// Starts to leave the ring, or returns why not (CASSANDRA-12510). Despite the error's wording, every member of the
-    /// ring counts, even one that is down or leaving.
+    /// Starts leaving the ring, or returns the reason for refusing (CASSANDRA-12510). The error says "live nodes", but
+    /// every ring member counts, even one that is down or leaving.
     fn decommission(&self, node: &mut Node, ctx: &mut Ctx<'_>, is_forced: bool) -> Option<String> {
         let nodes = (0..node.digests.len()).map(NodeId::at);
         let members = nodes.filter(|member| node.counts(ctx, *member, Status::has_tokens)).count();
@@ -167,7 +167,7 @@ impl Cassandra {
         None
     }
 
-    /// Who has a key, as this node sees it.
+    /// Describes the replicas of `key` and their liveness, as seen by this node.
     fn find(&self, node: &Node, ctx: &Ctx<'_>, key: &str) -> String {
         let owners = self.owners(node, ctx, ring::place(key), Status::has_tokens).into_iter().map(|owner| {
             let heard = node.peers[owner.index()].rhythm.silence(ctx.steady);

@@ -9,18 +9,19 @@ use crate::protocol::{Connection, Lifetime, NodeId};
 use crate::settings::Settings;
 use crate::time::Duration;
 
-/// The pause before a node tries again to connect (`OutboundConnection.initiate`).
+/// The delay between connection attempts (`OutboundConnection.initiate`).
 const REDIAL: Duration = Duration::from_secs(1);
-/// A gossip message expires after this long in the queue (`net/Verb.java`: `longTimeout`). Here it bounds every queue.
+/// How long a message may stay queued. Cassandra uses this for gossip (`net/Verb.java`: `longTimeout`); the model uses
+/// it for all messages.
 const EXPIRY: Duration = Duration::from_secs(300);
-/// `internode_streaming_tcp_user_timeout`.
+/// Cassandra's `internode_streaming_tcp_user_timeout`.
 const STREAMING_USER_TIMEOUT: Duration = Duration::from_secs(300);
 
 /// A node's connections to each peer. Gossip has its own, so it never waits behind data.
 #[derive(Clone, Copy, Debug)]
 pub struct Connections {
     urgent: Connection,
-    /// Whether each stream has its own connection. The older TCP models keep one.
+    /// Whether each stream opens its own connection. Under the legacy TCP models, streams share a persistent one.
     opens_streams: bool,
 }
 
@@ -61,7 +62,8 @@ impl Connections {
         }
     }
 
-    /// Closes the connections to a peer that was marked down (`StorageService.onDead`). Streaming goes on.
+    /// Closes the connections to a peer that was marked down (`StorageService.onDead`). Streaming connections stay
+    /// open.
     pub fn interrupt(&self, ctx: &mut Ctx<'_>, peer: NodeId) {
         ctx.disconnect(peer, self.urgent);
         ctx.disconnect(peer, self.small());

@@ -1,4 +1,4 @@
-//! Who tells whom what: `Gossiper.GossipTask`, `examineGossiper`, and the handlers of SYN, ACK and ACK2.
+//! The gossip exchange: `Gossiper.GossipTask`, `examineGossiper`, and the handlers of SYN, ACK and ACK2.
 
 use super::message::{Answer, DELTA, Delta, Message};
 use super::state::{Digest, Key};
@@ -7,14 +7,14 @@ use crate::protocol::{NodeId, Update};
 use crate::time::Duration;
 use std::rc::Rc;
 
-/// `Gossiper.intervalInMillis`.
+/// The gossip interval (`Gossiper.intervalInMillis`).
 pub const INTERVAL: Duration = Duration::from_secs(1);
 /// The time from one round to the next. `Gossiper.start` uses `scheduleWithFixedDelay`, so the interval begins when the
 /// task ends, and two rounds take slightly longer than the default `fd-max-interval`. The task's 0.5 ms is an estimate.
 pub const ROUND: Duration = Duration::from_micros(INTERVAL.micros() + 500);
 
 impl Cassandra {
-    /// Once a second: the own heartbeat, a SYN to one to three others, and a look at who is silent.
+    /// Runs one gossip round: increments this node's heartbeat, sends up to three SYNs, and runs the failure detector.
     pub fn gossip(&self, node: &mut Node, ctx: &mut Ctx<'_>) {
         let version = node.next_version();
         let old = std::mem::replace(&mut node.peers[ctx.me.index()].heartbeat, version);
@@ -30,8 +30,12 @@ impl Cassandra {
         ctx.set_timer(ROUND, Timer::Gossip);
     }
 
-    /// One live node; perhaps one of the lost, the likelier the more are; and a seed, if the first was none, as likely as the first would have
-    /// been one. Without the last, two halves that each know other seeds would never meet (CASSANDRA-150).
+    /// Sends a SYN to up to three peers:
+    ///
+    /// - A random live peer.
+    /// - An unreachable peer, with a probability that grows with their number.
+    /// - Sometimes a seed node, if the first peer was not one or there are fewer live peers than seed nodes. Without
+    ///   this, two groups with different seed nodes would never meet (CASSANDRA-150).
     fn call(&self, node: &mut Node, ctx: &mut Ctx<'_>) {
         let known = node.digests.iter().filter(|digest| digest.is_known()).count() as u32;
         let syn = Message::Syn(node.digests.as_slice().into(), known);
@@ -58,11 +62,12 @@ impl Cassandra {
         }
     }
 
-    /// Somebody says how much it knows of each: it gets what is newer here, and is asked for what is newer there.
+    /// Replies to a SYN with an ACK that carries the states that are newer here, and requests those that are newer at
+    /// the sender.
     pub fn answer_syn(&self, node: &Node, ctx: &mut Ctx<'_>, from: NodeId, theirs: &[Digest]) {
         let mut answer = Answer::default();
         match (&node.phase, theirs) {
-            // Who has not started either says so by an answer that is as empty as the question.
+            // If both nodes are in the shadow round, an empty ACK tells the sender so.
             (Phase::Asks(_), []) => {}
             (Phase::Asks(_), _) => return,
             (Phase::Gossips, []) => {
@@ -93,7 +98,8 @@ impl Cassandra {
         ctx.send(from, Message::Ack(Rc::new(answer)));
     }
 
-    /// The answer: what is new in it is taken, and what it asks for is sent. Always, be it nothing.
+    /// Applies the states in an ACK, and replies with an ACK2 that carries the requested ones. The ACK2 is sent even if
+    /// it is empty.
     pub fn answer_ack(&self, node: &mut Node, ctx: &mut Ctx<'_>, from: NodeId, ack: &Answer) {
         if matches!(node.phase, Phase::Asks(_)) {
             return self.hear_first(node, ctx, from, ack);
@@ -107,8 +113,8 @@ impl Cassandra {
         ctx.send(from, Message::Ack2(Rc::new(answer)));
     }
 
-    /// Adds what this node has of another that is newer than `version`, if there is anything. Repeated values of its
-    /// own only add to the size (`examineGossiper`, `GossipDigestAckVerbHandler`).
+    /// Adds the state of the node at index `place` to `answer`, if it is newer than `version` (`examineGossiper`,
+    /// `GossipDigestAckVerbHandler`). `sends_whole_state` affects only the message size.
     fn tell(&self, node: &Node, ctx: &Ctx<'_>, answer: &mut Answer, place: usize, version: u32) {
         let (digest, peer) = (node.digests[place], node.peers[place]);
         if digest.version <= version {
@@ -124,7 +130,7 @@ impl Cassandra {
     }
 }
 
-/// One of these nodes, if there are any.
+/// Returns a random element of `nodes`, or `None` if it is empty.
 fn any(nodes: &[NodeId], ctx: &mut Ctx<'_>) -> Option<NodeId> {
     (!nodes.is_empty()).then(|| nodes[ctx.dice.below(nodes.len() as u32) as usize])
 }

@@ -1,4 +1,4 @@
-//! How a node comes and goes: `service/StorageService.java: prepareToJoin, joinTokenRing, decommission, removeNode`;
+//! Joining and leaving the ring: `service/StorageService.java: prepareToJoin, joinTokenRing, decommission, removeNode`;
 //! `Gossiper.doShadowRound, maybeFinishShadowRound, stop, advertiseRemoving, assassinateEndpoint`.
 //!
 //! ```text
@@ -15,33 +15,34 @@ use crate::kit::phi::Rhythm;
 use crate::protocol::{Belief, NodeId, Start};
 use crate::time::Duration;
 
-/// The cluster was started one hour before the run, by a clock that counts seconds since shortly before.
+/// The generation of the initial nodes: their start time in wall-clock seconds, one hour before the run begins.
 const FOUNDED: u32 = 10;
 const HOUR: u32 = 3_600;
-/// `LoadBroadcaster.BROADCAST_INTERVAL`.
+/// How often a node publishes its load (`LoadBroadcaster.BROADCAST_INTERVAL`).
 pub const LOAD_INTERVAL: Duration = Duration::from_secs(60);
-/// After so many seconds without an answer the seeds are asked again (CASSANDRA-8072).
+/// Seconds between retries of an unanswered shadow round (CASSANDRA-8072).
 const ASKS_AGAIN: u64 = 5;
-/// The shortest `Gossiper.waitToSettle`: five seconds, and then three polls a second apart.
+/// The minimum duration of `Gossiper.waitToSettle`: five seconds, then three polls a second apart.
 const SETTLE_TIME: Duration = Duration::from_secs(8);
 
-/// A node that has not begun to gossip: it asks who is there, so that it does not take a place that is not its own.
+/// The state of the shadow round, in which a starting node fetches the cluster state to check for conflicts before it
+/// announces itself.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Asking {
-    /// For how many seconds.
+    /// Seconds spent waiting for a reply.
     waited: u64,
     answered: bool,
-    /// Seeds that have not started either.
+    /// Peers that replied that they are in the shadow round too.
     alike: Vec<NodeId>,
-    /// What the others have of a node at its address.
+    /// The status that the cluster has on record for this node's address.
     predecessor: Status,
-    /// The other members of the ring, by the answer.
+    /// The other ring members, according to the reply.
     members: Vec<NodeId>,
-    /// Another node that is joining or leaving, by the answer.
+    /// Another node that is joining or leaving, according to the reply.
     conflict: Option<(NodeId, Status)>,
 }
 
-/// An operator's order to remove a node, and what was known of it then.
+/// A pending `removenode` or `assassinate`, with the target's digest at the time of the command.
 #[derive(Clone, Copy, Debug)]
 pub struct Removal {
     pub subject: NodeId,
@@ -50,12 +51,12 @@ pub struct Removal {
 }
 
 impl Cassandra {
-    /// Seconds of a node's wall clock, which number its starts.
+    /// Returns the node's wall-clock time in seconds, from which generations are taken.
     pub fn wall_clock(&self, ctx: &Ctx<'_>) -> u32 {
         FOUNDED + HOUR + (ctx.now.micros() / 1_000_000) as u32
     }
 
-    /// A node of a cluster that was running before the run.
+    /// Initializes a node as a member of a cluster that was already up when the run began.
     pub fn found(&self, node: &mut Node, ctx: &mut Ctx<'_>) {
         let present = self.config.present as usize;
         let mut values = Values { status: Status::Normal, ..Values::default() }.at(Key::Fixed, 1).at(Key::Status, 2);
@@ -71,15 +72,15 @@ impl Cassandra {
         node.peers[..present].fill(peer);
         node.digests[..present].fill(Digest { generation: FOUNDED, version: HOUR });
         node.live = (0..present).map(NodeId::at).filter(|other| *other != ctx.me).collect();
-        // Processes started at different moments.
+        // Stagger the timers, because the processes started at different times.
         for (period, timer) in [(INTERVAL, Timer::Gossip), (LOAD_INTERVAL, Timer::Load)] {
             let wait = Duration::from_micros(ctx.dice.bits() % period.micros());
             ctx.set_timer(wait, timer);
         }
     }
 
-    /// Stands in for the heartbeats that would have been in flight when the run began. Without them, a slow network
-    /// would look like a silence.
+    /// Simulates the heartbeats that would have been in flight when the run began. Without them, peers would seem
+    /// silent at first on a slow network.
     pub(super) fn receive_earlier_heartbeats(&self, node: &mut Node, ctx: &Ctx<'_>) {
         if ctx.steady >= node.warm_until {
             return;
@@ -91,7 +92,7 @@ impl Cassandra {
         }
     }
 
-    /// A process starts, and asks before it says anything of itself.
+    /// Starts a process with a new generation. It begins with a shadow round, unless it knows no other node.
     pub fn boot(&self, node: &mut Node, ctx: &mut Ctx<'_>, how: Start) {
         if let Start::Joining(door) = how {
             node.door = door;
@@ -109,7 +110,7 @@ impl Cassandra {
         ctx.set_timer(INTERVAL, Timer::Shadow);
     }
 
-    /// An empty SYN to all seeds; the second time also to all others that the disk knows of.
+    /// Sends an empty SYN to every seed node and, if `others` is set, to every peer saved on disk.
     fn ask_around(&self, node: &Node, ctx: &mut Ctx<'_>, others: bool) {
         let seeds = self.seeds_of(node);
         let others = node.saved.iter().filter(|other| others && !seeds.contains(other));
@@ -118,7 +119,8 @@ impl Cassandra {
         }
     }
 
-    /// An answer to that. If all seeds are only starting, there is nobody to ask.
+    /// Records a reply to the shadow round. The round ends with the first non-empty reply, or when all seed nodes have
+    /// replied that they are starting too.
     pub fn hear_first(&self, node: &mut Node, ctx: &Ctx<'_>, from: NodeId, ack: &Answer) {
         let seeds = self.seeds_of(node);
         let Phase::Asks(asking) = &mut node.phase else { return };
@@ -137,7 +139,8 @@ impl Cassandra {
         }
     }
 
-    /// A second later. A seed begins without an answer after thirty seconds, anybody else gives up after a minute.
+    /// Checks once a second whether the shadow round has been answered. Without an answer, a seed node starts anyway
+    /// after one ring delay (30 s by default), and any other node exits after two.
     pub fn look_for_answers(&self, node: &mut Node, ctx: &mut Ctx<'_>) {
         let is_seed = self.config.seeds().any(|seed| seed == ctx.me);
         let Phase::Asks(asking) = &mut node.phase else { return };
@@ -159,8 +162,8 @@ impl Cassandra {
         ctx.set_timer(INTERVAL, Timer::Shadow);
     }
 
-    /// Begins to gossip. Who has lost its disk, and is still expected, takes its own place again; who is new takes over a share first, unless it
-    /// is a seed.
+    /// Ends the shadow round and starts gossiping. A node that has lost its disk but is still in the ring replaces
+    /// itself. A new node bootstraps first, unless it is a seed node.
     fn begin(&self, node: &mut Node, ctx: &mut Ctx<'_>, predecessor: Status) {
         let is_seed = self.config.seeds().any(|seed| seed == ctx.me);
         let status = match predecessor {
@@ -176,7 +179,7 @@ impl Cassandra {
         {
             return refuse_bootstrap(ctx, conflict);
         }
-        // Nobody gossips to a node that hibernates, so it learns only of the members that it asks about.
+        // Peers do not gossip to a hibernating node, so it takes the ring members from the shadow round's reply.
         if let (Phase::Asks(asking), Status::Hibernate) = (std::mem::replace(&mut node.phase, Phase::Gossips), status) {
             node.saved = asking.members;
         }
@@ -205,8 +208,8 @@ impl Cassandra {
         node.dispatch(ctx);
     }
 
-    /// Gossip has settled. The node stops if it has learned of another ring change (`prepareForBootstrap`), and
-    /// otherwise gives the others a ring delay to learn of its own.
+    /// Announces the bootstrap once gossip has settled, then waits a ring delay for that to spread. Stops the node
+    /// instead if another ring change is in progress (`prepareForBootstrap`).
     pub(super) fn announce_bootstrap(&self, node: &mut Node, ctx: &mut Ctx<'_>) {
         node.is_settling = false;
         let others = (0..node.peers.len()).map(NodeId::at).filter(|other| *other != ctx.me);
@@ -215,20 +218,21 @@ impl Cassandra {
         if let Some(conflict) = conflict {
             return refuse_bootstrap(ctx, conflict);
         }
-        // A node that replaces itself goes on hibernating.
+        // A node that is replacing itself keeps the status `Hibernate`.
         if node.status(ctx) == Status::None {
             node.change(ctx, Key::Status, |values| values.status = Status::Boot);
         }
         ctx.set_timer(self.config.ring_delay, Timer::Joined);
     }
 
-    /// From now on it answers for its share.
+    /// Completes the bootstrap: the node becomes `NORMAL` and serves its token ranges.
     pub fn join_ring(&self, node: &mut Node, ctx: &mut Ctx<'_>) {
         node.has_joined = true;
         node.change(ctx, Key::Status, |values| values.status = Status::Normal);
     }
 
-    /// `nodetool decommission`, `drain`: what comes after a wait.
+    /// Continues `nodetool decommission` or `drain` after a delay: a leaving node hands over its data, and any other
+    /// exits.
     pub fn depart(&self, node: &mut Node, ctx: &mut Ctx<'_>) {
         if node.status(ctx) == Status::Leaving {
             self.hand_on(node, ctx, ctx.me);
@@ -238,7 +242,7 @@ impl Cassandra {
         }
     }
 
-    /// It leaves when all have confirmed that they have what it kept for them.
+    /// Announces `LEFT` once all hints and handed-over data are acknowledged. Until then, resends them every second.
     pub fn leave(&self, node: &mut Node, ctx: &mut Ctx<'_>) {
         if !node.storage.hints.is_empty() {
             node.deliver(ctx);
@@ -248,7 +252,7 @@ impl Cassandra {
         ctx.set_timer(self.config.ring_delay, Timer::Depart);
     }
 
-    /// `nodetool drain`, as before an upgrade: all who are up hear of it, then the process ends.
+    /// Runs `nodetool drain`: announces the shutdown to all live peers, and schedules the exit.
     pub fn drain(&self, node: &mut Node, ctx: &mut Ctx<'_>) {
         node.change(ctx, Key::Status, |values| values.status = Status::Shutdown);
         for other in node.live.clone() {
@@ -257,7 +261,7 @@ impl Cassandra {
         ctx.set_timer(self.config.shutdown_announce, Timer::Depart);
     }
 
-    /// `nodetool removenode` and `assassinate`. The answer is why not.
+    /// Starts `nodetool removenode` or `assassinate`, or returns the reason for refusing.
     pub fn order_removal(
         &self,
         node: &mut Node,
@@ -281,7 +285,8 @@ impl Cassandra {
         None
     }
 
-    /// The wait is over. If nothing was heard of the node meanwhile, a later start of it is made up, and its status with it.
+    /// Advances the removal of `subject` by gossiping a new status on its behalf, under a higher generation. Aborts if
+    /// its generation changed during the ring delay.
     pub fn remove(&self, node: &mut Node, ctx: &mut Ctx<'_>, subject: NodeId) {
         let Some(place) = node.removals.iter().position(|removal| removal.subject == subject) else { return };
         let Removal { digest, assassinates, .. } = node.removals[place];

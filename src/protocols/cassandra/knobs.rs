@@ -1,4 +1,4 @@
-//! What can be set, by the names of `cassandra.yaml` and of Cassandra's system properties, and what follows from it.
+//! The settings, named after those in `cassandra.yaml` and Cassandra's system properties.
 
 use super::connections::Connections;
 use super::warmup::History;
@@ -8,31 +8,31 @@ use crate::protocol::NodeId;
 use crate::settings::{self, Settings};
 use crate::time::Duration;
 
-/// The settings, as the protocol uses them.
+/// The parsed settings and the values derived from them.
 #[derive(Clone, Debug)]
 pub struct Config {
     pub nodes: u32,
-    /// How many of them are there at the start.
+    /// The number of nodes that are running at the start.
     pub present: u32,
-    /// How many of those, the first ones, are seeds.
+    /// The number of seed nodes, starting from node 1.
     pub seeds: u32,
     pub threshold: f64,
     pub first_interval: Duration,
     pub longest_interval: Duration,
     pub history: History,
-    /// False under `model early`.
+    /// Whether the timing model is `measured` rather than the legacy `early`.
     pub measured: bool,
-    /// Whether a node sends all of its own values to a peer that is behind on it, and not only the newer ones.
+    /// Whether a node sends its whole state, not only the newer values, to a peer whose copy is out of date.
     pub sends_whole_state: bool,
     /// Whether a node waits for an echo's reply or timeout before it sends that peer another.
     pub single_echo: bool,
     pub request_timeout: Duration,
-    /// Whether a decommission can be refused. In formats 1 to 5 it cannot.
+    /// Whether a decommission can be refused. Off in scenario formats 1 to 5.
     pub(super) checks_decommission: bool,
-    /// Whether a failed schema pull is retried (`MigrationCoordinator.pullComplete`). In formats 1 to 5 it is not.
+    /// Whether a failed schema pull is retried (`MigrationCoordinator.pullComplete`). Off in scenario formats 1 to 5.
     pub(super) retries_schema_pull: bool,
-    /// Whether a joining node waits for gossip to settle, stops if the ring is changing, and refuses clients. In
-    /// formats 1 to 5 it does none of these.
+    /// Whether a joining node waits for gossip to settle, stops if the ring is changing, and refuses clients. Off in
+    /// scenario formats 1 to 5.
     pub(super) checks_join: bool,
     pub connections: Connections,
     pub longest_pause: Duration,
@@ -40,10 +40,10 @@ pub struct Config {
     /// How long a silent node that is bootstrapping is remembered (`Gossiper.getFailedBootstrapTimeout`).
     pub failed_bootstrap_timeout: Duration,
     pub shutdown_announce: Duration,
-    /// The size of the values that never change while a process runs.
+    /// The size in bytes of the gossip values that never change while a process runs.
     pub fixed_bytes: u32,
     pub ring: Ring,
-    /// How many nodes have each key, and how many of them must answer, in a word.
+    /// The replication factor.
     pub copies: u32,
     pub consistency: &'static str,
     pub hinted_handoff: bool,
@@ -51,15 +51,16 @@ pub struct Config {
 }
 
 const LEVELS: [&str; 3] = ["one", "quorum", "all"];
-/// Each stands for the releases that gossip alike, and is the newest of them whose source was read.
+/// The selectable versions. Each represents a range of releases with the same gossip behavior, and is the newest one in
+/// that range whose source was checked.
 const VERSIONS: [&str; 5] = ["5.0.9", "5.0.6", "5.0.2", "4.1.10", "4.1.7"];
 const DEFAULT_MAX_INTERVAL: Duration = Duration::from_secs(2);
 
-/// Every message tells of everybody, and every node has a record of every other.
+/// The maximum cluster size. Every SYN lists all nodes, and every node stores a record for every other.
 const MOST_NODES: u32 = 2_000;
 
 impl Config {
-    /// Reads the settings, and refuses what contradicts each other.
+    /// Reads the settings. Returns an error if the cluster is too large.
     pub fn new(settings: &Settings) -> Result<Self, Problem> {
         if settings.nodes > MOST_NODES {
             let message = format!("The Cassandra model supports up to {MOST_NODES} nodes, not {}.", settings.nodes);
@@ -102,14 +103,15 @@ impl Config {
         })
     }
 
-    /// For how long after the last command a run is measured, if nobody says: until even a peer that was seen only once is given up.
+    /// Returns how long a run continues after its last command by default: long enough to convict even a peer that was
+    /// seen only once.
     pub fn horizon(settings: &Settings) -> Duration {
         let intervals = settings.share("phi-convict-threshold") * core::f64::consts::LN_10;
         let longest = intervals * settings.time("fd-initial-value").seconds().max(1.0);
         Duration::from_secs(longest as u64 + 10)
     }
 
-    /// How many replicas must answer (`db/ConsistencyLevel.java: blockFor`).
+    /// Returns the number of replicas that must respond to a request (`db/ConsistencyLevel.java: blockFor`).
     pub fn needed(&self) -> u32 {
         match self.consistency {
             "one" => 1,
@@ -118,7 +120,7 @@ impl Config {
         }
     }
 
-    /// The nodes in everybody's list of seeds.
+    /// Returns the configured seed nodes.
     pub fn seeds(&self) -> impl Iterator<Item = NodeId> + use<> {
         (1..=self.seeds).map(NodeId::new)
     }
@@ -136,7 +138,7 @@ const fn time(
     Knob { name, label, help, source, default, kind, group, live: true }
 }
 
-/// The settings that What if offers.
+/// The settings offered in the page's "What if" view.
 pub const MAIN_SETTINGS: &[&str] = &[
     "nodes",
     "phi-convict-threshold",
@@ -147,7 +149,7 @@ pub const MAIN_SETTINGS: &[&str] = &[
     "read-repair",
 ];
 
-/// The protocol's knobs.
+/// All of Cassandra's settings.
 pub const KNOBS: &[Knob] = &[
     Knob {
         name: "version",

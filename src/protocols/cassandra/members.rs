@@ -1,5 +1,7 @@
-//! What a node makes of what it is told: `Gossiper.notifyFailureDetector`, `applyStateLocally`, `handleMajorStateChange`, `markAlive`,
-//! `markDead`, `removeEndpoint`; and of silence: `doStatusCheck` and `gms/FailureDetector.java`.
+//! Applies gossiped state and detects failures.
+//!
+//! Sources: `Gossiper.notifyFailureDetector`, `applyStateLocally`, `handleMajorStateChange`, `markAlive`, `markDead`,
+//! `removeEndpoint` and `doStatusCheck`; `gms/FailureDetector.java`.
 
 use super::message::{Answer, Delta, Message};
 use super::state::{Digest, Key, Status};
@@ -8,15 +10,16 @@ use crate::kit::phi::Rhythm;
 use crate::protocol::{Belief, Means, NodeId, Note, Update};
 use crate::time::{Duration, Instant};
 
-/// Newer starts than this, in seconds from now, are not believed: `Gossiper.MAX_GENERATION_DIFFERENCE`.
+/// A generation more than this many seconds in the future is ignored (`Gossiper.MAX_GENERATION_DIFFERENCE`).
 const FARTHEST: u32 = 365 * 86_400;
-/// How long the others remember that a node has left (`cassandra.very_long_time_ms`).
+/// How long peers remember that a node has left (`cassandra.very_long_time_ms`).
 const VERY_LONG: Duration = Duration::from_secs(3 * 86_400);
-/// The version of one who has said goodbye: no heartbeat of that life comes after it (`forceHighestPossibleVersionUnsafe`).
+/// The version given to a node that has shut down, so that no heartbeat of the same generation can override it
+/// (`forceHighestPossibleVersionUnsafe`).
 const LAST_VERSION: u32 = i32::MAX as u32;
 
 impl Cassandra {
-    /// Takes what is new in an ACK or ACK2.
+    /// Applies the states in an ACK or ACK2.
     pub fn take(&self, node: &mut Node, ctx: &mut Ctx<'_>, from: NodeId, answer: &Answer) {
         ctx.mark("apply");
         let heard = node.heard.clone();
@@ -31,7 +34,7 @@ impl Cassandra {
         }
     }
 
-    /// A newer heartbeat is a sign of life, whoever brings it.
+    /// Reports a newer heartbeat to the failure detector, no matter which node relayed it.
     fn report(&self, node: &mut Node, ctx: &mut Ctx<'_>, delta: &Delta) {
         let (place, held) = (delta.subject.index(), node.digests[delta.subject.index()]);
         let rhythm = &mut node.peers[place].rhythm;
@@ -53,7 +56,8 @@ impl Cassandra {
         }
     }
 
-    /// The later start counts; of the same, the greater version. What a node hears about itself does not: nothing can be refuted.
+    /// Applies a peer's state if it is newer, comparing generations first and then versions, and acts on its status.
+    /// Never called for this node's own state, so there is no refutation as in SWIM.
     fn apply(&self, node: &mut Node, ctx: &mut Ctx<'_>, from: NodeId, delta: &Delta) {
         let (subject, told) = (delta.subject, delta.digest);
         let held = node.digests[subject.index()];
@@ -96,7 +100,8 @@ impl Cassandra {
         }
     }
 
-    /// Takes note of what users have written at `subject` since version `known` of it, and of its schema.
+    /// Records any new user update from `subject`, and schedules a schema pull if `subject` has announced a newer
+    /// schema since version `known`.
     fn learn(&self, node: &mut Node, ctx: &mut Ctx<'_>, from: NodeId, subject: NodeId, known: u32) {
         let values = *ctx.commons.pool.get(node.peers[subject.index()].values);
         let (held, update) = (node.heard_of(subject), Update { subject, version: values.written });
@@ -111,8 +116,8 @@ impl Cassandra {
         }
     }
 
-    /// Before a node counts as up, it must answer. Since 5.0.7, only one echo per generation of a peer is in flight
-    /// (`Gossiper.inflightEcho`).
+    /// Sends an echo, which `subject` must answer before it is marked up. Since 5.0.7, only one echo per generation of
+    /// a peer is in flight (`Gossiper.inflightEcho`).
     fn ask_for_life(&self, node: &mut Node, ctx: &mut Ctx<'_>, subject: NodeId, restarted: bool) {
         match node.asked.iter_mut().find(|(other, _)| *other == subject) {
             Some((_, sent)) if self.config.single_echo && !restarted && !self.has_expired(ctx, *sent) => return,
@@ -123,12 +128,12 @@ impl Cassandra {
         ctx.send(subject, Message::Echo(ctx.steady));
     }
 
-    /// Returns whether the reply to an echo that this node sent at `sent` is no longer awaited (`net/RequestCallbacks`).
+    /// Returns whether an echo sent at `sent` has timed out (`net/RequestCallbacks`).
     pub(super) fn has_expired(&self, ctx: &Ctx<'_>, sent: Instant) -> bool {
         self.config.measured && ctx.steady.since(sent) > self.config.request_timeout
     }
 
-    /// It has answered.
+    /// Marks `subject` up after its echo reply, if an echo to it was pending.
     pub fn mark_up(&self, node: &mut Node, ctx: &mut Ctx<'_>, subject: NodeId) {
         let asked = node.asked.len();
         node.asked.retain(|(other, _)| *other != subject);
@@ -140,7 +145,7 @@ impl Cassandra {
         }
     }
 
-    /// From now on a node counts as down.
+    /// Marks `subject` down, cancels any pending echo, and closes the connections to it.
     pub fn mark_down(&self, node: &mut Node, ctx: &mut Ctx<'_>, subject: NodeId, belief: Belief, from: NodeId) {
         if !node.unreachable.contains(&subject) {
             node.unreachable.push(subject);
@@ -150,7 +155,7 @@ impl Cassandra {
         judge(node, ctx, subject, belief, from);
     }
 
-    /// A node has said that it stops; or nobody has heard of it since, and its last status was that.
+    /// Marks `subject` as shut down. Called when it announces a shutdown, or when gossip has shown that status.
     pub fn say_goodbye(&self, node: &mut Node, ctx: &mut Ctx<'_>, subject: NodeId, from: NodeId) {
         let place = subject.index();
         if !node.digests[place].is_known() {
@@ -164,7 +169,8 @@ impl Cassandra {
         self.mark_down(node, ctx, subject, Belief::Left, from);
     }
 
-    /// A node is no longer a member. For a while nothing is believed about it, because others have not heard of that yet.
+    /// Removes `subject` from the cluster, and ignores gossip about it for two ring delays, while peers may still
+    /// spread its old state.
     pub fn excise(&self, node: &mut Node, ctx: &mut Ctx<'_>, subject: NodeId, from: NodeId) {
         node.unreachable.retain(|other| *other != subject);
         node.asked.retain(|(other, _)| *other != subject);
@@ -179,7 +185,7 @@ impl Cassandra {
         node.quarantined.push((subject, ctx.steady + self.config.ring_delay * 2));
     }
 
-    /// Looks who has been silent for improbably long, and whom to forget.
+    /// Convicts the peers whose φ exceeds the threshold, and drops expired quarantines and peer states.
     pub fn check_all(&self, node: &mut Node, ctx: &mut Ctx<'_>) {
         let now = ctx.steady;
         node.quarantined.retain(|(_, until)| *until > now);
@@ -203,7 +209,8 @@ impl Cassandra {
         self.forget_strangers(node, ctx);
     }
 
-    /// Who has stood still itself has no right to judge: not now, and not for as long as it takes for a pause.
+    /// Records a failure detector check, and returns `true` if this node was itself paused within the last
+    /// `max-local-pause`. It must not convict peers then.
     fn has_paused(&self, node: &mut Node, now: Instant) -> bool {
         let longest = self.config.longest_pause;
         if now.since(node.checked) > longest {
@@ -213,7 +220,7 @@ impl Cassandra {
         node.paused.is_some_and(|paused| now.since(paused) < longest)
     }
 
-    /// Who never came to own anything, and is silent, is forgotten: to Cassandra, a “fat client”.
+    /// Evicts peers that own no tokens and have been silent for too long. Cassandra calls them "fat clients".
     fn forget_strangers(&self, node: &mut Node, ctx: &mut Ctx<'_>) {
         let is_stranger = |subject: &&NodeId| {
             let peer = &node.peers[subject.index()];
@@ -228,7 +235,7 @@ impl Cassandra {
         strangers.into_iter().for_each(|subject| self.evict(node, ctx, subject));
     }
 
-    /// Forgets all about a node.
+    /// Deletes all state about `subject`, and quarantines it.
     fn evict(&self, node: &mut Node, ctx: &mut Ctx<'_>, subject: NodeId) {
         node.unreachable.retain(|other| *other != subject);
         node.asked.retain(|(other, _)| *other != subject);
@@ -244,7 +251,7 @@ fn is_up(ctx: &Ctx<'_>, subject: NodeId) -> bool {
     ctx.commons.views.get(ctx.me, subject).0 == Belief::Alive
 }
 
-/// Changes what this node takes another for, and says so.
+/// Sets this node's belief about `subject`, updates the list of live peers, and reports the change.
 fn judge(node: &mut Node, ctx: &mut Ctx<'_>, subject: NodeId, belief: Belief, source: NodeId) {
     let Verdict(before) = ctx.commons.views.get(ctx.me, subject);
     if before == belief {

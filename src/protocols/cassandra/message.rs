@@ -1,5 +1,5 @@
-//! What travels, and its size by the serializers of 4.0 with IPv4 (`gms/GossipDigest.java`, `HeartBeatState.java`, `EndpointState.java`,
-//! `locator/InetAddressAndPort.java`).
+//! The messages and their sizes, based on the serializers of Cassandra 4.0 with IPv4 (`gms/GossipDigest.java`,
+//! `HeartBeatState.java`, `EndpointState.java`, `locator/InetAddressAndPort.java`).
 
 use super::state::{Digest, Place};
 use crate::kit::last_writer::LastWriter;
@@ -11,11 +11,11 @@ use std::rc::Rc;
 /// A key with its value.
 pub type Entry = store::Entry<LastWriter>;
 
-/// What one node tells another of a third: its heartbeat, and what has changed since the version that was asked for.
+/// The gossiped state of one node: its heartbeat and its values.
 #[derive(Clone, Copy, Debug)]
 pub struct Delta {
     pub subject: NodeId,
-    /// How much this is.
+    /// The generation and highest version of this state.
     pub digest: Digest,
     pub heartbeat: u32,
     pub values: Place,
@@ -24,52 +24,53 @@ pub struct Delta {
 /// An ACK or ACK2.
 #[derive(Clone, Debug, Default)]
 pub struct Answer {
-    /// Of whom the sender wants all that is newer than this.
+    /// The nodes whose state the sender requests, each with the digest of what it already has.
     pub requests: Vec<(NodeId, Digest)>,
     pub deltas: Vec<Delta>,
-    /// Updates of users among the values.
+    /// The user updates contained in `deltas`.
     pub news: Vec<Update>,
-    /// How many bytes all this takes.
+    /// The size of `deltas` in bytes.
     pub payload: u32,
 }
 
 /// The header of a read or write.
 #[derive(Clone, Copy, Debug)]
 pub struct Header {
-    /// The coordinator's number for the request. A hint has 0.
+    /// The request ID assigned by the coordinator, or 0 for a hint.
     pub job: u32,
-    /// The replica drops the message after this time on the run's clock (`net/Verb.java`).
+    /// The replica drops the message after this time on the simulation's global clock (`net/Verb.java`).
     pub expires: Instant,
 }
 
-/// What travels.
+/// A message between two Cassandra nodes.
 #[derive(Clone, Debug)]
 pub enum Message {
-    /// What the sender knows of each node, and how many those are. Nothing at all: it has not started yet, and wants to hear everything.
+    /// The sender's digest for each node, and the number of nodes that it knows. An empty list is a shadow round
+    /// request for the full state.
     Syn(Rc<[Digest]>, u32),
     Ack(Rc<Answer>),
     Ack2(Rc<Answer>),
-    /// Both carry the time of the request, by the requester's clock.
+    /// A liveness check, with its send time on the requester's clock. The reply returns that time.
     Echo(Instant),
     EchoReply(Instant),
     Shutdown,
-    /// The schema as of this version, and the question for it.
+    /// The schema at this version, either pushed or sent in reply to `AskSchema`.
     Schema(u32),
     AskSchema,
-    /// Write this down.
+    /// A write to a replica, which replies with `Written`.
     Write(Header, Rc<Entry>),
     Written(u32, Rc<Entry>),
-    /// What have you got of this key?
+    /// A read from a replica, which replies with `Found`.
     Read(Header, Rc<str>),
     Found(u32, Rc<Entry>),
-    /// Give me what I am to have.
+    /// A joining node's request for the data in its token ranges. The reply is `Share`.
     AskShare,
     Share(Rc<Vec<Entry>>),
-    /// Hashes over the keys that both are to have; or those keys that differ.
+    /// A step of a repair: Merkle tree hashes of the shared keys, or the entries that differ.
     Compare(Rc<Comparison<LastWriter>>),
 }
 
-/// One word and a few for each kind, in the order of [`Message::wire`].
+/// The name and label of each message kind, in the order of [`Message::wire`].
 pub const KINDS: &[MessageKind] = &[
     MessageKind { name: "syn", label: "SYN", shape: Shape::Request },
     MessageKind { name: "ack", label: "ACK", shape: Shape::Exchange },
@@ -88,21 +89,23 @@ pub const KINDS: &[MessageKind] = &[
     MessageKind { name: "compare", label: "Merkle exchange", shape: Shape::Repair },
 ];
 
-/// Six bytes before a frame and four behind it (`net/FrameEncoderCrc.java`), and a header of about sixteen.
+/// Bytes of overhead per message: 6 before the frame, 4 after it (`net/FrameEncoderCrc.java`), and a header of about
+/// 16.
 const ENVELOPE: u32 = 26;
-/// Two lengths with “Test Cluster” and “org.apache.cassandra.dht.Murmur3Partitioner”, and a count.
+/// Fixed bytes of a SYN: the length-prefixed strings "Test Cluster" and "org.apache.cassandra.dht.Murmur3Partitioner",
+/// and the number of digests.
 const SYN: u32 = 63;
-/// An address, a generation, a version.
+/// Bytes per digest: an address, a generation and a version.
 const DIGEST: u32 = 15;
-/// An address, a heartbeat, a count of values.
+/// Fixed bytes per gossiped node state: an address, a heartbeat and the number of values.
 pub const DELTA: u32 = 19;
-/// A statement that changes a table, as the mutation of the schema's own tables that it becomes.
+/// Bytes of a schema change, which is sent as a mutation of the schema tables.
 const SCHEMA: u32 = 1_000;
-/// Keyspace, table and columns, by their ids, around a key and its value (`db/Mutation.java`).
+/// Bytes of overhead per mutation: the IDs of the keyspace, table and columns (`db/Mutation.java`).
 const MUTATION: u32 = 40;
 
 impl Message {
-    /// Kind and size.
+    /// Returns the message's kind and size.
     pub fn wire(&self) -> Wire {
         let (kind, payload, tells) = match self {
             Self::Syn(_, known) => (0, SYN + DIGEST * known, false),
@@ -127,13 +130,14 @@ impl Message {
         Wire { kind, payload: ENVELOPE + payload, tells, opens: true, stream: true }
     }
 
-    /// Returns whether the gossip stage handles it. Such messages also have the highest priority (`net/Verb.java`).
+    /// Returns whether the gossip stage handles this message. Such messages also have the highest priority
+    /// (`net/Verb.java`).
     pub const fn is_gossip(&self) -> bool {
         use Message::{Ack, Ack2, Echo, EchoReply, Shutdown, Syn};
         matches!(self, Syn(..) | Ack(_) | Ack2(_) | Echo(_) | EchoReply(_) | Shutdown)
     }
 
-    /// Whether it tells `update` or something newer about the same.
+    /// Returns whether the message carries `update` or a newer version of the same subject.
     pub fn carries(&self, update: Update) -> bool {
         match self {
             Self::Ack(answer) | Self::Ack2(answer) => answer.news.iter().any(|news| news.covers(update)),

@@ -1,4 +1,4 @@
-//! Apache Cassandra's gossip, as 3.11 to 5.0 have it: who is there, who is up, and who has which keys.
+//! Apache Cassandra's gossip (3.11 to 5.0): membership, failure detection and token ownership.
 //!
 //! ```text
 //!   A                                     B        each second, with a random node that is up,
@@ -7,26 +7,28 @@
 //!   │─ ACK2: that ───────────────────────▶│
 //! ```
 //!
-//! Every node numbers its starts (the *generation*), and its heartbeats and changes since (the *version*). Whoever hears of a newer version knows
-//! that the node was alive; who has not for improbably long takes it for down, and tells nobody: everybody judges for itself.
+//! Each start of a node has a new *generation*, and each heartbeat or state change within it a new *version*. A newer
+//! version shows that the node was alive. A peer that sees none for improbably long marks the node down, but does not
+//! gossip that: every node decides for itself.
 //!
-//! | file | `org.apache.cassandra` | what |
+//! | file | `org.apache.cassandra` | topic |
 //! | --- | --- | --- |
-//! | [`gossip`] | `gms/Gossiper.java`, `GossipDigest…VerbHandler.java` | who tells whom what |
-//! | [`members`] | `gms/Gossiper.java`, `FailureDetector.java` | what is believed, who is up |
-//! | [`joining`] | `gms/Gossiper.java`, `service/StorageService.java` | how nodes come and go |
-//! | [`bootstrap`] | `dht/RangeStreamer.java` | whom a joining node must stream from |
-//! | [`state`] | `gms/EndpointState.java` and what it is made of | what is known of a node |
-//! | [`schema`] | `schema/MigrationCoordinator.java` | what all share |
-//! | [`storage`] | `service/StorageProxy.java` | reads and writes |
-//! | [`streaming`] | `hints/`, `streaming/`, `repair/` | how data get where they belong |
-//! | [`warmup`] | `gms/FailureDetector.java` | what the detectors have learned before the run |
-//! | [`client`] | `nodetool` | what people order and ask |
-//! | [`message`] | the serializers | what travels |
-//! | [`connections`] | `net/OutboundConnection.java` | TCP connections and their timeouts |
+//! | `gossip` | `gms/Gossiper.java`, `GossipDigest…VerbHandler.java` | the gossip exchange |
+//! | `members` | `gms/Gossiper.java`, `FailureDetector.java` | applying state, failure detection |
+//! | `joining` | `gms/Gossiper.java`, `service/StorageService.java` | joining and leaving |
+//! | `bootstrap` | `dht/RangeStreamer.java` | streaming to a joining node |
+//! | `state` | `gms/EndpointState.java` and its parts | the gossiped state of a node |
+//! | `schema` | `schema/MigrationCoordinator.java` | schema changes |
+//! | `storage` | `service/StorageProxy.java` | reads and writes |
+//! | `streaming` | `hints/`, `streaming/`, `repair/` | hints, handover and repair |
+//! | `warmup` | `gms/FailureDetector.java` | the failure detectors' initial state |
+//! | `client` | `nodetool` | commands |
+//! | `message` | the serializers | messages and their sizes |
+//! | `connections` | `net/OutboundConnection.java` | TCP connections and their timeouts |
 //!
-//! Left out: how data lie on disk, deletions, snitches, a gossip stage under load. `restart … empty` stands for a start with
-//! `-Dcassandra.replace_address` of the node itself: without, Cassandra refuses to start in a place that somebody had.
+//! Not modeled: the storage engine, deletions, snitches, and a gossip stage under load. `restart … empty` models a
+//! start with `-Dcassandra.replace_address` set to the node's own address. Without that flag, Cassandra refuses to
+//! start an empty node at an address that is already in the ring.
 
 mod bootstrap;
 mod client;
@@ -67,13 +69,13 @@ use std::borrow::Cow;
 use std::rc::Rc;
 use storage::Storage;
 
-/// The protocol with its settings.
+/// The Cassandra protocol and its settings.
 #[derive(Clone, Debug)]
 pub struct Cassandra {
     config: Config,
 }
 
-/// Whether a node is up, as another sees it.
+/// A peer's status, such as up or down, as seen by one node.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Verdict(Belief);
 
@@ -89,61 +91,65 @@ impl From<Verdict> for u32 {
     }
 }
 
-/// What nodes keep together where they agree.
+/// Storage shared by all nodes, so that identical views and values are stored only once.
 #[derive(Clone, Debug, Default)]
 pub struct Commons {
     views: Views<Verdict>,
     pool: Pool,
 }
 
-/// What one node holds.
+/// The state of one Cassandra node.
 #[derive(Clone, Debug)]
 pub struct Node {
     me: NodeId,
     phase: Phase,
-    /// Which start of its process this is, and how many heartbeats and changes there have been since.
+    /// Identifies this start of the process. `version` counts the heartbeats and state changes since then.
     generation: u32,
     version: u32,
-    /// What it knows of each node, itself included.
+    /// The digest of each node's state as known here, including this node's own.
     digests: Vec<Digest>,
     peers: Vec<Peer>,
-    /// Who is up, who is not, and who is to prove that it is, with the time of the latest echo.
+    /// The peers marked up.
     live: Vec<NodeId>,
+    /// The peers marked down.
     unreachable: Vec<NodeId>,
+    /// The peers with a pending echo, and when the latest echo was sent.
     asked: Vec<(NodeId, Instant)>,
-    /// Of whom it believes nothing until then, and whom it forgets then.
+    /// The nodes about which gossip is ignored, and until when.
     quarantined: Vec<(NodeId, Instant)>,
+    /// The nodes that have left, and when their state will be deleted.
     graves: Vec<(NodeId, Instant)>,
-    /// When it last looked who is silent, and when it last found that it had stood still itself.
+    /// When the failure detector last ran.
     checked: Instant,
+    /// When this node last detected that it had been paused.
     paused: Option<Instant>,
     removals: Vec<Removal>,
     blocked: Option<stage::BlockedStage>,
-    /// When its process started; nothing, if that was before the run.
+    /// When the process started, or `None` if that was before the run.
     began: Option<Instant>,
-    /// Until then, heartbeats from before the run would still be arriving.
+    /// The time until which heartbeats sent before the run would still be arriving.
     warm_until: Instant,
-    /// Whether it has its share of the keys.
+    /// Whether the node has completed its bootstrap.
     has_joined: bool,
-    /// Whether it waits for gossip to settle before it bootstraps.
+    /// Whether the node is waiting for gossip to settle before it bootstraps.
     is_settling: bool,
-    /// Its only seed, if it was told one.
+    /// The seed node given by a `join` command, which replaces the configured ones, or `NodeId::NOBODY`.
     door: NodeId,
-    /// How many updates of each writer it has heard of, and which schema it has, as nobody's.
+    /// The latest known update version of each writer. The schema version is stored under `NodeId::NOBODY`.
     heard: Vec<(NodeId, u32)>,
-    /// Whom its disk knows, while the process is down or asks who is there.
+    /// The peers saved on disk. Used only while the process is down or in its shadow round.
     saved: Vec<NodeId>,
     storage: Storage,
 }
 
-/// Whether a process has begun to gossip.
+/// Whether a process is still in its shadow round or has started gossiping.
 #[derive(Clone, Debug, PartialEq, Eq)]
 enum Phase {
     Asks(Asking),
     Gossips,
 }
 
-/// What a node has of another, besides how much that is.
+/// The state stored for each node alongside its digest.
 #[derive(Clone, Copy, Debug, Default)]
 struct Peer {
     rhythm: Rhythm,
@@ -151,26 +157,27 @@ struct Peer {
     values: Place,
 }
 
-/// What timers say.
+/// A node's timers.
 #[derive(Clone, Copy, Debug)]
 pub enum Timer {
-    /// Every second.
+    /// Runs a gossip round, once a second.
     Gossip,
-    /// Every second, before that has begun.
+    /// Checks for replies to the shadow round, once a second.
     Shadow,
-    /// Every minute the node says how much data it has.
+    /// Publishes the node's load, once a minute.
     Load,
-    /// The next step of a bootstrap.
+    /// Runs the next step of a bootstrap.
     Joined,
-    /// The next step on the way out.
+    /// Runs the next step of a decommission or drain.
     Depart,
     HandedOn,
     Remove(NodeId),
     PullSchema(NodeId),
-    /// Whoever is up again gets what was written meanwhile.
+    /// Delivers stored hints to the replicas that are up.
     Hints,
-    /// A client's request takes long, or too long.
+    /// Asks one more replica if the read with this ID is still pending.
     Speculate(u32),
+    /// Times out the request with this ID.
     Expire(u32),
 }
 
@@ -270,7 +277,7 @@ impl Protocol for Cassandra {
         }
     }
 
-    /// On disk are its generation, its share, whom it has known, the schema, and data.
+    /// Keeps only the state on disk: the generation, bootstrap status, seed node, known peers, schema and data.
     fn crashed(&self, me: NodeId, node: &mut Node, commons: &mut Commons) {
         let known = node.digests.iter().enumerate().filter(|(_, digest)| digest.is_known());
         let known = known.map(|(place, _)| NodeId::at(place)).filter(|other| *other != me);
@@ -322,7 +329,7 @@ impl Protocol for Cassandra {
             _ if node.defer(from, message) => {}
             Message::Syn(digests, _) => self.answer_syn(node, ctx, from, digests),
             Message::Ack(answer) => self.answer_ack(node, ctx, from, answer),
-            // Else a late word of somebody who has not heard its goodbye would bring it back (`net/EchoVerbHandler`).
+            // A stopping node ignores echoes, or stale gossip could get it marked up again (`net/EchoVerbHandler`).
             Message::Echo(_) if node.is_stopping(ctx) => {}
             Message::Echo(sent) => ctx.send(from, Message::EchoReply(*sent)),
             Message::Schema(version) => schema::adopt(node, ctx, *version, from),
@@ -407,7 +414,7 @@ impl Protocol for Cassandra {
         Some(Ring::TOKENS)
     }
 
-    /// Who is down leaves its parts to the next, which have copies.
+    /// Skips the peers that are down, so their ranges fall to the next nodes on the ring.
     fn ranges(&self, me: NodeId, node: &Node, commons: &Commons) -> Vec<(Range, bool)> {
         let has_tokens = |other: NodeId| {
             node.peers.get(other.index()).is_some_and(|peer| commons.pool.get(peer.values).status.has_tokens())
@@ -452,7 +459,8 @@ impl Protocol for Cassandra {
 }
 
 impl Cassandra {
-    /// The seeds in a node's list, without itself.
+    /// Returns the seed nodes that `node` contacts: the one from a `join` command, or else the configured ones other
+    /// than itself.
     fn seeds_of(&self, node: &Node) -> Vec<NodeId> {
         match node.door {
             NodeId::NOBODY => self.config.seeds().filter(|seed| *seed != node.me).collect(),

@@ -5,7 +5,7 @@ use super::{Ctx, Node};
 use crate::protocol::{NodeId, Update};
 
 impl Node {
-    /// Numbers what happens next at this node.
+    /// Increments this node's version and returns it.
     pub(super) fn next_version(&mut self) -> u32 {
         self.version += 1;
         if let Some(digest) = self.digests.get_mut(self.me.index()) {
@@ -14,7 +14,7 @@ impl Node {
         self.version
     }
 
-    /// Changes one of its own values.
+    /// Modifies this node's own values with `turn`, and gives `key` a new version.
     pub(super) fn change(&mut self, ctx: &mut Ctx<'_>, key: Key, turn: impl FnOnce(&mut Values)) {
         let version = self.next_version();
         let mut values = self.values_of(ctx, self.me);
@@ -26,22 +26,22 @@ impl Node {
         *ctx.commons.pool.get(self.peers[subject.index()].values)
     }
 
-    /// Its own status.
+    /// Returns this node's own status.
     pub(super) fn status(&self, ctx: &Ctx<'_>) -> Status {
         self.values_of(ctx, self.me).status
     }
 
-    /// Whether it has said goodbye.
+    /// Returns whether this node has announced its shutdown.
     pub(super) fn is_stopping(&self, ctx: &Ctx<'_>) -> bool {
         self.status(ctx) == Status::Shutdown
     }
 
-    /// Whether it believes nothing of this one for now.
+    /// Returns whether `subject` is quarantined, so that gossip about it is ignored.
     pub(super) fn ignores(&self, subject: NodeId) -> bool {
         self.quarantined.iter().any(|(other, _)| *other == subject)
     }
 
-    /// The newest update about `subject` that it has heard of.
+    /// Returns the latest version of `subject`'s updates that this node has, or 0 if it has none.
     pub(super) fn heard_of(&self, subject: NodeId) -> u32 {
         self.heard.iter().find(|(of, _)| *of == subject).map_or(0, |(_, version)| *version)
     }

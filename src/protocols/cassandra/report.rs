@@ -1,4 +1,4 @@
-//! Describes Cassandra for drawing.
+//! Reports Cassandra's state and messages for display.
 
 use super::message::Message;
 use super::state::Digest;

@@ -1,5 +1,5 @@
-//! What all nodes share and none owns: the schema (`schema/MigrationCoordinator.java`). A change is sent to all who are up. Gossip carries only its
-//! version, and who sees a newer one for a minute asks for it.
+//! Schema changes (`schema/MigrationCoordinator.java`). A change is pushed to all live peers. Gossip carries only the
+//! schema version, and a node that is still behind a minute after seeing a newer one pulls the schema.
 
 use super::knobs::Config;
 use super::message::Message;
@@ -8,12 +8,12 @@ use super::{Ctx, Node, Phase, Timer};
 use crate::protocol::{Means, NodeId, Note, Update};
 use crate::time::{Duration, Instant};
 
-/// `MigrationCoordinator.MIGRATION_DELAY_IN_MS`: most changes come by themselves within that.
+/// The delay before a pull, within which most pushes arrive (`MigrationCoordinator.MIGRATION_DELAY_IN_MS`).
 const MIGRATION_DELAY: Duration = Duration::from_secs(60);
-/// `MigrationCoordinator.PULL_BACKOFF_INTERVAL_MS`.
+/// The delay before a newly started node retries a failed pull (`MigrationCoordinator.PULL_BACKOFF_INTERVAL_MS`).
 const PULL_BACKOFF: Duration = Duration::from_secs(1);
 
-/// Somebody changes the schema here.
+/// Applies a schema change made at this node, and pushes it to all live peers.
 pub fn change(node: &mut Node, ctx: &mut Ctx<'_>, version: u32) {
     adopt(node, ctx, version, NodeId::NOBODY);
     for other in node.live.clone() {
@@ -21,7 +21,7 @@ pub fn change(node: &mut Node, ctx: &mut Ctx<'_>, version: u32) {
     }
 }
 
-/// Takes over a schema, if it is newer, and says in gossip which one this node has now.
+/// Adopts schema `version` if it is newer, and publishes that version in gossip.
 pub fn adopt(node: &mut Node, ctx: &mut Ctx<'_>, version: u32, from: NodeId) {
     let (held, update) = (node.heard_of(NodeId::NOBODY), Update { subject: NodeId::NOBODY, version });
     if version <= held {
@@ -40,13 +40,13 @@ pub fn adopt(node: &mut Node, ctx: &mut Ctx<'_>, version: u32, from: NodeId) {
     }
 }
 
-/// `other` has a newer schema. Who has just started asks for it at once.
+/// Schedules a pull of `other`'s newer schema: immediately if this node has just started, otherwise in a minute.
 pub fn plan_pull(node: &Node, ctx: &mut Ctx<'_>, other: NodeId) {
     let delay = if has_just_started(node, ctx.steady) { Duration::ZERO } else { MIGRATION_DELAY };
     ctx.set_timer(delay, Timer::PullSchema(other));
 }
 
-/// Asks `other` for its schema if this node still lacks it, and plans the retry in case that fails.
+/// Requests `other`'s schema if this node still lacks it, and schedules a retry in case the request fails.
 pub fn pull(config: &Config, node: &Node, ctx: &mut Ctx<'_>, other: NodeId) {
     if !is_behind(node, ctx, other) {
         return;
@@ -63,7 +63,7 @@ pub fn pull(config: &Config, node: &Node, ctx: &mut Ctx<'_>, other: NodeId) {
     }
 }
 
-/// `MigrationCoordinator.shouldPullImmediately`.
+/// Returns whether the process is less than a minute old at time `at` (`MigrationCoordinator.shouldPullImmediately`).
 fn has_just_started(node: &Node, at: Instant) -> bool {
     node.began.is_some_and(|began| at.since(began) < MIGRATION_DELAY)
 }

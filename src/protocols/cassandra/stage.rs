@@ -32,7 +32,7 @@ impl Cassandra {
         node.blocked = Some(BlockedStage { until: ctx.steady + self.config.ring_delay + INTERVAL * 4, backlog });
     }
 
-    /// Works off the backlog if the sleep is over.
+    /// Unblocks the gossip stage and handles its backlog, if the assassination's sleep has ended.
     pub(super) fn resume_stage(&self, node: &mut Node, ctx: &mut Ctx<'_>) {
         if let Some(stage) = node.blocked.take_if(|stage| stage.until <= ctx.steady) {
             stage.backlog.iter().for_each(|(from, message)| self.message(node, ctx, *from, message));

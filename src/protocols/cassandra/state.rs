@@ -1,61 +1,61 @@
-//! What is gossiped of each node: `gms/HeartBeatState.java`, `EndpointState.java`, `VersionedValue.java`.
+//! The gossiped state of a node: `gms/HeartBeatState.java`, `EndpointState.java`, `VersionedValue.java`.
 //!
-//! One counter per process numbers its heartbeats and every change of its values, so that a single version says how much somebody knows of
-//! it. Whoever has version 7 of a node has everything up to 7: what many have of the same node is kept once, in the [`Pool`].
+//! One counter per process numbers both its heartbeats and its value changes, so a peer that has version 7 has
+//! everything up to 7. Peers therefore hold identical snapshots, which are stored only once, in the [`Pool`].
 
 use std::fmt;
 
-/// How much is known of a node: `gms/GossipDigest.java`.
+/// The generation and version up to which a node's state is known (`gms/GossipDigest.java`).
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Digest {
-    /// Which start of its process: the wall clock in seconds, then. 0: never heard of.
+    /// The wall-clock time in seconds at which the node's process started, or 0 if the node is unknown.
     pub generation: u32,
-    /// The greatest version of its heartbeat and values.
+    /// The highest version among the node's heartbeat and values.
     pub version: u32,
 }
 
 impl Digest {
-    /// Known from disk only: older than whatever anybody has.
+    /// The digest of a peer that is known only from disk. It is older than any gossiped state.
     pub const SAVED: Self = Self { generation: 1, version: 0 };
 
-    /// Whether the node has been heard of.
+    /// Returns whether the node is known, from gossip or from disk.
     pub const fn is_known(self) -> bool {
         self.generation > 0
     }
 }
 
-/// What a node says that it does, or another says of it.
+/// A node's gossiped status, set by the node itself or by the peer that removes it.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Status {
-    /// Nothing yet.
+    /// No status has been announced yet.
     #[default]
     None,
-    /// Takes over its share of the data.
+    /// Bootstrapping: streaming in the data for its token ranges.
     Boot,
-    /// The same after it had lost its disk: others go on without it meanwhile.
+    /// Replacing itself after losing its disk. Peers treat the node as down meanwhile.
     Hibernate,
     Normal,
     Leaving,
     Left,
-    /// By order of an operator: the others take over its data, then they have.
+    /// Being removed by `nodetool removenode`, while other nodes take over its data.
     Removing,
     Removed,
-    /// Has stopped, and said so.
+    /// Has announced a graceful shutdown.
     Shutdown,
 }
 
 impl Status {
-    /// `Gossiper.DEAD_STATES`: who is in one of these is not taken for alive again, whatever its heartbeat does.
+    /// Returns whether this is one of `Gossiper.DEAD_STATES`, in which heartbeats do not get a node marked up.
     pub const fn is_dead(self) -> bool {
         matches!(self, Self::Hibernate | Self::Left | Self::Removing | Self::Removed)
     }
 
-    /// Whether it has its share of the keys.
+    /// Returns whether a node with this status currently owns token ranges.
     pub const fn has_tokens(self) -> bool {
         !matches!(self, Self::None | Self::Boot | Self::Left | Self::Removed)
     }
 
-    /// Whether it will have a share, once all who come and go now have done so.
+    /// Returns whether a node with this status will own token ranges once all pending joins and leaves have finished.
     pub const fn keeps_tokens(self) -> bool {
         matches!(self, Self::Boot | Self::Hibernate | Self::Normal | Self::Shutdown)
     }
@@ -77,40 +77,44 @@ impl fmt::Display for Status {
     }
 }
 
-/// A kind of value: `gms/ApplicationState.java`.
+/// The key of a gossiped value (`gms/ApplicationState.java`).
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Key {
     Status,
     Schema,
     Load,
-    /// What somebody has written at this node.
+    /// The user updates written at the node.
     Written,
-    /// All that never changes while a process runs: tokens, host id, datacentre, addresses, versions.
+    /// Everything that never changes while a process runs: tokens, host ID, datacenter, addresses and versions.
     Fixed,
 }
 
-/// The values of a node as of one moment, and at which version each has last changed; 0: it has none.
+/// A snapshot of a node's gossiped values.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Values {
     pub status: Status,
-    /// The newest schema that it has.
+    /// The node's schema version.
     pub schema: u32,
-    /// How many updates were written at it.
+    /// The number of user updates written at the node.
     pub written: u32,
+    /// The version at which each [`Key`] last changed, or 0 if it is unset.
     pub versions: [u32; 5],
 }
 
-/// A position, a length, a version; and the texts: `NORMAL,-9112345678901234567`, a UUID, a number, a word.
+/// Bytes of overhead per application state: its key, the length of its text, and its version.
 const VALUE: u32 = 10;
+/// Bytes of text for `Status` (`NORMAL,-9112345678901234567`), `Schema` (a UUID), `Load` and `Written`.
 const TEXTS: [u32; 4] = [27, 36, 12, 8];
-/// Nine more values: host id, datacentre, rack, release, three addresses, versions of network and files; and the tokens, each of eight
-/// bytes behind its length (`service/StorageService`, `dht/Token`).
+/// Bytes of the fixed values under the `early` model: host ID, datacenter, rack, release, three addresses, network and
+/// file versions, and the header of the token list (`service/StorageService`).
 const FIXED: u32 = 9 * VALUE + 112 + VALUE + 4;
+/// Bytes per token under the `early` model: a length and eight bytes of data (`dht/Token`).
 const TOKEN: u32 = 12;
-/// The same in 5.0.9 (`StorageService.prepareToJoin`): nine values with 94 bytes of text, the status again under its
-/// legacy key, and the tokens. These travel as modified UTF-8, which takes two bytes for a zero and for each byte above
-/// 127: seven for a length, twelve on average for a token, and eight for the end mark.
+/// Bytes of the fixed values in 5.0.9 (`StorageService.prepareToJoin`): nine values with 94 bytes of text, the status
+/// again under its legacy key, and the token list with its 8-byte end mark.
 const MEASURED_FIXED: u32 = 9 * VALUE + 94 + (VALUE + TEXTS[0]) + VALUE + 8;
+/// Bytes per token in 5.0.9: 7 for the length and 12 on average for the data. Tokens are sent as modified UTF-8, which
+/// takes two bytes for a zero and for each byte above 127.
 const MEASURED_TOKEN: u32 = 7 + 12;
 
 /// Returns the size of the values under [`Key::Fixed`], for a node with this many tokens.
@@ -119,13 +123,13 @@ pub const fn fixed_bytes(tokens: u32, measured: bool) -> u32 {
 }
 
 impl Values {
-    /// Notes that this value has changed.
+    /// Returns these values with `key` marked as changed at `version`.
     pub fn at(mut self, key: Key, version: u32) -> Self {
         self.versions[key as usize] = version;
         self
     }
 
-    /// Whether this value is newer than `version`.
+    /// Returns whether `key` has changed since `version`.
     pub fn has_changed(&self, key: Key, version: u32) -> bool {
         self.versions[key as usize] > version
     }
@@ -137,29 +141,30 @@ impl Values {
     }
 }
 
-/// Which [`Values`] in the pool.
+/// The index of a [`Values`] snapshot in the [`Pool`].
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Place(pub u32);
 
-/// All values that any node has ever had.
+/// Every snapshot of values that any node has had, shared by all nodes.
 #[derive(Clone, Debug)]
 pub struct Pool(Vec<Values>);
 
 impl Default for Pool {
-    /// The first are those of a node of which nothing is known.
+    /// Creates a pool whose first entry holds the values of an unknown node.
     fn default() -> Self {
         Self(vec![Values::default()])
     }
 }
 
 impl Pool {
-    /// These values.
+    /// Returns the snapshot at the given index.
     #[inline]
     pub fn get(&self, Place(place): Place) -> &Values {
         &self.0[place as usize]
     }
 
-    /// Keeps values. Many may come to the same at about the same time: of a node that says goodbye to all.
+    /// Stores `values` and returns their index. Reuses an equal recent entry, because many nodes may create the same
+    /// snapshot at once, as when a peer announces its shutdown.
     pub fn keep(&mut self, values: Values) -> Place {
         const RECENT: usize = 8;
         let same = self.0.iter().rev().take(RECENT).position(|kept| *kept == values);
@@ -170,7 +175,7 @@ impl Pool {
         Place(place as u32)
     }
 
-    /// Roughly how many bytes they take.
+    /// Returns the pool's approximate size in bytes.
     pub fn size(&self) -> usize {
         self.0.len() * size_of::<Values>()
     }

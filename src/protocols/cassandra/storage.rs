@@ -1,5 +1,8 @@
-//! Reads and writes (`service/StorageProxy.java`). Whoever a client asks coordinates: a write goes to all who are to have the key, a read to as many
-//! as must answer, and of two answers the later write counts. Nobody stands in for who is down: the coordinator keeps a hint for it.
+//! Reads and writes (`service/StorageProxy.java`).
+//!
+//! The node that a client contacts is the coordinator. It sends a write to all live replicas, and a read to as many as
+//! must respond. The last write wins. There is no sloppy quorum: the coordinator keeps a hint for a replica that is
+//! down.
 
 use super::message::{Entry, Header, Message};
 use super::state::{Digest, Status};
@@ -16,66 +19,69 @@ use crate::report::{Fact, Progress, RequestLog};
 use crate::time::{Duration, Instant};
 use std::rc::Rc;
 
-/// `write_request_timeout` and `read_request_timeout`.
+/// Cassandra's default `write_request_timeout` and `read_request_timeout`.
 pub(super) const WRITE_TIMEOUT: Duration = Duration::from_secs(2);
 const READ_TIMEOUT: Duration = Duration::from_secs(5);
-/// After so long one more is asked: half the timeout, as long as no reads were measured (`ColumnFamilyStore.java: sampleReadLatencyMicros`).
+/// The delay before a speculative retry: half the read timeout, which Cassandra uses until it has sampled read
+/// latencies (`ColumnFamilyStore.java: sampleReadLatencyMicros`).
 const SPECULATES: Duration = Duration::from_millis(2_500);
-/// Of how many keys the inspector shows the values.
+/// The maximum number of keys, and of hints, that the inspector shows.
 const SHOWN: usize = 5;
-/// `max_hint_window`.
+/// No hints are kept for a replica that has been silent for this long (`max_hint_window`).
 const HINT_WINDOW: Duration = Duration::from_secs(3 * 3_600);
 
-/// What a node keeps, and what its clients wait for.
+/// A node's data, hints and pending client requests.
 #[derive(Clone, Debug, Default)]
 pub struct Storage {
     pub data: Store<LastWriter>,
     pub hints: Hints<LastWriter>,
-    /// Whether the clock runs for the hints.
+    /// Whether the timer that delivers hints is set.
     pub dispatches: bool,
     jobs: Vec<Job>,
-    /// The number of the last job. Every start of the process has numbers of its own.
+    /// The ID of the latest request. Each start of the process begins at a different base.
     pub asked: u32,
-    /// Who has yet to give this node its share of the data.
+    /// The bootstrap sources whose streams are still pending.
     pub sources: Vec<NodeId>,
-    /// The nodes that have done so.
+    /// The bootstrap sources whose streams have arrived.
     pub streamed: Vec<NodeId>,
-    /// A source whose share was still missing at the latest retry.
+    /// A bootstrap source whose stream was still missing at the latest retry.
     pub missing_source: Option<NodeId>,
-    /// The nodes that take over a range from this one. The hints for them stand for a stream, which does not expire.
+    /// The nodes to which this node is handing over data. That data is queued as hints but models a stream, so its
+    /// messages never expire.
     pub successors: Vec<NodeId>,
     pub requests: RequestLog,
     /// The timestamp of the latest write that this process has coordinated.
     last_timestamp: Instant,
-    /// The quorums of the latest request, for drawing. A read that repairs replicas has both.
+    /// The quorums of the latest request, for display. A read that repairs replicas has both a read and a write quorum.
     last_read: Option<Box<Quorum>>,
     last_write: Option<Box<Quorum>>,
 }
 
-/// A client's request.
+/// A client request that this node is coordinating.
 #[derive(Clone, Debug)]
 struct Job {
     number: u32,
-    /// What is written; of a read, the latest that was found.
+    /// The entry to write or, for a read, the newest one found so far.
     entry: Entry,
-    /// Whether the client wants to know, and whether replicas are being written to: also by a read that has found some behind.
+    /// Whether the client asked for a read.
     reads: bool,
+    /// Whether replicas are being written to, by a client's write or by a read repair.
     writes: bool,
     quorum: Quorum,
-    /// Of a read, who has what of it, and who else might be asked.
+    /// For a read, the digest of the value that each replica returned.
     seen: Vec<(NodeId, u64)>,
     replicas: Vec<NodeId>,
     is_done: bool,
 }
 
 impl Storage {
-    /// What is on disk.
+    /// Takes the state that survives a crash: the data, the hints and the pending handovers.
     pub fn saved(&mut self) -> Self {
         let Self { data, hints, successors, .. } = std::mem::take(self);
         Self { data, hints, successors, ..Self::default() }
     }
 
-    /// Adds what it holds to a digest.
+    /// Adds the data and hints to the run's state hash.
     pub fn fingerprint(&self, print: &mut Fingerprint) {
         self.data.iter().for_each(|(_, value)| print.add(value.digest()));
         for (owner, _, value) in self.hints.iter() {
@@ -84,7 +90,7 @@ impl Storage {
         }
     }
 
-    /// What the inspector shows: a few keys, and what waits for others.
+    /// Returns the first few keys and hints, for the inspector.
     pub(super) fn facts(&self) -> Vec<Fact> {
         let stored = |value: &LastWriter| Vec::from_iter(value.get().map(|write| shop::list(write.value)));
         let own = self.data.iter().map(|(key, value)| Fact::stored("key", format!("Key “{key}”"), key, stored(value)));
@@ -98,14 +104,14 @@ impl Storage {
         Progress::new(self.requests.timeout(now, READ_TIMEOUT, WRITE_TIMEOUT), tallies)
     }
 
-    /// Roughly how many bytes it takes.
+    /// Returns the approximate size of the data and hints in bytes.
     pub fn size(&self) -> usize {
-        // A name, a place in a tree, and a write.
+        // Bytes per key: its name, its tree entry and its value.
         const KEY: usize = 100;
         KEY * (self.data.iter().len() + self.hints.iter().count())
     }
 
-    /// Returns a timestamp that does not go back with the clock (`ClientState.getTimestamp`).
+    /// Returns a write timestamp that never decreases, even if the clock is set back (`ClientState.getTimestamp`).
     fn next_timestamp(&mut self, now: Instant) -> Instant {
         let last = self.last_timestamp;
         self.last_timestamp = if now < last { last + Duration::from_micros(1) } else { now };
@@ -119,20 +125,21 @@ impl Storage {
 }
 
 impl Node {
-    /// Whether another has its place on the ring, if those do whose status says so.
+    /// Returns whether `other` counts as a ring member: its status satisfies `counts`, or it is known only from disk.
     pub fn counts(&self, ctx: &Ctx<'_>, other: NodeId, counts: fn(Status) -> bool) -> bool {
         self.digests[other.index()] == Digest::SAVED || counts(self.values_of(ctx, other).status)
     }
 }
 
 impl Cassandra {
-    /// The nodes that have the copies of what lies at this place of the ring, if those count whose status says so, as far as this node knows.
+    /// Returns the replicas of ring position `place` in this node's view, among the nodes whose status satisfies
+    /// `counts`.
     pub fn owners(&self, node: &Node, ctx: &Ctx<'_>, place: u64, counts: fn(Status) -> bool) -> Vec<NodeId> {
         let has_share = |owner: &NodeId| node.counts(ctx, *owner, counts);
         self.config.ring.from(place).filter(has_share).take(self.config.copies as usize).collect()
     }
 
-    /// A client comes to this node.
+    /// Starts coordinating a client's read or write.
     pub fn coordinate(&self, node: &mut Node, ctx: &mut Ctx<'_>, request: Request<'_>) {
         let Ok((item, key)) = shop::read(request.words, "key") else { return };
         node.storage.asked = node.storage.asked.wrapping_add(1);
@@ -144,7 +151,7 @@ impl Cassandra {
         if writes {
             let value = item.unwrap_or((ctx.me.index() + node.storage.asked as usize) % shop::ITEMS.len());
             entry.1.write(node.storage.next_timestamp(ctx.now), ctx.me.number(), 1 << value);
-            // Who is about to have the key gets every write already, and must have it, too (`TokenMetadata.java: pendingEndpointsFor`).
+            // Pending replicas also get the write, and raise the quorum (`TokenMetadata.java: pendingEndpointsFor`).
             let next = self.owners(node, ctx, place, Status::keeps_tokens);
             let owned = replicas.len();
             replicas.extend(next.into_iter().filter(|owner| !replicas[..owned].contains(owner)).collect::<Vec<_>>());
@@ -183,7 +190,7 @@ impl Cassandra {
         self.ask(node, ctx, job, asked);
     }
 
-    /// Asks the first so many who are to have the key, as far as they have not been asked.
+    /// Sends the request to each of the first `copies` replicas that has not been contacted yet.
     fn ask(&self, node: &mut Node, ctx: &mut Ctx<'_>, mut job: Job, copies: u32) {
         let entry = Rc::new(job.entry.clone());
         let timeout = if job.writes { WRITE_TIMEOUT } else { READ_TIMEOUT };
@@ -202,7 +209,8 @@ impl Cassandra {
         self.go_on(node, ctx, job);
     }
 
-    /// Tells the client as soon as enough have answered. A read that found replicas behind first brings those up to date.
+    /// Replies to the client once the quorum is met. A read that found stale replicas repairs them first, if read
+    /// repair is on.
     fn go_on(&self, node: &mut Node, ctx: &mut Ctx<'_>, mut job: Job) {
         if job.number == node.storage.asked {
             let last = if job.writes { &mut node.storage.last_write } else { &mut node.storage.last_read };
@@ -226,7 +234,7 @@ impl Cassandra {
         }
     }
 
-    /// A replica has read the key.
+    /// Handles a replica's reply to a read.
     pub fn was_read(&self, node: &mut Node, ctx: &mut Ctx<'_>, from: NodeId, number: u32, entry: &Entry) {
         if let Some(mut job) = node.storage.take_job(number) {
             if !job.writes {
@@ -236,7 +244,7 @@ impl Cassandra {
         }
     }
 
-    /// A replica has written the key. What was kept for it is kept no longer.
+    /// Handles a replica's acknowledgment of a write, and drops the matching hint.
     pub fn was_written(&self, node: &mut Node, ctx: &mut Ctx<'_>, from: NodeId, number: u32, entry: &Entry) {
         node.storage.hints.deliver(from, &entry.0, |hint| *hint == entry.1);
         if let Some(mut job) = node.storage.take_job(number) {
@@ -245,7 +253,7 @@ impl Cassandra {
         }
     }
 
-    /// A read takes long: somebody else may be faster.
+    /// Sends a slow read to one more replica (speculative retry).
     pub fn speculate(&self, node: &mut Node, ctx: &mut Ctx<'_>, number: u32) {
         match node.storage.take_job(number) {
             Some(job) if job.writes => node.storage.jobs.push(job),
@@ -257,7 +265,7 @@ impl Cassandra {
         }
     }
 
-    /// Time is up. Who has not confirmed a write gets a hint.
+    /// Times out a request. For a write, keeps a hint for each replica that has not acknowledged it.
     pub fn expire(&self, node: &mut Node, ctx: &mut Ctx<'_>, number: u32) {
         let Some(job) = node.storage.take_job(number) else { return };
         if !job.reads {
@@ -270,7 +278,8 @@ impl Cassandra {
         }
     }
 
-    /// Keeps a write for a replica that is down, unless it has been for long: then only a repair helps.
+    /// Keeps a hint for `replica`, unless hinted handoff is off or the replica has been silent for the whole hint
+    /// window.
     fn keep_hint(&self, node: &mut Node, ctx: &mut Ctx<'_>, replica: NodeId, (key, value): &Entry) {
         if self.config.hinted_handoff && node.peers[replica.index()].rhythm.silence(ctx.steady) < HINT_WINDOW {
             node.hint(ctx, replica, key, value);
@@ -279,7 +288,7 @@ impl Cassandra {
 }
 
 impl Node {
-    /// What this node has of a key.
+    /// Returns this node's entry for `key`, with an empty value if it has none.
     pub fn copy_of(&self, key: &Rc<str>) -> Entry {
         (key.clone(), self.storage.data.get(key).cloned().unwrap_or_default())
     }
@@ -292,7 +301,7 @@ impl Job {
         self.quorum.answer(replica);
     }
 
-    /// What the client is told.
+    /// Returns the text of the reply to the client.
     fn answer(&self) -> String {
         let (key, value) = &self.entry;
         match (self.reads, value.get()) {

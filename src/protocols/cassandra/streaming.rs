@@ -1,5 +1,5 @@
-//! How data get where they belong: hints to who was down (`hints/HintsDispatchTrigger.java`), all that one had to the next
-//! when it leaves (`service/RangeRelocator.java`), and whatever else is missing when an operator orders a repair.
+//! Moves data to its replicas: hinted handoff (`hints/HintsDispatchTrigger.java`), handover when a node leaves
+//! (`service/RangeRelocator.java`), and repair.
 
 use super::message::{Header, Message};
 use super::state::Status;
@@ -12,13 +12,14 @@ use crate::protocol::NodeId;
 use crate::time::{Duration, Instant};
 use std::rc::Rc;
 
-/// `HintsDispatchTrigger`: every ten seconds.
+/// The interval between hint deliveries (`HintsDispatchTrigger`).
 const DISPATCH: Duration = Duration::from_secs(10);
-/// Of the trees (`repair/ValidationManager.java`): as many leaves as there are keys, at most; here, enough for a few hundred.
+/// The fanout and depth of the Merkle trees, enough for a few hundred keys. Cassandra uses at most one leaf per key
+/// (`repair/ValidationManager.java`).
 pub(super) const SHAPE: Shape = (16, 2);
 
 impl Node {
-    /// Keeps this for another, who gets it within ten seconds if it is up.
+    /// Stores a hint for `owner`, and starts the delivery timer if it is not running.
     pub fn hint(&mut self, ctx: &mut Ctx<'_>, owner: NodeId, key: &Rc<str>, value: &LastWriter) {
         self.storage.hints.keep(owner, key, value);
         if !std::mem::replace(&mut self.storage.dispatches, true) {
@@ -26,7 +27,7 @@ impl Node {
         }
     }
 
-    /// Sends what is kept for others who are up.
+    /// Sends the stored hints to those of their owners that are up.
     pub fn deliver(&self, ctx: &mut Ctx<'_>) {
         for (owner, key, value) in self.storage.hints.iter().filter(|(owner, ..)| self.live.contains(owner)) {
             let is_stream = self.storage.successors.contains(&owner);
@@ -35,7 +36,7 @@ impl Node {
         }
     }
 
-    /// Every ten seconds, as long as there are hints.
+    /// Delivers hints, and repeats every ten seconds while any remain.
     pub fn dispatch(&mut self, ctx: &mut Ctx<'_>) {
         self.storage.dispatches = !self.storage.hints.is_empty();
         if self.storage.dispatches {
@@ -48,7 +49,8 @@ impl Node {
 }
 
 impl Cassandra {
-    /// Somebody goes, this node itself or one that was removed: what both had goes to who has it next.
+    /// Streams the keys that this node shares with the departing node `goer` to their new replicas. `goer` may be this
+    /// node itself.
     pub fn hand_on(&self, node: &mut Node, ctx: &mut Ctx<'_>, goer: NodeId) {
         for (key, value) in node.storage.data.clone().iter() {
             let owners = self.owners(node, ctx, place(key), Status::has_tokens);
@@ -65,8 +67,8 @@ impl Cassandra {
         node.deliver(ctx);
     }
 
-    /// `nodetool repair`: compares what both are to have with everybody who shares a range with this node. It fails if
-    /// one of them is down (`service/ActiveRepairService.java`: `prepareForRepair`).
+    /// Runs `nodetool repair`: compares Merkle trees with every node that shares a range with this one. Fails if one of
+    /// them is down (`service/ActiveRepairService.java`: `prepareForRepair`).
     pub fn repair(&self, node: &Node, ctx: &mut Ctx<'_>) {
         let counts = |other| node.counts(ctx, NodeId::at(other), Status::has_tokens);
         let counted: Vec<_> = (0..node.digests.len()).map(counts).collect();
@@ -80,7 +82,7 @@ impl Cassandra {
         }
     }
 
-    /// The other's side of that.
+    /// Handles a repair message from a peer, and replies with the next step, if any.
     pub fn compared(&self, node: &mut Node, ctx: &mut Ctx<'_>, from: NodeId, theirs: &Comparison<LastWriter>) {
         let mut data = std::mem::take(&mut node.storage.data);
         let answer = data.answer(SHAPE, |key| self.both_have(node, ctx, from, key), theirs);

@@ -1,4 +1,4 @@
-//! What is shown of a node, and how much it holds.
+//! A node's summary for the inspector, and its memory use.
 
 use super::state::Digest;
 use super::{Node, Peer, Phase};
@@ -6,7 +6,7 @@ use crate::protocol::NodeId;
 use crate::report::Fact;
 
 impl Node {
-    /// What the inspector shows: what `nodetool gossipinfo` and `status` say in short.
+    /// Returns labeled values for the inspector: a summary of `nodetool gossipinfo` and `nodetool status`.
     pub fn facts(&self) -> Vec<(String, String)> {
         Fact::pairs(self.typed_facts())
     }
@@ -34,7 +34,7 @@ impl Node {
         facts
     }
 
-    /// Roughly how many bytes it takes.
+    /// Returns the node's approximate heap size in bytes.
     pub fn size(&self) -> usize {
         self.storage.size()
             + self.digests.len() * size_of::<(Digest, Peer)>()

@@ -14,23 +14,23 @@ use crate::time::Duration;
 use std::cmp::Reverse;
 use std::collections::BinaryHeap;
 
-/// The mean hardly changes beyond this many nodes.
+/// The maximum size of a sampled cluster. The mean gap hardly changes beyond it.
 const MAX_NODES: u32 = 64;
 const ROUNDS: u32 = 50;
-/// Gaps count once the heartbeat has had this many rounds to reach every node.
+/// The number of initial rounds whose gaps are discarded, while the heartbeat first spreads to every node.
 const SKIPPED_ROUNDS: u32 = 10;
-/// A slow network gets at most this many more.
+/// The maximum number of extra rounds to skip on a slow network.
 const MAX_TRANSIT_ROUNDS: u64 = 500;
 /// Up to this latency, exchanges rarely overlap, and the cheaper [`sample_exchanges`] is accurate.
 const FAST_NETWORK: Duration = Duration::from_millis(100);
 
-/// What each failure detector has seen of each peer before the run.
+/// The heartbeat statistics that each failure detector starts with, for every peer.
 #[derive(Clone, Copy, Debug)]
 pub struct History {
     pub mean_gap: Duration,
     /// The number of gaps in the window.
     pub gaps: u16,
-    /// For how long heartbeats from before the run would keep arriving.
+    /// How long heartbeats sent before the run would keep arriving.
     pub transit: Duration,
 }
 
@@ -42,26 +42,27 @@ impl History {
         if settings.int("zones") > 1 {
             trip = trip + slow_trip(settings.latency("zone-latency"));
         }
-        // An exchange takes three trips. Many are under way at once, so each hop reaches at least ten times more nodes.
+        // An exchange takes three messages. Many overlap, so each hop reaches at least ten times as many nodes.
         let hops = (present(settings).max(2) - 1).ilog10() + 1;
         let transit = trip * 3 * u64::from(hops);
         let mut gaps = sample(settings, |nodes, dice, gaps| match is_fast {
             true => sample_exchanges(nodes, settings, dice, gaps),
             false => sample_messages(nodes, settings, transit, dice, gaps),
         });
-        // In `sample_exchanges`, a gap of zero is an overtaken heartbeat, which a node ignores.
+        // In `sample_exchanges`, a gap of zero means that a newer heartbeat arrived first. Nodes ignore the older one.
         gaps.retain(|gap| *gap > 0 || !is_fast);
         let sampled_time = gaps.iter().sum::<u64>().max(1);
         gaps.retain(|gap| *gap <= max_gap.micros());
         let count = settings.time("uptime").micros().saturating_mul(gaps.len() as u64) / sampled_time;
         let (count, mean) = (count.min(WINDOW as u64), mean(&gaps).unwrap_or(0));
-        // The initial value stays in the window until that is full.
+        // The initial value stays in the window until the window is full.
         let initial = u64::from(count < WINDOW as u64);
         let sum = count * mean + initial * settings.time("fd-initial-value").micros();
         Self { mean_gap: Duration::from_micros(sum / (count + initial)), gaps: (count + initial) as u16, transit }
     }
 
-    /// Returns the history under `model early`, which counts overtaken heartbeats and has too short a window.
+    /// Returns the history under the legacy `early` model, which counts out-of-order heartbeats and starts with only 60
+    /// gaps in the window.
     pub fn early(settings: &Settings) -> Self {
         let mut gaps = sample(settings, |nodes, dice, gaps| sample_exchanges(nodes, settings, dice, gaps));
         let longest = settings.time("fd-max-interval").micros();
@@ -94,7 +95,7 @@ fn sample(settings: &Settings, add_gaps: impl Fn(u32, &mut Dice, &mut Vec<u64>))
     gaps
 }
 
-/// Returns each node with the offset of its rounds, earliest first.
+/// Returns a random round offset in microseconds for each node, as `(offset, node)`, earliest first.
 fn phases(nodes: u32, dice: &mut Dice) -> Vec<(u64, u32)> {
     let mut phases: Vec<_> = (0..nodes).map(|node| (dice.bits() % ROUND.micros(), node)).collect();
     phases.sort_unstable();
@@ -108,7 +109,7 @@ fn targets(caller: u32, nodes: u32, seeds: u32, dice: &mut Dice) -> impl Iterato
     std::iter::once(peer).chain(seed)
 }
 
-/// Adds the gaps at which the other nodes learn new heartbeats of one random node, one whole exchange at a time.
+/// Appends the gaps between new heartbeats of one random node, as seen by the others. Treats each exchange as atomic.
 fn sample_exchanges(nodes: u32, settings: &Settings, dice: &mut Dice, gaps: &mut Vec<u64>) {
     let jitter = match settings.latency("latency") {
         Latency::Constant(_) => 0,
@@ -126,7 +127,7 @@ fn sample_exchanges(nodes: u32, settings: &Settings, dice: &mut Dice, gaps: &mut
         }
         for peer in targets(caller, nodes, seeds, dice) {
             let heartbeat = newest[caller as usize].0.max(newest[peer as usize].0);
-            // The caller learns from the second message of the exchange, its peer from the third.
+            // The initiator gets the heartbeat in the second message (ACK), and its peer in the third (ACK2).
             for (node, messages) in [(caller as usize, 2), (peer as usize, 3)] {
                 if newest[node].0 < heartbeat {
                     let delay: u64 = (0..messages).map(|_| dice.bits() % (jitter + 1)).sum();
@@ -155,7 +156,7 @@ type InFlight = (u64, u32, u32, u32, Step);
 struct Links {
     nodes: u32,
     latency: Latency,
-    /// The latest arrival on each link, if messages arrive in order.
+    /// The latest arrival time on each link, or `None` if messages may be reordered.
     last_arrivals: Option<Vec<u64>>,
     sent: u32,
     in_flight: BinaryHeap<Reverse<InFlight>>,
@@ -188,8 +189,8 @@ impl Links {
     }
 }
 
-/// Like [`sample_exchanges`], but one message at a time. Messages that waited behind a slow one arrive together, and
-/// their gaps of zero do count.
+/// Like [`sample_exchanges`], but simulates individual messages. Messages queued behind a slow one arrive together, so
+/// gaps of zero count here.
 fn sample_messages(nodes: u32, settings: &Settings, transit: Duration, dice: &mut Dice, gaps: &mut Vec<u64>) {
     let seeds = settings.int("seeds").min(nodes);
     let phases = phases(nodes, dice);
