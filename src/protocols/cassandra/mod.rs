@@ -77,6 +77,7 @@ pub struct Cassandra {
 
 /// A peer's status, such as up or down, as seen by one node.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+#[doc(alias = "peer status")]
 pub struct Verdict(Belief);
 
 impl From<Verdict> for Belief {
@@ -93,6 +94,7 @@ impl From<Verdict> for u32 {
 
 /// Storage shared by all nodes, so that identical views and values are stored only once.
 #[derive(Clone, Debug, Default)]
+#[doc(alias = "shared storage")]
 pub struct Commons {
     views: Views<Verdict>,
     pool: Pool,
