@@ -1,4 +1,5 @@
-//! Who serves which slots: of two claims the one with the newer epoch wins, everywhere and in the end.
+//! Slot ownership. When two nodes claim the same slot, the claim with the higher config epoch eventually wins on every
+//! node.
 
 use super::knobs::Version;
 use super::message::{Header, Message};
@@ -7,7 +8,7 @@ use super::{Ctx, Node, Redis, held, hold};
 use crate::protocol::NodeId;
 
 impl Redis {
-    /// A node says whose replica it is, or that it is a master.
+    /// Records the role that `from` reports in its header: a master, or a replica of some master.
     pub fn take_role(&self, node: &mut Node, ctx: &mut Ctx<'_>, from: NodeId, header: &Header) {
         let standing = held(ctx, from);
         if standing.master() == header.master {
@@ -15,13 +16,14 @@ impl Redis {
         }
         hold(ctx, from, standing.under(header.master), from);
         if standing.is_master() && node.slots.serves(from) {
-            // It serves nothing any more. Its heir says so itself, if it has not done so yet.
+            // A demoted master loses its slots. They stay unassigned until the new owner's claim arrives.
             self.reassign(node, ctx, Change::HandOver(from, NodeId::NOBODY));
         }
         self.judge_state(node, ctx);
     }
 
-    /// A node claims its slots, or its master's. Newer claims are taken over; the sender of an older one is told.
+    /// Processes the slots that a header claims for its sender, or for the sender's master. Accepts a newer claim from
+    /// a master, and answers an outdated claim with an UPDATE.
     pub fn take_claim(&self, node: &mut Node, ctx: &mut Ctx<'_>, from: NodeId, header: &Header) {
         let claimant = header.claimant(from);
         let is_new = node.slots.claim(claimant) != header.slots;
@@ -38,8 +40,10 @@ impl Redis {
         self.part_epochs(node, ctx, from, header);
     }
 
-    /// `clusterUpdateSlotsConfigWith`: `owner` claims these slots since `epoch`. A master that loses its last slot to it becomes its
-    /// replica, and so do the replicas of one.
+    /// Assigns the claimed slots to `owner`, except those held under an epoch of at least `epoch`
+    /// (`clusterUpdateSlotsConfigWith`).
+    ///
+    /// If this node, or its master, loses its last slot this way, this node becomes a replica of `owner`.
     pub fn believe_claim(&self, node: &mut Node, ctx: &mut Ctx<'_>, owner: NodeId, epoch: u32, claim: &Claim) {
         if owner == ctx.me {
             return;
@@ -67,25 +71,25 @@ impl Redis {
         self.judge_state(node, ctx);
     }
 
-    /// Becomes a replica of `master`: `clusterSetMaster`.
+    /// Makes this node a replica of `master` (`clusterSetMaster`).
     pub fn follow(&self, node: &mut Node, ctx: &mut Ctx<'_>, master: NodeId) {
         let own = held(ctx, ctx.me);
         hold(ctx, ctx.me, own.under(master), master);
         node.master = master;
         node.handover = None;
-        // Redis keeps its last election, with its votes and its retry time (Valkey's pull request 782).
+        // Valkey resets the election (pull request 782). Redis keeps it, including its votes and its retry time.
         if self.config.version >= Version::Valkey81 && !self.config.is_legacy {
             node.election.at = 0;
         }
         node.fed = self.clock(ctx);
     }
 
-    /// Changes the map of slots, which nodes share where they agree.
+    /// Applies `change` to this node's slot map. Nodes with equal maps share one copy.
     pub fn reassign(&self, node: &mut Node, ctx: &mut Ctx<'_>, change: Change) {
         ctx.commons.slots.apply(&mut node.slots, change);
     }
 
-    /// Two masters claim at the same epoch: the one with the smaller name takes a new one.
+    /// Resolves a config epoch collision between two masters: the one with the smaller ID takes a new epoch.
     fn part_epochs(&self, node: &mut Node, ctx: &mut Ctx<'_>, from: NodeId, header: &Header) {
         let own = held(ctx, ctx.me);
         let both_lead = own.is_master() && header.master == NodeId::NOBODY;
@@ -94,7 +98,7 @@ impl Redis {
         }
     }
 
-    /// Claims its slots anew, at an epoch that nobody has voted on.
+    /// Increments the current epoch, without an election, and makes it this node's config epoch.
     pub fn take_new_epoch(&self, node: &mut Node, ctx: &mut Ctx<'_>) {
         node.epoch += 1;
         let own = held(ctx, ctx.me);
@@ -102,7 +106,7 @@ impl Redis {
     }
 }
 
-/// Who has claimed, since a newer epoch, any of the slots that a header claims.
+/// Returns the nodes that own any of the slots in `header` under a higher config epoch than the header's.
 pub fn newer_owners(node: &Node, ctx: &Ctx<'_>, header: &Header) -> impl Iterator<Item = NodeId> {
     let met = header.slots.iter().flat_map(|&(first, last)| node.slots.touching(first, last));
     met.map(|(.., owner)| owner).filter(|owner| *owner != NodeId::NOBODY && held(ctx, *owner).epoch > header.claimed)

@@ -1,4 +1,4 @@
-//! What people do at a node: `CLUSTER` commands, and clients that look for their keys.
+//! `CLUSTER` commands from operators, and key lookups from clients.
 
 use super::links::State;
 use super::message::Message;
@@ -37,7 +37,7 @@ pub const FAILOVER: Deed = Deed {
     needs: Needs::Running,
 };
 
-/// `failover NODES takeover` as a command of its own, which gives it a button.
+/// `failover NODES takeover` as a separate command, so that the page shows a button for it.
 pub const TAKEOVER: Deed = Deed {
     name: "takeover",
     label: "Take over",
@@ -47,7 +47,7 @@ pub const TAKEOVER: Deed = Deed {
     needs: Needs::Running,
 };
 
-/// What `redis-cli --cluster reshard` ends with: `CLUSTER SETSLOT`.
+/// `CLUSTER SETSLOT`, the last step of `redis-cli --cluster reshard`.
 pub const MOVE_SLOTS: Deed = Deed {
     name: "move-slots",
     label: "Move slots here",
@@ -57,7 +57,7 @@ pub const MOVE_SLOTS: Deed = Deed {
     needs: Needs::Running,
 };
 
-/// A client with a key.
+/// A client's `GET` request.
 pub const GET: Deed = Deed {
     name: "get",
     label: "Get a key",
@@ -67,21 +67,22 @@ pub const GET: Deed = Deed {
     needs: Needs::Running,
 };
 
-/// The key that a client asks for if it is not told another: what all news are about.
+/// The default key of `get`. The simulator's sample updates are all about lunch.
 const LUNCH: &str = "lunch";
-/// How many slots are moved unless somebody says which.
+/// The number of slots that `move-slots` moves by default.
 const SHARE: u16 = 100;
-/// How often a client lets itself be sent on.
+/// The maximum number of MOVED redirections that a client follows.
 const MOST_MOVES: u8 = 5;
 
-/// The first and the last of `0-99`, or of a single slot.
+/// Parses a slot range such as `0-99`, or a single slot, into its first and last slot.
 fn read_slots(word: &str) -> Option<(u16, u16)> {
     let (first, last) = word.split_once(['-', '–']).unwrap_or((word, word));
     let (first, last) = (first.parse().ok()?, last.parse().ok()?);
     (first <= last && last < SLOTS).then_some((first, last))
 }
 
-/// The slot of a key: CRC16 of it, or of what stands between its first braces, so that keys can be kept together.
+/// Returns the hash slot of `key`: its CRC16 modulo 16,384. If the key has a hash tag in braces, only the tag is
+/// hashed.
 pub fn slot(key: &str) -> u16 {
     let tag = key.split_once('{').and_then(|(_, rest)| rest.split_once('}')).map(|(tag, _)| tag);
     let hashed = tag.filter(|tag| !tag.is_empty()).unwrap_or(key);
@@ -89,7 +90,7 @@ pub fn slot(key: &str) -> u16 {
     hashed.bytes().fold(0, |crc, byte| (0..8).fold(crc ^ u16::from(byte) << 8, shift)) % SLOTS
 }
 
-/// Refuses what no node could do, before the run does anything.
+/// Rejects a command with invalid arguments before it reaches a node.
 pub fn check(request: Request<'_>) -> Result<(), Problem> {
     if request.deed == MOVE_SLOTS.name && !request.words.iter().all(|word| read_slots(word).is_some()) {
         let message = "ERR Invalid or out of range slot. Use slots from 0 to 16383, for example 0-99.";
@@ -105,7 +106,7 @@ pub fn check(request: Request<'_>) -> Result<(), Problem> {
 }
 
 impl Redis {
-    /// Does what was ordered, or says what Redis would say and why.
+    /// Runs a command on this node. If it fails, logs Redis's error message.
     pub fn serve(&self, node: &mut Node, ctx: &mut Ctx<'_>, request: Request<'_>) {
         let word = request.words.first().map(String::as_str);
         let refusal = match request.deed {
@@ -134,7 +135,8 @@ impl Redis {
         }
     }
 
-    /// Claims slots that another master served.
+    /// Claims the slots from `first` to `last` under a new epoch, and broadcasts the claim. Returns Redis's error, if
+    /// any.
     fn take_slots(&self, node: &mut Node, ctx: &mut Ctx<'_>, first: u16, last: u16) -> Option<&'static str> {
         if node.master != NodeId::NOBODY {
             return Some("ERR Please use SETSLOT only with masters (this node is a replica)");
@@ -149,7 +151,8 @@ impl Redis {
         None
     }
 
-    /// A client asks for a key of this slot. It goes where it is sent.
+    /// Answers a client's request for a key in `slot`. The client follows a MOVED reply, and has followed `moves` so
+    /// far.
     pub fn look_up(&self, node: &Node, ctx: &mut Ctx<'_>, slot: u16, moves: u8) {
         let owner = node.slots.owner(slot);
         ctx.note(Note::Asked(slot.into()));
@@ -174,7 +177,7 @@ mod tests {
 
     #[test]
     fn keys_have_the_slots_that_redis_gives_them() {
-        // `CLUSTER KEYSLOT`, and the check value of CRC16-XMODEM.
+        // The expected values come from `CLUSTER KEYSLOT`. The first is the standard check value of CRC16-XMODEM.
         assert_eq!([slot("123456789"), slot("foo"), slot("{foo}bar"), slot("foo{}")], [0x31c3, 12_182, 12_182, 5_542]);
     }
 

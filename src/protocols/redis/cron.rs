@@ -1,6 +1,6 @@
-//! What a node does ten times a second: connect, ping, and see who is late.
+//! The cluster cron, which runs ten times a second: it reconnects links, sends pings and checks for timeouts.
 //!
-//! Pings that fall due in one cron all leave before any answer is read.
+//! All pings that are due in one cron run are sent before any reply is read.
 
 use super::knobs::Version;
 use super::links::State;
@@ -9,14 +9,14 @@ use super::{Ctx, Millis, Node, Redis, Timer, flags};
 use crate::protocol::{Limit, NodeId};
 use crate::time::Duration;
 
-/// From the end of one cron to the next (`run_with_period(100)` at `hz` 10).
+/// The time from the end of one cron run to the next (`run_with_period(100)` at `hz` 10).
 pub const PERIOD: Duration = Duration::from_millis(100);
-/// How much later it may begin: `epoll` waits in whole milliseconds, rounded up, and the cron itself takes time. Real ones were
-/// measured 100.5 to 105 ms apart.
+/// The range of the cron's random extra delay, in microseconds. `epoll` rounds its wait up to whole milliseconds, and
+/// the cron itself takes time. Real cron runs were measured 100.5 to 105 ms apart.
 const LATE: u32 = 4_500;
 
 impl Redis {
-    /// `clusterCron`.
+    /// Runs the cron once and schedules its next run (`clusterCron`).
     pub fn cron(&self, node: &mut Node, ctx: &mut Ctx<'_>) {
         let late = 500 + u64::from(ctx.dice.below(LATE));
         ctx.set_timer(PERIOD + Duration::from_micros(late), Timer::Cron);
@@ -49,7 +49,7 @@ impl Redis {
         }
     }
 
-    /// Once a second, of five random nodes the one that was not heard of for longest.
+    /// Samples five random nodes and pings the one with the oldest pong. Called once a second.
     fn ping_one_of_five(&self, node: &mut Node, ctx: &mut Ctx<'_>, now: Millis) {
         let draws: [NodeId; 5] = std::array::from_fn(|_| self.anybody(node, ctx));
         let fits =
@@ -60,7 +60,7 @@ impl Redis {
         }
     }
 
-    /// Any node that this one knows, itself included.
+    /// Returns a random node among those that this node knows, including itself.
     fn anybody(&self, node: &Node, ctx: &mut Ctx<'_>) -> NodeId {
         loop {
             let pick = NodeId::at(ctx.dice.below(self.config.nodes) as usize);
@@ -70,8 +70,10 @@ impl Redis {
         }
     }
 
-    /// Looks at every other node. After half a timeout without a pong a ping is due; after as long without an answer, a new connection; after
-    /// a whole one, suspicion.
+    /// Checks every peer's timeouts.
+    ///
+    /// Pings a peer whose last pong is older than the ping interval. If a pinged peer stays silent, drops its link
+    /// after half the node timeout, and marks it PFAIL after the full timeout.
     fn look_round(&self, node: &mut Node, ctx: &mut Ctx<'_>, now: Millis) {
         let [half, whole] = [self.config.timeout / 2, self.config.timeout].map(|ago| now.saturating_sub(ago));
         let stale = node.peers.stale(now.saturating_sub(self.config.ping_interval));
@@ -95,7 +97,7 @@ impl Redis {
         }
     }
 
-    /// Sends a ping, or lets it wait until the link is up.
+    /// Pings `to` and starts its timeout. If the link is not up yet, the ping is sent when the link connects.
     pub fn ping(&self, node: &mut Node, ctx: &mut Ctx<'_>, to: NodeId, now: Millis) {
         node.peers.ping(to, now);
         if node.links.state(to) == State::Up {
@@ -104,7 +106,8 @@ impl Redis {
         }
     }
 
-    /// A connection has come about: a ping goes out at once. One that was waited for already keeps its time.
+    /// Handles a newly established link: flushes its buffer, and sends a PING or MEET. An outstanding ping keeps its
+    /// original send time.
     pub fn connected(&self, node: &mut Node, ctx: &mut Ctx<'_>, to: NodeId) {
         if !node.links.establish(to) {
             return;

@@ -8,7 +8,7 @@ use super::message::{Name, Rumor};
 use super::node_set::NodeSet;
 use super::peers::Recent;
 
-/// What a ping or pong says about a sample of nodes.
+/// The gossip entries that a ping or pong carries about a random sample of nodes.
 #[derive(Clone, Debug)]
 pub struct Entries {
     /// Healthy nodes that have their original identity and the same pong time.
@@ -19,12 +19,12 @@ pub struct Entries {
 }
 
 impl Entries {
-    /// Lists every entry.
+    /// Stores every entry individually, without a group.
     pub fn listed(entries: Vec<Rumor>) -> Self {
         Self { group: None, len: entries.len() as u16, listed: entries.into() }
     }
 
-    /// Lists only the entries outside `group`, which must be a subset of them.
+    /// Stores `group` as a bit set, and the other entries individually. `group` must be a subset of `entries`.
     pub fn grouped(mut entries: Vec<Rumor>, group: Recent) -> Self {
         let (len, mut kept) = (entries.len(), 0);
         if (group.nodes.count() as usize) < len {

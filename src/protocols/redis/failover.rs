@@ -1,4 +1,4 @@
-//! A master has failed, or is to rest: one of its replicas takes over, if a majority of masters votes for it.
+//! Automatic and manual failover: a replica replaces its master if a majority of the masters votes for it.
 
 use super::claims::newer_owners;
 use super::knobs::Version;
@@ -9,50 +9,51 @@ use crate::protocol::{Belief, NodeId, Note};
 use crate::report::FAILOVER_TIMED_OUT;
 use crate::time::Duration;
 
-/// A replica whose process has started waits so long for a copy of its master's data, for others might want one, too
-/// (`repl-diskless-sync-delay`, and up to a second until the master looks). Until then it can't take over.
+/// How long a restarted replica waits for a full sync: `repl-diskless-sync-delay`, plus up to a second until the master
+/// checks. The replica cannot fail over automatically before then.
 const COPY_DELAY: Millis = 5_500;
-/// `repl-ping-replica-period`: a master writes at least so often to its replicas.
+/// How often a master pings its replicas on the replication stream (`repl-ping-replica-period`).
 const STREAM_PERIOD: Millis = 10_000;
 /// How long a manual failover may take (`CLUSTER_MF_TIMEOUT`).
 const HANDOVER: Millis = 5_000;
-/// Outbound links wait with small packets until what went before is acknowledged (Nagle), and a receiver with nothing to say acknowledges
-/// after 40 ms (Linux): so the winner's word follows its request for votes that much later. Measured: 42 to 51 ms.
+/// The delay from an election winner's vote request to its announcement. Outbound links hold back small packets until
+/// earlier data is acknowledged (Nagle's algorithm), and Linux delays an ACK by 40 ms. Measured: 42 to 51 ms.
 const DELAYED_ACK: Duration = Duration::from_millis(40);
 
 const NOT_A_REPLICA: &str = "ERR You should send CLUSTER FAILOVER to a replica (this node is a master)";
 
-/// The election in which a replica stands, or stood last.
+/// The state of a replica's current or most recent election.
 #[derive(Clone, Debug, Default)]
 pub struct Election {
-    /// When it asks for votes.
+    /// When the replica requests votes.
     pub at: Millis,
-    /// How much of that wait lets others go first.
+    /// The part of the election delay that lets better-ranked replicas go first.
     pub lag: Millis,
-    /// In which epoch it has asked; 0 if it has not yet.
+    /// The epoch in which the replica requested votes, or 0 if it has not yet.
     pub epoch: u32,
     pub votes: u32,
-    /// For drawing only: when the wait began, and whose votes were counted.
+    /// When the election delay began. This field and `voters` are only for display.
     pub called: Millis,
     pub voters: Vec<NodeId>,
-    /// How much data its fellow replicas have, as they say.
+    /// The replication offsets that the other replicas of the same master have reported.
     fellows: Vec<(NodeId, u32)>,
-    /// The fellow replicas that have marked their master FAIL.
+    /// The other replicas of the same master that have marked it FAIL.
     pub informed: Vec<NodeId>,
 }
 
-/// A failover that somebody has ordered.
+/// A manual failover in progress.
 #[derive(Clone, Copy, Debug)]
 pub struct Handover {
     pub until: Millis,
-    /// The replica, where this is the master; and the other way round.
+    /// The other party: the replica if this node is the master, and vice versa.
     pub with: NodeId,
-    /// Whether the replica has all that its master had when it stopped writing.
+    /// Whether the election may start: the replica has caught up with its paused master, or the failover is forced.
     pub is_ready: bool,
 }
 
 impl Redis {
-    /// `clusterHandleSlaveFailover`, called by every cron and by every vote.
+    /// Advances this replica's election, if it may hold one (`clusterHandleSlaveFailover`). Runs in every cron and
+    /// after every vote.
     pub fn stand(&self, node: &mut Node, ctx: &mut Ctx<'_>, now: Millis) {
         let own = held(ctx, ctx.me);
         let by_order = node.handover.is_some_and(|handover| handover.is_ready);
@@ -78,7 +79,7 @@ impl Redis {
         let has_expired = now.saturating_sub(node.election.at) > window;
         if node.election.epoch == 0 && !by_order {
             let lag = self.lag(node, ctx);
-            // Redis only ever waits longer.
+            // If the replica's rank changes, Redis only extends the delay. Valkey also shortens it.
             if lag > node.election.lag || self.config.version >= Version::Valkey81 {
                 node.election.at = node.election.at + lag - node.election.lag;
                 node.election.lag = lag;
@@ -108,7 +109,8 @@ impl Redis {
         }
     }
 
-    /// Whether a replica has no copy yet, or has not heard from its master for too long. One timeout is forgiven: so long it takes to find out.
+    /// Returns whether this replica's data is too old for a failover: it has not synced yet, or its master has been
+    /// silent for too long. One node timeout, the time to detect the failure, does not count.
     pub(super) fn is_stale(&self, node: &Node, now: Millis) -> bool {
         if node.uncopied.is_some() {
             return self.config.validity > 0;
@@ -120,7 +122,7 @@ impl Redis {
         validity > 0 && age > u64::from(STREAM_PERIOD) + timeout * validity
     }
 
-    /// Sets the time at which this replica will ask for votes, and tells its fellows how much it has.
+    /// Schedules this replica's vote request, and sends its replication offset to the other replicas of its master.
     fn call_election(&self, node: &mut Node, ctx: &mut Ctx<'_>, now: Millis, by_order: bool) {
         let lag = if by_order { 0 } else { self.lag(node, ctx) };
         let unit = self.config.election_delay();
@@ -132,7 +134,8 @@ impl Redis {
         self.announce(node, ctx, |ctx, other| held(ctx, other).master() == master);
     }
 
-    /// For how long it lets others go first: fellow replicas that have more data and, in Valkey, those of other masters that have failed.
+    /// Returns the extra election delay for this replica's rank. It waits for replicas of the same master that have
+    /// more data and, in Valkey, for failed shards that rank ahead of its own.
     fn lag(&self, node: &Node, ctx: &Ctx<'_>) -> Millis {
         let master = held(ctx, ctx.me).master();
         let in_turn = self.config.version >= Version::Valkey81;
@@ -151,7 +154,8 @@ impl Redis {
         (2 * fellows + shards) * self.config.election_delay()
     }
 
-    /// Makes this replica the master of its shard, at `epoch` or later: `clusterFailoverReplaceYourMaster`.
+    /// Promotes this replica to master of its shard, with a config epoch of at least `epoch`
+    /// (`clusterFailoverReplaceYourMaster`).
     fn take_over(&self, node: &mut Node, ctx: &mut Ctx<'_>, epoch: u32, votes: u32) {
         let own = held(ctx, ctx.me);
         let master = own.master();
@@ -167,7 +171,7 @@ impl Redis {
         node.handover = None;
     }
 
-    /// `clusterSendFailoverAuthIfNeeded`.
+    /// Handles a vote request, and grants the vote if the rules allow it (`clusterSendFailoverAuthIfNeeded`).
     pub fn vote(&self, node: &mut Node, ctx: &mut Ctx<'_>, from: NodeId, header: &Header, by_order: bool) {
         let master = held(ctx, from).master();
         // Handlers take no time here, so an immediate request can overtake the FAIL broadcast that caused it.
@@ -195,7 +199,7 @@ impl Redis {
         ctx.mark("vote").holds(is_sent);
     }
 
-    /// A master has voted for this replica.
+    /// Counts a vote for this replica, if it comes from a master with slots and is not for an earlier election.
     pub fn count_vote(&self, node: &mut Node, ctx: &mut Ctx<'_>, from: NodeId, header: &Header) {
         let counts = held(ctx, from).is_master() && node.slots.serves(from);
         if counts && node.election.epoch > 0 && header.epoch >= node.election.epoch {
@@ -205,12 +209,12 @@ impl Redis {
         }
     }
 
-    /// After its start a replica gets a copy of its master's data, if that can be reached for long enough.
+    /// Advances the full sync after a restart. It completes once the link to the master has been up for `COPY_DELAY`.
     pub fn copy(&self, node: &mut Node, ctx: &Ctx<'_>, now: Millis) {
         let Some(since) = node.uncopied else { return };
         let master = held(ctx, ctx.me).master();
         if master == NodeId::NOBODY {
-            // Whoever serves its slots has what there is.
+            // A master has nobody to sync from. Its data counts as complete once it accepts clients.
             node.uncopied = Some(now).filter(|_| !node.state.accepts);
         } else if node.links.state(master) != super::links::State::Up {
             node.uncopied = Some(now);
@@ -220,7 +224,7 @@ impl Redis {
         }
     }
 
-    /// A master writes to its replicas at least every ten seconds, if only that it is there.
+    /// On a master, sends a replication ping to each replica every ten seconds.
     pub fn stream(&self, node: &mut Node, ctx: &mut Ctx<'_>, now: Millis) {
         if !held(ctx, ctx.me).is_master() || now / STREAM_PERIOD == node.fed / STREAM_PERIOD {
             return;
@@ -234,7 +238,7 @@ impl Redis {
         }
     }
 
-    /// A replica gets what its master writes.
+    /// Records the replication offset received from `from`, if that is this node's master.
     pub fn fed(&self, node: &mut Node, ctx: &mut Ctx<'_>, from: NodeId, offset: u32) {
         if held(ctx, ctx.me).master() == from {
             node.offset = offset;
@@ -242,7 +246,7 @@ impl Redis {
         }
     }
 
-    /// Learns from a header how much data its sender has.
+    /// On a replica, records the replication offset in a header from its master or from a sibling replica.
     pub fn compare_data(&self, node: &mut Node, ctx: &mut Ctx<'_>, from: NodeId, header: &Header) {
         let master = held(ctx, ctx.me).master();
         if master == NodeId::NOBODY {
@@ -266,7 +270,9 @@ impl Redis {
         }
     }
 
-    /// `CLUSTER FAILOVER`, ordered at a replica: its master shall stop writing first, so that nothing is lost. The answer is why not.
+    /// Starts a manual failover on a replica (`CLUSTER FAILOVER`). Returns Redis's error, if any.
+    ///
+    /// Unless `by_force` is set, the master first pauses writes, so that none are lost.
     pub fn order_failover(&self, node: &mut Node, ctx: &mut Ctx<'_>, by_force: bool) -> Option<&'static str> {
         let master = node.master;
         if master == NodeId::NOBODY {
@@ -305,7 +311,7 @@ impl Redis {
         None
     }
 
-    /// A replica of this master was ordered to take over.
+    /// Handles MFSTART from one of this master's replicas: pauses writes and pings the replica.
     pub fn start_handover(&self, node: &mut Node, ctx: &mut Ctx<'_>, from: NodeId) {
         if held(ctx, from).master() == ctx.me {
             let now = self.clock(ctx);
@@ -314,7 +320,7 @@ impl Redis {
         }
     }
 
-    /// Gives a manual failover up after its time; until then the master pings its replica in every cron.
+    /// Aborts a manual failover that has timed out. Until then, the master pings the replica in every cron run.
     pub fn tend_handover(&self, node: &mut Node, ctx: &mut Ctx<'_>, now: Millis) {
         match node.handover {
             Some(handover) if now > handover.until => {

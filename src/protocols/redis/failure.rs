@@ -1,4 +1,4 @@
-//! From PFAIL, one node's suspicion, to FAIL, the verdict of most masters, and back.
+//! Failure detection: setting and clearing PFAIL (one node's suspicion) and FAIL (confirmed by a majority of masters).
 
 use super::knobs::Version;
 use super::message::{Gossip, Message, Name, Names};
@@ -9,14 +9,18 @@ use crate::protocol::{Belief, Limit, NodeId};
 use crate::time::Duration;
 use std::rc::Rc;
 
-/// Reports and verdicts hold for so many timeouts (`CLUSTER_FAIL_REPORT_VALIDITY_MULT`, `CLUSTER_FAIL_UNDO_TIME_MULT`).
+/// How many node timeouts a failure report stays valid, and a master with slots stays FAIL
+/// (`CLUSTER_FAIL_REPORT_VALIDITY_MULT`, `CLUSTER_FAIL_UNDO_TIME_MULT`).
 const HOLDS: Millis = 2;
-/// A node that misses more than so many takes two short cuts. Verdicts that it reaches at once travel as one message, with the bytes of all: else
-/// a third of 2,000 nodes would make a million. And it keeps no new reports on nodes that are FAIL to their sender and to itself.
+/// A node that has flagged more than this many peers PFAIL or FAIL takes two shortcuts:
+///
+/// - It sends simultaneous FAIL messages as one message of their combined size. Otherwise, losing a third of 2,000
+///   nodes would cause a million messages.
+/// - It stores no new reports about nodes that both it and the sender have marked FAIL.
 const MANY: usize = 32;
 
 impl Redis {
-    /// PFAIL: this node alone has waited for too long. What that means for its own state is seen at the end of the cron.
+    /// Marks `subject` PFAIL after its ping has timed out. The cluster state is updated at the end of the cron run.
     pub fn suspect(&self, node: &mut Node, ctx: &mut Ctx<'_>, subject: NodeId) {
         let standing = held(ctx, subject);
         if standing.belief == Belief::Alive {
@@ -43,7 +47,8 @@ impl Redis {
         }
     }
 
-    /// What a gossip section says of who is well and who is not counts if it is a master's, and not about `strangers`.
+    /// Adds and withdraws failure reports according to a gossip section. Ignores senders that are not masters, and
+    /// entries about `strangers`, the nodes that this node did not know.
     pub fn take_reports(&self, node: &mut Node, ctx: &mut Ctx<'_>, by: NodeId, gossip: &Gossip, strangers: &NodeSet) {
         node.reports.expire(self.clock(ctx).saturating_sub(HOLDS * self.config.timeout));
         if !held(ctx, by).is_master() {
@@ -70,7 +75,8 @@ impl Redis {
         }
     }
 
-    /// A master misses these. FAIL, if this node suspects one, too, and most masters do. Whoever finds out tells everybody, replicas as well.
+    /// Records master `by`'s failure reports about `missed`. Marks a node FAIL, and broadcasts that, if this node also
+    /// suspects it and a majority of masters agrees. Replicas do this too.
     fn fail_if_most_agree(&self, node: &mut Node, ctx: &mut Ctx<'_>, by: NodeId, missed: &Names) {
         node.reports.add(by, missed, self.clock(ctx));
         let needed = node.state.masters / 2 + 1 - u32::from(held(ctx, ctx.me).is_master());
@@ -99,7 +105,7 @@ impl Redis {
         }
     }
 
-    /// From now on these are taken for FAIL, because `source` has said so.
+    /// Marks `subjects` FAIL because `source` reported them as failed.
     pub fn fail(&self, node: &mut Node, ctx: &mut Ctx<'_>, subjects: &[NodeId], source: NodeId) {
         if self.mark_failed(node, ctx, subjects, source) {
             self.start_failover_now(node, ctx);
@@ -126,8 +132,9 @@ impl Redis {
         self.config.version >= Version::Valkey90 && node.failed[before..].contains(&(node.master, now))
     }
 
-    /// `subject` has answered. PFAIL ends at once. FAIL does so for a replica; of a master with slots only after two timeouts, if nobody has
-    /// taken them: until then an election goes on.
+    /// Handles a pong from `subject` by clearing its PFAIL or FAIL flag.
+    ///
+    /// A master that still has slots stays FAIL for two node timeouts, so that its replicas can finish an election.
     pub fn answered(&self, node: &mut Node, ctx: &mut Ctx<'_>, subject: NodeId) {
         let standing = held(ctx, subject);
         ctx.mark("answered");
@@ -161,7 +168,7 @@ fn duration(millis: Millis) -> Duration {
     Duration::from_millis(millis.into())
 }
 
-/// Marks the reports on nodes that are not FAIL yet. On those in `agreed`, the handler has found a majority.
+/// Records, for the Code view, each report about a node that is not FAIL yet. `agreed` lists those with a majority.
 #[inline]
 fn mark_reports(node: &Node, ctx: &mut Ctx<'_>, missed: &Names, agreed: &[NodeId]) {
     if !ctx.is_followed() {
@@ -186,7 +193,7 @@ impl Node {
         self.suspects.len() + self.failed.len() > MANY
     }
 
-    /// Takes a node off the lists of those that are missed.
+    /// Removes `subject` from the PFAIL or FAIL list.
     pub fn acquit(&mut self, subject: NodeId) {
         if let Some(place) = self.suspects.iter().position(|name| name.node() == subject) {
             Rc::make_mut(&mut self.suspects).remove(place);

@@ -1,4 +1,4 @@
-//! Pings and pongs: what they say of their sender, and what of a few others.
+//! Sends and processes pings and pongs. Each has a header about its sender, and gossip about a sample of other nodes.
 
 use super::entries::Entries;
 use super::joining::Handshake;
@@ -12,11 +12,11 @@ use crate::protocol::{Belief, NodeId};
 use std::hint::select_unpredictable;
 use std::rc::Rc;
 
-/// A node tells of a share of all that it knows, and at least of this many.
+/// The minimum number of gossip entries to sample for a packet, if that many other nodes are known.
 const FEWEST_RUMORS: u32 = 3;
 
 impl Redis {
-    /// What this node says of itself in every packet: `clusterBuildMessageHdr`.
+    /// Builds the header that describes this node in every packet (`clusterBuildMessageHdr`).
     pub fn header(&self, node: &Node, ctx: &Ctx<'_>) -> Header {
         let own = held(ctx, ctx.me);
         let claimant = if own.is_master() { own } else { held(ctx, own.master()) };
@@ -33,13 +33,14 @@ impl Redis {
         }
     }
 
-    /// `clusterSendPing`.
+    /// Sends a PING, PONG or MEET with a new gossip section (`clusterSendPing`).
     pub fn greet(&self, node: &Node, ctx: &mut Ctx<'_>, to: NodeId, greeting: Greeting) {
         let gossip = self.gossip(node, ctx);
         ctx.send(to, Message::Greeting(greeting, self.header(node, ctx), gossip));
     }
 
-    /// Tells those to whom it has a link, and who fit, that something about this node has changed: `clusterBroadcastPong`.
+    /// Sends an unsolicited PONG, which announces a change, to each linked peer that `fits` accepts
+    /// (`clusterBroadcastPong`).
     pub fn announce(&self, node: &mut Node, ctx: &mut Ctx<'_>, fits: impl Fn(&Ctx<'_>, NodeId) -> bool) {
         for other in self.everybody() {
             if other != ctx.me && node.knows(ctx, other) && node.links.state(other) == State::Up && fits(ctx, other) {
@@ -52,7 +53,7 @@ impl Redis {
         });
     }
 
-    /// Sends to everybody to whom it has a link.
+    /// Broadcasts `message` on all links, buffering it on those that are still connecting.
     pub fn tell_all(&self, node: &mut Node, ctx: &mut Ctx<'_>, message: &Message) {
         for other in self.everybody() {
             if other != ctx.me && node.knows(ctx, other) && node.links.state(other) == State::Up {
@@ -62,7 +63,7 @@ impl Redis {
         self.buffer(node, flags(ctx).known, |_| message.clone());
     }
 
-    /// What a packet says of its sender, whatever its kind. The answer is whether this node knows the sender.
+    /// Processes the header that all packet types share. Returns `false`, and does nothing, if the sender is unknown.
     pub fn read_header(&self, node: &mut Node, ctx: &mut Ctx<'_>, from: NodeId, header: &Header) -> bool {
         let standing = held(ctx, from);
         if standing.belief == Belief::Unknown || standing.birth != header.birth {
@@ -78,7 +79,7 @@ impl Redis {
         true
     }
 
-    /// A ping, pong or meet: `clusterProcessPacket`.
+    /// Handles a PING, PONG or MEET (`clusterProcessPacket`).
     #[allow(clippy::too_many_arguments)]
     pub fn greeted(
         &self,
@@ -116,7 +117,7 @@ impl Redis {
         }
     }
 
-    /// The answer to a ping of this node's own. Whether there is more to read in it.
+    /// Handles the reply to one of this node's pings. Returns whether the rest of the packet should be processed.
     fn take_pong(&self, node: &mut Node, ctx: &mut Ctx<'_>, from: NodeId, header: &Header, is_known: bool) -> bool {
         if node.links.state(from) != State::Up {
             return false;
@@ -129,7 +130,7 @@ impl Redis {
                 node.meet_retries.unconfirmed.push(from);
             }
         } else if !is_known {
-            // Another node answers at this address: that of the old one is not known any more.
+            // A node with a different ID answered at this address, so the old node's address is now unknown.
             node.links.set(from, State::Lost, 0);
             node.peers.reset(from, NEVER_DUE);
             self.fail_replaced_node(node, ctx, from);
@@ -140,12 +141,12 @@ impl Redis {
         is_known
     }
 
-    /// `clusterProcessGossipSection`, from a node that is known.
+    /// Processes the gossip section of a packet from a known node (`clusterProcessGossipSection`).
     fn take_gossip(&self, node: &mut Node, ctx: &mut Ctx<'_>, from: NodeId, gossip: &Gossip) {
         let now = self.clock(ctx);
         let strangers = self.take_strangers(node, ctx, from, gossip);
         self.take_reports(node, ctx, from, gossip, &strangers);
-        // Of a node that anybody doubts, only one's own pongs count.
+        // Ignore gossiped pong times for nodes that are new, have an outstanding ping, or have a failure report.
         let doubted = strangers | *node.peers.awaited() | *node.reports.named();
         if let Some(group) = gossip.rumors.group.as_ref().filter(|group| group.second <= now + 500) {
             node.peers.hear_of_group(Recent { second: group.second, nodes: group.nodes - doubted });
@@ -181,11 +182,11 @@ impl Redis {
         strangers.into_iter().map(|(name, _)| name.node()).collect()
     }
 
-    /// What goes with a ping: nodes drawn by lot; then all that were PFAIL when the cron began.
+    /// Builds a gossip section: a random sample of nodes, plus all that were PFAIL when the last cron run began.
     fn gossip(&self, node: &Node, ctx: &mut Ctx<'_>) -> Gossip {
         let mut rumors = self.draw(node, ctx);
         let flags = flags(ctx);
-        // All at once: between the draws, each would wait for memory.
+        // Fill in the entries after sampling. Doing so between draws would stall on each memory access.
         for rumor in &mut rumors.listed {
             rumor.has_failed = flags.failed.contains(rumor.name.node());
             rumor.pong = node.peers.pong(rumor.name.node()) / 1_000 * 1_000;
@@ -201,7 +202,8 @@ impl Redis {
         Gossip { rumors, suspects, knows_reborn, is_to_stranger: false }
     }
 
-    /// Draws `ping-gossip` of a hundred nodes, each once at most. As in Redis, draws may run out before.
+    /// Samples `ping-gossip` percent of the known nodes, without repeats. As in Redis, the number of attempts is
+    /// limited, so the sample may be smaller.
     fn draw(&self, node: &Node, ctx: &mut Ctx<'_>) -> Entries {
         let known = node.known + node.handshakes.len() as u32;
         let mut fresh = known.saturating_sub(2);
@@ -222,7 +224,7 @@ impl Redis {
         while draws > 0 && fresh > 0 && count < wanted {
             let pick = NodeId::at(dice.below(self.config.nodes) as usize);
             if flags.known.contains(pick) {
-                // Counted, not asked: a processor can't guess which of millions of draws are taken.
+                // Branch-free, because the processor cannot predict which random draws are accepted.
                 let is_taken = fit.remove(pick);
                 drawn[count].name = Name::new(pick, 0);
                 count += usize::from(is_taken);
@@ -250,14 +252,15 @@ fn draw_among_all(fit: &mut NodeSet, nodes: u32, wanted: usize, source: &mut Dic
     drawn
 }
 
-/// Which identity of a machine this node knows.
+/// Returns the identity (`birth`) under which this node knows the machine `of`, or 0 for the original one.
 #[inline(always)]
 fn birth(ctx: &Ctx<'_>, of: NodeId) -> u8 {
     if flags(ctx).reborn.contains(of) { held(ctx, of).birth } else { 0 }
 }
 
 impl Node {
-    /// Begins to get in touch with a node; `asks` to be taken in.
+    /// Starts a handshake with a node, unless one is in progress. If `asks` is set, it opens with a MEET instead of a
+    /// PING.
     pub fn shake_hands(&mut self, with: NodeId, now: super::Millis, asks: bool) {
         if !self.has_handshake(with) {
             self.handshakes.push(Handshake { with, since: now, asks });

@@ -1,4 +1,4 @@
-//! How nodes get to know each other, and how they are made to forget.
+//! Membership: node startup, handshakes, `CLUSTER MEET` and `CLUSTER FORGET`.
 
 use super::links::State;
 use super::message::{Message, Name};
@@ -8,19 +8,19 @@ use super::{Ctx, FOUNDED, Millis, Node, Redis, Standing, held, hold};
 use crate::protocol::{Belief, Means, NodeId, Note, Start};
 use std::rc::Rc;
 
-/// Who was told to forget a node does not take it in again for so long (`CLUSTER_BLACKLIST_TTL`).
+/// How long gossip cannot add a node back after `CLUSTER FORGET` (`CLUSTER_BLACKLIST_TTL`).
 const BAN: Millis = 60_000;
 
-/// Getting to know a node, of which only the address is known yet.
+/// A handshake in progress with a node that is known only by its address.
 #[derive(Clone, Copy, Debug)]
 pub struct Handshake {
     pub with: NodeId,
     pub since: Millis,
-    /// Whether the other is still to be asked to take this node in.
+    /// Whether the next connection to the node opens with a MEET instead of a PING.
     pub asks: bool,
 }
 
-/// A node that was forgotten by order, until then.
+/// A blacklist entry: a node removed by `CLUSTER FORGET`, and when its ban ends.
 #[derive(Clone, Copy, Debug)]
 pub struct Banned {
     node: NodeId,
@@ -28,7 +28,7 @@ pub struct Banned {
 }
 
 impl Redis {
-    /// A node of a cluster that has been running for an hour: it has heard of everybody within the last half timeout.
+    /// Initializes a member of a long-running cluster, which has a pong from every peer within the last ping interval.
     pub fn found(&self, node: &mut Node, ctx: &mut Ctx<'_>) {
         let config = &self.config;
         node.known = config.present;
@@ -39,7 +39,7 @@ impl Redis {
         node.state.accepts = true;
         node.state.masters = config.masters;
         let half = config.ping_interval.max(1);
-        // As pongs' ages are spread in a cluster that has been running for long: most about half as old as may be.
+        // Approximate the steady state: most pongs are about half a ping interval old.
         let pong = |other: NodeId| match other != node.me && other.number() <= config.present {
             true => FOUNDED - (0..3).map(|_| ctx.dice.below(half)).sum::<u32>() / 3,
             false => NEVER_DUE,
@@ -47,7 +47,8 @@ impl Redis {
         node.peers = Peers::new(self.everybody().map(pong).collect());
     }
 
-    /// A process starts: with `nodes.conf` it goes on as the node that it was; without, it is a new one that knows nobody.
+    /// Starts a process. It restores its identity and peers from `nodes.conf`, or else starts as a new node with no
+    /// peers.
     pub fn boot(&self, node: &mut Node, ctx: &mut Ctx<'_>, how: Start) {
         let now = self.clock(ctx);
         node.peers = Peers::new(vec![NEVER_DUE; self.config.nodes as usize]);
@@ -101,7 +102,7 @@ impl Redis {
         }
     }
 
-    /// Ends the handshakes that have timed out, as formats 1 to 5 do: silently, and even a known node loses its link.
+    /// Drops timed-out handshakes as scenario formats 1 to 5 do: silently, and removing the link even to a known node.
     pub fn end_handshakes(&self, node: &mut Node, now: Millis) {
         for other in self.take_overdue_handshakes(node, now) {
             node.links.forget(other);
@@ -127,7 +128,7 @@ impl Redis {
         overdue.map(|handshake| handshake.with).collect()
     }
 
-    /// From now on this node knows `other`, and connects to it.
+    /// Adds `other` to the node table as a healthy master. The next cron run connects to it.
     pub fn acquaint(&self, node: &mut Node, ctx: &mut Ctx<'_>, other: NodeId, birth: u8) {
         self.add_peer(node, ctx, Name::new(other, birth), Belief::Alive, NodeId::NOBODY);
     }
@@ -150,7 +151,7 @@ impl Redis {
         node.links.drop(peer);
     }
 
-    /// `CLUSTER FORGET`. The answer is why not.
+    /// Removes `other` from the node table and bans it for a minute (`CLUSTER FORGET`). Returns Redis's error, if any.
     pub fn forget(&self, node: &mut Node, ctx: &mut Ctx<'_>, other: NodeId) -> Option<&'static str> {
         if !node.knows(ctx, other) {
             return Some("ERR Unknown node");
@@ -178,7 +179,7 @@ impl Redis {
         None
     }
 
-    /// What only a known node may say.
+    /// Handles the message types that are accepted only from known nodes.
     pub fn told(&self, node: &mut Node, ctx: &mut Ctx<'_>, from: NodeId, message: &Message) {
         match message {
             Message::Fail(_, subjects) => self.fail(node, ctx, subjects, from),
@@ -211,7 +212,7 @@ impl Node {
         self.handshakes.iter().any(|handshake| handshake.with == with)
     }
 
-    /// Whether it was told to forget this node, not long ago.
+    /// Returns whether `node` is still banned after a `CLUSTER FORGET`.
     pub fn is_banned(&self, node: NodeId, now: Millis) -> bool {
         // Redis counts the ban in whole seconds.
         self.banned.iter().any(|banned| banned.node == node && banned.until / 1_000 >= now / 1_000)

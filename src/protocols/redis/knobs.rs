@@ -1,4 +1,4 @@
-//! What can be set, by Redis' own names without their `cluster-`, and what follows from it.
+//! The settings, named as in Redis without the `cluster-` prefix, and the values derived from them.
 
 use super::slots::Slots;
 use super::{MOST_NODES, Millis, Standing};
@@ -9,44 +9,44 @@ use crate::settings::{self, Settings};
 use crate::time::Duration;
 use std::rc::Rc;
 
-/// The settings, as the protocol uses them.
+/// The parsed settings.
 #[derive(Clone, Debug)]
 pub struct Config {
     pub nodes: u32,
-    /// How many of them are there at the start, and how many of those are masters.
+    /// The number of nodes in the cluster at the start. The first `masters` of them are masters.
     pub present: u32,
     pub masters: u32,
     pub timeout: Millis,
     /// A node is pinged once its last pong is this old.
     pub ping_interval: Millis,
-    /// Of how many of a hundred nodes each ping tells.
+    /// The percentage of nodes that each ping gossips about.
     pub told: u32,
     pub validity: u32,
     pub barrier: u32,
     pub abstains: bool,
     pub full_coverage: bool,
     pub version: Version,
-    /// Whether elections and joins work as in formats 1 to 5.
+    /// Whether elections and joins work as in scenario formats 1 to 5.
     pub(super) is_legacy: bool,
-    /// Whether a link that is connecting takes messages. It does not in the legacy TCP models.
+    /// Whether a link buffers messages while it connects. False in the legacy TCP models.
     pub buffers_while_connecting: bool,
-    /// At which microsecond of the wall clock's second the run begins. Nodes ping in step with that clock, so it matters how long after a
-    /// full second a crash comes; every seed has a moment of its own.
+    /// The offset of the run's start within a wall-clock second, in microseconds, drawn from the seed. Nodes ping in
+    /// step with the wall clock, so detection time depends on when in a second a crash happens.
     pub phase: u64,
-    /// What a new node knows of slots: nothing.
+    /// The slot map of a new node, with every slot unassigned.
     pub nothing: Rc<Slots>,
-    /// And what those know who are there at the start.
+    /// The slot map of the initial nodes, with the slots split evenly among the masters.
     pub shares: Rc<Slots>,
 }
 
-/// Of which program it behaves like; later ones do all that earlier ones do.
+/// The Redis or Valkey release to model. Each one includes the changes of those before it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Version {
-    /// Measured: see `tests/engine/systems/redis.rs`.
+    /// Validated against measurements of a real cluster in `tests/engine/systems/redis.rs`.
     Redis70,
-    /// Pings say to which shard their sender belongs.
+    /// Pings carry the sender's shard ID.
     Redis72,
-    /// Replicas of several failed masters stand for election one after the other.
+    /// If several masters fail, their replicas stagger their elections.
     Valkey81,
     /// Reconnects are throttled, and the election delay scales with the node timeout.
     Valkey90,
@@ -74,7 +74,7 @@ impl Config {
         self.is_legacy && self.version >= Version::Valkey90
     }
 
-    /// Returns whether a voter accepts a candidate's word that its master has failed.
+    /// Returns whether a voter trusts a candidate's claim that the candidate's master has failed.
     pub(super) fn trusts_candidates(&self) -> bool {
         self.repeats_verdict() || self.version >= Version::Valkey91
     }
@@ -94,7 +94,7 @@ impl Config {
         self.timeout.max(1_000)
     }
 
-    /// Reads the settings, and refuses what contradicts each other.
+    /// Parses the settings. Returns an error if the cluster has too many nodes.
     pub fn new(settings: &Settings) -> Result<Self, Problem> {
         if settings.nodes > MOST_NODES {
             let message = format!("The Redis Cluster model supports up to {MOST_NODES} nodes, not {}.", settings.nodes);
@@ -125,7 +125,7 @@ impl Config {
         })
     }
 
-    /// For how long after the last command a run is measured, if nobody says: until a second election would be over.
+    /// Returns how long to measure a run after its last command, by default: long enough for a second election.
     pub fn horizon(settings: &Settings) -> Duration {
         settings.time("node-timeout") * 8 + settings.time("ping-interval") * 2 + Duration::from_secs(10)
     }
@@ -141,13 +141,15 @@ impl Config {
         if self.version >= Version::Valkey90 { (self.timeout / 30).clamp(1, 500) } else { 500 }
     }
 
-    /// Whether a master is meant to have replicas: it once had one, or was one.
+    /// Returns whether `master` had a replica, or was one, in the initial cluster. Such a master is expected to have
+    /// replicas.
     pub fn had_replicas(&self, master: NodeId) -> bool {
         let was_replica = master.number() > self.masters && master.number() <= self.present;
         was_replica || self.masters + master.number() <= self.present
     }
 
-    /// How `node` stands in the cluster as `redis-cli --cluster create` makes it: first the masters, then their replicas in turn.
+    /// Returns the initial role and epoch of `node`, as `redis-cli --cluster create` assigns them: masters first, then
+    /// replicas round-robin.
     pub fn founded(&self, node: NodeId) -> Standing {
         let standing = Standing::well(0, node.number());
         if node.number() <= self.masters {
@@ -161,7 +163,7 @@ impl Config {
 /// Redis has no upper limit. This one keeps multiples of the timeout within the 32-bit clock.
 const MAX_TIME: Duration = Duration::from_secs(2 * 86_400);
 
-/// The protocol's knobs.
+/// The protocol's settings.
 pub const KNOBS: &[Knob] = &[
     Knob {
         name: "version",

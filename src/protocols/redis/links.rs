@@ -1,4 +1,4 @@
-//! The connections that a node has opened: one to every other node it knows.
+//! A node's outbound connections (links), one to every other node that it knows.
 //!
 //! ```text
 //!            cron               accepted
@@ -7,8 +7,8 @@
 //!     └─────────────────┴───────────────────┘ if it is older than a timeout
 //! ```
 //!
-//! An unanswered SYN is repeated here, on TCP's schedule, until Redis gives the connection up. Dropping a link
-//! closes its connection, so a pong that is still on its way is lost.
+//! This module retransmits an unanswered SYN on TCP's schedule until Redis drops the link. Dropping a link closes its
+//! connection, so a pong that is still in flight is lost.
 
 use super::Millis;
 use super::node_set::NodeSet;
@@ -18,26 +18,26 @@ use crate::kit::snug::give_back;
 use crate::protocol::{Connection, NodeId};
 use crate::time::Duration;
 
-/// How a connection stands.
+/// The state of a link.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum State {
-    /// There is none: the next cron opens one.
+    /// Not connected. The next cron run opens a connection.
     Down,
-    /// The same, because nobody listens there.
+    /// Not connected, because the peer refused or closed the connection.
     Refused,
     Opening,
     Up,
-    /// Another node answers at its address: it is not tried again.
+    /// A node with a different ID answers at the peer's address, so the link is not reopened.
     Lost,
 }
 
-/// A connection that is being made, or was made lately.
+/// A link that is connecting, or was opened recently.
 #[derive(Clone, Copy, Debug)]
 struct Link {
     to: u16,
-    /// How often TCP has asked for it.
+    /// The number of SYNs sent.
     tries: u8,
-    /// When it was made.
+    /// When the link was created.
     since: Millis,
 }
 
@@ -47,18 +47,20 @@ impl Link {
     }
 }
 
-/// Redis knocks in every cron wherever it was refused. Of more than so many, here each is asked in turn, else a third of a large cluster that is gone
-/// would keep the rest of this program busy; who is back connects to the others, and is asked at once.
+/// The maximum number of refused links to retry per cron run.
+///
+/// Redis retries all of them every time, which is too slow to simulate when a third of a large cluster is down. Above
+/// this limit, links take turns. A node that comes back connects to its peers, which then retry it at once.
 const MOST_ASKED: u32 = 20;
 
-/// All connections of one node. Those that have been up for long are not written down.
+/// All links of one node. A link that has been up for a long time is the default, and has no entry.
 #[derive(Clone, Debug, Default)]
 pub struct Links {
-    /// In the order of the nodes.
+    /// The links that are connecting or were opened recently, sorted by node.
     young: Vec<Link>,
-    /// The young ones that are not up yet. Every packet asks for this, and searching the list would be slow.
+    /// The peers whose links are still connecting. Every packet checks this, and searching `young` would be slow.
     opening: NodeSet,
-    /// To whom there is none, for whatever reason; and for which, where it has one.
+    /// The peers without a link. `refused` and `lost` are the subsets in those two states.
     missing: NodeSet,
     refused: NodeSet,
     lost: NodeSet,
@@ -67,12 +69,12 @@ pub struct Links {
 }
 
 impl Links {
-    /// Where the connection to a node stands among the young ones, or would.
+    /// Returns the index in `young` of the link to `to`, or the index at which to insert it.
     fn place(&self, to: NodeId) -> Result<usize, usize> {
         self.young.binary_search_by_key(&to, Link::to)
     }
 
-    /// How the connection to a node stands.
+    /// Returns the state of the link to `to`.
     pub fn state(&self, to: NodeId) -> State {
         if !self.missing.contains(to) {
             if self.opening.contains(to) { State::Opening } else { State::Up }
@@ -105,19 +107,21 @@ impl Links {
         self.opening.remove(to)
     }
 
-    /// Those of these nodes whose connection was made before then, and is not about to be made anew.
+    /// Returns those of `nodes` whose link was created before `before`. Excludes links that are down or refused, which
+    /// are about to be reopened.
     pub fn older(&self, nodes: NodeSet, before: Millis) -> NodeSet {
         nodes
             - (self.missing - self.lost)
             - self.young.iter().filter(|link| link.since >= before).map(Link::to).collect()
     }
 
-    /// Who is not worth gossip: it has no address, or neither a connection nor, as `masters` have, slots.
+    /// Returns the nodes to leave out of gossip: those without an address, and those with neither a link nor slots.
+    /// `masters` are the nodes with slots.
     pub fn hushed(&self, masters: NodeSet) -> NodeSet {
         (self.missing - masters) | self.lost
     }
 
-    /// Notes how the connection to a node stands from `since` on.
+    /// Sets the state of the link to `to` as of time `since`, and discards its buffered messages.
     pub fn set(&mut self, to: NodeId, state: State, since: Millis) {
         let link = Link { to: to.number() as u16, tries: 1, since };
         let is_there = matches!(state, State::Opening | State::Up);
@@ -134,22 +138,22 @@ impl Links {
         self.lost.set(to, state == State::Lost);
     }
 
-    /// The connection is gone.
+    /// Drops the link to `to`. The next cron run reopens it.
     pub fn drop(&mut self, to: NodeId) {
         self.set(to, State::Down, 0);
     }
 
-    /// Nobody listens there.
+    /// Records that `to` refused or closed the connection.
     pub fn refuse(&mut self, to: NodeId) {
         self.set(to, State::Refused, 0);
     }
 
-    /// Somebody there has connected to this node.
+    /// Records an inbound connection from `from`, so that a refused link to it is retried in the next cron run.
     pub fn heard(&mut self, from: NodeId) {
         self.refused.remove(from);
     }
 
-    /// The node is no longer known.
+    /// Removes all state for the link to `to`, so that it is not reopened.
     pub fn forget(&mut self, to: NodeId) {
         self.set(to, State::Up, 0);
     }
@@ -159,7 +163,7 @@ impl Links {
         self.refused.count() > MOST_ASKED
     }
 
-    /// Makes every missing connection anew, and repeats what TCP repeats. `ask` is called for each packet that leaves.
+    /// Reopens missing links and retransmits unanswered SYNs. Calls `ask` for each SYN to send.
     pub fn reopen(&mut self, now: Millis, turn: u32, timeout: Millis, ask: impl FnMut(NodeId)) {
         self.young.retain(|link| self.opening.contains(link.to()) || now.saturating_sub(link.since) <= timeout);
         if self.young.is_empty() && self.missing.is_empty() {
@@ -182,7 +186,7 @@ impl Links {
         asked.iter().for_each(ask);
     }
 
-    /// Roughly how many bytes they take.
+    /// Returns the approximate heap size in bytes.
     pub fn size(&self) -> usize {
         size_of_val(&*self.young) + self.throttle.size() + self.buffers.size()
     }

@@ -1,6 +1,7 @@
-//! How Valkey repairs one-sided membership: it repeats its MEET. The numbers are pull requests of valkey-io/valkey.
+//! How Valkey repairs one-sided membership: it repeats its MEET. PR numbers refer to valkey-io/valkey.
 //!
-//! A real node notices that a peer has no connection to it. The model has no inbound links, so there a PONG says so.
+//! A real node notices when a peer has no connection to it. The model has no inbound links, so a flag in the peer's
+//! PONG reports this instead.
 
 use super::links::State;
 use super::message::Greeting;
@@ -10,9 +11,10 @@ use crate::protocol::NodeId;
 /// The known peers that may not know this node. Always empty in Redis.
 #[derive(Clone, Debug, Default)]
 pub(super) struct MeetRetries {
-    /// Peers that have sent nothing since the PONG that ended the handshake. A new link starts with a MEET (461).
+    /// Peers that have sent nothing since the handshake's PONG. A new link to one of them opens with a MEET (PR 461).
     pub unconfirmed: Vec<NodeId>,
-    /// Peers without a connection to this node, and when it noticed that or last sent them a MEET (1307, 1441).
+    /// Peers with no link to this node, each with the time when that was noticed or a MEET was last sent (PRs 1307,
+    /// 1441).
     unlinked: Vec<(NodeId, Millis)>,
 }
 

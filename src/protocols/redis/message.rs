@@ -1,4 +1,4 @@
-//! What travels on the cluster bus, and its size by `cluster.h` of 7.0.15.
+//! The messages of the cluster bus, with their sizes according to `cluster.h` in Redis 7.0.15.
 
 use super::Millis;
 use super::entries::Entries;
@@ -8,37 +8,37 @@ use crate::protocol::{Belief, Connection, MessageKind, NodeId, Shape, Update, Wi
 use crate::time::Duration;
 use std::rc::Rc;
 
-/// What every packet says of its sender: 2,256 bytes, most of them the bitmap of slots.
+/// The sender's state, included in every packet. It takes 2,256 bytes on the wire, mostly for the slot bitmap.
 #[derive(Clone, Debug)]
 pub struct Header {
-    /// Which of the identities that its machine has had: a node whose disk was lost is another node.
+    /// Distinguishes the node IDs that the sender's machine has had. A node that loses its disk gets a new ID.
     pub birth: u8,
-    /// Whose replica it is; nobody's, if it is a master.
+    /// The sender's master, or `NOBODY` if the sender is a master.
     pub master: NodeId,
-    /// The newest epoch that it has heard of.
+    /// The highest epoch that the sender has seen (`currentEpoch`).
     pub epoch: u32,
-    /// The epoch at which it, or its master, claims its slots.
+    /// The config epoch of the sender, or of its master if it is a replica.
     pub claimed: u32,
-    /// Its slots, or its master's. In an UPDATE, the slots of the owner that the packet names.
+    /// The slots of the sender or its master. In an UPDATE, the slots of the owner that the packet names.
     pub slots: Claim,
-    /// How much of the data it has.
+    /// The sender's replication offset.
     pub offset: u32,
-    /// Whether it will not stand for election.
+    /// Whether automatic failover is disabled on the sender.
     pub abstains: bool,
-    /// Whether it has stopped taking writes, so that a replica can catch up.
+    /// Whether the sender has paused writes for a manual failover, so that a replica can catch up.
     pub paused: bool,
-    /// Whether it has marked its master FAIL. Only Valkey 9 uses this.
+    /// Whether the sender has marked its master FAIL. Only Valkey 9 uses this.
     pub master_failed: bool,
 }
 
 impl Header {
-    /// Whose slots the header claims.
+    /// Returns the node whose slots the header claims: `sender` if it is a master, or else its master.
     pub fn claimant(&self, sender: NodeId) -> NodeId {
         if self.master == NodeId::NOBODY { sender } else { self.master }
     }
 }
 
-/// What a packet calls a node: its machine, and which of that machine's identities.
+/// A Redis node ID: a machine number, plus `birth`, which changes when the machine restarts without its data.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 #[repr(Rust, packed)]
 pub struct Name {
@@ -58,28 +58,30 @@ impl Name {
     }
 }
 
-/// A list that its sender and all who got it share.
+/// A list of node IDs, shared by its sender and all receivers.
 pub type Names = Rc<Vec<Name>>;
 
 /// The gossip section of a ping or pong.
 #[derive(Clone, Debug)]
 pub struct Gossip {
-    /// Of some nodes, drawn by lot.
+    /// Entries about a random sample of nodes.
     pub rumors: Entries,
-    /// All that are PFAIL.
+    /// The nodes that the sender has flagged PFAIL.
     pub suspects: Names,
-    /// Whether any name may be another than its machine's first. Not on the wire: it spares the receiver a look at each.
+    /// Whether the sender knows any node with a nonzero `birth`. Not on the wire: it lets the receiver skip checking
+    /// each name.
     pub knows_reborn: bool,
-    /// Whether this is a PONG from a node that opens no link to its receiver. Not on the wire: a real node sees that.
+    /// Whether this is a PONG from a node that opens no link to the receiver. Not on the wire: a real node sees the
+    /// missing connection.
     pub(super) is_to_stranger: bool,
 }
 
-/// What a ping or pong says of a third node.
+/// A gossip entry: the sender's view of one other node.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct Rumor {
     pub name: Name,
     pub has_failed: bool,
-    /// When the sender last got a pong of it, or heard of one: in whole seconds.
+    /// The time of the node's last pong, seen directly or through gossip, rounded down to a whole second.
     pub pong: Millis,
 }
 
@@ -89,43 +91,43 @@ impl Rumor {
     }
 }
 
-/// Why a ping, pong or meet is sent.
+/// The type of a packet that carries a gossip section.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Greeting {
     Ping,
     /// The answer to a ping or meet, on the same link.
     Pong,
-    /// A pong that nobody has asked for: something about the sender has changed.
+    /// An unsolicited pong that announces a change in the sender's state.
     Announcement,
-    /// A ping that asks to be taken in.
+    /// A ping that asks the receiver to add the sender to its cluster.
     Meet,
 }
 
-/// What travels.
+/// A message between two nodes.
 #[derive(Clone, Debug)]
 pub enum Message {
-    /// TCP's first and second packet.
+    /// A TCP SYN. `Accept` is the SYN-ACK.
     Connect,
     Accept,
     Greeting(Greeting, Header, Gossip),
-    /// A majority of masters misses these nodes: a packet for each, written in one go.
+    /// Announces that these nodes are FAIL. Stands for one packet per node, all sent together.
     Fail(Header, Rc<[NodeId]>),
-    /// A replica wants its master's slots; `true`: by order, although the master lives.
+    /// A replica's vote request. The flag marks a manual failover, for which the master need not have failed.
     AskVote(Header, bool),
     Vote(Header),
-    /// Somebody else claims the receiver's slots, since this later epoch.
+    /// Tells the receiver that the given node owns some of the slots it claimed, under the given higher config epoch.
     Update(Header, NodeId, u32),
-    /// A replica was ordered to take over: its master shall stop taking writes.
+    /// MFSTART: a replica asks its master to pause writes for a manual failover.
     StartHandover(Header),
-    /// A client that was sent on so often looks for a key of this slot.
+    /// A redirected client request: the key's slot, and the number of redirections so far.
     Query(u16, u8),
-    /// The master's stream of writes goes on: here, its ping to each replica.
+    /// A master's ping on the replication stream, with its replication offset.
     Stream(u32),
     /// A message that `PUBLISH` sends to all subscribers.
     Publish(Header, Update),
 }
 
-/// One word and a few for each kind, in the order of [`Message::wire`].
+/// The name, label and shape of each message kind, indexed by the `kind` from [`Message::wire`].
 pub const KINDS: &[MessageKind] = &[
     MessageKind { name: "ping", label: "PING", shape: Shape::Exchange },
     MessageKind { name: "pong", label: "PONG", shape: Shape::Reply },
@@ -144,14 +146,13 @@ pub const KINDS: &[MessageKind] = &[
 
 const HEADER: u32 = 2_256;
 const RUMOR: u32 = 104;
-/// An extension that says to which shard the sender belongs, from 7.2 on.
+/// The size in bytes of the shard ID extension, which pings carry since Redis 7.2.
 pub const SHARD: u32 = 48;
 const ID: u32 = 40;
 const BITMAP: u32 = 2_048;
-/// Two lengths, the channel `lunch`, and a word of five letters.
+/// The bytes in a PUBLISH body: two length fields, the channel `lunch`, and a five-letter message.
 const PUBLICATION: u32 = 8 + 5 + 5;
-/// `GET` and a key of five letters, and
-/// `PING` as Redis' own protocol writes it.
+/// The bytes in a `GET` with a five-letter key, encoded in RESP. `STREAM_PING` is the same for a `PING`.
 const QUERY: u32 = 24;
 const STREAM_PING: u32 = 14;
 
@@ -161,7 +162,7 @@ pub const LINK: Connection = Connection::PERSISTENT.user_timeout(Connection::LIN
 const REPLICATION: Connection = Connection::PERSISTENT.channel(1).user_timeout(Duration::from_secs(60));
 
 impl Message {
-    /// Returns the connection that it travels on. Before Valkey 8.1, only the end that accepts a link sets `TCP_NODELAY`.
+    /// Returns the connection that carries this message. Before Valkey 8.1, only the accepting end sets `TCP_NODELAY`.
     pub fn connection(&self, version: Version) -> Connection {
         match self {
             Self::Connect => Connection::CONTROL_SEGMENT,
@@ -173,7 +174,7 @@ impl Message {
         }
     }
 
-    /// Kind and size.
+    /// Returns the message's kind and size on the wire.
     pub fn wire(&self) -> Wire {
         let (kind, payload) = match self {
             Self::Greeting(greeting, _, Gossip { rumors, suspects, .. }) => {

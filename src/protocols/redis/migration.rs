@@ -1,28 +1,30 @@
-//! A master whose last replica is gone gets one of another's: `clusterHandleSlaveMigration`.
+//! Replica migration: a master that has lost all its replicas gets one from another master
+//! (`clusterHandleSlaveMigration`).
 
 use super::{Ctx, Millis, Node, Redis, flags, held};
 use crate::protocol::{Belief, NodeId};
 
-/// A master must have been without replicas for so long (`CLUSTER_SLAVE_MIGRATION_DELAY`): after a failover the others say late whom they
-/// follow now.
+/// How long a master must be without replicas before one migrates to it (`CLUSTER_SLAVE_MIGRATION_DELAY`). After a
+/// failover, the remaining replicas need time to announce their new master.
 const DELAY: Millis = 5_000;
 
-/// What a replica found when it last counted the replicas of all. Redis counts in every cron; here only when something has changed.
+/// The cached result of counting each master's replicas. Redis counts in every cron run, and the model only after a
+/// change.
 #[derive(Clone, Debug, Default)]
 pub struct Survey {
-    /// After how many changes of what it has of the others.
+    /// The value of `Flags::changes` when the replicas were counted.
     after: u32,
-    /// Masters without a replica, in order, and since when.
+    /// The masters without a working replica, sorted by ID, each with the time when that was first seen.
     pub orphans: Vec<(NodeId, Millis)>,
-    /// How many replicas its own master has, if it is the one that would move; else 0.
+    /// The number of working replicas that this node's master has, if this node is next to migrate. Otherwise 0.
     spare: u32,
 }
 
 impl Redis {
-    /// Looks for a master without replicas, and follows it if that is this replica's turn.
+    /// Moves this replica to a master without replicas, if there is one and this replica is next to migrate.
     pub fn migrate(&self, node: &mut Node, ctx: &mut Ctx<'_>, now: Millis) {
         let own = held(ctx, ctx.me);
-        // Only a crash, or a takeover after one, leaves a master alone.
+        // Only a crash, or a failover after one, leaves a master without replicas.
         if own.is_master() || !node.state.accepts || node.failed.is_empty() && node.survey.orphans.is_empty() {
             return;
         }
@@ -58,7 +60,7 @@ impl Redis {
         }
     }
 
-    /// How many replicas each master has that have not failed.
+    /// Returns the number of replicas not marked FAIL for each master, by node index.
     fn copies(&self, ctx: &Ctx<'_>) -> Vec<u32> {
         let mut copies = vec![0; self.config.nodes as usize];
         for other in self.everybody() {
@@ -70,7 +72,7 @@ impl Redis {
         copies
     }
 
-    /// Whether no replica of a master that has as many has a smaller name.
+    /// Returns whether this node has the smallest ID among the replicas of masters that have `most` working replicas.
     fn is_first(&self, ctx: &Ctx<'_>, copies: &[u32], most: u32) -> bool {
         let is_rival = |other: &NodeId| {
             let standing = held(ctx, *other);

@@ -1,4 +1,5 @@
-//! Redis Cluster: who serves which slots, who has failed, and who takes over. There is no coordinator: masters say so by majority.
+//! Redis Cluster: slot ownership, failure detection and failover. There is no coordinator: a majority of the masters
+//! decides.
 //!
 //! ```text
 //!   master 1          masters 2, 3                       replica 4 of master 1
@@ -9,26 +10,28 @@
 //!                        ◀──────────────────────────────  by majority: “slots 0–5460 are mine, since epoch 7”
 //! ```
 //!
-//! | file | `cluster.c` of 7.0.15 | what |
+//! | Module | Counterpart in `cluster.c` of Redis 7.0.15 | Purpose |
 //! | --- | --- | --- |
-//! | [`cron`] | `clusterCron`, `clusterNodeCronHandleReconnect` | every 100 ms: who is pinged, who is late |
-//! | [`links`], [`send_buffer`] | `createClusterLink`, `clusterLinkConnectHandler`, `clusterSendMessage` | connections, which break and are made anew |
-//! | [`gossip`], [`entries`] | `clusterSendPing`, `clusterProcessPacket`, `clusterProcessGossipSection` | what pings and pongs say |
-//! | [`failure`] | `markNodeAsFailingIfNeeded`, `clearNodeFailureIfNeeded` | from PFAIL to FAIL and back |
-//! | [`reports`] | `clusterNodeAddFailureReport` | which masters miss whom |
-//! | [`failover`] | `clusterHandleSlaveFailover`, `clusterSendFailoverAuthIfNeeded`, manual failover | elections |
-//! | [`migration`] | `clusterHandleSlaveMigration` | a replica follows a master that has none |
-//! | [`claims`] | `clusterUpdateSlotsConfigWith`, `clusterHandleConfigEpochCollision`, `clusterSendUpdate` | the newer claim wins |
-//! | [`slots`] | the array `slots` | who serves what |
-//! | [`state`] | `clusterUpdateState` | when a node refuses its clients |
-//! | [`joining`], [`meet_retries`] | `clusterStartHandshake`, the blacklist | `CLUSTER MEET` and `FORGET` |
-//! | [`client`] | `clusterCommand`, `getNodeByQuery` | what people order, and where a key is |
-//! | [`standings`], [`peers`] | `clusterNode` | what a node has of another: flags, times |
-//! | [`valkey`] | Valkey's `cluster_legacy.c` | what Valkey 9 does differently |
-//! | [`message`] | `cluster.h` | packets and their sizes |
+//! | `cron` | `clusterCron`, `clusterNodeCronHandleReconnect` | pings and timeouts, every 100 ms |
+//! | `links`, `send_buffer` | `createClusterLink`, `clusterLinkConnectHandler`, `clusterSendMessage` | connections |
+//! | `gossip`, `entries` | `clusterSendPing`, `clusterProcessPacket`, `clusterProcessGossipSection` | pings and pongs |
+//! | `failure` | `markNodeAsFailingIfNeeded`, `clearNodeFailureIfNeeded` | setting and clearing PFAIL and FAIL |
+//! | `reports` | `clusterNodeAddFailureReport` | failure reports from masters |
+//! | `failover` | `clusterHandleSlaveFailover`, `clusterSendFailoverAuthIfNeeded` | elections, manual failover |
+//! | `migration` | `clusterHandleSlaveMigration` | moving a replica to a master that has none |
+//! | `claims` | `clusterUpdateSlotsConfigWith`, `clusterHandleConfigEpochCollision`, `clusterSendUpdate` | slot claims |
+//! | `slots` | the array `slots` | the owner of each slot |
+//! | `state` | `clusterUpdateState` | when a node rejects clients |
+//! | `joining`, `meet_retries` | `clusterStartHandshake`, the blacklist | `CLUSTER MEET` and `FORGET` |
+//! | `client` | `clusterCommand`, `getNodeByQuery` | operator commands and key lookups |
+//! | `standings`, `peers` | `clusterNode` | flags and timestamps for each peer |
+//! | `valkey` | Valkey's `cluster_legacy.c` | how Valkey differs |
+//! | `message` | `cluster.h` | packets and their sizes |
 //!
-//! Times are whole milliseconds of the node's own wall clock, as in Redis; that gossip rounds them down to seconds makes all nodes ping in step.
-//! Left out: keys and their migration, replicas' own replicas, host names, modules.
+//! As in Redis, times are whole milliseconds on each node's wall clock. Gossip rounds them down to seconds, which makes
+//! all nodes ping in step.
+//!
+//! Not modeled: keys and their migration, replicas of replicas, host names and modules.
 
 mod claims;
 mod client;
@@ -79,60 +82,62 @@ use standings::{Flags, Standing, Standings};
 use std::borrow::Cow;
 use std::rc::Rc;
 
-/// Milliseconds of a node's wall clock, by which the run starts ten days after the cluster was made. It can be set back: then what is said
-/// to have happened later is taken for just now.
+/// Milliseconds on a node's wall clock. A run starts at ten days, so that the clock can be set back. A timestamp in the
+/// future then has an age of zero.
 pub type Millis = u32;
 
-/// Every node has a connection to every other; Redis itself recommends no more than a thousand.
+/// The maximum cluster size. Every node connects to every other, and Redis recommends at most 1,000.
 const MOST_NODES: u32 = 2_000;
 
 const FOUNDED: Millis = 10 * 86_400_000;
 
-/// The protocol with its settings.
+/// The Redis Cluster protocol and its settings.
 #[derive(Clone, Debug)]
 pub struct Redis {
     config: Config,
 }
 
-/// What nodes keep together where they agree.
+/// Storage shared by all simulated nodes, so that identical node tables and slot maps are stored once.
 #[derive(Clone, Debug, Default)]
 pub struct Commons {
     standings: Standings,
     slots: Common,
 }
 
-/// What one node holds, besides what it has of the others, which stands in common storage.
+/// The state of one node, except for its node table, which is in [`Commons`].
 #[derive(Clone, Debug)]
 pub struct Node {
     me: NodeId,
-    /// Which of the identities of its machine this is.
+    /// Distinguishes the node IDs that this machine has had. It is 0 for an initial node, and random after a start
+    /// without `nodes.conf`.
     birth: u8,
-    /// Whose replica it is; nobody's, if it is a master.
+    /// This node's master, or `NOBODY` if it is a master.
     master: NodeId,
-    /// How many nodes it knows, itself included.
+    /// The number of nodes that this node knows, including itself.
     known: u32,
-    /// Redis' `currentEpoch`, and the last epoch in which it has voted.
+    /// Redis's `currentEpoch`. `voted` is the last epoch in which this node voted.
     epoch: u32,
     voted: u32,
-    /// For which masters' replicas it has voted, and when.
+    /// For each master, when this node last voted for one of its replicas.
     ballots: Vec<(NodeId, Millis)>,
-    /// How often its cron has run.
+    /// Counts cron runs, from a random start.
     turns: u32,
     peers: Peers,
     links: Links,
-    /// Whom it takes for PFAIL, and how many those were when its last cron began: so many ride on each ping.
+    /// The nodes flagged PFAIL. Pings carry only the first `counted`, the length of this list when the last cron run
+    /// began.
     suspects: Names,
     counted: usize,
-    /// Since when it takes nodes for FAIL.
+    /// The nodes marked FAIL, each with the time when it was marked.
     failed: Vec<(NodeId, Millis)>,
     reports: Reports,
     slots: Rc<Slots>,
-    /// Whether it answers clients, how many masters it counts, and since when.
+    /// The cluster state as this node sees it, which determines whether it serves clients.
     state: state::State,
-    /// How much it has of its master's data, or of its own; and when it last heard from its master.
+    /// The replication offset. `fed` is when this node last received replication traffic or, as a master, sent it.
     offset: u32,
     fed: Millis,
-    /// Since when its process has been without a copy of the data; nothing once it has one.
+    /// When this node began waiting for a full sync, or `None` once it has the data.
     uncopied: Option<Millis>,
     election: Election,
     handover: Option<Handover>,
@@ -140,34 +145,34 @@ pub struct Node {
     handshakes: Vec<Handshake>,
     meet_retries: MeetRetries,
     banned: Vec<Banned>,
-    /// The newest message about each thing that its subscribers have got.
+    /// The latest version of each published message delivered to this node's subscribers, by subject.
     heard: Vec<(NodeId, u32)>,
-    /// `nodes.conf`, while the process is down.
+    /// The contents of `nodes.conf`. Set only while the process is down.
     saved: Option<Rc<[Standing]>>,
 }
 
-/// What timers say.
+/// A node's timers.
 #[derive(Clone, Copy, Debug)]
 pub enum Timer {
-    /// Ten times a second.
+    /// Runs the cluster cron, ten times a second.
     Cron,
-    /// The winner of an election can tell everybody.
+    /// Makes the winner of an election broadcast its new role.
     Announce,
 }
 
 type Ctx<'a> = Context<'a, Redis>;
 
-/// What this node has of `subject`.
+/// Returns this node's table entry for `subject`.
 fn held(ctx: &Ctx<'_>, subject: NodeId) -> Standing {
     ctx.commons.standings.views().get(ctx.me, subject)
 }
 
-/// Its flags of all.
+/// Returns the flags in this node's table, as one bit set per flag.
 fn flags<'a>(ctx: &'a Ctx<'_>) -> &'a Flags {
     ctx.commons.standings.flags(ctx.me)
 }
 
-/// Writes down what this node has of `subject` from now on, and says so if it believes something else.
+/// Sets this node's table entry for `subject`, and reports an event if a peer's status has changed.
 fn hold(ctx: &mut Ctx<'_>, subject: NodeId, standing: Standing, source: NodeId) {
     let before = held(ctx, subject);
     if before != standing {
@@ -317,7 +322,7 @@ impl Protocol for Redis {
     }
 
     fn refused(&self, node: &mut Node, ctx: &mut Ctx<'_>, to: NodeId) {
-        // Every node hears of a closed connection, but only those that had one redial.
+        // The simulator reports a closed connection to every node, but only those that had a link reconnect.
         let had_link = node.knows(ctx, to) || node.has_handshake(to);
         if had_link || !self.keeps_connections() {
             node.links.refuse(to);
@@ -436,7 +441,7 @@ impl Protocol for Redis {
 }
 
 impl Redis {
-    /// What this node's wall clock shows.
+    /// Returns the time on this node's wall clock.
     fn clock(&self, ctx: &Ctx<'_>) -> Millis {
         self.millis(ctx.now)
     }
@@ -449,12 +454,12 @@ impl Redis {
         u64::from(FOUNDED) + (self.config.phase + wall.micros()) / 1_000
     }
 
-    /// All nodes that there could be.
+    /// Returns every node ID in the simulation, whether or not the node has joined the cluster.
     fn everybody(&self) -> impl Iterator<Item = NodeId> + use<> {
         (0..self.config.nodes as usize).map(NodeId::at)
     }
 
-    /// `PUBLISH lunch …`: to every node that a link leads to, once.
+    /// Delivers `update` locally and sends it once on every link, as `PUBLISH lunch …` does.
     fn publish(&self, node: &mut Node, ctx: &mut Ctx<'_>, update: Update) {
         let held = node.heard_of(update.subject);
         node.hear(update);
@@ -465,7 +470,7 @@ impl Redis {
 }
 
 impl Node {
-    /// What its process held in memory only.
+    /// Clears the in-memory state that a crash loses.
     fn stop(&mut self) {
         self.peers = Peers::default();
         self.links = Links::default();
@@ -486,7 +491,7 @@ impl Node {
         flags(ctx).known.contains(other)
     }
 
-    /// The newest message about `subject` that it has got.
+    /// Returns the latest version of `subject` that this node has received, or 0 if none.
     fn heard_of(&self, subject: NodeId) -> u32 {
         self.heard.iter().find(|(of, _)| *of == subject).map_or(0, |(_, version)| *version)
     }

@@ -1,4 +1,4 @@
-//! Some of the nodes, a bit for each: every ping asks about hundreds.
+//! A bit set of nodes. Lookups must be fast, because each ping makes hundreds.
 
 use super::MOST_NODES;
 use crate::protocol::NodeId;
@@ -6,31 +6,29 @@ use std::ops::{BitAnd, BitOr, Sub};
 
 const WORDS: usize = MOST_NODES as usize / 64 + 1;
 
-/// A set of nodes. Nobody can be in it, too.
+/// A set of nodes. It can also hold `NodeId::NOBODY`.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct NodeSet([u64; WORDS]);
 
-/// The word that has a node's bit, and the bit.
+/// Returns the index of the word that holds a node's bit, and the mask for that bit.
 #[inline]
 fn place(node: NodeId) -> (usize, u64) {
     (node.number() as usize / 64 % WORDS, 1 << (node.number() % 64))
 }
 
 impl NodeSet {
-    /// Whether the node is in it.
     #[inline]
     pub fn contains(&self, node: NodeId) -> bool {
         let (word, bit) = place(node);
         self.0[word] & bit > 0
     }
 
-    /// Takes a node in.
     #[inline]
     pub fn insert(&mut self, node: NodeId) {
         self.set(node, true);
     }
 
-    /// Takes a node out; the answer is whether it was there.
+    /// Removes `node`, and returns whether it was in the set.
     #[inline]
     pub fn remove(&mut self, node: NodeId) -> bool {
         let was_in = self.contains(node);
@@ -38,14 +36,14 @@ impl NodeSet {
         was_in
     }
 
-    /// Takes a node in or out.
+    /// Inserts `node` if `is_in` is true, and removes it otherwise.
     #[inline]
     pub fn set(&mut self, node: NodeId, is_in: bool) {
         let (word, bit) = place(node);
         self.0[word] = self.0[word] & !bit | if is_in { bit } else { 0 };
     }
 
-    /// How many are in it.
+    /// Returns the number of nodes in the set.
     pub fn count(&self) -> u32 {
         self.0.iter().filter(|bits| **bits > 0).map(|bits| bits.count_ones()).sum()
     }
@@ -56,12 +54,11 @@ impl NodeSet {
         (word, (self.0[word] & (bit - 1)).count_ones() as usize)
     }
 
-    /// Whether none is in it.
     pub fn is_empty(&self) -> bool {
         self.0.iter().fold(0, |all, bits| all | bits) == 0
     }
 
-    /// All of them, in order.
+    /// Iterates over the nodes in ascending order.
     #[inline]
     pub fn iter(&self) -> impl Iterator<Item = NodeId> + '_ {
         let (mut word, mut bits) = (0, self.0[0]);

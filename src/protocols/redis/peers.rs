@@ -1,6 +1,7 @@
-//! When a node last heard of each other one, and since when it waits for an answer: Redis' `pong_received`, `ping_sent`, `data_received`.
+//! A node's timestamps for each peer: Redis's `pong_received`, `ping_sent` and `data_received`.
 //!
-//! There are four million pairs among 2,000 nodes. Only the first is kept for each; the others matter while an answer is awaited.
+//! 2,000 nodes make four million pairs, so only `pong_received` is stored for every pair. The other two are stored only
+//! while a ping is outstanding.
 
 use super::Millis;
 use super::node_set::NodeSet;
@@ -9,26 +10,27 @@ use crate::kit::snug::give_back;
 use crate::protocol::NodeId;
 use std::hint::select_unpredictable;
 
-/// The pong of a node that is not known, and one's own: no ping is ever due.
+/// The pong time of unknown nodes and of the node itself. With this value, a ping is never due.
 pub const NEVER_DUE: Millis = Millis::MAX;
 
-/// Smaller clusters send too few gossip entries for grouping them to pay.
+/// The minimum cluster size for grouping gossip entries. Smaller clusters send too few entries to benefit.
 const MIN_NODES_TO_GROUP: usize = 320;
-/// A node looks for a [`Recent`] majority once in this many gossip sections.
+/// How many gossip sections a node receives between scans for a [`Recent`] majority.
 const SECTIONS_PER_SCAN: u8 = 64;
 
-/// One node's times of all.
+/// One node's ping and pong times for all its peers.
 #[derive(Clone, Debug, Default)]
 pub struct Peers {
     pongs: Vec<Millis>,
     /// Present while most pongs came within one second. It may omit nodes, but never includes a wrong one.
     recent: Option<Recent>,
     sections_until_scan: u8,
-    /// Nobody whose answer is not awaited has an older pong: most crons need not look.
+    /// A lower bound on the pong times of peers without an outstanding ping. It lets most cron runs skip the scan.
     oldest: Millis,
-    /// Whose answers are awaited; and the same in order, each with its times.
+    /// The peers with an outstanding ping.
     awaited: NodeSet,
-    /// In blocks of 64 nodes, so that an insertion stays cheap when a restarted node pings all others.
+    /// The outstanding pings, sorted by peer. Blocks of 64 peers keep insertion cheap when a restarted node pings them
+    /// all.
     pings: Vec<Vec<Ping>>,
 }
 
@@ -44,7 +46,7 @@ pub struct Recent {
 #[derive(Clone, Copy, Debug)]
 struct Ping {
     sent: Millis,
-    /// That, or when something else has come from its target since.
+    /// When the target's silence began: `sent`, or the time of the last packet from the target since then.
     silent: Millis,
 }
 
@@ -56,7 +58,7 @@ impl Recent {
 }
 
 impl Peers {
-    /// With these pongs, by node, and no ping under way.
+    /// Creates a table with the given pong time for each node, and no outstanding pings.
     pub fn new(pongs: Vec<Millis>) -> Self {
         Self { pings: vec![Vec::new(); pongs.len() / 64 + 1], pongs, ..Self::default() }
     }
@@ -69,13 +71,13 @@ impl Peers {
         }
     }
 
-    /// When the last pong of a node came, here or elsewhere.
+    /// Returns the time of the last pong from `of`, seen directly or through gossip.
     #[inline]
     pub fn pong(&self, of: NodeId) -> Millis {
         self.pongs[of.index()]
     }
 
-    /// Takes in the times at which another node had pongs. A time of 0 changes nothing.
+    /// Merges pong times from gossip, keeping the later time for each node. A time of 0 changes nothing.
     #[inline]
     pub fn hear_of(&mut self, times: impl Iterator<Item = (NodeId, Millis)>) {
         let pongs = &mut self.pongs[..];
@@ -124,7 +126,7 @@ impl Peers {
         self.sections_until_scan -= 1;
     }
 
-    /// The last pong of a node counts as having come then, and no other is awaited.
+    /// Sets the time of the last pong from `of`, and clears any outstanding ping to it.
     pub fn reset(&mut self, of: NodeId, pong: Millis) {
         self.pongs[of.index()] = pong;
         if let Some(recent) = &mut self.recent {
@@ -137,12 +139,12 @@ impl Peers {
         }
     }
 
-    /// Whose answers are awaited.
+    /// Returns the peers with an outstanding ping.
     pub fn awaited(&self) -> &NodeSet {
         &self.awaited
     }
 
-    /// From now on an answer is awaited.
+    /// Records an outstanding ping to `to`, replacing any earlier one.
     pub fn ping(&mut self, to: NodeId, now: Millis) {
         let ((block, place), ping) = (self.awaited.rank_in_block(to), Ping { sent: now, silent: now });
         if self.awaited.contains(to) {
@@ -153,7 +155,7 @@ impl Peers {
         }
     }
 
-    /// Whatever comes from a node counts as a sign of life.
+    /// Records a packet from `from`. Any packet restarts the timeout of an outstanding ping.
     pub fn hear_from(&mut self, from: NodeId, now: Millis) {
         if self.awaited.contains(from) {
             let (block, place) = self.awaited.rank_in_block(from);
@@ -168,7 +170,7 @@ impl Peers {
         self.awaited.contains(node).then(|| self.pings[block][place].silent)
     }
 
-    /// Who of these owes an answer and has been silent since before then.
+    /// Returns the nodes in `among` that have an outstanding ping and have been silent since before `before`.
     pub fn silent(&self, among: NodeSet, before: Millis) -> NodeSet {
         if among.is_empty() {
             return among;
@@ -177,7 +179,7 @@ impl Peers {
         among & pings.filter(|(_, ping)| ping.silent < before).map(|(to, _)| to).collect()
     }
 
-    /// Who owes none, and whose last pong came before then.
+    /// Returns the nodes that have no outstanding ping and whose last pong came before `before`.
     pub fn stale(&mut self, before: Millis) -> NodeSet {
         let mut stale = NodeSet::default();
         if self.oldest < before {
@@ -195,7 +197,7 @@ impl Peers {
         stale
     }
 
-    /// Adds them to a run's digest.
+    /// Adds the ping and pong times to the run's digest.
     pub fn fingerprint(&self, print: &mut Fingerprint) {
         let mut pings = self.awaited.iter().zip(self.pings.iter().flatten()).peekable();
         for (place, pong) in self.pongs.iter().enumerate() {
@@ -204,7 +206,7 @@ impl Peers {
         }
     }
 
-    /// Roughly how many bytes they take.
+    /// Returns the approximate heap size in bytes.
     pub fn size(&self) -> usize {
         size_of_val(&*self.pongs) + size_of_val(&*self.pings) + self.awaited.count() as usize * size_of::<Ping>()
     }

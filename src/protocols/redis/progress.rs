@@ -1,4 +1,4 @@
-//! The timeouts and majorities of a failover, for drawing.
+//! Reports a node's running timeouts and vote counts, so that the page can show a failover's progress.
 
 use super::{Millis, Node, Redis};
 use crate::protocol::NodeId;

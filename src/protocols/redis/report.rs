@@ -1,4 +1,4 @@
-//! Describes Redis Cluster for drawing.
+//! Describes Redis Cluster's nodes, messages and trade-offs for display.
 
 use super::links::State;
 use super::message::{Header, Message};
@@ -102,12 +102,13 @@ impl Reporter<Self> for Redis {
         TRADE_OFFS
     }
 
-    /// A node that knows nobody must be introduced with `CLUSTER MEET`.
+    /// A node that knows no peers cannot reconnect by itself. It needs a `CLUSTER MEET`.
     fn reconnects(&self, node: &Node) -> bool {
         node.known > 1
     }
 
-    /// A handshake introduces both of its nodes, unless it times out.
+    /// Gossip counts only from known nodes. A handshake in progress counts too, because it will introduce both nodes
+    /// unless it times out.
     fn trusts_gossip(&self, node: &Node, sender: &Node, commons: &Commons) -> Option<bool> {
         let knows = |node: &Node, other: &Node| {
             let standing = commons.standings.views().get(node.me, other.me);
@@ -131,7 +132,7 @@ impl Reporter<Self> for Redis {
         let masters = running.iter().map(|node| node.slots.masters().count()).max().unwrap_or_default();
         let voters = running.iter().filter(|node| node.slots.serves(node.me)).count();
         let reason = if masters < 3 { Reason::TooFewMasters } else { Reason::NoMajority };
-        // Masters feed their replicas regularly, so the latest feed is a lower bound on the time.
+        // Estimate the current time from the latest replication ping. Masters send them regularly.
         let now = running.iter().map(|node| node.fed).max().unwrap_or_default();
         if 2 * voters <= masters as usize {
             return Some(Service::Lost(reason));

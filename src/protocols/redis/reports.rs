@@ -1,8 +1,8 @@
-//! Which masters have lately said that a node does not answer: Redis' `fail_reports`.
+//! Recent failure reports from masters: Redis's `fail_reports`.
 //!
-//! Redis keeps a list for each node that is missed. With a third of 2,000 gone that is some 200,000 reports at every node, and here all nodes
-//! live in one program. So what a master has said in one packet is kept as it came, shared with all who got the same, and only the counts are
-//! by node.
+//! Redis keeps a list per unreachable node. With a third of 2,000 nodes down, that is about 200,000 reports on every
+//! node, too many to simulate in one process. So the model stores the list of names from each packet, shared by all its
+//! receivers, and keeps only a count per node.
 
 use super::Millis;
 use super::message::{Name, Names};
@@ -12,19 +12,19 @@ use crate::protocol::NodeId;
 use std::ops::Range;
 use std::rc::Rc;
 
-/// All that one node has been told.
+/// The failure reports that one node has received.
 #[derive(Clone, Debug, Default)]
 pub struct Reports {
-    /// In the order of the masters. No two of one master name the same node.
+    /// Sorted by reporting master. No two reports from the same master name the same node.
     all: Vec<Report>,
     counts: Counts,
-    /// Every master that has a report, and some that no longer do. It saves searching for the others.
+    /// A superset of the masters that have a report in `all`. It avoids searching for those that have none.
     reporters: NodeSet,
-    /// None is older.
+    /// A lower bound on the time of the oldest report.
     oldest: Millis,
 }
 
-/// Whom a master missed, and when it last said so.
+/// The nodes that a master has reported as unreachable, and when it last did so.
 #[derive(Clone, Debug)]
 struct Report {
     by: NodeId,
@@ -32,7 +32,7 @@ struct Report {
     missed: Names,
 }
 
-/// How many reports name each node, by its number; and whom any does.
+/// The number of reports about each node, by node index, and the set of nodes with at least one.
 #[derive(Clone, Debug, Default)]
 struct Counts {
     each: Vec<u16>,
@@ -60,7 +60,7 @@ impl Counts {
 }
 
 impl Reports {
-    /// How many masters miss a node.
+    /// Returns the number of masters that report `of` as unreachable.
     pub fn count(&self, of: NodeId) -> u32 {
         self.counts.each.get(of.index()).map_or(0, |count| u32::from(*count))
     }
@@ -71,17 +71,17 @@ impl Reports {
         self.all.iter().filter(names).map(|report| report.by)
     }
 
-    /// No count is higher.
+    /// Returns an upper bound on [`count`](Self::count) for any node.
     pub fn most(&self) -> u32 {
         self.all.len() as u32
     }
 
-    /// Whom any master misses.
+    /// Returns the nodes that at least one master reports as unreachable.
     pub fn named(&self) -> &NodeSet {
         &self.counts.named
     }
 
-    /// A master says that these do not answer.
+    /// Adds or refreshes master `by`'s reports that the nodes in `missed` are unreachable.
     pub fn add(&mut self, by: NodeId, missed: &Names, at: Millis) {
         self.oldest = self.oldest.min(at);
         let said = self.said(by);
@@ -96,19 +96,19 @@ impl Reports {
         self.all.insert(said.start, Report { by, at, missed: missed.clone() });
     }
 
-    /// A master says that these are well.
+    /// Withdraws master `by`'s reports about the nodes that `well` returns.
     pub fn take_back(&mut self, by: NodeId, well: impl FnOnce() -> NodeSet) {
         if self.reporters.contains(by) {
             self.strike(self.said(by), well);
         }
     }
 
-    /// Nobody says anything of a node any more.
+    /// Removes all reports about `node`.
     pub fn forget(&mut self, node: NodeId) {
         self.strike(0..self.all.len(), || NodeSet::from_iter([node]));
     }
 
-    /// What was said before then no longer counts.
+    /// Removes the reports that were last refreshed before `before`.
     pub fn expire(&mut self, before: Millis) {
         if self.oldest < before {
             for report in self.all.extract_if(.., |report| report.at < before) {
@@ -119,13 +119,14 @@ impl Reports {
         }
     }
 
-    /// Where the reports of a master stand, or would.
+    /// Returns the index range of `by`'s reports in `all`. If there are none, the range is empty and starts at the
+    /// insertion point.
     fn said(&self, by: NodeId) -> Range<usize> {
         let first = self.all.partition_point(|report| report.by < by);
         first..first + self.all[first..].iter().take_while(|report| report.by == by).count()
     }
 
-    /// Strikes nodes from some of the reports.
+    /// Removes `nodes` from the reports in the index range `among`, and drops the reports that become empty.
     fn strike(&mut self, among: Range<usize>, nodes: impl FnOnce() -> NodeSet) {
         if among.is_empty() {
             return;
@@ -146,7 +147,7 @@ impl Reports {
         self.all.extract_if(among, is_void).for_each(drop);
     }
 
-    /// Roughly how many bytes they take, with their share of what others have, too.
+    /// Returns the approximate heap size in bytes. A shared list is divided among its owners.
     pub fn size(&self) -> usize {
         let share = |report: &Report| size_of_val(&**report.missed) / Rc::strong_count(&report.missed);
         size_of_val(&*self.all) + size_of_val(&*self.counts.each) + self.all.iter().map(share).sum::<usize>()

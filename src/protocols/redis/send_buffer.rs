@@ -30,7 +30,7 @@ impl SendBuffers {
 }
 
 impl Redis {
-    /// Keeps a message for those of `peers` whose links are connecting.
+    /// Buffers a message for those of `peers` whose links are still connecting.
     pub(super) fn buffer(&self, node: &mut Node, peers: NodeSet, message: impl FnOnce(&Node) -> Message) {
         let connecting = peers & node.links.opening();
         if self.config.buffers_while_connecting && !connecting.is_empty() {

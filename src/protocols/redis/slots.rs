@@ -1,7 +1,7 @@
-//! Who serves which of the 16,384 hash slots, as one node has it.
+//! One node's map from the 16,384 hash slots to their owners.
 //!
-//! Redis keeps an owner for every slot, and every packet carries its sender's slots as a bitmap of 2,048 bytes. Slots come in long runs,
-//! so here a run is an entry. Nodes that agree share one map, and a packet carries only the claimant's runs.
+//! Redis stores an owner per slot, and every packet carries its sender's slots as a 2,048-byte bitmap. The model stores
+//! runs of consecutive slots instead. Nodes that agree share one map, and a packet carries only the claimant's runs.
 
 use super::node_set::NodeSet;
 use crate::protocol::{NodeId, Range};
@@ -10,7 +10,7 @@ use std::collections::VecDeque;
 use std::panic::{RefUnwindSafe, UnwindSafe};
 use std::rc::{Rc, Weak};
 
-/// How many slots there are.
+/// The number of hash slots.
 pub const SLOTS: u16 = 16_384;
 
 /// The first and last slot of each run that one node serves.
@@ -20,11 +20,11 @@ pub type Claim = SmallVec<[(u16, u16); 1]>;
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 struct Run {
     first: u16,
-    /// Nobody, where no node is known to serve them.
+    /// `NOBODY` if the slots are unassigned.
     owner: NodeId,
 }
 
-/// The slots from one to another, as the picture has them.
+/// Converts a run's first and last slot to the `Range` that the page draws.
 pub fn range((first, last): (u16, u16)) -> Range {
     Range { first: first.into(), last: last.into() }
 }
@@ -32,22 +32,22 @@ pub fn range((first, last): (u16, u16)) -> Range {
 /// Every slot and its owner.
 #[derive(Clone, Debug)]
 pub struct Slots {
-    /// In order, the first from slot 0; neighbours differ in their owners.
+    /// Sorted, starting at slot 0. Adjacent runs have different owners.
     runs: Vec<Run>,
-    /// Who serves any.
+    /// The nodes that own at least one slot. Includes `NOBODY` if any slot is unassigned.
     owners: NodeSet,
-    /// By an owner's number: its first and last slot.
+    /// The lowest and highest slot of each owner, indexed by node number.
     spans: Vec<(u16, u16)>,
     /// The owners of more than one run.
     fragmented: NodeSet,
 }
 
-/// What can happen to a map.
+/// A change to a slot map.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Change {
-    /// The slots from one to another are given to a node.
+    /// Assigns an inclusive range of slots to a node.
     Assign(u16, u16, NodeId),
-    /// All slots of the first node are given to the second.
+    /// Moves all slots of the first node to the second.
     HandOver(NodeId, NodeId),
 }
 
@@ -62,32 +62,32 @@ impl Slots {
         slots
     }
 
-    /// No slot has an owner: what a new node knows.
+    /// Returns a map with every slot unassigned, as on a new node.
     pub fn unassigned() -> Self {
         Self::new(vec![Run { first: 0, owner: NodeId::NOBODY }])
     }
 
-    /// Nodes 1 to `masters` serve equal shares in order, rounded as `redis-cli --cluster create` rounds.
+    /// Splits the slots evenly among nodes 1 to `masters`, rounding as `redis-cli --cluster create` does.
     pub fn shared_by(masters: u32) -> Self {
         let first = |master: u32| {
             let (slots, masters) = (u64::from(SLOTS), u64::from(masters));
-            // One past the rounded end of the share before.
+            // One past the rounded last slot of the previous master.
             ((2 * slots * u64::from(master) + masters) / (2 * masters)) as u16
         };
         Self::new((0..masters).map(|master| Run { first: first(master), owner: NodeId::new(master + 1) }).collect())
     }
 
-    /// Every run of slots: the first, the last, and who serves them.
+    /// Returns the first slot, last slot and owner of every run.
     pub fn ranges(&self) -> impl Iterator<Item = (u16, u16, NodeId)> + '_ {
         self.touching(0, SLOTS - 1)
     }
 
-    /// The same of the runs that have any of the slots from `first` to `last`.
+    /// Like [`ranges`](Self::ranges), but returns only the runs that overlap `first..=last`.
     pub fn touching(&self, first: u16, last: u16) -> impl Iterator<Item = (u16, u16, NodeId)> + '_ {
         (self.place(first)..self.runs.len()).map(|place| self.run(place)).take_while(move |run| run.0 <= last)
     }
 
-    /// The first and the last slot of each run that `owner` serves.
+    /// Returns the first and last slot of each run that `owner` serves.
     pub fn of(&self, owner: NodeId) -> impl Iterator<Item = (u16, u16)> + '_ {
         self.claim(owner).into_iter()
     }
@@ -108,12 +108,12 @@ impl Slots {
         self.serves(owner).then(|| self.spans[owner.number() as usize])
     }
 
-    /// Who serves this slot.
+    /// Returns the owner of `slot`, or `NOBODY` if it is unassigned.
     pub fn owner(&self, slot: u16) -> NodeId {
         self.runs[self.place(slot)].owner
     }
 
-    /// Which run has a slot.
+    /// Returns the index of the run that contains `slot`.
     fn place(&self, slot: u16) -> usize {
         self.runs.partition_point(|run| run.first <= slot) - 1
     }
@@ -129,7 +129,7 @@ impl Slots {
         self.owners.contains(node)
     }
 
-    /// All who serve any.
+    /// Returns the nodes that serve at least one slot.
     pub fn masters(&self) -> NodeSet {
         let mut masters = self.owners;
         masters.remove(NodeId::NOBODY);
@@ -171,27 +171,28 @@ impl Slots {
         }
     }
 
-    /// Roughly how many bytes each takes of a map that several share.
+    /// Returns the map's approximate size in bytes, divided by the number of references to it.
     pub fn share(self: &Rc<Self>) -> usize {
         (size_of::<Self>() + size_of_val(&*self.runs) + size_of_val(&*self.spans)) / Rc::strong_count(self)
     }
 }
 
-/// How many changes are remembered: as many as may be on their way to all at a time, in each of their orders.
+/// The number of changes to cache. It should cover those that spread at the same time, in every order of arrival.
 const REMEMBERED: usize = 64;
 
-/// What came of the latest changes, newest first. Every node makes the same ones, so only the first has the work, and all share the result.
+/// A cache of recent slot map changes and their results, newest first. All nodes make the same changes, so the first
+/// computes the result and the others share it.
 ///
 /// The references are weak, so that a node with a map of its own changes it in place.
 #[derive(Clone, Debug, Default)]
 pub struct Common(VecDeque<(Weak<Slots>, Change, Weak<Slots>)>);
 
-// The public `Commons` promises these. `Weak` lacks them, although it is as safe as `Rc`.
+// The public `Commons` type must keep these auto traits. `Weak` lacks them, although it is as safe as `Rc`.
 impl UnwindSafe for Common {}
 impl RefUnwindSafe for Common {}
 
 impl Common {
-    /// Changes one node's map.
+    /// Applies `change` to one node's map, reusing a cached result if there is one.
     pub fn apply(&mut self, slots: &mut Rc<Slots>, change: Change) {
         let before = Rc::downgrade(slots);
         let known = self.0.iter().find(|(from, by, _)| *by == change && from.ptr_eq(&before));
@@ -209,7 +210,7 @@ impl Common {
         self.0.push_front((before, change, Rc::downgrade(slots)));
     }
 
-    /// Roughly how many bytes it takes.
+    /// Returns the approximate heap size in bytes.
     pub fn size(&self) -> usize {
         self.0.len() * size_of::<Slots>()
     }

@@ -1,40 +1,39 @@
-//! What each node has of every other: flags, role and epoch, as `CLUSTER NODES` lists them.
+//! Each node's table of all nodes, with the flags, role and epoch that `CLUSTER NODES` lists.
 
 use super::node_set::NodeSet;
 use crate::kit::views::Views;
 use crate::protocol::{Belief, NodeId};
 use std::rc::Rc;
 
-/// What one node has of another, and of itself.
+/// An entry in a node table: one node's view of a peer, or of itself.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Standing {
-    /// Suspect is PFAIL, dead is FAIL.
+    /// `Suspect` stands for PFAIL, and `Dead` for FAIL.
     pub belief: Belief,
-    /// Which of the identities that its machine has had.
+    /// Distinguishes the node IDs that the machine has had. It is 0 for the original one.
     pub birth: u8,
-    /// Whose replica it is, by number; 0 for a master.
+    /// The node number of this node's master, or 0 if it is a master.
     pub(super) master: u16,
-    /// The newest epoch at which it, or its master, has claimed its slots.
+    /// The highest config epoch seen for this node or, if it is a replica, for its master.
     pub epoch: u32,
 }
 
 impl Standing {
-    /// A master that is well.
+    /// Returns the entry of a healthy master.
     pub fn well(birth: u8, epoch: u32) -> Self {
         Self { belief: Belief::Alive, birth, master: 0, epoch }
     }
 
-    /// Whose replica it is; nobody's, if it is a master.
+    /// Returns this node's master, or `NOBODY` if it is a master.
     pub fn master(self) -> NodeId {
         NodeId::new(u32::from(self.master))
     }
 
-    /// Whether it is a master.
     pub fn is_master(self) -> bool {
         self.master == 0
     }
 
-    /// The same as a replica of `master`, or as a master.
+    /// Returns a copy whose master is `master`. With `NOBODY`, the copy is a master.
     pub fn under(self, master: NodeId) -> Self {
         Self { master: master.number() as u16, ..self }
     }
@@ -54,31 +53,31 @@ impl From<Standing> for u32 {
     }
 }
 
-/// One node's flags of all, as sets: a ping asks about hundreds, and in [`Views`] each of them lies somewhere else.
+/// The flags in one node's table, as bit sets. Each ping looks up hundreds, which are scattered in memory in [`Views`].
 #[derive(Clone, Debug, Default)]
 pub struct Flags {
     pub known: NodeSet,
-    /// PFAIL and FAIL.
+    /// The nodes flagged PFAIL. `failed` holds those marked FAIL.
     pub suspected: NodeSet,
     pub failed: NodeSet,
-    /// Who is not the node that its machine began as.
+    /// The nodes whose ID is not their machine's original one.
     pub reborn: NodeSet,
-    /// How often anything that it has of a node has changed.
+    /// Counts changes to the node table.
     pub changes: u32,
 }
 
-/// What all have of all.
+/// The node tables of all nodes.
 #[derive(Clone, Debug, Default)]
 pub struct Standings {
     views: Views<Standing>,
-    /// By observer.
+    /// Indexed by the node that owns the table.
     flags: Vec<Flags>,
-    /// The `nodes.conf` that was left behind last: those who die together mostly leave the same.
+    /// The last `nodes.conf` saved. Nodes that crash together usually have equal tables, and share this copy.
     saved: Rc<[Standing]>,
 }
 
 impl Standings {
-    /// A cluster of `nodes`, in which the first `present` know each other and are well.
+    /// Creates tables for `nodes` nodes. The first `present` know each other, with the entries that `standing` returns.
     pub fn new(nodes: u32, present: u32, standing: impl Fn(NodeId) -> Standing) -> Self {
         let mut views = Views::default();
         views.found_each(nodes, present, standing);
@@ -94,17 +93,17 @@ impl Standings {
         self.flags.push(Flags::default());
     }
 
-    /// Pair by pair.
+    /// Returns the table entries for all pairs of nodes.
     pub fn views(&self) -> &Views<Standing> {
         &self.views
     }
 
-    /// Those of one observer.
+    /// Returns the flags in `observer`'s table.
     pub fn flags(&self, observer: NodeId) -> &Flags {
         &self.flags[observer.index()]
     }
 
-    /// Writes down what `observer` has of `subject`.
+    /// Sets `observer`'s table entry for `subject`.
     pub fn set(&mut self, observer: NodeId, subject: NodeId, standing: Standing) {
         self.views.set(observer, subject, standing);
         let flags = &mut self.flags[observer.index()];
@@ -115,7 +114,7 @@ impl Standings {
         flags.changes = flags.changes.wrapping_add(1);
     }
 
-    /// A process has ended; the answer is its `nodes.conf`.
+    /// Clears the table of `observer`, whose process has ended, and returns its contents as `nodes.conf`.
     pub fn save(&mut self, observer: NodeId) -> Rc<[Standing]> {
         let all = self.views.all(observer);
         if *all != *self.saved {
@@ -126,12 +125,12 @@ impl Standings {
         self.saved.clone()
     }
 
-    /// A process has read its `nodes.conf`; see [`Views::gather`].
+    /// Compacts `observer`'s table after it has been restored from `nodes.conf`. See [`Views::gather`].
     pub fn gather(&mut self, observer: NodeId) {
         self.views.gather(observer);
     }
 
-    /// Roughly how many bytes they take.
+    /// Returns the approximate heap size in bytes.
     pub fn size(&self) -> usize {
         self.views.size() + size_of_val(&*self.flags)
     }

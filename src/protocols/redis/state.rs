@@ -1,39 +1,40 @@
-//! When a node refuses its clients: a slot has no living master, or it sees only a minority of the masters.
+//! The cluster state. A node rejects clients if a slot has no live master, or if it cannot reach a majority of masters.
 
 use super::{Ctx, Millis, Node, Redis, flags, held};
 use crate::protocol::{NodeId, Note};
 
-/// A master that starts waits so long before it accepts: the others may have given its slots away.
+/// How long a master waits after starting before it accepts clients, in case its slots have been reassigned.
 const WRITABLE_DELAY: Millis = 2_000;
-/// And one that was in a minority, for a timeout within these bounds.
+/// The bounds on how long a master waits to accept clients after being in a minority. Within them, it waits one node
+/// timeout.
 const REJOIN_DELAY: (Millis, Millis) = (500, 5_000);
 
-/// `cluster_state`, and what it was judged by.
+/// Redis's `cluster_state`, and the inputs that determined it.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct State {
-    /// Whether it answers clients.
+    /// Whether the node accepts client requests.
     pub accepts: bool,
-    /// How many masters serve slots: its majority decides.
+    /// The number of masters with slots. Majorities are counted against this number.
     pub masters: u32,
-    /// How many of them answer it.
+    /// The number of masters with slots that are neither PFAIL nor FAIL.
     reachable: u32,
     /// Whether each slot has a master that has not failed.
     covered: bool,
-    /// When its process started, and when it last saw a minority.
+    /// When the process started. `minority` is when it last failed to reach a majority of masters.
     began: Millis,
     minority: Millis,
 }
 
 impl State {
-    /// That of a process that has just started.
+    /// Returns the state of a process that has just started.
     pub fn began(now: Millis) -> Self {
         Self { began: now, ..Self::default() }
     }
 
-    /// Why it refuses its clients.
+    /// Returns the reason why the node rejects clients.
     pub fn why(&self) -> String {
         let Self { masters, reachable, covered, .. } = *self;
-        // A process that has just started has counted none yet.
+        // `masters` is 0 in a process that has just started and has not counted them yet.
         if masters > 0 && reachable <= masters / 2 {
             return format!("this node can reach only {reachable} of {masters} masters and needs a majority");
         }
@@ -47,7 +48,7 @@ impl State {
 }
 
 impl Redis {
-    /// `clusterUpdateState`.
+    /// Recomputes whether this node accepts clients (`clusterUpdateState`).
     pub fn judge_state(&self, node: &mut Node, ctx: &mut Ctx<'_>) {
         let (now, is_master) = (self.clock(ctx), held(ctx, ctx.me).is_master());
         if is_master && !node.state.accepts && now.saturating_sub(node.state.began) < WRITABLE_DELAY {

@@ -1,4 +1,4 @@
-//! What Valkey does differently from Redis. The numbers are pull requests of valkey-io/valkey.
+//! What Valkey does differently from Redis. PR numbers refer to valkey-io/valkey.
 
 use super::knobs::Version;
 use super::message::{Header, Message};
@@ -9,7 +9,7 @@ use crate::protocol::NodeId;
 /// `NODE_CONNECTION_RETRIES_PER_TIMEOUT`: connection attempts per ping interval.
 const RETRIES: u32 = 10;
 
-/// Limits the attempts to reconnect to nodes that refuse connections (2154).
+/// Limits the attempts to reconnect to nodes that refuse connections (PR 2154).
 ///
 /// A node without a link is not pinged, and the node timeout only starts with a ping. So a small Valkey cluster
 /// detects a killed process later than Redis does.
@@ -47,7 +47,7 @@ impl Redis {
         }
     }
 
-    /// A replica whose master has just failed does not wait for its next cron (2209).
+    /// Starts the failover of a replica whose master has just failed, without waiting for the next cron run (PR 2209).
     pub(super) fn start_failover_now(&self, node: &mut Node, ctx: &mut Ctx<'_>) {
         if self.config.repeats_verdict() {
             let verdict = Message::Fail(self.header(node, ctx), [node.master].into());
@@ -56,7 +56,7 @@ impl Redis {
         self.stand(node, ctx, self.clock(ctx));
     }
 
-    /// Marks a node FAIL, without a vote, because a node with another ID has answered at its address (1191).
+    /// Marks a node FAIL, without a vote, because a node with another ID has answered at its address (PR 1191).
     pub(super) fn fail_replaced_node(&self, node: &mut Node, ctx: &mut Ctx<'_>, old: NodeId) {
         let is_supported = self.config.version >= Version::Valkey81 && !self.config.is_legacy;
         if is_supported && node.knows(ctx, old) && !flags(ctx).failed.contains(old) {
@@ -66,7 +66,7 @@ impl Redis {
     }
 
     /// Returns whether a replica may skip the election delay: it ranks first, and its siblings' offsets are final
-    /// because they all know that the master has failed (2227).
+    /// because they all know that the master has failed (PR 2227).
     pub(super) fn is_best_replica(&self, node: &Node, ctx: &Ctx<'_>) -> bool {
         let is_sibling = |other: &NodeId| *other != ctx.me && held(ctx, *other).master() == node.master;
         self.config.version >= Version::Valkey91
@@ -75,7 +75,8 @@ impl Redis {
             && flags(ctx).known.iter().filter(is_sibling).all(|other| node.election.informed.contains(&other))
     }
 
-    /// Notes whether a sibling knows of the failure, and restarts an election whose epoch another node has won (1009).
+    /// Records whether a sibling replica knows that the master has failed. Restarts this node's election if another
+    /// node has won its epoch (PR 1009).
     pub(super) fn track_election(&self, node: &mut Node, from: NodeId, header: &Header) {
         let election = &mut node.election;
         election.informed.retain(|sibling| *sibling != from);

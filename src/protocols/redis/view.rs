@@ -1,4 +1,4 @@
-//! What the inspector shows of a node, in the words of `CLUSTER NODES` and `CLUSTER INFO`.
+//! A node's details for the inspector, in the terms of `CLUSTER NODES` and `CLUSTER INFO`.
 
 use super::Node;
 use super::failover::Handover;
@@ -7,14 +7,14 @@ use crate::report::Fact;
 use std::rc::Rc;
 
 impl Node {
-    /// Returns roughly how many bytes it holds on the heap.
+    /// Returns the node's approximate heap size in bytes.
     pub(super) fn size(&self) -> usize {
         let lists = size_of_val(&**self.suspects) + size_of_val(&*self.failed) + size_of_val(&*self.ballots);
         let saved = self.saved.as_ref().map_or(0, |saved| size_of_val(&**saved) / Rc::strong_count(saved));
         self.peers.size() + self.links.size() + self.reports.size() + self.slots.share() + lists + saved
     }
 
-    /// Role, slots, epochs, and whether it answers clients.
+    /// Returns label and value pairs for the node's role, slots and epochs, and whether it accepts clients.
     pub fn facts(&self) -> Vec<(String, String)> {
         Fact::pairs(self.typed_facts())
     }
@@ -29,7 +29,7 @@ impl Node {
         let ranges: Vec<_> = self.slots.of(owner).map(|(first, last)| format!("{first}–{last}")).collect();
         let slots = if ranges.is_empty() { "none".to_string() } else { ranges.join(", ") };
         let clients: String = match self.state.accepts {
-            // What it knew of the others is kept only while its process is down.
+            // `saved` is set only while the process is down.
             _ if self.saved.is_some() => "process is down".into(),
             true => "accepted".into(),
             false => format!("rejected: {}", self.state.why()),
