@@ -99,6 +99,7 @@ pub struct Redis {
 
 /// Storage shared by all simulated nodes, so that identical node tables and slot maps are stored once.
 #[derive(Clone, Debug, Default)]
+#[doc(alias = "shared storage")]
 pub struct Commons {
     standings: Standings,
     slots: Common,
