@@ -1,4 +1,4 @@
-//! Which side of a partition can read or write a key? Each coordinator acts on its own beliefs.
+//! Determines which sides of a partition can read or write a key. Each coordinator acts on its own membership view.
 
 use super::QuestionSide;
 use super::sides::Sides;
@@ -6,23 +6,23 @@ use crate::engine::reports::world::World;
 use crate::protocol::{Belief, NodeId};
 use crate::report::{ClientRequest, Quorums};
 
-/// Beyond this many coordinators, a side is judged only up to the first whose requests may hang: its verdicts are then
-/// provisional anyway, and each coordinator costs a walk of the ring.
+/// Once this many coordinators on a side have been checked and a request may hang at one of them, the rest are skipped.
+/// The side's result is then provisional anyway, and each coordinator costs a walk of the ring.
 const MAX_PROVISIONAL_NODES: usize = 24;
 
 /// The nodes, or vnodes, that could answer one coordinator, counted up to the larger quorum.
 #[derive(Default)]
 struct Reach {
-    /// Those that it can reach.
+    /// How many of them the coordinator can reach.
     reachable: usize,
-    /// Those of them that it takes for alive, and so asks.
+    /// How many of the reachable ones the coordinator considers alive, and so sends requests to.
     usable: usize,
-    /// Whether it may also ask a node that cannot answer.
+    /// Whether the coordinator may also send a request to a node that cannot answer.
     may_hang: bool,
 }
 
 impl Reach {
-    /// `side` holds the running nodes on the coordinator's side.
+    /// Counts the replicas of `key` that coordinator `node` can use. `side` lists the running nodes on its side.
     fn of(world: &dyn World, node: NodeId, side: &[NodeId], key: &str, quorums: Quorums, has_beliefs: bool) -> Self {
         let Some(placement) = world.placement(node, key) else { return Self::default() };
         let is_reachable = |peer: &NodeId| world.is_running(*peer) && world.are_linked(node, *peer);
@@ -46,17 +46,17 @@ impl Reach {
         } else if placement.clockwise.iter().copied().filter(is_trusted).count() >= owners.len() {
             placement.clockwise.iter().copied().any(is_silent)
         } else {
-            // The placement lists only the first few stand-ins.
+            // The placement lists only the first few fallback nodes.
             world.nodes().any(is_silent)
         };
         Self { reachable: reachable().take(needed).count(), usable, may_hang }
     }
 }
 
-/// Returns how many replicas the node of a failed request reaches and needs, if those are too few.
+/// Returns `[reachable, needed]` replica counts if a request failed and its node reaches fewer than a quorum.
 pub(super) fn shortfall(world: &dyn World, request: &ClientRequest) -> Option<[u32; 2]> {
     let ClientRequest { node, failed, .. } = *request;
-    // After a later command, the present no longer explains the failure.
+    // If a command ran after the failure, the current state no longer explains it.
     failed.filter(|at| world.is_running(node) && world.commands()[..world.acted()].iter().all(|one| one.at <= *at))?;
     let quorums = world.quorums()?;
     let needed = if request.written.is_some() { quorums.write } else { quorums.read };
@@ -65,7 +65,8 @@ pub(super) fn shortfall(world: &dyn World, request: &ClientRequest) -> Option<[u
     (reachable < needed && world.accepts_clients(node)).then_some([reachable, needed])
 }
 
-/// Says of each side whether a request succeeds at all of its running nodes, or at none.
+/// Sets `can_read`, `can_write` and `may_hang` for each side. The first two are `None` unless a request for `key`
+/// succeeds at all of the side's running nodes, or at none.
 pub(super) fn judge_sides(world: &dyn World, sides: &Sides, key: &str, reports: &mut [QuestionSide]) {
     let Some(quorums) = world.quorums() else { return };
     let has_beliefs = world.census().is_some();

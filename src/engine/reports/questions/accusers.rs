@@ -1,4 +1,4 @@
-//! Tells the nodes that have given up on paused or cut-off nodes from those that never listed them.
+//! Distinguishes nodes that declared paused or unreachable peers dead from nodes that never knew those peers.
 
 use super::awareness::{Awareness, takes_for_dead};
 use super::raise::Raised;
@@ -9,19 +9,20 @@ use crate::engine::reports::world::World;
 use crate::protocol::{Belief, NodeId, Note};
 use crate::sim::monitor::Activity;
 
-/// A larger cluster is not followed, because a report may have to check every pair of nodes.
+/// Larger clusters are not tracked, because a report may have to check every pair of nodes.
 const MAX_NODES: u32 = 250;
 
 #[derive(Clone)]
 pub(super) struct Accusers {
     /// The paused nodes, sorted. Under a partition, each node's subjects are those on the other sides.
     paused: Option<Vec<NodeId>>,
-    /// Whether each node's present process has declared a subject dead. It may have dropped the entry since.
+    /// For each node, whether it has declared a subject dead since it last started. It may have dropped the entry
+    /// since.
     has_accused: Vec<bool>,
 }
 
 impl Accusers {
-    /// Returns `None` unless the question asks who gives up on nodes that are still up.
+    /// Returns `None` unless the question is about a pause or a partition, in a cluster of at most `MAX_NODES`.
     pub fn new(raised: &Raised, world: &dyn World) -> Option<Self> {
         let paused = match &raised.topic {
             Topic::Dead(nodes) if raised.action == QuestionAction::Pause => Some(nodes.clone()),
@@ -37,7 +38,7 @@ impl Accusers {
             Some(paused) => paused.binary_search(&other).is_ok(),
             None => {
                 let is_across = |one| sides.side(node) != sides.side(one);
-                // If all nodes over there have crashed, it has yet to give up on those.
+                // Crashed nodes count as subjects only if every node on the other sides has crashed.
                 is_across(other) && (world.is_up(other) || !world.nodes().any(|one| is_across(one) && world.is_up(one)))
             }
         }
@@ -55,7 +56,7 @@ impl Accusers {
         }
     }
 
-    /// Returns each node's awareness, or nothing if no answer misleads.
+    /// Returns each node's [`Awareness`], or an empty list if no node's answer is misleading.
     pub fn describe(&self, world: &dyn World, sides: &Sides, answers: &[NodeAnswer]) -> Vec<Option<Awareness>> {
         let misleads = |node: NodeId, answer: NodeAnswer| {
             let doubts = |subject| {

@@ -1,4 +1,4 @@
-//! Tells the nodes that have heard of a crash, a leave or a return from those whose belief merely happens to be right.
+//! Distinguishes nodes that have learned of a crash, leave or return from nodes whose view is right by coincidence.
 
 use super::raise::Raised;
 use super::sides::Sides;
@@ -9,26 +9,27 @@ use crate::protocol::{Belief, NodeId, Note};
 use crate::sim::monitor::Activity;
 use serde::Serialize;
 
-/// Of more subjects than this, only the first are followed.
+/// The maximum number of subjects to track, at one bit each. Any further subjects are ignored.
 const MAX_SUBJECTS: usize = u64::BITS as usize;
 
-/// What a node has heard of the event in question, where its answer alone would mislead.
+/// What a node knows about a crash, leave or return, in cases where its [`NodeAnswer`] alone would be misleading.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 #[serde(rename_all = "kebab-case")]
 #[non_exhaustive]
 pub enum Awareness {
-    /// It says yes or doubts, but has noticed nothing: it never missed the subjects, or does not list them.
+    /// The node answers yes or doubt, but has noticed nothing: it never saw the subjects as down, or does not list
+    /// them.
     Unaware,
-    /// It says yes because it takes the subjects for dead, but has not heard of this crash or leave.
+    /// The node answers yes because it considers the subjects dead, but has not learned of this crash or leave.
     Presumes,
-    /// It has heard of some of the subjects only.
+    /// The node has learned about only some of the subjects.
     Partial,
-    /// It says no, although it has heard of the restart, until the subjects answer it directly.
+    /// The node has learned of the restart, but answers no until the subjects reply to it directly.
     Verifying,
 }
 
-/// Counts the nodes that say yes without having heard of the event.
+/// Counts the nodes that answer yes without having learned of the event.
 pub(super) fn uninformed(answers: &[NodeAnswer], awareness: &[Option<Awareness>]) -> u32 {
     answers.iter().zip(awareness).filter(|(answer, own)| **answer == NodeAnswer::Yes && own.is_some()).count() as u32
 }
@@ -36,7 +37,8 @@ pub(super) fn uninformed(answers: &[NodeAnswer], awareness: &[Option<Awareness>]
 pub(super) fn takes_for_dead(world: &dyn World, node: NodeId, subject: NodeId) -> bool {
     let detection = &world.tally().detection;
     match world.belief(node, subject) {
-        // It has since dropped the entry, unless it was added and never joined, or lost its whole list in a crash.
+        // A missing entry means that `node` declared the subject dead and then dropped it, unless `node` was added and
+        // never joined, or lost its member list in a crash.
         Belief::Unknown => {
             (node.number() <= world.settings().founders() || detection.accused().contains(&node))
                 && detection.accused().contains(&subject)
@@ -46,17 +48,18 @@ pub(super) fn takes_for_dead(world: &dyn World, node: NodeId, subject: NodeId) -
     }
 }
 
-/// Which node has heard about which of a question's subjects.
+/// Tracks which nodes have learned of the event, for each of a question's subjects.
 #[derive(Clone)]
 pub(super) struct Hearers {
     kind: QuestionKind,
     /// Whether the subjects have started a new process.
     is_start: bool,
-    /// Whether they were restarted or resumed.
+    /// Whether the subjects were restarted or resumed.
     is_return: bool,
-    /// Whether the network was split at the event. If not, news of a leave may have reached any later side.
+    /// Whether the network was partitioned at the time of the event. If not, a leave message may have reached any side
+    /// of a later partition.
     was_split: bool,
-    /// Sorted.
+    /// The nodes that the question is about, in ascending order.
     subjects: Vec<NodeId>,
     /// For each node, one bit per subject.
     heard: Vec<u64>,
@@ -65,7 +68,8 @@ pub(super) struct Hearers {
 }
 
 impl Hearers {
-    /// Returns `None` unless the question asks who knows of an event. After a pause, any verdict is a false positive.
+    /// Returns `None` unless the question is about a crash, leave or return. A pause does not count, because declaring
+    /// a paused node dead is a false positive.
     pub fn new(raised: &Raised, world: &dyn World, sides: &Sides) -> Option<Self> {
         let (Topic::Dead(nodes) | Topic::Left { nodes, .. } | Topic::Back(nodes)) = &raised.topic else { return None };
         let kind = raised.topic.kind();
@@ -95,7 +99,7 @@ impl Hearers {
         Some(hearers)
     }
 
-    /// Takes over what was heard during an earlier question about some of the same events.
+    /// Copies what nodes learned during an earlier question about some of the same subjects.
     pub fn inherit(&mut self, earlier: &Self) {
         for (index, heard) in earlier.heard.iter().enumerate() {
             for (bit, subject) in earlier.subjects.iter().enumerate() {
@@ -150,7 +154,8 @@ impl Hearers {
         self.kind == QuestionKind::Left || world.is_up(subject) == (self.kind == QuestionKind::Back)
     }
 
-    /// Returns whether a running node still takes a subject's old process for alive, and so has yet to mark it down.
+    /// Returns whether a running node has yet to learn of a restarted subject's new generation, and so will mark it
+    /// down.
     pub fn expects_news(&self, world: &dyn World) -> bool {
         let is_observer = |node: &NodeId| world.is_running(*node) && self.subjects.binary_search(node).is_err();
         self.subjects.iter().filter(|subject| self.is_start && world.is_running(**subject)).any(|&subject| {
@@ -159,7 +164,7 @@ impl Hearers {
         })
     }
 
-    /// Returns each node's awareness, or nothing if no answer misleads.
+    /// Returns each node's [`Awareness`], or an empty list if no node's answer is misleading.
     pub fn describe(&self, world: &dyn World, answers: &[NodeAnswer]) -> Vec<Option<Awareness>> {
         let all: Vec<_> = world.nodes().zip(answers).map(|(node, answer)| self.of(world, node, *answer)).collect();
         if all.iter().any(Option::is_some) { all } else { Vec::new() }
@@ -171,7 +176,7 @@ impl Hearers {
         let is_unconcerned = |subject: &NodeId| {
             world.belief(node, *subject) != Belief::Suspect && !takes_for_dead(world, node, *subject)
         };
-        // It seems to doubt only because it does not list one of the subjects.
+        // A node can answer doubt merely because it does not list one of the subjects.
         if answer == NodeAnswer::Doubt
             && self.kind != QuestionKind::Back
             && heard == 0

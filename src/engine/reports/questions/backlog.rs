@@ -1,4 +1,4 @@
-//! Finds the writes that replicas have missed, and asks about all of them at once.
+//! Finds the writes that replicas have missed, and tracks all of them in a single question.
 
 use super::sides::Sides;
 use super::store::{self, Change, Write};
@@ -11,9 +11,9 @@ use crate::protocol::NodeId;
 /// A question follows at most this many writes, the latest ones.
 const MAX_WRITES: usize = 64;
 
-/// Returns the writes that one of `nodes` lacks and can still get. No nodes means any.
+/// Returns the writes that one of `nodes` lacks and can still receive. If `nodes` is empty, all nodes are checked.
 ///
-/// A write counts if it was acknowledged or is the latest, unless another of them replaces it.
+/// A write is included if it was acknowledged or is the latest, unless a later included write replaces it.
 pub(super) fn missed(world: &dyn World, nodes: &[NodeId]) -> Option<Write> {
     let (latest, sides) = (world.latest_write(None)?, Sides::of(world));
     let mut found: Vec<(usize, Change)> = Vec::new();
@@ -44,7 +44,7 @@ pub(super) fn with_request(world: &dyn World, request: usize, nodes: &[NodeId]) 
     Write { others: missed.iter().filter(|part| **part != own).filter_map(|part| part.request).collect(), ..own }
 }
 
-/// Asks each replica whether it has all of several writes. Those that were refused, lost or overwritten drop out.
+/// Polls each replica for whether it has all of several writes. Refused, lost and overwritten writes are skipped.
 pub(super) fn poll(world: &dyn World, sides: &Sides, write: &Write) -> Poll {
     let (mut polls, mut writes, mut asked) = (Vec::new(), Vec::new(), Vec::new());
     let mut hopeless = Poll::empty();

@@ -19,7 +19,7 @@ use crate::sim::growth::is_add_node;
 use crate::sim::monitor::LoggedReply;
 use crate::time::Instant;
 
-/// What came of a run.
+/// The results of a run: its metrics, questions and story.
 pub(crate) struct Conclusion {
     /// The metrics and the digest, at the plan's end.
     pub outcome: Outcome,
@@ -29,19 +29,20 @@ pub(crate) struct Conclusion {
     pub is_endless: bool,
     /// How many `add-node` commands have added no node.
     pub failed_additions: usize,
-    /// How far the questions were followed.
+    /// The simulated time up to which the questions were tracked.
     pub at: Instant,
-    /// The latest first. Empty in a cluster that is too large for the page.
+    /// The questions, latest first. Empty in a cluster that is too large for the page.
     pub questions: Vec<ActionQuestion>,
-    /// `None` if the run keeps no questions.
+    /// The list of actions and their results. `None` if the run does not track questions.
     pub story: Option<Story>,
-    /// How far the story was followed. An earlier action's result may come after the latest one's.
+    /// The simulated time up to which the story was tracked. An earlier action's result may come after the latest
+    /// one's.
     pub story_end: Instant,
-    /// The limits of the simulator that the run had reached by then.
+    /// The simulator limits that the run had hit by time `at`.
     pub limits: Limits,
-    /// The nodes' estimates of the average by then, if they compute one.
+    /// The nodes' estimates of the average at time `at`, if they compute one.
     pub estimates: Estimates,
-    /// What nodes had replied to commands by then. Empty if there are too many nodes for questions.
+    /// The nodes' replies to commands up to time `at`. Empty if there are too many nodes for questions.
     pub replies: Vec<LoggedReply>,
 }
 
@@ -55,7 +56,7 @@ impl Conclusion {
     ) -> Result<Self, Problem> {
         let plan = plan.of::<P>(&settings, &commands);
         if let Some((outcome, tally)) = lab::sprint::<P>(&settings, &commands, plan) {
-            // Only the nodes themselves can say why a spread is incomplete.
+            // The fast path has no per-node state, which is needed to explain why an update did not reach every node.
             let is_asked = settings.nodes <= MAX_NODES_ON_PAGE;
             if !is_asked || tally.all_know() || tally.useful > 0 && settings.shape == crate::topology::Shape::Mesh {
                 let questions = Vec::from_iter(is_asked.then(|| plain_spread(&tally, &commands[0])));
@@ -78,13 +79,13 @@ impl Conclusion {
         Ok(Self::of_run(&mut run, plan, horizon).with_story(&mut run, horizon))
     }
 
-    /// Like [`of`](Self::of), for a run that stands at its start, and without the story.
+    /// Like [`of`](Self::of), but takes a simulation that has not started yet, and omits the story.
     pub fn of_run<P: Protocol, O: Observer>(run: &mut Simulation<P, O>, plan: Plan, horizon: Instant) -> Self {
         let (scale, is_asked) = (Scale::new(run.settings()), run.settings().nodes <= MAX_NODES_ON_PAGE);
         if is_asked {
             Timeline::attach(run);
         }
-        // What a program prints is not a reply, and has no bound.
+        // A Python program's printed output is not a reply to a command, and can grow without bound.
         if P::INFO.name != "program" {
             run.log_replies();
         }
@@ -109,7 +110,7 @@ impl Conclusion {
         }
     }
 
-    /// Follows the run's story further, at most until `horizon`. Nothing else is taken from that time.
+    /// Adds the story, running on until it is complete or until `horizon`. The other fields keep their earlier values.
     pub fn with_story<P: Protocol, O: Observer>(self, run: &mut Simulation<P, O>, horizon: Instant) -> Self {
         let story = run.monitor().is_some().then(|| follow_story(run, horizon));
         Self { story, story_end: run.now(), ..self }
@@ -139,7 +140,7 @@ fn follow(world: &mut dyn World, horizon: Instant) -> Vec<ActionQuestion> {
     }
 }
 
-/// Runs on until the story waits for nothing more, and returns it.
+/// Runs on until no result in the story is pending, or until `horizon`, and returns the story.
 fn follow_story(world: &mut dyn World, horizon: Instant) -> Story {
     loop {
         let story = Timeline::of(world).story(world);
@@ -150,14 +151,14 @@ fn follow_story(world: &mut dyn World, horizon: Instant) -> Story {
     }
 }
 
-/// Returns when to look at a question again, unless it is settled.
+/// Returns when to check a question again, or `None` if it is settled.
 fn next_look(world: &dyn World, question: &ActionQuestion) -> Option<Instant> {
     let mut requests = (0..world.latest_waiting().map_or(0, |last| last + 1)).rev().map(|index| world.request(index));
     let is_waiting = requests.any(|request| request.is_waiting() && world.is_running(request.node));
     if is_waiting || question.state == QuestionState::Open {
         return Some(world.now() + world.interval());
     }
-    // A timeout that the action came too late to prevent can still undo these answers.
+    // A timeout that was already running at the time of the action can still fire and undo these answers.
     let can_relapse = matches!(
         question.kind,
         QuestionKind::Back | QuestionKind::Members | QuestionKind::Service | QuestionKind::Leader
@@ -165,7 +166,7 @@ fn next_look(world: &dyn World, question: &ActionQuestion) -> Option<Instant> {
     Some(instant(question.aftermath_end)).filter(|end| can_relapse && question.end.is_some() && world.now() < *end)
 }
 
-/// Returns whether the lab would wait in vain for `until`, or for its default condition.
+/// Returns whether the end condition `until`, or the default one, cannot be met without another command.
 fn is_hopeless(world: &dyn World, until: Option<Until>) -> bool {
     let mut topics = Vec::new();
     if matches!(until, None | Some(Until::All)) {
@@ -181,7 +182,7 @@ fn is_hopeless(world: &dyn World, until: Option<Until>) -> bool {
         && topics.iter().any(|topic| topic.poll(world, &sides).outlook.state() == QuestionState::Stuck)
 }
 
-/// Returns whether a node's stop rule counts messages that no neighbor will ever send it.
+/// Returns whether some node will spread a rumor forever, because its stop rule counts messages that will never come.
 fn has_endless_spreader(world: &dyn World, spreads: &dyn Fn(NodeId) -> bool) -> bool {
     let settings = world.settings();
     let counts_feedback = match settings.text("stop").as_deref() {
@@ -200,7 +201,8 @@ fn has_endless_spreader(world: &dyn World, spreads: &dyn Fn(NodeId) -> bool) -> 
     world.acted() == world.commands().len() && running().any(|node| spreads(node) && !may_hear(node))
 }
 
-/// Describes a run of the fast path: one update, no fault and no stop rule. It has counts, but no node's own answer.
+/// Builds the question for a fast-path run (one update, no faults, no stop rule). It has counts, but no per-node
+/// answers.
 fn plain_spread(tally: &Tally, command: &Timed) -> ActionQuestion {
     let entry = &tally.updates()[0];
     let poll = Poll {

@@ -1,4 +1,4 @@
-//! Who serves a shard, and who has a leader?
+//! The questions about failover: which shards are served, and which servers have a leader.
 //!
 //! Under a partition, these questions are answered once a side that can serve does, and the others have stopped.
 
@@ -10,7 +10,7 @@ use crate::lab::facts;
 use crate::protocol::{Belief, NodeId, Update};
 use crate::report::{CommandPhase, Intent, Leadership, Reason, Service};
 
-/// `candidates` were told to take over, and must be among the masters.
+/// Polls which shards are served. `candidates` are replicas that were told to take over, and must become masters.
 pub(super) fn service(world: &dyn World, sides: &Sides, candidates: &[NodeId]) -> Poll {
     let has_keys: Vec<_> = world.nodes().map(|node| !world.ranges(node).is_empty()).collect();
     let mut poll = Poll::new(world, sides, &mut |node| match world.accepts_clients(node) {
@@ -33,7 +33,8 @@ pub(super) fn service(world: &dyn World, sides: &Sides, candidates: &[NodeId]) -
         (side.yes, side.total) = if sides.count() == 1 { (poll.yes, poll.total) } else { served(&is_here) };
         let service = facts::service(world, &here);
         side.reason = if let Some(Service::Lost(reason)) = service { Some(reason) } else { None };
-        // It will refuse clients once it notices whom it has lost. Without a majority, it can only suspect them.
+        // A cut-off node refuses clients once it notices which peers are unreachable. Without a majority, it can only
+        // suspect them, not declare them dead.
         let is_final = |belief| {
             if side.reason.is_some_and(has_majority) { !facts::is_member(belief) } else { belief != Belief::Alive }
         };
@@ -60,7 +61,7 @@ pub(super) fn service(world: &dyn World, sides: &Sides, candidates: &[NodeId]) -
     poll.pending(outlook)
 }
 
-/// Returns whether a replica that was told to take over has not, and neither it nor its master is still trying.
+/// Returns whether a replica's manual failover has been abandoned: it is not a master, and no node is still trying.
 pub(super) fn has_given_up(world: &dyn World, replica: NodeId) -> bool {
     let is_trying = |node| {
         world.is_running(node) && world.command_phase(node, Intent::Failover, replica) != Some(CommandPhase::Absent)
@@ -76,13 +77,13 @@ pub(super) fn has_majority(reason: Reason) -> bool {
     !matches!(reason, Reason::NoMajority | Reason::TooFewMasters)
 }
 
-/// Returns whether a majority of the voting servers, as `server` lists them, pass a test. Those that are down count too.
+/// Returns whether `test` holds for a majority of the voters that `server` lists, including voters that are down.
 pub(super) fn is_voter_majority(world: &dyn World, server: NodeId, test: &dyn Fn(NodeId) -> bool) -> bool {
     let Some(Leadership { voters, .. }) = world.leadership(server) else { return false };
     2 * voters.iter().filter(|voter| test(**voter)).count() > voters.len()
 }
 
-/// Returns the outlook of a poll whose sides have their reasons.
+/// Returns whether `poll` is answered, waiting or stuck. Each side's `reason` must already be set.
 fn conclude(world: &dyn World, sides: &Sides, poll: &Poll, waiting: Option<Waiting>) -> Outlook {
     match (waiting, poll.sides[0].reason) {
         _ if world.tally().up == 0 => Outlook::Never(Reason::NoLiveNodes),
@@ -92,7 +93,7 @@ fn conclude(world: &dyn World, sides: &Sides, poll: &Poll, waiting: Option<Waiti
     }
 }
 
-/// Returns why none of `nodes` will declare anyone dead, if that takes a majority of the masters and they have none.
+/// Returns the outlook if `nodes` cannot declare anyone dead because their sides lack a majority of the masters.
 pub(super) fn verdict_outlook(world: &dyn World, sides: &Sides, nodes: &[NodeId]) -> Option<Outlook> {
     if !world.has_shards() {
         return None;
@@ -108,7 +109,7 @@ pub(super) fn verdict_outlook(world: &dyn World, sides: &Sides, nodes: &[NodeId]
     Some(blocked(world, sides, *reasons.first()?))
 }
 
-/// Returns the action that would bring the service back, or else why even a heal and a resume would not.
+/// Returns the action that would restore service, or else the reason why even a heal and a resume would not.
 fn blocked(world: &dyn World, sides: &Sides, reason: Reason) -> Outlook {
     let loss = |counts: &dyn Fn(NodeId) -> bool| match facts::service(
         world,
@@ -130,7 +131,7 @@ struct Servers<'a> {
     world: &'a dyn World,
     sides: &'a Sides,
     by_side: Vec<Vec<(NodeId, Leadership)>>,
-    /// Those that lead, or could win an election on their side.
+    /// The servers that lead, or could win an election on their side.
     electable: Vec<NodeId>,
 }
 
@@ -147,12 +148,13 @@ impl<'a> Servers<'a> {
         Self { world, sides, by_side, electable }
     }
 
-    /// Returns `server` if `node` can reach it.
+    /// Returns the election state of `server`, if it is running on the same side as `node`.
     fn get(&self, node: NodeId, server: NodeId) -> Option<&Leadership> {
         self.by_side[self.sides.side(node)].iter().find(|(id, _)| *id == server).map(|(_, server)| server)
     }
 
-    /// A server that still trusts a lost leader has noticed nothing, so it is not in doubt.
+    /// Returns whether `node` has a working leader. Following a lost leader counts as `No`, and knowing of none as
+    /// `Doubt`.
     fn answer(&self, node: NodeId) -> NodeAnswer {
         let Some(own) = self.get(node, node) else { return NodeAnswer::Unasked };
         match own.leader {
@@ -197,7 +199,7 @@ pub(super) fn leader(world: &dyn World, sides: &Sides) -> Poll {
     poll.pending(outlook)
 }
 
-/// Returns the numbers of the datacenters that even a heal would leave without a leader, if there are several in all.
+/// Returns the datacenters, numbered from 1, that even a heal would leave without a leader. Empty if there is only one.
 pub(super) fn leaderless_datacenters(world: &dyn World) -> Vec<u32> {
     let whole = Sides::default();
     let servers = Servers::of(world, &whole);
@@ -218,7 +220,7 @@ pub(super) fn uncommitted_at(world: &dyn World, sides: &Sides, update: Update) -
     (world.is_up(holder) && !(leads && Servers::of(world, sides).electable.contains(&holder))).then_some(holder)
 }
 
-/// Returns why an update gets no further, if the servers that it can reach have no leader.
+/// Returns the outlook of an update that is stalled because the servers that it can reach have no leader.
 pub(super) fn write_outlook(world: &dyn World, sides: &Sides, update: Update, poll: &Poll) -> Option<Outlook> {
     let mut near = world.recipients(update)?;
     world.leadership(*near.first()?)?;
@@ -236,7 +238,8 @@ pub(super) fn write_outlook(world: &dyn World, sides: &Sides, update: Update, po
     Some(if is_hopeless { blocked(world, sides, Reason::NoMajority) } else { Outlook::Waiting(Waiting::Election) })
 }
 
-/// Returns the running nodes that take themselves for the leader, and the others with the leader that they follow.
+/// Returns the running nodes that consider themselves leader, and a `[follower, leader]` pair for each running
+/// follower.
 pub(super) fn roles(world: &dyn World) -> (Vec<NodeId>, Vec<[NodeId; 2]>) {
     let pairs = world.nodes().filter_map(|node| Some([node, world.leadership(node)?.leader?]));
     let (leaders, followers): (Vec<_>, _) =

@@ -9,18 +9,18 @@ use crate::protocol::{NodeId, Update};
 use crate::report::{Direction, Reason};
 use serde::Serialize;
 
-/// Why no path leads to the remaining nodes.
+/// A break in the topology that keeps an update from reaching the remaining nodes.
 #[derive(Clone, Copy, Debug, PartialEq, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS), ts(rename = "QuestionGap"))]
 #[non_exhaustive]
 pub struct Gap {
-    /// What is in the way.
+    /// The cause of the break.
     pub kind: GapKind,
     /// The dead node that every path goes through, if there is just one.
     pub node: Option<NodeId>,
 }
 
-/// What is in the way at a [`Gap`].
+/// The cause of a [`Gap`] in the topology.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS), ts(rename = "QuestionGapKind"))]
 #[serde(rename_all = "kebab-case")]
@@ -36,7 +36,7 @@ pub enum GapKind {
     CutLink,
 }
 
-/// Returns each sender and receiver between which the topology lets an update travel.
+/// Returns every `(sender, receiver)` pair along which the topology lets an update travel.
 pub(super) fn arcs(world: &dyn World, direction: Direction) -> impl Iterator<Item = (NodeId, NodeId)> {
     let links = world.nodes().flat_map(move |node| world.topology().neighbours(node).map(move |peer| (node, peer)));
     links.flat_map(move |(node, peer)| {
@@ -54,7 +54,7 @@ pub(super) fn is_arc(world: &dyn World, from: NodeId, to: NodeId) -> bool {
     }
 }
 
-/// The receivers of each node.
+/// A directed graph that lists, for each node, the nodes to which it can pass an update.
 struct Graph(Vec<Vec<NodeId>>);
 
 impl Graph {
@@ -115,7 +115,7 @@ impl Gap {
         Some(Self { kind, node }).filter(|gap| gap.is_permanent() || world.relays())
     }
 
-    /// Returns whether no restart or heal can close it.
+    /// Returns whether the gap would remain after any restart or heal.
     pub(super) fn is_permanent(self) -> bool {
         matches!(self.kind, GapKind::NoLink | GapKind::OneWay)
     }

@@ -13,13 +13,13 @@ use serde::Serialize;
 #[cfg_attr(test, derive(ts_rs::TS))]
 #[non_exhaustive]
 pub struct QuestionLink {
-    /// Its two nodes.
+    /// The nodes at the two ends of the link.
     pub ends: [NodeId; 2],
     /// Whether only the direction from the first to the second is affected.
     pub is_one_way: bool,
-    /// Why it would deliver nothing even without a cut.
+    /// Why the link would deliver nothing even without a cut, if that is the case.
     pub unused: Option<UnusedLink>,
-    /// The mean time between two direct probes across it, in microseconds, if each node probes one member per round.
+    /// The mean time between direct probes across the link, in microseconds, if each node probes one member per round.
     pub probe_period: Option<f64>,
 }
 
@@ -29,24 +29,24 @@ pub struct QuestionLink {
 #[serde(rename_all = "kebab-case")]
 #[non_exhaustive]
 pub enum UnusedLink {
-    /// The topology has no such link, or its nodes share no gossip pool.
+    /// The topology has no such link, or the two nodes share no gossip pool.
     NotNeighbors,
     /// Every message goes to or from a third node.
     NotHub,
-    /// One of its nodes is down.
+    /// One of the two nodes is down.
     NodeDown,
-    /// A partition blocks it.
+    /// A partition already blocks the link.
     Partitioned,
 }
 
 impl QuestionLink {
-    /// Returns the link of the command that has just acted, if that names exactly one.
+    /// Returns the link that `operation` has just cut or restored, if it names exactly one.
     pub(super) fn of(world: &dyn World, operation: Operation<'_>) -> Option<Self> {
         let (Operation::Cut(links) | Operation::Restore(links)) = operation else { return None };
         let Links { from, to, is_one_way } = links;
         let (from, to) = (world.selected(from, false), world.selected(to, false));
         let (&[a], &[b]) = (&from[..], &to[..]) else { return None };
-        // A probe needs both directions, so those of both ends count.
+        // A probe and its ack use both directions, so probes from either end count.
         let is_probed = |node: &NodeId| *node != a && world.monitors(a, *node) && is_member(world.belief(a, *node));
         let rounds = || world.nodes().filter(is_probed).count() as f64 / 2.0;
         let has_probes = world.detector() == Some(Detector::Suspicion);
@@ -54,7 +54,7 @@ impl QuestionLink {
         (a != b).then(|| Self { ends: [a, b], is_one_way, unused: why_unused(world, a, b), probe_period })
     }
 
-    /// Returns whether these are its ends, in either order.
+    /// Returns whether `a` and `b` are the ends of this link, in either order.
     pub(super) fn joins(self, a: NodeId, b: NodeId) -> bool {
         self.ends == [a, b] || self.ends == [b, a]
     }

@@ -1,4 +1,4 @@
-//! Who knows that nodes are dead, gone, back or cut off? The answers are the nodes' beliefs.
+//! The questions about membership: which nodes know that others have crashed, left, returned or been cut off.
 
 use super::obstacles::{self, Islands};
 use super::sides::Sides;
@@ -10,10 +10,10 @@ use crate::engine::reports::world::World;
 use crate::protocol::{Belief, NodeId};
 use crate::report::Reason;
 
-/// In a larger cluster, the stage has no room for the size of a node's view.
+/// In a larger cluster, the canvas has no room to show the size of each node's view.
 const MAX_NODES_WITH_VIEW_SIZES: u32 = 60;
 
-/// Returns how many running nodes each node takes for alive, and how many it should.
+/// Returns, for each node, how many running nodes it considers alive and how many it should. Both include itself.
 pub(super) fn view_sizes(world: &dyn World) -> Vec<[u32; 2]> {
     let size = |node| {
         let peers =
@@ -23,7 +23,8 @@ pub(super) fn view_sizes(world: &dyn World) -> Vec<[u32; 2]> {
     if world.settings().nodes <= MAX_NODES_WITH_VIEW_SIZES { world.nodes().map(size).collect() } else { Vec::new() }
 }
 
-/// Returns `None` if the topic is not about members, or if its subjects are not running and so cannot leave or return.
+/// Builds the survey for a membership topic. Returns `None` for other topics, and if the subjects cannot leave because
+/// one is paused, or cannot return because none is running.
 pub(super) fn survey(topic: &Topic, world: &dyn World, sides: &Sides) -> Option<Survey> {
     let is_running = |node: &NodeId| world.is_running(*node);
     let (expected, audience, subjects) = match topic {
@@ -108,10 +109,11 @@ fn outlook(world: &dyn World, sides: &Sides, survey: &Survey, poll: &Poll) -> Ou
     failover::verdict_outlook(world, sides, &doubters).unwrap_or(Outlook::Waiting(waiting))
 }
 
-/// Waiting helps as long as some node is wrong about a subject that it can hear from.
+/// Returns the outlook of a question that waits for nodes to see each other alive. Waiting helps as long as some node
+/// is wrong about a subject that it can hear from.
 fn reunion_outlook(world: &dyn World, sides: &Sides, survey: &Survey, poll: &Poll) -> Outlook {
     let islands = Islands::of(world, sides);
-    // Where membership is one-sided, the node that knows the other still gets its answers.
+    // If only one of two nodes lists the other, that node still gets replies from it.
     let can_ask = |node, subject| {
         world.is_running(node)
             && world.is_running(subject)
@@ -130,7 +132,7 @@ fn reunion_outlook(world: &dyn World, sides: &Sides, survey: &Survey, poll: &Pol
     }
     let node = poll.dissenters().min_by_key(|node| !world.is_running(*node));
     let mistake = node.and_then(|node| Some((node, survey.mistake(node)?)));
-    // A node's last signs of life keep spreading on the other side until they time out there.
+    // A node's last heartbeats keep spreading on the other side until they time out there.
     let is_still_rumored = |(node, subject): &(NodeId, NodeId)| {
         let vouches =
             |other| islands.get(other) == islands.get(*node) && world.belief(other, *subject) == Belief::Alive;

@@ -1,8 +1,11 @@
-//! Each action raises one question. This report gives each node's answer, and when the cluster had the whole answer.
+//! Tracks how the cluster reacts to each action.
 //!
-//! [`raise`] chooses a command's [`Topic`](topic::Topic), which polls every node. From then on, the [`timeline`] is told
-//! of each handler, a [`tracker`] asks only that handler's node, and any change goes into the [`record`]. The
-//! [`story`] lists every action with its question's result.
+//! Each action raises one question, such as "who knows that node 3 is dead?". The nodes that it is about are its
+//! *subjects*. The report gives each node's answer, and the time at which the whole cluster had the answer.
+//!
+//! [`raise`] chooses a command's [`Topic`](topic::Topic), which polls every node once. From then on, the [`timeline`]
+//! is notified after each handler, a [`tracker`] checks only that handler's node, and any change goes into the
+//! [`record`]. The [`story`] lists every action with its question's result.
 
 mod access;
 mod accusers;
@@ -75,15 +78,15 @@ impl Reports<'_> {
         Timeline::of(self.present).report(self.present)
     }
 
-    /// Returns every action so far with what came of it, and the consequences between them.
+    /// Returns every action so far with its result, interleaved with consequences such as takeovers and lost values.
     ///
-    /// Like the questions, it depends only on the run and the moment.
+    /// Like [`questions`](Self::questions), the result depends only on the run and the current time.
     pub fn story(&self) -> Story {
         Timeline::of(self.present).story(self.present)
     }
 
-    /// Returns who changed their answer to one of the [`questions`](Self::questions), without the first `from` changes.
-    /// Returns `None` if no current question has this id.
+    /// Returns the history of the nodes' answers to one of the [`questions`](Self::questions), skipping the first
+    /// `from` changes. Returns `None` if no current question has this id.
     pub fn answer_record(&self, id: i32, from: u32) -> Option<AnswerRecord> {
         Some(Timeline::of(self.present).find(id)?.record.read(from))
     }

@@ -13,28 +13,29 @@ use serde::Serialize;
 pub struct Newcomer {
     /// The new node.
     pub node: NodeId,
-    /// The member through which it joins.
+    /// The member through which the new node joins.
     pub contact: NodeId,
-    /// The fraction of the cluster's ring that it serves, in its own view. `None` if the protocol has no ring.
+    /// The fraction of the ring that the new node serves, in its own view. `None` if the protocol has no ring.
     pub ring_share: Option<f64>,
-    /// When it first served a part of a store's ring, in microseconds.
+    /// When the new node first served a part of a store's ring, in microseconds.
     pub ring_since: Option<f64>,
-    /// When it last replied to the operator before that. Where a join is staged, that reply reports the commit.
+    /// When the new node last replied to the operator before `ring_since`. In a staged join, that reply reports the
+    /// commit.
     pub replied_at: Option<f64>,
-    /// Whether it is running, and still waits for its part.
+    /// Whether the new node is running and still waiting for its part of the ring.
     pub awaits_ring: bool,
     /// A member that must agree to the new ring, but is down, paused or cut off.
     pub blocker: Option<NodeId>,
 }
 
 impl Newcomer {
-    /// Returns `None` for a founding member.
+    /// Starts tracking `node`. Returns `None` if it is one of the initial nodes.
     pub(super) fn new(world: &dyn World, node: NodeId) -> Option<Self> {
         let (contact, awaits_ring) = (world.contact_of(node)?, world.clients().is_some());
         Some(Self { node, contact, ring_share: None, ring_since: None, replied_at: None, awaits_ring, blocker: None })
     }
 
-    /// Call it after each handler.
+    /// Records the new node's progress. Must be called after each handler.
     pub(super) fn observe(&mut self, world: &dyn World, activity: &Activity<'_>) {
         let node = self.node;
         if !self.awaits_ring || activity.node != node {
@@ -50,7 +51,7 @@ impl Newcomer {
         }
     }
 
-    /// Fills in what depends on the moment.
+    /// Returns a copy with `ring_share`, `awaits_ring` and `blocker` set from the current state.
     pub(super) fn describe(self, world: &dyn World, side_of: &[u16]) -> Self {
         let awaits_ring = self.awaits_ring && world.is_running(self.node);
         let is_away = |member: &NodeId| {
@@ -68,6 +69,6 @@ fn ring_share(world: &dyn World, node: NodeId) -> Option<f64> {
     let places = world.ring()?.places;
     let served = world.ranges(node).into_iter().filter(|(_, serves)| *serves);
     let count: u128 = served.map(|(range, _)| u128::from(range.last.wrapping_sub(range.first)) + 1).sum();
-    // A node that knows no other takes the whole ring for its own.
+    // A node that knows no other node claims the whole ring, which does not count.
     Some(if count as f64 >= places { 0.0 } else { count as f64 / places })
 }

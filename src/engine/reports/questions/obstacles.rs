@@ -1,4 +1,4 @@
-//! What keeps news from a node: cuts, total packet loss, gaps in the topology, and members that have lost touch.
+//! Finds what keeps an update from a node: cuts, total packet loss, gaps in the topology, or members that lost touch.
 
 use super::Waiting;
 use super::gap::{self, Gap};
@@ -13,12 +13,12 @@ use crate::topology::Shape;
 use std::cell::LazyCell;
 use std::collections::BTreeSet;
 
-/// Stores, shards and a central server address any node, whatever the topology.
+/// Returns whether the topology limits who talks to whom. Stores, shards and a central server can address any node.
 pub(super) fn follows_topology(world: &dyn World) -> bool {
     world.settings().shape != Shape::Mesh && world.clients().is_none() && !world.has_shards() && world.hub().is_none()
 }
 
-/// Returns why no further node can get an update, if no link leads from a node that has it to one that lacks it.
+/// Returns the outlook of a blocked update, or `None` if the update can still reach a node that lacks it.
 pub(super) fn of_update(world: &dyn World, sides: &Sides, update: Update, poll: &Poll) -> Option<Outlook> {
     let is_target = |node| poll.dissents(node);
     if world.loses_everything() {
@@ -28,7 +28,8 @@ pub(super) fn of_update(world: &dyn World, sides: &Sides, update: Update, poll: 
     let informed_hub = hub.filter(|hub| world.knows(*hub, update));
     let only_source = if world.relays() { informed_hub } else { Some(update.subject) };
     let only_target = hub.filter(|_| informed_hub.is_none());
-    // If the hub loses an update, only its writer sends it again. A word has no writer, so it is sent until confirmed.
+    // If the hub loses an update, only its writer sends it again. A shared value has no single writer, so nodes send it
+    // until it is confirmed.
     let awaits_upload = only_target.is_some_and(|hub| world.is_running(hub));
     let is_source = |node| match awaits_upload {
         true => node == update.subject && world.knows(node, update) || world.is_infective(node, update),
@@ -55,7 +56,8 @@ pub(super) fn of_update(world: &dyn World, sides: &Sides, update: Update, poll: 
             // The reply to an earlier poll can seem to confirm a write that is still in flight.
             || awaits_upload && world.is_undelivered(&|from, to, tells| tells && is_next(to) && !is_source(from))
     };
-    // Nobody will send it again, so the last copies are in the inboxes of paused nodes, or in blocked connections.
+    // If no node will send the update again, its last copies are in the inboxes of paused nodes or in blocked
+    // connections.
     let is_sent = world.is_silence_final() && world.tally().spreading == 0;
     if is_sent {
         let crashed = BTreeSet::from_iter(world.tally().detection.crashes().iter().map(|crash| crash.node));
@@ -113,7 +115,8 @@ fn has_link(
     sides.representatives(world, is_source).iter().any(|from| targets.iter().any(|to| sides.is_open(world, *from, *to)))
 }
 
-/// Returns whether two nodes are directly in touch, and so on one island. It spares a healthy cluster the search.
+/// Returns whether two nodes contact each other directly. This cheap check saves computing [`Islands`] in a healthy
+/// cluster.
 pub(super) fn are_in_touch(world: &dyn World, sides: &Sides, a: NodeId, b: NodeId) -> bool {
     let contacts = |from, to| {
         world.is_running(from)
@@ -122,7 +125,7 @@ pub(super) fn are_in_touch(world: &dyn World, sides: &Sides, a: NodeId, b: NodeI
     !follows_topology(world) && sides.side(a) == sides.side(b) && contacts(a, b) && contacts(b, a)
 }
 
-/// The groups of running nodes within which news can travel.
+/// The connected components of the running nodes: the groups within which updates can travel.
 pub(super) struct Islands(Vec<Option<NodeId>>);
 
 impl Islands {
@@ -148,7 +151,7 @@ impl Islands {
         islands
     }
 
-    /// Merges the nodes of one side, except for groups that have given each other up and will not try again.
+    /// Merges the nodes of one side, except for groups that have declared each other dead and will not reconnect.
     fn merge_members(&mut self, world: &dyn World, mut rest: Vec<NodeId>) {
         if rest.first().is_some_and(|node| world.trusts_gossip(*node, *node).is_some()) {
             return self.merge_trusted(world, rest);
@@ -182,7 +185,7 @@ impl Islands {
         }
     }
 
-    /// Merges nodes that ignore strangers, if gossip can pass between them in both directions.
+    /// Merges the nodes between which gossip can pass in both directions, for protocols that ignore unknown senders.
     fn merge_trusted(&mut self, world: &dyn World, mut rest: Vec<NodeId>) {
         let trusts = |node, sender| world.trusts_gossip(node, sender) == Some(true);
         while let Some(node) = rest.pop() {
@@ -207,7 +210,7 @@ impl Islands {
         node
     }
 
-    /// Returns the node that stands for the island of `node`, if that is running.
+    /// Returns the representative of the island that contains `node`, or `None` if `node` is not running.
     pub fn get(&self, node: NodeId) -> Option<NodeId> {
         self.0[node.index()]
     }
@@ -248,7 +251,7 @@ fn join_contacts(world: &dyn World, node: NodeId) -> Option<Vec<NodeId>> {
     }
 }
 
-/// Returns what it takes for a node to hear from one on another island.
+/// Returns the action needed before `a` can hear from `b`, which is on another island.
 pub(super) fn between(world: &dyn World, sides: &Sides, a: NodeId, b: NodeId) -> Outlook {
     let joins = |sides: &Sides, acts: &dyn Fn(NodeId) -> bool| {
         let islands = Islands::among(world, sides, acts);

@@ -1,4 +1,4 @@
-//! Keeps the fault that began an outage, while later actions ask about that outage again.
+//! Remembers the fault that began an outage, for later actions whose questions are about the same outage.
 
 use super::raise::{Raised, is_about_network};
 use super::sides::Sides;
@@ -15,21 +15,21 @@ use serde::Serialize;
 #[cfg_attr(test, derive(ts_rs::TS))]
 #[non_exhaustive]
 pub struct OutageCause {
-    /// What it was.
+    /// The kind of action.
     pub action: Action,
-    /// The nodes that it, or its `series`, acted on.
+    /// The nodes that the action, or its `series`, affected.
     pub subjects: Vec<NodeId>,
-    /// When it acted, in microseconds.
+    /// The time of the action, in microseconds.
     pub start: f64,
-    /// The kills in a row of which it was the last, if there were several.
+    /// The consecutive kills that ended with this one, if there were several.
     pub series: Vec<SeriesCommand>,
 }
 
-/// The outage that a question on the stage is waiting out, as it stands before a command.
+/// An ongoing outage that a question is tracking, captured just before a command.
 #[derive(Clone)]
 pub(super) struct OpenOutage {
     cause: OutageCause,
-    /// The masters and leaders on a side with a majority. A crash erases who led.
+    /// The masters and leaders on a side with a majority. Saved here because a crash erases a node's leadership.
     serving: Vec<NodeId>,
 }
 
@@ -48,7 +48,7 @@ impl Raised {
         matches!(self.topic, Topic::Service(_) | Topic::Leader)
     }
 
-    /// Returns the fault that began the outage that it asks about, which may be its own action.
+    /// Returns the fault that began this question's outage, which may be the question's own action.
     pub fn first_fault(&self) -> Option<OutageCause> {
         let Self { action, subjects, start, series, .. } = self;
         let is_fault =
@@ -63,7 +63,7 @@ impl Raised {
         })
     }
 
-    /// Takes over the cause of an outage that is still going on, unless its own action is the one to time.
+    /// Inherits the cause of an ongoing outage, unless this question's own action should be timed as the cause instead.
     pub fn continue_outage(&mut self, outage: &OpenOutage) {
         let OpenOutage { cause, serving } = outage;
         let is_partition = is_about_network(cause.action);

@@ -1,6 +1,7 @@
-//! What an overdue question waits for under a cut that splits nobody off.
+//! Determines what an overdue question is waiting for when links are cut but the cluster is not partitioned.
 //!
-//! By then, whatever can cross a link in one direction has done so. The rest needs replies, and so both directions.
+//! By the time a question is overdue, everything that needs only one direction of a link has arrived. The rest needs
+//! replies, and so both directions.
 
 use super::sides::Sides;
 use super::topic::{Poll, Topic};
@@ -19,7 +20,7 @@ pub(super) fn waiting(topic: &Topic, world: &dyn World, sides: &Sides, poll: &Po
         !running(is_holder).iter().any(|holder| dissenters.iter().any(|node| world.are_linked(*holder, *node)))
     };
     let is_blocked = match topic {
-        // Timeouts need no message, unless a verdict takes a majority.
+        // Timeouts need no messages, unless declaring a node dead takes a majority.
         Topic::Dead(_) | Topic::Split if !world.has_shards() => return usual,
         // Stores gossip over TCP.
         Topic::Updates(_) | Topic::Held { .. } if world.clients().is_some() => {
@@ -40,10 +41,10 @@ pub(super) fn waiting(topic: &Topic, world: &dyn World, sides: &Sides, poll: &Po
     if is_blocked { Waiting::Heal } else { Waiting::Detour }
 }
 
-/// Returns whether some node is wrong about one from which it cannot hear.
+/// Returns whether some node has the wrong status for a peer from which it cannot hear.
 fn is_reunion_blocked(topic: &Topic, world: &dyn World, sides: &Sides, poll: &Poll) -> bool {
     let Some(survey) = membership::survey(topic, world, sides) else { return false };
-    // Stores and shards take nobody's word that a node is alive.
+    // Stores and sharded clusters mark a node alive only after a direct reply from it.
     let (needs_reply, groups) = (world.clients().is_some() || world.has_shards(), Sides::two_way(world));
     let mut mistakes = poll.dissenters().filter_map(|node| Some((node, survey.mistake(node)?)));
     mistakes.any(|(node, subject)| match needs_reply {
@@ -55,7 +56,7 @@ fn is_reunion_blocked(topic: &Topic, world: &dyn World, sides: &Sides, poll: &Po
     })
 }
 
-/// Returns whether news that needs no reply, such as a heartbeat, can be relayed from one node to another.
+/// Returns whether information that needs no reply, such as a heartbeat, can be relayed from one node to another.
 fn has_path(world: &dyn World, sides: &Sides, from: NodeId, to: NodeId) -> bool {
     let (mut reached, mut others) = (vec![from], sides.representatives(world, &|node| world.is_running(node)));
     while let Some(relay) = reached.pop() {

@@ -1,4 +1,4 @@
-//! One question on the stage: its answers as they stand, their record, and its stopwatch.
+//! The state of one tracked question: its current answers, their history, and its stopwatch.
 
 use super::accusers::Accusers;
 use super::awareness::{self, Awareness, Hearers};
@@ -27,19 +27,20 @@ use crate::time::{Duration, Instant};
 const JOIN_TIMEOUT: Duration = Duration::from_secs(10);
 /// About how many bytes the answers and the tracker take per node.
 const BYTES_PER_NODE: usize = 32;
-/// What is added to a question's id to give that of its rumor.
+/// Added to a question's id to form the id of its [`ActionQuestion::rumor`].
 pub(super) const RUMOR_ID_OFFSET: i32 = 1 << 30;
 
 #[derive(Clone)]
 pub(super) struct Question {
     pub raised: Raised,
-    /// Always current, except that the outlook only says whether the question is answered.
+    /// The current answers. Their `outlook` is reliable only as to whether the question is answered.
     poll: Poll,
     tracker: Tracker,
     pub record: RecordWriter,
     pub errors: Option<RoundErrors>,
     stopwatch: Stopwatch,
-    /// When the stopwatch stopped, and how many were informed and asked then. Later actions can change both.
+    /// When the stopwatch stopped, with the `[informed, total]` counts at that time. Later actions can change both
+    /// counts.
     final_count: Option<(Instant, [u32; 2])>,
     steps: Vec<QuestionStep>,
     hearers: Option<Hearers>,
@@ -53,7 +54,8 @@ pub(super) struct Question {
 }
 
 impl Question {
-    /// Starts with the answers right after the action. `record` is that of an earlier question about the same thing.
+    /// Starts tracking from the answers right after the action. `record` continues an earlier question on the same
+    /// topic.
     pub fn new(
         raised: Raised,
         world: &dyn World,
@@ -118,7 +120,7 @@ impl Question {
         self.tracker.needs_every_handler() || self.raised.newcomer.is_some_and(|newcomer| newcomer.awaits_ring)
     }
 
-    /// Returns whether a handler is sure to leave its answers as they are.
+    /// Returns whether `activity` cannot have changed this question's answers.
     pub fn ignores(&self, activity: &Activity<'_>) -> bool {
         activity.is_local && self.tracker.ignores(activity.notes)
     }
@@ -127,7 +129,7 @@ impl Question {
         self.poll.outlook == Outlook::Answered && !self.is_action_under_way(world)
     }
 
-    /// Returns its outage, unless that is over or cannot end without an action.
+    /// Returns the question's outage, unless it is over or cannot end without another action.
     pub fn open_outage(&self, world: &dyn World, sides: &Sides) -> Option<OpenOutage> {
         let cause = self.raised.first_fault().filter(|_| self.stopwatch.end().is_none())?;
         let poll = self.current(world, sides);
@@ -204,7 +206,7 @@ impl Question {
         self.record.count(world.now(), &self.poll);
         let is_commanded =
             !activity.is_local && matches!((activity.input)(), Input::Command(index) if index >= self.raised.acted);
-        // If a whole side crashes before anyone has given up on it, its restart is not a relapse.
+        // If a whole side crashes before any node has declared it dead, its restart is not a relapse.
         let was_vacuous = self.raised.topic == Topic::Split && matches!(self.final_count(), Some([0, _]));
         if was_vacuous && !self.is_answered(world) {
             self.stopwatch.discard_answer();
@@ -230,7 +232,8 @@ impl Question {
         self.final_count.filter(|(at, _)| self.stopwatch.end() == Some(*at)).map(|(_, count)| count)
     }
 
-    /// Stops waiting for replicas whose manual failover has timed out, or that have crashed. Returns whether any has.
+    /// Stops waiting for replicas that have crashed or whose manual failover has timed out. Returns whether there were
+    /// any.
     fn drop_failed_candidates(&mut self, world: &dyn World, activity: &Activity<'_>) -> bool {
         let Topic::Service(candidates) = &mut self.raised.topic else { return false };
         let has_given_up = |node: &NodeId| {
@@ -262,7 +265,7 @@ impl Question {
         });
     }
 
-    /// Returns the answers with the outlook of this moment.
+    /// Returns the current answers, with an up-to-date outlook.
     pub fn current(&self, world: &dyn World, sides: &Sides) -> Poll {
         let Raised { topic, action, subjects, .. } = &self.raised;
         let mut poll = match self.poll.outlook {
@@ -271,7 +274,7 @@ impl Question {
         };
         if let (Topic::Average, QuestionAction::Inject | QuestionAction::Join, [node]) = (topic, action, &subjects[..])
         {
-            // A paused node has yet to take its new number.
+            // A paused node has not applied its new input value yet.
             poll.value =
                 world.estimate(*node).filter(|_| world.is_running(*node)).map(|estimate| estimate.input.to_string());
         }
@@ -303,12 +306,12 @@ impl Question {
         poll.pending(Outlook::Waiting(waiting))
     }
 
-    /// Returns whether the answer is bound to lapse within the aftermath, because a restart has yet to reach some node.
+    /// Returns whether the answer is about to be undone, because some node has yet to learn of a recent restart.
     pub fn expects_news(&self, world: &dyn World) -> bool {
         world.now() < self.stopwatch.aftermath_end && self.hearers.as_ref().is_some_and(|all| all.expects_news(world))
     }
 
-    /// Says what happened instead, if the action left nothing to time.
+    /// Returns the outcome of an action that has no duration to measure, such as a refused write.
     pub fn outcome(&self, world: &dyn World) -> Option<QuestionOutcome> {
         use QuestionAction::{Failover, Inject, Join, Leave, Remove, Restart, Resume, Start, Write};
         match (&self.raised.topic, self.raised.action) {
@@ -318,7 +321,7 @@ impl Question {
             _ if !self.held_before || self.expects_news(world) => None,
             _ if staged_join::freezes_transfers(world, &self.raised) => None,
             (Topic::Left { .. }, _) => Some(QuestionOutcome::Unaffected),
-            // These can take effect at once.
+            // These actions can take effect at once, so a duration of zero is a real result.
             (_, Start | Inject | Remove | Write | Failover | Leave) => None,
             (Topic::Back(_), Restart | Resume | Join) => Some(QuestionOutcome::Unnoticed),
             _ => Some(QuestionOutcome::Unaffected),

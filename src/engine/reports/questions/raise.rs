@@ -1,4 +1,4 @@
-//! Chooses the question that a command raises, from what it did and what the protocol implements.
+//! Chooses the question that a command raises, based on the command's effect and the protocol's features.
 
 use super::QuestionAction as Action;
 use super::outage::OpenOutage;
@@ -18,16 +18,16 @@ use crate::sim::command::{Command, Own, Selection};
 use crate::sim::operation::Operation;
 use crate::time::Instant;
 
-/// What a command has asked.
+/// A question as raised by a command: its action, subjects and topic.
 #[derive(Clone)]
 pub(super) struct Raised {
-    /// How many commands had acted, including its own.
+    /// How many commands had run, including the one that raised the question.
     pub acted: usize,
     pub start: Instant,
     pub action: Action,
     pub subjects: Vec<NodeId>,
     pub topic: Topic,
-    /// It cannot be answered before this time.
+    /// The question cannot be answered before this time.
     pub earliest_end: Instant,
     pub link: Option<QuestionLink>,
     pub newcomer: Option<Newcomer>,
@@ -36,27 +36,27 @@ pub(super) struct Raised {
     pub interrupts: bool,
     /// See [`Before::was_disturbed`].
     pub was_disturbed: bool,
-    /// Whether an outage that it asks about would be due to its own action.
+    /// Whether this question's own action would be the cause of an outage.
     pub begins_outage: bool,
     /// See [`ActionQuestion::outage_cause`].
     pub outage_cause: Option<OutageCause>,
 }
 
-/// What a command is compared with.
+/// The state just before a command, used to work out what the command changed.
 #[derive(Clone)]
 pub(super) struct Before {
     truths: Vec<Truth>,
     updates: usize,
     requests: usize,
-    /// Whether shards or servers were waiting for something. Only known for faults, and commands that undo them.
+    /// Whether a failover or an election was pending. Computed only for faults, and for commands that undo them.
     was_disturbed: bool,
-    /// The paused nodes that a question on the stage expects to write an update.
+    /// The paused nodes that a displayed question expects to write an update.
     held_writers: Vec<NodeId>,
     /// The latest request without an answer.
     waiting: Option<usize>,
-    /// The latest question, if a command of its kind would join it.
+    /// The latest question, if another kill or restart would be merged into it.
     extensible: Option<Raised>,
-    /// Whether the question that a kill would leave on the stage is about an update that is on its way.
+    /// Whether the question that would stay displayed after a kill is about an update that is still spreading.
     was_spreading: bool,
     outage: Option<OpenOutage>,
 }
@@ -64,21 +64,23 @@ pub(super) struct Before {
 /// What a command does to the questions.
 pub(super) enum Effect {
     None,
-    /// With the index of its own request, or of one that is still under way.
+    /// The command raises a question. Includes the index of the command's client request, or of one that is still
+    /// pending.
     Raise(Raised, Option<usize>),
-    /// It brings back the question about its key, or raises this one.
+    /// The command is a read, with this request index. It reopens the question about its key, or else raises this one.
     Read(Raised, usize),
 }
 
 impl Raised {
-    /// Returns what identifies it. A replayed write has no command of its own, so `acted` is not enough.
+    /// Returns a key that identifies the question. A replayed write has no command, so `acted` alone is not unique.
     pub fn key(&self) -> (usize, Instant) {
         (self.acted, self.start)
     }
 }
 
 impl Before {
-    /// `reports` describes the `shown` questions. Only a kill and a restart need it.
+    /// Captures the state before `command`. `reports` describes the `shown` questions, and is needed only for a kill or
+    /// a restart.
     pub fn new(
         world: &dyn World,
         command: &Command,
@@ -133,13 +135,13 @@ impl Before {
     }
 }
 
-/// Returns the question that stands before any action: nodes compute an average from the start.
+/// Returns the question that exists before any action, if the protocol computes an average from the start.
 pub(super) fn opening(world: &dyn World) -> Option<Raised> {
     world.estimate(NodeId::new(1))?;
     Some(Raised { acted: 0, start: Instant::ZERO, ..raised(world, Action::Start, Vec::new(), Topic::Average) })
 }
 
-/// Returns the effect of the command that has just acted. A node that refuses a command replies to it at once.
+/// Returns the effect of the command that has just run. `has_reply` means that a node replied at once, refusing it.
 pub(super) fn effect(world: &dyn World, before: &Before, has_reply: bool) -> Effect {
     let operation = world.commands()[world.acted() - 1].command.decode();
     if let (Operation::Own(own), Some(index)) = (operation, (before.requests..world.request_count()).next_back()) {
@@ -216,7 +218,8 @@ pub(super) fn raised(world: &dyn World, action: Action, subjects: Vec<NodeId>, t
     }
 }
 
-/// Names a command, and returns the nodes that it acted on. Returns `None` if it had no effect or raises no question.
+/// Classifies a command, and returns the nodes that it affected. Returns `None` if it had no effect or raises no
+/// question.
 fn action(
     world: &dyn World,
     before: &Before,
@@ -250,7 +253,7 @@ fn action(
 
 fn own_action(world: &dyn World, before: &Before, own: &Own, is_refused: bool) -> Option<(Action, Vec<NodeId>)> {
     let needs = world.deeds().iter().find(|deed| deed.name == own.deed)?.needs;
-    // A node that starts or stops would change a random selection.
+    // Evaluating a random selection again gives different nodes if the command started or stopped any.
     let changed = before.changed(world, |_, _| true);
     let is_random = matches!(own.nodes, Selection::Random | Selection::Percent(_));
     let mut nodes =
@@ -337,7 +340,7 @@ fn topic(
     }))
 }
 
-/// Returns the topic of a protocol that replaces failed masters or leaders.
+/// Returns the failover topic if the protocol replaces failed masters or leaders.
 fn failover(world: &dyn World) -> Option<Topic> {
     if world.has_shards() {
         return Some(Topic::Service(Vec::new()));
@@ -362,7 +365,8 @@ fn is_answered(world: &dyn World, topic: &Topic) -> bool {
     topic.poll(world, &Sides::of(world)).outlook == Outlook::Answered
 }
 
-/// Returns the writes, or else the latest update, that one of `nodes` lacks and can still get. No nodes means any.
+/// Returns a topic for the writes, or else the latest update, that one of `nodes` lacks and can still receive. If
+/// `nodes` is empty, all nodes are checked.
 fn missed(world: &dyn World, action: Action, nodes: &[NodeId]) -> Option<Topic> {
     if let Some(writes) = backlog::missed(world, nodes) {
         return Some(Topic::Write(writes));
@@ -389,10 +393,10 @@ pub(super) fn is_about_network(action: Action) -> bool {
     matches!(action, Action::Partition | Action::Isolate | Action::Cut | Action::Heal)
 }
 
-/// Returns whether a new question leaves no room for an old one, because it asks the same or undoes its action.
+/// Returns whether a new question supersedes an old one, because it asks the same or undoes the old one's action.
 pub(super) fn ends(new: &Raised, old: &Raised) -> bool {
     let has_same_nodes = old.subjects.iter().all(|node| new.subjects.binary_search(node).is_ok());
-    // An update that is still spreading must outlast a second kill, even if the first was noticed at once.
+    // The question about a spreading update must stay displayed after a second kill, so the first kill's question goes.
     new.interrupts && old.action == Action::Kill
         || new.topic.replaces(&old.topic)
         || is_about_process(new.action) && is_about_process(old.action) && has_same_nodes

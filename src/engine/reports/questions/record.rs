@@ -1,4 +1,4 @@
-//! Who changed their answer to a question, when and why. Times are in microseconds.
+//! The history of a question's answers: which node changed its answer, when and why. Times are in microseconds.
 
 use super::topic::Poll;
 use super::{MessageCount, NodeAnswer};
@@ -11,7 +11,7 @@ use crate::time::{Duration, Instant};
 use serde::Serialize;
 use std::borrow::Cow;
 
-/// A larger cluster gets counts, but no changes.
+/// In a larger cluster, only the counts are recorded, not each node's changes.
 const MAX_DETAILED_NODES: usize = 250;
 /// At this many changes, the older half is folded into the initial answers.
 const MAX_CHANGES: usize = 4_096;
@@ -20,7 +20,7 @@ const MAX_COUNTS: usize = 512;
 /// The finest resolution of the counts. A power of two, so that halving it keeps the count at the end of each round.
 const COUNTS_PER_ROUND: u64 = 16;
 
-/// The past of a question's answers. An action that asks about the same update or write continues its record.
+/// The history of a question's answers. A later action that asks about the same update or write continues the record.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 #[non_exhaustive]
@@ -33,7 +33,7 @@ pub struct AnswerRecord {
     pub skipped: u32,
     /// Each node's answer before `changes`. Empty above 250 nodes.
     pub initial: Vec<NodeAnswer>,
-    /// In the order in which they happened. Empty above 250 nodes.
+    /// The changes, in the order in which they happened. Empty above 250 nodes.
     pub changes: Vec<AnswerChange>,
     /// The question's count over time. Of counts that follow each other closely, only the last is kept.
     pub counts: Vec<AnswerCount>,
@@ -44,21 +44,21 @@ pub struct AnswerRecord {
 #[cfg_attr(test, derive(ts_rs::TS))]
 #[non_exhaustive]
 pub struct AnswerChange {
-    /// When.
+    /// The time of the change.
     pub at: f64,
-    /// Whose.
+    /// The node whose answer changed.
     pub node: NodeId,
-    /// Its new answer.
+    /// The node's new answer.
     pub answer: NodeAnswer,
-    /// The member about which it changed its mind, or the leader that it now follows.
+    /// The member whose status changed in the node's view, or the leader that the node now follows.
     pub subject: Option<NodeId>,
-    /// What it now believes about that member.
+    /// The status that the node now holds for that member.
     pub belief: Option<Belief>,
-    /// Why.
+    /// The cause of the change.
     pub trigger: Trigger,
 }
 
-/// What changed an answer.
+/// The cause of a change in a node's answer.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS), ts(rename = "AnswerTrigger"))]
 #[serde(tag = "type", rename_all = "kebab-case")]
@@ -67,20 +67,20 @@ pub enum Trigger {
     /// The node handled a message. `sent` is the departure of the attempt that arrived.
     #[non_exhaustive]
     Message { from: NodeId, kind: u8, sent: f64 },
-    /// One of its timers fired.
+    /// One of the node's timers fired.
     #[non_exhaustive]
     Timer { id: String },
-    /// Its connection to `peer` was refused or reset, or timed out.
+    /// The node's connection to `peer` was refused or reset, or timed out.
     #[non_exhaustive]
     Disconnect { peer: NodeId },
-    /// The command with this index acted.
+    /// The command with this index ran.
     #[non_exhaustive]
     Command { index: u32 },
-    /// The node believes what it did before, but that counts differently, as when its leader has stepped down.
+    /// The cause lies outside the node, as when the leader that it follows has stepped down.
     Elsewhere,
 }
 
-/// A question's count from some moment on.
+/// The counts of a question's answers from time `at` on.
 #[derive(Clone, Copy, Debug, PartialEq, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 #[non_exhaustive]
@@ -126,7 +126,7 @@ pub(super) struct RecordWriter {
     record: AnswerRecord,
     /// At most [`COUNTS_PER_ROUND`] counts are kept in a period of this length.
     period: Duration,
-    /// How many times the answers have changed, at any size.
+    /// How many times an answer has changed. Counted even in clusters too large to record each change.
     pub revision: u32,
     /// How many messages the run had sent when the record began.
     sent_before: u64,
@@ -177,7 +177,7 @@ impl RecordWriter {
         self.record.changes.push(describe());
     }
 
-    /// A handler has made its node say yes.
+    /// Counts a node's change to yes, and updates the number of messages sent so far.
     pub fn count_news(&mut self, world: &dyn World) {
         self.messages.sent = (world.tally().sent - self.sent_before).try_into().unwrap_or(u32::MAX);
         self.messages.news = self.messages.news.saturating_add(1);

@@ -1,4 +1,4 @@
-//! Questions and triggers in a recording of real nodes, where commands and handlers are not the true causes.
+//! Finds questions and triggers in a recording of real nodes, where the replaying handlers are not the true causes.
 
 use super::raise::{self, Raised};
 use super::record::Trigger;
@@ -21,8 +21,7 @@ pub(super) fn write(world: &dyn World, activity: &Activity<'_>) -> Option<(i32, 
     })
 }
 
-/// Returns what really changed the answer of a handler's node, if that was replayed. `member` is the node about which
-/// it changed its mind.
+/// Returns the recorded cause of a replayed change in a node's answer. `member` is the node whose status changed.
 pub(super) fn trigger(
     world: &dyn World,
     activity: &Activity<'_>,

@@ -10,17 +10,17 @@ use serde::Serialize;
 #[cfg_attr(test, derive(ts_rs::TS))]
 #[non_exhaustive]
 pub struct Questions {
-    /// At most two, the newest first.
+    /// At most two questions, the newest first.
     pub questions: Vec<ActionQuestion>,
-    /// What nodes said to the latest command, if that is one of the protocol's own and not a store's request.
+    /// The nodes' replies to the latest command, if it is protocol-specific and not a request to a store.
     pub replies: Vec<Reply>,
-    /// The running nodes that take themselves for the leader.
+    /// The running nodes that consider themselves leader.
     pub leaders: Vec<NodeId>,
-    /// Each running node that takes another for the leader, and that other node.
+    /// A `[follower, leader]` pair for each running node that considers another node the leader.
     pub followers: Vec<[NodeId; 2]>,
 }
 
-/// What a node said to a command.
+/// A node's reply to a command.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 #[non_exhaustive]
@@ -31,37 +31,39 @@ pub struct Reply {
     pub text: String,
 }
 
-/// A question that an action raised, and how far the cluster has got with it.
+/// A question that an action raised, such as "who has the update?", and the cluster's progress toward the answer.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 #[non_exhaustive]
 pub struct ActionQuestion {
-    /// The index of the command that last brought it up, or -1 if it stood from the start. Less for a real write.
+    /// The index of the command that last raised the question. It is -1 for a question that exists from the start, and
+    /// lower for a write in a recording of real nodes.
     pub id: i32,
-    /// What is asked.
+    /// What the question asks each node.
     pub kind: QuestionKind,
-    /// What raised it.
+    /// The kind of action that raised the question.
     pub action: QuestionAction,
-    /// The text of that command.
+    /// The text of the command that raised the question.
     pub command: String,
-    /// The nodes that it, or its `series`, acted on. One that a later command has restarted or killed may be left out.
+    /// The nodes that the action, or its `series`, affected. A node that was later restarted or killed may be left out.
     pub subjects: Vec<NodeId>,
-    /// When it acted.
+    /// The time of the action.
     pub start: f64,
-    /// When the answer came, or came back after a relapse that began by `aftermath_end`. Set exactly if `state` is
-    /// `answered`.
+    /// When the question was answered, or answered again after a relapse that began by `aftermath_end`. Set if and only
+    /// if `state` is `answered`.
     pub end: Option<f64>,
-    /// The protocol's detection time after the action.
+    /// The time of the action plus the protocol's failure detection time. Until then, an answer can still be undone.
     pub aftermath_end: f64,
-    /// The latest relapses that did not move `end`, because they began later or with another command.
+    /// The latest periods in which the answer was lost without moving `end`, because they began after `aftermath_end`
+    /// or with another command.
     pub relapses: Vec<Relapse>,
-    /// What happened instead, if there is nothing to time.
+    /// The outcome of an action that has no duration to measure, such as a refused write.
     pub outcome: Option<QuestionOutcome>,
     /// How many times a node has changed its answer in the question's [`AnswerRecord`](super::AnswerRecord).
     pub revision: u32,
-    /// The subjects that no live node watches.
+    /// The subjects that no live node monitors.
     pub unwatched: Vec<NodeId>,
-    /// Whether waiting helps.
+    /// Whether the question is open, answered or stuck.
     pub state: QuestionState,
     /// Why no answer will come. Unless the question is answered, either this or `waiting` is set.
     pub reason: Option<Reason>,
@@ -71,28 +73,30 @@ pub struct ActionQuestion {
     #[serde(skip_serializing)]
     #[cfg_attr(test, ts(type = "Uint8Array"))]
     pub answers: Vec<NodeAnswer>,
-    /// How many nodes say yes; for `service`, how many shards they serve.
+    /// How many nodes answer yes; for `service`, how many shards they serve.
     pub yes: u32,
-    /// `yes`, without the nodes that have not heard of this very crash, leave or return.
+    /// Like `yes`, but without the nodes that have not learned of this particular crash, leave or return.
     pub informed: u32,
-    /// For each node, what it has heard of that event if its answer alone would mislead. Empty if none would.
+    /// For each node whose answer alone would be misleading, what it knows of the event. Empty if there is no such
+    /// node.
     pub awareness: Vec<Option<Awareness>>,
-    /// For `members`, how many running nodes each node takes for alive, and how many it should. Both include itself.
-    /// Empty above 60 nodes.
+    /// For `members`, how many running nodes each node considers alive, and how many it should. Both counts include the
+    /// node itself. Empty above 60 nodes.
     pub sees: Vec<[u32; 2]>,
-    /// If `reason` is `no-majority` and there are several datacenters, those that cannot elect a leader, from 1.
+    /// If `reason` is `no-majority` and there are several datacenters, those that cannot elect a leader, numbered from
+    /// 1.
     pub leaderless: Vec<u32>,
     /// How many nodes are in doubt.
     pub doubt: u32,
-    /// How many could say yes.
+    /// The value of `yes` at which the count is complete.
     pub total: u32,
-    /// What is counted, in the plural.
+    /// The plural noun for what is counted, such as "nodes" or "shards".
     pub noun: &'static str,
-    /// Each node's index in `sides`. Empty while the network is whole.
+    /// Each node's index in `sides`. Empty unless the network is partitioned.
     #[serde(skip_serializing)]
     #[cfg_attr(test, ts(type = "Uint16Array"))]
     pub side_of: Vec<u16>,
-    /// The groups of nodes that cannot reach each other, ordered by their lowest node. Empty while there is one.
+    /// The sides of the partition, ordered by their lowest node. Empty unless the network is partitioned.
     pub sides: Vec<QuestionSide>,
     /// The name of the update, the item that was written or removed, or the number that a node was given.
     pub value: Option<String>,
@@ -104,20 +108,21 @@ pub struct ActionQuestion {
     pub steps: Vec<QuestionStep>,
     /// In a store, the data under the current key.
     pub store: Option<StoreView>,
-    /// If it is stuck because no path leads to the other nodes, why. That is more exact than `reason` or `waiting`.
+    /// The break in the topology, if the question is stuck because of one. More specific than `reason` or `waiting`.
     pub gap: Option<Gap>,
     /// The link that was cut or restored, if the command named just one.
     pub link: Option<QuestionLink>,
     /// The node that was added.
     pub newcomer: Option<Newcomer>,
-    /// If one word was written at several nodes at once, those writes compete, and this question is about the winner.
-    /// `rumor` then asks who has the word from any of them. Its `id` is not a command's index.
+    /// If the same value was written at several nodes at once, the outer question is about the winning write, and this
+    /// one asks who has the value from any of the writes. Its `id` is not a command's index.
     pub rumor: Option<Box<ActionQuestion>>,
-    /// If kills, or restarts, followed one another before the answer, each of them in order. Otherwise empty.
+    /// If the question covers several consecutive kills or restarts, each of them in order. Otherwise empty.
     pub series: Vec<super::SeriesCommand>,
     /// Whether this kill came while the earlier question's update was still spreading, and caused no outage.
     pub interrupts: bool,
-    /// If it follows several writes, each of them in order. `value` is then unset, and a replica needs those to its keys.
+    /// If the question tracks several writes, each of them in order. `value` is then unset, and a replica needs only
+    /// the writes to its own keys.
     pub writes: Vec<super::StoreWrite>,
     /// For `service` and `leader`, the earlier fault whose outage was still open at `start`.
     pub outage_cause: Option<super::OutageCause>,
@@ -131,21 +136,21 @@ pub struct ActionQuestion {
 #[non_exhaustive]
 pub struct Relapse {
     pub start: f64,
-    /// `None` while it lasts.
+    /// When the answer held again. `None` while the relapse lasts.
     pub end: Option<f64>,
 }
 
-/// Why an action left nothing to time.
+/// The outcome of an action that has no duration to measure.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 #[serde(rename_all = "kebab-case")]
 #[non_exhaustive]
 pub enum QuestionOutcome {
-    /// The write failed, and no node took it.
+    /// The write failed, and no node stored it.
     Refused,
-    /// The nodes were back before anyone had missed them.
+    /// The nodes came back before any other node noticed that they were gone.
     Unnoticed,
-    /// A manual failover gave up.
+    /// A manual failover timed out.
     TimedOut,
     /// The answer already held before the action.
     Unaffected,
@@ -157,29 +162,29 @@ pub enum QuestionOutcome {
 #[serde(rename_all = "kebab-case")]
 #[non_exhaustive]
 pub enum QuestionKind {
-    /// Does it have the update?
+    /// Does the node have the update?
     Update,
-    /// Is its estimate within 1% of the average?
+    /// Is the node's estimate within 1% of the average?
     Average,
-    /// Has it given up on the subjects, which have crashed or are paused?
+    /// Has the node declared the crashed or paused subjects dead?
     Dead,
-    /// Has it given up on the subjects, which were told to leave?
+    /// Has the node stopped treating the subjects, which were told to leave, as members?
     Left,
-    /// Does it take the subjects for alive?
+    /// Does the node consider the subjects alive?
     Back,
-    /// Has it declared the other sides dead?
+    /// Has the node declared the other sides of the partition dead?
     Split,
-    /// Does it take every running node for alive?
+    /// Does the node consider every running node alive?
     Members,
-    /// Does it serve a shard?
+    /// Does the node serve a shard?
     Service,
-    /// Does it have a leader?
+    /// Does the node have a leader?
     Leader,
     /// Does this replica have the write?
     Replicas,
 }
 
-/// What raised a question.
+/// The kind of action that raised a question.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 #[serde(rename_all = "kebab-case")]
@@ -214,11 +219,11 @@ pub enum QuestionAction {
 #[serde(rename_all = "kebab-case")]
 #[non_exhaustive]
 pub enum QuestionState {
-    /// Not yet, or not at the moment.
+    /// The question is not answered at the moment, but waiting may help.
     Open,
-    /// It has.
+    /// The question is answered.
     Answered,
-    /// Not without another action.
+    /// The question cannot be answered without another action.
     Stuck,
 }
 
@@ -233,7 +238,8 @@ pub enum NodeAnswer {
     Unasked = 0,
     /// No.
     No = 1,
-    /// It suspects, knows only a part, knows that it has no leader, or has a write that no leader has accepted.
+    /// The node only suspects the subjects, knows about only some of them, knows that it has no leader, or has a write
+    /// that no leader has accepted.
     Doubt = 2,
     /// Yes.
     Yes = 3,
@@ -241,53 +247,54 @@ pub enum NodeAnswer {
     Down = 4,
 }
 
-/// What a cluster is waiting for. The first six are actions, so the question is stuck.
+/// What a cluster is waiting for. The first six variants need an action from the user, so the question is stuck.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 #[serde(rename_all = "kebab-case")]
 #[non_exhaustive]
 pub enum Waiting {
-    /// The end of the partition.
+    /// Waiting for the partition to heal.
     Heal,
-    /// A paused node to resume.
+    /// Waiting for a paused node to resume.
     Resume,
-    /// A replica to restart.
+    /// Waiting for a crashed node to restart.
     Restart,
-    /// A join, because some nodes never met, or no longer contact each other.
+    /// Waiting for a join, because some nodes never met, or no longer contact each other.
     Join,
-    /// The commit of a staged change.
+    /// Waiting for a staged change to be committed.
     Commit,
-    /// Packet loss to drop below 100%.
+    /// Waiting for packet loss to drop below 100%.
     Loss,
-    /// Gossip to reach the others.
+    /// Waiting for gossip to reach the remaining nodes.
     Gossip,
-    /// A probe or a heartbeat to time out.
+    /// Waiting for a probe or a heartbeat to time out.
     Detection,
-    /// A suspicion to time out.
+    /// Waiting for a suspicion to time out.
     Suspicion,
-    /// Nodes to contact those that they took for dead.
+    /// Waiting for nodes to contact peers that they considered dead.
     Reconnect,
-    /// The election of a leader.
+    /// Waiting for a leader to be elected.
     Election,
-    /// A replica to take over.
+    /// Waiting for a replica to take over.
     Failover,
-    /// Nodes that refuse clients to accept them again.
+    /// Waiting for nodes that refuse clients to accept them again.
     Rejoin,
-    /// Nodes without a majority to stop serving.
+    /// Waiting for nodes without a majority to stop serving.
     StepDown,
-    /// The reply to a client.
+    /// Waiting for the reply to a client.
     Client,
-    /// A hint to be delivered.
+    /// Waiting for a hint to be delivered.
     Handoff,
-    /// Read repair or anti-entropy.
+    /// Waiting for read repair or anti-entropy.
     Repair,
-    /// A leaving node to stop.
+    /// Waiting for a leaving node to stop.
     Departure,
-    /// The rest of a rolling restart.
+    /// Waiting for a rolling restart to finish.
     Rolling,
-    /// Nothing in particular: a cut that splits nobody off may or may not cause false alarms.
+    /// Waiting to see whether a cut that does not partition the cluster causes false suspicions.
     FalseAlarm,
-    /// A way around a cut that splits nobody off. The answer is overdue, and may not come without a heal.
+    /// Waiting for messages to get around a cut that does not partition the cluster. The answer is overdue, and may not
+    /// come without a heal.
     Detour,
 }
 
@@ -296,19 +303,19 @@ pub enum Waiting {
 #[cfg_attr(test, derive(ts_rs::TS))]
 #[non_exhaustive]
 pub struct QuestionSide {
-    /// Its nodes, as ranges that include both ends.
+    /// The side's nodes, as inclusive ranges.
     pub nodes: Vec<[NodeId; 2]>,
-    /// The question's count on this side.
+    /// The question's `yes` count on this side.
     pub yes: u32,
-    /// See `yes`.
+    /// The question's `total` count on this side.
     pub total: u32,
-    /// Why it cannot serve, or elect a leader.
+    /// Why the side cannot serve clients or elect a leader.
     pub reason: Option<Reason>,
-    /// In a store, whether a read of the current key succeeds at its running nodes. Unset if that depends on the node.
+    /// In a store, whether a read of the current key succeeds on this side. Unset if that depends on the node.
     pub can_read: Option<bool>,
-    /// The same for a write.
+    /// In a store, whether a write to the current key succeeds on this side. Unset if that depends on the node.
     pub can_write: Option<bool>,
-    /// Whether requests may hang, and then fail, until its nodes have noticed whom they cannot reach.
+    /// Whether requests may hang, and then fail, until the side's nodes have noticed which peers are unreachable.
     pub may_hang: bool,
 }
 
@@ -317,15 +324,15 @@ pub struct QuestionSide {
 #[cfg_attr(test, derive(ts_rs::TS))]
 #[non_exhaustive]
 pub struct QuestionStep {
-    /// What happened.
+    /// The kind of event.
     pub id: StepId,
-    /// When.
+    /// The time of the event.
     pub at: f64,
-    /// Who did it.
+    /// The node at which the event happened.
     pub node: NodeId,
-    /// Whom it is about, or whom the node replaced.
+    /// The node that the event is about, or that `node` replaced.
     pub peer: NodeId,
-    /// The votes that it won, and the number of voters.
+    /// The number of votes that `node` won, and the number of voters.
     pub votes: Option<[u32; 2]>,
 }
 
@@ -352,11 +359,11 @@ pub enum StepId {
 pub struct StoreView {
     /// The key.
     pub key: String,
-    /// The nodes that are meant to store it.
+    /// The nodes that are meant to store the key.
     pub replicas: Vec<NodeId>,
     /// Each replica, and every other node that holds a copy or a hint.
     pub copies: Vec<StoreCopy>,
-    /// The request that brought the question up, or that was still waiting then.
+    /// The request that raised the question, or that was still pending at that time.
     pub client: Option<StoreClient>,
     /// Whether the key's latest write is a removal, whose item came back when siblings were merged.
     pub is_resurrected: bool,
@@ -369,11 +376,11 @@ pub struct StoreView {
 pub struct StoreCopy {
     /// The node.
     pub node: NodeId,
-    /// The items in all of its versions.
+    /// The items in all of the node's versions.
     pub values: Vec<String>,
-    /// How many versions it has. More than one are siblings.
+    /// How many versions the node has. If there are several, they are siblings.
     pub versions: u32,
-    /// What it keeps for others.
+    /// The hints that the node holds for other replicas.
     pub hints: Vec<StoreHint>,
 }
 
@@ -387,22 +394,22 @@ pub struct StoreHint {
     pub values: Vec<String>,
 }
 
-/// A client's request, and what came of it.
+/// A client's request and its result.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 #[non_exhaustive]
 pub struct StoreClient {
-    /// The node that it was sent to.
+    /// The node that the request was sent to.
     pub node: NodeId,
-    /// When it was sent.
+    /// When the request was sent.
     pub at: f64,
-    /// Whether it is a write or a removal.
+    /// Whether the request is a write or a removal, rather than a read.
     pub is_write: bool,
-    /// How it went.
+    /// The status of the request.
     pub verdict: ClientVerdict,
-    /// If it failed because its node reaches too few replicas: how many it reaches, and how many it needs.
+    /// The `[reachable, needed]` replica counts, if the request failed because its node reaches too few replicas.
     pub shortfall: Option<[u32; 2]>,
-    /// When it succeeded or failed.
+    /// When the request succeeded or failed.
     pub answered_at: Option<f64>,
     /// The items that a read returned, or that a write adds.
     pub values: Vec<String>,
@@ -410,13 +417,13 @@ pub struct StoreClient {
     pub missing: Vec<String>,
     /// The items that a stale read holds, although they were removed.
     pub removed: Vec<String>,
-    /// The writes to its key that were under way during a read. A fresh read may or may not return them.
+    /// For a read, the writes to the same key that overlapped it. A fresh read may or may not return them.
     pub overlapping: Vec<super::StoreWrite>,
-    /// Whether the read found their removal, but they came back when siblings were merged.
+    /// Whether the read saw the removal of the `removed` items, but they came back when siblings were merged.
     pub is_resurrected: bool,
 }
 
-/// How a client's request went.
+/// The status of a client's request.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 #[serde(rename_all = "kebab-case")]

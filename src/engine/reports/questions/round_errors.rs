@@ -12,7 +12,7 @@ pub(super) struct RoundErrors {
     pub round: Duration,
     /// Each node's error after its latest handler.
     errors: Vec<f64>,
-    /// The largest at the start, and at the end of each round that has passed.
+    /// The largest error at the start, and at the end of each completed round.
     largest: Vec<f64>,
 }
 
@@ -22,7 +22,7 @@ impl RoundErrors {
         Self { start: world.now(), round: world.interval(), errors, largest: Vec::new() }
     }
 
-    /// Call it after a node's handler, or with nobody after a command.
+    /// Updates the error of `node` after its handler. After a command, pass `NodeId::NOBODY` to update all nodes.
     pub fn update(&mut self, world: &dyn World, node: NodeId, average: f64) {
         if self.largest.len() == MAX_ROUNDS {
             return;
@@ -36,7 +36,7 @@ impl RoundErrors {
         }
     }
 
-    /// Returns the errors up to the round that includes `end`. If that is under way, it has the present error.
+    /// Returns the errors up to the round that includes `end`. An unfinished round gets the current error.
     pub fn read(&self, end: Instant) -> Vec<f64> {
         let mut largest = self.largest.clone();
         largest.resize((self.round_at(end) + 1).min(MAX_ROUNDS), self.current());

@@ -1,4 +1,4 @@
-//! Follows kills, or restarts, that come one after another and make a single question.
+//! Merges consecutive kills, or consecutive restarts, into a single question.
 
 use super::raise::Raised;
 use super::topic::Topic;
@@ -9,7 +9,7 @@ use crate::lab::facts::is_master;
 use crate::protocol::{Belief, NodeId, Note};
 use serde::Serialize;
 
-/// A question about more nodes has no milestones for each of them.
+/// A question about more nodes than this does not record milestones per node.
 const MAX_FOLLOWED_SUBJECTS: usize = 24;
 
 /// One of the commands that a question is about.
@@ -17,23 +17,24 @@ const MAX_FOLLOWED_SUBJECTS: usize = 24;
 #[cfg_attr(test, derive(ts_rs::TS))]
 #[non_exhaustive]
 pub struct SeriesCommand {
-    /// When it acted, in microseconds.
+    /// When the command ran, in microseconds.
     pub at: f64,
-    /// The nodes that it acted on.
+    /// The nodes that the command affected.
     pub nodes: Vec<NodeId>,
 }
 
 #[derive(Clone, Default)]
 pub(super) struct Series {
-    /// Empty for a single command.
+    /// The merged commands. Empty if there is only one.
     pub commands: Vec<SeriesCommand>,
-    /// The first suspicion, verdict or sighting of each subject, in order of time.
+    /// When each subject was first suspected, declared dead or seen alive, in order of time.
     milestones: Vec<QuestionStep>,
-    /// The first verdict on a master that is not a subject. An outage may go back to an earlier action.
+    /// The first time that a master other than the subjects was declared dead. An earlier action may have caused the
+    /// outage.
     other_outage: Option<QuestionStep>,
 }
 
-/// Returns whether another command of the same kind would join a question now.
+/// Returns whether another command of the same kind at time `now` would be merged into `question`.
 pub(super) fn can_extend(question: &ActionQuestion, now: f64) -> bool {
     let is_pending = match question.state {
         QuestionState::Open => question.relapses.is_empty(),
@@ -44,7 +45,7 @@ pub(super) fn can_extend(question: &ActionQuestion, now: f64) -> bool {
 }
 
 impl Raised {
-    /// Returns its subjects and series, with a command that has just acted on `nodes`.
+    /// Returns the question's subjects and series, extended by a command that has just affected `nodes`.
     pub fn extended(&self, world: &dyn World, nodes: Vec<NodeId>) -> (Vec<NodeId>, Series) {
         let (mut subjects, mut series) = ([&self.subjects[..], &nodes].concat(), self.series.clone());
         subjects.sort_unstable();
@@ -96,7 +97,8 @@ impl Raised {
         }
     }
 
-    /// Replaces the first suspicion, verdict and sighting among `steps` with those of each subject.
+    /// Replaces the overall first `Suspected`, `DeclaredDead` and `SeenAlive` steps with the first ones for each
+    /// subject.
     pub fn expand_steps(&self, steps: &mut Vec<QuestionStep>) {
         let is_followed = matches!(
             (self.action, &self.topic),

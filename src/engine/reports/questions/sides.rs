@@ -1,4 +1,4 @@
-//! The groups of nodes between which no message can pass in either direction.
+//! The sides of a partition: groups of nodes between which no message can pass in either direction.
 
 use super::QuestionSide;
 use crate::engine::reports::world::World;
@@ -8,7 +8,7 @@ use crate::sim::network::Cuts;
 /// Each node's side, numbered in the order of their lowest nodes.
 #[derive(Clone, Default)]
 pub(super) struct Sides {
-    /// Empty while the network is whole.
+    /// Each node's side. Empty unless the network is partitioned.
     column: Vec<u16>,
     /// The number of sides after the first.
     others: usize,
@@ -26,7 +26,8 @@ impl Sides {
         Self::joined_by(world, |there, back| there && back)
     }
 
-    /// `joins` is told whether each direction of a link is open.
+    /// Groups the nodes into sides. `joins` gets whether each direction of a link is open, and decides if it connects
+    /// them.
     fn joined_by(world: &dyn World, joins: fn(bool, bool) -> bool) -> Self {
         let Some(cuts) = world.cuts() else { return Self::default() };
         let classes = classes(cuts, world.settings().nodes as usize);
@@ -53,7 +54,7 @@ impl Sides {
         self.classes.is_empty() || world.cuts().is_none_or(|cuts| !cuts.closes(from, to))
     }
 
-    /// Returns one wanted node of each class that has any.
+    /// Returns the first node that satisfies `is_wanted` in each class of nodes that all cuts treat alike.
     pub fn representatives(&self, world: &dyn World, is_wanted: &dyn Fn(NodeId) -> bool) -> Vec<NodeId> {
         let mut found = vec![false; self.classes.iter().max().map_or(1, |last| last + 1)];
         let count = found.len();

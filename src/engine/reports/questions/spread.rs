@@ -1,4 +1,4 @@
-//! Who has an update, and who has found the average?
+//! The questions about dissemination: which nodes have an update, and which have converged on the average.
 
 use super::obstacles::{self, Islands};
 use super::sides::Sides;
@@ -88,7 +88,8 @@ pub(super) fn written(topic: &Topic, world: &dyn World) -> Vec<Update> {
     all.into_iter().filter(|update| !is_purged(world, *update)).collect()
 }
 
-/// If a topic's word was written several times at once, returns the topic of the first write, which the others cover.
+/// If the topic's value was written at several nodes at once, returns a topic for the first write, which the others
+/// supersede.
 pub(super) fn shared_word(topic: &Topic, world: &dyn World) -> Option<Topic> {
     let Topic::Updates(updates) = topic else { return None };
     // Under a merge rule, each write has its own writer and value.
@@ -109,7 +110,7 @@ fn update_outlook(world: &dyn World, sides: &Sides, update: Update, poll: &Poll)
         return Outlook::Never(reason);
     }
     if world.is_reactive() && !world.is_undelivered(&|_, to, _| !world.is_frozen(to)) {
-        // What is left lies in the inboxes of paused nodes.
+        // The only undelivered messages are in the inboxes of paused nodes.
         let can_help = world.is_undelivered(&|_, to, tells| !tells || poll.dissents(to));
         return if can_help { Outlook::Waiting(Waiting::Resume) } else { Outlook::Never(Reason::SpreadStopped) };
     }

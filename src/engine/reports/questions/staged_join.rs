@@ -1,4 +1,4 @@
-//! A join that is staged while committed transfers are under way freezes them until the next commit.
+//! Handles joins that are staged while committed transfers are in progress, which stalls them until the next commit.
 
 use super::raise::Raised;
 use super::sides::Sides;
@@ -7,7 +7,7 @@ use crate::engine::reports::world::World;
 use crate::protocol::NodeId;
 use crate::report::Intent;
 
-/// Returns whether a question is about such a join, and no commit is on its way.
+/// Returns whether the question's staged join is stalling transfers, and no commit is on its way.
 pub(super) fn freezes_transfers(world: &dyn World, raised: &Raised) -> bool {
     if raised.action != QuestionAction::Join {
         return false;
@@ -21,7 +21,8 @@ pub(super) fn freezes_transfers(world: &dyn World, raised: &Raised) -> bool {
         && world.forwarded_command(Intent::Commit).is_none()
 }
 
-/// Returns the first action that frozen transfers need. A commit is refused until every member has seen the ring.
+/// Returns the first action needed to resume stalled transfers. A commit is refused until every member has seen the
+/// ring.
 pub(super) fn needed_action(world: &dyn World, sides: &Sides) -> Waiting {
     let fault = world.nodes().filter(|node| world.is_running(*node)).find_map(|claimant| {
         let staged = *world.transfer_blockers(claimant).first()?;

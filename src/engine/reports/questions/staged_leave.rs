@@ -1,4 +1,5 @@
-//! What a leave waits for where it is staged, committed, and then agreed on by the members.
+//! Determines what a leave is waiting for, in protocols where it is staged, committed, and then agreed on by all
+//! members.
 
 use super::Waiting;
 use super::sides::Sides;
@@ -52,7 +53,7 @@ pub(super) fn obstacle(world: &dyn World, sides: &Sides, node: NodeId, peer: Nod
     }
 }
 
-/// Returns what a staged leave needs, unless it has begun.
+/// Returns the outlook of a staged leave that has not begun, or `None` once it has.
 pub(super) fn staging_outlook(world: &dyn World, subject: NodeId) -> Option<Outlook> {
     let phases = world.nodes().filter_map(|node| world.command_phase(node, Intent::StageLeave, subject));
     let (needed, without) = match phases.max() {
@@ -64,7 +65,7 @@ pub(super) fn staging_outlook(world: &dyn World, subject: NodeId) -> Option<Outl
     Some(match world.forwarded_command(needed) {
         None => without,
         Some((_, to)) if world.is_frozen(to) => Outlook::Waiting(Waiting::Resume),
-        // It either arrives, or is lost when its connection times out.
+        // The forwarded command either arrives, or is lost when its connection times out.
         Some(_) => Outlook::Waiting(Waiting::Departure),
     })
 }

@@ -6,7 +6,7 @@ use crate::engine::reports::micros;
 use crate::engine::reports::world::World;
 use crate::protocol::{Belief, NodeId, Note};
 
-/// Adds the step that a note is for a question, if it is the first of its kind.
+/// Adds a step for `note` if it is relevant to the question and is the first of its kind.
 pub(super) fn add(steps: &mut Vec<QuestionStep>, raised: &Raised, world: &dyn World, node: NodeId, note: &Note) {
     use QuestionKind::{Back, Dead, Leader, Left, Members, Service, Split};
     let (id, peer, votes) = match (*note, raised.topic.kind()) {

@@ -1,4 +1,4 @@
-//! Times a question from its action until its answer, including the action's aftermath.
+//! Times a question from its action to its answer, allowing for answers that are lost again soon afterward.
 
 use super::Relapse;
 use crate::engine::reports::micros;
@@ -9,11 +9,11 @@ const MAX_RELAPSES: usize = 8;
 
 #[derive(Clone, Default)]
 pub(super) struct Stopwatch {
-    /// An answer that is lost by this time had not really come.
+    /// If the answer is lost again by this time, it is discarded and the stopwatch keeps running.
     pub aftermath_end: Instant,
     /// When the stopwatch stopped.
     end: Option<Instant>,
-    /// When it last ran on, and where it had stood.
+    /// When the stopwatch last resumed, and the `end` that it had before.
     resumed: Option<(Instant, Instant)>,
     pub relapses: Vec<Relapse>,
     is_answered: bool,
@@ -24,18 +24,18 @@ impl Stopwatch {
         Self { aftermath_end, ..Self::default() }
     }
 
-    /// Returns when it stopped, even if a later relapse is under way.
+    /// Returns when the stopwatch stopped, even if the answer has been lost again since.
     pub fn end(&self) -> Option<Instant> {
         self.end
     }
 
-    /// Runs on as if the question had never been answered.
+    /// Resumes timing as if the question had never been answered.
     pub fn discard_answer(&mut self) {
         (self.end, self.is_answered) = (None, false);
     }
 
-    /// Notes whether the question is answered now. A state that lasts for no time does not count, and a relapse that
-    /// another command causes is no part of the aftermath.
+    /// Records whether the question is answered at `now`. States of zero duration are ignored. If a later command
+    /// undoes the answer (`is_commanded`), that is recorded as a relapse and the stopwatch stays stopped.
     pub fn set(&mut self, now: Instant, is_answered: bool, is_commanded: bool) {
         if std::mem::replace(&mut self.is_answered, is_answered) == is_answered {
             return;

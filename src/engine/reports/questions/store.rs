@@ -1,4 +1,4 @@
-//! Which replicas have a write, and what did the client get?
+//! The question about a store's write: which replicas have it, and what the client received.
 
 use super::sides::Sides;
 use super::topic::{Outlook, Poll};
@@ -12,7 +12,8 @@ use crate::report::{ClientRequest, Holding, Reason, RequestStatus, Status, Versi
 use crate::time::Duration;
 use serde::Serialize;
 
-/// How long a coordinator is expected to store a write after the client's node has crashed. Its tally may be an older one.
+/// How long to wait for a coordinator to store a write after the client's node has crashed. The wait is bounded because
+/// the coordinator's incomplete tally may belong to an older request.
 const COORDINATION_TIMEOUT: Duration = Duration::from_secs(2);
 
 /// What a client has written.
@@ -39,7 +40,7 @@ impl StoreWrite {
 #[derive(Clone, PartialEq)]
 pub(super) struct Write {
     pub key: String,
-    /// Its index among the run's requests. `None` if the key has never been written.
+    /// The write's index among the run's requests. `None` if the key has never been written.
     pub request: Option<usize>,
     /// Further writes that the same question follows, to any key.
     pub others: Vec<usize>,
@@ -53,7 +54,7 @@ impl Write {
         Self { request, key: key.to_string(), others: Vec::new() }
     }
 
-    /// Returns each of the others, and then this write alone.
+    /// Splits this into single writes: each of `others`, and then the main write.
     pub fn parts(&self, world: &dyn World) -> Vec<Self> {
         let mut parts = Vec::from_iter(self.others.iter().map(|index| Self::of_request(world, *index)));
         parts.push(Self { others: Vec::new(), ..self.clone() });
@@ -66,7 +67,7 @@ impl Write {
     }
 }
 
-/// A write's request as it stands, and the versions that identify it.
+/// The current state of a write request, and the versions that identify the write.
 #[derive(Clone)]
 pub(super) struct Change {
     request: ClientRequest,
@@ -78,12 +79,12 @@ impl Change {
         Self { request: world.request(index), versions: world.request_versions(index) }
     }
 
-    /// Returns the item that it adds or removes, once that is known.
+    /// Returns the item that the write adds or removes, once that is known.
     fn item(&self) -> Option<String> {
         items(self.request.changed()?).pop()
     }
 
-    /// Returns whether it is in a node's own copy, or in its hint for another node.
+    /// Returns whether the write is in the node's own copy or, if `hint_for` is set, in its hint for that replica.
     fn is_at(&self, world: &dyn World, node: NodeId, hint_for: Option<NodeId>) -> bool {
         if let Some(holding) = world.holding(node, &self.request.key, hint_for, &self.versions) {
             return holding == Holding::Has;
@@ -92,14 +93,14 @@ impl Change {
         self.is_visible_at(world, node, hint_for)
     }
 
-    /// Returns whether a copy or a hint has its item, or lacks it after a removal.
+    /// Returns whether a copy or a hint contains the written item or, for a removal, lacks it.
     fn is_visible_at(&self, world: &dyn World, node: NodeId, hint_for: Option<NodeId>) -> bool {
         let StoreCopy { values, hints, .. } = copy(world, node, &self.request.key);
         let values = hints.into_iter().find(|hint| Some(hint.owner) == hint_for).map_or(values, |hint| hint.values);
         self.request.served.and(self.item()).is_some_and(|item| values.contains(&item) != self.request.is_removal)
     }
 
-    /// Returns whether it has overwritten or undone an earlier write, in some copy or hint.
+    /// Returns whether this write has overwritten or undone `earlier` in some copy or hint.
     pub fn replaces(&self, world: &dyn World, earlier: &Self) -> bool {
         let key = &self.request.key;
         let is_replaced_at = |(node, hint_for)| match world.holding(node, key, hint_for, &earlier.versions) {
@@ -123,7 +124,7 @@ impl Change {
         world.holding(node, &self.request.key, None, &self.versions) == Some(Holding::Overwritten)
     }
 
-    /// Returns each node that has it, with the replica for which that is a hint.
+    /// Returns each node that has the write. If the node holds it as a hint, the intended replica is included.
     fn holders(&self, world: &dyn World) -> Vec<(NodeId, Option<NodeId>)> {
         let places = world.nodes().flat_map(|node| {
             let hints = world.copies(node, &self.request.key).into_iter().filter(|row| row.status == Status::Hint);
@@ -132,7 +133,7 @@ impl Change {
         places.filter(|(node, hint_for)| self.is_at(world, *node, *hint_for)).collect()
     }
 
-    /// Returns whether it is a removal that a node has, and a concurrent version has kept the item there.
+    /// Returns whether this is a removal that has reached `copy`, but a concurrent version has kept the item there.
     fn is_undone_at(&self, world: &dyn World, copy: &StoreCopy) -> bool {
         self.request.is_removal
             && self.item().is_some_and(|item| copy.values.contains(&item))
@@ -233,7 +234,7 @@ fn copy(world: &dyn World, node: NodeId, key: &str) -> StoreCopy {
     copy
 }
 
-/// Returns what the nodes hold under a key, and what came of the request with this index.
+/// Returns what the nodes hold under a key, and the result of the request with this index.
 pub(super) fn view(world: &dyn World, key: &str, request: Option<usize>) -> StoreView {
     let replicas = replicas(world, key);
     let matters = |copy: &StoreCopy| replicas.contains(&copy.node) || !copy.values.is_empty() || !copy.hints.is_empty();
@@ -283,7 +284,7 @@ pub(super) fn client(world: &dyn World, index: usize) -> StoreClient {
     }
 }
 
-/// A replica that is down still counts: the write is not complete without it.
+/// Adds the crashed replicas to the poll's totals, because the write is not complete without them.
 pub(super) fn count_crashed(world: &dyn World, sides: &Sides, replicas: &[NodeId], poll: &mut Poll) {
     for node in world.nodes().filter(|node| world.truth(*node) == Truth::Crashed && replicas.contains(node)) {
         poll.total += 1;
@@ -291,7 +292,7 @@ pub(super) fn count_crashed(world: &dyn World, sides: &Sides, replicas: &[NodeId
     }
 }
 
-/// Asks about one write, without its `others`.
+/// Polls the replicas about a single write, ignoring `write.others`.
 pub(super) fn poll(world: &dyn World, sides: &Sides, write: &Write) -> Poll {
     let replicas = write.request.map(|_| replicas(world, &write.key)).unwrap_or_default();
     let change = write.request.map(|index| Change::of(world, index));

@@ -1,7 +1,7 @@
-//! Follows what each node believes about a set of subjects, at a constant average cost per changed belief.
+//! Tracks each node's view of a set of subjects, at a constant amortized cost per change.
 //!
-//! Both halves of an answer ask whether some subject exists, so one example of each is enough. The subjects are
-//! searched again only when a node changes its mind about its example.
+//! A node's answer depends only on whether some subject exists for each of two kinds of [`Evidence`], so one example of
+//! each is enough. The subjects are searched again only when a node changes its view of its example.
 
 use super::NodeAnswer;
 use super::sides::Sides;
@@ -11,8 +11,8 @@ use crate::engine::reports::world::World;
 use crate::lab::facts::is_member;
 use crate::protocol::{Belief, NodeId};
 
-/// Above this size, a new survey takes a subject for noticed across a partition if exactly as many nodes take it for
-/// alive as its own side has. Checking every pair would hold up the command.
+/// Above this size, a new survey assumes that the other sides have declared a subject dead if exactly as many nodes
+/// list it as a member as its own side has. Checking every pair would delay the command.
 const MAX_PAIRWISE_NODES: u32 = 2_000;
 
 /// What a node should believe about a subject.
@@ -35,12 +35,12 @@ pub(super) enum Audience {
     OtherSides,
 }
 
-/// What an example shows.
+/// The property that an example subject demonstrates about a node's view.
 #[derive(Clone, Copy)]
 enum Evidence {
-    /// The node does not believe what it should.
+    /// The node does not hold the expected status for the subject.
     Wrong,
-    /// It has begun to notice that subjects are gone, or has given up one that is alive.
+    /// The node has begun to notice that the subject is gone, or no longer counts a live subject as a member.
     Shaken,
 }
 
@@ -50,7 +50,7 @@ const EVIDENCE: [Evidence; 2] = [Evidence::Wrong, Evidence::Shaken];
 pub(super) struct Survey {
     pub expected: Expected,
     audience: Audience,
-    /// Sorted.
+    /// The nodes that the survey is about, in ascending order.
     pub subjects: Vec<NodeId>,
     is_subject: Vec<bool>,
     /// For each node that is asked, a subject for each kind of [`Evidence`].
@@ -82,7 +82,7 @@ impl Survey {
         survey
     }
 
-    /// Returns, for each side, the subjects that the census does not rule out as examples.
+    /// Returns, for each side, the subjects that could be examples, judging by the cluster-wide status counts.
     fn candidates(&self, world: &dyn World, sides: &Sides, evidence: Evidence) -> Vec<Vec<NodeId>> {
         let (census, is_split) = (world.census().unwrap_or_default(), self.audience == Audience::OtherSides);
         let mut companions = vec![0; sides.count()];

@@ -1,5 +1,7 @@
-//! The questions that a run's commands have raised. It is the run's [`Monitor`], so it sees every answer change, and
-//! rewinds and branches with the run.
+//! Tracks the questions that a run's commands have raised.
+//!
+//! The [`Timeline`] is the run's [`Monitor`], so it sees every change of an answer, and rewinds and branches with the
+//! run.
 
 use super::question::{Question, RUMOR_ID_OFFSET};
 use super::raise::{self, Before, Effect, Raised};
@@ -18,35 +20,35 @@ use crate::sim::Simulation;
 use crate::sim::command::Command;
 use crate::sim::monitor::{Activity, Monitor};
 
-/// The most replies to one command that are kept.
+/// The maximum number of replies to keep for one command.
 const MAX_REPLIES: usize = 8;
 
 #[derive(Clone, Default)]
 pub(crate) struct Timeline {
-    /// The latest question, the earlier one, and the latest about a write, which a read can bring back.
-    /// Each has the index of the command that last brought it up.
+    /// The latest question, the previous one, and the latest about a write, which a read can reopen. Each comes with
+    /// the index of the command that last raised it.
     questions: Vec<(i32, Question)>,
-    /// How many of them are on the stage.
+    /// How many of `questions` are displayed.
     shown: usize,
     /// The latest question's request, or one that was still waiting, as an index into the run's requests.
     request: Option<usize>,
-    /// What nodes have said since the latest command.
+    /// The nodes' replies since the latest command.
     replies: Vec<Reply>,
     sides: Sides,
     has_elections: bool,
     /// How many messages had been sent before the latest command.
     sent_before: u64,
-    /// Set while a command acts.
+    /// The state before the current command. Set only while a command runs.
     before: Option<Before>,
-    /// While a setting is changed, the update that was stuck before.
+    /// The update that was stuck before the current command. Set only if the command changes a setting.
     stuck_update: Option<Topic>,
-    /// The questions that have left the stage, but whose lines still wait for them. The latest first.
+    /// The questions that are no longer displayed, but whose results the story still needs. The latest is first.
     background: Vec<Question>,
     story: StoryWriter,
 }
 
 impl Timeline {
-    /// Makes a run keep its questions from now on.
+    /// Starts tracking the questions of `run`.
     pub(crate) fn attach<P: Protocol, O: Observer>(run: &mut Simulation<P, O>) {
         let timeline = Self::new(&*run);
         run.set_monitor(Some(Box::new(timeline)));
@@ -61,7 +63,7 @@ impl Timeline {
         timeline
     }
 
-    /// Reads what only a command can change.
+    /// Refreshes the cached facts about the cluster that only a command can change.
     fn survey_cluster(&mut self, world: &dyn World) {
         self.sides = Sides::of(world);
         self.has_elections = world.nodes().any(|node| world.leadership(node).is_some());
@@ -71,12 +73,12 @@ impl Timeline {
         world.monitor().and_then(|monitor| monitor.downcast_ref()).expect("the run keeps its questions")
     }
 
-    /// Returns the questions on the stage with their ids, the latest first.
+    /// Returns the displayed questions with their ids, the latest first.
     pub(super) fn shown(&self) -> &[(i32, Question)] {
         &self.questions[..self.shown]
     }
 
-    /// Returns the shown question, or the rumor of one, that has this id.
+    /// Returns the displayed question with this id, which may be the `rumor` nested in another question.
     pub(super) fn find(&self, id: i32) -> Option<&Question> {
         self.shown().iter().find_map(|(own, question)| match *own == id {
             true => Some(question),
@@ -84,8 +86,8 @@ impl Timeline {
         })
     }
 
-    /// Returns one of the shown questions, without the sides' access, and with a `store` only if it is about a write.
-    /// Its `steps` are those of each subject.
+    /// Describes a displayed question for a narrative. Unlike in [`report`](Self::report), `steps` has entries for each
+    /// subject, `store` is set only for a write, and the sides' `can_read` and `can_write` are unset.
     pub(super) fn question(&self, world: &dyn World, id: i32) -> Option<ActionQuestion> {
         let shown = self.find(id)?;
         let request = self.request_of(id, shown);
@@ -95,7 +97,8 @@ impl Timeline {
         Some(question)
     }
 
-    /// Returns a shown question's request. The earlier one keeps its own if a kill has interrupted that.
+    /// Returns the index of a displayed question's request. The earlier question keeps its request if a kill
+    /// interrupted it.
     fn request_of(&self, id: i32, question: &Question) -> Option<usize> {
         let (latest_id, latest) = &self.questions[0];
         let is_own = matches!(&question.raised.topic, Topic::Write(write) if write.request == self.request);
@@ -111,7 +114,7 @@ impl Timeline {
             question.series.clone_from(&shown.raised.series.commands);
             question.interrupts = shown.raised.interrupts && questions.is_empty();
             let key = shown.raised.topic.key().or(key.as_deref());
-            // Both questions are usually about one key, and judging it asks every node.
+            // Both questions are usually about the same key, so reuse the result, which takes a poll of every node.
             let latest = questions.first().and_then(|latest| Some((latest.store.as_ref()?, &latest.sides)));
             if let Some((store, judged)) = latest.filter(|(store, _)| Some(store.key.as_str()) == key) {
                 question.store = Some(StoreView { client: request.and(store.client.clone()), ..store.clone() });
@@ -139,18 +142,18 @@ impl Timeline {
         self.story.report(&Scene { world, sides: &self.sides, staged: &self.questions, background: &self.background })
     }
 
-    /// Lets the story's writer look at the run.
+    /// Calls `write` on the story, and then drops the background questions that the story no longer needs.
     fn write_story(&mut self, world: &dyn World, write: impl FnOnce(&mut StoryWriter, &Scene<'_>)) {
         let scene = Scene { world, sides: &self.sides, staged: &self.questions, background: &self.background };
         write(&mut self.story, &scene);
-        // A read brings back a copy of its question, which then takes the original's place.
+        // A read reopens a copy of its question, which then replaces the original.
         self.background.retain(|question| {
             let is_staged = self.questions.iter().any(|(_, staged)| staged.raised.key() == question.raised.key());
             !is_staged && self.story.watches(&question.raised)
         });
     }
 
-    /// Returns every question that is followed, those for the stage first.
+    /// Returns every tracked question, with the background ones last.
     fn followed(&self) -> impl Iterator<Item = &Question> {
         self.questions.iter().map(|(_, question)| question).chain(&self.background)
     }
@@ -260,7 +263,7 @@ impl Timeline {
         Question::new(raised, world, &self.sides, same.map(|old| old.record.clone()), self.sent_before)
     }
 
-    /// Gives a question the stage.
+    /// Displays `new` as the latest question, and keeps one earlier question that it does not supersede.
     fn show(&mut self, world: &dyn World, mut new: Question, request: Option<usize>) {
         let is_write = |question: &Question| question.raised.topic.key().is_some();
         let earlier = self.shown().iter().position(|(_, old)| !raise::ends(&new.raised, &old.raised));

@@ -13,16 +13,17 @@ use crate::report::Reason;
 /// What a question is about. Lists of nodes are sorted.
 #[derive(Clone, PartialEq)]
 pub(super) enum Topic {
-    /// Empty if nothing has been written.
+    /// Who has these updates? The list is empty if nothing has been written.
     Updates(Vec<Update>),
-    /// The update that a paused node was told to write. Once it has resumed, that is the one at `position` among all.
+    /// The update that a paused node was told to write. Once the node resumes, `position` is its index among all
+    /// updates.
     Held {
         writer: NodeId,
         position: Option<usize>,
     },
     Average,
     Dead(Vec<NodeId>),
-    /// `is_staged` if they leave only after a commit.
+    /// Who knows that `nodes` have left? If `is_staged` is set, they leave only after a commit.
     Left {
         nodes: Vec<NodeId>,
         is_staged: bool,
@@ -30,7 +31,7 @@ pub(super) enum Topic {
     Back(Vec<NodeId>),
     Split,
     Members,
-    /// These nodes must end up as masters.
+    /// Is every shard served? The listed nodes must also end up as masters.
     Service(Vec<NodeId>),
     Leader,
     Write(store::Write),
@@ -52,7 +53,7 @@ pub(super) struct Poll {
     pub doubt: u32,
     pub total: u32,
     pub noun: &'static str,
-    /// Has one entry while the network is whole.
+    /// The counts for each side. Has one entry unless the network is partitioned.
     pub sides: Vec<QuestionSide>,
     pub value: Option<String>,
     pub is_removal: bool,

@@ -10,13 +10,13 @@ use crate::protocol::{Means, NodeId, Note, Update};
 use crate::report::Leadership;
 use crate::time::Instant;
 
-/// In a larger cluster, what an outage waits for is judged once per round instead of in every report. Counts stay exact.
+/// In a larger cluster, an outage's outlook is recomputed once per round instead of in every report. Counts stay exact.
 const MAX_EXACT_OUTAGE_NODES: u32 = 24;
 
-/// What is remembered between two polls of every node.
+/// The state needed to update a question's answers incrementally between two full polls.
 #[derive(Clone)]
 pub(super) enum Tracker {
-    /// Empty while the update has yet to be written.
+    /// The tracked updates. Empty until the update has been written.
     Updates(Vec<Update>),
     Average(f64),
     Beliefs(Survey),
@@ -29,17 +29,17 @@ pub(super) enum Tracker {
     Idle,
 }
 
-/// What a handler has done.
+/// The effect of a handler on a question's answers.
 pub(super) enum Finding {
     Nothing,
-    /// Its node has this answer, possibly because of its belief about another node.
+    /// The handler's node now has this answer. Includes the peer whose status change caused it, if any.
     Answer(NodeAnswer, Option<NodeId>),
     /// Any answer may have changed.
     PollAgain,
 }
 
 impl Tracker {
-    /// Asks every node, and returns the tracker that goes on from there.
+    /// Polls every node, and returns the result together with a tracker that keeps it up to date.
     pub fn start(topic: &Topic, world: &dyn World, sides: &Sides) -> (Self, Poll) {
         if let Some(survey) = membership::survey(topic, world, sides) {
             let poll = membership::ask(topic, world, sides, &survey);
@@ -72,7 +72,7 @@ impl Tracker {
         !matches!(self, Self::Updates(_) | Self::Beliefs(_) | Self::Idle)
     }
 
-    /// Returns whether it follows updates, and these notes are only about those of other writers.
+    /// Returns whether the tracked updates are unaffected, because `notes` only concern updates from other writers.
     pub fn ignores(&self, notes: &[(NodeId, Note)]) -> bool {
         let Self::Updates(updates) = self else { return false };
         let is_unrelated = |note: &Note| match note {
@@ -83,7 +83,7 @@ impl Tracker {
         !updates.is_empty() && notes.iter().all(|(_, note)| is_unrelated(note))
     }
 
-    /// Looks at a node whose handler has written `notes`. `old` is its answer before that.
+    /// Checks how a handler that reported `notes` has changed the answer of `node`. `old` is the previous answer.
     pub fn check(
         &mut self,
         world: &dyn World,
@@ -135,7 +135,7 @@ impl Tracker {
         }
     }
 
-    /// Returns `poll` with the outlook of this moment, which also depends on messages in flight and the like.
+    /// Returns `poll` with an up-to-date outlook, which also depends on messages in flight and the like.
     pub fn judge(&self, topic: &Topic, world: &dyn World, sides: &Sides, poll: &Poll) -> Poll {
         match self {
             Self::Updates(updates) if !updates.is_empty() => spread::judge_updates(world, sides, updates, poll.clone()),

@@ -1,7 +1,7 @@
-//! Reads what a narrative's messages say about their subjects.
+//! Reads the member status that each of a narrative's messages carries.
 //!
-//! A receiver's conclusion can differ from that: memberlist only suspects a node that a full sync lists as dead, and
-//! a confirmed suspicion can end in a verdict at once.
+//! The receiver may adopt a different status: memberlist only suspects a node that a full sync lists as dead, and a
+//! confirmation of a suspicion can make the receiver declare the node dead at once.
 
 use super::NarrativeArrow;
 use crate::engine::reports::{Reports, instant, micros};
@@ -16,7 +16,7 @@ const BATCH_EVENTS: u64 = 500;
 impl Reports<'_> {
     /// Sets the `claim` of each arrow that makes its receiver suspect a node or mark it dead.
     pub(super) fn add_claims(&self, arrows: &mut [NarrativeArrow]) {
-        // Other detectors gossip heartbeats, or have a kind of message for their verdicts.
+        // Other detectors gossip only heartbeats, or have a dedicated message kind for declaring a node dead.
         if self.present.detector() != Some(Detector::Suspicion) {
             return;
         }

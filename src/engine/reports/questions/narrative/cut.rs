@@ -1,4 +1,4 @@
-//! The steps after a link is cut: what is lost there, and whether that causes a false alarm.
+//! The narrative steps after a link is cut: which messages are lost, and whether that causes a false suspicion.
 
 use super::incident::What;
 use super::outline::Draft;
@@ -28,7 +28,7 @@ fn blocked<'a>(arrow: NarrativeArrow) -> Draft<'a> {
 }
 
 impl Case<'_> {
-    /// Returns what a failure detector makes of the question's cut link, if it has one.
+    /// Returns the steps that show how the failure detector reacts to the question's cut link, if there is one.
     pub(super) fn link_failure(&self) -> Vec<Option<Draft<'_>>> {
         let is_new_cut = |link: &QuestionLink| self.question.action == QuestionAction::Cut && link.unused.is_none();
         let Some(link) = self.question.link.filter(is_new_cut) else { return Vec::new() };
@@ -42,7 +42,7 @@ impl Case<'_> {
         drafts
     }
 
-    /// Returns the first message that a single cut link has kept from a node without the update.
+    /// Returns the step for the first message that a cut link blocked between a node with the update and one without.
     pub(super) fn blocked_update(&self) -> Option<Draft<'_>> {
         let cuts = &self.world.cuts()?.one_way;
         self.first_blocked(&|&NarrativeArrow { from, to, sent, .. }| {
@@ -64,7 +64,7 @@ impl Case<'_> {
         let acks = self.traced().filter(|send| ancestor(send, 2) == Some(ping.id));
         let direct = Vec::from_iter([ping].into_iter().chain(acks).filter_map(|send| self.lead_up(send, self.end)));
         let lost = direct.iter().find(|arrow| is_cut(arrow) && (self.start..=self.end).contains(&arrow.arrives))?;
-        // The handler that sends the ping also sets the timeout that sends these.
+        // The handler that sends the ping also sets the timer that sends the indirect probe requests.
         let is_request =
             |send: &&Rc<Event>| self.shape(send) == Some(Shape::Request) && ancestor(send, 2) == ancestor(ping, 1);
         let requests = Vec::from_iter(self.traced().filter(is_request));
@@ -111,7 +111,7 @@ impl Case<'_> {
             .map(|first| self.accusation(first))
     }
 
-    /// Returns a step if gossiped heartbeats have kept everyone alive for longer than a crash takes to detect.
+    /// Returns a step if gossiped heartbeats kept every node marked alive for as long as a crash takes to detect.
     fn tolerance(&self, link: QuestionLink) -> Option<Draft<'_>> {
         let (world, at) = (self.world, self.question.aftermath_end);
         let has_heartbeats = matches!(world.detector()?, Detector::Phi(_) | Detector::Timeout(_));

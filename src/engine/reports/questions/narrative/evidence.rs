@@ -19,10 +19,10 @@ use std::rc::Rc;
 pub(super) struct Evidence<'a> {
     pub tracer: &'a Tracer,
     pub witness: &'a Witness,
-    /// Where the trace ends.
+    /// The time at which the trace ends, in microseconds.
     pub end: f64,
     chain: RefCell<Chain<'a>>,
-    /// By departure, sender, receiver and kind.
+    /// The traced messages, keyed by departure time, sender, receiver and kind.
     flights: BTreeMap<(u64, NodeId, NodeId, u8), &'a Flight>,
 }
 
@@ -77,7 +77,7 @@ impl Case<'_> {
         if let Kind::Send { kind, .. } = send.kind { Some(self.kinds[usize::from(kind)].shape) } else { None }
     }
 
-    /// Returns the latest attempt to send a message before `before`, unless it ended before the action.
+    /// Returns an arrow for the latest attempt to send a message by time `before`, unless it ended before the action.
     pub(super) fn lead_up(&self, send: &Event, before: f64) -> Option<NarrativeArrow> {
         let Kind::Send { to, kind, ref attempts, .. } = send.kind else { return None };
         let attempt = attempts.borrow().iter().map(|attempt| attempt.sent).rfind(|sent| *sent <= before);
@@ -86,9 +86,9 @@ impl Case<'_> {
         (to != send.node).then(|| NarrativeArrow::new(send.node, to, kind, [sent, micros(flight.arrives)], flight.fate))
     }
 
-    /// Returns the node's own message that an incident's trigger answers.
+    /// Returns the request that an incident's node sent, if the incident was triggered by the reply.
     pub(super) fn request_behind(&self, incident: &Incident) -> Option<NarrativeArrow> {
-        // Reports and confirmations ride on whatever is sent anyway.
+        // Failure reports and confirmations are piggybacked on other messages, so no request asked for them.
         let was_requested = match &incident.what {
             What::Counted(tally) => {
                 tally.subject == NodeId::NOBODY && tally.nodes.len() > usize::from(tally.nodes.contains(&incident.node))
@@ -114,7 +114,7 @@ impl Case<'_> {
         arrows
     }
 
-    /// Returns the messages that follow from the question's command, in order.
+    /// Returns the traced sends that the question's command caused, in order.
     pub(super) fn commanded_sends(&self) -> impl Iterator<Item = &Rc<Event>> {
         self.traced().filter(|event| event.receiver().is_some() && self.is_commanded(event))
     }
@@ -134,14 +134,14 @@ impl Case<'_> {
             && own.any(|send| is_request(send) && self.has_command_as_root(send))
     }
 
-    /// Returns whether an incident goes back to an order that came before the question's, such as an earlier write.
+    /// Returns whether an incident was caused by a command that preceded the question's own, such as an earlier write.
     pub(super) fn follows_other_order(&self, incident: &Incident) -> bool {
         incident.lineage().any(|event| {
             matches!(event.kind, Kind::Order(_)) && micros(event.at) <= self.start && !self.has_command_as_root(event)
         })
     }
 
-    /// Returns when the request began that an event goes back to, if there is one.
+    /// Returns the start time of the client request or other protocol-specific command that caused `event`, if any.
     pub(super) fn requested_at(&self, event: &Rc<Event>) -> Option<f64> {
         let Event { at, kind: Kind::Command(text), .. } = &**event.lineage().last()? else { return None };
         let mut commands = self.world.commands().iter();
@@ -162,7 +162,8 @@ impl Case<'_> {
         let senders = Vec::from_iter(requests.filter(|send| follows(send)).map(|send| send.node));
         move |event| match self.requested_at(event) {
             Some(_) => follows(event),
-            // A retry after a lost connection goes back to a crash, and a very old request to nothing.
+            // The trace attributes a retry after a lost connection to the crash, and has no cause for a very old
+            // request.
             None => {
                 senders.is_empty()
                     || event.lineage().any(|one| matches!(one.kind, Kind::Disconnect(_)) && senders.contains(&one.node))
@@ -176,7 +177,8 @@ impl Case<'_> {
         event.lineage().last().is_some_and(|root| micros(root.at) == self.start && is_command(root))
     }
 
-    /// Returns the question's command if it is one of the protocol's own. A restart does not count as a request.
+    /// Returns the text of the question's command if it is protocol-specific, such as a client request, and not built
+    /// in.
     pub(super) fn own_command(&self) -> Option<&str> {
         let timed = self.world.commands().get(usize::try_from(self.question.id).ok()?)?;
         self.is_own(timed).then(|| timed.text())

@@ -13,10 +13,10 @@ pub(super) struct Incident {
     pub at: f64,
     pub node: NodeId,
     pub what: What,
-    /// The node that it is about.
+    /// The other node that the incident is about, if any.
     pub subject: Option<NodeId>,
     pub belief: Option<Belief>,
-    /// Unknown for a milestone that changed no recorded answer, unless the run was traced.
+    /// The input that caused the incident. Unknown for a milestone that changed no answer, unless the run was traced.
     pub trigger: Option<Trigger>,
     /// The trigger's event in the trace.
     pub handler: Option<Rc<Event>>,
@@ -26,27 +26,27 @@ pub(super) struct Incident {
 pub(super) enum What {
     /// The node changed its answer.
     Answer { old: NodeAnswer, new: NodeAnswer },
-    /// One of the question's first events of each kind.
+    /// The first event of its kind for the question, such as the first suspicion.
     Milestone(StepId),
-    /// One of its tallies changed to this.
+    /// One of the node's tallies, such as its votes or acks, changed to this value.
     Counted(Count),
-    /// It was denied a vote. The subject is the leader that the voter follows.
+    /// The node was denied a vote. The subject is the leader that the voter follows.
     VoteRefused,
-    /// These further accusers shortened its suspicion to `timeout` microseconds in all.
+    /// Confirmations from `accusers` shortened the node's suspicion to a total of `timeout` microseconds.
     Confirmed { accusers: Vec<NodeId>, timeout: f64 },
-    /// It took a hint.
+    /// The node stored a hint.
     Hinted,
-    /// It got a message from a returning node, or from another side of a healed partition.
+    /// The node received a message from a returning node, or from another side of a healed partition.
     Contact,
-    /// It marked a master alive.
+    /// The node marked a master alive.
     ReachedMaster,
-    /// It marked a node alive for which it has a hint.
+    /// The node marked a peer alive for which it holds a hint.
     ReachedOwner,
-    /// It heard of a new leader.
+    /// The node learned of a new leader.
     Followed,
-    /// It raised its incarnation.
+    /// The node incremented its incarnation number.
     Refuted,
-    /// It was told that it is no longer a master.
+    /// The node learned that it is no longer a master.
     Demoted,
 }
 
@@ -63,13 +63,13 @@ impl Incident {
         if let What::Confirmed { accusers, .. } = &self.what { accusers } else { &[] }
     }
 
-    /// Returns the sender and kind of the message that triggered it.
+    /// Returns the sender and kind of the message that triggered the incident, if it came from another node.
     pub fn message(&self) -> Option<(NodeId, u8)> {
         let Some(Trigger::Message { from, kind, .. }) = self.trigger else { return None };
         (from != self.node).then_some((from, kind))
     }
 
-    /// Returns the role of the message that triggered it.
+    /// Returns the role in which to draw the message that triggered the incident.
     pub fn role(&self) -> Option<ArrowRole> {
         let (from, _) = self.message()?;
         match &self.what {
@@ -85,12 +85,12 @@ impl Incident {
         matches!(self.trigger, Some(Trigger::Timer { .. } | Trigger::Disconnect { .. }))
     }
 
-    /// Returns the traced messages that led to it, each prompted by the next, the latest first.
+    /// Returns the chain of traced messages that led to the incident, latest first. Each was prompted by the next.
     pub fn exchange(&self) -> impl Iterator<Item = &Rc<Event>> {
         self.lineage().take_while(|event| event.peer().is_some()).filter(|event| event.receiver().is_some())
     }
 
-    /// Returns the timer or command that began its [`exchange`](Self::exchange).
+    /// Returns the timer or command that began the incident's [`exchange`](Self::exchange).
     pub fn origin(&self) -> Option<&Rc<Event>> {
         self.lineage().find(|event| event.peer().is_none())
     }
@@ -100,7 +100,7 @@ impl Incident {
     }
 }
 
-/// Returns the incidents in the record, among the question's milestones and in the replay, in order of time.
+/// Collects the incidents from the answer record, the question's milestones and the replay, in order of time.
 pub(super) fn collect(question: &ActionQuestion, record: &AnswerRecord, witness: Option<&Witness>) -> Vec<Incident> {
     let handlers = |at, node| witness.into_iter().flat_map(move |witness| witness.handlers_at(at, node));
     let mut incidents = witness.map(|witness| witness.incidents.clone()).unwrap_or_default();
@@ -108,7 +108,7 @@ pub(super) fn collect(question: &ActionQuestion, record: &AnswerRecord, witness:
         let handler = handlers(step.at, step.node).find(|handler| handler.has_notes);
         let change = record.changes.iter().find(|change| (change.at, change.node) == (step.at, step.node));
         let trigger = handler.map(|handler| &handler.trigger).or(change.map(|change| &change.trigger));
-        // A restarted node reports the verdicts that it loads from disk, but it has detected nothing.
+        // A restarted node reports the member states that it loads from disk, but it has detected nothing.
         let is_accusation = matches!(step.id, StepId::Suspected | StepId::DeclaredDead);
         if is_accusation && matches!(trigger, Some(Trigger::Command { .. })) {
             continue;

@@ -7,7 +7,7 @@ use crate::engine::reports::questions::{Newcomer, StepId};
 impl Case<'_> {
     pub(super) fn join(&self, newcomer: Newcomer) -> Vec<Option<Draft<'_>>> {
         let first = self.milestone(StepId::SeenAlive);
-        // A member may check on the new node before it believes the news.
+        // A member may probe the new node before it marks it alive.
         let introduction = self.told().filter(|one| first.is_some_and(|first| first.at < one.at)).find_map(|one| {
             let is_secondhand = one.message().is_some_and(|(from, _)| from != newcomer.node);
             (is_secondhand || self.world.ring().is_some()).then(|| Draft::of(Id::Introduced, one))

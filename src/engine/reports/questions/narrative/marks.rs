@@ -10,14 +10,14 @@ use crate::engine::reports::questions::{NodeAnswer, QuestionAction as Action, Qu
 use crate::protocol::{Belief, NodeId, Shape};
 use std::cmp::Reverse;
 
-/// Returns whether a later incident at the same node takes the place of a cause.
+/// Returns whether `later` supersedes `cause` as the incident to show for their node.
 fn replaces(later: &Incident, cause: &Incident) -> bool {
     match (&later.what, &cause.what) {
         _ if later.node != cause.node || later.at == cause.at && later.trigger == cause.trigger => false,
         (What::Counted(new), What::Counted(old)) => new.id != old.id,
-        // A confirmation that hid a node's cause would seem to have told it.
+        // If a confirmation replaced the earlier cause, it would look like the message that first informed the node.
         (What::Confirmed { .. } | What::Hinted, _) | (_, What::Demoted | What::ReachedMaster) => false,
-        // Who told a node is still of interest after it has crashed, and when it is back with the same answer.
+        // Keep showing who informed a node after it crashes, and after it comes back with the same answer.
         (What::Answer { new: NodeAnswer::Down, .. }, _) => false,
         (What::Answer { old: NodeAnswer::Down, new }, _) => Some(*new) != cause.answer(),
         (What::Answer { .. }, What::Counted(_)) => later.subject.is_some() || later.message().is_some(),
@@ -30,7 +30,7 @@ fn replaces(later: &Incident, cause: &Incident) -> bool {
 /// Returns the answer that an incident brings or counts toward.
 fn answer_of(incident: &Incident) -> NodeAnswer {
     match &incident.what {
-        // A replica is asked only while it refuses clients.
+        // A replica is polled only while it refuses clients, so a change to `Unasked` counts as a yes.
         What::Answer { new, .. } if *new != NodeAnswer::Unasked => *new,
         What::Counted(tally) if tally.subject != NodeId::NOBODY => NodeAnswer::Doubt,
         What::Confirmed { .. } | What::Hinted | What::Demoted => NodeAnswer::Doubt,
@@ -44,7 +44,7 @@ impl Case<'_> {
             let has_it = |draft: &&Draft<'_>| draft.incidents.iter().any(|own| std::ptr::eq(*own, incident));
             drafts.iter().find(has_it).map(|draft| &draft.step)
         };
-        // Only an update's causes outlast the action that asks about it again.
+        // Only a question about an update also shows the causes from before its latest action.
         let since = if self.question.kind == QuestionKind::Update { self.record.start } else { self.start };
         let is_shown = |one: &&Incident| one.at >= since && (one.answer().is_some() || step_of(one).is_some());
         let shown: Vec<_> = self.incidents.iter().filter(is_shown).collect();
@@ -54,7 +54,7 @@ impl Case<'_> {
         let mut arrows = Vec::new();
         for (index, incident) in shown.iter().enumerate() {
             let (later, step) = (&shown[index + 1..], step_of(incident));
-            // The answer that completes a tally keeps all that it counted.
+            // The change of answer that completes a tally does not hide the messages that the tally counted.
             let is_counted = incident.tally().is_some() || !incident.accusers().is_empty();
             let is_counting = |later: &Incident| is_counted && step.is_some_and(|step| later.at <= step.at);
             let replaced =
@@ -90,7 +90,7 @@ impl Case<'_> {
             }
         }
         for Draft { step, lead_ups, .. } in drafts {
-            // A request's messages are one picture.
+            // All messages of a client request stay visible together.
             let is_request = matches!(step.id, Id::Asked | Id::Quorum | Id::Replied);
             let until = self.end_of_step(narrative, step.at).filter(|_| !is_request);
             arrows.extend(lead_ups.iter().map(|arrow| NarrativeArrow { until, ..arrow.clone() }));
@@ -105,7 +105,7 @@ impl Case<'_> {
         narrative.timers = self.awaited_timers(drafts);
     }
 
-    /// Returns whether an arrow answers a read, and so does not bring the write that follows it.
+    /// Returns whether `arrow` is a reply to the read that precedes a write, and so does not carry the write itself.
     fn is_read_reply(&self, incident: &Incident, arrow: &NarrativeArrow, step: Option<&NarrativeStep>) -> bool {
         match step.map(|step| step.id) {
             None | Some(Id::Settled) => {
@@ -118,19 +118,19 @@ impl Case<'_> {
         }
     }
 
-    /// Returns whether a node takes a leave for a crash. That makes it say yes, but does not tell it of the leave.
+    /// Returns whether a node mistakes a leave for a crash. It then answers yes without having learned of the leave.
     fn mistakes_leave(&self, incident: &Incident) -> bool {
         self.question.kind == QuestionKind::Left && incident.belief == Some(Belief::Dead)
     }
 
-    /// Returns whether a node comes to believe what the question asks. One that took a leave for a crash said yes before.
+    /// Returns whether a node learns the fact in question. One that mistook a leave for a crash may already answer yes.
     fn is_discovery(&self, incident: &Incident) -> bool {
         let is_yes = incident.belief.is_some() && incident.answer() == Some(NodeAnswer::Yes);
         is_yes && !self.mistakes_leave(incident)
             || self.question.kind == QuestionKind::Left && incident.belief == Some(Belief::Left)
     }
 
-    /// Returns whether it asks about an outage that nodes may have noticed before its action.
+    /// Returns whether the question is about an outage that nodes may have noticed before the question's action.
     fn continues_outage(&self) -> bool {
         let is_outage = matches!(self.question.kind, QuestionKind::Service | QuestionKind::Leader);
         let is_recovery =
@@ -143,7 +143,7 @@ impl Case<'_> {
         latest.map(|change| &change.answer).or(self.record.initial.get(node.index())) == Some(&NodeAnswer::Yes)
     }
 
-    /// Returns when the next step or round takes the stage from the one that includes `at`.
+    /// Returns the time at which the next step or round replaces the one that includes `at` on screen.
     fn end_of_step(&self, narrative: &Narrative, at: f64) -> Option<f64> {
         if let Some(length) = narrative.round {
             let round = |at: f64| ((at - self.record.start) as u64).div_ceil((length as u64).max(1));
@@ -155,7 +155,7 @@ impl Case<'_> {
     }
 
     fn lead_ups_of(&self, incident: &Incident) -> Vec<NarrativeArrow> {
-        // Where no timer counts down to a verdict, every node has its own failed attempt.
+        // Without a suspicion timer, each node declares the peer dead after a failed attempt of its own.
         let is_own_verdict = incident.is_own_finding() && incident.belief == Some(Belief::Dead);
         match incident.what {
             What::Answer { .. } if is_own_verdict && self.timers.is_empty() => self.failed_attempts(incident),
@@ -173,7 +173,7 @@ impl Case<'_> {
         let kind = if matches!(incident.trigger, Some(Trigger::Timer { .. })) { "timer" } else { "disconnect" };
         // A milestone usually changes an answer too.
         let milestone = findings.pop_if(|last| (last.at, last.node) == (at, node));
-        // A node may begin or cease to serve without having noticed anything.
+        // In these questions, a node's answer can change without the node having detected a fault.
         let is_about_fault =
             !matches!(self.question.kind, QuestionKind::Update | QuestionKind::Replicas | QuestionKind::Service);
         let is_earliest = is_about_fault && self.record.skipped == 0 && earlier.iter().all(|one| one.at == at);

@@ -1,7 +1,8 @@
-//! Tells how a question came to its answer: its steps, with their messages, timers and tallies.
+//! Explains how the cluster reached a question's answer, as a few steps with their messages, timers and tallies.
 //!
-//! The record says who changed their answer. In a small cluster, a traced replay with a [`witness`] adds what led up
-//! to that. The [`outline`] picks the steps from these [`incident`]s, and [`marks`] decides what is shown for how long.
+//! The answer record shows which nodes changed their answer. In a small cluster, a traced replay with a [`witness`]
+//! adds the causes. The [`outline`] picks the steps from these [`incident`]s, and [`marks`] decides what is shown for
+//! how long.
 
 mod claims;
 mod cut;
@@ -42,11 +43,11 @@ struct Case<'a> {
     question: &'a ActionQuestion,
     record: &'a AnswerRecord,
     kinds: &'a [MessageKind<'a>],
-    /// When the question was last brought up. For a read, that is after the start of its write's question.
+    /// The time of the latest action that raised the question. A read raises the question of an earlier write again.
     start: f64,
     /// No step is later than this.
     end: f64,
-    /// In order of time.
+    /// The events that may become steps, in order of time.
     incidents: Vec<Incident>,
     timers: &'a [NarrativeTimer],
     evidence: Option<Evidence<'a>>,
@@ -63,7 +64,7 @@ fn client_of(question: &ActionQuestion) -> Option<&StoreClient> {
     question.store.as_ref()?.client.as_ref().filter(|_| question.kind == QuestionKind::Replicas)
 }
 
-/// An estimate comes from many shares, so no single message is its cause.
+/// Returns whether answers can be traced to single messages. An estimate of the average comes from many, so it cannot.
 fn has_causes(question: &ActionQuestion) -> bool {
     question.kind != QuestionKind::Average
 }
@@ -120,8 +121,10 @@ impl Reports<'_> {
         Some(narrative)
     }
 
-    /// Does about `max_events` of the replay that [`narrative`](Self::narrative) needs, and returns how many it did.
-    /// Fewer mean that the replay is complete, so that the next call of `narrative` is quick.
+    /// Runs about `max_events` events of the replay that [`narrative`](Self::narrative) needs, and returns how many
+    /// ran.
+    ///
+    /// A result below `max_events` means that the replay is complete, so that the next call of `narrative` is quick.
     pub fn prepare_narrative(&self, id: i32, max_events: u64) -> u64 {
         let world = self.present;
         let timeline = Timeline::of(world);

@@ -16,7 +16,7 @@ use std::collections::BTreeSet;
 const MAX_STEPS: usize = 6;
 /// In a question about several nodes, this many get a step of their own.
 const MAX_SUBJECT_STEPS: usize = 3;
-/// The steps that give way, in this order, if there are too many or two coincide.
+/// The steps to drop, in this order, if there are too many or two happen at the same time.
 const DISPENSABLE: [Id; 10] = [
     Id::FirstTold,
     Id::Settled,
@@ -30,7 +30,7 @@ const DISPENSABLE: [Id; 10] = [
     Id::Asked,
 ];
 
-/// A possible step, with what it shows.
+/// A candidate step, with the incidents and messages that it shows.
 pub(super) struct Draft<'a> {
     pub step: NarrativeStep,
     pub incidents: Vec<&'a Incident>,
@@ -56,7 +56,7 @@ impl<'a> Draft<'a> {
         draft
     }
 
-    /// Returns one step for all of these, if there are any.
+    /// Combines `incidents` into one step at the time of the last. Returns `None` if there are none.
     pub fn merged(id: Id, incidents: impl Iterator<Item = &'a Incident>) -> Option<Self> {
         let incidents: Vec<_> = incidents.collect();
         let mut draft = Self::of(id, incidents.last()?);
@@ -74,7 +74,7 @@ impl<'a> Draft<'a> {
     }
 }
 
-/// Returns the steps that there is room for.
+/// Selects at most `MAX_STEPS` of the candidate steps, dropping the least important first.
 pub(super) fn select(drafts: &[Draft<'_>], question: &ActionQuestion) -> Vec<NarrativeStep> {
     let rank = |step: &NarrativeStep| {
         (DISPENSABLE.iter().position(|id| *id == step.id).unwrap_or(DISPENSABLE.len()), step.id == Id::Replied)
@@ -87,7 +87,7 @@ pub(super) fn select(drafts: &[Draft<'_>], question: &ActionQuestion) -> Vec<Nar
             None => steps.push(step.clone()),
         }
     }
-    // The page lists an outage's cause before them.
+    // The page lists an outage's cause as an extra step.
     while steps.len() + usize::from(question.outage_cause.is_some()) > MAX_STEPS {
         let least = (1..steps.len() - 1).min_by_key(|index| rank(&steps[*index]));
         steps.remove(least.unwrap_or(1));
@@ -95,7 +95,7 @@ pub(super) fn select(drafts: &[Draft<'_>], question: &ActionQuestion) -> Vec<Nar
     steps
 }
 
-/// Moves each step that tells of a departure ahead of any step that happens while its messages are in flight.
+/// Moves each step in which a node sends requests ahead of any step that happens while they are in flight.
 fn order_departures(drafts: &mut [Draft<'_>]) {
     for index in 0..drafts.len() {
         let NarrativeStep { id, since, at, .. } = drafts[index].step;
@@ -144,7 +144,7 @@ impl Case<'_> {
         self.milestones(id).next()
     }
 
-    /// Returns a milestone for each of the first subjects to reach it.
+    /// Returns the milestones of kind `id`, one for each of the first few subjects to reach it.
     pub(super) fn milestones(&self, id: StepId) -> impl Iterator<Item = &Incident> {
         self.window().filter(move |incident| incident.what == What::Milestone(id)).take(MAX_SUBJECT_STEPS)
     }
@@ -153,12 +153,13 @@ impl Case<'_> {
         self.window().filter(move |incident| incident.answer() == Some(answer))
     }
 
-    /// Returns the changes to yes that a message brought.
+    /// Returns the incidents in which a message changed a node's answer to yes.
     pub(super) fn told(&self) -> impl Iterator<Item = &Incident> {
         self.changes_to(NodeAnswer::Yes).filter(|incident| incident.message().is_some())
     }
 
-    /// Returns the first of those. A vote or an ack lets a leader apply a write, but does not bring it.
+    /// Returns the first incident in which a message changed a node's answer to yes. Replies to Raft servers are
+    /// skipped: a vote or an ack lets a leader apply a write, but does not carry it.
     pub(super) fn first_told(&self) -> Option<&Incident> {
         let is_reply = |(_, kind): (NodeId, u8)| self.kinds[usize::from(kind)].shape == Shape::Reply;
         self.told().find(|one| self.world.leadership(one.node).is_none() || !one.message().is_some_and(is_reply))
@@ -178,7 +179,7 @@ impl Case<'_> {
     /// Returns the kind of the request with which a node fetched an update, or `None` if it was pushed.
     fn pull_behind(&self, delivery: &Incident) -> Option<u8> {
         let request = self.request_behind(delivery).filter(|_| delivery.exchange().count() == 2)?;
-        // An update may ride on the ack of a probe, which did not ask for it.
+        // An update may be piggybacked on the ack of a probe, which did not ask for it.
         (self.kinds[usize::from(request.kind)].shape != Shape::Probe).then_some(request.kind)
     }
 
@@ -203,7 +204,7 @@ impl Case<'_> {
         sizes.take_while(|(_, size)| *size < std::mem::replace(&mut later, *size)).map(|(one, _)| one).collect()
     }
 
-    /// Returns the last node to lack the answer, if it ended the question by stopping.
+    /// Returns the last node that lacked the answer, if the question was completed only because that node stopped.
     pub(super) fn dropout(&self) -> Option<NodeId> {
         let end = self.question.end.filter(|end| *end > self.start)?;
         let has_stopped = |one: &&Incident| {
@@ -225,7 +226,7 @@ impl Case<'_> {
         (at > self.start).then_some(draft)
     }
 
-    /// Names the mechanism by which a node came to suspect a peer, or to declare it dead.
+    /// Builds the step that names the mechanism by which a node came to suspect a peer, or to declare it dead.
     pub(super) fn accusation<'a>(&'a self, finding: &'a Incident) -> Draft<'a> {
         let reports = self.growth(finding, &|tally| Some(tally.subject) == finding.subject);
         let is_verdict = finding.belief == Some(Belief::Dead);
@@ -267,7 +268,7 @@ impl Case<'_> {
 
     fn detection(&self) -> Vec<Option<Draft<'_>>> {
         let (suspicion, verdict) = (self.milestone(StepId::Suspected), self.milestone(StepId::DeclaredDead));
-        // News of a leave can make a node mark the leaver dead for a moment. That is no failure detection.
+        // Learning of a leave can make a node mark the leaver dead for a moment. That is not failure detection.
         let verdict = verdict.filter(|first| !self.is_misread_leave(first));
         let mut confirmations = verdict.and_then(|verdict| self.confirmations(verdict));
         let mut accusation = verdict.map(|first| self.accusation(first));
@@ -293,13 +294,14 @@ impl Case<'_> {
         self.question.kind == QuestionKind::Left && !verdict.is_own_finding() && !was_suspected
     }
 
-    /// The count of doubters mixes the subjects, so only the first suspicion and the verdicts are steps.
+    /// Returns the steps for several dead nodes: the first suspicion, and the first declaration of each as dead. The
+    /// spread of a suspicion is omitted, because the count of suspecting nodes mixes the subjects.
     fn detection_of_each(&self) -> Vec<Option<Draft<'_>>> {
         let findings = self.milestone(StepId::Suspected).into_iter().chain(self.milestones(StepId::DeclaredDead));
         findings.map(|finding| Some(self.accusation(finding))).collect()
     }
 
-    /// Returns the step in which other accusers shorten the suspicion that ends in a verdict.
+    /// Returns the step in which confirmations from other nodes shorten the suspicion that ends in `verdict`.
     fn confirmations(&self, verdict: &Incident) -> Option<Draft<'_>> {
         let own = self.window().filter(|one| (one.node, one.subject) == (verdict.node, verdict.subject));
         let mut draft =
@@ -312,7 +314,7 @@ impl Case<'_> {
         Some(draft)
     }
 
-    /// Returns the step at which a suspicion has reached everyone, or all that it reaches before the verdict.
+    /// Returns the step at which a suspicion has reached every node, or as many as it reaches before `verdict`.
     fn suspicion_spread(&self, first: &Incident, verdict: Option<&Incident>) -> Option<Draft<'_>> {
         let until = verdict.map_or(f64::INFINITY, |verdict| verdict.at);
         let mut counts = self.record.counts.iter().filter(|count| count.at > first.at && count.at < until);
@@ -334,7 +336,7 @@ impl Case<'_> {
         Some(Draft::of(Id::Elected, winner).counting(self.growth(winner, &|tally| tally.id == VOTES)))
     }
 
-    /// Returns the step at which a node that served or led gives that up by itself.
+    /// Returns the step at which a master or leader steps down because of its own timeout or a lost connection.
     fn resignation(&self, has_resigned: &dyn Fn(&Incident) -> bool) -> Option<Draft<'_>> {
         let mut own = self.window().filter(|incident| incident.is_own_finding() && has_resigned(incident));
         let first = own.find(|incident| matches!(incident.what, What::Answer { old: NodeAnswer::Yes, .. }))?;
@@ -344,7 +346,8 @@ impl Case<'_> {
     fn failover(&self) -> Vec<Option<Draft<'_>>> {
         let is_fault = !matches!(self.question.action, QuestionAction::Heal | QuestionAction::Resume);
         let victory = self.victory(StepId::TookOver);
-        // Of several dead nodes, the steps follow the master that is replaced, or else the first master to be missed.
+        // With several dead nodes, the steps follow the master that is replaced, or else the first master to be
+        // accused.
         let replaced = victory.as_ref().map(|won| won.step.peer);
         let is_master = |node: &NodeId| Some(*node) == replaced || facts::is_master(self.world, *node);
         let missed = [StepId::DeclaredDead, StepId::Suspected].into_iter().flat_map(|id| self.milestones(id));

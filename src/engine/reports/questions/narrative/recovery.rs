@@ -9,7 +9,8 @@ use crate::protocol::{Belief, NodeId, Shape};
 use crate::report::Detector;
 
 impl Case<'_> {
-    /// Returns the step for the contact that led to the earliest of `drafts`. Many others change nothing.
+    /// Returns the step for the renewed contact that led to the earliest of `drafts`. Most other contacts change
+    /// nothing.
     pub(super) fn contact(&self, drafts: &[Draft<'_>]) -> Option<Draft<'_>> {
         let contacts = &self.evidence.as_ref()?.witness.contacts;
         let effects = drafts.iter().flat_map(|draft| draft.incidents.iter().map(|effect| (draft.step.id, effect)));
@@ -17,7 +18,8 @@ impl Case<'_> {
             effects.filter(|(_, one)| one.message().is_some()).min_by(|a, b| a.1.at.total_cmp(&b.1.at))?;
         let exchange = effect.lineage().take_while(|event| event.peer().is_some());
         let contact = match step {
-            // The last answer may wait for a timer, and then come with any message. A write comes with its own.
+            // The last answer may wait for a timer and then arrive with an unrelated message, so use the first contact.
+            // A write, however, can be traced to the message that carried it.
             Id::Settled if self.question.kind != QuestionKind::Replicas => contacts.values().next()?,
             _ => exchange.filter_map(|event| contacts.get(&event.id)).last()?,
         };
@@ -25,7 +27,7 @@ impl Case<'_> {
             _ if step == Id::Admitted => return None,
             QuestionAction::Heal if self.was_held(contact) => Id::Resent,
             QuestionAction::Heal => Id::Crossed,
-            // A mere reply is a step only if it makes its receiver check on the node.
+            // A reply counts as a step only if it makes its receiver probe the returning node.
             _ if contact.at < effect.at && (contact.exchange().count() == 1 || step == Id::Verified) => {
                 Id::FirstMessage
             }
@@ -42,14 +44,14 @@ impl Case<'_> {
         Some(draft)
     }
 
-    /// Returns whether an incident's message was written before the action, but left after it.
+    /// Returns whether an incident's message was queued before the action, but transmitted after it.
     pub(super) fn was_held(&self, incident: &Incident) -> bool {
         incident.handler.is_some()
             && incident.exchange().next().is_none_or(|send| micros(send.at) < self.start)
             && NarrativeArrow::of(incident).is_some_and(|arrow| arrow.sent >= self.start)
     }
 
-    /// Returns whether a node's own comeback belongs to this question, rather than to an earlier action.
+    /// Returns whether the recovery of `node` belongs to this question, rather than to an earlier action.
     fn concerns(&self, node: NodeId) -> bool {
         let subjects = &self.question.subjects;
         match self.question.kind {
@@ -66,8 +68,8 @@ impl Case<'_> {
         drafts
     }
 
-    /// Returns the steps of a reunion that the question's action can account for. After a cut, those must follow an
-    /// accusation: any other is late news of an earlier restart or heal.
+    /// Returns the steps in which nodes see each other alive again as a result of the question's action. After a cut,
+    /// steps before the first accusation are dropped, because they stem from an earlier restart or heal.
     pub(super) fn own_reunion(&self) -> Vec<Option<Draft<'_>>> {
         let mut drafts = self.reunion();
         if self.question.action == QuestionAction::Cut {
@@ -78,7 +80,7 @@ impl Case<'_> {
         drafts
     }
 
-    /// Names the mechanism by which a node came to mark a peer alive.
+    /// Builds the step that names the mechanism by which a node came to mark a peer alive.
     pub(super) fn sighting<'a>(&'a self, incident: &'a Incident) -> Draft<'a> {
         let mut draft = Draft::of(Id::Noticed, incident);
         if let Some(request) = self.request_behind(incident).filter(|request| Some(request.to) == incident.subject) {
@@ -87,7 +89,7 @@ impl Case<'_> {
         self.verification(incident).unwrap_or(draft)
     }
 
-    /// Returns a step if news of a peer made the node probe it, and only the reply changed its mind.
+    /// Returns a step if gossip about a peer made the node probe it, and only the reply made the node mark it alive.
     pub(super) fn verification<'a>(&'a self, incident: &'a Incident) -> Option<Draft<'a>> {
         let [reply, probe, news] = incident.exchange().take(3).collect::<Vec<_>>()[..] else { return None };
         let is_check = Some(reply.node) == incident.subject && self.shape(probe) == Some(Shape::Probe);

@@ -12,12 +12,12 @@ use std::sync::Mutex;
 const MAX_TRACED_NODES: u32 = 24;
 /// The trace stops after this many events. Later steps use only the record.
 const MAX_TRACED_EVENTS: u64 = 30_000;
-/// How long before the action the trace begins, because a probe may be under way by then.
+/// How long before the action the trace begins, so that it includes probes that are already in progress.
 const LEAD_MICROS: f64 = 2e6;
-/// Tracing an older request from its beginning could use up the events.
+/// The trace goes back at most this far for a pending request. Tracing an older one could exhaust the event budget.
 const MAX_REQUEST_AGE_MICROS: f64 = 60e6;
 
-/// What a [`Witness`] was told to look for. A replay can continue only while this stays the same.
+/// Identifies the question that a [`Witness`] was set up for. A paused replay can continue only if this is unchanged.
 #[derive(PartialEq)]
 struct Key {
     id: i32,
@@ -32,7 +32,7 @@ struct Key {
 pub(super) struct TracedReplay {
     pub world: Box<dyn World>,
     key: Key,
-    /// Waits here until the copy reaches the start of the trace.
+    /// The witness, held here until the replay reaches the start of the trace.
     witness: Option<Witness>,
     from: Instant,
     end: Instant,
@@ -50,7 +50,7 @@ impl PausedReplay {
 }
 
 impl TracedReplay {
-    /// Plays about `max_events`, and returns how many it played. Fewer mean that the replay is complete.
+    /// Runs about `max_events` events, and returns how many ran. A smaller result means that the replay is complete.
     pub fn advance(&mut self, max_events: u64) -> u64 {
         let from = self.from;
         let mut lead = 0;
@@ -71,7 +71,8 @@ impl TracedReplay {
 }
 
 impl Reports<'_> {
-    /// Returns the paused replay if it fits this question, or else a new one. Returns `None` if it needs no replay.
+    /// Returns the paused replay if it matches this question, or else a new one. Returns `None` for a question about an
+    /// average, and in a cluster that is too large to trace.
     pub(super) fn traced_replay(
         &self,
         question: &ActionQuestion,
@@ -83,7 +84,7 @@ impl Reports<'_> {
         }
         let (changes, steps, commands) = (record.changes.len(), question.steps.len(), self.present.acted());
         let (key, end) = (Key { id: question.id, kind: question.kind, start, changes, steps, commands }, instant(end));
-        // A request that was waiting at the action can be told from others only by its beginning.
+        // A request that was already pending at the action can be identified only if the trace includes its start.
         let requested = super::client_of(question).map_or(start, |client| client.at);
         let from = instant(requested.clamp(start - MAX_REQUEST_AGE_MICROS, start) - LEAD_MICROS);
         let fits = |paused: &TracedReplay| {

@@ -6,24 +6,26 @@ use crate::protocol::{Belief, NodeId};
 use crate::report::Count;
 use serde::Serialize;
 
-/// How a question came to its answer. Each part has its times, so it can also be drawn at any earlier moment.
+/// A step-by-step explanation of how the cluster reached a question's answer.
+///
+/// Every part is timestamped, so the narrative can also be drawn as of any earlier moment.
 #[derive(Clone, Debug, Default, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 #[non_exhaustive]
 pub struct Narrative {
-    /// At most six, in order of time. The first is the action.
+    /// At most six steps, in order of time. The first is the action.
     pub steps: Vec<NarrativeStep>,
-    /// In order of arrival. Empty above 60 nodes.
+    /// The relevant messages, in order of arrival. Empty above 60 nodes.
     pub arrows: Vec<NarrativeArrow>,
-    /// What nodes found out for themselves. Empty above 60 nodes.
+    /// The changes that nodes made because of their own timers or lost connections. Empty above 60 nodes.
     pub findings: Vec<Finding>,
     /// The timers that the answer waits for. Empty above 24 nodes.
     pub timers: Vec<NarrativeTimer>,
-    /// What the steps count. Empty above 24 nodes.
+    /// The nodes' counts of votes, acks and the like. Empty above 24 nodes.
     pub tallies: Vec<NarrativeTally>,
     /// The length of a round, if an update or an average spreads in rounds.
     pub round: Option<f64>,
-    /// The messages from the start of the record to the latest node's yes.
+    /// The message counts from the start of the answer record until a node last changed its answer to yes.
     pub messages: MessageCount,
     /// The largest error of an estimate, at the action and after each round.
     pub errors: Vec<f64>,
@@ -31,11 +33,11 @@ pub struct Narrative {
     pub final_count: Option<[u32; 2]>,
     /// The last node to lack the answer, if it ended the question by crashing or leaving.
     pub dropout: Option<NodeId>,
-    /// When a majority of the voting servers had the update, or the action if that came later.
+    /// When a majority of the voting servers had the update, or the time of the action if that is later.
     pub majority_at: Option<f64>,
 }
 
-/// How many messages were sent, and how many of them brought news.
+/// How many messages were sent, and how many times a node changed its answer to yes.
 #[derive(Clone, Copy, Debug, Default, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 #[non_exhaustive]
@@ -44,35 +46,35 @@ pub struct MessageCount {
     pub news: u32,
 }
 
-/// A stage on the way to the answer.
+/// One step of a [`Narrative`].
 #[derive(Clone, Debug, Default, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 #[non_exhaustive]
 pub struct NarrativeStep {
     pub id: NarrativeStepId,
-    /// When its first message leaves.
+    /// When the step's first message is sent.
     pub since: f64,
-    /// When it is complete.
+    /// When the step is complete.
     pub at: f64,
-    /// Where it happens.
+    /// The node at which the step happens.
     pub node: NodeId,
-    /// The node that it is about, or 0.
+    /// The node that the step is about, or 0.
     pub peer: NodeId,
-    /// The sender of the message that completes it, or 0.
+    /// The sender of the message that completes the step, or 0.
     pub from: NodeId,
-    /// That message's kind.
+    /// The kind of the message that completes the step.
     pub kind: Option<u8>,
     /// What `node` then believes about `peer`.
     pub belief: Option<Belief>,
-    /// The others that take part, such as helpers or voters.
+    /// The other nodes that take part, such as helpers or voters.
     pub nodes: Vec<NodeId>,
-    /// How many events it stands for.
+    /// How many events the step summarizes.
     pub count: u32,
-    /// How many its tally needs.
+    /// The count that the step's tally must reach, such as a quorum.
     pub needed: u32,
-    /// The label of the sender's timer that began it, or that ran out.
+    /// The label of the timer that expired, or that made the sender begin the step.
     pub timer: Option<String>,
-    /// The length of the timeout that it is about.
+    /// The length of the timeout that the step is about.
     pub timeout: Option<f64>,
     /// If `node` pulled an update from `from`, the kind of its request. Unset above 24 nodes.
     pub request: Option<u8>,
@@ -86,11 +88,11 @@ pub struct NarrativeStep {
 pub enum NarrativeStepId {
     #[default]
     Action,
-    /// The first node gets an update. If the sender's own copy was pending until then, that is the `peer`.
+    /// The first node receives an update. If the sender's own copy was uncommitted until then, `peer` is the sender.
     FirstTold,
-    /// A node changes its mind about a peer, by none of the mechanisms below.
+    /// A node changes its view of a peer, by none of the mechanisms below.
     Noticed,
-    /// A probe fails, also through the helpers in `nodes`.
+    /// A direct probe fails, as do the indirect probes through the helpers in `nodes`.
     ProbeFailed,
     /// A node's own message gets no reply in time.
     Unanswered,
@@ -100,21 +102,21 @@ pub enum NarrativeStepId {
     Phi,
     ConnectionClosed,
     ConnectionRefused,
-    /// `count` of the `needed` nodes have a suspicion.
+    /// A suspicion has reached `count` of the `needed` nodes.
     SuspicionSpread,
     /// Confirmations by `nodes` shorten a suspicion to `timeout`.
     Confirmed,
-    /// If a confirmation ended it at once, `nodes` are all that confirmed it.
+    /// A suspicion times out. If a confirmation ended it at once, `nodes` lists all nodes that confirmed it.
     SuspicionExpired,
     /// Failure reports reach a majority.
     Reported,
-    /// `count` nodes are told of a verdict, and refuse clients.
+    /// `count` nodes learn that a master was declared dead, and refuse clients.
     VerdictSpread,
     /// A leader or master stops serving on its own timer.
     SteppedDown,
-    /// A master hears that another has its keys, and becomes a replica.
+    /// A master learns that another node now owns its keys, and becomes a replica.
     Demoted,
-    /// That node reaches a majority again, now with `nodes`, and accepts clients.
+    /// A demoted master reaches a majority again, by contacting `nodes`, and accepts clients.
     Rejoined,
     ElectionTimeout,
     VoteRefused,
@@ -143,13 +145,13 @@ pub enum NarrativeStepId {
     Hinted,
     /// A coordinator has counted enough answers.
     Quorum,
-    /// The client has its result.
+    /// The client receives its result.
     Replied,
     HandedOff,
     ReadRepaired,
     /// Anti-entropy brings a write or an update.
     Repaired,
-    /// The last node answers, or the last that can.
+    /// The last node gets the answer or, if the question is stuck, the last node that can.
     Settled,
     /// A cut link stops a message of this `kind` from `node` to `peer`.
     Blocked,
@@ -161,7 +163,7 @@ pub enum NarrativeStepId {
     Tolerated,
     /// The first member lists the added node `peer` as alive.
     Admitted,
-    /// The news of that node reaches another member.
+    /// Another member learns of the added node.
     Introduced,
     /// The added node hears that its staged join is committed.
     Committed,
@@ -183,23 +185,23 @@ pub struct NarrativeArrow {
     /// A [`Fate`](crate::observe::Fate).
     pub fate: u8,
     pub role: ArrowRole,
-    /// The answer that it brings, or counts toward.
+    /// The answer that the message gives its receiver, or counts toward.
     pub answer: Option<NodeAnswer>,
-    /// The node that its news or hint is about.
+    /// The node that the message's membership update or hint is about.
     pub subject: Option<NodeId>,
-    /// What its receiver then believes about that node.
+    /// What the receiver then believes about `subject`.
     pub belief: Option<Belief>,
-    /// What the message itself says of that node. Known only where `belief` is suspect or dead.
+    /// The status that the message itself gives for `subject`. Known only if `belief` is suspect or dead.
     pub claim: Option<Belief>,
-    /// Whose confirmations of a suspicion it brings.
+    /// The nodes whose confirmations of a suspicion the message carries.
     pub accusers: Vec<NodeId>,
-    /// Whether its receiver is the first node to believe what the question asks.
+    /// Whether the receiver is the first node to learn the fact in question.
     pub is_first: bool,
-    /// Whether it belongs to a write that is still under way during the question's read.
+    /// Whether the message belongs to a write that is still in progress during the question's read.
     pub is_of_earlier_write: bool,
-    /// The kind of step that it completes or counts in.
+    /// The kind of step that the message completes or counts toward.
     pub step: Option<NarrativeStepId>,
-    /// When it stops mattering.
+    /// When to stop showing the message.
     pub until: Option<f64>,
 }
 
@@ -209,15 +211,15 @@ pub struct NarrativeArrow {
 #[serde(rename_all = "kebab-case")]
 #[non_exhaustive]
 pub enum ArrowRole {
-    /// A tally counts it.
+    /// The message counts toward a tally, such as a quorum.
     Counted,
-    /// It changes its receiver's answer, or leaves a hint.
+    /// The message changes its receiver's answer, or makes it store a hint.
     Cause,
-    /// It leads to a cause, as a request or a lost probe does.
+    /// The message precedes a cause, as a request or a lost probe does.
     LeadUp,
 }
 
-/// A change that no message brought.
+/// A change at a node that was caused by its own timer or a lost connection, rather than by a message.
 #[derive(Clone, Debug, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS), ts(rename = "OwnFinding"))]
 #[non_exhaustive]
@@ -228,13 +230,13 @@ pub struct Finding {
     pub until: Option<f64>,
     #[cfg_attr(test, ts(type = "'timer' | 'disconnect'"))]
     pub kind: &'static str,
-    /// Its new answer, if that changed.
+    /// The node's new answer, if that changed.
     pub answer: Option<NodeAnswer>,
     /// Whether no node found this out earlier.
     pub is_first: bool,
 }
 
-/// A node's timer, for as long as its end stays the same.
+/// A node's timer, during a period in which its deadline does not change.
 #[derive(Clone, Debug, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 #[non_exhaustive]
@@ -245,7 +247,7 @@ pub struct NarrativeTimer {
     pub timer: RunningTimer,
 }
 
-/// A node's tally, for as long as it stays the same.
+/// A node's tally, such as its votes or acks, during a period in which it does not change.
 #[derive(Clone, Debug, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 #[non_exhaustive]

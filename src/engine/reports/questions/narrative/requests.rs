@@ -1,4 +1,4 @@
-//! The steps of a store: a client's request, and the ways in which a replica catches up.
+//! The narrative steps for a store: a client's request, and the ways in which a replica catches up.
 
 use super::incident::{Incident, What};
 use super::outline::Draft;
@@ -47,7 +47,7 @@ impl Case<'_> {
         client_of(self.question).is_some_and(|client| !client.is_write && client.at == self.start)
     }
 
-    /// Returns how a replica got a write, unless that was in the usual way.
+    /// Returns the repair mechanism that brought a write to a replica, or `None` for normal replication.
     fn remedy(&self, incident: &Incident) -> Option<Id> {
         let ((from, kind), send) = (incident.message()?, incident.exchange().next());
         let is_hint = |hint: &Incident| {
@@ -84,7 +84,8 @@ impl Case<'_> {
         let last = quorum.or_else(|| counts().next_back());
         let growth = || last.map(|(last, own)| self.growth(last, &|tally| tally.id == own.id)).unwrap_or_default();
         let coordinator = last.map_or(client.node, |(last, _)| last.node);
-        // A coordinator reports only its latest request's tally, so that of an overlapped one can break off.
+        // A coordinator reports only its latest request's tally, so the tally of an overlapped request can be
+        // incomplete.
         let is_broken_off = quorum.is_none()
             && matches!(client.verdict, ClientVerdict::Acknowledged | ClientVerdict::Fresh | ClientVerdict::Stale);
         let reply = client.answered_at.map(|at| {
@@ -100,7 +101,7 @@ impl Case<'_> {
         let mut asked =
             self.fan_out(coordinator, first, last.filter(|_| quorum.is_some()).map_or(end, |last| last.0.at));
         if let Some(draft) = &mut asked {
-            // A node that counts nothing is still looking for a coordinator.
+            // Without a tally, the node is still looking for a coordinator.
             draft.step.needed = last.map_or(0, |(_, tally)| tally.needed);
             draft.incidents.extend(growth().into_iter().filter(|_| client.verdict == ClientVerdict::Waiting));
         }
@@ -121,7 +122,8 @@ impl Case<'_> {
         draft
     }
 
-    /// Returns the step for the last message to the coordinator by `end`. An earlier one only asks whether it responds.
+    /// Returns the step in which `entry` forwards the request to the coordinator. Uses the last message that arrives by
+    /// `end`, because earlier ones only check that the coordinator responds.
     fn forwarding(&self, entry: NodeId, coordinator: NodeId, end: f64) -> Option<Draft<'_>> {
         let sends = self.commanded_sends().filter(|send| send.node == entry && send.receiver() == Some(coordinator));
         let arrow = sends.filter_map(|send| self.lead_up(send, end)).filter(|arrow| arrow.arrives <= end).last()?;

@@ -10,9 +10,9 @@ use crate::time::Duration;
 
 /// A shorter wait for a periodic timer needs no explanation.
 const MIN_WAIT: Duration = Duration::from_secs(1);
-/// The same, where the step is not about that timer.
+/// The minimum wait to show for steps that are not about a periodic timer.
 const MIN_LONG_WAIT: Duration = Duration::from_secs(15);
-/// A timer that stops within this share of its length played no part.
+/// A timer that is canceled within this fraction of its length is not shown.
 const MIN_TIMER_SHARE: f64 = 0.01;
 
 /// Returns the periodic timers that the steps' messages had to wait for, one at a time.
@@ -77,7 +77,7 @@ impl Case<'_> {
             timer.until = timer.until.or(end);
         }
         if matches!(self.question.kind, QuestionKind::Dead | QuestionKind::Split) {
-            // A node that knows may still run a timer, such as one to forget the dead.
+            // A node that already has the answer may still run a timer, such as one that removes dead members.
             timers.retain(|one| !self.says_yes(one.node, one.since));
             for one in &mut timers {
                 let own = self.record.changes.iter().filter(|change| change.node == one.node).map(|change| change.at);

@@ -17,12 +17,12 @@ use crate::sim::monitor::{Activity, Monitor};
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
-/// The ids by which a protocol's reports take part in the steps.
+/// The ids of the protocols' tallies and timers that the narrative recognizes.
 const CONFIRMATIONS: &str = "confirmations";
 pub(super) const VOTES: &str = "votes";
 const REFUSALS: &str = "refusals";
 const ELECTION_TIMER: &str = "election-timeout";
-/// A timer whose end moves by less has only been rounded differently.
+/// A smaller change in a timer's deadline is treated as a rounding difference.
 const ROUNDING_MICROS: f64 = 2_000.0;
 
 /// A handler that ran when its node's answer changed, or reached a milestone.
@@ -33,7 +33,7 @@ pub(super) struct Handler {
     pub has_notes: bool,
 }
 
-/// A node after its latest handler.
+/// A node's state after its latest handler.
 #[derive(Clone, Default)]
 struct Snapshot {
     waits: Vec<RunningTimer>,
@@ -58,16 +58,16 @@ pub(in crate::engine::reports) struct Witness {
     start: f64,
     /// The sides before the action.
     sides: Sides,
-    /// Empty until the action.
+    /// Each node's latest snapshot. Empty until the action.
     nodes: Vec<Snapshot>,
     handlers: BTreeMap<(u64, NodeId), Vec<Handler>>,
-    /// When each node began to suspect each other.
+    /// When each suspicion began, by suspecting node and suspect.
     suspicions: BTreeMap<(NodeId, NodeId), f64>,
     /// When each timer fired, by node and name. The trace keeps a firing only as the cause of another event.
     firings: BTreeMap<(NodeId, Rc<str>), Vec<f64>>,
     /// Every [`What::Contact`], by the id of its handler.
     pub(super) contacts: BTreeMap<u64, Incident>,
-    /// Each node that had a hint before the action, and whom that was for.
+    /// The hints that existed before the action, as `(holder, intended replica)` pairs.
     pub(super) earlier_hints: Vec<(NodeId, NodeId)>,
     pub(super) incidents: Vec<Incident>,
     pub(super) timers: Vec<NarrativeTimer>,
@@ -118,13 +118,13 @@ impl Witness {
         }
     }
 
-    /// Returns whether the question is about a cut link whose ends time each other's silence.
+    /// Returns whether the question is about a cut link, under a detector that uses timeouts rather than random probes.
     fn times_cut_link(&self) -> bool {
         self.question.action == QuestionAction::Cut
             && self.question.link.is_some_and(|link| link.probe_period.is_none())
     }
 
-    /// Returns whether the question is about an election, and a server that others may follow no longer leads.
+    /// Returns whether the question is about an election, and `node` is a server that does not consider itself leader.
     fn is_former_leader(&self, world: &dyn World, node: NodeId) -> bool {
         self.question.kind == QuestionKind::Leader && world.leadership(node).is_some_and(|own| own.leader != Some(node))
     }
@@ -146,7 +146,7 @@ impl Witness {
                 || store.is_none() && is_lost(world, node, wait.subject)
                 || self.is_former_leader(world, wait.subject)
         });
-        // Finding an alarm searches the whole event queue, and only a request's timeout needs it.
+        // Listing a node's timers searches the whole event queue, and only a request's timeout needs that.
         let has_alarm = store.is_some() && progress.waits.iter().any(|wait| wait.left.is_none());
         let alarms = if has_alarm { world.alarms(node) } else { Vec::new() };
         let incarnation = world.member_version(node, node).filter(|_| world.detector() == Some(Detector::Suspicion));
@@ -202,7 +202,7 @@ impl Witness {
         }
     }
 
-    /// Returns what a handler has done at a node, and whom that is about.
+    /// Compares a node's `new` snapshot with the previous one, and returns each change with the node that it is about.
     fn compare(
         &mut self,
         world: &dyn World,
@@ -224,7 +224,8 @@ impl Witness {
             _ => (What::Counted(tally.clone()), Some(tally.subject)),
         };
         let mut found: Vec<_> = tallies.map(describe).collect();
-        // After a ring change, a former replica owes its copy to the new ones, although none was unreachable.
+        // After a ring change, a former replica's copy turns into hints for the new replicas, although none was
+        // unreachable.
         let is_former_replica = old.has_own_copy && !new.has_own_copy;
         let hints = new.hints.iter().filter(|hint| !is_former_replica && !old.hints.contains(hint));
         found.extend(hints.map(|hint| (What::Hinted, Some(hint.node))));
@@ -257,7 +258,7 @@ impl Witness {
         found
     }
 
-    /// Returns what it means for the answer if a handler has marked the sender of its message alive.
+    /// Returns an incident if a handler has marked the sender alive, and the sender is a master or is owed a hint.
     fn sighting(&self, world: &dyn World, from: NodeId, activity: &Activity<'_>) -> Option<What> {
         let is_sighting =
             |note| matches!(note, Note::Believes { subject, belief: Belief::Alive, .. } if subject == from);
@@ -271,7 +272,7 @@ impl Witness {
     fn is_contact(&self, from: NodeId, to: NodeId) -> bool {
         use QuestionAction::{Heal, Join, Restart, Resume};
         match self.question.action {
-            // A later read has its own story.
+            // A read after the action gets its own narrative.
             _ if self.start > self.question.start => false,
             Heal => match self.question.link {
                 Some(link) => link.joins(from, to),
@@ -303,7 +304,7 @@ impl Witness {
         }
     }
 
-    /// Keeps track of the first to expire among the timers that the answer waits for at a node.
+    /// Tracks the timer that expires first at `node`, among those that the answer waits for.
     fn follow_timer(&mut self, world: &dyn World, node: NodeId, waits: &[RunningTimer]) {
         let awaited = waits.iter().filter(|timer| world.is_running(node) && self.awaits(world, node, timer));
         let (next, now) = (awaited.min_by(|a, b| a.end.total_cmp(&b.end)), micros(world.now()));

@@ -1,4 +1,4 @@
-//! Describes the command that has just acted.
+//! Describes the command that has just run.
 
 use super::{NodeRole, NodeSet, Scene, StoryAction, StoryCount, count};
 use crate::engine::reports::questions::question::Question;
@@ -13,11 +13,11 @@ use crate::time::Instant;
 use std::collections::BTreeMap;
 use std::ops::Range;
 
-/// What a command may erase.
+/// The state to save before a command, because the command may change it.
 #[derive(Clone, Default)]
 pub(super) struct Before {
     requests: usize,
-    /// Only known before a kill or a pause.
+    /// The nodes with a special role. Recorded only before a kill or a pause.
     roles: BTreeMap<NodeId, NodeRole>,
 }
 
@@ -47,16 +47,16 @@ fn role(world: &dyn World, node: NodeId) -> Option<NodeRole> {
     (world.leadership(node)?.leader == Some(node)).then_some(NodeRole::Leader)
 }
 
-/// The command that has just acted.
+/// The command that has just run.
 pub(super) struct Acted<'a> {
     pub operation: Operation<'a>,
-    /// The requests that it has sent to a store.
+    /// The indices of the requests that the command sent to a store.
     pub requests: Range<usize>,
-    /// The nodes that it acted on, in ascending order.
+    /// The nodes that the command affected, in ascending order.
     pub nodes: Vec<NodeId>,
-    /// The question that it has brought up.
+    /// The question that the command raised or reopened.
     question: Option<&'a Question>,
-    /// That question's count, unless the command is a request, whose result comes from its client.
+    /// The question's current count. `None` for a client request, whose result comes from the client instead.
     count: Option<StoryCount>,
 }
 
@@ -76,22 +76,22 @@ impl<'a> Acted<'a> {
         Self { operation, requests, nodes, question, count: own.map(|question| count::of(scene, question)) }
     }
 
-    /// Returns what it has asked, unless it is a request.
+    /// Returns the question that the command raised, unless the command is a client request.
     pub fn raised(&self) -> Option<&'a Raised> {
         self.question.filter(|_| self.requests.is_empty()).map(|question| &question.raised)
     }
 
-    /// Returns whether its question continues that of the kills, or restarts, before it.
+    /// Returns whether the command was merged into the question of the preceding kills or restarts.
     pub fn is_series(&self) -> bool {
         self.raised().is_some_and(|raised| !raised.series.commands.is_empty())
     }
 
-    /// Returns whether its question can give a result that is worth telling.
+    /// Returns whether the command's question can produce a result that is worth reporting.
     pub fn has_result(&self) -> bool {
         let Some((raised, count)) = self.raised().zip(self.count.as_ref()) else { return false };
         let held_already = count.outcome == Some(QuestionOutcome::Unaffected);
         let is_unwritten = count.reason == Some(Reason::NoUpdate);
-        // A cut that splits nobody off is never answered.
+        // The question about a cut that does not partition the cluster stays open forever.
         let is_endless = raised.earliest_end == Instant::NEVER;
         !held_already && !is_unwritten && !is_endless
     }
@@ -122,7 +122,7 @@ impl<'a> Acted<'a> {
 
     fn action(&self, world: &dyn World) -> Option<QuestionAction> {
         match self.requests.clone().next() {
-            // A read brings back the question of an earlier action.
+            // A read reopens the question of an earlier action.
             Some(index) if world.request(index).written.is_none() => Some(QuestionAction::Read),
             _ if matches!(self.operation, Operation::Set(..)) => Some(QuestionAction::Set),
             _ => self.question.map(|question| question.raised.action),

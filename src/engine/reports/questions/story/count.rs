@@ -8,7 +8,7 @@ use crate::engine::reports::questions::{NodeAnswer, QuestionKind, QuestionState,
 use crate::engine::reports::world::World;
 use crate::protocol::NodeId;
 
-/// Returns the question that the stage asks: a word that was written at several nodes at once is one rumor.
+/// Returns the question as the page displays it. A value written at several nodes at once is shown as one rumor.
 pub(super) fn as_shown(question: &Question) -> &Question {
     question.rumor.as_deref().unwrap_or(question)
 }

@@ -10,7 +10,7 @@ use std::rc::Rc;
 /// A line lists only this many of its takeovers, the latest.
 const MAX_TAKEOVERS: usize = 8;
 
-/// A line that further nodes can join. Its [`NodeSet`] may not name them all.
+/// A line that more nodes can be added to. The full set is kept here, because the line's [`NodeSet`] may omit them.
 #[derive(Clone)]
 struct Fold {
     line: usize,
@@ -42,7 +42,7 @@ impl Lines {
         self.all.iter().map(|line| StoryLine::clone(line)).collect()
     }
 
-    /// Adds a line, and returns its index. That of an action stays open until it is frozen.
+    /// Adds a line, and returns its index. An action's line is not final until [`freeze`](Self::freeze) is called.
     pub fn push(&mut self, world: &dyn World, event: StoryEvent) -> usize {
         let is_final = !matches!(event, StoryEvent::Action(_));
         self.all.push(Rc::new(StoryLine { at: micros(world.now()), event, result: None, is_open: false, is_final }));
@@ -56,14 +56,14 @@ impl Lines {
         line.is_final = true;
     }
 
-    /// Call it before an action on these nodes gets a line of its own.
+    /// Ends the merging of stops and takeovers. Must be called before an action on `nodes` gets a line of its own.
     pub fn begin_action(&mut self, nodes: &[NodeId]) {
         self.acted_on = nodes.iter().copied().collect();
         self.stops = None;
         self.takeovers = None;
     }
 
-    /// Takes the last line, which must be an action, into `action`. Returns the index that it had.
+    /// Removes the last line, which must be an action, and merges it into `action`. Returns the removed line's index.
     pub fn merge_with_last(&mut self, action: &mut StoryAction, nodes: &[NodeId]) -> usize {
         let last = self.all.pop().expect("there is a line to merge with");
         let earlier = last.action().expect("it is an action");
@@ -74,7 +74,7 @@ impl Lines {
         self.all.len()
     }
 
-    /// Makes the next false death begin a new line.
+    /// Starts a new line the next time that a running node is declared dead.
     pub fn close_false_deaths(&mut self) {
         self.false_deaths = None;
     }

@@ -13,10 +13,10 @@ use crate::report::Reason;
 use crate::time::Instant;
 use std::ops::Range;
 
-/// Of more undecided conflicts than this, the oldest is forgotten.
+/// The maximum number of undecided conflicts to track. Beyond that, the oldest is dropped.
 const MAX_CONFLICTS: usize = 16;
 
-/// Two updates of which only one can stand.
+/// Two conflicting updates, of which only one can survive.
 #[derive(Clone, Copy)]
 struct Conflict {
     loser: Update,
@@ -58,15 +58,15 @@ impl Losses {
             if update.subject != NodeId::NOBODY || held != loser.version {
                 return true;
             }
-            // A writer that had the word has replaced it on purpose.
+            // A writer that already had the old value has replaced it on purpose.
             if means == Means::Own {
                 return false;
             }
-            // A word's count includes the nodes that have a newer one.
+            // An update's count includes the nodes that have a newer version.
             let knowing = |update| world.tally().of(update).map_or(0, |entry| entry.knowing);
             let is_gone = knowing(loser) == knowing(winner);
             if is_gone {
-                // The last copy may fall to a third word, which was written later than both.
+                // The last copy may be replaced by a third value, which was written later than both.
                 let cause = if update == winner { cause } else { LossCause::Version };
                 tell(world, lines, world.update_name(loser), world.update_name(update), cause);
             }
@@ -100,7 +100,7 @@ impl Losses {
         (!world.knows(node, leader)).then_some(Conflict { loser: leader, winner: update, cause })
     }
 
-    /// Looks at the requests that a command has sent to a store.
+    /// Pairs each write among `requests` with the previous acknowledged write to its key, to check for conflicts later.
     pub fn record_requests(&mut self, scene: &Scene<'_>, requests: Range<usize>) {
         let Scene { world, sides, .. } = *scene;
         for index in requests {
@@ -122,7 +122,8 @@ impl Losses {
         self.requests.drain(..excess);
     }
 
-    /// Tells the writes that every replica has dropped for a concurrent one, or for an earlier one with a fast clock.
+    /// Adds a line for each write that every replica has dropped in favor of a concurrent write, or of an earlier write
+    /// from a node with a fast clock.
     pub fn check_stores(&mut self, scene: &Scene<'_>, lines: &mut Lines) {
         let Scene { world, sides, .. } = *scene;
         let is_overwritten = |index: usize| {
@@ -152,11 +153,11 @@ impl Losses {
     }
 }
 
-/// Returns the conflict of a shared word whose writer had not seen the one before it.
+/// Returns a conflict if the writer of a shared value had not seen the previous version.
 fn skipped_version(world: &dyn World, update: Update, held: u32) -> Option<Conflict> {
     let loser = Update { version: update.version.checked_sub(1).filter(|version| *version > held)?, ..update };
     let cause = if world.tally().of(loser)?.born == world.now() { LossCause::Tie } else { LossCause::Version };
-    // One word that is written at several nodes is one rumor.
+    // The same value written at several nodes is not a conflict.
     (world.update_name(loser) != world.update_name(update)).then_some(Conflict { loser, winner: update, cause })
 }
 

@@ -1,7 +1,8 @@
-//! Keeps one list for the whole run: a line for each action, what came of it, and the consequences between them.
+//! Keeps a summary of the whole run: one line for each action and its result, and one for each notable consequence.
 //!
-//! The [`Timeline`](super::Timeline) follows the questions. A [`watch`] ties one of them to a line, until an answer or
-//! a later command freezes the line's result. [`verdicts`] and [`losses`] find consequences in the nodes' notes.
+//! The [`Timeline`](super::Timeline) tracks the questions. A [`watch`] ties one of them to a line, until an answer or a
+//! later command makes the line's result final. [`verdicts`] and [`losses`] find consequences in the events that nodes
+//! report.
 
 mod action;
 mod count;
@@ -39,13 +40,13 @@ const MAX_WATCHES: usize = 4;
 /// story stops waiting.
 const MAX_WAIT_IN_DETECTION_TIMES: u64 = 5;
 
-/// The run as the story sees it.
+/// The parts of the run that the story reads.
 pub(super) struct Scene<'a> {
     pub world: &'a dyn World,
     pub sides: &'a Sides,
-    /// The questions that the timeline keeps for the stage, the latest first.
+    /// The questions that the timeline keeps for display, the latest first.
     pub staged: &'a [(i32, Question)],
-    /// Those that it keeps only because the story watches them.
+    /// The questions that the timeline keeps only because the story is waiting for their results.
     pub background: &'a [Question],
 }
 
@@ -60,7 +61,7 @@ impl Scene<'_> {
 #[derive(Clone, Default)]
 pub(super) struct StoryWriter {
     lines: Lines,
-    /// Oldest first.
+    /// The lines that are waiting for a question's result, oldest first.
     watches: Vec<Watch>,
     /// The lines whose clients are still waiting, with the indices of their requests.
     requests: Vec<(usize, Range<usize>)>,
@@ -68,11 +69,11 @@ pub(super) struct StoryWriter {
     awaits_reply: Option<(usize, Vec<NodeId>)>,
     /// How many of the run's crashes have been looked at.
     crashes_seen: usize,
-    /// The joining nodes and their sources that have had a line.
+    /// The `(joining node, data source)` pairs whose stalled join has already been reported.
     stalled_joins: Vec<(NodeId, NodeId)>,
     verdicts: Verdicts,
     losses: Losses,
-    /// What the next line needs to know of the moment before its command.
+    /// The state from just before the current command.
     before: Before,
 }
 
@@ -82,7 +83,7 @@ impl StoryWriter {
         self.watches.iter().any(|watch| watch.follows(raised))
     }
 
-    /// Gives up on a question whose update was overwritten without a command.
+    /// Stops watching a question whose update was overwritten without a command.
     pub fn discard(&mut self, raised: &Raised) {
         for watch in self.watches.extract_if(.., |watch| watch.follows(raised)) {
             watch.freeze(&mut self.lines, None);
@@ -94,7 +95,7 @@ impl StoryWriter {
         self.lines.len() * size_of::<usize>() + self.watches.len() * size_of::<Watch>()
     }
 
-    /// Call it before a command acts, because the command may change the counts.
+    /// Saves the current counts. Must be called before each command, because the command may change them.
     pub fn prepare(&mut self, scene: &Scene<'_>) {
         self.before = Before::of(scene.world);
         if let Some((line, _)) = self.awaits_reply.take() {
@@ -111,7 +112,7 @@ impl StoryWriter {
         });
     }
 
-    /// Call it once the timeline has raised the question of the command that has just acted.
+    /// Adds a line for the command that has just run. Must be called after the timeline has raised its question.
     pub fn record_command(&mut self, scene: &Scene<'_>, activity: &Activity<'_>) {
         let acted = Acted::new(scene, &self.before);
         let mut action = acted.describe(scene, &self.before);
@@ -149,7 +150,7 @@ impl StoryWriter {
         match (acted.raised(), acted.operation) {
             (Some(raised), _) if has_own_result => self.watch(scene, Watch::new(line, raised)),
             _ if !acted.requests.is_empty() => self.requests.push((line, acted.requests.clone())),
-            // A protocol's own command may be answered later. Any other is refused at once or not at all.
+            // A protocol-specific command may get its reply later. Any other command is refused at once or not at all.
             (None, Operation::Own(own)) => self.awaits_reply = Some((line, scene.world.selected(&own.nodes, true))),
             (None, _) if !activity.replies.is_empty() => self.awaits_reply = Some((line, Vec::new())),
             _ => self.lines.freeze(line, None),
@@ -157,7 +158,8 @@ impl StoryWriter {
         self.observe(scene, activity);
     }
 
-    /// Kills in a row share a line, as do restarts, if they make one question or none of them has a result.
+    /// Returns whether to merge `action` into the last line. Consecutive kills, or restarts, share a line if they form
+    /// one question or if none of them has a result.
     fn joins_last_line(&self, acted: &Acted<'_>, action: &StoryAction) -> bool {
         let Some((index, last)) = self.lines.last() else { return false };
         let is_repeated = matches!(action.action, Some(QuestionAction::Kill | QuestionAction::Restart))
@@ -173,7 +175,7 @@ impl StoryWriter {
 
     fn watch(&mut self, scene: &Scene<'_>, new: Watch) {
         if self.watches.len() == MAX_WATCHES {
-            // An open outage is the last to go, because later actions are timed from it.
+            // Evict the watch of an open outage last, because later actions are timed from its start.
             let worth = |watch: &Watch| (!watch.is_late, watch.is_about_outage(scene));
             let index = (0..MAX_WATCHES).min_by_key(|index| worth(&self.watches[*index])).unwrap_or_default();
             self.watches.remove(index).freeze(&mut self.lines, None);
@@ -181,7 +183,7 @@ impl StoryWriter {
         self.watches.push(new);
     }
 
-    /// Call it after each handler, once the questions have seen it.
+    /// Records the consequences of a handler. Must be called after the questions have observed it.
     pub fn observe(&mut self, scene: &Scene<'_>, activity: &Activity<'_>) {
         for &(node, note) in activity.notes {
             match note {
@@ -198,7 +200,8 @@ impl StoryWriter {
         self.find_stalled_joins(scene.world, activity);
         let has_request_ended = self.collect_requests(scene.world);
         let has_answer = self.collect_answers(scene);
-        // Asking every replica is too slow for each handler, and these are the moments at which they converge.
+        // Polling every replica after each handler is too slow, so check only when the replicas are likely to have
+        // converged.
         if has_request_ended || has_answer {
             self.losses.check_stores(scene, &mut self.lines);
         }
@@ -217,7 +220,8 @@ impl StoryWriter {
         }
     }
 
-    /// Looks for nodes that have stopped: in the handler of `node` or, for nobody, by a command or a rolling restart.
+    /// Records nodes that have stopped: `node` in its own handler or, for `NOBODY`, any node in a command or rolling
+    /// restart.
     fn find_stops(&mut self, scene: &Scene<'_>, node: NodeId) {
         let world = scene.world;
         let crashes = world.tally().detection.crashes();
@@ -256,7 +260,8 @@ impl StoryWriter {
         }
     }
 
-    /// A node whose join stalls tells its operator, so only those that have replied need a look.
+    /// Adds a line for each newly stalled join. A stalled node replies to its operator, so only nodes that replied are
+    /// checked.
     fn find_stalled_joins(&mut self, world: &dyn World, activity: &Activity<'_>) {
         for &(node, _) in activity.replies {
             let Some(source) = world.missing_source(node) else { continue };
@@ -267,7 +272,7 @@ impl StoryWriter {
         }
     }
 
-    /// Freezes the lines whose requests have all ended. Returns whether there were any.
+    /// Finalizes the lines whose requests have all ended. Returns whether there were any.
     fn collect_requests(&mut self, world: &dyn World) -> bool {
         let open = self.requests.len();
         self.requests.retain(|(line, requests)| {
@@ -280,7 +285,7 @@ impl StoryWriter {
         self.requests.len() < open
     }
 
-    /// Freezes the lines whose questions have their answer. Returns whether there were any.
+    /// Finalizes the lines whose questions are answered. Returns whether there were any.
     fn collect_answers(&mut self, scene: &Scene<'_>) -> bool {
         let open = self.watches.len();
         self.watches.retain_mut(|watch| {
@@ -322,7 +327,7 @@ impl StoryWriter {
     }
 }
 
-/// Returns what came of those of some requests that have ended.
+/// Returns the results of those `requests` that have ended, or `None` if none has.
 fn outcomes(world: &dyn World, requests: Range<usize>) -> Option<StoryResult> {
     let ended = requests.filter(|index| !world.request(*index).is_waiting());
     let clients = Vec::from_iter(ended.map(|index| store::client(world, index)));

@@ -10,35 +10,36 @@ use serde::Serialize;
 /// A [`NodeSet`] names at most this many ranges.
 const MAX_RANGES: usize = 8;
 
-/// What was done to a run, in order, and what came of it.
+/// A summary of a run: its actions in order, with their results and consequences.
 #[derive(Clone, Debug, Default, PartialEq, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 #[non_exhaustive]
 pub struct Story {
-    /// In order of time.
+    /// The actions and consequences, in order of time.
     pub lines: Vec<StoryLine>,
-    /// Set while a result or a late update is on its way: the time after which it is no longer worth waiting for.
+    /// The time at which to stop waiting for pending results and late updates. `None` if nothing is pending.
     pub open_until: Option<f64>,
 }
 
-/// An action with its result, or a consequence. It claims order, never cause.
+/// An action with its result, or a consequence. The order of lines does not imply that one caused the next.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 #[non_exhaustive]
 pub struct StoryLine {
-    /// When its last command acted, or when the consequence first occurred.
+    /// When the line's last command ran, or when the consequence first occurred.
     pub at: f64,
     /// What happened.
     pub event: StoryEvent,
-    /// What came of an action. Many actions have none.
+    /// The result of an action. Many actions have none.
     pub result: Option<StoryResult>,
     /// Whether a result is on its way.
     pub is_open: bool,
-    /// Whether `result` can no longer change. One that is stuck, or may relapse, is final at the next command.
+    /// Whether `result` can no longer change. A result that is stuck, or may relapse, becomes final at the next
+    /// command.
     pub is_final: bool,
 }
 
-/// What a [`StoryLine`] tells. Every variant but the first is a consequence.
+/// The content of a [`StoryLine`]. Every variant but the first is a consequence.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 #[serde(tag = "type", rename_all = "kebab-case")]
@@ -55,32 +56,32 @@ pub enum StoryEvent {
     /// A value was replaced by one whose writer had not seen it, or was outranked by an earlier write's timestamp.
     #[non_exhaustive]
     ValueLost { value: String, winner: String, cause: LossCause },
-    /// An update arrived after its own line was frozen. `since` is the time of that line.
+    /// An update arrived after its line's result had become final. `since` is the time of that line.
     LateUpdate(StoryCount),
     /// Nodes stopped without being told to. More with the same error are added until the next command.
     #[non_exhaustive]
     Stopped { nodes: NodeSet, error: Option<String> },
-    /// A joining node has asked `source` for its data in vain.
+    /// A joining node has asked `source` for its data without success.
     #[non_exhaustive]
     JoinStalled { node: NodeId, source: NodeId },
 }
 
-/// What was done.
+/// An action in the story: one command, or several consecutive kills or restarts.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 #[non_exhaustive]
 pub struct StoryAction {
-    /// The indices of its commands among the run's commands.
+    /// The indices of the action's commands among the run's commands.
     pub commands: Vec<u32>,
-    /// The text of the last of them.
+    /// The text of the last of those commands.
     pub command: String,
-    /// `None` for a command that only its text describes, or that affected no node.
+    /// The kind of action. `None` if the command has no matching kind, or affected no node.
     pub action: Option<QuestionAction>,
-    /// The id of the question that it brought up.
+    /// The id of the question that the action raised or reopened.
     pub question: Option<i32>,
-    /// The nodes that it acted on.
+    /// The nodes that the action affected.
     pub nodes: NodeSet,
-    /// What all of them were just before a kill or a pause.
+    /// For a kill or a pause, the role that all affected nodes had just before.
     pub role: Option<NodeRole>,
     /// The name of the update, the item, or the number that was written or removed.
     pub value: Option<String>,
@@ -88,21 +89,21 @@ pub struct StoryAction {
     pub setting: Option<[String; 2]>,
     /// The link that was cut or restored, if the command named just one.
     pub link: Option<QuestionLink>,
-    /// After a change of the network that leaves it split, its sides.
+    /// The sides of the partition, if the action changed the network and left it partitioned.
     pub sides: Vec<NodeSet>,
-    /// How far an update had spread just before, if an earlier line is waiting for it.
+    /// How far an update had spread just before the action, if an earlier line is waiting for that update.
     pub during: Option<Box<StoryCount>>,
 }
 
-/// What came of an action.
+/// The result of an action.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 #[serde(tag = "type", rename_all = "kebab-case")]
 #[non_exhaustive]
 pub enum StoryResult {
-    /// How its question ended.
+    /// How the action's question ended.
     Count(StoryCount),
-    /// Its requests to a store that have ended, usually one.
+    /// The action's completed requests to a store, usually one.
     #[non_exhaustive]
     Requests { clients: Vec<StoreClient> },
     /// The first reply to a command that raised no question.
@@ -115,39 +116,40 @@ pub enum StoryResult {
 #[cfg_attr(test, derive(ts_rs::TS))]
 #[non_exhaustive]
 pub struct StoryCount {
-    /// What was asked.
+    /// What the question asked.
     pub kind: QuestionKind,
-    /// How it ended.
+    /// How the question ended.
     pub ending: StoryEnding,
-    /// When the line's action came.
+    /// The time of the line's action.
     pub since: f64,
-    /// When the answer came, when a stuck count last changed, or when a command interrupted it.
+    /// When the question was answered, when a stuck count last changed, or when a command interrupted the question.
     pub at: f64,
     /// For an update that spreads in rounds, the round of `at`, counted from `since`.
     pub rounds: Option<u32>,
     /// How many nodes said yes; for `service`, how many shards they served.
     pub yes: u32,
-    /// How many could have.
+    /// The value of `yes` at which the count is complete.
     pub total: u32,
-    /// What is counted, in the plural.
+    /// The plural noun for what is counted, such as "nodes" or "shards".
     pub noun: &'static str,
-    /// For `dead`, `left` and `back`, the nodes that the count is about. A later command may have taken some out.
+    /// For `dead`, `left` and `back`, the nodes that the count is about. A later command may have removed some.
     pub subjects: NodeSet,
-    /// The update or item. `None` for several, and under a merge rule, where having an update is not showing it.
+    /// The update or item. `None` if there are several, and under a merge rule, where a node that has an update may
+    /// still show another value.
     pub value: Option<String>,
     /// Whether `value` is an item that was removed.
     pub is_removal: bool,
-    /// The writes, if it follows several.
+    /// The writes, if the question tracks several.
     pub writes: Vec<StoreWrite>,
-    /// If it is stuck, either why no answer will come, or `waiting`.
+    /// Why no answer will come. A stuck question has either this or `waiting`.
     pub reason: Option<Reason>,
-    /// If it is stuck, the action that would help.
+    /// The action that would unblock a stuck question.
     pub waiting: Option<Waiting>,
-    /// What happened instead, if there was nothing to time.
+    /// The outcome of an action that has no duration to measure, such as a refused write.
     pub outcome: Option<QuestionOutcome>,
     /// Whether a majority of the servers that elect a leader have the update.
     pub is_majority: bool,
-    /// The takeovers from nodes that the action stopped or cut off, or that followed its repair of a stuck outage.
+    /// The takeovers from nodes that the action stopped or cut off, or that followed when it unblocked a stuck outage.
     pub takeovers: Vec<Takeover>,
 }
 
@@ -157,9 +159,9 @@ pub struct StoryCount {
 #[serde(rename_all = "kebab-case")]
 #[non_exhaustive]
 pub enum StoryEnding {
-    /// It had its answer.
+    /// The question was answered.
     Answered,
-    /// It could get no further without another action.
+    /// The question could not be answered without another action.
     Stuck,
     /// A later command came first. The count is from just before that.
     Interrupted,
@@ -170,27 +172,27 @@ pub enum StoryEnding {
 #[cfg_attr(test, derive(ts_rs::TS))]
 #[non_exhaustive]
 pub struct Takeover {
-    /// When.
+    /// The time of the takeover.
     pub at: f64,
-    /// Who.
+    /// The new leader or master.
     pub node: NodeId,
-    /// Its predecessor, if it knew one. That is the node itself if it was re-elected.
+    /// The node's predecessor, if it knew one. That is the node itself if it was re-elected.
     pub replaced: Option<NodeId>,
-    /// What it has become.
+    /// The node's new role.
     pub role: NodeRole,
 }
 
-/// What sets a node apart from the others.
+/// A node's special role in the cluster.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 #[serde(rename_all = "kebab-case")]
 #[non_exhaustive]
 pub enum NodeRole {
-    /// It was elected.
+    /// The node is an elected leader.
     Leader,
-    /// It serves a shard.
+    /// The node serves a shard.
     Master,
-    /// Every message goes to or from it.
+    /// The node is a central server, which sends or receives every message.
     Hub,
 }
 
@@ -200,22 +202,22 @@ pub enum NodeRole {
 #[serde(rename_all = "kebab-case")]
 #[non_exhaustive]
 pub enum LossCause {
-    /// It was written later, and so has the higher version.
+    /// The winner was written later, and so has the higher version.
     Version,
-    /// Its timestamp is later, by the writers' own clocks.
+    /// The winner's timestamp is later, by the writers' own clocks.
     Timestamp,
     /// Both were written at the same time, and a fixed order decided.
     Tie,
 }
 
-/// Some nodes.
+/// A compact description of a set of nodes.
 #[derive(Clone, Debug, Default, PartialEq, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 #[non_exhaustive]
 pub struct NodeSet {
-    /// How many.
+    /// The number of nodes.
     pub count: u32,
-    /// Ascending ranges that include both ends. Empty if it would take more than eight.
+    /// The nodes as ascending, inclusive ranges. Empty if that would take more than eight ranges.
     pub ranges: Vec<[NodeId; 2]>,
 }
 
@@ -238,7 +240,7 @@ impl NodeSet {
 }
 
 impl StoryLine {
-    /// Returns what was done, unless the line is a consequence.
+    /// Returns the line's action, or `None` if the line is a consequence.
     pub fn action(&self) -> Option<&StoryAction> {
         match &self.event {
             StoryEvent::Action(action) => Some(action),

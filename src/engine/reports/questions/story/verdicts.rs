@@ -1,4 +1,4 @@
-//! Finds the running nodes that are marked dead, except where a fault explains that.
+//! Finds false positives: running nodes that are declared dead although no fault explains it.
 
 use super::lines::Lines;
 use super::watch::is_repair;
@@ -33,7 +33,7 @@ pub(super) struct Verdicts {
 }
 
 impl Verdicts {
-    /// Call it when a node has stopped. Returns whether it was told to leave.
+    /// Records that `node` has stopped, and returns whether it had been told to leave.
     pub fn end_leave(&mut self, node: NodeId) -> bool {
         self.leaving.remove(&node)
     }
@@ -58,7 +58,7 @@ impl Verdicts {
             action if is_repair(action) => add_aftermath(world.now()),
             Action::Rolling => add_aftermath(*earliest_end),
             Action::Leave => self.leaving.extend(subjects),
-            // A verdict may now be due to this cut, and not to the one that was healed.
+            // From now on, a false positive may be due to this cut, and not to the one that was healed.
             Action::Cut => self.aftermaths.retain(|aftermath| !aftermath.nodes.is_empty()),
             _ => {}
         }
@@ -67,7 +67,7 @@ impl Verdicts {
     pub fn observe(&self, scene: &Scene<'_>, activity: &Activity<'_>, note: (NodeId, Note), lines: &mut Lines) {
         let Scene { world, sides, .. } = *scene;
         let (node, Note::Believes { subject, belief: Belief::Dead, source }) = note else { return };
-        // A node that only repeats a verdict, or loads one from its disk as it starts, has not reached it.
+        // Ignore a node that only learned of the death from a peer, or loaded it from disk at startup.
         let is_own_verdict = source == NodeId::NOBODY && activity.is_local && subject != node;
         if !is_own_verdict || !world.is_running(subject) {
             return;

@@ -11,7 +11,7 @@ use crate::protocol::NodeId;
 use crate::report::Reason;
 use crate::time::Instant;
 
-/// What a command does to a watch.
+/// The effect of a later command on a line that is waiting for its result.
 #[derive(Clone, Copy)]
 pub(super) enum Ruling {
     /// The line keeps waiting for its answer.
@@ -27,15 +27,15 @@ pub(super) enum Ruling {
 #[derive(Clone)]
 pub(super) struct Watch {
     pub line: usize,
-    /// The [key](Raised::key) of its question.
+    /// The [key](Raised::key) of the watched question.
     key: (usize, Instant),
-    /// Whether its line is frozen already.
+    /// Whether the line's result is already final.
     pub is_late: bool,
-    /// The takeovers that belong to its result.
+    /// The takeovers that belong to the line's result.
     pub takeovers: Vec<Takeover>,
-    /// An answer that may still relapse, and until when.
+    /// An answer that may still be undone, and the time until which that is possible.
     answer: Option<(StoryCount, Instant)>,
-    /// The count just before the command that is acting.
+    /// The count from just before the current command.
     pub before: Option<StoryCount>,
 }
 
@@ -52,7 +52,7 @@ impl Watch {
         scene.question(self).raised.is_about_outage()
     }
 
-    /// Returns the answer, or else the count of this moment.
+    /// Returns the saved answer if there is one, or else the current count.
     pub fn count(&self, scene: &Scene<'_>) -> StoryCount {
         match &self.answer {
             Some((answer, _)) => answer.clone(),
@@ -60,12 +60,12 @@ impl Watch {
         }
     }
 
-    /// Returns whether it has an answer that can no longer relapse.
+    /// Returns whether there is an answer that can no longer be undone.
     pub fn has_lasting_answer(&self, world: &dyn World) -> bool {
         self.answer.as_ref().is_some_and(|(_, until)| world.now() > *until)
     }
 
-    /// Looks at the question after a handler. Returns the answer once that is final.
+    /// Checks the question after a handler, and returns the answer once it is final.
     pub fn final_answer(&mut self, scene: &Scene<'_>) -> Option<StoryCount> {
         let world = scene.world;
         if self.has_lasting_answer(world) {
@@ -83,7 +83,7 @@ impl Watch {
         if answer.ending != StoryEnding::Answered {
             return None;
         }
-        // A timeout that the latest action came too late to prevent can still undo these answers.
+        // A timeout that was already running at the time of the latest action can still fire and undo these answers.
         let may_relapse = matches!(answer.kind, Kind::Back | Kind::Members | Kind::Service | Kind::Leader)
             && question.raised.acted == world.acted()
             && world.now() <= question.aftermath_end();
@@ -94,7 +94,7 @@ impl Watch {
         Some(answer)
     }
 
-    /// Tells its answer.
+    /// Makes `answer` the line's result. If the line is already final, a late update gets a new line instead.
     pub fn finish(&self, world: &dyn World, lines: &mut Lines, answer: StoryCount) {
         if !self.is_late {
             lines.freeze(self.line, Some(StoryResult::Count(answer)));
@@ -103,14 +103,14 @@ impl Watch {
         }
     }
 
-    /// Freezes its line without an answer.
+    /// Finalizes the line with `count`, for a question that has not been answered.
     pub fn freeze(&self, lines: &mut Lines, count: Option<StoryCount>) {
         if !self.is_late {
             lines.freeze(self.line, count.map(StoryResult::Count));
         }
     }
 
-    /// Returns whether a takeover is part of its result, rather than a consequence.
+    /// Returns whether `takeover` is part of this line's result, rather than a separate consequence.
     pub fn expects(&self, scene: &Scene<'_>, takeover: &Takeover) -> bool {
         let raised = &scene.question(self).raised;
         if !raised.is_about_outage() || self.is_late || self.answer.is_some() {
@@ -132,7 +132,7 @@ impl Watch {
         }
     }
 
-    /// Returns whether a node's stop leaves nothing to tell.
+    /// Returns whether the line should get no result because `node` has stopped.
     pub fn is_ended_by_stop(&self, scene: &Scene<'_>, node: NodeId) -> bool {
         let question = count::as_shown(scene.question(self));
         if self.answer.is_some() || !self.takeovers.is_empty() {
@@ -141,9 +141,9 @@ impl Watch {
         let Raised { topic, action, subjects, .. } = &question.raised;
         match topic {
             Topic::Back(nodes) if nodes.binary_search(&node).is_ok() => true,
-            // That is what its action was for.
+            // Stopping this node was the purpose of the action.
             _ if matches!(action, Action::Kill | Action::Leave) && subjects.binary_search(&node).is_ok() => false,
-            // The last node that said no is gone, which is no answer.
+            // If the question is answered only because the last node to answer no has stopped, that does not count.
             _ => question.is_answered(scene.world),
         }
     }
@@ -153,7 +153,7 @@ impl Watch {
         acted.raised().is_some_and(|new| new.topic == scene.question(self).raised.topic)
     }
 
-    /// Decides what becomes of it after a command. `before` is its count just before that.
+    /// Decides what happens to this watch after a command. `before` is its count from just before the command.
     pub fn rule(&self, scene: &Scene<'_>, acted: &Acted<'_>, before: &StoryCount) -> Ruling {
         let question = scene.question(self);
         let old = &question.raised;
@@ -162,13 +162,13 @@ impl Watch {
         let is_stuck = after.ending == StoryEnding::Stuck;
         let is_write = before.kind.is_about_write();
 
-        // A command that removes the last node to say no gives no answer.
+        // It does not count as an answer if the command merely removes the last node to answer no.
         if after.ending == StoryEnding::Answered || after.reason == Some(Reason::Overwritten) {
             return Ruling::Freeze;
         }
         let mut requests = acted.requests.clone().map(|index| scene.world.request(index));
         if let Some(request) = requests.rfind(|request| old.topic.key() == Some(&request.key)) {
-            // A read may repair the replicas, and that must not appear above the read.
+            // A read may repair the replicas, and that result must not appear on a line above the read.
             return if request.written.is_none() { Ruling::Defer } else { Ruling::Freeze };
         }
         if let Some(new) = acted.raised() {
@@ -205,7 +205,7 @@ fn undoes(new: &Raised, old: &Raised) -> bool {
         || is_about_network(new.action) && is_about_network(old.action)
 }
 
-/// Returns whether a partition has come while news of a node was spreading. From then on, it decides the beliefs.
+/// Returns whether a partition has interrupted a membership question. From then on, it determines the nodes' views.
 fn hides_news(scene: &Scene<'_>, new: &Raised, old: &Raised) -> bool {
     matches!(new.action, Action::Partition | Action::Isolate | Action::Cut)
         && scene.sides.is_split()
