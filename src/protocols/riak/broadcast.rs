@@ -1,13 +1,16 @@
-//! Cluster metadata, such as the types of buckets, travel by trees of their own, which grow while they are used (*Plumtree*: Leitão, Pereira, Rodrigues
-//! 2007; `riak_core: riak_core_broadcast.erl`). For each sender a node has *eager* links, over which it passes news on at once, and *lazy* ones, over
-//! which it only says, a second later, that it has them.
+//! Broadcasts cluster metadata, such as bucket types, over self-healing trees (*Plumtree*: Leitão, Pereira and
+//! Rodrigues, 2007; `riak_core: riak_core_broadcast.erl`).
+//!
+//! For each origin, a node has *eager* peers, to which it forwards an update at once, and *lazy* peers, to which it
+//! only announces the update within a second.
 //!
 //! ```text
-//!   news ──▶ who lacks them passes them on          had them: "prune", and the link is lazy from now on
-//!   "I have them" ┄┄▶ had them: "I know"            lacks them: "graft", and the link is eager again
+//! update ──▶  new: forward it         duplicate: reply PRUNE, and the link turns lazy
+//! IHAVE  ┄┄▶  known: acknowledge      missing: reply GRAFT, and the link turns eager
 //! ```
 //!
-//! What is left of the links is a tree, in which everybody hears everything once. If a node of it crashes, the lazy links mend it.
+//! The remaining eager links form a tree that delivers each update once to every node. If a node crashes, the lazy
+//! links repair the tree.
 
 use super::message::{Message, Notice};
 use super::{Ctx, Node, Riak, Timer};
@@ -18,29 +21,30 @@ use crate::protocol::{Means, NodeId, Note};
 use crate::time::Duration;
 use std::rc::Rc;
 
-/// `broadcast_lazy_timer`, `broadcast_exchange_timer`.
+/// How often to send IHAVE (`broadcast_lazy_timer`). `EXCHANGE` is how often to compare all metadata with a peer
+/// (`broadcast_exchange_timer`).
 pub const LAZY: Duration = Duration::from_secs(1);
 pub const EXCHANGE: Duration = Duration::from_secs(10);
 
-/// Whom a node tells at once, and whom later.
+/// A node's eager and lazy peers in one broadcast tree.
 #[derive(Clone, Debug, Default)]
 pub struct Links {
     pub eager: Vec<NodeId>,
     pub lazy: Vec<NodeId>,
 }
 
-/// A node's part of all trees.
+/// A node's peers in every broadcast tree. There is one tree per origin node, its root.
 #[derive(Clone, Debug, Default)]
 pub struct Trees {
-    /// As long as nobody has said otherwise, the trees are alike.
+    /// The default peers, used for every root that has no entry in `own`.
     common: Links,
     own: Vec<(NodeId, Links)>,
-    /// What has been or will be mentioned to others that have not answered yet.
+    /// The IHAVE announcements to repeat until their recipients acknowledge them.
     owed: Vec<(NodeId, Notice)>,
 }
 
 impl Links {
-    /// The link to a node is eager from now on, or lazy.
+    /// Makes `node` an eager or a lazy peer.
     fn set(&mut self, node: NodeId, is_eager: bool) {
         self.cut_off(&[node]);
         let links = if is_eager { &mut self.eager } else { &mut self.lazy };
@@ -55,7 +59,7 @@ impl Links {
 }
 
 impl Trees {
-    /// All trees begin anew, as they do when somebody joins (`init_peers`).
+    /// Resets all trees to their initial shape, as happens at startup and when a member joins (`init_peers`).
     pub fn plant(&mut self, members: &[NodeId], me: NodeId, dice: &mut Dice) {
         let count = match members.len() {
             0..=4 => 1,
@@ -73,19 +77,19 @@ impl Trees {
         self.own.clear();
     }
 
-    /// These are no members any more. A crash alone cuts nobody off.
+    /// Removes former members from all trees. A node that has merely crashed is not removed.
     pub fn cut_off(&mut self, gone: &[NodeId]) {
         self.common.cut_off(gone);
         self.own.iter_mut().for_each(|(_, links)| links.cut_off(gone));
         self.owed.retain(|(to, _)| !gone.contains(to));
     }
 
-    /// The links in the tree of `root`.
+    /// Returns this node's peers in the tree of `root`.
     pub fn links(&self, root: NodeId) -> &Links {
         self.own.iter().find(|(of, _)| *of == root).map_or(&self.common, |(_, links)| links)
     }
 
-    /// In the tree of `root` the link to a node is eager from now on, or lazy.
+    /// Makes `node` an eager or a lazy peer in the tree of `root`.
     pub fn set(&mut self, root: NodeId, node: NodeId, is_eager: bool) {
         let place = self.own.iter().position(|(of, _)| *of == root).unwrap_or_else(|| {
             self.own.push((root, self.common.clone()));
@@ -94,12 +98,12 @@ impl Trees {
         self.own[place].1.set(node, is_eager);
     }
 
-    /// A node has what was mentioned to it.
+    /// Stops announcing `notice` to the peer `with`.
     pub fn settle(&mut self, with: NodeId, notice: &Notice) {
         self.owed.retain(|(to, owed)| *to != with || owed != notice);
     }
 
-    /// Roughly how many bytes it takes.
+    /// Returns the approximate heap size in bytes.
     pub fn size(&self) -> usize {
         let links = |links: &Links| size_of_val(&*links.eager) + size_of_val(&*links.lazy);
         links(&self.common) + self.own.iter().map(|(_, own)| size_of::<Links>() + links(own)).sum::<usize>()
@@ -107,7 +111,7 @@ impl Trees {
 }
 
 impl Riak {
-    /// Something was written here.
+    /// Applies a local metadata write, and broadcasts it in the tree rooted at this node.
     pub(super) fn broadcast(&self, node: &mut Node, ctx: &mut Ctx<'_>, told: Told) {
         if node.learn(ctx, told, NodeId::NOBODY, Means::Own) {
             let notice = Notice { update: told.update, root: ctx.me, round: 0 };
@@ -129,7 +133,7 @@ impl Riak {
         }
     }
 
-    /// News have come. Who brings what is known will only mention it from now on.
+    /// Handles a broadcast update. Forwards it if it is new, and otherwise replies with PRUNE to make the link lazy.
     pub(super) fn hear_news(&self, node: &mut Node, ctx: &mut Ctx<'_>, from: NodeId, notice: Notice) {
         let is_new = node.learn(ctx, notice.update.into(), from, Means::Rumor);
         node.trees.set(notice.root, from, is_new);
@@ -141,7 +145,7 @@ impl Riak {
         }
     }
 
-    /// Somebody mentions that it has something.
+    /// Handles an IHAVE. Replies with GRAFT if this node lacks the update, and otherwise acknowledges it.
     pub(super) fn hear_mention(&self, node: &mut Node, ctx: &mut Ctx<'_>, from: NodeId, notice: Notice) {
         let held = node.metadata.version(notice.update.subject);
         if held >= notice.update.version {
@@ -153,7 +157,7 @@ impl Riak {
         node.tell(ctx, from, Message::Graft(notice));
     }
 
-    /// Somebody lacks what this node has mentioned.
+    /// Handles a GRAFT: makes `from` an eager peer and sends it the update, unless that has been superseded.
     pub(super) fn graft(&self, node: &mut Node, ctx: &mut Ctx<'_>, from: NodeId, notice: Notice) {
         if node.metadata.version(notice.update.subject) > notice.update.version {
             return node.trees.settle(from, &notice);
@@ -163,7 +167,7 @@ impl Riak {
         node.tell(ctx, from, Message::News(notice));
     }
 
-    /// Every second a node mentions what it has, to all who have not answered.
+    /// Sends an IHAVE for each unacknowledged announcement. Runs every second.
     pub(super) fn mention(&self, node: &mut Node, ctx: &mut Ctx<'_>) {
         for (to, notice) in node.trees.owed.clone() {
             ctx.mark("lazy");
@@ -172,7 +176,8 @@ impl Riak {
         ctx.set_timer(LAZY, Timer::Lazy);
     }
 
-    /// Every ten seconds a node compares all metadata with another, rather with one to which it has no link.
+    /// Starts a metadata exchange with a random member, preferably one that is neither an eager nor a lazy peer. Runs
+    /// every ten seconds.
     pub(super) fn exchange(&self, node: &mut Node, ctx: &mut Ctx<'_>) {
         ctx.set_timer(EXCHANGE, Timer::Exchange);
         let members = node.ring.all();
@@ -189,14 +194,14 @@ impl Riak {
         node.tell(ctx, any, Message::Compare(node.digest()));
     }
 
-    /// Somebody compares: if anything differs, it is shown all that this node has.
+    /// Answers a metadata exchange. If the digests differ, the reply holds all of this node's metadata.
     pub(super) fn compare(&self, node: &mut Node, ctx: &mut Ctx<'_>, from: NodeId, digest: u64) {
         let differs = node.digest() != digest;
         let told = if differs { node.metadata.rows().iter().map(Row::told).collect() } else { Vec::new() };
         node.tell(ctx, from, Message::Metadata(Rc::new((told, differs))));
     }
 
-    /// Takes what it lacked, and returns what the other lacks.
+    /// Merges a peer's metadata. If `asks` is set, replies with the entries that the peer lacks.
     pub(super) fn repair(&self, node: &mut Node, ctx: &mut Ctx<'_>, from: NodeId, told: &[Told], asks: bool) {
         let lacks = |row: &&Row<()>| !told.iter().any(|told| told.update.covers(row.update));
         let rest: Vec<_> = node.metadata.rows().iter().filter(lacks).map(Row::told).collect();
@@ -210,7 +215,7 @@ impl Riak {
 }
 
 impl Node {
-    /// Takes one piece of news; the answer is whether it is new.
+    /// Applies a metadata update, and returns whether it was new.
     fn learn(&mut self, ctx: &mut Ctx<'_>, told: Told, from: NodeId, means: Means) -> bool {
         let Some(replaced) = self.metadata.take(&told, Keys::ONE, 0, ()) else {
             ctx.mark("newer").not_newer(told.update, || self.metadata.version(told.update.subject));

@@ -36,7 +36,7 @@ impl Claim<'_> {
         ring
     }
 
-    /// Lets each member claim partitions until it has the average, rounded down.
+    /// Lets each member claim partitions until it owns the average number, rounded down.
     pub fn balance(self, owners: &[NodeId]) -> Vec<NodeId> {
         let (mut ring, share) = (owners.to_vec(), owners.len() / self.members.len());
         while let Some(member) = self.counts(&ring).iter().position(|count| *count < share) {
@@ -95,8 +95,8 @@ impl Claim<'_> {
         (0..size).flat_map(stripe).take(size).collect()
     }
 
-    /// Deals the partitions round-robin. If the last lap is too short to keep the spacing where the ring closes, it
-    /// is extended with members that skip one of the laps before it.
+    /// Assigns the partitions round-robin. If the last round is too short to keep the spacing where the ring wraps
+    /// around, it is extended with members that skip one of the earlier rounds.
     fn deal(self, size: usize) -> Vec<NodeId> {
         let (members, spacing) = (self.members, self.spacing);
         let (laps, remainder) = (size / members.len(), size % members.len());
@@ -121,7 +121,7 @@ impl Claim<'_> {
         })
     }
 
-    /// Returns whether `node` owns nothing near `partition`.
+    /// Returns whether `node` owns no partition closer than `spacing` to `partition`.
     fn fits(self, owners: &[NodeId], partition: usize, node: NodeId) -> bool {
         let size = owners.len();
         let mut near = (0..self.spacing.min(size)).flat_map(|step| [partition + step, partition + size - step]);

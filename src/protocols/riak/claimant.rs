@@ -1,17 +1,19 @@
-//! Who owns what. One node decides that, the *claimant*, and only when the ring has converged: when each node could, they never came to an end
-//! (`riak_core: riak_core_claimant.erl`). So one crashed member that nobody marks as down holds up every change.
+//! Partition ownership (`riak_core: riak_core_claimant.erl`).
+//!
+//! Only one node, the *claimant*, changes ownership, because concurrent changes could keep the ring from converging. It
+//! acts only once the ring has converged, so a crashed member blocks every change until it is marked down.
 //!
 //! ```text
-//!   join, leave ──▶ planned ──commit──▶ the claimant says who is to own what
-//!                                       owners hand over, two partitions at a time
-//!                                       converged again: the new owners answer for them
+//!   join, leave ──▶ staged ──commit──▶ the claimant chooses the next owners
+//!                                      the current owners hand off, two partitions at a time
+//!                                      the ring converges again, and the new owners take over
 //! ```
 
 use super::claim::Claim;
 use super::ring::{Document, Status, Transfer, advance};
 use crate::protocol::NodeId;
 
-/// A change that an operator wants, and that waits for the word to begin.
+/// A membership change that an operator has staged, and that takes effect on commit.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Change {
     Leave,
@@ -19,7 +21,8 @@ pub enum Change {
 }
 
 impl Document {
-    /// What follows once all have seen the ring (`ring_changed`); the answer is whether anything does.
+    /// Makes the changes that are due once every member has seen the ring (`ring_changed`). Returns whether the ring
+    /// changed.
     pub fn go_on(&mut self, me: NodeId, spacing: usize) -> bool {
         self.see(me);
         if !self.waits_for().is_empty() {
@@ -39,7 +42,8 @@ impl Document {
         changed
     }
 
-    /// The first member takes over from a claimant that is none any more.
+    /// Makes `me` the claimant if the current one is neither valid nor leaving, and `me` is the first member that is.
+    /// Returns whether it did.
     fn succeed(&mut self, me: NodeId) -> bool {
         let able = self.with(|status| matches!(status, Status::Valid | Status::Leaving));
         let succeeds = !able.contains(&self.claimant) && able.first() == Some(&me);
@@ -50,7 +54,7 @@ impl Document {
         succeeds
     }
 
-    /// Lets those in who had been marked down.
+    /// Readmits the nodes that are rejoining after being marked down. Returns whether there were any.
     fn take_back(&mut self, me: NodeId) -> bool {
         let mut back = self.with(|status| status == Status::Joining);
         back.retain(|node| self.members[node.index()].returns);
@@ -58,7 +62,7 @@ impl Document {
         !back.is_empty()
     }
 
-    /// Those that have nothing left are no members any more.
+    /// Removes the exiting members, which have handed off all their partitions. Returns whether there were any.
     fn dismiss(&mut self, me: NodeId) -> bool {
         let mut gone = self.with(|status| status == Status::Exiting);
         gone.retain(|node| *node != me);
@@ -66,7 +70,7 @@ impl Document {
         !gone.is_empty()
     }
 
-    /// An operator's changes begin. The answer is how many partitions will move.
+    /// Applies the staged joins and `changes`. Returns the number of partitions that will move.
     pub fn commit(&mut self, me: NodeId, changes: &[(NodeId, Change)], spacing: usize) -> usize {
         self.with(|status| status == Status::Joining).iter().for_each(|node| self.declare(me, *node, Status::Valid));
         for (node, change) in changes {
@@ -103,8 +107,10 @@ impl Document {
         next
     }
 
-    /// Gives partitions that have moved to their new owners, and plans which are to move next (`update_ring`). What somebody had who was removed
-    /// goes to others at once: there is nobody to hand it over.
+    /// Gives handed-off partitions to their new owners, and plans the next transfers (`update_ring`). Returns whether
+    /// anything changed.
+    ///
+    /// A removed node cannot hand off, so its partitions are reassigned at once.
     fn share_out(&mut self, me: NodeId, spacing: usize) -> bool {
         let (held, planned) = (self.owners(), self.transfers.clone());
         let mut owners = held.clone();

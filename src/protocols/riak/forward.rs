@@ -24,7 +24,7 @@ pub(super) struct Forward {
     candidates: Vec<Keeper>,
     /// The nodes that this put was forwarded to.
     tried: Vec<NodeId>,
-    /// The number of the timeout that ends the current wait.
+    /// The ID of the timer that ends the current wait.
     timeout: u32,
 }
 
@@ -36,7 +36,7 @@ fn random_node(ctx: &mut Ctx<'_>, vnodes: &[Keeper]) -> NodeId {
     vnodes[ctx.dice.below(vnodes.len() as u32) as usize].node
 }
 
-/// Starts a timeout, and returns its number. Requests and jobs take theirs from the same counter.
+/// Starts a timeout and returns its ID. Requests and jobs take their IDs from the same counter.
 fn start_timeout(ctx: &mut Ctx<'_>, counter: &mut u32, after: Duration) -> u32 {
     *counter = counter.wrapping_add(1);
     ctx.set_timer(after, Timer::Timeout(*counter));
@@ -74,7 +74,8 @@ impl Riak {
         node.tell(ctx, coordinator, message);
     }
 
-    /// Ends the wait with this number, if any. A coordinator that is given up may still store the put, as a sibling.
+    /// Handles the timeout with ID `number`, if a put is waiting on it. An abandoned coordinator may still store the
+    /// put, which creates a sibling.
     pub(super) fn forward_timed_out(&self, node: &mut Node, ctx: &mut Ctx<'_>, number: u32) {
         let Some((&request, forward)) = node.forwards.iter().find(|(_, forward)| forward.timeout == number) else {
             return;
@@ -86,8 +87,9 @@ impl Riak {
         }
     }
 
-    /// Handles a put whose client is at `origin`. A node that has no vnode for it, in its own view, passes it on. That
-    /// happens only once, so that nodes with different rings cannot pass it back and forth.
+    /// Handles a forwarded put whose client is at `origin`. If this node has no vnode for the key in its own ring, it
+    /// forwards the put again. That happens only once, so that nodes with different rings cannot pass it back and
+    /// forth.
     pub(super) fn receive_put(
         &self,
         node: &mut Node,

@@ -1,6 +1,8 @@
-//! How the ring gets around (`riak_core: riak_core_gossip.erl`): who has something new pushes its copy to two others, down a tree of all members, and
-//! they do the same. Each node may push so many copies in ten seconds. What it has to say beyond that, it keeps to itself: what is lost so, a
-//! push to somebody at random makes good, one at the start of each ten seconds.
+//! Ring gossip (`riak_core: riak_core_gossip.erl`).
+//!
+//! A node whose ring has changed pushes it to its two children in a tree of all members, and they do the same. Each
+//! push costs a token, and pushes without one are dropped. Every ten seconds, a node refills its tokens and pushes to a
+//! random member, which makes up for the dropped pushes.
 
 use super::message::Message;
 use super::ring::{Document, Status, branches};
@@ -9,18 +11,19 @@ use super::{Ctx, Node, Riak, Timer};
 use crate::protocol::{Belief, NodeId};
 use std::rc::Rc;
 
-/// How many each tells (`recursive_gossip`).
+/// The number of children per node in the gossip tree (`recursive_gossip`).
 const BRANCHES: usize = 2;
 
 impl Riak {
-    /// Pushes the ring to those whom `of` tells in the tree.
+    /// Pushes the ring to the children of `of` in the gossip tree.
     fn spread(&self, node: &mut Node, ctx: &mut Ctx<'_>, of: NodeId) {
         for other in branches(&node.ring.active(), of, BRANCHES) {
             self.push(node, ctx, other);
         }
     }
 
-    /// The same from somewhere in the tree: an order was carried out here, or this node has no place in it.
+    /// Pushes the ring to the children of a random member. Used after a local change, or if this node is not in the
+    /// tree.
     pub(super) fn spread_anywhere(&self, node: &mut Node, ctx: &mut Ctx<'_>) {
         let active = node.ring.active();
         if !active.is_empty() {
@@ -38,7 +41,7 @@ impl Riak {
         }
     }
 
-    /// Every ten seconds there are new tokens, and one goes to somebody at random.
+    /// Refills the gossip tokens and pushes the ring to a random member. Runs every ten seconds.
     pub(super) fn renew_tokens(&self, node: &mut Node, ctx: &mut Ctx<'_>) {
         ctx.mark("refill").change(node.tokens, self.config.gossip_limit);
         node.tokens = self.config.gossip_limit;
@@ -52,7 +55,8 @@ impl Riak {
         ctx.set_timer(self.config.gossip_period, Timer::Tokens);
     }
 
-    /// Somebody has pushed its ring (`reconcile`). Who was removed or marked down is not listened to, but told so.
+    /// Merges a gossiped ring, and passes it on if anything was new (`reconcile`). If the sender was removed or marked
+    /// down, ignores its ring and tells it so.
     pub(super) fn hear_ring(&self, node: &mut Node, ctx: &mut Ctx<'_>, from: NodeId, theirs: &Document) {
         if theirs.cluster != node.ring.cluster {
             return ctx.refuse();
@@ -81,7 +85,7 @@ impl Riak {
         }
     }
 
-    /// This node has another ring from now on.
+    /// Replaces this node's ring, and reacts to changes in membership and ownership.
     pub(super) fn adopt(&self, node: &mut Node, ctx: &mut Ctx<'_>, ring: Document) {
         let before = std::mem::replace(&mut node.ring, Rc::new(ring));
         let ring = node.ring.clone();
@@ -109,7 +113,7 @@ impl Riak {
         }
     }
 
-    /// This node is no member any more: its process ends, and it would be a cluster of its own if it were started again.
+    /// Shuts this node down after its removal from the cluster. If restarted, it forms a single-node cluster.
     pub(super) fn retire(&self, node: &mut Node, ctx: &mut Ctx<'_>) {
         if node.ring.all().len() > 1 {
             node.ring = Rc::new(self.config.alone(ctx.me));
@@ -117,7 +121,7 @@ impl Riak {
         }
     }
 
-    /// It had been marked down while it was away: it takes the ring of the others, and asks to be let in again.
+    /// Handles the notice that this node was marked down: adopts the sender's ring and asks to rejoin.
     pub(super) fn rejoin(&self, node: &mut Node, ctx: &mut Ctx<'_>, theirs: &Document) {
         if theirs.cluster == node.ring.cluster {
             let mut ring = theirs.clone();
@@ -129,7 +133,7 @@ impl Riak {
 }
 
 impl Document {
-    /// What a node is once this copy has heard of `theirs` (`reconcile_members`).
+    /// Returns the status that `node` would have after merging this ring with `theirs` (`reconcile_members`).
     fn status_after(&self, theirs: &Self, node: NodeId) -> Status {
         let (ours, theirs) = (&self.members[node.index()], &theirs.members[node.index()]);
         ours.merged(theirs).status

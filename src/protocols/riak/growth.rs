@@ -16,7 +16,7 @@ pub(super) struct Admission {
 }
 
 impl Riak {
-    /// Makes room for the added node. Consecutive nodes that shared a ring still do.
+    /// Extends every node's ring and connection table for an added node. Consecutive nodes that shared a ring still do.
     pub(super) fn extend_tables(&self, nodes: &mut dyn Iterator<Item = &mut Node>) {
         let mut previous: Option<(Rc<Document>, Rc<Document>)> = None;
         for node in nodes {
@@ -41,7 +41,7 @@ impl Riak {
             node.admission = None;
         } else if !admission.has_requested_commit && node.ring.waits_for().is_empty() && is_up(ctx, claimant) {
             admission.has_requested_commit = true;
-            // The claimant may not know yet that all have seen it.
+            // The claimant may not know yet that every member has seen the ring.
             self.push(node, ctx, claimant);
             self.forward(node, ctx, Errand::Commit);
         }
@@ -50,7 +50,8 @@ impl Riak {
     pub(super) fn retry_admission(&self, node: &mut Node, ctx: &mut Ctx<'_>) {
         let Some(Admission { contact, .. }) = node.admission else { return };
         if node.ring.status(ctx.me) == Status::Joining {
-            // The claimant would also name the live nodes whose gossip comes through an unreachable one.
+            // Name the unreachable member here. The claimant's error would also list live nodes whose gossip passes
+            // through it.
             match node.ring.waits_for().into_iter().find(|member| !is_up(ctx, *member)) {
                 Some(member) => ctx.say(format!("Cannot commit until node {member} is reachable or marked as down.")),
                 None => self.forward(node, ctx, Errand::Commit),

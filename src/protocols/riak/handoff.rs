@@ -1,6 +1,11 @@
-//! How keys get where they belong. Three ways: partitions change hands when the ring does; who has stood in for another gives back what it got
-//! meanwhile, once nothing new has come for it for a minute or two; and owners compare their copies, slowly but always (*active anti-entropy*).
-//! `riak_core: riak_core_vnode_manager.erl`; `riak_kv: riak_kv_entropy_manager.erl`, `riak_kv_exchange_fsm.erl`.
+//! The three ways in which keys reach their owners:
+//!
+//! - Ownership handoff transfers a partition when the ring changes.
+//! - Hinted handoff returns a fallback vnode's data once the vnode has been idle for one to two minutes, by default.
+//! - Active anti-entropy continuously compares replicas, one partition at a time.
+//!
+//! Sources: `riak_core: riak_core_vnode_manager.erl`; `riak_kv: riak_kv_entropy_manager.erl`,
+//! `riak_kv_exchange_fsm.erl`.
 
 use super::message::Message;
 use super::ring::{Document, Status};
@@ -13,20 +18,20 @@ use crate::protocol::{Belief, NodeId};
 use crate::time::Duration;
 use std::rc::Rc;
 
-/// `vnode_management_timer`.
+/// How often a node checks for data to hand off (`vnode_management_timer`).
 pub const MANAGEMENT: Duration = Duration::from_secs(10);
 /// `forced_ownership_handoff`: only this many of the cluster's pending transfers, the first ones, are started.
 const MAX_FORCED_TRANSFERS: usize = 8;
-/// `riak_core: hashtree.erl`: `WIDTH` children on each of two levels, `NUM_SEGMENTS` in all.
+/// The Merkle tree's fan-out and depth (`WIDTH` and `NUM_SEGMENTS` in `riak_core: hashtree.erl`).
 pub(super) const SHAPE: Shape = (1_024, 2);
 
 impl Document {
-    /// The nodes that are to have what lies here: the owners of the next partitions, each node once.
+    /// Returns the replica nodes for ring position `place`: the next `copies` distinct partition owners.
     pub fn keepers(&self, place: u64, copies: u32) -> Vec<NodeId> {
         self.owners.from(place).take(copies as usize).collect()
     }
 
-    /// The partition that a key lies in.
+    /// Returns the index of the partition that `key` hashes to.
     pub(super) fn partition(&self, key: &str) -> usize {
         let end = self.owners.token(place(key));
         self.owners.tokens().partition_point(|(token, _)| *token < end)
@@ -43,7 +48,7 @@ impl Document {
         !self.transfers.is_empty() && self.waits_for().iter().all(|member| *member == me)
     }
 
-    /// Which partitions' keys a node has copies of.
+    /// Returns the partitions whose keys `node` replicates.
     fn kept_by(&self, node: NodeId, copies: u32) -> impl Iterator<Item = usize> {
         let tokens = self.owners.tokens().iter().enumerate();
         tokens
@@ -62,7 +67,8 @@ impl Node {
 }
 
 impl Riak {
-    /// Puts aside for others what is not this node's any more, and takes in what is.
+    /// Re-sorts local data after an ownership change. Keys that now belong to other nodes become hints, and hints for
+    /// this node or a removed one are merged into its data.
     pub(super) fn sort(&self, node: &mut Node, ctx: &Ctx<'_>) {
         let (ring, copies) = (node.ring.clone(), self.config.copies);
         let is_meant = |owner: NodeId| owner == ctx.me || ring.status(owner) == Status::Invalid;
@@ -71,7 +77,7 @@ impl Riak {
         node.data.sort(ctx.me, &mut node.hints, |key| ring.keepers(place(key), copies));
     }
 
-    /// Every ten seconds a node looks what it can hand over.
+    /// Starts the handoffs that are due, and marks a leaving node as exiting once it is empty. Runs every ten seconds.
     pub(super) fn manage(&self, node: &mut Node, ctx: &mut Ctx<'_>) {
         ctx.set_timer(MANAGEMENT, Timer::Manage);
         self.hand_partitions(node, ctx);
@@ -100,7 +106,7 @@ impl Riak {
         hints.into_iter().for_each(|(owner, entry)| node.tell(ctx, owner, Message::Write(0, owner, entry)));
     }
 
-    /// Gives the next owners all that lies in partitions of this node, a few at a time.
+    /// Sends this node's outgoing partitions to their next owners, up to the transfer limit.
     pub(super) fn hand_partitions(&self, node: &mut Node, ctx: &mut Ctx<'_>) {
         if !self.config.handoff || !node.ring.can_transfer(ctx.me) {
             return;
@@ -122,7 +128,7 @@ impl Riak {
         }
     }
 
-    /// A partition comes.
+    /// Stores the keys of a handed-off partition, and acknowledges them.
     pub(super) fn take_partition(
         &self,
         node: &mut Node,
@@ -135,7 +141,7 @@ impl Riak {
         node.tell(ctx, from, Message::Taken(partition));
     }
 
-    /// It has arrived. The ring says so, but is not pushed for that alone.
+    /// Marks an acknowledged transfer as done in the ring. This change alone does not trigger gossip.
     pub(super) fn partition_taken(&self, node: &mut Node, ctx: &Ctx<'_>, from: NodeId, partition: usize) {
         let is_meant = |transfer: &super::ring::Transfer| {
             transfer.partition == partition && transfer.to == from && !transfer.is_done
@@ -145,7 +151,7 @@ impl Riak {
         }
     }
 
-    /// Compares one partition's keys with one of the others that have them; next time it is the turn of the next.
+    /// Starts a Merkle tree comparison for the next pair of partition and replica, in round-robin order.
     pub(super) fn compare_keys(&self, node: &mut Node, ctx: &mut Ctx<'_>) {
         ctx.set_timer(self.config.entropy_tick, Timer::Entropy);
         let (me, ring, copies) = (ctx.me, node.ring.clone(), self.config.copies);
@@ -165,7 +171,7 @@ impl Riak {
         }
     }
 
-    /// The other's side of that.
+    /// Handles a peer's step in a Merkle tree comparison, and replies unless the comparison is finished.
     pub(super) fn compared(
         &self,
         node: &mut Node,

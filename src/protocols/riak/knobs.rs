@@ -1,4 +1,4 @@
-//! What can be set, by the names of `riak.conf` and of the programs' settings, and what follows from it.
+//! The settings, named after `riak.conf` and Riak's application settings, and the values derived from them.
 
 use super::claim::Claim;
 use super::ring::Document;
@@ -9,19 +9,19 @@ use crate::settings::{self, Settings};
 use crate::time::Duration;
 use std::rc::Rc;
 
-/// The settings, as the protocol uses them.
+/// The parsed settings.
 #[derive(Clone, Debug)]
 pub struct Config {
     pub nodes: u32,
     pub seed: u32,
     pub partitions: u32,
     pub spacing: usize,
-    /// N, R and W.
+    /// N, the number of replicas. `reads` and `writes` are the quorums R and W.
     pub copies: u32,
     pub reads: u32,
     pub writes: u32,
-    /// Whether requests work as in formats 1 to 5: quorums count nodes, a put is forwarded blindly, and a read that
-    /// times out repairs nothing.
+    /// Whether requests work as in scenario formats 1 to 5: quorums count nodes, a put is forwarded without a mailbox
+    /// check, and a read that times out repairs nothing.
     pub(super) is_legacy: bool,
     pub gossip_limit: u32,
     pub gossip_period: Duration,
@@ -31,15 +31,15 @@ pub struct Config {
     pub transfers: u32,
     pub handoff: bool,
     pub entropy_tick: Duration,
-    /// The ring before the run.
+    /// The ring that the initial members start with.
     pub founding: Rc<Document>,
 }
 
-/// Every two nodes are connected, and the ring has a clock of each node for each node.
+/// The maximum cluster size. Every pair of nodes is connected, and each node's ring holds a vector clock per node.
 const MOST_NODES: u32 = 2_000;
 
 impl Config {
-    /// Reads the settings, and refuses what contradicts each other.
+    /// Parses the settings. Returns an error if the cluster has too many nodes.
     pub fn new(settings: &Settings) -> Result<Self, Problem> {
         if settings.nodes > MOST_NODES {
             let message = format!("The Riak model supports up to {MOST_NODES} nodes, not {}.", settings.nodes);
@@ -72,17 +72,18 @@ impl Config {
         })
     }
 
-    /// How far apart the ticks of connections are.
+    /// Returns the interval between keepalive ticks on a connection.
     pub fn tick(&self) -> Duration {
         Duration::from_micros(self.ticktime.micros() / u64::from(TICKS))
     }
 
-    /// The ring of a node that is on its own.
+    /// Returns the ring of a cluster that consists only of `me`.
     pub fn alone(&self, me: NodeId) -> Document {
         Document::new(me, self.nodes, &[me], self.partitions)
     }
 
-    /// For how long after the last command a run is measured, if nobody says: until a silent machine is given up by all.
+    /// Returns how long to measure a run after its last command, by default: long enough for all nodes to detect a
+    /// silent machine.
     pub fn horizon(settings: &Settings) -> Duration {
         settings.time("net-ticktime") * 2
     }
@@ -110,7 +111,7 @@ const fn copies(
     Knob { name, label, help, source, default, kind: Kind::Int(1, 10), group: "cluster", live: true }
 }
 
-/// The protocol's knobs.
+/// The protocol's settings.
 pub const KNOBS: &[Knob] = &[
     Knob {
         name: "ring-size",

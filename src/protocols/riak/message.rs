@@ -1,5 +1,6 @@
-//! What travels, all of it over the one connection between two nodes. Sizes are estimates by Erlang's external term format, in which a node's
-//! name takes 2 or 3 bytes once it was sent.
+//! Riak's messages, which all use the single connection between two nodes.
+//!
+//! Sizes are estimated from Erlang's external term format, in which a node name takes 2 or 3 bytes after its first use.
 
 use super::claimant::Change;
 use super::ring::Document;
@@ -11,23 +12,23 @@ use crate::kit::{Merge, Value};
 use crate::protocol::{MessageKind, NodeId, Shape, Update, Wire};
 use std::rc::Rc;
 
-/// A piece of news on its way.
+/// A metadata update and its position in a broadcast tree.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Notice {
     pub update: Update,
-    /// In whose tree, and how far from there.
+    /// The node that started the broadcast. `round` counts the hops from there.
     pub root: NodeId,
     pub round: u32,
 }
 
-/// What an operator wants of the claimant.
+/// An admin command for the claimant: stage a change, or commit the staged changes.
 #[derive(Clone, Copy, Debug)]
 pub enum Errand {
     Plan(NodeId, Change),
     Commit,
 }
 
-/// What a client wants: a key's value, or a new one in place of what it has read.
+/// A client request: a get if `value` is `None`, or else a put that replaces the versions in `context`.
 #[derive(Clone, Debug)]
 pub struct Task {
     pub key: Rc<str>,
@@ -35,65 +36,65 @@ pub struct Task {
     pub context: VersionVector,
 }
 
-/// What came of it.
+/// The result of a client request. `is_done` is false if it failed.
 #[derive(Clone, Debug)]
 pub struct Outcome {
     pub read: Siblings,
     pub is_done: bool,
 }
 
-/// What travels.
+/// A message between two nodes.
 #[derive(Clone, Debug)]
 pub enum Message {
-    /// The ring, as the sender has it.
+    /// Gossips the sender's ring.
     Ring(Rc<Document>),
-    /// You were marked down: take this ring, and join again.
+    /// Tells a node that it was marked down, and must adopt this ring and rejoin.
     Rejoin(Rc<Document>),
-    /// What is your ring? I should like to join.
+    /// Requests the receiver's ring, in order to join its cluster.
     Ask,
-    /// This.
+    /// The reply to `Ask`, with the sender's ring.
     Welcome(Rc<Document>),
-    /// You are no member any more.
+    /// Tells a node that it has been removed from the cluster.
     Removed,
-    /// An operator's wish, for the claimant; and its answer.
+    /// An admin command forwarded to the claimant, which replies with `Answer`.
     Errand(Errand),
     Answer(Rc<str>),
-    /// So that the connection is not silent; and its end.
+    /// A keepalive on an idle connection. `Closed` ends the connection.
     Tick,
     Closed,
-    /// I serve requests.
+    /// Announces that the sender serves requests.
     Up,
     News(Notice),
     Have(Notice),
     Graft(Notice),
     Known(Notice),
-    /// No more news from this sender, please.
+    /// Asks the receiver to make the sender a lazy peer in the tree of the given root.
     Prune(NodeId),
-    /// Have we got the same metadata?
+    /// Starts a metadata exchange with a digest of the sender's metadata.
     Compare(u64),
-    /// What one has, and whether it asks for the rest.
+    /// Metadata entries, and whether the receiver should reply with those that the sender lacks.
     Metadata(Rc<(Vec<Told>, bool)>),
-    /// A forwarded put, with the node at which its client waits.
+    /// A forwarded put, with its request ID and the node at which its client waits.
     Task(u32, NodeId, Rc<Task>),
     Outcome(u32, Rc<Outcome>),
     Read(u32, Rc<str>),
     Found(u32, Rc<Siblings>),
-    /// Write this down, for this owner.
+    /// Asks the receiver to store an entry for the given owner. It becomes a hint if the owner is another node.
     Write(u32, NodeId, Rc<Entry>),
     Written(u32, Rc<str>, u64),
-    /// A partition with its keys; and that it has come.
+    /// Transfers a partition's keys. `Taken` acknowledges them.
     Handoff(usize, Rc<Vec<Entry>>),
     Taken(usize),
-    /// A step in comparing a partition.
+    /// One step of a Merkle tree comparison for a partition.
     Compared(usize, Rc<Comparison>),
     /// Asks whether a vnode can coordinate a put.
     CheckMailbox(u32),
     MailboxOk(u32),
-    /// The sender now coordinates a forwarded put.
+    /// Confirms that the sender coordinates a forwarded put.
     Accepted(u32),
 }
 
-/// The kinds of message; [`Wire::kind`] is a position here.
+/// The message kinds, indexed by [`Wire::kind`].
 pub const KINDS: &[MessageKind] = &[
     MessageKind { name: "ring", label: "ring gossip", shape: Shape::Push },
     MessageKind { name: "member", label: "membership change", shape: Shape::Request },
@@ -113,14 +114,14 @@ pub const KINDS: &[MessageKind] = &[
     MessageKind { name: "entropy", label: "Merkle exchange", shape: Shape::Repair },
 ];
 
-/// What each has around it: to which process of the other it goes, and what it is.
+/// Bytes of overhead per message: the destination process and the message type.
 const HEADER: u32 = 20;
-/// A number, a name, a clock with an entry or two.
+/// Bytes for a number or a name. `CLOCK` is for a vector clock with one or two entries.
 const WORD: u32 = 9;
 const CLOCK: u32 = 40;
 
 impl Message {
-    /// Kind and size.
+    /// Returns the message's kind and size on the wire.
     pub fn wire(&self) -> Wire {
         let text = |text: &str| text.len() as u32;
         let (kind, bytes) = match self {
@@ -161,7 +162,7 @@ impl Message {
         }
     }
 
-    /// Whether it tells this or something newer about the same.
+    /// Returns whether the message carries `update`, or a newer version of the same subject.
     pub fn carries(&self, update: Update) -> bool {
         match self {
             Self::News(notice) => notice.update.covers(update),

@@ -1,26 +1,29 @@
-//! Basho's Riak: a key-value store whose nodes gossip one document, the ring, and keep a node down for as long as an operator says so.
+//! Basho's Riak: a key-value store whose nodes gossip one shared structure, the ring. Only an operator changes a node's
+//! membership. A crash does not.
 //!
 //! ```text
-//!   ring        everybody has it, with who owns which partition; pushed down a tree, and to somebody at random
-//!   claimant    the only one that changes who owns what, once all have seen the ring
-//!   metadata    news by trees that grow while they are used: eager links, and lazy ones that mend them
-//!   watcher     who can be reached: each by its own connections
+//!   ring        members and partition owners; gossiped down a tree, and to random members
+//!   claimant    the only node that changes ownership, and only once every member has seen the ring
+//!   metadata    broadcast over trees of eager links, which lazy links repair (Plumtree)
+//!   watcher     each node's own view of which peers are up, based on its connections
 //! ```
 //!
-//! | file | Erlang modules | what |
+//! | Module | Erlang modules | Purpose |
 //! | --- | --- | --- |
-//! | [`ring`] | `riak_core_ring` | the document, and how copies of it are merged |
-//! | [`gossip`] | `riak_core_gossip` | who pushes it to whom |
-//! | [`claimant`], [`claim`] | `riak_core_claimant` | who owns what |
-//! | [`broadcast`] | `riak_core_broadcast` | metadata by broadcast trees |
-//! | [`watcher`] | `riak_core_node_watcher`, `dist_util` | who is up |
-//! | [`requests`], [`forward`], [`preflist`] | `riak_kv_get_fsm`, `riak_kv_put_fsm` | reads and writes |
-//! | [`handoff`] | `riak_core_vnode_manager`, `riak_kv_entropy_manager` | how keys get where they belong |
-//! | [`orders`] | `riak admin cluster` | what people order |
+//! | `ring` | `riak_core_ring` | the ring, and how copies of it are merged |
+//! | `gossip` | `riak_core_gossip` | ring gossip |
+//! | `claimant`, `claim` | `riak_core_claimant` | partition ownership |
+//! | `broadcast` | `riak_core_broadcast` | metadata broadcast |
+//! | `watcher` | `riak_core_node_watcher`, `dist_util` | failure detection |
+//! | `requests`, `forward`, `preflist` | `riak_kv_get_fsm`, `riak_kv_put_fsm` | reads and writes |
+//! | `handoff` | `riak_core_vnode_manager`, `riak_kv_entropy_manager` | handoff and anti-entropy |
+//! | `orders` | `riak admin cluster` | operator commands |
 //!
-//! Left out: replacing one node by another in one step, resizing the ring, strong consistency, and two primaries on one node in a cluster of N
-//! nodes or more. Values that were written at once stay side by side, as in buckets of any type. `restart … empty` stands for a node that has lost its data
-//! and got its ring back from a backup.
+//! Concurrent writes are kept as siblings, as in typed buckets. `restart … empty` models a node that has lost its data
+//! and restored its ring from a backup.
+//!
+//! Not modeled: replacing a node in one step, resizing the ring, strong consistency, and two primaries on one node in a
+//! cluster of at least N nodes.
 
 mod broadcast;
 mod claim;
@@ -69,13 +72,13 @@ use std::collections::BTreeMap;
 use std::rc::Rc;
 use watcher::Line;
 
-/// The protocol with its settings.
+/// The Riak protocol and its settings.
 #[derive(Clone, Debug)]
 pub struct Riak {
     config: Config,
 }
 
-/// Whether a node is up, as another sees it.
+/// A peer's status as one node sees it: unknown, up, down, or no longer a member.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Verdict(Belief);
 
@@ -91,51 +94,52 @@ impl From<Verdict> for u32 {
     }
 }
 
-/// What one node holds.
+/// The state of one node.
 #[derive(Clone, Debug)]
 pub struct Node {
     me: NodeId,
     ring: Rc<Document>,
-    /// How many copies of it this node may still push.
+    /// The number of ring pushes left in this gossip period.
     tokens: u32,
-    /// What operators have planned, where this node decides.
+    /// The changes that operators have staged. Only the claimant has any.
     plan: Vec<(NodeId, Change)>,
     /// Present on an added node until its join is committed.
     admission: Option<growth::Admission>,
     lines: Vec<Line>,
     next_tick: Instant,
-    /// How often it has said that it is up.
+    /// The number of service announcements sent. It identifies the current announcement timer.
     reports: u32,
     metadata: Table<()>,
     trees: Trees,
-    /// Whose news it has passed on last; nobody's, if there were none.
+    /// The root of the last broadcast that this node sent or forwarded, or `NOBODY` if there was none.
     latest: NodeId,
     data: Store,
     hints: Hints<Siblings>,
     /// When each busy fallback vnode last served a request, by partition.
     fallback_used: BTreeMap<usize, Instant>,
-    /// How many partitions it has compared.
+    /// Counts anti-entropy exchanges, from a random start. It selects the next partition and replica to compare.
     comparisons: u32,
-    /// How often it has begun to count its writes anew.
+    /// The counter from which this node creates new actor IDs for version vectors (key epochs).
     epochs: u32,
     asked: u32,
     jobs: Vec<Job>,
-    /// The number and the quorum of the latest job, for drawing.
+    /// The ID and quorum progress of the latest job, for display.
     last_quorum: Option<(u32, Count)>,
     /// The puts that no coordinator has accepted yet, by request.
     forwards: BTreeMap<u32, forward::Forward>,
-    /// Clients that wait here, and what those before have read.
+    /// The pending requests of local clients, by ID. `clients` holds the causal context of the last read of each key.
     waiting: Vec<(u32, Rc<Task>)>,
     clients: Vec<(Rc<str>, VersionVector)>,
     requests: RequestLog,
 }
 
-/// What timers say.
+/// A node's timers.
 #[derive(Clone, Copy, Debug)]
 pub enum Timer {
     Tokens,
     Tick,
-    /// This often the node had said that it is up; if it has said so again since, the next time is later.
+    /// Sends the periodic service announcement. Holds the announcement count when it was set, and is ignored if the
+    /// node has announced itself since.
     Report(u32),
     Lazy,
     Exchange,
@@ -244,7 +248,7 @@ impl Protocol for Riak {
         }
     }
 
-    /// On disk are the ring, metadata and keys.
+    /// The ring, metadata and stored keys are on disk, and survive a crash.
     fn crashed(&self, me: NodeId, node: &mut Node, commons: &mut Views<Verdict>) {
         let fresh = self.node(me);
         *node = Node {
@@ -397,7 +401,7 @@ impl Protocol for Riak {
         Some(Ring::TOKENS)
     }
 
-    /// Who is down leaves its partitions to the next, who stand in.
+    /// Includes the ranges that this node covers as a fallback for nodes that it sees as down.
     fn ranges(&self, me: NodeId, node: &Node, commons: &Views<Verdict>) -> Vec<(Range, bool)> {
         let parts = node.ring.owners.parts(me, |other| other == me || commons.get(me, other).0 == Belief::Alive);
         parts.into_iter().map(|part| (part, true)).collect()
@@ -442,7 +446,7 @@ impl Protocol for Riak {
 }
 
 impl Riak {
-    /// Starts all that comes again and again: in a cluster that has run for long, at different moments.
+    /// Starts the periodic timers. Initial members start them at random phases, as in a long-running cluster.
     fn wind(&self, node: &mut Node, ctx: &mut Ctx<'_>, how: Start) {
         let config = &self.config;
         let turns = [
@@ -464,7 +468,7 @@ impl Riak {
         }
     }
 
-    /// What has to do with what clients store.
+    /// Dispatches the messages about stored keys: requests, handoff and anti-entropy.
     fn hear_of_keys(&self, node: &mut Node, ctx: &mut Ctx<'_>, from: NodeId, message: &Message) {
         match message {
             Message::CheckMailbox(errand) => node.tell(ctx, from, Message::MailboxOk(*errand)),

@@ -1,5 +1,5 @@
-//! What people order and ask, by the names of `riak admin cluster`. Who belongs to the cluster is an operator's business alone, and takes two
-//! steps: changes are planned, then all begin at once.
+//! Client and operator commands, the latter named as in `riak admin cluster`. Only operators change membership, in two
+//! steps: they stage changes, and then commit them together.
 
 use super::claimant::Change;
 use super::message::{Errand, Message};
@@ -76,7 +76,7 @@ pub const DOWN: Deed = Deed {
 };
 
 impl Riak {
-    /// An operator comes to this node: the claimant does what is wanted.
+    /// Runs an admin command on the claimant, forwarding it if that is another node.
     pub(super) fn forward(&self, node: &mut Node, ctx: &mut Ctx<'_>, errand: Errand) {
         let claimant = node.ring.claimant;
         if claimant == ctx.me {
@@ -89,7 +89,7 @@ impl Riak {
         }
     }
 
-    /// The claimant plans, or begins what was planned.
+    /// On the claimant, stages a change or commits the plan. Returns the reply for the operator.
     pub(super) fn decide(&self, node: &mut Node, ctx: &mut Ctx<'_>, errand: Errand) -> Rc<str> {
         if node.ring.claimant != ctx.me {
             return "This node is not the claimant.".into();
@@ -144,7 +144,7 @@ impl Riak {
         format!("Plan committed: {moved} of {partitions} partitions will move.").into()
     }
 
-    /// An operator says that a node is down, so that nobody waits for it.
+    /// Marks an unreachable member as down, so that ring changes no longer wait for it.
     pub(super) fn mark_down(&self, node: &mut Node, ctx: &mut Ctx<'_>, subject: NodeId) {
         if is_up(ctx, subject) {
             return ctx.say(format!("Node {subject} is up."));
@@ -159,7 +159,7 @@ impl Riak {
         self.spread_anywhere(node, ctx);
     }
 
-    /// This node is to belong to the cluster of another, whose ring it asks for.
+    /// Starts to join the cluster of the seed node `door`, by requesting its ring.
     pub(super) fn join(&self, node: &mut Node, ctx: &mut Ctx<'_>, door: NodeId) {
         if node.ring.all().len() > 1 {
             return ctx.say("This node is already a member of a cluster.");
@@ -170,7 +170,7 @@ impl Riak {
         }
     }
 
-    /// It has got the ring, and writes itself down.
+    /// Adopts the ring received from the seed node, adds this node as joining, and gossips the result.
     pub(super) fn enter(&self, node: &mut Node, ctx: &mut Ctx<'_>, theirs: &Document) {
         if node.ring.all().len() > 1 {
             return;

@@ -1,4 +1,4 @@
-//! Describes Riak for drawing.
+//! Describes Riak's nodes, messages and trade-offs for display.
 
 use super::claimant::Change;
 use super::handoff::SHAPE;
@@ -22,7 +22,8 @@ use crate::report::{
 };
 use crate::time::Duration;
 
-/// Declares R or W. Once a partition is noticed, fallback vnodes meet any quorum, so its size matters only until then.
+/// Returns the trade-off for R or W. Once a network partition is detected, fallback vnodes meet any quorum, so the
+/// quorum size matters only until then.
 const fn quorum(setting: &'static str) -> TradeOff {
     const IMPACTS: &[Impact] = &[
         Impact::gain(Measure::StaleReads, Trend::Falls),
@@ -156,7 +157,7 @@ impl Reporter<Self> for Riak {
         let mut members = ring.with(|status| matches!(status, Leaving | Exiting | Valid));
         let mut recipients = Vec::new();
         if ring.status(subject) == Exiting {
-            // This is the last version that all must see before the claimant removes the node.
+            // The claimant removes an exiting node once every member has seen this version of the ring.
             let unaware = ring.waits_for();
             members.retain(|member| *member == ring.claimant || unaware.contains(member));
         } else if ring.status(subject) == Leaving {

@@ -14,33 +14,37 @@ use crate::report::Count;
 use crate::time::Duration;
 use std::rc::Rc;
 
-/// `DEFAULT_TIMEOUT` of both.
+/// The request timeout: `DEFAULT_TIMEOUT` in both `riak_kv_get_fsm` and `riak_kv_put_fsm`.
 pub(super) const TIMEOUT: Duration = Duration::from_secs(60);
 
-/// Something that a client waits for, or whose last answers are still to come.
+/// A request that this node coordinates. It is kept until every vnode has replied, or the request times out.
 #[derive(Clone, Debug)]
 pub struct Job {
     number: u32,
-    /// Where the client is, and what it is called there.
+    /// The node at which the client waits. `errand` is the request's ID on that node.
     client: NodeId,
     errand: u32,
     task: Rc<Task>,
-    /// How many more answers the client waits for.
+    /// The number of replies still needed for the quorum.
     needed: usize,
     /// The vnodes that have not answered.
     pending: Vec<Keeper>,
-    /// All that was read, and who had what of it.
+    /// The merged versions read so far. `seen` holds a digest of each vnode's reply, for read repair.
     read: Siblings,
     seen: Vec<(Keeper, u64)>,
     is_done: bool,
 }
 
-/// How often a node may begin to count anew; behind that stands its number.
+/// The number of distinct key epochs. An actor ID has the epoch in its upper 18 bits, and the node number in the lower
+/// 14.
 pub const EPOCHS: u32 = 1 << 18;
 
 impl Node {
-    /// Under which name this node counts its writes of a key, of which it has these versions. Each time that it has no copy, or keeps none, it takes a
-    /// new one: else it would count from 1 again, and a new write would pass for an old one (`riak_kv_vnode: maybe_new_key_epoch`).
+    /// Returns this node's actor ID for a write to a key whose local versions are `held` (`riak_kv_vnode:
+    /// maybe_new_key_epoch`).
+    ///
+    /// Creates a new ID if `held` has none from this node, or is behind the client's context for that ID. Otherwise the
+    /// counter would repeat, and a new write would look like an old one.
     fn actor(&mut self, me: NodeId, held: &Siblings, task: &Task) -> u32 {
         let context = held.context();
         let own = context.iter().map(|(actor, _)| actor).filter(|actor| actor % (1 << 14) == me.number()).max();
@@ -51,7 +55,7 @@ impl Node {
         self.epochs << 14 | me.number()
     }
 
-    /// All versions of a key that it has, for whomever.
+    /// Returns this node's versions of `key`, merged with the hints that it holds for other nodes.
     pub(super) fn versions(&self, key: &str) -> Siblings {
         let mut versions = self.data.get(key).cloned().unwrap_or_default();
         for (_, _, hint) in self.hints.iter().filter(|(_, name, _)| ***name == *key) {
@@ -60,7 +64,7 @@ impl Node {
         versions
     }
 
-    /// Writes a key down: as its own, or for its owner.
+    /// Stores `entry` as local data if `owner` is this node, and otherwise as a hint for `owner`.
     pub(super) fn keep(&mut self, ctx: &Ctx<'_>, owner: NodeId, entry: &Entry) {
         if owner == ctx.me {
             self.data.keep(&entry.0, &entry.1);
@@ -72,7 +76,7 @@ impl Node {
 }
 
 impl Riak {
-    /// A client comes to this node. What it has read here, it remembers.
+    /// Starts a client's get or put. A put uses the causal context of the last read of that key on this node.
     pub(super) fn serve(&self, node: &mut Node, ctx: &mut Ctx<'_>, request: Request<'_>) {
         let Ok((item, key)) = shop::read(request.words, "key") else { return };
         let key: Rc<str> = key.into();
@@ -89,7 +93,7 @@ impl Riak {
         self.route(node, ctx, errand, task, Vec::new());
     }
 
-    /// Coordinates a request to these vnodes. If they are too few, it fails before anything is written.
+    /// Coordinates a request to the vnodes in `keepers`. If they are too few for a quorum, it fails without writing.
     pub(super) fn take_on(
         &self,
         node: &mut Node,
@@ -146,7 +150,8 @@ impl Riak {
         self.go_on(node, ctx, job);
     }
 
-    /// Tells the client when enough have answered, or could not; and when all have, brings those up to date that are behind.
+    /// Replies to the client once the quorum is met or has become impossible. Runs read repair once all vnodes have
+    /// replied.
     fn go_on(&self, node: &mut Node, ctx: &mut Ctx<'_>, mut job: Job) {
         let is_hopeless = job.pending.len() < job.needed;
         if !job.is_done && (job.needed == 0 || is_hopeless) {
@@ -165,7 +170,7 @@ impl Riak {
         }
     }
 
-    /// Who was behind gets the rest.
+    /// Performs read repair: sends the merged versions to each vnode whose reply differed from them.
     fn repair_copies(&self, node: &mut Node, ctx: &mut Ctx<'_>, job: &Job) {
         let (newest, entry) = (job.read.digest(), Rc::new((job.task.key.clone(), job.read.clone())));
         for (Keeper { node: peer, owner }, _) in job.seen.iter().filter(|(_, seen)| *seen != newest) {
@@ -177,7 +182,7 @@ impl Riak {
         }
     }
 
-    /// Somebody has read the key.
+    /// Handles a vnode's reply to a read.
     pub(super) fn found(&self, node: &mut Node, ctx: &mut Ctx<'_>, from: NodeId, number: u32, versions: &Siblings) {
         if let Some(mut job) = node.take_job(number) {
             node.tally_answer(&job, from);
@@ -186,7 +191,7 @@ impl Riak {
         }
     }
 
-    /// Somebody has written the key. What was kept for it is kept no longer.
+    /// Handles a write acknowledgment. Deletes any hint for `from` whose digest is `had`, since it has been delivered.
     pub(super) fn written(
         &self,
         node: &mut Node,
@@ -204,7 +209,7 @@ impl Riak {
         }
     }
 
-    /// A client is told what came of its task.
+    /// Completes a local client's request, and reports the outcome.
     pub(super) fn finish(&self, node: &mut Node, ctx: &mut Ctx<'_>, errand: u32, outcome: &Outcome) {
         let Some(place) = node.waiting.iter().position(|(number, _)| *number == errand) else { return };
         let (_, task) = node.waiting.swap_remove(place);
@@ -239,7 +244,7 @@ impl Riak {
 }
 
 impl Node {
-    /// Adds an answer that the latest job waits for to its tally. A node counts once for each of its vnodes.
+    /// Adds a reply to the displayed quorum, if it is for the latest job. A node counts once for each of its vnodes.
     fn tally_answer(&mut self, job: &Job, from: NodeId) {
         let is_awaited = job.pending.iter().any(|vnode| vnode.node == from);
         if let Some((_, tally)) = self.last_quorum.as_mut().filter(|(number, _)| is_awaited && *number == job.number) {
@@ -270,7 +275,7 @@ impl Job {
 }
 
 impl Outcome {
-    /// What the client is told.
+    /// Returns the message that reports this outcome to the client.
     fn sentence(&self, task: &Task) -> String {
         let key = &task.key;
         let values: Vec<_> = self.read.values().map(shop::list).collect();

@@ -1,7 +1,8 @@
-//! The ring: one document that every node has, with all members and who owns which partition (`riak_core: riak_core_ring.erl`).
+//! The ring: the members and partition owners of a cluster (`riak_core: riak_core_ring.erl`).
 //!
-//! Everybody may change its part of it, so copies drift apart; vector clocks say which is newer, and what is neither is merged. With the document
-//! travels who has seen which version of it. Once all have seen the same, the ring has *converged*, and only then the claimant goes on.
+//! Every node has a copy and can change it. Vector clocks order the copies, and concurrent ones are merged. The ring
+//! also records which version each member has seen. Once all have seen the same version, the ring has *converged*, and
+//! only then does the claimant act.
 
 use crate::fingerprint::Fingerprint;
 use crate::kit::Merge;
@@ -13,23 +14,23 @@ use std::cmp::Ordering;
 use std::fmt;
 use std::rc::Rc;
 
-/// How much has happened to something. Many copies share one.
+/// A vector clock, shared among copies of the ring.
 pub type Clock = Rc<VersionVector>;
 
-/// What a node is to the cluster. Of two changes at once the greater one stands (`merge_status`).
+/// A node's membership status. Of two concurrent changes, the later variant wins (`merge_status`).
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Status {
-    /// Never heard of.
+    /// Has never been a member.
     #[default]
     Stranger,
-    /// Hands over its partitions, because an operator wants it to go.
+    /// Is handing off its partitions after an operator's `leave`.
     Leaving,
-    /// Has none any more.
+    /// Has handed off all its partitions, and waits to be removed.
     Exiting,
     Valid,
-    /// Waits for an operator to say that it may have some.
+    /// Has asked to join, and waits to be admitted.
     Joining,
-    /// An operator has said that it is down. A crash alone changes nothing here.
+    /// Was marked down by an operator. A crash alone does not set this status.
     Down,
     /// Has been removed.
     Invalid,
@@ -49,45 +50,46 @@ impl fmt::Display for Status {
     }
 }
 
-/// A node, as the document has it.
+/// A node's entry in the ring.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Member {
     pub status: Status,
-    /// Whether it was marked down and is back: then it needs no operator to be let in (`$autojoin`).
+    /// Whether the node is rejoining after being marked down, which needs no commit (`$autojoin`).
     pub returns: bool,
     clock: Clock,
 }
 
-/// A partition on its way from its owner to another (`next`).
+/// A planned transfer of a partition to a new owner (an entry of Riak's `next`).
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Transfer {
     pub partition: usize,
     pub to: NodeId,
-    /// Whether its keys are there.
+    /// Whether the new owner has received the partition's keys.
     pub is_done: bool,
 }
 
-/// One copy of the document (`chstate_v2`).
+/// One node's copy of the ring (`chstate_v2`).
 #[derive(Clone, Debug)]
 pub struct Document {
-    /// Which cluster it is, by who began it; nobody's, if that was before the run.
+    /// Identifies the cluster by the node that created it, or `NOBODY` for the initial cluster.
     pub cluster: NodeId,
-    /// The only one that decides who owns what.
+    /// The only node that may change partition ownership.
     pub claimant: NodeId,
     pub clock: Clock,
-    /// How often ownership has changed (`rvsn`).
+    /// The vector clock of ownership changes (`rvsn`).
     pub claims: Clock,
-    /// In order of their numbers.
+    /// Indexed by node.
     pub members: Rc<Vec<Member>>,
-    /// Which version each has seen, as far as that is known here.
+    /// The latest ring version that each node is known to have seen.
     seen: Vec<Clock>,
-    /// Who owns each partition: a token at the end of each, for the keys before it.
+    /// The partition owners. Each partition has one token, at the end of its key range.
     pub owners: Ring,
     pub transfers: Vec<Transfer>,
 }
 
 impl Document {
-    /// That of a cluster of `nodes`, of which these are members, with so many partitions that belong to the first.
+    /// Creates a ring with room for `nodes` nodes. All `members` are valid, and the first is the claimant and owns
+    /// every partition.
     pub fn new(cluster: NodeId, nodes: u32, members: &[NodeId], partitions: u32) -> Self {
         let mut all = vec![Member::default(); nodes as usize];
         members.iter().for_each(|member| all[member.index()].status = Status::Valid);
@@ -106,7 +108,7 @@ impl Document {
         ring
     }
 
-    /// Returns the document with room for `nodes` nodes. One that was sent before a node was added has less.
+    /// Returns the ring with room for `nodes` nodes. A ring that was sent before a node was added has too few entries.
     #[inline]
     pub fn padded(&self, nodes: u32) -> Cow<'_, Self> {
         let mut ring = Cow::Borrowed(self);
@@ -117,39 +119,39 @@ impl Document {
         ring
     }
 
-    /// Lets these own the partitions, in order.
+    /// Assigns the partitions to `owners`, in order.
     pub fn give(&mut self, owners: &[NodeId]) {
         let width = u64::MAX / owners.len() as u64;
         self.owners = (1..).zip(owners).map(|(end, owner)| (end * width, *owner)).collect();
     }
 
-    /// Who owns each partition.
+    /// Returns the owner of each partition.
     pub fn owners(&self) -> Vec<NodeId> {
         self.owners.tokens().iter().map(|(_, owner)| *owner).collect()
     }
 
-    /// What a node is, as far as this copy knows.
+    /// Returns the status of `node` in this copy of the ring.
     pub fn status(&self, node: NodeId) -> Status {
         self.members[node.index()].status
     }
 
-    /// All nodes with such a status.
+    /// Returns the nodes whose status satisfies `is_meant`.
     pub fn with(&self, is_meant: impl Fn(Status) -> bool) -> Vec<NodeId> {
         let members = self.members.iter().enumerate().filter(|(_, member)| is_meant(member.status));
         members.map(|(place, _)| NodeId::at(place)).collect()
     }
 
-    /// Whom the ring is told: all members but those that are marked down (`active_members`).
+    /// Returns the members that take part in gossip: all except those marked down (`active_members`).
     pub fn active(&self) -> Vec<NodeId> {
         self.with(|status| (Status::Leaving..=Status::Joining).contains(&status))
     }
 
-    /// All who belong to the cluster (`all_members`).
+    /// Returns all members, including those marked down (`all_members`).
     pub fn all(&self) -> Vec<NodeId> {
         self.with(|status| (Status::Leaving..=Status::Down).contains(&status))
     }
 
-    /// Changes what `subject` is, by the hand of `by`.
+    /// Sets the status of `subject`, as a change made by the node `by`.
     pub fn declare(&mut self, by: NodeId, subject: NodeId, status: Status) {
         let member = &mut Rc::make_mut(&mut self.members)[subject.index()];
         (member.status, member.returns) = (status, false);
@@ -157,13 +159,13 @@ impl Document {
         advance(&mut self.clock, by);
     }
 
-    /// Lets somebody in again who was marked down.
+    /// Marks `me` as rejoining after it was marked down.
     pub fn readmit(&mut self, me: NodeId) {
         self.declare(me, me, Status::Joining);
         Rc::make_mut(&mut self.members)[me.index()].returns = true;
     }
 
-    /// The keys of a partition of `me` are with its next owner (`transfer_complete`).
+    /// Records that `me` has handed off `partition` to its next owner (`transfer_complete`).
     pub fn complete(&mut self, me: NodeId, partition: usize) {
         if let Some(transfer) = self.transfers.iter_mut().find(|transfer| transfer.partition == partition) {
             transfer.is_done = true;
@@ -171,19 +173,21 @@ impl Document {
         }
     }
 
-    /// Notes that `me` has seen this version.
+    /// Records that `me` has seen this version of the ring.
     pub fn see(&mut self, me: NodeId) {
         self.seen[me.index()] = join(&self.seen[me.index()], &self.clock);
     }
 
-    /// Who has not seen this version yet, of those who must before anything changes (`ring_ready`).
+    /// Returns the valid, leaving and exiting members that have not seen this version. If there are none, the ring has
+    /// converged (`ring_ready`).
     pub fn waits_for(&self) -> Vec<NodeId> {
         let mut those = self.with(|status| (Status::Leaving..=Status::Valid).contains(&status));
         those.retain(|member| self.seen[member.index()] != self.clock);
         those
     }
 
-    /// What `me`, whose copy this is, has once it was told `theirs`; nothing, if that is no news (`internal_reconcile`).
+    /// Merges `theirs` into this copy, which belongs to `me`. Returns `None` if nothing would change
+    /// (`internal_reconcile`).
     pub fn merged(&self, me: NodeId, theirs: &Self) -> Option<Self> {
         let order = self.clock.partial_cmp(&theirs.clock);
         let is_newer = matches!(order, Some(Ordering::Greater | Ordering::Equal));
@@ -202,7 +206,7 @@ impl Document {
         Some(ring)
     }
 
-    /// Two copies that were changed at the same time (`reconcile_divergent`).
+    /// Merges two rings that were changed concurrently (`reconcile_divergent`).
     fn reconciled(&self, me: NodeId, theirs: &Self) -> Self {
         let members = self.members.iter().zip(&*theirs.members).map(|(ours, theirs)| ours.merged(theirs));
         let members: Vec<_> = members.collect();
@@ -217,7 +221,8 @@ impl Document {
         ring
     }
 
-    /// Whose idea of who owns what stands: the later one; of two at once, that of a claimant who is still a member, or has the smaller name.
+    /// Returns whether this ring's ownership wins over that of `theirs`. The later one wins. If they are concurrent,
+    /// prefers a claimant that is still a member, and then the smaller claimant ID.
     fn leads(&self, theirs: &Self, members: &[Member]) -> bool {
         let is_member = |node: NodeId| (Status::Leaving..=Status::Down).contains(&members[node.index()].status);
         match self.claims.partial_cmp(&theirs.claims) {
@@ -229,8 +234,8 @@ impl Document {
         }
     }
 
-    /// Bytes on the wire: 29 for each partition, 22 for each entry of a clock. Every member has an entry in each clock, and one is kept of what
-    /// each has seen. An estimate by Erlang's external term format.
+    /// Returns the estimated size in Erlang's external term format: 29 bytes per partition, and 22 per clock entry.
+    /// Assumes that every clock has an entry per member, and counts a `seen` clock for each member.
     pub fn bytes(&self) -> u32 {
         const PARTITION: u32 = 29;
         const ENTRY: u32 = 22;
@@ -238,7 +243,7 @@ impl Document {
         PARTITION * self.owners.tokens().len() as u32 + ENTRY * members * (members + 4)
     }
 
-    /// Adds it to a run's digest.
+    /// Adds the ring to the run's digest.
     pub fn fingerprint(&self, print: &mut Fingerprint) {
         let mut add =
             |clock: &Clock| clock.iter().for_each(|(node, count)| print.add(u64::from(node) << 32 | u64::from(count)));
@@ -251,14 +256,14 @@ impl Document {
         transfers.for_each(|transfer| print.add((transfer.partition as u64) << 1 | u64::from(transfer.is_done)));
     }
 
-    /// Roughly how many bytes it takes that no other copy shares.
+    /// Returns the approximate size in bytes, excluding data shared with other copies.
     pub fn size(&self) -> usize {
         size_of::<Self>() + size_of_val(&*self.seen) + size_of_val(&*self.transfers)
     }
 }
 
 impl Member {
-    /// What becomes of it when two copies meet.
+    /// Merges two versions of this entry. The newer one wins or, if they are concurrent, the greater status.
     pub fn merged(&self, theirs: &Self) -> Self {
         match self.clock.partial_cmp(&theirs.clock) {
             Some(Ordering::Less) => theirs.clone(),
@@ -271,12 +276,12 @@ impl Member {
     }
 }
 
-/// Counts one more change by `by`.
+/// Increments the entry of node `by` in `clock`.
 pub fn advance(clock: &mut Clock, by: NodeId) {
     Rc::make_mut(clock).advance(by.number());
 }
 
-/// What either has seen.
+/// Returns the entry-wise maximum of two clocks.
 fn join(one: &Clock, other: &Clock) -> Clock {
     if Rc::ptr_eq(one, other) {
         return one.clone();
@@ -292,8 +297,8 @@ fn join(one: &Clock, other: &Clock) -> Clock {
     }
 }
 
-/// Whom `node` tells in a tree of these members, each of which has so many branches. The tree has no end: its leaves go on at the root
-/// (`riak_core_util: build_tree`).
+/// Returns the `count` children of `node` in a tree of the sorted `members`. The tree wraps around, so the leaves'
+/// children start again at the root (`riak_core_util: build_tree`).
 pub fn branches(members: &[NodeId], node: NodeId, count: usize) -> Vec<NodeId> {
     let Ok(place) = members.binary_search(&node) else { return Vec::new() };
     (1..=count).map(|branch| members[(count * place + branch) % members.len()]).collect()

@@ -1,4 +1,4 @@
-//! What the inspector shows of a node, and how much memory it takes.
+//! A node's details for the inspector, and its memory use.
 
 use super::Node;
 use crate::kit::shop;
@@ -6,7 +6,7 @@ use crate::kit::siblings::Siblings;
 use crate::report::Fact;
 
 impl Node {
-    /// What the inspector shows.
+    /// Returns the details that the inspector shows for this node.
     pub(super) fn facts(&self) -> Vec<Fact> {
         let siblings = |versions: &Siblings| versions.values().map(shop::list).collect();
         let own = self.ring.owners.tokens().iter().filter(|(_, owner)| *owner == self.me).count();
@@ -25,7 +25,7 @@ impl Node {
     }
 
     pub(super) fn size(&self) -> usize {
-        // A key has a name, and mostly one version by one or two nodes.
+        // Estimated bytes per key: its name, and usually one version written by one or two nodes.
         const KEY: usize = 200;
         let keys = self.data.iter().len() + self.hints.iter().count();
         self.ring.size() + size_of_val(&*self.lines) + self.trees.size() + keys * KEY + self.metadata.heap()

@@ -1,8 +1,11 @@
-//! Who can be reached: each node finds out by itself, from its connections. Every two nodes have one. If a process ends, its machine closes them,
-//! and all know at once. If a machine falls silent, it takes four ticks without a word: 45 to 75 s (Erlang/OTP: `dist_util.erl: send_tick`).
+//! Failure detection. Every pair of nodes has a connection, and each node judges its peers only by those.
 //!
-//! A connection is not enough to serve requests: a node says that it does, to all, once a minute and when it starts (`riak_core:
-//! riak_core_node_watcher.erl`). So after a cut has healed, a minute may pass until others send it requests again.
+//! If a process dies, its machine closes its connections, and all peers notice at once. If a machine goes silent,
+//! detection takes four silent ticks: 45 to 75 s by default (Erlang/OTP: `dist_util.erl: send_tick`).
+//!
+//! A connected peer counts as up only after it announces that it serves requests, which it does at startup and once a
+//! minute (`riak_core: riak_core_node_watcher.erl`). So after a network partition heals, a node may get no requests for
+//! up to a minute.
 
 use super::message::Message;
 use super::{Ctx, Node, Riak, Timer};
@@ -10,43 +13,44 @@ use crate::protocol::{Belief, Connection, NodeId, Note};
 use crate::report::Wait;
 use crate::time::{Duration, Instant};
 
-/// After so many ticks without a word a connection is closed (`net_kernel`: `net_tickintensity`).
+/// The number of silent ticks after which a connection is closed (`net_kernel`: `net_tickintensity`).
 pub const TICKS: u8 = 4;
 
 /// Erlang's connection between two nodes. Opening it may take 7 s (`net_kernel`: `net_setuptime`).
 pub const DISTRIBUTION: Connection =
     Connection::PERSISTENT.shared().connect_timeout(Duration::from_secs(7)).user_timeout(Connection::LINUX_TIMEOUT);
 
-/// The connection to another node.
+/// The state of the connection to one peer.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct Line {
     is_open: bool,
-    /// Whether anything was said or heard since the last tick, and how many ticks ago something was heard.
+    /// Whether anything was sent since the last tick. `heard` is the same for receiving, and `silence` counts
+    /// consecutive ticks with nothing received.
     said: bool,
     heard: bool,
     silence: u8,
 }
 
 impl Line {
-    /// One over which both have just spoken.
+    /// An open connection on which a message has just arrived.
     pub const OPEN: Self = Self { is_open: true, said: false, heard: true, silence: 0 };
 }
 
 impl Node {
-    /// Sends a message, over the connection.
+    /// Sends `message`, and records that the connection needs no keepalive at the next tick.
     pub(super) fn tell(&mut self, ctx: &mut Ctx<'_>, to: NodeId, message: Message) {
         self.lines[to.index()].said = true;
         ctx.send(to, message);
     }
 
-    /// Something has come.
+    /// Records that a message has arrived from `from`, so the connection is open.
     pub(super) fn hear(&mut self, from: NodeId) {
         let line = &mut self.lines[from.index()];
         (line.is_open, line.heard) = (true, true);
     }
 }
 
-/// Takes another for up, down or gone.
+/// Sets this node's view of `subject` to `belief`, and reports an event if that is a change.
 pub fn judge(ctx: &mut Ctx<'_>, subject: NodeId, belief: Belief) {
     if subject != ctx.me && ctx.commons.get(ctx.me, subject).0 != belief {
         ctx.commons.set(ctx.me, subject, super::Verdict(belief));
@@ -54,13 +58,13 @@ pub fn judge(ctx: &mut Ctx<'_>, subject: NodeId, belief: Belief) {
     }
 }
 
-/// Whether a node serves requests, as far as this one knows.
+/// Returns whether this node believes that `node` serves requests.
 pub fn is_up(ctx: &Ctx<'_>, node: NodeId) -> bool {
     node == ctx.me || ctx.commons.get(ctx.me, node).0 == Belief::Alive
 }
 
 impl Riak {
-    /// Says something to whom it has said nothing for a while, and gives up those that have said nothing for long.
+    /// Sends a keepalive on each idle connection, and closes those that have been silent for `TICKS` ticks.
     pub(super) fn tick(&self, node: &mut Node, ctx: &mut Ctx<'_>) {
         for place in 0..node.lines.len() {
             let (other, line) = (NodeId::at(place), &mut node.lines[place]);
@@ -92,11 +96,11 @@ impl Riak {
         })
     }
 
-    /// The connection to another is gone.
+    /// Closes the connection to `other`, and marks that peer as unreachable.
     pub(super) fn lose(&self, node: &mut Node, ctx: &mut Ctx<'_>, other: NodeId) {
         node.lines[other.index()] = Line::default();
         ctx.disconnect(other, DISTRIBUTION);
-        // Under `tcp resend`, each direction is a connection of its own.
+        // With the setting `tcp resend`, each direction is a separate connection.
         ctx.disconnect(other, DISTRIBUTION.reply());
         if ctx.commons.get(ctx.me, other).0 == Belief::Alive {
             ctx.mark("down").about(other);
@@ -104,7 +108,7 @@ impl Riak {
         }
     }
 
-    /// Tells these that this node serves requests. The next time is a minute later.
+    /// Announces to the nodes in `to` that this node serves requests, and restarts the announcement timer.
     pub(super) fn report(&self, node: &mut Node, ctx: &mut Ctx<'_>, to: &[NodeId]) {
         let me = ctx.me;
         for other in to.iter().filter(|other| **other != me) {
@@ -115,14 +119,15 @@ impl Riak {
         ctx.set_timer(self.config.gossip_interval, Timer::Report(node.reports));
     }
 
-    /// There are new members.
+    /// Announces this node to the new members in `came`.
     pub(super) fn meet(&self, node: &mut Node, ctx: &mut Ctx<'_>, came: &[NodeId]) {
         if came.iter().any(|other| *other != ctx.me) {
             self.report(node, ctx, came);
         }
     }
 
-    /// Another serves requests. If that is new here, it may not know the same of this node.
+    /// Handles a service announcement. If the sender is a member that was not seen as up, marks it up and announces
+    /// this node in return.
     pub(super) fn welcome(&self, node: &mut Node, ctx: &mut Ctx<'_>, from: NodeId) {
         let is_back = !is_up(ctx, from) && node.ring.all().contains(&from);
         ctx.mark("up").holds(is_back);
