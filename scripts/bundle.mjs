@@ -32,7 +32,6 @@ const OPTIONS = {
   // Modules find their neighbours by it; a bundle has none and never asks.
   define: { 'import.meta.url': '""' },
 };
-const optionsWith = (define) => ({ ...OPTIONS, define: { ...OPTIONS.define, ...define } });
 
 /**
  * A data block with the gzipped data: a third of its size. Chromium parses a template's text faster than a script's.
@@ -47,7 +46,7 @@ function packed(name, gzipped, imports = []) {
 
 /** One entry with all that it imports, as text. */
 async function bundle(entry, define = {}, target = BUNDLE_TARGETS) {
-  const { outputFiles } = await build({ ...optionsWith(define), entryPoints: [entry], format: 'iife', target });
+  const { outputFiles } = await build({ ...OPTIONS, define: { ...OPTIONS.define, ...define }, entryPoints: [entry], format: 'iife', target });
   return outputFiles[0].text;
 }
 
@@ -70,7 +69,7 @@ const withPreview = (page, site) =>
 
 const builtAt = lastCommit();
 const worker = await bundle('scripts/bundle/worker.js');
-const chunks = await chunksOf('scripts/bundle/page.js', optionsWith({ BUILT_AT: String(builtAt) }));
+const chunks = await chunksOf('scripts/bundle/page.js', OPTIONS);
 // The entry comes last, so that a truncated download fails at once and not in the middle of a class.
 chunks.sort((a, b) => Number(a.name === 'page.js') - Number(b.name === 'page.js'));
 const wasm = await readFile(`${root}/${engineDir}/gossip_workshop_bg.wasm`);

@@ -42,6 +42,7 @@ import { callCrashed, translated, words } from './words/words.js';
  * @property {() => Promise<void>} [prepare]  Loads what the first picture needs.
  * @property {() => void} [opened]  Another run is on screen.
  * @property {() => void} [started]  The page has opened its first run.
+ * @property {() => void} [acted]  The user has triggered an action on the run or its picture.
  * @property {(elapsedMs: number) => void} [frame]  With every animation frame. Frames stop while nothing changes: see ui/frame-loop.js.
  * @property {() => void} [paint]  Ten times a second, while there are frames.
  * @property {() => Promise<void>} [read]  Four times a second, if the run has moved: for curves and tables, which cost more.
@@ -177,6 +178,12 @@ export class App {
       if (!this.session.modes.has('workbench')) this.session.awaitUser();
     });
     for (const { started } of this.#parts) started?.();
+  }
+
+  /** Tells the session and the parts that the user has triggered an action. */
+  userActed() {
+    this.session.userActed();
+    for (const { acted } of this.#parts) acted?.();
   }
 
   /** Does what a key or a button stands for. @param {import('./actions/names.js').ActionName} name @param {any[]} args */

@@ -38,13 +38,13 @@
     look(folder + DATE, function () { then(/** @type {any} */ (window).builtAt); });
   }
 
-  /** The newer page takes this one's place, and says so where it is not what was built last. @param {string} [cause] */
+  /** The newer page takes this one's place, and is told if pkg/ has a newer engine. @param {string} [cause] */
   function standIn(cause) {
     look(MARK, function (there, isScript) {
       dateIn(OWN, function (own) {
         dateIn('', function (kept) {
           if (!own && !kept) return showBootFailure('The workshop has not been built, and gossip-workshop.html is missing. Run “cargo xtask demo” in this folder to build and open it.');
-          var instead = cause || (there && !isScript ? 'engine' : own < kept ? 'page' : '');
+          var instead = cause || (there && !isScript ? 'engine' : '');
           var query = location.search + (instead && (location.search ? '&' : '?') + 'instead=' + encodeURIComponent(instead));
           location.replace((own < kept ? '' : OWN) + PAGE + query + location.hash);
         });

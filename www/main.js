@@ -17,8 +17,13 @@ import { setUpLook } from './ui/look.js';
  * @param {() => Worker} [engine.worker] Given by a bundle, which carries the worker and the wasm.
  * @param {() => Promise<BufferSource | string | null>} [engine.wasm]
  * @param {Worker[]} [engine.startedWorkers] Used before any new one, because they are already loading the engine.
+ * @param {import('./app.js').Part[]} [extraParts] Parts that only a bundle has.
  */
-export async function start(drops, { worker = moduleWorker, wasm = async () => null, startedWorkers = [] } = {}) {
+export async function start(
+  drops,
+  { worker = moduleWorker, wasm = async () => null, startedWorkers = [] } = {},
+  extraParts = [],
+) {
   const isBundled = worker !== moduleWorker;
   try {
     checkBrowser({ isBundled });
@@ -42,7 +47,7 @@ export async function start(drops, { worker = moduleWorker, wasm = async () => n
       drops.deliverTo((drop) => app.files.openDropped(drop));
     };
     // A lesson's link still has code to download before its run opens.
-    const app = new App(first, engine, OPENING, [...parts, () => ({ opened: onReady })], modes);
+    const app = new App(first, engine, OPENING, [...parts, ...extraParts, () => ({ opened: onReady })], modes);
     await app.begin();
     onReady();
   } catch (error) {

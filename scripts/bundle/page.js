@@ -2,12 +2,11 @@
 // that becomes a Blob; it must be a classic worker, because Chromium refuses module workers from a local Blob. The wasm
 // comes from loader.js, and is handed to the worker when the page opens the engine.
 import { EngineClient } from '../../www/engine/client.js';
-import { showEngineNote } from '../../www/tools/local-engine/note.js';
+import { setUpLocalEngine } from '../../www/tools/local-engine/index.js';
 import { storedEngine } from '../../www/tools/local-engine/package.js';
 import { start } from '../../www/main.js';
 import { offerCopies } from './copies.js';
 
-/* global BUILT_AT */
 /** @typedef {import('../../www/tools/local-engine/package.js').LocalEngine} LocalEngine */
 
 /** @param {LocalEngine | null} local  Replaces the built-in engine. */
@@ -27,7 +26,7 @@ async function verify(local) {
 }
 
 // A saved copy always contains and runs the built-in engine.
-const local = document.documentElement.dataset.run ? null : storedEngine();
+const isSavedCopy = Boolean(document.documentElement.dataset.run);
+const local = isSavedCopy ? null : storedEngine();
 if (!local) offerCopies();
-start(self.bundled.drops, engineOf(local));
-showEngineNote({ builtAt: BUILT_AT * 1000, local, verify });
+start(self.bundled.drops, engineOf(local), isSavedCopy ? [] : [setUpLocalEngine({ local, verify })]);

@@ -110,7 +110,7 @@ export class Gate {
     const { needs = 'run' } = this.actions[name];
     if (!this.isAllowed(name)) return this.#app.say(words.refused.restricted);
     if (needs !== 'nothing' && !this.#app.run.shown) return;
-    if (needs !== 'nothing') this.#app.session.userActed();
+    if (needs !== 'nothing') this.#app.userActed();
     await (needs === 'run' || needs === 'turn' ? this.#queue.add(name, () => this.#app.session.gesture(() => this.now(name, ...args))) : this.now(name, ...args));
   }
 

@@ -119,6 +119,8 @@ type ToolAction =
   | 'stepProgram'
   | 'editProgram'
   | 'share'
+  | 'loadEngine'
+  | 'usePrebuiltEngine'
   | 'gather'
   | 'simulateClass';
 

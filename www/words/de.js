@@ -31,7 +31,7 @@ import { numbersIn } from './numbers.js';
 import { NEWS, quoteIn, VALUES } from './values.js';
 import { badges, eventList, landmarks, marks } from './de/stage.js';
 import { stepper } from './de/stepper.js';
-import localEngine from './de/local-engine.js';
+import localEngine, { localEngineActions } from './de/local-engine.js';
 
 const { count, decimal, list, plural } = numbersIn('de-DE');
 const quote = quoteIn('de');
@@ -86,6 +86,7 @@ export default {
     ...findFailureActions,
     ...titleActions,
     ...replayActions,
+    ...localEngineActions,
     nextStep: ['Nächster Schritt', 'im Verlauf zum nächsten Schritt, zur nächsten Runde oder Zeile gehen'],
     earlier: ['Vorige Zeile', 'zur vorigen Zeile des Verlaufs zurückgehen'],
     glossary: ['Glossar', 'Fachbegriffe nachschlagen'],

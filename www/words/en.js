@@ -25,7 +25,7 @@ import { numbersIn } from './numbers.js';
 import { NEWS, quoteIn, VALUES } from './values.js';
 import { badges, eventList, landmarks, marks } from './en/stage.js';
 import { stepper } from './en/stepper.js';
-import localEngine from './en/local-engine.js';
+import localEngine, { localEngineActions } from './en/local-engine.js';
 
 const { count, decimal, list, plural } = numbersIn('en-US');
 const quote = quoteIn('en');
@@ -91,6 +91,7 @@ export default {
     ...findFailureActions,
     ...titleActions,
     ...replayActions,
+    ...localEngineActions,
     glossary: ['Glossary', 'look up the standard terms'],
     play: ['Play', 'play or pause'],
     pause: ['Pause', 'play or pause'],

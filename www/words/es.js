@@ -31,7 +31,7 @@ import { numbersIn } from './numbers.js';
 import { NEWS, quoteIn, VALUES } from './values.js';
 import { badges, eventList, landmarks, marks } from './es/stage.js';
 import { stepper } from './es/stepper.js';
-import localEngine from './es/local-engine.js';
+import localEngine, { localEngineActions } from './es/local-engine.js';
 
 const { count, decimal, list, plural } = numbersIn('es-ES');
 const quote = quoteIn('es');
@@ -88,6 +88,7 @@ export default {
     ...findFailureActions,
     ...titleActions,
     ...replayActions,
+    ...localEngineActions,
     nextStep: ['Paso siguiente', 'ir al siguiente paso, ronda o línea de la historia'],
     earlier: ['Línea anterior', 'volver a la línea anterior de la historia'],
     glossary: ['Glosario', 'Consultar los términos técnicos'],

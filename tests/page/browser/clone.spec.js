@@ -6,7 +6,6 @@ import { join } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import words from '../../../www/words/en.js';
 import { expect, lenientTest as test, linkTo, press, status } from './fixtures.js';
-import { ANY, patternOf } from './text.js';
 
 const root = fileURLToPath(new URL('../../..', import.meta.url));
 let clone;
@@ -31,33 +30,35 @@ async function built(text, at) {
   await writeFile(join(clone, 'www/dist/built.js'), `self.builtAt = ${at}`);
 }
 
-for (const [when, prepare, sentence] of [
-  ['before any build', async () => {}, patternOf(words.localEngine.prebuilt(`${ANY}, 20${ANY}`))],
-  ['after plain wasm-pack build', packed, patternOf(words.localEngine.available)],
+for (const [when, prepare, hasLocalBuild] of [
+  ['before any build', async () => {}, false],
+  ['after plain wasm-pack build', packed, true],
   ['after an engine that is newer than the page', async () => {
     await packed();
     await built(await readFile(join(root, 'www/dist/gossip-workshop.html')), 9e9);
-  }, patternOf(words.localEngine.available)],
+  }, true],
   ['over a page of an older version', async () => {
     await writeFile(join(clone, 'pkg/.gitignore'), '// bundled');
     await built('an older page', 1);
-  }, patternOf(words.localEngine.prebuilt(ANY))],
+  }, false],
   ['over what says of no page when it was built', async () => {
     await rm(join(clone, 'www/dist/built.js'));
     await writeFile(join(clone, 'www/dist/app.js'), 'document.getElementById("status").textContent = "an older page"');
-  }, patternOf(words.localEngine.prebuilt(ANY))],
+  }, false],
 ]) {
-  test(`a clone opens ${when}, and says what it shows`, async ({ page }) => {
+  test(`a clone opens ${when}, ${hasLocalBuild ? 'and offers to load the build' : 'without a note'}`, async ({ page }) => {
     await prepare();
     const errors = [];
     page.on('pageerror', (error) => errors.push(String(error)));
     await page.goto(`${pathToFileURL(clone)}/${linkTo('gossip 2\nnodes 9\n', '?theme=dark')}`);
     const note = page.getByRole('complementary', { name: words.localEngine.title });
-    await expect(note).toHaveText(sentence);
     await expect(status(page)).toContainText(words.status.up(9, 9));
     await expect(page.locator('html')).toHaveAttribute('data-theme', 'dark');
     expect(page.url()).not.toContain('instead');
-    await press(page, 'Dismiss');
+    if (hasLocalBuild) {
+      await expect(note).toContainText(words.actions.loadEngine[0]);
+      await press(page, 'Dismiss');
+    }
     await expect(note).toBeHidden();
     expect(errors).toEqual([]);
   });

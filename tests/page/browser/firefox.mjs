@@ -47,7 +47,7 @@ async function loadsEngine(file, files) {
   const page = await browser.newPage();
   page.setDefaultTimeout(TIMEOUT_MS);
   await page.goto(`${pathToFileURL(file).href}?instead=engine`);
-  const picker = await page.waitForSelector('.engine-note input');
+  const picker = await page.waitForSelector('#engine-folder');
   // The driver passes the folder's files one by one.
   await picker.evaluate((input) => void Object.assign(input, { webkitdirectory: false, multiple: true }));
   await Promise.all([page.waitForNavigation(), picker.uploadFile(...files)]);

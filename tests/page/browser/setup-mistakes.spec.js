@@ -3,7 +3,7 @@ import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import words from '../../../www/words/en.js';
 import { withChangedEngine } from './changed-engine.js';
-import { expect, status, lenientTest as test } from './fixtures.js';
+import { expect, press, status, lenientTest as test } from './fixtures.js';
 
 const say = words.localEngine;
 const note = (page) => page.getByRole('complementary', { name: say.title });
@@ -22,12 +22,15 @@ test('a served build for the web target is named', async ({ page }) => {
   await page.goto('index.html');
   await expect(note(page)).toContainText(say.wrongTarget);
   await expect(status(page)).toContainText(words.status.up(4, 4));
+  await press(page, 'Kill');
+  await expect(status(page)).toContainText(words.status.down(1));
+  await expect(note(page), 'an error outlasts the first action').toBeVisible();
 });
 
 test('a chosen build for the web target is refused, even beside the bindings of an earlier build', ({ page }) =>
   withChangedEngine(async (folder) => {
     await writeFile(join(folder, 'changed.js'), 'export { initSync, __wbg_init as default };');
     await page.goto('www/dist/gossip-workshop.html?instead=engine');
-    await note(page).locator('input').setInputFiles(folder);
-    await expect(note(page)).toContainText(say.wrongTarget);
+    await page.locator('#engine-folder').setInputFiles(folder);
+    await expect(page.getByRole('alert')).toContainText(say.wrongTarget);
   }));

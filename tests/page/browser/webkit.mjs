@@ -1,5 +1,7 @@
 // Plays the one-file page from disk in WebKitGTK, which shares its engine with Safari: `node webkit.mjs FILE`.
 import assert from 'node:assert/strict';
+import { readFile } from 'node:fs/promises';
+import { basename } from 'node:path';
 import { after, afterEach, before, test } from 'node:test';
 import { pathToFileURL } from 'node:url';
 import { addressOf } from '../../../www/lessons/address.js';
@@ -7,6 +9,7 @@ import { COURSE } from '../../../www/lessons/course.js';
 import words from '../../../www/words/en.js';
 import { archived } from '../links/archive.js';
 import { everyNth } from '../sampling.js';
+import { CHANGED_LABEL, withChangedEngine } from './changed-engine.js';
 import { installClock } from './clock.js';
 import { playLongDeck, SLIDE_TOOLS, writeLongDeck } from './slide-deck.js';
 import { ENTER, eventually, WebKit } from './webkit-driver.js';
@@ -172,6 +175,27 @@ check('the editor takes typing, reports a mistake, and grades the starter progra
   await press(words.program.run);
   await eventually(async () => assert.notEqual(await textOf('.trials li.passed'), ''));
 });
+
+check('Load pkg folder runs the chosen engine, which fits into the storage of the tab', () =>
+  withChangedEngine(async (_folder, paths) => {
+    await open();
+    const files = await Promise.all(paths.map(async (path) => [basename(path), await readFile(path, 'base64')]));
+    // The driver cannot choose a folder.
+    await browser.evaluate((chosen) => {
+      const transfer = new DataTransfer();
+      for (const [name, base64] of chosen) {
+        transfer.items.add(new File([Uint8Array.from(atob(base64), (byte) => byte.charCodeAt(0))], name));
+      }
+      const picker = document.getElementById('engine-folder');
+      picker.files = transfer.files;
+      picker.dispatchEvent(new Event('change'));
+    }, files);
+    await expectText('.engine-note', words.actions.usePrebuiltEngine[0]);
+    await press(words.actions.workbench[0]);
+    await expectText('#side', CHANGED_LABEL);
+    await browser.evaluate(() => [sessionStorage.clear(), localStorage.clear()]);
+  }),
+);
 
 for (const tool of everyNth(2, Object.keys(SLIDE_TOOLS), 1)) {
   check(`the cluster plays on slides 2, 9 and 20 in ${tool}, forward and back`, async () => {

@@ -1,59 +1,64 @@
-/** The note below the one-file page that says which engine is running, and offers to load the one in pkg/. */
-import { takeParameter } from '../../session/address.js';
+/** The line at the foot of the stage that says which engine is running, or why the user's build is not. */
 import { el } from '../../ui/dom.js';
-import { html, nothing, render } from '../../vendor/lit-html-3.3.3.js';
+import { html, render } from '../../vendor/lit-html-3.3.3.js';
 import { words } from '../../words/words.js';
-import { forgetEngine, readPackage, storeEngine } from './package.js';
-
-/** @import { LocalEngine } from './package.js' */
-
-function useBuiltIn() {
-  forgetEngine();
-  location.reload();
-}
 
 /**
- * @param {object} page
- * @param {number} page.builtAt When this page was built, in milliseconds since 1970.
- * @param {LocalEngine | null} page.local The engine in use, unless it is the built-in one.
- * @param {(engine: LocalEngine) => Promise<unknown>} page.verify Rejects if the engine does not start.
+ * @typedef {object} Message
+ * @property {() => string} text Returns it in the current language.
+ * @property {boolean} isError An error stays until the user dismisses it.
  */
-export function showEngineNote({ builtAt, local, verify }) {
-  // Why index.html redirected here; see boot.js.
-  const reason = takeParameter('instead');
-  if (reason === null && !local) return;
-  const say = words.localEngine;
-  const host = el('aside', { className: 'engine-note', 'aria-label': say.title });
-  const picker = el('input', { type: 'file', webkitdirectory: true, hidden: true });
-  /** @type {(label: string, act: () => void) => unknown} */
-  const link = (label, act) => html`<button type="button" @click=${act}>${label}</button>`;
-  const show = (/** @type {string} */ text) =>
-    render(
-      html`<span aria-live="polite">${text}</span> ${picker} ${link(say.load, () => picker.click())}
-        ${local ? link(say.useBuiltIn, useBuiltIn) : nothing} ${link(say.dismiss, () => host.remove())}`,
-      host,
-    );
 
-  /** @param {File[]} files */
-  async function load(files) {
-    try {
-      const engine = await readPackage(files);
-      await verify(engine);
-      storeEngine(engine);
-      location.reload();
-    } catch (error) {
-      picker.value = '';
-      show(say.failed(/** @type {Error} */ (error).message));
-    }
+/**
+ * Returns null if there is nothing to say.
+ * @param {import('./package.js').LocalEngine | null} local The engine in use, unless it is the prebuilt one.
+ * @param {string | null} reason Why index.html redirected here; see boot.js.
+ * @returns {Message | null}
+ */
+export function messageFor(local, reason) {
+  if (local) {
+    const text = () => words.localEngine.running(new Date(local.builtAt).toLocaleString(words.locale));
+    return { text, isError: false };
+  }
+  if (reason === 'engine') return { text: () => words.localEngine.available, isError: false };
+  if (reason === 'target') {
+    return { text: () => words.localEngine.failed(words.localEngine.wrongTarget), isError: true };
+  }
+  const contentType = reason?.match(/^type:([\w.+-]+\/[\w.+-]+)$/)?.[1];
+  if (contentType) return { text: () => words.localEngine.wrongContentType(contentType), isError: true };
+  return null;
+}
+
+export class EngineNote {
+  #host = el('aside', { className: 'engine-note' });
+  #message;
+  #offer;
+
+  /**
+   * @param {Message} message
+   * @param {{ name: 'loadEngine' | 'usePrebuiltEngine', act: () => void }} offer The action that the note offers.
+   */
+  constructor(message, offer) {
+    this.#message = message;
+    this.#offer = offer;
+    this.#host.classList.toggle('error', message.isError);
+    this.update();
+    document.body.append(this.#host);
   }
 
-  picker.addEventListener('change', () => load([...(picker.files ?? [])]));
+  /** Renders the note in the current language. */
+  update() {
+    const [label] = words.actions[this.#offer.name];
+    this.#host.setAttribute('aria-label', words.localEngine.title);
+    render(
+      html`<span>${this.#message.text()}</span>
+        <button type="button" @click=${this.#offer.act}>${label}</button>
+        <button type="button" @click=${() => this.#host.remove()}>${words.localEngine.dismiss}</button>`,
+      this.#host,
+    );
+  }
 
-  const day = new Date(builtAt).toLocaleDateString(words.locale, { dateStyle: 'long', timeZone: 'UTC' });
-  const contentType = reason?.match(/^type:([\w.+-]+\/[\w.+-]+)$/)?.[1];
-  if (local) show(say.running(new Date(local.builtAt).toLocaleString(words.locale)));
-  else if (contentType) show(say.wrongContentType(contentType));
-  else if (reason === 'target') show(`${say.prebuilt(day)} ${say.failed(say.wrongTarget)}`);
-  else show(reason === 'engine' ? say.available : say.prebuilt(day));
-  document.body.append(host);
+  dismissUnlessError() {
+    if (!this.#message.isError) this.#host.remove();
+  }
 }

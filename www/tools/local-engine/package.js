@@ -13,6 +13,11 @@ import { words } from '../../words/words.js';
  */
 
 const KEY = 'gossip-workshop.local-engine';
+/**
+ * The wasm has a key of its own. Safari allows 5 MiB, and counts two bytes for every character of a string that has any
+ * character outside Latin-1, as the glue's comments do.
+ */
+const WASM_KEY = 'gossip-workshop.local-engine.wasm';
 const EXPORT = /^export ((?:async function|function|class|const) (\w+))/gm;
 
 /**
@@ -45,11 +50,22 @@ export async function readPackage(files) {
  * Throws if the browser refuses to store the engine.
  * @param {LocalEngine} engine
  */
-export function storeEngine(engine) {
-  if (!tabStorage.set(KEY, JSON.stringify(engine))) throw new Error(words.localEngine.notStored);
+export function storeEngine({ wasm, ...rest }) {
+  // There is no room for two engines.
+  forgetEngine();
+  if (tabStorage.set(WASM_KEY, wasm) && tabStorage.set(KEY, JSON.stringify(rest))) return;
+  forgetEngine();
+  throw new Error(words.localEngine.notStored);
 }
 
-export const forgetEngine = () => tabStorage.remove(KEY);
+export function forgetEngine() {
+  tabStorage.remove(KEY);
+  tabStorage.remove(WASM_KEY);
+}
 
 /** @returns {LocalEngine | null} */
-export const storedEngine = () => tabStorage.getJson(KEY);
+export function storedEngine() {
+  const stored = tabStorage.getJson(KEY);
+  // Releases up to 0.2.5 stored the wasm with the rest.
+  return stored && { wasm: tabStorage.get(WASM_KEY), ...stored };
+}

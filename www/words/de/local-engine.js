@@ -1,12 +1,13 @@
-/** The note about which engine is running. */
+/** Loading a local engine, and the note about which engine is running. */
+export const localEngineActions = {
+  loadEngine: ['Ordner pkg laden', 'die mit wasm-pack gebaute Engine ausführen'],
+  usePrebuiltEngine: ['Vorgebaute Engine verwenden', 'deine eigene Engine nicht mehr ausführen'],
+};
+
 export default {
   title: 'Verwendete Engine',
-  prebuilt: (/** @type {string} */ text) => `Bereit. Dies ist die vorgebaute Seite vom ${text}.`,
-  available:
-    'Bereit, mit der vorgebauten Engine. Deinen Build musst du nur laden, wenn du den Rust-Code geändert hast.',
+  available: 'Vorgebaute Engine. Rust-Code geändert?',
   running: (/** @type {string} */ text) => `Deine Engine läuft, gebaut am ${text}.`,
-  load: 'Ordner pkg laden',
-  useBuiltIn: 'Vorgebaute Engine verwenden',
   notStored: 'Der Speicher des Browsers ist gesperrt oder voll.',
   dismiss: 'Ausblenden',
   failed: (/** @type {string} */ text) => `Die Engine ließ sich nicht laden: ${text}`,

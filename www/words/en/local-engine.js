@@ -1,11 +1,13 @@
-/** The note about which engine is running. */
+/** Loading a local engine, and the note about which engine is running. */
+export const localEngineActions = {
+  loadEngine: ['Load pkg folder', 'run the engine that you built with wasm-pack'],
+  usePrebuiltEngine: ['Use the prebuilt engine', 'stop running the engine that you built'],
+};
+
 export default {
   title: 'Engine in use',
-  prebuilt: (/** @type {string} */ text) => `Ready. This is the prebuilt page from ${text}.`,
-  available: 'Ready, with the prebuilt engine. You only need to load your own build if you changed the Rust code.',
+  available: 'Prebuilt engine. Changed the Rust code?',
   running: (/** @type {string} */ text) => `Running your engine, built ${text}.`,
-  load: 'Load pkg folder',
-  useBuiltIn: 'Use the prebuilt engine',
   notStored: 'The browser’s storage is blocked or full.',
   dismiss: 'Dismiss',
   failed: (/** @type {string} */ text) => `Could not load the engine: ${text}`,

@@ -1,11 +1,13 @@
-/** The note about which engine is running. */
+/** Loading a local engine, and the note about which engine is running. */
+export const localEngineActions = {
+  loadEngine: ['Cargar la carpeta pkg', 'ejecutar el motor que compilaste con wasm-pack'],
+  usePrebuiltEngine: ['Usar el motor precompilado', 'dejar de ejecutar el motor que compilaste'],
+};
+
 export default {
   title: 'Motor en uso',
-  prebuilt: (/** @type {string} */ text) => `Listo. Esta es la página precompilada del ${text}.`,
-  available: 'Listo, con el motor precompilado. Solo necesitas cargar tu compilación si cambiaste el código Rust.',
+  available: 'Motor precompilado. ¿Cambiaste el código Rust?',
   running: (/** @type {string} */ text) => `Se ejecuta tu motor, compilado el ${text}.`,
-  load: 'Cargar la carpeta pkg',
-  useBuiltIn: 'Usar el motor precompilado',
   notStored: 'El almacenamiento del navegador está bloqueado o lleno.',
   dismiss: 'Ocultar',
   failed: (/** @type {string} */ text) => `No se pudo cargar el motor: ${text}`,
