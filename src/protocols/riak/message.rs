@@ -23,6 +23,7 @@ pub struct Notice {
 
 /// An admin command for the claimant: stage a change, or commit the staged changes.
 #[derive(Clone, Copy, Debug)]
+#[doc(alias = "admin command")]
 pub enum Errand {
     Plan(NodeId, Change),
     Commit,

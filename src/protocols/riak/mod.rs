@@ -80,6 +80,7 @@ pub struct Riak {
 
 /// A peer's status as one node sees it: unknown, up, down, or no longer a member.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+#[doc(alias = "peer status")]
 pub struct Verdict(Belief);
 
 impl From<Verdict> for Belief {
