@@ -12,6 +12,7 @@ mod node_names;
 mod output;
 mod programs;
 mod released;
+mod released_c9f01bf;
 mod replies;
 mod resaved;
 mod scenario_files;

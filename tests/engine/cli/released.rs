@@ -190,7 +190,7 @@ fn flags(help: &str) -> Vec<String> {
     names
 }
 
-fn fields(value: &Value, path: &str) -> Vec<String> {
+pub fn fields(value: &Value, path: &str) -> Vec<String> {
     let mut paths = vec![path.to_string()];
     paths.extend(items(value).flat_map(|item| fields(item, &format!("{path}[]"))));
     for (key, item) in value.as_object().into_iter().flatten() {

@@ -16,6 +16,7 @@ const RELEASES = [
   },
   { commit: 'b8884bb', lesson: 'Confirmations in SWIM', corrections: {} },
   { commit: 'ee7a223', corrections: {} },
+  { commit: 'c9f01bf', corrections: {} },
 ];
 
 async function openOtherRun(page) {
