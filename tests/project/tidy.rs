@@ -9,6 +9,7 @@ mod look;
 
 use look::Look;
 use std::collections::BTreeSet;
+use std::ops::RangeInclusive;
 use std::path::{Path, PathBuf};
 use std::sync::LazyLock;
 use syn::visit::Visit;
@@ -151,8 +152,8 @@ const PLATFORM_FLOATS: [&str; 21] = [
     "ln_1p", "log10", "log2", "powf", "powi", "sin", "tan",
 ];
 
-/// The longest file, its unit tests not counted. Beyond some 400 lines nobody holds a file in mind; 500 leaves room for a
-/// protocol with its knobs.
+/// The maximum length of a file, without its comments and unit tests. Files get hard to follow at about 400 lines; 500
+/// leaves room for a protocol with its settings.
 const FILE_LINES: usize = 500;
 /// The longest function: what fits on a screen without scrolling (TigerBeetle's limit).
 const FUNCTION_LINES: usize = 70;
@@ -163,8 +164,27 @@ const MEDIAN_LINES: usize = 8;
 struct Source {
     /// From the project's root, with forward slashes.
     name: String,
-    lines: usize,
+    /// For each line, whether it holds nothing but a comment.
+    is_comment: Vec<bool>,
     look: Look,
+}
+
+impl Source {
+    /// Counts the given lines, numbered from 1, except comments: a limit on length must not discourage explanations.
+    fn length_of(&self, lines: &RangeInclusive<usize>) -> usize {
+        lines.clone().filter(|line| !self.is_comment[line - 1]).count()
+    }
+
+    /// Counts the file's lines, except comments and unit tests.
+    fn length(&self) -> usize {
+        let tests: usize = self.look.test_modules.iter().map(|lines| self.length_of(lines)).sum();
+        self.length_of(&(1..=self.is_comment.len())) - tests
+    }
+
+    /// Returns the name and the length of each function.
+    fn functions(&self) -> impl Iterator<Item = (&str, usize)> {
+        self.look.functions.iter().map(|(name, lines)| (name.as_str(), self.length_of(lines)))
+    }
 }
 
 /// All Rust of the project, read once for all tests: reading takes nearly all of their time.
@@ -209,7 +229,8 @@ fn read(directory: &str) -> Vec<Source> {
         let name = relative(&path);
         let mut look = Look { module: module(&name), ..Look::default() };
         look.visit_file(&syntax);
-        Source { name, lines: text.lines().count(), look }
+        let is_comment = text.lines().map(|line| line.trim_start().starts_with("//")).collect();
+        Source { name, is_comment, look }
     };
     rust.map(read).collect()
 }
@@ -314,7 +335,7 @@ fn float_functions_come_from_libm() {
 fn no_file_outgrows_what_a_reader_holds_in_mind() {
     let mut wrong = Vec::new();
     for source in &*SOURCES {
-        let length = source.lines - source.look.test_lines;
+        let length = source.length();
         if length > FILE_LINES {
             wrong.push(format!("{}: {length} lines", source.name));
         }
@@ -326,12 +347,12 @@ fn no_file_outgrows_what_a_reader_holds_in_mind() {
 fn no_function_outgrows_a_screen() {
     let mut wrong = Vec::new();
     for source in &*SOURCES {
-        let long = source.look.functions.iter().filter(|(_, length)| *length > FUNCTION_LINES);
+        let long = source.functions().filter(|(_, length)| *length > FUNCTION_LINES);
         wrong.extend(long.map(|(name, length)| format!("{}: {name}: {length} lines", source.name)));
     }
     none("functions that are too long", wrong);
-    let functions = sources("src").flat_map(|source| &source.look.functions);
-    let mut lengths: Vec<usize> = functions.map(|(_, length)| *length).collect();
+    let functions = sources("src").flat_map(Source::functions);
+    let mut lengths: Vec<usize> = functions.map(|(_, length)| length).collect();
     lengths.sort_unstable();
     let median = lengths[lengths.len() / 2];
     assert!(median <= MEDIAN_LINES, "half of {} functions have {median} lines or more", lengths.len());

@@ -2,6 +2,7 @@
 
 use proc_macro2::Span;
 use std::collections::BTreeSet;
+use std::ops::RangeInclusive;
 use syn::spanned::Spanned;
 use syn::visit::{self, Visit};
 
@@ -12,8 +13,8 @@ pub struct Look {
     /// Every path that is named, with `use` trees spread out and `super` and `crate` followed; and its line, as of all that follows.
     pub paths: Vec<(Vec<String>, usize)>,
     pub methods: Vec<(String, usize)>,
-    /// Names and lengths of functions.
-    pub functions: Vec<(String, usize)>,
+    /// The name of each function, and its lines.
+    pub functions: Vec<(String, RangeInclusive<usize>)>,
     /// Modules declared here that have a file of their own.
     pub declared: Vec<String>,
     /// Those of them that others may look into.
@@ -22,7 +23,8 @@ pub struct Look {
     pub offered: Vec<(String, usize)>,
     /// Every word of the code.
     pub words: BTreeSet<String>,
-    pub test_lines: usize,
+    /// The lines of each module of unit tests.
+    pub test_modules: Vec<RangeInclusive<usize>>,
 }
 
 fn is_test(attributes: &[syn::Attribute]) -> bool {
@@ -36,10 +38,6 @@ fn is_test(attributes: &[syn::Attribute]) -> bool {
 
 fn is_public(visibility: &syn::Visibility) -> bool {
     matches!(visibility, syn::Visibility::Public(_))
-}
-
-fn lines(span: Span) -> usize {
-    span.end().line - span.start().line + 1
 }
 
 impl Look {
@@ -78,8 +76,8 @@ impl Look {
     }
 
     fn function(&mut self, signature: &syn::Signature, block: &syn::Block) {
-        let length = block.span().end().line - signature.span().start().line + 1;
-        self.functions.push((signature.ident.to_string(), length));
+        let lines = signature.span().start().line..=block.span().end().line;
+        self.functions.push((signature.ident.to_string(), lines));
     }
 }
 
@@ -110,7 +108,7 @@ impl<'a> Visit<'a> for Look {
 
     fn visit_item_mod(&mut self, module: &'a syn::ItemMod) {
         if is_test(&module.attrs) {
-            self.test_lines += lines(module.span());
+            self.test_modules.push(module.span().start().line..=module.span().end().line);
         } else {
             if module.content.is_none() {
                 self.declared.push(module.ident.to_string());
