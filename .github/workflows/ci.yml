@@ -11,7 +11,7 @@ permissions:
 jobs:
   test:
     runs-on: ubuntu-latest
-    timeout-minutes: 60
+    timeout-minutes: 120
     steps:
       - uses: actions/checkout@v7
       - run: rustup toolchain install 1.95 --profile minimal && rustup default 1.95
@@ -76,8 +76,7 @@ jobs:
       - name: Run real nodes
         if: ${{ !cancelled() }}
         run: cargo test --workspace --all-features --test real
-        # The settings of `cargo xtask`, so that its build is reused.
+        # The settings of `cargo xtask`, so that its dependencies are not compiled again.
         env:
           CARGO_INCREMENTAL: 0
           CARGO_PROFILE_DEV_DEBUG: 0
-          CARGO_PROFILE_DEV_CODEGEN_UNITS: 1

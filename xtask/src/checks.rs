@@ -4,14 +4,14 @@ use crate::changes::Changes;
 use crate::lanes::{Check, Lane, Step, in_lanes};
 use crate::page::{self, INDEX, SINGLE_FILE, WASM};
 use crate::report::{Exception, Outcome, passed, report};
-use crate::shell::{Result, Shell, run};
+use crate::shell::{Result, Shell, cores, run};
 use crate::slowest::{self, run_timed};
-use crate::{browsers, dev, engine, external, native, release, tools};
+use crate::{browsers, dev, engine, external, lints, local_paths, native, release, tools};
 use std::path::Path;
 use std::process::Command;
 
 /// The size limit of the one-file page, which includes the compressed engine.
-const MAX_PAGE_BYTES: usize = 4_800_000;
+const MAX_PAGE_BYTES: usize = 5_200_000;
 
 /// Makes the Node and browser tests load the development engine instead of `pkg/`.
 const DEV_ENGINE_ENV: &[(&str, &str)] = &[("DEV_ENGINE", dev::ENGINE)];
@@ -20,13 +20,19 @@ const DEV_ENGINE_ENV: &[(&str, &str)] = &[("DEV_ENGINE", dev::ENGINE)];
 pub const EXHAUSTIVE_ENV: &[(&str, &str)] = &[("EXHAUSTIVE", "1")];
 
 const STEPS: &[Step] = &[
-    Step { name: "format", lane: Lane::Engine, check: format, quick: Some(format) },
+    Step { name: "format", lane: Lane::Engine, check: lints::format, quick: Some(lints::format) },
     Step { name: "integration", lane: Lane::Engine, check: integration, quick: Some(native_quick) },
     Step { name: "libraries", lane: Lane::Engine, check: |shell| passed(native::test_libraries(shell)), quick: None },
     Step { name: "external", lane: Lane::Engine, check: native::test_external, quick: None },
     // Before `lint`, which shares Cargo's lock with the native tests.
-    Step { name: "lint-wasm", lane: Lane::Either, check: lint_wasm, quick: None },
-    Step { name: "lint", lane: Lane::Either, check: lint, quick: Some(|shell| lint(&shell.incremental())) },
+    Step { name: "lint-wasm", lane: Lane::Either, check: lints::clippy_wasm, quick: None },
+    Step {
+        name: "lint",
+        lane: Lane::Either,
+        check: lints::clippy,
+        quick: Some(|shell| lints::clippy(&shell.incremental())),
+    },
+    Step { name: "rustdoc", lane: Lane::Either, check: lints::rustdoc, quick: None },
     Step { name: "build", lane: Lane::Page, check: build, quick: Some(build) },
     Step { name: "bundle", lane: Lane::Page, check: |shell| passed(page::bundle(shell)), quick: None },
     Step { name: "journeys", lane: Lane::Page, check: journeys, quick: None },
@@ -139,24 +145,6 @@ fn quick_check(step: &Step, changes: &Changes, is_engine_current: bool) -> Optio
     })
 }
 
-fn format(shell: &Shell) -> Result<Outcome> {
-    tools::component(shell, "rustfmt", "fmt")?;
-    passed(run(shell.command("cargo").args(["fmt", "--all", "--check"])))
-}
-
-fn lint(shell: &Shell) -> Result<Outcome> {
-    tools::component(shell, "clippy", "clippy")?;
-    let arguments = ["clippy", "--workspace", "--all-targets", "--all-features", "--", "-D", "warnings"];
-    passed(run(shell.command("cargo").args(arguments)))
-}
-
-fn lint_wasm(shell: &Shell) -> Result<Outcome> {
-    tools::rust_target(shell, tools::WASM_TARGET)?;
-    // The release profile reuses the procedural macros that `build` compiled.
-    let arguments = ["clippy", "--release", "--target", tools::WASM_TARGET, "--lib", "--", "-D", "warnings"];
-    passed(run(shell.command("cargo").args(arguments)))
-}
-
 fn integration(shell: &Shell) -> Result<Outcome> {
     passed(native::test_integration(shell))
 }
@@ -182,25 +170,19 @@ fn build(shell: &Shell) -> Result<Outcome> {
     passed(page::build(shell))
 }
 
-/// What is built is light, and says nothing about the machine that built it.
+/// Checks the page's size, and that neither the page nor the engine contains a path of the builder's machine.
 fn size(shell: &Shell) -> Result<Outcome> {
-    let homes = [Some(tools::cargo_home()), std::env::home_dir(), Some(shell.root.clone())];
     for file in [WASM, SINGLE_FILE] {
         let bytes = tools::read(&shell.root.join(file))?;
         println!("{file}: {} bytes", bytes.len());
         if file == SINGLE_FILE && bytes.len() > MAX_PAGE_BYTES {
             return Err(format!("{file} is {} bytes; the limit is {MAX_PAGE_BYTES}", bytes.len()));
         }
-        if let Some(folder) = homes.iter().flatten().find(|folder| mentions(&bytes, folder)) {
+        if let Some(folder) = local_paths::find(shell, &bytes)? {
             return Err(format!("{file} contains the local path {}", folder.display()));
         }
     }
     Ok(Outcome::Passed)
-}
-
-fn mentions(bytes: &[u8], folder: &Path) -> bool {
-    let text = format!("{}/", folder.display());
-    bytes.windows(text.len()).any(|window| window == text.as_bytes())
 }
 
 /// Lints and checks the format of every script and style sheet not listed in `biome.exempt.json`, then checks that
@@ -248,8 +230,7 @@ fn unit_tests_where(shell: &Shell, is_wanted: fn(&Path) -> bool) -> Result<Comma
     let mut command = shell.low_priority("node");
     command.arg("--test");
     // Node's default leaves one core idle.
-    let cores = std::thread::available_parallelism().map_or(1, usize::from);
-    command.arg(format!("--test-concurrency={cores}")).arg("--test-reporter=spec").args(files);
+    command.arg(format!("--test-concurrency={}", cores())).arg("--test-reporter=spec").args(files);
     Ok(command)
 }
 

@@ -2,8 +2,8 @@
 
 use crate::page::{COMMITTED_PAGE, WASM};
 use crate::shell::{Result, Shell, run};
-use crate::source_hash;
 use crate::tools::{self, at};
+use crate::{local_paths, source_hash};
 use std::fs;
 use std::path::Path;
 
@@ -73,7 +73,7 @@ pub fn build(shell: &Shell) -> Result<String> {
     }
     let [wasm_file, stamp_file] = [WASM, STAMP].map(|file| shell.root.join(file));
     let mut wasm = tools::read(&wasm_file)?;
-    mask_cargo_home(&mut wasm, &tools::cargo_home());
+    local_paths::mask(shell, &mut wasm)?;
     fs::write(&wasm_file, wasm).map_err(at(&wasm_file))?;
     fs::write(&stamp_file, stamp(&shell.root, &hash)?).map_err(at(&stamp_file))?;
     Ok(hash)
@@ -85,18 +85,6 @@ fn cargo_missed_a_change(root: &Path, hash: &str) -> bool {
     let [compiled, stamped] = [CARGO_OUTPUT, STAMP].map(|file| root.join(file).metadata().ok()?.modified().ok());
     let has_changed = fs::read_to_string(root.join(STAMP)).is_ok_and(|stamp| !stamp.starts_with(hash));
     has_changed && compiled.is_some() && compiled <= stamped
-}
-
-/// Overwrites the builder's folder in the dependencies' panic locations. `--remap-path-prefix` would remove it too, but
-/// a plain `wasm-pack build` lacks that flag, so each build would invalidate the other's.
-fn mask_cargo_home(wasm: &mut [u8], home: &Path) {
-    let registry = home.join("registry");
-    let pattern = registry.as_os_str().as_encoded_bytes();
-    for start in 0..wasm.len() {
-        if wasm[start] == pattern[0] && wasm[start..].starts_with(pattern) {
-            wasm[start..][..pattern.len() - "/registry".len()].fill(b'.');
-        }
-    }
 }
 
 #[cfg(test)]
@@ -138,13 +126,5 @@ mod tests {
             assert_eq!(find(&root), Ok(None), "{output}");
         }
         fs::remove_dir_all(&root).unwrap();
-    }
-
-    #[test]
-    #[cfg(unix)]
-    fn masking_keeps_every_offset() {
-        let mut wasm = *b"\0/home/a/.cargo/registry/a.rs/home/a/.cargo/registry/b.rs";
-        mask_cargo_home(&mut wasm, Path::new("/home/a/.cargo"));
-        assert_eq!(&wasm, b"\0............../registry/a.rs............../registry/b.rs");
     }
 }

@@ -1,15 +1,12 @@
 //! Runs the steps of `cargo xtask test` in two lanes, to keep two cores busy.
 
+use crate::progress;
 use crate::report::{Outcome, Record};
 use crate::shell::{Result, Shell};
 use std::fs::File;
 use std::panic::{AssertUnwindSafe, catch_unwind, resume_unwind};
 use std::path::Path;
-use std::sync::mpsc::{RecvTimeoutError, channel};
 use std::sync::{Mutex, OnceLock};
-use std::time::{Duration, Instant};
-
-const PROGRESS_INTERVAL: Duration = Duration::from_secs(30);
 
 pub type Check = fn(&Shell) -> Result<Outcome>;
 
@@ -79,8 +76,7 @@ fn after_build(step: &Step, built: &OnceLock<bool>, run: impl FnOnce() -> Record
 
 /// A step whose output is shown as it runs.
 fn in_view(shell: &Shell, step: &Step, check: Check) -> Record {
-    println!("\n==> {}", step.name);
-    Record::of(step.name, || check(shell))
+    progress::in_foreground(step.name, || Record::of(step.name, || check(shell)))
 }
 
 /// A step whose output is shown only when it fails.
@@ -108,16 +104,10 @@ fn aside(shell: &Shell, step: &Step, check: Check) -> Record {
 
 /// Prints the last line of a background step's log at intervals, until `work` returns.
 fn with_progress<T>(step: &Step, log: &Path, work: impl FnOnce() -> T) -> T {
-    let start = Instant::now();
-    std::thread::scope(|scope| {
-        let (_running, finished) = channel::<()>();
-        scope.spawn(move || {
-            while finished.recv_timeout(PROGRESS_INTERVAL) == Err(RecvTimeoutError::Timeout) {
-                let text = std::fs::read_to_string(log).unwrap_or_default();
-                let line = text.trim_end().lines().next_back().unwrap_or("starting").trim();
-                println!("... {} (in the background, {} s): {line:.100}", step.name, start.elapsed().as_secs());
-            }
-        });
-        work()
-    })
+    let describe = |seconds| {
+        let text = std::fs::read_to_string(log).unwrap_or_default();
+        let line = text.trim_end().lines().next_back().unwrap_or("starting").trim();
+        format!("{} (in the background, {seconds} s): {line:.100}", step.name)
+    };
+    progress::while_reporting(describe, work)
 }

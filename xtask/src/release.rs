@@ -5,7 +5,7 @@ mod windows;
 use crate::report::{Outcome, Record, passed, report};
 use crate::shell::{Result, Shell, ask, run};
 use crate::tools::at;
-use crate::{browsers, checks, native, page, semver, tools};
+use crate::{browsers, checks, native, page, progress, semver, tools};
 use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::Command;
@@ -58,12 +58,12 @@ pub fn release(shell: &Shell, names: &[&str]) -> Result<bool> {
     tools::node(shell)?;
     let mut records: Vec<Record> = Vec::new();
     for (name, step) in STEPS.iter().filter(|(name, _)| names.contains(name) != skips) {
-        println!("\n==> {name}");
         let blocker = records.iter().find(|record| PREREQUISITES.contains(&record.name) && record.result.is_err());
-        let record = Record::of(name, || match blocker {
+        let run_step = || match blocker {
             Some(blocker) => Err(format!("not run, because `{}` failed", blocker.name)),
             None => step(&Release::new(shell)?),
-        });
+        };
+        let record = progress::in_foreground(name, || Record::of(name, run_step));
         records.push(record);
     }
     Ok(report(&records))

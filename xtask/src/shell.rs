@@ -12,18 +12,28 @@ use std::time::Duration;
 const OUTPUT_TIMEOUT: Duration = Duration::from_secs(5);
 
 /// The cheapest way to compile tests once. A plain `cargo test` keeps the defaults, which suit repeated edits.
-const BUILD_SETTINGS: [(&str, &str); 3] = [
+const BUILD_SETTINGS: [(&str, &str); 2] = [
     ("CARGO_INCREMENTAL", "0"),
     // A panic names its file and line without debug info.
     ("CARGO_PROFILE_DEV_DEBUG", "0"),
-    // One unit per crate takes about a quarter less CPU time.
-    ("CARGO_PROFILE_DEV_CODEGEN_UNITS", "1"),
 ];
+
+const CODEGEN_UNITS: &str = "CARGO_PROFILE_DEV_CODEGEN_UNITS";
 
 /// Overrides [`BUILD_SETTINGS`] for repeated small edits. The dependencies' builds are shared with them. There are
 /// more units than modules, because rustc otherwise merges them by size, and an edit then recompiles nearly all.
-const INCREMENTAL_SETTINGS: [(&str, &str); 2] =
-    [("CARGO_INCREMENTAL", "1"), ("CARGO_PROFILE_DEV_CODEGEN_UNITS", "8192")];
+const INCREMENTAL_SETTINGS: [(&str, &str); 2] = [("CARGO_INCREMENTAL", "1"), (CODEGEN_UNITS, "8192")];
+
+/// Returns the number of CPU cores that this process may use.
+pub fn cores() -> usize {
+    std::thread::available_parallelism().map_or(1, usize::from)
+}
+
+/// Returns how many units to compile each test build in. A single unit takes about a quarter less CPU time, but uses
+/// only one core. With fewer than four cores, the other steps keep the rest busy anyway.
+fn codegen_units(cores: usize) -> &'static str {
+    if cores >= 4 { "16" } else { "1" }
+}
 
 /// What a task gives back; the error is a sentence for the person at the keyboard.
 pub type Result<T = ()> = std::result::Result<T, String>;
@@ -72,6 +82,7 @@ impl Shell {
         }
         command.current_dir(&self.root).env("PATH", &self.path);
         command.stdin(Stdio::null()).envs(BUILD_SETTINGS);
+        command.env(CODEGEN_UNITS, codegen_units(cores()));
         // An inherited value would replace the engine that was checked against the sources.
         command.env_remove("DEV_ENGINE").env_remove("ENGINE_DIR");
         if self.is_incremental {

@@ -37,11 +37,14 @@ async function main() {
  */
 async function inWorkers(controls, seeds) {
   const [jobs, answers] = [controls.entries(), []];
+  let finished = 0;
   const work = async () => {
     const worker = new Worker(new URL(import.meta.url));
     for (const [index, steps] of jobs) {
       worker.postMessage({ steps, seeds });
       [answers[index]] = await once(worker, 'message');
+      finished += 1;
+      console.error(`Checked ${finished} of ${controls.length} controls`);
     }
     await worker.terminate();
   };
