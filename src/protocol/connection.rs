@@ -2,10 +2,10 @@
 
 use crate::time::Duration;
 
-/// A connection, as [`Protocol::connection`](super::Protocol::connection) declares it for a message.
+/// The TCP connection that a message uses, as returned by [`Protocol::connection`](super::Protocol::connection).
 ///
-/// A connection belongs to one life of each process. When it closes, its undelivered messages are lost. Without any
-/// timeout, loss and partitions make a message late, and only a crash loses it.
+/// A connection does not survive a restart of either process. When it closes, its undelivered messages are lost. If no
+/// timeout is set, packet loss and partitions only delay a message, and only a crash loses it.
 ///
 /// ```
 /// # use gossip_workshop::{protocol::Connection, time::Duration};
@@ -53,19 +53,21 @@ impl Connection {
     /// it, so [`Protocol::wire`](super::Protocol::wire) should include the handshake and the acknowledgments.
     pub const SINGLE_USE: Self = Self { lifetime: Lifetime::SingleUse, ..Self::PERSISTENT };
 
-    /// One bare segment, such as a SYN or a reset, for a protocol that opens and closes its connections by messages.
-    /// It can be lost, and is not resent. Its [`reply`](Self::reply) is a SYN-ACK, which opens the persistent
-    /// connection on its channel.
+    /// A single segment, such as a SYN or a reset, for a protocol that models connection setup and teardown itself.
+    ///
+    /// It can be lost, and is not retransmitted. Its [`reply`](Self::reply) is a SYN-ACK, which opens the persistent
+    /// connection on the same channel.
     pub const CONTROL_SEGMENT: Self = Self { lifetime: Lifetime::ControlSegment, ..Self::PERSISTENT };
 
-    /// How long Linux resends before it gives up (`tcp_retries2`, which is 15).
+    /// How long Linux retransmits before it closes the connection (`tcp_retries2`, which is 15).
     pub const LINUX_TIMEOUT: Duration = Duration::from_millis(924_600);
 
     /// How long Linux tries to connect (`tcp_syn_retries`, which is 6).
     pub(crate) const LINUX_CONNECT_TIMEOUT: Duration = Duration::from_secs(131);
 
-    /// Selects one of several connections between the same two nodes. They do not wait for each other.
-    /// “Why?” takes only a message on channel 0, the default, as a sign that its sender is alive.
+    /// Selects one of several independent connections between the same two nodes.
+    ///
+    /// The “Why?” explanations treat only messages on channel 0, the default, as evidence that the sender is alive.
     #[must_use]
     pub const fn channel(self, channel: u8) -> Self {
         Self { channel, ..self }
@@ -77,14 +79,16 @@ impl Connection {
         Self { is_reply: true, ..self }
     }
 
-    /// Limits how long opening takes. A single-use connection is opened for each message, and a persistent one after it
-    /// was closed or a process has started. Without this limit, the [`user_timeout`](Self::user_timeout) applies.
+    /// Sets the timeout for connecting. Without it, the [`user_timeout`](Self::user_timeout) applies.
+    ///
+    /// A single-use connection connects for each message. A persistent one connects after it was closed or a process
+    /// has started.
     #[must_use]
     pub const fn connect_timeout(self, timeout: Duration) -> Self {
         Self { connect_timeout: Some(timeout), ..self }
     }
 
-    /// Keeps the waiting messages when opening times out, and tries again after `pause`.
+    /// Makes the sender keep its queued messages when connecting times out, and retry after `pause`.
     #[must_use]
     pub const fn redial(self, pause: Duration) -> Self {
         Self { redial: Some(pause), ..self }
@@ -108,18 +112,18 @@ impl Connection {
         Self { deadline_excludes_opening: true, ..self.deadline(deadline) }
     }
 
-    /// Makes it one connection for both directions, which either node may open.
+    /// Uses one connection for both directions, which either node may open.
     pub(crate) const fn shared(self) -> Self {
         Self { is_shared: true, ..self }
     }
 
-    /// Selects whether a message on a persistent connection waits until the earlier ones are acknowledged, as it does
-    /// without `TCP_NODELAY`.
+    /// Enables or disables Nagle's algorithm, under which a message on a persistent connection waits until the earlier
+    /// ones are acknowledged. `TCP_NODELAY` corresponds to `false`.
     pub(crate) const fn nagle(self, uses_nagle: bool) -> Self {
         Self { uses_nagle, ..self }
     }
 
-    /// Returns how long one attempt to open it lasts, and the pause before the next if there is one.
+    /// Returns the timeout of one connection attempt, and the pause before the next attempt if the sender retries.
     pub(crate) fn dial_limits(&self) -> (Duration, Option<Duration>) {
         match self.connect_timeout.or(self.user_timeout) {
             Some(limit) => (limit.clamp(Duration::from_micros(1), Self::LINUX_CONNECT_TIMEOUT), self.redial),

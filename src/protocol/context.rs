@@ -1,4 +1,4 @@
-//! What a handler sees of the world, and what it may want of it.
+//! The [`Context`] that handlers receive, and the effects that they produce.
 
 use super::{Belief, Connection, Limit, Limits, Mark, NodeId, Protocol, Range, Update};
 use crate::dice::Dice;
@@ -6,24 +6,27 @@ use crate::time::{Duration, Instant};
 use crate::topology::Topology;
 use std::rc::Rc;
 
-/// What a handler sees of the world, and where it writes its effects.
+/// A handler's interface to its environment: clocks, randomness, neighbors, and methods to send messages and set
+/// timers.
 pub struct Context<'a, P: Protocol> {
-    /// This node.
+    /// The ID of the node that runs the handler.
     pub me: NodeId,
-    /// This node's own clock, skew included.
+    /// The node's wall-clock time, including any skew.
     pub now: Instant,
-    /// This node's steady clock, which drifts but is never set: for measuring lengths of time.
+    /// The node's monotonic time, which can drift but never jumps. Use it to measure durations.
     pub steady: Instant,
-    /// Under the synchronous clock, the number of the round (from 1; 0 is before the first): what was learned in this
-    /// very round must not be told or counted in it. `None` under all other clocks.
+    /// The current round if the run uses synchronous rounds (`clock=rounds`), and `None` otherwise.
+    ///
+    /// Rounds count from 1, and 0 is the time before the first. A node must not forward or count an update in the round
+    /// in which it learned it.
     pub frozen_round: Option<u32>,
-    /// This node's own stream.
+    /// The node's seeded random number generator.
     pub dice: &'a mut Dice,
-    /// Everybody's neighbour lists.
+    /// The neighbor lists of all nodes.
     pub topology: &'a Topology,
-    /// The storage that nodes share; this node's part of it is meant.
+    /// The storage that all nodes share. A handler must access only its own node's entries.
     pub commons: &'a mut P::Commons,
-    /// The run's own clock, which no real node could read. It is only for transit times and measurements.
+    /// The global simulation time, which no real node could read. Use it only for transit times and measurements.
     pub(crate) true_time: Instant,
     pub(crate) effect: Effectiveness,
     pub(crate) effects: &'a mut Vec<Effect<P>>,
@@ -31,63 +34,67 @@ pub struct Context<'a, P: Protocol> {
     pub(crate) disconnects: Option<&'a mut Vec<(NodeId, Connection)>>,
     /// The limits of the simulator that the run has reached. `None` on a real node.
     pub(crate) limits: Option<&'a mut Limits>,
-    /// Set only while a replay follows this node. Marks are no effects: an effect's position seeds its random draws.
+    /// The branches that the handler takes, recorded only while the Code view traces this node. They are kept apart
+    /// from `effects`, because an effect's index seeds its random draws.
     pub(crate) marks: Option<&'a mut Vec<Mark>>,
 }
 
-/// What an arrived message did to the node that it reached: any of three things, or nothing. They share a byte, for all are read at
-/// once right after one was written, and a processor waits for pieces of a word.
+/// Flags for the result of handling a message: useful, redundant, refused, or any combination.
+///
+/// They share one byte because all are read right after one is written. Separate fields would cause a store-forwarding
+/// stall.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Effectiveness(u8);
 
 impl Effectiveness {
-    /// It told something that was needed.
+    /// The message contained an update that the receiver needed.
     pub const USEFUL: Self = Self(1);
-    /// It told something that was known.
+    /// The message contained an update that the receiver already had.
     pub const REDUNDANT: Self = Self(2);
-    /// The receiver would not take it.
+    /// The receiver rejected the message.
     pub const REFUSED: Self = Self(4);
 
-    /// In a line of the log: it waits at a closed link, and TCP will resend it.
+    /// The message is held up by a partition, and TCP will retransmit it. Used only in the event log.
     pub(crate) const WAITS: Self = Self(8);
-    /// In a line of the log: its connection has closed.
+    /// The message was lost because its connection closed. Used only in the event log.
     pub(crate) const CLOSED: Self = Self(16);
 
-    /// Whether it did this.
+    /// Returns whether the given flag is set.
     #[inline]
     pub const fn has(self, thing: Self) -> bool {
         self.0 & thing.0 > 0
     }
 
-    /// It did this, too.
+    /// Sets the given flag.
     #[inline]
     pub(crate) const fn add(&mut self, thing: Self) {
         self.0 |= thing.0;
     }
 }
 
-/// What a handler wants done.
+/// An action that a handler requests. It is applied after the handler returns.
 #[derive(Clone, Debug)]
 pub enum Effect<P: Protocol> {
-    /// Hand a message to the network.
+    /// Send a message to this node.
     Send(NodeId, P::Message),
-    /// Hand the message just sent to it again, for this node. Only the simulator meets these: others get them [spelled out](spell_out).
+    /// Send the previous effect's message to this node too. Only the simulator sees this variant: for other callers it
+    /// is expanded to `Send`.
     Again(NodeId),
-    /// Fire a timer after a length of this node's own clock.
+    /// Fire a timer after this delay, measured on the node's own clock.
     Timer(Duration, P::Timer),
-    /// Fire a timer at this node's next turn under the `clock` knob, whose turns are about this far apart.
+    /// Fire a timer in the node's next gossip round, given this interval. See [`Context::tick`].
     Tick(Duration, P::Timer),
-    /// Tell the observer something.
+    /// Report an event to the log and the metrics.
     Note(Note),
-    /// End the process, in good order.
+    /// Exit the process gracefully.
     Quit,
-    /// The process crashes by its own fault: this one.
+    /// Crash the process with this error message.
     Fault(Rc<str>),
-    /// Answer somebody at the keyboard.
+    /// Reply to the user with this text.
     Say(Rc<str>),
 }
 
-/// Gives each [`Effect::Again`] a message of its own.
+/// Replaces each [`Effect::Again`] with an [`Effect::Send`] of a copy of the preceding message.
 pub(crate) fn spell_out<P: Protocol>(effects: &mut [Effect<P>]) {
     for place in 1..effects.len() {
         if let (Effect::Send(_, message), Effect::Again(to)) = (&effects[place - 1], &effects[place]) {
@@ -96,44 +103,46 @@ pub(crate) fn spell_out<P: Protocol>(effects: &mut [Effect<P>]) {
     }
 }
 
-/// What a protocol tells the observers. Notes change nothing.
+/// An event that a protocol reports for the log and the metrics. Notes do not affect any node.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Note {
-    /// The node now has `update`; it had version `held` of its subject before (0 for none).
+    /// The node now has `update`. `held` is the version that it had before, or 0 for none.
     Learned { update: Update, held: u32, from: NodeId, means: Means },
-    /// The message told at least one thing that the node needed, judged as the protocol judges it.
+    /// The message being handled was useful: by the protocol's own rule, the node needed this update.
     Needed(Update),
-    /// The node no longer has this update, or anything else about the same: a deletion that it need not remember.
+    /// The node has purged this update, a tombstone, and now has no version of its subject.
     Forgot(Update),
-    /// The same of an update that was not deleted: all are still to have it.
+    /// The node has lost this update. Unlike with `Forgot`, every node is still expected to get it.
     Dropped(Update),
     /// The node starts (true) or stops (false) spreading one update.
     Spreading(bool),
-    /// The node now believes this of `subject`, because `source` said so; nobody, if it found out itself.
+    /// The node has changed the membership status of `subject`. `source` is the node that reported the change, or
+    /// [`NodeId::NOBODY`] if this node detected it.
     Believes { subject: NodeId, belief: Belief, source: NodeId },
-    /// The node answers its clients from now on (true), or refuses them.
+    /// The node starts (true) or stops (false) serving clients.
     Serves(bool),
-    /// The node has taken the place of `from`, by so many votes of all; and with it this part of the ring, if it is a single one.
+    /// The node has replaced `from` in a failover, with `votes` out of `of` votes. `range` is the part of the hash ring
+    /// that it took over, if that is contiguous.
     TookOver { from: NodeId, votes: u32, of: u32, range: Option<Range> },
-    /// A client asks the node for a key that lies at this place of the ring.
+    /// A client has asked the node for a key at this position on the hash ring.
     Asked(u64),
 }
 
-/// How a node came by an update.
+/// How a node obtained an update.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Means {
-    /// It wrote it.
+    /// The node wrote the update itself.
     Own,
-    /// By rumor.
+    /// The node received the update through gossip.
     Rumor,
-    /// By anti-entropy.
+    /// The node received the update through anti-entropy.
     Repair,
 }
 
-/// The most peers that one choice may ask for.
+/// The maximum number of peers that [`Context::choose`] returns.
 pub const MAX_PEERS: usize = 16;
 
-/// A few distinct peers.
+/// Up to [`MAX_PEERS`] distinct peers, stored inline. Dereferences to a slice.
 #[derive(Clone, Copy, Debug)]
 pub struct Peers {
     chosen: [NodeId; MAX_PEERS],
@@ -153,15 +162,17 @@ impl std::ops::Deref for Peers {
 }
 
 impl<P: Protocol> Context<'_, P> {
-    /// Sends `message` to `to`. A node never sends to itself.
+    /// Sends `message` to `to`, which must not be this node.
     #[inline]
     pub fn send(&mut self, to: NodeId, message: P::Message) {
         debug_assert_ne!(to, self.me, "a node sends to itself");
         self.effects.push(Effect::Send(to, message));
     }
 
-    /// Sends the same to `count` neighbours, as [`choose`](Self::choose) draws them. Cheaper than one by one: it is measured once, and
-    /// copied only where it travels.
+    /// Sends `message` to `count` random neighbors, selected as by [`choose`](Self::choose).
+    ///
+    /// This is faster than calling `send` for each: the size is computed once, and the message is cloned only if
+    /// needed.
     #[inline(always)]
     pub fn gossip(&mut self, count: u32, message: P::Message) {
         let mut peers = Peers::NONE;
@@ -172,26 +183,29 @@ impl<P: Protocol> Context<'_, P> {
         }
     }
 
-    /// Fires `timer` after a length of this node's own clock.
+    /// Fires `timer` after the given delay, measured on this node's clock.
     #[inline]
     pub fn set_timer(&mut self, after: Duration, timer: P::Timer) {
         self.effects.push(Effect::Timer(after, timer));
     }
 
-    /// Fires `timer` at this node's next turn; turns are `every` apart, as the `clock` knob understands it. The first
-    /// call after a start also chooses the phase.
+    /// Fires `timer` once, in this node's next gossip round.
+    ///
+    /// `every` is the gossip interval, and the `clock` setting decides how rounds are scheduled. The first call after a
+    /// start also chooses the node's phase.
     #[inline]
     pub fn tick(&mut self, every: Duration, timer: P::Timer) {
         self.effects.push(Effect::Tick(every, timer));
     }
 
-    /// Closes a persistent connection with `peer`, and loses what TCP was still resending and what `peer` sends on it.
+    /// Closes a persistent connection with `peer`, discarding pending retransmissions and whatever `peer` sends on it.
+    ///
     /// Messages that this handler sends use a new connection.
     pub fn disconnect(&mut self, peer: NodeId, connection: Connection) {
         self.disconnects.iter_mut().for_each(|disconnects| disconnects.push((peer, connection)));
     }
 
-    /// Records that a limit of the simulator changes what this node does.
+    /// Records that the node has hit a limit of the simulator, so its behavior may differ from the real system's.
     pub(crate) fn reach(&mut self, limit: Limit) {
         if let Some(limits) = &mut self.limits {
             limits.insert(limit);
@@ -203,41 +217,44 @@ impl<P: Protocol> Context<'_, P> {
         self.limits.is_some()
     }
 
-    /// Ends this process, in good order, after everything else that this handler wants.
+    /// Exits this node's process gracefully, after the handler's other effects have been applied.
     pub fn quit(&mut self) {
         self.effects.push(Effect::Quit);
     }
 
-    /// Crashes this process, after everything else that this handler wants; `why` is a sentence for its author.
+    /// Crashes this node's process after the handler's other effects have been applied. `why` is the error message.
     pub fn fail(&mut self, why: &str) {
         self.effects.push(Effect::Fault(why.into()));
     }
 
-    /// Answers whoever has asked or ordered something at this node: a client, an operator.
+    /// Replies to the client or operator that sent a command to this node.
     pub fn say(&mut self, answer: impl Into<Rc<str>>) {
         self.effects.push(Effect::Say(answer.into()));
     }
 
-    /// Tells the observers that the message in hand told something that this node had.
+    /// Counts the message being handled as redundant: it contained an update that this node already had.
     #[inline]
     pub fn knew_it(&mut self) {
         self.effect.add(Effectiveness::REDUNDANT);
     }
 
-    /// Tells the observers that this node will not take the message in hand.
+    /// Counts the message being handled as rejected by this node.
     #[inline]
     pub fn refuse(&mut self) {
         self.effect.add(Effectiveness::REFUSED);
     }
 
-    /// Tells the observers.
+    /// Reports an event to the log and the metrics.
     #[inline]
     pub fn note(&mut self, note: Note) {
         self.effects.push(Effect::Note(note));
     }
 
-    /// Runs a handler of a protocol that this one stands on, for its member `me`, on its part of the common storage. The answer
-    /// is what it wants done, for this protocol to do in its own way.
+    /// Runs a handler of an underlying protocol `Q`, as Serf does with SWIM, and returns its effects without applying
+    /// them.
+    ///
+    /// `me` is this node's ID in `Q`, and `commons` selects `Q`'s part of the shared storage. The caller translates the
+    /// effects into its own.
     pub fn within<Q: Protocol>(
         &mut self,
         me: NodeId,
@@ -266,8 +283,9 @@ impl<P: Protocol> Context<'_, P> {
         effects
     }
 
-    /// Up to `count` distinct neighbours, uniformly: all of them if there are no more. `count` is at most
-    /// [`MAX_PEERS`].
+    /// Returns `count` distinct neighbors, chosen uniformly at random, or all neighbors if there are not that many.
+    ///
+    /// `count` is capped at [`MAX_PEERS`].
     #[inline(always)]
     pub fn choose(&mut self, count: u32) -> Peers {
         let mut peers = Peers::NONE;
@@ -275,7 +293,7 @@ impl<P: Protocol> Context<'_, P> {
         peers
     }
 
-    /// In place: a processor waits before it copies what it has just written in pieces.
+    /// Fills `peers` with random neighbors. Returning them by value would cause a store-forwarding stall.
     #[inline(always)]
     fn draw(&mut self, peers: &mut Peers, count: u32) {
         let degree = self.topology.degree(self.me);

@@ -1,39 +1,42 @@
-//! How a protocol describes itself. Menus, forms, buttons, colours, the log, the command line and tests are made from this;
-//! nobody else knows a protocol by name.
+//! A protocol's metadata. Menus, forms, buttons, colors, the log, the command line and the contract tests are generated
+//! from it.
 
 use crate::knob::Knob;
 use crate::time::Duration;
 use serde::Serialize;
 use std::borrow::Cow;
 
-/// What is fixed about a protocol.
+/// A protocol's static metadata.
 #[derive(Clone, Copy, Debug)]
 pub struct Info {
     /// The name in scenarios and on the command line.
     pub name: &'static str,
-    /// The name on the page.
+    /// The display name.
     pub label: &'static str,
-    /// What it is and where it comes from.
+    /// A short description of the protocol and its origin.
     pub help: &'static str,
-    /// Its own knobs. One with the name of a shared knob, such as `latency`, takes its place; `src/contract/` lists these, and sees
-    /// to it that the kinds agree.
+    /// The protocol's own settings.
+    ///
+    /// A setting with the name of a shared one, such as `latency`, replaces it. A test in `src/contract/` checks that
+    /// both have the same type.
     pub knobs: &'static [Knob],
-    /// Its messages; [`Wire::kind`](super::Wire::kind) is a position here.
+    /// The protocol's message kinds. [`Wire::kind`](super::Wire::kind) is an index into this list.
     pub messages: &'static [MessageKind<'static>],
-    /// Whether it ticks by the `clock` knob. The protocols of real systems set real timers only.
+    /// Whether the protocol has the `clock` setting, which schedules its rounds. Models of real systems use plain
+    /// timers instead.
     pub ticks_by_clock: bool,
-    /// What it calls a node that it takes for crashed: memberlist says “dead”, Serf “failed”.
+    /// The protocol's term for a crashed node: “dead” in memberlist, “failed” in Serf.
     pub crashed: &'static str,
-    /// Whether who takes a node for crashed tells the others, so that they need not find out by themselves.
+    /// Whether a node that detects a crash notifies the others, so that they need not detect it themselves.
     pub tells_crashes: bool,
-    /// Its own commands. The first that running nodes do is the one to begin with: it has a button of its own.
+    /// The protocol-specific commands. The page may give the first with [`Needs::Running`] its own button.
     pub deeds: &'static [Deed<'static>],
-    /// The groups that its nodes fall into by role or place, for colours and order; none if all are alike.
+    /// The roles or locations by which the page colors and sorts nodes. Empty if all nodes are alike.
     pub groups: &'static [Group<'static>],
 }
 
 impl Info {
-    /// What most leave as it is: `Info { name, label, help, messages, ..Info::PLAIN }` is all that a protocol must say.
+    /// Default values, for use as `Info { name, label, help, messages, ..Info::PLAIN }`.
     pub const PLAIN: Self = Self {
         name: "",
         label: "",
@@ -48,7 +51,7 @@ impl Info {
     };
 }
 
-/// What a protocol does with a topology other than the mesh.
+/// How a protocol treats a topology other than the full mesh.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 #[serde(rename_all = "lowercase")]
@@ -56,9 +59,9 @@ impl Info {
 pub enum TopologyUse {
     /// Nodes choose their peers among their neighbors.
     Used,
-    /// Nodes contact one another regardless of it.
+    /// Nodes contact one another regardless of the topology.
     Ignored,
-    /// The run does not start.
+    /// The setup is rejected.
     Refused,
 }
 
@@ -66,92 +69,93 @@ pub enum TopologyUse {
 #[derive(Clone, Copy, Debug, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub struct MessageKind<'a> {
-    /// One word. What is called `ping` has a rate of its own in the lab.
+    /// A one-word identifier. Messages named `ping` are also counted in a metric of their own.
     pub name: &'a str,
-    /// What it says, in a few words.
+    /// A short description for display.
     pub label: &'a str,
-    /// How it is drawn.
+    /// The style of the message's arrow.
     pub shape: Shape,
 }
 
-/// How a message is drawn, so that kinds differ by shape before colour.
+/// The style of a message's arrow, so that message kinds can be told apart without color.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 #[serde(rename_all = "lowercase")]
 pub enum Shape {
-    /// News on its way: solid, filled head.
+    /// A pushed update: a solid line with a filled head.
     Push,
-    /// A question: dashed.
+    /// A request: a dashed line.
     Request,
-    /// An answer: hollow head.
+    /// A reply: a hollow head.
     Reply,
-    /// News and question in one: two lanes.
+    /// A push and a pull in one message: two parallel lanes.
     Exchange,
-    /// Are you there: thin and dotted.
+    /// A liveness probe: a thin, dotted line.
     Probe,
-    /// Replicas compare all they have: double line.
+    /// An anti-entropy message: a double line.
     Repair,
 }
 
-/// What a timer is to people who watch.
+/// A description of a timer, for display.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Alarm<'a> {
-    /// What it is time for, in a few words.
+    /// The timer's label, in a few words.
     pub says: Cow<'a, str>,
-    /// If it begins what each node does again and again (gossip, a probe, a comparison): how far apart these turns are.
+    /// The interval, if the timer starts a periodic task such as a gossip round or a probe.
     pub every: Option<Duration>,
-    /// Whether it waits for something. Then it fires also when that has come, and is ignored: timers are never called off.
+    /// Whether the timer is a timeout. Timers cannot be canceled, so it also fires, and is ignored, if the awaited
+    /// event has happened.
     pub awaits: bool,
 }
 
 impl Alarm<'static> {
-    /// The beginning of a turn.
+    /// Describes a periodic timer with the interval `every`.
     pub fn turn(says: &'static str, every: Duration) -> Self {
         Self { every: Some(every), ..Self::once(says) }
     }
 
-    /// Something that is due once.
+    /// Describes a one-shot timer.
     pub fn once(says: &'static str) -> Self {
         Self { says: Cow::Borrowed(says), every: None, awaits: false }
     }
 
-    /// The end of patience.
+    /// Describes a timeout.
     pub fn awaits(says: &'static str) -> Self {
         Self { awaits: true, ..Self::once(says) }
     }
 }
 
-/// Nodes of one role, shard or place.
+/// A set of nodes with the same role, shard or location.
 #[derive(Clone, Copy, Debug, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub struct Group<'a> {
-    /// One word.
+    /// A one-word identifier.
     pub name: &'a str,
-    /// What they are, in a few words.
+    /// A short description for display.
     pub label: &'a str,
 }
 
-/// The ring of all keys, which a protocol shares out among its nodes: hash slots, tokens.
+/// The key space that a protocol divides among its nodes, such as Redis's hash slots or Cassandra's tokens.
 #[derive(Clone, Copy, Debug, PartialEq, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub struct Ring {
-    /// What its places are called, several of them: “slots”.
+    /// The plural noun for positions on the ring, such as “slots”.
     pub label: &'static str,
-    /// How many there are, counted from 0.
+    /// The number of positions on the ring. They are numbered from 0.
     pub places: f64,
-    /// Whether one node answers for each part, and those with a copy only once they have taken over.
+    /// Whether a single primary serves each range, and its replicas do so only after a failover.
     pub has_shards: bool,
 }
 
 impl Ring {
-    /// One of 2^64 places, of which each node has some.
+    /// A consistent-hashing ring of 2^64 tokens.
     pub const TOKENS: Self = Self { label: "tokens", places: 18_446_744_073_709_551_616.0, has_shards: false };
 }
 
-/// A part of a [`Ring`], from its first place to its last. It may go past the end, and on from the start.
+/// An inclusive range of positions on a [`Ring`]. It may wrap around the end.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Range {
-    /// Both belong to it.
+    /// The first position in the range.
     pub first: u64,
     #[allow(missing_docs)]
     pub last: u64,
@@ -163,39 +167,40 @@ impl From<(u64, u64)> for Range {
     }
 }
 
-/// A command of the protocol's own. It is given as `NAME NODES`, and may go on as its usage says.
+/// The declaration of a protocol-specific command, such as `leave`. Users write it as `NAME NODES [ARGUMENTS]`.
 #[derive(Clone, Copy, Debug, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub struct Deed<'a> {
-    /// The word that it begins with.
+    /// The command's first word.
     pub name: &'a str,
-    /// A button's.
+    /// The text of the command's button.
     pub label: &'a str,
-    /// How all of it is written: `force-leave NODES [at NODE] [prune]`. After `at` or `via` stands the other node; without, it is the
-    /// first that runs. Other words in capitals stand for what the protocol reads by itself, those in small letters for themselves.
+    /// The command's syntax, such as `force-leave NODES [at NODE] [prune]`.
+    ///
+    /// `at` or `via` names a second node, which defaults to the first running one. Other uppercase words are
+    /// placeholders that the protocol parses, and lowercase words are keywords.
     pub usage: &'a str,
-    /// What it does.
+    /// The command's help text.
     pub help: &'a str,
-    /// Which nodes it is for.
+    /// The kind of node that the command applies to.
     pub needs: Needs,
 }
 
-/// Which nodes a command is for.
+/// The kind of node that a command applies to, which decides where the command is delivered.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 #[serde(rename_all = "lowercase")]
 pub enum Needs {
-    /// Running ones: they do it.
+    /// Running nodes, which execute the command themselves.
     Running,
-    /// Those that are down; the other node does it about them.
+    /// Nodes that may be down. A second, running node executes the command about them.
     Down,
-    /// Any, to whom the other is a door. Who does not run is started, and knows only that one.
+    /// Nodes that join through a seed node. Those that are down are started, and know only the seed.
     Newcomers,
 }
 
 impl Deed<'_> {
-    /// Whether this may stand behind the nodes: each word must be that of the usage, or what one there in capitals stands for, in the
-    /// same order.
+    /// Returns whether `words`, the arguments after the nodes, match the keywords and placeholders of `usage` in order.
     pub fn takes(&self, words: &[String]) -> bool {
         let usage = self.usage.split_whitespace().skip(2).map(|word| word.trim_matches(['[', ']']));
         let mut usage = usage.filter(|word| !["at", "via", "NODE"].contains(word));

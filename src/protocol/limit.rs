@@ -1,4 +1,4 @@
-//! The limits of the simulator that can change a run. A run records those that it reaches, and its users are told.
+//! Limits of the simulator that can affect a run's result. A run records those that it hits, to warn the user.
 
 use serde::Serialize;
 

@@ -1,7 +1,7 @@
-//! Marks: how a handler says which branch it took, and with which values.
+//! Marks, by which a handler reports which branch it took, and with which values.
 //!
-//! The Code view lights the [lines](crate::report::listing::Line) that name a mark's id. Marks are kept only while a
-//! replay follows the node. Everywhere else each is one test of a null pointer, and none can change a run.
+//! The Code view highlights the pseudocode [lines](crate::report::listing::Line) that name a mark's ID. Marks are
+//! recorded only while a replay traces the node. Otherwise, each costs one null check. They never affect a run.
 
 use super::{Belief, Context, NodeId, Protocol, Update};
 use crate::time::Duration;
@@ -32,19 +32,19 @@ pub(crate) enum Marked {
 pub struct Marker<'a>(Option<&'a mut Mark>);
 
 impl<P: Protocol> Context<'_, P> {
-    /// Says that the handler runs the lines with this id.
+    /// Records that the handler executes the pseudocode lines with this ID.
     #[inline(always)]
     pub fn mark(&mut self, id: &'static str) -> Marker<'_> {
         Marker(self.marks.as_deref_mut().map(|marks| record(marks, id)))
     }
 
-    /// Returns whether marks are being kept. Use it only to skip work that nothing but a mark needs.
+    /// Returns whether marks are being recorded. Use it only to skip work that nothing but a mark needs.
     #[inline(always)]
     pub fn is_followed(&self) -> bool {
         self.marks.is_some()
     }
 
-    /// Returns the number of marks that this call has made.
+    /// Returns the number of marks recorded in this handler call.
     #[inline]
     pub(crate) fn mark_count(&self) -> usize {
         self.marks.as_ref().map_or(0, |marks| marks.len())
@@ -76,61 +76,61 @@ impl Marker<'_> {
         self
     }
 
-    /// Gives the outcome of a condition. If it is false, only the condition's own line is lit.
+    /// Records the outcome of a condition. If it is false, the Code view highlights the condition but not its body.
     #[inline(always)]
     pub fn holds(self, holds: bool) -> Self {
         self.edit(|mark| mark.holds = holds)
     }
 
-    /// Names the node that the line is about.
+    /// Records the node that the pseudocode line is about.
     #[inline(always)]
     pub fn about(self, subject: NodeId) -> Self {
         self.edit(|mark| mark.subject = subject)
     }
 
-    /// Gives the two sides of a comparison, in the order of the line's text.
+    /// Records the two operands of a comparison, in the order in which the pseudocode has them.
     #[inline(always)]
     pub fn numbers(self, left: impl Into<f64>, right: impl Into<f64>) -> Self {
         self.edit(|mark| mark.value = Some(Marked::Numbers(left.into(), right.into())))
     }
 
-    /// Gives the two sides of a comparison of times.
+    /// Records the two operands of a comparison of durations.
     #[inline(always)]
     pub fn durations(self, left: Duration, right: Duration) -> Self {
         self.edit(|mark| mark.value = Some(Marked::Durations(left, right)))
     }
 
-    /// Gives the values of a test for whether `part` is more than half of `whole`.
+    /// Records the operands of a majority test: whether `part` is more than half of `whole`.
     #[inline(always)]
     pub fn majority(self, part: u32, whole: u32) -> Self {
         self.edit(|mark| mark.value = Some(Marked::Majority(part, whole)))
     }
 
-    /// Gives an update that is newer than the version that the node `held` (0 for none).
+    /// Records that `update` is newer than `held`, the version that the node had (0 for none).
     #[inline(always)]
     pub fn newer(self, update: Update, held: u32) -> Self {
         self.edit(|mark| mark.value = Some(Marked::Update(update, held)))
     }
 
-    /// Says that the condition failed, because an update is not newer than the version that `held` returns.
+    /// Records that the condition failed, because `update` is not newer than the version that `held` returns.
     #[inline(always)]
     pub fn not_newer(self, update: Update, held: impl FnOnce() -> u32) -> Self {
         self.holds(false).edit(|mark| mark.value = Some(Marked::Update(update, held())))
     }
 
-    /// Gives a number before and after an assignment.
+    /// Records a variable's value before and after an assignment.
     #[inline(always)]
     pub fn change(self, old: impl Into<f64>, new: impl Into<f64>) -> Self {
         self.edit(|mark| mark.value = Some(Marked::Change(old.into(), new.into())))
     }
 
-    /// Gives the node's new belief about the subject.
+    /// Records the new membership status of the node that the line is about.
     #[inline(always)]
     pub fn belief(self, belief: Belief) -> Self {
         self.edit(|mark| mark.value = Some(Marked::Belief(belief)))
     }
 
-    /// Gives the new value of a Boolean variable.
+    /// Records the new value of a Boolean variable.
     #[inline(always)]
     pub fn flag(self, value: bool) -> Self {
         self.edit(|mark| mark.value = Some(Marked::Flag(value)))

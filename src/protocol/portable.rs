@@ -1,28 +1,32 @@
-//! Protocols whose nodes can be processes of their own, on real machines and networks.
+//! Support for running a protocol as real processes on a real network.
 
 use super::{NodeId, Protocol, Update};
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 
-/// A protocol whose messages can be written down, and read again from whoever sends them.
+/// A protocol that can run outside the simulator: its messages can be serialized, and validated on receipt.
 pub trait Portable: Protocol<Message: Serialize + DeserializeOwned> {
-    /// Whether a node of a cluster of `nodes` could have said this to `to`. Asked of all that comes from outside, where anybody can send
-    /// anything, before a handler sees it: inside the simulator nodes are honest.
+    /// Returns whether a correct node in a cluster of `nodes` could have sent `message` to `to`.
+    ///
+    /// Every message from a real network is untrusted, and must pass this check before a handler sees it. Simulated
+    /// messages are not checked.
     fn is_plausible(&self, message: &Self::Message, to: NodeId, nodes: u32) -> bool;
 
-    /// These updates as a message, if the protocol has one that does no more than tell.
+    /// Returns a message that only delivers `updates`, or `None` if the protocol has no such message.
     fn telling(&self, updates: Vec<Update>) -> Option<Self::Message> {
         let _ = updates;
         None
     }
 
-    /// Returns the message that delivers a foreign node's JSON gossip, or `None` if the protocol cannot accept it.
+    /// Converts updates that a third-party node sent as JSON to a message. Returns `None` if the protocol cannot accept
+    /// them.
     fn foreign_gossip(&self, updates: Vec<Update>) -> Option<Self::Message> {
         self.telling(updates)
     }
 
-    /// Goes on counting where an earlier process has stopped: others remember so many writes of this node, and it is not told of them by a
-    /// message.
+    /// Restores the node's write counter after a restart, given that a peer has seen `writes` writes from it.
+    ///
+    /// Called only if [`telling`](Self::telling) returns `None`.
     fn recall(&self, node: &mut Self::Node, writes: u32) {
         let _ = (node, writes);
     }

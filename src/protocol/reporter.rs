@@ -1,4 +1,4 @@
-//! The optional half of a protocol: describing itself for the page's views and questions, and for What if.
+//! The optional [`Reporter`] trait, by which a protocol describes itself to the page's views and to “What if”.
 
 use super::{NodeId, Note, Protocol, Update};
 use crate::report::listing::{Listing, Variable};
@@ -15,7 +15,8 @@ use crate::topology::Topology;
 /// Describes the nodes and messages of protocol `P`. It is called only on request, and cannot change a run.
 #[allow(unused_variables)]
 pub trait Reporter<P: Protocol> {
-    /// Returns what a node holds. `None` shows its [`view`](Protocol::view). The engine adds its beliefs.
+    /// Returns a node's state for display, or `None` to show its [`view`](Protocol::view). The engine adds the node's
+    /// membership table.
     fn state(&self, node: &P::Node) -> Option<Card> {
         None
     }
@@ -36,13 +37,14 @@ pub trait Reporter<P: Protocol> {
         None
     }
 
-    /// Returns what a message carries. `None` shows the updates that it [`carries`](Protocol::carries).
+    /// Returns a message's contents for display, or `None` to show the updates that it [`carries`](Protocol::carries).
     fn contents(&self, from: NodeId, message: &P::Message) -> Option<Card> {
         None
     }
 
-    /// Returns the counter by which `member` proves that it is alive, as `me` holds it, and its name: "incarnation" or
-    /// "heartbeat". `member` may be `me`. A trace calls this after every event.
+    /// Returns the name ("incarnation" or "heartbeat") and value of `member`'s liveness counter, as known to node `me`.
+    ///
+    /// `member` may be `me`. Tracing calls this after every event.
     fn liveness_counter(
         &self,
         me: NodeId,
@@ -59,7 +61,7 @@ pub trait Reporter<P: Protocol> {
         None
     }
 
-    /// Returns the protocol's own captions. Without any, the page says only what is true of every protocol.
+    /// Returns the captions that the page shows above the canvas. Without any, it shows generic ones.
     fn captions(&self) -> &'static [Caption] {
         &[]
     }
@@ -69,12 +71,12 @@ pub trait Reporter<P: Protocol> {
         None
     }
 
-    /// Reads a running node's failure detector for another node that it knows.
+    /// Returns the state of a running node's failure detector for `subject`.
     fn reading(&self, node: &P::Node, subject: NodeId, clocks: Clocks) -> Option<Reading> {
         None
     }
 
-    /// Returns the timers that a running node is waiting on, and the answers that it counts.
+    /// Returns a running node's pending timeouts, and the replies or votes that it is counting.
     fn progress(&self, node: &P::Node, clocks: Clocks) -> Progress {
         Progress::default()
     }
@@ -94,7 +96,7 @@ pub trait Reporter<P: Protocol> {
         Vec::new()
     }
 
-    /// Returns where `me` believes that a key belongs.
+    /// Returns the replicas of `key` according to node `me`'s view of the ring.
     fn placement(&self, me: NodeId, node: &P::Node, commons: &P::Commons, key: &str) -> Option<Placement> {
         None
     }
@@ -114,18 +116,19 @@ pub trait Reporter<P: Protocol> {
         &[]
     }
 
-    /// Returns the numbers in a running node's state that the listings' evidence tests. Marks need none.
+    /// Returns the variables of a running node that [`Evidence`](crate::report::listing::Evidence) refers to. Listings
+    /// that use marks need none.
     fn variables(&self, me: NodeId, node: &P::Node, commons: &P::Commons) -> Vec<Variable> {
         Vec::new()
     }
 
-    /// Returns what each main setting gains and costs. The default suits a protocol that spreads updates.
+    /// Returns the benefits and costs of each main setting. The default suits a protocol that spreads updates.
     fn trade_offs(&self) -> &'static [TradeOff] {
         common::SPREAD
     }
 
-    /// Returns the shortest time for which a [`Detector::Suspicion`] waits, or, without a [`detector`](Self::detector),
-    /// how long a node can be silent before others give up on it. Measurements and offered faults scale with it.
+    /// Returns the minimum timeout of a [`Detector::Suspicion`], or, without a [`detector`](Self::detector), how long a
+    /// node can be silent before it is declared dead. “What if” scales its measurements and faults by this time.
     fn suspicion_timeout(&self) -> Duration {
         Duration::ZERO
     }
@@ -140,7 +143,7 @@ pub trait Reporter<P: Protocol> {
         true
     }
 
-    /// Returns a node's part in electing a leader, or `None` if it has none.
+    /// Returns a node's leader election state, or `None` if it takes no part in elections.
     fn leadership(&self, node: &P::Node) -> Option<Leadership> {
         None
     }
@@ -150,7 +153,7 @@ pub trait Reporter<P: Protocol> {
         "nodes"
     }
 
-    /// Returns the length of a round, if updates spread by periodic gossip. The page then counts them in bars.
+    /// Returns the length of a round, if updates spread by periodic gossip. The page then charts the spread per round.
     fn gossip_interval(&self, settings: &Settings) -> Option<Duration> {
         settings.has("interval").then(|| settings.time("interval"))
     }
@@ -160,7 +163,7 @@ pub trait Reporter<P: Protocol> {
         true
     }
 
-    /// Returns whether a node passes on an update only while it takes the writer for alive.
+    /// Returns whether a node forwards an update only while it considers the writer alive.
     fn needs_live_writer(&self) -> bool {
         false
     }
@@ -175,7 +178,7 @@ pub trait Reporter<P: Protocol> {
         None
     }
 
-    /// Returns whether `observer` is meant to have a [`belief`](Protocol::belief) about `subject`.
+    /// Returns whether `observer` is expected to track the membership status of `subject`.
     fn monitors(&self, observer: NodeId, subject: NodeId, topology: &Topology) -> bool {
         true
     }
@@ -185,8 +188,8 @@ pub trait Reporter<P: Protocol> {
         true
     }
 
-    /// Returns whether a running node accepts gossip from another, now or after a handshake that needs no operator.
-    /// `None` if the protocol accepts gossip from strangers.
+    /// Returns whether `node` accepts gossip from `sender`, now or after an automatic handshake. Returns `None` if the
+    /// protocol accepts gossip from unknown nodes.
     fn trusts_gossip(&self, node: &P::Node, sender: &P::Node, commons: &P::Commons) -> Option<bool> {
         None
     }
@@ -196,7 +199,7 @@ pub trait Reporter<P: Protocol> {
         false
     }
 
-    /// Returns what one of the protocol's own commands sets out to do. Joins, reads and writes need no intent.
+    /// Returns the purpose of a protocol-specific command. Joins, reads and writes need none.
     fn intent(&self, command: &str) -> Option<Intent> {
         Intent::from_name(command)
     }
@@ -211,12 +214,12 @@ pub trait Reporter<P: Protocol> {
         None
     }
 
-    /// Returns the member that a joining node has asked for its data in vain, and cannot finish without.
+    /// Returns the member whose data a joining node needs, and has requested without success.
     fn missing_source(&self, node: &P::Node) -> Option<NodeId> {
         None
     }
 
-    /// Returns the nodes whose staged joins keep committed transfers from finishing, if this node decides on the ring.
+    /// Returns the nodes whose staged joins block committed transfers, if `node` is the one that plans ring changes.
     fn transfer_blockers(&self, node: &P::Node) -> Vec<NodeId> {
         Vec::new()
     }
@@ -241,7 +244,7 @@ pub trait Reporter<P: Protocol> {
         None
     }
 
-    /// Returns the reads and writes that were commanded at a node.
+    /// Returns the reads and writes that clients have sent to a node.
     fn requests<'a>(&self, node: &'a P::Node) -> &'a [ClientRequest] {
         &[]
     }
@@ -251,8 +254,10 @@ pub trait Reporter<P: Protocol> {
         &[]
     }
 
-    /// Compares a node's copy of a key, or its hint for another node, with a write. A write has no version until a
-    /// coordinator takes it, and several if it was retried. With `None`, the engine compares [`copies`](Self::copies).
+    /// Returns whether a node's copy of `key`, or its hint for `hint_for`, reflects a write.
+    ///
+    /// `write` lists the write's versions: none until a coordinator accepts it, and several if it was retried. If this
+    /// returns `None`, the engine compares [`copies`](Self::copies) instead.
     fn holding(&self, node: &P::Node, key: &str, hint_for: Option<NodeId>, write: &[Version]) -> Option<Holding> {
         None
     }

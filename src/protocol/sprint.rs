@@ -1,33 +1,33 @@
-//! A protocol's short cut: some runs are so plain that nothing needs to be simulated but the dice.
+//! Fast paths, which compute simple runs directly from the random draws, without the general simulator.
 
 use super::{NodeId, Update};
 use crate::fingerprint::Fingerprint;
 use crate::time::{Duration, Instant};
 
-/// A protocol's own way through plain runs of one update, for sweeps. It keeps its memory from run to run.
+/// A protocol's fast path for sweeps over runs that spread a single update. It reuses its buffers between runs.
 pub trait Sprint {
-    /// Runs from the writing of one update, at time zero, to the end of the course.
+    /// Simulates a run in which `writer` writes one update at time zero, until `course` says to stop.
     fn run(&mut self, seed: u32, writer: NodeId, course: Course) -> Sprinted;
 
-    /// Adds every node of the last run to a digest, as the general engine would.
+    /// Hashes every node of the last run into a digest, exactly as the general simulator would.
     fn fingerprint(&self, print: &mut Fingerprint);
 }
 
-/// Where a sprint ends.
+/// The stop conditions of a fast-path run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Course {
-    /// Here at the latest.
+    /// The time limit.
     pub latest: Instant,
-    /// Or at the end of the microsecond in which all have come to know the update.
+    /// Whether to stop early, at the end of the microsecond in which the last node gets the update.
     pub ends_when_all_know: bool,
 }
 
-/// Where a sprint has ended, and its totals.
+/// The result of a fast-path run: its end time and counters.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-#[allow(missing_docs)] // The other fields are those of the tally.
+#[allow(missing_docs)] // The undocumented fields mirror the counters in `observe::Tally`.
 pub struct Sprinted {
     pub update: Update,
-    /// When it ended.
+    /// When the run ended.
     pub at: Instant,
     pub events: u64,
     pub sent: u64,
