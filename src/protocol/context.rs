@@ -44,6 +44,7 @@ pub struct Context<'a, P: Protocol> {
 /// They share one byte because all are read right after one is written. Separate fields would cause a store-forwarding
 /// stall.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+#[doc(alias = "delivery result")]
 pub struct Effectiveness(u8);
 
 impl Effectiveness {
@@ -105,6 +106,7 @@ pub(crate) fn spell_out<P: Protocol>(effects: &mut [Effect<P>]) {
 
 /// An event that a protocol reports for the log and the metrics. Notes do not affect any node.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[doc(alias = "event")]
 pub enum Note {
     /// The node now has `update`. `held` is the version that it had before, or 0 for none.
     Learned { update: Update, held: u32, from: NodeId, means: Means },
@@ -130,6 +132,7 @@ pub enum Note {
 
 /// How a node obtained an update.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[doc(alias = "update source")]
 pub enum Means {
     /// The node wrote the update itself.
     Own,
@@ -228,12 +231,14 @@ impl<P: Protocol> Context<'_, P> {
     }
 
     /// Replies to the client or operator that sent a command to this node.
+    #[doc(alias = "reply")]
     pub fn say(&mut self, answer: impl Into<Rc<str>>) {
         self.effects.push(Effect::Say(answer.into()));
     }
 
     /// Counts the message being handled as redundant: it contained an update that this node already had.
     #[inline]
+    #[doc(alias = "redundant")]
     pub fn knew_it(&mut self) {
         self.effect.add(Effectiveness::REDUNDANT);
     }
@@ -246,6 +251,7 @@ impl<P: Protocol> Context<'_, P> {
 
     /// Reports an event to the log and the metrics.
     #[inline]
+    #[doc(alias = "report event")]
     pub fn note(&mut self, note: Note) {
         self.effects.push(Effect::Note(note));
     }

@@ -98,6 +98,7 @@ pub enum Shape {
 
 /// A description of a timer, for display.
 #[derive(Clone, Debug, PartialEq, Eq)]
+#[doc(alias = "timer description")]
 pub struct Alarm<'a> {
     /// The timer's label, in a few words.
     pub says: Cow<'a, str>,
@@ -170,6 +171,7 @@ impl From<(u64, u64)> for Range {
 /// The declaration of a protocol-specific command, such as `leave`. Users write it as `NAME NODES [ARGUMENTS]`.
 #[derive(Clone, Copy, Debug, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
+#[doc(alias = "command")]
 pub struct Deed<'a> {
     /// The command's first word.
     pub name: &'a str,

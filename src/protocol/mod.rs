@@ -85,6 +85,7 @@ pub trait Protocol: Clone + Sized + 'static {
     ///
     /// A handler must access only its own node's entries, so that no information leaks between nodes. The simulator
     /// clones the storage for checkpoints.
+    #[doc(alias = "shared storage")]
     type Commons: Clone + Default;
 
     // Required: construction
@@ -108,6 +109,7 @@ pub trait Protocol: Clone + Sized + 'static {
     fn timer(&self, node: &mut Self::Node, ctx: &mut Context<'_, Self>, timer: Self::Timer);
 
     /// Handles a user's command for this node. The command has passed [`check`](Self::check).
+    #[doc(alias = "handle command")]
     fn order(&self, node: &mut Self::Node, ctx: &mut Context<'_, Self>, order: Order<'_>);
 
     /// Handles a message from node `from`.
@@ -116,6 +118,7 @@ pub trait Protocol: Clone + Sized + 'static {
     // Required: descriptions for the network and the display
 
     /// Describes a timer for display.
+    #[doc(alias = "describe timer")]
     fn alarm(&self, timer: Self::Timer) -> Alarm<'_>;
 
     /// Returns a message's kind, its transport, and its size in the real system's wire format.
@@ -127,6 +130,7 @@ pub trait Protocol: Clone + Sized + 'static {
     // Required: digests and checkpoints
 
     /// Hashes the node's state into the run's digest. Include everything that can affect later behavior.
+    #[doc(alias = "hash")]
     fn fingerprint(&self, node: &Self::Node, print: &mut Fingerprint);
 
     /// Estimates the heap memory of `nodes` and the shared storage, in bytes, to keep checkpoints within their budget.
@@ -182,6 +186,7 @@ pub trait Protocol: Clone + Sized + 'static {
     }
 
     /// Returns the protocol reconfigured with `settings`, after a setting or the cluster size changed during a run.
+    #[doc(alias = "reconfigure")]
     fn turned(&self, settings: &Settings) -> Result<Self, Problem> {
         Self::new(settings)
     }
@@ -191,6 +196,7 @@ pub trait Protocol: Clone + Sized + 'static {
     fn adapt(&self, before: &Self, node: &mut Self::Node, ctx: &mut Context<'_, Self>) {}
 
     /// Returns the protocol-specific commands, [`Info::deeds`]. Override it only if they depend on the run.
+    #[doc(alias = "commands")]
     fn deeds(&self) -> Cow<'_, [Deed<'_>]> {
         Cow::Borrowed(Self::INFO.deeds)
     }
@@ -228,12 +234,14 @@ pub trait Protocol: Clone + Sized + 'static {
     // Failure detection
 
     /// Returns the membership status of `subject` as seen by `observer`. Override it if the protocol detects failures.
+    #[doc(alias = "member status")]
     fn belief(&self, commons: &Self::Commons, observer: NodeId, subject: NodeId) -> Belief {
         Belief::Unknown
     }
 
     /// Returns, for each node, how many nodes consider it alive, suspect, dead or left. Returns `None` if the protocol
     /// does not detect failures.
+    #[doc(alias = "status counts")]
     fn census<'a>(&self, commons: &'a Self::Commons) -> Option<Cow<'a, Census>> {
         None
     }
@@ -242,11 +250,13 @@ pub trait Protocol: Clone + Sized + 'static {
     ///
     /// Called whenever a belief about a crashed node changes, so override it if the census is expensive to compute.
     #[inline]
+    #[doc(alias = "status counts")]
     fn opinion(&self, commons: &Self::Commons, subject: NodeId) -> Option<Opinion> {
         self.census(commons)?.opinions().get(subject.index()).copied()
     }
 
     /// Returns the suspicion timeouts that are running on `node`.
+    #[doc(alias = "suspicion timeouts")]
     fn countdowns(&self, node: &Self::Node) -> Vec<Countdown> {
         Vec::new()
     }
@@ -278,6 +288,7 @@ pub trait Protocol: Clone + Sized + 'static {
     ///
     /// The node handles the rest now, and the deferred parts when its inbox is empty. Called only if handling a message
     /// takes simulated time. The default defers nothing.
+    #[doc(alias = "defer")]
     fn put_aside(&self, message: &mut Self::Message) -> Vec<(Urgency, Self::Message)> {
         Vec::new()
     }
@@ -360,6 +371,7 @@ pub trait Protocol: Clone + Sized + 'static {
     // Optimizations
 
     /// Hashes the shared storage into the run's digest.
+    #[doc(alias = "hash shared storage")]
     fn fingerprint_commons(&self, commons: &Self::Commons, print: &mut Fingerprint) {}
 
     /// Returns whether the simulator may count `message` as redundant, without running the handler, if the receiver
@@ -367,6 +379,7 @@ pub trait Protocol: Clone + Sized + 'static {
     ///
     /// Return `true` only if the handler would do nothing but call [`Context::knew_it`], and if nodes never write,
     /// forget an update or exit except on a command.
+    #[doc(alias = "skip redundant")]
     fn merely_tells(&self, message: &Self::Message) -> bool {
         false
     }
@@ -375,6 +388,7 @@ pub trait Protocol: Clone + Sized + 'static {
     ///
     /// The fast path must produce the same digest. It is only for runs in which nodes never stop spreading: see
     /// [`silence`](Self::silence).
+    #[doc(alias = "fast path")]
     fn sprint(settings: &Settings) -> Option<Box<dyn Sprint>> {
         None
     }
@@ -384,6 +398,7 @@ pub trait Protocol: Clone + Sized + 'static {
     /// Appends `text` to a recording of real nodes that is still in progress. The default returns an error.
     ///
     /// The run has already been simulated up to `played`, and that part must not change.
+    #[doc(alias = "append recording")]
     fn read_on(&self, text: &str, played: Instant) -> Result<(), Problem> {
         Err(Problem::new("program", "Only a recording of real nodes can be extended."))
     }
@@ -397,6 +412,7 @@ pub trait Protocol: Clone + Sized + 'static {
 
 /// How a protocol reaches quiescence, the state in which no node is [spreading](Protocol::spreading) an update.
 #[derive(Clone, Copy, Debug, Default)]
+#[doc(alias = "quiescence")]
 pub struct Silence {
     /// Whether nodes eventually stop spreading on their own, so that a measurement can wait for that.
     pub comes: bool,
@@ -423,6 +439,7 @@ pub enum Start {
 /// A node handles urgent messages first. Within a priority, it handles the newest first.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[allow(missing_docs)]
+#[doc(alias = "priority")]
 pub enum Urgency {
     Urgent,
     Plain,
@@ -430,6 +447,7 @@ pub enum Urgency {
 
 /// A user's command, as delivered to one node.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[doc(alias = "command")]
 pub enum Order<'a> {
     /// Write a new version of the node's own value, as in `inject 1`.
     Inject,
@@ -454,6 +472,7 @@ pub struct Request<'a> {
 
 impl Request<'_> {
     /// Returns whether the arguments include `word`.
+    #[doc(alias = "has argument")]
     pub fn says(&self, word: &str) -> bool {
         self.words.iter().any(|said| said == word)
     }
@@ -472,6 +491,7 @@ pub enum Knowledge {
 
 /// The properties of a message that the network model and the metrics need: its kind, size and transport.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[doc(alias = "message size")]
 pub struct Wire {
     /// The index of the message's kind in [`Info::messages`].
     pub kind: u8,

@@ -13,6 +13,7 @@ pub trait Portable: Protocol<Message: Serialize + DeserializeOwned> {
     fn is_plausible(&self, message: &Self::Message, to: NodeId, nodes: u32) -> bool;
 
     /// Returns a message that only delivers `updates`, or `None` if the protocol has no such message.
+    #[doc(alias = "update message")]
     fn telling(&self, updates: Vec<Update>) -> Option<Self::Message> {
         let _ = updates;
         None

@@ -5,6 +5,7 @@ use crate::fingerprint::Fingerprint;
 use crate::time::{Duration, Instant};
 
 /// A protocol's fast path for sweeps over runs that spread a single update. It reuses its buffers between runs.
+#[doc(alias = "fast path")]
 pub trait Sprint {
     /// Simulates a run in which `writer` writes one update at time zero, until `course` says to stop.
     fn run(&mut self, seed: u32, writer: NodeId, course: Course) -> Sprinted;
@@ -15,6 +16,7 @@ pub trait Sprint {
 
 /// The stop conditions of a fast-path run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[doc(alias = "run limits")]
 pub struct Course {
     /// The time limit.
     pub latest: Instant,
@@ -25,6 +27,7 @@ pub struct Course {
 /// The result of a fast-path run: its end time and counters.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 #[allow(missing_docs)] // The undocumented fields mirror the counters in `observe::Tally`.
+#[doc(alias = "fast path result")]
 pub struct Sprinted {
     pub update: Update,
     /// When the run ended.
