@@ -1,32 +1,34 @@
-//! How an agent goes: Serf's `serf.go: Leave`. First all hear that it means to, then memberlist says that it is gone, then it waits
-//! for that to spread; only then the process stops.
+//! Graceful leave (Serf's `serf.go: Leave`). The agent broadcasts a leave intent, leaves memberlist, waits for that to
+//! spread, and only then stops.
 
 use super::members::{BROADCAST_TIMEOUT, Intent, Kind, Phase};
 use super::{Ctx, Node, Serf, Timer};
 use crate::time::Duration;
 
-/// How long an agent stays after it has said goodbye, to answer those who have not heard (`config.go: LeavePropagateDelay`).
+/// How long an agent keeps running after it has left, to answer peers that have not heard yet (`config.go:
+/// LeavePropagateDelay`).
 pub const LEAVE_PROPAGATE_DELAY: Duration = Duration::from_secs(1);
 
 impl Serf {
-    /// Begins to leave.
+    /// Starts a graceful leave by broadcasting a leave intent.
     pub(super) fn leave(&self, node: &mut Node, ctx: &mut Ctx<'_>) {
         if node.phase != Phase::Alive {
             return;
         }
         node.phase = Phase::Intends;
-        // The intent of a join that is still under way would override this one.
+        // Cancel the join intent of any join in progress, which would override the leave intent.
         node.joining &= !node.member.is_joining();
         let intent = Intent { ltime: node.clock.tick(), subject: ctx.me, kind: Kind::Leave };
         self.take_intent(node, ctx, intent);
-        // With nobody to tell, there is nothing to wait for.
+        // If no other member is alive, skip the broadcast so that the leave need not wait for it.
         if node.known - node.gone.len() as u32 > 1 {
             node.intents.push(intent);
         }
         ctx.set_timer(BROADCAST_TIMEOUT, Timer::IntentOut);
     }
 
-    /// Goes on once the intent has been sent as often as any broadcast. The goodbye then rides in the same tick's other packets.
+    /// Leaves memberlist once the leave intent is out of the broadcast queue. The leave message can then go out in the
+    /// remaining packets of the same tick.
     pub(super) fn depart_when_said(&self, node: &mut Node, ctx: &mut Ctx<'_>) {
         let is_own = |intent: &Intent| intent.subject == ctx.me && intent.kind == Kind::Leave;
         if node.phase == Phase::Intends && !node.intents.iter().any(is_own) {
@@ -34,7 +36,7 @@ impl Serf {
         }
     }
 
-    /// Lets memberlist leave.
+    /// Tells memberlist to leave, if the agent is still broadcasting its leave intent.
     pub(super) fn depart(&self, node: &mut Node, ctx: &mut Ctx<'_>) {
         if node.phase == Phase::Intends {
             node.phase = Phase::Leaves;
@@ -42,7 +44,7 @@ impl Serf {
         }
     }
 
-    /// memberlist is done.
+    /// Schedules the shutdown, after memberlist has finished leaving.
     pub(super) fn linger(&self, node: &mut Node, ctx: &mut Ctx<'_>) {
         if node.phase == Phase::Leaves {
             node.phase = Phase::Lingers;

@@ -1,5 +1,5 @@
-//! User events: Serf's `serf.go: UserEvent, handleUserEvent`. Each is delivered once, whatever the order; what is older than the
-//! buffer reaches back is refused, for nobody could tell whether it is new.
+//! User events (Serf's `serf.go: UserEvent, handleUserEvent`). Each is delivered at most once, in any order. An event
+//! too old for the buffer is dropped, because it might be a duplicate.
 
 use super::members::MAX_QUEUE_DEPTH;
 use super::{Ctx, Node, Serf};
@@ -9,17 +9,17 @@ use crate::protocol::{Means, NodeId, Note, Update};
 use serde::{Deserialize, Serialize};
 use std::collections::{BTreeMap, BTreeSet};
 
-/// How far back the buffer reaches, in ticks of the events' clock (`config.go: EventBuffer`).
+/// The size of the event buffer, in ticks of the Lamport clock for events (`config.go: EventBuffer`).
 const BUFFER: u32 = 512;
 
 /// A user event.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Event {
-    /// When it was sent, by its sender's Lamport clock of events.
+    /// The sender's Lamport time for events when it sent this one.
     pub ltime: u32,
-    /// Which one it is, in place of name and payload.
+    /// Identifies the event, in place of a name and a payload.
     pub update: Update,
-    /// Its size.
+    /// The event's size in bytes.
     pub bytes: u32,
 }
 
@@ -34,12 +34,12 @@ impl News for Event {
     }
 }
 
-/// The latest events, by time modulo [`BUFFER`]; events of one time share a slot.
+/// The recent events, keyed by Lamport time modulo [`BUFFER`]. Events with the same time share a slot.
 #[derive(Clone, Debug, Default)]
 pub struct Buffer(BTreeMap<u32, Vec<Event>>);
 
 impl Buffer {
-    /// Takes an event in, at the time `now` of the events' clock; the answer is whether it is new and not too old.
+    /// Stores `event` and returns `true`, unless it is a duplicate or too old at Lamport time `now`.
     fn take(&mut self, event: Event, now: u32) -> bool {
         if now > BUFFER && event.ltime < now - BUFFER {
             return false;
@@ -55,26 +55,26 @@ impl Buffer {
         is_new
     }
 
-    /// All events that are kept.
+    /// Returns all buffered events.
     pub fn all(&self) -> Vec<Event> {
         self.0.values().flatten().copied().collect()
     }
 }
 
 impl Node {
-    /// Whether an event about this waits to be sent on.
+    /// Returns whether an event about `subject` is queued for broadcast.
     pub(super) fn is_spreading(&self, subject: NodeId) -> bool {
         self.events.iter().any(|event| event.update.subject == subject)
     }
 
-    /// About how many subjects events wait to be sent on.
+    /// Returns the number of distinct subjects among the queued events.
     pub(super) fn subjects_spread(&self) -> u32 {
         self.events.iter().map(|event| event.update.subject).collect::<BTreeSet<_>>().len() as u32
     }
 }
 
 impl Serf {
-    /// A user sends an event, from here.
+    /// Creates a user event at this node, and queues it for broadcast.
     pub(super) fn send_event(&self, node: &mut Node, ctx: &mut Ctx<'_>, update: Update) {
         let bytes = super::swim::EVENT + self.swim.payload_bytes();
         let event = Event { ltime: node.event_clock.tick(), update, bytes };
@@ -82,7 +82,7 @@ impl Serf {
         self.spread(node, ctx, event);
     }
 
-    /// An event that `from` told; the answer is whether it is new.
+    /// Handles an event received from `from`. Returns `true` if it is new.
     pub(super) fn take_event(
         &self,
         node: &mut Node,
@@ -106,17 +106,17 @@ impl Serf {
         true
     }
 
-    /// Sends an event on.
+    /// Queues an event for broadcast.
     pub(super) fn spread(&self, node: &mut Node, ctx: &mut Ctx<'_>, event: Event) {
         self.count_spread(node, ctx, |node| node.events.push(event));
     }
 
-    /// Drops the events that have been sent most, if too many wait.
+    /// Trims the event queue to its maximum depth, dropping the events that have been sent most often.
     pub(super) fn shorten_events(&self, node: &mut Node, ctx: &mut Ctx<'_>) {
         self.count_spread(node, ctx, |node| node.events.prune(MAX_QUEUE_DEPTH));
     }
 
-    /// Changes the queue of events, and tells observers about how many subjects events wait now.
+    /// Applies `change` to the event queue, and reports any change in the number of subjects being spread.
     pub(super) fn count_spread<T>(&self, node: &mut Node, ctx: &mut Ctx<'_>, change: impl FnOnce(&mut Node) -> T) -> T {
         let before = node.subjects_spread();
         let answer = change(node);
@@ -137,7 +137,7 @@ mod tests {
 
     #[test]
     fn an_event_is_taken_once_and_not_when_it_is_too_old() {
-        // serf_test.go: TestSerf_eventBuffer's rules: the same again, another of the same time, one beyond the buffer.
+        // As in serf_test.go (TestSerf_eventBuffer): a duplicate, a second event at the same time, and one too old.
         let mut buffer = Buffer::default();
         assert!(buffer.take(event(1, 1), 2));
         assert!(!buffer.take(event(1, 1), 2));

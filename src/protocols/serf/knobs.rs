@@ -1,10 +1,10 @@
-//! Serf's knobs: memberlist's, and how long it remembers and seeks those who are gone.
+//! Serf's settings: those of memberlist, plus the reconnect and tombstone timing.
 
 use super::super::swim;
 use crate::knob::{Kind, Knob, joined};
 use crate::time::Duration;
 
-/// What Serf adds.
+/// The settings that Serf adds to memberlist's.
 pub const OWN_KNOBS: [Knob; 3] = [
     long(
         "reconnect-interval",
@@ -42,5 +42,5 @@ const fn long(
     Knob { name, label, help, source, default, kind, group: "repair", live: true }
 }
 
-/// All of them.
+/// All of Serf's settings, including memberlist's.
 pub const KNOBS: &[Knob] = &joined::<Knob, { swim::KNOBS.len() + OWN_KNOBS.len() }>(swim::KNOBS, &OWN_KNOBS);

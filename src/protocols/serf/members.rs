@@ -1,5 +1,5 @@
-//! Who is alive, leaving, left or failed: Serf's `serf.go: handleNodeJoin, handleNodeLeave, handleNodeJoinIntent,
-//! handleNodeLeaveIntent, forceLeave, reconnect, reap`.
+//! Tracks which members are alive, leaving, left or failed (Serf's `serf.go: handleNodeJoin, handleNodeLeave,
+//! handleNodeJoinIntent, handleNodeLeaveIntent, forceLeave, reconnect, reap`).
 
 use super::{Ctx, Node, REAP_INTERVAL, Serf, Timer};
 use crate::kit::broadcast_queue::News;
@@ -8,26 +8,26 @@ use crate::time::{Duration, Instant};
 use serde::{Deserialize, Serialize};
 use std::fmt;
 
-/// How long an agent waits for a broadcast of its own to go out (`config.go: BroadcastTimeout`).
+/// How long an agent waits for its own broadcast to be sent (`config.go: BroadcastTimeout`).
 pub const BROADCAST_TIMEOUT: Duration = Duration::from_secs(5);
-/// How long the intents of strangers are kept (`config.go: RecentIntentTimeout`).
+/// How long intents about unknown members are kept (`config.go: RecentIntentTimeout`).
 const RECENT_INTENT: Duration = Duration::from_secs(300);
 
-/// More intents or events than this don't wait (`config.go: MaxQueueDepth`).
+/// The length to which the intent and event queues are periodically trimmed (`config.go: MaxQueueDepth`).
 pub const MAX_QUEUE_DEPTH: usize = 4_096;
 
-/// Serf `serf.go: MemberStatus`.
+/// A member's status in Serf (`serf.go: MemberStatus`).
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Status {
-    /// Never heard of, or forgotten.
+    /// Unknown, or erased from the member list.
     None,
-    /// There.
+    /// Up, as far as this agent knows.
     Alive,
-    /// There, and has said that it goes.
+    /// Still up, but has announced that it will leave.
     Leaving,
-    /// Gone, and has said so, or was declared to be.
+    /// Left gracefully, or was forced to leave.
     Left,
-    /// Gone without a word.
+    /// Lost by memberlist without a leave intent.
     Failed,
 }
 
@@ -35,18 +35,18 @@ pub enum Status {
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Record(u32);
 
-/// Room for the statuses.
+/// The number of low bits in a [`Record`] that hold the status.
 const STATUS_BITS: u32 = 3;
 
 impl Record {
-    /// There, and no intent was heard of.
+    /// The record of a live member for which no intent has been received.
     pub const ALIVE: Self = Self::new(Status::Alive, 0);
 
     const fn new(status: Status, ltime: u32) -> Self {
         Self(ltime << STATUS_BITS | status as u32)
     }
 
-    /// The status.
+    /// Returns the member's status.
     pub fn status(self) -> Status {
         match self.0 & ((1 << STATUS_BITS) - 1) {
             0 => Status::None,
@@ -57,7 +57,7 @@ impl Record {
         }
     }
 
-    /// The Lamport time of the last intent; 0 for none.
+    /// Returns the Lamport time of the last intent, or 0 if there was none.
     pub fn ltime(self) -> u32 {
         self.0 >> STATUS_BITS
     }
@@ -81,25 +81,25 @@ impl From<Record> for u32 {
     }
 }
 
-/// What somebody means to do, of which all are told.
+/// A broadcast announcing that a member is joining or leaving.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Intent {
-    /// When, by its Lamport clock.
+    /// The Lamport time at which the intent was issued.
     pub ltime: u32,
-    /// Who; of a forced leave, who has gone.
+    /// The member that is joining or leaving. For a forced leave, this is not the sender.
     pub subject: NodeId,
-    /// What.
+    /// Whether this is a join or a leave.
     pub kind: Kind,
 }
 
-/// What an intent is to.
+/// The type of an [`Intent`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Kind {
-    /// To be there.
+    /// The member is joining, or refuting a leave intent.
     Join,
-    /// To go.
+    /// The member is leaving.
     Leave,
-    /// To go and be forgotten.
+    /// The member is leaving, and must be erased from the member list.
     Prune,
 }
 
@@ -109,14 +109,14 @@ impl News for Intent {
         None
     }
 
-    /// `messages.go: messageJoin, messageLeave`, in MessagePack, for a name of twelve characters.
-    /// Excludes the subject's name, whose length is a setting.
+    /// Returns the MessagePack size of `messageJoin` or `messageLeave` (`messages.go`). Excludes the subject's name,
+    /// whose length is a setting.
     fn bytes(&self) -> u32 {
         if self.kind == Kind::Join { 16 } else { 23 }
     }
 }
 
-/// Who is gone, and since when.
+/// A member that has failed or left, and when this agent learned of it.
 #[derive(Clone, Copy, Debug)]
 pub struct Gone {
     subject: NodeId,
@@ -125,13 +125,13 @@ pub struct Gone {
 }
 
 impl Gone {
-    /// In one number.
+    /// Packs the fields into one number for the run's state hash.
     pub fn fingerprint(&self) -> u64 {
         self.since.micros() << 20 ^ u64::from(self.subject.number()) << 1 | u64::from(self.failed)
     }
 }
 
-/// An intent of a stranger, and when it was heard.
+/// An intent about an unknown member, and when it was received.
 #[derive(Clone, Copy, Debug)]
 pub struct Heard {
     intent: Intent,
@@ -139,14 +139,14 @@ pub struct Heard {
 }
 
 impl Heard {
-    /// In one number.
+    /// Packs the intent into one number for the run's state hash.
     pub fn fingerprint(&self) -> u64 {
         u64::from(self.intent.ltime) << 32 | u64::from(self.intent.subject.number()) << 2 | self.intent.kind as u64
     }
 }
 
 impl Node {
-    /// How many members have which status, in words. Itself counts.
+    /// Formats the number of members in each status, including this node.
     pub(super) fn census(&self) -> String {
         let failed = self.gone.iter().filter(|gone| gone.failed).count();
         let left = self.gone.len() - failed;
@@ -154,7 +154,7 @@ impl Node {
         format!("{alive} alive, {} leaving, {left} left, {failed} failed", self.leaving)
     }
 
-    /// Knows the addresses of all again, by the snapshot on its disk (`snapshot.go`; an option of Serf's own agent).
+    /// Restores the addresses of all members from the snapshot on disk (`snapshot.go`; optional in Serf's own agent).
     pub fn read_snapshot(&mut self) {
         self.member.know_all_addresses();
     }
@@ -164,16 +164,16 @@ impl Node {
     }
 }
 
-/// How far an agent has gone.
+/// An agent's progress through a graceful leave.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Phase {
-    /// Not at all.
+    /// Not leaving.
     Alive,
-    /// Its leave intent is going out.
+    /// Broadcasting its leave intent.
     Intends,
-    /// memberlist is saying that it has left.
+    /// Waiting for memberlist to broadcast its leave message.
     Leaves,
-    /// All is said.
+    /// Waiting for the leave to spread before shutting down.
     Lingers,
 }
 
@@ -189,7 +189,7 @@ impl fmt::Display for Phase {
 }
 
 impl Serf {
-    /// memberlist has found a member, or found it again. (Of one whose suspicion has ended Serf is not told.)
+    /// Handles memberlist's report that `subject` is alive. Does nothing if `subject` was only suspected.
     pub(super) fn joined(&self, node: &mut Node, ctx: &mut Ctx<'_>, subject: NodeId) {
         let record = ctx.commons.records.get(ctx.me, subject);
         let status = match record.status() {
@@ -201,7 +201,7 @@ impl Serf {
         ctx.commons.records.set(ctx.me, subject, Record::new(status, record.ltime()));
     }
 
-    /// A stranger: what it has said before it turned up counts now.
+    /// Adds a previously unknown member, and applies any intent about it that arrived earlier.
     fn meet(&self, node: &mut Node, ctx: &mut Ctx<'_>, subject: NodeId) {
         node.known += 1;
         let said = node.heard_intents.iter().find(|heard| heard.intent.subject == subject).map(|heard| heard.intent);
@@ -216,7 +216,8 @@ impl Serf {
         ctx.commons.records.set(ctx.me, subject, record);
     }
 
-    /// memberlist has lost a member: it has left, if it had said that it goes, and failed otherwise.
+    /// Handles memberlist's report that `subject` is gone: it has left if a leave intent came first, and failed
+    /// otherwise. Returns the new belief, or `None` if nothing changed.
     pub(super) fn lost(&self, node: &mut Node, ctx: &mut Ctx<'_>, subject: NodeId) -> Option<Belief> {
         let record = ctx.commons.records.get(ctx.me, subject);
         let (status, belief) = match record.status() {
@@ -230,7 +231,7 @@ impl Serf {
         Some(belief)
     }
 
-    /// An intent of somebody; the answer is whether it was new.
+    /// Applies a join or leave intent. Returns `true` if it is new and should be rebroadcast.
     pub(super) fn take_intent(&self, node: &mut Node, ctx: &mut Ctx<'_>, intent: Intent) -> bool {
         node.clock.witness(intent.ltime);
         let record = ctx.commons.records.get(ctx.me, intent.subject);
@@ -245,7 +246,7 @@ impl Serf {
                 true
             }
             _ if intent.subject == ctx.me && node.phase == Phase::Alive => {
-                // An earlier life of mine has said so, or an operator.
+                // Refute a leave intent about this node, which came from its previous process or from an operator.
                 self.announce(node, ctx);
                 false
             }
@@ -278,7 +279,7 @@ impl Serf {
         }
     }
 
-    /// Forgets a member.
+    /// Removes `subject` from the member list.
     pub(super) fn erase(&self, node: &mut Node, ctx: &mut Ctx<'_>, subject: NodeId) {
         let status = ctx.commons.records.get(ctx.me, subject).status();
         if status == Status::None || subject == ctx.me {
@@ -292,14 +293,14 @@ impl Serf {
         ctx.note(Note::Believes { subject, belief: Belief::Unknown, source: NodeId::NOBODY });
     }
 
-    /// Tells all that I am here.
+    /// Broadcasts a join intent for this node.
     pub(super) fn announce(&self, node: &mut Node, ctx: &mut Ctx<'_>) {
         let intent = Intent { ltime: node.clock.time(), subject: ctx.me, kind: Kind::Join };
         self.take_intent(node, ctx, intent);
         node.intents.push(intent);
     }
 
-    /// An operator declares that somebody is gone.
+    /// Broadcasts a leave intent on behalf of `subject`. With `prune`, members also erase it from their lists.
     pub(super) fn force_leave(&self, node: &mut Node, ctx: &mut Ctx<'_>, subject: NodeId, prune: bool) {
         let kind = if prune { Kind::Prune } else { Kind::Leave };
         let intent = Intent { ltime: node.clock.tick(), subject, kind };
@@ -307,7 +308,7 @@ impl Serf {
         node.intents.push(intent);
     }
 
-    /// Forgets those who have been gone for long, and what strangers said long ago; and keeps queues short.
+    /// Erases expired failed and left members, drops old intents about unknown members, and trims the queues.
     pub(super) fn reap(&self, node: &mut Node, ctx: &mut Ctx<'_>) {
         ctx.set_timer(REAP_INTERVAL, Timer::Reap);
         let now = ctx.steady;
@@ -321,7 +322,7 @@ impl Serf {
     }
 }
 
-/// Keeps the latest intent of a stranger; the answer is whether it was new.
+/// Stores an intent about an unknown member, unless one at least as recent is stored. Returns `true` if it did.
 fn remember(node: &mut Node, ctx: &Ctx<'_>, intent: Intent) -> bool {
     let heard = Heard { intent, at: ctx.steady };
     match node.heard_intents.iter_mut().find(|heard| heard.intent.subject == intent.subject) {

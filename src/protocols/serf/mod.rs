@@ -1,8 +1,8 @@
-//! Serf: what it adds to memberlist. Who *left* is told from who *failed*, users send events, and the failed are sought.
+//! Serf, which extends memberlist with graceful leaves, user events and reconnection to failed members.
 //!
-//! memberlist knows only that a member is gone. Serf's members announce with a *leave intent* that they go; intents and user
-//! events carry Lamport times, so that late ones are recognised. The failed are tried again and again, which is what heals a
-//! long split.
+//! A member announces that it is leaving with a *leave intent*, which lets Serf distinguish *left* from *failed*.
+//! Intents and user events carry Lamport times, so stale ones can be recognized. Agents keep trying to reconnect to
+//! failed members, which heals long partitions.
 //!
 //! ```text
 //!                    ┌──── join intent ────┐
@@ -14,17 +14,18 @@
 //!                   failed ── leave intent (force-leave) ──▶ left         none, after 24 h
 //! ```
 //!
-//! | file | Serf | what |
+//! | file | Serf | topic |
 //! | --- | --- | --- |
-//! | [`members`] | `serf.go: handleNodeJoin, handleNodeLeave, handleNode…Intent, reconnect, reap` | who is what |
-//! | [`events`] | `serf.go: handleUserEvent` | user events: inject sends one |
-//! | [`packets`] | `delegate.go`, `messages.go` | what rides on memberlist's messages |
-//! | [`departure`] | `serf.go: Leave` | how an agent goes |
+//! | `members` | `serf.go: handleNodeJoin, handleNodeLeave, handleNode…Intent, reap` | member statuses |
+//! | `events` | `serf.go: handleUserEvent` | user events, sent by `inject` |
+//! | `packets` | `delegate.go`, `messages.go` | data piggybacked on memberlist's messages |
+//! | `departure` | `serf.go: Leave` | graceful leave |
+//! | `reconnect` | `serf.go: reconnect` | reconnecting to failed members |
 //!
-//! It stands on [`swim`](super::swim) as on a protocol of its own: all that memberlist wants done passes through `Serf::pass`.
+//! Serf runs [`swim`] as a nested protocol, and handles all of its effects in `Serf::pass`.
 //!
-//! Source: hashicorp/serf at a24f620f. Left out: queries, tags, key rotation, snapshots, the arithmetic of network coordinates
-//! (their bytes travel), and the events' names: every event is its own.
+//! Source: hashicorp/serf at a24f620f. Not modeled: queries, tags, key rotation, snapshots, the computation of network
+//! coordinates (only their bytes count), and event names (every event is distinct).
 
 mod departure;
 mod events;
@@ -58,76 +59,77 @@ pub use packets::Packet;
 use std::borrow::Cow;
 use std::collections::BTreeSet;
 
-/// The protocol with its settings.
+/// The Serf protocol and its settings.
 #[derive(Clone, Debug)]
 pub struct Serf {
     swim: Swim,
     reconnect_every: Duration,
-    /// Whether an attempt to reconnect holds up the next. It does not in the legacy TCP models.
+    /// Whether the next reconnect interval waits for the current attempt to end. Off in the legacy TCP models.
     awaits_reconnect: bool,
     reconnect_timeout: Duration,
     tombstone_timeout: Duration,
-    /// How long an agent stays after its goodbye.
+    /// How long an agent keeps running after it has left.
     lingers: Duration,
 }
 
-/// What one agent holds, besides what it takes others for, which stands in common storage.
+/// The state of one agent, except for its member lists, which are in [`Commons`].
 #[derive(Clone, Debug)]
 pub struct Node {
     member: swim::Node,
     phase: Phase,
-    /// Whether it waits for an answer from somebody whom it joins through.
+    /// Whether the agent is waiting for a join to succeed before it broadcasts its join intent.
     joining: bool,
-    /// Of membership, and of user events.
+    /// The Lamport clock for join and leave intents.
     clock: Lamport,
     event_clock: Lamport,
-    /// How many it knows, itself and those gone included, and how many of them are leaving.
+    /// The number of known members, including this agent and those that have failed or left.
     known: u32,
+    /// The number of members with the status `Leaving`.
     leaving: u32,
-    /// The failed and those who left, in the order it learned of it.
+    /// The members that have failed or left, in the order in which this agent learned of it.
     gone: Vec<Gone>,
     reconnect: Option<reconnect::Reconnect>,
-    /// Intents of strangers, for when they turn up.
+    /// Intents about unknown members, kept until those members appear.
     heard_intents: Vec<Heard>,
     intents: BroadcastQueue<Intent>,
     events: BroadcastQueue<Event>,
     buffer: Buffer,
-    /// The newest event of each sender.
+    /// The latest event version from each sender.
     heard: Table<()>,
 }
 
-/// What all agents keep together: what each takes each for, in memberlist's words and in Serf's.
+/// Storage shared by all agents, holding each one's memberlist and Serf member lists.
 #[derive(Clone, Debug, Default)]
 pub struct Commons {
     standings: Views<swim::Standing>,
     records: Views<Record>,
-    /// Whom anybody has ever taken off Serf's list. For the census alone: no handler reads it.
+    /// The members that any agent has ever erased from its Serf list. Used only for status counts, never by a handler.
     erased: BTreeSet<NodeId>,
 }
 
-/// What timers say.
+/// An agent's timers.
 #[derive(Clone, Copy, Debug)]
 pub enum Timer {
-    /// One of memberlist's.
+    /// A memberlist timer.
     Member(swim::Timer),
-    /// Time to seek the failed.
+    /// May try to reconnect to a failed member.
     Reconnect,
-    /// Time to forget those who have been gone for long.
+    /// Erases the members that failed or left long ago.
     Reap,
-    /// The leave intent should have gone out by now.
+    /// Ends the wait for the leave intent to be broadcast.
     IntentOut,
-    /// The goodbye has had time to spread.
+    /// Stops the agent, after its leave has had time to spread.
     Stop,
-    /// One who was leaving has had time to, and is to be forgotten.
+    /// Erases a pruned member, after it has had time to leave.
     Prune(NodeId),
 }
 
 type Ctx<'a> = Context<'a, Serf>;
 
-/// How often the long gone are looked for (`config.go: ReapInterval`).
+/// How often expired failed and left members are erased (`config.go: ReapInterval`).
 const REAP_INTERVAL: Duration = Duration::from_secs(15);
 
-/// The command with which an operator gives somebody up.
+/// The `force-leave` command, which marks failed members as left.
 pub const FORCE_LEAVE: Deed = Deed {
     name: "force-leave",
     label: "Force leave",
@@ -343,13 +345,13 @@ impl Protocol for Serf {
         Some(Cow::Owned(Census::of(subjects.filter_map(|subject| self.opinion(commons, subject)).collect())))
     }
 
-    /// Serf's records, less the suspects among those that it counts as there: memberlist tells it nothing of suspicions.
+    /// Counts Serf's statuses, then moves suspects out of the alive count, because Serf's list has no suspect status.
     fn opinion(&self, commons: &Commons, subject: NodeId) -> Option<Opinion> {
         let standings = commons.standings.census().opinions();
         let standing = standings.get(subject.index())?;
         let mut opinion = *commons.records.census().opinions().get(subject.index())?;
         let mut suspects = standing.of(Belief::Suspect);
-        // Who has pruned a member from Serf's list still has it on memberlist's, and may suspect it there.
+        // An agent that pruned a member from its Serf list may still suspect it in memberlist. Do not count that.
         let lists_differ = standing.of(Belief::Alive) + suspects != opinion.of(Belief::Alive);
         if suspects > 0 && (lists_differ || commons.erased.contains(&subject)) {
             let suspects_it = |observer: &NodeId| self.belief(commons, *observer, subject) == Belief::Suspect;
@@ -395,12 +397,12 @@ impl Protocol for Serf {
 }
 
 impl Serf {
-    /// The same, but with agents that stay this long after their goodbye.
+    /// Sets how long agents keep running after they have left.
     pub fn lingering(self, lingers: Duration) -> Self {
         Self { lingers, ..self }
     }
 
-    /// Makes room for all agents. Does nothing the second time.
+    /// Initializes the member lists of all agents. Later calls do nothing.
     pub fn found(&self, commons: &mut Commons) {
         let (nodes, present) = self.swim.size();
         let everybody = if self.swim.is_formed() { Record::ALIVE } else { Record::default() };
@@ -408,7 +410,7 @@ impl Serf {
         commons.records.found(nodes, present, everybody);
     }
 
-    /// Lets memberlist do something, and does what it wants done. `to_ping`: it answers a ping.
+    /// Runs `act` on the nested memberlist node, and handles its effects. `to_ping` is set if `act` answers a ping.
     fn ask_member(
         &self,
         node: &mut Node,
@@ -427,7 +429,7 @@ impl Serf {
         self.announce(node, ctx);
     }
 
-    /// Does what memberlist wants done, in Serf's way.
+    /// Handles one of memberlist's effects.
     fn pass(&self, node: &mut Node, ctx: &mut Ctx<'_>, to_ping: bool, want: Effect<Swim>) {
         match want {
             Effect::Send(to, below) => self.send(node, ctx, to, below, to_ping),
@@ -444,7 +446,7 @@ impl Serf {
         }
     }
 
-    /// memberlist takes a member for something else: Serf draws its own conclusion.
+    /// Updates Serf's member list after memberlist's belief about `subject` has changed, and reports the result.
     fn believe(&self, node: &mut Node, ctx: &mut Ctx<'_>, subject: NodeId, belief: Belief, source: NodeId) {
         let concluded = match belief {
             Belief::Alive => {
@@ -459,7 +461,7 @@ impl Serf {
         }
     }
 
-    /// A push and pull with somebody who may not be known.
+    /// Starts a push-pull with `seed`, which need not be a known member.
     fn seek(&self, node: &mut Node, ctx: &mut Ctx<'_>, seed: NodeId) {
         self.ask_member(node, ctx, false, |swim, member, ctx| swim.contact(member, ctx, seed));
     }

@@ -1,5 +1,7 @@
-//! What rides on memberlist's messages: Serf's `delegate.go`, `messages.go`. Datagrams are filled up with intents first, then with
-//! user events, which starve while members come and go; pushes and pulls carry clocks, status times and recent events.
+//! The data that Serf piggybacks on memberlist's messages (`delegate.go`, `messages.go`).
+//!
+//! Datagrams are filled with intents first and user events second, so churn can starve events. Push-pull messages carry
+//! the Lamport clocks, each member's status time, and the recent events.
 
 use super::events::Event;
 use super::members::{Intent, Kind, Phase, Record, Status};
@@ -9,36 +11,36 @@ use crate::kit::few::Few;
 use crate::protocol::{Means, NodeId, Update};
 use serde::{Deserialize, Serialize};
 
-/// A message of memberlist's, and what Serf adds.
+/// A memberlist message with Serf's piggybacked data.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub struct Packet {
-    /// memberlist's part.
+    /// The memberlist message.
     pub below: Message,
-    /// Serf's.
+    /// The data added by Serf.
     pub above: Above,
-    /// Bytes of Serf's part.
+    /// The size of Serf's data in bytes.
     pub extra: u32,
 }
 
-/// What Serf adds to a message.
+/// The data that Serf adds to a memberlist message.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub enum Above {
-    /// Nothing.
+    /// No intents, events or state.
     Nothing,
-    /// Broadcasts, on datagrams.
+    /// Broadcasts, piggybacked on a datagram.
     News(Box<News>),
-    /// What it knows, on pushes and pulls.
+    /// Serf's state, added to a push-pull message.
     State(Box<State>),
 }
 
-/// Broadcasts.
+/// The intents and user events in one datagram.
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
 pub struct News {
     pub intents: Few<Intent>,
     events: Few<Event>,
 }
 
-/// `messages.go: messagePushPull`.
+/// Serf's part of a push-pull (`messages.go: messagePushPull`).
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub struct State {
     pub ltime: u32,
@@ -47,15 +49,15 @@ pub struct State {
     events: Vec<Event>,
 }
 
-/// Bytes of the network coordinate in the answer to a ping: eight dimensions as doubles (`ping_delegate.go: AckPayload`).
+/// Bytes of the network coordinate in the ack of a ping: eight dimensions as doubles (`ping_delegate.go: AckPayload`).
 const COORDINATE: u32 = 132;
-/// Bytes of a member's status time in a push or pull, besides its name.
+/// Bytes of a member's status time in a push-pull, excluding its name.
 const STATUS_TIME: u32 = 3;
-/// Bytes of the event buffer's empty slots: one each.
+/// Bytes of an empty event buffer, at one byte per slot.
 const EMPTY_BUFFER: u32 = 512;
 
 impl Packet {
-    /// The user events that it tells.
+    /// Returns the user events in this packet.
     pub fn events(&self) -> impl Iterator<Item = &Event> {
         let events: &[Event] = match &self.above {
             Above::Nothing => &[],
@@ -65,13 +67,13 @@ impl Packet {
         events.iter()
     }
 
-    /// These updates as events of long ago.
+    /// Creates a packet that carries `updates` as events with Lamport time 1.
     pub fn telling(updates: Vec<Update>) -> Self {
         let events = updates.into_iter().map(|update| Event { ltime: 1, update, bytes: EVENT }).collect();
         Self { below: Message::idle(), above: Above::News(Box::new(News { intents: Few::None, events })), extra: 0 }
     }
 
-    /// Takes all broadcasts out of a datagram, each as a packet of its own: to memberlist they are news like its own.
+    /// Removes the intents and events from a datagram, and returns each as a separate packet to be handled later.
     pub fn take_news(&mut self) -> Vec<Self> {
         let Above::News(news) = &mut self.above else { return Vec::new() };
         let News { intents, events } = std::mem::take(&mut **news);
@@ -94,7 +96,7 @@ impl State {
 }
 
 impl Serf {
-    /// Sends what memberlist wants sent, with what there is to add. `to_ping`: it answers a ping.
+    /// Sends a memberlist message with Serf's data added. `to_ping` is set if the message answers a ping.
     pub(super) fn send(&self, node: &mut Node, ctx: &mut Ctx<'_>, to: NodeId, below: Message, to_ping: bool) {
         let mut packet = Packet { below, above: Above::Nothing, extra: 0 };
         if packet.below.is_state() {
@@ -118,7 +120,7 @@ impl Serf {
         ctx.send(to, packet);
     }
 
-    /// `delegate.go: GetBroadcasts`: what fits into the rest of a datagram.
+    /// Fills the rest of a datagram with queued intents, then events (`delegate.go: GetBroadcasts`).
     fn fill(&self, node: &mut Node, ctx: &mut Ctx<'_>, packet: &mut Packet) {
         if node.intents.is_empty() && node.events.is_empty() {
             return;
@@ -134,7 +136,7 @@ impl Serf {
         }
     }
 
-    /// `delegate.go: NotifyMsg`: what was new is passed on.
+    /// Handles received intents and events, and queues the new ones for rebroadcast (`delegate.go: NotifyMsg`).
     pub(super) fn hear(&self, node: &mut Node, ctx: &mut Ctx<'_>, from: NodeId, news: &News) {
         for intent in news.intents.iter() {
             if self.take_intent(node, ctx, *intent) {
@@ -150,7 +152,7 @@ impl Serf {
         }
     }
 
-    /// `delegate.go: LocalState`.
+    /// Returns this agent's state for a push-pull (`delegate.go: LocalState`).
     fn state(&self, node: &Node, ctx: &Ctx<'_>) -> State {
         State {
             ltime: node.clock.time(),
@@ -160,16 +162,16 @@ impl Serf {
         }
     }
 
-    /// `delegate.go: MergeRemoteState`. Nothing of it is passed on.
+    /// Merges a peer's push-pull state, without rebroadcasting any of it (`delegate.go: MergeRemoteState`).
     pub(super) fn merge(&self, node: &mut Node, ctx: &mut Ctx<'_>, from: NodeId, theirs: &State) {
-        // Nothing of these very times has been sent yet.
+        // Subtract 1, because the peer has not yet sent anything with its current clock values.
         node.clock.witness(theirs.ltime - 1);
         node.event_clock.witness(theirs.event_ltime - 1);
         let known = |wanted: fn(Status) -> bool| {
             let all = theirs.records.iter().enumerate();
             all.filter(move |(_, record)| wanted(record.status())).map(|(place, record)| (NodeId::at(place), *record))
         };
-        // Those who left come first, one past the time of the intent before, for that of the leave itself is not told.
+        // Apply the left members first. The state lacks the time of the leave, so use the status time plus 1.
         for (subject, record) in known(|status| status == Status::Left) {
             self.take_intent(node, ctx, Intent { ltime: record.ltime() + 1, subject, kind: Kind::Leave });
         }

@@ -1,4 +1,4 @@
-//! What of Serf's messages can be true, where they come from outside.
+//! Validates Serf messages that come from outside the simulation.
 
 use super::Serf;
 use super::events::Event;
@@ -6,7 +6,7 @@ use super::members::Intent;
 use super::packets::{Above, Packet};
 use crate::protocol::{NodeId, Portable, Update};
 
-/// No Lamport clock comes so far: a thousand events a second for three days.
+/// The limit for a plausible Lamport time: about three days at a thousand events per second.
 const LATEST: u32 = 1 << 28;
 
 impl Portable for Serf {
@@ -32,5 +32,5 @@ impl Portable for Serf {
     }
 }
 
-/// Of one event: it has to fit into a datagram.
+/// The maximum size of an event in bytes. It must fit in a UDP datagram.
 const MOST_BYTES: u32 = 65_507;

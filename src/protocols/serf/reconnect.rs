@@ -1,6 +1,6 @@
-//! Seeks failed members: `serf.go: handleReconnect, reconnect`.
+//! Reconnects to failed members (`serf.go: handleReconnect, reconnect`).
 //!
-//! The loop waits for its push-pull, so the next interval begins only when that has succeeded or failed.
+//! Serf's reconnect loop blocks on its push-pull, so the next interval begins only when that has succeeded or failed.
 
 use super::{Ctx, Node, Serf, Timer};
 use crate::protocol::NodeId;
@@ -11,12 +11,12 @@ use crate::time::{Duration, Instant};
 pub struct Reconnect {
     subject: NodeId,
     started: Instant,
-    /// How long the reply or the refusal took.
+    /// The time until the reply or refusal arrived, or `None` if neither has.
     took: Option<Duration>,
 }
 
 impl Node {
-    /// Notes that a push-pull with `peer` was answered or refused.
+    /// Records that a push-pull with `peer` was answered or refused.
     pub(super) fn end_reconnect(&mut self, peer: NodeId, now: Instant) {
         if let Some(attempt) = self.reconnect.as_mut().filter(|attempt| attempt.subject == peer) {
             attempt.took.get_or_insert(now.since(attempt.started));
@@ -25,7 +25,8 @@ impl Node {
 }
 
 impl Serf {
-    /// Tries one failed member, with a probability that gives each about one attempt from the whole cluster.
+    /// May try to reconnect to one random failed member. The probability is such that each failed member gets about one
+    /// attempt per interval from the whole cluster.
     pub(super) fn reconnect(&self, node: &mut Node, ctx: &mut Ctx<'_>) {
         if let Some(attempt) = node.reconnect.take() {
             return ctx.set_timer(attempt.took.unwrap_or(self.swim.tcp_timeout()), Timer::Reconnect);

@@ -1,4 +1,4 @@
-//! Describes Serf for drawing.
+//! Reports Serf's state and messages for display.
 
 use super::members::Kind;
 use super::packets::Above;
@@ -88,7 +88,8 @@ impl Reporter<Self> for Serf {
 }
 
 impl Packet {
-    /// Returns what the packet carries. `global` maps a number in its gossip pool to a number in the cluster.
+    /// Describes the packet's contents for display. `global` maps a node ID in the gossip pool to its ID in the
+    /// cluster.
     pub(crate) fn card(&self, global: &dyn Fn(NodeId) -> NodeId) -> Card {
         let card = self.below.card(global).with(self.events().map(|event| Row::update(event.update)));
         match &self.above {
