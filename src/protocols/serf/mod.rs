@@ -100,6 +100,7 @@ pub struct Node {
 
 /// Storage shared by all agents, holding each one's memberlist and Serf member lists.
 #[derive(Clone, Debug, Default)]
+#[doc(alias = "shared storage")]
 pub struct Commons {
     standings: Views<swim::Standing>,
     records: Views<Record>,
@@ -403,6 +404,7 @@ impl Serf {
     }
 
     /// Initializes the member lists of all agents. Later calls do nothing.
+    #[doc(alias = "initialize")]
     pub fn found(&self, commons: &mut Commons) {
         let (nodes, present) = self.swim.size();
         let everybody = if self.swim.is_formed() { Record::ALIVE } else { Record::default() };
