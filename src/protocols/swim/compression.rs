@@ -6,14 +6,15 @@
 
 use crate::dice::mix;
 
-/// Longer lists are extrapolated. LZW resets its dictionary when it fills up, so their size grows linearly.
+/// The longest list that is actually compressed. Longer ones are extrapolated: LZW resets its dictionary when it fills
+/// up, so their size grows linearly.
 const MAX_SAMPLE: u32 = 256;
 /// Go's `compress/lzw` uses 256 literals, a clear code, an end code, and codes of at most 12 bits.
 const FIRST_CODE: usize = 258;
 const MAX_CODES: usize = 4_096;
-/// Names up to this length count as numbered host names. Further characters count as a generated suffix.
+/// Bytes of a name that are modeled as a numbered host name. The rest is modeled as a random suffix.
 const HOST_NAME: usize = 12;
-/// Consul's and Nomad's tags hold one UUID per node. The other tags count as the same on all nodes.
+/// Bytes of the per-node UUID in Consul's and Nomad's tags. The other tags are modeled as identical on all nodes.
 const NODE_ID: usize = 36;
 
 /// The compressed size of a list, by its number of entries.
@@ -21,7 +22,7 @@ const NODE_ID: usize = 36;
 pub struct CompressedList(Vec<u32>);
 
 impl CompressedList {
-    /// memberlist's list of up to `nodes` members (`net.go: pushNodeState`).
+    /// Measures memberlist's member list, for up to `nodes` members (`net.go: pushNodeState`).
     pub fn members(nodes: u32, name_bytes: u32, metadata_bytes: u32) -> Self {
         Self::measure(b"\x06\x83\xa4Join\xc2\xa5Nodes\x05\xacUserStateLen\x00", nodes, |lzw, node| {
             let tags = text(node, b"0123456789abcdef").take(NODE_ID).chain(text(0, b"abcdefghijklmnopqrstuvwxyz"));
@@ -35,7 +36,8 @@ impl CompressedList {
         })
     }
 
-    /// Serf's empty event buffer, and a name and Lamport time per member (`serf/messages.go: messagePushPull`).
+    /// Measures Serf's push-pull state: an empty event buffer, and a name and Lamport time per member
+    /// (`serf/messages.go: messagePushPull`).
     pub fn status_times(nodes: u32, name_bytes: u32) -> Self {
         let fields = b"\x02\x86\xaaEventLTime\x01\xa5LTime\x01\xabLeftMembers\x90\xaaQueryLTime\x01\xa6Events";
         Self::measure(&[&fields[..], &[0xc0; 512], b"\xacStatusLTimes"].concat(), nodes, |lzw, node| {
@@ -68,7 +70,7 @@ fn name(node: u32, length: u32) -> impl Iterator<Item = u8> {
     host.chain(text(!node, b"0123456789ABCDEFGHJKMNPQRSTVWXYZ")).take(length as usize)
 }
 
-/// An endless pseudorandom text that depends only on `seed`.
+/// Returns an endless pseudorandom text that depends only on `seed`.
 fn text(seed: u32, alphabet: &'static [u8]) -> impl Iterator<Item = u8> {
     (u64::from(seed) << 32..).map(|position| alphabet[(mix(position) % alphabet.len() as u64) as usize])
 }

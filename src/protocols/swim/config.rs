@@ -1,7 +1,7 @@
-//! The constants of memberlist's profiles, and the knobs over them.
+//! memberlist's configuration profiles, and the settings that override them.
 //!
-//! A knob at 0 leaves its constant to the profile. Source of all: hashicorp/memberlist `config.go: DefaultLANConfig,
-//! DefaultWANConfig, DefaultLocalConfig`.
+//! A timing setting of 0 uses the profile's value. The profiles come from hashicorp/memberlist `config.go:
+//! DefaultLANConfig, DefaultWANConfig, DefaultLocalConfig`.
 
 use super::wire::{self, Format};
 use crate::kit::suspicion::Terms;
@@ -10,19 +10,19 @@ use crate::settings::{ABSENT, Settings, present};
 use crate::time::Duration;
 use crate::topology::Shape;
 
-/// Everything that is set.
+/// The parsed settings, with the profile's values filled in.
 #[derive(Clone, Debug)]
 pub struct Config {
-    /// All there could be.
+    /// The total number of nodes, including those that are absent at the start.
     pub nodes: u32,
     /// The number of nodes before any was added.
     pub founders: u32,
-    /// The first so many are there at the start.
+    /// The number of nodes, counted from node 1, that are running at the start.
     pub present: u32,
     pub formed: bool,
-    /// Over how long its members were started.
+    /// The period before the run during which the initial members were started.
     pub started_over: Duration,
-    /// Whether it is timed as real members were.
+    /// Whether the timing model is `measured` rather than the legacy `early`.
     pub measured: bool,
     pub contacts: u32,
     /// Whether a starting node contacts all of its addresses.
@@ -102,7 +102,8 @@ const LOCAL: Profile = Profile {
 };
 
 impl Config {
-    /// Reads the knobs. Refused are clusters that are no full mesh or too large for two-byte numbers.
+    /// Reads the settings. Returns an error if the topology is not a full mesh, node IDs do not fit in 16 bits, or a
+    /// nonzero timing setting is below 1 ms.
     pub fn new(settings: &Settings) -> Result<Self, Problem> {
         if settings.shape != Shape::Mesh {
             let message = "SWIM requires the mesh topology, because every member must be able to contact every other.";
@@ -175,8 +176,8 @@ impl Config {
         }
     }
 
-    /// How long a node of a cluster of `members` waits between two pushes and pulls: memberlist `util.go: pushPullScale`,
-    /// which spares clusters of more than 32.
+    /// Returns the push-pull interval for a cluster of `members`. It grows logarithmically beyond 32 members
+    /// (memberlist's `util.go: pushPullScale`).
     pub fn push_pull_every(&self, members: u32) -> Duration {
         self.push_pull_interval * u64::from(push_pull_scale(members))
     }
@@ -188,11 +189,11 @@ fn push_pull_scale(members: u32) -> u32 {
     if members <= THRESHOLD { 1 } else { log_ceiling(members) - log_ceiling(THRESHOLD) + 1 }
 }
 
-/// Every knob that [`time`] declares.
+/// The names of all settings declared with [`time`].
 const TIMES: &[&str] =
     &["probe-interval", "probe-timeout", "tcp-timeout", "gossip-interval", "gossip-to-the-dead", "push-pull-interval"];
 
-/// memberlist itself has no upper limits. These keep timers and counters from overflowing.
+/// The upper limit of a timing setting. memberlist has no limits; the ones here prevent overflow.
 pub const MAX_TIME: Duration = Duration::from_secs(30 * 86_400);
 pub const MAX_MULTIPLIER: u64 = 1_000;
 pub const MAX_FANOUT: u64 = u16::MAX as u64;
@@ -210,7 +211,7 @@ const fn switch(name: &'static str, label: &'static str, help: &'static str, sou
     Knob { name, label, help, source, default: "true", kind: Kind::Switch, group: "detector", live: true }
 }
 
-/// SWIM's knobs.
+/// All of SWIM's settings.
 pub const KNOBS: &[Knob] = &joined::<Knob, { OWN.len() + wire::KNOBS.len() }>(OWN, &wire::KNOBS);
 
 const OWN: &[Knob] = &[
@@ -490,7 +491,7 @@ mod tests {
 
     #[test]
     fn push_pull_is_rarer_in_large_clusters() {
-        // util_test.go: TestPushPullScale, then the sheet's larger sizes.
+        // The cases from util_test.go (TestPushPullScale), plus larger sizes.
         for members in 0..=32 {
             assert_eq!(push_pull_scale(members), 1);
         }

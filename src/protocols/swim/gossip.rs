@@ -1,5 +1,5 @@
-//! How news travels: by itself every gossip interval, and on every datagram that a probe sends
-//! (memberlist's `state.go: gossip`, `net.go: sendMsg`, `queue.go`, `util.go: kRandomNodes`).
+//! Disseminates updates, both in periodic gossip packets and piggybacked on probe traffic (memberlist's `state.go:
+//! gossip`, `net.go: sendMsg`, `queue.go`, `util.go: kRandomNodes`).
 
 use super::message::{Body, Broadcast, COMPOUND, EVENT, Fact, Message};
 use super::standing::State;
@@ -10,7 +10,7 @@ use crate::kit::table::{Keys, Told};
 use crate::protocol::{Means, NodeId, Note, Update};
 use smallvec::SmallVec;
 
-/// A few members.
+/// A short list of selected members.
 pub type Chosen = SmallVec<[NodeId; 4]>;
 
 impl Swim {
@@ -34,7 +34,7 @@ impl Swim {
         }
     }
 
-    /// Whom to gossip to: also those that died a short while ago, so that they can refute.
+    /// Chooses the gossip targets. Members that were recently declared dead are eligible too, so that they can refute.
     fn choose_listeners(&self, node: &Node, ctx: &mut Ctx<'_>) -> Chosen {
         let recent = self.config.gossip_to_the_dead;
         let graves = &node.graves;
@@ -48,8 +48,8 @@ impl Swim {
         self.choose(node, ctx, self.config.gossip_nodes, listens)
     }
 
-    /// Up to `count` distinct members that fit, at random. As memberlist does, a small cluster is searched through, a large
-    /// one three times its size.
+    /// Chooses up to `count` distinct random members that satisfy `fits`. Like memberlist, it shuffles the whole list
+    /// in a small cluster, and makes at most three random draws per node in a large one.
     pub(super) fn choose(
         &self,
         node: &Node,
@@ -76,26 +76,26 @@ impl Swim {
         chosen
     }
 
-    /// Sends a datagram, filled up with news.
+    /// Sends a datagram, filling its free space with queued broadcasts.
     pub(super) fn send(&self, node: &mut Node, ctx: &mut Ctx<'_>, to: NodeId, body: Body) {
         let packet = self.pack(node, ctx, body);
         ctx.send(to, packet);
     }
 
-    /// Sends a datagram with one fact and nothing else.
+    /// Sends a datagram that piggybacks only the given membership update.
     pub(super) fn send_with(&self, ctx: &mut Ctx<'_>, to: NodeId, body: Body, fact: Fact) {
         let bytes = self.config.format.body_bytes(&body) + fact.bytes() + 3 * COMPOUND;
         ctx.send(to, Message { body, facts: Few::One(fact), told: Few::None, bytes });
     }
 
-    /// Sends over TCP.
+    /// Sends a message over TCP, together with the user updates in `told`.
     pub(super) fn send_stream(&self, ctx: &mut Ctx<'_>, to: NodeId, body: Body, told: &[Update]) {
         let events = self.compressed(told.len() as u32 * (EVENT + self.config.payload_bytes));
         let bytes = self.config.format.body_bytes(&body) + events;
         ctx.send(to, Message { body, facts: Few::None, told: told.iter().copied().collect(), bytes });
     }
 
-    /// Fills a datagram with news of members first, then with users' broadcasts: under churn these starve.
+    /// Builds a datagram with membership updates first and user broadcasts second, so churn can starve the latter.
     #[inline(always)]
     pub(super) fn pack(&self, node: &mut Node, ctx: &mut Ctx<'_>, body: Body) -> Message {
         let mut packet =
@@ -119,13 +119,13 @@ impl Swim {
         packet.bytes += budget - left + if budget == left { 0 } else { COMPOUND };
     }
 
-    /// A user's broadcast, from here.
+    /// Starts a user broadcast at this node.
     pub(super) fn broadcast(&self, node: &mut Node, ctx: &mut Ctx<'_>, update: Update) {
         self.take_up(node, ctx, update, NodeId::NOBODY, Means::Own);
         node.broadcasts.flush();
     }
 
-    /// Users' broadcasts, from `from`.
+    /// Handles the user broadcasts received from `from`.
     pub(super) fn hear(&self, node: &mut Node, ctx: &mut Ctx<'_>, from: NodeId, told: &[Update], means: Means) {
         for update in told {
             if self.take_up(node, ctx, *update, from, means) {
@@ -137,7 +137,8 @@ impl Swim {
         node.broadcasts.flush();
     }
 
-    /// Takes a broadcast over if it is new, and passes it on. The caller flushes the queue.
+    /// Stores a user update and queues it for rebroadcast, if it is new. Returns whether it was. The caller must flush
+    /// the queue.
     fn take_up(&self, node: &mut Node, ctx: &mut Ctx<'_>, update: Update, from: NodeId, means: Means) -> bool {
         let Some(replaced) = node.heard.take(&Told::from(update), Keys::ONE, 0, ()) else {
             ctx.mark("update").not_newer(update, || node.heard.version(update.subject));

@@ -1,12 +1,12 @@
-//! How a process that has just started finds its cluster.
+//! Joins a newly started process to its cluster.
 //!
 //! | Addresses | Source | A pass ends | If nobody has answered |
 //! | --- | --- | --- | --- |
 //! | Configured | memberlist's `Join`, Consul's `retryJoin` | After the last address | It is repeated after 30 s |
 //! | From Serf's snapshot | Serf's `handleRejoin` | At the first answer | It is not repeated |
 //!
-//! A pass does one push-pull at a time, in random order. It goes on even if other nodes have joined this one meanwhile,
-//! because they may have just started too.
+//! A *pass* goes through a list of addresses in random order, one push-pull at a time. It continues even if other nodes
+//! have joined this one meanwhile, because they may have just started too.
 
 use super::membership::RETRY_INTERVAL;
 use super::{Ctx, Node, Swim, Timer};
@@ -19,36 +19,38 @@ const MAX_ANSWERS: u32 = 32;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Addresses {
-    /// The node that a `join` command has named.
+    /// The node named by a `join` command.
     Named(NodeId),
     /// This many nodes, starting from node 1.
     First(u32),
-    /// All members.
+    /// All members, as listed in Serf's snapshot.
     Snapshot,
 }
 
-/// A pass through a list of addresses.
+/// One round of join attempts through a list of addresses.
 #[derive(Clone, Debug)]
 pub(super) struct Pass {
     addresses: Addresses,
-    /// `None` until the pass begins.
+    /// The shuffled order of the addresses, or `None` until the pass begins.
     order: Option<Deck>,
-    /// The node whose answer is awaited.
+    /// The node whose reply is pending.
     asked: NodeId,
-    /// The last node that did not answer in time. The dial and the exchange each get the timeout, so it still may.
+    /// The last node that timed out. Its reply may still arrive, because the dial and the exchange each get a full
+    /// timeout.
     overdue: NodeId,
     answers: u32,
-    /// The number of its current [`Timer::Join`].
+    /// The ID of this pass's current [`Timer::Join`].
     timer: u32,
 }
 
 impl Node {
-    /// Returns whether a call of memberlist's `Join` with the configured addresses has yet to return.
+    /// Returns whether a join through the configured addresses is in progress, like a blocked call to memberlist's
+    /// `Join`.
     pub(crate) fn is_joining(&self) -> bool {
         self.passes.iter().any(|pass| pass.addresses != Addresses::Snapshot && pass.order.is_some())
     }
 
-    /// Returns whether the configured addresses need no further pass.
+    /// Returns whether no join through the configured addresses is in progress or waiting to be retried.
     pub(crate) fn has_joined(&self) -> bool {
         self.passes.iter().all(|pass| pass.addresses == Addresses::Snapshot)
     }
@@ -57,7 +59,7 @@ impl Node {
         Some(self.passes.remove(self.passes.iter().position(is_wanted)?))
     }
 
-    /// Keeps a pass until it gets an answer, or at most for `wait`.
+    /// Stores `pass` until a reply arrives or `wait` elapses.
     fn suspend(&mut self, ctx: &mut Ctx<'_>, pass: Pass, wait: Duration) {
         self.attempts += 1;
         self.passes.push(Pass { timer: self.attempts, ..pass });
@@ -66,7 +68,8 @@ impl Node {
 }
 
 impl Swim {
-    /// Scenario formats 1 to 5 stop at the first contact. So does a real node, which is given one address at most.
+    /// Returns whether joining ends at the first successful contact. That applies to scenario formats 1 to 5, and to
+    /// real nodes, which are given at most one address.
     fn stops_at_first_contact(&self, ctx: &Ctx<'_>) -> bool {
         !self.config.joins_all || !ctx.is_simulated()
     }
@@ -107,7 +110,7 @@ impl Swim {
         if let Some(pass) = node.take_pass(|pass| pass.asked == by) {
             self.ask_next(node, ctx, Pass { answers: pass.answers + 1, ..pass });
         } else if let Some(pass) = node.take_pass(|pass| pass.overdue == by)
-            // A late answer cancels a repetition that has not begun.
+            // If the pass is waiting to be retried, a late reply cancels it.
             && pass.order.is_some()
         {
             node.passes.push(Pass { answers: pass.answers + 1, overdue: NodeId::NOBODY, ..pass });

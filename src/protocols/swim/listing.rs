@@ -5,11 +5,11 @@ use crate::report::listing::{Condition, Condition::*, Line, Listing, Relation::A
 pub const LISTINGS: &[Listing] =
     &[PROBE, ANSWER, SUSPICION, Listing::new("gossip", "Gossip", &gossip("    if news is a newer update:", "update"))];
 
-/// Serf forwards every event that it has not seen, even one that arrives after a later one.
+/// Serf's listings. Serf forwards every unseen event, even one that arrives after a newer one.
 pub const SERF_LISTINGS: &[Listing] = &[PROBE, ANSWER, SUSPICION, Listing::new("gossip", "Gossip", SERF_GOSSIP)];
 const SERF_GOSSIP: &[Line] = &gossip("    if news is an unseen event:", "event");
 
-/// Gossip without users' updates, which Consul does not spread this way.
+/// The gossip listing without user updates, which Consul does not spread by gossip.
 pub const MEMBER_GOSSIP: Listing = Listing::new("gossip", "Gossip", SERF_GOSSIP.split_at(SERF_GOSSIP.len() - 2).0);
 
 const LIFEGUARD: Condition = Is("detector", &["lifeguard"]);
@@ -56,7 +56,8 @@ pub const ANSWER: Listing = Listing::new(
     ],
 );
 
-/// No setting turns the timeout off: a push-pull reports the dead as suspects even without `suspicion`.
+/// The suspicion listing. Its timeout applies even with `suspicion` off, because a push-pull turns dead members into
+/// suspects.
 pub const SUSPICION: Listing = Listing::new(
     "suspicion",
     "Suspicion",
@@ -74,7 +75,7 @@ pub const SUSPICION: Listing = Listing::new(
     ],
 );
 
-/// Returns the gossip listing, with the test by which a user's update is passed on.
+/// Returns the gossip listing. `test` is the line that decides whether a user update is forwarded.
 const fn gossip(test: &'static str, mark: &'static str) -> [Line; 9] {
     [
         Line::block("round", "every gossip interval, if queue:").on(&[Timer("gossip")]).needs(&[On("gossip")]),

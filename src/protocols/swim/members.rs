@@ -1,12 +1,12 @@
-//! Which news beats which: memberlist's `state.go: aliveNode, suspectNode, deadNode, refute`.
+//! Applies membership updates (memberlist's `state.go: aliveNode, suspectNode, deadNode, refute`).
 //!
-//! | news, at incarnation i | of another, held at I | of myself |
+//! | update at incarnation i | about a peer known at incarnation I | about this node, at I |
 //! | --- | --- | --- |
-//! | alive | believed if i > I, or never heard of | refuted if above my own incarnation |
-//! | suspect | believed if i ≥ I and alive; counts as a confirmation if suspected already | refuted if i ≥ I |
-//! | dead | believed if i ≥ I and not gone already | refuted if i ≥ I |
+//! | alive | accepted if i > I or the peer is unknown | refuted if i > I |
+//! | suspect | accepted if i ≥ I and the peer is alive; a confirmation if it is a suspect | refuted if i ≥ I |
+//! | dead | accepted if i ≥ I and the peer is alive or a suspect | refuted if i ≥ I |
 //!
-//! All that is believed is passed on, with its first source.
+//! Every accepted update is rebroadcast with its original source.
 
 use super::message::Fact;
 use super::standing::{Standing, State};
@@ -18,13 +18,14 @@ use crate::protocol::{Limit, NodeId, Note};
 use crate::time::{Duration, Instant};
 use std::hint::black_box;
 
-/// By how much a timer may ring before its time on a clock that drifts.
+/// How early a timer may fire because of rounding on a drifting clock.
 const ROUNDING: Duration = Duration::from_millis(1);
 
-/// The number of facts that are screened together, one bit each.
+/// The number of membership updates that are filtered in one batch, with one bit for each.
 const BATCH: usize = u32::BITS as usize;
 
-/// Who is gone, and since when, in whole milliseconds: small, for there are millions. The count starts over after fifty days.
+/// A record of a dead or left member. It is compact because a run may hold millions: the time is in milliseconds, and
+/// wraps after about 50 days.
 #[derive(Clone, Copy, Debug)]
 pub struct Grave {
     since_ms: u32,
@@ -49,7 +50,7 @@ impl Grave {
 }
 
 impl Node {
-    /// How many members are in which state, in words. Itself counts as alive.
+    /// Formats the number of members in each state. This node counts as alive.
     pub(super) fn census(&self) -> String {
         let left = self.graves.iter().filter(|grave| grave.left).count();
         let (suspect, dead) = (self.suspicions.iter().count(), self.graves.len() - left);
@@ -59,7 +60,7 @@ impl Node {
 }
 
 impl Swim {
-    /// News of members, of which most is old.
+    /// Applies a list of membership updates. Most are stale, so each batch is filtered cheaply first.
     #[inline]
     pub(super) fn learn_all(&self, node: &mut Node, ctx: &mut Ctx<'_>, facts: &[Fact]) {
         for facts in facts.chunks(BATCH) {
@@ -78,10 +79,10 @@ impl Swim {
             if prefetches && news != 0 {
                 let burials = set_bits(news).filter(|index| facts[*index].standing().is_gone()).count();
                 node.suspicions.prefetch(set_bits(news).map(|index| held[index].place()));
-                // Each burial moves the last suspicion, which changes the standing of its subject.
+                // Each death moves the last suspicion to a new index, so prefetch its subject's state too.
                 node.suspicions.last_subjects(burials).for_each(|subject| _ = black_box(standing(ctx, subject)));
             }
-            // Repetitions are unpredictable, so they are filtered out without branching.
+            // Duplicates are unpredictable, so filter them out without branching.
             for index in set_bits(news) {
                 news ^= u32::from(is_repeated(node, held[index], facts[index])) << index;
             }
@@ -89,14 +90,14 @@ impl Swim {
         }
     }
 
-    /// News of a member.
+    /// Applies one membership update, unless it is stale.
     pub(super) fn learn(&self, node: &mut Node, ctx: &mut Ctx<'_>, fact: Fact) {
         let held = standing(ctx, fact.subject());
         if !held.yields_to(fact.standing()) {
             return;
         }
         if fact.subject() == ctx.me {
-            // An accusation, or the memory of an earlier life of mine.
+            // Refute an accusation, or an alive message left over from this node's previous process.
             if !node.leaving {
                 ctx.mark("about me").numbers(fact.standing().incarnation(), held.incarnation());
                 self.refute(node, ctx, fact.standing().incarnation());
@@ -111,7 +112,7 @@ impl Swim {
         }
     }
 
-    /// Somebody is new, refutes, or is back.
+    /// Marks a member alive. It may be new, refuting a suspicion, or back after being declared dead.
     fn revive(&self, node: &mut Node, ctx: &mut Ctx<'_>, fact: Fact, held: Standing) {
         if held == Standing::UNKNOWN {
             node.members += 1;
@@ -137,7 +138,7 @@ impl Swim {
         set_alarm(node, ctx, suspicion.deadline());
     }
 
-    /// Another accuser of one who is suspected.
+    /// Counts a confirmation of an existing suspicion, and rebroadcasts it if the accuser is new.
     fn confirm(&self, node: &mut Node, ctx: &mut Ctx<'_>, fact: Fact, held: Standing) {
         let accusation = node.suspicions.accuse(held.place(), fact.source(), &self.config.terms);
         if accusation == Accusation::Known {
@@ -153,7 +154,7 @@ impl Swim {
         set_alarm(node, ctx, deadline);
     }
 
-    /// Somebody is dead or has left.
+    /// Marks a member as dead or left, and ends any suspicion of it.
     fn bury(&self, node: &mut Node, ctx: &mut Ctx<'_>, fact: Fact, held: Standing) {
         if held.is_suspect() {
             acquit(node, ctx, held);
@@ -163,7 +164,7 @@ impl Swim {
         self.believe(node, ctx, fact, held);
     }
 
-    /// Takes news over and passes it on.
+    /// Stores a membership update, queues it for rebroadcast, and reports any change of status.
     #[inline(always)]
     fn believe(&self, node: &mut Node, ctx: &mut Ctx<'_>, fact: Fact, held: Standing) {
         ctx.commons.set(ctx.me, fact.subject(), fact.standing());
@@ -176,7 +177,7 @@ impl Swim {
         }
     }
 
-    /// I live: an incarnation above the accused one says so. Having had to say it speaks against my own health.
+    /// Broadcasts that this node is alive at an incarnation above `accused`. Having to refute worsens its health score.
     fn refute(&self, node: &mut Node, ctx: &mut Ctx<'_>, accused: u32) {
         let incarnation = node.incarnation.max(accused) + 1;
         ctx.mark("refute").change(node.incarnation, incarnation);
@@ -189,14 +190,14 @@ impl Swim {
         node.facts.push_lazily(Fact::alive(ctx.me, node.incarnation, &self.config.format));
     }
 
-    /// A process that has just started knows itself, at incarnation 1, and nobody else.
+    /// Initializes a new process's member list with only itself, and queues its alive message.
     pub(super) fn introduce(&self, node: &mut Node, ctx: &mut Ctx<'_>) {
         node.members = 1;
         ctx.commons.set(ctx.me, ctx.me, Standing::alive(node.incarnation));
         node.facts.push_lazily(Fact::alive(ctx.me, node.incarnation, &self.config.format));
     }
 
-    /// The alarm rings: who has not refuted in time is dead.
+    /// Handles the suspicion timer: declares dead every suspect whose deadline has passed.
     pub(super) fn condemn(&self, node: &mut Node, ctx: &mut Ctx<'_>) {
         if node.alarm.since(ctx.steady) > ROUNDING {
             return;
@@ -209,7 +210,7 @@ impl Swim {
             node.suspicions.prefetch_last(usize::MAX);
         }
         while let Some(due) = node.suspicions.scan(place, now, &mut next) {
-            // Another moves into the place of one who is buried.
+            // Resume at the same index, because another suspicion moves there when this one is removed.
             place = due;
             let subject = node.suspicions.subject(due);
             if self.is_large() {
@@ -223,7 +224,7 @@ impl Swim {
         set_alarm(node, ctx, next);
     }
 
-    /// Erases those that have been gone for long, so that nobody gossips to them or counts them any more.
+    /// Erases the members that have been dead or left for longer than `gossip-to-the-dead`.
     pub(super) fn erase_the_dead(&self, node: &mut Node, ctx: &mut Ctx<'_>) {
         let keep = self.config.gossip_to_the_dead;
         let erased = node.graves.partition_point(|grave| grave.age(ctx.steady) > keep);
@@ -235,16 +236,16 @@ impl Swim {
     }
 }
 
-/// Prefetches the lists that any news adds to, as far as the node itself points to them.
+/// Prefetches the parts of a node's queue, dead list and suspicion list that an update is likely to touch.
 #[inline(always)]
 fn prefetch_node(node: &Node) {
     node.facts.prefetch_header();
     prefetch::item(node.graves.last(), |grave| grave.since_ms);
-    // Burials take suspicions from the end.
+    // Each death moves a suspicion from the end of the list, so prefetch more once members are dying.
     node.suspicions.prefetch_last(if node.graves.is_empty() { 1 } else { 12 });
 }
 
-/// Whether this very accusation has been counted, as most have that may be news.
+/// Returns whether `fact` repeats an accusation that was already counted, as most that pass the first filter do.
 #[inline(always)]
 fn is_repeated(node: &Node, held: Standing, fact: Fact) -> bool {
     let is_held = (held.code() == fact.standing().code()) & held.is_suspect();
@@ -261,7 +262,7 @@ fn set_bits(mut bits: u32) -> impl Iterator<Item = usize> {
     })
 }
 
-/// Ends a suspicion, whatever came of it. Another may move into its place.
+/// Removes a suspicion. If another one moves to its index, updates the index in that suspect's state.
 fn acquit(node: &mut Node, ctx: &mut Ctx<'_>, held: Standing) {
     if let Some(moved) = node.suspicions.remove(held.place()) {
         let there = standing(ctx, moved).with_place(held.place());
@@ -269,7 +270,7 @@ fn acquit(node: &mut Node, ctx: &mut Ctx<'_>, held: Standing) {
     }
 }
 
-/// Sets the one timer for all suspicions to ring at `deadline`, unless it rings before.
+/// Sets the single timer shared by all suspicions to `deadline`, unless it is already due earlier.
 fn set_alarm(node: &mut Node, ctx: &mut Ctx<'_>, deadline: Instant) {
     if deadline < node.alarm {
         node.alarm = deadline;

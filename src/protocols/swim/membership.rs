@@ -1,4 +1,4 @@
-//! How a member comes and goes: memberlist's `memberlist.go: Join, Leave`.
+//! Joining and leaving (memberlist's `memberlist.go: Join, Leave`).
 //!
 //! ```text
 //!   newcomer ── push/pull ──▶ seed          it knows all now, and they gossip that it is alive
@@ -11,17 +11,18 @@ use super::{Ctx, Node, Swim, Timer, standing};
 use crate::protocol::{Deed, Needs, NodeId};
 use crate::time::Duration;
 
-/// How long a leaver waits for its goodbye to go out (Serf: `config.go: BroadcastTimeout`; in memberlist the caller says).
+/// How long a leaving node waits for its leave message to be sent (Serf's `config.go: BroadcastTimeout`; memberlist
+/// takes it from the caller).
 const GOODBYE: Duration = Duration::from_secs(5);
 
-/// How many addresses a process tries before it waits: Consul's `retry_join` usually names its three servers.
+/// The number of join attempts before a pause. Consul's `retry_join` usually lists three servers.
 const ADDRESSES: u32 = 3;
 
-/// How long it waits then: `retry_interval` of Consul's agents (reference, "Join parameters") and of Serf's
-/// (`cmd/serf/command/agent/config.go: RetryInterval`). memberlist leaves that to the caller.
+/// The pause before a failed join is retried: `retry_interval` in Consul (reference, "Join parameters") and in Serf
+/// (`cmd/serf/command/agent/config.go: RetryInterval`). memberlist leaves retries to the caller.
 pub(super) const RETRY_INTERVAL: Duration = Duration::from_secs(30);
 
-/// The command with which nodes come.
+/// The `join` command.
 pub const JOIN: Deed = Deed {
     name: "join",
     label: "Join",
@@ -30,7 +31,7 @@ pub const JOIN: Deed = Deed {
     needs: Needs::Newcomers,
 };
 
-/// The command with which they go.
+/// The `leave` command, for a graceful leave.
 pub const LEAVE: Deed = Deed {
     name: "leave",
     label: "Leave",
@@ -40,8 +41,8 @@ pub const LEAVE: Deed = Deed {
 };
 
 impl Swim {
-    /// Tries to join through somebody, unless somebody is known already. Who does not answer in time, or on whose machine no
-    /// process runs, is followed by another; after a few it waits. Only for real nodes and formats 1 to 5.
+    /// Makes one join attempt, unless this node already knows another member. A timeout or refusal triggers the next
+    /// attempt, with a pause after every [`ADDRESSES`] attempts. Used only by real nodes and scenario formats 1 to 5.
     pub(super) fn join(&self, node: &mut Node, ctx: &mut Ctx<'_>) {
         if node.members > 1 || node.leaving {
             return;
@@ -57,21 +58,21 @@ impl Swim {
         }
     }
 
-    /// Begins anew with all addresses, after this time.
+    /// Schedules a new round of join attempts to start after the given delay.
     pub(super) fn try_again(&self, node: &mut Node, ctx: &mut Ctx<'_>, after: Duration) {
         node.tries = ADDRESSES;
         node.asked = NodeId::NOBODY;
         self.expect_answer(node, ctx, after);
     }
 
-    /// Goes on after this time, unless it has gone on before.
+    /// Schedules the next join attempt, and invalidates any earlier join timer.
     fn expect_answer(&self, node: &mut Node, ctx: &mut Ctx<'_>, within: Duration) {
         node.attempts += 1;
         ctx.set_timer(within, Timer::Join(node.attempts));
     }
 
-    /// Whom to join through: the one that was named; else node 1 while the cluster forms, and afterwards any whose address is
-    /// known.
+    /// Chooses the node to join through: the one named by a `join` command, or else a random known address. In a
+    /// cluster that starts unformed, the only configured address is node 1.
     fn seed(&self, node: &Node, ctx: &mut Ctx<'_>) -> Option<NodeId> {
         if node.seed != NodeId::NOBODY {
             return Some(node.seed);
@@ -93,12 +94,13 @@ impl Swim {
         }
     }
 
-    /// A push and pull with somebody who may not be known.
+    /// Starts a push-pull with `seed`, which need not be a known member.
     pub fn contact(&self, node: &Node, ctx: &mut Ctx<'_>, seed: NodeId) {
         self.send_state(node, ctx, seed, Body::Sync);
     }
 
-    /// Says goodbye: dead, by its own word. The process goes on until that is said, so that it still answers probes.
+    /// Starts a graceful leave, in which the node broadcasts a dead message about itself. It keeps answering probes
+    /// until that has been sent.
     pub fn leave(&self, node: &mut Node, ctx: &mut Ctx<'_>) {
         if node.leaving {
             return;
@@ -109,7 +111,8 @@ impl Swim {
         ctx.set_timer(GOODBYE, Timer::Quit);
     }
 
-    /// memberlist is told when the goodbye goes out for the last time (`queue.go: Finished`), and doesn't wait for a tick.
+    /// Stops a leaving node right after the last transmission of its leave message. memberlist is notified then
+    /// (`queue.go: Finished`), and does not wait for the next tick.
     #[inline]
     pub(super) fn quit_at_once(&self, node: &Node, ctx: &mut Ctx<'_>) {
         if node.leaving && self.config.measured {
@@ -117,7 +120,7 @@ impl Swim {
         }
     }
 
-    /// Stops once the goodbye has been sent as often as any broadcast, or if there is nobody to hear it.
+    /// Stops the node if its leave message is out of the broadcast queue, or if no other member is alive.
     #[cold]
     pub(super) fn quit_when_said(&self, node: &Node, ctx: &mut Ctx<'_>) {
         let is_said = || !node.facts.iter().any(|fact| fact.subject() == ctx.me);

@@ -1,7 +1,7 @@
-//! What travels, and how many bytes memberlist needs for it.
+//! memberlist's messages and their sizes.
 //!
-//! Sizes are those of memberlist's MessagePack with field names spelled out (`net.go`, `util.go: encode`), for names of twelve
-//! characters, IPv4 and small incarnations; [`Format`] adjusts them to the settings.
+//! Sizes follow memberlist's MessagePack encoding, which includes field names (`net.go`, `util.go: encode`). They
+//! assume 12-character names, IPv4 and small incarnations; [`Format`] adjusts them to the settings.
 
 use super::standing::{Standing, State};
 use super::wire::Format;
@@ -10,45 +10,47 @@ use crate::kit::few::Few;
 use crate::protocol::{MessageKind, NodeId, Shape, Update, Urgency};
 use serde::{Deserialize, Serialize};
 
-/// One message: its own purpose, and what rides along.
+/// A memberlist message with its piggybacked updates.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub struct Message {
-    /// What it is for.
+    /// The primary message, such as a ping or an ack.
     pub body: Body,
-    /// News of members.
+    /// The piggybacked membership updates.
     pub facts: Few<Fact>,
-    /// Users' broadcasts.
+    /// The piggybacked user broadcasts.
     pub told: Few<Update>,
-    /// Its size, without the transport's headers.
+    /// The size in bytes, excluding transport headers.
     pub bytes: u32,
 }
 
-/// What a message is for. The first five are datagrams, the others travel over TCP.
+/// The primary content of a message. The first five variants are datagrams, and the rest are sent over TCP.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub enum Body {
-    /// News only.
+    /// Carries only piggybacked updates.
     Gossip,
-    /// Are you there?
+    /// A direct probe.
     Ping { sequence: u32 },
-    /// Is `target` there? `nack` asks for a word even if not.
+    /// Asks the receiver to ping `target` (ping-req). If `nack` is set, the receiver also reports a timeout.
     IndirectPing { sequence: u32, target: NodeId, nack: bool },
-    /// I am, or the one you asked for is.
+    /// The reply to a direct or indirect ping.
     Ack { sequence: u32 },
-    /// I have asked, and heard nothing.
+    /// Reports that the target of an indirect ping did not answer.
     Nack { sequence: u32 },
-    /// Are you there, over TCP?
+    /// A fallback probe over TCP.
     StreamPing { sequence: u32 },
-    /// I am, over TCP.
+    /// The reply to a TCP ping.
     StreamAck { sequence: u32 },
-    /// All I believe; what do you?
+    /// A push-pull request with the sender's full member list.
     Sync(Box<[Standing]>),
-    /// The answer.
+    /// A push-pull reply with the sender's full member list.
     SyncReply(Box<[Standing]>),
 }
 
 impl Message {
-    /// Takes all news out of a datagram, each piece as a message of its own. Pings and answers are dealt with as they are
-    /// read; news waits, that of the living apart from all other (memberlist's `net.go: handleCommand`).
+    /// Defers a datagram's piggybacked updates: removes them, and returns each as a separate message with its priority.
+    ///
+    /// memberlist handles pings and acks immediately but queues updates, with alive messages first (`net.go:
+    /// handleCommand`).
     pub fn put_aside(&mut self) -> Vec<(Urgency, Self)> {
         if self.body.is_stream() {
             return Vec::new();
@@ -61,7 +63,7 @@ impl Message {
     }
 }
 
-/// The kinds of [`Body`], in its order.
+/// The name and label of each message kind, in the order of `Body`'s variants.
 pub const KINDS: &[MessageKind] = &[
     MessageKind { name: "gossip", label: "gossip", shape: Shape::Push },
     MessageKind { name: "ping", label: "ping", shape: Shape::Probe },
@@ -74,17 +76,17 @@ pub const KINDS: &[MessageKind] = &[
     MessageKind { name: "push-pull-reply", label: "push-pull reply", shape: Shape::Repair },
 ];
 
-/// Bytes of a member's name.
+/// The default length of a member's name in bytes.
 pub const NAME: u32 = 12;
 /// The size of a member's entry in a push/pull, without its name and metadata.
 pub const MEMBER: u32 = 62;
-/// Before the parts of a packet of several, and before each part (`util.go: makeCompoundMessage`).
+/// Bytes of a compound packet's header, and of the length before each of its parts (`util.go: makeCompoundMessage`).
 pub const COMPOUND: u32 = 2;
-/// The checksum that gossip packets carry.
+/// Bytes of the checksum on a gossip packet.
 const CHECKSUM: u32 = 5;
 
 impl Body {
-    /// Position in [`KINDS`].
+    /// Returns this variant's index in [`KINDS`].
     pub fn kind(&self) -> u8 {
         match self {
             Self::Gossip => 0,
@@ -99,13 +101,13 @@ impl Body {
         }
     }
 
-    /// Whether it travels over TCP.
+    /// Returns whether memberlist sends this message as a TCP stream rather than a packet.
     pub fn is_stream(&self) -> bool {
         self.kind() >= 5
     }
 
-    /// Bytes of the message itself, without what rides along. Pushes and pulls depend on `metadata`, the bytes that every
-    /// member says of itself.
+    /// Returns the size in bytes without piggybacked updates. `metadata` is the size of each member's metadata, which
+    /// affects only push-pulls.
     pub fn bytes(&self, metadata: u32) -> u32 {
         match self {
             Self::Gossip => CHECKSUM,
@@ -121,33 +123,36 @@ impl Body {
     }
 }
 
-/// Bytes that a string of `length` adds to an empty one: from 32 bytes on its head takes two more.
+/// Returns how many more bytes a MessagePack string of `length` takes than an empty one. From 32 bytes on, its header
+/// is two bytes longer.
 fn raw(length: u32) -> u32 {
     if length < 32 { length } else { length + 2 }
 }
 
-/// News of one member: memberlist's alive, suspect and dead messages. Eight bytes: millions wait in queues.
+/// A membership update: memberlist's alive, suspect or dead message. Packed into eight bytes, because millions may be
+/// queued.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Fact {
     subject: u16,
     source: u16,
-    /// A [`Standing`].
+    /// The state and incarnation, as encoded by [`Standing::code`].
     code: u16,
     bytes: u16,
 }
 
 impl Fact {
-    /// `subject` is alive at this incarnation; its metadata goes with it.
+    /// Creates an alive message for `subject`. Its size includes the member's metadata.
     pub fn alive(subject: NodeId, incarnation: u32, format: &Format) -> Self {
         Self::new(subject, subject, Standing::alive(incarnation), 56 + format.name_bytes + raw(format.metadata_bytes))
     }
 
-    /// `source` suspects `subject`.
+    /// Creates a message saying that `source` suspects `subject`.
     pub fn suspect(subject: NodeId, incarnation: u32, source: NodeId, format: &Format) -> Self {
         Self::new(subject, source, Standing::new(State::Suspect, incarnation), 27 + 2 * format.name_bytes)
     }
 
-    /// `source` takes `subject` for dead; if both are one, it has left.
+    /// Creates a message in which `source` declares `subject` dead. If they are the same node, it means that the node
+    /// has left.
     pub fn dead(subject: NodeId, incarnation: u32, source: NodeId, format: &Format) -> Self {
         let state = if source == subject { State::Left } else { State::Dead };
         Self::new(subject, source, Standing::new(state, incarnation), 27 + 2 * format.name_bytes)
@@ -162,19 +167,19 @@ impl Fact {
         }
     }
 
-    /// Whom it is about.
+    /// Returns the member that this update is about.
     #[inline]
     pub fn subject(&self) -> NodeId {
         NodeId::new(u32::from(self.subject))
     }
 
-    /// Who says so in the first place.
+    /// Returns the member that originated this update.
     #[inline]
     pub fn source(&self) -> NodeId {
         NodeId::new(u32::from(self.source))
     }
 
-    /// What it says.
+    /// Returns the state and incarnation that this update announces.
     #[inline]
     pub fn standing(&self) -> Standing {
         Standing::from_code(self.code)
@@ -192,16 +197,16 @@ impl News for Fact {
     }
 }
 
-/// A user's broadcast: a Serf user event of a short name (`serf/messages.go: messageUserEvent`).
+/// A user broadcast, sized like a Serf user event with a short name (`serf/messages.go: messageUserEvent`).
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Broadcast {
-    /// Which.
+    /// The update being broadcast.
     pub update: Update,
-    /// Its size.
+    /// The broadcast's size in bytes.
     pub bytes: u32,
 }
 
-/// Bytes of a user event besides its payload.
+/// Bytes of a user event, excluding its payload.
 pub const EVENT: u32 = 31;
 
 impl News for Broadcast {
@@ -235,7 +240,7 @@ mod tests {
             [68, 170, 582]
         );
         let members = vec![Standing::alive(1); 100].into_boxed_slice();
-        // The sheet's 16.3 kB of 100 nodes with 87 bytes of tags each.
+        // 100 nodes with 87 bytes of tags each come to 16.3 kB.
         assert_eq!(Body::Sync(members).bytes(87), 31 + 100 * (74 + 89));
     }
 

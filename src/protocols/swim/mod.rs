@@ -1,8 +1,9 @@
-//! SWIM as memberlist runs it, which is what Serf and Consul run on: who is alive?
+//! SWIM membership and failure detection, as implemented by memberlist, the library under Serf and Consul.
 //!
-//! Every member probes another each second, asks others to try when it gets no answer, and suspects who stays silent. A
-//! suspect that lives hears of it and refutes with a higher *incarnation*; one that does not is declared dead. News rides
-//! on probes and on gossip packets of its own, and now and then two members swap everything they believe.
+//! Every member probes one peer each second. If no ack arrives, it asks others to probe that peer, and then suspects
+//! it. A live suspect refutes the suspicion with a higher *incarnation*; otherwise it is declared dead. Updates are
+//! piggybacked on probes and sent in dedicated gossip packets, and members periodically exchange their full state
+//! (*push-pull*).
 //!
 //! ```text
 //!           alive ─────▶ suspect ─────▶ dead ─────▶ erased          left: said so itself
@@ -22,21 +23,22 @@
 //!   │◀───────── ack ──────│              or nack, if C hears nothing either
 //! ```
 //!
-//! | file | memberlist | what |
+//! | file | memberlist | topic |
 //! | --- | --- | --- |
-//! | [`members`] | `state.go: aliveNode, suspectNode, deadNode, refute` | which news beats which |
-//! | [`probe`] | `state.go: probe, probeNode`, `net.go: handleIndirectPing` | who answers |
-//! | [`gossip`] | `state.go: gossip`, `net.go: sendMsg`, `queue.go` | how news travels |
-//! | [`message`] | `net.go: handleCommand, getNextMessage` | what travels; what is done as it is read, and what is put aside |
-//! | [`wire`], [`compression`] | `net.go: rawSendMsgPacket, rawSendMsgStream` | message sizes |
-//! | [`sync`] | `state.go: pushPull, mergeState` | how two members swap everything |
-//! | [`join`], [`membership`] | `memberlist.go: Join, Leave` | how a member comes and goes |
-//! | [`above`] | `delegate.go` | what a layer above may see and do |
+//! | `members` | `state.go: aliveNode, suspectNode, deadNode, refute` | applying membership updates |
+//! | `probe` | `state.go: probe, probeNode`, `net.go: handleIndirectPing` | direct and indirect probes |
+//! | `gossip` | `state.go: gossip`, `net.go: sendMsg`, `queue.go` | dissemination |
+//! | `message` | `net.go: handleCommand, getNextMessage` | messages and their priorities |
+//! | `wire`, `compression` | `net.go: rawSendMsgPacket, rawSendMsgStream` | message sizes |
+//! | `sync` | `state.go: pushPull, mergeState` | push-pull |
+//! | `join`, `membership` | `memberlist.go: Join, Leave` | joining and leaving |
+//! | `above` | `delegate.go` | the interface for an upper layer |
 //!
-//! Sources: hashicorp/memberlist at 1b4c746c; Das, Gupta, Motivala 2002 (SWIM); Dadgar, Phillips, Currey 2018 (Lifeguard).
-//! With `suspicion`, `confirmations`, `health`, `buddy` off it is the detector of the papers that these came after.
+//! Sources: hashicorp/memberlist at 1b4c746c; Das, Gupta, Motivala 2002 (SWIM); Dadgar, Phillips, Currey 2018
+//! (Lifeguard). Turning off `confirmations`, `health` and `buddy` removes Lifeguard, and turning off `suspicion` too
+//! leaves SWIM's basic detector.
 //!
-//! Left out: protocol versions, conflicting addresses, and the limit of 128 pushes and pulls at a time.
+//! Not modeled: protocol versions, address conflicts, and the limit of 128 concurrent push-pulls.
 
 mod above;
 mod compression;
@@ -82,85 +84,88 @@ use smallvec::SmallVec;
 pub use standing::Standing;
 use std::borrow::Cow;
 
-/// The names of a probe's two timers. The progress report finds the timers by them.
+/// The names of a probe's two timers, which the progress report uses to look them up.
 const PROBE_TIMEOUT: &str = "probe timeout";
 const PROBE_DEADLINE: &str = "probe deadline";
 
-/// The protocol with its settings.
+/// The SWIM protocol and its settings.
 #[derive(Clone, Debug)]
 pub struct Swim {
     config: Config,
 }
 
-/// What one member holds, besides its beliefs, which stand in common storage. It lies in this order: first what every event
-/// looks at, so that most touch one line of the cache.
+/// The state of one member, except for its member list, which is in shared storage.
+///
+/// The most frequently read fields come first, so that most events touch only one cache line.
 #[derive(Clone, Debug)]
 #[repr(C)]
 pub struct Node {
-    /// What it still sends: news of members, and users' broadcasts.
+    /// The membership updates queued for broadcast.
     facts: BroadcastQueue<Fact>,
     broadcasts: BroadcastQueue<Broadcast>,
-    /// Whether a layer above has news that wait for a ride.
+    /// Whether the upper layer has queued broadcasts.
     carries: bool,
-    /// Whether it is about to stop, and no longer refutes that it is gone.
+    /// Whether this node is leaving, in which case it no longer refutes updates about itself.
     leaving: bool,
-    /// Whether a probe should have begun while the last still ran.
+    /// Whether the probe timer fired while the previous probe was still running.
     probe_due: bool,
-    /// Whom it knows, itself and the dead included, until they are erased: memberlist's `estNumNodes`.
+    /// The number of known members, including this node and the dead that are not erased yet (memberlist's
+    /// `estNumNodes`).
     members: u32,
-    /// Numbers its pings.
+    /// The sequence number of the latest ping.
     sequence: u32,
     probe: Option<Probe>,
     health: Awareness,
-    /// The order in which it probes.
+    /// The shuffled order in which members are probed.
     order: Deck,
-    /// Its own incarnation: what it says of itself beats what others said at a lower one.
+    /// This node's incarnation number, which it increases to refute an accusation.
     incarnation: u32,
-    /// The one that it was told to join through, if it was told.
+    /// The seed node given by a `join` command, or `NodeId::NOBODY`.
     seed: NodeId,
-    /// Whether it can join through anybody.
+    /// Whether this node knows the addresses of all members, and so can join through any of them.
     knows_addresses: bool,
-    /// Whom it has asked to join through, if it waits for an answer; how many more it may ask before it pauses; and how often it has
-    /// asked or paused.
+    /// The node whose reply to a join attempt is pending, or `NodeId::NOBODY`.
     asked: NodeId,
+    /// The number of join attempts left before the next pause.
     tries: u32,
+    /// The number of join timers set so far, used as the ID of the latest one.
     attempts: u32,
-    /// The lists of addresses that it is still working through.
+    /// The address lists that this node is still trying to join through.
     passes: Vec<join::Pass>,
-    /// Pings sent for others.
+    /// The pending pings sent on behalf of other nodes.
     relays: SmallVec<[Relay; 2]>,
-    /// All users' broadcasts that it has heard.
+    /// The latest version of each sender's user broadcasts.
     heard: Table<()>,
-    /// Probes that only TCP answered: the network drops datagrams.
+    /// The number of probes that were acked only over TCP, a sign that the network drops datagrams.
     tcp_only: u32,
-    /// When the timer for suspicions rings. This field and the next two come last, because the simulation prefetches
+    /// When the suspicion timer fires next. This field and the next two come last, because the simulator prefetches
     /// both ends of a node.
     alarm: Instant,
     suspicions: Suspicions,
-    /// The dead and those who left, in order of time, until they are erased.
+    /// The members that are dead or have left and are not erased yet, oldest first.
     graves: Vec<Grave>,
 }
 
-/// What timers say.
+/// A member's timers.
 #[derive(Clone, Copy, Debug)]
 pub enum Timer {
-    /// Time to probe somebody.
+    /// Starts the next probe.
     Probe,
-    /// The probed one should have answered by now.
+    /// Starts indirect probes if the ping with this sequence number is still unanswered.
     ProbeTimeout(u32),
-    /// Nobody has reached the probed one.
+    /// Ends the probe with this sequence number, which fails if no ack has arrived.
     ProbeDeadline(u32),
-    /// A ping for somebody else should have been answered by now.
+    /// Times out a ping sent on behalf of another node.
     RelayTimeout(u32),
-    /// A suspicion may have run out.
+    /// Checks for expired suspicions.
     Suspicions,
-    /// Time to send news.
+    /// Gossips the queued updates.
     Gossip,
-    /// Time to swap everything with somebody.
+    /// Starts a push-pull with a random peer.
     PushPull,
-    /// Time to try to join (again), unless another attempt has been made since.
+    /// Makes the next join attempt, unless the timer with this ID has been superseded.
     Join(u32),
-    /// Time to stop, although not all that was to be said has been said.
+    /// Stops a leaving node, even if its leave message is still queued.
     Quit,
 }
 
@@ -421,27 +426,28 @@ impl Protocol for Swim {
 }
 
 impl Swim {
-    /// Makes room for all members. Does nothing the second time.
+    /// Initializes the member lists of all nodes. Later calls do nothing.
     pub fn found(&self, commons: &mut Views<Standing>) {
         let everybody = if self.config.formed { Standing::alive(1) } else { Standing::UNKNOWN };
         commons.found(self.config.nodes, self.config.present, everybody);
     }
 
-    /// Whether the members' tables outgrow the cache during a mass failure, so that prefetching pays.
+    /// Returns whether the member lists outgrow the CPU cache during a mass failure, so that prefetching pays off.
     #[inline]
     fn is_large(&self) -> bool {
         self.config.nodes > 2_000
     }
 
-    /// Sets a timer that repeats for the first time: at any moment of its period. memberlist means to do so with all its tickers,
-    /// but makes them before it waits (`state.go: schedule, triggerFunc`), so that it does with pushes and pulls only.
+    /// Starts a periodic timer at a random point in its period. memberlist tries to stagger all of its timers, but
+    /// creates the tickers before the random wait (`state.go: schedule, triggerFunc`), so only push-pull is actually
+    /// staggered.
     fn set_first(&self, ctx: &mut Ctx<'_>, period: Duration, timer: Timer) {
         let wait = Duration::from_micros(ctx.dice.bits() % period.micros());
         ctx.set_timer(wait, timer);
     }
 }
 
-/// What a member believes of another.
+/// Returns the state of `subject` in the current node's member list.
 #[inline]
 fn standing(ctx: &Ctx<'_>, subject: NodeId) -> Standing {
     ctx.commons.get(ctx.me, subject)

@@ -1,4 +1,4 @@
-//! What of memberlist's messages can be true, where they come from outside.
+//! Validates memberlist messages that come from outside the simulation.
 
 use super::Swim;
 use super::message::{Body, Fact, Message};
@@ -27,7 +27,7 @@ fn exists(node: NodeId, nodes: u32) -> bool {
     (1..=nodes).contains(&node.number())
 }
 
-/// That somebody is condemned is nobody's news: each member comes to that by itself.
+/// Returns whether `fact` is a valid membership update. `Condemned` is a local state, so it is never valid in one.
 fn is_fact(fact: &Fact, nodes: u32) -> bool {
     let standing = fact.standing();
     let is_news = standing != Standing::UNKNOWN && standing.state() != Some(State::Condemned);

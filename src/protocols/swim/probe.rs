@@ -1,7 +1,7 @@
-//! Who answers: memberlist's `state.go: probe, probeNode` and `net.go: handleIndirectPing`.
+//! Direct and indirect probes (memberlist's `state.go: probe, probeNode` and `net.go: handleIndirectPing`).
 //!
-//! One probe at a time. It begins each interval, lasts until an ack comes, or until its deadline: an interval, stretched by
-//! this node's own health score.
+//! A node runs one probe at a time, starting one each probe interval. A probe ends with an ack or at its deadline,
+//! which is the probe interval scaled by the node's health score.
 
 use super::message::{Body, Fact};
 use super::standing::Standing;
@@ -9,14 +9,14 @@ use super::{Ctx, Node, Swim, Timer, standing};
 use crate::kit::deck::Deck;
 use crate::protocol::NodeId;
 
-/// The probe under way.
+/// The probe in progress.
 #[derive(Clone, Debug)]
 pub struct Probe {
     pub target: NodeId,
     pub sequence: u32,
     /// The target's incarnation when the probe began.
     incarnation: u32,
-    /// Helpers of whom a nack is expected at least, and how many came.
+    /// The number of helpers that should send a nack if the target does not answer.
     nacks_due: u32,
     nacks: u32,
     /// Whether the target answered over TCP.
@@ -26,10 +26,10 @@ pub struct Probe {
 /// A ping sent on behalf of another node.
 #[derive(Clone, Copy, Debug)]
 pub struct Relay {
-    /// The number of our ping.
+    /// The sequence number of this node's ping to the target.
     sequence: u32,
     asker: NodeId,
-    /// The number by which the asker knows it.
+    /// The sequence number in the requester's ping-req.
     asked: u32,
     nack: bool,
 }
@@ -50,7 +50,7 @@ impl Swim {
         let (sequence, incarnation) = (next_sequence(node), held.incarnation());
         node.probe = Some(Probe { target, sequence, incarnation, nacks_due: 0, nacks: 0, tcp: false });
         if self.config.buddy && held.is_suspect() {
-            // In one packet with the ping, so that who lives can refute at once.
+            // Send the suspicion along with the ping, so that a live target can refute it immediately.
             let accusation = Fact::suspect(target, incarnation, ctx.me, &self.config.format);
             self.send_with(ctx, target, Body::Ping { sequence }, accusation);
         } else {
@@ -60,7 +60,8 @@ impl Swim {
         ctx.set_timer(self.config.probe_timeout.min(deadline), Timer::ProbeTimeout(sequence));
     }
 
-    /// The next that is neither gone nor myself.
+    /// Returns the next member to probe, skipping this node and members that are unknown, dead or left. After each full
+    /// pass, erases the long dead and reshuffles.
     fn next_target(&self, node: &mut Node, ctx: &mut Ctx<'_>) -> Option<NodeId> {
         let fits = |ctx: &Ctx<'_>, target: NodeId| {
             let held = standing(ctx, target);
@@ -86,7 +87,7 @@ impl Swim {
         None
     }
 
-    /// No ack in time: others try, and TCP.
+    /// Handles a probe timeout by sending indirect pings and, if enabled, a TCP ping.
     pub(super) fn ask_others(&self, node: &mut Node, ctx: &mut Ctx<'_>, sequence: u32) {
         let Some(target) = node.probe.as_ref().filter(|probe| probe.sequence == sequence).map(|probe| probe.target)
         else {
@@ -107,7 +108,7 @@ impl Swim {
         if let Some(probe) = &mut node.probe {
             probe.nacks_due = if nack { helpers.len() as u32 } else { 0 };
         }
-        // The timeout is not stretched, the deadline is.
+        // The health score scales the probe's deadline, but not its timeout.
         let deadline = node.health.stretch(self.config.probe_interval);
         let rest = deadline.micros().saturating_sub(self.config.probe_timeout.micros());
         ctx.set_timer(crate::time::Duration::from_micros(rest), Timer::ProbeDeadline(sequence));
@@ -136,8 +137,8 @@ impl Swim {
         }
     }
 
-    /// The deadline of a probe: who answered over TCP only is left alone, who did not is suspected. That helpers did not
-    /// even send a nack speaks against this node itself.
+    /// Ends a probe at its deadline, and accuses the target unless it answered over TCP. A failed probe worsens this
+    /// node's health score by one per missing nack, or by one if no nacks were expected.
     pub(super) fn give_up(&self, node: &mut Node, ctx: &mut Ctx<'_>, sequence: u32) {
         let Some(probe) = node.probe.clone().filter(|probe| probe.sequence == sequence) else { return };
         if probe.tcp {
@@ -160,7 +161,8 @@ impl Swim {
         self.learn(node, ctx, verdict(probe.target, probe.incarnation, ctx.me, &self.config.format));
     }
 
-    /// One tick that came while the probe ran is made up for at once, as Go's tickers do; more are lost.
+    /// Ends the probe, and starts the next one at once if a tick was missed. Like Go's tickers, this makes up for one
+    /// tick at most.
     fn end_probe(&self, node: &mut Node, ctx: &mut Ctx<'_>) {
         node.probe = None;
         if std::mem::take(&mut node.probe_due) {
@@ -168,7 +170,7 @@ impl Swim {
         }
     }
 
-    /// Somebody wants us to ping `target`, whom it cannot reach.
+    /// Handles a ping-req by pinging `target` on behalf of `asker`.
     pub(super) fn relay(
         &self,
         node: &mut Node,

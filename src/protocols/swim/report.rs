@@ -1,4 +1,4 @@
-//! Describes SWIM for drawing.
+//! Reports SWIM's state and messages for display.
 
 use super::message::Body;
 use super::{Message, Node, Standing, Swim, listing};
@@ -28,7 +28,7 @@ const TRADE_OFFS: &[TradeOff] = &[
         ],
     )
     .under(Schedule::LossCrash)
-    // Either of these would hide a failed probe.
+    // Turn off suspicion and the TCP fallback, because either would hide a failed probe.
     .with_settings(&[("suspicion", "false"), ("tcp-fallback", "false")]),
     common::SPREAD_NODES,
     common::SPREAD_LOSS,
@@ -129,7 +129,8 @@ impl Reporter<Self> for Swim {
 }
 
 impl Message {
-    /// Returns what the message carries. `global` maps a number in its gossip pool to a number in the cluster.
+    /// Describes the message's contents for display. `global` maps a node ID in the gossip pool to its ID in the
+    /// cluster.
     pub(crate) fn card(&self, global: &dyn Fn(NodeId) -> NodeId) -> Card {
         let member = |(node, standing): (NodeId, Standing)| {
             Row::member(global(node), standing.belief(), Some(standing.incarnation()))

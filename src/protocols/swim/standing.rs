@@ -1,80 +1,82 @@
-//! What a member believes of another: a state and an incarnation; and which news changes it.
+//! A member's state and incarnation as seen by another, and the rules for which updates override them.
 
 use crate::protocol::Belief;
 use serde::{Deserialize, Serialize};
 
-/// memberlist `state.go: NodeStateType`, in SWIM's order of precedence within one incarnation.
+/// A member's state (memberlist's `state.go: NodeStateType`), in order of precedence within one incarnation.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum State {
-    /// Answers, as far as is known.
+    /// Responsive, as far as is known.
     Alive,
-    /// Did not answer; may refute.
+    /// Failed a probe, but may still refute the suspicion.
     Suspect,
-    /// Suspected, and no further accuser would count (not a state of memberlist's, which keeps this in the timer).
+    /// A suspect that needs no further confirmations. memberlist tracks this in the suspicion timer, not as a state.
     Condemned,
-    /// Did not refute in time.
+    /// Declared dead.
     Dead,
-    /// Said that it goes.
+    /// Left gracefully.
     Left,
 }
 
-/// Incarnation and state of a member, as another holds them; or that it holds nothing. Of a suspect also where the
-/// suspicion stands, so that it need not be looked for: half of all news at the height of a failure is about suspects.
+/// A member's state and incarnation in another node's member list, or [`UNKNOWN`](Self::UNKNOWN).
+///
+/// For a suspect, it also holds the index of the suspicion. That saves a search, because half of all updates at the
+/// peak of a failure are about suspects.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Standing {
     code: u16,
-    /// Its holder's own business.
+    /// The index in the holder's list of suspicions. Meaningless to other nodes, so it is not serialized.
     #[serde(skip)]
     place: u16,
 }
 
-/// Room for the states.
+/// The number of low bits in the code that hold the [`State`].
 const STATE_BITS: u32 = 3;
-/// The largest incarnation that fits: a member would have to refute 8,191 times.
+/// The largest incarnation that fits in the code: 8,191.
 const MOST: u32 = (1 << (16 - STATE_BITS)) - 1;
 
 impl Standing {
-    /// Never heard of, or erased.
+    /// The state of a member that was never seen, or has been erased.
     pub const UNKNOWN: Self = Self { code: 0, place: 0 };
 
-    /// In this state, at this incarnation (from 1).
+    /// Creates a member state. Incarnations start at 1, and are capped at 8,191.
     #[inline]
     pub fn new(state: State, incarnation: u32) -> Self {
         debug_assert!(incarnation > 0, "incarnations count from 1");
         Self { code: (incarnation.min(MOST) << STATE_BITS) as u16 | state as u16, place: 0 }
     }
 
-    /// Alive at this incarnation.
+    /// Returns the alive state at `incarnation`.
     #[inline]
     pub fn alive(incarnation: u32) -> Self {
         Self::new(State::Alive, incarnation)
     }
 
-    /// State and incarnation in two bytes, for messages.
+    /// Returns the state and incarnation packed into two bytes, for use in messages.
     #[inline]
     pub fn code(self) -> u16 {
         self.code
     }
 
-    /// Reads [`Standing::code`].
+    /// Decodes a value returned by [`Standing::code`].
     #[inline]
     pub fn from_code(code: u16) -> Self {
         Self { code, place: 0 }
     }
 
-    /// The same of a suspect, the suspicion of whom stands at this place.
+    /// Returns this suspect's state with its suspicion index set to `place`.
     pub fn with_place(self, place: usize) -> Self {
         debug_assert!(self.is_suspect() && place <= 0xffff, "{self:?} at place {place}");
         Self { place: place as u16, ..self }
     }
 
-    /// Where the suspicion of a suspect stands.
+    /// Returns the index of this suspect's entry in the list of suspicions.
     pub fn place(self) -> usize {
         usize::from(self.place)
     }
 
-    /// Whether news of this standing changes what is held, or at least counts as one more accusation: the table in
-    /// [`members`](super::members).
+    /// Returns whether the update `news` overrides this state, or may confirm a suspicion. The rules are tabulated in
+    /// `members.rs`.
     #[inline]
     pub fn yields_to(self, news: Self) -> bool {
         let (held, told) = (self.incarnation(), news.incarnation());
@@ -85,14 +87,15 @@ impl Standing {
         (told >= held) & (self.code != Self::UNKNOWN.code) & (self.state_bits() <= last_to_yield as u16)
     }
 
-    /// True wherever [`yields_to`](Self::yields_to) is, and seldom else; a single comparison, since codes are in the order of precedence.
+    /// A fast filter for [`yields_to`](Self::yields_to), with no false negatives and few false positives. It takes one
+    /// comparison, because codes are ordered by precedence.
     #[inline]
     pub fn may_yield_to(self, news: Self) -> bool {
         let confirms = news.state_bits() == State::Suspect as u16;
         news.code + u16::from(confirms) > self.code
     }
 
-    /// The state, of one who is known.
+    /// Returns the state, or `None` if the member is unknown.
     #[inline]
     pub fn state(self) -> Option<State> {
         if self.code == Self::UNKNOWN.code {
@@ -107,42 +110,42 @@ impl Standing {
         })
     }
 
-    /// The incarnation; 0 for one who is unknown.
+    /// Returns the incarnation, or 0 if the member is unknown.
     #[inline]
     pub fn incarnation(self) -> u32 {
         u32::from(self.code >> STATE_BITS)
     }
 
-    /// Whether it can be: who is known has an incarnation.
+    /// Returns whether this value is valid: a known member must have a nonzero incarnation.
     pub fn is_plausible(self) -> bool {
         self == Self::UNKNOWN || self.incarnation() > 0
     }
 
-    /// Whether it is known, and not suspected, dead or gone.
+    /// Returns whether the member is known to be alive and is not a suspect.
     #[inline]
     pub fn is_alive(self) -> bool {
         (self.state_bits() == State::Alive as u16) & (self.code != Self::UNKNOWN.code)
     }
 
-    /// Whether it is suspected.
+    /// Returns whether the member is a suspect.
     #[inline]
     pub fn is_suspect(self) -> bool {
         (State::Suspect as u16..=State::Condemned as u16).contains(&self.state_bits())
     }
 
-    /// Whether it is dead or has left.
+    /// Returns whether the member is dead or has left.
     #[inline]
     pub fn is_gone(self) -> bool {
         self.state_bits() >= State::Dead as u16
     }
 
-    /// Returns the [`State`] as a number, which is that of `Alive` for an unknown member. Comparing it needs no branch.
+    /// Returns the [`State`] as a number, which can be compared without branching. An unknown member reads as `Alive`.
     #[inline]
     fn state_bits(self) -> u16 {
         self.code % (1 << STATE_BITS)
     }
 
-    /// The same in the words that all protocols share.
+    /// Converts the state to the protocol-independent [`Belief`].
     #[inline]
     pub fn belief(self) -> Belief {
         use Belief::*;
@@ -184,7 +187,7 @@ mod tests {
     #[test]
     fn the_table_of_precedence() {
         use State::*;
-        // Held state, news, and whether the news counts at a lower, the same and a higher incarnation.
+        // Each row: current state, update, and whether it applies at a lower, an equal and a higher incarnation.
         let table = [
             (Alive, Alive, [false, false, true]),
             (Alive, Suspect, [false, true, true]),

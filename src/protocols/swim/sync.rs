@@ -1,5 +1,5 @@
-//! Two members swap everything they believe, over TCP: memberlist's `state.go: pushPull, mergeState`. It is also how one that
-//! was taken for dead in its absence learns of it.
+//! Push-pull, in which two members exchange their full state over TCP (memberlist's `state.go: pushPull, mergeState`).
+//! It also lets a node learn that it was declared dead while unreachable.
 
 use super::message::{Body, Fact};
 use super::standing::{Standing, State};
@@ -28,7 +28,7 @@ impl Swim {
         self.send_stream(ctx, to, body, &told);
     }
 
-    /// Takes over what another believes. Whom it takes for dead is only suspected here, which gives the accused a chance.
+    /// Merges a peer's member list. A member that the peer lists as dead is only suspected here, so that it can refute.
     pub(super) fn merge(&self, node: &mut Node, ctx: &mut Ctx<'_>, theirs: &[Standing]) {
         let held = ctx.commons.all(ctx.me);
         let pairs = theirs.iter().zip(&held).enumerate();

@@ -1,4 +1,4 @@
-//! What a message costs on the network: names, tags, compression, encryption, labels and TCP connections.
+//! Message sizes on the wire, including names, tags, compression, encryption, labels and TCP overhead.
 
 use super::compression::CompressedList;
 use super::message::{Body, Message, NAME};
@@ -8,19 +8,20 @@ use crate::protocol::Wire;
 use crate::settings::Settings;
 use std::sync::{Arc, OnceLock};
 
-/// A version byte, a nonce and an AES-GCM tag (`security.go: encryptOverhead`).
+/// Bytes added by encryption: a version byte, a nonce and an AES-GCM tag (`security.go: encryptOverhead`).
 const ENCRYPTION: u32 = 1 + 12 + 16;
-/// The type and length in front of an encrypted stream (`net.go: encryptLocalState`).
+/// Bytes of the type and length in front of an encrypted stream (`net.go: encryptLocalState`).
 const ENCRYPTED_STREAM: u32 = 1 + 4;
-/// The type and length in front of a label (`label.go`).
+/// Bytes of the type and length in front of a label (`label.go`).
 const LABEL_HEADER: u32 = 2;
-/// The envelope around compressed data (`net.go: compress`).
+/// Bytes of the envelope around compressed data (`net.go: compress`).
 const COMPRESSION_HEADER: u32 = 15;
-/// A type, the sender's address as text, and an MD5 digest (grafana/dskit `tcp_transport.go`).
+/// Header bytes of a packet sent over TCP: a type, the sender's address as text, and an MD5 digest (grafana/dskit
+/// `tcp_transport.go`).
 const TCP_PACKET_HEADER: u32 = 2 + 15 + 16;
-/// An empty TCP segment with its IP header, as Linux sends it. A SYN has 8 more bytes of options.
+/// Bytes of an empty TCP segment with its IP header, as Linux sends it. A SYN has 8 more bytes of options.
 const ACK: u32 = 52;
-/// SYN, SYN-ACK and ACK to open a connection; FIN, FIN and ACK to close it.
+/// Bytes to open a connection (SYN, SYN-ACK, ACK) and to close it (FIN, FIN, ACK).
 const CONNECTION: u32 = 2 * (ACK + 8) + 4 * ACK;
 /// A receiver acknowledges every second full segment (RFC 5681, section 4.2).
 const BYTES_PER_ACK: u32 = 2 * 1_448;
@@ -31,20 +32,20 @@ pub struct Format {
     nodes: u32,
     pub name_bytes: u32,
     pub metadata_bytes: u32,
-    /// Includes the label's header; 0 without a label.
+    /// The size of the label in bytes, including its header, or 0 if there is no label.
     label_bytes: u32,
     compression: bool,
     encryption: bool,
     tcp_only: bool,
-    /// False for `model=early`, which counts data segments only.
+    /// Whether sizes include TCP's handshakes and ACKs. The legacy `early` model counts only data segments.
     counts_connections: bool,
-    /// Computed at the first push/pull.
+    /// The compressed sizes of member lists, computed on first use.
     members: Arc<OnceLock<CompressedList>>,
     status_times: Arc<OnceLock<CompressedList>>,
 }
 
 impl Format {
-    /// Reads the knobs.
+    /// Reads the format from the settings.
     pub fn new(settings: &Settings) -> Self {
         let label = settings.int("label-bytes");
         Self {
@@ -92,7 +93,8 @@ impl Format {
         self.compression.then(|| self.status_times.get_or_init(measure).bytes(members))
     }
 
-    /// Returns the size of user data in a push/pull. Its content is unknown, so it gets the member list's ratio.
+    /// Returns the size of user data in a push/pull. Its content is unknown, so it is assumed to compress as well as
+    /// the member list.
     pub fn user_data_bytes(&self, bytes: u32) -> u32 {
         if !self.compression || bytes == 0 {
             return bytes;
@@ -107,8 +109,8 @@ impl Format {
         self.label_bytes + u32::from(self.encryption) * ENCRYPTION
     }
 
-    /// Describes a message to the network. memberlist never reuses a connection, and the network counts only data
-    /// segments, so the payload includes the segments that open, acknowledge and close.
+    /// Returns a message's kind, size and transport. memberlist never reuses a connection, and the simulated network
+    /// counts only data segments, so the payload includes TCP's handshakes and ACKs.
     #[inline]
     pub fn wire(&self, message: &Message) -> Wire {
         let stream = self.tcp_only || message.is_stream();
@@ -118,7 +120,7 @@ impl Format {
     }
 
     fn stream_overhead(&self, message: &Message) -> u32 {
-        // A request and its reply share a connection; a packet has one to itself.
+        // A stream request and its reply split the cost of one connection. A packet pays for a whole one.
         let (header, connection) = match message.is_stream() {
             true => (u32::from(self.encryption) * ENCRYPTED_STREAM, CONNECTION / 2),
             false => (TCP_PACKET_HEADER, CONNECTION),
@@ -127,7 +129,7 @@ impl Format {
     }
 }
 
-/// The knobs that change only the wire format.
+/// The settings that affect only the wire format.
 pub const KNOBS: [Knob; 4] = [
     Knob {
         name: "name-bytes",
