@@ -1,6 +1,8 @@
-//! Where is service X? A client passes the question to a server, a server of another datacentre's to one there
-//! (`agent/consul/rpc.go: ForwardRPC, forwardDC`); that one answers from its own copy of the catalog, as Consul's DNS does unless told
-//! otherwise (`agent/config: dns_config.allow_stale`). Only agents whose health passes are named.
+//! Service lookups.
+//!
+//! A client sends a lookup to a local server, which forwards it if it is for another datacenter (`agent/consul/rpc.go:
+//! ForwardRPC, forwardDC`). The server answers from its own copy of the catalog, as Consul's DNS does by default
+//! (`agent/config: dns_config.allow_stale`). Only agents with a passing health check are returned.
 
 use super::catalog::Health;
 use super::raft::RaftMessage;
@@ -11,52 +13,52 @@ use crate::protocol::{Deed, Means, Needs, NodeId, Update};
 use crate::report::Fact;
 use crate::time::{Duration, Instant};
 
-/// A question on its way.
+/// A service lookup in flight, or a wrapped Raft message.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Asked {
     pub service: u32,
-    /// The datacentre that is asked about, from 0.
+    /// The zero-based index of the datacenter to search.
     pub centre: usize,
-    /// Who wants to know.
+    /// The agent that started the lookup.
     asker: NodeId,
-    /// The server that passed it on from another datacentre, if one did.
+    /// The server that forwarded the lookup from another datacenter, or `NodeId::NOBODY`.
     via: NodeId,
-    /// Set if this is a Raft message, with the sender's term, instead of a lookup. A new variant of the public
-    /// [`Message`] would break callers that match on it.
+    /// If set, this value is not a lookup but a Raft message with the sender's term. Adding a variant to the public
+    /// [`Message`] instead would break callers that match on it.
     pub(super) raft: Option<(u32, RaftMessage)>,
 }
 
 impl Asked {
-    /// Wraps a Raft message. It asks for no service: those are numbered from 1.
+    /// Wraps a Raft message. The service is set to 0, which no real service uses.
     pub(super) fn raft(term: u32, message: RaftMessage) -> Self {
         Self { service: 0, centre: 0, asker: NodeId::NOBODY, via: NodeId::NOBODY, raft: Some((term, message)) }
     }
 }
 
-/// An answer.
+/// The result of a service lookup.
 #[derive(Clone, Debug)]
 pub struct Found {
     pub asked: Asked,
-    /// The registrations of that service whose agents are healthy, as far as this server knew.
+    /// The service's registrations on healthy agents, according to the server that answered.
     pub named: Vec<Update>,
-    /// Who answered; nobody, if there was nobody to ask.
+    /// The server that answered, or `NodeId::NOBODY` if none was reachable.
     by: NodeId,
-    /// Whether that server took itself for the leader.
+    /// Whether the answering server considered itself the leader.
     is_leader: bool,
-    /// How long it had not heard from a leader, or `None` if it had heard from none since it started.
+    /// The time since the answering server last heard from a leader, or `None` if it had not since it started.
     age: Option<Duration>,
-    /// When it came.
+    /// When the result arrived.
     pub at: Instant,
 }
 
 impl Found {
-    /// Returns the answer as a fact about the server that gave it.
+    /// Returns the result as an inspector entry that refers to the answering server.
     pub(super) fn fact(&self) -> Fact {
         let fact = Fact::new("last-answer", "Last answer", self.in_words()).about(self.by);
         fact.with_nodes(self.named.iter().map(|update| update.subject))
     }
 
-    /// In words.
+    /// Formats the result for the user.
     pub fn in_words(&self) -> String {
         let Asked { service, centre, .. } = self.asked;
         let place = format!("service {service} in datacenter {}", centre + 1);
@@ -74,7 +76,7 @@ impl Found {
     }
 }
 
-/// The command with which somebody at an agent looks for a service.
+/// The `ask` command, which looks up a service from an agent.
 pub const ASK: Deed = Deed {
     name: "ask",
     label: "Find a service",
@@ -83,7 +85,8 @@ pub const ASK: Deed = Deed {
     needs: Needs::Running,
 };
 
-/// Which service (0 is the next one), and which zone, where 0 is the agent's own.
+/// Parses the arguments of `ask` into a service and a zone. A service of 0 means the one after the last lookup, and a
+/// zone of 0 means the agent's own.
 fn read_question(words: &[String]) -> Option<(u32, u32)> {
     let number = |word: &String| word.parse().ok().filter(|number| *number > 0);
     match words {
@@ -95,7 +98,7 @@ fn read_question(words: &[String]) -> Option<(u32, u32)> {
 }
 
 impl Consul {
-    /// Somebody asks here.
+    /// Starts a lookup at this agent.
     pub(super) fn ask(&self, node: &mut Node, ctx: &mut Ctx<'_>, words: &[String]) {
         let Some((named, zone)) = read_question(words) else { return };
         let before = node.found.as_ref().map_or(0, |found| found.asked.service);
@@ -111,7 +114,7 @@ impl Consul {
         self.call(node, ctx, Request::Lookup(asked));
     }
 
-    /// Refuses a service or a zone that does not exist.
+    /// Validates the arguments of `ask`, and checks that the service and zone exist.
     pub(super) fn check_question(&self, words: &[String]) -> Result<(), Problem> {
         let (services, zones) = (self.services, self.centres.count() as u32);
         let message = match read_question(words) {
@@ -125,7 +128,7 @@ impl Consul {
         Err(Problem::new("command", message))
     }
 
-    /// A server is asked.
+    /// Handles a lookup at a server: answers from the local catalog, or forwards it to the requested datacenter.
     pub(super) fn answer(&self, node: &mut Node, ctx: &mut Ctx<'_>, asked: Asked) {
         let Some(server) = &node.server else { return ctx.refuse() };
         if asked.centre != self.centres.of(ctx.me) {
@@ -140,13 +143,13 @@ impl Consul {
         self.hand_on(node, ctx, found);
     }
 
-    /// There is nobody who could answer.
+    /// Ends a lookup with an empty result because no server is reachable.
     pub(super) fn give_up(&self, node: &mut Node, ctx: &mut Ctx<'_>, asked: Asked) {
         let found = Found { asked, named: Vec::new(), by: NodeId::NOBODY, is_leader: false, age: None, at: ctx.steady };
         self.hand_on(node, ctx, found);
     }
 
-    /// An answer goes back the way the question came.
+    /// Sends a result back along the path that the lookup took.
     fn hand_on(&self, node: &mut Node, ctx: &mut Ctx<'_>, found: Found) {
         let Asked { asker, via, .. } = found.asked;
         if asker == ctx.me {
@@ -157,7 +160,7 @@ impl Consul {
         }
     }
 
-    /// An answer comes.
+    /// Handles a lookup result: records it if this agent started the lookup, and forwards it otherwise.
     pub(super) fn found(&self, node: &mut Node, ctx: &mut Ctx<'_>, from: NodeId, mut found: Box<Found>) {
         let via = if found.asked.via == ctx.me { ctx.me } else { NodeId::NOBODY };
         node.calls.finish(Request::Lookup(Asked { via, ..found.asked }));

@@ -8,7 +8,7 @@ use crate::time::{Duration, Instant};
 /// The default of both `AutopilotInterval` and `server_stabilization_time`.
 const INTERVAL: Duration = Duration::from_secs(10);
 
-/// What the leader remembers between two autopilot runs.
+/// The leader's state between two autopilot runs.
 #[derive(Clone, Debug)]
 pub struct Autopilot {
     last_run: Instant,
@@ -48,7 +48,7 @@ impl Consul {
         }
     }
 
-    /// A leader that leaves gracefully first removes itself from the voters (`agent/consul/server.go: Leave`).
+    /// Removes a gracefully leaving leader from the voters, and makes it step down (`agent/consul/server.go: Leave`).
     pub(super) fn resign(&self, node: &mut Node, ctx: &mut Ctx<'_>) {
         let Some(server) = &mut node.server else { return };
         if server.raft.can_write(ctx.me) && server.raft.voters.len() > 1 {

@@ -1,5 +1,5 @@
-//! How services come into the catalog and out of it: `agent/ae` (an agent compares its services with the catalog and registers what
-//! differs), `agent/consul/leader.go: reconcile` (the leader strikes out who failed or left).
+//! The service catalog. Agents register their services (`agent/ae`), and the leader updates the entries of agents that
+//! have failed or left (`agent/consul/leader.go: reconcile`).
 
 use super::autopilot::Autopilot;
 use super::knobs::RECONCILE_INTERVAL;
@@ -11,42 +11,42 @@ use crate::protocol::{Belief, Means, NodeId, Protocol, Start, Update};
 use crate::time::{Duration, Instant};
 use std::collections::BTreeMap;
 
-/// What the catalog says of an agent's service.
+/// The catalog entry for one agent's service.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Entry {
-    /// How often it was registered anew.
+    /// The number of times the service has been re-registered.
     pub version: u32,
-    /// Whether it is given as an answer.
+    /// The agent's health. Lookups return only passing entries.
     pub health: Health,
-    /// At which index of the catalog this was written.
+    /// The catalog index at which this entry was written.
     stamp: u32,
 }
 
-/// Serf's health check, as the catalog has it.
+/// The status of an agent's Serf health check in the catalog.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Health {
     /// The agent is alive.
     Passing,
-    /// It has failed.
+    /// The agent has failed.
     Critical,
-    /// It has left, and its services were taken out.
+    /// The agent has left or is no longer known, and its service was deregistered.
     Gone,
 }
 
-/// What a server holds; the catalog is on disk.
+/// The state that only servers have. The catalog survives a restart.
 #[derive(Clone, Debug)]
 pub struct Server {
     pub catalog: BTreeMap<NodeId, Entry>,
-    /// How many changes the catalog has seen.
+    /// The index of the latest change applied to the catalog.
     pub index: u32,
-    /// When the leader was last heard of, on this server's steady clock.
+    /// When this server last heard from a leader, on its steady clock.
     pub contact: Option<Instant>,
     pub raft: Raft,
     pub autopilot: Autopilot,
 }
 
 impl Server {
-    /// With a catalog in which these agents' services stand.
+    /// Creates a server whose catalog lists the services of `agents` as passing.
     pub fn new(agents: impl Iterator<Item = NodeId>) -> Self {
         let entry = Entry { version: 0, health: Health::Passing, stamp: 0 };
         Self {
@@ -58,7 +58,7 @@ impl Server {
         }
     }
 
-    /// The catalog in a few words.
+    /// Formats a one-line summary of the catalog and this server's role.
     pub fn in_words(&self, me: NodeId) -> String {
         let count = |health| self.catalog.values().filter(|entry| entry.health == health).count();
         let (passing, critical) = (count(Health::Passing), count(Health::Critical));
@@ -70,12 +70,12 @@ impl Server {
         )
     }
 
-    /// Roughly its bytes.
+    /// Returns the catalog's approximate size in bytes.
     pub fn size(&self) -> usize {
         self.catalog.len() * (size_of::<(NodeId, Entry)>() + size_of::<usize>())
     }
 
-    /// Adds everything to a run's digest.
+    /// Adds the catalog and the Raft state to the run's state hash.
     pub fn fingerprint(&self, print: &mut Fingerprint) {
         print.add(u64::from(self.index));
         self.raft.fingerprint(print);
@@ -90,7 +90,7 @@ impl Server {
         self.catalog.values_mut().for_each(|entry| entry.stamp = 0);
     }
 
-    /// Writes what the leader says about an agent.
+    /// Applies an entry from the leader. Keeps the higher registration version, and the health that was written later.
     fn write(&mut self, agent: NodeId, entry: Entry) {
         let held = self.catalog.entry(agent).or_insert(entry);
         let version = held.version.max(entry.version);
@@ -118,18 +118,18 @@ impl Consul {
         }
     }
 
-    /// Those servers of this datacentre that this agent takes for running, itself perhaps among them.
+    /// Returns the servers in this datacenter that this agent believes are up, including itself if it is one.
     pub(super) fn running_servers(&self, ctx: &Ctx<'_>) -> Vec<NodeId> {
         let runs = |server: &NodeId| self.is_there(ctx, *server);
         self.centres.servers(self.centres.of(ctx.me)).filter(runs).collect()
     }
 
-    /// Whether this agent takes another for running.
+    /// Returns whether `other` is this agent, or one that it considers alive or suspect.
     pub(super) fn is_there(&self, ctx: &Ctx<'_>, other: NodeId) -> bool {
         other == ctx.me || matches!(self.belief(ctx.commons, ctx.me, other), Belief::Alive | Belief::Suspect)
     }
 
-    /// The service here has changed: it is registered at once.
+    /// Increments the version of this agent's service, and registers it immediately.
     pub(super) fn renew(&self, node: &mut Node, ctx: &mut Ctx<'_>) {
         node.version += 1;
         node.registered = false;
@@ -142,7 +142,8 @@ impl Consul {
         self.call(node, ctx, Request::Register { agent: ctx.me, version: node.version, hops: 0 });
     }
 
-    /// The leader writes a registration down, and a follower forwards it. Returns false if there is no leader.
+    /// Handles a registration: the leader records it, and a follower forwards it. Returns `false` if there is no leader
+    /// to accept it.
     pub(super) fn register(&self, node: &mut Node, ctx: &mut Ctx<'_>, agent: NodeId, version: u32, hops: u32) -> bool {
         let Some(server) = &node.server else { return false };
         if !server.raft.can_write(ctx.me) {
@@ -167,8 +168,8 @@ impl Consul {
         true
     }
 
-    /// The catalog has the service here, registered for the `version`-th time: more often than is known here, if that was forgotten
-    /// with the disk.
+    /// Handles the acknowledgment of this agent's registration. `version` may be higher than the agent's own if the
+    /// agent has lost its disk.
     pub(super) fn confirm(&self, node: &mut Node, ctx: &mut Ctx<'_>, from: NodeId, version: u32) {
         if version >= node.version {
             node.calls.finish(Request::Register { agent: ctx.me, version: node.version, hops: 0 });
@@ -177,7 +178,7 @@ impl Consul {
         }
     }
 
-    /// The leader writes changes down and replicates them.
+    /// Writes changes to the leader's catalog, and replicates them.
     fn record(&self, node: &mut Node, ctx: &mut Ctx<'_>, changes: &[(NodeId, u32, Health)]) {
         let Some(server) = &mut node.server else { return };
         let mut entries = Vec::new();
@@ -202,7 +203,7 @@ impl Consul {
         }
     }
 
-    /// A server hears of the leader.
+    /// Applies catalog entries replicated by the leader. Ignores entries from any other server.
     pub(super) fn follow(
         &self,
         node: &mut Node,
@@ -212,7 +213,7 @@ impl Consul {
         entries: &[(NodeId, Entry)],
     ) {
         let Some(server) = &mut node.server else { return ctx.refuse() };
-        // After a gap, the next heartbeat shows that this server is behind, and it fetches the whole catalog.
+        // If entries were missed, keep the old index, so that the next heartbeat triggers a full catalog fetch.
         let has_gap = entries.len() < server.catalog.len() && server.index + (entries.len() as u32) < index;
         if server.raft.leader != Some(from) {
             return ctx.refuse();
@@ -227,7 +228,7 @@ impl Consul {
         }
     }
 
-    /// A server is behind: it gets the whole catalog.
+    /// Sends the whole catalog to a server that is behind.
     pub(super) fn catch_up(&self, node: &Node, ctx: &mut Ctx<'_>, to: NodeId) {
         let Some(server) = &node.server else { return ctx.refuse() };
         let entries = server.catalog.iter().map(|(agent, entry)| (*agent, *entry)).collect();
@@ -239,7 +240,8 @@ impl Consul {
         self.reconcile(node, ctx);
     }
 
-    /// The leader brings the catalog in line with its LAN pool: who failed is critical, who left is gone, who is there passes.
+    /// Updates the leader's catalog from its LAN pool: live agents are passing, failed ones are critical, and those
+    /// that left are deregistered. Also removes servers that left from the voters.
     pub(super) fn reconcile(&self, node: &mut Node, ctx: &mut Ctx<'_>) {
         let Some(server) = node.server.as_mut().filter(|server| server.raft.can_write(ctx.me)) else { return };
         server.raft.voters.retain(|voter| *voter == ctx.me || self.belief(ctx.commons, ctx.me, *voter) != Belief::Left);
@@ -278,7 +280,7 @@ mod tests {
     use crate::host::{Host, Times};
     use crate::protocol::Effect;
 
-    /// Consul's `ForwardRPC` counts no hops. Formats 1 to 5 keep the model's former limit of three.
+    /// Consul's `ForwardRPC` has no hop limit. Scenario formats 1 to 5 keep the model's former limit of three.
     #[test]
     fn a_follower_forwards_a_registration_however_often_it_was_forwarded() {
         for (format, hops, is_forwarded) in [(6, 3, true), (6, 100, true), (5, 2, true), (5, 3, false)] {

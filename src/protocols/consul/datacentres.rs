@@ -1,5 +1,7 @@
-//! Who is in which pool. A datacentre is a zone: a block of nodes, of which the first are servers. In a pool, members are numbered
-//! from 1: a pool is a cluster of its own.
+//! Maps nodes to datacenters and gossip pools.
+//!
+//! A datacenter is a zone: a block of consecutive nodes, the first few of which are servers. Each pool is a separate
+//! Serf cluster, whose members are numbered from 1.
 
 use super::Consul;
 use super::knobs::{LAN_ONLY, WAN};
@@ -10,81 +12,81 @@ use crate::settings::{ABSENT, Settings, present};
 /// One of the two pools that an agent may be in.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Pool {
-    /// All agents of a datacentre.
+    /// The pool of all agents in one datacenter.
     Lan,
-    /// The servers of all.
+    /// The pool of the servers of all datacenters.
     Wan,
 }
 
-/// Where each datacentre begins, and where its servers begin in the WAN pool.
+/// The layout of the datacenters: the range of nodes in each, and the range of its servers in the WAN pool.
 #[derive(Clone, Debug)]
 pub struct Datacentres {
     nodes: u32,
-    /// Those that are there at the start.
+    /// The number of nodes that are running at the start.
     present: u32,
-    /// Index of the first node of each, and one past the last.
+    /// The index of each datacenter's first node, followed by the total number of nodes.
     first: Vec<u32>,
-    /// The same in the WAN pool, of servers.
+    /// The WAN pool index of each datacenter's first server, followed by the total number of servers.
     first_server: Vec<u32>,
 }
 
 impl Datacentres {
-    /// Reads `zones` and `servers`. The last datacentres of a small cluster may be empty.
+    /// Builds the layout from the `zones` and `servers` settings. In a small cluster, some datacenters may be empty.
     pub fn new(settings: &Settings) -> Self {
         let (nodes, zones) = (u64::from(settings.nodes), u64::from(settings.int("zones")));
         let first: Vec<u32> = (0..=zones).map(|zone| (zone * nodes).div_ceil(zones) as u32).collect();
         let mut first_server = vec![0];
         for pair in first.windows(2) {
-            // Added nodes are clients, and exist only where there is one datacenter.
+            // Nodes added during a run are clients, and can be added only if there is a single datacenter.
             let servers = settings.int("servers").min(pair[1] - pair[0] - settings.added);
             first_server.push(first_server[first_server.len() - 1] + servers);
         }
         Self { nodes: settings.nodes, present: present(settings), first, first_server }
     }
 
-    /// How many nodes there are in all of them.
+    /// Returns the total number of nodes in all datacenters.
     pub fn nodes_in_all(&self) -> u32 {
         self.nodes
     }
 
-    /// How many there are.
+    /// Returns the number of datacenters.
     pub fn count(&self) -> usize {
         self.first.len() - 1
     }
 
-    /// A node's datacentre, from 0.
+    /// Returns the zero-based index of the datacenter that `node` is in.
     pub fn of(&self, node: NodeId) -> usize {
         (node.index() as u64 * self.count() as u64 / u64::from(self.nodes)) as usize
     }
 
-    /// All nodes of a datacentre.
+    /// Returns all nodes of a datacenter.
     pub fn nodes(&self, centre: usize) -> impl ExactSizeIterator<Item = NodeId> + use<> {
         (self.first[centre]..self.first[centre + 1]).map(|index| NodeId::at(index as usize))
     }
 
-    /// Those that are there at the start.
+    /// Returns the nodes of a datacenter that are running at the start.
     pub fn present(&self, centre: usize) -> impl Iterator<Item = NodeId> + use<> {
         let present = self.present;
         self.nodes(centre).filter(move |node| node.number() <= present)
     }
 
-    /// The servers of a datacentre.
+    /// Returns the servers of a datacenter.
     pub fn servers(&self, centre: usize) -> impl Iterator<Item = NodeId> + use<> {
         let servers = self.first_server[centre + 1] - self.first_server[centre];
         self.nodes(centre).take(servers as usize)
     }
 
-    /// Whether a node is a server.
+    /// Returns whether `node` is a server.
     pub fn is_server(&self, node: NodeId) -> bool {
         self.wan_local(node).is_some()
     }
 
-    /// A node's number in its LAN pool.
+    /// Returns the ID of `node` within its LAN pool.
     pub fn local(&self, node: NodeId) -> NodeId {
         NodeId::new(node.number() - self.first[self.of(node)])
     }
 
-    /// A server's number in the WAN pool.
+    /// Returns the ID of `node` within the WAN pool, or `None` if it is not a server.
     pub fn wan_local(&self, node: NodeId) -> Option<NodeId> {
         let centre = self.of(node);
         let (first, end) = (self.first_server[centre], self.first_server[centre + 1]);
@@ -96,12 +98,13 @@ impl Datacentres {
         NodeId::new(self.first[centre] + local.number() - self.first_server[centre])
     }
 
-    /// The settings of a LAN pool.
+    /// Returns the settings for a datacenter's LAN pool.
     pub fn lan_settings(&self, settings: &Settings, centre: usize) -> Result<Settings, Problem> {
         pool(settings, self.nodes(centre).count(), self.present(centre).count())
     }
 
-    /// The settings of the WAN pool: its timing is independent of the LAN pools' (`agent/consul/config.go: SerfWANConfig`).
+    /// Returns the settings for the WAN pool, whose timing is independent of the LAN pools' (`agent/consul/config.go:
+    /// SerfWANConfig`).
     pub fn wan_settings(&self, settings: &Settings) -> Result<Settings, Problem> {
         let servers = || (0..self.count()).flat_map(|centre| self.servers(centre));
         let present = servers().filter(|server| server.number() <= self.present).count();
@@ -126,7 +129,7 @@ fn pool(settings: &Settings, nodes: usize, present: usize) -> Result<Settings, P
 }
 
 impl Consul {
-    /// The number of `node` in a pool that `me` is in, if it is in it, too.
+    /// Returns the ID of `node` within `me`'s LAN or WAN pool, or `None` unless both are in that pool.
     pub(super) fn local(&self, pool: Pool, me: NodeId, node: NodeId) -> Option<NodeId> {
         match pool {
             Pool::Lan if self.centres.of(me) == self.centres.of(node) => Some(self.centres.local(node)),
@@ -135,7 +138,7 @@ impl Consul {
         }
     }
 
-    /// The node with this number in a pool that `me` is in.
+    /// Converts an ID within `me`'s LAN or WAN pool to a cluster-wide node ID.
     pub(super) fn global(&self, pool: Pool, me: NodeId, local: NodeId) -> NodeId {
         match pool {
             Pool::Lan => NodeId::new(self.centres.first[self.centres.of(me)] + local.number()),

@@ -1,19 +1,19 @@
-//! Consul's knobs and constants: Serf's, and how many servers and services there are.
+//! Consul's settings and constants. The settings extend Serf's.
 
 use super::super::{serf, swim};
 use crate::knob::{Kind, Knob, joined};
 use crate::time::Duration;
 
-/// How long an agent stays after its goodbye (`lib/serf/serf.go: LeavePropagateDelay`).
+/// How long an agent keeps running after it has left (`lib/serf/serf.go: LeavePropagateDelay`).
 pub const LEAVE_PROPAGATE: Duration = Duration::from_secs(3);
-/// How often an agent compares its services with the catalog in clusters up to 128 (`agent/config: AEInterval`).
+/// How often an agent syncs its services with the catalog, in clusters of up to 128 (`agent/config: AEInterval`).
 pub const SYNC_INTERVAL: Duration = Duration::from_secs(60);
-/// How soon it tries again when that failed (`agent/ae/ae.go: retryFailIntv`).
+/// The delay before a failed sync is retried (`agent/ae/ae.go: retryFailIntv`).
 pub const RETRY_FAIL: Duration = Duration::from_secs(15);
 /// How often the leader compares the catalog with its LAN pool (`agent/consul/config.go: ReconcileInterval`).
 pub const RECONCILE_INTERVAL: Duration = Duration::from_secs(60);
 
-/// Timing knobs that do not affect the WAN pool and have no counterpart in `gossip_wan`.
+/// The timing settings that do not affect the WAN pool and have no counterpart in `gossip_wan`.
 pub const LAN_ONLY: [&str; 6] = [
     "indirect-checks",
     "tcp-timeout",
@@ -26,7 +26,7 @@ pub const LAN_ONLY: [&str; 6] = [
 const TIME: Kind = Kind::Time(Duration::from_millis(1), swim::MAX_TIME);
 const MULTIPLIER: Kind = Kind::Int(1, swim::MAX_MULTIPLIER);
 
-/// The keys of `gossip_wan`. Each is named after the LAN pool's knob.
+/// The settings under Consul's `gossip_wan`. Each is named like its LAN counterpart, with the prefix `wan-`.
 pub const WAN: [Knob; 6] = [
     wan("wan-probe-interval", "WAN probe interval", "5s", TIME),
     wan("wan-probe-timeout", "WAN probe timeout", "3s", TIME),
@@ -97,7 +97,7 @@ const OWN: [Knob; 7] = [
     },
 ];
 
-/// memberlist's knobs, with Consul's tags as the default metadata, followed by Consul's own.
+/// memberlist's settings followed by Consul's own. The metadata size defaults to that of Consul's tags.
 const LAN: [Knob; swim::KNOBS.len() + OWN.len()] = {
     let mut knobs = joined(swim::KNOBS, &OWN);
     let mut position = 0;
@@ -109,5 +109,5 @@ const LAN: [Knob; swim::KNOBS.len() + OWN.len()] = {
     knobs
 };
 
-/// All of them.
+/// All of Consul's settings.
 pub const KNOBS: &[Knob] = &joined::<Knob, { LAN.len() + WAN.len() }>(&LAN, &WAN);

@@ -1,8 +1,9 @@
-//! Consul: where is service X? Agents in datacentres, a LAN pool of all agents in each, one WAN pool of all servers.
+//! Consul's service discovery. Each datacenter has a LAN pool of all its agents, and one WAN pool connects all servers.
 //!
-//! *Gossip carries who is there; the catalog of services does not travel by gossip.* An agent registers its service with a server;
-//! the leader of the datacentre writes it down and replicates it to the other servers; whoever asks any agent gets the answer of
-//! some server's copy. What joins the two: the leader hears from its LAN pool who failed or left, and strikes their services out.
+//! *Gossip carries only membership, not the service catalog.* An agent registers its service with a server. The
+//! datacenter's leader records it and replicates it to the other servers, and any server answers lookups from its own
+//! copy. When the LAN pool reports that an agent has failed or left, the leader removes that agent's service from
+//! lookup results.
 //!
 //! ```text
 //!   datacentre 1                                   datacentre 2
@@ -13,21 +14,23 @@
 //!   └─────────────────────────────────────┘        └──────────────────────────┘
 //! ```
 //!
-//! | file | Consul | what |
+//! | file | Consul | topic |
 //! | --- | --- | --- |
-//! | [`datacentres`] | `agent/consul/config.go: SerfLANConfig, SerfWANConfig` | who is in which pool |
-//! | [`pools`] | `agent/consul/server_serf.go`, `client_serf.go` | what passes between an agent and its two Serf agents |
-//! | [`catalog`] | `agent/ae`, `agent/consul/leader.go: reconcile`, `catalog_endpoint.go` | how services come into the catalog and out of it |
-//! | [`answers`] | `rpc.go: ForwardRPC`, `health_endpoint.go` | where is service X, and how old the answer is |
-//! | [`rpc`] | `client.go: RPC`, `agent/ae` | retries and the sync schedule |
-//! | [`raft`], [`autopilot`] | hashicorp/raft, `agent/consul/autopilot` | leader election and the set of voters |
+//! | `datacentres` | `agent/consul/config.go: SerfLANConfig, SerfWANConfig` | datacenters and pools |
+//! | `pools` | `agent/consul/server_serf.go`, `client_serf.go` | an agent's Serf instances |
+//! | `catalog` | `agent/ae`, `agent/consul/leader.go: reconcile`, `catalog_endpoint.go` | the service catalog |
+//! | `answers` | `rpc.go: ForwardRPC`, `health_endpoint.go` | service lookups and their staleness |
+//! | `rpc` | `client.go: RPC`, `agent/ae` | retries and the sync schedule |
+//! | `raft`, `autopilot` | hashicorp/raft, `agent/consul/autopilot` | leader election and the set of voters |
 //!
-//! Without a quorum nothing is registered, but lookups still work. Left out: Raft's log, sessions, keys and values, intentions,
-//! health checks but for Serf's own, and access rights. An agent that starts again with its disk knows all addresses of its pools: they
-//! stand in Serf's snapshots, which Consul always keeps (`agent/consul/server_serf.go: SnapshotPath`).
+//! Without a quorum, nothing can be registered, but lookups still work. An agent that restarts with its disk knows all
+//! addresses in its pools from Serf's snapshots, which Consul always keeps (`agent/consul/server_serf.go:
+//! SnapshotPath`).
 //!
-//! Inject at a node registers its service anew. Node n runs service (n - 1) mod `services` + 1.
-//! Sizes of these calls are an estimate, for names of twelve characters in MessagePack.
+//! Node n runs service (n - 1) mod `services` + 1, and `inject` at a node re-registers its service. RPC sizes are
+//! estimates for MessagePack with 12-character names.
+//!
+//! Not modeled: Raft's log, sessions, the key-value store, intentions, health checks other than Serf's, and ACLs.
 
 mod answers;
 mod autopilot;
@@ -59,82 +62,82 @@ use datacentres::{Datacentres, Pool};
 use rpc::{Calls, Request};
 use std::borrow::Cow;
 
-/// The protocol with its settings.
+/// The Consul protocol and its settings.
 #[derive(Clone, Debug)]
 pub struct Consul {
     centres: Datacentres,
-    /// By datacentre.
+    /// The LAN pool of each datacenter.
     lans: Vec<Serf>,
     wan: Serf,
     services: u32,
     /// Raft's heartbeat and election timeout.
     raft_timeout: Duration,
     cleanup_dead_servers: bool,
-    /// How often a registration is forwarded at most. Only scenario formats 1 to 5 have a limit.
+    /// The maximum number of times a registration is forwarded. Only scenario formats 1 to 5 have a limit.
     max_hops: u32,
 }
 
-/// What one agent holds.
+/// The state of one agent.
 #[derive(Clone, Debug)]
 pub struct Node {
     me: NodeId,
     lan: serf::Node,
-    /// Only servers are in the WAN pool and have a catalog.
+    /// The agent's Serf instance in the WAN pool. `None` on a client.
     wan: Option<Box<serf::Node>>,
     server: Option<Box<Server>>,
-    /// Pools that it has left for good.
+    /// The number of pools that the agent has finished leaving.
     left: u32,
-    /// How often it has registered its service anew; on disk.
+    /// The number of times the agent has re-registered its service. Survives a restart.
     version: u32,
-    /// Whether the catalog has that.
+    /// Whether the catalog is known to have the current `version`.
     registered: bool,
-    /// The newest registration of each service that it has heard of.
+    /// The latest known registration version of each agent's service.
     heard: Table<()>,
-    /// The last answer to a question that was asked here.
+    /// The result of the latest lookup started at this agent.
     found: Option<Box<Found>>,
     calls: Calls,
 }
 
-/// What all agents keep together, pool by pool.
+/// Storage shared by all agents, holding the member lists of each pool.
 #[derive(Clone, Debug, Default)]
 pub struct Commons {
     lans: Vec<serf::Commons>,
     wan: serf::Commons,
 }
 
-/// What travels.
+/// A message between two Consul agents.
 #[derive(Clone, Debug)]
 pub enum Message {
-    /// Within a datacentre.
+    /// A Serf packet in a LAN pool.
     Lan(serf::Packet),
-    /// Between servers.
+    /// A Serf packet in the WAN pool.
     Wan(serf::Packet),
-    /// `agent` has registered its service for the `version`-th time; `hops` servers have passed it on.
+    /// Registers `version` of `agent`'s service. `hops` is the number of servers that have forwarded the request.
     Register { agent: NodeId, version: u32, hops: u32 },
-    /// The catalog has it.
+    /// Acknowledges a registration, with the version that is now in the catalog.
     Registered { version: u32 },
-    /// The leader lives, its catalog is at `index`, and these entries are new in it.
+    /// Catalog entries from the leader, whose catalog is at `index`.
     Replicate { index: u32, entries: Vec<(NodeId, Entry)> },
-    /// This server's catalog is behind the leader's.
+    /// A follower's request for the leader's whole catalog.
     Behind,
-    /// A service lookup, or a message of the leader election.
+    /// A service lookup, or a Raft heartbeat or election message.
     Ask(Asked),
-    /// There.
+    /// The result of a service lookup.
     Found(Box<Found>),
 }
 
-/// What timers say.
+/// An agent's timers.
 #[derive(Clone, Copy, Debug)]
 pub enum Timer {
-    /// One of the LAN pool's.
+    /// A Serf timer of the LAN pool.
     Lan(serf::Timer),
-    /// One of the WAN pool's.
+    /// A Serf timer of the WAN pool.
     Wan(serf::Timer),
-    /// Time to compare the own service with the catalog, or to retry a call.
+    /// Syncs the agent's service with the catalog, or retries an RPC.
     Sync,
-    /// Time for a leader to send heartbeats, and for a follower to check on them.
+    /// Makes the leader send heartbeats, and other servers check their election timeout.
     Lead,
-    /// Time for a leader to compare the catalog with the LAN pool.
+    /// Makes the leader reconcile the catalog with the LAN pool.
     Reconcile,
 }
 
@@ -229,7 +232,7 @@ impl Protocol for Consul {
                 serf.start(member, ctx, how);
             });
         }
-        // Whoever has lost its disk does not know how often it had registered: the catalog does.
+        // An agent that lost its disk must learn its registration version from the catalog.
         node.registered = how == Start::First || how != Start::Wiped && node.version == 0;
         self.start_timers(node, ctx, how);
     }
@@ -269,7 +272,7 @@ impl Protocol for Consul {
     fn alarm(&self, timer: Timer) -> Alarm<'_> {
         match timer {
             Timer::Lan(timer) => self.lans[0].alarm(timer),
-            // The turns that are shown are those of the LAN.
+            // Only the LAN pool's timer is displayed as the node's periodic round.
             Timer::Wan(timer) => Alarm { every: None, ..self.wan.alarm(timer) },
             Timer::Sync => Alarm::once("catalog sync"),
             Timer::Lead => Alarm::once("leader heartbeat"),
@@ -304,7 +307,8 @@ impl Protocol for Consul {
         self.wan.put_aside(packet).into_iter().map(|(urgency, piece)| (urgency, again(piece))).collect()
     }
 
-    /// Of which pool the stream was is not said: who has asked nobody there does not mind.
+    /// Notifies both pools, because a refusal does not say which one it belongs to. A pool that was not waiting for
+    /// `to` ignores it.
     fn refused(&self, node: &mut Node, ctx: &mut Ctx<'_>, to: NodeId) {
         node.calls.refused(ctx, to);
         node.server.iter_mut().for_each(|server| server.raft.followers.retain(|(follower, _)| *follower != to));
@@ -394,8 +398,8 @@ impl Protocol for Consul {
         Some(Cow::Owned(Census::of((1..=nodes).map(opinion).collect())))
     }
 
-    /// What a datacentre believes of its own, and of a server also what the servers of the others believe: the pools' own censuses,
-    /// of the WAN's without the neighbours, who are counted in the LAN's.
+    /// Adds up the beliefs about `subject` in its LAN pool and, for a server, in the WAN pool. Servers in the same
+    /// datacenter are in both pools, and count only in the LAN pool.
     fn opinion(&self, commons: &Commons, subject: NodeId) -> Option<Opinion> {
         let (centre, mut opinion) = (self.centres.of(subject), Opinion::unknown(self.centres.nodes_in_all()));
         opinion.tell(&self.lans[centre].opinion(&commons.lans[centre], self.centres.local(subject))?);
@@ -407,7 +411,7 @@ impl Protocol for Consul {
         Some(opinion)
     }
 
-    /// Those of both pools; of another server of its own datacentre, the LAN pool's.
+    /// Returns the suspicion countdowns of both pools. For a server in the same datacenter, only the LAN pool's counts.
     fn countdowns(&self, node: &Node) -> Vec<Countdown> {
         let in_pool = |pool: Pool, countdowns: Vec<Countdown>| {
             let global = move |one: Countdown| Countdown { subject: self.global(pool, node.me, one.subject), ..one };
@@ -465,12 +469,12 @@ impl Protocol for Consul {
 }
 
 impl Consul {
-    /// Which service a node runs.
+    /// Returns the number of the service that `node` runs, starting from 1.
     fn service(&self, node: NodeId) -> u32 {
         node.index() as u32 % self.services + 1
     }
 
-    /// Takes a registration over if it is new here.
+    /// Records and reports a registration if it is new to this agent.
     fn learn(&self, node: &mut Node, ctx: &mut Ctx<'_>, update: Update, from: NodeId, means: Means) {
         if update.version == 0 {
             return;
@@ -488,7 +492,7 @@ impl Consul {
 }
 
 impl Node {
-    /// What stands on its own disk.
+    /// Restores the agent's knowledge of its own registration from disk.
     fn hear_own(&mut self) {
         if self.version > 0 {
             let own = Update { subject: self.me, version: self.version };

@@ -1,4 +1,4 @@
-//! What passes between an agent and the Serf agents that it has, one in each of its pools: it asks them, and does what they want done.
+//! Runs an agent's Serf instances, one per pool, and handles their effects.
 
 use super::datacentres::Pool;
 use super::{Commons, Consul, Ctx, Message, Node, Timer};
@@ -6,8 +6,8 @@ use crate::protocol::{Belief, Context, Effect, NodeId, Note, Order, Protocol, Re
 use crate::protocols::serf::{self, Serf};
 
 impl Consul {
-    /// Makes room for all agents. A pool always has a first member, as a cluster of its own; nobody is in that of a datacentre
-    /// that is absent as a whole.
+    /// Initializes the member lists of all pools. A Serf cluster always starts with its first member up, so that member
+    /// is crashed again if its whole datacenter is absent at the start.
     pub(super) fn make_room(&self, commons: &mut Commons) {
         commons.lans.resize_with(self.lans.len(), serf::Commons::default);
         for (centre, (lan, commons)) in self.lans.iter().zip(&mut commons.lans).enumerate() {
@@ -20,7 +20,8 @@ impl Consul {
         self.wan.found(&mut commons.wan);
     }
 
-    /// Lets a pool's agent do something, and does what it wants done. Nothing, if this node is not in the pool.
+    /// Runs `act` on this agent's Serf instance in `pool`, and handles its effects. Does nothing if the agent is not in
+    /// that pool.
     pub(super) fn ask_pool(
         &self,
         node: &mut Node,
@@ -30,7 +31,7 @@ impl Consul {
     ) {
         let centre = self.centres.of(ctx.me);
         let Some(local) = self.local(pool, ctx.me, ctx.me) else { return };
-        // User events are not updates of the catalog, so a duplicate must not count as a redundant message.
+        // User events are not catalog updates, so a duplicate must not count as a redundant message.
         let (effect, marks) = (ctx.effect, ctx.mark_count());
         let wants = match (pool, &mut node.wan) {
             (Pool::Lan, _) => {
@@ -43,7 +44,7 @@ impl Consul {
             (Pool::Wan, None) => return,
         };
         ctx.effect = effect;
-        // Of a server's two pools, the listings follow the LAN.
+        // The Code view follows only the LAN pool, so drop the marks of the WAN pool.
         let me = ctx.me;
         ctx.retain_marks(marks, |mark| {
             if mark.subject != NodeId::NOBODY {
@@ -54,7 +55,7 @@ impl Consul {
         wants.into_iter().for_each(|want| self.pass(node, ctx, pool, want));
     }
 
-    /// Does what a pool's agent wants done.
+    /// Handles one effect of the Serf instance in `pool`.
     pub(super) fn pass(&self, node: &mut Node, ctx: &mut Ctx<'_>, pool: Pool, want: Effect<Serf>) {
         let name = |local| self.global(pool, ctx.me, local);
         match (want, pool) {
@@ -64,7 +65,7 @@ impl Consul {
             (Effect::Timer(after, timer), Pool::Wan) => ctx.set_timer(after, Timer::Wan(timer)),
             (Effect::Note(Note::Believes { subject, belief, source }), _) => {
                 let (subject, source) = (name(subject), if source == NodeId::NOBODY { source } else { name(source) });
-                // A server is in both pools, and a neighbour's fate is the LAN's to tell.
+                // Servers in the same datacenter share both pools. Report only the LAN pool's belief about them.
                 if pool == Pool::Lan || self.centres.of(subject) != self.centres.of(ctx.me) {
                     ctx.note(Note::Believes { subject, belief, source });
                 }
@@ -73,7 +74,7 @@ impl Consul {
                     self.sync_soon(node, ctx);
                 }
             }
-            // The only user event announces a new leader.
+            // Consul's only user event is the announcement of a new leader.
             (Effect::Note(Note::Learned { .. }), _) => self.sync_soon(node, ctx),
             (Effect::Quit, _) => {
                 node.left += 1;
@@ -84,7 +85,7 @@ impl Consul {
             (Effect::Again(_), _) => unreachable!("`within` spells it out"),
             (Effect::Fault(why), _) => ctx.fail(&why),
             (Effect::Say(answer), _) => ctx.say(answer),
-            // No timer of memberlist's follows the clock knob.
+            // memberlist never sets ticks (timers that follow the `clock` setting). Other notes are dropped.
             (Effect::Tick(..) | Effect::Note(_), _) => {}
         }
     }
@@ -95,7 +96,7 @@ impl Consul {
         }
     }
 
-    /// An operator's order about another agent, in each pool that both are in.
+    /// Runs an operator's command about another agent, in each pool that contains both agents.
     pub(super) fn order_about(&self, node: &mut Node, ctx: &mut Ctx<'_>, request: Request<'_>) {
         for pool in [Pool::Lan, Pool::Wan] {
             if let Some(other) = self.local(pool, ctx.me, request.other).filter(|_| request.other != ctx.me) {

@@ -25,7 +25,7 @@ pub enum RaftMessage {
     },
     /// The reply to a heartbeat.
     Ack,
-    /// Carries the term and index of the candidate's catalog.
+    /// Requests a vote. `progress` is the term and index of the candidate's catalog.
     RequestVote {
         progress: (u32, u32),
     },
@@ -34,7 +34,7 @@ pub enum RaftMessage {
     },
 }
 
-/// Servers of one datacenter. It has at most 255, numbered consecutively, so the low byte of an ID identifies each.
+/// A bit set of one datacenter's servers. There are at most 255 with consecutive IDs, so the low byte identifies each.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct ServerSet([u8; 32]);
 
@@ -60,13 +60,14 @@ pub struct Raft {
     /// The servers that count toward the quorum. Empty on a server that has not joined yet.
     pub voters: Vec<NodeId>,
     pub leader: Option<NodeId>,
-    /// The latest leader that it has known. Only the log needs it.
+    /// The most recent leader known to this server. Used only to report a takeover.
     last_leader: NodeId,
     /// The votes for this server. Empty unless it is a candidate.
     votes: Vec<NodeId>,
-    /// The servers that granted or denied their vote in its latest candidacy, until it follows a leader. For drawing.
+    /// The servers that granted or denied their vote in this server's latest candidacy, for display. Cleared when it
+    /// follows a leader.
     pub(super) ballots: Vec<(NodeId, bool)>,
-    /// When the election timer was last restarted, and when it fires next.
+    /// When the election timer was last restarted.
     restarted_at: Instant,
     deadline: Instant,
     /// When this server last heard from a leader or granted a vote.
@@ -118,8 +119,9 @@ impl Raft {
         self.restarted_at = ctx.steady;
     }
 
-    /// Returns the wait from a voter's last contact or candidacy to its next candidacy. If its next check comes too
-    /// early to fail, the wait ends at the latest possible time of the check after that.
+    /// Returns a voter's election timeout for display: the wait from its last leader contact or candidacy to its next
+    /// candidacy. If the next check is too early to start an election, assumes the latest possible time for the one
+    /// after it.
     pub(super) fn election_timeout(&self, me: NodeId, now: Instant, timeout: Duration) -> Option<Wait> {
         let start = self.heard_at.unwrap_or(self.restarted_at);
         let end = if self.deadline.since(start) < timeout { self.deadline + timeout * 2 } else { self.deadline };
@@ -127,7 +129,8 @@ impl Raft {
         (self.leader != Some(me) && self.voters.contains(&me)).then_some(wait)
     }
 
-    /// Returns the votes of the latest candidacy against a majority, and its refusals against what rules one out.
+    /// Returns the granted and denied votes of the latest candidacy, each with the count that would decide the
+    /// election.
     pub(super) fn tallies(&self) -> impl Iterator<Item = Count> {
         let voters = self.voters.len() as u32;
         let cast = |granted| self.ballots.iter().filter(|ballot| ballot.1 == granted).map(|ballot| ballot.0).collect();
@@ -142,7 +145,7 @@ impl Raft {
         }
     }
 
-    /// Adds the state to a run's digest.
+    /// Adds the election state to the run's state hash.
     pub fn fingerprint(&self, print: &mut Fingerprint) {
         print.add(u64::from(self.term) << 32 | u64::from(self.leader.map_or(0, NodeId::number)));
         print.add(self.deadline.micros());
@@ -151,7 +154,7 @@ impl Raft {
 }
 
 impl Consul {
-    /// A server's periodic work: the leader sends heartbeats, and the others watch their election timers.
+    /// Runs a server's periodic Raft work: the leader sends heartbeats, and the others check their election timers.
     pub(super) fn raft_tick(&self, node: &mut Node, ctx: &mut Ctx<'_>) {
         let Some(server) = &mut node.server else { return };
         let (raft, now, timeout) = (&mut server.raft, ctx.steady, self.raft_timeout);
@@ -195,7 +198,7 @@ impl Consul {
         let Some(server) = &mut node.server else { return };
         let raft = &mut server.raft;
         raft.step_down();
-        // `bootstrap_expect`: a new cluster forms once all of its servers have met.
+        // As with `bootstrap_expect`, a new cluster forms once all of its servers have found each other.
         let servers = || self.centres.servers(self.centres.of(node.me));
         if raft.voters.is_empty() && servers().all(|other| self.belief(ctx.commons, ctx.me, other) == Belief::Alive) {
             raft.voters = servers().collect();

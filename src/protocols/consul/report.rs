@@ -1,4 +1,4 @@
-//! Describes Consul for drawing.
+//! Reports Consul's state and messages for display.
 
 use super::answers::Asked;
 use super::catalog::{Entry, Health};

@@ -1,4 +1,4 @@
-//! Calls to servers, and when an agent repeats them.
+//! RPCs to servers, their retries, and the schedule of catalog syncs.
 //!
 //! A call that finds a dead server is retried on another (`agent/consul/client.go: RPC`), and a server without a leader
 //! holds a write (`rpc.go: forward`), each for up to seven seconds. A registration that still fails waits for the
@@ -11,7 +11,7 @@ use crate::fingerprint::Fingerprint;
 use crate::protocol::{NodeId, Start};
 use crate::time::{Duration, Instant};
 
-/// `rpc_hold_timeout`.
+/// How long a call keeps being retried (`rpc_hold_timeout`).
 const HOLD_TIMEOUT: Duration = Duration::from_secs(7);
 /// The longest pause before a retry (`JitterFraction`).
 const RETRY_JITTER: Duration = Duration::from_micros(HOLD_TIMEOUT.micros() / 16);
@@ -20,11 +20,11 @@ const SERVER_UP_INTERVAL: Duration = Duration::from_secs(3);
 /// Larger clusters spread their syncs over more time (`scaleThreshold`).
 const SCALE_THRESHOLD: usize = 128;
 
-/// What a call asks for.
+/// The request in an RPC.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Request {
     Lookup(Asked),
-    /// `hops` servers have forwarded it.
+    /// Registers `version` of `agent`'s service. `hops` is the number of servers that have forwarded the request.
     Register {
         agent: NodeId,
         version: u32,
@@ -32,23 +32,23 @@ pub enum Request {
     },
 }
 
-/// A call that may have to be repeated.
+/// A pending RPC that may need to be retried.
 #[derive(Clone, Debug)]
 struct Call {
     request: Request,
     expires: Instant,
     /// The servers that were tried, the current one last.
     tried: Vec<NodeId>,
-    /// `None` while a reply is expected.
+    /// When to retry, or `None` while waiting for a reply.
     retry_at: Option<Instant>,
 }
 
-/// An agent's open calls and its sync schedule.
+/// An agent's pending RPCs and its sync schedule.
 #[derive(Clone, Debug, Default)]
 pub struct Calls {
     open: Vec<Call>,
     next_sync: Instant,
-    /// The number of [`Timer::Sync`] that have yet to fire.
+    /// The number of pending [`Timer::Sync`] timers.
     timers: u32,
 }
 
@@ -58,7 +58,7 @@ impl Calls {
         self.open.iter().any(|call| matches!(call.request, Request::Lookup(_)))
     }
 
-    /// Forgets a call that was answered.
+    /// Removes the pending call for `request`, which has been answered.
     pub fn finish(&mut self, request: Request) {
         if let Some(position) = self.open.iter().position(|call| call.request == request) {
             self.open.remove(position);
@@ -81,14 +81,15 @@ impl Calls {
         }
     }
 
-    /// Sets a timer and returns its deadline. A drifting clock rounds timers, so it fires a millisecond after that.
+    /// Sets a timer and returns its deadline. The timer fires 1 ms later, so that rounding on a drifting clock cannot
+    /// make it early.
     fn wake_after(&mut self, ctx: &mut Ctx<'_>, wait: Duration) -> Instant {
         self.timers += 1;
         ctx.set_timer(wait + Duration::from_millis(1), Timer::Sync);
         ctx.steady + wait
     }
 
-    /// Adds the state to a run's digest.
+    /// Adds the pending calls and the sync schedule to the run's state hash.
     pub fn fingerprint(&self, print: &mut Fingerprint) {
         print.add(self.next_sync.micros());
         self.open.iter().for_each(|call| print.add(call.retry_at.unwrap_or(call.expires).micros()));
@@ -101,7 +102,7 @@ pub fn jitter(ctx: &mut Ctx<'_>, max: Duration) -> Duration {
 }
 
 impl Consul {
-    /// Starts a call.
+    /// Starts an RPC, and drops the pending ones that have expired.
     pub(super) fn call(&self, node: &mut Node, ctx: &mut Ctx<'_>, request: Request) {
         node.calls.open.retain(|call| ctx.steady < call.expires);
         self.attempt(
@@ -111,8 +112,8 @@ impl Consul {
         );
     }
 
-    /// Ends the calls that were waiting for `server`, whose connection has timed out. That takes longer than a call is
-    /// retried, so a lookup fails, and a registration waits for the next full sync.
+    /// Ends the expired calls that were waiting for `server`, whose connection has timed out. It is too late to retry
+    /// them, so a lookup fails, and a registration waits for the next full sync.
     pub(super) fn fail_calls(&self, node: &mut Node, ctx: &mut Ctx<'_>, server: NodeId) {
         let has_failed = |call: &mut Call| call.tried.last() == Some(&server) && call.expires <= ctx.steady;
         for call in node.calls.open.extract_if(.., has_failed).collect::<Vec<_>>() {
@@ -178,7 +179,8 @@ impl Consul {
         }
     }
 
-    /// Returns a random delay below `interval`, plus one `interval` for each doubling beyond the threshold.
+    /// Returns a random delay below `interval`. The range grows by one `interval` for each doubling of the datacenter's
+    /// size beyond [`SCALE_THRESHOLD`].
     fn stagger(&self, ctx: &mut Ctx<'_>, interval: Duration) -> Duration {
         let agents = self.centres.nodes(self.centres.of(ctx.me)).len();
         let doublings = agents.div_ceil(SCALE_THRESHOLD).next_power_of_two().ilog2();

@@ -5,8 +5,9 @@ use super::{Consul, Message, Node, swim};
 use crate::protocol::{Connection, Protocol, Wire};
 use crate::time::Duration;
 
-/// Bytes of a call, and of each entry of the catalog in it.
+/// The base size of an RPC in bytes.
 const CALL: u32 = 200;
+/// The size of each catalog entry in an RPC, in bytes.
 const ENTRY: u32 = 150;
 
 /// Calls share a pooled yamux session, which is dialed within 10 s (`agent/pool/pool.go`). It closes when a keepalive,
@@ -16,7 +17,7 @@ const RPC: Connection =
 /// Raft has connections of its own, with one timeout for dialing and for each call (`agent/consul/server.go`).
 const RAFT_TIMEOUT: Duration = Duration::from_secs(10);
 const RAFT: Connection = Connection::PERSISTENT.channel(1).connect_timeout(RAFT_TIMEOUT).user_timeout(RAFT_TIMEOUT);
-/// Entries do not hold up heartbeats (hashicorp/raft `replication.go`).
+/// Replication has its own connection, so that it does not delay heartbeats (hashicorp/raft `replication.go`).
 const REPLICATION: Connection = RAFT.channel(2);
 
 impl Consul {
@@ -37,7 +38,7 @@ impl Consul {
         }
     }
 
-    /// Describes a message to the network.
+    /// Returns a message's kind, size and transport.
     pub(super) fn measure(&self, message: &Message) -> Wire {
         let call = |kind: usize, entries: usize, tells| Wire {
             kind: (swim::KINDS.len() + kind) as u8,
