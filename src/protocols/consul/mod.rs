@@ -100,6 +100,7 @@ pub struct Node {
 
 /// Storage shared by all agents, holding the member lists of each pool.
 #[derive(Clone, Debug, Default)]
+#[doc(alias = "shared storage")]
 pub struct Commons {
     lans: Vec<serf::Commons>,
     wan: serf::Commons,

@@ -51,6 +51,7 @@ impl Message {
     ///
     /// memberlist handles pings and acks immediately but queues updates, with alive messages first (`net.go:
     /// handleCommand`).
+    #[doc(alias = "defer")]
     pub fn put_aside(&mut self) -> Vec<(Urgency, Self)> {
         if self.body.is_stream() {
             return Vec::new();
@@ -132,6 +133,7 @@ fn raw(length: u32) -> u32 {
 /// A membership update: memberlist's alive, suspect or dead message. Packed into eight bytes, because millions may be
 /// queued.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[doc(alias = "membership update")]
 pub struct Fact {
     subject: u16,
     source: u16,

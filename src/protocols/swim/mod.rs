@@ -427,6 +427,7 @@ impl Protocol for Swim {
 
 impl Swim {
     /// Initializes the member lists of all nodes. Later calls do nothing.
+    #[doc(alias = "initialize")]
     pub fn found(&self, commons: &mut Views<Standing>) {
         let everybody = if self.config.formed { Standing::alive(1) } else { Standing::UNKNOWN };
         commons.found(self.config.nodes, self.config.present, everybody);

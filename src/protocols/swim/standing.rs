@@ -23,6 +23,7 @@ pub enum State {
 /// For a suspect, it also holds the index of the suspicion. That saves a search, because half of all updates at the
 /// peak of a failure are about suspects.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[doc(alias = "member state")]
 pub struct Standing {
     code: u16,
     /// The index in the holder's list of suspicions. Meaningless to other nodes, so it is not serialized.
