@@ -1,8 +1,9 @@
-//! Anti-entropy standing alone: nodes only compare. Slower than rumors and sure: whoever can be reached ends up with
-//! everything.
+//! Anti-entropy as a standalone protocol. It is slower than rumor mongering, but every reachable node eventually gets
+//! every update.
 //!
-//! Every interval a node compares with one random neighbour, as [`crate::kit::repair`] draws it. With more than one key,
-//! a write does not replace the one before it: that is what Scuttlebutt's budget and orders are about.
+//! In each interval, a node compares its entries with one random neighbor; [`crate::kit::repair`] shows the messages.
+//! With several keys per writer, updates can pile up instead of replacing each other, which is where Scuttlebutt's
+//! budget and orders matter.
 //!
 //! Source: Demers et al. 1987, section 1.3 (“simple epidemics”); van Renesse et al. 2008.
 
@@ -21,25 +22,25 @@ use crate::protocol::{
 use crate::settings::Settings;
 use crate::time::Duration;
 
-/// The protocol with its settings.
+/// The anti-entropy protocol and its settings.
 #[derive(Clone, Debug)]
 pub struct AntiEntropy {
     interval: Duration,
     replicas: Replicas,
-    /// Writers whose keys all replicas have from the start; 0 for none.
+    /// The number of writers whose keys every replica starts with, or 0 without preloading.
     preloaded: u32,
 }
 
-/// What timers say.
+/// The timers of a node.
 #[derive(Clone, Copy, Debug)]
 pub enum Timer {
-    /// Time to compare.
+    /// Starts an exchange with a random neighbor.
     Turn,
-    /// A deletion has become old.
+    /// Purges expired tombstones.
     Purge,
 }
 
-/// The most rows that all replicas together may start with: some 300 MB.
+/// The maximum number of preloaded rows across all replicas, which take about 300 MB.
 const MOST_PRELOADED: u64 = 8_000_000;
 
 impl Protocol for AntiEntropy {

@@ -1,4 +1,4 @@
-//! A master that everybody polls: what gossip is measured against.
+//! A central server (the master) that every node polls. This is the baseline for comparisons with gossip.
 //!
 //! ```text
 //!   every node   Poll(tag)     ───▶ master    every interval
@@ -6,10 +6,9 @@
 //!   a writer     Write(update) ───▶ master    at once, then every interval until an answer shows it
 //! ```
 //!
-//! Node 1 is the master, whatever the neighbour lists say. Its load is the sum of everybody's polls, and while it is down
-//! nobody learns anything new. The tag is a hash over the table, as in HTTP's conditional GET (RFC 9110, section 13.1.2:
-//! `If-None-Match`); so a master that has lost its disk is told again by the writers, once an answer lacks what they
-//! wrote.
+//! Node 1 is the master, regardless of the topology. It handles every node's polls, and no update spreads while it is
+//! down. The tag is a hash of the table, like the ETag in HTTP's conditional GET (RFC 9110, section 13.1.2:
+//! `If-None-Match`). If the master loses its disk, writers see that its answers lack their updates, and resend them.
 
 mod listing;
 mod report;
@@ -26,41 +25,43 @@ use crate::settings::Settings;
 use crate::time::Duration;
 use serde::{Deserialize, Serialize};
 
-/// The node that everybody polls.
+/// The server that all other nodes poll.
 pub const MASTER: NodeId = NodeId::new(1);
 
 /// Bytes of a tag on the wire.
 const TAG_BYTES: u32 = 8;
 
-/// The protocol with its settings.
+/// The central server protocol and its settings.
 #[derive(Clone, Debug)]
 pub struct Central {
     interval: Duration,
     value_bytes: u32,
 }
 
-/// What one node holds: its table. A row is marked while this node's telling it matters: all rows at the master, and
-/// elsewhere what the node wrote until the master has it.
+/// The state of one node.
+///
+/// A row is marked while this node is responsible for spreading it. The master marks every row, and other nodes mark
+/// their own writes until the master has them.
 #[derive(Clone, Debug)]
 pub struct Node {
     table: Table<bool>,
     is_master: bool,
 }
 
-/// What travels.
+/// A message between a node and the master.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub enum Message {
-    /// What is new? The tag is that of the asker's table.
+    /// Asks the master for updates. Carries the tag (hash) of the sender's table.
     Poll(u64),
-    /// Everything the master has.
+    /// Answers a poll with the master's entire table.
     Answer(Updates),
-    /// The asker has it all.
+    /// Answers a poll whose tag matches the master's table.
     Unchanged,
-    /// Something new, for the master.
+    /// Sends a write to the master.
     Write(Told),
 }
 
-/// The only timer: time to poll.
+/// The timer that makes a node poll the master.
 #[derive(Clone, Copy, Debug)]
 pub struct Turn;
 
@@ -236,7 +237,7 @@ fn hear(node: &mut Node, ctx: &mut Context<'_, Central>, told: Told, from: NodeI
     }
 }
 
-/// Takes one update if it is newer; the answer is whether it was.
+/// Stores an update if it is newer than the local version. Returns `true` if it was stored.
 fn learn(node: &mut Node, ctx: &mut Context<'_, Central>, told: Told, from: NodeId, means: Means) -> bool {
     let mark = node.is_master || means == Means::Own;
     let Some(replaced) = node.table.take(&told, Keys::ONE, ctx.frozen_round.unwrap_or(0), mark) else {
@@ -252,7 +253,7 @@ fn learn(node: &mut Node, ctx: &mut Context<'_, Central>, told: Told, from: Node
     true
 }
 
-/// The master has shown what it holds; the rest of what this node wrote it needs to be told.
+/// Marks this node's writes for resending if the master lacks them, and unmarks those that it `holds`.
 fn confirm(node: &mut Node, ctx: &mut Context<'_, Central>, holds: impl Fn(Update) -> bool) {
     let me = ctx.me;
     for row in node.table.rows_mut().iter_mut().filter(|row| row.mark || row.update.subject == me) {
@@ -264,7 +265,7 @@ fn confirm(node: &mut Node, ctx: &mut Context<'_, Central>, holds: impl Fn(Updat
     }
 }
 
-/// A hash over a table; equal tables have equal tags.
+/// Returns a hash of a table's writers and versions. Equal tables have equal tags.
 fn tag<'a>(rows: impl Iterator<Item = &'a Row<bool>>) -> u64 {
     let hash = |Update { subject, version }: Update| mix(u64::from(subject.number()) << 32 | u64::from(version));
     rows.fold(0, |tag, row| tag ^ hash(row.update))

@@ -1,14 +1,16 @@
-//! Heartbeats to everybody, the simplest failure detector: who has been silent for too long is taken for dead.
+//! All-to-all heartbeats, sent directly to every neighbor. For gossiped ones, see [`heartbeats`](super::heartbeats).
+//!
+//! This is the simplest failure detector: a node that is silent for too long is declared dead.
 //!
 //! ```text
 //!   every interval     Heartbeat ───▶ each neighbour
 //!   silence > timeout  dead           a later heartbeat takes it back
 //! ```
 //!
-//! Every node judges for itself: nothing is agreed on, and nobody asks again. Lost heartbeats in a row make a false verdict,
-//! and one of n nodes sends n - 1 messages an interval. That is what SWIM was made against (Das, Gupta, Motivala 2002, section
-//! 2), and the baseline that van Renesse, Minsky and Hayden 1998 gossip instead of. A heartbeat also carries the newest of
-//! what its sender wrote.
+//! Each node decides on its own, without agreement or a second probe. A run of lost heartbeats causes a false positive,
+//! and each of n nodes sends n - 1 messages per interval. SWIM was designed to avoid these problems (Das, Gupta,
+//! Motivala 2002, section 2), and van Renesse, Minsky and Hayden 1998 replace this scheme with gossip. A heartbeat also
+//! carries its sender's latest update.
 
 mod listing;
 mod report;
@@ -26,7 +28,7 @@ use crate::time::{Duration, Instant};
 use serde::{Deserialize, Serialize};
 use std::borrow::Cow;
 
-/// The protocol with its settings.
+/// The all-to-all heartbeat protocol and its settings.
 #[derive(Clone, Debug)]
 pub struct Heartbeat {
     nodes: u32,
@@ -34,17 +36,17 @@ pub struct Heartbeat {
     timeout: Duration,
 }
 
-/// What one node holds.
+/// The state of one node.
 #[derive(Clone, Debug, Default)]
 pub struct Node {
     me: NodeId,
-    /// What it last heard of each node that sends to it, in order of their numbers.
+    /// The last heartbeat from each node that sends to this one, sorted by node ID.
     heard: Vec<Heard>,
-    /// How many updates it has written.
+    /// The number of updates that this node has written.
     written: u32,
 }
 
-/// The last heartbeat of a neighbour.
+/// The last heartbeat received from a neighbor.
 #[derive(Clone, Copy, Debug)]
 struct Heard {
     from: NodeId,
@@ -52,18 +54,18 @@ struct Heard {
     written: u32,
 }
 
-/// A heartbeat: who sends it, and how many updates it has written.
+/// A heartbeat, with its sender and the number of updates that the sender has written.
 #[derive(Clone, Copy, Debug, Serialize, Deserialize)]
 pub struct Beat {
     sender: NodeId,
     written: u32,
 }
 
-/// Time to send and to look who is silent.
+/// The timer that makes a node send heartbeats and check for timeouts.
 #[derive(Clone, Copy, Debug)]
 pub struct Turn;
 
-/// What one node takes another for.
+/// The status of a peer, as seen by one node.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Verdict(Belief);
 
@@ -79,9 +81,9 @@ impl From<Verdict> for u32 {
     }
 }
 
-/// Sender and count.
+/// Bytes of a heartbeat on the wire: the sender's ID and its update count.
 const BYTES: u32 = 8;
-/// With more nodes, heartbeats to everybody are millions a second.
+/// The maximum cluster size. At this size, all-to-all heartbeats already take millions of messages per interval.
 const MOST_NODES: u32 = 2_000;
 
 type Ctx<'a> = Context<'a, Heartbeat>;
@@ -122,7 +124,7 @@ impl Protocol for Heartbeat {
         ctx.commons.found(self.nodes, self.nodes, Verdict(Belief::Alive));
         let now = ctx.steady;
         let heard = |from| Heard { from, at: now, written: 0 };
-        // A real node has only its own list, and expects its neighbors to list it too.
+        // A real node knows only its own neighbor list, so it assumes that links are symmetric.
         let sends_here = |peer: &NodeId| match ctx.is_simulated() {
             true => ctx.topology.has_link(*peer, ctx.me),
             false => ctx.topology.has_link(ctx.me, *peer),
@@ -263,7 +265,7 @@ impl Node {
     }
 }
 
-/// Changes what this node takes another for, and says so. Returns whether that is a change.
+/// Sets this node's status for `subject`. If the status changed, reports the change and returns `true`.
 fn judge(ctx: &mut Ctx<'_>, subject: NodeId, belief: Belief) -> bool {
     let changes = ctx.commons.get(ctx.me, subject).0 != belief;
     if changes {

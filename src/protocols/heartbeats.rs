@@ -1,15 +1,18 @@
-//! Heartbeats that travel by gossip: each member counts, and passes on the highest counts that it has heard.
+//! Gossiped heartbeat counters. For all-to-all heartbeats, see [`heartbeat`](super::heartbeat).
+//!
+//! Each member increments its own counter, and gossips the highest counter it has seen for every member.
 //!
 //! ```text
 //!   every interval     its own count + 1, then all counts ───▶ one random neighbour, which keeps the higher ones
 //!   no higher count    for a timeout: dead, and no longer told; after the cleanup wait: forgotten
 //! ```
 //!
-//! One message per node and interval, where heartbeats to everybody are n - 1 (van Renesse, Minsky, Hayden 1998). Who is dead is not yet
-//! forgotten, because others may still tell the last count: it would seem new. After two timeouts nobody does.
+//! Each node sends one message per interval, instead of the n - 1 of all-to-all heartbeats (van Renesse, Minsky, Hayden
+//! 1998). A dead member is not forgotten at once, because peers may still gossip its last counter, which would then
+//! look new. The paper waits for two timeouts in total.
 //!
-//! Instead of by a timeout, each node may judge by the rhythm in which it hears of another (Hayashibara et al. 2004). Who loses its disk
-//! counts from 1 again, and is not believed until it is forgotten: that is what Cassandra has generations for.
+//! A phi accrual detector (Hayashibara et al. 2004) can replace the fixed timeout. A node that loses its disk counts
+//! from 1 again, so peers ignore its counter until they forget the old one. Cassandra solves this with generations.
 
 mod listing;
 mod report;
@@ -28,58 +31,58 @@ use crate::time::Duration;
 use std::borrow::Cow;
 use std::rc::Rc;
 
-/// The protocol with its settings.
+/// The gossiped heartbeat protocol and its settings.
 #[derive(Clone, Debug)]
 pub struct Heartbeats {
     nodes: u32,
     interval: Duration,
     detector: Detector,
-    /// The wait between a verdict and forgetting, as a multiple of the silence that caused the verdict.
+    /// The delay between declaring a member dead and forgetting it, as a multiple of its silence when declared dead.
     cleanup: f64,
 }
 
-/// What tells the dead from the silent.
+/// The rule for declaring a silent member dead.
 #[derive(Clone, Copy, Debug)]
 enum Detector {
     Timeout(Duration),
-    /// φ, by the two formulas that go by that name.
+    /// A φ threshold, assuming normally distributed intervals. `Exponential` uses Cassandra's formula instead.
     Normal(f64),
     Exponential(f64),
 }
 
-/// What one node holds.
+/// The state of one node.
 #[derive(Clone, Debug)]
 pub struct Node {
     me: NodeId,
-    /// Its own counts: on disk.
+    /// This node's own counters. They are persisted, so they survive a restart.
     own: Count,
     members: Vec<Member>,
 }
 
-/// What travels of one member: how often its heart has beaten, and how many updates it has written.
+/// The gossiped counters of one member: its heartbeats and its writes.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Count {
     beats: u32,
     written: u32,
 }
 
-/// What a node has of another.
+/// A node's record of another member.
 #[derive(Clone, Copy, Debug, Default)]
 struct Member {
     heard: Count,
     rhythm: Rhythm,
-    /// After how long a silence it was taken for dead.
+    /// How long the member had been silent when it was declared dead.
     patience: Duration,
 }
 
-/// All counts that somebody tells, by member: no beats of those that it does not tell of.
+/// A gossip message: the counters of all members, by node index. Omitted members have zero heartbeats.
 pub type List = Rc<[Count]>;
 
-/// Time to tell, and to look who is silent.
+/// The timer that makes a node check for silent members and gossip its counters.
 #[derive(Clone, Copy, Debug)]
 pub struct Turn;
 
-/// What one node takes another for.
+/// The status of a peer, as seen by one node.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Verdict(Belief);
 
@@ -95,10 +98,11 @@ impl From<Verdict> for u32 {
     }
 }
 
-/// An address and a count: section 3 of the 1998 paper. The number of updates takes four more.
+/// Bytes per member on the wire: an address and a heartbeat counter (van Renesse et al. 1998, section 3).
 const ENTRY: u32 = 8;
+/// Extra bytes for the update count of a member that has written.
 const WRITTEN: u32 = 4;
-/// Every message tells of everybody, and everybody has a list of all.
+/// The maximum cluster size. Every message and every node's state grow with the number of members.
 const MOST_NODES: u32 = 2_000;
 
 type Ctx<'a> = Context<'a, Heartbeats>;
@@ -142,7 +146,8 @@ impl Protocol for Heartbeats {
     }
 
     fn horizon(settings: &Settings) -> Option<Duration> {
-        // Higher counts come by detours, some two intervals apart. By then also those who heard of a node less often than others have given it up.
+        // Counters arrive indirectly, about two intervals apart. This leaves time for the nodes that heard of a member
+        // least often to declare it dead too.
         let by_rhythm = settings.time("interval") * (20 + 12 * u64::from(settings.int("phi-threshold")));
         Some(if settings.choice("detector") == "timeout" { settings.time("timeout") * 2 } else { by_rhythm })
     }
@@ -151,10 +156,10 @@ impl Protocol for Heartbeats {
         Node { me, own: Count::default(), members: Vec::new() }
     }
 
-    /// It takes all for alive, until they have been silent for too long.
+    /// Starts with every member considered alive.
     fn start(&self, node: &mut Node, ctx: &mut Ctx<'_>, _: Start) {
         ctx.commons.found(self.nodes, self.nodes, Verdict(Belief::Alive));
-        // Counts come in turn or by detours: how much that strays is not known yet.
+        // The spread of arrival intervals is not known yet, so assume a standard deviation of one interval.
         let rhythm = Rhythm::new(ctx.steady, self.interval, self.interval);
         node.members = vec![Member { rhythm, ..Member::default() }; self.nodes as usize];
         for other in (1..=self.nodes).map(NodeId::new) {
@@ -294,7 +299,7 @@ impl Protocol for Heartbeats {
 }
 
 impl Heartbeats {
-    /// Takes for dead whose count has stood still for too long, and forgets who has been dead for the cleanup wait.
+    /// Declares members dead whose counters have stalled, and forgets dead members after the cleanup wait.
     fn look_who_is_silent(&self, node: &mut Node, ctx: &mut Ctx<'_>) {
         for (place, member) in node.members.iter_mut().enumerate() {
             let subject = NodeId::at(place);
@@ -337,7 +342,7 @@ impl Heartbeats {
 }
 
 impl Node {
-    /// The highest counts that it has of anybody.
+    /// Returns the highest counters that this node has seen for `subject`.
     fn count(&self, subject: NodeId) -> Count {
         match subject {
             NodeId::NOBODY => Count::default(),
@@ -347,7 +352,7 @@ impl Node {
     }
 }
 
-/// Changes what this node takes another for, and says so. Returns whether that is a change.
+/// Sets this node's status for `subject`. If the status changed, reports the change and returns `true`.
 fn judge(ctx: &mut Ctx<'_>, subject: NodeId, belief: Belief) -> bool {
     let changes = ctx.commons.get(ctx.me, subject).0 != belief;
     if changes {
@@ -357,7 +362,7 @@ fn judge(ctx: &mut Ctx<'_>, subject: NodeId, belief: Belief) -> bool {
     changes
 }
 
-/// Of how many members the inspector shows the counts.
+/// The maximum number of members whose counters the node inspector shows.
 const SHOWN: usize = 50;
 
 const KNOBS: &[Knob] = &[

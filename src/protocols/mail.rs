@@ -1,11 +1,11 @@
-//! Direct mail: who writes something tells everybody it knows, once.
+//! Direct mail: the writer sends each update once to every neighbor.
 //!
 //! ```text
 //!   writer     Mail(update) ───▶ each neighbour      nobody passes it on, nobody says thank you
 //! ```
 //!
-//! Quick and cheap, and nobody notices what gets lost: a letter on the way, or a node that was down. So anti-entropy may
-//! run beside it (see [`crate::kit::repair`]).
+//! This is fast and cheap, but an update is silently missed if a message is lost or a node is down. Anti-entropy can
+//! run as a backup (see [`crate::kit::repair`]).
 //!
 //! Source: Demers et al. 1987, section 1.2.
 
@@ -26,32 +26,32 @@ use crate::settings::Settings;
 use crate::time::Duration;
 use serde::{Deserialize, Serialize};
 
-/// The protocol with its settings.
+/// The direct mail protocol and its settings.
 #[derive(Clone, Debug)]
 pub struct Mail {
     replicas: Replicas,
     repair_interval: Duration,
     repairing: bool,
-    /// Whether nodes have repair timers: from the first time that anti-entropy was on.
+    /// Whether nodes run repair timers. Stays `true` once anti-entropy has been enabled.
     repair_armed: bool,
     value_bytes: u32,
 }
 
-/// What travels.
+/// A message of the direct mail protocol.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub enum Message {
-    /// News from its writer.
+    /// An update, sent directly by its writer.
     Mail(Told<Content>),
-    /// Anti-entropy.
+    /// An anti-entropy message.
     Repair(repair::Message<Content>),
 }
 
-/// What timers say.
+/// The timers of a node.
 #[derive(Clone, Copy, Debug)]
 pub enum Timer {
-    /// A turn of anti-entropy.
+    /// Starts an anti-entropy exchange.
     Repair,
-    /// A deletion has become old.
+    /// Purges expired tombstones.
     Purge,
 }
 

@@ -1,4 +1,4 @@
-//! The protocols: one file or folder each. [`registry`](crate::registry) has a line for each.
+//! The protocols, one module each. They are listed in the [`registry`](crate::registry).
 
 pub mod anti_entropy;
 pub mod cassandra;
@@ -19,5 +19,5 @@ pub mod rumor;
 pub mod serf;
 pub mod swim;
 
-// The first release had the registry here.
+// Re-exported for compatibility: the first release had the registry in this module.
 pub use crate::registry::{Entry, Problems, REGISTRY, begin, check, find, prepare, trials};

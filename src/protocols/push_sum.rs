@@ -1,14 +1,15 @@
-//! Push-sum: all nodes find the average of what each has read, and nobody asks anybody.
+//! Push-sum: every node estimates the average of all nodes' readings, using only push messages.
 //!
-//! Each holds a sum and a weight, at first its own reading and 1. Every interval it keeps half of both, and sends the other half to a
-//! random neighbour, who adds them to its own. Nothing is made and nothing vanishes, so that sum by weight comes ever closer to the
-//! average everywhere.
+//! Each node holds a sum and a weight, initially its own reading and 1. In each interval, it keeps half of both and
+//! sends the other half to a random neighbor, which adds them to its own. The totals are conserved, so `sum / weight`
+//! converges to the average at every node.
 //!
 //! ```text
 //!   node     Half { sum, weight } ───▶ a random neighbour      every interval
 //! ```
 //!
-//! This is also the example of `docs/extending.md`: the smallest protocol that has a knob, a command and groups of its own.
+//! This is also the example in `docs/extending.md`: the smallest protocol with its own setting, command and node
+//! groups.
 //!
 //! Source: Kempe, Dobra, Gehrke 2003, *Gossip-based computation of aggregate information*, section 2.
 
@@ -25,30 +26,31 @@ use crate::settings::Settings;
 use crate::time::Duration;
 use serde::{Deserialize, Serialize};
 
-/// The protocol with its settings.
+/// The push-sum protocol and its settings.
 #[derive(Clone, Debug)]
 pub struct PushSum {
     interval: Duration,
-    /// By which part an estimate may change and count as still.
+    /// The largest relative change at which an estimate still counts as unchanged.
     slack: f64,
 }
 
-/// What one node holds.
+/// The state of one node.
 #[derive(Clone, Debug)]
 pub struct Node {
     reading: f64,
-    /// What it has of everybody's readings, and of everybody.
+    /// This node's share of the sum of all readings.
     pub sum: f64,
-    /// See `sum`.
+    /// This node's share of the total weight, to which each node initially contributes 1.
     pub weight: f64,
-    /// How many messages in a row have not changed its estimate.
+    /// The number of consecutive messages that left the estimate unchanged.
     still: u32,
-    /// How many new readings it has heard of, and for how many of them it has found the average.
+    /// The number of new readings that this node knows of. `found` is this number when the node last converged or
+    /// wrote.
     heard: u32,
     found: u32,
 }
 
-/// Half of what a node has, and of how many new readings it has heard.
+/// A message with half of the sender's sum and weight, and the number of new readings that the sender knows of.
 #[derive(Clone, Copy, Debug, Serialize, Deserialize)]
 pub struct Half {
     sum: f64,
@@ -56,13 +58,14 @@ pub struct Half {
     heard: u32,
 }
 
-/// Time to share.
+/// The timer that makes a node send half of its sum and weight.
 #[derive(Clone, Copy, Debug)]
 pub struct Turn;
 
-/// An estimate that so many messages in a row have not changed is the average (the rule of many assignments).
+/// A node has converged once this many consecutive messages leave its estimate unchanged, as in many course
+/// assignments.
 const STILL: u32 = 3;
-/// A number, its weight, and a count.
+/// Bytes of a message on the wire: the sum, the weight and the count of new readings.
 const BYTES: u32 = 20;
 
 const READ: Deed = Deed {
@@ -153,7 +156,7 @@ impl Protocol for PushSum {
         Err(Problem::new("command", message))
     }
 
-    /// Whoever reads something new begins a new search for the average.
+    /// Replaces this node's reading, which starts a new convergence toward the average.
     fn order(&self, node: &mut Node, ctx: &mut Context<'_, Self>, order: Order<'_>) {
         let number = match order {
             Order::Do(request) => request.words.first().and_then(|word| word.parse().ok()),
@@ -208,19 +211,19 @@ impl Portable for PushSum {
 }
 
 impl Node {
-    /// Sum by weight. Who has given away all but nothing, and heard nothing for a thousand turns, has none.
+    /// Returns `sum / weight`, or 0 if the weight has underflowed after about 1,000 rounds without a message.
     pub fn estimate(&self) -> f64 {
         if self.weight > 0.0 { self.sum / self.weight } else { 0.0 }
     }
 
-    /// The node has the average after all new readings that it has heard of.
+    /// Reports that this node has found the average for all the new readings that it knows of.
     fn find(&mut self, ctx: &mut Context<'_, PushSum>, from: NodeId, means: Means) {
         let held = std::mem::replace(&mut self.found, self.heard);
         ctx.note(Note::Learned { update: average(self.heard), held, from, means });
     }
 }
 
-/// The name of the average after so many new readings: it is everybody's.
+/// Returns the update that stands for the average after `readings` new readings. It has no single writer.
 fn average(readings: u32) -> Update {
     Update { subject: NodeId::NOBODY, version: readings }
 }

@@ -1,5 +1,5 @@
-//! What the protocols of plain replication share: a replica of the workshop's state, and what it does with an order, an
-//! update, a comparison and an old deletion. Anti-entropy and direct mail differ only in when they send what.
+//! The replica logic shared by anti-entropy and direct mail: local writes, received updates, exchanges and tombstone
+//! expiry. The two protocols differ only in what they send and when.
 
 mod marks;
 
@@ -12,35 +12,35 @@ use crate::protocol::{Context, Known, Means, NodeId, Note, Order, Protocol, Upda
 use crate::settings::Settings;
 use crate::time::{Duration, Instant};
 
-/// The settings of replicas.
+/// The settings that all replicas share.
 #[derive(Clone, Debug)]
 pub struct Replicas {
-    /// How two replicas compare.
+    /// The anti-entropy algorithm by which two replicas compare their entries.
     pub exchange: Exchange,
     /// How many keys each writer has.
     pub keys: Keys,
-    /// Whether what a replica has learned counts as being spread.
+    /// Whether a replica counts as spreading the updates that it has learned.
     pub infective: bool,
     rule: Option<Rule>,
     grace: Duration,
 }
 
-/// What one node holds. A row is marked if the node has learned it since the run began.
+/// The state of one node. A row is marked if it was learned during the run, rather than preloaded.
 #[derive(Clone, Debug, Default)]
 pub struct Replica {
-    /// What it has.
+    /// The replica's entries.
     pub table: Table<bool, Content>,
-    /// How often it has written: a deletion that was forgotten must not make it count from the start.
+    /// The number of local writes. Kept outside the table, so that purging a tombstone does not reset the version.
     writes: u32,
 }
 
 impl Replicas {
-    /// Reads the knobs `merge` and `grace`.
+    /// Creates the shared settings, reading `merge` and `grace` from `settings`.
     pub fn new(settings: &Settings, exchange: Exchange, keys: Keys, infective: bool) -> Self {
         Self { exchange, keys, infective, rule: Content::rule(settings), grace: settings.time(GRACE.name) }
     }
 
-    /// Refuses what the merge rule does not know how to do.
+    /// Returns an error if the merge rule does not support the command `order`.
     pub fn check(&self, order: Order<'_>) -> Result<(), Problem> {
         content::check(self.rule, order)
     }
@@ -50,7 +50,7 @@ impl Replicas {
         self.rule.map(|_| replica.table.next_write(me, replica.writes))
     }
 
-    /// Does what was asked; the answer is what is new, if anything.
+    /// Applies a write or delete command. Returns the resulting update, or `None` if there was nothing to do.
     pub fn write<P: Protocol>(
         &self,
         replica: &mut Replica,
@@ -70,7 +70,7 @@ impl Replicas {
         Some(told)
     }
 
-    /// Takes in what a message told.
+    /// Stores the newer of the received updates, and reports which were needed.
     pub fn hear<P: Protocol>(
         &self,
         replica: &mut Replica,
@@ -92,7 +92,7 @@ impl Replicas {
         }
     }
 
-    /// Takes in what a comparison told; the answer is what to say in return.
+    /// Handles an anti-entropy message, and returns the reply, if any.
     pub fn compare<P: Protocol>(
         &self,
         replica: &mut Replica,
@@ -107,7 +107,7 @@ impl Replicas {
         answer
     }
 
-    /// Forgets deletions that are older than the grace period.
+    /// Removes tombstones that are older than the grace period.
     pub fn purge<P: Protocol>(&self, replica: &mut Replica, ctx: &mut Context<'_, P>) {
         for row in replica.table.purge(ctx.now, self.grace) {
             ctx.mark("expire");
@@ -118,13 +118,13 @@ impl Replicas {
         }
     }
 
-    /// Sets the timers that went with an earlier life.
+    /// Sets the purge timers of all tombstones again, because a crash cancels timers.
     pub fn rearm<P: Protocol>(&self, replica: &Replica, ctx: &mut Context<'_, P>, purge: P::Timer) {
         let deleted = replica.table.rows().iter().filter_map(|row| row.says.deleted_at());
         deleted.for_each(|at| self.remember(ctx, at, purge));
     }
 
-    /// Takes one update if it is newer; the answer is whether it was.
+    /// Stores an update if it is newer than the local version. Returns `true` if it was stored.
     fn learn<P: Protocol>(
         &self,
         replica: &mut Replica,
@@ -133,7 +133,7 @@ impl Replicas {
         (from, means): (NodeId, Means),
         purge: P::Timer,
     ) -> bool {
-        // Nearly all that is told is known, and a writer's newest version takes a look at each of its keys.
+        // Return early for a known update, the common case: finding a writer's newest version scans all its keys.
         if let Some(row) = replica.table.rival(told.update, self.keys).filter(|row| row.update.covers(told.update)) {
             ctx.mark("newer").not_newer(told.update, || row.update.version);
             return false;
@@ -155,13 +155,13 @@ impl Replicas {
         true
     }
 
-    /// Sees to it that a deletion is forgotten in time.
+    /// Schedules a purge for just after the tombstone's grace period ends.
     fn remember<P: Protocol>(&self, ctx: &mut Context<'_, P>, deleted_at: Instant, purge: P::Timer) {
         let left = (deleted_at + self.grace).since(ctx.now);
         ctx.set_timer(left + Duration::from_micros(1), purge);
     }
 
-    /// Whether `update` was news at the start of this round, although it has come twice since.
+    /// Returns `true` if `update` was learned earlier in this synchronous round, so a duplicate still counts as needed.
     fn is_news(&self, replica: &Replica, update: Update, frozen_round: Option<u32>) -> bool {
         let row = frozen_round.and_then(|_| replica.table.rival(update, self.keys));
         row.is_some_and(|row| row.update == update && frozen_round == Some(row.round))
@@ -169,22 +169,22 @@ impl Replicas {
 }
 
 impl Replica {
-    /// Whether the replica has `update` or something newer of the same writer.
+    /// Returns `true` if the replica has `update` or a newer version from the same writer.
     pub fn knows(&self, update: Update) -> bool {
         self.table.version(update.subject) >= update.version
     }
 
-    /// How many updates the replica has learned.
+    /// Returns the number of entries that were learned during the run, rather than preloaded.
     pub fn learned(&self) -> u32 {
         self.table.rows().iter().filter(|row| row.mark).count() as u32
     }
 
-    /// What the node's value is under the merge rule, in words.
+    /// Returns the merged value as text, or `None` if there is no merge rule or no write.
     pub fn value(&self) -> Option<String> {
         content::sum(self.table.rows().iter().map(|row| &row.says)).map(|value| value.to_string())
     }
 
-    /// What the inspector shows: the newest version of each writer, and the value.
+    /// Returns the node inspector's view: each writer's newest version, and the merged value.
     pub fn view(&self, hot: bool) -> View {
         let by_writer = self.table.rows().chunk_by(|a, b| a.update.subject == b.update.subject);
         let newest = by_writer.filter_map(|rows| rows.iter().max_by_key(|row| row.update.version));
@@ -193,7 +193,7 @@ impl Replica {
         View { known: newest.map(known).collect(), facts: value.into_iter().collect() }
     }
 
-    /// Adds everything to a run's digest.
+    /// Adds the replica's state to the run's digest.
     pub fn fingerprint(&self, print: &mut Fingerprint) {
         print.add(u64::from(self.writes));
         self.table.fingerprint(print, |mark| u64::from(*mark));

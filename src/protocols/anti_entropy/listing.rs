@@ -25,7 +25,7 @@ const fn offer(text: &'static str, only: &'static [Condition]) -> Line {
     Line::new(text).runs("offer").sends(&["state"]).only(only)
 }
 
-/// A request travels with the offered entries, if there are any.
+/// Builds a line that requests entries. The request shares a message with the offered entries, if there are any.
 const fn request(text: &'static str, only: &'static [Condition]) -> Line {
     Line::new(text).runs("request").sends(&["state", "digest"]).shows(Show::Receivers).only(only)
 }
@@ -69,7 +69,8 @@ const COUNTER: &[Condition] = &[Is("merge", &["counter"])];
 const TOMBSTONES: &[Condition] = &[Is("merge", &["tombstones"])];
 const OTHER_RULES: &[Condition] = &[Not("merge", &["last-writer", "union", "counter", "tombstones"])];
 
-/// Only a call that stores or drops an entry lights these lines, so the latest change stays in view.
+/// The merge rules. Only a handler call that stores or drops an entry highlights them, so the last change stays
+/// visible.
 const MERGE: &[Line] = &[
     Line::block("delete", "on delete:").on(&[Command]).only(TOMBSTONES),
     Line::new("    mine = tombstone").runs("delete").only(TOMBSTONES),

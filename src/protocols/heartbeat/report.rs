@@ -45,7 +45,7 @@ impl Reporter<Self> for Heartbeat {
         Some(Reading::silence(last.micros(), clocks.steady.since(last)))
     }
 
-    /// An expired timer is noticed within an interval.
+    /// Lists the running timeouts. An expired one stays for one more interval, because nodes check only that often.
     fn progress(&self, node: &Node, clocks: Clocks) -> Progress {
         let waits = node.heard.iter().filter_map(|heard| {
             let silence = clocks.steady.since(heard.at);

@@ -1,4 +1,4 @@
-//! Marks for the Code view of the branches that the kit's pure functions take.
+//! Records, for the Code view, which branches the pure functions in `kit` took.
 
 use super::Replica;
 use crate::kit::Merge;
@@ -51,7 +51,7 @@ pub fn merge<P: Protocol>(ctx: &mut Context<'_, P>, replica: &Replica, theirs: &
     }
 }
 
-/// The outcome is that of the real merge, so the contract tests compare the listing's rule with it.
+/// Marks a last-writer-wins merge. Uses the real merge's result, so that contract tests can check the pseudocode.
 fn last_writer<P: Protocol>(ctx: &mut Context<'_, P>, mut register: LastWriter, other: &LastWriter) {
     let (Some(mine), Some(theirs)) = (register.get(), other.get()) else { return };
     let (wins, is_tied) = (register.merge(other), theirs.at == mine.at);
