@@ -3,7 +3,7 @@
 //! ```text
 //!   every node   Poll(tag)     ───▶ master    every interval
 //!   master       Answer(all)   ───▶ node      or “unchanged”, if the tags agree
-//!   a writer     Write(update) ───▶ master    at once, then every interval until an answer shows it
+//!   a writer     Write(update) ───▶ master    at once, then every interval until an answer confirms it
 //! ```
 //!
 //! Node 1 is the master, regardless of the topology. It handles every node's polls, and no update spreads while it is

@@ -3,8 +3,8 @@
 //! This is the simplest failure detector: a node that is silent for too long is declared dead.
 //!
 //! ```text
-//!   every interval     Heartbeat ───▶ each neighbour
-//!   silence > timeout  dead           a later heartbeat takes it back
+//!   every interval     Heartbeat ───▶ each neighbor
+//!   silence > timeout  dead           a later heartbeat revives the node
 //! ```
 //!
 //! Each node decides on its own, without agreement or a second probe. A run of lost heartbeats causes a false positive,
@@ -66,6 +66,7 @@ pub struct Beat {
 pub struct Turn;
 
 /// The status of a peer, as seen by one node.
+#[doc(alias = "PeerStatus")]
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Verdict(Belief);
 

@@ -3,8 +3,8 @@
 //! Each member increments its own counter, and gossips the highest counter it has seen for every member.
 //!
 //! ```text
-//!   every interval     its own count + 1, then all counts ───▶ one random neighbour, which keeps the higher ones
-//!   no higher count    for a timeout: dead, and no longer told; after the cleanup wait: forgotten
+//!   every interval     own counter + 1, then all counters ───▶ one random neighbor, which keeps the higher ones
+//!   stalled counter    after the timeout: dead, and no longer gossiped; after the cleanup wait: forgotten
 //! ```
 //!
 //! Each node sends one message per interval, instead of the n - 1 of all-to-all heartbeats (van Renesse, Minsky, Hayden
@@ -83,6 +83,7 @@ pub type List = Rc<[Count]>;
 pub struct Turn;
 
 /// The status of a peer, as seen by one node.
+#[doc(alias = "PeerStatus")]
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Verdict(Belief);
 

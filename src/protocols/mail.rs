@@ -1,7 +1,7 @@
 //! Direct mail: the writer sends each update once to every neighbor.
 //!
 //! ```text
-//!   writer     Mail(update) ───▶ each neighbour      nobody passes it on, nobody says thank you
+//!   writer     Mail(update) ───▶ each neighbor       no forwarding, no acknowledgment
 //! ```
 //!
 //! This is fast and cheap, but an update is silently missed if a message is lost or a node is down. Anti-entropy can

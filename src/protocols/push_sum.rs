@@ -5,7 +5,7 @@
 //! converges to the average at every node.
 //!
 //! ```text
-//!   node     Half { sum, weight } ───▶ a random neighbour      every interval
+//!   node     Half { sum, weight } ───▶ a random neighbor       every interval
 //! ```
 //!
 //! This is also the example in `docs/extending.md`: the smallest protocol with its own setting, command and node

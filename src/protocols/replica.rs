@@ -71,6 +71,7 @@ impl Replicas {
     }
 
     /// Stores the newer of the received updates, and reports which were needed.
+    #[doc(alias = "receive")]
     pub fn hear<P: Protocol>(
         &self,
         replica: &mut Replica,
