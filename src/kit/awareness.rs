@@ -1,11 +1,12 @@
-//! How far a node trusts itself (Lifeguard's local health: Dadgar, Phillips, Currey 2018; memberlist `awareness.go`).
+//! A node's estimate of its own health (Lifeguard's local health: Dadgar, Phillips, Currey 2018; memberlist's
+//! `awareness.go`).
 //!
-//! A node that misses answers it should have had, or has to refute that it is dead, is probably slow itself. The score
-//! counts such signs, and stretches its patience with others.
+//! A node that misses expected replies, or has to refute a suspicion, is probably slow itself. The score counts these
+//! signs, and lengthens the node's timeouts.
 
 use crate::time::Duration;
 
-/// A score from 0, healthy, to one less than the multiplier that bounds it.
+/// A local health score, from 0 (healthy) to `multiplier - 1`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Awareness {
     score: u32,
@@ -13,28 +14,29 @@ pub struct Awareness {
 }
 
 impl Awareness {
-    /// Healthy. Patience is stretched at most `multiplier` times: memberlist's AwarenessMaxMultiplier, 8; with 1 the score
-    /// stays 0.
+    /// Creates a healthy score. Timeouts grow by a factor of at most `multiplier`, so 1 keeps the score at 0.
+    ///
+    /// memberlist calls this `AwarenessMaxMultiplier`, and defaults to 8.
     pub const fn new(multiplier: u32) -> Self {
         Self { score: 0, multiplier }
     }
 
-    /// Signs of own trouble.
+    /// Raises the score by `signs`, up to its maximum.
     pub fn worsen(&mut self, signs: u32) {
         self.score = (self.score + signs).min(self.multiplier.saturating_sub(1));
     }
 
-    /// A sign that all is well.
+    /// Lowers the score by one, unless it is 0.
     pub fn improve(&mut self) {
         self.score = self.score.saturating_sub(1);
     }
 
-    /// The score.
+    /// Returns the score, where 0 is healthy.
     pub const fn score(self) -> u32 {
         self.score
     }
 
-    /// `base`, stretched by the score.
+    /// Scales the timeout `base` by `score + 1`.
     pub fn stretch(self, base: Duration) -> Duration {
         base * u64::from(self.score + 1)
     }
@@ -46,7 +48,7 @@ mod tests {
 
     #[test]
     fn the_score_stays_within_its_bounds() {
-        // awareness_test.go: TestAwareness, but step by step as deltas of one probe come.
+        // Based on memberlist's `TestAwareness` (awareness_test.go), but with the deltas that single probes produce.
         let mut health = Awareness::new(8);
         let second = Duration::from_secs(1);
         health.improve();

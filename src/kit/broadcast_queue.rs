@@ -1,12 +1,12 @@
-//! News waiting for a ride on packets: memberlist's `queue.go: TransmitLimitedQueue`.
+//! A queue of broadcasts to piggyback on outgoing packets: memberlist's `TransmitLimitedQueue` (`queue.go`).
 //!
-//! The least sent goes first, so that fresh news overtakes stale; among equals the longest, so that packets fill up; then
-//! the newest. News about a subject replaces older news about it. Each piece is sent a limited number of times per node
-//! that holds it, then forgotten: by then it is known to nearly all.
+//! The least-sent broadcast goes first, so that fresh updates overtake stale ones. Ties go to the longest, which fills
+//! packets best, and then to the newest. A broadcast replaces older ones about the same subject. Each node sends a
+//! broadcast a limited number of times and then drops it, since nearly every node has it by then.
 //!
-//! When hundreds of 10,000 members die, millions of pieces wait and hundreds of millions are sent. So a piece stays where it was put, in
-//! order of age, and what moves through the order of sending are *bundles*: neighbours of one length that were sent equally often, a bit
-//! each. Finding the piece that news replaces takes a pass over all pieces, so one pass serves all news since the last packet.
+//! When hundreds of 10,000 members die, millions of broadcasts (*pieces*) are queued and hundreds of millions are sent.
+//! So pieces stay in insertion order, and only *bundles* are sorted: bit masks of nearby pieces with the same length
+//! and send count. Finding replaced pieces takes a full scan, so one scan covers all pushes since the last packet.
 //!
 //! ```text
 //!   pieces        a b c d e f      oldest first; c has been replaced by f
@@ -22,58 +22,60 @@ use smallvec::SmallVec;
 use std::borrow::Cow;
 use std::rc::Rc;
 
-/// How often each piece is sent: memberlist `util.go: retransmitLimit`, multiplier × ⌈log₁₀(nodes + 1)⌉, in whole
-/// numbers. RetransmitMult is 4 in LAN and WAN, 2 locally (`config.go`).
+/// Returns how many times a node sends each broadcast: `multiplier` × ⌈log₁₀(`nodes` + 1)⌉, in integer arithmetic.
+///
+/// This is memberlist's `retransmitLimit` (`util.go`). `RetransmitMult` is 4 in the LAN and WAN profiles, and 2 in the
+/// local one (`config.go`).
 pub fn retransmit_limit(multiplier: u32, nodes: u32) -> u32 {
     let digits = nodes.checked_ilog10().map_or(0, |log| log + 1);
     multiplier * digits
 }
 
-/// Something to tell.
+/// A broadcast: an update that can be queued for gossip.
 pub trait News: Copy {
-    /// What it is about, where news of this type replaces older news about the same: memberlist's `Broadcast.Invalidates`.
+    /// Returns the subject, if this broadcast replaces older ones about it (memberlist's `Broadcast.Invalidates`).
     fn topic(&self) -> Option<u16>;
-    /// Bytes on the wire, up to 65,535.
+    /// Returns the size on the wire, which must be at most 65,535 bytes.
     fn bytes(&self) -> u32;
 }
 
-/// News that waits. Mostly there is none, and every tick asks: then it takes a word of its node.
+/// A node's queue of broadcasts. It is usually empty but checked on every tick, so an empty queue is one null pointer.
 #[derive(Clone, Debug)]
 pub struct BroadcastQueue<M>(Option<Box<Backlog<M>>>);
 
-/// Pieces of news, and in which order they will be sent.
+/// The contents of a nonempty queue: the broadcasts and their send order.
 #[derive(Clone, Debug)]
 struct Backlog<M> {
-    /// Oldest first. Those that are in no bundle any more are swept out when room is needed.
+    /// The broadcasts, oldest first. Dropped ones stay here until the vector is full and gets compacted.
     pieces: Vec<M>,
-    /// The pieces from this place on are pending: they are in no bundle yet, and have replaced nothing.
+    /// The index of the first pending broadcast. Pending ones are not bundled yet, and have replaced nothing.
     first_pending: usize,
-    /// From the last that will be sent to the next.
+    /// The bundles in reverse send order, so the last one is sent next.
     bundles: Vec<Bundle>,
-    /// How many pieces these have, and how long all are together.
+    /// The number of bundled broadcasts. `bytes` is their total size.
     waiting: u32,
     bytes: u64,
-    /// No piece that waits is shorter.
+    /// A lower bound on the size of any queued broadcast, in bytes.
     shortest: u32,
-    /// The last packet, for as long as it begins with all that waits.
+    /// The last packet, cached for as long as the queued broadcasts are a prefix of it.
     packet: Option<Rc<[M]>>,
 }
 
-/// Some of [`SPAN`] pieces that lie side by side.
+/// A set of broadcasts with the same size and send count, within one span of [`SPAN`] consecutive indices.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 struct Bundle {
-    /// The order of sending in one number, the first the least. From above: times sent; then, upside down, length and place of the span.
+    /// The sort key, lowest sent first. From the high bits down: send count, inverted size, inverted span start.
     rank: u64,
-    /// The newest is the lowest bit.
+    /// Bit mask of the broadcasts in the span. The lowest bit is the newest.
     members: u64,
 }
 
 const SPAN: usize = u64::BITS as usize;
-/// What a send adds to a rank.
+/// The amount by which one send increases a bundle's rank.
 const SEND: u64 = 1 << 48;
 
 impl Bundle {
-    /// Of the one piece at `place`.
+    /// Creates a bundle that holds only the broadcast at index `place`.
     #[inline]
     fn of(place: usize, sent: u32, bytes: u32) -> Self {
         debug_assert!(bytes <= 0xffff, "news of {bytes} bytes");
@@ -89,12 +91,12 @@ impl Bundle {
         (!self.rank >> 32) as u32 & 0xffff
     }
 
-    /// Where its span begins.
+    /// Returns the index at which this bundle's span starts.
     fn start(self) -> usize {
         !self.rank as u32 as usize
     }
 
-    /// Where its pieces lie, newest first.
+    /// Returns the indices of this bundle's broadcasts, newest first.
     #[inline]
     fn places(self) -> impl Iterator<Item = usize> {
         let mut rest = self.members;
@@ -105,7 +107,7 @@ impl Bundle {
         })
     }
 
-    /// Takes in another, if that has the same rank or nothing.
+    /// Merges `other` into this bundle if it has the same rank or is empty. Returns whether it did.
     fn absorbs(&mut self, other: &Self) -> bool {
         let fits = other.rank == self.rank || other.members == 0;
         self.members |= if fits { other.members } else { 0 };
@@ -122,7 +124,7 @@ impl TopicSet {
         self.0[usize::from(topic) / 64] >> (topic % 64) & 1 == 1
     }
 
-    /// Returns whether the topic is new.
+    /// Adds a topic, and returns `true` if it was not in the set.
     #[inline]
     fn insert(&mut self, topic: u16) -> bool {
         let is_new = !self.contains(topic);
@@ -138,14 +140,14 @@ impl<M> Default for BroadcastQueue<M> {
 }
 
 impl<M: News> BroadcastQueue<M> {
-    /// Adds news, in place of what it replaces.
+    /// Queues a broadcast, replacing any older one with the same topic.
     pub fn push(&mut self, news: M) {
         self.push_lazily(news);
         self.flush();
     }
 
-    /// Like [`push`](Self::push), but leaves the search for what it replaces to the next `take` or `flush`, which
-    /// searches once for all news. Until then, `len` and `iter` work on a copy.
+    /// Like [`push`](Self::push), but defers the search for replaced broadcasts to the next `take` or `flush`, which
+    /// does one search for all of them. Until then, `len` and `iter` work on a copy.
     #[inline]
     pub(crate) fn push_lazily(&mut self, news: M) {
         let backlog = self.0.get_or_insert_with(Backlog::new);
@@ -155,7 +157,7 @@ impl<M: News> BroadcastQueue<M> {
         backlog.pieces.push(news);
     }
 
-    /// Does the work that [`push_lazily`](Self::push_lazily) has put off.
+    /// Does the work that [`push_lazily`](Self::push_lazily) deferred.
     #[inline(always)]
     pub(crate) fn flush(&mut self) {
         if let Some(backlog) = self.0.as_mut().filter(|backlog| backlog.has_pending()) {
@@ -163,9 +165,11 @@ impl<M: News> BroadcastQueue<M> {
         }
     }
 
-    /// Hands out what fits into `budget` bytes at `overhead` bytes apiece; pieces that have now been sent `limit` times are
-    /// forgotten. Greedy: a piece that doesn't fit leaves room to shorter ones behind it. What is handed out is taken off
-    /// the budget.
+    /// Returns the broadcasts that fit in `budget` bytes, at `overhead` extra bytes each, and reduces `budget` to
+    /// match.
+    ///
+    /// A broadcast that does not fit is skipped in favor of shorter ones. Those that have now been sent `limit` times
+    /// are dropped.
     #[inline(always)]
     pub fn take(&mut self, budget: &mut u32, overhead: u32, limit: u32) -> Few<M> {
         self.flush();
@@ -181,26 +185,26 @@ impl<M: News> BroadcastQueue<M> {
         taken
     }
 
-    /// Prefetches the queue's own fields, which lead to everything else.
+    /// Prefetches the queue's header, which points to the rest of its data.
     #[inline]
     pub(crate) fn prefetch_header(&self) {
         prefetch::item(self.0.as_deref(), |backlog| backlog.pieces.len() as u32 ^ backlog.waiting);
     }
 
-    /// Prefetches the place where the next piece goes.
+    /// Prefetches the end of the list, where the next broadcast will be written.
     #[inline]
     pub(crate) fn prefetch_tail(&self) {
         prefetch::item(self.0.as_ref().and_then(|backlog| backlog.pieces.last()), M::bytes);
     }
 
-    /// Forgets the most sent until at most `most` are left (Serf: `MaxQueueDepth`).
+    /// Drops the most-sent broadcasts until the queue is no longer than `most` (Serf's `MaxQueueDepth`).
     pub fn prune(&mut self, most: usize) {
         self.flush();
         self.0.iter_mut().for_each(|backlog| backlog.prune(most));
         self.0.take_if(|backlog| backlog.waiting == 0);
     }
 
-    /// Everything that waits, in no order that matters.
+    /// Iterates over the queued broadcasts, in unspecified order.
     pub fn iter(&self) -> impl Iterator<Item = &M> {
         self.0.iter().flat_map(|backlog| {
             let merged = backlog.merged();
@@ -209,20 +213,20 @@ impl<M: News> BroadcastQueue<M> {
         })
     }
 
-    /// Roughly how many bytes they take.
+    /// Returns the approximate heap size in bytes.
     pub fn size(&self) -> usize {
         let Some(backlog @ Backlog { pieces, bundles, packet, .. }) = self.0.as_deref() else { return 0 };
         let copies = pieces.len() + packet.as_ref().map_or(0, |packet| packet.len());
         size_of_val(backlog) + copies * size_of::<M>() + size_of_val(&**bundles)
     }
 
-    /// Pieces waiting.
+    /// Returns the number of queued broadcasts.
     #[inline]
     pub fn len(&self) -> usize {
         self.0.as_ref().map_or(0, |backlog| backlog.merged().waiting as usize)
     }
 
-    /// Whether nothing waits.
+    /// Returns `true` if no broadcast is queued.
     pub fn is_empty(&self) -> bool {
         self.0.is_none()
     }
@@ -239,7 +243,7 @@ impl<M: News> Backlog<M> {
         self.first_pending < self.pieces.len()
     }
 
-    /// Returns the backlog as it is after [`merge_pending`](Self::merge_pending). Pieces keep their places.
+    /// Returns the backlog as it would be after [`merge_pending`](Self::merge_pending). Indices do not change.
     #[inline]
     fn merged(&self) -> Cow<'_, Self> {
         let mut merged = Cow::Borrowed(self);
@@ -249,7 +253,7 @@ impl<M: News> Backlog<M> {
         merged
     }
 
-    /// Puts the pending pieces into bundles, and forgets what they replace.
+    /// Bundles the pending broadcasts, and drops the ones that they replace.
     #[inline(never)]
     fn merge_pending(&mut self) {
         let has_topics = self.pieces[self.first_pending..].iter().any(|news| news.topic().is_some());
@@ -266,7 +270,7 @@ impl<M: News> Backlog<M> {
         self.packet = None;
     }
 
-    /// Bundles the newest pending piece about each topic, and collects these topics.
+    /// Bundles the pending broadcasts, keeping only the newest per topic, and adds their topics to `topics`.
     #[inline(always)]
     fn bundle_pending(&mut self, topics: &mut TopicSet) {
         let mut open = Bundle { rank: 0, members: 0 };
@@ -281,7 +285,7 @@ impl<M: News> Backlog<M> {
         self.add(open);
     }
 
-    /// Adds a bundle that was never sent.
+    /// Inserts a bundle of unsent broadcasts at its position in the send order.
     fn add(&mut self, bundle: Bundle) {
         if bundle.members == 0 {
             return;
@@ -295,7 +299,7 @@ impl<M: News> Backlog<M> {
         }
     }
 
-    /// Forgets the pieces about these topics, except for pending ones.
+    /// Drops the broadcasts about these topics, except for pending ones.
     fn forget_topics(&mut self, topics: &TopicSet) {
         let older = &self.pieces[..self.first_pending];
         let is_replaced = |news: &M| news.topic().is_some_and(|topic| topics.contains(topic));
@@ -311,11 +315,13 @@ impl<M: News> Backlog<M> {
         }
     }
 
-    /// Where all are sent, all keep their order, and the last are the first to be forgotten: until news comes, packets share one list.
+    /// Takes every queued broadcast.
+    ///
+    /// This keeps their order and drops only the last ones, so packets can share one list until the next push.
     fn take_all(&mut self, limit: u32) -> Few<M> {
         let packet = self.packet.take().unwrap_or_else(|| {
             let mut places = self.bundles.iter().rev().flat_map(|bundle| bundle.places());
-            // Counted, so that the list is written where it will lie.
+            // A range has a known length, so `collect` writes straight into the `Rc` without a temporary vector.
             (0..self.waiting).map(|_| self.pieces[places.next().expect("as many as wait")]).collect()
         });
         let taken = Few::Many(self.waiting, self.packet.insert(packet).clone());
@@ -327,7 +333,7 @@ impl<M: News> Backlog<M> {
         taken
     }
 
-    /// These wait no longer.
+    /// Subtracts a dropped bundle from the queue's count and total size.
     #[inline(always)]
     fn forget(&mut self, bundle: Bundle) {
         self.waiting -= bundle.members.count_ones();
@@ -371,7 +377,7 @@ impl<M: News> Backlog<M> {
         Few::Many(count as u32, packet)
     }
 
-    /// Brings the bundles from `start` on to their places, which are seldom far.
+    /// Restores the order of the bundles from `start` on. Uses insertion sort, because they rarely move far.
     fn put_back(&mut self, start: usize) {
         let bundles = &mut self.bundles[..];
         for mut place in start..bundles.len() {
@@ -385,7 +391,7 @@ impl<M: News> Backlog<M> {
         self.bundles.dedup_by(|bundle, kept| kept.absorbs(bundle));
     }
 
-    /// Closes the gaps of pieces that are forgotten, and leaves room for more.
+    /// Compacts the list by removing dropped broadcasts, and reserves capacity for new ones.
     #[inline(never)]
     fn sweep(&mut self) {
         if self.has_pending() {
@@ -395,7 +401,7 @@ impl<M: News> Backlog<M> {
             let new_places = self.compact();
             let mut moved = Vec::with_capacity(self.bundles.capacity());
             for bundle in &self.bundles {
-                // Its pieces can only move closer together, so they end up in one span or in two adjacent ones.
+                // Compaction only moves a bundle's broadcasts closer together, so they end up in at most two spans.
                 let first = new_places[bundle.start()] as usize / SPAN * SPAN;
                 let mut members = [0; 2];
                 for place in bundle.places() {
@@ -413,13 +419,13 @@ impl<M: News> Backlog<M> {
         }
         let len = self.pieces.len();
         let room = spare_capacity(len).max(if len == 0 { 0 } else { SPAN });
-        // Moving the list for a few more entries would not be worth it.
+        // Reallocate only if that gains more than a few entries.
         if self.pieces.capacity() - len < room.div_ceil(2) {
             self.pieces.reserve_exact(room);
         }
     }
 
-    /// Removes the pieces that are in no bundle. Returns, for each old place, the number of pieces kept before it.
+    /// Removes the broadcasts that are in no bundle. Returns, for each old index, the number kept before it.
     fn compact(&mut self) -> Vec<u32> {
         let mut live = vec![0u64; self.pieces.len().div_ceil(SPAN)];
         self.bundles.iter().for_each(|bundle| live[bundle.start() / SPAN] |= bundle.members);
@@ -457,7 +463,7 @@ mod tests {
 
     const NO_LIMIT: u32 = u32::MAX;
 
-    /// Subject, text and length.
+    /// A test broadcast: its topic, its text and its size in bytes.
     #[derive(Clone, Copy, Debug, PartialEq)]
     struct Note(usize, &'static str, u32);
 
@@ -480,7 +486,7 @@ mod tests {
 
     #[test]
     fn limits_of_memberlist() {
-        // util_test.go: TestRetransmitLimit, then the LAN and local rows.
+        // The cases of memberlist's `TestRetransmitLimit` (util_test.go), then those of the LAN and local profiles.
         for (multiplier, nodes, want) in [(3, 0, 0), (3, 1, 3), (3, 99, 6)] {
             assert_eq!(retransmit_limit(multiplier, nodes), want);
         }
@@ -521,7 +527,7 @@ mod tests {
 
     #[test]
     fn a_packet_holds_what_memberlist_s_does() {
-        // 1,400 bytes less the compound header of 2, each message with 2 bytes of length: 26 of 51 bytes, 19 of 68, 8 of 170.
+        // A packet has 1,400 bytes. The compound header takes 2, and each message has a 2-byte length prefix.
         for (bytes, want) in [(51, 26), (68, 19), (170, 8)] {
             let mut queue = BroadcastQueue::default();
             (0..100).for_each(|subject| queue.push(Note(subject, "", bytes)));
@@ -543,7 +549,7 @@ mod tests {
         #[test]
         fn packets_are_those_of_a_list_that_is_sorted_each_time(
             steps in prop::collection::vec((0u8..20, 0usize..300, 1u32..4), 1..800),
-            // Where all fit and little is new, packets share their list.
+            // The second case has large budgets and few pushes, so that packets share their list.
             (room, takes, kept) in prop_oneof![Just((1, 4, 100)), Just((3, 12, 0))],
             limit in 1u32..6,
         ) {

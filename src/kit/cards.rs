@@ -1,4 +1,4 @@
-//! State cards for the data structures that protocols share.
+//! Builds the cards that display the shared data structures, in node state and in messages.
 
 use super::content::{self, Merged, Payload};
 use super::hints::Hints;
@@ -27,7 +27,7 @@ pub(crate) fn table<T: Copy, V: Payload>(table: &Table<T, V>, keys: Keys) -> Car
     card
 }
 
-/// Returns one row per update. Under a merge rule the merged value is the data, and its updates are details.
+/// Returns a card with one row per update. Under a merge rule, it shows the merged value, with the updates as details.
 pub(crate) fn updates<V: Payload>(told: &[Told<V>], keys: Keys) -> Card {
     let row = |told: &Told<V>| {
         let row = Row::update_in(told.update, keys.slot(told.update.version));
@@ -66,8 +66,8 @@ fn merged(value: &Merged) -> Vec<Row> {
     }
 }
 
-/// Returns one row per sibling. A dotted version vector set keeps one history for all its siblings, so a row's clock
-/// is that shared history plus the sibling's own write.
+/// Returns one row per sibling. A dotted version vector set keeps one history for all its siblings, so a row's clock is
+/// that shared history plus the sibling's own write.
 fn siblings(versions: &Siblings, node_mask: u32, row: &dyn Fn(Value) -> Row) -> Vec<Row> {
     let past: Vec<_> = versions.superseded().collect();
     let sibling = |(dot, value): ((u32, u32), Value)| {
@@ -86,7 +86,7 @@ fn siblings(versions: &Siblings, node_mask: u32, row: &dyn Fn(Value) -> Row) -> 
     versions.dotted().map(sibling).collect()
 }
 
-/// A value that clients store under a key.
+/// A stored value that can be displayed as rows of a card.
 pub(crate) trait StoredRows: Stored {
     /// Returns one row per version.
     fn rows(&self, key: &str) -> Vec<Row>;
@@ -105,12 +105,12 @@ impl StoredRows for LastWriter {
     }
 }
 
-/// Returns one chip per item in a set of shop items.
+/// Returns one display item for each bit of `set`, a bit set of shop items.
 pub(crate) fn shop_items(set: Value) -> Vec<Item> {
     (0..).zip(ITEMS).filter(|(bit, _)| set >> bit & 1 == 1).map(|(_, name)| Item::new(name)).collect()
 }
 
-/// Returns the rows of a node's data and hints: of one key, or of all.
+/// Returns the rows of a node's data and hints, restricted to the key `only` if it is given.
 pub(crate) fn stored<T: StoredRows>(store: &Store<T>, hints: &Hints<T>, only: Option<&str>) -> Vec<Row> {
     let mut rows = match only {
         Some(key) => store.get(key).map(|value| value.rows(key)).unwrap_or_default(),

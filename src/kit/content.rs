@@ -1,8 +1,8 @@
-//! What an update says besides its name: nothing, or a value under one of the merge rules.
+//! The payload of an update: nothing, or a value under one of the merge rules.
 //!
-//! Updates spread by name, the newest version of each writer. What goes with the name is all that its writer has said *so
-//! far*, not the last write alone; so a version that overtakes another loses nothing, and a node's value is the merge of
-//! its rows, whatever came how often and in which order.
+//! An update is identified by its writer and version, and nodes keep each writer's newest version. The payload holds
+//! the writer's accumulated state, not just its last write, so skipping a version loses nothing. A node's value is the
+//! merge of its rows, regardless of duplicates and arrival order.
 
 use super::grow_set::GrowSet;
 use super::last_writer::LastWriter;
@@ -21,28 +21,28 @@ use serde::{Deserialize, Serialize};
 use std::fmt;
 use std::rc::Rc;
 
-/// What the merge rules are called: none, then each [`Rule`].
+/// The setting values of the merge rules: `newest` (no rule), then each [`Rule`] in declaration order.
 const RULES: [&str; 7] = ["newest", "last-writer", "union", "counter", "or-set", "siblings", "tombstones"];
 
-/// A merge rule with a value. Without one, the versions are all there is, and the newest wins.
+/// A rule for merging values. Without one, updates carry only versions, and the newest wins.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Rule {
-    /// One value for all; of two writes the one with the later timestamp stands.
+    /// A last-writer-wins register: the write with the later timestamp is kept.
     LastWriter,
-    /// A set that grows.
+    /// A grow-only set.
     Union,
-    /// A number that anybody may raise or lower.
+    /// A counter that any node can increment or decrement.
     Counter,
-    /// A set with removal.
+    /// An observed-remove set.
     OrSet,
-    /// One value for all; writes at the same time stay side by side.
+    /// A multi-value register: concurrent writes are kept as siblings.
     Siblings,
-    /// A value per writer, which it may delete.
+    /// One value per writer, which that writer can delete with a tombstone.
     Tombstones,
 }
 
 impl Rule {
-    /// Reads the knob [`MERGE`]; `None` is `newest`.
+    /// Reads the [`MERGE`] setting. Returns `None` for `newest`.
     fn new(settings: &Settings) -> Option<Self> {
         match settings.choice(MERGE.name) {
             "last-writer" => Some(Self::LastWriter),
@@ -56,34 +56,35 @@ impl Rule {
     }
 }
 
-/// Who writes, for the how-manieth time, and what its clock says.
+/// The origin of a write: its node, version and time.
 #[derive(Clone, Copy, Debug)]
 pub struct Writer {
-    /// Who.
+    /// The node that writes.
     pub node: NodeId,
-    /// The version that the write makes.
+    /// The version that the write creates.
     pub version: u32,
-    /// By the writer's own clock.
+    /// The time of the write, by the writer's own clock.
     pub now: Instant,
 }
 
 impl Writer {
-    /// What it writes: its number and the count of its writes, so that every value tells where it comes from.
+    /// Returns the value to write, which encodes the node number and the version so that its origin is visible.
     fn value(self) -> Value {
         self.node.number() * 1_000 + self.version
     }
 }
 
-/// What travels with an update's name.
+/// The data that an update carries in addition to its writer and version.
 pub trait Payload: Clone + PartialEq + fmt::Debug + 'static {
-    /// What decides what is said.
+    /// The merge rule that determines a write's payload.
     type Rule: Copy + fmt::Debug + PartialEq;
 
-    /// Reads the knob [`MERGE`].
+    /// Reads the merge rule from the [`MERGE`] setting.
     fn rule(settings: &Settings) -> Self::Rule;
 
-    /// What an order makes its writer say; `None` if there is nothing to do. `own` is what it said before, `all` what
-    /// it knows from everybody.
+    /// Returns the payload that results from the command `order`, or `None` if there is nothing to do.
+    ///
+    /// `own` is the writer's previous payload, and `all` yields the payloads of all rows in its table.
     fn write<'a>(
         rule: Self::Rule,
         order: Order<'_>,
@@ -92,26 +93,26 @@ pub trait Payload: Clone + PartialEq + fmt::Debug + 'static {
         all: impl Iterator<Item = &'a Self>,
     ) -> Option<Self>;
 
-    /// What goes with news that stands beside the merged value: when it was written.
+    /// Creates a payload without a merged value, for an update written at `now`.
     fn plain(now: Instant) -> Self;
 
-    /// When it was written, by the writer's clock; unknown is zero.
+    /// Returns the time of the write by the writer's clock, or zero if it is unknown.
     fn written(&self) -> Instant;
 
-    /// Bytes on the wire, in addition to a plain value.
+    /// Returns the bytes that this payload adds on the wire, beyond those of a plain update.
     fn bytes(&self) -> u32;
 
-    /// The value under the merge rule, if there is one.
+    /// Returns the value under the merge rule, if there is one.
     fn merged(&self) -> Option<&Merged>;
 
-    /// If all that it says is that something was deleted: when.
+    /// Returns the time of the deletion, if this payload is a tombstone.
     fn deleted_at(&self) -> Option<Instant>;
 
-    /// Adds it to a run's digest.
+    /// Adds this payload to the run's digest.
     fn fingerprint(&self, print: &mut Fingerprint);
 }
 
-/// Nothing: the version is the value, and nobody asks how old it is.
+/// The empty payload: an update is only a version, and has no timestamp.
 impl Payload for () {
     type Rule = ();
 
@@ -144,7 +145,7 @@ impl Payload for () {
     fn fingerprint(&self, _: &mut Fingerprint) {}
 }
 
-/// A time and, under a merge rule, a value. Between processes only the time travels.
+/// A payload with a timestamp and, under a merge rule, a value. Only the timestamp is serialized.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct Content {
     written: Instant,
@@ -213,7 +214,7 @@ impl Payload for Content {
 /// A node's reply to a `remove` that finds no value of its own under the tombstones rule.
 pub(crate) const NOTHING_TO_DELETE: &str = "Nothing to delete. With tombstones, a node can delete only its own value.";
 
-/// Refuses to take something back where the merge rule does not know how.
+/// Returns an error if `order` is a deletion and the merge rule does not support deletion.
 pub fn check(rule: Option<Rule>, order: Order<'_>) -> Result<(), Problem> {
     if order == Order::Remove && !matches!(rule, Some(Rule::Counter | Rule::OrSet | Rule::Tombstones)) {
         let rule = RULES[rule.map_or(0, |rule| rule as usize + 1)];
@@ -225,11 +226,11 @@ pub fn check(rule: Option<Rule>, order: Order<'_>) -> Result<(), Problem> {
 }
 
 impl Content {
-    /// What was there before anybody wrote.
+    /// The payload of entries that exist before the run starts.
     pub const OLD: Self = Self { written: Instant::ZERO, merged: None };
 }
 
-/// A value under any of the rules. Values of one run are under the same.
+/// A value under one of the merge rules. All values in a run use the same rule.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Merged {
     /// See [`Rule::LastWriter`].
@@ -247,7 +248,7 @@ pub enum Merged {
 }
 
 impl Merged {
-    /// The value of nobody's saying anything.
+    /// Returns the empty value of `rule`.
     pub fn empty(rule: Rule) -> Self {
         match rule {
             Rule::LastWriter => Self::LastWriter(LastWriter::default()),
@@ -259,7 +260,7 @@ impl Merged {
         }
     }
 
-    /// What they all say together.
+    /// Returns the merge of all `parts`.
     pub fn of<'a>(rule: Rule, parts: impl Iterator<Item = &'a Self>) -> Self {
         parts.fold(Self::empty(rule), |mut sum, part| {
             sum.merge(part);
@@ -267,8 +268,10 @@ impl Merged {
         })
     }
 
-    /// What a writer says after an order; `None` if there is nothing to do. Where the rule lets a writer speak for
-    /// itself alone, it does; a removal or a replacement must name what it has seen of others, and says it all.
+    /// Returns the writer's new state after the command `order`, or `None` if there is nothing to do.
+    ///
+    /// Most rules build on the writer's `own` state. The OR-set and siblings build on everything it has `seen`, because
+    /// a removal or an overwrite must cover other nodes' writes.
     fn write<'a>(
         rule: Rule,
         order: Order<'_>,
@@ -337,7 +340,7 @@ impl fmt::Display for Merged {
     }
 }
 
-/// What all that is said comes to under the merge rule; `None` without one, or if nothing was said.
+/// Returns the merge of all payloads' values, or `None` if none has a value.
 pub fn sum<'a, V: Payload>(all: impl Iterator<Item = &'a V>) -> Option<Merged> {
     all.filter_map(V::merged).cloned().reduce(|mut sum, part| {
         sum.merge(&part);
@@ -345,7 +348,7 @@ pub fn sum<'a, V: Payload>(all: impl Iterator<Item = &'a V>) -> Option<Merged> {
     })
 }
 
-/// Knob: what two writes at once leave behind.
+/// Setting: the rule for merging concurrent writes.
 pub const MERGE: Knob = Knob {
     name: "merge",
     label: "Merge rule",
@@ -360,7 +363,7 @@ pub const MERGE: Knob = Knob {
     live: false,
 };
 
-/// Knob: how long deletions are remembered.
+/// Setting: how long tombstones are kept.
 pub const GRACE: Knob = Knob {
     name: "grace",
     label: "Grace period",

@@ -1,36 +1,36 @@
-//! A shuffled deck without the cards: the order in which a node goes round the others.
+//! A random permutation that is computed on demand, such as the order in which a node probes its peers.
 //!
-//! A list per node would take 10⁸ entries at 10,000 nodes. Here a key of eight bytes names the order, and each card is
-//! computed when it is drawn, by the swap-or-not shuffle (Hoang, Morris, Rogaway 2012, *An enciphering scheme based on a card
-//! shuffle*): in every round each card x is paired with key - x, and a coin that both share decides whether they swap.
-//! It works on a deck of any size, and mixes it within a few rounds per bit of its size.
+//! A shuffled list per node would take 10⁸ entries at 10,000 nodes. Instead, an 8-byte key determines the order, and
+//! each element (*card*) is computed when it is drawn. This uses the swap-or-not shuffle (Hoang, Morris, Rogaway 2012,
+//! *An enciphering scheme based on a card shuffle*): each round pairs card `x` with `key - x`, and a shared coin flip
+//! decides whether they swap. It works for any size, and needs a few rounds per bit of that size.
 
 use crate::dice::{mix, scale};
 use std::hint::select_unpredictable;
 
-/// An order of the numbers from 0 to one less than a size, and how far it has been drawn.
+/// A random permutation of `0..cards`, and the current position in it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Deck {
     key: u64,
     drawn: u32,
-    /// The next few cards, the very next last, and how many: a hand costs little more than one card, whose rounds wait for each other.
+    /// The next cards in reverse order, of which `held` remain. A batch is computed in parallel for little extra cost.
     hand: [u32; HAND],
     held: u32,
 }
 
 const HAND: usize = 4;
 
-/// Rounds per bit of the deck's size, and for every deck: with these, orders are uniform as far as our tests see.
+/// Shuffle rounds per bit of the deck's size, on top of `ROUNDS`. Enough to pass the uniformity tests below.
 const ROUNDS_PER_BIT: u32 = 2;
 const ROUNDS: u32 = 8;
 
 impl Deck {
-    /// A deck in the order that `key`, 64 random bits, names.
+    /// Creates the permutation that is determined by `key`, which should be 64 random bits.
     pub const fn new(key: u64) -> Self {
         Self { key, drawn: 0, hand: [0; HAND], held: 0 }
     }
 
-    /// The next of `cards`, which are always as many; nothing when all have been drawn.
+    /// Returns the next element, or `None` once all are drawn. The size `cards` must be the same in every call.
     #[inline]
     pub fn draw(&mut self, cards: u32) -> Option<u32> {
         if self.drawn >= cards {
@@ -67,18 +67,18 @@ impl Deck {
         Self { drawn: position, ..Self::new(self.key) }.draw(original)
     }
 
-    /// Leaves out the next few.
+    /// Skips the next `cards` elements.
     pub const fn skip(&mut self, cards: u32) {
         self.drawn += cards;
         self.held = 0;
     }
 
-    /// How many have been drawn, and the key: for digests.
+    /// Returns the key and the number of elements drawn, for the run's digest.
     pub const fn state(self) -> (u64, u32) {
         (self.key, self.drawn)
     }
 
-    /// Takes the next cards into the hand.
+    /// Computes the next `HAND` cards and stores them in `hand`.
     fn deal(&mut self, cards: u32) {
         let rounds = ROUNDS_PER_BIT * (u32::BITS - cards.leading_zeros()) + ROUNDS;
         let mut hand = std::array::from_fn(|place| (self.drawn + (HAND - 1 - place) as u32).min(cards - 1));
@@ -86,9 +86,9 @@ impl Deck {
             let key = mix(self.key ^ u64::from(round));
             hand = hand.map(|card: u32| {
                 let sum = scale(key >> 32, cards) + cards - card;
-                // Less `cards` where it is so many: there, a number below zero is a large one.
+                // Branchless `sum % cards`: if the subtraction wraps, `sum` is the smaller value.
                 let partner = sum.min(sum.wrapping_sub(cards));
-                // The top bit of a product hangs on all bits of both.
+                // Use the product's top bit, which depends on all bits of both factors.
                 let coin = (key ^ u64::from(card.max(partner))).wrapping_mul(COIN) >> 63;
                 select_unpredictable(coin == 1, partner, card)
             });
@@ -121,7 +121,7 @@ mod tests {
         }
     }
 
-    /// χ² of how often each of `outcomes` kinds of deck comes, against all equally often. `look` sees the cards at `places`.
+    /// Returns χ² against a uniform distribution over `outcomes`. `look` maps the cards at `places` to an outcome.
     fn chi_squared(outcomes: usize, cards: u32, places: Range<u32>, look: impl Fn(&[u32]) -> Vec<u32>) -> f64 {
         let mut dice = Dice::new(1, Purpose::Protocol, 1);
         let mut counts = BTreeMap::new();
@@ -138,7 +138,7 @@ mod tests {
 
     #[test]
     fn orders_come_equally_often() {
-        // 23, 89 and 99 degrees of freedom, each exceeded with a chance of 0.1 %.
+        // The bounds are the 0.1% critical values for 23, 89 and 99 degrees of freedom.
         let all_of_four = chi_squared(24, 4, 0..4, <[u32]>::to_vec);
         assert!(all_of_four < 49.7, "χ² = {all_of_four}");
         let first_two_of_ten = chi_squared(90, 10, 0..2, <[u32]>::to_vec);

@@ -1,22 +1,21 @@
-//! A short list that is made once and then read: what messages carry.
+//! A small immutable list for the entries that a message carries.
 //!
-//! Most messages of a large run carry one entry. [`Few`] holds it in place, in three words, so that a message can be moved
-//! cheaply on its way through effects, letters and handlers; longer lists are shared, so that telling the same news to
-//! several peers copies nothing.
+//! Most messages in a large run carry one entry. [`Few`] stores it inline, which keeps a message small and cheap to
+//! move. Longer lists are reference-counted, so sending the same entries to several peers copies nothing.
 
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
 use std::ops::Deref;
 use std::rc::Rc;
 
-/// An immutable list; cheap to move and to clone.
+/// A small immutable list that is cheap to move and to clone.
 #[derive(Clone, Debug, Default)]
 pub enum Few<T> {
-    /// Nothing.
+    /// An empty list.
     #[default]
     None,
-    /// One entry, in place.
+    /// One entry, stored inline.
     One(T),
-    /// The first so many of a shared list.
+    /// A prefix of a shared slice, and its length.
     Many(u32, Rc<[T]>),
 }
 

@@ -1,6 +1,6 @@
-//! A set that only grows: "I have A and B, you have B and C: now both have A, B, C."
+//! A grow-only set, which merges by union (G-Set; Shapiro et al. 2011).
 //!
-//! Nothing is lost and nothing can be taken back (G-Set; Shapiro et al. 2011).
+//! No addition is ever lost, and no element can be removed.
 
 use super::{Merge, VALUE_BYTES, Value};
 use std::collections::BTreeSet;
@@ -11,12 +11,12 @@ use std::fmt;
 pub struct GrowSet(BTreeSet<Value>);
 
 impl GrowSet {
-    /// Adds `value`; false if it was there.
+    /// Adds `value`. Returns `false` if it was already present.
     pub fn add(&mut self, value: Value) -> bool {
         self.0.insert(value)
     }
 
-    /// The elements, in order.
+    /// Iterates over the elements in ascending order.
     pub fn iter(&self) -> impl Iterator<Item = Value> {
         self.0.iter().copied()
     }
@@ -35,7 +35,7 @@ impl Merge for GrowSet {
 }
 
 impl fmt::Display for GrowSet {
-    /// `{1 2 5}`
+    /// Formats the set as `{1 2 5}`.
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let values: Vec<_> = self.iter().map(|value| value.to_string()).collect();
         write!(f, "{{{}}}", values.join(" "))

@@ -1,11 +1,11 @@
-//! What a node keeps for others until they can take it: hinted handoff (Dynamo 2007, section 4.6).
+//! Hinted handoff: writes that a node holds until their owner is reachable (Dynamo 2007, section 4.6).
 
 use super::Merge;
 use crate::names::NodeId;
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
-/// By the node that is to have it, and by its key. What comes later about the same key joins what is there.
+/// The hints that a node holds, by owner and key. Writes for the same owner and key are merged.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Hints<T>(BTreeMap<(NodeId, Rc<str>), T>);
 
@@ -16,7 +16,7 @@ impl<T> Default for Hints<T> {
 }
 
 impl<T: Merge> Hints<T> {
-    /// Keeps this for its owner.
+    /// Stores `value` as a hint for `owner`, merging it with any existing hint for `key`.
     pub fn keep(&mut self, owner: NodeId, key: &Rc<str>, value: &T) {
         let merge = |held: &mut T| {
             held.merge(value);
@@ -29,7 +29,7 @@ impl<T: Merge> Hints<T> {
         self.0.get(&(owner, key.into()))
     }
 
-    /// Returns the hint for an owner and a key, which starts empty.
+    /// Returns the hint for an owner and a key, inserting an empty one if there is none.
     pub(crate) fn entry(&mut self, owner: NodeId, key: &Rc<str>) -> &mut T
     where
         T: Default,
@@ -37,24 +37,24 @@ impl<T: Merge> Hints<T> {
         self.0.entry((owner, key.clone())).or_default()
     }
 
-    /// The owner has what `is_had` says. If that is all there is, it is kept no longer, and is the answer.
+    /// Removes and returns a hint if `is_had` confirms that its owner has all of it. Otherwise keeps the hint.
     pub fn deliver(&mut self, owner: NodeId, key: &Rc<str>, is_had: impl Fn(&T) -> bool) -> Option<T> {
         let place = (owner, key.clone());
         if self.0.get(&place).is_some_and(is_had) { self.0.remove(&place) } else { None }
     }
 
-    /// Takes out what is kept for such owners.
+    /// Removes and returns the hints of all owners for which `is_meant` returns `true`.
     pub fn take(&mut self, is_meant: impl Fn(NodeId) -> bool) -> Vec<(Rc<str>, T)> {
         let taken = self.0.extract_if(.., |(owner, _), _| is_meant(*owner));
         taken.map(|((_, key), value)| (key, value)).collect()
     }
 
-    /// Everything: for whom, under which key, and what.
+    /// Iterates over all hints as `(owner, key, value)`.
     pub fn iter(&self) -> impl Iterator<Item = (NodeId, &Rc<str>, &T)> {
         self.0.iter().map(|((owner, key), value)| (*owner, key, value))
     }
 
-    /// Whether nothing waits.
+    /// Returns `true` if there are no hints.
     pub fn is_empty(&self) -> bool {
         self.0.is_empty()
     }

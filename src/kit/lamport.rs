@@ -1,29 +1,29 @@
-//! A Lamport clock: it orders what may have caused what, without any real time (Lamport 1978; Serf: `lamport.go`).
+//! A Lamport clock, which orders causally related events without real time (Lamport 1978; Serf's `lamport.go`).
 
-/// Counts up with everything that happens here or is heard of.
+/// A logical clock that advances with each local event, and past each remote time that it sees.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Lamport(u32);
 
 impl Default for Lamport {
-    /// Starts at 1: a time of 0 is before everything (Serf: `serf.go: Create`).
+    /// Starts at 1, so that time 0 precedes every event (as in `Create` in Serf's `serf.go`).
     fn default() -> Self {
         Self(1)
     }
 }
 
 impl Lamport {
-    /// The time.
+    /// Returns the current logical time.
     pub fn time(self) -> u32 {
         self.0
     }
 
-    /// The time of something that happens now; whatever comes after it is later.
+    /// Returns the timestamp for a new local event, and advances the clock.
     pub fn tick(&mut self) -> u32 {
         self.0 += 1;
         self.0 - 1
     }
 
-    /// Something of this time was heard of: whatever happens from now on is later.
+    /// Advances the clock past `time`, the timestamp of a remote event.
     pub fn witness(&mut self, time: u32) {
         self.0 = self.0.max(time.saturating_add(1));
     }
@@ -35,7 +35,7 @@ mod tests {
 
     #[test]
     fn what_is_heard_of_lies_before_what_happens_next() {
-        // lamport_test.go: TestLamportClock.
+        // Based on Serf's `TestLamportClock` (lamport_test.go).
         let mut clock = Lamport::default();
         assert_eq!((clock.tick(), clock.time()), (1, 2));
         clock.witness(41);

@@ -1,37 +1,37 @@
-//! One value for all; of two copies the later timestamp wins.
+//! A last-writer-wins register: a merge keeps the write with the later timestamp.
 //!
-//! Of two concurrent writes one vanishes without a trace, and the writers' clocks choose which: a node whose clock runs ahead
-//! wins against writes that came after its own, and its later peers' writes are lost *where they are made*. Cassandra's
-//! cells work like this. Equal timestamps fall to the larger node id, so that all copies still agree.
+//! One of two concurrent writes is silently lost, and the writers' clocks decide which. A node whose clock runs ahead
+//! even beats writes made after its own, which are then discarded *on the node that makes them*. Cassandra's cells work
+//! this way. Ties go to the larger node ID, so that all replicas agree.
 
 use super::{Merge, NODE_BYTES, Node, Stored, VALUE_BYTES, Value};
 use crate::fingerprint::Fingerprint;
 use crate::time::Instant;
 use std::fmt;
 
-/// Bytes of a timestamp on the wire: microseconds, as Cassandra's.
+/// Bytes of a timestamp on the wire. As in Cassandra, timestamps are in microseconds.
 const STAMP_BYTES: usize = 8;
 
-/// A register that remembers one write.
+/// A last-writer-wins register.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct LastWriter(Option<Write>);
 
-/// A write; the greater one wins.
+/// A write to the register. Writes are ordered by timestamp, then node, then value, and the greatest wins.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Write {
-    /// By the writer's own clock.
+    /// The timestamp, by the writer's own clock.
     pub at: Instant,
     pub by: Node,
     pub value: Value,
 }
 
 impl LastWriter {
-    /// Writes `value`; false if the write is lost at once, to a timestamp from the writer's future.
+    /// Writes `value`. Returns `false` if the write is discarded because the stored one wins.
     pub fn write(&mut self, at: Instant, by: Node, value: Value) -> bool {
         self.merge(&Self(Some(Write { at, by, value })))
     }
 
-    /// The write that won so far.
+    /// Returns the winning write, if there is one.
     pub fn get(&self) -> Option<Write> {
         self.0
     }
@@ -61,7 +61,7 @@ impl Stored for LastWriter {
 }
 
 impl fmt::Display for LastWriter {
-    /// `7 (by 3 at 1.5s)`
+    /// Formats the register as `7 (by 3 at 1.5s)`.
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self.0 {
             Some(write) => write!(f, "{} (by {} at {})", write.value, write.by, write.at),

@@ -1,8 +1,8 @@
-//! A tree of hashes over a set of keys: two replicas find what differs without listing what doesn't.
+//! A Merkle tree over a set of keys, with which two replicas find their differences without listing every key.
 //!
-//! Keys fall into buckets by hash; a bucket's hash covers its keys and versions, a parent's its children. Equal roots mean
-//! equal replicas. Otherwise the two descend, level by level, wherever hashes differ, and exchange only those
-//! buckets' keys.
+//! Keys are hashed into buckets. A bucket's hash covers its keys and versions, and a parent's hash covers its children.
+//! Equal roots mean equal replicas. Otherwise, the replicas descend level by level wherever hashes differ, and exchange
+//! only the keys in the differing buckets. Tree nodes are called *cells*, to avoid confusion with cluster nodes.
 //!
 //! ```text
 //!   level 0           ●           8 bytes decide whether anything differs
@@ -10,9 +10,9 @@
 //!   level 2     ○●○               ... down to the buckets: fanout^depth of them
 //! ```
 //!
-//! A hash is the exclusive or of its parts, each mixed with where it stands, so that a change costs one step per level
-//! rather than a recount. Two replicas are taken for equal wrongly once in 2^64; nobody here attacks the hash.
-//! Shapes of real trees: Riak 1024 × 1024 segments (riak_core `hashtree.erl: NUM_SEGMENTS, WIDTH`).
+//! A cell's hash is the XOR of its parts, each mixed with its position. Two different replicas look equal with
+//! probability 2^-64; the hash is not meant to resist attacks. For comparison, Riak's trees have 1024 × 1024 segments
+//! (`NUM_SEGMENTS` and `WIDTH` in riak_core's `hashtree.erl`).
 
 mod report;
 
@@ -24,14 +24,13 @@ use serde::{Deserialize, Serialize};
 
 /// Bytes of a hash on the wire.
 pub const HASH_BYTES: usize = 8;
-/// Bytes of a cell's index on the wire.
+/// Bytes of a tree node's index on the wire.
 pub const INDEX_BYTES: usize = 4;
 
-/// Most buckets that a tree may have: Riak's number of segments.
+/// The maximum number of buckets in a tree, equal to Riak's number of segments.
 pub const MOST_BUCKETS: u64 = 1 << 20;
 
-/// The hashes over keys with versions. It keeps no cells, and hashes what it is asked for: a replica that compares now and then needs
-/// no more than its entries.
+/// A Merkle tree over keys and their versions. It stores only the entries, and computes inner hashes on demand.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct MerkleTree {
     fanout: u32,
@@ -40,7 +39,7 @@ pub struct MerkleTree {
     entries: Vec<(u32, u64)>,
 }
 
-/// The hashes of all children of some cells, or, without cells, the root's own: what one replica shows the other.
+/// The hashes that one replica sends to another: the root's, or those of all children of some tree nodes.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Shown {
     level: u32,
@@ -49,37 +48,39 @@ pub struct Shown {
 }
 
 impl Shown {
-    /// Whether it begins a comparison.
+    /// Returns `true` if this is the root hash, which starts a comparison.
     pub fn is_root(&self) -> bool {
         self.cells.is_empty()
     }
 
-    /// Whether a tree of this shape has such cells above its buckets.
+    /// Returns `true` if this is the root hash, or lists valid inner nodes of a tree with this fanout and depth.
     pub fn is_plausible(&self, fanout: u32, depth: u32) -> bool {
         let is_there = |cell: &u32| u64::from(*cell) < u64::from(fanout).pow(self.level);
         let is_above = self.level < depth && self.cells.is_sorted_by(|a, b| a < b) && self.cells.iter().all(is_there);
         self.is_root() || is_above
     }
 
-    /// Bytes on the wire.
+    /// Returns the size on the wire, in bytes.
     pub fn bytes(&self) -> u32 {
         (self.hashes.len() * HASH_BYTES + self.cells.len() * INDEX_BYTES) as u32
     }
 }
 
-/// What follows from what the other has shown.
+/// The result of comparing a tree with a peer's hashes.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Finding {
-    /// Both have the same.
+    /// The hashes match.
     Same,
-    /// Something differs: this is to be shown in return.
+    /// Some inner hashes differ. Send these hashes of the next level to the peer.
     Deeper(Shown),
-    /// What differs lies in these buckets.
+    /// These buckets differ.
     Buckets(Vec<u32>),
 }
 
 impl MerkleTree {
-    /// A tree with `fanout`^`depth` buckets, [`MOST_BUCKETS`] at most, over keys with their versions. Both replicas need the same shape.
+    /// Builds a tree with `fanout`^`depth` buckets, at most [`MOST_BUCKETS`], from `(key, version)` pairs.
+    ///
+    /// Two trees can be compared only if they have the same fanout and depth.
     pub fn new(fanout: u32, depth: u32, entries: impl Iterator<Item = (u32, u32)>) -> Self {
         let buckets = fanout.pow(depth);
         let entry = |(key, version)| (bucket_of(key, buckets), entry_hash(key, version));
@@ -88,17 +89,17 @@ impl MerkleTree {
         Self { fanout, depth, entries }
     }
 
-    /// The hash over everything.
+    /// Returns the root hash.
     pub fn root(&self) -> u64 {
         self.hash(0, &self.entries)
     }
 
-    /// How a comparison begins.
+    /// Returns the first message of a comparison, which holds the root hash.
     pub fn show(&self) -> Shown {
         Shown { level: 0, cells: Vec::new(), hashes: vec![self.root()] }
     }
 
-    /// One level down, wherever the other's hashes differ from these.
+    /// Compares this tree with a peer's hashes, and descends one level wherever they differ.
     pub fn compare(&self, theirs: &Shown) -> Finding {
         let (level, cells) = match theirs.is_root() {
             true if theirs.hashes == [self.root()] => return Finding::Same,
@@ -119,7 +120,7 @@ impl MerkleTree {
         }
     }
 
-    /// The hashes of the children of a cell, one level further down. Most are of nothing, and cost nothing.
+    /// Returns the hashes of the children of the tree node at `level` and `index`. An empty subtree has the hash 0.
     pub fn children(&self, level: u32, index: u32) -> Vec<u64> {
         let first = self.entries.partition_point(|(bucket, _)| self.cell(level, *bucket) < index);
         let below = &self.entries[first..];
@@ -131,13 +132,13 @@ impl MerkleTree {
         hashes
     }
 
-    /// Which children of a cell differ from `theirs`: where to go on.
+    /// Returns the indices of a tree node's children whose hashes differ from `theirs`.
     pub fn differing(&self, level: u32, index: u32, theirs: &[u64]) -> Vec<u32> {
         let cells = (index * self.fanout..).zip(self.children(level, index)).zip(theirs);
         cells.filter(|((_, mine), theirs)| mine != *theirs).map(|((cell, _), _)| cell).collect()
     }
 
-    /// The hash of a cell of this level, given all entries below it.
+    /// Computes the hash of a tree node at `level` from all the entries below it.
     fn hash(&self, level: u32, entries: &[(u32, u64)]) -> u64 {
         if level == self.depth {
             return entries.iter().fold(0, |sum, (_, hash)| sum ^ hash);
@@ -146,31 +147,32 @@ impl MerkleTree {
         parts.fold(0, |sum, part| sum ^ part)
     }
 
-    /// The entries of a cell of this level by its children, less those without any.
+    /// Groups the entries of a tree node at `level` by child, skipping empty children.
     fn split<'a>(&self, level: u32, entries: &'a [(u32, u64)]) -> impl Iterator<Item = (u32, &'a [(u32, u64)])> {
         let child = move |(bucket, _): &(u32, u64)| self.cell(level + 1, *bucket);
         entries.chunk_by(move |a, b| child(a) == child(b)).map(move |entries| (child(&entries[0]), entries))
     }
 
-    /// The cell of this level that a bucket lies under.
+    /// Returns the index of `bucket`'s ancestor at `level`.
     fn cell(&self, level: u32, bucket: u32) -> u32 {
         bucket / self.fanout.pow(self.depth - level)
     }
 }
 
-/// The bucket that a key falls into, among so many.
+/// Returns the bucket of `key`, in `0..buckets`.
 pub fn bucket_of(key: u32, buckets: u32) -> u32 {
-    // Multiply and shift: the buckets needn't be a power of two.
+    // Multiply and shift instead of masking, so that `buckets` need not be a power of two.
     scale(mix(u64::from(key)) >> 32, buckets)
 }
 
-/// What an entry adds to its bucket's hash. An absent key adds nothing.
+/// Returns an entry's contribution to its bucket's hash, which is 0 for an absent key (version 0).
 pub(crate) fn entry_hash(key: u32, version: u32) -> u64 {
     if version == 0 { 0 } else { mix(u64::from(key) << 32 | u64::from(version)) }
 }
 
-/// What a cell adds to its parent's hash. An empty one adds nothing. The hash is mixed once more before it meets the index:
-/// a small index mixed by itself is the hash of a small entry, and the two would cancel.
+/// Returns a tree node's contribution to its parent's hash, which is 0 for an empty subtree.
+///
+/// `hash` is mixed first, because a mixed small index would equal the hash of a small entry, and the two would cancel.
 pub(crate) fn cell_hash(index: u32, hash: u64) -> u64 {
     if hash == 0 { 0 } else { mix(mix(hash) ^ (u64::from(index) + 1)) }
 }
@@ -191,7 +193,7 @@ mod tests {
         prop::collection::btree_map(0u32..200, 1u32..5, 0..60)
     }
 
-    /// The buckets that differ, and how many cells' children were shown on the way.
+    /// Runs a comparison. Returns the differing buckets, and the number of tree nodes whose children were sent.
     fn descend(one: &MerkleTree, two: &MerkleTree) -> (Vec<u32>, usize) {
         let (mut shown, mut asked) = (one.show(), 0);
         for tree in [two, one].into_iter().cycle() {
@@ -229,7 +231,7 @@ mod tests {
     fn keys_spread_evenly() {
         let mut sizes = [0u32; 64];
         (0..64_000).for_each(|key| sizes[bucket_of(key, 64) as usize] += 1);
-        // A thousand on average; five standard deviations are 158.
+        // The mean is 1,000 keys per bucket, and 158 is five standard deviations.
         assert!(sizes.iter().all(|size| size.abs_diff(1_000) < 158));
     }
 }

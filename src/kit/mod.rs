@@ -1,19 +1,19 @@
-//! Pure parts that protocols share: each one noun, none with a clock, dice of its own or a network.
+//! The protocols' toolkit: shared data structures and algorithms, with no clock, RNG or network of their own.
 //!
-//! The merge rules answer one question: two copies met, what do both hold now? Each is a [`Merge`]: the order of meetings,
-//! their grouping and repeats don't matter (a join semilattice; Shapiro et al. 2011), which is what gossip needs of its
-//! data, because messages are lost, doubled and reordered. What they differ in is what they *forget*:
+//! Each merge rule defines what two replicas hold after they exchange state, by implementing [`Merge`]. The order,
+//! grouping and repetition of merges do not matter (a join semilattice; Shapiro et al. 2011). Gossip needs this,
+//! because messages can be lost, duplicated and reordered. The rules differ in how they treat concurrent writes:
 //!
-//! | rule | two writes at once |
+//! | Rule | Concurrent writes |
 //! | --- | --- |
-//! | none, the newest version ([`table`]) | can't be: each writer has its own entry |
-//! | [`last_writer`] | one is lost, chosen by clocks |
-//! | [`grow_set`] | both stay, forever |
+//! | none, the newest version ([`table`]) | cannot conflict, because each writer has its own entry |
+//! | [`last_writer`] | one is lost, depending on the clocks |
+//! | [`grow_set`] | both are kept forever |
 //! | [`pn_counter`] | both count |
-//! | [`or_set`] | both stay; a removal beats only additions it has seen |
-//! | [`siblings`] | both stay until a reader settles it |
+//! | [`or_set`] | both are kept; a removal cancels only the additions that it has seen |
+//! | [`siblings`] | both are kept until a client resolves the conflict |
 //!
-//! [`content`] puts each behind the `merge` knob, and [`tombstone`] with them: deletions.
+//! [`content`] selects one of these rules, or deletion by [`tombstone`], according to the `merge` setting.
 
 pub(crate) mod cards;
 pub mod content;
@@ -51,10 +51,10 @@ pub mod siblings;
 #[allow(deprecated)]
 pub use crate::compat::{digest, newest};
 
-/// Who wrote something.
+/// The number of the node that made a write.
 pub type Node = u32;
 
-/// What was written: the page needs no more than a number.
+/// A written value. A number is enough for the simulations.
 pub type Value = u32;
 
 /// Bytes of a node id on the wire.
@@ -64,19 +64,19 @@ pub const COUNTER_BYTES: usize = 4;
 /// Bytes of a value on the wire.
 pub const VALUE_BYTES: usize = 4;
 
-/// A copy of something that can take over what another copy knows.
+/// Replicated state that can be merged with another replica's state (a state-based CRDT).
 ///
 /// `merge` is commutative, associative and idempotent in the state it leaves.
 pub trait Merge: Clone + Eq {
-    /// Takes over what `other` knows; true if anything here changed.
+    /// Merges `other` into this state. Returns `true` if this state changed.
     fn merge(&mut self, other: &Self) -> bool;
 
-    /// Bytes on the wire: ids, counters and values of 4 bytes each, without framing.
+    /// Returns the size on the wire in bytes, without framing. IDs, counters and values take 4 bytes each.
     fn size(&self) -> usize;
 }
 
-/// What stands under a key of a [`store`].
+/// A value that a [`store`] can hold under a key.
 pub trait Stored: Merge + Default {
-    /// All of it in one number: two copies share it only if they are the same.
+    /// Returns a hash of the entire state, for comparing replicas.
     fn digest(&self) -> u64;
 }

@@ -1,8 +1,8 @@
-//! A set with removal. A removal takes back the additions it has *observed*; an addition elsewhere at the same time wins.
+//! An observed-remove set: a removal cancels only the additions that it has seen, so a concurrent addition wins.
 //!
-//! Every addition gets a [`Dot`]. A copy holds the dots that are in the set, and a version vector of all it has ever
-//! seen. A dot that I have seen and no longer hold was removed, so no tombstone is needed per removed element: the size
-//! depends on what is in the set and on the number of writers (Bieniusa et al. 2012, "An optimized conflict-free
+//! Every addition gets a [`Dot`]. A replica holds the dots of its current elements, and a version vector of all dots
+//! that it has seen. A dot that was seen but is no longer held has been removed, so no tombstones are needed. The size
+//! depends only on the current elements and the number of writers (Bieniusa et al. 2012, "An optimized conflict-free
 //! replicated set").
 
 use super::version_vector::{Dot, VersionVector};
@@ -13,27 +13,28 @@ use std::fmt;
 /// An observed-remove set.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct OrSet {
-    /// The additions that stand.
+    /// The additions that have not been removed.
     added: BTreeMap<Dot, Value>,
     seen: VersionVector,
 }
 
 impl OrSet {
-    /// Adds `value`, whether or not it is there: the new addition survives removals that have not seen it. Only `node`
-    /// itself may add under its id.
+    /// Adds `value` with a new dot even if it is present, so that it survives concurrent removals.
+    ///
+    /// Only `node` itself may add under its ID.
     pub fn add(&mut self, node: Node, value: Value) {
         self.remove(value);
         self.added.insert(self.seen.advance(node), value);
     }
 
-    /// Removes what is seen of `value`; false if it was not there.
+    /// Removes all observed additions of `value`. Returns `false` if it was not present.
     pub fn remove(&mut self, value: Value) -> bool {
         let before = self.added.len();
         self.added.retain(|_, held| *held != value);
         self.added.len() < before
     }
 
-    /// The elements, in order, each once.
+    /// Returns the distinct elements.
     pub fn elements(&self) -> BTreeSet<Value> {
         self.added.values().copied().collect()
     }
@@ -42,7 +43,7 @@ impl OrSet {
 impl Merge for OrSet {
     fn merge(&mut self, other: &Self) -> bool {
         let before = self.added.len();
-        // They have seen it and don't hold it: they removed it.
+        // Drop each dot that `other` has seen but no longer holds, because it was removed there.
         self.added.retain(|dot, _| other.added.contains_key(dot) || !other.seen.covers(*dot));
         let mut changed = self.added.len() < before;
         for (dot, value) in &other.added {
@@ -60,7 +61,7 @@ impl Merge for OrSet {
 }
 
 impl fmt::Display for OrSet {
-    /// `{1 2 5} seen 1:3 2:1`
+    /// Formats the set as `{1 2 5} seen 1:3 2:1`.
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let values: Vec<_> = self.elements().iter().map(Value::to_string).collect();
         write!(f, "{{{}}} seen {}", values.join(" "), self.seen)

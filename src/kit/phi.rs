@@ -1,8 +1,9 @@
-//! Suspicion as a number: φ is minus the base-10 logarithm of the chance that a heartbeat this late is still coming.
+//! The phi accrual failure detector. φ is -log₁₀ of the probability that a heartbeat this late will still arrive.
 //!
-//! Two formulas go by this name. Hayashibara et al. 2004 fit a normal distribution to the recent gaps between heartbeats; Cassandra an
-//! exponential one (`gms/FailureDetector.java`, CASSANDRA-2597). With a threshold of 8, on gaps of 1 s that stray by 0.2 s, the first gives
-//! somebody up after 2.1 s, the second after 18.4 s.
+//! There are two formulas. Hayashibara et al. 2004 fit a normal distribution to the recent intervals between
+//! heartbeats, and Cassandra fits an exponential one (`gms/FailureDetector.java`, CASSANDRA-2597). With a threshold of
+//! 8 and intervals of 1 s with a standard deviation of 0.2 s, the first declares a node dead after 2.1 s, and the
+//! second after 18.4 s.
 
 #[allow(deprecated)]
 pub use crate::compat::phi::*;
@@ -13,11 +14,13 @@ use crate::report::Reading;
 use crate::time::{Duration, Instant};
 use core::f64::consts::{LOG10_E, SQRT_2};
 
-/// How many gaps are remembered: section 5 of the 2004 paper, and Cassandra's `gms/FailureDetector.SAMPLE_SIZE`.
+/// The number of intervals in the sampling window (Hayashibara et al. 2004, section 5; Cassandra's
+/// `gms/FailureDetector.SAMPLE_SIZE`).
 pub const WINDOW: usize = 1_000;
 
-/// φ of the 2004 paper, from the gaps' mean and standard deviation, in the same unit as `silence`. Infinite once the chance is too small for
-/// a float, some 38 deviations late.
+/// Returns φ for normally distributed intervals (Hayashibara et al. 2004). All arguments must have the same unit.
+///
+/// The result is infinite once the probability underflows, at about 38 standard deviations.
 pub fn normal(silence: f64, mean: f64, deviation: f64) -> f64 {
     -log10(0.5 * libm::erfc((silence - mean) / deviation / SQRT_2))
 }
@@ -32,28 +35,28 @@ pub(crate) fn deviations(threshold: f64) -> f64 {
     low
 }
 
-/// Cassandra's φ (`FailureDetector.PHI_FACTOR` is 1/ln 10).
+/// Returns φ for exponentially distributed intervals, as in Cassandra (`FailureDetector.PHI_FACTOR` is 1/ln 10).
 pub fn exponential(silence: f64, mean: f64) -> f64 {
     silence / mean * LOG10_E
 }
 
-/// The recent gaps between one peer's heartbeats: sixteen bytes, for a cluster has one for every pair of nodes.
+/// An arrival window: the mean and variance of the intervals between one peer's heartbeats.
 ///
-/// Real detectors keep each gap, and drop the oldest of a full window. Here the mean of all leaves instead: that is the same until the window
-/// is full, and from then on old gaps fade.
+/// It takes 16 bytes, because a cluster has one for every pair of nodes. Real detectors store each interval and evict
+/// the oldest. This running average gives the same result until the window is full, and then decays exponentially.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct Rhythm {
-    /// In milliseconds, as all here. It starts over after fifty days.
+    /// The time of the last heartbeat, which wraps after about 50 days. In milliseconds, like `mean`.
     last: u32,
     mean: f32,
     variance: f32,
     count: u16,
-    /// The microseconds that `last` leaves out. Many gaps are within a millisecond of the longest that counts.
+    /// The sub-millisecond part of `last`. Needed because many intervals are within 1 ms of the cutoff in `beat`.
     micros: u16,
 }
 
 impl Rhythm {
-    /// The first heartbeat, at `now`, with a guess at the gaps to come and at how far they stray.
+    /// Starts with a heartbeat at `now`. `gap` and `strays` estimate the intervals' mean and standard deviation.
     pub fn new(now: Instant, gap: Duration, strays: Duration) -> Self {
         let (mean, deviation) = (millis(gap), millis(strays));
         Self {
@@ -65,12 +68,12 @@ impl Rhythm {
         }
     }
 
-    /// The same as after so many gaps like the first: one that is out of the ordinary changes little.
+    /// Weights the current estimate as `gaps` samples, so that one outlier changes it little.
     pub fn settled(self, gaps: u16) -> Self {
         Self { count: gaps, ..self }
     }
 
-    /// A heartbeat at `now`. A gap that is longer than `longest` is a pause, not a rhythm, and does not count.
+    /// Records a heartbeat at `now`. An interval above `longest` is left out of the statistics.
     #[inline]
     pub fn beat(&mut self, now: Instant, longest: Duration) {
         let (now, micros) = (clock(now), now.micros() % 1_000);
@@ -85,33 +88,33 @@ impl Rhythm {
         }
     }
 
-    /// Restarts the silence at `now`, without counting a gap.
+    /// Sets the time of the last heartbeat to `now`, without recording an interval.
     pub(crate) fn end_silence(&mut self, now: Instant) {
         (self.last, self.micros) = (clock(now), (now.micros() % 1_000) as u16);
     }
 
-    /// For how long nothing has come.
+    /// Returns the time since the last heartbeat.
     #[inline]
     pub fn silence(&self, now: Instant) -> Duration {
         Duration::from_millis(u64::from(clock(now).wrapping_sub(self.last)))
     }
 
-    /// The mean gap.
+    /// Returns the mean interval between heartbeats.
     pub fn mean(&self) -> Duration {
         Duration::from_micros((f64::from(self.mean) * 1_000.0) as u64)
     }
 
-    /// Suspicion at `now`, as the 2004 paper reckons it.
+    /// Returns φ at `now`, by the normal formula of Hayashibara et al. 2004.
     pub fn normal(&self, now: Instant) -> f64 {
         normal(f64::from(clock(now).wrapping_sub(self.last)), f64::from(self.mean), self.deviation())
     }
 
     fn deviation(&self) -> f64 {
-        // Gaps that never vary would make the slightest delay certain death; the clock shows no less than a millisecond.
+        // Use at least 1 ms, the clock's resolution. With zero variance, the slightest delay would make φ infinite.
         libm::sqrt(f64::from(self.variance)).max(1.0)
     }
 
-    /// Suspicion at `now`, as Cassandra reckons it.
+    /// Returns φ at `now`, by Cassandra's exponential formula.
     #[inline]
     pub fn exponential(&self, now: Instant) -> f64 {
         exponential(f64::from(clock(now).wrapping_sub(self.last)), f64::from(self.mean))
@@ -122,7 +125,7 @@ impl Rhythm {
         Duration::from_millis((f64::from(self.mean) * threshold / LOG10_E) as u64)
     }
 
-    /// Returns the silence that exceeds the mean gap by this many [`deviations`].
+    /// Returns the silence that exceeds the mean interval by this many standard [`deviations`].
     pub(crate) fn normal_limit(&self, deviations: f64) -> Duration {
         Duration::from_millis((f64::from(self.mean) + deviations * self.deviation()) as u64)
     }
@@ -132,7 +135,7 @@ impl Rhythm {
         Reading { heartbeat: self.last.into(), value_after: Box::new(move |more| formula(&self, now + more)) }
     }
 
-    /// Adds all of it to a run's digest.
+    /// Adds the time of the last heartbeat and the mean interval to the run's digest.
     pub fn fingerprint(&self, print: &mut Fingerprint) {
         print.add(u64::from(self.last) << 32 | u64::from(self.mean.to_bits()));
     }

@@ -1,17 +1,17 @@
-//! A counter that everyone may raise and lower at once.
+//! A counter that all nodes can increment and decrement concurrently (PN-Counter; Shapiro et al. 2011).
 //!
-//! Adding up whole counters would count twice what was merged twice. So each node keeps its own two sums, ups and
-//! downs, which only grow, and a merge takes the larger of each (PN-Counter; Shapiro et al. 2011).
+//! Adding totals would double-count a repeated merge. Instead, each node has two sums that only grow, one of increments
+//! and one of decrements, and a merge takes the maximum of each.
 
 use super::{COUNTER_BYTES, Merge, NODE_BYTES, Node};
 use std::collections::BTreeMap;
 use std::fmt;
 
-/// A counter with one entry per node that ever counted.
+/// A PN-counter, with one entry per node that has changed it.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct PnCounter(BTreeMap<Node, Sums>);
 
-/// What one node has counted so far.
+/// One node's total increments and decrements.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 struct Sums {
     up: u32,
@@ -19,14 +19,14 @@ struct Sums {
 }
 
 impl PnCounter {
-    /// Counts `amount` up or down. Only `node` itself may count under its id.
+    /// Adds `amount`, which may be negative. Only `node` itself may count under its ID.
     pub fn add(&mut self, node: Node, amount: i32) {
         let sums = self.0.entry(node).or_default();
         let side = if amount < 0 { &mut sums.down } else { &mut sums.up };
         *side += amount.unsigned_abs();
     }
 
-    /// All ups minus all downs.
+    /// Returns the sum of all increments minus the sum of all decrements.
     pub fn value(&self) -> i64 {
         self.0.values().map(|sums| i64::from(sums.up) - i64::from(sums.down)).sum()
     }
@@ -53,7 +53,7 @@ impl Merge for PnCounter {
 }
 
 impl fmt::Display for PnCounter {
-    /// `4 = 1:+5-1`
+    /// Formats the counter as `4 = 1:+5-1`.
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "{}", self.value())?;
         for (at, (node, sums)) in self.0.iter().enumerate() {

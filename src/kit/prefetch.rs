@@ -7,7 +7,7 @@
 use std::hint::black_box;
 
 const CACHE_LINE: usize = 64;
-/// The most items that [`scattered`] loads.
+/// The maximum number of items that [`scattered`] loads.
 const BATCH: usize = 32;
 
 /// Loads one item, if there is one. `field` reads any part of it.

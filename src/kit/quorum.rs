@@ -1,4 +1,4 @@
-//! A request to those who keep a key: whom to ask, who stands in for whom, and when enough have answered.
+//! Tracks a quorum request for one key: which replicas or fallback nodes to ask, and whether enough have replied.
 //!
 //! ```text
 //!   on the way around from the key   A   B   C   D   E     three are to have it, and B is down
@@ -9,19 +9,19 @@ use crate::names::NodeId;
 use crate::report::Count;
 use smallvec::SmallVec;
 
-/// Somebody who keeps a key, and for whom: for itself, or for an owner who is down.
+/// A node that is asked to serve a key, either as a replica or as the fallback for a replica that is down.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Keeper {
-    /// Who is asked.
+    /// The node that receives the request.
     pub node: NodeId,
-    /// Whose place it takes.
+    /// The replica on whose behalf `node` acts. Equal to `node` unless that is a fallback.
     pub owner: NodeId,
 }
 
-/// Few are asked.
+/// A list that stays inline for typical replication factors.
 type Few<T> = SmallVec<[T; 4]>;
 
-/// Who was asked, and who has answered.
+/// The state of one quorum request: the nodes that were asked, and those that have replied.
 #[derive(Clone, Debug)]
 pub struct Quorum {
     needed: usize,
@@ -30,13 +30,15 @@ pub struct Quorum {
 }
 
 impl Quorum {
-    /// Waits for so many answers.
+    /// Creates a quorum that requires `needed` replies.
     pub fn new(needed: u32) -> Self {
         Self { needed: needed as usize, keepers: Few::new(), answered: Few::new() }
     }
 
-    /// Finds a keeper for each of the first `copies` on the way around that none who is up keeps the key for: itself, or whoever comes next
-    /// after all of them. The answer is whom to ask now; who has been asked before is not asked again.
+    /// Assigns a live node to each replica that lacks one, and returns the nodes to ask now. No node is asked twice.
+    ///
+    /// `around` yields the nodes in ring order, and its first `copies` are the replicas. A replica that is down gets
+    /// the next unused live node as its fallback.
     pub fn fill(
         &mut self,
         mut around: impl Iterator<Item = NodeId>,
@@ -56,45 +58,45 @@ impl Quorum {
         self.keepers[asked..].into()
     }
 
-    /// Somebody has answered; who was not asked does not count, and nobody counts twice.
+    /// Records a reply from `node`. Ignores duplicates, and nodes that were not asked.
     pub fn answer(&mut self, node: NodeId) {
         if self.owner(node).is_some() && !self.answered.contains(&node) {
             self.answered.push(node);
         }
     }
 
-    /// For whom `node` was asked to keep the key.
+    /// Returns the replica on whose behalf `node` was asked, or `None` if it was not asked.
     pub fn owner(&self, node: NodeId) -> Option<NodeId> {
         self.keepers.iter().find(|keeper| keeper.node == node).map(|keeper| keeper.owner)
     }
 
-    /// Who was asked, and has not answered.
+    /// Iterates over the nodes that were asked and have not replied.
     pub fn silent(&self) -> impl Iterator<Item = NodeId> {
         self.keepers.iter().map(|keeper| keeper.node).filter(|node| !self.answered.contains(node))
     }
 
-    /// How many have answered.
+    /// Returns the number of nodes that have replied.
     pub fn answers(&self) -> usize {
         self.answered.len()
     }
 
-    /// Returns the nodes that have answered, in that order.
+    /// Returns the nodes that have replied, in the order of their replies.
     pub fn answered(&self) -> &[NodeId] {
         &self.answered
     }
 
-    /// How many must.
+    /// Returns the number of replies required.
     pub fn needed(&self) -> usize {
         self.needed
     }
 
-    /// Whether enough have.
+    /// Returns `true` if enough nodes have replied.
     pub fn is_met(&self) -> bool {
         self.answered.len() >= self.needed
     }
 }
 
-/// Returns the tallies of a request's read and write quorums.
+/// Returns the progress of a request's read and write quorums, for display.
 pub(crate) fn tallies(read: Option<&Quorum>, write: Option<&Quorum>) -> impl Iterator<Item = Count> {
     let tally = |is_write, quorum: &Quorum| Count::quorum(is_write, &quorum.answered, quorum.needed);
     read.map(|read| tally(false, read)).into_iter().chain(write.map(|write| tally(true, write)))
@@ -122,7 +124,7 @@ mod tests {
     }
 
     proptest! {
-        /// Nodes go down one after the other while the request goes on.
+        /// Nodes fail one after another while the request is in progress.
         #[test]
         fn every_owner_has_a_keeper_as_long_as_somebody_is_left(copies in 1u32..5, fall in prop::collection::vec(1u32..10, 0..9)) {
             let mut quorum = Quorum::new(1);

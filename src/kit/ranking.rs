@@ -1,9 +1,9 @@
-//! Putting a few things in order by a number.
+//! A stable sort by integer key that keeps the binary small.
 //!
-//! The standard library's sort is compiled anew for each type and each key, at five kilobytes of WebAssembly a time. What need not be
-//! fast is sorted here, by one copy for all.
+//! The standard library's sort is monomorphized for each type and key, at 5 kB of WebAssembly each. Code that need not
+//! be fast uses this sort instead, which shares one instantiation.
 
-/// The list by its keys, the least first; what has the same key stays in order.
+/// Sorts `list` by ascending key. The sort is stable.
 pub fn in_order<T>(list: Vec<T>, key: impl Fn(&T) -> u64) -> Vec<T> {
     let mut places: Vec<(u64, u32)> = list.iter().zip(0..).map(|(entry, place)| (key(entry), place)).collect();
     places.sort_unstable();

@@ -1,5 +1,5 @@
-//! The ring of tokens: which nodes have a key (consistent hashing, Karger et al. 1997; with several tokens per node, Dynamo 2007,
-//! section 4.2).
+//! The token ring, which assigns keys to nodes (consistent hashing: Karger et al. 1997; several tokens per node: Dynamo
+//! 2007, section 4.2).
 //!
 //! ```text
 //!        2 ● ─── ● 7        a key belongs to the first token clockwise from its place: here to 7,
@@ -7,8 +7,8 @@
 //!      ● 1 ───── 4 ●
 //! ```
 //!
-//! One ring holds the tokens of all who may ever be there, and whoever asks leaves out whom it does not count. So a thousand nodes, each
-//! with a view of its own of who is there, need one ring and not a thousand.
+//! One ring holds the tokens of every possible member, and each caller filters out the nodes that it does not consider
+//! members. All nodes can therefore share one ring, even when their membership views differ.
 
 use crate::dice::{Dice, Purpose, mix};
 use crate::names::NodeId;
@@ -16,16 +16,16 @@ use smallvec::SmallVec;
 use std::collections::BTreeSet;
 use std::rc::Rc;
 
-/// Tokens in the order of their places; the last is followed by the first. Cheap to clone.
+/// A token ring: tokens sorted by position, wrapping around at the end. Cheap to clone.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Ring {
     tokens: Rc<[(u64, NodeId)]>,
-    /// How many nodes have any: whoever has met them all need not go on around.
+    /// The number of distinct token owners. A walk around the ring can stop once it has seen them all.
     owners: usize,
 }
 
 impl Ring {
-    /// Each of so many nodes has so many tokens, at places that follow from the seed and its number.
+    /// Creates a ring with `tokens` tokens per node, at positions derived from `seed` and the node's number.
     pub fn random(seed: u32, nodes: u32, tokens: u32) -> Self {
         let tokens_of = |node: u32| {
             let mut dice = Dice::new(u64::from(seed), Purpose::Topology, u64::from(node));
@@ -34,15 +34,16 @@ impl Ring {
         (1..=nodes).flat_map(tokens_of).collect()
     }
 
-    /// Everybody on the way around from `place`, each once: first whose key it is, then who comes next.
+    /// Iterates over the distinct nodes clockwise from position `place`, starting with the owner of that position.
     pub fn from(&self, place: u64) -> impl Iterator<Item = NodeId> + '_ {
         let first = self.tokens.partition_point(|(token, _)| *token < place);
         let (before, after) = self.tokens.split_at(first);
         each_once(after.iter().chain(before).map(|(_, owner)| *owner)).take(self.owners)
     }
 
-    /// The parts of the ring that are `node`'s if all have tokens who `count`: each from behind the token before to one of its own. A part may go
-    /// past the end, and on from the start.
+    /// Returns the inclusive ranges that `node` owns, considering only the nodes for which `counts` returns `true`.
+    ///
+    /// Each range runs from just after the previous token to one of `node`'s tokens, and may wrap around.
     pub fn parts<R: From<(u64, u64)>>(&self, node: NodeId, counts: impl Fn(NodeId) -> bool) -> Vec<R> {
         let counted: Vec<_> = self.tokens.iter().filter(|(_, owner)| counts(*owner)).collect();
         let before = counted.iter().skip(counted.len().saturating_sub(1)).chain(&counted);
@@ -50,8 +51,10 @@ impl Ring {
         own.map(|((before, _), (token, _))| (before.wrapping_add(1), *token).into()).collect()
     }
 
-    /// Who has any key together with `node`, if each has so many `copies` among those who are `counted`: the next few on both sides of each of
-    /// its tokens.
+    /// Returns the co-replicas of `node`: the nodes that share a key range with it, at a replication factor of
+    /// `copies`.
+    ///
+    /// These are the nearest `copies - 1` nodes on both sides of each of its tokens, among those marked in `counted`.
     pub fn fellows(&self, node: NodeId, copies: usize, counted: &[bool]) -> BTreeSet<NodeId> {
         let owners: Vec<_> =
             self.tokens.iter().map(|(_, owner)| *owner).filter(|owner| counted[owner.index()]).collect();
@@ -68,12 +71,12 @@ impl Ring {
         fellows
     }
 
-    /// All tokens, with whose they are.
+    /// Returns all tokens with their owners, sorted by position.
     pub fn tokens(&self) -> &[(u64, NodeId)] {
         &self.tokens
     }
 
-    /// The first token from `place` on. All places that share it are one range, which the same nodes have.
+    /// Returns the first token at or clockwise from `place`. Positions with the same token have the same replicas.
     pub fn token(&self, place: u64) -> u64 {
         let first = self.tokens.partition_point(|(token, _)| *token < place);
         self.tokens.get(first).or(self.tokens.first()).map_or(place, |(token, _)| *token)
@@ -98,7 +101,7 @@ fn each_once(owners: impl Iterator<Item = NodeId>) -> impl Iterator<Item = NodeI
     })
 }
 
-/// Where a key lies on the ring.
+/// Hashes a key to its position on the ring.
 pub fn place(key: &str) -> u64 {
     key.bytes().fold(0, |hash, byte| mix(hash ^ (u64::from(byte) + 1)))
 }
@@ -162,7 +165,8 @@ mod tests {
                 .for_each(|key| keys[ring.from(place(&format!("key {key}"))).next().expect("ten nodes").index()] += 1);
             *keys.iter().max().expect("ten nodes")
         };
-        // A thousand each on average. A share strays by 1/√tokens of itself, a count of keys by √1000: three of both together are 21 %.
+        // The mean is 1,000 keys per node. The relative standard deviation is 1/√tokens from token placement and
+        // 1/√1000 from key hashing. Three times their combination is 21%.
         assert!(most(256) < 1_210 && most(1) > 1_500, "{} and {}", most(256), most(1));
     }
 }

@@ -1,18 +1,20 @@
-//! What people store where any word will do: the things that a shop has.
+//! Sample data for the key-value stores: a fixed list of shop items, and a parser for commands that name them.
 
 use super::Value;
 use crate::knob::Problem;
 
-/// What the shop has. A set of them is a number with a bit for each.
+/// The items that clients can store. A set of items is a bit mask over this list.
 pub const ITEMS: [&str; 16] = [
     "pizza", "soup", "salad", "noodles", "curry", "bread", "rice", "fish", "beans", "cheese", "apples", "tea",
     "coffee", "cake", "nuts", "soap",
 ];
 
-/// Under which name, unless somebody says: what all news are about.
+/// The default key, used when a command names none.
 pub const LUNCH: &str = crate::report::DEFAULT_KEY;
 
-/// Reads the words behind a command, which come in pairs: what, by its place in [`ITEMS`], and under which name. `under` is the word before that.
+/// Parses a command's arguments, and returns the item's index in [`ITEMS`], if one is given, and the key.
+///
+/// The arguments come in pairs, as in `item pizza cart lunch`. `under` is the keyword that precedes the key.
 pub fn read<'a>(words: &'a [String], under: &str) -> Result<(Option<usize>, &'a str), Problem> {
     let (mut item, mut place) = (None, LUNCH);
     for pair in words.chunks(2) {
@@ -34,7 +36,7 @@ pub fn read<'a>(words: &'a [String], under: &str) -> Result<(Option<usize>, &'a 
     Ok((item, place))
 }
 
-/// A set of things in words.
+/// Formats a bit mask of items as a comma-separated list, or as "nothing" if it is empty.
 pub fn list(items: Value) -> String {
     let names: Vec<_> = (0..).zip(ITEMS).filter(|(place, _)| items >> place & 1 > 0).map(|(_, item)| item).collect();
     if names.is_empty() { "nothing".to_string() } else { names.join(", ") }

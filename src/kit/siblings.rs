@@ -1,8 +1,9 @@
-//! One value for all, but concurrent writes stay side by side until a reader settles them.
+//! A multi-value register, which keeps concurrent writes as siblings until a client resolves them.
 //!
-//! A reader gets all values and a *context*, the version vector of what it read; its write replaces exactly that. This
-//! is Dynamo's and Riak's answer to what last-writer-wins loses. Kept as a dotted version vector set (Almeida et al.
-//! 2014): per node a counter and that node's standing values, newest first, so that position tells the dot.
+//! A read returns all values and a *context*, the version vector of what was read. A write with that context replaces
+//! exactly those values. This is how Dynamo and Riak avoid the lost writes of last-writer-wins. The register is a
+//! dotted version vector set (Almeida et al. 2014): each node has a counter and its live values, newest first, so that
+//! a value's position implies its dot.
 
 use super::version_vector::VersionVector;
 use super::{COUNTER_BYTES, Merge, NODE_BYTES, Node, Stored, VALUE_BYTES, Value};
@@ -10,20 +11,20 @@ use crate::fingerprint::Fingerprint;
 use std::collections::BTreeMap;
 use std::fmt;
 
-/// A value with its siblings.
+/// A multi-value register: the concurrent values of one key, with their causal history.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Siblings(BTreeMap<Node, Writes>);
 
-/// The writes that one node took in.
+/// The writes that one node has coordinated.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 struct Writes {
-    /// All that ever were.
+    /// The total number of writes, including superseded ones.
     count: u32,
-    /// Those that stand: the first has dot `count`, the next `count - 1`, and so on.
+    /// The live values, newest first. The first has the dot `count`, the next `count - 1`, and so on.
     values: Vec<Value>,
 }
 
-/// What one merge did. If it did the same for several writers, the first of them is given.
+/// The effects of one merge. If several writers had the same effect, only the first is recorded.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Merged {
     pub changed: bool,
@@ -34,8 +35,9 @@ pub(crate) struct Merged {
 }
 
 impl Siblings {
-    /// Writes `value` at `node`, replacing what the writer had read: `context` is what [`Siblings::context`] gave then.
-    /// An empty context replaces nothing.
+    /// Writes `value` at `node`, replacing the values that `context` covers.
+    ///
+    /// `context` is what [`Siblings::context`] returned when the client read. An empty context replaces nothing.
     pub fn write(&mut self, node: Node, context: &VersionVector, value: Value) {
         self.merge(&Self::settled_up_to(context));
         let own = self.0.entry(node).or_default();
@@ -43,7 +45,7 @@ impl Siblings {
         own.values.insert(0, value);
     }
 
-    /// All writes up to `context`, none of them standing.
+    /// Returns a register that has seen all writes in `context`, and treats them as superseded.
     fn settled_up_to(context: &VersionVector) -> Self {
         let settled = |count| Writes { count, values: Vec::new() };
         Self(context.iter().map(|(node, count)| (node, settled(count))).collect())
@@ -74,12 +76,12 @@ impl Siblings {
         self.0.get(&writer).map_or(0, |writes| writes.count)
     }
 
-    /// What a reader has seen.
+    /// Returns the version vector of all writes seen, which a client passes back with its next write.
     pub fn context(&self) -> VersionVector {
         self.0.iter().map(|(&node, writes)| (node, writes.count)).collect()
     }
 
-    /// The standing values, in the order of the nodes that took them in. More than one: a conflict.
+    /// Iterates over the live values, ordered by coordinating node. More than one value means a conflict.
     pub fn values(&self) -> impl Iterator<Item = Value> {
         self.0.values().flat_map(|writes| writes.values.iter().copied())
     }
@@ -96,7 +98,7 @@ impl Siblings {
         self.0.iter().map(|(&node, writes)| (node, writes.settled()))
     }
 
-    /// Adds it to a digest: a run's, or its own.
+    /// Adds this register's state to the hasher `print`.
     pub fn fingerprint(&self, print: &mut Fingerprint) {
         for (node, writes) in &self.0 {
             print.add(u64::from(*node) << 32 | u64::from(writes.count));
@@ -111,7 +113,7 @@ impl Writes {
         self.values.truncate(self.count.saturating_sub(seen) as usize);
     }
 
-    /// The lowest dot below which nothing stands.
+    /// Returns the number of superseded writes, which is also the highest superseded dot.
     fn settled(&self) -> u32 {
         self.count - self.values.len() as u32
     }
@@ -137,7 +139,7 @@ impl Stored for Siblings {
 }
 
 impl fmt::Display for Siblings {
-    /// `7 | 9 after 1:2 3:1`
+    /// Formats the register as `7 | 9 after 1:2 3:1`.
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let values: Vec<_> = self.values().map(|value| value.to_string()).collect();
         write!(f, "{} after {}", values.join(" | "), self.context())

@@ -1,13 +1,14 @@
-//! Lists of which every node has one, and which waste little: a list that doubles has a third of itself empty on average, and
-//! ten thousand of them are then a hundred megabytes of nothing.
+//! Helpers that keep a `Vec`'s capacity close to its length.
+//!
+//! A vector that doubles is a third empty on average. With one per node at 10,000 nodes, that can waste 100 MB.
 
-/// For fewer entries it is not worth moving a list.
+/// A nonempty list is not shrunk unless its capacity is more than twice this number.
 const STEP: usize = 27;
 
 /// Lists double up to this length, which leaves a few kilobytes unused at most and saves most of the copying.
 const DOUBLING_LIMIT: usize = 512;
 
-/// Makes room for one more entry. A short list doubles, and a long one grows by a quarter.
+/// Reserves capacity for one more entry. A short list doubles, and a long one grows by a quarter.
 #[inline]
 pub fn make_room<T>(list: &mut Vec<T>) {
     if list.len() == list.capacity() {
@@ -23,7 +24,7 @@ pub(crate) fn spare_capacity(len: usize) -> usize {
     }
 }
 
-/// Gives back the room of a list of which more than half is empty; of an empty one, all.
+/// Shrinks a list that is more than half empty, unless it is small. An empty list frees all its memory.
 #[inline]
 pub fn give_back<T>(list: &mut Vec<T>) {
     if list.is_empty() || list.len().max(STEP) < list.capacity().div_ceil(2) {

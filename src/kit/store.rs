@@ -1,5 +1,5 @@
-//! What a replica keeps: keys with their versions. Of what two replicas are both to have, they find by Merkle tree what differs, and exchange
-//! that alone (Dynamo 2007, section 4.7; Riak's active anti-entropy).
+//! A replica's key-value store. Two replicas compare a shared key range by Merkle tree, and exchange only the buckets
+//! that differ (Dynamo 2007, section 4.7; Riak's active anti-entropy).
 //!
 //! ```text
 //!   A   Hashes(root) ────▶ B
@@ -19,53 +19,52 @@ use crate::report::{Merkle, MerkleEntry};
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
-/// A key with what stands under it.
+/// A key and its stored value.
 pub type Entry<T = Siblings> = (Rc<str>, T);
 
-/// All keys of a replica.
+/// A replica's keys and their values.
 #[derive(Clone, Debug, Default)]
 pub struct Store<T = Siblings>(BTreeMap<Rc<str>, T>);
 
-/// The shape of the trees: the children of a cell, and the levels below the root.
+/// A Merkle tree's fanout, and its number of levels below the root.
 pub type Shape = (u32, u32);
 
-/// What one replica tells the other when they compare.
+/// A message in a Merkle tree comparison between two replicas.
 #[derive(Clone, Debug)]
 pub enum Comparison<T = Siblings> {
-    /// What its tree comes to.
+    /// Hashes from one level of the sender's tree.
     Hashes(Shown),
-    /// What it has in the buckets that differ, and whether it asks for the other's in return.
+    /// The differing buckets, the sender's entries in them, and whether it requests the receiver's entries.
     Differing(Vec<u32>, Vec<Entry<T>>, bool),
 }
 
 impl<T: Stored> Store<T> {
-    /// What stands under a key, if anything does.
+    /// Returns the value of `key`, if it is present.
     pub fn get(&self, key: &str) -> Option<&T> {
         self.0.get(key)
     }
 
-    /// Adds this to what is there.
+    /// Merges `versions` into the value of `key`.
     pub fn keep(&mut self, key: &Rc<str>, versions: &T) {
         self.entry(key).merge(versions);
     }
 
-    /// Returns the versions of a key, which start empty.
+    /// Returns the value of `key`, inserting an empty one if there is none.
     pub(crate) fn entry(&mut self, key: &Rc<str>) -> &mut T {
         self.0.entry(key.clone()).or_default()
     }
 
-    /// All keys and their versions, in order.
+    /// Iterates over all entries in key order.
     pub fn iter(&self) -> impl ExactSizeIterator<Item = (&Rc<str>, &T)> {
         self.0.iter()
     }
 
-    /// Whether it keeps nothing.
+    /// Returns `true` if the store has no keys.
     pub fn is_empty(&self) -> bool {
         self.0.is_empty()
     }
 
-    /// Makes hints of the keys that others are to have and not this node, and takes in those that it is to have itself. Who is to have a key,
-    /// `owners` says; if nobody is, it stays.
+    /// Moves each key that `me` does not own into `hints`, once for each of its `owners`. A key without owners stays.
     pub fn sort(&mut self, me: NodeId, hints: &mut Hints<T>, owners: impl Fn(&str) -> Vec<NodeId>) {
         for key in self.0.keys().cloned().collect::<Vec<_>>() {
             let owners = owners(&key);
@@ -78,12 +77,12 @@ impl<T: Stored> Store<T> {
         }
     }
 
-    /// How a comparison begins of the keys that `is_meant`.
+    /// Returns the first message of a comparison over the keys that `is_meant` selects.
     pub fn open(&self, shape: Shape, is_meant: impl Fn(&str) -> bool) -> Comparison<T> {
         Comparison::Hashes(self.tree(shape, is_meant).show())
     }
 
-    /// Takes what the other has, and says what is to be said in return.
+    /// Handles a comparison message, merging any entries that it carries. Returns the reply, if one is needed.
     pub fn answer(
         &mut self,
         shape: Shape,
@@ -133,13 +132,13 @@ impl<T: Stored> Store<T> {
     }
 }
 
-/// A key's number in the trees.
+/// Hashes a key to the 32-bit ID that it has in Merkle trees.
 fn number(key: &str) -> u32 {
     (place(key) >> 32) as u32
 }
 
 impl<T: Merge> Comparison<T> {
-    /// Bytes on the wire.
+    /// Returns the size on the wire, in bytes.
     pub fn bytes(&self) -> u32 {
         match self {
             Self::Hashes(shown) => shown.bytes(),
@@ -148,7 +147,7 @@ impl<T: Merge> Comparison<T> {
     }
 }
 
-/// Bytes of keys with their versions on the wire.
+/// Returns the size of these keys and values on the wire, in bytes.
 pub fn entry_bytes<T: Merge>(entries: &[Entry<T>]) -> u32 {
     entries.iter().map(|(key, versions)| (key.len() + versions.size()) as u32).sum()
 }
@@ -158,7 +157,7 @@ mod tests {
     use super::*;
     use proptest::prelude::*;
 
-    /// Keys of this many, each written once at one node.
+    /// Returns a store in which `node` has written each of `keys` once.
     fn store(node: u32, keys: &[u32]) -> Store {
         let mut store = Store::default();
         for key in keys {

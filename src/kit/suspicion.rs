@@ -1,4 +1,4 @@
-//! How long a suspect has to refute, and how independent accusers shorten it (Lifeguard: Dadgar, Phillips, Currey 2018).
+//! Suspicion timeouts, which independent confirmations shorten (Lifeguard: Dadgar, Phillips, Currey 2018).
 //!
 //! ```text
 //!   max ┤●
@@ -9,8 +9,8 @@
 //!        0   1    2     k
 //! ```
 //!
-//! One accuser may be the one that is broken, so it waits long; once k others agree, the wait is down to the
-//! minimum that a refutation needs to travel.
+//! A single accuser may itself be faulty, so the timeout starts at its maximum. Once k other nodes confirm, it is down
+//! to the minimum that a refutation needs to spread.
 
 use super::prefetch;
 use super::snug::{give_back, make_room};
@@ -19,27 +19,31 @@ use crate::names::NodeId;
 use crate::time::{Duration, Instant};
 use std::cell::Cell;
 
-/// The shortest wait in a cluster of `nodes`: memberlist `util.go: suspicionTimeout`, which cuts the logarithm to three
-/// decimals. `multiplier` is SuspicionMult: 4 in a LAN, 6 in a WAN, 3 locally (`config.go`).
+/// Returns the minimum suspicion timeout in a cluster of size `nodes`.
+///
+/// Like memberlist's `suspicionTimeout` (`util.go`), it truncates the logarithm to three decimals. `multiplier` is
+/// `SuspicionMult`: 4 in the LAN profile, 6 in the WAN profile and 3 in the local one (`config.go`).
 pub fn shortest(multiplier: u32, nodes: u32, probe_interval: Duration) -> Duration {
     let scale = (1_000.0 * log10(f64::from(nodes.max(10)))) as u64;
     Duration::from_micros(u64::from(multiplier) * scale * probe_interval.micros() / 1_000)
 }
 
-/// How many accusers beyond the first bring the wait down to its minimum: memberlist `state.go: suspectNode`. None are
-/// expected where too few others are left to ask.
+/// Returns the number of confirmations that reduce the timeout to its minimum, or 0 if the cluster is too small to
+/// provide them. Follows memberlist's `suspectNode` (`state.go`).
 pub fn expected_accusers(multiplier: u32, nodes: u32) -> u32 {
     let wanted = multiplier.saturating_sub(2);
     if nodes < wanted + 2 { 0 } else { wanted }
 }
 
-/// The wait after `accusers` beyond the first, of `expected`, in whole milliseconds: memberlist `suspicion.go:
-/// remainingSuspicionTime`, but in microseconds, where it takes floats of seconds and can lose one millisecond.
+/// Returns the suspicion timeout after `accusers` out of `expected` confirmations, in whole milliseconds.
+///
+/// Follows memberlist's `remainingSuspicionTime` (`suspicion.go`), but computes in microseconds. memberlist uses
+/// floating-point seconds, and can lose one millisecond.
 pub fn timeout(accusers: u32, expected: u32, min: Duration, max: Duration) -> Duration {
     shortened(agreement(accusers, expected), min, max)
 }
 
-/// How far `accusers` beyond the first, of `expected`, have brought the wait down from its longest (0) to its shortest (1).
+/// Returns how far `accusers` out of `expected` confirmations shorten the timeout, from 0 (maximum) to 1 (minimum).
 fn agreement(accusers: u32, expected: u32) -> f64 {
     if expected == 0 { 1.0 } else { ln(f64::from(accusers) + 1.0) / ln(f64::from(expected) + 1.0) }
 }
@@ -50,24 +54,25 @@ fn shortened(agreed: f64, min: Duration, max: Duration) -> Duration {
     Duration::from_millis(millis).max(min)
 }
 
-/// How long suspicions last; the same for all of a cluster.
+/// The suspicion timeout settings, shared by all nodes of a cluster.
 #[derive(Clone, Debug)]
 pub struct Terms {
     multiplier: u32,
     max_multiplier: u32,
     probe_interval: Duration,
     accusers_count: bool,
-    /// What so many accusers beyond the first bring about, of as many as the multiplier asks for. Kept, for there are millions of
-    /// accusations.
+    /// The result of `agreement` for each number of confirmations. Cached, because a run can have millions of them.
     agreed: [f64; MOST_ACCUSERS + 1],
-    /// And the waits that come of it, for the size of cluster that was asked about last.
+    /// The cluster size of the last query. `waits` caches its timeout for each number of confirmations.
     nodes: Cell<Option<u32>>,
     waits: [Cell<Duration>; MOST_ACCUSERS + 1],
 }
 
 impl Terms {
-    /// `multiplier` is SuspicionMult; `max_multiplier` is SuspicionMaxTimeoutMult: the longest wait,
-    /// in shortest ones. If accusers do not count (Lifeguard), the wait is always the shortest.
+    /// Creates the settings from memberlist's `SuspicionMult` (`multiplier`) and `SuspicionMaxTimeoutMult`
+    /// (`max_multiplier`, the ratio of the maximum timeout to the minimum).
+    ///
+    /// `accusers_count` enables Lifeguard's confirmations. Without it, the timeout is always the minimum.
     pub fn new(multiplier: u32, max_multiplier: u32, probe_interval: Duration, accusers_count: bool) -> Self {
         let agreed = std::array::from_fn(|accusers| agreement(accusers as u32, multiplier.saturating_sub(2)));
         Self {
@@ -81,12 +86,12 @@ impl Terms {
         }
     }
 
-    /// Accusers beyond the first that are waited for, in a cluster of `nodes`.
+    /// Returns the number of confirmations that reduce the timeout to its minimum, in a cluster of size `nodes`.
     pub fn expected(&self, nodes: u32) -> u32 {
         if self.accusers_count { expected_accusers(self.multiplier, nodes) } else { 0 }
     }
 
-    /// The wait after `accusers` beyond the first, in a cluster of `nodes`.
+    /// Returns the timeout after `accusers` confirmations, in a cluster of size `nodes`.
     pub fn wait(&self, accusers: u32, nodes: u32) -> Duration {
         if self.nodes.replace(Some(nodes)) != Some(nodes) {
             self.reckon(nodes);
@@ -100,7 +105,7 @@ impl Terms {
         timeout(accusers, self.expected(nodes), min, max)
     }
 
-    /// Returns the shortest and the longest wait.
+    /// Returns the minimum and maximum timeouts.
     fn bounds(&self, nodes: u32) -> (Duration, Duration) {
         let min = shortest(self.multiplier, nodes, self.probe_interval).min(MAX_WAIT);
         (min, (min * u64::from(self.max_multiplier)).min(MAX_WAIT))
@@ -115,37 +120,37 @@ impl Terms {
     }
 }
 
-/// Over four years: half of what a deadline can hold.
+/// The cap on a suspicion timeout: over four years, which is half the range of a 48-bit deadline.
 pub(crate) const MAX_WAIT: Duration = Duration::from_micros(1 << 47);
 
-/// The number of accusers that a [`Suspicion`] stores itself. [`Suspicions`] stores any others.
+/// The maximum number of accusers that a [`Suspicion`] stores inline. [`Suspicions`] stores any others.
 pub const MOST_ACCUSERS: usize = 4;
 
-/// One member's suspicion of another, in 18 bytes: when five of a hundred nodes of 10,000 die, there are five million.
+/// One member's suspicion of another. Packed into 18 bytes, because 500 failures among 10,000 nodes create 5 million.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Suspicion {
-    /// In microseconds, lowest part first.
+    /// The deadline in microseconds, as a 48-bit number with its least significant part first.
     deadline: [u16; 3],
     subject: u16,
-    /// The size of the cluster when suspicion began, on which its terms depend.
+    /// The cluster size when the suspicion began, which determines its timeouts.
     nodes: u16,
-    /// The first, then those that confirmed; 0 for none.
+    /// The original accuser, then the nodes that confirmed. Unused slots are 0.
     accusers: [u16; MOST_ACCUSERS],
 }
 
-/// What one more accusation is to a suspicion.
+/// The effect of a further accusation on a suspicion.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Accusation {
-    /// A repetition.
+    /// The accuser was already counted, so nothing changes.
     Known,
-    /// By someone new. The deadline has moved, and it is worth passing on.
+    /// A new confirmation, which moves the deadline earlier and should be gossiped.
     Counts,
-    /// The last that counts.
+    /// The final expected confirmation, which reduces the timeout to its minimum.
     Convinces,
 }
 
 impl Suspicion {
-    /// `accuser` is the first to suspect `subject`, at `now`; its own repetitions never count.
+    /// Starts a suspicion of `subject` at `now`. Further accusations by the original `accuser` do not count.
     pub fn new(subject: NodeId, accuser: NodeId, now: Instant, nodes: u32, terms: &Terms) -> Self {
         let mut accusers = [0; MOST_ACCUSERS];
         accusers[0] = accuser.number() as u16;
@@ -154,12 +159,12 @@ impl Suspicion {
         suspicion
     }
 
-    /// Another accusation, while there are not enough.
+    /// Counts an accusation. Call this only while the suspicion still expects confirmations.
     pub fn accuse(&mut self, accuser: NodeId, terms: &Terms) -> Accusation {
         self.confirm(accuser, 0, terms)
     }
 
-    /// Counts an accusation, given the number of accusers that are stored elsewhere.
+    /// Counts an accusation. `overflow` is the number of earlier accusers that are not stored inline.
     #[inline]
     fn confirm(&mut self, accuser: NodeId, overflow: u32, terms: &Terms) -> Accusation {
         if self.has_heard(accuser) {
@@ -178,33 +183,33 @@ impl Suspicion {
         Accusation::Counts
     }
 
-    /// Whether this accuser has been counted.
+    /// Returns `true` if `accuser` is among the stored accusers.
     #[inline]
     pub fn has_heard(&self, accuser: NodeId) -> bool {
         self.accusers.iter().fold(false, |found, known| found | (*known == accuser.number() as u16))
     }
 
-    /// Accusers beyond the first.
+    /// Returns the number of stored accusers, excluding the original one.
     fn confirmations(&self) -> u32 {
         self.accusers[1..].iter().map(|accuser| u32::from(*accuser != 0)).sum()
     }
 
-    /// Who suspected first, then who confirmed. [`accuse`](Self::accuse) leaves out the one that convinced.
+    /// Iterates over the original accuser and the confirmers. [`accuse`](Self::accuse) does not store the final one.
     pub fn accusers(&self) -> impl Iterator<Item = NodeId> + '_ {
         self.accusers.iter().filter(|accuser| **accuser != 0).map(|accuser| NodeId::new(u32::from(*accuser)))
     }
 
-    /// Who is suspected.
+    /// Returns the suspected node.
     pub fn subject(&self) -> NodeId {
         NodeId::new(u32::from(self.subject))
     }
 
-    /// The size of the cluster when suspicion began.
+    /// Returns the cluster size when the suspicion began.
     pub fn members(&self) -> u32 {
         u32::from(self.nodes)
     }
 
-    /// When the suspect is given up, unless it refutes. May lie in the past after an accusation.
+    /// Returns when the suspect is declared dead unless it refutes. A confirmation can move this into the past.
     pub fn deadline(&self) -> Instant {
         let [low, middle, high] = self.deadline.map(u64::from);
         Instant::from_micros(high << 32 | middle << 16 | low)
@@ -217,34 +222,34 @@ impl Suspicion {
     }
 }
 
-/// Everybody whom one member suspects. Each suspicion has a place, from 0, that the member remembers with the suspect.
+/// All suspicions of one member. Each has an index (`place`), which the caller stores with the suspect's state.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Suspicions {
     all: Vec<Suspicion>,
-    /// Sorted pairs of subject and accuser that do not fit into their suspicion. Empty up to a multiplier of 5.
+    /// Sorted `(subject, accuser)` pairs that do not fit inline. Always empty if the multiplier is at most 5.
     overflow: Vec<(u16, u16)>,
 }
 
 impl Suspicions {
-    /// Begins to suspect; the answer is the suspicion's place.
+    /// Adds a suspicion, and returns its index.
     pub fn insert(&mut self, suspicion: Suspicion) -> usize {
         make_room(&mut self.all);
         self.all.push(suspicion);
         self.all.len() - 1
     }
 
-    /// The suspicion at `place`.
+    /// Returns the suspicion at index `place`.
     pub fn at_mut(&mut self, place: usize) -> &mut Suspicion {
         &mut self.all[place]
     }
 
-    /// Returns the suspicion at `place`, if there is one.
+    /// Returns the suspicion at index `place`, if there is one.
     #[inline]
     pub(crate) fn get(&self, place: usize) -> Option<&Suspicion> {
         self.all.get(place)
     }
 
-    /// Prefetches the suspicions at up to 32 places.
+    /// Prefetches the suspicions at up to 32 indices.
     #[inline(always)]
     pub(crate) fn prefetch(&self, places: impl Iterator<Item = usize>) {
         // Two fields, because a suspicion may straddle two cache lines.
@@ -252,14 +257,15 @@ impl Suspicions {
         prefetch::scattered(places.filter_map(|place| self.all.get(place)), fields);
     }
 
-    /// Prefetches the suspicions at the last `count` places.
+    /// Prefetches the last `count` suspicions.
     #[inline(always)]
     pub(crate) fn prefetch_last(&self, count: usize) {
         prefetch::slice(&self.all[self.all.len().saturating_sub(count)..], Suspicion::members);
     }
 
-    /// Counts an accusation toward the suspicion at `place`, for any number of expected accusers. Unlike
-    /// [`Suspicion::accuse`], it also keeps the one that convinces.
+    /// Counts an accusation toward the suspicion at index `place`, for any number of expected confirmations.
+    ///
+    /// Unlike [`Suspicion::accuse`], this also stores the final confirmer.
     pub(crate) fn accuse(&mut self, place: usize, accuser: NodeId, terms: &Terms) -> Accusation {
         let suspicion = &mut self.all[place];
         if suspicion.accusers[MOST_ACCUSERS - 1] == 0 {
@@ -279,7 +285,7 @@ impl Suspicions {
         accusation
     }
 
-    /// Returns the accusers of the suspicion at `place`, except the first.
+    /// Returns the accusers of the suspicion at index `place`, except the original one.
     pub(crate) fn confirmers(&self, place: usize) -> impl Iterator<Item = NodeId> {
         let others = self.overflow[self.overflow_of(place)].iter().map(|(_, accuser)| NodeId::new(u32::from(*accuser)));
         self.all[place].accusers().skip(1).chain(others)
@@ -291,7 +297,7 @@ impl Suspicions {
         start..self.overflow.partition_point(|(other, _)| *other <= subject)
     }
 
-    /// Drops the suspicion at `place`. The answer is the subject of the one that has moved there, if one has.
+    /// Swap-removes the suspicion at index `place`. Returns the subject of the one that moved there, if any.
     pub fn remove(&mut self, place: usize) -> Option<NodeId> {
         if !self.overflow.is_empty() {
             self.overflow.drain(self.overflow_of(place));
@@ -301,13 +307,15 @@ impl Suspicions {
         self.all.get(place).map(Suspicion::subject)
     }
 
-    /// The first place from `start` on at which a deadline has come.
+    /// Returns the index of the first expired suspicion at or after `start`.
     #[deprecated(since = "0.2.0", note = "use `iter` and `Suspicion::deadline`")]
     pub fn due(&self, start: usize, now: Instant) -> Option<usize> {
         self.scan(start, now, &mut { Instant::NEVER })
     }
 
-    /// Returns the first place from `start` on whose deadline has come. Lowers `next` to the deadlines that it skips.
+    /// Returns the index of the first expired suspicion at or after `start`.
+    ///
+    /// Lowers `next` to the earliest deadline among the suspicions that it skips.
     #[inline]
     pub(crate) fn scan(&self, start: usize, now: Instant, next: &mut Instant) -> Option<usize> {
         for (offset, deadline) in self.all[start..].iter().map(Suspicion::deadline).enumerate() {
@@ -319,24 +327,24 @@ impl Suspicions {
         None
     }
 
-    /// Returns the subjects at the last `count` places.
+    /// Returns the subjects of the last `count` suspicions, in reverse order.
     #[inline]
     pub(crate) fn last_subjects(&self, count: usize) -> impl Iterator<Item = NodeId> {
         self.all.iter().rev().take(count).map(Suspicion::subject)
     }
 
-    /// Who is suspected at `place`.
+    /// Returns the subject of the suspicion at index `place`.
     pub fn subject(&self, place: usize) -> NodeId {
         self.all[place].subject()
     }
 
-    /// When the next deadline comes.
+    /// Returns the earliest deadline, or `None` if there are no suspicions.
     #[deprecated(since = "0.2.0", note = "use `iter` and `Suspicion::deadline`")]
     pub fn next_deadline(&self) -> Option<Instant> {
         self.all.iter().map(Suspicion::deadline).min()
     }
 
-    /// All of them.
+    /// Iterates over all suspicions in index order.
     pub fn iter(&self) -> impl Iterator<Item = &Suspicion> {
         self.all.iter()
     }
@@ -351,7 +359,7 @@ mod tests {
 
     #[test]
     fn lifeguard_s_table() {
-        // 128 members, α = 5, β = 6, K = 3, probe interval 1 s; the paper doesn't cut the logarithm.
+        // 128 members, α = 5, β = 6, K = 3 and a probe interval of 1 s. The paper does not truncate the logarithm.
         let min = Duration::from_micros((5e6 * log10(128.0)) as u64);
         for (accusers, want) in [(0, "63.22"), (1, "36.88"), (2, "21.47"), (3, "10.54"), (4, "10.54")] {
             let wait = timeout(accusers, 3, min, min * 6);
@@ -361,11 +369,11 @@ mod tests {
 
     #[test]
     fn the_logarithm_is_cut_as_in_memberlist() {
-        // util_test.go: TestSuspicionTimeout.
+        // The cases of memberlist's `TestSuspicionTimeout` (util_test.go).
         for (nodes, want) in [(5, 1000), (10, 1000), (50, 1698), (100, 2000), (500, 2698), (1000, 3000)] {
             assert_eq!(shortest(1, nodes, SECOND), Duration::from_millis(want), "{nodes}");
         }
-        // A logarithm a hair below a whole number would lose a millisecond here.
+        // At powers of ten, a logarithm that came out slightly too low would lose a millisecond.
         for power in 1..10 {
             assert_eq!(shortest(1, 10u32.pow(power), SECOND), SECOND * u64::from(power));
         }
@@ -373,7 +381,7 @@ mod tests {
 
     #[test]
     fn waits_of_the_lan_wan_and_local_profiles() {
-        // nodes, multiplier, probe interval in s: min, max, after one confirmation, in ms
+        // Columns: nodes, multiplier, probe interval (s), then the timeouts (ms): min, max, after one confirmation.
         let table = [
             (10, 4, 1, 4_000, 24_000, 11_381),
             (50, 4, 1, 6_792, 40_752, 19_325),

@@ -1,10 +1,9 @@
-//! A node's state table `{writer: version}`: what the workshop gossips.
+//! A node's state table, `{writer: version}`, which holds the updates that the node gossips.
 //!
-//! Each writer raises its own version only, so two tables merge by taking the newer version row by row. A row also has
-//! room for what its writer says (see [`super::content`]) and for what a protocol wants to remember about it. Both may
-//! be nothing, and then take no room.
+//! Each writer increments only its own version, so tables merge by keeping the newer version of each row. A row can
+//! also hold a payload (see [`super::content`]) and protocol-specific state. Either can be `()`, which takes no space.
 //!
-//! A writer may have several keys; then there is a row per key, and the newest write of each stands.
+//! If a writer has several keys, each key has its own row, which holds the newest write to that key.
 
 use super::content::{Payload, Writer};
 use super::few::Few;
@@ -17,18 +16,18 @@ use crate::time::{Duration, Instant};
 use serde::{Deserialize, Serialize};
 use smallvec::SmallVec;
 
-/// One word for kind and count.
+/// Bytes of a message header on the wire: the message kind and the number of entries.
 pub const HEADER_BYTES: u32 = 4;
-/// Writer and version.
+/// Bytes of an update's ID on the wire: its writer and version.
 pub const NAME_BYTES: u32 = 8;
 
-/// Bytes of `count` updates on the wire, each with a value of this many bytes.
+/// Returns the bytes on the wire of `count` updates, each with a value of `value_bytes`.
 #[inline]
 pub fn told_bytes(count: u32, value_bytes: u32) -> u32 {
     count * (NAME_BYTES + value_bytes)
 }
 
-/// Knob: how large a value is.
+/// Setting: the size of each update's value, in bytes.
 pub const VALUE_BYTES: Knob = Knob {
     name: "value-bytes",
     label: "Bytes per value",
@@ -40,17 +39,17 @@ pub const VALUE_BYTES: Knob = Knob {
     live: true,
 };
 
-/// An update, as a message carries it.
+/// An update with its payload, as carried in a message.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Told<V = ()> {
-    /// Which version of whose.
+    /// The writer and version.
     pub update: Update,
-    /// What it says.
+    /// The payload.
     pub says: V,
 }
 
 impl<V: Payload> Told<V> {
-    /// The same with a bit of its version flipped; see [`Update::poisoned`].
+    /// Returns a corrupted copy, with one bit of the version flipped. See [`Update::poisoned`].
     pub fn poisoned(&self) -> Self {
         Self { update: self.update.poisoned(), says: self.says.clone() }
     }
@@ -63,20 +62,21 @@ impl From<Update> for Told {
     }
 }
 
-/// Some updates, as a message carries them.
+/// The list of updates in a message.
 pub type Updates<V = ()> = Few<Told<V>>;
 
-/// How many keys each writer has. The first writes go to one key after the other, so that version 7 does not replace
-/// version 6; once all have been written, each goes to a random one. Which one follows from the version, and so need
-/// not be told.
+/// The number of keys per writer.
+///
+/// A writer's first writes fill its keys in order, and later ones go to pseudorandom keys. The key is derived from the
+/// version, so updates need not store it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Keys(pub u32);
 
 impl Keys {
-    /// Each writer has one value: a write replaces the one before.
+    /// One key per writer, so that each write replaces the previous one.
     pub const ONE: Self = Self(1);
 
-    /// The key, from 0, that a writer's write of this version goes to.
+    /// Returns the zero-based key that the write with this `version` goes to.
     #[inline]
     pub fn slot(self, version: u32) -> u32 {
         if self == Self::ONE {
@@ -89,28 +89,28 @@ impl Keys {
     }
 }
 
-/// One row: the newest version of a writer's key that this node has.
+/// A table row: the newest version that this node has of one writer's key.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Row<T, V = ()> {
-    /// Which version of whose.
+    /// The writer and version.
     pub update: Update,
-    /// The round in which it was learned, under the synchronous clock; else 0.
+    /// The synchronous round in which the update was learned, or 0 under other clocks.
     pub round: u32,
-    /// The protocol's own mark.
+    /// Protocol-specific state for this row.
     pub mark: T,
-    /// What it says.
+    /// The payload.
     pub says: V,
 }
 
 impl<T, V: Payload> Row<T, V> {
-    /// The row, to be told.
+    /// Returns this row's update and payload, for sending in a message.
     #[inline]
     pub fn told(&self) -> Told<V> {
         Told { update: self.update, says: self.says.clone() }
     }
 }
 
-/// Rows, ordered by writer and key. One row needs no allocation: at a million nodes most have one.
+/// A node's rows, sorted by writer and key. One row is stored inline, because most nodes in large runs have only one.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Table<T, V = ()> {
     rows: SmallVec<[Row<T, V>; 1]>,
@@ -123,13 +123,13 @@ impl<T, V> Default for Table<T, V> {
 }
 
 impl<T: Copy, V: Payload> Table<T, V> {
-    /// The newest version of `writer` here; 0 for none.
+    /// Returns the newest version from `writer`, or 0 if there is none.
     #[inline]
     pub fn version(&self, writer: NodeId) -> u32 {
         self.newest(writer).map_or(0, |row| row.update.version)
     }
 
-    /// The newest row of `writer`.
+    /// Returns the row with the newest version from `writer`.
     #[inline]
     pub fn newest(&self, writer: NodeId) -> Option<&Row<T, V>> {
         let first = self.rows.partition_point(|row| row.update.subject < writer);
@@ -137,26 +137,27 @@ impl<T: Copy, V: Payload> Table<T, V> {
         own.max_by_key(|row| row.update.version)
     }
 
-    /// The row of a writer that has one key.
+    /// Returns the row of `writer`, assuming one key per writer.
     #[inline]
     pub fn row(&self, writer: NodeId) -> Option<&Row<T, V>> {
         self.find(writer, 0, Keys::ONE).ok().map(|index| &self.rows[index])
     }
 
-    /// The row that stands where `update` would go.
+    /// Returns the row that has the same writer and key as `update`, if there is one.
     #[inline]
     pub fn rival(&self, update: Update, keys: Keys) -> Option<&Row<T, V>> {
         self.find(update.subject, keys.slot(update.version), keys).ok().map(|index| &self.rows[index])
     }
 
-    /// The row of a writer that has one key, to mark it.
+    /// Returns the row of `writer` mutably, assuming one key per writer.
     #[inline]
     pub fn row_mut(&mut self, writer: NodeId) -> Option<&mut Row<T, V>> {
         self.find(writer, 0, Keys::ONE).ok().map(|index| &mut self.rows[index])
     }
 
-    /// Takes what was told if it is newer than what stands here under the same key; the answer is what it replaced, or
-    /// `None` if it is not newer.
+    /// Stores `told` if it is newer than the row for its writer and key.
+    ///
+    /// Returns what it replaced, or `None` if it was not newer.
     #[inline]
     pub fn take(&mut self, told: &Told<V>, keys: Keys, round: u32, mark: T) -> Option<Replaced<T, V>> {
         let update = told.update;
@@ -173,7 +174,9 @@ impl<T: Copy, V: Payload> Table<T, V> {
         }
     }
 
-    /// What an order makes `me` tell, as its `count + 1`-th write; `None` if there is nothing to do under this rule.
+    /// Builds the update for the command `order` at node `me`, which has written `count` times. Does not store it.
+    ///
+    /// Returns `None` if there is nothing to do under `rule`.
     pub fn write(&self, rule: V::Rule, order: Order<'_>, me: NodeId, count: u32, now: Instant) -> Option<Told<V>> {
         if let Order::Tell(update) = order {
             return Some(Told { update, says: V::plain(now) });
@@ -190,7 +193,7 @@ impl<T: Copy, V: Payload> Table<T, V> {
         Update { subject: me, version: 1 + self.version(me).max(count) }
     }
 
-    /// Forgets the deletions that are older than `grace`, and returns their rows.
+    /// Removes the tombstones that are older than `grace`, and returns their rows.
     pub fn purge(&mut self, now: Instant, grace: Duration) -> Vec<Row<T, V>> {
         let is_old = |row: &Row<T, V>| row.says.deleted_at().is_some_and(|at| now.since(at) > grace);
         let old = self.rows.iter().filter(|row| is_old(row)).cloned().collect();
@@ -198,30 +201,30 @@ impl<T: Copy, V: Payload> Table<T, V> {
         old
     }
 
-    /// Every row, less what was learned in this very round under the synchronous clock.
+    /// Iterates over the rows, except those learned in the current synchronous round, `frozen_round`.
     #[inline]
     pub fn all(&self, frozen_round: Option<u32>) -> impl Iterator<Item = &Row<T, V>> + Clone {
         self.rows.iter().filter(move |row| frozen_round.is_none_or(|round| row.round < round))
     }
 
-    /// All rows.
+    /// Returns all rows, sorted by writer and key.
     #[inline]
     pub fn rows(&self) -> &[Row<T, V>] {
         &self.rows
     }
 
-    /// All rows, to mark them.
+    /// Returns all rows mutably, for updating their protocol-specific state.
     #[inline]
     pub fn rows_mut(&mut self) -> &mut [Row<T, V>] {
         &mut self.rows
     }
 
-    /// Roughly how many bytes of rows lie outside.
+    /// Returns the approximate heap size in bytes.
     pub fn heap(&self) -> usize {
         if self.rows.spilled() { self.rows.capacity() * size_of::<Row<T, V>>() } else { 0 }
     }
 
-    /// Adds everything that can make a difference later to a run's digest; `mark` says what a mark is worth.
+    /// Adds the rows to the run's digest. `mark` converts a row's protocol-specific state to a number.
     pub fn fingerprint(&self, print: &mut Fingerprint, mark: impl Fn(&T) -> u64) {
         for row in &self.rows {
             print.add(u64::from(row.update.subject.number()) << 32 | u64::from(row.update.version));
@@ -246,7 +249,7 @@ impl<T: Copy, V: Payload> Table<T, V> {
 pub struct Replaced<T, V = ()>(pub Option<Row<T, V>>);
 
 impl<T, V> Replaced<T, V> {
-    /// The version that stood there; 0 for none.
+    /// Returns the replaced version, or 0 if there was no row.
     pub fn version(&self) -> u32 {
         self.0.as_ref().map_or(0, |row| row.update.version)
     }
@@ -270,7 +273,7 @@ mod tests {
     }
 
     proptest! {
-        /// Taking the newer version is commutative, associative and idempotent: any order, any repetition.
+        /// Merging is commutative, associative and idempotent, so reordering and duplicates do not change the result.
         #[test]
         fn the_order_of_updates_does_not_matter(
             updates in prop::collection::vec((1u32..6, 1u32..9), 0..20),

@@ -1,9 +1,9 @@
-//! Deletions that are news themselves, and what happens when they are forgotten.
+//! Deletion by tombstones, which spread like updates and expire after a grace period.
 //!
-//! Simply dropping an entry doesn't delete it: the next copy that still has it brings it back. So a deletion leaves a marker,
-//! which spreads and wins like any newer version. Markers can't be kept forever either. They are purged after a
-//! grace period, and a copy that was away for longer still has the entry and no marker to beat it: the zombie
-//! comes back (Demers et al. 1987, section 2: death certificates; Cassandra's `gc_grace_seconds`, 10 days).
+//! Dropping an entry does not delete it, because any replica that still has it brings it back. So a deletion writes a
+//! tombstone, which wins like any newer version. Tombstones are purged after a grace period, and a replica that was
+//! away for longer then resurrects the entry (Demers et al. 1987, section 2: death certificates; Cassandra's
+//! `gc_grace_seconds` is 10 days).
 
 use super::{COUNTER_BYTES, Merge, VALUE_BYTES, Value};
 use crate::time::{Duration, Instant};
@@ -12,19 +12,19 @@ use std::fmt;
 
 /// Bytes of a key on the wire.
 const KEY_BYTES: usize = 4;
-/// Bytes of a marker's time on the wire.
+/// Bytes of a tombstone's timestamp on the wire.
 const TIME_BYTES: usize = 8;
 
-/// Entries and markers by key. The version decides, then the marker, then the larger value.
+/// Values and tombstones by key. The higher version wins a merge. Ties go to a tombstone, then to the larger value.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Store(BTreeMap<u32, (u32, Cell)>);
 
-/// What stands under a key; the greater one wins among equal versions.
+/// A key's value or tombstone. Between equal versions, the greater cell wins.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Cell {
-    /// A value.
+    /// A live value.
     Live(Value),
-    /// Deleted, at a time of the deleter's clock.
+    /// A tombstone, with the time of the deletion by the deleting node's clock.
     Deleted(Instant),
 }
 
@@ -34,7 +34,7 @@ impl Store {
         self.put(key, Cell::Live(value));
     }
 
-    /// Leaves a marker; false if there is nothing to delete.
+    /// Replaces the value of `key` with a tombstone. Returns `false` if there is no value to delete.
     pub fn delete(&mut self, key: u32, now: Instant) -> bool {
         let live = self.get(key).is_some();
         if live {
@@ -43,14 +43,14 @@ impl Store {
         live
     }
 
-    /// Forgets markers older than `grace`; returns how many.
+    /// Removes the tombstones that are older than `grace`, and returns how many it removed.
     pub fn purge(&mut self, now: Instant, grace: Duration) -> usize {
         let before = self.0.len();
         self.0.retain(|_, (_, cell)| !matches!(cell, Cell::Deleted(at) if now.since(*at) > grace));
         before - self.0.len()
     }
 
-    /// The value under `key`.
+    /// Returns the value of `key`, or `None` if it is absent or deleted.
     pub fn get(&self, key: u32) -> Option<Value> {
         match self.0.get(&key) {
             Some((_, Cell::Live(value))) => Some(*value),
@@ -58,7 +58,7 @@ impl Store {
         }
     }
 
-    /// Every key with version and cell, in order.
+    /// Iterates over all `(key, version, cell)` entries in key order.
     pub fn iter(&self) -> impl Iterator<Item = (u32, u32, Cell)> {
         self.0.iter().map(|(&key, &(version, cell))| (key, version, cell))
     }
@@ -89,7 +89,7 @@ impl Merge for Store {
 }
 
 impl fmt::Display for Store {
-    /// `1=7 2† 3=0`
+    /// Formats the store as `1=7 2† 3=0`, where `†` marks a tombstone.
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let shown = |(key, _, cell)| match cell {
             Cell::Live(value) => format!("{key}={value}"),
@@ -110,7 +110,7 @@ mod tests {
         Instant::ZERO + DAY * number
     }
 
-    /// Three replicas hold an entry; one goes away, and the entry is deleted meanwhile.
+    /// Returns two replicas: one that has deleted an entry, and one that missed the deletion.
     fn deleted_while_one_was_away() -> (Store, Store) {
         let mut here = Store::default();
         here.write(1, 7);

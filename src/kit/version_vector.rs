@@ -1,18 +1,18 @@
-//! One counter per writer: which writes a copy has seen (Parker et al. 1983).
+//! Version vectors: one counter per writer, recording which writes a replica has seen (Parker et al. 1983).
 //!
-//! Vectors are only partly ordered. `None` from [`PartialOrd::partial_cmp`] means *concurrent*: each copy has seen a write
-//! that the other has not, and no clock is needed to know it.
+//! Vectors are only partially ordered. `None` from [`PartialOrd::partial_cmp`] means that they are *concurrent*: each
+//! replica has seen a write that the other has not. Detecting this needs no clock.
 
 use super::{COUNTER_BYTES, Merge, NODE_BYTES, Node};
 use std::cmp::Ordering;
 use std::collections::BTreeMap;
 use std::fmt;
 
-/// The one write that made `counter` the writer's count.
+/// The ID of one write: the node that made it, and that node's write counter.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Dot {
     pub node: Node,
-    /// From 1.
+    /// The write's sequence number at `node`, starting from 1.
     pub counter: u32,
 }
 
@@ -21,36 +21,36 @@ pub struct Dot {
 pub struct VersionVector(BTreeMap<Node, u32>);
 
 impl VersionVector {
-    /// Writes of `node` seen.
+    /// Returns the number of writes seen from `node`.
     pub fn get(&self, node: Node) -> u32 {
         self.0.get(&node).copied().unwrap_or(0)
     }
 
-    /// Counts one more write of `node`. Only `node` itself may call this, or two writes share a dot.
+    /// Increments `node`'s counter and returns the new dot. Only `node` may call this, or two writes could share a dot.
     pub fn advance(&mut self, node: Node) -> Dot {
         let counter = self.0.entry(node).or_insert(0);
         *counter += 1;
         Dot { node, counter: *counter }
     }
 
-    /// Whether this write has been seen.
+    /// Returns `true` if the write `dot` has been seen.
     pub fn covers(&self, dot: Dot) -> bool {
         self.get(dot.node) >= dot.counter
     }
 
-    /// Every node with a write, in order.
+    /// Iterates over the `(node, counter)` pairs in node order.
     pub fn iter(&self) -> impl Iterator<Item = (Node, u32)> {
         self.0.iter().map(|(&node, &counter)| (node, counter))
     }
 
-    /// Whether all that `other` has seen has been seen here.
+    /// Returns `true` if this vector has seen every write that `other` has.
     fn includes(&self, other: &Self) -> bool {
         other.iter().all(|(node, counter)| self.get(node) >= counter)
     }
 }
 
 impl FromIterator<(Node, u32)> for VersionVector {
-    /// Counters of 0 say nothing and are left out.
+    /// Collects `(node, counter)` pairs, omitting zero counters.
     fn from_iter<I: IntoIterator<Item = (Node, u32)>>(counters: I) -> Self {
         Self(counters.into_iter().filter(|&(_, counter)| counter > 0).collect())
     }
@@ -84,7 +84,7 @@ impl Merge for VersionVector {
 }
 
 impl fmt::Display for VersionVector {
-    /// `1:5 3:2`
+    /// Formats the vector as `1:5 3:2`.
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let pairs: Vec<_> = self.iter().map(|(node, counter)| format!("{node}:{counter}")).collect();
         f.write_str(&pairs.join(" "))

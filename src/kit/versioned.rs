@@ -29,7 +29,7 @@ impl Versioned for Siblings {
 }
 
 impl LastWriter {
-    /// Returns the version of the winning write. Its item is part of `writer`, because it breaks ties too.
+    /// Returns the version of the winning write. Its `writer` field also encodes the item, which breaks ties.
     pub(crate) fn version(&self, now: Instant) -> Option<Version> {
         self.get().map(|write| Version::new(write.by << 8 | write.value.trailing_zeros(), write.at.micros(), now))
     }

@@ -1,9 +1,8 @@
-//! Who believes what about whom, for every pair: 10,000 observers of 10,000 subjects without 10⁸ records.
+//! Every node's membership view, stored compactly: 10,000 observers of 10,000 subjects without 10⁸ records.
 //!
-//! At most times nearly all agree about nearly everybody. So what all agree on about a subject stands once, in a
-//! *baseline*; only an unsettled subject has a *row* with one cell per observer, which is dropped when all agree again. An
-//! observer that has just started disagrees about everybody: until it has caught up it stands *apart*, with a list of
-//! its own.
+//! Observers usually agree about most subjects, so an agreed status is stored once, in the *baseline*. Only a disputed
+//! subject has a *row* with one cell per observer, which is dropped when all agree again. An observer that has just
+//! started disagrees about every subject, so it is kept *apart*, with a private list, until it catches up.
 //!
 //! ```text
 //!   baseline   1  1  1  1  1  1      by subject
@@ -13,33 +12,33 @@
 //!                 3        1
 //! ```
 //!
-//! A storage device and nothing else: it is handed to one node's handler at a time, which touches that node's cells only.
-//! Rejected: a byte per pair (100 MB that every checkpoint would copy) and a table of differences per observer (four times
-//! slower, and it grows with every change that all have long agreed on).
+//! This is only a storage optimization: each node's handler accesses only that node's cells. Two alternatives were
+//! rejected. A byte per pair takes 100 MB, which every checkpoint would copy. A table of differences per observer is
+//! four times slower, and keeps growing with changes that all observers already agree on.
 
 use super::prefetch;
 use crate::belief::{Belief, Census, Opinion};
 use crate::fingerprint::Fingerprint;
 use crate::names::NodeId;
 
-/// What every observer believes of every subject, as a small value; the default is "never heard of".
+/// The status of every subject as seen by every observer. `T::default()` means that the subject is unknown.
 #[derive(Clone, Debug)]
 pub struct Views<T> {
-    /// By subject.
+    /// The last status on which all observers agreed, indexed by subject.
     baseline: Vec<T>,
     rows: Vec<Row<T>>,
-    /// By observer: the list, by subject, of one that stands apart; empty, if it knows nobody.
+    /// By observer: its private list of statuses, or `None` if it uses `rows`. An empty list knows no subject.
     apart: Vec<Option<Box<[T]>>>,
-    /// Observers that don't stand apart.
+    /// The number of observers that use the shared `rows`.
     together: u32,
     census: Census,
 }
 
-/// One cell per observer, or none while all hold the candidate; those of observers that stand apart mean nothing.
+/// One subject's status by observer. `cells` is empty while all agree, and is ignored for observers with private lists.
 #[derive(Clone, Debug)]
 struct Row<T> {
     cells: Box<[T]>,
-    /// What most may come to agree on, and how many of the cells that count hold it.
+    /// The status on which observers may converge. `holders` counts those without private lists that hold it.
     candidate: T,
     holders: u32,
 }
@@ -51,13 +50,14 @@ impl<T> Default for Views<T> {
 }
 
 impl<T: Copy + Eq + Default + Into<u32> + Into<Belief>> Views<T> {
-    /// Makes room for a cluster of `nodes`, of which the first `present` are there and all believe `belief` of each other. Does
-    /// nothing the second time.
+    /// Initializes a cluster of size `nodes`, in which the first `present` nodes all see each other as `belief`.
+    ///
+    /// Does nothing if the views are already initialized.
     pub fn found(&mut self, nodes: u32, present: u32, belief: T) {
         self.found_each(nodes, present, |_| belief);
     }
 
-    /// The same, where all believe something else of each.
+    /// Like [`found`](Self::found), but with a separate initial status for each subject.
     pub fn found_each(&mut self, nodes: u32, present: u32, belief: impl Fn(NodeId) -> T) {
         if self.baseline.is_empty() {
             let (nodes, present) = (nodes as usize, present as usize);
@@ -75,7 +75,7 @@ impl<T: Copy + Eq + Default + Into<u32> + Into<Belief>> Views<T> {
         }
     }
 
-    /// Adds a node that knows nobody, and that nobody knows.
+    /// Adds a node that knows no other node and is unknown to all.
     pub fn add_node(&mut self) {
         let lists = self.rows.iter_mut().map(|row| &mut row.cells).chain(self.apart.iter_mut().flatten());
         for list in lists.filter(|list| !list.is_empty()) {
@@ -87,13 +87,13 @@ impl<T: Copy + Eq + Default + Into<u32> + Into<Belief>> Views<T> {
         self.census.add_node();
     }
 
-    /// What `observer` believes of `subject`.
+    /// Returns the status of `subject` as seen by `observer`.
     #[inline]
     pub fn get(&self, observer: NodeId, subject: NodeId) -> T {
         self.seen_by(observer)(subject)
     }
 
-    /// The same for any subject.
+    /// Returns a function that looks up any subject's status as seen by `observer`.
     #[inline]
     pub fn seen_by(&self, observer: NodeId) -> impl Fn(NodeId) -> T {
         let own = self.apart[observer.index()].as_deref();
@@ -103,8 +103,10 @@ impl<T: Copy + Eq + Default + Into<u32> + Into<Belief>> Views<T> {
         }
     }
 
-    /// For which of up to 32 things `test` holds, given what `observer` believes of its subject: a bit each, the first the lowest. Nothing
-    /// hangs on a single answer, so all beliefs are fetched from memory side by side.
+    /// Tests up to 32 items, and returns a bit mask of those that pass, with the first item in the lowest bit.
+    ///
+    /// `test` receives the status of an item's subject as seen by `observer`. No branch depends on a result, so the
+    /// memory loads can overlap.
     #[inline(always)]
     pub fn which<U>(
         &self,
@@ -120,21 +122,21 @@ impl<T: Copy + Eq + Default + Into<u32> + Into<Belief>> Views<T> {
         things.rfold(0, |bits, (subject, thing)| add(bits, rows[subject.index()].of(observer), thing))
     }
 
-    /// Prefetches what `observer` believes of up to 32 subjects.
+    /// Prefetches the statuses of up to 32 subjects as seen by `observer`.
     #[inline(always)]
     pub(crate) fn prefetch(&self, observer: NodeId, subjects: impl Iterator<Item = NodeId>) {
         let cells = subjects.filter_map(|subject| self.rows[subject.index()].cells.get(observer.index()));
         prefetch::scattered(cells, |cell| (*cell).into());
     }
 
-    /// Lets `observer` believe `belief` of `subject`.
+    /// Sets the status of `subject` as seen by `observer`.
     #[inline]
     pub fn set(&mut self, observer: NodeId, subject: NodeId, belief: T) {
         let held = self.put(observer, subject, belief);
         self.census.change(subject, held.into(), belief.into());
     }
 
-    /// Writes a belief down, uncounted; the answer is what it replaces.
+    /// Stores a status without updating the census, and returns the previous status.
     #[inline(always)]
     fn put(&mut self, observer: NodeId, subject: NodeId, belief: T) -> T {
         if let Some(own) = &mut self.apart[observer.index()] {
@@ -159,7 +161,7 @@ impl<T: Copy + Eq + Default + Into<u32> + Into<Belief>> Views<T> {
         held
     }
 
-    /// How many observers believe what of each subject.
+    /// Returns, for each subject, the number of observers that hold each status.
     pub fn census(&self) -> &Census {
         &self.census
     }
@@ -170,7 +172,7 @@ impl<T: Copy + Eq + Default + Into<u32> + Into<Belief>> Views<T> {
         self.rows.iter().filter(|row| !row.is_settled()).count()
     }
 
-    /// Everything that `observer` believes, by subject.
+    /// Returns the entire view of `observer`, indexed by subject.
     pub fn all(&self, observer: NodeId) -> Box<[T]> {
         match &self.apart[observer.index()] {
             Some(own) if !own.is_empty() => own.clone(),
@@ -179,7 +181,7 @@ impl<T: Copy + Eq + Default + Into<u32> + Into<Belief>> Views<T> {
         }
     }
 
-    /// Lets `observer` forget everybody: its process has stopped, and its memory is gone.
+    /// Clears the view of `observer`, whose process has stopped and lost its memory.
     pub fn forget(&mut self, observer: NodeId) {
         for subject in (0..self.baseline.len()).map(NodeId::at) {
             let held = self.get(observer, subject);
@@ -198,7 +200,9 @@ impl<T: Copy + Eq + Default + Into<u32> + Into<Belief>> Views<T> {
         }
     }
 
-    /// Lets `observer` stand with the others again, if it has come to believe what they believe of nearly everybody.
+    /// Moves `observer` from its private list back to shared storage, if it has caught up.
+    ///
+    /// It has caught up if it differs from an agreed status for at most 1% of the subjects.
     pub fn gather(&mut self, observer: NodeId) {
         let Some(own) = self.apart[observer.index()].take() else { return };
         let differs =
@@ -215,13 +219,13 @@ impl<T: Copy + Eq + Default + Into<u32> + Into<Belief>> Views<T> {
                 row.holders += u32::from(*belief == row.candidate);
                 self.settle(subject);
             } else {
-                // It has counted as one that agrees since `together` grew.
+                // `put` assumes that the observer holds the agreed status, as it is now counted in `together`.
                 self.put(observer, NodeId::at(subject), *belief);
             }
         }
     }
 
-    /// Drops a row on which all agree, after observers have come or gone.
+    /// Frees a subject's cells if all observers agree, after an observer has joined or left the shared rows.
     fn settle(&mut self, subject: usize) {
         let row = &mut self.rows[subject];
         let mut counting = row.cells.iter().zip(&self.apart).filter(|(_, apart)| apart.is_none());
@@ -237,7 +241,7 @@ impl<T: Copy + Eq + Default + Into<u32> + Into<Belief>> Views<T> {
         }
     }
 
-    /// Roughly how many bytes this takes.
+    /// Returns the approximate heap size in bytes.
     pub fn size(&self) -> usize {
         let own = self.apart.iter().flatten().filter(|own| !own.is_empty());
         let lists = self.rows.iter().filter(|row| !row.is_settled()).count() + own.count();
@@ -245,7 +249,7 @@ impl<T: Copy + Eq + Default + Into<u32> + Into<Belief>> Views<T> {
         self.baseline.len() * (fixed + lists * size_of::<T>())
     }
 
-    /// Adds all beliefs to a run's digest.
+    /// Adds all views to the run's digest.
     pub fn fingerprint(&self, print: &mut Fingerprint) {
         let mut add =
             |beliefs: &[T]| beliefs.iter().for_each(|belief| print.add(u64::from(Into::<u32>::into(*belief))));
@@ -261,7 +265,7 @@ fn filled<T: Copy>(value: T, len: usize) -> Box<[T]> {
 }
 
 impl<T: Copy + Eq> Row<T> {
-    /// What an observer believes that stands with the others.
+    /// Returns the status held by `observer`, which must not have a private list.
     #[inline(always)]
     fn of(&self, observer: NodeId) -> T {
         *self.cells.get(observer.index()).unwrap_or(&self.candidate)
@@ -271,8 +275,9 @@ impl<T: Copy + Eq> Row<T> {
         self.cells.is_empty()
     }
 
-    /// Keeps `holders` right after a cell has changed. When nobody is left with the candidate, the newest belief takes its
-    /// place: it is the one on its way to all.
+    /// Updates `holders` after a cell changed from `held` to `belief`.
+    ///
+    /// If no observer holds the candidate any more, `belief` becomes the candidate, as it is probably spreading.
     #[inline]
     fn count(&mut self, held: T, belief: T, apart: &[Option<Box<[T]>>]) {
         self.holders += u32::from(belief == self.candidate);
@@ -297,7 +302,7 @@ mod tests {
 
     const NODES: u32 = 4;
 
-    /// Small numbers stand for beliefs.
+    /// Lets the tests use small numbers as statuses.
     impl From<u32> for Belief {
         fn from(number: u32) -> Self {
             [Belief::Unknown, Belief::Alive, Belief::Suspect, Belief::Dead, Belief::Left][number as usize % 5]
@@ -322,7 +327,7 @@ mod tests {
     }
 
     proptest! {
-        /// Against the plainest representation: a square of cells.
+        /// Compares `Views` with a plain matrix of statuses.
         #[test]
         fn the_same_as_a_square_of_cells(steps in steps()) {
             let mut views = Views::default();

@@ -5,7 +5,7 @@ use crate::report::{Card, Item, Merkle, MerkleEntry, MerkleStep, Row, short_hash
 use std::collections::BTreeMap;
 
 impl MerkleTree {
-    /// Returns the hashes of all nonempty cells, together with the entries that they cover.
+    /// Returns the hashes of all nonempty tree nodes, together with the entries that they cover.
     pub(crate) fn report(&self, range: u64, entries: Vec<MerkleEntry>) -> Merkle {
         let mut hashes = BTreeMap::new();
         for level in 0..=self.depth {
@@ -18,7 +18,7 @@ impl MerkleTree {
 }
 
 impl Shown {
-    /// Returns the card of a message with these hashes. Those of empty subtrees are not listed.
+    /// Returns the card that displays these hashes, omitting those of empty subtrees.
     pub(crate) fn card(&self, range: u64) -> Card {
         let (label, cells) = if self.is_root() {
             ("Root hash".into(), vec![(0, 0)])
