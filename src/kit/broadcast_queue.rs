@@ -32,6 +32,7 @@ pub fn retransmit_limit(multiplier: u32, nodes: u32) -> u32 {
 }
 
 /// A broadcast: an update that can be queued for gossip.
+#[doc(alias = "Broadcast")]
 pub trait News: Copy {
     /// Returns the subject, if this broadcast replaces older ones about it (memberlist's `Broadcast.Invalidates`).
     fn topic(&self) -> Option<u16>;

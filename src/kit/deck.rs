@@ -9,6 +9,8 @@ use crate::dice::{mix, scale};
 use std::hint::select_unpredictable;
 
 /// A random permutation of `0..cards`, and the current position in it.
+#[doc(alias = "Permutation")]
+#[doc(alias = "ProbeOrder")]
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Deck {
     key: u64,

@@ -8,6 +8,7 @@ use std::ops::Deref;
 use std::rc::Rc;
 
 /// A small immutable list that is cheap to move and to clone.
+#[doc(alias = "SmallList")]
 #[derive(Clone, Debug, Default)]
 pub enum Few<T> {
     /// An empty list.

@@ -28,6 +28,7 @@ pub const HASH_BYTES: usize = 8;
 pub const INDEX_BYTES: usize = 4;
 
 /// The maximum number of buckets in a tree, equal to Riak's number of segments.
+#[doc(alias = "MAX_BUCKETS")]
 pub const MOST_BUCKETS: u64 = 1 << 20;
 
 /// A Merkle tree over keys and their versions. It stores only the entries, and computes inner hashes on demand.

@@ -34,6 +34,7 @@ pub mod quorum;
 pub mod ranking;
 pub mod ring;
 pub mod shop;
+#[doc(alias = "capacity")]
 pub mod snug;
 pub mod store;
 pub mod suspicion;

@@ -44,6 +44,7 @@ pub fn exponential(silence: f64, mean: f64) -> f64 {
 ///
 /// It takes 16 bytes, because a cluster has one for every pair of nodes. Real detectors store each interval and evict
 /// the oldest. This running average gives the same result until the window is full, and then decays exponentially.
+#[doc(alias = "ArrivalWindow")]
 #[derive(Clone, Copy, Debug, Default)]
 pub struct Rhythm {
     /// The time of the last heartbeat, which wraps after about 50 days. In milliseconds, like `mean`.

@@ -1,8 +1,8 @@
 //! Tracks a quorum request for one key: which replicas or fallback nodes to ask, and whether enough have replied.
 //!
 //! ```text
-//!   on the way around from the key   A   B   C   D   E     three are to have it, and B is down
-//!   asked                            A       C   D         D keeps it for B: a sloppy quorum (Dynamo 2007, section 4.6)
+//!   nodes clockwise from the key     A   B   C   D   E     three replicas, and B is down
+//!   asked                            A       C   D         D is the fallback for B: a sloppy quorum (Dynamo 2007, section 4.6)
 //! ```
 
 use crate::names::NodeId;
@@ -10,6 +10,8 @@ use crate::report::Count;
 use smallvec::SmallVec;
 
 /// A node that is asked to serve a key, either as a replica or as the fallback for a replica that is down.
+#[doc(alias = "Replica")]
+#[doc(alias = "Fallback")]
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Keeper {
     /// The node that receives the request.

@@ -2,8 +2,8 @@
 //! 2007, section 4.2).
 //!
 //! ```text
-//!        2 ● ─── ● 7        a key belongs to the first token clockwise from its place: here to 7,
-//!       ╱      key  ╲       then to 4 and to 1, the next ones on the way
+//!        2 ● ─── ● 7        a key belongs to the first token clockwise from its hash: here to 7,
+//!       ╱      key  ╲       then to 4 and to 1, the next ones clockwise
 //!      ● 1 ───── 4 ●
 //! ```
 //!
@@ -55,6 +55,7 @@ impl Ring {
     /// `copies`.
     ///
     /// These are the nearest `copies - 1` nodes on both sides of each of its tokens, among those marked in `counted`.
+    #[doc(alias = "co_replicas")]
     pub fn fellows(&self, node: NodeId, copies: usize, counted: &[bool]) -> BTreeSet<NodeId> {
         let owners: Vec<_> =
             self.tokens.iter().map(|(_, owner)| *owner).filter(|owner| counted[owner.index()]).collect();
@@ -102,6 +103,7 @@ fn each_once(owners: impl Iterator<Item = NodeId>) -> impl Iterator<Item = NodeI
 }
 
 /// Hashes a key to its position on the ring.
+#[doc(alias = "position")]
 pub fn place(key: &str) -> u64 {
     key.bytes().fold(0, |hash, byte| mix(hash ^ (u64::from(byte) + 1)))
 }

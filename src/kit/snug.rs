@@ -9,6 +9,7 @@ const STEP: usize = 27;
 const DOUBLING_LIMIT: usize = 512;
 
 /// Reserves capacity for one more entry. A short list doubles, and a long one grows by a quarter.
+#[doc(alias = "reserve")]
 #[inline]
 pub fn make_room<T>(list: &mut Vec<T>) {
     if list.len() == list.capacity() {
@@ -25,6 +26,7 @@ pub(crate) fn spare_capacity(len: usize) -> usize {
 }
 
 /// Shrinks a list that is more than half empty, unless it is small. An empty list frees all its memory.
+#[doc(alias = "shrink")]
 #[inline]
 pub fn give_back<T>(list: &mut Vec<T>) {
     if list.is_empty() || list.len().max(STEP) < list.capacity().div_ceil(2) {

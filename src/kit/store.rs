@@ -4,8 +4,8 @@
 //! ```text
 //!   A   Hashes(root) ────▶ B
 //!                    ◀──── Hashes, level by level, wherever they differ
-//!       Differing ────────▶          the keys that lie there
-//!                    ◀──── Differing what A lacks of them
+//!       Differing ────────▶          the entries in the differing buckets
+//!                    ◀──── Differing the entries that A lacks
 //! ```
 
 use super::cards::StoredRows;

@@ -55,6 +55,7 @@ fn shortened(agreed: f64, min: Duration, max: Duration) -> Duration {
 }
 
 /// The suspicion timeout settings, shared by all nodes of a cluster.
+#[doc(alias = "SuspicionConfig")]
 #[derive(Clone, Debug)]
 pub struct Terms {
     multiplier: u32,
@@ -124,6 +125,7 @@ impl Terms {
 pub(crate) const MAX_WAIT: Duration = Duration::from_micros(1 << 47);
 
 /// The maximum number of accusers that a [`Suspicion`] stores inline. [`Suspicions`] stores any others.
+#[doc(alias = "MAX_ACCUSERS")]
 pub const MOST_ACCUSERS: usize = 4;
 
 /// One member's suspicion of another. Packed into 18 bytes, because 500 failures among 10,000 nodes create 5 million.

@@ -22,6 +22,7 @@ pub const HEADER_BYTES: u32 = 4;
 pub const NAME_BYTES: u32 = 8;
 
 /// Returns the bytes on the wire of `count` updates, each with a value of `value_bytes`.
+#[doc(alias = "update_bytes")]
 #[inline]
 pub fn told_bytes(count: u32, value_bytes: u32) -> u32 {
     count * (NAME_BYTES + value_bytes)
@@ -40,6 +41,7 @@ pub const VALUE_BYTES: Knob = Knob {
 };
 
 /// An update with its payload, as carried in a message.
+#[doc(alias = "SentUpdate")]
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Told<V = ()> {
     /// The writer and version.
@@ -50,6 +52,7 @@ pub struct Told<V = ()> {
 
 impl<V: Payload> Told<V> {
     /// Returns a corrupted copy, with one bit of the version flipped. See [`Update::poisoned`].
+    #[doc(alias = "corrupted")]
     pub fn poisoned(&self) -> Self {
         Self { update: self.update.poisoned(), says: self.says.clone() }
     }
