@@ -1,8 +1,8 @@
-//! What customers do: they look into a shopping cart, put something into it, and take something out (section 4.4).
+//! Client operations on a shopping cart: view it, add an item, remove an item (section 4.4).
 //!
-//! Each is a read, and then a write in the context of what was read. Who cannot read writes all the same: “add to cart” is never refused.
-//! So two versions may stand side by side. Whoever reads next gets what is in either: nothing that was put in is lost, and what somebody
-//! took out may come back.
+//! An update is a read followed by a write with the read's context. The write proceeds even if the read misses its
+//! quorum, because “add to cart” must not be rejected. This can create siblings, and the next read returns their union:
+//! no addition is lost, but a removed item may reappear.
 
 use super::{Ctx, Dynamo, Node};
 use crate::kit::Value;
@@ -11,10 +11,10 @@ use crate::knob::Problem;
 use crate::protocol::{Deed, Needs, Request};
 use std::rc::Rc;
 
-/// The word before a cart's name.
+/// The keyword that precedes a cart's name in a command.
 const CART: &str = "cart";
 
-/// Read.
+/// The command that reads a cart.
 pub const GET: Deed = Deed {
     name: "get",
     label: "View cart",
@@ -23,7 +23,7 @@ pub const GET: Deed = Deed {
     needs: Needs::Running,
 };
 
-/// Read, then write.
+/// The command that adds an item to a cart, by a read and then a write.
 pub const PUT: Deed = Deed {
     name: "put",
     label: "Add to cart",
@@ -33,7 +33,7 @@ pub const PUT: Deed = Deed {
     needs: Needs::Running,
 };
 
-/// The same.
+/// The command that removes an item from a cart, by a read and then a write.
 pub const TAKE: Deed = Deed {
     name: "take",
     label: "Remove from cart",
@@ -42,41 +42,41 @@ pub const TAKE: Deed = Deed {
     needs: Needs::Running,
 };
 
-/// What a customer wants of a cart.
+/// An operation on a cart.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Wish {
-    /// To see it.
+    /// Reads the cart.
     Look,
-    /// These things put in.
+    /// Adds the items in this bit mask.
     Put(Value),
-    /// These things out; whatever lies on top, if none is named.
+    /// Removes the items in this bit mask, or the cart's lowest-numbered item if the mask is 0.
     Take(Value),
 }
 
-/// A customer's wish, and for which cart.
+/// A client request: an operation and the cart that it applies to.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Task {
     pub cart: Rc<str>,
     pub wish: Wish,
-    /// Whether a command sent it. Background requests are neither logged nor reported.
+    /// Whether a user's command made this request. Background requests are neither logged nor reported.
     pub is_commanded: bool,
 }
 
-/// What came of a task.
+/// The result of a client request.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Answer {
-    /// What is in the cart now, and what was in it before.
+    /// The cart's items after the operation. `held` has the items before it.
     pub holds: Value,
     pub held: Value,
-    /// Of how many versions that was made.
+    /// The number of siblings that the read returned.
     pub versions: u32,
-    /// How many nodes have answered, and whether those were enough.
+    /// The number of nodes that replied. `is_done` is `true` if they formed a quorum.
     pub answers: u32,
     pub is_done: bool,
 }
 
 impl Wish {
-    /// What the cart holds then.
+    /// Applies this operation to the items in `held`, and returns the new contents.
     pub fn change(self, held: Value) -> Value {
         match self {
             Self::Look => held,
@@ -87,19 +87,19 @@ impl Wish {
     }
 }
 
-/// Refuses what nobody could do.
+/// Returns an error if a cart command's arguments are invalid.
 pub fn check(request: Request<'_>) -> Result<(), Problem> {
     shop::read(request.words, CART).map(|_| ())
 }
 
 impl Dynamo {
-    /// A customer comes to this node.
+    /// Handles a `get`, `put` or `take` command at this node.
     pub(super) fn serve(&self, node: &mut Node, ctx: &mut Ctx<'_>, request: Request<'_>) {
         let Ok((item, cart)) = shop::read(request.words, CART) else { return };
         let wish = match request.deed {
             "get" => Wish::Look,
             "put" => {
-                // Customers of different nodes like different things, and each something new every time.
+                // Without a named item, rotate through the items, starting at a different one on each node.
                 let next = (ctx.me.index() + node.customers as usize) % ITEMS.len();
                 node.customers += 1;
                 Wish::Put(1 << item.unwrap_or(next))
@@ -109,7 +109,7 @@ impl Dynamo {
         self.receive(node, ctx, Task { cart: cart.into(), wish, is_commanded: true });
     }
 
-    /// Somebody comes to one of a thousand carts, to look, or to put something in.
+    /// Generates a background request that reads, or adds an item to, one of 1,000 carts.
     pub(super) fn receive_anybody(&self, node: &mut Node, ctx: &mut Ctx<'_>) {
         let cart = format!("cart {}", ctx.dice.below(1_000)).into();
         let wish = match ctx.dice.below(2 * ITEMS.len() as u32) {
@@ -121,7 +121,7 @@ impl Dynamo {
 }
 
 impl Answer {
-    /// What the customer is told.
+    /// Formats this result as a message for the user.
     pub fn sentence(&self, task: &Task) -> String {
         let cart = &task.cart;
         if !self.is_done {

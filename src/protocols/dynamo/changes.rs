@@ -1,6 +1,6 @@
 //! Tracks which entries of a node's membership list differ from the list that the cluster started with.
 //!
-//! A history is billed for every member but stores only these entries, so an exchange takes no time for the others.
+//! A history's wire size counts every member, but it stores only these entries, so unchanged ones cost no CPU time.
 
 use super::Standing;
 use crate::protocol::NodeId;
@@ -26,7 +26,7 @@ impl Changes {
         })
     }
 
-    /// Returns its heap size in bytes.
+    /// Returns the heap size in bytes.
     pub fn size(&self) -> usize {
         size_of_val(&*self.0)
     }

@@ -1,5 +1,5 @@
-//! Who belongs to the ring: operators say so, each at any one node, and once a second every node reconciles what it knows with another one,
-//! chosen at random (sections 4.8.1 and 4.8.2). Of two changes about a node the later one holds.
+//! Ring membership (sections 4.8.1 and 4.8.2). An operator makes a change at any one node. In each gossip interval,
+//! every node reconciles its membership history with a random peer. The later of two changes to a node wins.
 //!
 //! ```text
 //!   A   Offer(digest) ───▶ B        the same, or
@@ -15,7 +15,7 @@ use crate::kit::table::{Keys, Row, Told};
 use crate::protocol::{Belief, Deed, Means, Needs, NodeId, Note, Start, Update};
 use std::rc::Rc;
 
-/// The command with which nodes come.
+/// The command that adds nodes to the ring.
 pub const JOIN: Deed = Deed {
     name: "join",
     label: "Join",
@@ -24,7 +24,7 @@ pub const JOIN: Deed = Deed {
     needs: Needs::Newcomers,
 };
 
-/// The command with which they go.
+/// The command that makes running nodes leave the ring.
 pub const LEAVE: Deed = Deed {
     name: "leave",
     label: "Leave",
@@ -33,7 +33,7 @@ pub const LEAVE: Deed = Deed {
     needs: Needs::Running,
 };
 
-/// The same for who can't be asked.
+/// The command that removes dead nodes from the ring.
 pub const REMOVE: Deed = Deed {
     name: "remove-node",
     label: "Remove from ring",
@@ -43,23 +43,23 @@ pub const REMOVE: Deed = Deed {
     needs: Needs::Down,
 };
 
-/// How often a node draws another before it lists whom it may draw.
+/// The number of random draws for a gossip peer before falling back to listing all eligible peers.
 const DRAWS: usize = 16;
 
 impl Standing {
-    /// Which of two is newer: any beats nothing, and the later the earlier; in the same millisecond, to go beats to come.
+    /// Returns the merge precedence: known beats unknown, then the later change wins, and a leave wins a tie.
     fn rank(self) -> (bool, u32, bool) {
         (self.belief != Belief::Unknown, self.at, self.belief == Belief::Left)
     }
 }
 
-/// What a piece of news adds to the digest.
+/// Returns an update's contribution to the membership digest.
 fn note_digest(update: Update) -> u64 {
     mix(mix(u64::from(update.subject.number())) ^ u64::from(update.version))
 }
 
 impl Dynamo {
-    /// What a member adds to the digest: nothing, as long as all is as it was at the start.
+    /// Returns a member's contribution to the membership digest, which is 0 while it has its initial state.
     fn digest(&self, subject: NodeId, standing: Standing) -> u64 {
         let (is_known, at, has_left) = standing.rank();
         if at == 0 && !has_left && is_known == (subject.number() <= self.config.present) {
@@ -68,7 +68,7 @@ impl Dynamo {
         mix(u64::from(subject.number()) << 34 | u64::from(at) << 2 | u64::from(is_known) << 1 | u64::from(has_left))
     }
 
-    /// Changes what this node knows of a member.
+    /// Sets this node's record of `subject`, and updates the membership digest.
     fn change(&self, node: &mut Node, ctx: &mut Ctx<'_>, subject: NodeId, standing: Standing, source: NodeId) {
         node.digest ^= self.digest(subject, held(ctx, subject)) ^ self.digest(subject, standing);
         node.changes.set(subject, self.digest(subject, standing) != 0);
@@ -78,14 +78,17 @@ impl Dynamo {
         hold(ctx, subject, standing, source);
     }
 
-    /// An operator's change, now.
+    /// Records a membership change made at this node, with a timestamp later than the previous change's.
     fn decide(&self, node: &mut Node, ctx: &mut Ctx<'_>, subject: NodeId, belief: Belief) {
         let now = (ctx.now.micros() / 1_000) as u32;
         let at = now.max(held(ctx, subject).at + 1);
         self.change(node, ctx, subject, Standing { at, belief }, NodeId::NOBODY);
     }
 
-    /// A process starts: with all that its disk has; or with a map of the ring that has itself alone, and whom it joins through.
+    /// Restores the membership when a process starts.
+    ///
+    /// A restarted node loads it from disk. A node with an empty disk knows only itself and the node that it joins
+    /// through.
     pub(super) fn enter(&self, node: &mut Node, ctx: &mut Ctx<'_>, how: Start) {
         if how == Start::First {
             return;
@@ -101,7 +104,7 @@ impl Dynamo {
                 let all = (1..=self.config.nodes).map(NodeId::new);
                 node.digest ^= all.fold(0, |sum, other| sum ^ self.digest(other, Standing::default()));
                 (1..=self.config.present).for_each(|founder| node.changes.set(NodeId::new(founder), true));
-                // Nothing that it wrote before may pass for what it writes now.
+                // Pick a random writer ID, so that new writes are not mistaken for those made before the disk was lost.
                 node.name = ctx.dice.below(super::requests::NAMES);
             }
         }
@@ -114,7 +117,7 @@ impl Dynamo {
         }
     }
 
-    /// This node is to belong to the ring, and gets in touch with another.
+    /// Adds this node to the ring, and starts gossip with the given contact node, if there is one.
     pub(super) fn join(&self, node: &mut Node, ctx: &mut Ctx<'_>, door: NodeId) {
         node.joins = true;
         if !is_member(ctx, ctx.me) {
@@ -128,7 +131,7 @@ impl Dynamo {
         }
     }
 
-    /// An operator takes a node out of the ring, this one or another.
+    /// Removes `subject` from the ring on an operator's command. If that is this node, starts handing off its carts.
     pub(super) fn leave(&self, node: &mut Node, ctx: &mut Ctx<'_>, subject: NodeId) {
         if is_member(ctx, subject) {
             self.decide(node, ctx, subject, Belief::Left);
@@ -139,7 +142,7 @@ impl Dynamo {
         }
     }
 
-    /// Once a second. Who has left stays until somebody knows it and others have its carts.
+    /// Runs one gossip round. A node that has left keeps running until a peer knows that, and its carts are handed off.
     pub(super) fn gossip(&self, node: &mut Node, ctx: &mut Ctx<'_>) {
         if held(ctx, ctx.me).belief == Belief::Left {
             let is_alone = self.around(ctx, 0).next().is_none();
@@ -156,7 +159,7 @@ impl Dynamo {
         }
     }
 
-    /// Any other member, or any seed.
+    /// Picks a random gossip peer from the other members and the seed nodes.
     fn somebody(&self, ctx: &mut Ctx<'_>) -> Option<NodeId> {
         let nodes = self.config.nodes;
         if nodes < 2 {
@@ -177,7 +180,7 @@ impl Dynamo {
         is_member(ctx, other) || other.number() <= self.config.seeds
     }
 
-    /// Somebody offers what it knows.
+    /// Answers an `Offer` with `Same` if the digests match, and otherwise with this node's full history.
     pub(super) fn reconcile(&self, node: &Node, ctx: &mut Ctx<'_>, from: NodeId, digest: u64) {
         ctx.mark("differs").holds(node.digest != digest);
         let history = || Message::History(self.history(node, ctx));
@@ -185,7 +188,7 @@ impl Dynamo {
         ctx.send(from, message);
     }
 
-    /// Returns everything that this node knows.
+    /// Returns this node's full history: its membership records and its updates.
     fn history(&self, node: &Node, ctx: &Ctx<'_>) -> Rc<History> {
         let members = node.changes.union(&[]).map(|subject| (subject, held(ctx, subject))).collect();
         let notes = node.notes.rows().iter().map(Row::told).collect();
@@ -201,7 +204,7 @@ impl Dynamo {
         Rc::new(History { founders: 0, members: members.collect(), notes: notes.collect() })
     }
 
-    /// The answer to an offer is all that the other knows.
+    /// Merges the full history that answered an `Offer`, and sends back the entries that the peer lacks.
     pub(super) fn reconciled(&self, node: &mut Node, ctx: &mut Ctx<'_>, from: NodeId, theirs: &History) {
         self.hear(node, ctx, from, theirs);
         let rest = self.missing_from(node, ctx, theirs);
@@ -212,14 +215,15 @@ impl Dynamo {
         self.agreed(node, ctx, from, true);
     }
 
-    /// The other knows what this node knew when it asked; or, if that `is_all`, what it knows now.
+    /// Completes a gossip exchange with `from`. `is_all` is `false` if this node's state has changed since its offer,
+    /// so that the peer may still be behind.
     pub(super) fn agreed(&self, node: &mut Node, ctx: &mut Ctx<'_>, from: NodeId, is_all: bool) {
         node.joins = false;
         node.is_heard |= is_all && held(ctx, ctx.me).belief == Belief::Left;
         self.answered(node, ctx, from, About::Ring);
     }
 
-    /// Takes over what is newer.
+    /// Merges the newer entries of a peer's history.
     pub(super) fn hear(&self, node: &mut Node, ctx: &mut Ctx<'_>, from: NodeId, theirs: &History) {
         ctx.mark("merge");
         for subject in node.changes.union(&theirs.members) {
@@ -227,7 +231,7 @@ impl Dynamo {
             if told.rank() <= mine.rank() {
                 continue;
             }
-            // Whether it answers, each node finds out by itself.
+            // Gossip changes only membership. Each node keeps its own view of whether a member is reachable.
             let belief = match (told.belief, mine.belief) {
                 (Belief::Left, _) => Belief::Left,
                 (_, Belief::Dead) => Belief::Dead,
@@ -249,7 +253,7 @@ impl Dynamo {
 }
 
 impl Node {
-    /// Takes one piece of news, if it is new.
+    /// Stores an update if it is newer than the local version, and updates the membership digest.
     pub(super) fn learn(&mut self, ctx: &mut Ctx<'_>, told: Told, from: NodeId, means: Means) {
         let Some(replaced) = self.notes.take(&told, Keys::ONE, 0, ()) else { return ctx.knew_it() };
         ctx.mark("merge").newer(told.update, replaced.version());

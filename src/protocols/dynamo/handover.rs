@@ -1,5 +1,5 @@
-//! How carts get where they belong: to owners who were away (4.6), to new ones when the ring changes (4.9), and to those who lack them for any
-//! other reason, which Merkle trees find out (4.7).
+//! Moves carts to their replicas: by hinted handoff (section 4.6), after ring changes (4.9), and by Merkle tree
+//! anti-entropy (4.7).
 
 use super::message::Message;
 use super::silence::{About, is_member, is_up};
@@ -9,21 +9,23 @@ use crate::kit::store::{Comparison, Shape};
 use crate::protocol::{Belief, NodeId};
 use std::rc::Rc;
 
-/// The shape of the trees, of which the paper says nothing: 256 buckets for a range of keys.
+/// The Merkle trees' fanout and depth, which give 256 buckets per key range. The paper specifies neither.
 pub(super) const SHAPE: Shape = (16, 2);
 
 impl Dynamo {
-    /// The members of the ring, on the way around from here.
+    /// Iterates over the ring's members clockwise from position `place`, including unreachable ones.
     pub(super) fn around(&self, ctx: &Ctx<'_>, place: u64) -> impl Iterator<Item = NodeId> {
         self.config.ring.from(place).filter(|node| is_member(ctx, *node))
     }
 
-    /// The nodes that are to have what lies here.
+    /// Returns the N replicas for position `place`, including unreachable ones.
     fn owners(&self, ctx: &Ctx<'_>, place: u64) -> Vec<NodeId> {
         self.around(ctx, place).take(self.config.copies as usize).collect()
     }
 
-    /// Looks who is to have what this node keeps, and hands over what it can.
+    /// Turns the carts that this node no longer owns into hints, and sends all hints whose owners are reachable.
+    ///
+    /// Hints for nodes that have left are first reassigned to the current owners.
     pub(super) fn hand_on(&self, node: &mut Node, ctx: &mut Ctx<'_>) {
         let stale = node.hints.take(|owner| super::held(ctx, owner).belief == Belief::Left || owner == ctx.me);
         stale.iter().for_each(|(cart, versions)| node.keep(ctx.me, ctx.me, cart, versions));
@@ -35,7 +37,7 @@ impl Dynamo {
         }
     }
 
-    /// Gives an owner all that this node keeps for it.
+    /// Sends `owner` all the hints that this node holds for it.
     pub(super) fn hand_over(&self, node: &mut Node, ctx: &mut Ctx<'_>, owner: NodeId) {
         let own = node.hints.iter().filter(|(of, ..)| *of == owner);
         let carts: Vec<_> = own.map(|(_, cart, versions)| Rc::new((cart.clone(), versions.clone()))).collect();
@@ -44,7 +46,7 @@ impl Dynamo {
         }
     }
 
-    /// Begins to compare the range of any of its carts with somebody else who is to have it.
+    /// Picks a random local cart, and starts a Merkle tree comparison of its key range with another replica.
     pub(super) fn compare(&self, node: &Node, ctx: &mut Ctx<'_>) {
         if node.carts.is_empty() {
             return;
@@ -61,7 +63,7 @@ impl Dynamo {
         }
     }
 
-    /// Goes on where hashes differ; where there are none below, the carts themselves are exchanged.
+    /// Handles one step of a Merkle tree comparison, and replies with deeper hashes or the differing carts.
     pub(super) fn compared(
         &self,
         node: &mut Node,
@@ -75,7 +77,7 @@ impl Dynamo {
         }
     }
 
-    /// Which carts lie in the range that ends with this token.
+    /// Returns a predicate that selects the carts in the key range that ends at `token`.
     pub(super) fn lies_before(&self, token: u64) -> impl Fn(&str) -> bool {
         move |cart| self.config.ring.token(place(cart)) == token
     }

@@ -1,18 +1,18 @@
-//! What can be set, by the paper's own names, and what follows from it.
+//! Dynamo's settings, named as in the paper, and the configuration derived from them.
 
 use crate::kit::ring::Ring;
 use crate::knob::{Kind, Knob, Problem};
 use crate::settings::{self, Settings};
 use crate::time::Duration;
 
-/// The settings, as the protocol uses them.
+/// The parsed settings.
 #[derive(Clone, Debug)]
 pub struct Config {
     pub nodes: u32,
-    /// How many of them are there at the start.
+    /// The number of nodes that are ring members at the start.
     pub present: u32,
     pub seeds: u32,
-    /// N, R and W.
+    /// The replication factor, N. `reads` and `writes` are the quorum sizes R and W.
     pub copies: u32,
     pub reads: u32,
     pub writes: u32,
@@ -27,11 +27,11 @@ pub struct Config {
     pub ring: Ring,
 }
 
-/// Every node knows every other: the paper speaks of a couple of hundred, and calls this its limit.
+/// The maximum cluster size. Every node tracks every other, which the paper says works for a few hundred nodes.
 const MOST_NODES: u32 = 10_000;
 
 impl Config {
-    /// Reads the settings, and refuses what contradicts each other.
+    /// Reads the settings, capping R and W at N. Returns an error if there are too many nodes.
     pub fn new(settings: &Settings) -> Result<Self, Problem> {
         if settings.nodes > MOST_NODES {
             let message = format!("The Dynamo model supports up to {MOST_NODES} nodes, not {}.", settings.nodes);
@@ -57,10 +57,10 @@ impl Config {
     }
 }
 
-/// Shortest and longest time between two turns of anything.
+/// The allowed range of the periodic timers' intervals.
 const TURNS: Kind = Kind::Time(Duration::from_millis(100), Duration::from_secs(86_400));
 
-/// The protocol's knobs.
+/// The protocol's settings.
 pub const KNOBS: &[Knob] = &[
     Knob {
         name: "n",

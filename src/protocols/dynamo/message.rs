@@ -1,5 +1,5 @@
-//! What travels, and its size. The paper gives no formats: a change of membership has a node, a time and what it is (16 bytes), and keys
-//! are names.
+//! Dynamo's messages and their sizes. The paper gives no formats, so this model assumes 16 bytes per membership change
+//! (node, time and kind), and sends keys as strings.
 
 use super::Standing;
 use super::cart::{Answer, Task};
@@ -10,50 +10,50 @@ use crate::kit::table::{HEADER_BYTES, NAME_BYTES, Told};
 use crate::protocol::{Belief, MessageKind, NodeId, Shape, Update, Wire};
 use std::rc::Rc;
 
-/// What travels.
+/// A message between Dynamo nodes. A leading `u32` is the ID that matches a reply to its request.
 #[derive(Clone, Debug)]
 pub enum Message {
-    /// The digest of everything that the sender knows of the ring.
+    /// Starts a gossip exchange with a hash of the sender's membership history.
     Offer(u64),
-    /// The sender knows the same as who had this digest.
+    /// Answers an `Offer` whose hash matches, and echoes that hash.
     Same(u64),
-    /// Something differs: all that the sender knows.
+    /// Answers an `Offer` whose hash differs, with the sender's full history.
     History(Rc<History>),
-    /// What the other lacked of that.
+    /// Answers a `History` with the entries that it lacked.
     Rest(Rc<History>),
-    /// A customer's task, for who keeps the cart.
+    /// Forwards a client request to a coordinator.
     Order(u32, Rc<Task>),
-    /// What came of it.
+    /// Returns the result of a forwarded client request.
     Answer(u32, Rc<Answer>),
-    /// What have you got of this cart?
+    /// Requests the receiver's versions of a cart.
     Read(u32, Rc<str>),
-    /// This.
+    /// Answers a `Read` with the sender's versions.
     Found(u32, Rc<Siblings>),
-    /// Write this down, for this owner.
+    /// Asks the receiver to store a cart for the given replica, as a hint if that is another node.
     Write(u32, NodeId, Rc<Entry>),
-    /// It is written: the digest says what.
+    /// Acknowledges a `Write`, with the cart's name and a hash of the versions received.
     Written(u32, Rc<str>, u64),
-    /// Hashes over the carts of a range, which this token names; or those carts that differ.
+    /// One step of a Merkle tree comparison of the key range that ends at this token.
     Compare(u64, Rc<Comparison>),
 }
 
-/// What a node knows of the ring.
+/// A node's membership history, or a part of it.
 #[derive(Clone, Debug, Default)]
 pub struct History {
-    /// The nodes up to this number are members since the start, unless `members` says otherwise.
+    /// Nodes 1 to this number are initial members, unless `members` overrides them.
     pub founders: u32,
-    /// Sorted by node.
+    /// The members whose records differ from the initial ones, sorted by node.
     pub members: Vec<(NodeId, Standing)>,
-    /// What else operators have written.
+    /// Gossiped updates that do not affect ring membership.
     pub notes: Vec<Told>,
 }
 
-/// Bytes of a change of membership.
+/// Bytes of one membership change on the wire.
 const CHANGE_BYTES: u32 = 16;
-/// Bytes of a request's number, of a digest, and of a token.
+/// Bytes of a request ID, a hash or a token on the wire.
 const NUMBER_BYTES: u32 = 8;
 
-/// The kinds of message; [`Wire::kind`] is a position here.
+/// The message kinds, indexed by [`Wire::kind`].
 pub const KINDS: &[MessageKind] = &[
     MessageKind { name: "offer", label: "membership digest", shape: Shape::Exchange },
     MessageKind { name: "history", label: "membership history", shape: Shape::Push },
@@ -68,7 +68,7 @@ pub const KINDS: &[MessageKind] = &[
 ];
 
 impl Message {
-    /// Kind and size.
+    /// Returns this message's kind and size on the wire.
     pub fn wire(&self) -> Wire {
         let name = |cart: &str| cart.len() as u32;
         let (kind, bytes) = match self {
@@ -89,7 +89,7 @@ impl Message {
         Wire { kind, payload: HEADER_BYTES + bytes, tells: !self.notes().is_empty(), opens, stream: true }
     }
 
-    /// The news in it.
+    /// Returns the gossiped updates that this message carries.
     pub fn notes(&self) -> &[Told] {
         match self {
             Self::History(history) | Self::Rest(history) => &history.notes,
@@ -97,12 +97,12 @@ impl Message {
         }
     }
 
-    /// Whether it tells this or something newer about the same.
+    /// Returns `true` if this message carries `update` or a newer version of it.
     pub fn carries(&self, update: Update) -> bool {
         self.notes().iter().any(|told| told.update.covers(update))
     }
 
-    /// The same with a bit flipped in each piece of news.
+    /// Returns a corrupted copy, with one bit flipped in each update's version, or `None` if it has no history.
     pub fn poisoned(&self) -> Option<Self> {
         let poison = |history: &History| {
             let notes = history.notes.iter().map(Told::poisoned).collect();
@@ -117,19 +117,19 @@ impl Message {
 }
 
 impl History {
-    /// What it says of a member.
+    /// Returns the member state of `subject` according to this history.
     pub fn standing(&self, subject: NodeId) -> Standing {
         let place = self.members.binary_search_by_key(&subject, |(member, _)| *member);
         let belief = if subject.number() <= self.founders { Belief::Alive } else { Belief::Unknown };
         place.map_or(Standing { at: 0, belief }, |place| self.members[place].1)
     }
 
-    /// Whether it says nothing.
+    /// Returns `true` if this history has no members and no updates.
     pub fn is_empty(&self) -> bool {
         self.member_count() == 0 && self.notes.is_empty()
     }
 
-    /// Returns the number of members that it lists on the wire.
+    /// Returns the number of members that this history lists on the wire.
     fn member_count(&self) -> u32 {
         let overridden = self.members.partition_point(|(member, _)| member.number() <= self.founders);
         let known = self.members.iter().filter(|(_, standing)| standing.belief != Belief::Unknown).count();

@@ -1,6 +1,7 @@
-//! Amazon's Dynamo, as the paper of 2007 describes it: shopping carts that can always be written, on a ring whose members gossip who belongs
-//! to it. DeCandia et al., *Dynamo: Amazon's Highly Available Key-value Store*; sections are those of the paper. Amazon's DynamoDB is
-//! another system: it has leaders, elected by Paxos, and does not gossip.
+//! Amazon's Dynamo: always-writable shopping carts, on a ring whose membership spreads by gossip.
+//!
+//! Section numbers refer to DeCandia et al. 2007, *Dynamo: Amazon's Highly Available Key-value Store*. Amazon's
+//! DynamoDB is a different system, which elects leaders with Paxos and does not gossip.
 //!
 //! ```text
 //!   customer ──▶ any node ──▶ one that keeps the cart ──▶ the first N on the way around the ring that answer
@@ -8,15 +9,15 @@
 //!                                                        who stands in for another hands the cart over later
 //! ```
 //!
-//! | file | sections | what |
+//! | Module | Sections | Topic |
 //! | --- | --- | --- |
-//! | [`gossip`] | 4.8.1, 4.8.2 | who belongs to the ring: an operator says so, and gossip tells |
-//! | [`silence`] | 4.8.3 | who does not answer *me*: nobody else needs to know |
-//! | [`requests`] | 4.5, 4.6 | reads and writes by sloppy quorum, and repair of what was read |
-//! | [`handover`] | 4.6, 4.7, 4.9 | hinted handoff, keys that change hands, Merkle trees |
-//! | [`cart`] | 4.4 | what customers do, and siblings |
+//! | `gossip` | 4.8.1, 4.8.2 | ring membership, changed by operators and spread by gossip |
+//! | `silence` | 4.8.3 | local failure detection |
+//! | `requests` | 4.5, 4.6 | sloppy quorum reads and writes, and read repair |
+//! | `handover` | 4.6, 4.7, 4.9 | hinted handoff, key transfer and Merkle trees |
+//! | `cart` | 4.4 | client operations and siblings |
 //!
-//! Left out: physical nodes behind the tokens, the client library, and that old entries of a version vector are dropped.
+//! Not modeled: the physical nodes behind tokens, the client library, and version vector truncation.
 
 mod cart;
 mod changes;
@@ -54,18 +55,18 @@ use silence::Awaited;
 use std::borrow::Cow;
 use std::rc::Rc;
 
-/// The protocol with its settings.
+/// The Dynamo protocol and its settings.
 #[derive(Clone, Debug)]
 pub struct Dynamo {
     config: Config,
 }
 
-/// What one node has of another: whether it belongs to the ring, since which change, and whether it answers.
+/// A member's state as seen by one node: its ring membership, when that last changed, and whether it is reachable.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Standing {
-    /// When an operator last changed that, in milliseconds by the clock of the node that took the order.
+    /// The time of the last membership change, in milliseconds by the clock of the node that made it.
     at: u32,
-    /// Alive and dead belong to the ring; the dead do not answer this node.
+    /// Both `Alive` and `Dead` nodes are ring members. `Dead` means unreachable from this node.
     belief: Belief,
 }
 
@@ -81,62 +82,62 @@ impl From<Standing> for u32 {
     }
 }
 
-/// What one node holds, besides what it has of the others, which stands in common storage.
+/// The state of one node, except for its membership view, which is in the shared [`Views`].
 #[derive(Clone, Debug, Default)]
 pub struct Node {
-    /// What operators have written that does not change the ring.
+    /// Gossiped updates that do not affect ring membership.
     notes: Table<()>,
     carts: Store,
     hints: Hints<Siblings>,
-    /// Under which of its names it counts its writes.
+    /// The epoch in this node's writer ID. It changes whenever the node may have lost a write counter.
     name: u32,
-    /// How many customers have put something into a cart here.
+    /// The number of `put` commands at this node, used to vary the default item.
     customers: u32,
-    /// What it knows of the ring, while the process is down.
+    /// The membership view as persisted on disk, while the process is down.
     saved: Option<Box<[Standing]>>,
-    /// A digest of what it knows of the ring.
+    /// A hash of this node's membership history, including its gossiped updates.
     digest: u64,
     changes: changes::Changes,
-    /// Whether it is to belong to the ring, whatever it hears first.
+    /// Whether this node is joining, and so overrides gossip that says it has left.
     joins: bool,
-    /// Whether somebody has heard that it leaves.
+    /// Whether a peer knows that this node has left.
     is_heard: bool,
-    /// Numbers of questions, and those that are not answered yet.
+    /// The last request ID used. `awaited` holds the requests that have no reply yet.
     asked: u32,
     awaited: Vec<Awaited>,
-    /// Who did not answer.
+    /// The peers that this node has marked unreachable.
     silent: Vec<NodeId>,
     errands: Vec<Errand>,
     jobs: Vec<Job>,
-    /// For drawing only: the quorums of its latest read, and of the write that followed.
+    /// For display only: the quorums of the latest read, and of the write that followed it.
     last_read: Option<Quorum>,
     last_write: Option<Quorum>,
     requests: RequestLog,
 }
 
-/// What timers say.
+/// The timers of a node.
 #[derive(Clone, Copy, Debug)]
 pub enum Timer {
-    /// Time to gossip.
+    /// Starts a gossip round.
     Gossip,
-    /// Time to ask the silent again, and to hand over.
+    /// Retries unreachable peers, and attempts hinted handoff.
     Retry,
-    /// Time to compare a range of carts.
+    /// Starts a Merkle tree comparison of one key range.
     Compare,
-    /// A customer comes.
+    /// Generates a background client request.
     Customer,
-    /// The question with this number should have been answered.
+    /// Times out the request with this ID, unless it has been answered.
     Patience(u32),
 }
 
 type Ctx<'a> = Context<'a, Dynamo>;
 
-/// What this node has of `subject`.
+/// Returns the member state of `subject` as seen by this node.
 fn held(ctx: &Ctx<'_>, subject: NodeId) -> Standing {
     ctx.commons.get(ctx.me, subject)
 }
 
-/// Writes that down, and says so if it is something else than before.
+/// Sets the member state of `subject` as seen by this node, and reports any change in a peer's status.
 fn hold(ctx: &mut Ctx<'_>, subject: NodeId, standing: Standing, source: NodeId) {
     let before = held(ctx, subject);
     if before != standing {
@@ -147,7 +148,7 @@ fn hold(ctx: &mut Ctx<'_>, subject: NodeId, standing: Standing, source: NodeId) 
     }
 }
 
-/// Some things to do again and again.
+/// The periodic timers.
 const TURNS: [Timer; 4] = [Timer::Gossip, Timer::Retry, Timer::Compare, Timer::Customer];
 
 impl Protocol for Dynamo {
@@ -256,7 +257,7 @@ impl Protocol for Dynamo {
         self.give_up(node, ctx, |awaited| awaited.of == to);
     }
 
-    /// The paper gives no timeouts for its connections. Here, one closes when no request can be waiting for it any more.
+    /// Times out a connection after the longest request timeout. The paper specifies no connection timeouts.
     fn connection(&self, _: &Node, _: &Message) -> Connection {
         let timeout = self.config.patience * silence::ERRAND;
         Connection::PERSISTENT.connect_timeout(timeout).user_timeout(timeout)
@@ -326,7 +327,7 @@ impl Protocol for Dynamo {
         Some(Ring::TOKENS)
     }
 
-    /// Who does not answer leaves its parts to the next.
+    /// Returns this node's ranges, including those that it takes over from unreachable nodes.
     fn ranges(&self, me: NodeId, _: &Node, commons: &Views<Standing>) -> Vec<(Range, bool)> {
         let standing_of = commons.seen_by(me);
         let parts = self.config.ring.parts(me, |other| standing_of(other).belief == Belief::Alive);
@@ -364,7 +365,7 @@ impl Protocol for Dynamo {
 }
 
 impl Dynamo {
-    /// How often each of the [`TURNS`] comes.
+    /// Returns the interval of a periodic timer, or `None` if the timer is one-shot or disabled.
     fn every(&self, timer: Timer) -> Option<Duration> {
         let config = &self.config;
         match timer {
@@ -379,7 +380,7 @@ impl Dynamo {
 }
 
 impl Node {
-    /// All versions of a cart that it has, for whomever.
+    /// Returns this node's versions of `cart`, merged with the hints that it holds for other nodes.
     fn versions(&self, cart: &str) -> Siblings {
         let mut versions = self.carts.get(cart).cloned().unwrap_or_default();
         for (_, _, hint) in self.hints.iter().filter(|(_, name, _)| ***name == *cart) {
@@ -388,7 +389,7 @@ impl Node {
         versions
     }
 
-    /// Writes a cart down: as its own, or for its owner.
+    /// Stores versions of a cart: in the local store if `owner` is this node, and otherwise as a hint.
     fn keep(&mut self, me: NodeId, owner: NodeId, cart: &Rc<str>, versions: &Siblings) {
         if owner == me {
             self.carts.keep(cart, versions);
@@ -397,7 +398,7 @@ impl Node {
         }
     }
 
-    /// What the inspector shows.
+    /// Returns the node inspector's facts: up to five carts and five hints, and the unreachable peers.
     fn facts(&self) -> Vec<Fact> {
         let siblings = |versions: &Siblings| versions.values().map(shop::list).collect();
         let own = self.carts.iter().take(5);
@@ -411,7 +412,7 @@ impl Node {
     }
 
     fn size(&self) -> usize {
-        // A cart has a name, and mostly one version by one or two nodes.
+        // Estimated bytes per cart: a name and, typically, one version written by one or two nodes.
         const CART: usize = 200;
         let saved = self.saved.as_ref().map_or(0, |saved| size_of_val(&**saved));
         (self.carts.iter().len() + self.hints.iter().count()) * CART

@@ -1,6 +1,8 @@
-//! Reads and writes (sections 4.5 and 4.6). Any node takes a customer's task; one that keeps the cart does it. It reads from the first N on
-//! the way around that answer, and goes on when R have; it writes to them, and is done when W have. For who is down another one writes, and
-//! knows for whom. After a read, whoever turned out to be behind is brought up to date.
+//! Quorum reads and writes (sections 4.5 and 4.6).
+//!
+//! Any node accepts a client request, and one of the cart's replicas coordinates it. The coordinator reads from the
+//! first N reachable nodes on the ring and waits for R replies. For an update, it then writes and waits for W acks. A
+//! fallback node stores a hint for each replica that is down. After a plain read, stale replicas are repaired.
 
 use super::cart::{Answer, Task, Wish};
 use super::message::Message;
@@ -14,14 +16,14 @@ use crate::kit::{Merge, Stored, Value};
 use crate::protocol::NodeId;
 use std::rc::Rc;
 
-/// A customer who waits at this node.
+/// A client request that this node accepted and has not answered yet.
 #[derive(Clone, Debug)]
 pub struct Errand {
     number: u32,
     task: Rc<Task>,
 }
 
-/// A task that this node does, for a customer here or elsewhere.
+/// A request that this node coordinates, for its own client or for another node's.
 #[derive(Clone, Debug)]
 pub struct Job {
     number: u32,
@@ -29,21 +31,23 @@ pub struct Job {
     errand: u32,
     task: Rc<Task>,
     quorum: Quorum,
-    /// All that was read, and who had what of it.
+    /// The merge of all versions read. `seen` has the hash of each node's reply, for read repair.
     read: Siblings,
     seen: Vec<(NodeId, u64)>,
-    /// What is written, once enough was read.
+    /// The entry being written, or `None` during the read phase.
     written: Option<Rc<Entry>>,
     is_done: bool,
 }
 
-/// How many names a node has for its writes; behind them stands its number.
+/// The number of writer IDs per node. An ID has an epoch in its high bits and the node number in its low bits.
 pub const NAMES: u32 = 1 << 18;
 const NODE_BITS: u32 = 14;
 
 impl Node {
-    /// The name under which it counts its writes now. It takes another when it has given away all that it knew of a cart: else it would count
-    /// from 1 again, and its new write would pass for an old one.
+    /// Returns this node's current writer ID for version vectors.
+    ///
+    /// The ID changes when the node hands off its only record of a write counter. Otherwise that counter would restart
+    /// at 1, and a new write would be mistaken for an old one.
     fn writer(&self, me: NodeId) -> u32 {
         (self.name % NAMES) << NODE_BITS | me.number()
     }
@@ -61,19 +65,19 @@ impl Job {
         self.quorum.answer(node);
     }
 
-    /// Marks a condition on the number of answers.
+    /// Records a condition for the Code view, with the numbers of replies received and required.
     fn mark(&self, ctx: &mut Ctx<'_>, id: &'static str, holds: bool) {
         ctx.mark(id).holds(holds).numbers(self.quorum.answers() as u32, self.quorum.needed() as u32);
     }
 
-    /// What is in any of the versions.
+    /// Returns the union of the items in all versions read.
     fn held(&self) -> Value {
         self.read.values().fold(0, |all, some| all | some)
     }
 }
 
 impl Dynamo {
-    /// A customer comes.
+    /// Accepts a client request at this node.
     pub(super) fn receive(&self, node: &mut Node, ctx: &mut Ctx<'_>, task: Task) {
         node.asked = node.asked.wrapping_add(1);
         let number = node.asked;
@@ -85,7 +89,8 @@ impl Dynamo {
         self.send_errand(node, ctx, number);
     }
 
-    /// Gives the task to the first that keeps the cart and answers, or does it.
+    /// Coordinates a client request here if this node serves the cart, and otherwise forwards it to the first that
+    /// does.
     pub(super) fn send_errand(&self, node: &mut Node, ctx: &mut Ctx<'_>, number: u32) {
         let Some(errand) = node.errands.iter().find(|errand| errand.number == number) else { return };
         let task = errand.task.clone();
@@ -101,19 +106,19 @@ impl Dynamo {
         }
     }
 
-    /// Who keeps a cart now: the first N on the way around that answer.
+    /// Returns the nodes that currently serve a cart: the first N reachable candidates in ring order.
     fn keepers(&self, ctx: &Ctx<'_>, cart: &str) -> Vec<NodeId> {
         let up = self.candidates(ctx, cart).filter(|peer| is_up(ctx, *peer));
         up.take(self.config.copies as usize).collect()
     }
 
-    /// Returns the nodes that may keep a cart: its replicas and then, under hinted handoff, those that can stand in.
+    /// Returns the nodes that may serve a cart: its replicas and then, under hinted handoff, the fallback nodes.
     fn candidates(&self, ctx: &Ctx<'_>, cart: &str) -> impl Iterator<Item = NodeId> {
         let limit = if self.config.hinted_handoff { usize::MAX } else { self.config.copies as usize };
         self.around(ctx, place(cart)).take(limit)
     }
 
-    /// Takes on a task, beginning with a read.
+    /// Starts coordinating a request, beginning with its read phase.
     pub(super) fn take_on(&self, node: &mut Node, ctx: &mut Ctx<'_>, client: NodeId, errand: u32, task: &Rc<Task>) {
         ctx.mark("request");
         node.asked = node.asked.wrapping_add(1);
@@ -131,7 +136,10 @@ impl Dynamo {
         self.ask_keepers(node, ctx, job);
     }
 
-    /// Asks whoever is to be asked and has not been. Who does the job always has a copy of its own, and hands it on if it belongs elsewhere.
+    /// Sends the current phase's read or write to the replicas and fallbacks that have not been asked yet.
+    ///
+    /// A coordinator that does not serve the cart counts itself as a replica, and hands its copy off later. Without
+    /// hinted handoff, it does so only if a real replica is reachable.
     fn ask_keepers(&self, node: &mut Node, ctx: &mut Ctx<'_>, mut job: Job) {
         let (me, cart) = (ctx.me, job.task.cart.clone());
         let keepers = self.keepers(ctx, &cart);
@@ -160,7 +168,7 @@ impl Dynamo {
         self.go_on(node, ctx, job);
     }
 
-    /// Takes the next step if enough have answered, or if nobody is left who might.
+    /// Advances a request if it has its quorum, or if no more replies can arrive.
     fn go_on(&self, node: &mut Node, ctx: &mut Ctx<'_>, mut job: Job) {
         match job.written {
             Some(_) => node.last_write = Some(job.quorum.clone()),
@@ -185,7 +193,7 @@ impl Dynamo {
         }
     }
 
-    /// Writes the cart as it is to be, in place of all that was read. What was written meanwhile stays beside it.
+    /// Starts the write phase. The new version supersedes those that were read, and concurrent ones become siblings.
     fn write(&self, node: &mut Node, ctx: &mut Ctx<'_>, mut job: Job) {
         let cart = job.task.cart.clone();
         let mut versions = node.versions(&cart);
@@ -201,7 +209,7 @@ impl Dynamo {
         self.ask_keepers(node, ctx, job);
     }
 
-    /// Tells whoever sent the customer what came of it.
+    /// Delivers the result to the node that accepted the client request.
     fn conclude(&self, node: &mut Node, ctx: &mut Ctx<'_>, job: &Job) {
         let held = job.held();
         let answer = Answer {
@@ -225,7 +233,7 @@ impl Dynamo {
         }
     }
 
-    /// All have answered a read who will: who was behind gets the rest.
+    /// Performs read repair: sends the merged versions to each node whose reply was stale.
     fn repair(&self, node: &mut Node, ctx: &mut Ctx<'_>, job: &Job) {
         let newest = job.read.digest();
         let cart = Rc::new((job.task.cart.clone(), job.read.clone()));
@@ -240,13 +248,13 @@ impl Dynamo {
         }
     }
 
-    /// The other has done the errand, or could not.
+    /// Handles the coordinator's result for a request that this node forwarded.
     pub(super) fn finish(&self, node: &mut Node, ctx: &mut Ctx<'_>, from: NodeId, errand: u32, answer: &Answer) {
         self.answered(node, ctx, from, About::Errand(errand));
         node.dismiss(ctx, errand, answer);
     }
 
-    /// Somebody sends a cart for this node to keep, as its own or for `owner`.
+    /// Handles a `Write`: stores the cart, as a hint if `owner` is another node, and acknowledges it.
     pub(super) fn store(
         &self,
         node: &mut Node,
@@ -267,7 +275,7 @@ impl Dynamo {
         ctx.send(from, Message::Written(job, name.clone(), theirs.digest()));
     }
 
-    /// Somebody has read the cart.
+    /// Handles a reply to a `Read`.
     pub(super) fn found(&self, node: &mut Node, ctx: &mut Ctx<'_>, from: NodeId, number: u32, versions: &Siblings) {
         self.answered(node, ctx, from, About::Job(number));
         if let Some(mut job) = node.take_job(number) {
@@ -276,7 +284,7 @@ impl Dynamo {
         }
     }
 
-    /// Somebody has written the cart. What was kept for it is kept no longer.
+    /// Handles a write's ack, and drops the hint for its sender if the ack covers it.
     pub(super) fn written(
         &self,
         node: &mut Node,
@@ -298,7 +306,8 @@ impl Dynamo {
         }
     }
 
-    /// Somebody who was asked does not answer: the next on the way around takes its place, unless all that was wanted is known.
+    /// Continues a request after a node failed to reply. Asks the next node on the ring, unless this is a finished
+    /// read.
     pub(super) fn go_on_without(&self, node: &mut Node, ctx: &mut Ctx<'_>, number: u32) {
         match node.take_job(number) {
             Some(job) if job.is_done && job.written.is_none() => self.go_on(node, ctx, job),
@@ -308,7 +317,7 @@ impl Dynamo {
     }
 }
 
-/// Marks what a merge did, and how many `versions` it left.
+/// Records, for the Code view, what a merge did and how many siblings it left.
 fn mark_merge(ctx: &mut Ctx<'_>, merged: Merged, versions: &Siblings) {
     let node_of = |writer: u32| NodeId::new(writer % (1 << NODE_BITS));
     let ahead = ctx.mark("ahead").holds(merged.ahead.is_some());
@@ -324,7 +333,7 @@ fn mark_merge(ctx: &mut Ctx<'_>, merged: Merged, versions: &Siblings) {
 }
 
 impl Node {
-    /// A customer goes, and is told.
+    /// Completes a client request, and reports the result if a user's command made it.
     fn dismiss(&mut self, ctx: &mut Ctx<'_>, number: u32, answer: &Answer) {
         if let Some(place) = self.errands.iter().position(|errand| errand.number == number) {
             let errand = self.errands.swap_remove(place);

@@ -1,35 +1,36 @@
-//! Who does not answer: each node finds out for itself, and for itself alone (section 4.8.3). Another may well reach whom this one does not.
+//! Local failure detection (section 4.8.3). A node marks a peer unreachable when a request to it fails, and does not
+//! gossip this, because other nodes may still reach that peer.
 
 use super::{Ctx, Dynamo, Message, Node, Standing, Timer, held, hold};
 use crate::protocol::{Belief, NodeId};
 
-/// A question that is not answered yet.
+/// An outstanding request to a peer.
 #[derive(Clone, Copy, Debug)]
 pub struct Awaited {
-    /// Its number.
+    /// The ID that the request's timeout timer carries.
     pub question: u32,
     pub of: NodeId,
     pub about: About,
 }
 
-/// What a question is about.
+/// The purpose of an outstanding request.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum About {
-    /// Who belongs to the ring.
+    /// Membership gossip.
     Ring,
-    /// A customer's errand, which another node does.
+    /// A client request that was forwarded to a coordinator.
     Errand(u32),
-    /// A read or a write.
+    /// A read or write for the coordinated request with this ID.
     Job(u32),
-    /// A cart that is handed over.
+    /// The handoff of a hint.
     Handover,
 }
 
-/// Who does another's errand may itself have to wait for answers, for some of them one after the other.
+/// The timeout multiplier for a forwarded request, whose coordinator may wait for several timeouts in a row.
 pub const ERRAND: u64 = 4;
 
 impl Dynamo {
-    /// Sends a question, and waits for its answer.
+    /// Sends a request to the peer `of`, and starts its timeout.
     pub(super) fn ask(&self, node: &mut Node, ctx: &mut Ctx<'_>, of: NodeId, message: Message, about: About) {
         node.asked = node.asked.wrapping_add(1);
         node.awaited.push(Awaited { question: node.asked, of, about });
@@ -38,7 +39,9 @@ impl Dynamo {
         ctx.set_timer(self.config.patience * times, Timer::Patience(node.asked));
     }
 
-    /// An answer has come: whoever gives one can be reached. That somebody asks proves nothing.
+    /// Records a reply from `from`. If that peer was unreachable, marks it reachable and sends it its hints.
+    ///
+    /// Only replies count, because an incoming request does not prove that its sender can be reached.
     pub(super) fn answered(&self, node: &mut Node, ctx: &mut Ctx<'_>, from: NodeId, about: About) {
         node.awaited.retain(|awaited| awaited.of != from || awaited.about != about);
         if let Some(place) = node.silent.iter().position(|silent| *silent == from) {
@@ -55,7 +58,7 @@ impl Dynamo {
         }
     }
 
-    /// These questions will not be answered: who was asked is unreachable, and others are asked instead.
+    /// Fails the outstanding requests that match the predicate, marks their peers unreachable, and tries other nodes.
     pub(super) fn give_up(&self, node: &mut Node, ctx: &mut Ctx<'_>, is_vain: impl Fn(&Awaited) -> bool) {
         let vain: Vec<_> = node.awaited.extract_if(.., |awaited| is_vain(awaited)).collect();
         for awaited in &vain {
@@ -75,7 +78,7 @@ impl Dynamo {
         }
     }
 
-    /// Asks the silent again, and looks who is to have what this node keeps.
+    /// Probes the unreachable peers, and attempts to hand off carts and hints.
     pub(super) fn retry(&self, node: &mut Node, ctx: &mut Ctx<'_>) {
         for silent in node.silent.clone() {
             self.ask(node, ctx, silent, Message::Offer(node.digest), About::Ring);
@@ -84,12 +87,12 @@ impl Dynamo {
     }
 }
 
-/// Whether `peer` belongs to the ring, as far as this node knows.
+/// Returns `true` if `peer` is a ring member in this node's view, whether or not it is reachable.
 pub fn is_member(ctx: &Ctx<'_>, peer: NodeId) -> bool {
     matches!(held(ctx, peer).belief, Belief::Alive | Belief::Dead)
 }
 
-/// Whether it also answers; a node always reaches itself.
+/// Returns `true` if `peer` is a reachable member in this node's view, or is this node itself.
 pub fn is_up(ctx: &Ctx<'_>, peer: NodeId) -> bool {
     peer == ctx.me || held(ctx, peer).belief == Belief::Alive
 }
