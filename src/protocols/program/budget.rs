@@ -1,4 +1,4 @@
-//! What a graded run may use. Everything is counted, never timed, so the verdict is the same on every machine.
+//! Resource limits for a graded run. Usage is counted, never timed, so the verdict is the same on every machine.
 
 use crate::knob::{Kind, Knob};
 use crate::settings::Settings;
@@ -17,7 +17,7 @@ const fn budget(name: &'static str, label: &'static str, help: &'static str, max
     Knob { name, label, help, source, default: "0", kind: Kind::Int(0, max), group: "protocol", live: false }
 }
 
-/// How many seconds' worth of a rate the cluster may spend at once.
+/// The capacity of a token bucket, in seconds of its refill rate.
 pub(crate) const BURST_SECONDS: u64 = 5;
 const MICROS_PER_SECOND: u64 = 1_000_000;
 
@@ -25,12 +25,12 @@ const MICROS_PER_SECOND: u64 = 1_000_000;
 #[derive(Debug)]
 pub(crate) struct Budgets {
     pub messages: Bucket,
-    /// A tighter budget for messages at the end of a long chain of reactions, which catches a storm early.
+    /// A tighter budget for messages sent after many `on_message` calls in a row. It catches a message storm early.
     pub chained: Bucket,
-    /// Bounds the memory of the messages in flight.
+    /// The budget for payload bytes, which bounds the memory used by messages in flight.
     pub bytes: Bucket,
     pub steps: Bucket,
-    /// Values per node.
+    /// The maximum number of Python values that one node may hold.
     pub memory: u64,
 }
 
@@ -43,7 +43,7 @@ impl Budgets {
             .then(|| BUDGETS.map(|knob| Some(settings.whole(knob.name)).filter(|limit| *limit > 0)))?;
         Some(Self {
             messages: Bucket::new(messages.unwrap_or((40 + 4 * nodes).min(120)), nodes),
-            // A small cluster gets room for a storm that is large enough to watch.
+            // Small clusters get a higher rate, so that a message storm grows large enough to see.
             chained: Bucket::new(messages.unwrap_or((200 / nodes).max(12)), nodes),
             bytes: Bucket::new(bytes.unwrap_or((600_000 / nodes).min(8_000)), nodes),
             steps: Bucket::new(steps.unwrap_or(20_000), nodes),
@@ -55,11 +55,11 @@ impl Budgets {
 /// A token bucket that the whole cluster shares.
 #[derive(Debug)]
 pub(crate) struct Bucket {
-    /// Tokens per node and second.
+    /// The refill rate, in tokens per node per second.
     pub rate: u64,
     /// When the bucket was last full.
     pub full_at: Instant,
-    /// The tokens taken since then.
+    /// The tokens taken since `full_at`.
     pub spent: u64,
     nodes: u64,
 }

@@ -1,4 +1,4 @@
-//! The numbers by which a program knows the nodes: `me`, `sender` and the results of `random_peers()`.
+//! The node IDs that a program sees in `me`, `sender` and the results of `random_peers()`.
 
 use crate::dice::{Dice, Purpose};
 use crate::knob::{Kind, Knob};
@@ -48,7 +48,7 @@ impl Ids {
         })
     }
 
-    /// A power of ten above every node number.
+    /// Returns a power of ten that is greater than every node number, and at least 1,000.
     fn stride(self) -> i64 {
         10_i64.pow(self.nodes.ilog10().max(2) + 1)
     }

@@ -1,4 +1,4 @@
-//! A protocol that somebody writes in class: each node runs the same small program, in a memory of its own.
+//! A protocol that students write: every node runs the same small Python program, with its own variables.
 //!
 //! ```text
 //!   on_write(key, value)        a client writes at this node      known[key] = value says that the node has it
@@ -6,11 +6,12 @@
 //!   on_tick()                   every second                      time.time() is the node's own clock
 //! ```
 //!
-//! The workshop looks at one variable, `known`: a dict from keys to numbers, of which the larger is the newer. What node 3 writes has
-//! the key `x3`, and what all share has `lunch`. All else is the program's own business. After a crash its memory is empty.
+//! The simulator observes one variable, `known`: a dict from keys to version numbers, where higher is newer. Node 3
+//! writes to the key `x3`, and the key that all nodes share is `lunch`. The program is free to use any other variables.
+//! A crash clears them all.
 //!
-//! The program is run by [`small_python`], which counts steps instead of time. A program that makes a mistake crashes its node, and
-//! the log says why.
+//! [`small_python`] runs the program, and counts steps instead of time. An error in the program crashes its node, and
+//! the log shows why.
 
 pub(crate) mod budget;
 mod ids;
@@ -43,62 +44,62 @@ use std::rc::Rc;
 use storm::StormGuard;
 use tap::Tap;
 
-/// What runs where no program is given: the one that the challenge starts from.
+/// The default program, which is also the starting point of the programming challenge.
 pub const STARTER: &str = include_str!("starter.py");
 
-/// What the workshop calls.
+/// The names of the functions that the simulator calls.
 const HANDLERS: [&str; 3] = ["on_write", "on_message", "on_tick"];
-/// So many letters wrong make a name a slip, and no name of its own.
+/// The maximum edit distance at which a function name counts as a misspelled handler.
 const SLIPS: usize = 2;
 
-/// How many printed lines a node shows.
+/// The number of printed lines that a node keeps.
 const PRINTED: usize = 20;
 /// How many characters of an error or a printed line reach the log or the terminal.
 const MAX_OUTPUT_LENGTH: usize = 1_000;
 const SECOND: Duration = Duration::from_secs(1);
 
-/// The protocol with its settings.
+/// The protocol that runs a student's program on every node.
 #[derive(Clone, Debug)]
 pub struct Program {
     code: Rc<Code>,
-    /// How often `on_tick` is called; never if there is none.
+    /// How often `on_tick` is called, or `None` if the program does not define it.
     interval: Option<Duration>,
     nodes: u32,
     ids: Ids,
-    /// Present only while the program is being graded, where no panic is caught.
+    /// Present only while the program is being graded. Grading catches no panics, so unwind safety does not matter.
     monitor: Option<Rc<AssertUnwindSafe<RefCell<Monitor>>>>,
-    /// Present only in a replay for the stepper.
+    /// Present only in a replay for the line-by-line debugger.
     tap: Option<Rc<AssertUnwindSafe<RefCell<Tap>>>>,
 }
 
-/// What one node holds.
+/// The state of one node.
 #[derive(Clone, Debug, Default)]
 pub struct Node {
-    /// The program's memory, while the process runs.
+    /// The program's variables. A crash clears them.
     memory: Memory,
-    /// What `known` holds of the workshop's news.
+    /// The entries of the program's `known` dict that stand for updates, as of the last handler call.
     known: Vec<Update>,
-    /// How many updates it has written: its clients count, not the program.
+    /// The number of client writes to this node's key. It is kept outside the program, and survives a crash.
     written: u32,
-    /// The newest lines that it printed.
+    /// The most recent lines that the program printed.
     printed: Vec<Rc<str>>,
     storm_guard: StormGuard,
 }
 
-/// What travels.
+/// A value that a program passed to `send()`.
 #[derive(Clone, Debug)]
 pub struct Message {
     data: Data,
     payload: u32,
-    /// Whether it holds anything that `known` could.
+    /// Whether the data contains a key and version that would be a valid entry of `known`.
     tells: bool,
-    /// How many calls of `on_message` in a row led to it.
+    /// The length of the chain of `on_message` calls that led to this message.
     depth: u8,
-    /// Its position in [`Monitor::sent`].
+    /// The message's index in [`Monitor::sent`], if the run is monitored.
     index: u32,
 }
 
-/// Time for `on_tick`.
+/// The timer that calls `on_tick`.
 #[derive(Clone, Copy, Debug)]
 pub struct Tick;
 
@@ -146,7 +147,7 @@ impl Protocol for Program {
         if !self.execute(node, ctx, Cause::Start, &[]).completed {
             return;
         }
-        // Nobody's second begins when everybody's does.
+        // Start at a random phase, so that the nodes do not tick in step.
         if let Some(interval) = self.interval {
             let phase = interval.micros() * u64::from(ctx.dice.below(1_000)) / 1_000;
             ctx.set_timer(Duration::from_micros(phase), Tick);
@@ -186,7 +187,8 @@ impl Protocol for Program {
         }
         let given = [Data::Text(key(update.subject).into()), Data::Int(i64::from(update.version))];
         self.execute(node, ctx, Cause::Write(update), &given);
-        // The write is noted only after the handler. Observers must see it before the messages that carry it.
+        // Move events before sends. The write is reported after the handler, but observers must see it before the
+        // messages that carry it.
         ctx.effects.sort_by_key(|effect| !matches!(effect, crate::protocol::Effect::Note(_)));
     }
 
@@ -253,7 +255,7 @@ impl Message {
 }
 
 impl Program {
-    /// What a variable of this node's program holds.
+    /// Returns the value of one of the program's global variables on `node`.
     pub fn read(&self, node: &Node, variable: &str) -> Option<Data> {
         self.code.read(&node.memory, variable)
     }
@@ -275,7 +277,7 @@ impl Program {
         &self.code
     }
 
-    /// Runs part of the program, and crashes the node on an error.
+    /// Runs the handler for `cause`, or the program's top level at startup. Crashes the node on an error.
     fn execute(&self, node: &mut Node, ctx: &mut Ctx<'_>, cause: Cause<'_>, given: &[Data]) -> Executed {
         if self.monitor().is_some_and(|monitor| monitor.halt.is_some()) {
             return Executed { completed: false, learned: false };
@@ -331,7 +333,8 @@ impl Program {
         }
     }
 
-    /// Looks at what `known` holds now, and tells the observers what has changed; whether the node learned anything.
+    /// Reads the program's `known` dict and reports its changes to observers. Returns whether an entry was added or
+    /// changed.
     fn look(&self, node: &mut Node, ctx: &mut Ctx<'_>, cause: Cause<'_>) -> bool {
         let mut known = Vec::with_capacity(node.known.len() + 1);
         let exists = |update: &Update| update.subject.number() <= self.nodes;
@@ -339,8 +342,9 @@ impl Program {
         if let Cause::Write(update) = cause
             && !known.iter().any(|known| known.covers(update))
         {
-            // The program ignores it. It was written all the same, and all are to hear of it.
-            // The two notes must cancel out for the older versions too, unless the entry's own drop follows below.
+            // The program ignored the write. Report it anyway, since all nodes are expected to receive it, and then
+            // report it as dropped. The two events must cancel out for older versions too, unless the entry's own drop
+            // is reported below.
             let held = node.known.iter().find(|old| old.covers(update)).map_or(0, |old| old.version);
             ctx.note(Note::Learned { update, held, from: NodeId::NOBODY, means: Means::Own });
             if held == 0 {
@@ -371,7 +375,7 @@ impl Program {
                 _ => (NodeId::NOBODY, Means::Rumor),
             };
             self.record_change(node, *update, held);
-            // What was dropped is learned from the beginning.
+            // If the version went down, the old entry was reported as dropped, so the node held nothing before.
             let held = if held < update.version { held } else { 0 };
             ctx.note(Note::Learned { update: *update, held, from, means });
             if matches!(cause, Cause::Message(..)) {
@@ -383,9 +387,9 @@ impl Program {
     }
 }
 
-/// How a call went.
+/// The result of running a handler or the program's top level.
 struct Executed {
-    /// Whether it ended without an error.
+    /// Whether the call ended without an error.
     completed: bool,
     /// Whether `known` gained or changed an entry.
     learned: bool,
@@ -401,9 +405,9 @@ pub(crate) fn source(settings: &Settings) -> &str {
 enum Cause<'a> {
     Start,
     Tick,
-    /// A client wrote this.
+    /// A client wrote this update.
     Write(Update),
-    /// A message came from this node.
+    /// A message arrived from the given node.
     Message(NodeId, &'a Message),
 }
 
@@ -434,17 +438,21 @@ pub(crate) fn one_line(text: &str) -> String {
     text::escape_controls(kept).replace('\n', "\\n") + ellipsis
 }
 
-/// Reads a program, and refuses one that could never learn anything.
+/// Compiles a program.
+///
+/// # Errors
+///
+/// Returns an error if the program does not compile, has no `on_message`, or misspells a handler's name.
 pub fn read(text: &str) -> Result<Code, Problem> {
     compile(text).map_err(|(message, _)| Problem::new("program", message))
 }
 
-/// Returns the line for which [`read`] refuses a program, if it does and one line is to blame.
+/// Returns the line number of the error that [`read`] reports, or `None` if there is no error or it has no line.
 pub fn error_line(text: &str) -> Option<u32> {
     compile(text).err()?.1
 }
 
-/// Fails with a message and its line.
+/// Compiles a program and checks its handler names. An error holds a message and, if known, the line number.
 fn compile(text: &str) -> Result<Code, (String, Option<u32>)> {
     let code = Code::new(&text::normalize(text)).map_err(|fault| (one_line(&fault.to_string()), line_of(&fault)))?;
     for handler in HANDLERS.into_iter().filter(|handler| code.defines(handler).is_none()) {
@@ -464,19 +472,19 @@ fn compile(text: &str) -> Result<Code, (String, Option<u32>)> {
     }
 }
 
-/// Under which key the news about a subject is written.
+/// Returns the key in `known` for updates about `subject`: `x3` for node 3, or `lunch` for the shared subject.
 pub fn key(subject: NodeId) -> String {
     if subject == NodeId::NOBODY { SHARED.into() } else { format!("x{subject}") }
 }
 
-/// The key of what all share.
+/// The key that any node can write to.
 const SHARED: &str = "lunch";
 
-/// What an entry of `known` means to the workshop, if anything.
+/// Parses an entry of `known` into an update. Returns `None` if the key or the version is not valid.
 pub fn news(key: &str, number: i64) -> Option<Update> {
     let version = u32::try_from(number).ok().filter(|version| *version > 0)?;
     let subject = match key.strip_prefix('x') {
-        // One key for each: x3, not x03.
+        // Reject leading zeros, so that each node has exactly one key: `x3`, not `x03`.
         Some(writer) if writer.starts_with(|first| matches!(first, '1'..='9')) => NodeId::new(writer.parse().ok()?),
         _ if key == SHARED => NodeId::NOBODY,
         _ => return None,

@@ -12,14 +12,14 @@ use crate::time::Instant;
 use small_python::Data;
 use std::collections::BTreeMap;
 
-/// From this many reactions in a row, a message also counts against [`Budgets::chained`].
+/// The chain length, in consecutive `on_message` calls, from which a message also counts against [`Budgets::chained`].
 pub(crate) const LONG_CHAIN: u8 = 10;
 
 /// Everything that the grader knows about a run beyond the simulator's counters.
 #[derive(Debug)]
 pub(crate) struct Monitor {
     pub budgets: Budgets,
-    /// Once this is set, no handler runs any more.
+    /// Why the run was halted. Once this is set, no more handlers run.
     pub halt: Option<Halt>,
     /// The line of the error that crashed a node.
     pub error_line: Option<u32>,
@@ -33,7 +33,7 @@ pub(crate) struct Monitor {
     latest_calls: Vec<(Instant, u32)>,
     /// Every change to a node's `known`, in order. Crashes are not included.
     pub changes: Vec<Change>,
-    /// Decides [`Sent::has_update`], if anything needs it.
+    /// Determines [`Sent::has_update`]. Present only if the grader needs that field.
     pub probe: Option<Probe>,
     /// Present only in the replay of a failure.
     pub watch: Option<Watch>,
@@ -43,15 +43,15 @@ pub(crate) struct Monitor {
 pub(crate) struct Call {
     pub at: Instant,
     pub node: NodeId,
-    /// How many calls the node had already run at the same time.
+    /// The number of calls that the node had already run at the same simulated instant.
     pub index: u32,
     pub trigger: Trigger,
-    /// How many messages it sent.
+    /// The number of messages that the call sent.
     pub sent: u32,
     pub steps: u32,
 }
 
-/// Why a call ran.
+/// The event that caused a handler call.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Trigger {
     Start,
@@ -81,13 +81,13 @@ pub(crate) struct Sent {
     pub payload: u32,
     /// The position in [`Monitor::calls`] of the call that sent it.
     pub call: u32,
-    /// How many calls of `on_message` in a row led to it.
+    /// The length of the chain of `on_message` calls that led to this message.
     pub depth: u8,
-    /// Whether it visibly holds entries that `known` could.
+    /// Whether the message contains a key and version that would be a valid entry of `known`.
     pub has_entries: bool,
-    /// Whether it is known to contain an update that the probe looks for.
+    /// Whether the probe found an update that it looks for in the message.
     pub has_update: bool,
-    /// Whether handling it added to the receiver's `known`.
+    /// Whether handling the message added or changed an entry in the receiver's `known`.
     pub taught: bool,
 }
 
@@ -97,11 +97,12 @@ pub(crate) struct Change {
     pub node: NodeId,
     /// The entry after the change. Version 0 means that it was removed, or is unreadable.
     pub entry: Update,
-    /// Whether its key is still there, with a value that is no version. Recorded only with a [`Monitor::watch`].
+    /// Whether the key is still in `known`, but its value is not a valid version. Recorded only with a
+    /// [`Monitor::watch`].
     pub is_unreadable: bool,
     /// The version before the change, or 0.
     pub previous: u32,
-    /// The position in [`Monitor::calls`] of the call that made it.
+    /// The index in [`Monitor::calls`] of the call that made the change.
     pub call: u32,
 }
 
@@ -120,11 +121,11 @@ pub(crate) enum Reason {
     Limit(String),
     Traffic(Traffic),
     Steps,
-    /// The node holds this many values.
+    /// A node exceeded the memory budget by holding this many values.
     Memory(u32),
 }
 
-/// One of the [`Budgets`] for messages.
+/// Identifies one of the [`Budgets`] for network traffic.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Traffic {
     Messages,
@@ -188,7 +189,7 @@ impl Monitor {
         self.calls.len() as u32 - 1
     }
 
-    /// Records and numbers a message.
+    /// Records a sent message, sets its index, and charges it to the traffic budgets.
     pub(super) fn record_send(&mut self, program: &Program, ctx: &Ctx<'_>, to: NodeId, message: &mut Message) {
         let (at, from, call) = (ctx.steady, ctx.me, self.current_call());
         let Message { payload, depth, tells: has_entries, .. } = *message;
@@ -220,7 +221,7 @@ impl Monitor {
         }
     }
 
-    /// Charges a finished call's steps, and checks how many values its node holds.
+    /// Charges a finished call's steps to the step budget, and checks its node's `values` against the memory budget.
     pub(super) fn finish_call(&mut self, ctx: &Ctx<'_>, steps: u64, values: u32) {
         let call = self.current_call();
         self.calls[call as usize].steps = steps as u32;
@@ -232,7 +233,7 @@ impl Monitor {
     }
 }
 
-/// Whether a dict has this key. An instance of a subclass is a tuple that holds its dict.
+/// Returns whether `dict` contains `key`. An instance of a dict subclass appears as a tuple that holds the dict.
 fn has_key(dict: &Data, key: &str) -> bool {
     match dict {
         Data::Dict(entries) => entries.iter().any(|(other, _)| matches!(other, Data::Text(other) if **other == *key)),

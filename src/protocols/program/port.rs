@@ -1,4 +1,5 @@
-//! What a program can do to the world: the engine's context as a [`Host`].
+//! Implements the interpreter's [`Host`] on top of the handler context, so that a program can send, print and read the
+//! clock.
 
 use super::storm::StormGuard;
 use super::{Ctx, Message, PRINTED, Program, one_line};
@@ -7,7 +8,7 @@ use small_python::{Data, Host};
 use std::cmp::Ordering;
 use std::rc::Rc;
 
-/// The longest line that is kept, in letters.
+/// The maximum length of a stored line of output, in characters.
 const LONGEST_LINE: usize = 200;
 /// How many lines of one call reach the log or the terminal.
 const MAX_LINES_PER_CALL: u32 = 100;
@@ -16,18 +17,18 @@ pub(super) struct Port<'a, 'b> {
     pub ctx: &'a mut Ctx<'b>,
     pub program: &'a Program,
     pub printed: &'a mut Vec<Rc<str>>,
-    /// The [`Message::depth`] of what this call sends.
+    /// The [`Message::depth`] of the messages that this call sends.
     pub depth: u8,
     /// Whether the call is only being traced, so that the monitor must not see it.
     pub is_dry_run: bool,
     pub usage: Usage,
 }
 
-/// What one call has used.
+/// The resources that one call has used.
 #[derive(Clone, Copy, Default)]
 pub(super) struct Usage {
     pub steps: u64,
-    /// Messages, by their [weight](StormGuard::weight).
+    /// The total [weight](StormGuard::weight) of the messages sent.
     pub sent: u32,
     pub sent_after_first: u32,
     lines: u32,

@@ -1,5 +1,5 @@
-//! A program's messages between processes: plain data in one row, each part with how many stand in it, so that nobody sends a tower that
-//! falls on its reader.
+//! Serializes a program's messages for real nodes. A value is flattened into a sequence in which each container records
+//! its length. The reader limits the nesting depth, so a hostile message cannot overflow its stack.
 
 use super::{Message, Node, Program};
 use crate::protocol::{NodeId, Portable, Update};
@@ -8,7 +8,7 @@ use serde::{Deserialize, Deserializer, Serialize, Serializer};
 use small_python::Data;
 use std::rc::Rc;
 
-/// How much may lie inside each other: as much as a program may send.
+/// The maximum nesting depth of a received value. It matches what a program may send.
 const DEEPEST: u32 = 50;
 
 #[derive(Serialize, Deserialize)]
@@ -25,12 +25,12 @@ enum Part {
 }
 
 impl Portable for Program {
-    /// Whatever can be read a program could have sent: it is the program's own business.
+    /// Accepts every message that can be decoded, since a program may send any value.
     fn is_plausible(&self, _: &Message, _: NodeId, _: u32) -> bool {
         true
     }
 
-    /// A dict with the same form as `known`.
+    /// Encodes the updates as a dict with the same form as `known`.
     fn foreign_gossip(&self, updates: Vec<Update>) -> Option<Message> {
         let entry = |update: Update| (Data::Text(super::key(update.subject).into()), Data::Int(update.version.into()));
         Some(Message::new(Data::Dict(updates.into_iter().map(entry).collect())))
@@ -97,7 +97,7 @@ fn read(parts: &mut dyn Iterator<Item = Part>, depth: u32) -> Option<Data> {
     })
 }
 
-/// Python knows no keys that can change.
+/// Returns whether `data` can be a dict key or set element. Python requires those to be immutable.
 fn is_key(data: &Data) -> bool {
     match data {
         Data::Tuple(inside) => inside.iter().all(is_key),

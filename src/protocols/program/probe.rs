@@ -9,23 +9,24 @@ use crate::protocol::{NodeId, Update};
 use small_python::{Data, Host};
 use std::collections::BTreeMap;
 
-/// How many ticks the copy gets to apply a message that it has queued.
+/// How many `on_tick` calls the receiver's copy gets, in case it only queued the message.
 const TICKS: usize = 3;
-/// Limits on one run's experiments. Beyond them, only `{key: version}` and `(key, version)` are recognized.
+/// The limits on trial deliveries, and on their interpreter steps, in one run. Beyond them, only updates in the form
+/// `{key: version}` or `(key, version)` are recognized.
 const MAX_EXPERIMENTS: usize = 600;
 const MAX_STEPS: u64 = 200_000;
 
-/// By default, looks for any update in every message.
+/// Detects updates in a program's messages. By default, it looks for any update in every message.
 #[derive(Debug, Default)]
 pub(crate) struct Probe {
     target: Option<(NodeId, Update)>,
-    /// Earlier results, by the message's checksum and size.
+    /// Cached results of trial deliveries, by the message's checksum and size.
     results: BTreeMap<u64, bool>,
     steps: u64,
 }
 
 impl Probe {
-    /// Looks only for one update, and experiments only on the messages to one node.
+    /// Creates a probe that looks only for `update`, and makes trial deliveries only of messages to `node`.
     pub fn targeting(node: NodeId, update: Update) -> Self {
         Self { target: Some((node, update)), ..Self::default() }
     }

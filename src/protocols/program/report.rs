@@ -1,4 +1,4 @@
-//! Describes a student's program for drawing: its global variables, and the values that it sends.
+//! Describes a student's program for display: its global variables, and the values that it sends.
 
 use super::{Message, Node, Program};
 use crate::protocol::Update;
@@ -39,7 +39,7 @@ impl Reporter<Self> for Program {
     }
 }
 
-/// Returns one chip per element of a collection, so that a change marks only that element.
+/// Returns one display item per element of a collection, so that a change highlights only that element.
 fn items(data: &Data) -> Vec<Item> {
     match data {
         Data::Tuple(parts) | Data::List(parts) | Data::Set(parts) if !parts.is_empty() => {

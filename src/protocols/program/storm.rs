@@ -10,12 +10,12 @@ use crate::time::{Duration, Instant};
 pub(super) struct StormGuard {
     window_start: Instant,
     sent: u32,
-    /// Messages beyond the first with which the node reacted to a message that taught it nothing.
+    /// The messages sent in reply to a message with nothing new, not counting the first of each call.
     multiplied: u32,
 }
 
 impl StormGuard {
-    /// A large message counts once more for each kilobyte.
+    /// Returns how many messages `message` counts as: one, plus one per full KiB of payload.
     pub fn weight(message: &Message) -> u32 {
         1 + message.payload / 1_024
     }

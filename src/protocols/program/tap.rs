@@ -12,10 +12,10 @@ use std::rc::Rc;
 
 /// How many consecutive steps of a call are returned in full.
 const WINDOW: usize = 100;
-/// How many steps of a call are searched for the one that sends or changes something.
+/// The maximum number of a call's steps to search for the one that a [`Focus`] selects.
 const MAX_SEARCHED_STEPS: usize = 2_000;
 
-/// Which kind of call to look for, and at which step to open it.
+/// Selects which handler call the debugger looks for, and at which step it opens the call.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Deserialize, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 #[serde(tag = "kind", rename_all = "lowercase")]
@@ -41,7 +41,7 @@ pub enum Focus {
         /// If the variable is a dict, the key of the entry that must change.
         key: Option<String>,
     },
-    /// Any call, at its last condition, which is likely to have kept it from doing more.
+    /// Any call, at the last condition that it tested, which is probably why it did not do more.
     Condition {
         /// Prefers the first condition that fails while a local variable holds this key of `known`.
         key: Option<String>,
@@ -57,20 +57,20 @@ impl Focus {
 /// A handler and its arguments. `None` stands for the program's top level.
 pub(super) type Entry<'a> = (Option<&'a str>, &'a [Data]);
 
-/// Watches the calls of one node, or of all.
+/// Records the handler calls of one node, or of all nodes.
 #[derive(Debug, Default)]
 pub(crate) struct Tap {
-    /// The node to watch; nobody for all.
+    /// The node to watch, or `NOBODY` to watch all.
     node: NodeId,
     focus: Focus,
-    /// The node of each call since this was last emptied, and whether the call fits `focus`.
+    /// For each call since this list was last cleared: its node, and whether it matches `focus`.
     pub calls: Vec<(NodeId, bool)>,
     /// The call to trace, as its position in `calls`.
     target: Option<usize>,
-    /// The step to open it at, instead of the one that `focus` selects.
+    /// The step at which to open the traced call, instead of the one that `focus` selects.
     step: Option<usize>,
     pub traced: Option<TracedCall>,
-    /// The value that `focus` names, before the current call.
+    /// The value of the variable that `focus` names, before the current call.
     before: Option<Data>,
 }
 
@@ -94,6 +94,8 @@ impl Program {
         Self { tap: Some(Rc::new(AssertUnwindSafe(tap.into()))), ..self.clone() }
     }
 
+    /// Returns the tap of a replay.
+    ///
     /// # Panics
     ///
     /// If the program has no tap.
@@ -101,7 +103,7 @@ impl Program {
         self.tap.as_ref().expect("a replay has a tap").borrow_mut()
     }
 
-    /// Traces a call that is about to run, and leaves no effect of it.
+    /// Traces a call that is about to run. This is a dry run: it sends nothing and restores the RNG.
     pub(super) fn trace(&self, node: &Node, ctx: &mut Ctx<'_>, entry: Entry<'_>, window: Range<usize>) -> Trace {
         let (dice, effects) = (*ctx.dice, ctx.effects.len());
         let printed = &mut Vec::new();
@@ -123,7 +125,7 @@ impl Tap {
         Self { node, focus, ..Self::default() }
     }
 
-    /// Makes it trace the call number `target`, from 0.
+    /// Makes the tap trace the call with index `target`, and open it at `step` if that is given.
     pub fn tracing(self, target: usize, step: Option<usize>) -> Self {
         Self { target: Some(target), step, ..self }
     }
@@ -141,7 +143,7 @@ impl Tap {
         }
     }
 
-    /// Notes a call whose effects have not been applied yet.
+    /// Records a finished call, and whether it matches `focus`. Must run before the call's effects are applied.
     pub(super) fn after_call(
         &mut self,
         program: &Program,

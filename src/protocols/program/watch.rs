@@ -1,4 +1,5 @@
-//! Observes the variables of a few nodes call by call, which is too slow for any run but the replay of a failure.
+//! Records the variables of a few nodes before and after each call. This is slow, so the grader uses it only to replay
+//! a failure.
 
 use super::tap::Entry;
 use super::{Ctx, Node, Program};
@@ -10,9 +11,9 @@ use small_python::{Data, Memory};
 pub(crate) struct Watch {
     nodes: Vec<NodeId>,
     variable: &'static str,
-    /// The lines to look for.
+    /// The source lines whose execution is recorded.
     lines: Vec<u32>,
-    /// One for each call on a watched node, in order.
+    /// One observation for each call on a watched node, in order.
     pub observations: Vec<Observation>,
 }
 
@@ -20,7 +21,7 @@ pub(crate) struct Watch {
 pub(crate) struct Observation {
     /// The call's position in [`Monitor::calls`](super::monitor::Monitor::calls).
     pub call: u32,
-    /// Each watched line that ran, with its first step.
+    /// Each watched line that ran, with the step at which it first did.
     pub lines: Vec<(u32, usize)>,
     /// The watched variable before and after the call.
     pub values: [Option<Data>; 2],
