@@ -2,9 +2,10 @@
 //! every node reconciles its membership history with a random peer. The later of two changes to a node wins.
 //!
 //! ```text
-//!   A   Offer(digest) ───▶ B        the same, or
-//!                     ◀─── History  all that B knows
-//!       Rest          ───▶          what B lacked
+//!   A   Offer(digest) ───▶ B
+//!                     ◀─── Same     if the digests match, or else
+//!                     ◀─── History  B's full history
+//!       Rest          ───▶          the entries that B lacked
 //! ```
 
 use super::message::{History, Message};

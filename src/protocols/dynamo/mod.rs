@@ -4,9 +4,9 @@
 //! DynamoDB is a different system, which elects leaders with Paxos and does not gossip.
 //!
 //! ```text
-//!   customer ──▶ any node ──▶ one that keeps the cart ──▶ the first N on the way around the ring that answer
-//!                                                    ◀── R have read, W have written: done
-//!                                                        who stands in for another hands the cart over later
+//!   client ──▶ any node ──▶ coordinator ──▶ the first N reachable nodes on the ring
+//!                                       ◀── R read replies, then W write acks
+//!                                           a fallback node hands the cart off later
 //! ```
 //!
 //! | Module | Sections | Topic |
@@ -62,6 +62,7 @@ pub struct Dynamo {
 }
 
 /// A member's state as seen by one node: its ring membership, when that last changed, and whether it is reachable.
+#[doc(alias = "MemberState")]
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Standing {
     /// The time of the last membership change, in milliseconds by the clock of the node that made it.
