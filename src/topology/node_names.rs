@@ -5,7 +5,7 @@
 //! ```
 //!
 //! There is one word for each node, from node 1. Later nodes have no name. The words are percent-encoded, so that no
-//! name can end a statement, split a CSV field or drive a terminal. The simulation never sees them.
+//! name can end a statement, split a CSV field or send terminal escapes. The simulation never sees them.
 
 use crate::knob::Problem;
 use crate::text::escape_controls;
@@ -23,7 +23,7 @@ pub fn read(topology: &str) -> Result<Vec<String>, Problem> {
     split(topology).1.split_whitespace().map(decode).collect()
 }
 
-/// Refuses more names than nodes.
+/// Returns an error if the topology has more names than `nodes`.
 pub fn check_count(topology: &str, nodes: u32) -> Result<(), Problem> {
     let count = read(topology)?.len();
     if count > nodes as usize {
@@ -55,7 +55,7 @@ pub(super) fn decode(word: &str) -> Result<String, Problem> {
         let message = format!("Invalid node name “{word:.40}”. Use percent-encoding, as in “Ann%20Lee”.");
         Problem::new("topology", message)
     };
-    // These would not survive in a saved scenario or in a terminal.
+    // Reject separators and control characters, which would break a saved scenario or terminal output.
     if word.contains([';', '#']) || escape_controls(word) != word {
         return Err(invalid());
     }

@@ -1,11 +1,11 @@
-//! Finds an edge list's header and its two columns of nodes, and refuses tables that may mean something else.
+//! Finds an edge list's header and its two node columns, and rejects ambiguous tables.
 
 use super::at_line;
 use super::rows::{Row, Table};
 use crate::knob::Problem;
 use std::collections::BTreeSet;
 
-/// The usual names of the two columns, without a "node", "id" or "name" in them.
+/// The usual headings of the two node columns, after removing "node", "id" and "name" from them.
 const HEADINGS: [[&str; 2]; 6] = [
     ["source", "target"],
     ["source", "destination"],
@@ -14,10 +14,10 @@ const HEADINGS: [[&str; 2]; 6] = [
     ["src", "dest"],
     ["sender", "receiver"],
 ];
-/// The names of a first column that may only number the rows.
+/// Headings which suggest that the first column only numbers the rows.
 const INDEX_HEADINGS: [&str; 6] = ["id", "index", "edge", "link", "edge_id", "no"];
 const MAX_TITLE_ROWS: usize = 10;
-/// A square of numbers with more rows is a matrix, whatever its values.
+/// A square table of numbers with more rows than this is treated as a matrix, whatever its values.
 const MAX_SQUARE_LIST: usize = 5;
 const ADD_HEADER: &str = "add a header with the columns “source” and “target”";
 
@@ -25,12 +25,12 @@ pub struct Columns {
     /// The index of the header's row. Any rows above it are a title.
     pub header: Option<usize>,
     pub ends: [usize; 2],
-    /// Whether the two columns were assumed, among more, and have almost no id in common.
+    /// Whether the first two of several columns were assumed to be the nodes, but share almost no IDs.
     pub is_doubtful: bool,
 }
 
 impl Columns {
-    /// The table must have a row.
+    /// Finds the header and the node columns. The table must have at least one row.
     pub fn find(Table { rows, delimiter, is_bipartite, .. }: &Table<'_>) -> Result<Self, Problem> {
         let mut top = rows.iter().take(MAX_TITLE_ROWS).take_while(|row| !has_numbers(row)).enumerate();
         let named =
@@ -54,7 +54,7 @@ impl Columns {
             }
             None => {
                 check_without_header(rows, *delimiter)?;
-                // KONECT's format fixes the columns.
+                // In a bipartite KONECT file, the first two columns are always the nodes.
                 let is_doubtful = !is_bipartite && check_first_columns(rows, rows[0].line)?;
                 return Ok(Self { header: None, ends: [0, 1], is_doubtful });
             }
@@ -66,7 +66,7 @@ impl Columns {
         }
     }
 
-    /// Refuses a header such as `src,dst` if a node has one of these names.
+    /// Rejects a header such as `src,dst` if a node has one of these names, since the row could then be a link.
     fn unless_link(self, rows: &[Row<'_>]) -> Result<Self, Problem> {
         let header = &rows[self.header.unwrap_or(0)];
         let headings = self.ends.map(|column| header.field(column));
@@ -140,8 +140,9 @@ fn is_matrix(rows: &[Row<'_>]) -> bool {
     has_labels || is_square || rows.len() > 2 && rows.iter().all(is_binary)
 }
 
-/// Checks the assumption that the first two columns are the nodes. Refuses it if another pair has far more ids in
-/// common, as in “time person person”. Otherwise returns whether it is doubtful.
+/// Checks the assumption that the first two columns are the nodes, and returns `true` if they share almost no IDs.
+///
+/// Returns an error if another pair of columns shares far more IDs, as in “time person person”.
 fn check_first_columns(rows: &[Row<'_>], line: usize) -> Result<bool, Problem> {
     if rows.iter().any(|row| row.fields.len() < 3) {
         return Ok(false);
@@ -158,7 +159,7 @@ fn check_first_columns(rows: &[Row<'_>], line: usize) -> Result<bool, Problem> {
     let (nodes, other) = if is_ascending && overlap(1, 2) > 4 * assumed {
         (2, 1)
     } else if ids[0].len() > 2 && overlap(0, 2) > (4 * assumed).max(40) {
-        // As in Cytoscape's “node interaction node”.
+        // The nodes are in columns 1 and 3, as in Cytoscape's “node interaction node” format.
         (1, 2)
     } else {
         return Ok(assumed == 0);
@@ -208,7 +209,7 @@ fn check_without_header(rows: &[Row<'_>], delimiter: char) -> Result<(), Problem
         };
         return Err(at_line(row.line, &cause));
     }
-    // Such as “1:2,4”, or “a b 0,5” with a decimal comma.
+    // Names beside numbers suggest a wrong split, as in “1:2,4”, or “a b 0,5” with a decimal comma.
     if rows.iter().all(|row| number(row.field(0)).is_none() && number(row.field(1)).is_some()) {
         let cause = format!("One column has names and the other numbers. If both are nodes, {ADD_HEADER}.");
         return Err(at_line(first.line, &cause));

@@ -12,17 +12,17 @@ use serde::Serialize;
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt;
 
-/// The most links in a graph. As `lists`, they take less than 3 MiB of a scenario.
+/// The maximum number of links. In the `lists` format, they take less than 3 MiB of a scenario.
 pub const MAX_LINKS: usize = 100_000;
-/// The size of the largest file.
+/// The maximum file size in bytes.
 pub const MAX_BYTES: usize = 32 << 20;
 const MAX_NODES: usize = 2 * MAX_LINKS;
-/// The longest topology with names, which leaves a MiB of a scenario for its commands.
+/// The maximum size of a topology with names, which leaves 1 MiB of a scenario for its commands.
 const MAX_NAMED_BYTES: usize = 3 << 20;
-/// The summary gives every node's number in a graph of up to this size.
+/// The largest graph for which the summary lists every node's number.
 const MAX_LISTED_NODES: usize = 15;
 
-/// A graph with two-way links, in the terms of a setup.
+/// An undirected graph, converted to the node count and topology that a setup needs.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[non_exhaustive]
 pub struct EdgeList {
@@ -100,7 +100,7 @@ fn counted(count: usize, noun: &str) -> String {
     format!("{count} {noun}{}", if count == 1 { "" } else { "s" })
 }
 
-/// A node as the file calls it.
+/// A node's ID as written in the file.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 enum Id<'a> {
     Number(i128),
@@ -117,11 +117,11 @@ impl<'a> Id<'a> {
         if field.is_empty() {
             return Err("A node is missing, because its column is empty. Fill it in, or delete the row.".into());
         }
-        // Without a point or a sign, 12e3 is more likely a hash.
+        // Treat a field as a decimal only if it has a point or a sign: 12e3 is more likely a hash.
         let decimal = field.split_once(['.', '+', '-']).zip(field.parse::<f64>().ok());
         let is_several = field.chars().all(|character| character.is_ascii_digit() || ",; \t".contains(character));
         match decimal {
-            // pandas writes 1.0, and R 1e+05. But 1.000 may be a thousand, and Excel's 1.2E+11 has lost digits.
+            // Accept pandas' 1.0 and R's 1e+05. Reject 1.000, which may mean 1000, and Excel's rounded 1.2E+11.
             Some(((_, decimals), value)) if decimals.len() != 3 && value.fract() == 0.0 && value.abs() < 1e9 => {
                 Ok(Self::Number(value as i128))
             }
@@ -213,7 +213,7 @@ impl<'a> Graph<'a> {
     }
 }
 
-/// Points out names that may be two spellings of one node. They stay apart, because ids can differ only in case.
+/// Warns about names that may be two spellings of one node. They are not merged, as real IDs may differ only in case.
 fn spelling_warning(ids: &[Id<'_>]) -> Option<String> {
     let names = || ids.iter().filter_map(|id| if let Id::Name(name) = id { Some(*name) } else { None });
     let narrow = |letter: char| if ('！'..='～').contains(&letter) { (letter as u8 + 0x20) as char } else { letter };

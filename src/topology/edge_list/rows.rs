@@ -4,13 +4,13 @@
 use super::at_line;
 use crate::knob::Problem;
 
-/// Repeated links do not count as links, so rows need a limit of their own.
+/// The maximum number of rows. Repeated links do not count toward the link limit, so rows need their own.
 const MAX_ROWS: usize = 1_000_000;
 const MAX_COLUMNS: usize = 1_000;
 const MAX_LINE_BYTES: usize = 1 << 20;
 /// The number of rows that decide the delimiter.
 const SAMPLE_ROWS: usize = 100;
-/// How the files of other graph formats begin, in lowercase.
+/// Other graph formats, each with the lowercase prefixes that identify its files.
 const OTHER_FORMATS: [(&str, &[&str]); 5] = [
     ("a Matrix Market matrix", &["%%matrixmarket"]),
     ("a Pajek file", &["*vertices", "*network"]),
@@ -21,7 +21,7 @@ const OTHER_FORMATS: [(&str, &[&str]); 5] = [
 
 pub struct Row<'a> {
     pub line: usize,
-    /// Without quotes, and without the empty fields at the end.
+    /// The row's fields, unquoted and without trailing empty ones.
     pub fields: Vec<&'a str>,
     pub has_delimiter: bool,
 }
@@ -35,7 +35,7 @@ impl<'a> Row<'a> {
 
 pub struct Table<'a> {
     pub rows: Vec<Row<'a>>,
-    /// A space stands for any run of whitespace.
+    /// The field delimiter. A space stands for any run of whitespace.
     pub delimiter: char,
     pub comments: usize,
     /// Whether the file starts with KONECT's `% bip`, which means that each column numbers its own set of nodes.
@@ -115,10 +115,10 @@ fn delimiter_of(lines: &[&str]) -> char {
         Err(error) => error != SplitError::OpenQuote,
     };
     let count = |delimiter: &char| lines.iter().filter(|line| splits(line, *delimiter)).count();
-    // The last one wins a tie: beside the others, a comma is part of a name or a number.
+    // The last delimiter wins a tie, because a comma next to another one is part of a name or a number.
     let best = [',', '|', ';', '\t'].into_iter().max_by_key(count).filter(|best| 2 * count(best) > lines.len());
     let has_names = || lines.iter().any(|line| line.contains(char::is_alphabetic));
-    // Typed numbers often have a mix of tabs and spaces between them.
+    // Hand-typed numbers often mix tabs and spaces, so split them on any whitespace unless every line has a tab.
     best.filter(|best| *best != '\t' || count(best) == lines.len() || has_names()).unwrap_or(' ')
 }
 
@@ -127,7 +127,7 @@ fn split(line: &str, delimiter: char) -> Result<Vec<&str>, SplitError> {
     split_outside(line, delimiter, &['(', '{', '['])
 }
 
-/// Like [`split`], where only these characters open a bracket.
+/// Like [`split`], but only the characters in `brackets` open a bracket.
 fn split_outside<'a>(line: &'a str, delimiter: char, brackets: &[char]) -> Result<Vec<&'a str>, SplitError> {
     let is_delimiter = |character: char| character == delimiter || delimiter == ' ' && character.is_whitespace();
     let (mut fields, mut start, mut end) = (Vec::new(), 0, line.len());
@@ -158,7 +158,7 @@ fn split_outside<'a>(line: &'a str, delimiter: char, brackets: &[char]) -> Resul
     // An open bracket does no harm if it hides no delimiter, or is in one of networkx's attributes.
     if depth > 0 && last.trim_end().contains(is_delimiter) && !last.trim_start().starts_with("{'") {
         let is_in_first_two = fields.len() < 2;
-        // In a table, it is part of a name such as “Ann :(”, unless it starts a node's tuple.
+        // With a delimiter other than space, the bracket is part of a name such as “Ann :(”, unless it starts a tuple.
         let starts_tuple = is_in_first_two && last.trim_start().starts_with(brackets);
         if delimiter != ' ' && !starts_tuple {
             return split_outside(line, delimiter, &[]);
