@@ -1,7 +1,9 @@
-//! Real nodes, watched: each does here what its process tells that it did. So the page shows, rewinds and shares them like any run.
+//! Replays the events that real nodes have reported, so that the page can show, rewind and share them like any other
+//! run.
 //!
-//! The picture is a little behind the world, and in order: a real message takes a tenth of a millisecond, here one can see it fly, and its
-//! target does nothing else before it has come. Who gets too far behind no longer waits.
+//! The replay lags slightly behind the real nodes, and keeps causal order. A real message takes about 0.1 ms, but the
+//! replay slows it down enough to be seen, and its receiver pauses until it arrives. A node that falls too far behind
+//! stops waiting.
 
 mod origins;
 mod recording;
@@ -25,12 +27,12 @@ use std::cell::RefCell;
 use std::collections::BTreeSet;
 use std::rc::Rc;
 
-/// How far a node may fall behind its process, to wait for a message.
+/// How far a replayed node may fall behind the recording while it waits for a message.
 const PATIENCE: Duration = Duration::from_millis(600);
-/// How often a node looks for what it does next, while the recording grows.
+/// How often a node polls the recording, which may still be growing, for its next event.
 const LOOK: Duration = Duration::from_millis(50);
 
-/// The protocol with its recording.
+/// The protocol that replays a recording of real nodes.
 #[derive(Clone, Debug)]
 pub struct Recorded {
     recording: Rc<RefCell<Recording>>,
@@ -38,30 +40,31 @@ pub struct Recorded {
     nodes: u32,
 }
 
-/// What one node holds.
+/// The state of one replayed node.
 #[derive(Clone, Debug, Default)]
 pub struct Node {
     known: Vec<Update>,
-    /// How many updates it spreads.
+    /// The number of updates that the node is spreading.
     hot: u32,
-    /// How many lines of its list it has done.
+    /// The index of the node's next line in the recording.
     done: usize,
-    /// The messages that have come, and that it has not told of yet.
+    /// The messages that have arrived but whose `hears` line has not been replayed yet, by sender and send time.
     arrived: BTreeSet<(NodeId, u64)>,
-    /// What its latest handler learned or came to believe, and why.
+    /// The updates and status changes that the latest handler call reported, each with its cause.
     origins: Vec<(Note, Origin)>,
 }
 
-/// What nodes keep together.
+/// Storage shared by all replayed nodes.
 #[derive(Clone, Debug, Default)]
 pub struct Commons {
     views: Views<Opinion>,
-    /// What somebody has written here. Who already knew something when the recording began counts as its writer.
+    /// The updates seen so far. The first node to report one counts as its writer, even if the real write came before
+    /// the recording began.
     written: BTreeSet<Update>,
     departures: Departures,
 }
 
-/// What one node believes of another.
+/// A peer's membership status, as one node sees it.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Opinion(Belief);
 
@@ -77,7 +80,7 @@ impl From<Opinion> for u32 {
     }
 }
 
-/// A message, as its sender told of it.
+/// A message, as its sender reported it.
 #[derive(Clone, Debug)]
 pub struct Message {
     sent: u64,
@@ -86,13 +89,13 @@ pub struct Message {
     tells: Rc<[Update]>,
 }
 
-/// Time to do what comes next.
+/// The timer that replays a node's next recorded event.
 #[derive(Clone, Copy, Debug)]
 pub struct Next;
 
 type Ctx<'a> = Context<'a, Recorded>;
 
-/// Whether a recording may have this line.
+/// Returns whether `line` is a valid line of a recording.
 pub fn is_line(line: &str) -> bool {
     Recording::default().read(line, Instant::ZERO).is_ok()
 }
@@ -126,7 +129,7 @@ impl Protocol for Recorded {
     }
 
     fn read_on(&self, text: &str, played: Instant) -> Result<(), Problem> {
-        // Nodes look ahead so far, and must find what they would find later.
+        // Nodes poll up to `LOOK` ahead. Schedule new lines after that, so that a later replay behaves the same.
         self.recording.borrow_mut().read(text, played + LOOK)
     }
 
@@ -238,7 +241,8 @@ impl Protocol for Recorded {
 }
 
 impl Recorded {
-    /// Does what is due; the answer is how long until the next line, if that is known.
+    /// Replays the node's lines that are due. Returns the time until its next line, or `None` if it has no more or is
+    /// waiting for a message.
     fn go_on(&self, node: &mut Node, ctx: &mut Ctx<'_>) -> Option<Duration> {
         let recording = self.recording.borrow();
         node.origins.clear();
@@ -331,6 +335,6 @@ const KNOBS: &[Knob] = &[
         group: "network",
         live: false,
     },
-    // In class, phones come one by one.
+    // In a class, phones join one at a time, so some nodes are absent at the start.
     ABSENT,
 ];

@@ -1,4 +1,4 @@
-//! Tells what caused each replayed event.
+//! Determines the cause of each replayed event.
 
 use super::recording::{Recording, Word};
 use super::{Node, Recorded};
@@ -7,13 +7,13 @@ use crate::report::Origin;
 use crate::time::{Duration, Instant};
 use std::collections::VecDeque;
 
-/// How long a departure is remembered. A receiver falls behind by much less.
+/// How long a message's send time is kept. This is much longer than a receiver can fall behind.
 const RETENTION: Duration = Duration::from_secs(3);
 
 /// A message's sender, its receiver, and the sender's timestamp.
 pub type MessageId = (NodeId, NodeId, u64);
 
-/// When recent messages left in the replay. That is later than in the recording if their sender was behind.
+/// When recent messages were sent in the replay. That is later than in the recording if the sender had fallen behind.
 #[derive(Clone, Debug, Default)]
 pub struct Departures(VecDeque<(MessageId, u8, Instant)>);
 
@@ -23,7 +23,8 @@ impl Departures {
         self.0.push_back((message, kind, now));
     }
 
-    /// Describes a message that is heard at `now`. One that has yet to leave in the replay gets its recorded time.
+    /// Returns the origin of a message received at `now`. If the replay has not sent it yet, uses its recorded send
+    /// time.
     pub fn origin(&self, message: MessageId, recording: &Recording, now: Instant) -> Origin {
         let replayed = self.0.iter().rfind(|(id, ..)| *id == message).map(|&(_, kind, left)| (kind, left));
         let departure = replayed.or_else(|| recording.departure(message));
@@ -43,7 +44,7 @@ pub fn of_own_event(words: &[Word]) -> Origin {
 }
 
 impl Reporter<Self> for Recorded {
-    /// Updates have the names that the nodes print.
+    /// Names an update as real nodes print it: `subject:version`.
     fn update_name(&self, update: Update) -> Option<String> {
         Some(super::report::name(update))
     }

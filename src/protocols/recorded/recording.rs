@@ -1,4 +1,4 @@
-//! The text of a recording: what real nodes tell of themselves, a line each (`report.rs` writes them).
+//! Parses a recording: the events that real nodes report, one per line. `report.rs` writes these lines.
 //!
 //! ```text
 //! since 1734433200000000                     microseconds since 1970 at which the recording begins
@@ -16,30 +16,29 @@ use crate::time::Instant;
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
-/// All that was told so far. It only grows, and only ahead of what was played.
+/// The events reported so far. New events are only appended, at times that have not been replayed yet.
 #[derive(Debug, Default)]
 pub struct Recording {
-    /// What stands before the first line, as it was written.
     head: Head,
-    /// What each node did, in its own order.
+    /// Each node's events, in the order it reported them.
     nodes: Vec<Vec<Line>>,
-    /// What messages did where they were heard, by sender and time of sending.
+    /// The effect of each message on its receiver, by sender and send time.
     heard: BTreeMap<(NodeId, u64), Effect>,
-    /// All lines as they were written, but for those that came too late to be played in their time.
+    /// The text of all lines. A line that arrived late, other than a send, carries the time at which it was replayed.
     text: String,
 }
 
-/// What is said once.
+/// The header of a recording, which precedes the events.
 #[derive(Clone, Debug, Default)]
 pub struct Head {
     since: u64,
-    /// Shape, name and meaning.
+    /// The shape, name and label of each message kind.
     pub messages: Vec<(Shape, String, String)>,
-    /// Whether the nodes tell the living from the dead.
+    /// Whether the nodes run a failure detector.
     pub believes: bool,
 }
 
-/// Something that a node did.
+/// A recorded event of one node.
 #[derive(Clone, Debug)]
 pub struct Line {
     pub at: Instant,
@@ -54,7 +53,7 @@ pub enum Deed {
     Leaves,
 }
 
-/// What a message did.
+/// The effect of a message on its receiver.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Effect {
     Useful,
@@ -63,7 +62,7 @@ pub enum Effect {
     Nothing,
 }
 
-/// What a node has found.
+/// A change in a node's state, written as one word of a `hears` or `does` line.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Word {
     Learned(Update, Means),
@@ -71,12 +70,12 @@ pub enum Word {
     Believes(NodeId, Belief, NodeId),
 }
 
-/// The most nodes and lines that a page follows: some hours of fifty nodes.
+/// The maximum number of nodes in a recording. `MOST_BYTES` limits its text, and allows for a few hours of 50 nodes.
 const MOST_NODES: usize = 10_000;
 const MOST_BYTES: usize = 256 << 20;
 
 impl Recording {
-    /// Takes in some lines. What should have happened before `soonest` happens then.
+    /// Parses and appends lines. An event with a time before `soonest` is moved to `soonest`.
     pub fn read(&mut self, text: &str, soonest: Instant) -> Result<(), Problem> {
         if self.text.len() + text.len() > MOST_BYTES {
             return Err(Problem::new("program", "The recording has reached its limit of 256 MiB."));
@@ -89,27 +88,27 @@ impl Recording {
         Ok(())
     }
 
-    /// What is said once.
+    /// Returns the recording's header.
     pub fn head(&self) -> &Head {
         &self.head
     }
 
-    /// All of it, to be read again.
+    /// Returns the whole recording as text that [`read`](Self::read) accepts.
     pub fn text(&self) -> &str {
         &self.text
     }
 
-    /// What a node does at this place of its list.
+    /// Returns the event of `node` with index `place`.
     pub fn line(&self, node: NodeId, place: usize) -> Option<&Line> {
         self.nodes.get(node.index())?.get(place)
     }
 
-    /// How many lines of a node lie before a moment.
+    /// Returns the number of events of `node` before time `at`.
     pub fn before(&self, node: NodeId, at: Instant) -> usize {
         self.nodes.get(node.index()).map_or(0, |lines| lines.partition_point(|line| line.at < at))
     }
 
-    /// What a message did to its target; nothing, if that never told of it.
+    /// Returns the effect of the message that `from` sent at `sent`, or `Nothing` if its receiver never reported it.
     pub fn effect(&self, from: NodeId, sent: u64) -> Effect {
         self.heard.get(&(from, sent)).copied().unwrap_or(Effect::Nothing)
     }
@@ -173,7 +172,8 @@ impl Recording {
         let soonest = soonest.micros().max(lines.last().map_or(0, |line| line.at.micros()));
         let at = told_at.saturating_sub(self.head.since).max(soonest);
         lines.push(Line { at: Instant::from_micros(at), deed });
-        // Played from the beginning, it happens when it was played now. When it was sent is the name of a message.
+        // Store a late event with its replay time, so that it replays the same way again. A send keeps its original
+        // time, which identifies the message.
         let is_late = told_at.saturating_sub(self.head.since) < at && !rest.contains(" sends ");
         let at = if is_late { self.head.since + at } else { told_at };
         self.text += &format!("{at} {rest}\n");

@@ -1,4 +1,5 @@
-//! What a node tells those who watch: a line for each thing that happens. Time and number of the node stand before it in a recording.
+//! Formats the events that a real node reports, one line each. A recording prefixes each line with the time and the
+//! node number.
 
 use crate::protocol::{Belief, Effectiveness, Means, NodeId, Note, Update};
 use std::fmt::Write;
@@ -7,7 +8,7 @@ pub(super) fn name(update: Update) -> String {
     format!("{}:{}", update.subject, update.version)
 }
 
-/// A word for a note; none for what nobody watches.
+/// Returns the word that records `note`, or `None` if recordings omit that kind of event.
 fn word(note: &Note) -> Option<String> {
     let by = |source: NodeId| if source == NodeId::NOBODY { String::new() } else { format!(":{source}") };
     Some(match note {
@@ -21,7 +22,7 @@ fn word(note: &Note) -> Option<String> {
     })
 }
 
-/// One word for a belief.
+/// Returns the word for `belief` in a recording, such as `alive`.
 pub fn belief_word(belief: Belief) -> &'static str {
     match belief {
         Belief::Unknown => "unknown",
@@ -32,14 +33,15 @@ pub fn belief_word(belief: Belief) -> &'static str {
     }
 }
 
-/// It sends a message of this kind and size to `to`, which tells these updates.
+/// Formats a `sends` line: a message of the given kind and size in bytes, sent to `to` and carrying the updates
+/// `tells`.
 pub fn sends(to: NodeId, (kind, bytes): (u8, u32), tells: &[Update]) -> String {
     let mut line = format!("sends {to} {kind} {bytes}");
     tells.iter().for_each(|update| _ = write!(line, " {}", name(*update)));
     line
 }
 
-/// It hears what `from` sent at `sent`, and what that did.
+/// Formats a `hears` line: the receipt of the message that `from` sent at time `sent`, with its effects.
 pub fn hears(from: u32, sent: u64, effect: Effectiveness, notes: &[Note]) -> String {
     let effects =
         [(Effectiveness::USEFUL, "useful"), (Effectiveness::REDUNDANT, "known"), (Effectiveness::REFUSED, "refused")];
@@ -47,7 +49,7 @@ pub fn hears(from: u32, sent: u64, effect: Effectiveness, notes: &[Note]) -> Str
     with_notes(format!("hears {from} {sent} {effect}"), notes)
 }
 
-/// What it does or finds by itself; `None` if nobody would see it.
+/// Formats a `does` line for events that no message caused. Returns `None` if recordings omit all of `notes`.
 pub fn does(notes: &[Note]) -> Option<String> {
     notes.iter().any(|note| word(note).is_some()).then(|| with_notes("does".into(), notes))
 }
