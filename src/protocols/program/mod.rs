@@ -1,9 +1,9 @@
 //! A protocol that students write: every node runs the same small Python program, with its own variables.
 //!
 //! ```text
-//!   on_write(key, value)        a client writes at this node      known[key] = value says that the node has it
-//!   on_message(sender, message) another node's send() arrives     send(peer, message), random_peers(n), me, random(), print()
-//!   on_tick()                   every second                      time.time() is the node's own clock
+//!   on_write(key, value)         a client writes at this node     known[key] = value records an update
+//!   on_message(sender, message)  another node's send() arrives    send(peer, message), random_peers(n), me
+//!   on_tick()                    runs every second by default     random(), print(), time.time() (the node's clock)
 //! ```
 //!
 //! The simulator observes one variable, `known`: a dict from keys to version numbers, where higher is newer. Node 3

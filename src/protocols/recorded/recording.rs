@@ -1,11 +1,11 @@
 //! Parses a recording: the events that real nodes report, one per line. `report.rs` writes these lines.
 //!
 //! ```text
-//! since 1734433200000000                     microseconds since 1970 at which the recording begins
-//! message push push news                     a kind of message: shape, name, and what it says
-//! believes                                   these nodes tell the living from the dead
-//! 1734433201200000 1 does wrote:1:1          when, who, what
-//! 1734433201300000 1 sends 2 0 24 1:1        to node 2, of kind 0, 24 bytes, which tell this
+//! since 1734433200000000                     the start of the recording, in microseconds since 1970
+//! message push push news                     a message kind: shape, name and label
+//! believes                                   the nodes run a failure detector
+//! 1734433201200000 1 does wrote:1:1          time, node, event
+//! 1734433201300000 1 sends 2 0 24 1:1        to node 2, kind 0, 24 bytes, carrying update 1:1
 //! 1734433201300104 2 hears 1 1734433201300000 useful learned:1:1
 //! ```
 
