@@ -443,6 +443,7 @@ pub(crate) fn one_line(text: &str) -> String {
 /// # Errors
 ///
 /// Returns an error if the program does not compile, has no `on_message`, or misspells a handler's name.
+#[doc(alias = "compile")]
 pub fn read(text: &str) -> Result<Code, Problem> {
     compile(text).map_err(|(message, _)| Problem::new("program", message))
 }
@@ -481,6 +482,7 @@ pub fn key(subject: NodeId) -> String {
 const SHARED: &str = "lunch";
 
 /// Parses an entry of `known` into an update. Returns `None` if the key or the version is not valid.
+#[doc(alias = "parse update")]
 pub fn news(key: &str, number: i64) -> Option<Update> {
     let version = u32::try_from(number).ok().filter(|version| *version > 0)?;
     let subject = match key.strip_prefix('x') {

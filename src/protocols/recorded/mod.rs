@@ -56,6 +56,7 @@ pub struct Node {
 
 /// Storage shared by all replayed nodes.
 #[derive(Clone, Debug, Default)]
+#[doc(alias = "shared storage")]
 pub struct Commons {
     views: Views<Opinion>,
     /// The updates seen so far. The first node to report one counts as its writer, even if the real write came before
@@ -66,6 +67,7 @@ pub struct Commons {
 
 /// A peer's membership status, as one node sees it.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+#[doc(alias = "peer status")]
 pub struct Opinion(Belief);
 
 impl From<Opinion> for Belief {

@@ -42,6 +42,7 @@ pub fn sends(to: NodeId, (kind, bytes): (u8, u32), tells: &[Update]) -> String {
 }
 
 /// Formats a `hears` line: the receipt of the message that `from` sent at time `sent`, with its effects.
+#[doc(alias = "receive")]
 pub fn hears(from: u32, sent: u64, effect: Effectiveness, notes: &[Note]) -> String {
     let effects =
         [(Effectiveness::USEFUL, "useful"), (Effectiveness::REDUNDANT, "known"), (Effectiveness::REFUSED, "refused")];
