@@ -1,13 +1,14 @@
-//! Who is where.
+//! The address book, which maps node IDs to socket addresses.
 
 use std::collections::BTreeMap;
 use std::net::{IpAddr, Ipv4Addr, Ipv6Addr, SocketAddr, ToSocketAddrs};
 
-/// The addresses of the other nodes, by number.
+/// The addresses of the other nodes, by ID.
 #[derive(Debug)]
 pub struct Book {
     known: BTreeMap<u32, SocketAddr>,
-    /// Node 0's port would be this, if all nodes stand in a row on this machine.
+    /// The host and base port, if all nodes use consecutive ports on this machine. Node N listens on the base port plus
+    /// N.
     row: Option<(IpAddr, i32)>,
     /// Every address of each configured neighbor. A host name may have several.
     resolved: BTreeMap<u32, Vec<SocketAddr>>,
@@ -29,7 +30,8 @@ pub fn local_url(host: IpAddr, port: u16) -> String {
 }
 
 impl Book {
-    /// Reads `7002,7003` or `2@10.0.0.7:7000`. `me` is at `port` of `host`.
+    /// Parses a neighbor list such as `7002,7003` or `2@10.0.0.7:7000`. This node has the ID `me`, and listens on
+    /// `host` and `port`.
     pub fn read(me: u32, host: IpAddr, port: u16, neighbors: &[String]) -> Result<Self, String> {
         let near = local_address(host);
         let first = i32::from(port) - me as i32;
@@ -61,7 +63,7 @@ impl Book {
         Ok(book)
     }
 
-    /// Prefers an address that the UDP socket can reach: `localhost` often resolves to `::1` first.
+    /// Adds a neighbor, preferring an address that the UDP socket can reach. `localhost` often resolves to `::1` first.
     fn add(&mut self, node: u32, mut addresses: Vec<SocketAddr>) {
         addresses.sort_by_key(|address| !self.is_same_family(*address));
         self.known.extend(addresses.first().map(|address| (node, *address)));
@@ -80,12 +82,12 @@ impl Book {
         current.into_iter().chain(others.copied()).collect()
     }
 
-    /// Records the candidate at which a node responded.
+    /// Makes `address`, at which `node` has responded, its current address.
     pub fn confirm(&mut self, node: u32, address: SocketAddr) {
         self.known.insert(node, address);
     }
 
-    /// Where a node is, as far as anybody can tell.
+    /// Returns the address of `node`, either recorded or derived from consecutive ports.
     pub fn find(&self, node: u32) -> Option<SocketAddr> {
         let in_row = || {
             let (host, first) = self.row?;
@@ -94,13 +96,14 @@ impl Book {
         self.known.get(&node).copied().or_else(in_row)
     }
 
-    /// Whether a message in the name of `node` may come from here. A stranger is written down.
+    /// Returns whether to accept a message that claims to be from `node` and came from the address `from`. Records the
+    /// address of a node that had none.
     pub fn admits(&mut self, node: u32, mut from: SocketAddr) -> bool {
         from.set_ip(from.ip().to_canonical());
         self.find(node).is_none_or(|known| known == from) && *self.known.entry(node).or_insert(from) == from
     }
 
-    /// All that are known, by number.
+    /// Returns all recorded addresses, by node ID.
     pub fn all(&self) -> &BTreeMap<u32, SocketAddr> {
         &self.known
     }

@@ -1,14 +1,14 @@
-//! What time it is here, and chance.
+//! The process's clock, and its source of RNG seeds.
 
 use gossip_workshop::dice;
 use gossip_workshop::host::Times;
 use gossip_workshop::time::Instant;
 use std::time::{SystemTime, UNIX_EPOCH};
 
-/// Counts on from when it was started; nobody sets it.
+/// A monotonic clock. Changes to the system time after its start do not affect it.
 pub struct Clock {
     begun: std::time::Instant,
-    /// When that was, in microseconds since 1970.
+    /// When the clock was started, in microseconds since 1970.
     pub since: u64,
 }
 
@@ -24,7 +24,7 @@ impl Clock {
     }
 }
 
-/// Bits that no other process has.
+/// Returns an RNG seed mixed from the current time and the process ID.
 pub fn luck() -> u64 {
     let now = SystemTime::now().duration_since(UNIX_EPOCH).unwrap_or_default();
     dice::mix(now.as_nanos() as u64 ^ u64::from(std::process::id()) << 32)

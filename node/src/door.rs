@@ -5,25 +5,25 @@ use crate::page::Page;
 use std::sync::Arc;
 use tokio::sync::oneshot::{Sender, channel};
 
-/// What only the node itself can answer.
+/// A request that the HTTP thread passes on to the node's main loop.
 #[derive(Debug)]
 pub enum Question {
-    /// The state, optionally with the history of one writer.
+    /// Requests the node's state, optionally with the version history of one writer.
     State(Option<u32>),
     Update,
     Leave,
-    /// Updates, in JSON, and who says that it sends them.
+    /// JSON gossip, and the ID that its sender claims, if any.
     Gossip(Vec<u8>, Option<u32>),
-    /// A message too long for a datagram, or one that must not be lost.
+    /// A protocol message sent over HTTP, because it is too long for a datagram or must not be lost.
     Letter(Vec<u8>),
-    /// Somebody wants to hear of everything from now on.
+    /// Subscribes to the node's event stream.
     Watch,
 }
 
-/// A question, and where the answer goes.
+/// A request for the node, with the channel for its reply.
 pub type Asked = (Question, Sender<Reply>);
 
-/// What a node answers; `node` hands it a question.
+/// Routes an HTTP request. Calls `node` to pass it to the main loop if the reply depends on the node's state.
 pub async fn answer(request: Request, page: Arc<Page>, node: impl FnOnce(Asked)) -> Reply {
     let question = match (request.method.as_str(), request.path.as_str()) {
         ("GET", "/") if request.wants_page => return Reply::Answer(page.read("data-node")),

@@ -1,10 +1,10 @@
-//! What a datagram begins with.
+//! The header that precedes every protocol message between real nodes.
 
-/// Grows when nodes would misunderstand each other.
+/// The version of the wire format. Increment it for any incompatible change.
 const VERSION: u8 = 1;
 const LENGTH: usize = 16;
 
-/// From whom, and when it was sent: no two messages of one node have the same time, so that it is also their name.
+/// A message's sender and send time. A node never reuses a send time, so the pair also identifies the message.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Head {
     pub from: u32,
@@ -12,7 +12,7 @@ pub struct Head {
     pub sent: u64,
 }
 
-/// A number for a protocol's name.
+/// Returns a two-byte hash of a protocol's name.
 fn tag(protocol: &str) -> [u8; 2] {
     protocol.bytes().fold(VERSION.into(), |tag: u16, byte| tag.wrapping_mul(31).wrapping_add(byte.into())).to_le_bytes()
 }
@@ -22,7 +22,7 @@ pub fn seal(head: Head, protocol: &str, body: &[u8]) -> Vec<u8> {
     [&[b'g', VERSION, a, b], &head.from.to_le_bytes()[..], &head.sent.to_le_bytes(), body].concat()
 }
 
-/// Head and body, if it is a message of this protocol.
+/// Splits a message into its header and body. Returns `None` if it is too short, or has another protocol or version.
 pub fn open<'a>(letter: &'a [u8], protocol: &str) -> Option<(Head, &'a [u8])> {
     let (head, body) = letter.split_first_chunk::<LENGTH>()?;
     let [a, b] = tag(protocol);

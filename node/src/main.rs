@@ -1,6 +1,6 @@
-//! The workshop's nodes as real processes: the state machines that the simulation runs, on sockets and clocks.
+//! Runs the simulator's protocols as real processes: the same state machines, on real sockets and clocks.
 
-/// Prints a line. Who listens may go (`gossip-node class | head`); the nodes live on, where `println!` would end them.
+/// Like `println!`, but does not panic if standard output is closed, as in `gossip-node class | head`.
 macro_rules! say {
     ($($line:tt)*) => {{
         use std::io::Write;
@@ -30,7 +30,7 @@ fn main() -> ExitCode {
         Ok(Cli { task: Some(Task::Up(args)), .. }) => up::up(&args),
         Ok(Cli { task: Some(Task::Class(args)), .. }) => class::run(&args),
         Ok(Cli { task: None, node }) => process::run(&node),
-        // clap would echo an argument's control characters.
+        // Print the error below, escaped. clap would echo an argument's control characters.
         Err(error) if error.use_stderr() => Err(error.to_string().trim_end().into()),
         Err(help) => help.exit(),
     };

@@ -1,4 +1,4 @@
-//! The page that browsers get.
+//! The HTML page that a node serves to browsers.
 
 use crate::args::read_text;
 use crate::http::Answer;
@@ -11,7 +11,7 @@ static EMBEDDED: &[u8] = include_bytes!(concat!(env!("CARGO_MANIFEST_DIR"), "/",
 pub struct Page {
     /// Overrides the embedded page.
     file: Option<PathBuf>,
-    /// Loaded on first use, because most nodes never serve a browser. All responses share it.
+    /// The page's bytes, shared by all responses. Loaded on first use, because most nodes never serve a browser.
     content: OnceLock<Result<Bytes, String>>,
 }
 
@@ -24,7 +24,8 @@ impl Page {
         Ok(Self { file: named.map(PathBuf::from).or_else(local_build), content: OnceLock::new() })
     }
 
-    /// Returns the page with the attributes `role` on its root element, and with permission to connect to nodes.
+    /// Returns the page with the attributes `role` on its root element, and a Content Security Policy that lets it
+    /// connect to nodes.
     pub fn read(&self, role: &str) -> Answer {
         let content = self.content.get_or_init(|| self.file.as_deref().map_or(Ok(Bytes::from_static(EMBEDDED)), load));
         let mut rest = match content {

@@ -1,4 +1,4 @@
-//! Which protocols can be processes.
+//! The protocols that can run as real processes.
 
 use gossip_workshop::member::Entry;
 use gossip_workshop::protocols::{
@@ -6,7 +6,8 @@ use gossip_workshop::protocols::{
     rumor::Rumor, serf::Serf, swim::Swim,
 };
 
-/// Every protocol whose nodes can be processes. Models of whole systems stay in the simulation: the real ones are easily had.
+/// The protocols that `gossip-node` can run. Models of whole systems, such as Redis, are omitted: run the real ones
+/// instead.
 pub const PROTOCOLS: &[Entry] = &[
     Entry::of::<Rumor>(),
     Entry::of::<AntiEntropy>(),
@@ -44,14 +45,14 @@ mod tests {
         (1..=NODES).map(member).collect()
     }
 
-    /// Changes a few bytes, or cuts or lengthens the letter.
+    /// Returns a corrupted copy of `letter`, with a few bytes changed, removed or appended.
     fn garbled(letter: &[u8], dice: &mut Dice) -> Vec<u8> {
         let mut letter = letter.to_vec();
         for _ in 0..=dice.below(3) {
             let place = dice.below(letter.len() as u32 + 1) as usize;
             match (letter.get_mut(place), dice.below(8)) {
                 (Some(_), 0) => letter.truncate(place),
-                // Numbers are where it hurts: as large as they can be, or next to nothing.
+                // Extreme values are the most likely to break the handling of numbers.
                 (Some(byte), 1) => *byte = 0xff,
                 (Some(byte), 2) => *byte = 0,
                 (Some(byte), _) => *byte ^= 1 << dice.below(8),
@@ -61,7 +62,7 @@ mod tests {
         letter
     }
 
-    /// A cluster gossips, and node 1 also gets garbled copies of everything that was ever said. Whatever it takes in, it goes on.
+    /// Runs a cluster while feeding node 1 corrupted copies of earlier messages. The node must not panic.
     fn torment(entry: &Entry, knobs: &[(&str, &str)]) {
         let mut cluster = cluster(entry, knobs);
         let mut dice = Dice::new(7, Purpose::Order, 0);
@@ -93,7 +94,7 @@ mod tests {
                 taken += usize::from(cluster[0].hear(now(step), from, &letter).is_some());
             }
         }
-        // Else this would be a test of nothing.
+        // The test is meaningless unless enough corrupted messages can still be decoded.
         assert!(taken > LETTERS / 20, "{}: only {taken} of {LETTERS} garbled messages could be read", entry.info.name);
         let known = cluster[0].view().known.len();
         assert!(known <= 1 + NODES as usize, "{}: {known} writers in a cluster of {NODES}", entry.info.name);

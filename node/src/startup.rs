@@ -58,7 +58,7 @@ pub fn dry_run(node: &dyn Member) -> Result<(), String> {
     })
 }
 
-/// The settings under which this node runs. The world is the real one, unless a knob makes it worse.
+/// Builds this node's setup. It adds no simulated latency or loss unless `--set` asks for it.
 fn setup(args: &ClusterArgs, entry: &Entry, me: u32, book: &Book) -> Result<Setup, String> {
     let nodes = book.all().keys().copied().chain([me, args.nodes]).max().unwrap_or(me);
     let mut knobs = BTreeMap::from([("latency".to_string(), "0ms".to_string())]);
@@ -67,7 +67,7 @@ fn setup(args: &ClusterArgs, entry: &Entry, me: u32, book: &Book) -> Result<Setu
     }
     knobs.extend(args.set.iter().cloned());
     let neighbors: Vec<String> = book.all().keys().map(u32::to_string).collect();
-    // Members find each other.
+    // Membership protocols discover their peers, so they are not limited to the configured neighbors.
     let topology = if entry.has_members() { "mesh".into() } else { format!("lists {me}:{}", neighbors.join(",")) };
     Ok(Setup {
         protocol: entry.info.name.into(),

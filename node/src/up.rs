@@ -1,4 +1,4 @@
-//! Several nodes at once, each a process of its own.
+//! `gossip-node up`: runs a local cluster with one process per node.
 
 use crate::args::UpArgs;
 use crate::book::{Book, local_address, local_url};
@@ -12,24 +12,25 @@ use std::sync::mpsc::{Receiver, RecvTimeoutError, channel};
 use std::thread;
 use std::time::{Duration, Instant};
 
-/// How long the first node may take to answer: the others join through it.
+/// How long to wait for the first node to accept connections. The other nodes join through it.
 const SOON: Duration = Duration::from_secs(3);
-/// How often to look whether a node has ended.
+/// How often to check whether a node has exited.
 const LOOK: Duration = Duration::from_millis(200);
 
 struct Node {
     number: usize,
     flags: Vec<String>,
-    /// While it runs.
+    /// The child process, while it is running.
     process: Option<Child>,
     /// Whether it last exited with an error, as opposed to leaving or being killed.
     has_failed: bool,
 }
 
-/// Runs nodes until all have ended. Who types a node's number ends it, or starts it again.
+/// Runs the cluster until every node has failed, or all have stopped and standard input is closed. Entering a node's ID
+/// kills or restarts it.
 pub fn up(args: &UpArgs) -> Result<(), String> {
     let last = args.port.checked_add(args.count - 1).ok_or("The last port would be above 65535. Lower --port.")?;
-    // Some nodes of a cluster, beside somebody else's, would be worse than none.
+    // Check all ports first, so that part of this cluster does not start next to someone else's nodes.
     (args.port..=last).try_for_each(|port| startup::listen(args.cluster.host, port).map(drop))?;
     check(args, last)?;
     // The nodes exit when this pipe closes. They share it, so that a large cluster needs no more open files.
@@ -56,7 +57,7 @@ pub fn up(args: &UpArgs) -> Result<(), String> {
                 false
             }
             Err(RecvTimeoutError::Timeout) => false,
-            // Nobody is there to start one again.
+            // Standard input is closed, so nobody can restart a stopped node.
             Err(RecvTimeoutError::Disconnected) => {
                 thread::sleep(LOOK);
                 nodes.iter().all(|node| node.process.is_none())
@@ -70,7 +71,7 @@ pub fn up(args: &UpArgs) -> Result<(), String> {
     }
 }
 
-/// Reports once what would keep every node from starting.
+/// Checks for errors that would keep every node from starting, so that they are reported only once.
 fn check(args: &UpArgs, last_port: u16) -> Result<(), String> {
     Page::find(args.cluster.page.as_deref())?;
     let neighbors: Vec<String> = (args.port..=last_port).skip(1).map(|port| port.to_string()).collect();
@@ -80,7 +81,7 @@ fn check(args: &UpArgs, last_port: u16) -> Result<(), String> {
 }
 
 impl Node {
-    /// It ends with this process: its standard input is held open here.
+    /// Spawns the node's process. It exits when this process does, because the pipe `input` then closes.
     fn start(&mut self, input: &PipeReader) -> Result<(), String> {
         let process = std::env::current_exe().and_then(|program| {
             Command::new(program).args(&self.flags).arg("--attached").stdin(input.try_clone()?).spawn()
@@ -98,7 +99,7 @@ impl Node {
         Ok(())
     }
 
-    /// Says so if it has ended.
+    /// Checks whether the node's process has exited, and reports it if so.
     fn look(&mut self) {
         if let Some(Ok(Some(status))) = self.process.as_mut().map(Child::try_wait) {
             self.process = None;
@@ -112,14 +113,14 @@ impl Node {
     }
 }
 
-/// What is typed, a line at a time.
+/// Returns a channel of the lines read from standard input.
 fn typed() -> Receiver<String> {
     let (lines, typed) = channel();
     thread::spawn(move || std::io::stdin().lines().map_while(Result::ok).try_for_each(|line| lines.send(line)));
     typed
 }
 
-/// What starts the node at this port by hand.
+/// Returns the command-line arguments that start the node on `port`.
 fn flags(args: &UpArgs, port: u16, ports: impl Iterator<Item = u16>) -> Vec<String> {
     let neighbors: Vec<String> = ports.filter(|other| *other != port).map(|other| other.to_string()).collect();
     let id = port - args.port + 1;

@@ -1,10 +1,12 @@
-//! The phones of a room as a cluster. Each runs a node of its own; here is the relay between them, and what the projector shows.
+//! Runs a classroom's phones as a cluster. Each phone runs its own node. This server relays their messages, and streams
+//! the events to the projector.
 //!
 //! ```text
 //!   phone ── GET /TOKEN/hear?KEY (a stream), POST /TOKEN/say?KEY ──▶ Room ◀── GET /OTHER/events, POST /OTHER/command ── projector
 //! ```
 //!
-//! Who has neither token gets nothing. A phone is known by a key that it made up, so that it speaks for itself only.
+//! Every request needs either the phones' token or the projector's. Each phone also identifies itself with a key that
+//! it generates, so that it cannot impersonate another.
 
 mod room;
 mod seat;
@@ -23,18 +25,18 @@ use std::sync::mpsc::{Sender, channel};
 use std::time::Duration;
 use tokio::sync::oneshot;
 
-/// Whoever guesses waits so long each time.
+/// How long to delay the response to a wrong token, to slow down guessing.
 const WRONG: Duration = Duration::from_millis(500);
-/// What a phone may say at once.
+/// The maximum size of a phone's request body, in bytes.
 const LONGEST: usize = 64 << 10;
 
-/// The secret parts of the links: one short enough to be typed.
+/// The secret tokens in the two URLs. The one for phones is short enough to type.
 struct Tokens {
     phone: String,
     projector: String,
 }
 
-/// Runs until it is stopped; nothing is kept.
+/// Runs the classroom server until the process is stopped. Saves nothing.
 pub fn run(args: &ClassArgs) -> Result<(), String> {
     let (host, port) = (args.host, args.port);
     let listener = TcpListener::bind((host, port)).map_err(|error| startup::explain_bind_error(host, port, &error))?;
@@ -61,7 +63,7 @@ pub fn run(args: &ClassArgs) -> Result<(), String> {
 const NO_PHONE: &str = "If phones cannot connect, check this machine's firewall. Many campus networks also block \
                         traffic between devices: use a phone's hotspot or a spare router. No internet is needed.";
 
-/// Letters and digits that nobody mixes up.
+/// Returns a random token of letters and digits, without the easily confused ones.
 fn token(length: usize) -> String {
     let signs = b"abcdefghkmnpqrstuvwxyz23456789";
     (0..length)
@@ -69,7 +71,7 @@ fn token(length: usize) -> String {
         .collect()
 }
 
-/// Where others may find this machine. Networks of its own containers and the like come last.
+/// Returns the addresses at which phones may reach this machine. Container, VM and VPN interfaces come last.
 fn addresses(host: IpAddr) -> Vec<IpAddr> {
     if !host.is_unspecified() {
         return vec![host];
@@ -106,7 +108,7 @@ async fn answer(request: Request, from: IpAddr, shared: Arc<(Page, Tokens)>, roo
         ("POST", false, "command") => Asked::Command(text(), reply),
         _ => return Reply::Answer(Answer::refuse(400, "Invalid request for this link.")),
     };
-    // It ends with the process.
+    // Sending fails only while the process is exiting.
     let _ = room.send(asked);
     answer.await.unwrap_or_else(|_| Reply::Answer(Answer::refuse(400, "The class is over.")))
 }

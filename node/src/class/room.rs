@@ -1,4 +1,4 @@
-//! The relay, and all that the projector is told.
+//! Relays messages between the nodes of a class, and streams their events to the projector.
 
 use super::seat::{Road, Seat};
 use crate::args::{ClassArgs, read_program};
@@ -22,31 +22,31 @@ use std::time::Duration;
 use tokio::sync::mpsc;
 use tokio::sync::oneshot::Sender;
 
-/// The largest class.
+/// The maximum number of nodes in a class.
 const SEATS: usize = 128;
-/// So many phones may come from one address: behind a router that may be the whole class, but nobody gets all seats.
+/// The maximum number of phones from one IP address. Many may share a router, but one client must not take every slot.
 const FROM_ONE: usize = SEATS / 2;
-/// The projector leaves at least so much room; then it doubles.
+/// The minimum number of nodes that the projector lays out. The layout doubles as the class grows.
 const LEAST_SIZE: usize = 8;
-/// Who listens and does not read loses what is beyond.
+/// The maximum number of lines queued for a client. Beyond it, a phone loses lines and a projector is disconnected.
 const MOST_UNREAD: usize = 2_000;
-/// How often phones hear what others believe of them, in microseconds.
+/// How often each phone is sent its status as the other nodes see it, in microseconds.
 const GLANCE: u64 = 300_000;
-/// Grows when a page would misunderstand what is told.
+/// The version of the event stream format. Increment it for any change that an older page would misread.
 const VERSION: u32 = 1;
 
-/// What comes in from outside, and where the answer goes.
+/// A request from the HTTP server, with the channel for its reply.
 pub enum Asked {
-    /// A phone with this key sits down, or is back.
+    /// A phone with this key joins or reconnects.
     Seat(String, IpAddr, Sender<Reply>),
-    /// It says some lines.
+    /// The phone with this key posts lines of output from its node.
     Said(String, String, Sender<Reply>),
     Watch(Sender<Reply>),
-    /// The teacher wants something.
+    /// A command from the projector page.
     Command(String, Sender<Reply>),
 }
 
-/// A message on its way.
+/// A message in flight between two nodes.
 struct Letter {
     from: u32,
     to: u32,
@@ -55,23 +55,24 @@ struct Letter {
 }
 
 pub struct Room {
-    /// Where phones find it.
+    /// The URLs at which phones can join.
     links: Vec<String>,
-    /// By number, from 1.
+    /// The participants. Node N is at index N - 1.
     seats: Vec<Seat>,
     setup: Setup,
-    /// Whether its protocol tells the living from the dead.
+    /// Whether the protocol has a failure detector.
     believes: bool,
     settings: Settings,
     network: Network,
     clock: Clock,
     luck: u64,
     letters: u64,
-    /// Messages that take longer, by when they arrive.
+    /// Delayed messages, by arrival time and sequence number.
     held: BTreeMap<(u64, u64), Letter>,
     last_sent: u64,
     glanced: u64,
-    /// All that happened: what nodes told, and what befell them.
+    /// The recording of all events that nodes reported. `befell` lists the kills, restarts, partitions and heals as
+    /// timed commands.
     record: String,
     befell: Vec<String>,
     projectors: Vec<mpsc::Sender<ServerEvent>>,
@@ -144,7 +145,7 @@ impl Room {
         }
     }
 
-    /// How long there is nothing to do.
+    /// Returns the time until the next timer, delayed message or status update is due.
     fn rest(&self) -> Duration {
         let here = self.seats.iter().filter_map(|seat| match &seat.road {
             Road::Here(node) if seat.is_up => node.due(),
@@ -155,7 +156,7 @@ impl Room {
         Duration::from_micros(next.saturating_sub(self.clock.now().steady.micros()))
     }
 
-    /// What is due, and what the nodes on this machine say.
+    /// Delivers the messages that are due, runs the local nodes, and sends the periodic status updates.
     fn go_on(&mut self) {
         let now = self.clock.now();
         while let Some(first) = self.held.first_entry().filter(|first| first.key().0 <= now.steady.micros()) {
@@ -182,9 +183,10 @@ impl Room {
         }
     }
 
-    /// A phone sits down where it sat before, on a new seat, or on one that was left.
+    /// Gives a phone its previous slot, a new one, or, if the class is full, an abandoned one. Returns its event
+    /// stream.
     fn seat(&mut self, key: String, from: IpAddr) -> Reply {
-        // The phone says so, and asks again.
+        // On `full`, the phone shows a notice and retries.
         let refuse = || Reply::Stream(json!({ "full": true }).to_string(), mpsc::channel(1).1);
         let (phone, letters) = mpsc::channel(MOST_UNREAD);
         let own = self.seats.iter().position(|seat| seat.key == key);
@@ -218,13 +220,13 @@ impl Room {
         Reply::Stream(hello.to_string(), letters)
     }
 
-    /// Tells all how many there are.
+    /// Sends the current class size to every node.
     fn count(&mut self) {
         let (now, room) = (self.clock.now(), format!("room {}", self.seats.len()));
         self.seats.iter_mut().for_each(|seat| seat.hear(now, &room));
     }
 
-    /// Through whom a node can join; 0 = nobody is there.
+    /// Returns a running node through which node `number` can join, or 0 if there is none.
     fn door(&self, number: u32) -> u32 {
         (1..).zip(&self.seats).find(|(other, seat)| seat.is_up && *other != number).map_or(0, |(other, _)| other)
     }
@@ -240,7 +242,7 @@ impl Room {
                 ("starts", _) => {
                     self.befall("kill", number);
                     self.befall("restart", number);
-                    // It has begun anew, and knows of nobody.
+                    // A restarted node has forgotten the class size.
                     self.count();
                 }
                 ("lives", _) => self.befall("restart", number),
@@ -255,7 +257,7 @@ impl Room {
         }
     }
 
-    /// A process has started or ended.
+    /// Records that a node has started (`what` is `restart`) or stopped (`kill`), if that changes its state.
     fn befall(&mut self, what: &str, number: u32) {
         let seat = &mut self.seats[number as usize - 1];
         let is_up = what == "restart";
@@ -266,17 +268,17 @@ impl Room {
         }
     }
 
-    /// Notes a command of the simulation that says what happened.
+    /// Records an event as the equivalent simulator command, and sends it to the projectors.
     fn happen(&mut self, command: &str) {
         let timed = format!("{}us {command}", self.clock.now().steady.micros());
         self.tell(&format!("!{timed}"));
         self.befell.push(timed);
     }
 
-    /// A node tells what it did, or sends something.
+    /// Records an event that node `number` reports. If it is a send, relays the message too.
     fn take_in(&mut self, number: u32, line: &str) {
         let (deed, letter) = line.split_once(['|', '=']).map_or((line, None), |(deed, letter)| (deed, Some(letter)));
-        // No two have the same time, so that it is a message's name.
+        // Keep timestamps unique, because they also identify messages.
         self.last_sent = self.clock.now().wall.micros().max(self.last_sent + 1);
         let told = format!("{} {number} {deed}", self.last_sent);
         if !recorded::is_line(&told) {
@@ -319,7 +321,7 @@ impl Room {
         }
     }
 
-    /// Looks who is gone, and tells each phone what the others believe of it.
+    /// Sends each phone its status as the other nodes see it, and marks disconnected phones as killed.
     fn glance(&mut self) {
         for number in 1..=self.seats.len() as u32 {
             let others = self.seats.iter().filter(|seat| seat.is_up).filter_map(|seat| seat.believes.get(&number));
@@ -339,7 +341,7 @@ impl Room {
         self.projectors.retain(|projector| projector.try_send(line.clone()).is_ok());
     }
 
-    /// Who is who, and how many the picture has room for.
+    /// Returns the participants' names, the number of phones, and the number of nodes for the projector to lay out.
     fn faces(&self) -> Value {
         let named = (1..).zip(&self.seats).filter(|(_, seat)| !seat.name.is_empty());
         let phones = self.seats.iter().filter(|seat| !seat.key.is_empty()).count();
@@ -355,9 +357,9 @@ impl Room {
         })
     }
 
-    /// Starts the process of a node on this machine.
+    /// Starts node `number` in this process.
     fn start_here(&mut self, number: u32) {
-        // The same settings were read before.
+        // This cannot fail: `Room::new` has validated the same settings.
         let Ok(mut node) = Relayed::new(&self.setup, number, clock::luck()) else { return };
         node.start(self.clock.now(), self.door(number));
         self.seats[number as usize - 1].road = Road::Here(node.into());
@@ -395,7 +397,8 @@ impl Room {
         Ok(())
     }
 
-    /// Phones do it themselves, and say so.
+    /// Applies `order` to the selected nodes that are up (`running`) or down. A phone carries it out itself, and
+    /// reports back.
     fn order(&mut self, nodes: &Selection, running: bool, order: &str) -> Result<(), String> {
         for node in self.select(nodes, Some(running))? {
             let (number, now) = (node.number(), self.clock.now());

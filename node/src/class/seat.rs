@@ -1,4 +1,4 @@
-//! One place in the room: a phone, or a node on this machine.
+//! One participant in a class: a phone, or a node that runs in this process.
 
 use crate::http::ServerEvent;
 use gossip_workshop::host::Times;
@@ -10,19 +10,20 @@ use std::panic::{AssertUnwindSafe, catch_unwind};
 use tokio::sync::mpsc::Sender;
 use tokio::sync::mpsc::error::TrySendError;
 
-/// Bytes that a phone may say in a second, and at once. A member of a class of thirty says a few hundred.
+/// The rate limit for a phone, in bytes per second, with bursts of up to `BURST` bytes. A node in a class of 30 sends a
+/// few hundred bytes per second.
 const BYTES: f64 = 50_000.0;
 const BURST: f64 = 1_000_000.0;
-/// What a line costs beside its length, be it empty.
+/// The bytes charged against the rate limit for each line, in addition to its length.
 const LINE: f64 = 100.0;
-/// Letters of a name.
+/// The maximum length of a participant's name, in characters.
 const LONGEST_NAME: usize = 20;
 
 pub enum Road {
-    /// Nobody listens.
+    /// The participant is not connected.
     None,
     Phone(Sender<ServerEvent>),
-    /// It runs here.
+    /// The node runs in this process.
     Here(Box<Relayed>),
 }
 
@@ -30,16 +31,16 @@ pub struct Seat {
     pub key: String,
     pub from: IpAddr,
     pub road: Road,
-    /// Whether its process runs, as far as anybody can tell.
+    /// Whether the participant's node is running, as far as the relay knows.
     pub is_up: bool,
     pub name: String,
-    /// Whether it may give itself one.
+    /// Whether the participant may set a name. False once the teacher has removed it.
     pub may_be_named: bool,
-    /// What it believes of the others, in the words of a recording.
+    /// This node's view of each other node, such as `alive` or `dead`.
     pub believes: BTreeMap<u32, String>,
-    /// What it may still say, and when that was counted.
+    /// The bytes left under the rate limit, and when that was computed, in microseconds.
     budget: (f64, u64),
-    /// What it was told last of what others believe of it.
+    /// The last status update sent to the phone: how many nodes see it as alive, dead and so on.
     regard: Value,
 }
 
@@ -65,11 +66,11 @@ impl Seat {
         self.regard = Value::Null;
     }
 
-    /// Hands it a line; whoever does not read loses it.
+    /// Delivers a line to this participant. Drops it if the phone's queue is full or the participant is not connected.
     pub fn hear(&mut self, now: Times, line: &str) {
         match &mut self.road {
             Road::Phone(phone) => _ = phone.try_send(ServerEvent::message(line)),
-            // What a stranger has made up may break it down: then it is as dead as a phone would be.
+            // Untrusted input may make the node panic. Treat that as a crash of this node alone.
             Road::Here(node) if self.is_up => {
                 self.is_up = catch_unwind(AssertUnwindSafe(|| node.hear(now, line))).is_ok();
             }
@@ -77,14 +78,14 @@ impl Seat {
         }
     }
 
-    /// Lets a node on this machine look at the time, if it wants to.
+    /// Runs a local node's timers, if any are due.
     pub fn hear_time(&mut self, now: Times) {
         if matches!(&self.road, Road::Here(node) if node.due().is_some_and(|due| due <= now.steady.micros())) {
             self.hear(now, "");
         }
     }
 
-    /// Whether it may say one more line.
+    /// Charges `line` against the rate limit. Returns whether it is allowed.
     pub fn may_say(&mut self, now: Times, line: &str) -> bool {
         let (left, counted) = self.budget;
         let (now, price) = (now.steady.micros(), LINE + line.len() as f64);
@@ -94,14 +95,14 @@ impl Seat {
         may
     }
 
-    /// Takes a name that it gives itself.
+    /// Sets the participant's name, if allowed. Removes control characters and truncates it.
     pub fn call(&mut self, name: &str) {
         if self.may_be_named {
             self.name = name.trim().chars().filter(|sign| !sign.is_control()).take(LONGEST_NAME).collect();
         }
     }
 
-    /// Notes what it has told of its beliefs.
+    /// Updates `believes` from the status changes in a reported event.
     pub fn note(&mut self, deed: &str) {
         for (belief, about) in deed.split(' ').filter_map(|word| word.split_once(':')) {
             let subject = about.split(':').next().and_then(|number| number.parse().ok());
@@ -112,7 +113,8 @@ impl Seat {
         }
     }
 
-    /// Tells a phone what the others believe of it, if that is new; else nothing, by which one learns whether it is there.
+    /// Sends a phone its status as the other nodes see it. If that is unchanged, sends an empty line, which detects a
+    /// disconnect.
     pub fn regard(&mut self, believed: Value) {
         let Road::Phone(phone) = &self.road else { return };
         let line = if believed == self.regard { String::new() } else { believed.to_string() };

@@ -18,7 +18,7 @@ pub fn check(host: &str, origin: Option<&str>, allow_null_origin: bool) -> Resul
     }
 }
 
-/// A host without its port.
+/// Returns `host` without its port or IPv6 brackets.
 fn name_of(host: &str) -> &str {
     match host.strip_prefix('[') {
         Some(rest) => rest.split(']').next().unwrap_or(""),

@@ -75,7 +75,7 @@ async fn send(address: SocketAddr, request: Builder, body: Vec<u8>) -> io::Resul
 
 async fn exchange(stream: TcpStream, request: Request<Full<Bytes>>) -> io::Result<Bytes> {
     let (mut sender, connection) = http1::handshake(TokioIo::new(stream)).await.map_err(io::Error::other)?;
-    // Dropping the set closes the connection, including after a timeout.
+    // Dropping the `JoinSet` aborts the task and closes the connection, including after a timeout.
     let mut tasks = JoinSet::new();
     tasks.spawn(connection);
     let response = sender.send_request(request).await.map_err(io::Error::other)?;

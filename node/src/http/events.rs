@@ -45,7 +45,7 @@ pub async fn forward(mut events: Receiver<ServerEvent>, mut client: impl AsyncWr
     }
 }
 
-/// Consecutive unnamed lines become one event, so that the page handles them together.
+/// Encodes events for the stream. Consecutive unnamed lines become one event, so that the page handles them together.
 fn encode(events: &[ServerEvent]) -> String {
     let mut text = String::new();
     for group in events.chunk_by(|a, b| a.name.is_none() && b.name.is_none()) {

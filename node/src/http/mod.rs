@@ -14,14 +14,15 @@ use hyper::body::Bytes;
 use tokio::runtime::{Builder, Handle};
 use tokio::sync::mpsc::Receiver;
 
-/// Applies to requests and responses. A full state exchange in a large cluster takes a few hundred kilobytes.
+/// The maximum size of a request or response body. A full state exchange in a large cluster takes a few hundred
+/// kilobytes.
 const MAX_BODY_BYTES: usize = 1 << 20;
-/// Asks a node to add to its state when it learned the latest versions of this writer.
+/// The request header that asks a node to include when it learned the latest versions of the given writer.
 const HISTORY_HEADER: &str = "gossip-history";
 
 /// A complete request that passed the Host and Origin checks.
 pub struct Request {
-    /// `GET` for a `HEAD` request too.
+    /// The HTTP method. `HEAD` is reported as `GET`.
     pub method: String,
     pub path: String,
     pub query: String,

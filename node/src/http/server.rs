@@ -21,9 +21,9 @@ use tokio::sync::{Semaphore, SemaphorePermit};
 use tokio::time::{Instant, sleep, timeout, timeout_at};
 use tokio_io_timeout::TimeoutWriter;
 
-/// Includes event streams.
+/// The maximum number of open connections, including event streams.
 const MAX_CONNECTIONS: usize = 512;
-/// How many connections over the limit are told so at a time. The rest wait in the system's backlog.
+/// How many connections over the limit can be getting a 503 response at once. The rest wait in the listen backlog.
 const MAX_REJECTIONS: usize = 16;
 const MAX_HEAD_BYTES: usize = 16 << 10;
 /// To bound memory, only [`MAX_LARGE_BODIES`] bodies over this size are read at a time.
@@ -32,7 +32,7 @@ const MAX_LARGE_BODIES: usize = 2;
 /// How long a client may take to send its whole request, and how long it may block the response.
 const REQUEST_TIMEOUT: Duration = Duration::from_secs(5);
 const DISCARD_TIMEOUT: Duration = Duration::from_secs(1);
-/// An accept that failed for lack of file descriptors would fail again immediately.
+/// How long to wait after a failed accept. Without free file descriptors, an immediate retry would fail again.
 const ACCEPT_RETRY_DELAY: Duration = Duration::from_millis(100);
 const METHODS: &str = "GET, HEAD, POST, OPTIONS";
 
@@ -109,7 +109,7 @@ where
         let _ = socket.shutdown().await;
     }
 
-    /// If the response begins an event stream, stores the events that are to follow in `subscription`.
+    /// Builds the response to a request. If it begins an event stream, stores the stream's receiver in `subscription`.
     async fn respond(
         &self,
         request: hyper::Request<Incoming>,

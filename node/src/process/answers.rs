@@ -1,4 +1,4 @@
-//! What a node answers people and programs.
+//! A node's responses to HTTP requests.
 
 use super::foreign::{self, States};
 use super::{MOST_UNREAD, Process, VERSION};
@@ -24,7 +24,7 @@ impl Process {
             Question::Leave => self.leave(),
             Question::Gossip(body, from) => self.gossip(&body, from).unwrap_or_else(|error| Answer::refuse(400, error)),
             Question::Letter(letter) => {
-                // Streams come from any port: only the number says who it is.
+                // A TCP connection comes from an arbitrary port, so only the ID in the header identifies the sender.
                 if let Ok((head, body)) = self.open(&letter) {
                     self.take_in(head.from, head.sent, body);
                 }
@@ -39,9 +39,10 @@ impl Process {
         })
     }
 
-    /// What the workshop's own node answers, and a little more.
+    /// Returns the body of `GET /state`: the fields of the original workshop's node, plus `protocol`, `beliefs` and
+    /// `facts`.
     fn state(&self) -> serde_json::Value {
-        // Who has not begun believes nothing.
+        // Until the protocol has started, every peer's status is unknown.
         let belief = |node: &u32| if self.has_begun { self.node.belief(NodeId::new(*node)) } else { Belief::Unknown };
         let of = |node: &u32| report::belief_word(belief(node));
         let beliefs: BTreeMap<_, _> = self.book.all().keys().map(|node| (node, of(node))).collect();
@@ -50,7 +51,7 @@ impl Process {
         json!({ "node_id": self.me, "states": self.states(), "protocol": protocol, "beliefs": beliefs, "facts": facts })
     }
 
-    /// The newest version of each writer; its own is there from the start.
+    /// Returns the latest version of each known writer, or 0 if it has not written. This node is always included.
     pub(super) fn states(&self) -> States {
         let known = self.node.view().known.into_iter().map(|known| (known.origin.number(), known.version));
         foreign::latest(self.writers.iter().map(|writer| (*writer, 0)).chain(known))
@@ -64,7 +65,7 @@ impl Process {
         }
     }
 
-    /// What a page needs to know before the first line.
+    /// Returns the `hello` event, which describes this node to a page at the start of an event stream.
     fn hello(&self) -> serde_json::Value {
         let info = self.entry.info;
         let addresses: BTreeMap<_, _> = self.book.all().iter().map(|(node, at)| (node, at.to_string())).collect();

@@ -44,7 +44,7 @@ impl Process {
         }
         let (before, now, protocol) = (self.node.copy(), self.clock.now(), self.entry.info.name);
         let effect = self.try_to(|node| node.listen(now, sender, updates.to_vec()));
-        // A program with its own message format should survive a neighbor that does not use it.
+        // A program with its own message format may fail on JSON gossip. Roll it back instead of crashing the node.
         if let Some(Wish::Fault(error)) = self.node.copy().wishes().iter().find(|wish| matches!(wish, Wish::Fault(_))) {
             self.node = before;
             return Err(format!("The program's on_message failed on a message of the form {{\"x1\": 3}}: {error}"));
@@ -66,7 +66,7 @@ impl Process {
         }
     }
 
-    /// Learns from another node's table which writers exist, and which version of this node it has.
+    /// Learns from another node's table which writers exist, and which of this node's writes it has.
     pub(super) fn observe_states(&mut self, holder: NodeId, states: &States) {
         self.writers.extend(states.range(1..=self.nodes).map(|(writer, _)| *writer));
         let version = states.get(&self.me.number()).copied().unwrap_or(0);
@@ -77,7 +77,8 @@ impl Process {
         }
     }
 
-    /// Whether a node has no other way to speak than JSON.
+    /// Returns whether JSON gossip may be attributed to `node`: it must be a foreign neighbor, or not in the address
+    /// book.
     fn may_speak(&self, node: u32) -> bool {
         let is_other = (1..=self.nodes).contains(&node) && node != self.me.number();
         is_other && (self.neighbors.is_foreign(node) || !self.book.all().contains_key(&node))
@@ -90,7 +91,7 @@ impl Process {
         NodeId::new(self.book.all().keys().copied().find(is_live_foreign).unwrap_or(other))
     }
 
-    /// Tells who watches what a node knows that can't tell it itself.
+    /// Reports a foreign node's versions on this node's event stream, since a foreign node has no stream of its own.
     pub(super) fn speak_for(&mut self, node: u32, states: &States) {
         let word = |update: Update| {
             let word = if update.subject.number() == node { "wrote" } else { "learned" };
@@ -136,7 +137,7 @@ pub fn encode(updates: &[Update]) -> Vec<u8> {
     json!(latest(written.map(|update| (update.subject.number(), update.version)))).to_string().into()
 }
 
-/// Keeps the highest version of each writer. A writer has several if the protocol stores more than one key.
+/// Returns the highest version of each writer. A writer has several if the protocol stores more than one key.
 pub fn latest(versions: impl Iterator<Item = (u32, u32)>) -> States {
     let mut states = States::new();
     for (writer, version) in versions {

@@ -1,4 +1,5 @@
-//! One node with its sockets. Threads read; the node itself lives in the main thread, which sleeps until a timer, a letter or a question.
+//! One real node and its sockets. Background threads do the reading. The protocol runs on the main thread, which sleeps
+//! until a timer is due or a message or HTTP request arrives.
 
 mod answers;
 mod foreign;
@@ -31,26 +32,28 @@ use std::thread;
 use std::time::Duration;
 use writes::{History, Writes};
 
-/// What does not fit into one packet of an Ethernet goes by stream: a datagram in pieces is lost with any of them.
+/// The largest UDP payload that fits in one Ethernet frame. Longer messages go over HTTP, because losing one fragment
+/// would lose the whole datagram.
 const LONGEST_DATAGRAM: usize = 1_472;
-/// A stream that opens this soon after the start also gets the events that it has missed.
+/// An event stream that opens within this many microseconds of the start also gets the events that it missed.
 const STARTUP_MICROS: u64 = 2_000_000;
 const MAX_STARTUP_EVENTS: usize = 256;
-/// More letters than this do not wait to be read: as from a socket's own queue, what comes then is lost.
+/// The maximum number of received datagrams waiting for the main thread. Further ones are dropped, as by a full socket
+/// buffer.
 const MOST_WAITING: usize = 10_000;
-/// Who watches and does not read is let go after so many lines.
+/// The maximum number of lines queued for an event stream. A client that falls further behind is disconnected.
 const MOST_UNREAD: usize = 10_000;
-/// Grows when a page would misunderstand what a node tells.
+/// The version of the event stream format. Increment it for any change that an older page would misread.
 const VERSION: u32 = 1;
 
 enum Event {
     Letter(SocketAddr, Vec<u8>),
-    /// Nothing listens at this node.
+    /// The given node refused a connection.
     Refused(NodeId),
     Asked(Asked),
     /// A poll of this neighbor has finished.
     Polled(u32, std::io::Result<Snapshot>),
-    /// What a node knows that speaks no more than JSON.
+    /// A foreign node has replied to JSON gossip with its versions.
     Knows(u32, States),
 }
 
@@ -84,7 +87,7 @@ pub fn run(args: &NodeArgs) -> Result<(), String> {
 fn read(socket: &UdpSocket, letters: &Sender<Event>, waiting: &AtomicUsize) {
     let mut letter = vec![0; 1 << 16];
     loop {
-        // Some systems report here that an earlier letter found nobody: that is no reason to stop.
+        // Some systems report here that an earlier datagram was undeliverable. Keep reading.
         let Ok((length, from)) = socket.recv_from(&mut letter) else { continue };
         if waiting.load(Ordering::Relaxed) >= MOST_WAITING {
             continue;
@@ -98,25 +101,25 @@ fn read(socket: &UdpSocket, letters: &Sender<Event>, waiting: &AtomicUsize) {
 
 struct Process {
     me: NodeId,
-    /// How many nodes there can be.
+    /// The highest node ID allowed.
     nodes: u32,
     entry: Entry,
     node: Box<dyn Member>,
     book: Book,
     socket: UdpSocket,
     clock: Clock,
-    /// What the network does to messages, if it was told to be worse than it is.
+    /// Adds the configured loss and latency to outgoing messages.
     network: Network,
     luck: u64,
-    /// When the last message was sent: the next one has a later time.
+    /// The last timestamp issued, in microseconds since 1970. The next one must be greater.
     last_sent: u64,
     letters: u64,
-    /// How many have come and were not read yet.
+    /// The number of received datagrams that the main thread has not handled yet.
     waiting: Arc<AtomicUsize>,
-    /// Messages that are to take longer, by when they leave.
+    /// Messages delayed by the configured latency, by departure time and sequence number.
     held: BTreeMap<(u64, u64), (NodeId, Vec<u8>, bool)>,
     watchers: Vec<tokio::sync::mpsc::Sender<ServerEvent>>,
-    /// Its first events. A restarted node may catch up before a page has reconnected.
+    /// The process's first events, kept because a restarted node may catch up before a page has reconnected.
     startup_events: Vec<String>,
     neighbors: Neighbors,
     /// The nodes known to exist. The state lists them with version 0 until they write.
@@ -127,13 +130,13 @@ struct Process {
     has_had_contact: bool,
     /// Whether the message being handled came without a sender.
     is_sender_unknown: bool,
-    /// Who speaks, but not our language.
+    /// The addresses that have sent invalid datagrams. Each is logged only once.
     strangers: BTreeSet<SocketAddr>,
     events: Sender<Event>,
     client: Client,
-    /// Who wanted something before the node had started.
+    /// HTTP requests that arrived before the protocol started, and are answered once it has.
     early: Vec<Asked>,
-    /// Whether it was started together with its neighbours, which can't all answer yet.
+    /// Whether `gossip-node up` started this node, in which case some neighbors may not be running yet.
     is_attached: bool,
     has_begun: bool,
     is_over: bool,
@@ -186,7 +189,7 @@ impl Process {
         })
     }
 
-    /// The others have answered, or do not.
+    /// Starts the protocol, once the first round of neighbor polls has finished or timed out.
     fn begin(&mut self) {
         let neighbors: Vec<u32> = self.book.all().keys().copied().collect();
         say!("Node {} is listening at http://{} (neighbors: {}).", self.me, self.address(), list(&neighbors));
@@ -214,7 +217,7 @@ impl Process {
             return self.early.push((question, reply));
         }
         let answer = self.answer(question);
-        // Whoever has hung up needs no answer.
+        // Sending fails only if the client has disconnected.
         let _ = reply.send(answer);
     }
 
@@ -248,13 +251,13 @@ impl Process {
             self.recover_writes();
             self.post_held();
         }
-        // What was said last is still to reach those who watch.
+        // Close the event streams, and give them time to deliver their last events.
         self.watchers.clear();
         thread::sleep(Duration::from_millis(50));
         self.crash.take().map_or(Ok(()), Err)
     }
 
-    /// How long there is nothing to do.
+    /// Returns the time until the next timer, delayed message or poll is due.
     fn rest(&self) -> Duration {
         let held = self.held.first_key_value().map(|((at, _), _)| *at);
         let next = [self.node.due(), held].into_iter().flatten().fold(self.neighbors.next_poll, u64::min);
@@ -273,7 +276,7 @@ impl Process {
         }
     }
 
-    /// Head and body of a letter, or why it has none for us.
+    /// Splits a message into its header and body. Returns the reason if this node must ignore it.
     fn open<'a>(&self, letter: &'a [u8]) -> Result<(Head, &'a [u8]), String> {
         let read = letter::open(letter, self.entry.info.name);
         let (head, body) = read.ok_or("the sender uses a different protocol or version")?;
@@ -292,14 +295,15 @@ impl Process {
         }
     }
 
-    /// Tells what a message has done, and does what the node wants after that.
+    /// Reports a received message and its effects, and then carries out the protocol's outputs.
     fn heard(&mut self, from: u32, sent: u64, effect: Effectiveness) {
         let (notes, wishes) = sorted(self.node.wishes());
         self.tell(self.clock.now().wall.micros(), &notes, Some(report::hears(from, sent, effect, &notes)));
         wishes.into_iter().for_each(|wish| self.grant(wish));
     }
 
-    /// Lets the node take what a stranger may have made up. If it breaks down all the same, nothing has happened.
+    /// Runs `act`, which handles untrusted input. If it panics, restores the protocol's previous state and returns
+    /// `None`.
     fn try_to<Done>(&mut self, act: impl FnOnce(&mut dyn Member) -> Option<Done>) -> Option<Done> {
         let before = self.node.copy();
         catch_unwind(AssertUnwindSafe(|| act(&mut *self.node))).unwrap_or_else(|_| {
@@ -308,7 +312,7 @@ impl Process {
         })
     }
 
-    /// Does what the node wants, and tells who watches what it did. The answer is what it said, if anything.
+    /// Carries out the protocol's pending outputs and reports its events. Returns those events.
     fn carry_out(&mut self) -> Vec<Note> {
         let (notes, wishes) = sorted(self.node.wishes());
         self.tell(self.clock.now().wall.micros(), &notes, report::does(&notes));
@@ -333,7 +337,8 @@ impl Process {
         }
     }
 
-    /// A time that no other message has: it is also the message's name.
+    /// Returns the current time in microseconds since 1970, adjusted to be unique, because it also identifies a
+    /// message.
     fn stamp(&mut self) -> u64 {
         self.last_sent = self.clock.now().wall.micros().max(self.last_sent + 1);
         self.last_sent
@@ -376,7 +381,7 @@ impl Process {
         let Some(at) = self.book.find(to.number()) else { return };
         // A UDP socket cannot reach the other IP version, but HTTP can.
         if !by_stream && self.book.is_same_family(at) {
-            // A datagram that can't leave is lost, as many are.
+            // Treat a send error as packet loss.
             let _ = self.socket.send_to(&letter, at);
             return;
         }
@@ -387,12 +392,12 @@ impl Process {
                 Ok(body) => foreign::read_reply(&body).map(|states| Event::Knows(to.number(), states)),
                 Err(error) => (by_stream && error.kind() == ErrorKind::ConnectionRefused).then_some(Event::Refused(to)),
             };
-            // A node that has ended in the meantime need not know.
+            // Sending fails only if the main loop has ended.
             event.into_iter().for_each(|event| _ = events.send(event));
         });
     }
 
-    /// Prints what is new here, and tells who watches what was done at this moment.
+    /// Prints new updates and status changes, and sends the line `deed` to the event streams with the timestamp `at`.
     fn tell(&mut self, at: u64, notes: &[Note], deed: Option<String>) {
         for note in notes {
             match note {
@@ -434,7 +439,7 @@ impl Process {
     }
 }
 
-/// What watchers want to know, and what is to be done.
+/// Splits the protocol's outputs into events to report and actions to carry out.
 fn sorted(wishes: Vec<Wish>) -> (Vec<Note>, Vec<Wish>) {
     let mut notes = Vec::new();
     let rest = wishes.into_iter().filter_map(|wish| match wish {

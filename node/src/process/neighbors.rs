@@ -12,7 +12,7 @@ use std::net::SocketAddr;
 
 /// Foreign neighbors are polled at this interval, in microseconds.
 const POLL_INTERVAL: u64 = 1_000_000;
-/// Every third poll also covers the neighbors that are not responding, and one of the others in turn.
+/// Every third round also polls the neighbors that are not responding, and one of the other neighbors in turn.
 const SLOW_POLL_EVERY: usize = 3;
 /// A foreign neighbor is down after this many failed polls in a row, or as soon as it refuses a connection.
 const MAX_FAILURES: u32 = 2;
@@ -49,7 +49,7 @@ struct Neighbor {
 #[derive(Default)]
 struct Foreign {
     states: States,
-    /// The entries with version 0 that it was last sent.
+    /// The version 0 entries that were last sent to this neighbor.
     introduced: States,
 }
 
@@ -57,7 +57,7 @@ struct Foreign {
 pub struct Neighbors {
     all: BTreeMap<u32, Neighbor>,
     rounds: usize,
-    /// In microseconds of the steady clock.
+    /// When the next round of polls is due, in microseconds of the steady clock.
     pub next_poll: u64,
 }
 

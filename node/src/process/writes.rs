@@ -7,7 +7,7 @@
 //!   writes 1, 2, 3 ── restart ── writes 1 ── a neighbor reports 3 ── republishes its 1 as 4 ── writes 5
 //! ```
 //!
-//! A version that both processes used is told apart by when the neighbor learned it: see [`History`].
+//! If both processes used the same version, the time at which a neighbor learned it tells them apart. See [`History`].
 
 use super::Process;
 use crate::http::Answer;
@@ -31,7 +31,7 @@ impl History {
         versions.push_back((update.version, now));
     }
 
-    /// Returns each version with its age, which another machine can use without a synchronized clock.
+    /// Returns the recent versions of `writer`, each with its age in microseconds. Ages need no synchronized clocks.
     pub fn ages(&self, writer: u32, now: u64) -> Vec<(u32, u64)> {
         self.0.get(&writer).into_iter().flatten().map(|(version, learned)| (*version, now - learned)).collect()
     }
@@ -40,7 +40,7 @@ impl History {
 /// Counts this node's writes.
 #[derive(Default)]
 pub struct Writes {
-    /// The version that this process's writes follow.
+    /// The highest version recovered from an earlier process. This process numbers its writes from `base + 1`.
     base: u32,
     /// How many writes this process has acknowledged, and when it made the first.
     count: u32,
@@ -54,7 +54,7 @@ pub struct Writes {
 }
 
 impl Writes {
-    /// Records that `holder` has `version` of this node, which either process may have written.
+    /// Records that `holder` has `version` of this node's data, which this process or an earlier one may have written.
     pub fn observe(&mut self, version: u32, holder: NodeId) {
         if version > self.highest_local {
             self.observe_earlier(version, holder);
@@ -143,7 +143,7 @@ impl Process {
     pub(super) fn repeat_unreplicated_write(&mut self) {
         let Writes { base, count, is_replicated, .. } = self.writes;
         if self.entry.has_members() && base > 0 && count > 0 && !is_replicated {
-            // The protocol has accepted the same order before.
+            // Ignore the result: the protocol has accepted the same command before.
             let _ = self.publish(count);
         }
     }

@@ -1,4 +1,4 @@
-//! Thirty phones in a room, without their glass: each runs its own node, and speaks to the laptop as the page does.
+//! Tests classroom mode with simulated phones. Each runs its own node, and talks to the server as the page does.
 
 use crate::cluster::until;
 use crate::ports::free_ports;
@@ -18,11 +18,11 @@ use std::time::Duration;
 
 const PHONES: usize = 30;
 
-/// The laptop.
+/// A running `gossip-node class` server.
 struct Class {
     process: Child,
     port: u16,
-    /// The secret parts of the links.
+    /// The secret token in the phones' URL. `projector` is the one in the projector's URL.
     phone: String,
     projector: String,
 }
@@ -69,13 +69,13 @@ fn ask(port: u16, method: &str, path: &str, body: &str) -> Option<String> {
     Some(answer)
 }
 
-/// A phone as its owner sees it.
+/// A handle to a simulated phone.
 struct Phone {
-    /// Lines as if they came from the relay; “die” turns it off.
+    /// Injects lines as if they came from the relay. `die` stops the phone's node.
     orders: Sender<String>,
-    /// What the others believe of it.
+    /// The latest status update: how many nodes see this phone as alive, dead and so on.
     regard: Arc<Mutex<Value>>,
-    /// Whether it has heard any news.
+    /// Whether the phone's node has any update.
     has_news: Arc<AtomicBool>,
 }
 
@@ -104,7 +104,7 @@ impl Phone {
     }
 }
 
-/// What the page does, until it dies.
+/// Runs a phone's node as the page would, until `lines` is closed.
 fn live(lines: &Receiver<String>, regard: &Mutex<Value>, has_news: &AtomicBool, say: &dyn Fn(&str)) {
     let begun = std::time::Instant::now();
     let now = || {
@@ -147,15 +147,15 @@ fn live(lines: &Receiver<String>, regard: &Mutex<Value>, has_news: &AtomicBool, 
 fn thirty_phones_find_out_who_dies() {
     let class = Class::start(&["--set", "probe-timeout=900ms"]);
     let phones: Vec<Phone> = (1..=PHONES).map(|number| Phone::open(&class, number)).collect();
-    // The laptop is a node, too.
+    // The server runs a node too, so each phone has `PHONES` peers.
     let all = PHONES as u64;
-    // One phone at a time, because on a busy machine some phone may always be under suspicion.
+    // Check one phone at a time, because on a busy machine some phone may always be under suspicion.
     for phone in &phones {
         until("all know each other", || (phone.believed("alive") == all).then_some(()));
     }
     phones[6].orders.send("die".into()).expect("a phone");
     until("all others take it for dead", || (phones[6].believed("dead") == all).then_some(()));
-    // Who was slow for a moment says that it lives.
+    // A phone that was briefly suspected refutes the suspicion.
     for (_, phone) in phones.iter().enumerate().filter(|(index, _)| *index != 6) {
         until("nobody else is", || (phone.believed("alive") == all - 1).then_some(()));
     }

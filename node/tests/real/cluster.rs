@@ -1,4 +1,4 @@
-//! Real processes, and what `curl` would ask them.
+//! Test helpers that start real node processes and send them HTTP requests.
 
 use crate::ports::free_ports;
 use serde_json::Value;
@@ -8,7 +8,7 @@ use std::process::{Child, Command, Stdio};
 use std::thread::sleep;
 use std::time::{Duration, Instant};
 
-/// Some nodes with ports in a row. They end with the test.
+/// Node processes on consecutive ports. Dropping the cluster kills them.
 pub struct Cluster {
     pub first_port: u16,
     nodes: Vec<Option<Child>>,
@@ -16,7 +16,7 @@ pub struct Cluster {
 }
 
 impl Cluster {
-    /// Starts node after node, each with these flags besides its own.
+    /// Starts `count` nodes one after another, each with the extra `flags`.
     pub fn start(count: u16, flags: &[&str]) -> Self {
         let mut cluster = Self::stopped(count, flags);
         (1..=count).for_each(|node| cluster.restart(node));
@@ -33,7 +33,7 @@ impl Cluster {
         self.first_port + node - 1
     }
 
-    /// As in the workshop: `gossip-node --port 7001 --id 1 --neighbors 7002,7003,7004`.
+    /// Starts or restarts `node`, as in `gossip-node --port 7001 --id 1 --neighbors 7002,7003,7004`.
     pub fn restart(&mut self, node: u16) {
         let others = (1..=self.nodes.len() as u16).filter(|other| *other != node);
         let neighbors = others.map(|other| self.port(other).to_string()).collect::<Vec<_>>().join(",");
@@ -45,7 +45,7 @@ impl Cluster {
 
     /// Runs any program as a node, and waits until it responds.
     pub fn spawn(&mut self, node: u16, command: &mut Command) {
-        // Who has left may still be about to end, and has the port until then.
+        // A node that has left may still be exiting, and holds its port until then.
         let place = &mut self.nodes[usize::from(node) - 1];
         place.iter_mut().for_each(|process| _ = process.wait().expect("it has ended"));
         *place = Some(command.stdout(Stdio::null()).spawn().expect("a process"));
@@ -61,14 +61,14 @@ impl Cluster {
         assert!(Command::new("sh").args(["-c", &format!("kill -{signal} {process}")]).status().unwrap().success());
     }
 
-    /// `kill -9`.
+    /// Kills the node's process, as `kill -9` does.
     pub fn kill(&mut self, node: u16) {
         let mut process = self.nodes[usize::from(node) - 1].take().expect("a running node");
         process.kill().expect("it ends");
         process.wait().expect("it has ended");
     }
 
-    /// What a node answers; nothing, if nobody listens there.
+    /// Sends a request without a body. Returns the JSON response, or `None` if the node does not respond with JSON.
     pub fn ask(&self, node: u16, method: &str, path: &str) -> Option<Value> {
         self.send(node, method, path, "")
     }
@@ -87,7 +87,7 @@ impl Cluster {
         serde_json::from_str(answer.split_once("\r\n\r\n")?.1).ok()
     }
 
-    /// Which version of `writer`'s a node has.
+    /// Returns the latest version from `writer` that `node` has.
     pub fn version(&self, node: u16, writer: u16) -> Option<u64> {
         self.ask(node, "GET", "/")?["states"][writer.to_string()].as_u64()
     }
@@ -102,7 +102,7 @@ impl Drop for Cluster {
     }
 }
 
-/// Waits for something that must come; a machine may have much else to do.
+/// Polls `look` until it returns a value. Panics after a minute, which allows for a busy machine.
 #[track_caller]
 pub fn until<T>(what: &str, mut look: impl FnMut() -> Option<T>) -> T {
     let begun = Instant::now();

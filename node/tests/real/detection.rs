@@ -1,4 +1,4 @@
-//! How long it takes until all know of a `kill -9`: over real sockets as long as the simulation says.
+//! Checks that real nodes detect a `kill -9` in about the time that the simulation predicts.
 
 use crate::cluster::{Cluster, until};
 use gossip_workshop::lab::{self, Plan, Until};
@@ -8,12 +8,12 @@ use gossip_workshop::settings::Setup;
 use std::time::Instant;
 
 const NODES: u16 = 5;
-/// Twice as fast as a LAN's defaults.
+/// SWIM's probe timing, twice as fast as the LAN defaults.
 const KNOBS: [(&str, &str); 2] = [("probe-interval", "500ms"), ("probe-timeout", "250ms")];
-/// A real process handles its timers a little late.
+/// The tolerance in seconds, because a real process handles its timers a little late.
 const SLACK: f64 = 0.25;
 
-/// The shortest and the longest that it takes in this many runs, in seconds.
+/// Returns the shortest and longest detection time over `runs` simulated runs, in seconds.
 fn simulated(runs: u32) -> (f64, f64) {
     let knobs = KNOBS.iter().chain(&[("latency", "0ms")]).map(|(name, value)| (name.to_string(), value.to_string()));
     let (nodes, seed) = (NODES.to_string(), "1".to_string());

@@ -1,4 +1,4 @@
-//! The workshop's exercise with the workshop's commands, and what a simulator never meets.
+//! Runs the workshop's exercise on real nodes, and covers cases that the simulator never meets, such as a busy port.
 
 use crate::cluster::{Cluster, until};
 use crate::ports::free_ports;
@@ -7,7 +7,7 @@ use std::io::Write;
 use std::net::{Ipv4Addr, TcpListener};
 use std::process::{Command, Stdio};
 
-/// Gossip ten times as fast as usual: a test has no second to lose.
+/// Flags that make gossip ten times as fast as the default, to keep the tests short.
 const QUICK: &[&str] = &["--set", "interval=100ms"];
 
 #[test]
@@ -27,7 +27,7 @@ fn update_kill_and_restart() {
     all_have(&cluster, &[1, 2, 4], 2);
     cluster.restart(3);
     all_have(&cluster, &[3], 2);
-    // The writer itself forgets with its process. What it writes next must still be newer than all that `curl` was promised.
+    // A restarted writer has lost its counter. Its next write must still be newer than all that it has acknowledged.
     cluster.kill(1);
     cluster.restart(1);
     update(&cluster, 3);
@@ -76,7 +76,7 @@ fn nodes_start_together_or_not_at_all() {
     up.args(["up", "2", "--port", &first.to_string()]);
     up.stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::piped());
     let mut up = up.spawn().expect("a process");
-    // If node 1 has started all the same, this ends it, and so the test.
+    // If node 1 has started anyway, entering its ID kills it, so that the test does not hang.
     let _ = up.stdin.take().expect("its input").write_all(b"1\n");
     let ended = up.wait_with_output().expect("it has ended");
     let complaint = String::from_utf8_lossy(&ended.stderr);

@@ -1,4 +1,4 @@
-//! The HTTP server: what curl expects of it, and its limits.
+//! Tests the HTTP server's compatibility with curl, and its limits.
 
 use crate::cluster::{Cluster, until};
 use std::io::{BufRead, BufReader, Read, Write};

@@ -1,4 +1,4 @@
-//! Real processes: that they do what the workshop's do, and what the simulation says.
+//! Tests that real node processes behave like the original workshop's nodes, and as the simulation predicts.
 
 mod class;
 mod cluster;

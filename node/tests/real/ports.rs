@@ -20,8 +20,8 @@ pub fn free_ports(count: u16) -> u16 {
     firsts.find(|first| !(*first..first + count).any(has_listener)).expect("free ports")
 }
 
-/// Connects instead of binding. A process that another test is starting would inherit a bound socket, and hold the
-/// port until it calls `exec`.
+/// Returns whether anything listens on `port`. Connects instead of binding, because a process that another test is
+/// starting would inherit a bound socket, and hold the port until it calls `exec`.
 fn has_listener(port: u16) -> bool {
     TcpStream::connect_timeout(&(Ipv4Addr::LOCALHOST, port).into(), Duration::from_millis(100)).is_ok()
 }

@@ -2,7 +2,7 @@
 
 use crate::cluster::{Cluster, until};
 
-/// Push-sum is missing because it has no version per writer.
+/// The protocols to test. Push-sum is omitted because it has no version per writer.
 const PROTOCOLS: [&str; 8] = ["rumor", "anti-entropy", "mail", "central", "heartbeat", "swim", "serf", "program"];
 
 fn write(cluster: &Cluster, writer: u16) -> u64 {
@@ -17,7 +17,7 @@ fn check(protocol: &str, writer: u16, before: u64, after: u64) {
         let what = format!("{protocol}, {before} + {after} writes: both nodes have {writer}:{version}");
         until(&what, || [1, 2].iter().all(|node| cluster.version(*node, writer) == Some(version)).then_some(()));
     };
-    // This returns once the neighbor's protocol is running.
+    // Wait until the neighbor's protocol is running: a write returns only then.
     write(&cluster, neighbor);
     for version in 1..=before {
         assert_eq!(write(&cluster, writer), version, "{protocol}");

@@ -1,4 +1,4 @@
-//! With the same dice and no latency, hosts do to the last bit what the simulator's nodes do.
+//! With the same seed and no latency, nodes run by a `Host` end in exactly the same state as the simulator's nodes.
 
 use gossip_workshop::fingerprint::Fingerprint;
 use gossip_workshop::host::{Host, Times};
@@ -15,11 +15,11 @@ use gossip_workshop::time::Instant;
 use std::collections::VecDeque;
 
 const NODES: u32 = 7;
-/// When node 2 writes something, and when the two are compared.
+/// When node 2 writes. `ENDS` is when the hosts are compared with the simulation.
 const WRITES: Instant = Instant::from_micros(3_000_000);
 const ENDS: Instant = Instant::from_micros(40_000_000);
 
-/// Hosts whose messages arrive at once.
+/// A cluster of hosts with instant message delivery.
 struct World<P: Protocol> {
     hosts: Vec<Host<P>>,
     letters: VecDeque<(NodeId, NodeId, P::Message)>,
@@ -27,7 +27,7 @@ struct World<P: Protocol> {
 }
 
 impl<P: Protocol> World<P> {
-    /// Lets a host act, then all messages arrive in the order in which they were sent.
+    /// Runs `act` on one host, and then delivers all resulting messages in the order sent.
     fn act(&mut self, at: Instant, node: usize, act: impl FnOnce(&mut Host<P>, Times)) {
         let now = Times { wall: at, steady: at };
         act(&mut self.hosts[node], now);
@@ -47,7 +47,7 @@ impl<P: Protocol> World<P> {
         }
     }
 
-    /// Lets all that is due by `until` happen.
+    /// Fires all timers that are due by `until`, in order.
     fn advance(&mut self, until: Instant) {
         let next = |world: &Self| {
             let due = world.hosts.iter().enumerate().filter_map(|(node, host)| Some((host.due()?, node)));
