@@ -1,4 +1,4 @@
-//! The command line. Flags are those of the workshop's own node, and of the lab.
+//! The command line. The flags match those of the original workshop's node and of `gossip-lab`.
 
 use crate::protocols::PROTOCOLS;
 use clap::builder::PossibleValuesParser;
@@ -112,7 +112,7 @@ pub struct ClusterArgs {
 }
 
 impl ClusterArgs {
-    /// The same as flags.
+    /// Returns these options as command-line arguments, omitting the defaults.
     pub fn written(&self) -> Vec<String> {
         let flags = [
             ("--protocol", self.protocol.clone()),
@@ -129,10 +129,10 @@ impl ClusterArgs {
     }
 }
 
-/// The text of a program; none if there is no file.
+/// Reads a program from `file`. Returns an empty string if there is no file, and an error if the file is blank.
 pub fn read_program(file: Option<&Path>) -> Result<String, String> {
     let Some(file) = file else { return Ok(String::new()) };
-    // The engine would run the starter in place of an empty program.
+    // Reject an empty file, because the engine would silently run the starter program instead.
     Some(read_text(file)?).filter(|text| !text.trim().is_empty()).ok_or_else(|| format!("{} is empty.", file.display()))
 }
 
