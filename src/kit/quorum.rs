@@ -1,8 +1,9 @@
-//! Tracks a quorum request for one key: which replicas or fallback nodes to ask, and whether enough have replied.
+//! Tracks a quorum request for one key: which replicas or fallback nodes to ask, and whether enough have replied
+//! (Dynamo 2007, section 4.6).
 //!
 //! ```text
 //!   nodes clockwise from the key     A   B   C   D   E     three replicas, and B is down
-//!   asked                            A       C   D         D is the fallback for B: a sloppy quorum (Dynamo 2007, section 4.6)
+//!   asked                            A       C   D         D is the fallback for B: a sloppy quorum
 //! ```
 
 use crate::names::NodeId;
