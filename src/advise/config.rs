@@ -1,4 +1,4 @@
-//! Runs the reader's three stages, and decides between an answer, a question and a refusal.
+//! Reads configuration files in three stages (parse, unwrap, schema), and returns a [`Config`] or a [`Refusal`].
 
 use super::messages::{self, fill, list};
 use super::parse::Format;
@@ -11,45 +11,45 @@ use crate::text::escape_controls;
 use serde::Serialize;
 use std::collections::BTreeSet;
 
-/// How many of a directory's unread entries a warning names.
+/// The maximum number of skipped directory entries that a warning lists.
 const MAX_SKIPPED_NAMES: usize = 50;
 /// Files that macOS and Windows add to directories. No user put them there, so no warning names them.
 const DESKTOP_FILES: [&str; 3] = [".DS_Store", "Thumbs.db", "desktop.ini"];
-/// How many syntax errors get a warning of their own.
+/// The maximum number of syntax errors that get a warning of their own.
 const MAX_SYNTAX_WARNINGS: usize = 10;
 
 /// A product's configuration.
 #[derive(Clone, Debug)]
 #[non_exhaustive]
 pub struct Config {
-    /// The product, its knobs, what became of each key, and the warnings to show above the answer.
+    /// The product, the resulting settings, the outcome for each key, and the warnings to show above the answer.
     pub reading: Reading,
-    /// What the answer rests on.
+    /// The evidence and assumptions behind the answer.
     pub basis: Basis,
     /// The hash ring, for the products that judge health by one.
     pub ring: Option<Ring>,
-    /// The knobs that the pinned version has no key for.
+    /// The settings that cannot be configured in the product version that the input pins.
     pub(super) locked: BTreeSet<&'static str>,
 }
 
-/// What an answer rests on.
+/// The evidence and assumptions behind a prediction for a cluster.
 #[derive(Clone, Debug, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 #[non_exhaustive]
 pub struct Basis {
     /// The version that is modeled.
     pub version: &'static str,
-    /// What identified the product. Empty if only the user did.
+    /// The evidence in the input that identified the product. Empty if there is none and the user chose the product.
     pub evidence: Vec<String>,
     /// Whether this model was compared with a real cluster of the product.
     pub validated: bool,
-    /// The same as a sentence.
+    /// A sentence for the user that says whether and how the model was validated.
     pub validation: String,
-    /// What the answer assumes or leaves out, a sentence each.
+    /// Notes on the answer's assumptions and omissions, one sentence each.
     pub notes: Vec<&'static str>,
     /// Other products that the same input can be read as.
     pub alternatives: Vec<&'static str>,
-    /// Assignments that give the same answer when read as this product. They hold no names, addresses or secrets.
+    /// `key=value` lines that reproduce this answer for this product. They hold no names, addresses or secrets.
     pub settings: Vec<String>,
     /// Every setting that the answer depends on: those from the input, then the assumed ones.
     pub depends_on: Vec<Dependency>,
@@ -57,7 +57,7 @@ pub struct Basis {
     pub tool: Option<Tool>,
 }
 
-/// Why there is no answer.
+/// An error that explains why the input cannot be analyzed.
 #[derive(Clone, Debug, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 #[non_exhaustive]
@@ -67,7 +67,7 @@ pub struct Refusal {
     pub problem: Problem,
     /// The products that the user can choose from to get an answer.
     pub candidates: Vec<&'static str>,
-    /// Whether gossip is turned off, so that the candidate's answer would be hypothetical.
+    /// Whether the input turns gossip off, so that choosing the candidate gives only a hypothetical answer.
     pub off: bool,
     /// The warnings that the explanation ends with.
     pub remarks: Vec<String>,
@@ -87,7 +87,7 @@ impl Refusal {
         }
     }
 
-    /// The refusal of an input larger than [`MAX_INPUT_BYTES`](super::MAX_INPUT_BYTES).
+    /// Returns the error for an input larger than [`MAX_INPUT_BYTES`](super::MAX_INPUT_BYTES).
     pub fn too_large() -> Self {
         Self::new(messages::TOO_LARGE.to_string(), Vec::new())
     }
@@ -96,7 +96,7 @@ impl Refusal {
 impl Config {
     /// Reads `files` as one configuration, in which later files override earlier ones.
     ///
-    /// Without `product`, refuses unless they identify exactly one supported product, with gossip turned on.
+    /// Without `product`, fails unless the files identify exactly one supported product, with gossip turned on.
     pub fn read(files: &[File], product: Option<&str>) -> Result<Self, Refusal> {
         let (files, skipped) = split_skipped(files);
         let mut result = Self::read_texts(&files, product);
@@ -144,7 +144,7 @@ impl Config {
         Ok(Self { basis, reading: matcher.reading, ring: matcher.ring, locked: matcher.locked })
     }
 
-    /// Refuses a number of `members` with which the input's cluster cannot be created.
+    /// Returns an error if `members` nodes are too few for the Redis replica count that the input sets.
     pub fn check_size(&self, members: u32) -> Result<(), Problem> {
         let replicas = self.replicas().filter(|replicas| replicas.source == Source::File);
         let problem = replicas.and_then(|replicas| schema::size_problem(replicas.value.parse().ok()?, members));
@@ -157,7 +157,7 @@ impl Config {
     }
 }
 
-/// Names the entries of a directory that were not read. Subdirectories come first, and hidden files last.
+/// Builds the warning that lists skipped directory entries. Subdirectories come first, and hidden files last.
 fn skipped_warning(mut names: Vec<&str>) -> Option<String> {
     names.retain(|name| !DESKTOP_FILES.contains(name));
     names.sort_by_key(|name| (name.starts_with('.'), !name.ends_with('/'), *name));
@@ -165,7 +165,8 @@ fn skipped_warning(mut names: Vec<&str>) -> Option<String> {
     (!names.is_empty()).then(|| fill(messages::SKIPPED, &[&list(&names, MAX_SKIPPED_NAMES)]))
 }
 
-/// Returns the outermost tool. MetalLB's resources only add addresses to a speaker whose manifest is in the input.
+/// Returns the outermost deployment tool, if the input is not final. MetalLB's custom resources do not count if the
+/// speaker's manifest is in the input, because they only add addresses.
 fn tool(input: &Input, matcher: &Matcher) -> Option<Tool> {
     let is_rendered = matcher.has("kind=DaemonSet") && matcher.has("METALLB_NODE_NAME");
     input.tools.first().copied().filter(|tool| *tool != Tool::Operator || !is_rendered)
@@ -229,7 +230,7 @@ fn input_warnings(input: &Input, matcher: &Matcher, names_files: bool) -> Vec<St
     warnings
 }
 
-/// Warns about unsupported products in the input, and about a choice that contradicts the evidence.
+/// Returns warnings for unsupported products in the input, and for a `chosen` product that contradicts the evidence.
 fn product_warnings(found: &Identification, chosen: &Signature) -> Vec<String> {
     let mut warnings: Vec<_> = found.candidates.iter().filter_map(unsupported).collect();
     let supported = supported(found);

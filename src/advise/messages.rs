@@ -1,4 +1,5 @@
-//! Every sentence of the reader. `#` is a placeholder, as in the page's translations (`www/words/*/cluster-engine.js`).
+//! The configuration reader's messages. `#` is a placeholder, as in the page's translations
+//! (`www/words/*/cluster-engine.js`).
 
 /// Replaces each `#` in `message` with the next of `values`.
 pub fn fill(message: &str, values: &[&str]) -> String {
@@ -185,7 +186,7 @@ pub const METALLB_BOTH_MODES: &str =
 pub const UNKNOWN_VERSION: &str = "# is not a known version of #, so it may be a vendor’s own number. It was ignored.";
 pub const OLD_VERSION: &str = "The image is older than any modeled version, so the real timing may differ.";
 
-// What an answer covers.
+// Notes on the scope and validation of an answer.
 pub const VALIDATED: &str = "Validated against a real cluster of #.";
 pub const LIBRARY_VALIDATED: &str =
     "Not validated against a real cluster of #; only its gossip library, memberlist, was measured.";

@@ -1,13 +1,13 @@
-//! My cluster: reads a real product's configuration and predicts how that cluster handles a crash.
+//! The "My cluster" feature: reads a real product's configuration and predicts how that cluster handles a crash.
 //!
 //! ```text
 //! files ─ parse ─▶ trees ─ unwrap ─▶ entries ─ schema ─▶ Config ─ Study ─▶ Findings
 //! ```
 //!
 //! [`Config::read`] runs the reader's three stages, and returns a [`Refusal`] rather than guess. A [`Question`] adds
-//! what no file holds: the cluster's size, its network and its pauses. A [`Study`] says which runs to make next and
-//! what they show, using [`Search`] to find the one setting worth changing. The caller makes the runs, so the page and
-//! the command line get the same figures, and `gossip-lab sweep` can repeat them.
+//! the cluster's size, network and pause length, which are not in any file. A [`Study`] plans the simulation runs and
+//! summarizes their results, using [`Search`] to find the one setting worth changing. The caller executes the runs, so
+//! the page and the command line get the same figures, and `gossip-lab sweep` can repeat them.
 
 mod config;
 mod messages;

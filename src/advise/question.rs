@@ -1,4 +1,4 @@
-//! Which runs answer a question about a cluster, and which other values are worth trying.
+//! Builds the simulation runs for a cluster, and lists the setting changes to try.
 
 use super::products::Role;
 use super::reading::{Reading, within};
@@ -10,17 +10,17 @@ use crate::time::Duration;
 use serde::Serialize;
 use std::collections::BTreeMap;
 
-/// Where the members stand, which no file holds.
+/// A network topology for the cluster, such as one rack. Configuration files do not contain this.
 #[derive(Clone, Copy, Debug, Serialize)]
 pub struct Place {
-    /// Its name on the command line and in links.
+    /// The topology's name on the command line and in URLs.
     pub name: &'static str,
-    /// What it sets of the network. Typical round trips: under 1 ms in a rack, 1 to 2 ms between zones of a region, 80 ms across
-    /// the Atlantic.
+    /// The simulator's network settings. Typical round trips are under 1 ms in a rack, 1 to 2 ms between the zones of a
+    /// region, and 80 ms across the Atlantic.
     pub knobs: &'static [(&'static str, &'static str)],
 }
 
-/// From near to far.
+/// The available topologies, from lowest to highest latency.
 pub const PLACES: &[Place] = &[
     Place { name: "rack", knobs: &[("latency", "1ms")] },
     Place {
@@ -33,51 +33,51 @@ pub const PLACES: &[Place] = &[
     },
 ];
 
-/// A question about a cluster.
+/// A cluster to analyze: its configuration, size, network and pause length.
 #[derive(Clone, Debug)]
 pub struct Question<'a> {
-    /// Its configuration.
+    /// The cluster's configuration.
     pub reading: &'a Reading,
-    /// How many members it has.
+    /// The number of members.
     pub members: u32,
-    /// Where they stand.
+    /// The network topology.
     pub place: &'static Place,
-    /// How long a healthy member may stand still.
+    /// How long a healthy member may pause.
     pub pause: Duration,
 }
 
-/// One key with another value.
+/// A proposed new value for one configuration key.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub struct Change {
-    /// As the configuration writes it, else as the product does.
+    /// The key as the input spells it, or else as the product does.
     pub key: String,
-    /// The lab's name.
+    /// The simulator setting that the key maps to.
     pub knob: &'static str,
-    /// The other value, as the lab reads it.
+    /// The new value, in the simulator's syntax.
     pub value: String,
-    /// The same as the product's file has it.
+    /// The new value, in the syntax of the product's configuration.
     pub written: String,
-    /// Whether its users can't set it: the product's code does.
+    /// Whether the product hard-codes this value, so that users cannot change it.
     pub fixed: bool,
-    /// Another knob that has to follow, and its value.
+    /// A second setting that must change along with this one, and its value.
     pub also: Option<(&'static str, String)>,
 }
 
-/// When a member crashes or stands still, where all are in the midst of their rounds from the beginning.
+/// The time of the crash or pause, for protocols that stagger the start of their members and need no warm-up.
 const SOON: Duration = Duration::from_millis(2_370);
-/// The same where rounds have to find their places first.
+/// The time of the crash or pause, for protocols that need to warm up first.
 const LATE: Duration = Duration::from_millis(20_370);
-/// How long nothing happens: twice as long as memberlist waits between two pushes and pulls.
+/// The length of an idle run: twice memberlist's default push/pull interval.
 pub const CALM: Duration = Duration::from_secs(60);
 
 impl Question<'_> {
-    /// A member crashes. These runs may end as soon as all know.
+    /// Returns the setup of a run in which a member crashes. The run may end once all members have detected the crash.
     pub fn crash(&self, change: Option<&Change>) -> Setup {
         self.setup(change, with_update(vec![self.kill()]))
     }
 
-    /// The crash alone, for whoever watches: an update would be what the page speaks of.
+    /// Returns a crash run for viewing in the page. It writes no update, because the page would focus on that instead.
     pub fn watched(&self) -> Setup {
         self.setup(None, vec![self.kill()])
     }
@@ -86,20 +86,21 @@ impl Question<'_> {
         format!("{} kill 1", self.event())
     }
 
-    /// A healthy member stands still for a while. These runs last until [`Question::settled`]. The lab adds an update to runs without
-    /// one, whose bytes would count: here it comes when the run is over.
+    /// Returns the setup of a run in which a healthy member pauses. The run lasts until [`Question::settled`].
+    ///
+    /// The lab adds an update to any run without one, which would add traffic, so this schedules one after the end.
     pub fn pause(&self, change: Option<&Change>) -> Setup {
         let after = self.settled() + Duration::from_secs(1);
         let (event, thaw) = (self.event(), self.event() + self.pause);
         self.setup(change, vec![format!("{event} freeze 1"), format!("{thaw} thaw 1"), format!("{after} inject 1")])
     }
 
-    /// Nothing happens. These runs last for [`CALM`], and show what members send all day.
+    /// Returns the setup of an idle run, which measures background traffic for 60 seconds.
     pub fn calm(&self, change: Option<&Change>) -> Setup {
         self.setup(change, vec![format!("{} inject 1", CALM + Duration::from_secs(1))])
     }
 
-    /// Whether members tell the others that they go.
+    /// Returns whether the protocol has a graceful `leave` command.
     pub fn says_goodbye(&self) -> bool {
         self.entry().info.deeds.iter().any(|deed| deed.name == "leave")
     }
@@ -108,13 +109,13 @@ impl Question<'_> {
         registry::find(self.reading.product.protocol).expect("products run on protocols that there are")
     }
 
-    /// When a member crashes or stands still.
+    /// Returns the time at which a member crashes or pauses.
     pub fn event(&self) -> Duration {
         if self.entry().knobs().iter().any(|knob| knob.name == "started-over") { SOON } else { LATE }
     }
 
-    /// When it is clear what comes of a pause: a member that is back hears in its next rounds that it is suspected, and then says at
-    /// once that it lives.
+    /// Returns the time by which the outcome of a pause is known: four probe intervals and 5 seconds after it ends.
+    /// That lets the resumed member learn that it is suspected, and refute the suspicion.
     pub fn settled(&self) -> Duration {
         self.event() + self.pause + self.reading.probes(None).0 * 4 + Duration::from_secs(5)
     }
@@ -135,7 +136,8 @@ impl Question<'_> {
         }
     }
 
-    /// What is worth trying: each key that the product has, at half, twice and four times its value, and at the usual one; then what the product fixes.
+    /// Returns the changes to try. Each relevant key is tried at its usual value, and at half, twice and four times its
+    /// current one. Values that the product hard-codes come last.
     pub fn changes(&self) -> Vec<Change> {
         let product = self.reading.product;
         let mut knobs: Vec<(&str, &'static str, bool)> =
@@ -154,7 +156,7 @@ impl Question<'_> {
         changes
     }
 
-    /// The keys that advice can name as the input writes them. A variable may never reach the product.
+    /// Returns the keys that the input sets, as it spells them. Omits variables that the product may never read.
     fn written_keys(&self) -> Vec<(&str, &'static str)> {
         let signature = super::schema::find(self.reading.product.name).ok().map(|schema| schema.signature);
         let mut keys = self.reading.turned();
@@ -162,7 +164,8 @@ impl Question<'_> {
         keys
     }
 
-    /// Nobody is advised to contradict himself: a shorter interval takes the timeout along.
+    /// Keeps the probe timeout below the probe interval. An interval that is too short gets a timeout of half its
+    /// length. Returns `false` for a timeout that is too long, so that the change is dropped.
     fn stays_consistent(&self, change: &mut Change) -> bool {
         let (interval, timeout) = self.reading.probes(Some((change.knob, &change.value)));
         if timeout < interval || !change.knob.starts_with("probe-") {
@@ -218,8 +221,8 @@ impl Question<'_> {
     }
 }
 
-/// What memberlist takes for nearby and for distant members, and Redis and Cassandra for all, of those keys that can matter for how fast a crash is
-/// known.
+/// The settings that can affect crash detection, each with its LAN and WAN default. Those of Redis and Cassandra are
+/// the same for both.
 const USUAL: [(&str, &str, &str); 10] = [
     ("phi-convict-threshold", "8", "8"),
     ("node-timeout", "15s", "15s"),
@@ -233,7 +236,7 @@ const USUAL: [(&str, &str, &str); 10] = [
     ("indirect-checks", "3", "3"),
 ];
 
-/// At 0 a knob takes its value from the profile, so it is no other value.
+/// Returns whether `value` is nonzero. Zero means "use the profile's default", so it is not worth trying.
 fn is_more_than_none(kind: Kind, value: Value) -> bool {
     !matches!((kind, value), (Kind::Int(..), Value::Int(0)) | (Kind::Time(..), Value::Time(Duration::ZERO)))
 }

@@ -7,17 +7,17 @@ use super::schema::{self, Product};
 use super::unwrap::File;
 use crate::knob::{Kind, Problem};
 
-/// Reads a configuration. `product` says whose it is; without, the text itself must tell.
+/// Reads `text` as a configuration for `product`. Without `product`, the text must identify it.
 pub fn read(text: &str, product: Option<&str>) -> Result<Reading, Problem> {
     Config::read(&[File::new("", text)], product).map(|config| config.reading).map_err(|refusal| refusal.problem)
 }
 
-/// The product of this name.
+/// Looks up a supported product by name.
 pub fn find(name: &str) -> Result<&'static Product, Problem> {
     schema::find(name).map(|schema| &schema.product)
 }
 
-/// The nearest number that a knob takes.
+/// Clamps the number in `text` to the range of an integer or share setting. Returns any other text unchanged.
 pub fn within(kind: Kind, text: &str) -> String {
     match (kind, text.parse::<f64>()) {
         (Kind::Int(least, most), Ok(number)) => (number.round() as u64).clamp(least, most).to_string(),

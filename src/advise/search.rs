@@ -1,7 +1,7 @@
-//! The search for the one setting that is worth a change: which runs to make next, and what those that were made come to.
+//! Searches for the one setting most worth changing, by planning simulation runs and evaluating their results.
 //!
-//! Page and command line make the runs, each with what it has. What comes next hangs on the question and on what was found, and on
-//! nothing else, so both say the same.
+//! The caller executes the runs. Each stage depends only on the [`Question`] and the results so far, so the page and
+//! the command line give the same advice.
 
 use super::question::{CALM, Change, Question};
 use crate::lab::summary::Summary;
@@ -9,67 +9,72 @@ use crate::settings::Setup;
 use crate::time::Duration;
 use serde::{Deserialize, Serialize};
 
-/// On how many crashes the answer rests.
+/// The default number of crash runs for the unchanged configuration.
 const CRASHES: usize = 200;
-/// Clusters up to this size get as many runs as stand here; a run of a larger one takes longer and says more, so it gets fewer.
+/// The largest cluster that gets the full run counts. Larger ones get fewer, as each run is slower and has more
+/// samples.
 const MANY_MEMBERS: usize = 300;
-/// No figure rests on fewer.
+/// The minimum to which a run count is reduced for a large cluster.
 const FEWEST: usize = 3;
-/// How many crashes give a first figure; how many calm runs show how many bytes are sent; how many pauses tell whether the living are spared.
+/// The number of crash runs for a first estimate.
 const FIRST: usize = 20;
+/// The number of idle runs, which measure traffic.
 const CALMS: usize = 3;
+/// The number of pause runs, which measure false positives.
 const PAUSES: usize = 20;
-/// How many crashes show whether another value is faster at all, and how many how much.
+/// The number of runs that screen a variant.
 const TRIALS: usize = 7;
+/// The number of crash runs that measure a variant that passed screening.
 const PROOFS: usize = 20;
-/// How many values that are faster are measured side by side, the fastest first.
+/// How many of the faster variants are measured in one batch, fastest first.
 const FINALISTS: usize = 3;
-/// What a change must bring to be worth a word.
+/// A change is recommended for speed only if it cuts the median detection time to less than this fraction.
 const WORTH: f64 = 0.9;
-/// Where a larger share of pauses ends in a verdict, sparing the living comes before haste; and what a change must leave of it at most.
+/// If at least this share of pauses causes a false positive, reducing false positives takes priority over speed.
 const FLAPPING: f64 = 0.2;
+/// A change counts as reducing false positives if it cuts their rate to at most this fraction.
 const SPARED: f64 = 0.5;
 
-/// What is read of each run, by the lab's names: the columns of [`Found`].
+/// The metrics to read from each run, which are the columns of [`Found`].
 pub const MEASURES: [&str; 4] = ["detect_all", "bytes_rate", "false_verdicts", "delay_last"];
 
-/// They themselves, NaN where there is none.
+/// One run's [`MEASURES`], with NaN for a missing value.
 type Row = [f64; MEASURES.len()];
 
-/// What happens in a run.
+/// The scenario that a run simulates.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS), ts(rename = "ClusterEvent"))]
 #[serde(rename_all = "lowercase")]
 pub enum Event {
-    /// A member crashes; the run ends when all know.
+    /// A member crashes. The run ends when all members have detected the crash.
     Crash,
-    /// The same, but the run ends when a change would have to have shown that it is worth a word.
+    /// A member crashes. The run ends after 90% of the unchanged configuration's median detection time.
     Trial,
-    /// Nothing.
+    /// The cluster is idle.
     Calm,
-    /// A member stands still for a while.
+    /// A member pauses and then resumes.
     Pause,
 }
 
-/// Runs to make: the same for each variant, with as many seeds.
+/// A batch of runs, with the same scenario and seeds for each variant.
 #[derive(Clone, Debug, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS), ts(rename = "ClusterStage"))]
 pub struct Stage {
-    /// What happens in them.
+    /// The scenario to simulate.
     pub event: Event,
-    /// Of what: 0 is the configuration as it is, others are its changes, counted from 1.
+    /// The variants to run. 0 is the unchanged configuration, and the changes are numbered from 1.
     pub variants: Vec<usize>,
-    /// The set-up of each variant.
+    /// The setup of each variant.
     pub setups: Vec<Setup>,
-    /// When they end, in the grammar of [`Until`](crate::lab::Until).
+    /// When each run ends, in the syntax of [`Until`](crate::lab::Until).
     pub until: String,
     /// The first seed.
     pub first: u32,
-    /// How many seeds.
+    /// The number of runs per variant, with consecutive seeds.
     pub runs: u32,
 }
 
-/// What a variant's runs came to so far, in the order of their seeds: a row of [`MEASURES`] each.
+/// One variant's results so far. For each scenario, there is one row of [`MEASURES`] per run, in seed order.
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
 #[serde(default)]
 #[allow(missing_docs)]
@@ -80,50 +85,50 @@ pub struct Found {
     pub pause: Vec<Row>,
 }
 
-/// What a configuration comes to, by the lab's names.
+/// Summary statistics for one configuration, named after the lab's metrics.
 #[derive(Clone, Copy, Debug, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS), ts(rename = "ClusterAnswer"))]
 pub struct Answer {
-    /// Seconds from a crash until all know.
+    /// Seconds from a crash until all members have detected it.
     pub detect_all: Option<Summary>,
-    /// While nothing happens.
+    /// Bytes sent per node per second, in idle runs.
     pub bytes_rate: Option<Summary>,
-    /// Of the member that pauses.
+    /// The number of false failure verdicts in runs where a member pauses.
     pub false_verdicts: Option<Summary>,
-    /// The share of pauses in which somebody took it for dead.
+    /// The false positive rate: the share of pause runs in which a live member was declared dead.
     pub buried: Option<f64>,
-    /// Seconds until the last member has an update: before each crash one is sent, which travels as a goodbye does.
+    /// Seconds until an update reaches the last member. Each crash run sends one, as a proxy for a leave message.
     pub delay_last: Option<Summary>,
 }
 
-/// A change, and what it would bring.
+/// A recommended change and its predicted results.
 #[derive(Clone, Debug, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS), ts(rename = "ClusterAdvice"))]
 pub struct Advice {
-    /// Which.
+    /// The key and its new value.
     #[serde(flatten)]
     pub change: Change,
-    /// What it comes to.
+    /// The results with the change applied.
     #[serde(flatten)]
     pub answer: Answer,
-    /// Its place among the variants.
+    /// The change's variant number, as in [`Stage::variants`].
     pub variant: usize,
-    /// Whether it is for those who only pause, rather than for finding the dead sooner.
+    /// Whether the change aims to reduce false positives during pauses, rather than to detect crashes sooner.
     pub spares: bool,
 }
 
-/// What can be said so far.
+/// The conclusions of a [`Search`] so far.
 #[derive(Clone, Debug, Serialize)]
 pub struct Told {
-    /// Of the configuration as it is.
+    /// The results for the unchanged configuration.
     pub answer: Answer,
-    /// The one setting worth a change; nothing if none is, or none has been found yet.
+    /// The one setting worth changing, or `None` if there is none or the search has not found one yet.
     pub advice: Option<Advice>,
-    /// Where there is none: what would help, if the product did not fix it in its code.
+    /// A change that would help, but whose value the product hard-codes. Present only if `advice` is `None`.
     pub fixed: Option<Advice>,
 }
 
-/// A question, and what was found.
+/// The state of a search for the best change to a configuration.
 #[derive(Debug)]
 pub struct Search<'a> {
     question: &'a Question<'a>,
@@ -133,7 +138,7 @@ pub struct Search<'a> {
 }
 
 impl Found {
-    /// Where runs with such an event are kept.
+    /// Returns the result rows for the scenario `event`.
     pub fn runs(&mut self, event: Event) -> &mut Vec<Row> {
         match event {
             Event::Crash => &mut self.crash,
@@ -158,12 +163,12 @@ impl Found {
     }
 }
 
-/// As many runs as a cluster of this size gets instead of `runs`.
+/// Scales down the count `runs` for a cluster larger than [`MANY_MEMBERS`]. Returns at least [`FEWEST`].
 fn fewer(runs: usize, members: u32) -> usize {
     (runs * MANY_MEMBERS / MANY_MEMBERS.max(members as usize)).max(FEWEST)
 }
 
-/// The median time until all knew, where those who never did count as late for ever.
+/// Returns the median detection time in seconds. A run without full detection counts as infinite.
 fn middle(rows: &[Row]) -> f64 {
     let mut times: Vec<f64> = rows.iter().map(|row| if row[0].is_nan() { f64::INFINITY } else { row[0] }).collect();
     times.sort_by(f64::total_cmp);
@@ -171,44 +176,44 @@ fn middle(rows: &[Row]) -> f64 {
 }
 
 impl<'a> Search<'a> {
-    /// Goes on from what was found, which may be nothing. The answer rests on so many crashes.
+    /// Starts or resumes a search from the results in `found`. The unchanged configuration gets `crashes` crash runs.
     pub fn new(question: &'a Question<'a>, crashes: u32, mut found: Vec<Found>) -> Self {
         let changes = question.changes();
         found.resize(1 + changes.len(), Found::default());
         Self { question, changes, crashes: crashes as usize, found }
     }
 
-    /// Treats the knobs for which `is_locked` holds as constants of the product's code, which are never advised.
+    /// Treats the settings for which `is_locked` holds as hard-coded, so that they are never recommended.
     pub(super) fn locking(mut self, is_locked: impl Fn(&str) -> bool) -> Self {
         self.changes.iter_mut().for_each(|change| change.fixed |= is_locked(change.knob));
         self
     }
 
-    /// On how many crashes the answer rests where nobody says.
+    /// Returns the default number of crash runs for a cluster of `members` nodes.
     pub fn usual_crashes(members: u32) -> u32 {
         fewer(CRASHES, members) as u32
     }
 
-    /// Takes what a variant's runs of a stage came to, in the order of their seeds.
+    /// Records a variant's results for one stage. `rows` must be in seed order.
     pub fn take(&mut self, event: Event, variant: usize, rows: impl IntoIterator<Item = Row>) {
         self.found[variant].runs(event).extend(rows);
     }
 
-    /// What to run next; nothing when all is said.
+    /// Returns the next runs to execute, or `None` when the search is complete.
     pub fn next(&self) -> Option<Stage> {
         let now = &self.found[0];
         let [first, calms, pauses] = [FIRST, CALMS, PAUSES].map(|runs| fewer(runs, self.question.members));
         let first = (Event::Crash, first.min(self.crashes));
         let own = [first, (Event::Calm, calms), (Event::Pause, pauses), (Event::Crash, self.crashes)];
         let own = own.into_iter().find_map(|(event, runs)| self.stage(event, vec![0], runs));
-        // Where a crash is never known to all, something is wrong that no other value mends.
+        // If the median run never detects the crash everywhere, assume a problem that tuning cannot fix.
         if own.is_some() || middle(&now.crash) == f64::INFINITY {
             return own;
         }
         self.sought().err()
     }
 
-    /// What can be said so far.
+    /// Returns the conclusions so far.
     pub fn told(&self) -> Told {
         let advice = self.sought().ok().flatten().map(|variant| {
             let (change, answer) = (self.changes[variant - 1].clone(), self.found[variant].answer());
@@ -221,14 +226,14 @@ impl<'a> Search<'a> {
         Told { answer: Answer { delay_last, ..answer }, advice, fixed }
     }
 
-    /// The change that is worth a word, if any is; or what has to be run to know.
+    /// Returns the variant to recommend, if any, once its traffic is measured. `Err` holds the runs still needed.
     fn sought(&self) -> Result<Option<usize>, Stage> {
         let best = self.best()?;
         self.make(Event::Calm, best.into_iter().collect(), CALMS)?;
         Ok(best)
     }
 
-    /// The same, whatever its traffic. What the product fixes comes last.
+    /// Returns the best variant, or the runs still needed. Hard-coded settings are tried after configurable ones.
     fn best(&self) -> Result<Option<usize>, Stage> {
         let [settable, fixed] = [false, true].map(|fixed| -> Vec<usize> {
             (1..self.found.len()).filter(|variant| self.changes[variant - 1].fixed == fixed).collect()
@@ -244,7 +249,7 @@ impl<'a> Search<'a> {
         self.fastest(&settable)?.map_or_else(|| self.fastest(&fixed), |best| Ok(Some(best)))
     }
 
-    /// The change that makes a crash known soonest, if it buries nobody whom the configuration as it is spares.
+    /// Returns the variant that detects a crash soonest without raising the false positive rate.
     fn fastest(&self, variants: &[usize]) -> Result<Option<usize>, Stage> {
         let limit = WORTH * middle(&self.found[0].crash);
         let time = |variant: &usize| middle(&self.found[*variant].trial);
@@ -263,7 +268,9 @@ impl<'a> Search<'a> {
         Ok(None)
     }
 
-    /// The change that buries the fewest of those who only pause; of several the one that finds the dead soonest.
+    /// Returns the variant that least often declares a paused member dead. Ties go to the faster crash detection.
+    ///
+    /// Returns `None` unless some variant at least halves the current rate.
     fn kindest(&self, variants: &[usize]) -> Result<Option<usize>, Stage> {
         let spares = |variant: &usize| self.buried(*variant) <= SPARED * self.buried(0);
         self.make(Event::Pause, variants.to_vec(), TRIALS)?;
@@ -275,7 +282,7 @@ impl<'a> Search<'a> {
         Ok(some.into_iter().min_by(|one, other| cost(one).partial_cmp(&cost(other)).expect("both are numbers")))
     }
 
-    /// In which share of its pauses a member is taken for dead.
+    /// Returns the share of a variant's pause runs in which a live member was declared dead.
     fn buried(&self, variant: usize) -> f64 {
         self.found[variant].answer().buried.unwrap_or_default()
     }
@@ -284,12 +291,12 @@ impl<'a> Search<'a> {
         self.buried(0) >= FLAPPING
     }
 
-    /// Has so many runs of each variant, or fewer where the cluster is large; else says which are missing.
+    /// Succeeds if each variant has `runs` runs, scaled down for a large cluster. Otherwise, `Err` holds missing runs.
     fn make(&self, event: Event, variants: Vec<usize>, runs: usize) -> Result<(), Stage> {
         self.stage(event, variants, fewer(runs, self.question.members)).map_or(Ok(()), Err)
     }
 
-    /// The runs that are missing to so many of each variant.
+    /// Returns the missing runs of the variants that have the fewest, or `None` if all have at least `runs`.
     fn stage(&self, event: Event, variants: Vec<usize>, runs: usize) -> Option<Stage> {
         let made = |variant: &usize| self.found[*variant].clone().runs(event).len();
         let fewest = variants.iter().map(made).min().filter(|made| *made < runs)?;
@@ -320,7 +327,8 @@ mod tests {
     use super::super::reading::read;
     use super::*;
 
-    /// Answers every stage with these times, by the knob that was changed: seconds until all know, and verdicts on who pauses.
+    /// Runs a search on fake results and returns the chosen change. `runs` maps a change to its detection time in
+    /// seconds and its number of false verdicts.
     fn conclude(text: &str, product: &str, runs: impl Fn(Option<&Change>) -> (f64, f64)) -> Option<Change> {
         let reading = read(text, Some(product)).unwrap();
         let question = Question { reading: &reading, members: 100, place: &PLACES[0], pause: Duration::from_secs(1) };

@@ -17,7 +17,7 @@ pub const STUDY_METRICS: [&str; 5] = [MEASURES[0], MEASURES[1], MEASURES[2], MEA
 /// Time for an election, on top of the two node timeouts within which a failure is reported.
 const ELECTION: Duration = Duration::from_secs(5);
 
-/// An [`Answer`] or [`Advice`], with what follows from detection.
+/// An [`Answer`] or [`Advice`], extended with failover and ring figures.
 #[derive(Clone, Debug, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 #[non_exhaustive]
@@ -31,22 +31,22 @@ pub struct Figures<T> {
     pub takeover: Option<Summary>,
     /// Why no replica takes over, for a product with replicas.
     pub no_takeover: Option<&'static str>,
-    /// Whether the failover rests on a replica that the input does not show.
+    /// Whether the failover time assumes a replica that the input does not show.
     pub assumes_replica: bool,
     /// When the ring marks a crashed instance unhealthy.
     pub ring: Option<Ring>,
 }
 
-/// What the runs so far show.
+/// The results of a [`Study`] so far.
 #[derive(Clone, Debug, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 #[non_exhaustive]
 pub struct Findings {
-    /// For the configuration as it is.
+    /// The figures for the unchanged configuration.
     pub answer: Figures<Answer>,
-    /// For the one setting worth changing.
+    /// The figures with the one setting worth changing.
     pub advice: Option<Figures<Advice>>,
-    /// For a constant in the product's code that would help if it could be set. Not a recommendation.
+    /// The figures with a change that would help, but whose value the product hard-codes. Not a recommendation.
     pub fixed: Option<Figures<Advice>>,
 }
 
@@ -62,7 +62,7 @@ pub struct Study<'a> {
 }
 
 impl<'a> Study<'a> {
-    /// `question` must be about the reading of `config`. The answer rests on `crashes` runs.
+    /// Starts a study with `crashes` crash runs. `question` must refer to the reading of `config`.
     pub fn new(config: &Config, question: &'a Question<'a>, crashes: u32) -> Self {
         let takeovers = vec![Vec::new(); 1 + question.changes().len()];
         let search = Search::new(question, crashes, Vec::new()).locking(|knob| config.locked.contains(knob));
@@ -81,9 +81,9 @@ impl<'a> Study<'a> {
 
     /// Returns the runs to make next, or `None` when the findings are final.
     pub fn next(&self) -> Option<Stage> {
-        // No memberlist setting changes a ring's verdict, so none is tried.
+        // Ring health depends on no memberlist setting, so try no variants for a product with a ring.
         let mut stage = self.search.next().filter(|stage| self.ring.is_none() || stage.variants == [0])?;
-        // A failover comes after detection, where a crash run would otherwise end.
+        // Extend crash runs past detection, to include the failover.
         if stage.event == Event::Crash && self.has_failover() && self.obstacle().is_none() {
             let default = self.question.reading.product.knob("node-timeout").default;
             let timeouts =
@@ -94,7 +94,7 @@ impl<'a> Study<'a> {
         Some(stage)
     }
 
-    /// Returns what the runs so far show.
+    /// Returns the results so far.
     pub fn findings(&self) -> Findings {
         let Told { answer, advice, fixed } = self.search.told();
         let extend = |advice: Advice| self.figures(advice.variant, advice);
@@ -120,7 +120,7 @@ impl<'a> Study<'a> {
         self.question.reading.product.protocol == "redis"
     }
 
-    /// Returns what rules out a failover.
+    /// Returns the reason why the configuration rules out a failover, if it does.
     fn obstacle(&self) -> Option<&'static str> {
         let knobs = self.question.reading.all_knobs(self.question.members);
         let is = |knob: &str, value: &str| knobs.get(knob).is_some_and(|set| set == value);

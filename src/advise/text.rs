@@ -1,34 +1,34 @@
-//! The settings in a text, whatever its format and product: the first two stages of the reader on their own.
+//! Lists the settings in a text of any supported format, without identifying a product (stages 1 and 2 of the reader).
 
 use super::unwrap::{File, describe, unwrap};
 use crate::knob::Problem;
 
-/// One thing that is set.
+/// One key and its value.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Setting {
-    /// The names that lead to it, from the outside in.
+    /// The key's path, outermost name first.
     pub path: Vec<String>,
-    /// What it is set to.
+    /// The value, as text.
     pub value: String,
 }
 
 impl Setting {
-    /// Its own name.
+    /// Returns the last name in the path.
     pub fn key(&self) -> &str {
         self.path.last().map_or("", String::as_str)
     }
 }
 
-/// What a text sets, as far as it can be read, and what is wrong with the rest.
+/// The settings that could be read from a text, and the first error.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Settings {
-    /// In the order of the text.
+    /// The settings, in source order.
     pub found: Vec<Setting>,
-    /// Where reading ended before the text did.
+    /// The first error, if the text could not be read completely.
     pub problem: Option<Problem>,
 }
 
-/// Reads a text. What cannot be read to its end is read as far as it can be.
+/// Reads the settings in `text`, recovering from syntax errors where possible.
 pub fn read(text: &str) -> Settings {
     let (entries, message) = match unwrap(&[File::new("", text)], &[]) {
         Ok(input) => (input.entries, input.faults.first().map(|(_, fault)| describe(*fault))),
@@ -75,7 +75,7 @@ mod tests {
         let wanted =
             [("port", "6379"), ("requirepass", "a=b"), ("cluster-enabled", "yes"), ("cluster-node-timeout", "5000")];
         assert_eq!(pairs(text), wanted.map(|(name, value)| (name.to_string(), value.to_string())));
-        // The file that comes with Redis has everything about clusters commented out.
+        // The stock redis.conf has all cluster settings commented out.
         assert_eq!(pairs("port 6379\nappendonly no\n# cluster-enabled yes").len(), 2);
     }
 
@@ -118,7 +118,7 @@ mod tests {
             ("memberlist:\n  gossip_nodes: 5\n  what is this\n  gossip_interval: 1s", 2),
             ("gossip_lan {\n  gossip_nodes = 5\n  what is this\n  gossip_interval = \"1s\"\n}", 2),
             ("a = 1\n[gossip_lan]\ngossip_nodes = 5\n\n[telemetry]\nb = true", 3),
-            // As it stands in metallb pull request 2956.
+            // The indentation error from MetalLB pull request 2956.
             ("- name: MEMBERLIST_A\n   value: \"50ms\"\n- name: MEMBERLIST_B\n   value: \"100ms\"", 2),
         ] {
             let Settings { found, problem } = read(text);

@@ -1,4 +1,5 @@
-//! HCL 2, by `hcl-edit` (130 kB in the packed page; `hcl-rs` would add 210 kB). Falls back to [HCL 1](super::hcl1).
+//! Parses HCL 2 with `hcl-edit`, and falls back to [HCL 1](super::hcl1). `hcl-edit` adds 130 kB to the packed page;
+//! `hcl-rs` would add 210 kB.
 
 use super::hcl1;
 use super::template::{FILE_TEXT, UNRESOLVED};

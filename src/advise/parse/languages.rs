@@ -1,4 +1,4 @@
-//! Configuration languages that would have to be evaluated. They are recognized so as to be refused by name.
+//! Recognizes configuration languages that would have to be evaluated, so that the error can name the language.
 
 use super::hcl1::skip_comments;
 
@@ -11,7 +11,7 @@ const EXTENSIONS: [(&str, &str); 6] = [
     (".pp", "Puppet"),
 ];
 
-/// Returns the language of a file that is not read. `name` is empty for pasted text.
+/// Returns the file's language if it is an unsupported one. `name` is empty for pasted text.
 pub fn unread_language(name: &str, text: &str) -> Option<&'static str> {
     let named = EXTENSIONS.iter().find(|(extension, _)| name.ends_with(extension));
     named.map(|(_, language)| *language).or(is_nix(text).then_some("Nix"))
@@ -25,7 +25,7 @@ fn is_nix(text: &str) -> bool {
     let head = code.lines().next().unwrap_or_default();
     let is_template = ["{{", "{%", "{#"].iter().any(|action| head.starts_with(action));
     let has_parameter = head.split_once('@').is_some_and(|(_, rest)| rest.trim_start().starts_with('{'));
-    // In JSON, the same characters can only be inside a string.
+    // Skip JSON members, which can have `;` and `=` inside a string.
     let is_binding = |line: &str| line.contains(';') && line.contains('=') && !line.contains("\":");
     let ends_binding = |line: &str| is_binding(line) && line.trim_end().ends_with([';', '}']) || line.trim() == "};";
     (STARTS.iter().any(|start| head.starts_with(start)) || has_parameter)

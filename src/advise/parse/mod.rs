@@ -1,4 +1,4 @@
-//! Stage 1 of the reader: text becomes a [`Tree`], by the parser of its format.
+//! Stage 1 of the reader: detects a text's format and parses it into a [`Tree`].
 
 mod hcl;
 mod hcl1;
@@ -19,12 +19,12 @@ pub enum Format {
     Yaml,
     Json,
     Hcl,
-    /// One command a line: scripts, environment files, systemd units, Dockerfiles and redis.conf.
+    /// One command per line: scripts, environment files, systemd units, Dockerfiles and redis.conf.
     #[default]
     Lines,
 }
 
-/// As much of a text as could be parsed.
+/// The result of parsing a text, which may be partial after a syntax error.
 pub struct Parsed {
     pub format: Format,
     pub documents: Vec<Tree>,
@@ -60,7 +60,7 @@ fn without_transcript(text: &str) -> String {
     text.lines().flat_map(|line| [if is_noise(line) { "" } else { line }, "\n"]).collect()
 }
 
-/// Tells the format from the first statement. Trying each parser would not do: nearly any text is valid YAML.
+/// Detects the format from the first statement. Trying each parser would not work, as nearly any text is valid YAML.
 fn detect(text: &str) -> Format {
     let start = hcl1::skip_comments(text);
     let line = start.lines().next().unwrap_or_default().trim_end();

@@ -1,11 +1,12 @@
-//! Text as it was meant: what people paste has been through chats, comments and the wrong format.
+//! Repairs pasted configuration text: truncation, invalid lines, comments, bad indentation and TOML syntax.
 
 use super::tree::MAX_DEPTH;
 
-/// More lines than this are not left out one by one.
+/// The maximum number of invalid lines to drop while trying to make a file parse.
 const MOST_MISTAKES: usize = 20;
 
-/// As much of a text as can be read: all of it where only its end is missing, else what is left without its mistakes.
+/// Tries to make `text` parse: first by closing open braces, and otherwise by dropping invalid lines and cutting off
+/// the rest. `wrong` returns the line of the first syntax error.
 pub fn readable(text: &str, wrong: impl Fn(&str) -> Option<usize>) -> String {
     let ended = closed(text, usize::MAX);
     if wrong(&ended).is_none() {
@@ -15,8 +16,8 @@ pub fn readable(text: &str, wrong: impl Fn(&str) -> Option<usize>) -> String {
     line.map_or(rest.clone(), |line| closed(&rest, line))
 }
 
-/// A text without the lines that cannot be read, as long as leaving one out helps; and the line where reading still ends. `wrong` says in which
-/// line a mistake is noticed: that one has it, or the one above.
+/// Blanks invalid lines for as long as that gets the parser further. Returns the text and the line of any remaining
+/// error. `wrong` returns the line of the first syntax error, whose cause may also be the line above.
 fn without_mistakes(text: &str, wrong: impl Fn(&str) -> Option<usize>) -> (String, Option<usize>) {
     let mut lines: Vec<&str> = text.lines().collect();
     let mut noticed = wrong(text);
@@ -37,7 +38,7 @@ fn without_mistakes(text: &str, wrong: impl Fn(&str) -> Option<usize>) -> (Strin
     (lines.join("\n"), noticed)
 }
 
-/// JSON as people keep it for themselves, without its comments.
+/// Removes `//` and `/* */` comments from JSON.
 pub fn uncommented(text: &str) -> String {
     let (mut rest, mut kept) = (text, String::new());
     while let Some(at) = rest.find(['"', '/']) {
@@ -66,7 +67,7 @@ pub fn uncommented(text: &str) -> String {
     kept + rest
 }
 
-/// Whoever writes a configuration as TOML heads its blocks with `[name]`.
+/// Converts TOML's `[name]` tables into HCL blocks. Returns `None` if `text` does not look like TOML.
 pub fn toml_as_blocks(text: &str) -> Option<String> {
     let heading = |line: &str| {
         let name = line.trim().strip_prefix('[')?.strip_suffix(']')?;
@@ -92,7 +93,7 @@ pub fn toml_as_blocks(text: &str) -> Option<String> {
     Some(blocks.join("\n") + "\n}\n")
 }
 
-/// The lines above `line`, with every block closed that is open there.
+/// Returns the lines before line number `line`, followed by a `}` for each brace that is still open.
 fn closed(text: &str, line: usize) -> String {
     let above: Vec<_> = text.lines().take(line.saturating_sub(1)).collect();
     let above = above.join("\n");
@@ -100,7 +101,7 @@ fn closed(text: &str, line: usize) -> String {
     format!("{above}\n{}", "}\n".repeat(open.min(MAX_DEPTH)))
 }
 
-/// The same with blanks for the tabs at the beginnings of lines.
+/// Replaces each tab in a line's indentation with two spaces.
 pub fn untabbed(text: &str) -> String {
     let line = |line: &str| {
         let rest = line.trim_start_matches(['\t', ' ']);
@@ -109,7 +110,7 @@ pub fn untabbed(text: &str) -> String {
     text.lines().map(line).collect::<Vec<_>>().join("\n")
 }
 
-/// YAML as it was meant where a name stands below another that has a value already, but further to the right: so it comes out of many a chat.
+/// Unindents YAML keys that are nested under a key that already has a value. Text pasted from chats often has this.
 pub fn straightened(text: &str) -> String {
     let mut last = None;
     let line = |line: &str| {

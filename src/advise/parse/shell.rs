@@ -6,7 +6,7 @@ use super::tree::Tree;
 pub fn parse(text: &str) -> Tree {
     let mut commands = Vec::new();
     let mut lines = text.lines();
-    // One unclosed quote turns this off, which keeps parsing linear.
+    // After one unclosed quote, quotes no longer span lines. This keeps parsing linear.
     let mut quotes_span_lines = true;
     while let Some(first) = lines.next() {
         if is_comment(first) {

@@ -2,10 +2,10 @@
 
 use std::collections::BTreeMap;
 
-/// Stands for a value that the input does not determine. It is a plain word in every format.
+/// A placeholder for a value that the input does not determine. It parses as a plain word in every format.
 pub const UNRESOLVED: &str = "__unresolved__";
 
-/// Stands for the text of a file that the input names.
+/// A placeholder for the contents of a file that the input refers to.
 pub const FILE_TEXT: &str = "__unresolved__file";
 
 /// The environment variables that the input defines.
@@ -45,7 +45,7 @@ pub fn expand(source: &str, variables: &Variables) -> Expanded {
         rest = &rest[length..];
     }
     text += rest;
-    // An action alone on its line inserts whole lines, which are not known.
+    // A template action alone on its line inserts unknown whole lines, so blank that line.
     let is_blank = |line: &str| line.split(UNRESOLVED).all(|part| part.trim().is_empty());
     let text = text.lines().flat_map(|line| [if is_blank(line) { "" } else { line }, "\n"]).collect();
     Expanded { text, has_conditions }

@@ -52,7 +52,7 @@ pub const MAX_EXPANDED_BYTES: usize = 32_000_000;
 pub struct Budget(usize);
 
 impl Budget {
-    /// Accounts for one node that holds `bytes` of text.
+    /// Charges for one tree node with `bytes` of text. Fails once the total exceeds the limit.
     pub fn spend(&mut self, bytes: usize) -> Result<(), Fault> {
         const NODE_BYTES: usize = 64;
         self.0 = self.0.saturating_add(NODE_BYTES + bytes);

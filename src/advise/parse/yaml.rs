@@ -1,6 +1,6 @@
-//! YAML and JSON (a subset of YAML), by `saphyr-parser`. Resolves aliases and merge keys within a budget.
+//! Parses YAML and JSON (a subset of YAML) with `saphyr-parser`. Resolves aliases and merge keys within a budget.
 //!
-//! The event parser adds 49 kB to the packed page; `serde-saphyr` would add 310 kB and reads no broken file.
+//! The event parser adds 49 kB to the packed page; `serde-saphyr` would add 310 kB and cannot read broken files.
 
 use super::repair::{readable, straightened, uncommented, untabbed};
 use super::tree::{Budget, Fault, MAX_DEPTH, Tree};
@@ -13,7 +13,7 @@ type Stream = (Vec<Tree>, Option<Fault>);
 pub fn parse(text: &str, budget: &mut Budget) -> Result<Stream, Fault> {
     let Some(line) = first_error(text) else { return Ok((load(text, budget)?, None)) };
     check_depth(text)?;
-    // The parser reports a tab on the line before it.
+    // Look for a tab ourselves, because the parser reports it one line too early.
     let tab = text.lines().position(|line| line.trim_start_matches(' ').starts_with('\t'));
     let fault = tab.map_or(Fault::Syntax(line, "YAML"), |index| Fault::Tab(index + 1));
     // One broken document must not hide those after it.
@@ -25,9 +25,9 @@ pub fn parse(text: &str, budget: &mut Budget) -> Result<Stream, Fault> {
     Ok((documents, Some(fault)))
 }
 
-/// Also accepts comments, and the members of an object without its braces.
+/// Parses JSON. Also accepts comments, and the members of an object without its braces.
 pub fn parse_json(text: &str, budget: &mut Budget) -> Result<Stream, Fault> {
-    // YAML has no surrogate pairs. They only occur in names and labels, so any other character will do.
+    // YAML rejects surrogate pairs. They only occur in names and labels, so substitute other characters.
     let mut text = uncommented(text).replace('\t', " ").replace("\\ud", "\\u4").replace("\\uD", "\\u4");
     if text.trim_start().starts_with('"') {
         text = format!("{{{text}}}");
@@ -38,7 +38,7 @@ pub fn parse_json(text: &str, budget: &mut Budget) -> Result<Stream, Fault> {
     Ok((load(&repaired, budget)?, Some(Fault::Syntax(line.min(text.lines().count()), "JSON"))))
 }
 
-/// The parser reports its own limit on nesting as a syntax error, which only its message identifies.
+/// Fails if `text` exceeds the parser's nesting limit. Only the message tells that error from a syntax error.
 fn check_depth(text: &str) -> Result<(), Fault> {
     let error = Parser::new_from_str(text).find_map(Result::err);
     if error.is_some_and(|error| error.info() == "recursion limit exceeded") { Err(Fault::TooDeep) } else { Ok(()) }
@@ -119,7 +119,7 @@ fn load(text: &str, budget: &mut Budget) -> Result<Vec<Tree>, Fault> {
     Ok(documents)
 }
 
-/// Accounts for a copy of `tree` that is placed at `depth`.
+/// Charges `budget` for a copy of `tree` placed at `depth`. Fails if the copy is too large or too deep.
 fn charge(tree: &Tree, depth: usize, budget: &mut Budget) -> Result<(), Fault> {
     budget.spend(tree.text().map_or(0, str::len))?;
     match tree {

@@ -107,7 +107,7 @@ fn rules(matcher: &mut Matcher) {
     } else if !addresses.is_empty() && addresses.iter().all(|entry| entry.value.is_empty()) {
         matcher.turn_off(NO_ADDRESS);
     } else if has_peers || has_replicas || matcher.off.is_some() {
-        // Nothing is left to a default.
+        // The input has peers or replicas, or gossip is already off, so the defaults below do not apply.
     } else if is_managed && counts.iter().all(is_single) {
         let why = if counts.is_empty() { messages::ONE_REPLICA_BY_DEFAULT } else { messages::SINGLE_REPLICA };
         matcher.turn_off_by_default(why.to_string(), NO_ADDRESS);

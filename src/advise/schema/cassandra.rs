@@ -41,16 +41,17 @@ const RING_DELAY: &str = "-Dcassandra.ring_delay_ms";
 /// versions. Of the modeled options, only the ring delay has a name there (datastax/cass-config-definitions).
 const JVM_BLOCKS: [&str; 3] = ["jvmOptions", "jvm-options", "jvm-server-options"];
 
-/// Releases that gossip alike.
+/// A range of releases with the same gossip behavior.
 struct Releases {
     first: Version,
     label: &'static str,
-    /// The value of the protocol's `version` knob.
+    /// The value of the protocol's `version` setting.
     model: &'static str,
     measured: Option<&'static str>,
 }
 
-/// Oldest first. Nodes send their whole state since 4.0.16, 4.1.8 and 5.0.3. Before 5.0.7, 5.0 counts every interval.
+/// The modeled releases, oldest first. Nodes send their whole state since 4.0.16, 4.1.8 and 5.0.3. In 5.0.0 to 5.0.6,
+/// the failure detector has no default upper limit on heartbeat intervals.
 static RELEASES: [Releases; 7] = [
     Releases { first: Version::exact(4, 0, 0), label: "4.0.0–4.0.15", model: "4.1.7", measured: None },
     Releases { first: Version::exact(4, 0, 16), label: "4.0", model: "4.1.10", measured: None },
@@ -118,7 +119,7 @@ fn alias(key: &str) -> Option<String> {
 }
 
 fn rules(matcher: &mut Matcher) {
-    // Other properties start with this one's name.
+    // Compare the exact name, because other properties start with `-Dcassandra.config`.
     let names_file = matcher.find("-Dcassandra.config").iter().any(|flag| flag.name() == "-Dcassandra.config");
     matcher.expect_file(if names_file { "-Dcassandra.config" } else { "spec.configSecret" });
     assume_tokens(matcher);
@@ -130,8 +131,8 @@ fn rules(matcher: &mut Matcher) {
         (Some("5.0.2" | "5.0.6"), None) => {
             matcher.depend(Dependency::new(MAX_INTERVAL, "∞", false).because(messages::NO_MAX_INTERVAL));
         }
-        // The bug is only in the default, which the protocol cannot tell from the same value written out. Apart from
-        // the bug, these versions gossip as 4.1 does.
+        // The bug (CASSANDRA-21025) affects only the default limit, and the model cannot tell that from an explicit
+        // 2,000 ms. Use the 4.1 model, which is the same without the bug.
         (Some("5.0.2"), Some(Ok(2_000))) => matcher.set("version", "4.1.7"),
         (Some("5.0.6"), Some(Ok(2_000))) => matcher.set("version", "4.1.10"),
         // `ArrivalWindow.getMaxInterval` defaults to the initial value.
@@ -143,7 +144,8 @@ fn rules(matcher: &mut Matcher) {
     }
 }
 
-/// Sets the `version` knob and returns it, if the input pins a version. A tag such as `5.0` is its newest release.
+/// Sets the `version` setting and returns it, if the input pins a version. A tag such as `5.0` means its newest
+/// release.
 fn choose_version(matcher: &mut Matcher) -> Option<&'static str> {
     let pinned = matcher.pinned_version()?;
     let releases = RELEASES.iter().rfind(|releases| !pinned.is_before(releases.first)).unwrap_or(&RELEASES[0]);
@@ -153,12 +155,12 @@ fn choose_version(matcher: &mut Matcher) -> Option<&'static str> {
     Some(releases.model)
 }
 
-/// Without the key, Cassandra takes one token. The file that it ships with sets 16, or 256 before 4.0.
+/// Assumes a value for an unset `num_tokens`. Cassandra defaults to 1, but its stock file sets 16, or 256 before 4.0.
 fn assume_tokens(matcher: &mut Matcher) {
     if matcher.has("num_tokens") {
         return;
     }
-    // Cassandra does not start without these, so an excerpt or an overlay rarely has them all.
+    // Cassandra requires these keys, so an input with all of them is probably a whole file, not an excerpt.
     if ["commitlog_sync", "partitioner", "seed_provider"].iter().all(|key| matcher.has(key)) {
         matcher.imply("num_tokens", "1", messages::NO_TOKENS);
     } else if matcher.pinned_version().is_some_and(|version| version.is_before(Version::new(4, 0))) {

@@ -43,7 +43,7 @@ const KEYS: &[Key] = &[
     turns("suspicion_mult", "suspicion-mult"),
 ];
 
-/// What `-dev` sets in both pools (`DevSource`).
+/// The values that `-dev` sets in both gossip pools (Consul's `DevSource`).
 const DEV_MODE: [(&str, &str); 4] =
     [("gossip_interval", "100ms"), ("probe_interval", "100ms"), ("probe_timeout", "100ms"), ("suspicion_mult", "3")];
 
@@ -78,7 +78,7 @@ pub const WAN: Schema = Schema {
         section: "gossip_wan",
         own: &[
             own("profile", |_| "wan".into()),
-            // `DefaultSource` takes this one from the LAN profile.
+            // Consul's `DefaultSource` takes `gossip_nodes` from the LAN profile, even for the WAN pool.
             own("gossip-nodes", |_| "3".into()),
             own("metadata-bytes", |_| "167".into()),
             own("name-bytes", |_| "16".into()),

@@ -1,4 +1,4 @@
-//! What Mimir, Loki and Tempo share: the `memberlist` block, and a hash ring that judges health by heartbeats alone.
+//! Rules shared by Mimir, Loki and Tempo: the `memberlist` block, and a hash ring that judges health by heartbeats.
 //!
 //! Checked against grafana/dskit at 0682988 (August 2026): `kv/memberlist/memberlist_client.go`, `tcp_transport.go`,
 //! `ring/lifecycler.go`, and `IsHeartbeatHealthy` in `ring/model.go`.
@@ -67,7 +67,7 @@ const KEYS: &[Key] = &[
     ignored("zone_aware_routing", UNRELATED),
 ];
 
-/// dskit opens a TCP connection for each packet, and therefore probes rarely.
+/// dskit's memberlist defaults. dskit opens a TCP connection for each packet, and therefore probes rarely.
 pub const DEFAULTS: &[Own] = &[
     own("probe-interval", |_| "5s".into()),
     own("probe-timeout", |_| "2s".into()),
@@ -123,7 +123,7 @@ pub fn apply(matcher: &mut Matcher, keys: &RingKeys) {
         dependency.why = keys.defaults_from.filter(|_| written.is_none()).map(String::from);
         dependency.decisive = paths == keys.timeout;
         matcher.depend(dependency);
-        // A default may depend on keys that a link leaves out.
+        // Record the value even if it is a default, which may depend on keys that a shared URL omits.
         matcher.keep(&format!("{}={value}", last(paths)));
         value.seconds()
     };

@@ -8,7 +8,7 @@ use crate::advise::parse::Format;
 use crate::advise::unwrap::{Entry, Input, Layer, Pattern, Program, Version};
 use std::collections::{BTreeMap, BTreeSet};
 
-/// How many pieces of evidence an answer names.
+/// The maximum number of pieces of evidence to list for a product.
 const MAX_EVIDENCE: usize = 3;
 
 /// How to recognize a program. The strings are lists of [`Pattern`]s.
@@ -16,32 +16,32 @@ const MAX_EVIDENCE: usize = 3;
 pub struct Signature {
     pub program: Program,
     pub label: &'static str,
-    /// The formats of its own configuration file.
+    /// The formats of the program's own configuration file.
     pub formats: &'static [Format],
     pub ignores_case: bool,
-    /// Keys, flags and variables that identify it in any format.
+    /// Keys, flags and variables that identify the program in any format.
     pub marks: &'static [&'static str],
-    /// Keys that identify it in its own file.
+    /// Keys that identify the program in its own configuration file.
     pub file_marks: &'static str,
-    /// Keys that identify it in Helm values, Ansible variables or an operator's resource.
+    /// Keys that identify the program in Helm values, Ansible variables or an operator's resource.
     pub chart_marks: &'static str,
-    /// Keys of its own file that other software has too.
+    /// Keys of the program's configuration file that other software has too.
     pub common_keys: &'static str,
-    /// The program whose configuration it also accepts.
+    /// The original program, if this one is a fork that accepts the same configuration.
     pub fork_of: Option<&'static str>,
-    /// The settings of that program which it never has, so that they show that the original runs too.
+    /// Settings that only the original has. Finding one means that the input configures the original too.
     pub never_has: &'static str,
-    /// The flags that override any key of its file.
+    /// The command-line flags that can override any key of the configuration file.
     pub overrides: Option<Overrides>,
-    /// Why there is no answer for it.
+    /// The error message, if the program is not supported.
     pub unsupported: Option<&'static str>,
     /// The first version that has a key, for the keys that older versions lack. `*` stands for all other keys.
     pub since: &'static [(&'static str, Version)],
     /// The last minor version of each major one, or [`Self::ONGOING`]. Any other tag is a vendor's own number.
     pub releases: &'static [(u32, u32)],
-    /// The program's version in a version of its Helm chart, where that is known.
+    /// Maps a version of the program's Helm chart to the program's version, where that is known.
     pub version_in_chart: fn(Version) -> Option<Version>,
-    /// The beginnings of the variables that its common images and roles pass on to it.
+    /// Prefixes of the variables that common images and Ansible roles pass on to the program.
     pub variables: &'static [&'static str],
     /// Where a running node reports its settings.
     pub live: Option<&'static str>,
@@ -51,9 +51,9 @@ pub struct Signature {
 #[derive(Clone, Copy, Debug)]
 pub struct Overrides {
     pub prefix: &'static str,
-    /// The flag without which the product ignores them.
+    /// The flag that enables these overrides.
     pub switch: &'static str,
-    /// The first version that has them.
+    /// The first version that supports these overrides.
     pub since: Version,
 }
 
@@ -138,16 +138,16 @@ impl Patterns {
 #[derive(Debug)]
 pub struct Candidate {
     pub signature: &'static Signature,
-    /// Made of the signature's text, never the input's.
+    /// Why this program is a candidate. Quotes only the signature, never the input.
     pub evidence: Vec<String>,
 }
 
 /// The evidence in one document.
 #[derive(Default)]
 struct Document {
-    /// The programs whose marks it has.
+    /// The programs whose identifying keys occur in the document.
     marked: BTreeSet<&'static str>,
-    /// Its common keys, each with the programs that have it.
+    /// The document's keys that several programs may share, each with the programs that have that key.
     common: BTreeMap<&'static str, BTreeSet<&'static str>>,
     named_after: Option<&'static str>,
 }
@@ -171,7 +171,7 @@ impl Identification {
         let inferred: Vec<_> = found.documents.values().flat_map(|document| found.infer(document)).collect();
         inferred.into_iter().for_each(|(name, evidence)| found.add(name, evidence));
         found.candidates.retain(|candidate| !candidate.evidence.is_empty());
-        // A fork explains the keys of its original, unless the original runs too.
+        // A fork also has its original's keys, so drop the original unless there is evidence that it runs too.
         let forks = found.candidates.iter().map(|fork| fork.signature);
         let forks = forks.filter(|fork| !fork.is_ruled_out_by(&input.entries));
         let mut explained: Vec<_> = forks.filter_map(|fork| fork.fork_of).collect();
@@ -230,7 +230,7 @@ impl Identification {
         let any: BTreeSet<&'static str> = document.common.values().flatten().copied().collect();
         let has_all = |name: &&str| document.common.values().all(|names| names.contains(name));
         let fitting: BTreeSet<_> = any.iter().copied().filter(has_all).collect();
-        // Keys that no one program has together are a coincidence, unless they are about gossip.
+        // If no one program has all the common keys, treat them as a coincidence, unless one is a memberlist key.
         let is_about_gossip = document.common.keys().any(|key| key.contains("memberlist"));
         let fitting = if fitting.is_empty() && is_about_gossip { any } else { fitting };
         let keys = document.common.keys().copied().take(MAX_EVIDENCE).collect::<Vec<_>>().join(" + ");

@@ -40,7 +40,7 @@ pub const SCHEMA: Schema = Schema {
     rules,
 };
 
-/// The beginnings of flags, Helm values and Ansible variables, and what they stand for.
+/// Prefixes of flags, Helm values and Ansible variables, each with the key path that replaces it.
 const ALIASES: [(&str, &str); 10] = [
     ("memberlistConfig.", "memberlist."),
     ("extraMemberlistConfig.", "memberlist."),
@@ -85,7 +85,7 @@ fn rules(matcher: &mut Matcher) {
 
 /// Follows `applyDynamicRingConfigs`: the store is Consul, unless there are members to join and no common ring.
 fn check_default_store(matcher: &mut Matcher, store: &str) {
-    // These write a store into the configuration themselves.
+    // This chart and the operator set the ring's store themselves.
     if matcher.has_chart("loki-distributed") || matcher.has("kind=LokiStack") {
         return;
     }

@@ -17,11 +17,11 @@ use crate::advise::unwrap::{Entry, Input, Launch, Layer, Pattern, Version};
 use serde::Serialize;
 use std::collections::{BTreeMap, BTreeSet};
 
-/// How many keys one warning names.
+/// The maximum number of keys that one warning lists.
 const MAX_NAMED: usize = 12;
-/// How many overridden values of one setting are named. More are only counted.
+/// The maximum number of overridden values to list for one setting. If there are more, only their count is shown.
 const MAX_OVERRIDDEN: usize = 3;
-/// How many unknown keys are listed. The rest count as other settings.
+/// The maximum number of unknown keys to list. The rest count as unrelated settings.
 const MAX_UNKNOWN_LINES: usize = 50;
 
 /// Everything that the reader knows about a product.
@@ -44,7 +44,7 @@ pub struct Schema {
 #[cfg_attr(test, derive(ts_rs::TS), ts(rename = "ClusterRing"))]
 #[non_exhaustive]
 pub struct Ring {
-    /// What the ring's members are called.
+    /// The component that forms the ring, such as `ingester`.
     pub component: &'static str,
     /// The key that sets the timeout.
     pub key: &'static str,
@@ -52,41 +52,42 @@ pub struct Ring {
     pub heartbeat_timeout: f64,
     /// The time between two heartbeats.
     pub heartbeat_period: f64,
-    /// The shortest time: the timeout runs from the last heartbeat, up to one period before the crash.
+    /// The shortest time from a crash until the instance is unhealthy. The timeout runs from the last heartbeat, which
+    /// may be up to one period before the crash.
     pub earliest: f64,
 }
 
-/// A configuration while it is being read.
+/// The state of matching one input against a product's schema.
 pub struct Matcher<'a> {
     pub schema: &'static Schema,
     pub reading: Reading,
     pub version: &'static str,
-    /// The measured release of that version.
+    /// The release of `version` whose real clusters were measured, if any.
     pub measured: Option<&'static str>,
     pub ring: Option<Ring>,
-    /// Why nothing gossips.
+    /// The reason why gossip is off, or `None` if it is on.
     pub off: Option<String>,
-    /// What the answer assumes or leaves out.
+    /// Notes on the answer's assumptions and omissions.
     pub notes: Vec<&'static str>,
     /// Assignments that reproduce this reading. They hold no names, addresses or secrets.
     pub settings: BTreeMap<String, String>,
     /// Every setting that the answer depends on.
     pub depends_on: Vec<Dependency>,
-    /// The knobs that the pinned version has no key for.
+    /// The settings that cannot be configured in the product version that the input pins.
     pub locked: BTreeSet<&'static str>,
     /// Warnings about the lines that mention a setting but were not understood.
     pub unread: Vec<String>,
     input: &'a Input,
     /// This product's entries, by index in the input, with their aliases added to their keys.
     entries: BTreeMap<usize, Entry>,
-    /// What became of the entries that are about gossip.
+    /// The outcome for each gossip-related entry, by its index in the input.
     lines: BTreeMap<usize, Line>,
     /// The names of settings that were not applied, by reason.
     unapplied: BTreeMap<String, BTreeSet<String>>,
 }
 
 impl<'a> Matcher<'a> {
-    /// Reads the entries of `input` for which `is_own` holds. In an excerpt, keys need not be inside their block.
+    /// Matches the entries of `input` for which `is_own` holds. If `is_excerpt`, keys may appear outside their block.
     pub fn run(schema: &'static Schema, input: &'a Input, is_own: &dyn Fn(&Entry) -> bool, is_excerpt: bool) -> Self {
         let own = input.entries.iter().enumerate().filter(|(_, entry)| is_own(entry));
         let kinds = input.entries.iter().filter(|entry| entry.keys.iter().any(|key| key == "kind"));
@@ -123,7 +124,7 @@ impl<'a> Matcher<'a> {
         matcher
     }
 
-    /// Returns the entries that match one of `patterns`. Later patterns, then layers, then entries come last.
+    /// Returns the indices of the entries that match `patterns`, ordered by pattern, then layer, then position.
     fn select(&self, patterns: &str) -> Vec<usize> {
         let mut found = Vec::new();
         for pattern in Pattern::list(patterns, self.schema.signature.ignores_case) {
@@ -202,7 +203,8 @@ impl<'a> Matcher<'a> {
         }
     }
 
-    /// Turns encryption on if one of `patterns` has a value. The first stands for it in [`Self::settings`].
+    /// Turns encryption on if a key in `patterns` has a value. [`Self::settings`] records that under the first pattern,
+    /// with the value redacted.
     pub fn encrypt_if(&mut self, patterns: &str) {
         let setting = patterns.split(' ').next().unwrap_or_default();
         self.depend(Dependency::new(setting, "\"\"", false));
@@ -238,7 +240,7 @@ impl<'a> Matcher<'a> {
         }
     }
 
-    /// Warns that the remaining entries that match `patterns` were not applied.
+    /// Warns that the entries that match `patterns` were not applied. Skips entries that are already listed.
     pub fn reject(&mut self, patterns: &str, why: &str) {
         for index in self.select(patterns) {
             if !self.is_listed(index) {
@@ -276,7 +278,7 @@ impl<'a> Matcher<'a> {
 
     /// Returns the parsed value of the setting at `paths`, of which the last takes precedence.
     ///
-    /// A value is shown only after `parse` has accepted it, so that no secret on a malformed line is.
+    /// A value is shown only after `parse` has accepted it, so that a secret on a malformed line cannot leak.
     pub fn take<T: PartialEq>(
         &mut self,
         paths: &str,
@@ -287,7 +289,7 @@ impl<'a> Matcher<'a> {
         let (mut taken, mut overridden) = (Vec::new(), Vec::new());
         for index in self.select(paths).into_iter().rev() {
             let entry = &self.entries[&index];
-            // A block where a value belongs: its keys are not settings.
+            // The entry is nested under the setting's key, so the input has a block where a value belongs.
             let is_exact = |key: &String| paths.split(' ').any(|path| letters(path) == letters(key));
             if !entry.keys.iter().any(is_exact) {
                 let key = paths.rsplit(' ').next().unwrap_or(paths).to_string();
@@ -316,7 +318,7 @@ impl<'a> Matcher<'a> {
         Some(parsed)
     }
 
-    /// Reports the entries, each with its value, that lost to the value `used`.
+    /// Warns that `entries` were overridden by the value `used`. Each is an index and the entry's own value.
     fn reject_overridden(&mut self, entries: Vec<(usize, String)>, used: &str) {
         let count = entries.iter().map(|(_, value)| value).collect::<BTreeSet<_>>().len();
         let summary = fill(messages::OTHER_VALUES, &[&(count + 1).to_string(), used]);
@@ -364,7 +366,7 @@ impl<'a> Matcher<'a> {
     fn reject_entry(&mut self, index: usize, value: Option<String>, why: &str) {
         let suffix = value.as_ref().map(|value| format!(" = {value}")).unwrap_or_default();
         self.list(index, value, Fate::Ignored { why: why.to_string() });
-        // The nearest blocks tell apart keys of the same name.
+        // Prefix the two innermost block names, to distinguish keys with the same name.
         let blocks = self.entries[&index].path.iter().rev().skip(1).take(2).rev();
         let blocks: String = blocks.map(|block| safe_name(block, true) + ".").collect();
         self.report(format!("{blocks}{}{suffix}", self.lines[&index].key), why.to_string());
@@ -382,7 +384,7 @@ impl<'a> Matcher<'a> {
         if timeout >= interval {
             self.warn(messages::PROBE_TIMEOUT, &[&timeout.to_string(), &interval.to_string()]);
         }
-        // A Compose file repeats its settings for each node.
+        // Drop duplicates, because a Compose file repeats its settings for each node.
         let mut seen = BTreeSet::new();
         self.reading.remarks.retain(|remark| seen.insert(remark.clone()));
         self.reading.lines = self.lines.values().filter(|line| seen.insert(format!("{line:?}"))).cloned().collect();
@@ -409,7 +411,7 @@ fn path_of(product: &Product, name: &str) -> String {
     if product.section.is_empty() { name.replace("--", "-") } else { format!("{}.{name}", product.section) }
 }
 
-/// Adds the keys that an entry also goes by. In a resource of `kind`, `spec.replicas` is also `Kind:spec.replicas`.
+/// Returns `entry` with its alias keys added. In a resource of `kind`, `spec.replicas` is also `Kind:spec.replicas`.
 fn with_aliases(schema: &Schema, entry: &Entry, kind: Option<&&str>, is_excerpt: bool) -> Entry {
     const MAX_KIND_BYTES: usize = 64;
     let mut aliased = entry.clone();
@@ -418,7 +420,7 @@ fn with_aliases(schema: &Schema, entry: &Entry, kind: Option<&&str>, is_excerpt:
         .keys
         .extend(kind.filter(|kind| kind.len() < MAX_KIND_BYTES).zip(field).map(|(kind, key)| format!("{kind}:{key}")));
     aliased.keys.extend(entry.keys.iter().filter_map(|key| (schema.alias)(key)));
-    // Links of earlier releases, and people who paste the inside of a block, leave out the block's name.
+    // URLs shared by earlier releases, and excerpts pasted from inside a block, omit the block's name.
     if is_excerpt && entry.path.len() == 1 {
         let key = schema.product.keys.iter().find(|key| letters(key.name) == letters(entry.name()));
         aliased.keys.extend(key.map(|key| path_of(&schema.product, key.name)));

@@ -70,7 +70,7 @@ pub const SCHEMA: Schema = Schema {
 /// The fields without which `tryToLoadMemberListConfig` fails.
 const DURATIONS: &str =
     "TCPTimeout PushPullInterval ProbeTimeout ProbeInterval GossipInterval GossipToTheDeadTime QueueCheckInterval";
-/// The fields for which it takes Go's zero value, where that is not the default.
+/// The fields that get Go's zero value instead of their default if `config.json` omits them.
 const ZEROED: &str = "IndirectChecks RetransmitMult SuspicionMult SuspicionMaxTimeoutMult AwarenessMaxMultiplier
     GossipNodes UDPBufferSize EnableCompression GossipVerifyOutgoing";
 

@@ -1,62 +1,62 @@
-//! The public description of a product: its keys, and the knobs that they set.
+//! The public description of a product: its configuration keys, and the simulator settings that they map to.
 
 use crate::knob::Knob;
 use crate::registry;
 use std::collections::BTreeMap;
 
-/// A program with gossip in it.
+/// A supported product that uses gossip, such as Consul.
 #[derive(Clone, Copy, Debug)]
 pub struct Product {
-    /// Its name on the command line and in links.
+    /// The product's name on the command line and in URLs.
     pub name: &'static str,
-    /// Its name in sentences.
+    /// The product's display name.
     pub label: &'static str,
-    /// Which protocol runs it.
+    /// The name of the simulated protocol that models the product.
     pub protocol: &'static str,
-    /// The names that lead to its keys, as the beginning of a path; empty where the keys stand alone.
+    /// The path of the block that holds the gossip keys, or empty if they are at the top level.
     pub section: &'static str,
-    /// What each of its keys begins with.
+    /// The prefix that all gossip keys share, such as `cluster-`.
     pub prefix: &'static str,
-    /// Names elsewhere in a file that give it away.
+    /// Keys, flags and variables that identify the product in an input.
     pub marks: &'static [&'static str],
-    /// What can be set.
+    /// The product's gossip-related configuration keys.
     pub keys: &'static [Key],
-    /// What it sets in its code, for the lab's knobs.
+    /// The product's built-in values for simulator settings.
     pub own: &'static [Own],
 }
 
-/// A key of a product.
+/// A configuration key of a product.
 #[derive(Clone, Copy, Debug)]
 pub struct Key {
-    /// As it is written, with its prefix.
+    /// The key as the product spells it, including its prefix.
     pub name: &'static str,
-    /// What becomes of it.
+    /// How the key affects the simulation.
     pub role: Role,
 }
 
-/// What becomes of a key.
+/// How a configuration key affects the simulation.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Role {
-    /// It turns this knob.
+    /// Sets the named simulator setting.
     Turns(&'static str),
-    /// It turns this knob, and is written in milliseconds without saying so.
+    /// Sets the named simulator setting, from a number of milliseconds without a unit.
     Milliseconds(&'static str),
-    /// It would turn this knob with a change that no release has, so it is not applied.
+    /// Is only proposed and in no release, so is not applied. Holds the setting's name and where it is proposed.
     Proposed(&'static str, &'static str),
-    /// It turns this switch the other way round.
+    /// Sets the named boolean setting to the opposite value.
     Unless(&'static str),
-    /// Where it is on, memberlist's constants for distant machines hold.
+    /// Selects memberlist's WAN profile if true.
     Wan,
-    /// It has no part in the answer, for this reason.
+    /// Does not affect the answer, for the given reason.
     Ignored(&'static str),
 }
 
-/// What a product's code sets.
+/// A product's built-in value for a simulator setting: either a default or a hard-coded constant.
 #[derive(Clone, Copy, Debug)]
 pub struct Own {
-    /// The lab's knob.
+    /// The name of the simulator setting.
     pub knob: &'static str,
-    /// Its value for so many members.
+    /// Returns the value for a cluster with the given number of members.
     pub value: fn(u32) -> String,
 }
 
@@ -81,7 +81,7 @@ pub(super) const fn own(knob: &'static str, value: fn(u32) -> String) -> Own {
 }
 
 impl Product {
-    /// The knobs that its users can turn.
+    /// Returns the configurable keys that map directly to a simulator setting, as pairs of key and setting.
     pub fn turnable(&self) -> impl Iterator<Item = (&'static str, &'static str)> {
         self.keys.iter().filter_map(|key| match key.role {
             Role::Turns(knob) | Role::Milliseconds(knob) => Some((key.name, knob)),
@@ -89,13 +89,13 @@ impl Product {
         })
     }
 
-    /// The declaration of a knob of its protocol.
+    /// Returns the declaration of the protocol's setting `name`. Panics if there is no such setting.
     pub fn knob(&self, name: &str) -> Knob {
         let entry = registry::find(self.protocol).expect("products run on protocols that there are");
         entry.knobs().into_iter().find(|knob| knob.name == name).expect("products turn knobs that there are")
     }
 
-    /// What its code sets, in a cluster of so many.
+    /// Returns the product's built-in settings for a cluster of `members` nodes.
     pub(crate) fn own_knobs(&self, members: u32) -> BTreeMap<String, String> {
         self.own.iter().map(|own| (own.knob.to_string(), (own.value)(members))).collect()
     }

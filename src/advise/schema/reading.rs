@@ -1,4 +1,4 @@
-//! The result of matching an input against a schema: what became of each key.
+//! The result of matching an input against a schema, with the outcome for each key.
 
 use super::product::Product;
 use crate::knob::parse_duration;
@@ -6,62 +6,62 @@ use crate::time::Duration;
 use serde::Serialize;
 use std::collections::BTreeMap;
 
-/// A configuration, understood.
+/// A product's configuration, translated into simulator settings.
 #[derive(Clone, Debug)]
 pub struct Reading {
-    /// Whose it is.
+    /// The product that the input configures.
     pub product: &'static Product,
-    /// Every key about gossip, in the order of the text.
+    /// Every gossip-related key, in input order.
     pub lines: Vec<Line>,
-    /// How many other things the text sets. Neither their names nor their values are kept: there may be secrets among them.
+    /// The number of other settings in the input. Their names and values are not kept, because they may be secrets.
     pub others: usize,
-    /// What the configuration turns, by the lab's names.
+    /// The simulator settings that follow from the input, by name.
     pub knobs: BTreeMap<String, String>,
-    /// What contradicts itself or could not be read, a sentence each.
+    /// Warnings for the user, such as contradictions or parts that could not be read.
     pub remarks: Vec<String>,
 }
 
-/// A key, and what became of it.
+/// A key in the input, and how it was handled.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS), ts(rename = "ClusterLine"))]
 pub struct Line {
-    /// As it was written.
+    /// The key as the input spells it, shortened if it might hold a secret.
     pub key: String,
-    /// Its value, where it counts: nothing else is shown.
+    /// The key's value, or `None` if it is irrelevant or might be a secret.
     pub value: Option<String>,
-    /// What became of it.
+    /// How the key was handled.
     #[serde(flatten)]
     pub fate: Fate,
 }
 
-/// Stands in for the knob of a key that turns gossip on.
+/// The placeholder setting name for a key that turns gossip on.
 pub(super) const GOSSIP_SWITCH: &str = "gossip";
 
-/// What became of a key.
+/// The outcome for a configuration key: used, ignored or unknown.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 #[serde(tag = "fate", rename_all = "lowercase")]
 pub enum Fate {
-    /// It turned this knob.
+    /// The key was applied.
     Used {
-        /// The lab's name, or `heartbeat-timeout` or `heartbeat-period` of a ring, which is not simulated.
-        /// `gossip` if the key turns gossip on.
+        /// The name of the simulator setting. For a ring, which is not simulated, this is `heartbeat-timeout` or
+        /// `heartbeat-period`. It is `gossip` if the key turns gossip on.
         knob: &'static str,
     },
-    /// It has no part in the answer.
+    /// The key does not affect the answer.
     Ignored {
-        /// Why.
+        /// The reason, for the user.
         why: String,
     },
-    /// There is no such key.
+    /// The product has no such key.
     Unknown {
-        /// The nearest that there is.
+        /// The most similar known key, if any.
         near: Option<&'static str>,
     },
 }
 
 impl Reading {
-    /// The keys that the configuration turns knobs with, as it writes them, and these knobs.
+    /// Returns each applied key, as the input spells it, with the setting that it configures.
     pub fn turned(&self) -> Vec<(&str, &'static str)> {
         let turned = |line: &Line| match line.fate {
             Fate::Used { knob } if knob != GOSSIP_SWITCH => Some(knob),
@@ -70,7 +70,7 @@ impl Reading {
         self.lines.iter().filter_map(|line| Some((line.key.as_str(), turned(line)?))).collect()
     }
 
-    /// How often a member probes another, and how long it waits for an answer; with another value for one knob, if there is one.
+    /// Returns the probe interval and the probe timeout. `change` optionally overrides one setting first.
     pub fn probes(&self, change: Option<(&str, &str)>) -> (Duration, Duration) {
         let mut knobs = self.all_knobs(2);
         knobs.extend(change.map(|(knob, value)| (knob.to_string(), value.to_string())));
@@ -81,14 +81,14 @@ impl Reading {
         (set("probe-interval").unwrap_or(usual.0), set("probe-timeout").unwrap_or(usual.1))
     }
 
-    /// What the product's code sets, and no file can.
+    /// Returns the settings that the product hard-codes, for a cluster of `members` nodes.
     pub fn fixed(&self, members: u32) -> BTreeMap<String, String> {
         let mut fixed = self.product.own_knobs(members);
         fixed.retain(|knob, _| !self.knobs.contains_key(knob) && self.product.turnable().all(|(_, one)| one != knob));
         fixed
     }
 
-    /// Everything that is set, in a cluster of so many members: by the file, else by the product.
+    /// Returns the product's built-in settings for a cluster of `members` nodes, overridden by those from the input.
     pub fn all_knobs(&self, members: u32) -> BTreeMap<String, String> {
         let mut knobs = self.product.own_knobs(members);
         knobs.extend(self.knobs.clone());
@@ -96,5 +96,5 @@ impl Reading {
     }
 }
 
-/// What memberlist has for members nearby.
+/// The probe interval and timeout of memberlist's LAN profile.
 const NEAR_PROBES: (Duration, Duration) = (Duration::from_secs(1), Duration::from_millis(500));

@@ -60,7 +60,7 @@ const KEYS: &[Key] = &[
     turns("cluster-replica-no-failover", "no-failover"),
     turns("cluster-replica-validity-factor", "replica-validity-factor"),
     turns("cluster-require-full-coverage", "require-full-coverage"),
-    // Only in Valkey 9.1, but released links name it under this product.
+    // Only Valkey 9.1 has this key, but URLs shared by earlier releases list it under Redis.
     turns("cluster-message-gossip-perc", "ping-gossip"),
     ignored("cluster-enabled", SWITCH),
     ignored("cluster-allow-pubsubshard-when-down", CLIENTS),
@@ -98,7 +98,7 @@ pub const SCHEMA: Schema = Schema {
         prefix: "cluster-",
         marks: SIGNATURE.marks,
         keys: KEYS,
-        // As redis-cli creates a cluster: a replica each, but never fewer than three primaries.
+        // One replica per primary, but at least three primaries, as redis-cli requires.
         own: &[own("masters", |members| (members / 2).max(members.min(3)).to_string())],
     },
     signature: &SIGNATURE,
@@ -150,7 +150,7 @@ pub fn shared_rules(matcher: &mut Matcher) {
     }
 }
 
-/// Assumes what the startup script of a known image writes.
+/// Assumes the settings that a known image's startup script writes.
 fn apply_image(matcher: &mut Matcher) {
     let runs = |image| matcher.launches().any(|launch| launch.by == image);
     let names_opstree = matcher
@@ -197,7 +197,7 @@ fn check_cluster_mode(matcher: &mut Matcher) {
     let enabled = match matcher.switch("cluster-enabled") {
         Some(enabled) => enabled,
         None if is_implied || !is_whole => true,
-        // The line that mentions it gets a warning.
+        // A line mentions the key but was not understood. That line gets its own warning.
         None if matcher.mentions("cluster-enabled") => true,
         None if matcher.has("cluster-*") || lacks_file(matcher) || matcher.is_incomplete() => {
             matcher.warn(messages::CLUSTER_MODE_ASSUMED, &[]);

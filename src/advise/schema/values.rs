@@ -5,7 +5,7 @@ use crate::advise::messages::{self, fill};
 use crate::knob::{Kind, edits, parse_duration};
 use crate::time::Duration;
 
-/// The switch for each thing that memberlist stops doing when its interval or count is 0.
+/// Settings whose value 0 disables a memberlist feature, each with the simulator's switch for that feature.
 const OFF_AT_ZERO: [(&str, &str); 4] = [
     ("gossip-interval", "gossip"),
     ("gossip-nodes", "gossip"),
@@ -15,7 +15,7 @@ const OFF_AT_ZERO: [(&str, &str); 4] = [
 /// A name within this many edits of a key is a misspelling of it.
 const MAX_TYPOS: usize = 2;
 
-/// Converts a value of `knob`'s key to a knob and its text. The error never repeats the value.
+/// Converts a key's `value` into a simulator setting's name and value. The error never repeats `value`.
 pub fn convert(
     product: &Product,
     role: Role,
@@ -33,7 +33,7 @@ pub fn convert(
         (_, Kind::Time(..)) => go_duration(value).ok_or(messages::NOT_A_DURATION)?.to_string(),
         _ => value.parse::<f64>().map_or_else(|_| value.to_string(), |number| number.to_string()),
     };
-    // To the memberlist model, 0 means "as in the profile".
+    // The memberlist model reads 0 as "use the profile's default", so turn the feature off instead.
     if ["swim", "serf"].contains(&product.protocol) && ["0", "0ms"].contains(&text.as_str()) {
         let (_, switch) = OFF_AT_ZERO.iter().find(|(name, _)| *name == knob).ok_or(messages::ZERO)?;
         return Ok((switch, "false".to_string()));
@@ -78,7 +78,7 @@ pub fn is_misspelling(name: &str, key: &str) -> bool {
     key.len() > 4 * MAX_TYPOS && name.len().abs_diff(key.len()) <= MAX_TYPOS && edits(name, key) <= MAX_TYPOS
 }
 
-/// Shortens a name that no schema lists. On a malformed line, a secret may be attached to it or stand in its place.
+/// Redacts a key name that no schema lists. On a malformed line, the name may be a secret or have one attached.
 pub fn safe_name(name: &str, has_value: bool) -> String {
     const MAX_LENGTH: usize = 64;
     let end = name.find(|c: char| !c.is_ascii_alphabetic() && !"_-.".contains(c)).unwrap_or(name.len());

@@ -15,7 +15,7 @@ pub enum Layer {
     Flag,
 }
 
-/// What the containers around a setting tell about it.
+/// The context in which a setting was found.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct Origin {
     pub format: Format,
@@ -32,7 +32,7 @@ pub struct Origin {
 pub struct Entry {
     /// The names that lead to the setting, as written.
     pub path: Vec<String>,
-    /// Its full dotted path from each point where a product's configuration may start. A flag has one dash.
+    /// The setting's dotted path from each point where a product's configuration may start. Flags have one dash.
     pub keys: Vec<String>,
     pub value: String,
     pub origin: Origin,

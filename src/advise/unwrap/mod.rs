@@ -24,7 +24,7 @@ use walker::Walker;
 
 /// The largest input, in bytes of UTF-8, summed over its files.
 pub const MAX_INPUT_BYTES: usize = 1_000_000;
-/// A longer value is not substituted for its variable, which bounds the growth of the text.
+/// The longest variable value that is substituted, in bytes. This bounds the growth of the text.
 const MAX_VARIABLE_BYTES: usize = 48;
 const TEMPLATE_SUFFIXES: &str = "template tmpl tpl tftpl gotmpl ctmpl j2 jinja jinja2 erb";
 
@@ -38,12 +38,12 @@ pub struct File {
 }
 
 impl File {
-    /// `name` is the file's name without its directory, or empty for pasted text.
+    /// Creates a file. `name` excludes the directory, and is empty for pasted text.
     pub fn new(name: &str, text: &str) -> Self {
         Self { name: name.to_string(), text: text.to_string(), skipped: false }
     }
 
-    /// An entry of a directory that was not read, which a warning names. A subdirectory's name ends in `/`.
+    /// Creates a placeholder for a skipped directory entry, for a warning. A subdirectory's name ends in `/`.
     pub fn skipped(name: &str) -> Self {
         Self { skipped: true, ..Self::new(name, "") }
     }
@@ -58,7 +58,7 @@ impl File {
 /// Returns the files that were read, and the names of the others.
 pub fn split_skipped(files: &[File]) -> (Vec<File>, Vec<&str>) {
     let (skipped, read): (Vec<_>, Vec<_>) = files.iter().partition(|file| file.skipped);
-    // A file that its directory leaves out may also be given by itself.
+    // Do not report a file as skipped if the user also passed it explicitly.
     let names = skipped.iter().map(|file| file.name.as_str()).filter(|name| read.iter().all(|file| file.name != *name));
     let names = names.collect();
     (read.into_iter().cloned().collect(), names)
@@ -83,7 +83,7 @@ pub fn unwrap(files: &[File], programs: &[Program]) -> Result<Input, String> {
         }
         Ok::<_, String>(walker.input)
     };
-    // A variable may be used before, or in another file than, its definition.
+    // Use two passes, because a variable may be defined after its use or in another file.
     let input = pass(&Variables::new())?;
     let variables = variables(&input);
     let is_final = variables.is_empty() || !files.iter().any(|file| file.text.contains('$'));

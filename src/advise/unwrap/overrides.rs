@@ -9,7 +9,7 @@ const FIELDS: [&str; 5] = ["set", "set_string", "set_sensitive", "setString", "s
 const FLAGS: [&str; 3] = ["--set", "--set-string", "--set-literal"];
 pub const JSON_FLAG: &str = "--set-json";
 
-/// The values that a release's overrides add up to. A later override replaces an earlier one.
+/// The merged overrides of a Helm release. A later override replaces an earlier one.
 #[derive(Default)]
 pub struct Overrides {
     value: String,
@@ -19,7 +19,7 @@ pub struct Overrides {
 }
 
 impl Overrides {
-    /// Takes the overrides in the field `key` of the map called `parent`. Returns whether it has any.
+    /// Applies the overrides in the field `key` of the map called `parent`. Returns whether the field holds any.
     pub fn take_field(&mut self, parent: &str, key: &str, value: &Tree) -> bool {
         (FIELDS.contains(&key) || (parent, key) == ("helm", "parameters")) && self.take_tree(value)
     }
@@ -38,7 +38,7 @@ impl Overrides {
         true
     }
 
-    /// Takes the `--set` flags of a `helm` command. Returns the other words.
+    /// Applies the `--set` flags of a `helm` command. Returns the other words.
     pub fn take_flags(&mut self, words: &[String], budget: &mut Budget) -> Result<Vec<String>, Fault> {
         let (mut others, mut plain) = (Vec::new(), Vec::new());
         let mut words = words.iter();
@@ -54,7 +54,7 @@ impl Overrides {
                 others.push(word.clone());
             }
         }
-        // Helm applies these after the JSON, wherever they stand.
+        // Helm applies plain `--set` flags after `--set-json`, regardless of their order.
         plain.into_iter().for_each(|assignments| self.set_all(assignments));
         Ok(others)
     }

@@ -17,7 +17,7 @@ pub struct Program {
 #[derive(Clone, Copy, Debug)]
 pub struct Launch {
     pub program: &'static str,
-    /// One of the program's images or commands.
+    /// The image or command that matched.
     pub by: &'static str,
     pub is_image: bool,
     /// Whether the image is a Helm chart.
@@ -26,7 +26,7 @@ pub struct Launch {
     pub version: Option<Version>,
 }
 
-/// A major version, and the minor version and patch as far as they are pinned too.
+/// A version number. The minor version and the patch are `None` if the input does not pin them.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Version {
     pub major: u32,
@@ -35,7 +35,7 @@ pub struct Version {
 }
 
 impl Version {
-    /// Later than every release.
+    /// A version later than every release.
     pub const NEVER: Self = Self::new(u32::MAX, 0);
 
     pub const fn new(major: u32, minor: u32) -> Self {
@@ -158,7 +158,7 @@ pub fn from_command(programs: &[Program], words: &[String]) -> Option<Launch> {
     };
     let mut operands = words.windows(2).filter(|pair| takes_image && !takes_value(&pair[0]));
     let recognize = |pair: &[String]| from_image(programs, &pair[1]);
-    // A release's name comes before its chart, and is often the product's.
+    // For Helm, search from the end: the release name precedes the chart, and is often the product's name too.
     let image = if is_helm(words) { operands.rev().find_map(recognize) } else { operands.find_map(recognize) };
     let image =
         image.map(|image| if is_helm(words) { as_chart(image, flag_values(words, "--version").next()) } else { image });

@@ -61,7 +61,7 @@ pub fn lacks_file(input: &Input, files: &[File]) -> bool {
 
 fn names_files(input: &Input, entry: &Entry) -> bool {
     let path = entry.path[entry.path.len().saturating_sub(2)..].join(".");
-    // A release's `values` are normally a map or an embedded file. What is left is a file's name or a variable.
+    // A release's `values` are normally a map or an embedded file. A plain value is a file name or a variable.
     let is_values = entry.name() == "values"
         && !path.starts_with("match")
         && [UNRESOLVED, ".yaml", ".yml"].iter().any(|part| entry.value.replace(FILE_TEXT, "").contains(part));
@@ -74,7 +74,7 @@ fn call_arguments(line: &str) -> impl Iterator<Item = &str> {
     calls.filter(move |(at, _)| !line[..*at].ends_with(|c: char| c.is_alphanumeric() || "_.".contains(c))).map(
         move |(at, call)| {
             let rest = line[at + call.len()..].trim_start().trim_start_matches(['"', '\'']);
-            // An argument on the next line is not known here.
+            // If the argument is on the next line, return the call itself, so that the file counts as missing.
             rest.split(['"', '\'', ')', ',']).next().filter(|path| !path.is_empty()).unwrap_or(call)
         },
     )

@@ -4,14 +4,14 @@ use super::commands::is_flag;
 use super::programs::base_name;
 
 const EXTENSIONS: [&str; 3] = [".sh", ".bash", ".py"];
-/// The word after one of these is run.
+/// Words after which the next word is executed.
 const LAUNCHERS: [&str; 9] = ["entrypoint", "--entrypoint", "cmd", "sh", "bash", "-c", "exec", "source", "."];
-/// These name a script without starting the container with it.
+/// Commands that may name a script without starting the container with it.
 const OTHER_USES: [&str; 6] = ["copy", "add", "run", "chmod", "chown", "healthcheck"];
-/// The commands below a key with one of these in its name run beside the container's own.
+/// Parts of key names that mark auxiliary commands, such as health checks, rather than the container's main one.
 const SIDE_KEYS: [&str; 3] = ["probe", "healthcheck", "lifecycle"];
 
-/// Returns the paths of the scripts among a command's `words`. `keys` lead to the command.
+/// Returns the paths of the scripts among a command's `words`. `keys` is the command's key path.
 pub fn started<'a>(words: &'a [String], keys: &[&str]) -> Vec<&'a str> {
     // A Dockerfile writes a command as a JSON array.
     let trim = |word: &'a String| word.trim_matches(['[', ']', ',', ';', '"', '\'']);

@@ -5,7 +5,7 @@ use crate::advise::messages;
 use crate::advise::parse::{Format, Tree};
 use serde::Serialize;
 
-/// A deployment tool. An earlier one may drive a later one, as Terraform drives Helm.
+/// A deployment tool. An earlier variant may invoke a later one, as Terraform invokes Helm.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 #[serde(rename_all = "lowercase")]
@@ -33,7 +33,7 @@ const VALUES_KEYS: [&str; 9] =
     ["replicas", "repository", "tag", "speaker", "traces", "persistence", "ingress", "rbac", "acls"];
 
 impl Tool {
-    /// Says that the input is not final, and how to get what is.
+    /// Returns the warning that the input is not the final configuration, with advice on how to get that.
     pub(crate) fn warning(self) -> &'static str {
         match self {
             Self::Terraform => messages::NOT_FINAL_TERRAFORM,
@@ -106,7 +106,7 @@ fn is_role_variable(programs: &[Program], key: &str) -> bool {
     key != "alertmanager_storage" && (prefix == "ansible" || programs.iter().any(|program| program.name == prefix))
 }
 
-/// Charts write their values in camel case, which none of the products does in YAML.
+/// Returns whether a top-level key looks like a Helm value. Charts use camel case, which no product does in YAML.
 fn is_chart_value(programs: &[Program], key: &str, value: &Tree) -> bool {
     let is_typical = |key: &str| {
         let is_camel_case = key.starts_with(char::is_lowercase)

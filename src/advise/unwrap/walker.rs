@@ -43,13 +43,13 @@ pub struct Input {
     pub has_conditions: bool,
     /// The deployment tools that the input is written for.
     pub tools: BTreeSet<Tool>,
-    /// The names of its ConfigMaps and Secrets.
+    /// The names of the input's ConfigMaps and Secrets.
     pub resources: BTreeSet<String>,
     /// The Kubernetes volume at each mount path.
     pub mounted_volumes: BTreeMap<String, String>,
     /// The ConfigMap behind each Kubernetes volume that has one.
     pub config_maps: BTreeMap<String, String>,
-    /// The names and values of variables that only their place, not their spelling, marks as such.
+    /// The names and values of variables that are recognized by context, such as an `env` block, not by spelling.
     pub definitions: Vec<(String, String)>,
     /// The files and resources that Helm releases take values from.
     pub references: Vec<String>,
@@ -62,12 +62,12 @@ pub struct Input {
     pub sources: Vec<SourceText>,
 }
 
-/// The text of one file. Both forms have the same lines.
+/// The text of one file, as written and as expanded. Line numbers are the same in both.
 #[derive(Debug)]
 pub struct SourceText {
     pub name: String,
     pub written: String,
-    /// With its variables and template actions replaced.
+    /// The text with its variables and template actions replaced.
     pub expanded: String,
 }
 
@@ -119,14 +119,14 @@ impl<'a> Walker<'a> {
 
     /// Adds the entries of one file. Fails if the input exceeds a limit.
     pub fn file(&mut self, name: &str, written: String, file: Expanded) -> Result<(), Fault> {
-        // The files that products ship with start with a title, which survives pasting.
+        // Stock configuration files start with a title comment, which identifies them even when pasted.
         let title = file.text.lines().next().filter(|line| line.starts_with('#') && line.contains(" config"));
         let mut scope = Scope::default();
         scope.origin.named_after =
             [name, title.unwrap_or_default()].iter().find_map(|name| programs::mentioned(self.programs, name));
         let start = self.input.entries.len();
         let fault = self.text(&file.text, &scope)?;
-        // With lowercase names, an environment file can be valid HCL.
+        // An environment file with lowercase names may have been parsed as HCL, so record its variables here.
         if name.ends_with(".env") {
             let assignments = self.input.entries[start..].iter().filter(|entry| entry.path.len() == 1);
             self.input.definitions.extend(assignments.map(|entry| (entry.name().to_string(), entry.value.clone())));
@@ -240,7 +240,7 @@ impl<'a> Walker<'a> {
     }
 
     fn launch(&mut self, launch: Option<Launch>, scope: &mut Scope) {
-        // An image decides over the command in it: Valkey's image also has a `redis-server`.
+        // An image takes precedence over the command that it runs: Valkey's image also has a `redis-server`.
         if let Some(launch) = launch.filter(|launch| launch.is_image || scope.origin.program.is_none()) {
             scope.origin.program = Some(launch.program);
             if launch.is_chart {
@@ -310,7 +310,7 @@ impl<'a> Walker<'a> {
     }
 
     fn embedded(&mut self, text: &str, scope: &Scope) -> Result<(), Fault> {
-        // Deeper than this, a text is prose that keeps parsing as itself.
+        // Limit the recursion, because prose can parse as the same embedded text again and again.
         if scope.depth > MAX_DEPTH / 2 {
             return Ok(());
         }
@@ -358,7 +358,7 @@ impl<'a> Walker<'a> {
             }
             Argument::Directive(name, value) => self.push(&value, &Scope { path: vec![name], ..scope.detached() }),
             Argument::Text(text) if text.contains('{') => self.embedded(text, scope),
-            // `printf` and `echo -e` expand the escape.
+            // Expand `\n`, as `printf` and `echo -e` would.
             Argument::Text(text) => self.embedded(&text.replace("\\n", "\n"), scope),
             Argument::Other => Ok(()),
         }

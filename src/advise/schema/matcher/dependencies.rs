@@ -8,10 +8,10 @@ use crate::advise::unwrap::Version;
 use crate::knob::parse_duration;
 use serde::Serialize;
 
-/// The knobs that largely decide how soon a crash is detected.
+/// The settings that largely decide how soon a crash is detected.
 const DECISIVE: [&str; 4] = ["probe-interval", "suspicion-mult", "node-timeout", "phi-convict-threshold"];
 
-/// memberlist's `DefaultLANConfig`, `DefaultWANConfig` and `DefaultLocalConfig`, for the knobs that default to them.
+/// Each setting's value in memberlist's `DefaultLANConfig`, `DefaultWANConfig` and `DefaultLocalConfig`.
 const PROFILES: [(&str, [&str; 3]); 10] = [
     ("gossip-interval", ["200ms", "500ms", "100ms"]),
     ("gossip-nodes", ["3", "4", "3"]),
@@ -31,9 +31,9 @@ const PROFILES: [(&str, [&str; 3]); 10] = [
 #[serde(rename_all = "lowercase")]
 #[non_exhaustive]
 pub enum Source {
-    /// The input sets it.
+    /// The input sets the value.
     File,
-    /// The input does not set it, or not to a value that could be applied.
+    /// The value is assumed, because the input sets none that could be applied.
     Assumed,
 }
 
@@ -42,15 +42,15 @@ pub enum Source {
 #[cfg_attr(test, derive(ts_rs::TS))]
 #[non_exhaustive]
 pub struct Dependency {
-    /// Its name in the product's own configuration.
+    /// The setting's name in the product's own configuration.
     pub setting: String,
     /// The value that the answer is for. Never a name, address or secret.
     pub value: String,
     /// Where that value comes from.
     pub source: Source,
-    /// More about its origin. `None` if it is written just so, or is the product's default.
+    /// A note on the value's origin. `None` if the input sets it directly, or if it is the product's default.
     pub why: Option<String>,
-    /// Whether the leading figure rests mainly on it.
+    /// Whether the answer's main figure depends mostly on this setting.
     pub decisive: bool,
 }
 
@@ -76,12 +76,12 @@ impl Matcher<'_> {
         self.depends_on.push(dependency);
     }
 
-    /// Records a setting that gossip requires to be `value`. If gossip is off, the answer only supposes that it is.
+    /// Records that gossip requires `setting` to be `value`. It counts as assumed unless `is_written` and gossip is on.
     pub fn require(&mut self, setting: &str, value: &str, is_written: bool) {
         self.depend(Dependency::new(setting, value, is_written && self.off.is_none()).decisive());
     }
 
-    /// Lists the entries that match `patterns` and turn gossip on as used, unless it is off after all.
+    /// Lists as used the entries that match `patterns` and whose value `is_on` accepts. Does nothing if gossip is off.
     pub fn use_switch(&mut self, patterns: &str, is_on: fn(&str) -> bool) {
         for index in self.select(patterns) {
             let value = self.entries[&index].value.clone();
@@ -123,7 +123,7 @@ impl Matcher<'_> {
         }
     }
 
-    /// The first version that has `key`, if older ones are still in use.
+    /// Returns the first product version that has `key`, or `None` if the signature lists no minimum.
     pub(super) fn first_version(&self, key: &Key) -> Option<Version> {
         let since = self.schema.signature.since;
         since.iter().find(|(name, _)| [key.name, "*"].contains(name)).map(|(_, version)| *version)

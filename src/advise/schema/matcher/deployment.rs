@@ -1,4 +1,4 @@
-//! What the input says about how the product is deployed: by which tool, and in which version.
+//! Determines the product's deployment tool and version from the input.
 
 use super::Matcher;
 use crate::advise::messages::{self, fill};
@@ -34,7 +34,7 @@ impl Matcher<'_> {
             let owner = entry.path.iter().rev().skip(1).find(|key| *key != "image");
             owner.is_none_or(|owner| owner == name || IMAGE_OWNERS.contains(&owner.as_str()))
         };
-        // With a repository, the image has been recognized already, or belongs to another program.
+        // Ignore tags if there is a repository: that image was recognized already, or belongs to another program.
         let tags = self.find("*image.tag tag").into_iter().filter(is_own_tag).filter(|_| !self.has("image.repository"));
         let fields = format!("{name}_version Alertmanager:spec.version alertmanagerSpec.version *.serverVersion");
         let written = self.find(&fields).into_iter().chain(tags).filter_map(|entry| Version::parse(&entry.value));
@@ -68,7 +68,7 @@ impl Matcher<'_> {
         }
     }
 
-    /// Lets the product's [`Overrides`] stand for the keys of its file, or rejects them if it would ignore them.
+    /// Maps the product's [`Overrides`] flags to the keys of its file, or warns if the product would ignore the flags.
     pub(super) fn resolve_overrides(&mut self, version: Option<Version>) {
         let Some(Overrides { prefix, switch, since }) = self.schema.signature.overrides else { return };
         let flags = format!("{prefix}*");
@@ -105,7 +105,7 @@ impl Matcher<'_> {
     /// Warns about applied variables, such as `consul_gossip_lan_probe_interval`, that no common image or role reads.
     pub(super) fn check_variables(&mut self, taken: &[usize]) {
         let is_unread = |index: &usize| self.schema.signature.is_unread_variable(self.entries[index].name());
-        // A file or flag with the same value is the evidence that the variable is passed on.
+        // Do not warn if a file or flag has the same value, which suggests that the variable is passed on.
         if taken.iter().all(is_unread) {
             let names: Vec<_> = taken.iter().map(|index| self.entries[index].name().to_string()).collect();
             self.reading.remarks.extend(names.iter().map(|name| fill(messages::IMAGE_VARIABLE, &[name])));

@@ -11,19 +11,19 @@ use crate::advise::unwrap::Entry;
 use crate::text::escape_controls;
 use std::collections::BTreeSet;
 
-/// How many lines are quoted for one setting.
+/// The maximum number of lines to quote for one setting.
 const MAX_LINES: usize = 3;
 const MAX_EXCERPT_WORDS: usize = 12;
-/// The commands that an excerpt names. Any other word might be a secret.
+/// The commands that an excerpt may show. Any other word might be a secret.
 const COMMANDS: &str = "ansible augtool awk crudini echo ed ex gawk grep gsed jq perl printf python python3 sd sed yq";
-/// The values that are neither numbers, durations nor switches.
+/// The words that count as setting values, besides numbers, durations and booleans.
 const NAMED_VALUES: [&str; 7] = ["lan", "wan", "local", "memberlist", "inmemory", "consul", "etcd"];
-/// A path that ends in one of these is recognized by its last two names.
+/// Key names that are too generic alone. A path that ends in one is searched for by its last two names.
 const VAGUE_NAMES: [&str; 2] = ["enabled", "store"];
 /// These dependencies are summaries of the input, and their names are ordinary words.
 const NOT_KEYS: [&str; 5] = ["version", "chart", "protocol", "replicas", "target"];
 
-/// A setting, as it is recognized in text.
+/// A setting's name, prepared for searching in text.
 struct Needle<'a> {
     setting: &'a str,
     name: &'a str,
@@ -150,7 +150,7 @@ struct Mention {
     file: usize,
     line: usize,
     code: String,
-    /// The next lines, where a list or a map may have the value.
+    /// The next two lines, which may hold the value if the key is in a list or a map.
     sequel: String,
 }
 
@@ -173,8 +173,8 @@ impl Matcher<'_> {
         found
     }
 
-    /// Returns the last value that `sed` is told to write for `key`, with its line. Whether it does depends on a file
-    /// that is rarely part of the input.
+    /// Returns the last value that a `sed` command writes for `key`, and its line. Whether the edit succeeds depends on
+    /// the edited file, which is rarely in the input.
     fn edited_value(&self, key: &str) -> Option<(String, usize)> {
         let needle = Needle::new(key);
         self.lines_with(&|word| needle.is_in(word)).iter().rev().find_map(|mention| {
@@ -186,7 +186,7 @@ impl Matcher<'_> {
             let is_commented = key.before.trim_end().ends_with('#') && !mention.code.contains("s#");
             let is_whole = value.before.trim().trim_start_matches([':', '=']).is_empty()
                 && after.is_none_or(|after| !after.before.starts_with(['$', '*', '+']));
-            // After a `c` or `a` command, the letter is attached to the key.
+            // Allow one extra letter, because sed's `c` or `a` command may be attached to the key.
             let is_key = key.letters.ends_with(&needle.letters) && key.letters.len() <= needle.letters.len() + 1;
             let is_deleted = after.is_some_and(|after| after.text == "d");
             let is_edit = runs_sed(&words[..last]) && is_key && !is_commented && !is_deleted;
@@ -194,7 +194,8 @@ impl Matcher<'_> {
         })
     }
 
-    /// Assumes that the edits of a product's top-level keys succeed. Their lines still get a warning.
+    /// Applies the values that `sed` writes to top-level keys, assuming that the edits succeed. They still get a
+    /// warning.
     pub(super) fn assume_edits(&mut self) {
         let product = self.reading.product;
         if !product.section.is_empty() || !runs_sed(&words(&self.input.text)) {
@@ -240,8 +241,8 @@ impl Matcher<'_> {
         warnings.into_iter().map(|(_, _, warning)| warning).collect()
     }
 
-    /// Returns the first word of each value that this key has in an entry that was dealt with. An empty text stands for
-    /// an entry whose value need not follow the key: a block, a switch or a variable.
+    /// Returns the first word of each value that the reader has already handled for this key. An empty string stands
+    /// for a block, switch or variable, whose value need not follow the key in the text.
     fn parsed_values(&self, needle: &Needle) -> BTreeSet<String> {
         let names_key = |name: &String| words(name).iter().any(|word| needle.is_in(word));
         let is_dealt_with = |(index, entry): &(usize, &Entry)| {

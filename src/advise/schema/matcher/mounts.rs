@@ -24,7 +24,7 @@ impl Matcher<'_> {
             let is_own = entry.origin.program == Some(signature.program.name);
             entry.value.split(", ").any(|mount| {
                 let paths = paths_of(mount);
-                // In a container with an unknown image, only the directory tells whose configuration it is.
+                // If the container's image is unknown, only the directory can show which product the file configures.
                 let is_config = |path: &&str| {
                     is_own && is_config_name(base_name(path))
                         || (is_own || entry.origin.program.is_none()) && is_product_directory(path, &names)
@@ -91,7 +91,7 @@ fn may_hold(path: &str, script: &str) -> bool {
         || is_relative && path.starts_with('/')
 }
 
-/// The official images start with a script of this name.
+/// Returns whether `path` is `docker-entrypoint.sh`, the script that the official images start with.
 fn is_image_entrypoint(path: &str) -> bool {
     base_name(path) == "docker-entrypoint.sh"
 }
@@ -113,7 +113,8 @@ fn is_product_directory(path: &str, products: &[&str]) -> bool {
     path.starts_with('/') && names.windows(2).any(is_config)
 }
 
-/// Judges by the path in the container. The one on the host can have any name.
+/// Returns whether a mount's name suggests unrelated files, such as certificates. Checks only absolute paths, as in the
+/// container, because the file on the host can have any name.
 fn is_unrelated(path: &str) -> bool {
     let mut words = base_name(path).split(['.', '-', '_']);
     path.starts_with('/') && words.any(|word| UNRELATED.split(' ').any(|unrelated| unrelated == word))

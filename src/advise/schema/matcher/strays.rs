@@ -1,4 +1,4 @@
-//! The safety net under the schemas: no setting that looks like gossip is dropped without a warning.
+//! Warns about keys that look like gossip settings but match no schema rule, so that none is dropped silently.
 
 use super::{Matcher, path_of};
 use crate::advise::messages::{self, fill};
@@ -7,7 +7,7 @@ use crate::advise::schema::values::{is_misspelling, letters, safe_name};
 use crate::knob::nearest;
 use std::collections::BTreeSet;
 
-/// A key with fewer letters, such as `profile`, is too common a word to be reported wherever it occurs.
+/// The minimum length of a key that is reported wherever it occurs. Shorter ones, such as `profile`, are common words.
 pub(super) const MIN_DISTINCTIVE: usize = 9;
 
 impl Matcher<'_> {
@@ -34,7 +34,7 @@ impl Matcher<'_> {
                 self.reject_entry(index, None, &misplaced);
             } else if inside.contains(&index) || meant.is_some() {
                 let key = safe_name(self.entries[&index].name(), !self.entries[&index].value.is_empty());
-                // Suggestions are costly, and a long list of unknown keys is not made of typos.
+                // Stop suggesting after 1,000 keys: the search is slow, and so many unknown keys are not typos.
                 let known = product.keys.iter().map(|key| key.name).filter(|_| self.lines.len() < 1_000);
                 let near = meant.or_else(|| nearest(&key, known));
                 let unknown = fill(messages::UNKNOWN_KEY, &[label]);

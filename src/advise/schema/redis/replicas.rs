@@ -1,4 +1,4 @@
-//! How many replicas each primary has. No key of redis.conf says so: it is decided when the cluster is created.
+//! Finds the number of replicas per primary. It is chosen when the cluster is created, and is not in redis.conf.
 //!
 //! Checked against `clusterManagerCommandCreate` in redis-cli, and `GetReplicaCounts` in OT-CONTAINER-KIT/redis-operator.
 
@@ -8,10 +8,10 @@ use crate::advise::unwrap::Tool;
 
 /// The flag that stands for the replica count in answers and links.
 pub const REPLICAS_FLAG: &str = "--cluster-replicas";
-/// redis-cli creates no cluster with fewer primaries.
+/// The minimum number of primaries with which redis-cli creates a cluster.
 const MIN_PRIMARIES: u32 = 3;
 
-/// Where charts, images, roles and operators take the count.
+/// The keys that hold the replica count in Helm charts, images, Ansible roles and operators.
 const PATHS: &str = "cluster.replicas spec.clusterReplicas ValkeyCluster:spec.replicas
     RedisCluster:spec.replicationFactor SLAVES_PER_MASTER REDIS_CLUSTER_REPLICAS VALKEY_CLUSTER_REPLICAS";
 /// Commands that attach one replica to a running cluster.
@@ -58,7 +58,8 @@ pub fn apply(matcher: &mut Matcher) {
     check_nodes(matcher, count, &words);
 }
 
-/// The Opstree operator counts leaders and followers, and deals the followers out in turn.
+/// Derives the replicas per primary from the Opstree operator's leader and follower counts. The operator assigns
+/// followers to leaders round-robin.
 fn followers(matcher: &mut Matcher) -> Option<(u32, Option<&'static str>)> {
     const FOLLOWERS: &str = "spec.redisFollower.replicas redisCluster.follower.replicas";
     let number = |paths| matcher.find(paths).last().and_then(|entry| entry.value.parse::<u32>().ok());
@@ -97,7 +98,7 @@ fn check_nodes(matcher: &mut Matcher, replicas: u32, words: &[String]) {
     let is_address = |word: &&String| word.rsplit_once(':').is_some_and(|(_, port)| port.parse::<u16>().is_ok());
     let is_option = |word: &&String| word.starts_with('-') || word.parse::<u8>().is_ok();
     let arguments = creation(words).unwrap_or_default().iter().filter(|word| !is_option(word));
-    // Fewer addresses than primaries are the start of a list that a variable or a loop completes.
+    // With fewer than three addresses, assume that a variable or a loop supplies the rest.
     let addresses = Some(arguments.take_while(is_address).count() as u32).filter(|count| *count >= MIN_PRIMARIES);
     let values = matcher.find("cluster.nodes").last().and_then(|entry| entry.value.parse().ok());
     let nodes = values.filter(|_| matcher.is_for(Tool::Helm)).or(addresses.filter(|_| matcher.has(REPLICAS_FLAG)));
