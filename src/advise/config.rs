@@ -61,6 +61,7 @@ pub struct Basis {
 #[derive(Clone, Debug, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 #[non_exhaustive]
+#[doc(alias = "error")]
 pub struct Refusal {
     /// The explanation.
     #[serde(flatten)]

@@ -12,6 +12,7 @@ use std::collections::BTreeMap;
 
 /// A network topology for the cluster, such as one rack. Configuration files do not contain this.
 #[derive(Clone, Copy, Debug, Serialize)]
+#[doc(alias = "topology")]
 pub struct Place {
     /// The topology's name on the command line and in URLs.
     pub name: &'static str,
@@ -96,11 +97,13 @@ impl Question<'_> {
     }
 
     /// Returns the setup of an idle run, which measures background traffic for 60 seconds.
+    #[doc(alias = "idle")]
     pub fn calm(&self, change: Option<&Change>) -> Setup {
         self.setup(change, vec![format!("{} inject 1", CALM + Duration::from_secs(1))])
     }
 
     /// Returns whether the protocol has a graceful `leave` command.
+    #[doc(alias = "graceful leave")]
     pub fn says_goodbye(&self) -> bool {
         self.entry().info.deeds.iter().any(|deed| deed.name == "leave")
     }

@@ -78,6 +78,7 @@ pub struct Stage {
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
 #[serde(default)]
 #[allow(missing_docs)]
+#[doc(alias = "results")]
 pub struct Found {
     pub crash: Vec<Row>,
     pub trial: Vec<Row>,
@@ -96,6 +97,7 @@ pub struct Answer {
     /// The number of false failure verdicts in runs where a member pauses.
     pub false_verdicts: Option<Summary>,
     /// The false positive rate: the share of pause runs in which a live member was declared dead.
+    #[doc(alias = "false positive rate")]
     pub buried: Option<f64>,
     /// Seconds until an update reaches the last member. Each crash run sends one, as a proxy for a leave message.
     pub delay_last: Option<Summary>,
@@ -119,6 +121,7 @@ pub struct Advice {
 
 /// The conclusions of a [`Search`] so far.
 #[derive(Clone, Debug, Serialize)]
+#[doc(alias = "conclusions")]
 pub struct Told {
     /// The results for the unchanged configuration.
     pub answer: Answer,
@@ -214,6 +217,7 @@ impl<'a> Search<'a> {
     }
 
     /// Returns the conclusions so far.
+    #[doc(alias = "conclusions")]
     pub fn told(&self) -> Told {
         let advice = self.sought().ok().flatten().map(|variant| {
             let (change, answer) = (self.changes[variant - 1].clone(), self.found[variant].answer());

@@ -53,6 +53,7 @@ pub enum Role {
 
 /// A product's built-in value for a simulator setting: either a default or a hard-coded constant.
 #[derive(Clone, Copy, Debug)]
+#[doc(alias = "built-in value")]
 pub struct Own {
     /// The name of the simulator setting.
     pub knob: &'static str,
@@ -82,6 +83,7 @@ pub(super) const fn own(knob: &'static str, value: fn(u32) -> String) -> Own {
 
 impl Product {
     /// Returns the configurable keys that map directly to a simulator setting, as pairs of key and setting.
+    #[doc(alias = "configurable")]
     pub fn turnable(&self) -> impl Iterator<Item = (&'static str, &'static str)> {
         self.keys.iter().filter_map(|key| match key.role {
             Role::Turns(knob) | Role::Milliseconds(knob) => Some((key.name, knob)),
@@ -90,6 +92,7 @@ impl Product {
     }
 
     /// Returns the declaration of the protocol's setting `name`. Panics if there is no such setting.
+    #[doc(alias = "setting")]
     pub fn knob(&self, name: &str) -> Knob {
         let entry = registry::find(self.protocol).expect("products run on protocols that there are");
         entry.knobs().into_iter().find(|knob| knob.name == name).expect("products turn knobs that there are")

@@ -41,6 +41,7 @@ pub(super) const GOSSIP_SWITCH: &str = "gossip";
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 #[serde(tag = "fate", rename_all = "lowercase")]
+#[doc(alias = "outcome")]
 pub enum Fate {
     /// The key was applied.
     Used {
@@ -62,6 +63,7 @@ pub enum Fate {
 
 impl Reading {
     /// Returns each applied key, as the input spells it, with the setting that it configures.
+    #[doc(alias = "applied")]
     pub fn turned(&self) -> Vec<(&str, &'static str)> {
         let turned = |line: &Line| match line.fate {
             Fate::Used { knob } if knob != GOSSIP_SWITCH => Some(knob),
