@@ -14,10 +14,11 @@ use serde::Serialize;
 /// The cluster sizes that are tried to shrink a failure, and how many seeds each gets.
 const SHRINK_SIZES: [u32; 10] = [2, 3, 4, 5, 6, 8, 12, 20, 50, 100];
 const SHRINK_SEEDS: u32 = 10;
-/// A run over budget is expensive, so it gets one try, in a cluster that is just large enough to show a storm.
+/// The only cluster size tried to shrink a run that exceeded a budget, as such runs are expensive. It is just large
+/// enough to show a message storm.
 const OVER_BUDGET_SIZE: u32 = 4;
 
-/// Declares every graded variable and keeps its own writes, but never sends.
+/// A program that declares every graded variable and stores its own writes, but never sends.
 const IDLE_PROGRAM: &str = "\
 known, alive, average = {}, [me], me
 def on_write(key, value): known[key] = value
@@ -29,7 +30,7 @@ const IDLE_RUNS: u32 = 20;
 #[derive(Clone, Serialize)]
 #[non_exhaustive]
 pub struct Assignment {
-    /// The identifier in links and reports.
+    /// The identifier in URLs and reports.
     pub name: String,
     /// The goal, in one sentence.
     pub label: String,
@@ -48,9 +49,9 @@ pub struct Assignment {
 pub struct Test {
     /// The identifier in reports.
     pub name: String,
-    /// What happens, in a few words.
+    /// A short description of the scenario.
     pub label: String,
-    /// What a program earns by passing every run.
+    /// The points that a program earns by passing every run.
     pub points: u32,
     pub(super) nodes: u32,
     pub(super) smallest: u32,
@@ -67,7 +68,7 @@ pub(super) enum Planner {
     File(Schedule),
 }
 
-/// How a program did in one test. Serializes to a superset of [`Verdict`](super::Verdict).
+/// A program's result in one test. Serializes to a superset of [`Verdict`](super::Verdict).
 #[derive(Clone, Debug, Default, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 #[non_exhaustive]
@@ -80,7 +81,7 @@ pub struct TestResult {
     pub passed: u32,
     /// How many runs were requested.
     pub of: u32,
-    /// How many runs, the last ones, were not made. A test stops at the first run that exceeds a budget.
+    /// How many of the requested runs were skipped. A test stops at the first run that exceeds a budget.
     pub skipped: u32,
     /// Whether each run passed.
     pub runs: Vec<bool>,
@@ -94,13 +95,13 @@ pub struct TestResult {
     #[serde(flatten)]
     #[cfg_attr(test, ts(skip))]
     pub failure: Option<Failure>,
-    /// When that run's traffic began to grow, in microseconds, if it exceeded the message budget.
+    /// When the failing run's traffic began to grow, in microseconds, if it exceeded a traffic budget.
     pub onset: Option<f64>,
     /// The last lines that the failing node printed.
     pub printed: Vec<String>,
-    /// Finds the handler call to blame in the run in `failure`; see [`find_call`](crate::stepper::find_call).
+    /// A query for the handler call to blame in the failing run; see [`find_call`](crate::stepper::find_call).
     pub call: Option<CallQuery>,
-    /// The line of the error that crashed a node in that run.
+    /// The line of the Python error that crashed a node in the failing run.
     pub error_line: Option<u32>,
 }
 
@@ -126,7 +127,7 @@ impl From<&Challenge> for Assignment {
 }
 
 impl Assignment {
-    /// Returns a warning for each test that gives its points away. This runs an empty program.
+    /// Returns a warning for each test that an idle program passes in at least half of its runs.
     pub fn warnings(&self) -> Vec<String> {
         self.tests.iter().filter_map(Test::warning).collect()
     }
@@ -189,7 +190,7 @@ impl Test {
         }
     }
 
-    /// Returns a warning if a program that does nothing passes most runs.
+    /// Returns a warning if a program that never sends passes at least half of the runs.
     fn warning(&self) -> Option<String> {
         let mut failures = 0;
         for seed in 0..IDLE_RUNS {

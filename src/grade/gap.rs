@@ -6,12 +6,12 @@ use crate::protocols::program::monitor::Sent;
 use crate::stepper::{CallQuery, Focus};
 use crate::time::Instant;
 
-/// What was missing.
+/// A violated requirement, with its explanation.
 #[derive(Clone, Debug)]
 pub struct Gap {
-    /// Where; nobody if it is about all.
+    /// The node at fault, or `NodeId::NOBODY` if the violation concerns the whole cluster.
     pub node: NodeId,
-    /// The news that the node lacks, if that is it.
+    /// The update that the node lacks, if that is the violation.
     pub news: Option<Update>,
     pub(super) says: String,
     pub(super) at: Option<Instant>,
@@ -31,7 +31,7 @@ pub struct Gap {
 /// The kind of failure, where a replay can find out more about its cause.
 #[derive(Clone, Copy, Debug)]
 pub(super) enum Symptom {
-    /// The check has said all there is to say.
+    /// The check's message is complete, so no replay is needed.
     Explained,
     /// A graded variable does not exist, or has the wrong type.
     Undefined(&'static str),
@@ -60,7 +60,7 @@ impl Symptom {
 }
 
 impl Gap {
-    /// A gap that a sentence tells.
+    /// Creates a violation at `node` with the message `says`.
     pub fn new(node: NodeId, says: String) -> Self {
         Self {
             node,
@@ -76,7 +76,7 @@ impl Gap {
         }
     }
 
-    /// The same, and the moment where it came to be.
+    /// Creates a violation that occurred at time `at`.
     pub fn at(node: NodeId, says: String, at: Instant) -> Self {
         Self { at: Some(at), ..Self::new(node, says) }
     }
@@ -101,10 +101,10 @@ impl Gap {
         self.call.clone().unwrap_or_else(|| CallQuery::latest(self.node, self.at.unwrap_or(ended), focus))
     }
 
-    /// Whether another run lacks the same kind of thing: other nodes and numbers, but the same words.
+    /// Returns whether `other` is the same kind of failure, by comparing the messages without their numbers.
     pub(super) fn resembles(&self, other: &Self) -> bool {
         let words = |gap: &Self| {
-            // Which of the budgets runs out first depends on the cluster's size.
+            // For a traffic failure, compare only the first sentence: which budget runs out first depends on size.
             let compared = if gap.onset.is_some() { gap.says.split(". ").next() } else { None };
             compared.unwrap_or(&gap.says).replace(|c: char| c.is_ascii_digit(), "")
         };
@@ -117,7 +117,7 @@ pub(super) fn versioned(news: Update) -> String {
     format!("{} = {}", key(news.subject), news.version)
 }
 
-/// News as it stands in `known`.
+/// Formats an update as its key in `known`, such as `x3`, or as `x3 = 2` if its version is above 1.
 pub fn entry(news: Update) -> String {
     if news.version > 1 { versioned(news) } else { key(news.subject) }
 }

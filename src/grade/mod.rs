@@ -6,7 +6,7 @@
 //!   file (a teacher's) ────┘
 //! ```
 //!
-//! Each run draws its writes and faults from its seed, and has counted budgets for messages, steps and memory.
+//! Each run draws its writes and faults from its seed, and has deterministic budgets for messages, steps and memory.
 
 mod assignment;
 pub mod challenges;
@@ -29,87 +29,87 @@ use crate::registry::Problems;
 use crate::time::Instant;
 use serde::Serialize;
 
-/// A task for a program.
+/// A built-in programming exercise and its tests.
 #[derive(Clone, Copy, Debug, Serialize)]
 pub struct Challenge {
-    /// The name on the command line and in links.
+    /// The name on the command line and in URLs.
     pub name: &'static str,
-    /// What the program is to do, in one sentence.
+    /// The goal, in one sentence.
     pub label: &'static str,
-    /// What else there is to say about that.
+    /// The full task description.
     pub task: &'static str,
-    /// The program that it begins with.
+    /// The program that students start from.
     pub starter: &'static str,
-    /// The trouble that it goes through, the least first.
+    /// The test scenarios, easiest first.
     pub rows: &'static [Row],
 }
 
-/// One kind of trouble.
+/// One test scenario of a built-in challenge.
 #[derive(Clone, Copy, Debug, Serialize)]
 pub struct Row {
-    /// One word.
+    /// The identifier in reports.
     pub name: &'static str,
-    /// What happens, in a few words.
+    /// A short description of the scenario.
     pub label: &'static str,
-    /// How many nodes there are.
+    /// The number of nodes.
     pub nodes: u32,
-    /// With how many it still makes sense: where the row fails, the smallest cluster that fails is shown.
+    /// The smallest cluster size for which the scenario is valid. A failure is shrunk no further than this.
     pub smallest: u32,
-    /// Plans a run.
+    /// Adds the scenario's commands and requirements to the plan of one run.
     #[serde(skip)]
     pub plan: fn(&mut Plan),
 }
 
-/// How a program did.
+/// A program's results in all tests of a challenge.
 #[derive(Clone, Debug, Serialize)]
 pub struct Report {
     /// The challenge's name.
     pub challenge: &'static str,
-    /// Whether all runs of all rows passed.
+    /// Whether every run of every test passed.
     pub passed: bool,
-    /// Why the program can't run at all.
+    /// The error message, if the program cannot run at all.
     pub problem: Option<String>,
-    /// Row by row.
+    /// The result of each test.
     pub rows: Vec<Verdict>,
 }
 
-/// How a program did in one kind of trouble.
+/// A program's result in one test of a built-in challenge.
 #[derive(Clone, Debug, Serialize)]
 pub struct Verdict {
-    /// The row's name.
+    /// The test's name.
     pub name: &'static str,
-    /// The row's label.
+    /// The test's label.
     pub label: &'static str,
     /// How many runs passed.
     pub passed: u32,
-    /// How many there were.
+    /// How many runs were requested.
     pub of: u32,
-    /// Run by run, whether it passed.
+    /// Whether each run passed.
     pub runs: Vec<bool>,
-    /// The seed of the failing run that is shown.
+    /// The seed of the run in `failure`.
     pub seed: Option<u32>,
-    /// That run.
+    /// The smallest failing run that was found.
     #[serde(flatten)]
     pub failure: Option<Failure>,
 }
 
-/// The smallest run that failed.
+/// A failing run, shrunk to the smallest cluster that was found to fail in the same way.
 #[derive(Clone, Debug, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub struct Failure {
-    /// How many nodes it has.
+    /// The number of nodes in the run.
     pub nodes: u32,
-    /// What is missing, and how that came.
+    /// The explanation of the failure and its cause.
     pub says: String,
-    /// The moment to look at, in microseconds.
+    /// The simulated time to show in the replay, in microseconds.
     pub at: f64,
-    /// The node to look at; 0 if it is about all.
+    /// The node to show in the replay, or 0 if the failure concerns the whole cluster.
     pub node: u32,
-    /// The whole run, as a scenario.
+    /// The text of a scenario that reproduces the run.
     pub scenario: String,
 }
 
-/// The challenge of this name; the first one if there is none.
+/// Looks up a built-in challenge by name. The error lists the valid names.
 pub fn find(name: &str) -> Result<&'static Challenge, Problem> {
     let names = || challenges::ALL.iter().map(|challenge| challenge.name);
     let found = challenges::ALL.iter().find(|challenge| challenge.name == name);
@@ -121,7 +121,7 @@ pub fn find(name: &str) -> Result<&'static Challenge, Problem> {
 }
 
 impl Challenge {
-    /// What came of all rows. A program that can't run passes none.
+    /// Combines the test results into a report. If `rows` is an error, all `runs` runs of every test count as failed.
     pub fn report(&self, rows: Result<Vec<Verdict>, Problems>, runs: u32) -> Report {
         let none = |row: &Row| Verdict::new(row, vec![false; runs as usize]);
         let (rows, problem) = match rows {
@@ -142,13 +142,13 @@ impl Verdict {
     }
 }
 
-/// Grades a program in one row.
+/// Grades the program `text` in one test of a built-in challenge, with `runs` runs.
 pub fn grade_row(row: &Row, text: &str, runs: u32) -> Result<Verdict, Problems> {
     let TestResult { runs, seed, failure, .. } = Test::from(row).grade(text, runs, None)?;
     Ok(Verdict { seed, failure, ..Verdict::new(row, runs) })
 }
 
-/// A moment of a run, so many seconds after its beginning.
+/// Returns the instant that is `seconds` after the start of a run.
 fn seconds(seconds: f64) -> Instant {
     Instant::from_micros((seconds * 1e6) as u64)
 }

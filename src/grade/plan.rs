@@ -1,4 +1,4 @@
-//! What a run of a row holds: faults as commands, and what is demanded when.
+//! The plan of one test run: its commands, such as writes and faults, and its timed requirements.
 
 use super::property::Property;
 use super::{Gap, seconds};
@@ -13,11 +13,11 @@ use crate::time::{Duration, Instant};
 use rand::seq::SliceRandom;
 use small_python::Data;
 
-/// A run in the making. Its dice are those of its seed, so that every run has other writers and other victims.
+/// A builder for one test run. Its RNG depends on the run's seed, so different nodes write and crash in each run.
 pub struct Plan {
-    /// How many nodes there are.
+    /// The number of nodes.
     pub nodes: u32,
-    /// For whatever is left to chance.
+    /// The RNG for the plan's random choices.
     pub dice: Dice,
     pub(super) setup: Setup,
     pub(super) requirements: Vec<Requirement>,
@@ -40,7 +40,7 @@ pub(super) struct Requirement {
     pub until: Instant,
     pub timing: Timing,
     pub property: Property,
-    /// Whether even a correct program can violate it by chance. It then fails only if a second run does so too.
+    /// Whether even a correct program can violate the property by chance. A run then fails only if a second one does.
     pub is_probabilistic: bool,
 }
 
@@ -52,22 +52,22 @@ impl Requirement {
 
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Timing {
-    /// One check must pass.
+    /// At least one check must pass.
     Eventually,
     /// Every check must pass.
     Always,
 }
 
-/// What is to be true at a moment.
+/// A condition that a run must meet at a given time.
 #[derive(Clone, Copy)]
 pub enum Demand {
-    /// Every running node knows everything that was written, and nothing else.
+    /// Every running node has every update that was written, and no others.
     AllKnow,
-    /// Nobody knows anything that nobody wrote.
+    /// No running node has an update that no client wrote.
     NothingInvented,
-    /// All messages so far took at most so many bytes on the wire, for each node.
+    /// The average node has sent at most this many bytes so far, including packet headers.
     Bytes(u64),
-    /// Whatever the challenge says.
+    /// A custom check, which returns the violation if there is one.
     That(fn(&Look) -> Option<Gap>),
 }
 
@@ -84,27 +84,27 @@ impl Plan {
         Self { nodes, dice, setup, requirements: Vec::new(), budgets: Vec::new(), extreme: None }
     }
 
-    /// Turns a knob.
+    /// Sets a simulator setting for the run.
     pub fn set(&mut self, knob: &str, value: &str) {
         self.setup.knobs.insert(knob.into(), value.into());
     }
 
-    /// Says who knows whom.
+    /// Sets the network topology, such as `line`.
     pub fn topology(&mut self, shape: &str) {
         self.setup.topology = shape.into();
     }
 
-    /// Gives a command.
+    /// Schedules `command` at `seconds` after the start.
     pub fn at(&mut self, seconds: f64, command: &str) {
         self.setup.commands.push(format!("{}ms {command}", (seconds * 1e3) as u64));
     }
 
-    /// A node, by chance.
+    /// Returns the number of a random node, starting at 1.
     pub fn anyone(&mut self) -> u32 {
         1 + self.dice.below(self.nodes)
     }
 
-    /// So many writes between two moments, each at a node that chance chooses.
+    /// Schedules `count` writes on random nodes, at random times between `from` and `to` seconds.
     pub fn write(&mut self, count: u32, from: f64, to: f64) {
         for _ in 0..count {
             let (at, node) = (self.between(from, to), self.anyone());
@@ -112,12 +112,12 @@ impl Plan {
         }
     }
 
-    /// Demands something at a moment; the last one ends the run.
+    /// Requires `demand` to hold at `at` seconds. The run ends after its last requirement.
     pub fn demand(&mut self, at: f64, demand: Demand) {
         self.demand_within(at, at, demand);
     }
 
-    /// Demands that something comes true sooner or later between two moments.
+    /// Requires `demand` to hold at some check between `from` and `to` seconds. It is checked once per second.
     pub fn demand_within(&mut self, from: f64, to: f64, demand: Demand) {
         let property = Property::Demand(demand);
         self.requirements.push(Requirement::new(seconds(from), seconds(to), Timing::Eventually, property));
@@ -202,8 +202,8 @@ impl Plan {
         self.at(to, "heal");
     }
 
-    /// A node writes twice, and the messages about its second write overtake those about the first, even if it sends
-    /// only on ticks. They have all arrived 4 s after the second write.
+    /// Schedules two writes by `writer` whose messages arrive out of order, even if it sends only on ticks. The delayed
+    /// messages have all arrived 4 s after the second write.
     pub(super) fn overtake(&mut self, writer: u32, at: f64) {
         for (at, latency) in [(at, "4s"), (at + 2.5, "10ms..100ms")] {
             self.at(at, &format!("set latency {latency}"));
@@ -223,24 +223,24 @@ pub(super) fn selection(nodes: &[u32]) -> String {
     nodes.iter().map(u32::to_string).collect::<Vec<_>>().join(",")
 }
 
-/// A look at a run that stands still.
+/// A read-only view of a run, for custom checks.
 pub struct Look<'a> {
-    /// The run.
+    /// The simulation, stopped at the time of the check.
     pub run: &'a Simulation<Family, Recorder>,
 }
 
 impl Look<'_> {
-    /// All nodes.
+    /// Returns the IDs of all nodes.
     pub fn nodes(&self) -> impl Iterator<Item = NodeId> {
         (1..=self.run.settings().nodes).map(NodeId::new)
     }
 
-    /// Those that are up.
+    /// Returns the IDs of the nodes that are up.
     pub fn running(&self) -> impl Iterator<Item = NodeId> {
         self.nodes().filter(|node| self.run.is_up(*node))
     }
 
-    /// What a variable of a node's program holds.
+    /// Returns the value of a global variable in the program on `node`.
     pub fn read(&self, node: NodeId, variable: &str) -> Option<Data> {
         self.run.protocol().read(self.run.node(node), variable)
     }

@@ -1,4 +1,4 @@
-//! Plays one plan and checks its requirements.
+//! Runs one plan and checks its requirements.
 
 use super::plan::{Plan, Timing};
 use super::{Gap, Look, explain};
@@ -84,7 +84,7 @@ impl Run {
         None
     }
 
-    /// Advances to `until`, or a little past a halt.
+    /// Advances the simulation to `until`. If the monitor halts the run, stops within one batch of events after that.
     pub fn advance(&mut self, until: Instant) {
         while self.monitor().halt.is_none() {
             let next_command = self.simulation.commands().get(self.simulation.acted());

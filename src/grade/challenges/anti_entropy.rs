@@ -1,4 +1,4 @@
-//! The workshop's own challenge: the node that gossips already is to repair what gossip misses.
+//! The workshop's main challenge: add anti-entropy to a program that only pushes each update once.
 
 use crate::grade::plan::selection;
 use crate::grade::property::Property;
@@ -55,7 +55,7 @@ pub const CHALLENGE: Challenge = Challenge {
             smallest: 2,
             plan: |plan| {
                 plan.write(4, 1.0, 4.0);
-                // By now somebody else has heard what the victim wrote, also where nodes only ask.
+                // Crash late enough that another node has the victim's writes, even if the program only pulls.
                 let (victim, crash) = (plan.anyone(), plan.between(18.0, 30.0));
                 let restart = crash + plan.between(0.1, 6.0);
                 plan.outage(victim, crash, restart);
@@ -117,7 +117,7 @@ fn converge(plan: &mut Plan) {
     plan.converge(5, 90);
 }
 
-/// At least half of the nodes crash for good. The survivors must spread their own writes and those of the dead.
+/// Up to half of the nodes survive a mass crash. They must spread their own writes and those of the dead.
 fn dead_nodes(plan: &mut Plan) {
     let nodes = plan.shuffled();
     let (survivors, dead) = nodes.split_at((1 + plan.dice.below(plan.nodes / 2) as usize).max(2));
@@ -130,7 +130,7 @@ fn dead_nodes(plan: &mut Plan) {
     plan.converge(5, 240);
 }
 
-/// A node writes again before it can have heard about its earlier writes.
+/// A node restarts and writes again, before it can have recovered its earlier writes.
 fn write_after_restart(plan: &mut Plan) {
     let writer = plan.anyone();
     let write = format!("inject {writer}");

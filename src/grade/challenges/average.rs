@@ -1,5 +1,5 @@
-//! The second half of the University of Florida's project “Gossip Simulator”: push-sum (Kempe, Dobra, Gehrke 2003). The nodes find their
-//! average though none ever sees all values.
+//! The push-sum challenge (Kempe, Dobra and Gehrke 2003): nodes compute their average although none sees all values. It
+//! is the second half of the University of Florida's "Gossip Simulator" project.
 
 use super::cube;
 use crate::grade::property::Property;

@@ -1,12 +1,12 @@
-//! The targets of Fly.io's “Gossip Glomers”, challenge 3e: many writes, few messages, and nobody waits long.
+//! The broadcast challenge, with the message and latency targets of Fly.io's "Gossip Glomers", challenge 3e.
 
 use crate::grade::property::Property;
 use crate::grade::{Challenge, Demand, Row};
 use crate::time::Duration;
 
-/// For each write.
+/// A program must send fewer than this many messages per write.
 const MESSAGES: u64 = 20;
-/// From the write until all know.
+/// The maximum time from a write until every node has it.
 const MAX_LATENCY: Duration = Duration::from_secs(2);
 
 pub const CHALLENGE: Challenge = Challenge {

@@ -1,5 +1,5 @@
-//! Who is there? The rules of the University of Illinois' first machine problem (also Coursera's “Cloud Computing Concepts”): all joins are
-//! seen, the dead are removed, nobody alive is.
+//! The membership challenge: every join is seen, crashed nodes are removed, and live nodes never are. The rules come
+//! from the University of Illinois' first machine problem (also in Coursera's "Cloud Computing Concepts").
 
 use crate::grade::property::Property;
 use crate::grade::{Challenge, Row};

@@ -1,4 +1,4 @@
-//! The challenges: one file each, and one line here.
+//! The built-in challenges. Each has its own file and an entry in [`ALL`].
 
 mod anti_entropy;
 mod average;
@@ -21,8 +21,8 @@ pub const ALL: &[Challenge] = &[
     broadcast::CHALLENGE,
 ];
 
-/// A cube with so many nodes along each edge, each knowing those beside it; where it is `imperfect`, one more by chance, as the
-/// University of Florida's assignment has it.
+/// Sets the topology to a 3D grid with `edge` nodes per side. If `imperfect`, each node gets one extra random neighbor,
+/// as in the University of Florida's assignment.
 fn cube(plan: &mut Plan, edge: u32, imperfect: bool) {
     let mut shape = String::from("lists");
     for node in 0..edge * edge * edge {

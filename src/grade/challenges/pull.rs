@@ -1,4 +1,4 @@
-//! Pull: who wants to know, asks.
+//! The pull challenge: a node may send updates only in reply to a request.
 
 use crate::grade::plan::selection;
 use crate::grade::property::Property;

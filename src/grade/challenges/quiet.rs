@@ -1,4 +1,4 @@
-//! Knowing when to stop.
+//! The quiescence challenge: nodes must stop sending once all have every update.
 
 use crate::grade::property::Property;
 use crate::grade::{Challenge, Demand, Plan, Row};

@@ -1,11 +1,11 @@
-//! The first half of the University of Florida's project “Gossip Simulator”: one rumor, on full network, line, cube and imperfect
-//! cube, which each node stops telling when it has heard it ten times.
+//! The rumor challenge: spread one rumor on a full network, a line, a 3D grid and an imperfect 3D grid. It is the first
+//! half of the University of Florida's "Gossip Simulator" project.
 
 use super::cube;
 use crate::grade::property::Property;
 use crate::grade::{Challenge, Plan, Row};
 
-/// After hearing it so often a node is to be silent.
+/// A node must stop spreading the rumor after receiving it this many times.
 const ENOUGH: u64 = 10;
 
 pub const CHALLENGE: Challenge = Challenge {

@@ -1,4 +1,4 @@
-//! Explains why the monitor halted a run: an error, or a budget with the program's own figure.
+//! Explains why the monitor halted a run: a program error or an exceeded budget, with the amount used.
 
 use super::{query, sending, update};
 use crate::grade::gap::{Gap, time};
@@ -9,7 +9,7 @@ use crate::stepper::Focus;
 use crate::time::Instant;
 use std::collections::{BTreeMap, BTreeSet};
 
-/// How long before the traffic exceeded its allowed rate a storm's replay begins.
+/// How long before the traffic exceeded its allowed rate the replay of a message storm starts.
 const STORM_LEAD_MICROS: u64 = 500_000;
 const MICROS_PER_SECOND: u64 = 1_000_000;
 
@@ -28,7 +28,7 @@ pub fn halt(run: &Run, Halt { at, node, reason }: &Halt) -> Gap {
     Gap { over_budget: !matches!(reason, Reason::Error(_)), ..gap }
 }
 
-/// Compares what all nodes used from `since` until `at` with a budget per node and second.
+/// Returns a sentence that compares the cluster's usage from `since` to `at` with the `budget` per node per second.
 fn rate(run: &Run, used: u64, budget: u64, since: Instant, at: Instant) -> String {
     let (nodes, micros) = (u64::from(run.simulation.settings().nodes), at.since(since).micros());
     if micros < MICROS_PER_SECOND {
@@ -93,9 +93,9 @@ fn traffic(run: &Run, exceeded: Traffic, at: Instant) -> Gap {
     Gap { onset, call, ..Gap::at(NodeId::NOBODY, says.join(" "), at) }
 }
 
-/// Whether a reaction that brings nothing new causes clearly more than one further message, on average.
+/// Returns whether handling a redundant reply or forward sends more than 1.1 further messages, on average.
 ///
-/// Forwarding news to many nodes ends once all have it, and one reply per message keeps their number constant.
+/// Forwarding only new updates ends once all nodes have them, and one reply per message keeps the traffic constant.
 fn multiplies(monitor: &Monitor, since: Instant) -> bool {
     let mut seen = BTreeSet::new();
     let written = monitor.changes.iter().filter(|change| monitor.writes.contains_key(&change.entry));
@@ -111,7 +111,7 @@ fn multiplies(monitor: &Monitor, since: Instant) -> bool {
     sent * 10 > received * 11
 }
 
-/// Returns the last of the costliest messages that the costliest handler sent.
+/// Finds the handler whose `messages` cost the most in total, and returns its costliest one. Ties go to the last.
 pub fn heaviest<'a>(monitor: &Monitor, messages: &'a [Sent], cost: fn(&Sent) -> u64) -> Option<&'a Sent> {
     let handler = |message: &Sent| monitor.call(message.call).trigger.handler();
     let mut totals = BTreeMap::new();

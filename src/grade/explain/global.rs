@@ -1,4 +1,4 @@
-//! Names a missing `global` statement.
+//! Detects failures that are caused by a missing `global` statement.
 
 use super::{Cause, query};
 use crate::grade::run::Run;
@@ -11,9 +11,9 @@ pub struct Suspect {
     function: String,
     variable: String,
     pub line: u32,
-    /// Whether the variable is the graded one. Any other is suspect because only the global of its name is read.
+    /// Whether this is the graded variable. Any other suspect is never read, while a global of the same name is.
     is_graded: bool,
-    /// Whether a helper reads it, and so uses it as a local variable on purpose.
+    /// Whether the variable is in a helper function that reads it, which suggests that it is local on purpose.
     is_used_by_helper: bool,
 }
 
@@ -31,13 +31,13 @@ pub fn suspects(code: &Code, graded: &str) -> Vec<Suspect> {
     suspects.map(own).collect()
 }
 
-/// Blames a suspect that ran, if it explains the failure, and otherwise only mentions it.
+/// Revises `cause` to blame a suspect assignment that ran, if that explains the failure. Otherwise only mentions it.
 ///
 /// `is_not_stored` says whether a value failed to get into the graded variable.
 pub fn revise(run: &Run, suspects: &[Suspect], mut cause: Cause, is_not_stored: bool) -> Cause {
     let monitor = run.monitor();
     let observations = monitor.watch.as_ref().map_or(&[][..], |watch| &watch.observations);
-    // An assignment that lost the value is a cause by itself.
+    // If `cause` already blames an assignment that overwrote the value, keep it.
     let is_overwritten = !is_not_stored && matches!(cause.call, Some(CallQuery { focus: Focus::Change { .. }, .. }));
     let mut remark = None;
     for Suspect { function, variable, line, is_graded, is_used_by_helper } in suspects {

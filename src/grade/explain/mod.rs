@@ -1,7 +1,7 @@
 //! Finds the first thing that went wrong in a failed run, and the handler call to open the stepper on.
 //!
 //! A check reports a symptom, as a [`Gap`]. [`diagnose`] replays the run with more instruments and adds its [`Cause`].
-//! Every sentence states a recorded fact, and begins with a capital, because the page translates one at a time.
+//! Every sentence states a recorded fact. Each starts with a capital, because the page translates sentence by sentence.
 
 mod budget;
 mod global;
@@ -32,7 +32,7 @@ struct Cause {
 }
 
 impl Cause {
-    /// A cause that lies in one call.
+    /// Creates a cause that blames one handler call.
     fn in_call(sentence: String, call: &Call, focus: Focus) -> Self {
         Self { sentences: vec![sentence], scene: Some((call.node, call.at)), call: Some(query(call, focus)) }
     }
@@ -60,17 +60,17 @@ pub(super) fn diagnose(plan: &Plan, gap: Gap, ended: Instant) -> Result<(Gap, Op
     Ok((Gap { node, at, says, call: cause.call.or(gap.call.clone()), ..gap }, Some(run.printed(node))))
 }
 
-/// Selects exactly this call.
+/// Builds a stepper query that selects exactly this handler call.
 pub(super) fn query(call: &Call, focus: Focus) -> CallQuery {
     CallQuery { index: Some(call.index as usize), ..CallQuery::latest(call.node, call.at, focus) }
 }
 
-/// Selects the line that sent a message.
+/// Builds a stepper query for the line that sent `message`.
 pub(super) fn sending(monitor: &Monitor, message: &Sent) -> CallQuery {
     query(&monitor.call(message.call), Focus::Send { to: message.to })
 }
 
-/// Selects the condition that kept a call from doing more.
+/// Builds a stepper query that opens this handler call at the condition where it stopped.
 fn deciding(call: &Call) -> CallQuery {
     query(call, Focus::Condition { key: None })
 }

@@ -1,7 +1,7 @@
 //! Follows a missing update through the run, from its write to the node that lacks it.
 //!
-//! The probe can show that a message contained an update, but never that it did not. So no sentence here says that an
-//! update was not sent or received: absence is claimed only of messages as such.
+//! The probe can show that a message contained an update, but never that it did not. An explanation may therefore say
+//! that no message was sent or received, but never that the update was not.
 
 use super::{Cause, deciding, last_tick, query, sending};
 use crate::grade::gap::{time, versioned};
@@ -13,10 +13,10 @@ use crate::protocols::program::monitor::{Call, Change, Monitor, Sent, Trigger};
 use crate::stepper::{CallQuery, Focus};
 use crate::time::{Duration, Instant};
 
-/// A silence of the whole cluster is worth mentioning from this length.
+/// An explanation mentions that the whole cluster stopped sending only if the silence is longer than this.
 const LONG_SILENCE: Duration = Duration::from_secs(10);
 
-/// Explains why `node` lacks `update`, and returns whether a node failed to store it.
+/// Explains why `node` lacks `update`. Also returns whether a node failed to store the update.
 ///
 /// The run must be at the failed check, with a probe that targets the update.
 pub fn cause(run: &Run, node: NodeId, update: Update) -> (Cause, bool) {
@@ -28,13 +28,14 @@ pub fn cause(run: &Run, node: NodeId, update: Update) -> (Cause, bool) {
     } else if let Some(cause) = missing.not_stored().or_else(|| missing.ignored()) {
         (cause, true)
     } else {
-        // In a format that the probe cannot read, this is the only sign of a handler that stores nothing.
+        // If nodes only ever stored their own writes, assume that `on_message` stores nothing. This is the only
+        // evidence when the probe cannot read the message format.
         let is_own_write = |change: &Change| matches!(monitor.call(change.call).trigger, Trigger::Write(_));
         (missing.not_repaired(), monitor.changes.iter().all(is_own_write))
     }
 }
 
-/// Explains a storm in which most `messages` pass on a change to `known`, because entries go back and forth.
+/// Explains a message storm in which entries of `known` flip between versions and most `messages` forward a change.
 pub fn oscillation(monitor: &Monitor, messages: &[Sent]) -> Option<Cause> {
     let first = monitor.changes.iter().find(|change| (1..change.previous).contains(&change.entry.version))?;
     let follows_change = |sent: &&Sent| monitor.changes.binary_search_by_key(&sent.call, |change| change.call).is_ok();
@@ -60,7 +61,7 @@ fn loss(monitor: &Monitor, change: &Change, lost: &str) -> Cause {
     Cause::in_call(sentence, &call, Focus::change("known", Some(key(change.entry.subject))))
 }
 
-/// A sentence, and the time of what it describes.
+/// A sentence that describes a crash or a failed delivery, and the time of that event.
 type Mishap = (String, Instant);
 
 struct Missing<'a> {
@@ -68,7 +69,7 @@ struct Missing<'a> {
     monitor: &'a Monitor,
     node: NodeId,
     update: Update,
-    /// The call of `on_write`.
+    /// The `on_write` call that wrote the update.
     write: Call,
 }
 
@@ -141,7 +142,7 @@ impl Missing<'_> {
         Some(Cause::in_call(sentence, call, self.condition()))
     }
 
-    /// The update did not get through, or was lost in a crash, and nothing made up for it.
+    /// Explains an update that was not delivered, or was lost in a crash, and was never repaired.
     fn not_repaired(&self) -> Cause {
         let mishap = [self.crash(), self.failed_delivery()].into_iter().flatten().max_by_key(|(_, at)| *at);
         let since = mishap.as_ref().map_or(self.write.at, |(_, at)| *at);
@@ -172,7 +173,7 @@ impl Missing<'_> {
         Cause { sentences, scene: Some((node, since)), call: Some(call) }
     }
 
-    /// Finds the last request from the failing node to one that had the update, if none of them got a reply.
+    /// Finds the last request from the failing node to one that had the update, if no such request got a reply.
     fn unanswered_request(&self, since: Instant) -> Option<Call> {
         let held = self.held_since();
         let is_reply = |it: &Sent| it.to == self.node && it.depth > 0 && it.at >= held[it.from.index()];
@@ -183,7 +184,7 @@ impl Missing<'_> {
         (!self.monitor.sent_since(since).iter().any(is_reply)).then_some(*call)
     }
 
-    /// Selects the last call that could have passed the update on.
+    /// Builds a stepper query for the last call that could have passed the update on.
     fn missed_chance(&self, since: Instant) -> CallQuery {
         let (monitor, held) = (self.monitor, self.held_since());
         let is_from_holder = |message: &Sent| message.at >= held[message.from.index()];
@@ -192,7 +193,7 @@ impl Missing<'_> {
         let attempt = self.last_attempt().filter(|attempt| attempt.at >= since).map(|it| sending(monitor, it));
         let later = monitor.sent_since(since + Duration::from_micros(1));
         if !later.iter().filter(is_from_tick).any(is_from_holder) {
-            // A tick that only ever sends on other nodes is waiting for something that the storing call left out.
+            // If ticks send only on other nodes, blame the storing call for not setting what the tick waits for.
             let tickers = || monitor.sent.iter().filter(is_from_tick).map(|message| message.from);
             let is_for_others = tickers().next().is_some() && tickers().all(|node| node != stored.node);
             let tick = last_tick(self.run, stored.node).filter(|_| stored.sent > 0 || !is_for_others);
@@ -222,7 +223,7 @@ impl Missing<'_> {
         let flights = self.run.simulation.observer().flights(at);
         let mut candidates = flights.filter(|flight| (flight.sent, flight.from, flight.to) == (at, from, to));
         let flight = candidates.next()?;
-        // Messages that left together cannot be told apart here, so they must agree.
+        // Messages sent at the same time on one link cannot be told apart, so give up unless their outcomes match.
         if candidates.any(|other| (other.fate, other.has_ended()) != (flight.fate, flight.has_ended())) {
             return None;
         }
@@ -238,7 +239,7 @@ impl Missing<'_> {
         Some((says, at))
     }
 
-    /// Names the dead node that the others depended on most.
+    /// Returns a sentence about the crashed node that was sent the most messages after `since`, if any was sent one.
     fn dead_receiver(&self, since: Instant) -> Option<String> {
         let recent = self.monitor.sent_since(since);
         let look = self.run.look();

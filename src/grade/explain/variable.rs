@@ -1,4 +1,4 @@
-//! Explains a wrong `alive` or `average`, or a message that should have stopped, from a watched node's calls.
+//! Uses a watched node's calls to explain a wrong `alive` or `average`, or a message that broke a required silence.
 
 use super::{Cause, deciding, last_tick, query};
 use crate::grade::gap::{Symptom, time};
@@ -42,7 +42,7 @@ pub fn cause(run: &Run, node: NodeId, symptom: Symptom) -> Cause {
             Some(format!("Node {node} has not changed {variable} since it started.")),
             Some(deciding(&tick.unwrap_or(*last))),
         ),
-        // A change from before the crash or restart cannot be to blame, but the timeout that did not follow can.
+        // A change from before the member's crash is not to blame. Blame the tick that should have timed it out.
         (_, Some((call, _))) if is_before_fault(run, call, symptom) => (None, tick.as_ref().map(deciding)),
         (_, Some((call, _))) => (None, Some(query(call, Focus::change(variable, None)))),
     };
@@ -76,7 +76,7 @@ pub fn members(alive: &Data) -> Option<Vec<Data>> {
     }
 }
 
-/// Explains updates that are sent on and on: their receiver did reply, but the reply had no effect.
+/// Explains why a node keeps resending updates: the receiver replied, but the reply changed none of its variables.
 pub fn ignored_reply(run: &Run, repeated: Sent) -> Cause {
     let monitor = run.monitor();
     let answers_update = |reply: &Sent| {

@@ -7,7 +7,7 @@ use crate::knob::Problem;
 use crate::sim::aliases;
 use crate::time::{Duration, Instant};
 
-/// The simulator's commands that the grader's checks and explanations account for.
+/// The commands that a challenge file may use. The grader's checks and explanations support only these.
 const COMMANDS: [&str; 13] = [
     "inject",
     "kill",
@@ -33,8 +33,9 @@ pub struct Event {
     period: (Duration, Duration),
     command: String,
     times: u32,
-    /// The bounds of its time in any run.
+    /// The earliest time at which the event can occur in any run.
     pub earliest: Instant,
+    /// The latest time at which the event can occur in any run.
     pub latest: Instant,
 }
 
@@ -86,7 +87,7 @@ impl Event {
     }
 }
 
-/// Draws the times and nodes of one run.
+/// Adds `events` to `plan`, choosing their random times and nodes for one run.
 pub fn draw(events: &[Event], plan: &mut Plan) {
     let nodes = plan.shuffled();
     let mut previous_micros = 0;

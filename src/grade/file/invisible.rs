@@ -2,7 +2,7 @@
 
 use crate::knob::Problem;
 
-/// Returns the name of a character that looks like a space or like nothing, and what it looks like.
+/// Returns a description and a plain replacement for a character that is invisible or looks like a space.
 fn classify(character: char) -> Option<(&'static str, &'static str)> {
     match character {
         '\u{a0}' | '\u{2007}' | '\u{202f}' => Some(("a no-break space", " ")),
@@ -12,8 +12,8 @@ fn classify(character: char) -> Option<(&'static str, &'static str)> {
     }
 }
 
-/// Returns the error for the invisible character that causes a file's problem, if one does. They are harmless in prose,
-/// so `has_problem` is asked about copies of the file in which they are replaced.
+/// Returns an error for the invisible character that makes `file` invalid, if there is one. Such characters are
+/// harmless in prose, so this replaces them in copies of the file and tests each copy with `has_problem`.
 pub fn culprit(file: &str, has_problem: impl Fn(&str) -> bool) -> Option<Problem> {
     let suspects: Vec<_> = file.char_indices().filter(|(_, character)| classify(*character).is_some()).collect();
     let replaced_through = |&(start, character): &(usize, char)| {

@@ -15,17 +15,18 @@ use crate::{registry, text};
 use event::Event;
 use yaml::Yaml;
 
-/// The key that marks a challenge file, and the newest format that this release reads.
+/// The key that marks a challenge file.
 const VERSION_KEY: &str = "gossip-challenge";
+/// The newest format version that this release reads.
 const VERSION: u32 = 1;
 
 const MAX_BYTES: usize = 200_000;
 const MAX_NODES: u32 = 500;
 const MAX_TIME: Duration = Duration::from_secs(3_600);
-/// The limit on a scenario's nodes times its seconds. With the budgets, it bounds the cost of a run.
+/// The limit on a scenario's node count times its duration in seconds. With the budgets, this bounds a run's cost.
 const MAX_NODE_SECONDS: f64 = 30_000.0;
 
-/// The description from which a scenario's runs are drawn.
+/// A scenario from a challenge file, from which the plan of each run is generated.
 #[derive(Clone, Default)]
 pub(super) struct Schedule {
     topology: String,
@@ -44,7 +45,7 @@ impl Schedule {
         event::draw(&self.events, plan);
     }
 
-    /// Has the simulator check the schedule for these cluster sizes. Reports an error at `source`.
+    /// Validates the schedule for both cluster `sizes`. Reports an error at the line of `source`.
     fn check(&self, sizes: [u32; 2], source: &Yaml) -> Result<(), Problem> {
         sizes.into_iter().try_for_each(|nodes| {
             let mut plan = Plan::new(nodes, 0, STARTER);

@@ -1,4 +1,4 @@
-//! What a challenge can require of a run.
+//! The properties that a challenge can require of a run.
 
 mod state;
 mod traffic;
@@ -29,7 +29,7 @@ pub(super) enum Property {
     MessagesPerWrite(u64),
     /// No message had more bytes of payload than this.
     MaxMessageSize(u64),
-    /// The messages of this last period had at most this many bytes of payload on average.
+    /// The messages sent during the preceding period had at most this many bytes of payload on average.
     MeanMessageSize(Duration, u64),
 }
 

@@ -1,4 +1,4 @@
-//! Checks of what the nodes hold. Each returns the first violation.
+//! Checks on the nodes' variables. Each returns the first violation.
 
 use crate::grade::explain::{members, query};
 use crate::grade::gap::{Gap, Symptom, time, versioned};
@@ -52,7 +52,7 @@ pub fn invented_update(run: &Run) -> Option<Gap> {
     })
 }
 
-/// Blames the first node that stored an invented entry, where that is recorded.
+/// Reports an entry that no client wrote. Blames the first node that stored it, if that was recorded.
 fn invention(run: &Run, node: NodeId, key: &str, version: i64) -> Gap {
     let (monitor, focus) = (run.monitor(), Focus::change("known", Some(key.into())));
     let says = format!("Node {node} has {} = {version} in known, which no client wrote.", one_line(key));
@@ -65,7 +65,7 @@ fn invention(run: &Run, node: NodeId, key: &str, version: i64) -> Gap {
     }
 }
 
-/// Considers the nodes that have been up since the write.
+/// Finds an update that took longer than `limit` to reach a node. Checks only nodes that were up since the write.
 pub fn slow_update(run: &Run, limit: Duration) -> Option<Gap> {
     let (look, monitor) = (run.look(), run.monitor());
     let mut due = monitor.writes.iter().filter(|(_, written)| **written + limit <= run.now());

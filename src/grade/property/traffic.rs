@@ -1,4 +1,4 @@
-//! Checks of what the nodes have sent. Each returns the first violation.
+//! Checks on the messages that the nodes have sent. Each returns the first violation.
 
 use crate::grade::explain::{heaviest, query, sending};
 use crate::grade::gap::{Gap, Symptom, time, versioned};
@@ -11,12 +11,12 @@ use crate::time::{Duration, Instant};
 
 const CHECKSUM_HINT: &str = "Send less while nodes agree: comparing checksum(known) takes only a few bytes.";
 
-/// A violation by one message.
+/// Creates a violation that blames the call that sent `message`.
 fn by_message(run: &Run, message: &Sent, says: String) -> Gap {
     Gap::at(message.from, says, message.at).blaming_call(sending(&run.monitor(), message))
 }
 
-/// A violation by all messages from `since` on. Blames the handler whose messages `cost` the most.
+/// Creates a violation for all traffic from `since` on. Blames the handler whose messages `cost` the most.
 fn by_all(run: &Run, since: Instant, cost: fn(&Sent) -> u64, says: String) -> Gap {
     let monitor = run.monitor();
     let call = heaviest(&monitor, monitor.sent_since(since), cost).map(|message| sending(&monitor, message));
@@ -75,7 +75,7 @@ pub fn shortcut(run: &Run) -> Option<Gap> {
     Some(by_message(run, &message, says))
 }
 
-/// Any message without an update counts as a request.
+/// Finds an update that was sent without an open request. Any message without an update counts as a request.
 pub fn unrequested_update(run: &Run) -> Option<Gap> {
     let (monitor, nodes) = (run.monitor(), run.simulation.settings().nodes as usize);
     let pair = |requester: NodeId, responder: NodeId| requester.index() * nodes + responder.index();
@@ -97,7 +97,8 @@ pub fn unrequested_update(run: &Run) -> Option<Gap> {
     None
 }
 
-/// Catches a push in a format that the probe cannot read.
+/// Finds a node that learned an update before any of its requests was delivered. This catches a push in a format that
+/// the probe cannot read.
 pub fn learned_without_asking(run: &Run) -> Option<Gap> {
     let first_request = earliest(run, run.monitor().delivered().map(|(at, sent)| (sent.from, at)));
     let Change { at, node, entry, call, .. } = learned_before(run, &first_request)?;

@@ -92,7 +92,7 @@ fn writes(samples: &[Sample]) -> Option<String> {
     Some(format!("Clients write during the first {}.", time(Duration::from_secs(last.micros().div_ceil(1_000_000)))))
 }
 
-/// A write must spread before its writer can crash.
+/// Returns a sentence with the earliest crash time, which tells students how long a write has to leave its writer.
 fn first_crash(samples: &[Sample]) -> Option<String> {
     let commands = samples.iter().flat_map(|sample| &sample.commands);
     let first = commands.filter(|timed| matches!(timed.command, Command::Kill(_))).map(|timed| timed.at).min()?;

@@ -1,7 +1,7 @@
 //! States a challenge's rules in sentences, for the page, the command line and the docs.
 //!
-//! The sentences are read from plans that the tests draw, so they cannot disagree with the grader. The page translates
-//! them by their wording.
+//! The sentences are generated from the tests' own plans, so they cannot disagree with the grader. The page looks up
+//! their translations by their exact wording.
 
 mod conditions;
 mod requirements;
@@ -14,7 +14,7 @@ use crate::sim::command::Timed;
 use crate::time::Duration;
 use serde::Serialize;
 
-/// How many random plans are read beside the two extreme ones, to see every kind of fault that a test can draw.
+/// How many random plans are sampled besides the two extreme ones, to cover every kind of fault in a test.
 const RANDOM_SAMPLES: u32 = 8;
 
 /// A challenge with all of its rules. Serializes to a superset of [`Assignment`].
@@ -47,9 +47,9 @@ pub struct TestDescription<'a> {
     pub test: &'a Test,
     /// The cluster, the network, the writes and the faults.
     pub conditions: Vec<String>,
-    /// What must hold, and when.
+    /// The conditions that a run must meet, and their deadlines.
     pub requirements: Vec<String>,
-    /// What a node may use.
+    /// The limits on each node's messages, bytes, steps and memory.
     pub budgets: Vec<String>,
 }
 
@@ -79,7 +79,7 @@ impl Assignment {
     }
 }
 
-/// Draws the lowest plan, the highest plan and some random ones.
+/// Generates sample plans: one with every random value at its minimum, one at its maximum, and some random ones.
 fn samples(test: &Test) -> Vec<Sample> {
     let extremes = [Extreme::Lowest, Extreme::Highest].map(Some).into_iter();
     let sample = |(extreme, seed)| {

@@ -38,13 +38,13 @@ pub fn describe(samples: &[Sample]) -> Vec<String> {
     sentences
 }
 
-/// One requirement in all samples.
+/// The requirement at `index`, as it occurs across all sample plans.
 struct Drawn<'a> {
     samples: &'a [Sample],
     index: usize,
 }
 
-/// A moment of a run.
+/// A time in a run, formatted for a sentence.
 enum Moment {
     /// The same in every run.
     Fixed(String),
@@ -115,7 +115,7 @@ impl Drawn<'_> {
                 format!("Within {delay} of the last write or fault: {clause}")
             }
             (Moment::Fixed(from), Moment::Fixed(until), Timing::Always) => format!("From {from} to {until}: {clause}"),
-            // Only `members` has a window that moves, and it opens with the crash.
+            // Only the `members` challenge has a window that varies between runs, and it starts at the crash.
             (_, Moment::AfterEvent(delay), Timing::Always) => {
                 format!("From the crash until {delay} after the last crash or restart: {clause}")
             }
