@@ -1,4 +1,4 @@
-//! Futures that were left, as the page shows them and as a text has them.
+//! Converts a run's inactive branches to the page's view, and to and from scenario text.
 
 use crate::knob::{Problem, parse_duration};
 use crate::observe::recorder::Recorder;
@@ -10,38 +10,38 @@ use crate::sim::{Simulation, aliases, growth};
 use crate::time::{Duration, Instant};
 use serde::Serialize;
 
-/// A future that was left.
+/// An inactive branch of a run, as the page shows it.
 #[derive(Clone, Debug, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub struct BranchView {
-    /// When it parts from the present future, in microseconds.
+    /// The time at which the branch forks from the current one, in microseconds.
     pub parted: f64,
-    /// How far it had been seen, in microseconds.
+    /// The furthest time that was reached on the branch, in microseconds.
     pub seen: f64,
-    /// What was done there from then on.
+    /// The branch's commands from the fork onward.
     pub commands: Vec<String>,
 }
 
-/// A branch for the page.
+/// Converts a branch to the form that the page shows.
 pub fn view(branch: &Branch) -> BranchView {
     let commands = branch.own_commands().map(Timed::to_string).collect();
     BranchView { parted: branch.parted.micros() as f64, seen: branch.seen.micros() as f64, commands }
 }
 
-/// A branch for a scenario's text.
+/// Converts a branch to the form that a scenario file stores.
 pub fn write(branch: &Branch) -> settings::Branch {
     let commands = branch.own_commands().map(Timed::to_string).collect();
     settings::Branch { parted: branch.parted.to_string(), seen: branch.seen.to_string(), commands }
 }
 
-/// Returns those of a run's `commands` that its scenario has `planned`, which must be sorted. An action in the past
-/// keeps these, and must not bring back any that were undone or belong to another branch.
+/// Returns those of a run's `commands` that are also in the scenario's `planned` list, which must be sorted. An action
+/// in the past keeps these, and must not restore any that were undone or belong to another branch.
 pub fn still_planned(commands: &[Timed], planned: &[Timed]) -> Vec<Timed> {
     let is_planned = |timed: &&Timed| planned[planned.partition_point(|other| other.at < timed.at)..].contains(timed);
     commands.iter().filter(is_planned).cloned().collect()
 }
 
-/// Reads the branches of a run. Until it parts, each has the run's own `commands`.
+/// Parses a scenario's branches. Each one inherits the run's `commands` from before its fork.
 pub fn read<P: Protocol>(
     run: &Simulation<P, Recorder>,
     commands: &[Timed],
@@ -57,7 +57,8 @@ pub fn read<P: Protocol>(
     Ok(branches)
 }
 
-/// Returns `commands` and those in `texts` in order of time, or the first that does not fit the run.
+/// Parses `texts` and merges them with `commands` in order of time. Fails on the first command that is invalid for
+/// `run`.
 pub fn read_commands<P: Protocol>(
     run: &Simulation<P, Recorder>,
     mut commands: Vec<Timed>,
@@ -72,7 +73,7 @@ pub fn read_commands<P: Protocol>(
     problems.into_iter().next().map_or(Ok(commands), Err)
 }
 
-/// Parses one of the two times of a branch.
+/// Parses a branch's fork time or furthest time.
 pub fn branch_time(text: &str) -> Result<Duration, Problem> {
     let time = parse_duration(text).filter(|time| *time <= Duration::LONGEST);
     time.ok_or_else(|| Problem::new("branch", format!("A branch needs a start time, such as “8s”, not “{text}”.")))

@@ -5,14 +5,14 @@ use crate::sim::command::{Command, Selection};
 use crate::sim::operation::{Links, Operation};
 use serde::Serialize;
 
-/// What a command does, and to which nodes. Durations and amounts are only in its text.
+/// A command's kind and target nodes. Durations and amounts are available only in the command's text.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 #[serde(tag = "kind", rename_all = "kebab-case")]
 #[non_exhaustive]
 #[allow(missing_docs)]
 pub enum CommandView {
-    /// Each node writes an update, which says `word` if there is one.
+    /// Each node writes an update, with `word` as its value if one is given.
     Inject { nodes: SelectionView, word: Option<String> },
     /// Each node deletes what was written.
     Remove { nodes: SelectionView },
@@ -54,7 +54,7 @@ pub enum CommandView {
     Corrupt { nodes: SelectionView },
     /// The nodes restart in batches.
     Rolling { nodes: SelectionView },
-    /// A protocol's own command. `words` follow the nodes and any `at` or `via` clause.
+    /// A protocol-specific command. `words` are the arguments after the nodes and any `at` or `via` clause.
     Own { name: String, nodes: SelectionView, words: Vec<String> },
 }
 

@@ -1,4 +1,4 @@
-//! The log in words.
+//! Formats the recorder's log as English text.
 
 use crate::observe::recorder::{Event, Line, Recorder};
 use crate::observe::{Effectiveness, Fate, Occasion};
@@ -10,11 +10,12 @@ use serde::Serialize;
 #[derive(Clone, Debug, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub struct LogLine {
-    /// Its number, from 0.
+    /// The line's index in the log, from 0.
     pub index: f64,
-    /// When, in microseconds.
+    /// The time of the event, in microseconds.
     pub at_us: f64,
-    /// `command`, `waiting`, `belief`, `accused`, `learned`, `repaired`, `wrote`, `down`, `up`, `forgot`, `asked`, `said`, `serves`, `takeover`, `useful`, `redundant`, `lost`, `refused` or `message`.
+    /// The category of the line: `command`, `waiting`, `belief`, `accused`, `learned`, `repaired`, `wrote`, `down`,
+    /// `up`, `forgot`, `asked`, `said`, `serves`, `takeover`, `useful`, `redundant`, `lost`, `refused` or `message`.
     #[cfg_attr(
         test,
         ts(type = "'command' | 'waiting' | 'belief' | 'accused' | 'learned' | 'repaired' | 'wrote' | 'down' | \
@@ -22,19 +23,19 @@ pub struct LogLine {
             'redundant' | 'lost' | 'refused' | 'message'")
     )]
     pub kind: &'static str,
-    /// To whom; 0 for nobody.
+    /// The node at which the event happened, or 0 if there is none.
     pub node: NodeId,
-    /// By whom; 0 for nobody.
+    /// The other node involved, such as a message's sender or the subject of a status change, or 0 if there is none.
     pub peer: NodeId,
-    /// In words.
+    /// The event as an English sentence.
     pub text: String,
-    /// Which part of the ring it is about, from its first place to its last, if any.
+    /// The first and last position of the ring range that the event is about, if any.
     pub range: Option<[f64; 2]>,
-    /// By how many votes of how many it was decided, if it was.
+    /// For a takeover, the number of votes won and the number of voters.
     pub votes: Option<[u32; 2]>,
 }
 
-/// A changed belief in words.
+/// Describes a change in the status that `node` holds for `subject`. `crashed` is the protocol's word for a dead node.
 fn accuse(crashed: &str, node: NodeId, subject: NodeId, belief: Belief, source: NodeId) -> String {
     let verdict = match belief {
         Belief::Unknown => format!("forgets node {subject}"),
@@ -49,7 +50,7 @@ fn accuse(crashed: &str, node: NodeId, subject: NodeId, belief: Belief, source: 
     }
 }
 
-/// A line of the log in words.
+/// Formats the log line at `index` as English text.
 pub fn tell<P: Protocol>(run: &Simulation<P, Recorder>, index: u64, line: &Line) -> LogLine {
     let protocol = run.protocol();
     let places = protocol.ring().map_or("places", |ring| ring.label);
@@ -65,7 +66,7 @@ pub fn tell<P: Protocol>(run: &Simulation<P, Recorder>, index: u64, line: &Line)
     describe(terms, index, line)
 }
 
-/// What a run calls things.
+/// The protocol-specific names and facts needed to format a log line.
 struct Terms<'a> {
     crashed: &'a str,
     places: &'a str,

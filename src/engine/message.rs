@@ -1,4 +1,4 @@
-//! One message and what came of it, for whoever follows it.
+//! Looks up a single message and its outcome, for a user who is following it.
 
 use super::log::LogLine;
 use crate::observe::Fate;
@@ -8,47 +8,48 @@ use crate::observe::recorder::{Event, Line, Recorder};
 use crate::time::Instant;
 use serde::Serialize;
 
-/// What tells a message from all others, in every future where it is sent. Of a message and its copy, which the network may make
-/// on the way, it is the one that was made first.
+/// Identifies a message, on every branch in which it is sent.
+///
+/// If the network duplicates the message, this refers to the copy that was created first.
 #[derive(Clone, Copy, Debug)]
 pub struct Name {
-    /// Who sends it, as a number.
+    /// The sender's node number.
     pub from: u32,
-    /// To whom.
+    /// The receiver's node number.
     pub to: u32,
     /// Position in the protocol's list of message kinds.
     pub kind: u8,
-    /// When.
+    /// The time at which the message was sent.
     pub sent: Instant,
 }
 
-/// A message; times are in microseconds.
+/// A message and its outcome so far. Times are in microseconds.
 #[derive(Clone, Debug, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub struct MessageView {
-    /// Who sent it.
+    /// The sender's node number.
     pub from: u32,
-    /// To whom.
+    /// The receiver's node number.
     pub to: u32,
     /// Position in the protocol's list of message kinds.
     pub kind: u8,
-    /// As in [`Frame::fate`](crate::observe::frame::Frame::fate).
+    /// The delivery outcome, encoded as in [`Frame::fate`](crate::observe::frame::Frame::fate).
     pub fate: u8,
-    /// Whether it tells the watched update.
+    /// Whether the message carries the watched update.
     pub carries: bool,
-    /// Size on the wire.
+    /// The size on the wire, in bytes.
     pub bytes: u32,
-    /// When it was sent.
+    /// When the message was sent.
     pub sent_at: f64,
-    /// When it arrives, or would have.
+    /// When the message arrives, or would have arrived.
     pub arrives_at: f64,
-    /// When its target was done with it, or it failed; nothing while it is on its way or waits.
+    /// When the receiver finished handling the message, or delivery failed. `None` while it is in flight or queued.
     pub ended_at: Option<f64>,
-    /// What changed at its target because of it, in the words of the log. Only of small clusters is so much remembered.
+    /// The log lines for the changes that the message caused at its receiver. Recorded only in small clusters.
     pub caused: Vec<LogLine>,
 }
 
-/// Looks for a message as the run stands at `now`; `tell` puts a line of the log, and its number, in words.
+/// Returns the message `name` as of `now`, or `None` if the recorder does not have it. `tell` formats a log line.
 pub fn look(
     recorder: &Recorder,
     now: Instant,
@@ -80,7 +81,7 @@ fn is(flight: &Flight, Name { from, to, kind, sent }: &Name) -> bool {
     flight.sent == *sent && flight.from.number() == *from && flight.to.number() == *to && flight.kind == *kind
 }
 
-/// When the log says that a message ended, and the lines that its handling wrote there: they stand right after its own.
+/// Returns the time at which the log records the message's end, and the lines that handling it added right after that.
 fn end_of<'a>(recorder: &'a Recorder, flight: &Flight) -> (Option<Instant>, Vec<(u64, &'a Line)>) {
     let (first, lines) = recorder.log(0);
     // Lost messages are logged when they are sent.

@@ -1,4 +1,4 @@
-//! What a node has in mind, for the inspector; and what came of every crash and accusation.
+//! The inspector's view of a node (its inbox, timers and membership view), and statistics on failure detection.
 
 use crate::belief::{Belief, Census, Countdown};
 use crate::observe::accusations::{Accusations, Case};
@@ -8,120 +8,121 @@ use crate::protocol::{Alarm, NodeId};
 use crate::time::{Duration, Instant};
 use serde::Serialize;
 
-/// Longer lists are cut, and counted.
+/// The maximum length of the lists in these views. Longer lists are truncated.
 const LISTED: usize = 24;
 
-/// What a node has in mind.
+/// The inspector's view of a node: its inbox, timers and membership view.
 #[derive(Clone, Debug, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub struct MindView {
-    /// Whether its process is frozen.
+    /// Whether the node's process is paused.
     pub frozen: bool,
-    /// How many messages wait at it.
+    /// The number of messages in the node's inbox.
     pub inbox: usize,
-    /// What it will do next by itself: what, when in microseconds, and whether only if something has not come by then. The first few.
+    /// The node's next few timers, as `(label, deadline in microseconds, whether it is a timeout)`.
     pub timers: Vec<(String, f64, bool)>,
-    /// What it believes and what is believed of it; `None` if the protocol does not tell the living from the dead.
+    /// The node's view of the others, and their view of it. `None` if the protocol has no failure detector.
     pub beliefs: Option<BeliefsView>,
 }
 
-/// What a node believes of the others, and they of it. Counts are of `[unknown, alive, suspect, dead, left]`.
+/// A node's view of the other nodes, and their view of it. Counts are indexed as `[unknown, alive, suspect, dead,
+/// left]`.
 #[derive(Clone, Debug, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub struct BeliefsView {
-    /// How many others it believes what of.
+    /// How many other nodes have each status in this node's view.
     pub of_others: [u32; 5],
-    /// How many of these beliefs are wrong.
+    /// How many of those statuses are wrong.
     pub wrong: usize,
-    /// Those, the first few: of whom, and what.
+    /// The first few wrong statuses, each with the node that it is about.
     pub mistakes: Vec<(NodeId, Belief)>,
-    /// How many other running nodes believe what of it.
+    /// How many other running nodes hold each status for this node.
     pub of_it: [u32; 5],
-    /// Whom it suspects, and until when in microseconds.
+    /// The nodes that this node suspects, each with the deadline of the suspicion in microseconds.
     pub suspicions: Vec<(NodeId, f64)>,
-    /// The latest case against it.
+    /// The latest episode in which this node was suspected or declared dead.
     pub case: Option<CaseView>,
 }
 
-/// A case against a node; times are in microseconds.
+/// An episode in which a node was suspected or declared dead. Times are in microseconds.
 #[derive(Clone, Debug, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub struct CaseView {
-    /// Against whom.
+    /// The accused node.
     pub node: NodeId,
-    /// Who began.
+    /// The first node whose own failure detector accused it.
     pub accuser: NodeId,
-    /// When.
+    /// The time of the first accusation.
     pub at: f64,
-    /// Of being silent, or dead at once.
+    /// The status that the accuser assigned: `Suspect`, or `Dead` if it skipped suspicion.
     pub verdict: Belief,
-    /// Whether the accused was running then.
+    /// Whether the accused node was running at the time of the first accusation.
     pub falsely: bool,
-    /// Who first took it for dead by its own finding.
+    /// The first node whose own failure detector declared the accused node dead, or 0 if none has.
     pub condemned_by: NodeId,
-    /// When.
+    /// When the accused node was first declared dead.
     pub condemned_at: Option<f64>,
-    /// When the first took it for alive again.
+    /// When a node first marked the accused node alive again.
     pub closed: Option<f64>,
 }
 
-/// How crashes were found out, and who was wrongly suspected.
+/// Statistics on failure detection: how quickly crashes were detected, and which nodes were wrongly accused.
 #[derive(Clone, Debug, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub struct DetectionView {
-    /// All crashes.
+    /// The total number of crashes.
     pub crashed: usize,
-    /// The last few, in order of time.
+    /// The last few crashes, in order of time.
     pub crashes: Vec<CrashView>,
-    /// How often a running node came to suspect a running one.
+    /// How many times a running node began to suspect another running node.
     pub false_suspicions: f64,
-    /// How often a running node came to take a running one for dead.
+    /// How many times a running node declared another running node dead.
     pub false_positives: f64,
-    /// Nodes that were ever taken for dead while they ran.
+    /// The number of nodes that were ever declared dead while running.
     pub accused: usize,
-    /// The latest cases, the newest first.
+    /// The latest episodes in which a node was suspected or declared dead, the newest first.
     pub cases: Vec<CaseView>,
-    /// What the crashes have left of the shards, where there are any.
+    /// The state of the shards after the crashes, if the protocol has shards.
     pub shards: Option<Shards>,
 }
 
-/// One crash; delays are in microseconds, and missing while they last.
+/// One crash and its detection delays. Delays are in microseconds, and `None` until that stage is reached.
 #[derive(Clone, Debug, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub struct CrashView {
-    /// Who crashed.
+    /// The node that crashed.
     pub node: NodeId,
-    /// When.
+    /// The time of the crash.
     pub at: f64,
-    /// After how long the first took it for dead.
+    /// The delay until the first node declared it dead.
     pub first: Option<f64>,
-    /// After how long half of the running nodes did.
+    /// The delay until half of the running nodes had declared it dead.
     pub median: Option<f64>,
-    /// After how long all did.
+    /// The delay until all running nodes had declared it dead.
     pub all: Option<f64>,
-    /// Whether it is still down.
+    /// Whether the node is still down.
     pub lasts: bool,
 }
 
-/// All nodes and what they believe, whatever the protocol: one build of what follows does for all.
+/// Type-erased access to all nodes and their membership views, so that [`beliefs`] is compiled once for all protocols.
 pub struct Others<'a> {
-    /// How many there are.
+    /// The number of nodes.
     pub nodes: u32,
-    /// How many of them are up.
+    /// The number of nodes that are up.
     pub up: u32,
-    /// Whether a node is up.
+    /// Returns whether a node is up.
     pub is_up: &'a dyn Fn(NodeId) -> bool,
-    /// What the first believes of the second.
+    /// Returns the status that the first node holds for the second.
     pub belief: &'a dyn Fn(NodeId, NodeId) -> Belief,
 }
 
-/// A node's timers, the first few in order of time.
+/// Returns the first few of a node's timers in order of time, in the format of [`MindView::timers`].
 pub fn timers(mut timers: Vec<(Instant, Alarm<'_>)>) -> Vec<(String, f64, bool)> {
     timers.sort_by_key(|(at, _)| *at);
     timers.into_iter().take(LISTED).map(|(at, alarm)| (alarm.says.into_owned(), micros(at), alarm.awaits)).collect()
 }
 
-/// What `node` believes of the others, and they of it.
+/// Summarizes the view that `node` has of the other nodes, and their view of it.
 pub fn beliefs(
     node: NodeId,
     others: &Others<'_>,
@@ -144,7 +145,7 @@ pub fn beliefs(
     let opinion = census.opinions()[node.index()].without((others.belief)(node, node));
     let all = [Belief::Unknown, Belief::Alive, Belief::Suspect, Belief::Dead, Belief::Left];
     let mut of_it = all.map(|belief| opinion.of(belief));
-    // The census counts those that are down among the unknowing.
+    // The census counts nodes that are down as `Unknown`, so recompute that count from the nodes that are up.
     of_it[0] = (others.up - u32::from((others.is_up)(node))).saturating_sub(of_it[1..].iter().sum());
     BeliefsView {
         of_others,
@@ -156,7 +157,8 @@ pub fn beliefs(
     }
 }
 
-/// What each of `observers` believes of each of `subjects`, observer by observer. Who does not exist believes nothing.
+/// Returns the matrix of the statuses that `observers` hold for `subjects`, with one row per observer. An entry is
+/// `Unknown` if either node does not exist.
 pub fn square(observers: &[u32], subjects: &[u32], nodes: u32, belief: &dyn Fn(NodeId, NodeId) -> Belief) -> Vec<u8> {
     let exists = |number: u32| (1..=nodes).contains(&number);
     let of = |observer, subject| match exists(observer) && exists(subject) {
@@ -166,12 +168,12 @@ pub fn square(observers: &[u32], subjects: &[u32], nodes: u32, belief: &dyn Fn(N
     observers.iter().flat_map(|observer| subjects.iter().map(move |subject| of(*observer, *subject))).collect()
 }
 
-/// A living node that is not taken for one, or a dead one that is. Who suspects or has forgotten a dead one is not wrong.
+/// Returns whether a status is wrong: anything but `Alive` for a node that is up, or `Alive` for a node that is down.
 fn is_mistaken(belief: Belief, is_up: bool) -> bool {
     is_up != (belief == Belief::Alive) && (is_up || belief == Belief::Alive)
 }
 
-/// How crashes were found out, and who was wrongly suspected.
+/// Summarizes how quickly crashes were detected, and which nodes were wrongly accused.
 pub fn detection(detection: &Detection, accusations: &Accusations, shards: Option<Shards>) -> DetectionView {
     let crashes = detection.crashes();
     let mut cases: Vec<_> = accusations.cases().iter().collect();

@@ -6,66 +6,66 @@ use serde::Serialize;
 #[derive(Clone, Debug, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub struct Status {
-    /// In microseconds.
+    /// The current simulated time, in microseconds.
     pub now: f64,
     /// `now` in rounds.
     pub round: f64,
     /// Length of a round, in microseconds.
     pub interval: f64,
-    /// How far this future has been seen, in microseconds.
+    /// The furthest time that was reached on the current branch, in microseconds.
     pub seen: f64,
-    /// All nodes.
+    /// The number of nodes.
     pub nodes: u32,
-    /// Those that are up.
+    /// The number of nodes that are up.
     pub up: u32,
-    /// Those that are up and know the watched update.
+    /// The number of nodes that are up and have the watched update.
     pub knows: u32,
-    /// Pairs of node and update where the node is spreading the update.
+    /// The number of `(node, update)` pairs in which the node is spreading the update.
     pub spreading: f64,
-    /// Updates so far.
+    /// The number of updates written so far.
     pub updates: usize,
-    /// What the watched update is about: a writer, or 0 for what all share and if there is none.
+    /// The writer of the watched update. It is 0 for the value that all nodes share, and if no update is watched.
     pub watched_origin: u32,
     /// Version of the watched update; 0 if there is none.
     pub watched_version: u32,
-    /// Its words, if it has any and is the one value that all nodes share: not under a merge rule.
+    /// The injected text of the watched update, if it has any and is the value that all nodes share (no merge rule).
     pub watched_says: Option<String>,
-    /// Timers and arrivals so far.
+    /// The number of timer firings and message arrivals so far.
     pub events: f64,
     /// Messages sent so far.
     pub sent: f64,
     /// Messages that reached a running node.
     pub delivered: f64,
-    /// Messages lost on the way.
+    /// Messages lost in transit.
     pub lost: f64,
-    /// Messages that found the target down or no road open.
+    /// Messages whose receiver was down or unreachable.
     pub undeliverable: f64,
-    /// Messages that told something needed.
+    /// Messages that carried an update that the receiver lacked.
     pub useful: f64,
-    /// Messages that told only what was known.
+    /// Messages that carried only updates that the receiver already had.
     pub redundant: f64,
     /// Bytes sent so far.
     pub bytes: f64,
-    /// Messages on their way.
+    /// Messages currently in flight.
     pub in_flight: usize,
-    /// Whether anti-entropy is on, where the protocol has it.
+    /// Whether anti-entropy is on. `None` if the protocol has no such setting.
     pub anti_entropy: Option<bool>,
-    /// Whether a road is closed.
+    /// Whether any link is blocked by a partition or a cut.
     pub cut: bool,
-    /// Messages that wait at the node where most do.
+    /// The current length of the longest inbox.
     pub deepest_inbox: usize,
-    /// The most that ever waited at one.
+    /// The greatest length that any inbox has reached so far.
     pub deepest_ever: usize,
     /// The longest that a message took through one node's link so far, in microseconds.
     pub slowest_link: f64,
-    /// Whether the protocol tells the living from the dead.
+    /// Whether the protocol has a failure detector.
     pub believes: bool,
-    /// Running nodes that refuse their clients.
+    /// The number of running nodes that reject client requests.
     pub refusing: usize,
-    /// How often a running node came to suspect a running one.
+    /// How many times a running node began to suspect another running node.
     pub false_suspicions: f64,
-    /// How often a running node came to take a running one for dead.
+    /// How many times a running node declared another running node dead.
     pub false_positives: f64,
-    /// How many nodes were ever taken for dead like that.
+    /// The number of nodes that were ever declared dead while running.
     pub falsely_accused: usize,
 }

@@ -41,7 +41,7 @@ pub(super) trait Source {
 
 /// A traced copy of a run, with the protocol erased.
 pub(super) trait Replay {
-    /// Returns whether `until` was reached within about `max_events`.
+    /// Runs toward `until` for about `max_events` events, and returns whether it was reached.
     fn run(&mut self, until: Instant, max_events: u32) -> bool;
     fn time(&self) -> Instant;
     fn traced(&self) -> &Tracer;
@@ -105,7 +105,8 @@ impl<'a> Past<'a> {
         Self(&run.history)
     }
 
-    /// Returns a copy of the last checkpoint before a time, or of the first: a [`Simulation`] with a [`Recorder`].
+    /// Returns a copy of the last checkpoint before `before`, or of the first one, as a [`Simulation`] with a
+    /// [`Recorder`].
     #[cfg(feature = "python")]
     pub(crate) fn checkpoint(self, before: Instant) -> Box<dyn std::any::Any> {
         self.0.checkpoint(before)
@@ -121,12 +122,13 @@ impl<'a> Past<'a> {
 #[cfg_attr(test, derive(ts_rs::TS))]
 #[non_exhaustive]
 pub struct TraceEvent {
-    /// When it happened.
+    /// The time of the event.
     pub at: f64,
-    /// Where it happened; 0 for a command.
+    /// The node at which the event happened; 0 for a command.
     pub node: NodeId,
-    /// `command`, `order`, `timer`, `timeout`, `send`, `receive`, `disconnect`, `verdict`, `counter`, `write`, `learn`,
-    /// `state`, `takeover`, `crash`, `leave`, `join`, `restart`, `wipe`, `pause` or `resume`.
+    /// The kind of event: `command`, `order`, `timer`, `timeout`, `send`, `receive`, `disconnect`, `verdict`,
+    /// `counter`, `write`, `learn`, `state`, `takeover`, `crash`, `leave`, `join`, `restart`, `wipe`, `pause` or
+    /// `resume`.
     #[cfg_attr(
         test,
         ts(type = "'command' | 'order' | 'timer' | 'timeout' | 'send' | 'receive' | 'disconnect' | \
@@ -142,13 +144,13 @@ pub struct TraceEvent {
     pub cause: Option<usize>,
     /// In an explanation, the index of the earlier event that this one passes on or builds on.
     pub basis: Option<usize>,
-    /// The new verdict.
+    /// For a `verdict` event, the status that the node now holds for `peer`.
     pub belief: Option<Belief>,
     /// The name and value of the subject's incarnation number or heartbeat count.
     pub counter: Option<(&'static str, u32)>,
-    /// Whether a verdict was adopted from another node, rather than the node's own finding.
+    /// Whether a status was adopted from another node, rather than detected by this node.
     pub adopted: bool,
-    /// φ and its threshold, for a verdict of an accrual failure detector.
+    /// φ and its threshold, if an accrual failure detector changed the status.
     pub phi: Option<(f64, f64)>,
     /// The message that a `send` sends.
     pub message: Option<TraceMessage>,
@@ -161,15 +163,16 @@ pub struct TraceEvent {
 pub struct TraceMessage {
     /// Position in the protocol's list of message kinds.
     pub kind: u8,
-    /// How it is drawn.
+    /// The shape in which the message is drawn.
     pub shape: Shape,
-    /// What has become of it.
+    /// The delivery status.
     pub delivery: Delivery,
-    /// When it arrives, or would have, in microseconds.
+    /// When the message arrives, or would have arrived, in microseconds.
     pub due: f64,
-    /// Whether it holds the latest update, or the one being explained.
+    /// Whether the message carries the latest update, or the one being explained.
     pub carries: bool,
-    /// TCP's attempts to get it across. Empty if it left at once and nothing could be lost, or if none was made yet.
+    /// TCP's transmission attempts. Empty if the message was sent at once and could not be lost, or if none was made
+    /// yet.
     pub attempts: Vec<TraceAttempt>,
 }
 
@@ -189,7 +192,7 @@ impl Trace {
         Ok(Self { start: replay.time(), replay })
     }
 
-    /// Replays about `max_events` toward `until`. Returns the share that is done, which is 1 only at the end.
+    /// Replays about `max_events` events toward `until`. Returns the completed fraction, which is 1 only at the end.
     pub fn advance(&mut self, until: Instant, max_events: u32) -> f64 {
         if self.replay.run(until, max_events) { 1.0 } else { share(self.start, self.replay.time(), until) }
     }
@@ -210,7 +213,7 @@ pub(super) fn share(start: Instant, now: Instant, end: Instant) -> f64 {
     now.since(start).micros() as f64 / (end.since(start).micros() + 1) as f64
 }
 
-/// The arrival or failure of each kept message, by the number of its send.
+/// The arrival or failure of each traced message, by the id of its send event.
 pub(super) struct Outcomes(BTreeMap<u64, Rc<Event>>);
 
 impl Outcomes {
@@ -237,16 +240,16 @@ impl Outcomes {
     }
 }
 
-/// Events chosen for a caller.
+/// A subset of the traced events, to be exported to a caller.
 #[derive(Default)]
 pub(super) struct Selection {
     events: BTreeMap<u64, Rc<Event>>,
-    /// The basis of each event that has one, by the event's number.
+    /// For each event that passes on or builds on an earlier one, that earlier event, by the later event's id.
     bases: BTreeMap<u64, Rc<Event>>,
 }
 
 impl Selection {
-    /// Adds an event. A failure is not listed by itself: it is the delivery of its message.
+    /// Adds an event. Failure events are skipped, because they are reported as the delivery status of their message.
     pub fn add(&mut self, event: &Rc<Event>) {
         if !matches!(event.kind, Kind::Failure(_)) {
             self.events.insert(event.id, event.clone());
@@ -259,7 +262,7 @@ impl Selection {
         self.bases.insert(event.id, basis.clone());
     }
 
-    /// Returns its messages, in order.
+    /// Returns the selected send events, in order.
     pub fn into_sends(self) -> Vec<Rc<Event>> {
         self.events.into_values().filter(|event| event.receiver().is_some()).collect()
     }
@@ -272,7 +275,7 @@ impl Selection {
             let mut entry = describe(event, outcomes, kinds);
             entry.cause = index(event.cause.as_ref());
             entry.basis = index(self.bases.get(&event.id));
-            // A message that was kept only as a cause has no recorded outcome, but here is its arrival.
+            // A send that was kept only as a cause has no recorded outcome, but this event is its arrival.
             if let Some(send) = entry.cause.map(|cause| &mut list[cause])
                 && let Some(message) = &mut send.message
             {

@@ -1,10 +1,10 @@
-//! Puts the words of `inject NODES WORD` into a node's view. Protocols know updates only by writer and version.
+//! Adds the text from `inject NODES WORD` to a node's view. Protocols know updates only by writer and version.
 
 use crate::observe::recorder::Recorder;
 use crate::protocol::{NodeId, Protocol, Update, View};
 use crate::sim::Simulation;
 
-/// Returns a node's view with the words of its updates.
+/// Returns a node's view, with the injected text of each update filled in.
 pub(super) fn view<P: Protocol>(run: &Simulation<P, Recorder>, node: NodeId) -> View {
     let mut view = run.protocol().view(run.node(node));
     for known in view.known.iter_mut().filter(|known| known.says.is_none()) {
@@ -21,7 +21,8 @@ pub(super) fn view<P: Protocol>(run: &Simulation<P, Recorder>, node: NodeId) -> 
     view
 }
 
-/// Lists the values under this label on the node's state card, if the node or any of them has a word.
+/// Lists the values under `label` on the node's state card. Returns `None` unless `has_word` is set or one of them has
+/// injected text.
 fn words_of_row<P: Protocol>(
     run: &Simulation<P, Recorder>,
     node: NodeId,

@@ -33,7 +33,7 @@ impl Reports<'_> {
         }
         if !world.tree_repairs().is_empty() {
             for message in repairs(world, story, &nodes, since.unwrap_or(world.now())) {
-                // The message's arrow stands for the lazy link that it travels on.
+                // The message's arrow replaces the lazy link that it travels on.
                 graph.edges.retain(|edge| edge.style != EdgeStyle::Dotted || !same_ends(edge, &message));
                 graph.edges.push(message);
             }
@@ -62,7 +62,7 @@ impl Reports<'_> {
     }
 }
 
-/// Returns a node and the nodes above it.
+/// Returns a node and its ancestors in the tree.
 fn ancestry(parents: &[NodeId], node: NodeId) -> impl Iterator<Item = NodeId> {
     let existing = |node: NodeId| (node != NodeId::NOBODY).then_some(node);
     std::iter::successors(existing(node), move |node| existing(parents[node.index()]))
@@ -88,7 +88,7 @@ fn select(world: &dyn World, parents: &[NodeId], focus: &[NodeId]) -> Vec<NodeId
     nodes
 }
 
-/// Returns the edge between two nodes: an arrow if the update took it, else their eager or lazy link.
+/// Returns the edge between two nodes: an arrow if the update traveled along it, or else their eager or lazy link.
 fn link(
     world: &dyn World,
     story: &Story,

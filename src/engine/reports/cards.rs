@@ -1,4 +1,4 @@
-//! Nodes' state cards, compared with each other and with the past.
+//! State cards: tables of each node's state, compared with other nodes and with the past.
 
 use super::world::World;
 use super::{Query, Reports, Truth};
@@ -8,26 +8,27 @@ use crate::report::{Card, Causality, Item, Row, Section, Status};
 use serde::Serialize;
 use std::collections::{BTreeMap, BTreeSet};
 
-/// The most rows in each section of a card.
+/// The maximum number of rows in each section of a card.
 const MAX_ROWS: [(Section, usize); 3] = [(Section::Data, 32), (Section::Members, 16), (Section::Details, 16)];
 const MAX_ITEMS: usize = 16;
 const MAX_CHARS: usize = 80;
-/// Up to this size, a card is compared with every node. Above it, with the selected nodes and the latest writer.
+/// Up to this many nodes, a card is compared with every node. Above it, only with the selected nodes and the writer of
+/// the watched update.
 const SMALL_CLUSTER: u32 = 32;
 
-/// What one node holds.
+/// A table of one node's state.
 #[derive(Clone, Debug, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 #[non_exhaustive]
 pub struct NodeCard {
     /// The node.
     pub node: NodeId,
-    /// Whether it is running.
+    /// Whether the node is running, paused or crashed.
     pub truth: Truth,
-    /// Its state.
+    /// The node's current state.
     #[serde(flatten)]
     pub card: Card,
-    /// Its rows at the query's `since`.
+    /// The node's rows at the query's `since` time.
     pub before: Vec<Row>,
 }
 
@@ -65,7 +66,7 @@ impl Reports<'_> {
     }
 }
 
-/// Returns a node's own card and its beliefs. A belief that contradicts the truth is stale.
+/// Returns a node's state card, plus a row for each member that it knows. Wrong member statuses are marked stale.
 pub(super) fn full_state(world: &dyn World, node: NodeId) -> Card {
     let members = world.nodes().filter_map(|member| {
         let belief = Some(world.belief(node, member)).filter(|belief| *belief != Belief::Unknown)?;
@@ -94,7 +95,7 @@ impl<'a> Index<'a> {
         self.0.get(&*row.key).map_or(&[], Vec::as_slice)
     }
 
-    /// Marks the rows that one of these supersedes.
+    /// Marks each of `rows` stale if an indexed row supersedes it.
     pub fn mark_stale(&self, rows: &mut [Row]) {
         for row in rows {
             if self.matching(row).iter().any(|other| other.supersedes(row)) {
@@ -103,14 +104,14 @@ impl<'a> Index<'a> {
         }
     }
 
-    /// Marks the rows, items and counters that are not among these.
+    /// Marks the rows, items and counters in `rows` as new if the index does not have them.
     pub fn mark_new(&self, rows: &mut [Row]) {
         for row in rows {
             mark_changes(row, self.matching(row));
         }
     }
 
-    /// Adds a placeholder for each update that is among these but not in `rows`.
+    /// Adds a placeholder to `rows` for each indexed update that it lacks.
     fn add_missing(&self, rows: &mut Vec<Row>) {
         let held = Index::new(rows);
         let latest = self.0.values().filter_map(|copies| copies.iter().max_by_key(|row| row.version));
@@ -121,7 +122,7 @@ impl<'a> Index<'a> {
     }
 }
 
-/// Marks what `row` has and no row in `old` has.
+/// Marks the items and counters of `row` that no row in `old` has.
 pub(super) fn mark_changes(row: &mut Row, old: &[&Row]) {
     let same = |a: &Item, b: &Item| a.write == b.write && a.text == b.text;
     let mut changed = !old.iter().any(|old| old.version == row.version && old.items.len() == row.items.len());

@@ -1,4 +1,4 @@
-//! The Code view: a protocol's listings, with the lines that one node has just run.
+//! The Code view: a protocol's pseudocode listings, highlighting the lines that one node has just run.
 //!
 //! A [`CodeTrace`] keeps a traced copy of the run and moves it to the present on request. After a rewind it starts
 //! again from a checkpoint. The run itself is not touched.
@@ -18,12 +18,12 @@ use crate::sim::{self, Simulation};
 use crate::time::Instant;
 use serde::Serialize;
 
-/// A line stays lit for this many rounds divided by the cluster size, which bounds the replay after a rewind.
+/// A line stays highlighted for this many rounds divided by the cluster size, which bounds the replay after a rewind.
 const LOOKBACK_NODE_ROUNDS: u32 = 600;
 const MIN_LOOKBACK_ROUNDS: u32 = 2;
 const MAX_LOOKBACK_ROUNDS: u32 = 60;
 
-/// A listing under the present settings, and one node's position in it.
+/// A pseudocode listing under the current settings, and one node's position in it.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 #[non_exhaustive]
@@ -34,7 +34,7 @@ pub struct ListingView {
     pub title: &'static str,
     /// The lines that are not hidden.
     pub lines: Vec<LineView>,
-    /// When the lit lines ran, in microseconds.
+    /// When the highlighted lines ran, in microseconds.
     pub at: Option<f64>,
     /// The source of a Python node that follows the same rule; empty if there is none.
     pub program: String,
@@ -45,23 +45,25 @@ pub struct ListingView {
 #[cfg_attr(test, derive(ts_rs::TS))]
 #[non_exhaustive]
 pub struct LineView {
-    /// Its position in [`Listing::lines`].
+    /// The line's index in [`Listing::lines`].
     pub index: usize,
-    /// The id of its block; empty if the listing names none.
+    /// The id of the line's block; empty if the listing names none.
     pub block: &'static str,
-    /// Its text, with the values of settings inserted.
+    /// The line's text, with the values of settings inserted.
     pub text: String,
-    /// Whether the node's latest call in this listing ran it. The last such line is the current one.
+    /// Whether the line is highlighted, because the node's latest call in this listing ran it. The last such line is
+    /// the current one.
     pub lit: bool,
-    /// The outcome of its condition in that call, if the handler marked it.
+    /// The outcome of the line's condition in the latest call, if the handler recorded it.
     pub holds: Option<bool>,
-    /// Its value in that call or earlier in the same pass through its block, or the timer that it waits for.
+    /// The line's value in the latest call or earlier in the same pass through its block, or the timer that it waits
+    /// for.
     pub value: Option<LineValue>,
-    /// The label and value of the setting that turns it off.
+    /// The label and value of the setting that disables the line, if any.
     pub off: Option<(&'static str, String)>,
 }
 
-/// How far a run has come. A step can end amid an instant, so the time alone does not say.
+/// A point in a run. The time alone does not identify it, because a step can end between two events with the same time.
 pub(in crate::engine) struct Position<'a> {
     now: Instant,
     events: u64,
@@ -78,7 +80,7 @@ pub(in crate::engine) trait Followed {
     fn process(&self, node: NodeId) -> Option<(u16, Vec<Countdown>)>;
     fn follow(&mut self, node: NodeId);
     fn follower(&self) -> Option<&Follower>;
-    /// Returns whether `goal` was reached within about `max_events`.
+    /// Runs toward `goal` for about `max_events` events, and returns whether it was reached.
     fn catch_up(&mut self, goal: &Position<'_>, max_events: u64) -> bool;
 }
 
@@ -129,7 +131,7 @@ impl Position<'_> {
             && goal.commands.get(self.acted).is_none_or(|next| next.at >= self.now)
     }
 
-    /// Returns the time before which nothing is lit.
+    /// Returns the earliest time at which a line can have run and still be highlighted.
     fn horizon(&self) -> Instant {
         let rounds = (LOOKBACK_NODE_ROUNDS / self.settings.nodes).clamp(MIN_LOOKBACK_ROUNDS, MAX_LOOKBACK_ROUNDS);
         let lookback = sim::interval(self.settings) * u64::from(rounds);
@@ -137,11 +139,11 @@ impl Position<'_> {
     }
 }
 
-/// Follows one node through its protocol's listings. Use it with one run only.
+/// Follows one node through its protocol's listings. A trace must be used with only one run.
 pub struct CodeTrace {
     node: NodeId,
     replay: Option<Box<dyn Followed>>,
-    /// The replay covers the time from here on.
+    /// The time from which the replay is complete.
     horizon: Instant,
 }
 
@@ -157,8 +159,10 @@ impl CodeTrace {
         engine.past().map_or(&[], |past| past.0.followed().position().listings)
     }
 
-    /// Replays about `max_events` toward the run's present. Returns the listings once it is there, and `None` until
-    /// then. The run may move in either direction between calls. A protocol without listings returns an empty list.
+    /// Replays about `max_events` events toward the run's current time. Returns the listings once it has caught up, and
+    /// `None` until then.
+    ///
+    /// The run may move in either direction between calls. For a protocol without listings, the list is empty.
     pub fn advance(&mut self, engine: &dyn Engine, max_events: u32) -> Option<Vec<ListingView>> {
         let Some(Past(source)) = engine.past() else { return Some(Vec::new()) };
         let present = source.followed();

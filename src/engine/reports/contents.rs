@@ -13,7 +13,7 @@ use std::collections::VecDeque;
 
 const DEFAULT_LIMIT: u32 = 16;
 
-/// What one message carries.
+/// One message and its contents.
 #[derive(Clone, Debug, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 #[non_exhaustive]
@@ -22,32 +22,32 @@ pub struct MessageCard {
     pub from: NodeId,
     /// The receiver.
     pub to: NodeId,
-    /// The index of its kind.
+    /// The index of the message's kind among the protocol's messages.
     pub kind: u8,
-    /// When it was sent.
+    /// When the message was sent, in microseconds.
     pub sent_at: f64,
-    /// Its size on the wire.
+    /// The size on the wire, in bytes.
     pub bytes: u32,
-    /// What has become of it so far.
+    /// The delivery status so far.
     pub outcome: Outcome,
-    /// Its contents, compared with what the receiver held when it was sent.
+    /// The message's contents, compared with what the receiver held when it was sent.
     #[serde(flatten)]
     pub card: Card,
 }
 
-/// What has become of a message.
+/// The delivery status of a message.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 #[serde(rename_all = "kebab-case")]
 #[non_exhaustive]
 pub enum Outcome {
-    /// It is on its way, or waits in an inbox.
+    /// The message is in flight, or queued in an inbox.
     InFlight,
-    /// The receiver has handled it.
+    /// The receiver has handled the message.
     Delivered,
-    /// It was not delivered, for whatever reason.
+    /// The message was not delivered, for any reason.
     Lost,
-    /// It is too old: the recorder keeps a limited number of messages.
+    /// The message is too old, because the recorder keeps only a limited number of messages.
     Unknown,
 }
 
@@ -82,7 +82,7 @@ impl Reports<'_> {
         let mut found = VecDeque::new();
         self.replay_messages(period, &matches, &mut |world, sent, mut card| {
             compare_with_receiver(&mut card.rows, &full_state(world, sent.to).rows);
-            // The sender's own list shows that this is a member that the receiver could know.
+            // If the sender lists a live member that the receiver does not know, that row is new to the receiver.
             let knows = |node, member| world.belief(node, member) != Belief::Unknown;
             let members = card.rows.iter_mut().filter(|row| row.belief == Some(Belief::Alive));
             members
@@ -125,7 +125,7 @@ impl Reports<'_> {
         }
     }
 
-    /// Visits each matching message sent in a period, ends included, with the run as it was just after sending.
+    /// Calls `visit` for each matching message sent in `since..=until`, with the run as it was just after sending.
     pub(super) fn replay_messages(
         &self,
         (since, until): (Instant, Instant),
@@ -152,7 +152,7 @@ impl Reports<'_> {
     }
 }
 
-/// Marks what is new to the receiver, and what it has a later version of.
+/// Marks each row as new if the receiver lacks it, or as stale if the receiver has a later version.
 fn compare_with_receiver(rows: &mut [Row], held: &[Row]) {
     let held = Index::new(held);
     for row in rows {

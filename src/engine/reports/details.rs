@@ -1,7 +1,7 @@
 //! Stable ids and typed values for nodes, log lines and messages, so that no caller needs to parse English.
 //!
-//! They are separate from [`NodeView`], [`LogLine`] and [`Frame`](crate::observe::frame::Frame), because a new field
-//! on those would break Rust callers. In JavaScript, each pair is one object.
+//! These types are separate from [`NodeView`], [`LogLine`] and [`Frame`](crate::observe::frame::Frame), because adding
+//! a field to those would break Rust callers. In JavaScript, each pair is merged into one object.
 
 use super::world::World;
 use super::{Reports, cards};
@@ -22,11 +22,11 @@ use serde::Serialize;
 #[cfg_attr(test, derive(ts_rs::TS))]
 #[non_exhaustive]
 pub struct NamedUpdate {
-    /// Its writer, or 0 for the value that all nodes share.
+    /// The node that wrote the update, or 0 for the value that all nodes share.
     pub origin: NodeId,
-    /// Its version.
+    /// The update's version.
     pub version: u32,
-    /// Its injected text, or else A, B, C … in the order of writing.
+    /// The update's injected text, or else A, B, C … in the order of writing.
     pub name: String,
 }
 
@@ -42,7 +42,7 @@ pub struct NamedKnown {
     pub name: String,
 }
 
-/// The typed half of a [`NodeView`].
+/// The typed values that accompany a [`NodeView`].
 #[derive(Clone, Debug, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 #[non_exhaustive]
@@ -57,7 +57,7 @@ pub struct NodeDetails {
     pub deleted: bool,
 }
 
-/// The typed half of a [`MindView`].
+/// The typed values that accompany a [`MindView`].
 #[derive(Clone, Debug, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 #[non_exhaustive]
@@ -135,30 +135,30 @@ pub enum EventId {
     Partitioned,
     /// A message was rejected.
     Rejected,
-    /// A command waits for the node, which is paused.
+    /// A command is queued for the node, which is paused.
     CommandWaits,
-    /// The node went down before it reached a command that waited for it.
+    /// The node went down before it could handle a queued command.
     CommandLost,
-    /// A partition or a cut holds up a TCP message. A later line says what became of it.
+    /// A partition or a cut is delaying a TCP message. A later line gives its outcome.
     MessageWaits,
     /// A message was lost with its TCP connection.
     ConnectionClosed,
     /// The node, a replica or its master, gave up a manual failover.
     FailoverTimedOut,
-    /// A planned command could not act, and changed nothing.
+    /// A scheduled command could not be applied, and changed nothing.
     CommandRefused,
 }
 
-/// The typed half of a [`LogLine`].
+/// The typed values that accompany a [`LogLine`].
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 #[non_exhaustive]
 pub struct LogDetails {
     /// What happened.
     pub id: EventId,
-    /// The node's new verdict on the peer.
+    /// The status that the node now holds for the peer.
     pub belief: Option<Belief>,
-    /// The node that reported the verdict, or that a new node joins through; otherwise 0.
+    /// The node that reported the status, or that a new node joins through; otherwise 0.
     pub source: NodeId,
     /// The update that was written, received or purged.
     pub update: Option<NamedUpdate>,
@@ -173,7 +173,7 @@ pub struct LogDetails {
 pub struct FrameUpdates {
     /// The name of the watched update.
     pub watched_name: Option<String>,
-    /// The updates that `tells` refers to.
+    /// The distinct updates that `tells` indexes into.
     pub told: Vec<NamedUpdate>,
     /// The newest update that the message carries, as an index into `told` plus 1, or 0 for none.
     #[serde(skip)]
@@ -191,11 +191,11 @@ pub struct FrameUpdates {
     pub limits: Vec<Limit>,
 }
 
-/// The most connections in [`FrameUpdates::waiting`].
+/// The maximum number of connections in [`FrameUpdates::waiting`].
 const MAX_WAITING: usize = 256;
 
-/// The messages that wait on one connection. All but `count` describe the oldest that carries the watched update, or
-/// else the oldest.
+/// The messages that are held up on one TCP connection. All fields but `count` describe a single message: the oldest
+/// that carries the watched update, or else the oldest overall.
 #[derive(Clone, Debug, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 #[non_exhaustive]
@@ -204,24 +204,24 @@ pub struct WaitingMessages {
     pub from: NodeId,
     /// The receiver.
     pub to: NodeId,
-    /// How many wait.
+    /// The number of waiting messages.
     pub count: u32,
-    /// The index of its kind among the protocol's messages.
+    /// The index of the message's kind among the protocol's messages.
     pub kind: u8,
-    /// When the protocol sent it, in microseconds.
+    /// When the protocol sent the message, in microseconds.
     pub since: f64,
-    /// Whether it carries the watched update.
+    /// Whether the message carries the watched update.
     pub carries: bool,
-    /// The newest update that it carries.
+    /// The newest update that the message carries.
     pub update: Option<NamedUpdate>,
 }
 
 impl Reports<'_> {
-    /// Returns the ids and typed values of a view of the present.
+    /// Returns the ids and typed values for `view`, which must describe the node's current state.
     pub fn node_details(&self, view: &NodeView) -> NodeDetails {
         let world = self.present;
         let mut declared = world.facts(view.node).into_iter();
-        // The view's text wins, because it has the injected words.
+        // Use the view's text, because only that contains the injected values.
         let details: Vec<_> = (view.facts.iter())
             .map(|(label, text)| match declared.next() {
                 Some(fact) => Fact { text: text.clone(), ..fact },
@@ -275,7 +275,8 @@ impl Reports<'_> {
         Some(LogDetails { id: event_id(line), belief, source, update, message_kind })
     }
 
-    /// Returns what the messages carry that [`Engine::frame`](crate::engine::Engine::frame) lists for the same time.
+    /// Returns the updates carried by the messages that [`Engine::frame`](crate::engine::Engine::frame) lists for
+    /// `since`.
     pub fn frame_updates(&self, since: Instant) -> FrameUpdates {
         let world = self.present;
         let watched = world.recorder().watched_story().map(|story| world.update_name(story.update));

@@ -9,7 +9,7 @@ use serde::Serialize;
 #[cfg_attr(test, derive(ts_rs::TS))]
 #[non_exhaustive]
 pub struct Estimates {
-    /// One for each node; NaN for a node that is down.
+    /// Each node's estimate; NaN for a node that is down.
     #[serde(skip)]
     pub estimates: Vec<f64>,
     /// The average of all nodes' inputs, including those of crashed nodes.

@@ -9,27 +9,27 @@ use crate::time::{Duration, Instant};
 use serde::Serialize;
 
 const DEFAULT_ROUNDS: u64 = 60;
-/// A longer gauge is sampled less often than once a round.
+/// A gauge that spans more rounds than this is sampled less often than once a round.
 const MAX_ROUNDS: u64 = 256;
 
-/// A quantity over time.
+/// A chart of one quantity over time. Times are in microseconds.
 #[derive(Clone, Debug, Default, PartialEq, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 #[non_exhaustive]
 pub struct Gauge {
-    /// Its name in the catalog.
+    /// The gauge's name in the catalog.
     pub name: &'static str,
-    /// What it measures.
+    /// A description of what the gauge measures.
     pub title: String,
-    /// The unit of its values.
+    /// The unit of the values.
     pub unit: &'static str,
-    /// The node whose detector it shows, or 0.
+    /// The node whose failure detector is shown, or 0.
     pub observer: NodeId,
     /// The monitored node, or 0.
     pub subject: NodeId,
     /// The start of the period.
     pub since: f64,
-    /// The present.
+    /// The end of the period, which is the current time.
     pub until: f64,
     /// The times of the samples. A jump is two samples at the same time.
     pub at: Vec<f64>,
@@ -37,28 +37,28 @@ pub struct Gauge {
     pub values: Vec<Option<f64>>,
     /// Whether each value holds until the next sample.
     pub stepped: bool,
-    /// The level that the values are judged against.
+    /// The threshold that the values are compared with.
     pub threshold: Option<Threshold>,
     /// When new heartbeats arrived.
     pub ticks: Vec<f64>,
-    /// What the subject was really doing.
+    /// The periods in which the subject was actually running, paused or crashed.
     pub truth: Vec<Period>,
-    /// Verdicts and other events.
+    /// Status changes and other events to mark on the chart.
     pub marks: Vec<Mark>,
 }
 
-/// The level that a gauge is judged against.
+/// The threshold that a gauge's values are compared with.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 #[non_exhaustive]
 pub struct Threshold {
-    /// Its name.
+    /// The threshold's name.
     pub label: &'static str,
-    /// Its latest value.
+    /// The threshold's latest value.
     pub value: f64,
-    /// Its value at each sample; empty if it is constant.
+    /// The threshold's value at each sample; empty if it is constant.
     pub values: Vec<Option<f64>>,
-    /// The name of the area above it; may be empty.
+    /// The label for the area above the threshold; may be empty.
     pub excess: &'static str,
 }
 
@@ -78,15 +78,15 @@ pub struct Period {
 #[cfg_attr(test, derive(ts_rs::TS))]
 #[non_exhaustive]
 pub struct Mark {
-    /// When it happened.
+    /// The time of the event.
     pub at: f64,
-    /// The gauge's value then.
+    /// The gauge's value at that time.
     pub value: f64,
-    /// What happened.
+    /// The kind of event.
     pub kind: MarkKind,
-    /// The same in words.
+    /// A short description of the event.
     pub label: String,
-    /// The node that it is about.
+    /// The node that the event is about.
     pub node: NodeId,
 }
 
@@ -104,7 +104,7 @@ pub enum MarkKind {
     Alive,
     /// A live node was declared dead.
     FalsePositive,
-    /// The highest reading of an outage that ended without a verdict.
+    /// The highest reading during an outage that ended before the subject was accused.
     Peak,
 }
 
@@ -181,7 +181,7 @@ impl Reports<'_> {
         samples
     }
 
-    /// The recorder samples this gauge anyway, so it needs no replay.
+    /// Returns the gauge of informed nodes. The recorder samples it anyway, so it needs no replay.
     fn informed(&self, since: Instant) -> Gauge {
         let (series, tally, now) = (self.present.recorder().series(), self.present.tally(), self.present.now());
         let mut gauge = Gauge { unit: "nodes", since: micros(since), stepped: true, ..Gauge::default() };

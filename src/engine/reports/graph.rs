@@ -8,22 +8,22 @@ use crate::report::{Card, Status};
 use crate::time::Instant;
 use serde::Serialize;
 
-/// A structure to draw.
+/// A graph to draw, with layout hints and annotations.
 #[derive(Clone, Debug, Default, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 #[non_exhaustive]
 pub struct Graph {
-    /// Its name in the catalog.
+    /// The graph's name in the catalog.
     pub name: &'static str,
-    /// What it shows.
+    /// A description of what the graph shows.
     pub title: &'static str,
     /// How to arrange the vertices.
     pub layout: Layout,
-    /// The width of a grid.
+    /// The number of columns in a grid layout.
     pub columns: u32,
     /// The vertices, in drawing order.
     pub vertices: Vec<Vertex>,
-    /// The edges between them.
+    /// The edges between the vertices.
     pub edges: Vec<Edge>,
     /// How many nodes, versions or subtrees are left out.
     pub omitted: usize,
@@ -54,30 +54,30 @@ pub enum Layout {
     Layers,
 }
 
-/// A node, a hash, a version or a key.
+/// A vertex of a graph, which represents a node, a hash, a version or a key.
 #[derive(Clone, Debug, Default, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 #[non_exhaustive]
 pub struct Vertex {
-    /// Unique in the graph, and stable over time.
+    /// An identifier that is unique in the graph, and stable over time.
     pub id: String,
-    /// How to draw it.
+    /// The shape to draw.
     pub shape: VertexShape,
-    /// Its text, which is not translated.
+    /// The text to show, which is not translated.
     pub label: String,
-    /// The node that it is or belongs to, or 0.
+    /// The node that the vertex represents or belongs to, or 0.
     pub node: NodeId,
     /// Whether that node is running.
     pub truth: Truth,
-    /// Whether it is up to date.
+    /// Whether the vertex's data is up to date.
     pub status: Status,
-    /// The vertex above it in a tree.
+    /// The id of the parent vertex in a tree.
     pub parent: Option<String>,
-    /// Its position on a hash ring, clockwise from 0 to 1.
+    /// The position on a hash ring, clockwise from 0 to 1.
     pub position: Option<f64>,
-    /// Its layer, from the top.
+    /// The layer in a layered layout, counted from the top.
     pub layer: Option<u32>,
-    /// What it holds.
+    /// The data to show with the vertex.
     pub card: Option<Card>,
     /// A remark; may be empty.
     pub note: &'static str,
@@ -102,17 +102,17 @@ pub enum VertexShape {
 #[cfg_attr(test, derive(ts_rs::TS))]
 #[non_exhaustive]
 pub struct Edge {
-    /// The ID of its first vertex.
+    /// The id of the first vertex.
     pub from: String,
-    /// The ID of its second vertex.
+    /// The id of the second vertex.
     pub to: String,
-    /// How to draw it.
+    /// The line style.
     pub style: EdgeStyle,
-    /// Whether it is an arrow.
+    /// Whether to draw the edge as an arrow.
     pub directed: bool,
-    /// Its text; may be empty.
+    /// The text to show; may be empty.
     pub label: String,
-    /// Whether a crowded picture can do without it.
+    /// Whether the edge may be omitted from a crowded picture.
     pub minor: bool,
 }
 
@@ -204,7 +204,7 @@ impl Vertex {
         }
     }
 
-    /// Returns a disc whose status tells whether the node has the watched update.
+    /// Returns a vertex for `node`, whose status shows whether it has the watched update.
     pub(super) fn informed(world: &dyn World, node: NodeId, since: Option<Instant>) -> Self {
         let status = match world.recorder().watched_story() {
             Some(story) if !world.knows(node, story.update) => Status::Stale,

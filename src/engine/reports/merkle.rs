@@ -14,7 +14,7 @@ use crate::report::{Card, Cell, Merkle, Row, Status, short_hash};
 use crate::time::Instant;
 
 const ROOT: Cell = (0, 0);
-/// The most cells drawn on one level of one tree.
+/// The maximum number of cells drawn on one level of one tree.
 const MAX_WIDTH: usize = 8;
 /// Up to this many entries, each gets its own segment in the bar of a full exchange.
 const MAX_SEGMENTS: usize = 40;

@@ -39,9 +39,9 @@ use crate::time::{Duration, Instant};
 use serde::{Deserialize, Serialize};
 use world::World;
 
-/// The most nodes that a query may list.
+/// The maximum number of nodes that a query may list.
 const MAX_NODES: usize = 32;
-/// The most keys in the catalog.
+/// The maximum number of keys in the catalog.
 const MAX_KEYS: usize = 32;
 /// About how many events a report replays when the query sets no start.
 const REPLAY_EVENTS: u64 = 200_000;
@@ -70,11 +70,12 @@ pub struct Query {
     pub name: String,
     /// The nodes to show.
     pub nodes: Option<Vec<NodeId>>,
-    /// The start of a gauge or a conversation; for cards and graphs, the time after which changes are marked.
+    /// The start of the period for a gauge or a list of messages; for cards and graphs, the time after which changes
+    /// are marked.
     pub since: Option<f64>,
     /// The node whose failure detector is charted.
     pub observer: Option<NodeId>,
-    /// The node that it monitors.
+    /// The node that `observer` monitors.
     pub subject: Option<NodeId>,
     /// A stored key.
     pub key: Option<String>,
@@ -86,18 +87,18 @@ pub struct Query {
     pub kind: Option<u8>,
     /// When a message was sent.
     pub sent_at: Option<f64>,
-    /// The most messages to return.
+    /// The maximum number of messages to return.
     pub limit: Option<u32>,
 }
 
-/// The gauges and graphs of a run, the most specific first.
+/// The gauges and graphs that are available for a run, the most protocol-specific first.
 #[derive(Clone, Debug, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS), ts(rename = "ReportCatalog"))]
 #[non_exhaustive]
 pub struct Catalog {
-    /// What [`Reports::gauge`] accepts.
+    /// The gauges that [`Reports::gauge`] accepts.
     pub gauges: Vec<ReportInfo>,
-    /// What [`Reports::graph`] accepts.
+    /// The graphs that [`Reports::graph`] accepts.
     pub graphs: Vec<ReportInfo>,
     /// The Code view's listings.
     pub listings: Vec<ReportInfo>,
@@ -110,16 +111,16 @@ pub struct Catalog {
 #[cfg_attr(test, derive(ts_rs::TS))]
 #[non_exhaustive]
 pub struct ReportInfo {
-    /// Its name in a query.
+    /// The name to use in a query.
     pub name: &'static str,
-    /// Its name in a menu.
+    /// The title to show in a menu.
     pub title: &'static str,
-    /// The query fields that it reads.
+    /// The query fields that the report reads.
     #[cfg_attr(test, ts(type = "('observer' | 'subject' | 'nodes' | 'key')[]"))]
     pub parameters: &'static [&'static str],
 }
 
-/// What a node is really doing, whatever others believe.
+/// A node's actual process state, regardless of what other nodes believe.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 #[serde(rename_all = "lowercase")]
@@ -154,7 +155,7 @@ impl<'a> Reports<'a> {
         self.present.captions()
     }
 
-    /// Returns why the lab would end the run as it stands, if no command were still to come.
+    /// Returns why the run could end now under the condition `until`, ignoring any commands still to come.
     /// [`Until::All`] waits only for the watched update.
     pub fn ending(&self, until: Until) -> Option<Ending> {
         self.present.ending(until)
@@ -252,7 +253,7 @@ fn find(available: &[ReportInfo], name: &str) -> Result<ReportInfo, Problem> {
     })
 }
 
-/// The cast saturates, so negative numbers and NaN mean the start of the run.
+/// Converts microseconds to an instant. The cast saturates, so negative numbers and NaN mean the start of the run.
 fn instant(micros: f64) -> Instant {
     Instant::from_micros(micros as u64)
 }

@@ -10,7 +10,7 @@ use crate::topology::{Shape, Topology};
 const MAX_WHOLE_NODES: u32 = 300;
 const MAX_WHOLE_LINKS: u32 = 1_500;
 const MAX_VERTICES: usize = 100;
-/// A full mesh has an edge for every pair.
+/// The vertex limit for a full mesh, which is lower because it has an edge for every pair.
 const MAX_MESH_VERTICES: usize = 32;
 
 impl Reports<'_> {

@@ -17,19 +17,19 @@ pub(super) const SUSPICION: &str = "suspicion";
 #[cfg_attr(test, derive(ts_rs::TS))]
 #[non_exhaustive]
 pub struct NodeProgress {
-    /// Its running timers, in the order in which they expire.
+    /// The node's running timers, in the order in which they expire.
     pub timers: Vec<RunningTimer>,
-    /// What it counts.
+    /// The node's counts of votes, acks and the like.
     pub tallies: Vec<Count>,
-    /// The incarnation number with which it refutes suspicions, if its protocol has one.
+    /// The incarnation number with which the node refutes suspicions, if its protocol has one.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(test, ts(optional))]
     pub incarnation: Option<u32>,
-    /// Its present φ for each node that it monitors, by node index, if it has an accrual detector.
+    /// The current φ for each monitored peer, by node index, if the node has an accrual failure detector.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(test, ts(optional))]
     pub phi: Option<Vec<Option<f64>>>,
-    /// The φ above which it marks a node dead.
+    /// The φ above which the node marks a peer dead.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(test, ts(optional))]
     pub phi_threshold: Option<f64>,
@@ -40,15 +40,15 @@ pub struct NodeProgress {
 #[cfg_attr(test, derive(ts_rs::TS))]
 #[non_exhaustive]
 pub struct RunningTimer {
-    /// What kind of timer it is, in kebab case.
+    /// The kind of timer, in kebab case.
     pub id: String,
-    /// Its name.
+    /// The timer's display name.
     pub label: String,
-    /// The node that it is about, or 0.
+    /// The node that the timer is about, or 0.
     pub subject: NodeId,
-    /// Its full length in microseconds, if that is known.
+    /// The timer's full length in microseconds, if that is known.
     pub length: Option<f64>,
-    /// When it expires.
+    /// When the timer expires, in microseconds.
     pub end: f64,
 }
 
@@ -59,7 +59,8 @@ impl RunningTimer {
     }
 }
 
-/// Returns the timers by which a node waits for something. One that was set as an alarm must be among `alarms`.
+/// Returns a node's running timeouts, including its suspicions. If a wait does not report its remaining time, its
+/// deadline is looked up in `alarms`, and it is omitted if it is not there.
 pub(super) fn waits(
     world: &dyn World,
     node: NodeId,

@@ -11,7 +11,7 @@ use crate::time::{Duration, Instant};
 use std::collections::BTreeSet;
 use std::sync::Mutex;
 
-/// How many gauges can follow a run without starting over.
+/// The number of samplers to cache, and so of gauges that can follow a run without starting over.
 const MAX_SAMPLERS: usize = 2;
 /// φ under a normal distribution reaches infinity within seconds. It is clipped at this multiple of the threshold.
 const MAX_PHI_RATIO: f64 = 4.0;
@@ -23,7 +23,7 @@ pub(super) enum Source {
         observer: NodeId,
         subject: NodeId,
     },
-    /// The mean over these nodes, or over all if there are none.
+    /// The mean send rate of these nodes, or of all nodes if the list is empty.
     Load(Vec<NodeId>),
     /// The largest error of an estimate.
     Error,
@@ -44,7 +44,7 @@ pub(super) struct Sampler {
     /// Samples are complete from this time on.
     since: Instant,
     samples: Vec<Sample>,
-    /// Holds the ticks, marks and truth so far.
+    /// Accumulates the gauge's `ticks`, `marks` and `truth`.
     gauge: Gauge,
     last: Option<Observation>,
     /// Whether the subject has been paused or crashed since its last heartbeat.
@@ -61,7 +61,7 @@ struct Sample {
     limit: Option<f64>,
 }
 
-/// A failure detector just after an event.
+/// The state of a failure detector just after an event.
 struct Observation {
     at: Instant,
     belief: Belief,
@@ -242,7 +242,8 @@ impl Sampler {
     }
 }
 
-/// Names a change of belief. `survived` means that a heartbeat has just ended an outage.
+/// Returns the chart mark for a status change, if it needs one. `survived` means that a heartbeat has just ended an
+/// outage.
 fn verdict(old: Belief, new: Belief, truth: Period, survived: bool) -> Option<(MarkKind, String)> {
     Some(match new {
         Belief::Alive if old == new && survived => (MarkKind::Peak, "no false positive".into()),

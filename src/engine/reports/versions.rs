@@ -12,7 +12,7 @@ use crate::time::Instant;
 
 const MAX_ROUNDS: u64 = 3_600;
 const MAX_VERSIONS: usize = 12;
-/// Enough for a fork and its merge.
+/// The maximum number of layers to draw, which is enough for a fork and its merge.
 const MAX_LAYERS: u32 = 3;
 
 /// A version as it was first seen.

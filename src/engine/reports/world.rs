@@ -35,7 +35,7 @@ impl Sent {
     }
 }
 
-/// Receives a message, and a function that builds its card.
+/// A callback that receives a sent message, and a function that builds the message's card.
 type SendVisitor<'a> = dyn FnMut(Sent, &dyn Fn() -> Card) + 'a;
 
 /// The methods of [`Simulation`] and [`Reporter`](crate::protocol::Reporter) that reports use.
@@ -125,9 +125,11 @@ impl dyn World + '_ {
         self.truth(node) == Truth::Running
     }
 
+    /// Returns the run's recorder.
+    ///
     /// # Panics
     ///
-    /// In a run of the command line that records nothing but its questions.
+    /// Panics in a command-line run, which tracks questions but has no recorder.
     pub fn recorder(&self) -> &Recorder {
         self.observer().downcast_ref().expect("the run is recorded")
     }

@@ -1,8 +1,8 @@
-//! Walks back from a belief to where it began.
+//! Traces a node's belief back to its origin.
 //!
-//! Each change of belief has a trigger, which the trace knows exactly. If that is a message, the walk continues with
-//! the change that gave the sender the same belief: the message's *basis*. It ends at a write, a command, or a node's
-//! own finding, for which [`evidence`](super::evidence) adds the messages that went unanswered.
+//! Each change of belief has a trigger, which the trace records exactly. If that is a message, the walk continues with
+//! the change that gave the sender the same belief: the message's *basis*. The walk ends at a write, a command, or a
+//! node's own failure detection, for which [`evidence`](super::evidence) adds the messages that went unanswered.
 
 use super::{About, Claim};
 use crate::engine::trace::{Outcomes, Selection};
@@ -11,7 +11,8 @@ use crate::observe::tracer::Tracer;
 use crate::protocol::{Belief, MessageKind, NodeId, Update};
 use std::rc::Rc;
 
-/// The most events shown of the exchange that prompted a message: enough for a descent through a Merkle tree.
+/// The maximum number of events to show from the exchange that led to a message: enough for a descent through a Merkle
+/// tree.
 const MAX_EXCHANGE: usize = 24;
 
 pub(super) type Link<'a> = &'a Rc<Event>;
@@ -26,9 +27,9 @@ pub(in crate::engine) struct Chain<'a> {
     pub outcomes: Outcomes,
     pub selection: Selection,
     pub attempts: usize,
-    /// Whether the chain goes on before the trace begins.
+    /// Whether the chain extends to before the start of the trace.
     pub needs_past: bool,
-    /// A node that the trace must follow for the chain to go on.
+    /// A node that must be added to the trace before the chain can be continued.
     pub needs_node: Option<NodeId>,
 }
 
@@ -72,7 +73,7 @@ impl<'a> Chain<'a> {
         chain
     }
 
-    /// Returns the kept events whose numbers lie strictly between `after` and `before`.
+    /// Returns the traced events whose ids lie strictly between `after` and `before`.
     pub fn between(&self, after: u64, before: u64) -> std::collections::vec_deque::Iter<'a, Rc<Event>> {
         let events = &self.tracer.events;
         let end = events.partition_point(|event| event.id < before);
@@ -90,7 +91,7 @@ impl<'a> Chain<'a> {
         }
     }
 
-    /// Adds a change and everything behind it.
+    /// Adds the change `next` and its whole chain of causes.
     pub fn walk(&mut self, mut next: Option<Link<'a>>) {
         self.needs_past |= next.is_none();
         while let Some(change) = next {
@@ -164,7 +165,7 @@ impl<'a> Chain<'a> {
             self.add_causes(arrival);
             return None;
         };
-        // A value that was pulled is shown with the request for it. A verdict merely rides on other traffic.
+        // A pulled value is shown with the request for it. A member status is merely piggybacked on other traffic.
         let is_value = is_state || matches!(change.kind, Kind::Learn { .. });
         let pair = [Some(send.node), send.receiver()];
         let is_exchange = |event: &Event| is_value && pair.contains(&Some(event.node)) && pair.contains(&event.peer());
@@ -177,7 +178,8 @@ impl<'a> Chain<'a> {
         Some(basis)
     }
 
-    /// A node that declares another dead by itself on hearing a report, as in a quorum, also counts its own suspicion.
+    /// Adds the node's own earlier suspicion, if a received report made it declare a peer dead, as when a quorum is
+    /// reached.
     fn add_own_suspicion(&mut self, change: Link<'a>) {
         if let Kind::Verdict { belief: Belief::Dead, source: NodeId::NOBODY, .. } = change.kind
             && let Some(suspicion) = self.last(change.node, change.id, &|kind| belief(kind).is_some())
@@ -198,7 +200,7 @@ impl<'a> Chain<'a> {
                 .filter(|held| matches!(&held.kind, Kind::State(held) if includes(value, held))),
             // A refutation answers an accusation.
             Kind::Counter { subject, .. } if *subject == change.node => accusation(),
-            // The subject itself may be ahead of the count that its peer holds.
+            // The subject's own counter may be ahead of the value that its peer holds.
             Kind::Verdict { belief: Belief::Alive, counter: Some(_), subject, .. } if *subject == send.node => {
                 last(&|kind| matches!(kind, Kind::Counter { .. }))
             }
@@ -225,7 +227,7 @@ impl<'a> Chain<'a> {
     }
 }
 
-/// Whether a row's `value` has every item of `part`.
+/// Returns whether a row's `value` contains every item of `part`.
 fn includes(value: &str, part: &str) -> bool {
     let items: Vec<_> = value.split([',', '|']).map(str::trim).collect();
     !part.is_empty() && part.split([',', '|']).all(|item| items.contains(&item.trim()))
@@ -235,7 +237,7 @@ pub(super) fn belief(kind: &Kind) -> Option<Belief> {
     if let Kind::Verdict { belief, .. } = kind { Some(*belief) } else { None }
 }
 
-/// Whether `kind` is the learning of `wanted`. A bit that flipped on the way does not make it another update.
+/// Returns whether `kind` is the event of learning `wanted`. A corrupted copy counts as the same update.
 pub(super) fn learns(kind: &Kind, wanted: Update) -> bool {
     matches!(kind, Kind::Learn { update, .. } if *update == wanted || update.poisoned() == wanted)
 }

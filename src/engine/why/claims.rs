@@ -1,4 +1,4 @@
-//! The beliefs of a node that can be explained.
+//! Lists a node's claims: the values, member statuses and state rows whose origin can be explained.
 
 use crate::engine::trace::Past;
 use crate::engine::{Engine, exists};
@@ -7,7 +7,7 @@ use crate::observe::state_row::StateRow;
 use crate::protocol::{Belief, Known, NodeId, Update};
 use serde::Serialize;
 
-/// The most claims listed at each rank. Any other can still be asked about.
+/// The maximum number of claims to list at each rank. Unlisted claims can still be explained.
 const MAX_PER_RANK: usize = 120;
 
 /// What a belief is about.
@@ -29,17 +29,17 @@ pub enum About {
 #[cfg_attr(test, derive(ts_rs::TS))]
 #[non_exhaustive]
 pub struct Claim {
-    /// Who believes it.
+    /// The node that holds the belief.
     pub node: NodeId,
-    /// What it is about.
+    /// The subject of the belief.
     pub about: About,
-    /// The verdict, if it is about a node.
+    /// The member status, if the claim is about a node.
     pub belief: Option<Belief>,
-    /// The row's label, if it is about a row.
+    /// The row's label, if the claim is about a state row.
     pub label: String,
-    /// The row's value, or the name of the update that the node holds or, if it is stale, lacks.
+    /// The row's value, or the name of the update that the node holds (or lacks, if `stale` is set).
     pub value: String,
-    /// Whether the node lacks the newest update, or its verdict contradicts the truth.
+    /// Whether the node lacks the newest update, or holds the wrong status for a member.
     pub stale: bool,
     #[serde(skip)]
     pub(super) update: Update,
@@ -61,7 +61,7 @@ impl Claim {
         }
     }
 
-    /// Mistakes come first, then accusations and values, then what is unremarkable.
+    /// Returns the sort rank: mistakes come first, then accusations and values, then everything else.
     fn rank(&self) -> usize {
         match (&self.about, self.belief, self.stale) {
             (_, Some(Belief::Suspect | Belief::Dead), true) => 0,
@@ -76,14 +76,14 @@ impl Claim {
     }
 }
 
-/// Returns what `node` believes now, the most telling belief first.
+/// Returns what `node` currently believes, with mistakes and accusations first.
 pub fn claims(engine: &dyn Engine, node: NodeId) -> Result<Vec<Claim>, Problem> {
     let all = all_claims(engine, node)?;
     let of_rank = |rank| all.iter().filter(move |claim| claim.rank() == rank).take(MAX_PER_RANK);
     Ok((0..=6).flat_map(of_rank).cloned().collect())
 }
 
-/// Returns the claim about `about`, or the most telling one.
+/// Returns the node's claim about `about`, or its highest-ranked claim if `about` is `None`.
 pub(super) fn find(engine: &dyn Engine, node: NodeId, about: Option<About>) -> Result<Claim, Problem> {
     if let Some(About::Node(subject)) = about {
         exists(subject, engine.status().nodes)?;

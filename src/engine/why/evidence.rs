@@ -5,23 +5,23 @@ use crate::observe::event::{Delivery, Event, Kind};
 use crate::protocol::{Belief, NodeId, Shape, Update};
 use std::rc::Rc;
 
-/// The most failed messages listed for a stale node.
+/// The maximum number of failed messages to list for a node that missed an update or a status change.
 const MAX_ATTEMPTS: usize = 4;
-/// The most failed messages listed for a silence.
+/// The maximum number of failed messages to list for a peer's silence.
 const MAX_UNANSWERED: usize = 2;
 
-/// Whether TCP was still resending a message, or those before it, at the time of `verdict`.
+/// Returns whether TCP was still resending a message, or those queued before it, at the time of `verdict`.
 fn is_held_up(send: &Event, verdict: &Event) -> bool {
     matches!(&send.kind, Kind::Send { due, attempts, .. } if !attempts.borrow().is_empty() && due.get() > verdict.at)
 }
 
-/// Whether the failure detector sees an arrival. A TCP handshake or a replication stream does not reach it.
+/// Returns whether the failure detector sees an arrival. It does not see TCP handshakes or replication streams.
 fn is_monitored(arrival: &Event) -> bool {
     !matches!(arrival.cause.as_deref(), Some(Event { kind: Kind::Send { is_monitored: false, .. }, .. }))
 }
 
 impl<'a> Chain<'a> {
-    /// Adds the grounds for a verdict that a node reached by itself. Returns the earlier verdict that it builds on.
+    /// Adds the evidence for a status change that a node made by itself. Returns the earlier change that it builds on.
     pub fn add_finding(&mut self, verdict: Link<'a>, trigger: Link<'a>, subject: NodeId) -> Option<Link<'a>> {
         self.selection.add(trigger);
         let previous = self.last(verdict.node, verdict.id, &|kind| belief(kind).is_some());
@@ -108,7 +108,7 @@ impl<'a> Chain<'a> {
         let node = verdict.node;
         let sign = self.sign_of_life(node, subject, verdict.id);
         self.walk(sign);
-        // Where heartbeats are counted, a mere message is not the last of them.
+        // If the detector counts heartbeats, an ordinary message is not the last sign of life, so look further back.
         let counts = matches!(verdict.kind, Kind::Verdict { counter: Some(_), .. });
         self.needs_past |= counts && sign.is_some_and(|sign| sign.sender().is_some());
         // A node that has never heard from the subject has waited since its own start.
@@ -129,14 +129,14 @@ impl<'a> Chain<'a> {
         let is_missing =
             |send: &Event| self.outcomes.delivery(send) != Delivery::Delivered || is_held_up(send, verdict);
         let mut failed: Vec<_> = since.filter(|send| is_relevant(send) && is_missing(send)).collect();
-        // What TCP resent in vain says more than the handshakes that failed around it.
+        // List messages that TCP kept resending first, because they are more informative than failed handshakes.
         failed.sort_by_key(|send| !matches!(&send.kind, Kind::Send { attempts, .. } if attempts.borrow().len() > 1));
         for send in failed.into_iter().take(MAX_UNANSWERED) {
             self.add_attempt(send);
         }
     }
 
-    /// Whether a message calls for an answer.
+    /// Returns whether a message expects a reply.
     fn asks(&self, send: &Event) -> bool {
         let Kind::Send { kind, .. } = send.kind else { return false };
         matches!(self.kinds[usize::from(kind)].shape, Shape::Request | Shape::Exchange | Shape::Repair)
@@ -213,7 +213,7 @@ impl<'a> Chain<'a> {
         self.add_attempts(&attempts, if is_down { MAX_ATTEMPTS } else { 1 });
     }
 
-    /// Returns, by node index, the number of the first matching event after number `after`; `u64::MAX` if none.
+    /// Returns, by node index, the id of the first matching event after id `after`, or `u64::MAX` if there is none.
     fn first_at_each_node(&self, after: u64, is_wanted: &dyn Fn(&Kind) -> bool) -> Vec<u64> {
         let mut first = Vec::new();
         for event in self.between(after, u64::MAX).rev().filter(|event| is_wanted(&event.kind)) {

@@ -1,7 +1,7 @@
-//! “Why does it believe this?”: the chain of events behind one value or verdict at one node.
+//! Answers “Why does this node believe this?” with the chain of events behind one value or member status.
 //!
-//! A [`Why`] replays the stretch of the run in which the belief probably formed, then walks back from it. If the chain
-//! leaves what was traced, it replays a longer stretch.
+//! A [`Why`] replays the period in which the belief probably formed, then walks back from it. If the chain reaches the
+//! start of the trace, it replays a longer period.
 
 mod chain;
 mod claims;
@@ -22,9 +22,9 @@ use serde::Serialize;
 const LEAD: Duration = Duration::from_secs(8);
 /// For this long after an accusation, “alive” is explained by the refutation; later, by the latest sign of life.
 const RECENT: Duration = Duration::from_secs(60);
-/// Events kept in one replay: some 50 MB at most.
+/// The maximum number of events kept in one replay, which take about 50 MB.
 const CAPACITY: usize = 250_000;
-/// The most nodes whose messages and state are followed for one question.
+/// The maximum number of nodes whose messages and state are traced for one explanation.
 const MAX_FOLLOWED: usize = 12;
 
 /// The answer to a [`Why`].
@@ -34,7 +34,7 @@ const MAX_FOLLOWED: usize = 12;
 pub struct Explanation {
     /// The belief that is explained.
     pub claim: Claim,
-    /// The chain, in order. Empty if the node has believed this since the run began.
+    /// The chain of events, in order. Empty if the node has believed this since the run began.
     pub events: Vec<TraceEvent>,
     /// For a stale belief, how many messages could have corrected it and did not. Only the first few are listed.
     pub attempts: usize,
@@ -42,7 +42,7 @@ pub struct Explanation {
     pub truncated: bool,
 }
 
-/// A question that is being answered. Drop it to cancel.
+/// An explanation that is being computed. Drop it to cancel.
 pub struct Why {
     claim: Claim,
     filter: Filter,
@@ -68,15 +68,15 @@ impl Why {
         Ok(Self { claim, filter, start: replay.time(), replay, until, earlier: 0.0 })
     }
 
-    /// Returns an estimate of the share that is done. It never decreases.
+    /// Returns an estimate of the completed fraction. It never decreases.
     pub fn progress(&self) -> f64 {
         // Unless this replay began at time zero, another may follow.
         let weight = if self.start == Instant::ZERO { 0.95 } else { 0.6 };
         self.earlier + (1.0 - self.earlier) * weight * share(self.start, self.replay.time(), self.until)
     }
 
-    /// Replays about `max_events`, and returns the answer once it is known. `engine` may have moved since
-    /// [`new`](Self::new), but must be on the same branch.
+    /// Replays about `max_events` events, and returns the explanation once it is complete. `engine` may have moved in
+    /// time since [`new`](Self::new), but must be on the same branch.
     pub fn advance(&mut self, engine: &dyn Engine, max_events: u32) -> Option<Explanation> {
         if !self.replay.run(self.until, max_events) {
             return None;
@@ -115,7 +115,7 @@ fn window(engine: &dyn Engine, claim: &Claim) -> Result<(Instant, Instant), Prob
     let past = Past::of(engine)?.0;
     let (tally, recorder, _) = past.present();
     let now = engine.now();
-    // A restart changes a node's beliefs without the recorder hearing of it.
+    // A restart changes a node's beliefs without notifying the recorder.
     let never_stopped = engine.inspect(claim.node)?.life == 0;
     Ok(match claim.about {
         About::Node(subject) => {
