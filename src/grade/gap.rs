@@ -8,10 +8,12 @@ use crate::time::Instant;
 
 /// A violated requirement, with its explanation.
 #[derive(Clone, Debug)]
+#[doc(alias = "violation")]
 pub struct Gap {
     /// The node at fault, or `NodeId::NOBODY` if the violation concerns the whole cluster.
     pub node: NodeId,
     /// The update that the node lacks, if that is the violation.
+    #[doc(alias = "update")]
     pub news: Option<Update>,
     pub(super) says: String,
     pub(super) at: Option<Instant>,

@@ -46,6 +46,7 @@ pub struct Challenge {
 
 /// One test scenario of a built-in challenge.
 #[derive(Clone, Copy, Debug, Serialize)]
+#[doc(alias = "test scenario")]
 pub struct Row {
     /// The identifier in reports.
     pub name: &'static str,
@@ -75,6 +76,7 @@ pub struct Report {
 
 /// A program's result in one test of a built-in challenge.
 #[derive(Clone, Debug, Serialize)]
+#[doc(alias = "test result")]
 pub struct Verdict {
     /// The test's name.
     pub name: &'static str,
@@ -100,6 +102,7 @@ pub struct Failure {
     /// The number of nodes in the run.
     pub nodes: u32,
     /// The explanation of the failure and its cause.
+    #[doc(alias = "explanation")]
     pub says: String,
     /// The simulated time to show in the replay, in microseconds.
     pub at: f64,

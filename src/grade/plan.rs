@@ -18,6 +18,7 @@ pub struct Plan {
     /// The number of nodes.
     pub nodes: u32,
     /// The RNG for the plan's random choices.
+    #[doc(alias = "rng")]
     pub dice: Dice,
     pub(super) setup: Setup,
     pub(super) requirements: Vec<Requirement>,
@@ -60,6 +61,7 @@ pub(super) enum Timing {
 
 /// A condition that a run must meet at a given time.
 #[derive(Clone, Copy)]
+#[doc(alias = "requirement")]
 pub enum Demand {
     /// Every running node has every update that was written, and no others.
     AllKnow,
@@ -100,6 +102,7 @@ impl Plan {
     }
 
     /// Returns the number of a random node, starting at 1.
+    #[doc(alias = "random node")]
     pub fn anyone(&mut self) -> u32 {
         1 + self.dice.below(self.nodes)
     }
@@ -224,6 +227,7 @@ pub(super) fn selection(nodes: &[u32]) -> String {
 }
 
 /// A read-only view of a run, for custom checks.
+#[doc(alias = "view")]
 pub struct Look<'a> {
     /// The simulation, stopped at the time of the check.
     pub run: &'a Simulation<Family, Recorder>,
