@@ -1,16 +1,16 @@
-//! What one turn of one node does to the number of informed nodes.
+//! Probabilities for how one node's turn changes the number of informed nodes.
 
 use super::{Clock, Mode, Setting};
 use crate::dice::pow;
 
-/// The odds of contacts under one setting.
+/// The probabilities of successful pushes and pulls for one [`Setting`].
 pub(super) struct Contacts {
     pub nodes: u32,
-    /// Distinct partners per turn; at most all others.
+    /// The number of distinct partners per turn, capped at `nodes - 1`.
     pub fanout: u32,
-    /// Odds of 0, 1, ... arrivals among a pushing node's contacts; only `[1.0]` when nobody pushes.
+    /// The probability that 0, 1, ... of a node's pushes in one turn arrive. Just `[1.0]` if nodes do not push.
     pushes: Vec<f64>,
-    /// The same for answered questions.
+    /// The probability that 0, 1, ... of a node's pull requests in one turn are answered.
     pulls: Vec<f64>,
     push_chance: f64,
     pull_chance: f64,
@@ -20,7 +20,7 @@ impl Contacts {
     pub fn new(setting: &Setting) -> Self {
         let fanout = setting.fanout.min(setting.nodes - 1);
         let arrives = 1.0 - setting.loss;
-        // In a round a contact is atomic. Between messages, a pull needs its question and its answer.
+        // Round clocks lose a contact as a whole. With the others, both the request and the reply must arrive.
         let answered = match setting.clock {
             Clock::Rounds | Clock::Sweep => arrives,
             Clock::Timers | Clock::Poisson => arrives * arrives,
@@ -45,12 +45,12 @@ impl Contacts {
         self.pull_chance > 0.0
     }
 
-    /// Contacts that inform somebody, per informed node and interval, while nearly all are missing.
+    /// Returns the initial growth rate: nodes newly informed per informed node per interval, while few are informed.
     pub fn pace(&self) -> f64 {
         f64::from(self.fanout) * (self.push_chance + self.pull_chance)
     }
 
-    /// Odds that one pushing node informs 0, 1, ... `fanout` of the `fresh` nodes that nobody has told yet.
+    /// Returns the probability that one node's pushes inform 0, 1, ... `fanout` of the `fresh` uninformed nodes.
     pub fn push_hits(&self, fresh: u32) -> Vec<f64> {
         let others = f64::from(self.nodes - 1);
         let mut drawn = vec![1.0];
@@ -71,7 +71,7 @@ impl Contacts {
         hits
     }
 
-    /// Chance that a node that asks learns nothing, when `informed` others know.
+    /// Returns the probability that a pulling node learns nothing in its turn, when `informed` nodes have the update.
     pub fn pull_misses(&self, informed: f64) -> f64 {
         let others = f64::from(self.nodes - 1);
         let mut all_ignorant = 1.0;
@@ -84,15 +84,15 @@ impl Contacts {
         misses
     }
 
-    /// Expected number of informed nodes after a synchronous round that starts with `informed` of them. Exact: a
-    /// node stays ignorant if its own questions fail and every pusher, independently, misses it.
+    /// Returns the expected number of informed nodes after a synchronous round that starts with `informed` of them.
+    /// This is exact: a node stays uninformed if its own pulls fail and every pusher independently misses it.
     pub fn after_round(&self, informed: f64) -> f64 {
         let nodes = f64::from(self.nodes);
         let missed = 1.0 - f64::from(self.fanout) * self.push_chance / (nodes - 1.0);
         nodes - (nodes - informed) * self.pull_misses(informed) * pow(missed, informed)
     }
 
-    /// Expected newly informed nodes per interval when nodes act one by one.
+    /// Returns the expected number of newly informed nodes per interval, when nodes act one at a time.
     pub fn drift(&self, informed: f64) -> f64 {
         let nodes = f64::from(self.nodes);
         let told = informed * f64::from(self.fanout) * self.push_chance / (nodes - 1.0);
@@ -100,7 +100,7 @@ impl Contacts {
     }
 }
 
-/// Odds of 0, 1, ... successes in `trials` independent ones; stops at 0 when there is no chance at all.
+/// Returns the binomial distribution for `trials` and the success probability `chance`, or `[1.0]` if that is 0.
 fn arrivals(trials: u32, chance: f64) -> Vec<f64> {
     let mut odds = vec![1.0];
     for _ in 0..if chance > 0.0 { trials } else { 0 } {

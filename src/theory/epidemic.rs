@@ -1,40 +1,41 @@
-//! Gossip as a disease: the equations of Kermack and McKendrick 1927, in the form that Demers et al. 1987 (section 1.4) gave them.
+//! The SI and SIR epidemic models (Kermack and McKendrick 1927), in the form of Demers et al. 1987, section 1.4.
 //!
-//! The susceptible have not heard, the infective spread, the removed know and are silent. Without a stop rule nobody is removed, and
-//! what is left is the logistic curve. The equations hold for many nodes under Poisson clocks *once many know*: while few do, chance decides,
-//! so that single runs follow the curve early or late by some intervals, but along the same course.
+//! Susceptible nodes lack the update, infective nodes spread it, and removed nodes have it but have stopped. Without a
+//! stop rule, no node is removed and the solution is the logistic curve. The equations hold for large clusters under
+//! Poisson clocks, *once many nodes are informed*. The start is random, so a single run follows the same curve up to a
+//! few intervals earlier or later.
 
 use super::{Clock, Contacts, Mode, NoTheory, Setting, Stop, judged_one_by_one, possible, residue};
 
-/// An epidemic over time, from one infective node on.
+/// The trajectory of an epidemic that starts with one infective node.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Course {
     pub points: Vec<Stage>,
-    /// Share that never hears.
+    /// The fraction of nodes that never get the update.
     pub residue: f64,
-    /// One sentence for the chart: what the curve is.
+    /// A one-sentence description of the model, for the chart.
     pub basis: &'static str,
 }
 
-/// An epidemic at one moment.
+/// The state of an epidemic at one time.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Stage {
-    /// In intervals.
+    /// The time, in gossip intervals.
     pub time: f64,
-    /// Share that knows.
+    /// The fraction of nodes that have the update.
     pub informed: f64,
-    /// Share that spreads.
+    /// The fraction of nodes that are spreading the update.
     pub infective: f64,
 }
 
-/// Contacts of one node between two points.
+/// The integration step, in contacts per node.
 const STEP: f64 = 0.05;
-/// A rule that counts further has too many stages to be followed.
+/// The largest supported stop counter `k`. Each count needs its own equation.
 const MOST_STAGES: u32 = 64;
-/// A course this long is past drawing.
+/// The maximum number of points in a curve.
 const MOST_POINTS: usize = 20_000;
 
-/// Follows the equations until fewer than one node in a hundred clusters still changes.
+/// Integrates the equations until fewer than 0.01 nodes are expected to be susceptible, or to be infective.
 pub fn course(setting: &Setting) -> Result<Course, NoTheory> {
     let equations = Equations::new(setting)?;
     let step = STEP / f64::from(setting.fanout);
@@ -55,7 +56,7 @@ pub fn course(setting: &Setting) -> Result<Course, NoTheory> {
     Ok(Course { points, residue: residue(setting)?, basis })
 }
 
-/// Share of susceptible nodes, then of infective ones by how far they have counted.
+/// The fraction of susceptible nodes, followed by the fraction of infective nodes at each stop counter value.
 type State = Vec<f64>;
 
 fn stage(time: f64, state: &State) -> Stage {
@@ -64,19 +65,19 @@ fn stage(time: f64, state: &State) -> Stage {
 
 struct Equations {
     contacts: Contacts,
-    /// Contacts that a spreader makes per interval.
+    /// The number of contacts that an infective node makes per interval.
     rate: f64,
     removal: Removal,
 }
 
-/// How a spreader loses interest.
+/// The rule by which an infective node stops spreading.
 #[derive(Clone, Copy)]
 struct Removal {
-    /// Steps from fresh to silent; none if nobody ever stops.
+    /// The number of stages that a node passes through before it stops, or 0 if nodes never stop.
     stages: usize,
-    /// How likely a contact that counts is to lead on by one.
+    /// The probability that a counted contact advances a node by one stage.
     chance: f64,
-    /// Whether only useless contacts count.
+    /// Whether only redundant contacts count.
     feedback: bool,
 }
 
@@ -110,7 +111,7 @@ impl Equations {
         state[0] < still || state[1..].iter().sum::<f64>() < still
     }
 
-    /// What changes per interval.
+    /// Returns the derivative of `state`, per interval.
     fn change(&self, state: &State) -> State {
         let infective: f64 = state[1..].iter().sum();
         let nodes = f64::from(self.contacts.nodes);
@@ -126,7 +127,7 @@ impl Equations {
         change
     }
 
-    /// The fourth-order step of Runge and Kutta.
+    /// Advances `state` by `step` intervals, with one fourth-order Runge-Kutta step.
     fn later(&self, state: &State, step: f64) -> State {
         let moved = |change: &State, share: f64| {
             state.iter().zip(change).map(|(value, change)| value + share * step * change).collect::<State>()

@@ -1,39 +1,39 @@
-//! What a measure of a run comes to on average, where theory knows.
+//! Theoretical means of a run's metrics.
 
 use super::{
     Clock, NoTheory, Setting, Stop, completion, contacts_per_spreader, laws, predict, residue, rounds,
     spreading_contacts,
 };
 
-/// A measure that theory has something to say about. Delays are in rounds (round clocks) or intervals.
+/// A metric with a theoretical mean. Delays are in rounds for round clocks, and otherwise in intervals.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Quantity {
-    /// From the writing until all know.
+    /// The time from the write until all nodes have the update.
     ToAll,
-    /// From the writing until a node first hears, on average over all but the writer.
+    /// The time from the write until a node first gets the update, averaged over all nodes but the writer.
     MeanDelay,
-    /// Share that never hears.
+    /// The fraction of nodes that never get the update.
     Residue,
-    /// Messages that tell the update, per node.
+    /// The number of messages per node that carry the update.
     Traffic,
-    /// Of those that arrive, the share that tells nothing new.
+    /// The fraction of delivered messages with the update whose receiver already has it.
     Redundant,
 }
 
-/// A mean over many runs.
+/// The theoretical mean of a [`Quantity`].
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Expected {
     pub value: f64,
     /// The leading terms of the published formula, where there is one; for push, log(k+1) n + (ln n)/k at fanout k.
     pub leading: Option<f64>,
-    /// One sentence: where it comes from.
+    /// A one-sentence description of the formula or model.
     pub basis: &'static str,
 }
 
-/// Up to so many nodes the completion is counted to the end, in some 30 ms.
+/// The largest cluster whose mean completion time is computed exactly, which takes about 30 ms.
 const COUNTED: u32 = 512;
 
-/// The mean of a quantity over runs that go on until nothing can change any more.
+/// Returns the mean of `quantity` over runs that continue until the update stops spreading.
 pub fn expected(setting: &Setting, quantity: Quantity) -> Result<Expected, NoTheory> {
     match quantity {
         Quantity::ToAll => to_all(setting),
@@ -73,12 +73,12 @@ fn to_all(setting: &Setting) -> Result<Expected, NoTheory> {
     Ok(Expected { value, leading, basis: "The mean from the Markov chain of synchronous rounds." })
 }
 
-/// The area over the curve of the informed share.
+/// Returns the mean delay, computed from the area above the curve of the informed fraction.
 fn mean_delay(setting: &Setting) -> Result<Expected, NoTheory> {
     let points = predict(setting)?.points;
     let missing = |index: usize| 1.0 - points[index].mean;
     let area: f64 = match setting.clock {
-        // Whoever is missing after a round waits for all of the next.
+        // A node that is uninformed after a round waits for the whole next round.
         Clock::Rounds => (0..points.len()).map(missing).sum(),
         _ => {
             let slice = |i: usize| (points[i].time - points[i - 1].time) * (missing(i - 1) + missing(i)) / 2.0;
@@ -90,7 +90,7 @@ fn mean_delay(setting: &Setting) -> Result<Expected, NoTheory> {
     Ok(Expected { value: area * nodes / (nodes - 1.0), leading: None, basis })
 }
 
-/// Contacts for each node that ever spreads, of those that arrive, where they end.
+/// Returns the mean number of delivered contacts per spreading node. Fails if nodes never stop spreading.
 fn spreaders_contacts(setting: &Setting) -> Result<f64, NoTheory> {
     residue(setting)?;
     let contacts = contacts_per_spreader(setting)?;

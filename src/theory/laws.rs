@@ -6,8 +6,8 @@ pub use crate::compat::laws::*;
 use super::{Mode, Spread};
 use crate::dice::{exp, ln};
 
-/// Leading terms of the expected number of synchronous rounds until all know, up to an added constant; none
-/// published for pull with fanout above 1.
+/// Returns the leading terms of the expected number of synchronous rounds until all nodes are informed, up to an
+/// additive constant. Returns `None` for pull or push-pull with a fanout other than 1, which has no published formula.
 ///
 /// Push: Frieze and Grimmett 1985, Pittel 1987; push-pull: Karp et al. 2000; loss and fanout: Doerr and Kostrygin 2017.
 pub fn rounds_to_all(mode: Mode, nodes: u32, fanout: u32, loss: f64) -> Option<f64> {
@@ -24,8 +24,8 @@ pub fn rounds_to_all(mode: Mode, nodes: u32, fanout: u32, loss: f64) -> Option<f
     }
 }
 
-/// Time until all know when each of `nodes` calls one other at the points of a Poisson process of rate 1 and messages
-/// take no time. `rate` is the number of directions that work: 1 for push or pull, 2 for both, less with loss.
+/// Returns the time until all `nodes` are informed, if each calls one peer at the times of a rate-1 Poisson process and
+/// messages take no time. `rate` is 1 for push or pull, 2 for push-pull, and less with loss.
 ///
 /// From i informed nodes the next one learns at rate · i(n-i)/(n-1); the waiting times are independent.
 pub fn poisson_completion(nodes: u32, rate: f64) -> Spread {
@@ -38,7 +38,7 @@ pub fn poisson_completion(nodes: u32, rate: f64) -> Spread {
     Spread { mean, deviation: libm::sqrt(variance) }
 }
 
-/// Mean and standard deviation of a distribution over 0, 1, 2, ...
+/// Returns the mean and standard deviation of a distribution in which `odds[k]` is the probability of `k`.
 pub fn spread(odds: &[f64]) -> Spread {
     let mean = moment(odds, |k| k);
     let variance = moment(odds, |k| (k - mean) * (k - mean));
@@ -49,13 +49,13 @@ fn moment(odds: &[f64], of: impl Fn(f64) -> f64) -> f64 {
     odds.iter().enumerate().map(|(k, odds)| of(k as f64) * odds).sum()
 }
 
-/// Share of a large population that an epidemic reaches: the largest root of z = 1 - e^(-r z), 0 up to r = 1
-/// (Kermack and McKendrick 1927). With `r` the fanout: the reach of nodes that forward once, on first hearing.
+/// Returns the fraction of a large population that an epidemic reaches: the largest root of z = 1 - e^(-r z), which is
+/// 0 for r ≤ 1 (Kermack and McKendrick 1927). If nodes forward an update only once, r is the fanout.
 pub fn final_size(reproduction: f64) -> f64 {
     if reproduction <= 1.0 {
         return 0.0;
     }
-    // The defect is convex, so Newton's steps from 1 fall monotonically onto the larger root.
+    // z - 1 + e^(-r z) is convex, so Newton's method from 1 converges monotonically to the larger root.
     let mut z = 1.0;
     for _ in 0..100 {
         let missed = exp(-reproduction * z);

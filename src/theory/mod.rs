@@ -1,21 +1,21 @@
-//! What theory says a run should do, to be drawn beside it; or why no theory says anything.
+//! Theoretical predictions to plot beside a run, or the reason why none applies.
 //!
-//! A run that starts at one node is random from its first contact on, and early luck never averages out: under
-//! Poisson clocks the moment at which half the cluster knows has a standard deviation of more than one
-//! interval at any size. So the textbook logistic curve from 1/n is *not* the mean of such runs. What is
-//! drawn here is the mean and the band that holds nine runs of ten, from the exact chain on the number of
-//! informed nodes. In a large cluster the chain is followed node by node only while few know; from there on
-//! every path takes its conditional expectation (see `population.rs`).
+//! A run that starts at one node is random from its first contact, and the early randomness never averages out. Under
+//! Poisson clocks, the time at which half the cluster is informed has a standard deviation of more than one interval at
+//! any size. So the textbook logistic curve from 1/n is *not* the mean of such runs. This module computes the mean and
+//! the band that holds 90% of runs from the exact Markov chain on the number of informed nodes. In a large cluster, the
+//! chain is exact only while few nodes are informed. After that, each path follows its conditional expectation (see
+//! `population.rs`).
 //!
-//! Assumed throughout: partners uniform among all other nodes, the targets of one contact distinct, every node
-//! up, one update that starts at one node, nobody refuses a call.
+//! All models assume that partners are uniform among the other nodes and distinct within a turn, that every node is up
+//! and accepts every call, and that one update starts at one node.
 //!
-//! - [`predict`]: the informed share over time.
-//! - [`completion`]: how long until all know.
-//! - [`residue`]: who never hears when nodes stop spreading.
-//! - [`expected`]: what a measure comes to on average.
-//! - [`epidemic`]: the equations of a disease, for many nodes.
-//! - [`laws`]: the published formulas by themselves.
+//! - [`predict`]: the informed fraction over time.
+//! - [`completion`]: the time until all nodes are informed.
+//! - [`residue`]: the fraction that is never informed under a stop rule.
+//! - [`expected`](fn@expected): the mean of a metric.
+//! - [`epidemic`]: the SI and SIR equations, for large clusters.
+//! - [`laws`]: the published closed forms.
 
 pub mod epidemic;
 pub mod laws;
@@ -33,51 +33,51 @@ use contacts::Contacts;
 pub use expected::{Expected, Quantity, expected};
 use std::fmt;
 
-/// Largest cluster whose completion is worked out: 0.2 s, native, at this size.
+/// The largest cluster for which [`completion_odds`] is computed. This size takes 0.2 s in a native build.
 pub const LARGEST_EXACT: u32 = 1_024;
 
-/// Mean latency, as a share of the interval, above which the instantaneous models are not drawn: every hop adds
-/// it, so at 1 % a run over a thousand nodes lags by up to a tenth of an interval.
+/// The largest mean latency, as a fraction of the interval, for which the zero-latency models apply. Every hop adds the
+/// latency, so at 1% a run with a thousand nodes lags by up to a tenth of an interval.
 pub const LARGEST_LATENCY: f64 = 0.01;
 
-/// What happens in a contact.
+/// The direction in which a contact transfers the update.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Mode {
-    /// Who knows, tells.
+    /// Informed nodes send the update to their partners.
     Push,
-    /// Who doesn't know, asks.
+    /// Uninformed nodes request the update from their partners.
     Pull,
-    /// Both.
+    /// Nodes both push and pull.
     PushPull,
 }
 
 /// When nodes act.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Clock {
-    /// Each at its own fixed phase, once per interval.
+    /// Each node acts once per interval, at its own fixed phase.
     Timers,
-    /// Each at the points of its own Poisson process, on average once per interval.
+    /// Each node acts at the times of its own Poisson process, on average once per interval.
     Poisson,
-    /// All at once, on states frozen at the start of the round.
+    /// All nodes act at once, based on their states at the start of the round.
     Rounds,
-    /// One after the other, in an order reshuffled each round.
+    /// Nodes act one after another, in an order that is reshuffled each round.
     Sweep,
 }
 
 /// When an informed node stops spreading.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Stop {
-    /// It doesn't.
+    /// Nodes never stop.
     Never,
-    /// After `k` contacts: useless ones (`feedback`, consecutive ones under `reset`) or any.
+    /// After `k` contacts. With `feedback`, only redundant contacts count, and with `reset` they must be consecutive.
     Counter { k: u32, feedback: bool, reset: bool },
-    /// With chance 1/`k` after each contact: useless ones (`feedback`) or any.
+    /// With probability 1/`k` after each contact. With `feedback`, only redundant contacts count.
     Coin { k: u32, feedback: bool },
     /// After `k` sends.
     Sends { k: u32 },
 }
 
-/// The settings of a run, as far as theory knows them.
+/// The parameters of a run that the theoretical models use.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Setting {
     pub nodes: u32,
@@ -85,16 +85,16 @@ pub struct Setting {
     /// Distinct partners per turn.
     pub fanout: u32,
     pub clock: Clock,
-    /// Chance that a contact (round clocks) or a message (the others) is lost, 0 to 1.
+    /// The probability of losing a whole contact under round clocks, or a single message under the other clocks.
     pub loss: f64,
-    /// Mean one-way latency as a share of the interval. Round clocks don't look at it.
+    /// The mean one-way latency, as a fraction of the interval. Round clocks ignore it.
     pub latency: f64,
     pub stop: Stop,
-    /// Anything that breaks the assumptions above: a fault, a cut, a neighbour list, a connection limit.
+    /// Whether the run breaks the models' assumptions, as faults, cut links, neighbor lists and connection limits do.
     pub disturbed: bool,
 }
 
-/// Why there is no curve.
+/// The reason why no theoretical prediction applies.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum NoTheory {
     Alone,
@@ -114,23 +114,23 @@ pub enum NoTheory {
     Doubling,
 }
 
-/// A prediction over time.
+/// The predicted fraction of informed nodes over time.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Forecast {
     pub points: Vec<Point>,
-    /// One sentence for the chart: what the curve is.
+    /// A one-sentence description of the model, for the chart.
     pub basis: &'static str,
 }
 
-/// The informed share at one moment.
+/// The predicted fraction of informed nodes at one time.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Point {
-    /// In rounds (round clocks) or intervals.
+    /// The time, in rounds for round clocks and otherwise in intervals.
     pub time: f64,
     pub mean: f64,
-    /// One run in twenty has less.
+    /// The 5th percentile over all runs.
     pub low: f64,
-    /// One run in twenty has more.
+    /// The 95th percentile over all runs.
     pub high: f64,
 }
 
@@ -141,7 +141,7 @@ pub struct Spread {
     pub deviation: f64,
 }
 
-/// Predicts the share of nodes that know, over time.
+/// Predicts the fraction of informed nodes over time.
 pub fn predict(setting: &Setting) -> Result<Forecast, NoTheory> {
     let contacts = spreading_contacts(setting)?;
     match setting.clock {
@@ -150,7 +150,7 @@ pub fn predict(setting: &Setting) -> Result<Forecast, NoTheory> {
     }
 }
 
-/// The number of rounds or intervals until all know. Exact.
+/// Returns the exact mean and standard deviation of the rounds or intervals until all nodes are informed.
 pub fn completion(setting: &Setting) -> Result<Spread, NoTheory> {
     match setting.clock {
         Clock::Rounds => Ok(laws::spread(&completion_odds(setting)?)),
@@ -164,8 +164,8 @@ pub fn completion(setting: &Setting) -> Result<Spread, NoTheory> {
     }
 }
 
-/// Expected number of informed nodes one synchronous round after there were `informed`, which must lie between 1 and
-/// all. Exact: the recurrence behind Demers' anti-entropy tails p² and p·e^(-(1-p)).
+/// Returns the expected number of informed nodes after a synchronous round that starts with `informed` of them, from 1
+/// to all. This is the exact recurrence behind Demers' anti-entropy tails p² and p·e^(-(1-p)).
 pub fn after_round(setting: &Setting, informed: f64) -> Result<f64, NoTheory> {
     match setting.clock {
         Clock::Rounds => Ok(spreading_contacts(setting)?.after_round(informed)),
@@ -174,8 +174,8 @@ pub fn after_round(setting: &Setting, informed: f64) -> Result<f64, NoTheory> {
     }
 }
 
-/// How likely each round is to be the one after which all know; index 0 is round 0. Round clocks only. Exact, up
-/// to 1,024 nodes, at a cost that grows with the cube of their number.
+/// Returns the exact probability that the last node is informed in round 0, 1, and so on. Supports only synchronous
+/// rounds and up to 1,024 nodes. The cost is cubic in the number of nodes.
 pub fn completion_odds(setting: &Setting) -> Result<Vec<f64>, NoTheory> {
     let contacts = spreading_contacts(setting)?;
     if setting.clock != Clock::Rounds {
@@ -187,10 +187,10 @@ pub fn completion_odds(setting: &Setting) -> Result<Vec<f64>, NoTheory> {
     Ok(rounds::completion(&contacts))
 }
 
-/// The share of nodes that never hear, in the limit of many nodes and given that the rumor takes off.
+/// Returns the fraction of nodes that are never informed, for a large cluster in which the rumor does not die early.
 ///
-/// Every law here counts the contacts a reached node makes before it stops, c on average: each
-/// misses a given node with chance 1 - 1/n, so s = e^(-c(1-s)) (Demers et al. 1987, section 1.4: s = e^-m).
+/// An informed node makes c contacts on average before it stops. Each misses a given node with probability 1 - 1/n, so
+/// s = e^(-c(1-s)) (Demers et al. 1987, section 1.4: s = e^-m).
 pub fn residue(setting: &Setting) -> Result<f64, NoTheory> {
     possible(setting)?;
     if setting.stop == Stop::Never {
@@ -202,7 +202,7 @@ pub fn residue(setting: &Setting) -> Result<f64, NoTheory> {
     Ok(1.0 - laws::final_size(contacts_per_spreader(setting)?))
 }
 
-/// Mean number of arriving contacts per node that ever spreads.
+/// Returns the mean number of delivered contacts per spreading node, or infinity if nodes never stop.
 fn contacts_per_spreader(setting: &Setting) -> Result<f64, NoTheory> {
     let arriving = 1.0 - setting.loss;
     match setting.stop {
@@ -213,13 +213,13 @@ fn contacts_per_spreader(setting: &Setting) -> Result<f64, NoTheory> {
         Stop::Counter { reset: true, .. } => Err(NoTheory::CounterReset),
         Stop::Counter { k, .. } | Stop::Coin { k, .. } => {
             judged_one_by_one(setting)?;
-            // The one useful contact that somebody made for it, and k useless ones of its own.
+            // Each node makes k redundant contacts, and on average one useful one, as each was informed by one.
             Ok(f64::from(k) + 1.0)
         }
     }
 }
 
-/// Feedback laws hold when every contact is judged, and the verdict known, before the next one.
+/// Checks that a node gets the feedback for each contact before its next one, as the feedback formulas assume.
 fn judged_one_by_one(setting: &Setting) -> Result<(), NoTheory> {
     if setting.clock == Clock::Rounds || setting.fanout > 1 {
         Err(NoTheory::JudgedTogether)
@@ -232,7 +232,7 @@ fn judged_one_by_one(setting: &Setting) -> Result<(), NoTheory> {
     }
 }
 
-/// What contacts do under a setting whose informed share has an exact chain.
+/// Returns the contact probabilities, or an error if no exact Markov chain models `setting`.
 fn spreading_contacts(setting: &Setting) -> Result<Contacts, NoTheory> {
     possible(setting)?;
     if setting.stop != Stop::Never {
@@ -259,7 +259,7 @@ fn possible(setting: &Setting) -> Result<(), NoTheory> {
 }
 
 impl NoTheory {
-    /// One sentence for the chart.
+    /// Returns the reason as one sentence, for the chart.
     pub const fn sentence(self) -> &'static str {
         match self {
             Self::Alone => "A single node has no peers to gossip with.",

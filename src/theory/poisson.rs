@@ -1,17 +1,20 @@
 //! Poisson clocks: the exact birth chain, in continuous time.
 //!
-//! With i informed and s missing, informed nodes act at rate i and inform 0 to `fanout` nodes each; missing nodes act at
-//! rate s and inform themselves. The chain is advanced by uniformisation (Jensen 1953): a Poisson number of steps of
-//! a discrete chain whose steps come at the largest rate. There is no step-size error.
+//! With i informed and s uninformed nodes, the informed act at total rate i and inform 0 to `fanout` nodes each time.
+//! The uninformed act at total rate s and may inform themselves by pulling. The chain is advanced by uniformization
+//! (Jensen 1953): a Poisson number of steps of a discrete chain that runs at the largest rate. This has no step-size
+//! error.
 
 use super::population::{Population, follow};
 use super::{Contacts, Forecast};
 use crate::dice::exp;
 
-/// Points while an informed node informs one other: a few hundred for most curves.
+/// The number of curve points in the time that an informed node needs to inform one other. Most curves get a few
+/// hundred in total.
 const POINTS: f64 = 10.0;
 
-/// Enough for fanout 30 in a million nodes, where the first node's wait for its first turn takes most of the chart.
+/// The maximum number of curve points. This is enough for fanout 30 and a million nodes, where most of the chart is the
+/// wait for the first node's first turn.
 const MOST_POINTS: usize = 5_000;
 
 pub(super) fn forecast(contacts: &Contacts) -> Forecast {
@@ -27,9 +30,9 @@ pub(super) fn forecast(contacts: &Contacts) -> Forecast {
 
 struct Births<'a> {
     contacts: &'a Contacts,
-    /// `rates[i][t]`: how often t + 1 nodes learn at once, per interval, when i know.
+    /// `rates[i][t]` is the rate per interval at which t + 1 nodes are informed at once, when i are informed.
     rates: Vec<Vec<f64>>,
-    /// No state is left faster.
+    /// The largest total rate out of any state, which is the uniformization rate.
     fastest: f64,
 }
 
@@ -41,7 +44,7 @@ impl<'a> Births<'a> {
         Self { contacts, rates, fastest }
     }
 
-    /// `time` intervals later, in slices short enough for e^-x not to underflow.
+    /// Advances `runs` by `time` intervals, in slices short enough that e^-x does not underflow.
     fn step(&self, runs: &mut Population, time: f64) {
         for path in &mut runs.crowd {
             path.0 = self.drift(path.0, time);
@@ -55,7 +58,8 @@ impl<'a> Births<'a> {
         let joining = runs.settle(odds);
         let share: f64 = joining.iter().map(|(_, odds)| odds).sum();
         if share > 0.0 {
-            // As one path, for they differ by less than the fanout; they crossed half a step ago on average.
+            // Merge the paths that left the exact range, as they differ by less than the fanout. On average, they left
+            // it half a step ago.
             let sum: f64 = joining.iter().map(|(informed, odds)| informed * odds).sum();
             runs.crowd.push((self.drift(sum / share, time / 2.0), share));
         }
@@ -77,7 +81,7 @@ impl<'a> Births<'a> {
         sum
     }
 
-    /// One step of the uniformised chain.
+    /// Applies one step of the uniformized chain to the distribution `odds`.
     fn jump(&self, odds: &mut [f64]) {
         for (i, rates) in self.rates.iter().enumerate().rev() {
             let here = odds[i] / self.fastest;
@@ -88,7 +92,7 @@ impl<'a> Births<'a> {
         }
     }
 
-    /// Where a path of the crowd is `time` intervals later (Runge and Kutta, fourth order).
+    /// Returns the expected number of informed nodes `time` intervals later, by one fourth-order Runge-Kutta step.
     fn drift(&self, informed: f64, time: f64) -> f64 {
         let slope = |x: f64| self.contacts.drift(x);
         let a = slope(informed);

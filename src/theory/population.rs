@@ -1,51 +1,51 @@
-//! All runs at once: how likely each number of informed nodes is.
+//! The probability distribution of the number of informed nodes, over all runs.
 //!
-//! While few nodes know, luck decides, and every number is counted exactly. In a large cluster, a path on which more than
-//! [`COUNTED`] nodes know joins the *crowd*: from there on it takes its conditional expectation, because the luck that is
-//! left moves it by about one part in the square root of that number.
+//! While few nodes are informed, randomness dominates, so each count has its own exact probability. In a large cluster,
+//! a path with more than [`COUNTED`] informed nodes moves to the `crowd`, where it follows its conditional expectation.
+//! The remaining randomness would move it by only about one part in the square root of that number.
 
 use super::{Contacts, Point};
 use crate::dice::exp;
 
-/// The largest cluster that is followed node by node to the end.
+/// The largest cluster whose distribution is tracked exactly to the end.
 const WHOLE: u32 = 512;
 
-/// In a larger one, a path is counted up to so many informed nodes. At 1,000 nodes the means are then right to 0.0004
-/// and the bands to 0.01; the crowd's luck fades as the cluster grows.
+/// The number of informed nodes up to which a larger cluster is tracked exactly. At 1,000 nodes, the means are then
+/// accurate to 0.0004 and the bands to 0.01. The error shrinks as the cluster grows.
 const COUNTED: u32 = 256;
 
-/// Odds too small to follow.
+/// Probabilities below this are dropped.
 pub(super) const TINY: f64 = 1e-18;
 
 /// The distribution over the number of informed nodes.
 pub(super) struct Population {
     nodes: u32,
-    /// Odds of 0, 1, ... informed nodes.
+    /// The exact probability of 0, 1, ... informed nodes.
     pub counted: Vec<f64>,
-    /// Paths beyond: informed nodes and odds.
+    /// The paths beyond the exact range, each as its expected number of informed nodes and its probability.
     pub crowd: Vec<(f64, f64)>,
 }
 
 impl Population {
-    /// One informed node; exact to the end if the cluster is small.
+    /// Starts with one informed node. A small cluster is tracked exactly to the end.
     pub fn start(contacts: &Contacts) -> Self {
         let nodes = contacts.nodes;
         Self::counting(contacts, if nodes <= WHOLE { nodes } else { COUNTED })
     }
 
-    /// One informed node; exact up to `counted_to` informed ones.
+    /// Starts with one informed node, and tracks up to `counted_to` informed nodes exactly.
     pub fn counting(contacts: &Contacts, counted_to: u32) -> Self {
         let mut counted = vec![0.0; counted_to as usize + 1];
         counted[1] = 1.0;
         Self { nodes: contacts.nodes, counted, crowd: Vec::new() }
     }
 
-    /// The largest number of informed nodes that is counted.
+    /// Returns the largest number of informed nodes that is tracked exactly.
     pub fn counted_to(&self) -> usize {
         self.counted.len() - 1
     }
 
-    /// Takes over the next odds of every number of informed nodes; those beyond the counted are returned.
+    /// Replaces the exact probabilities with `next`. Returns each count beyond the exact range, with its probability.
     pub fn settle(&mut self, mut next: Vec<f64>) -> Vec<(f64, f64)> {
         let first = self.counted.len();
         let beyond = next.split_off(first).into_iter().enumerate();
@@ -53,19 +53,20 @@ impl Population {
         beyond.filter(|&(_, odds)| odds > TINY).map(|(k, odds)| ((first + k) as f64, odds)).collect()
     }
 
-    /// Odds that all know.
+    /// Returns the probability that all nodes are informed, or 0 if that is beyond the exact range.
     pub fn complete(&self) -> f64 {
         self.counted.get(self.nodes as usize).copied().unwrap_or(0.0)
     }
 
-    /// Odds that all know, where the crowd's few missing nodes are taken for Poisson: each is missed on its own.
+    /// Returns the probability that all nodes are informed, including the paths in `crowd`. Their few uninformed nodes
+    /// are taken to be Poisson distributed, as if each were missed independently.
     pub fn nearly_complete(&self) -> f64 {
         let nodes = f64::from(self.nodes);
         let crowd: f64 = self.crowd.iter().map(|(informed, odds)| odds * exp(informed - nodes)).sum();
         self.complete() + crowd
     }
 
-    /// Mean and band at `time`.
+    /// Returns the current mean and 90% band of the informed fraction, labeled with `time`.
     pub fn point(&mut self, time: f64) -> Point {
         self.crowd.sort_by(|a, b| a.0.total_cmp(&b.0));
         let paths: f64 = self.paths().map(|(informed, odds)| informed * odds).sum();
@@ -83,14 +84,15 @@ impl Population {
         reached.map_or(f64::from(self.nodes), |(informed, _)| informed)
     }
 
-    /// Every path in order: informed nodes and odds.
+    /// Returns each path's number of informed nodes and its probability, exact counts first.
     fn paths(&self) -> impl Iterator<Item = (f64, f64)> {
         let counted = self.counted.iter().enumerate().map(|(i, &odds)| (i as f64, odds));
         counted.chain(self.crowd.iter().copied())
     }
 }
 
-/// Follows `step` until fewer than one node in a hundred runs is missing; at most `limit` points.
+/// Records a point after each `step`, until fewer than 0.01 nodes are uninformed on average or there are `limit`
+/// points.
 pub(super) fn follow(
     mut runs: Population,
     interval: f64,

@@ -1,14 +1,13 @@
 //! Synchronous rounds: the exact Markov chain on the number of informed nodes.
 //!
-//! With i informed and s missing, each missing node asks on its own, so those who learn by pull are binomial. The
-//! pushers can then be taken one after the other: which nodes are still fresh is uniform among the
-//! missing, so only their number matters. A synchronous round judges all by the state at its start, and the order
-//! in which we count it changes nothing.
+//! Each uninformed node pulls independently, so the number informed by pull is binomial. The pushers can then be
+//! applied one at a time: the nodes not yet reached are a uniform subset of the uninformed, so only their number
+//! matters. The order is irrelevant, because a synchronous round uses only the states at its start.
 
 use super::population::{Population, TINY, follow};
 use super::{Contacts, Forecast};
 
-/// A spread this slow (99 % loss at a thousand nodes) is past drawing.
+/// The maximum number of rounds to compute. Spreading is this slow at about 99% loss with a thousand nodes.
 const MOST_ROUNDS: usize = 2_000;
 
 pub(super) fn forecast(contacts: &Contacts) -> Forecast {
@@ -20,7 +19,7 @@ pub(super) fn forecast(contacts: &Contacts) -> Forecast {
     }
 }
 
-/// Odds that all know after round 0, 1, ... and not before.
+/// Returns the probability that the last node is informed in round 0, 1, and so on.
 pub(super) fn completion(contacts: &Contacts) -> Vec<f64> {
     let mut chain = Chain::new(contacts);
     let mut runs = Population::counting(contacts, contacts.nodes);
@@ -34,7 +33,8 @@ pub(super) fn completion(contacts: &Contacts) -> Vec<f64> {
     odds
 }
 
-/// Mean number of rounds until all know, for clusters too large for [`completion`]: right to about 0.01 rounds.
+/// Returns the mean number of rounds until all nodes are informed, to about 0.01 rounds. Used for clusters too large
+/// for [`completion`].
 pub(super) fn mean_completion(contacts: &Contacts) -> f64 {
     let mut chain = Chain::new(contacts);
     let mut runs = Population::start(contacts);
@@ -52,13 +52,13 @@ pub(super) fn mean_completion(contacts: &Contacts) -> f64 {
 
 struct Chain<'a> {
     contacts: &'a Contacts,
-    /// [`Contacts::push_hits`] by number of nodes already told, one after the other.
+    /// The results of [`Contacts::push_hits`] for 0, 1, ... informed nodes, concatenated.
     hits: Vec<f64>,
-    /// By number of informed nodes at the start of a round, once needed.
+    /// Cached transition probabilities, indexed by the number of informed nodes at the start of a round.
     rows: Vec<Option<Row>>,
 }
 
-/// Odds of `first`, `first + 1`, ... newly informed nodes.
+/// The probabilities of `first`, `first + 1`, ... newly informed nodes.
 struct Row {
     first: usize,
     odds: Vec<f64>,
@@ -69,7 +69,7 @@ impl<'a> Chain<'a> {
         Self { contacts, hits: Vec::new(), rows: Vec::new() }
     }
 
-    /// One round.
+    /// Advances `runs` by one round.
     fn step(&mut self, runs: &mut Population) {
         for path in &mut runs.crowd {
             path.0 = self.contacts.after_round(path.0);
@@ -108,7 +108,7 @@ impl<'a> Chain<'a> {
         row
     }
 
-    /// One of the `informed` pushes, when `row` others have learnt in this round.
+    /// Applies one informed node's pushes to `row`, the distribution of nodes newly informed so far in this round.
     fn push_once(&mut self, informed: usize, row: &mut Row) {
         let fanout = self.contacts.fanout as usize;
         let before = row.odds.len();
@@ -125,7 +125,7 @@ impl<'a> Chain<'a> {
         row.trim();
     }
 
-    /// Makes `hits` cover every number of told nodes below `told`.
+    /// Extends `hits` to cover every number of informed nodes below `told`.
     fn tabulate(&mut self, told: usize) {
         let width = self.contacts.fanout as usize + 1;
         for known in self.hits.len() / width..told {
@@ -136,7 +136,7 @@ impl<'a> Chain<'a> {
 }
 
 impl Row {
-    /// Drops what is too unlikely to follow, at both ends.
+    /// Drops negligible probabilities from both ends.
     fn trim(&mut self) {
         while self.odds.last().is_some_and(|&odds| odds < TINY) {
             self.odds.pop();
@@ -146,7 +146,7 @@ impl Row {
         self.first += low;
     }
 
-    /// Adds this row, times `share`, to the odds of each number of informed nodes.
+    /// Adds this row, weighted by `share` and offset by `informed`, to the distribution `next`.
     fn add_to(&self, next: &mut Vec<f64>, informed: usize, share: f64) {
         let first = informed + self.first;
         if next.len() < first + self.odds.len() {
@@ -158,7 +158,7 @@ impl Row {
     }
 }
 
-/// The binomial distribution, from its mode outwards, so that nothing underflows on the way.
+/// Returns the binomial distribution. Computes it from the mode outward, to avoid underflow.
 fn binomial(trials: usize, chance: f64) -> Row {
     if chance >= 1.0 {
         return Row { first: trials, odds: vec![1.0] };
