@@ -9,6 +9,7 @@ use super::{Clock, Contacts, Mode, NoTheory, Setting, Stop, judged_one_by_one, p
 
 /// The trajectory of an epidemic that starts with one infective node.
 #[derive(Clone, Debug, PartialEq)]
+#[doc(alias = "trajectory")]
 pub struct Course {
     pub points: Vec<Stage>,
     /// The fraction of nodes that never get the update.

@@ -176,6 +176,7 @@ pub fn after_round(setting: &Setting, informed: f64) -> Result<f64, NoTheory> {
 
 /// Returns the exact probability that the last node is informed in round 0, 1, and so on. Supports only synchronous
 /// rounds and up to 1,024 nodes. The cost is cubic in the number of nodes.
+#[doc(alias = "completion distribution")]
 pub fn completion_odds(setting: &Setting) -> Result<Vec<f64>, NoTheory> {
     let contacts = spreading_contacts(setting)?;
     if setting.clock != Clock::Rounds {
