@@ -42,7 +42,7 @@ pub(crate) trait Cluster {
     fn latest_write(&self, key: Option<&str>) -> Option<usize>;
     fn latest_waiting(&self) -> Option<usize>;
 
-    /// Returns whether a node has been added yet.
+    /// Returns whether `node` exists yet. Nodes can be added during a run.
     fn has_node(&self, node: NodeId) -> bool {
         node.number() <= self.settings().nodes
     }
@@ -51,7 +51,7 @@ pub(crate) trait Cluster {
         self.sharded_ring().is_some()
     }
 
-    /// Returns a copy of every request, at its index.
+    /// Returns a copy of the log of all client requests.
     fn requests(&self) -> RequestLog {
         (0..self.request_count()).map(|index| self.request(index)).collect()
     }

@@ -9,11 +9,11 @@ use std::f64::consts::LN_10;
 
 #[derive(Clone, Copy)]
 pub(crate) struct DetectionTime {
-    /// About how long the failure detector waits.
+    /// The failure detector's approximate timeout.
     pub timeout: Duration,
     /// About how long a node can be silent before it is declared dead.
     pub first: Duration,
-    /// A time in which all nodes notice a fault, in whole seconds.
+    /// An estimated upper bound on the time until all nodes notice a fault, rounded up to whole seconds.
     pub all: Duration,
 }
 
@@ -29,7 +29,7 @@ impl DetectionTime {
             Some(Detector::Phi(threshold)) => round * (threshold * LN_10) as u64,
             _ => suspicion_timeout,
         };
-        // One round passes until some node probes it, and one until that probe fails.
+        // Under SWIM, it takes one round until some node probes the silent node, and one more until that probe fails.
         let first = timeout + round * if detector == Some(Detector::Suspicion) { 2 } else { 0 };
         let micros = (first.micros() * 3 / 2).max(round.micros() * 10);
         Self { timeout, first, all: Duration::from_secs(micros.div_ceil(1_000_000)) }

@@ -1,4 +1,4 @@
-//! When a run is over. The lab, “What if” and the lessons all ask here.
+//! The conditions for ending a run, shared by the lab, “What if” and the lessons.
 
 use super::cluster::Cluster;
 use super::{Ending, Until};
@@ -7,7 +7,7 @@ use crate::protocol::{NodeId, Protocol, Update};
 use crate::sim::Simulation;
 use crate::time::Instant;
 
-/// Returns why a run that waits for `until` could end now, if no command were still to come.
+/// Returns why the run could end now under the condition `until`, ignoring any commands still to come.
 #[inline]
 pub fn ending<P: Protocol, O: Observer>(run: &Simulation<P, O>, until: Until) -> Option<Ending> {
     match until {
@@ -32,7 +32,7 @@ pub fn ending_for<P: Protocol, O: Observer>(run: &Simulation<P, O>, until: Until
     }
 }
 
-/// Returns whether, by the protocol's word, no node will learn anything more without a new command.
+/// Returns whether spreading has stopped, and the protocol guarantees that it will not resume without a new command.
 #[inline]
 pub fn has_spread_ended<P: Protocol, O: Observer>(run: &Simulation<P, O>) -> bool {
     is_quiet(run) && run.protocol().silence().is_final
@@ -45,10 +45,10 @@ pub(super) fn may_miss_nodes<P: Protocol, O: Observer>(run: &Simulation<P, O>) -
     !run.protocol().reporter().relays() && (1..=topology.nodes()).map(NodeId::new).any(lacks_link)
 }
 
-/// Returns whether each update has reached its writer's live neighbors, or has lost its writer. Where nodes do not
-/// relay updates, it gets no further.
+/// Returns whether each update has reached its writer's live neighbors, or its writer is down. If nodes do not relay
+/// updates, that is as far as one can get.
 pub(super) fn has_reached_neighbors<P: Protocol, O: Observer>(run: &Simulation<P, O>) -> bool {
-    // A word has no writer whose neighbors could be asked.
+    // A shared value has no single writer whose neighbors could be checked.
     let has_arrived = |update: Update| {
         let lacks_it = |node| run.is_up(node) && !Cluster::knows(run, node, update);
         update.subject != NodeId::NOBODY

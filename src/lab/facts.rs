@@ -1,4 +1,4 @@
-//! The one definition of each fact that questions, What if and the search for a failure judge.
+//! Shared definitions of facts about a run, so that the questions, “What if” and the failure search all agree.
 //!
 //! The lab's metrics read the same running counts, in the [`Tally`](crate::observe::Tally). Whether a read is fresh is
 //! decided by [`RequestLog::status`](crate::report::RequestLog::status).
@@ -16,7 +16,7 @@ fn nodes(cluster: &dyn Cluster) -> impl Iterator<Item = NodeId> + use<> {
     (1..=cluster.settings().nodes).map(NodeId::new)
 }
 
-/// Returns who is meant to get an update, or `None` for everyone. It is everyone once none of its own recipients is up.
+/// Returns the nodes that should receive an update. `None` means all nodes, which also applies if none of them is up.
 pub(crate) fn recipients(cluster: &dyn Cluster, update: Update) -> Option<Vec<NodeId>> {
     cluster.recipients(update).filter(|list| list.iter().any(|node| cluster.is_up(*node)))
 }
@@ -47,12 +47,12 @@ pub(crate) fn is_member(belief: Belief) -> bool {
     Belief::MEMBER.contains(&belief)
 }
 
-/// Returns whether `observer` has nothing left to learn about the loss of `subject`, or does not watch it.
+/// Returns whether `observer` no longer counts `subject` as a member, or does not monitor it.
 pub(crate) fn knows_is_gone(cluster: &dyn Cluster, observer: NodeId, subject: NodeId) -> bool {
     !is_member(cluster.belief(observer, subject)) || !cluster.monitors(observer, subject)
 }
 
-/// Returns whether a node takes itself for the master of some keys.
+/// Returns whether a node considers itself the master of some keys.
 pub(crate) fn is_master(cluster: &dyn Cluster, node: NodeId) -> bool {
     cluster.ranges(node).iter().any(|(_, serves)| *serves)
 }
@@ -63,7 +63,8 @@ pub(crate) fn shards(cluster: &dyn Cluster, counts: &dyn Fn(NodeId) -> bool) -> 
     Shards::on_ring(ring, &mut nodes(cluster).map(|node| (counts(node), cluster.ranges(node))))
 }
 
-/// Returns whether a sorted group of running nodes serves every shard, or has a leader. `None` without failover.
+/// Returns whether a sorted group of running nodes serves every shard or has a leader, or `None` if the protocol has no
+/// failover.
 pub(crate) fn service(cluster: &dyn Cluster, group: &[NodeId]) -> Option<Service> {
     let service = cluster.service(group)?;
     let shards = shards(cluster, &|node| group.binary_search(&node).is_ok());
@@ -75,14 +76,15 @@ pub(crate) fn service(cluster: &dyn Cluster, group: &[NodeId]) -> Option<Service
     })
 }
 
-/// Returns the nodes that should store a key: the first full list that two running nodes share, or else the longest.
-/// A node that has just started may know only a part of the ring.
+/// Returns the nodes that should store a key: the first full replica list on which two running nodes agree, or else the
+/// longest list. One node is not enough, because it may have just started and know only a part of the ring.
 pub(crate) fn replicas(cluster: &dyn Cluster, key: &str) -> Vec<NodeId> {
-    // Of several longest lists, this takes the last.
+    // If several lists are equally long, `max_by_key` takes the last.
     replica_lists(cluster, key).into_iter().map(|(_, list)| list).max_by_key(Vec::len).unwrap_or_default()
 }
 
-/// Returns the nodes that [`replicas`] consults, each with its list. While no node runs, those are the stopped ones.
+/// Returns the nodes that [`replicas`] consults, each with its replica list. Uses stopped nodes only if none is
+/// running.
 pub(crate) fn replica_lists(cluster: &dyn Cluster, key: &str) -> Vec<(NodeId, Vec<NodeId>)> {
     let is_running = |node| cluster.is_up(node) && !cluster.is_frozen(node);
     let is_any_running = nodes(cluster).any(is_running);

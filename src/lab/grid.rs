@@ -1,27 +1,27 @@
-//! Several values per knob, and every combination of them.
+//! The parameter grid of a sweep: several values per setting, and every combination of them.
 
 use crate::settings::Setup;
 
-/// One thing that varies, and its values: a knob, or `nodes`.
+/// One dimension of the grid: a setting or `nodes`, and the values to try.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Axis {
-    /// The knob's name, or `nodes`.
+    /// The setting's name, or `nodes`.
     pub name: String,
-    /// Its values, as they were written.
+    /// The values to try, unparsed.
     pub values: Vec<String>,
 }
 
-/// One combination.
+/// One combination of values in the grid.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Cell {
-    /// The set-up, complete.
+    /// The base setup with this combination applied.
     pub setup: Setup,
-    /// The value on each axis.
+    /// The name of each axis, and its value in this combination.
     pub chosen: Vec<(String, String)>,
 }
 
 impl Axis {
-    /// Reads `1,2,3`. A comma inside brackets, as in `lognormal(20ms,0.5)`, belongs to the value.
+    /// Parses a list such as `1,2,3`. A comma inside parentheses, as in `lognormal(20ms,0.5)`, belongs to the value.
     pub fn new(name: &str, text: &str) -> Self {
         let mut depth = 0i32;
         let apart = |c: char| {
@@ -32,7 +32,7 @@ impl Axis {
     }
 }
 
-/// Every combination of the axes' values put into `base`; the last axis turns fastest.
+/// Returns `base` with every combination of the axes' values applied. The last axis varies fastest.
 pub fn cells(base: &Setup, axes: &[Axis]) -> Vec<Cell> {
     let mut cells = vec![Cell { setup: base.clone(), chosen: Vec::new() }];
     for Axis { name, values } in axes {

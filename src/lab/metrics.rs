@@ -1,4 +1,4 @@
-//! What is measured of a run: one line per metric, the same names wherever they appear.
+//! The metrics of a run. Each is defined once here, and has the same name in every output.
 
 use crate::observe::staleness::Staleness;
 use crate::observe::tally::{Tally, UpdateTally};
@@ -6,39 +6,39 @@ use crate::settings::Settings;
 use crate::sim::clock::Clock;
 use crate::time::{Duration, Instant};
 
-/// One thing that is measured.
+/// The definition of a metric.
 #[derive(Clone, Copy, Debug)]
 pub struct Metric {
-    /// Its name, in JSON and in tables.
+    /// The metric's name in JSON and in tables.
     pub name: &'static str,
-    /// In a few words, for a menu or an axis.
+    /// A short label for a menu or an axis.
     pub label: &'static str,
-    /// What it says.
+    /// A description of what the metric measures.
     pub help: &'static str,
-    /// What it is counted in.
+    /// The unit of the metric's values.
     pub unit: Unit,
     read: fn(&Reading<'_>) -> Option<f64>,
 }
 
-/// What a metric is counted in.
+/// The unit of a metric.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Unit {
-    /// Whole things.
+    /// A plain count.
     Count,
-    /// A share from 0 to 1.
+    /// A fraction from 0 to 1.
     Share,
-    /// Things per node.
+    /// A count per node.
     PerNode,
-    /// Things per node and second.
+    /// A count per node per second.
     Rate,
-    /// Rounds under a round clock, else seconds.
+    /// Rounds if the run uses a round-based clock, and seconds otherwise.
     Delay,
     /// Seconds.
     Seconds,
 }
 
 impl Unit {
-    /// In words.
+    /// Returns the unit's name for display.
     pub fn label(self) -> &'static str {
         match self {
             Self::Count => "count",
@@ -51,37 +51,37 @@ impl Unit {
     }
 }
 
-/// What a metric may look at.
+/// The inputs from which a metric is computed.
 struct Reading<'a> {
     tally: &'a Tally,
     now: Instant,
     scale: Scale,
 }
 
-/// What turns counters into metrics.
+/// The cluster size and round length, which are needed to convert counters into metrics.
 #[derive(Clone, Copy, Debug)]
 pub struct Scale {
     nodes: u32,
-    /// The length of a round, under a round clock.
+    /// The length of a round, if the run uses a round-based clock.
     round: Option<Duration>,
 }
 
 impl Scale {
-    /// For runs with these settings, whatever the seed.
+    /// Returns the scale for runs with these settings. It does not depend on the seed.
     pub fn new(settings: &Settings) -> Self {
         Self { nodes: settings.nodes, round: Clock::new(settings).period() }
     }
 
-    /// Whether delays are in rounds; else they are in seconds.
+    /// Returns whether delays are measured in rounds, rather than seconds.
     pub fn in_rounds(self) -> bool {
         self.round.is_some()
     }
 }
 
-/// The values of all metrics, in the order of [`METRICS`]; nothing where a metric has no meaning.
+/// The values of all metrics, in the order of [`METRICS`]. A metric that does not apply to the run is `None`.
 pub type Values = [Option<f64>; METRICS.len()];
 
-/// Every metric. A metric that only some protocols have reads as nothing in the others.
+/// Every metric. Some apply only to certain protocols, and are `None` for the others.
 pub const METRICS: &[Metric] = &[
     metric("events", "Events", Unit::Count, "Number of timers fired and messages that arrived.", |r| {
         Some(r.tally.events as f64)
@@ -288,8 +288,8 @@ pub const METRICS: &[Metric] = &[
     }),
 ];
 
-/// Counts a run's [limits](crate::protocol::Limit). Reports list it after [`METRICS`], whose length is part of the
-/// public type [`Values`].
+/// The number of simulator [limits](crate::protocol::Limit) that a run has hit. Reports list it after [`METRICS`]. It
+/// is not in that list because the list's length is part of the public type [`Values`].
 pub(crate) const LIMITS_REACHED: Metric = metric(
     "limits_reached",
     "Simulator limits reached",
@@ -308,7 +308,7 @@ const fn metric(
     Metric { name, label, help, unit, read }
 }
 
-/// Reads every metric of a run that stands at `now`.
+/// Computes every metric from a run's counters at time `now`.
 pub fn measure(tally: &Tally, scale: Scale, now: Instant) -> Values {
     let reading = Reading { tally, now, scale };
     std::array::from_fn(|index| (METRICS[index].read)(&reading))
@@ -327,7 +327,7 @@ impl Reading<'_> {
         ratio(self.beats(total(sum)), total(count) as f64)
     }
 
-    /// Nothing if nothing was written, or nobody runs.
+    /// Returns the selected staleness statistic, or `None` if nothing was written or no node is running.
     fn staleness(&self, which: fn(&Staleness) -> f64) -> Option<f64> {
         let staleness = Staleness::of(self.tally, self.now);
         (staleness.pairs > 0).then(|| which(&staleness))

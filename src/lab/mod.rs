@@ -1,7 +1,7 @@
-//! Bare runs, to be measured rather than watched: what the command line and the page's sweeps are made of.
+//! Headless runs that are measured rather than watched. The command line and the page's sweeps are built on these.
 //!
-//! A [`Plan`] says where a run ends; [`trials`] runs one seed after another to that end, and an [`Outcome`] holds what
-//! [`metrics`] were read there. A sweep also varies the knobs, over a [`grid`]; a [`summary`] says how a metric spreads.
+//! A [`Plan`] says when a run ends. [`trials`] runs each seed to that end, and an [`Outcome`] holds the resulting
+//! [`metrics`]. A sweep also varies the settings over a [`grid`], and a [`summary`] gives each metric's distribution.
 
 pub(crate) mod cluster;
 mod detection_time;
@@ -30,27 +30,27 @@ use metrics::Values;
 use serde::{Deserialize, Serialize};
 use std::str::FromStr;
 
-/// How many rounds a run may take when it waits for something that may never come: some five hundred times what push needs
-/// in a mesh of a thousand nodes. A long line of nodes may need more.
+/// The default limit, in rounds, for a run whose end condition may never be met. That is about 500 times what push
+/// gossip needs in a mesh of 1,000 nodes. A long line of nodes may need more.
 pub const CAP_ROUNDS: u64 = 10_000;
 
-/// What a run waits for.
+/// The condition that ends a run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Until {
-    /// A moment.
+    /// The run reaches this time.
     Time(Instant),
-    /// No command left, and every living node knows every update.
+    /// All commands have run, and every live node has every update.
     All,
-    /// No command left, nobody spreads anything, and no message on its way tells anything.
+    /// All commands have run, no node is spreading an update, and no message in flight carries one.
     Quiet,
-    /// No command left, and every living node takes every crashed one for dead.
+    /// All commands have run, and every live node considers every crashed node dead.
     Detected,
 }
 
 impl FromStr for Until {
     type Err = Problem;
 
-    /// Reads `60s`, `all`, `quiet` or `detected`.
+    /// Parses a time such as `60s`, or `all`, `quiet` or `detected`.
     fn from_str(text: &str) -> Result<Self, Problem> {
         match text {
             "all" => Ok(Self::All),
@@ -69,13 +69,14 @@ impl FromStr for Until {
     }
 }
 
-/// How far to take a run, and what to make of it.
+/// When to end a run, and which digest to compute.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct Plan {
-    /// What to wait for; by default [`Until::Quiet`] if the protocol has a stop rule that ever stops, or as long
-    /// as the protocol itself finds worth measuring, else [`Until::All`], and then until every crash has been noticed, too.
+    /// The end condition. By default, the run lasts for the protocol's own horizon if it has one. Otherwise it waits
+    /// for [`Until::Quiet`] if the protocol has a stop rule, or else for [`Until::All`], and in both cases also until
+    /// every crash has been detected.
     pub until: Option<Until>,
-    /// How long to wait at most, unless for a moment; by default ten thousand rounds.
+    /// The maximum simulated time, by default [`CAP_ROUNDS`] rounds. Ignored for [`Until::Time`].
     pub cap: Option<Duration>,
     /// What the digest covers.
     pub digest: Digest,
@@ -84,15 +85,15 @@ pub struct Plan {
 /// What the digest of an outcome covers.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Digest {
-    /// Every node and all counters, as [`Simulation::digest`](crate::sim::Simulation::digest).
+    /// Every node's state and all counters, like [`Simulation::digest`](crate::sim::Simulation::digest).
     #[default]
     Whole,
-    /// The counters only. A look at every node would take longer than a plain run.
+    /// Only the counters. Hashing every node can take longer than a simple run itself.
     Counters,
 }
 
 impl Plan {
-    /// The same for runs of a protocol that knows how long its runs are worth measuring.
+    /// Returns this plan with `until` defaulting to the protocol's horizon after the last command, if it has a horizon.
     pub(crate) fn of<P: Protocol>(self, settings: &Settings, commands: &[Timed]) -> Self {
         let last = commands.iter().map(|timed| timed.at).max().unwrap_or_default();
         let horizon = || P::horizon(settings).map(|horizon| Until::Time(last + horizon));
@@ -111,30 +112,30 @@ impl Plan {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(rename_all = "lowercase")]
 pub enum Ending {
-    /// Every living node knew every update.
+    /// Every live node had every update.
     All,
-    /// Nobody was spreading anything any more.
+    /// No node was spreading an update anymore.
     Quiet,
-    /// Every living node took every crashed one for dead.
+    /// Every live node considered every crashed node dead.
     Detected,
-    /// It was time.
+    /// The requested end time was reached.
     Time,
-    /// What was waited for had not come by the cap.
+    /// The time limit was reached before the end condition was met.
     Cap,
 }
 
-/// What came of a run.
+/// The result of a run.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Outcome {
-    /// Why it ended.
+    /// Why the run ended.
     pub ending: Ending,
-    /// When it ended.
+    /// The simulated time at which the run ended.
     pub at: Instant,
-    /// Whether delays are in rounds; else they are in seconds.
+    /// Whether delays are measured in rounds, rather than seconds.
     pub in_rounds: bool,
-    /// What was measured, in the order of [`metrics::METRICS`].
+    /// The metrics' values, in the order of [`metrics::METRICS`].
     pub values: Values,
-    /// The run's digest, where it stood.
+    /// The digest of the run's final state.
     pub digest: u64,
 }
 
@@ -150,7 +151,7 @@ impl Outcome {
     }
 }
 
-/// The commands, and before them an update at node 1 unless one of them injects.
+/// Returns `commands` with `0ms inject 1` prepended, unless they already inject an update.
 pub fn with_update(mut commands: Vec<String>) -> Vec<String> {
     let injects = |text: &String| Timed::parse(text).is_ok_and(|timed| matches!(timed.command, Command::Inject(..)));
     if !commands.iter().any(injects) {

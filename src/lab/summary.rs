@@ -1,4 +1,4 @@
-//! How a metric spreads over the runs of a sweep.
+//! Summary statistics of a metric over the runs of a sweep.
 
 use serde::Serialize;
 
@@ -8,25 +8,28 @@ use serde::Serialize;
 pub struct Summary {
     /// How many runs had a value.
     pub count: usize,
-    /// Their mean.
+    /// The arithmetic mean.
     pub mean: f64,
-    /// The sample standard deviation (divisor n − 1); nothing for a single run.
+    /// The sample standard deviation (divisor n − 1), or `None` for a single run.
     pub sd: Option<f64>,
-    /// The 5th percentile. Percentiles lie on the line between the two nearest values (Hyndman and Fan 1996, type 7).
+    /// The 5th percentile. Percentiles interpolate linearly between the two nearest values (Hyndman and Fan 1996, type
+    /// 7).
     pub p5: f64,
     /// The median.
     pub p50: f64,
     /// The 95th percentile.
     pub p95: f64,
-    /// The least.
+    /// The minimum.
     pub min: f64,
-    /// The most.
+    /// The maximum.
     pub max: f64,
 }
 
 impl Summary {
-    /// Summarises `values`; nothing if there are none. Sums run from the least to the most, so that the order in which
-    /// runs ended makes no difference. NaN counts as missing.
+    /// Summarizes `values`, ignoring NaN. Returns `None` if no values remain.
+    ///
+    /// The values are summed in ascending order, so that the result does not depend on the order in which runs
+    /// finished.
     pub fn of(mut values: Vec<f64>) -> Option<Self> {
         values.retain(|value| !value.is_nan());
         values.sort_by(f64::total_cmp);

@@ -1,4 +1,4 @@
-//! One seed after another, as fast as the protocol allows.
+//! Runs a scenario once per seed, using the protocol's fast path if it has one.
 
 use super::ending::{ending, has_reached_neighbors, may_miss_nodes};
 use super::metrics::{self, Scale};
@@ -7,7 +7,7 @@ use crate::fingerprint::Fingerprint;
 use crate::knob::Problem;
 #[cfg(not(target_arch = "wasm32"))]
 pub(super) use crate::observe::Bare as Watcher;
-// In a browser the recorder's code is loaded anyway; a second engine per protocol would weigh more than it saves.
+// The browser build includes the recorder anyway, and a second simulator per protocol is not worth its code size.
 #[cfg(target_arch = "wasm32")]
 pub(super) use crate::observe::recorder::Recorder as Watcher;
 use crate::observe::{Observer, Tally};
@@ -17,8 +17,11 @@ use crate::sim::command::{Command, Selection, Timed};
 use crate::sim::{Simulation, interval};
 use crate::time::Instant;
 
-/// One after another, runs that differ only in their seeds, each without a recorder. `report` gets each seed's outcome.
-/// Refused before the first, if protocol or commands do not fit the settings.
+/// Runs a scenario once for each of `seeds`, in order, and passes each outcome to `report`.
+///
+/// # Errors
+///
+/// Returns an error before the first run if the protocol or the commands are invalid for these settings.
 pub fn trials<P: Protocol>(
     settings: &Settings,
     commands: &[Timed],
@@ -29,7 +32,7 @@ pub fn trials<P: Protocol>(
     trials_with_limits::<P>(settings, commands, plan, seeds, &mut |seed, outcome, _| report(seed, outcome))
 }
 
-/// Receives a run's seed, its outcome, and the limits of the simulator that it has reached.
+/// A callback that receives a run's seed, its outcome, and the simulator limits that it has hit.
 pub(crate) type TrialReport<'a> = dyn FnMut(u32, Outcome, Limits) + 'a;
 
 pub(crate) fn trials_with_limits<P: Protocol>(
@@ -73,11 +76,11 @@ pub fn finish<P: Protocol, O: Observer>(run: &mut Simulation<P, O>, plan: Plan, 
     Outcome { ending, at, in_rounds: scale.in_rounds(), values, digest }
 }
 
-/// Brings a run to its end: to the very microsecond in which what it waits for came true, and no further.
+/// Runs until the plan's end condition is met, stopping at that exact microsecond, and returns why the run ended.
 pub fn drive<P: Protocol, O: Observer>(run: &mut Simulation<P, O>, plan: Plan) -> Ending {
     let until = plan.until.unwrap_or(if run.protocol().silence().comes { Until::Quiet } else { Until::All });
     let latest = plan.latest(until, run.interval());
-    // Unless somebody says when to end, nodes that watch each other are also to notice who has crashed.
+    // Without an explicit end condition, a protocol with a failure detector must also detect every crash.
     let watches = plan.until.is_none() && run.census().is_some();
     let detects = watches || until == Until::Detected;
     let stays_local = plan.until.is_none() && may_miss_nodes(run);
@@ -88,7 +91,7 @@ pub fn drive<P: Protocol, O: Observer>(run: &mut Simulation<P, O>, plan: Plan) -
             && (!watches || run.tally().detection.all_noticed())
         {
             run.advance(run.now(), u64::MAX);
-            // The last verdict may have been retracted in the same microsecond.
+            // The last detection may have been retracted in the same microsecond.
             if !detects || run.tally().detection.all_noticed() {
                 return ending;
             }
@@ -106,7 +109,7 @@ fn fingerprint(tally: &Tally) -> Fingerprint {
     print
 }
 
-/// A protocol's own, faster way through runs that spread one update from the start.
+/// Runs a protocol's fast path, which applies if the only command injects one update at time zero.
 struct Shortcut {
     sprint: Box<dyn Sprint>,
     writer: NodeId,
@@ -149,7 +152,7 @@ impl Shortcut {
         Outcome { ending, at, in_rounds: self.scale.in_rounds(), values, digest }
     }
 
-    /// As [`Simulation::digest`].
+    /// Computes the same digest as [`Simulation::digest`].
     fn whole_digest(&self, at: Instant) -> u64 {
         let mut print = Fingerprint::default();
         print.add(at.micros());
@@ -159,7 +162,7 @@ impl Shortcut {
     }
 }
 
-/// The one node that writes, if that is all that is commanded, and at the very start.
+/// Returns the writer if the only command injects one update at one node at time zero.
 fn only_writer(commands: &[Timed]) -> Option<NodeId> {
     match commands {
         [Timed { at: Instant::ZERO, command: Command::Inject(Selection::Numbers(ranges), None), .. }] => {

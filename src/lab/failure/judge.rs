@@ -1,4 +1,4 @@
-//! Decides whether one run breaks a promise.
+//! Checks whether one run violates a [`Promise`].
 
 use super::schedule::tick;
 use super::{FaultKind, Overwrite, Promise, Search, Step, Violation};
@@ -10,12 +10,12 @@ use crate::report::Holding;
 use crate::sim::command::Timed;
 use crate::time::{Duration, Instant};
 
-/// The work after which a run is given up, with an error.
+/// A run that takes this many events is aborted with an error.
 const MAX_EVENTS: u64 = 1_000_000;
-/// How long an update may take after the last command, in multiples of the time in which nodes notice a fault.
+/// How long an update may take after the last command, in multiples of the protocol's failure detection time.
 const DELIVERY_TIME_SCALES: u64 = 30;
 
-/// Returns the promises that a protocol can be measured for, each with the kinds of fault that matter to it.
+/// Returns the promises that can be checked for a protocol, each with the kinds of fault that matter to it.
 pub fn promises(model: &Model) -> Result<Vec<Search>, Problem> {
     let inject = model.spreads_updates().then(|| Timed::new(Instant::ZERO, "inject 1")).transpose()?;
     let mut run = model.start_with(model.settings.seed, Vec::from_iter(inject))?;
@@ -28,7 +28,7 @@ pub fn promises(model: &Model) -> Result<Vec<Search>, Problem> {
     Ok(all.into_iter().filter_map(|(is_possible, search)| is_possible.then_some(search)).collect())
 }
 
-/// Plays a run that has these steps, and returns its first violation of the promise.
+/// Runs `run`, whose commands are `steps`, and returns its first violation of `promise`.
 pub fn judge(
     promise: Promise,
     model: &Model,
@@ -62,7 +62,7 @@ fn step_of(run: &dyn Trial, steps: &[Step], request: usize) -> Option<usize> {
     steps.iter().position(|step| step.at == began)
 }
 
-/// Finds the write of the `items` that were read, if the last writer wins and it has beaten the `missed` request.
+/// Finds the earlier write of the `items` that were read, if it beat the `missed` write under last-writer-wins.
 fn overwrite(run: &dyn Trial, steps: &[Step], missed: usize, items: u32) -> Option<Overwrite> {
     let winner = (0..missed).rfind(|index| run.request(*index).written == Some(items))?;
     let (key, versions) = (run.request(missed).key, run.request_versions(missed));
@@ -72,7 +72,8 @@ fn overwrite(run: &dyn Trial, steps: &[Step], missed: usize, items: u32) -> Opti
     (has_lost && timestamp > missed_timestamp).then_some(Overwrite { step, timestamp, missed_timestamp })
 }
 
-/// A verdict on a node that has crashed before may be about its earlier life, so it does not count.
+/// Runs until a node that has never crashed is declared dead. Nodes that have crashed are ignored, because the
+/// declaration may refer to their previous process.
 fn false_death(run: &mut dyn Trial, end: Instant) -> Result<Option<Violation>, Problem> {
     let mut verdicts = 0;
     while run.happen(end) {

@@ -1,8 +1,8 @@
-//! Searches for a short run that breaks a promise.
+//! Searches for a short run that violates a [`Promise`], in the manner of property-based testing.
 //!
-//! [`Registry::find_failure`](crate::registry::Registry::find_failure) draws numbered schedules of faults, takes the
-//! first that fails under several seeds, and shrinks it. A schedule depends only on the setup's seed and its own number,
-//! so workers can [scan](crate::registry::Registry::scan_for_failure) ranges of them in any order.
+//! [`Registry::find_failure`](crate::registry::Registry::find_failure) generates numbered random schedules of faults,
+//! takes the first that fails under several seeds, and shrinks it. A schedule depends only on the setup's seed and its
+//! own number, so workers can [scan](crate::registry::Registry::scan_for_failure) ranges of them in any order.
 
 mod judge;
 mod schedule;
@@ -17,13 +17,13 @@ use crate::settings::Setup;
 use serde::{Deserialize, Serialize};
 use std::{fmt, str::FromStr};
 
-/// A larger cluster is searched at this size.
+/// The maximum cluster size for a search. Larger clusters are reduced to this size.
 pub const MAX_SEARCH_NODES: u32 = 8;
 /// The number of consecutive seeds under which a schedule should fail. Otherwise, shrinking would keep faults that
 /// only change the random draws.
 pub const CONFIRMING_SEEDS: u32 = 3;
 
-/// What a protocol should never violate.
+/// A correctness property that the search tries to violate.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(test, derive(ts_rs::TS), ts(rename = "PromiseId"))]
 #[serde(rename_all = "kebab-case")]
@@ -84,7 +84,7 @@ impl FromStr for FaultKind {
     type Err = Problem;
 
     fn from_str(name: &str) -> Result<Self, Problem> {
-        // The commands that begin and end a fault name it too.
+        // Also accept the names of the commands that begin and end a fault.
         let fault = match name.trim() {
             "kill" | "restart" => "crash",
             "freeze" | "thaw" | "resume" => "pause",
@@ -105,7 +105,7 @@ pub(crate) fn list<T: ToString>(items: &[T]) -> String {
 #[cfg_attr(test, derive(ts_rs::TS), ts(rename = "FailureSearch"))]
 #[non_exhaustive]
 pub struct Search {
-    /// The promise to break.
+    /// The property to violate.
     pub promise: Promise,
     /// The kinds of fault to try. Their order does not matter.
     pub faults: Vec<FaultKind>,
@@ -118,19 +118,20 @@ impl Search {
     }
 }
 
-/// The cluster that is searched for a setup, and what it can be searched for.
+/// The cluster that a search would use for a setup, and the searches that are possible on it.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 #[non_exhaustive]
 pub struct SearchPlan {
-    /// The setup on the current models, with its final settings, without commands, and perhaps with fewer nodes.
+    /// The setup to search: it uses the current protocol models and the final settings, has no commands, and may have
+    /// fewer nodes.
     pub setup: Setup,
     /// Each promise with the kinds of fault that matter to it. The first is the protocol's main promise.
     pub searches: Vec<Search>,
 }
 
 impl SearchPlan {
-    /// Returns the promise of this name, or else the main one. The error lists those that are possible.
+    /// Returns the promise called `name`, or the main one if `name` is `None`. The error lists the possible promises.
     pub fn promise(&self, name: Option<&str>) -> Result<Promise, Problem> {
         choose(&Vec::from_iter(self.searches.iter().map(|search| search.promise)), name, &self.setup.protocol)
     }
@@ -148,14 +149,14 @@ fn choose(possible: &[Promise], name: Option<&str>, protocol: &str) -> Result<Pr
     Err(Problem::new("promise", message))
 }
 
-/// A schedule that fails. The least of several is the one to shrink.
+/// A schedule that violates the promise. Of several, the one that sorts first is shrunk.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 #[non_exhaustive]
 pub struct FailingSchedule {
-    /// Whether it fails under its own seed, but not under all the next ones.
+    /// Whether the schedule fails under its own seed, but not under all of the confirming seeds.
     pub is_rare: bool,
-    /// Its number.
+    /// The schedule's number.
     pub number: u32,
 }
 
@@ -173,13 +174,13 @@ pub(crate) struct FailureScan {
 #[cfg_attr(test, derive(ts_rs::TS))]
 #[non_exhaustive]
 pub struct Counterexample {
-    /// The run.
+    /// The setup that reproduces the violation.
     pub setup: Setup,
-    /// What each of its commands does.
+    /// A description of each of the setup's commands.
     pub steps: Vec<Step>,
-    /// How it breaks the promise.
+    /// How the run breaks the promise.
     pub violation: Violation,
-    /// The schedule that it was shrunk from.
+    /// The original schedule, before shrinking.
     pub schedule: FailingSchedule,
     /// The limits of the simulator that have changed the run.
     pub limits: Vec<Limit>,
@@ -190,13 +191,13 @@ pub struct Counterexample {
 #[cfg_attr(test, derive(ts_rs::TS), ts(rename = "FailureStep"))]
 #[non_exhaustive]
 pub struct Step {
-    /// Its time, in microseconds. No two steps have the same.
+    /// The time of the step, in microseconds. No two steps have the same time.
     pub at: u64,
-    /// What it does.
+    /// What the step does.
     pub action: StepAction,
     /// The fault that begins or ends.
     pub fault: Option<FaultKind>,
-    /// The nodes that it acts on.
+    /// The nodes that the step affects.
     pub nodes: Vec<u32>,
     /// The percentage of packets lost, or the seconds that a clock jumps.
     pub amount: Option<u32>,
@@ -223,13 +224,13 @@ pub enum StepAction {
 #[cfg_attr(test, derive(ts_rs::TS))]
 #[non_exhaustive]
 pub struct Violation {
-    /// Its time, in microseconds.
+    /// The time of the violation, in microseconds.
     pub at: u64,
     /// The nodes that lack the update, the node that is declared dead, or the node that answers the stale read.
     pub nodes: Vec<u32>,
-    /// A node that believes the false death.
+    /// A node that wrongly considers the victim dead.
     pub accuser: Option<u32>,
-    /// The position of the step whose write the read missed.
+    /// The index of the step whose write the read missed.
     pub missed_write: Option<usize>,
     /// Whether the search stopped waiting for an update that the nodes may still deliver.
     pub is_timeout: bool,
@@ -242,9 +243,9 @@ pub struct Violation {
 #[cfg_attr(test, derive(ts_rs::TS))]
 #[non_exhaustive]
 pub struct Overwrite {
-    /// The position of its step.
+    /// The index of the winning write's step.
     pub step: usize,
-    /// Its timestamp, in microseconds.
+    /// The winning write's timestamp, in microseconds.
     pub timestamp: u64,
     /// The timestamp of the write that was missed.
     pub missed_timestamp: u64,

@@ -11,12 +11,12 @@ use crate::time::{Duration, Instant};
 
 const MAX_FAULTS: u32 = 3;
 const LOSS_PERCENT: u32 = 30;
-/// Real Cassandra drops messages as expired if clocks differ by 2 s to 15 minutes, which the model leaves out.
-/// Beyond that, it ignores their timestamps (`Message.Serializer.calculateCreationTimeNanos`).
+/// The size of a clock jump. Real Cassandra drops messages as expired if clocks differ by 2 s to 15 minutes, which the
+/// model leaves out. Beyond that, it ignores their timestamps (`Message.Serializer.calculateCreationTimeNanos`).
 const CLOCK_JUMP_SECONDS: u32 = 3600;
-/// The most requests between two changes of the faults.
+/// The maximum number of requests between two fault events.
 const MAX_REQUESTS: u32 = 3;
-/// The longest wait that is not meant to let the nodes notice something, in ticks.
+/// The maximum ordinary wait between events, in ticks. Waits that let the nodes detect a fault are longer.
 const MAX_SHORT_WAIT: u32 = 3;
 
 /// A fault on some nodes. Its `id` pairs its beginning with its end.
@@ -44,8 +44,8 @@ impl Event {
     }
 }
 
-/// Events, each after a wait of at least one [`tick`]. Every fault ends, and those that overlap hit different nodes,
-/// which together are a minority.
+/// A sequence of events, each after a wait of at least one [`tick`]. Every fault ends. Overlapping faults affect
+/// different nodes, which together are a minority.
 #[derive(Clone)]
 pub struct Schedule(Vec<(u64, Event)>);
 
@@ -54,12 +54,12 @@ pub fn tick(model: &Model) -> Duration {
     interval(&model.settings).clamp(Duration::from_millis(1), Duration::from_secs(1))
 }
 
-/// A schedule while it is drawn.
+/// A schedule that is being generated.
 struct Draft {
     dice: Dice,
     promise: Promise,
     nodes: u32,
-    /// The ticks in which all nodes notice a fault.
+    /// The number of ticks that it takes all nodes to notice a fault.
     noticed: u32,
     events: Vec<(u64, Event)>,
     active: Vec<Episode>,
@@ -79,13 +79,13 @@ impl Draft {
         items[self.dice.below(items.len() as u32) as usize]
     }
 
-    /// Returns the nodes that no active fault of these kinds hits.
+    /// Returns the nodes that are not affected by an active fault of one of these kinds.
     fn spared(&self, kinds: &[FaultKind]) -> Vec<u32> {
         let is_hit = |node: &u32| self.active.iter().any(|one| kinds.contains(&one.kind) && one.nodes.contains(node));
         (1..=self.nodes).filter(|node| !is_hit(node)).collect()
     }
 
-    /// Returns how many more nodes can be hit before they are no longer a minority.
+    /// Returns how many more nodes can be affected by faults while the affected nodes remain a minority.
     fn room(&self) -> u32 {
         (self.nodes - 1) / 2 - self.active.iter().map(|episode| episode.nodes.len() as u32).sum::<u32>()
     }
@@ -119,7 +119,7 @@ impl Draft {
         self.requests(0.15);
     }
 
-    /// Adds a store's requests. With the given probability, a long wait comes before or among them.
+    /// Adds client requests if the promise is about reads. With probability `long_wait`, also inserts a long wait.
     fn requests(&mut self, long_wait: f64) {
         let count = if self.promise == Promise::FreshReads { 1 + self.dice.below(MAX_REQUESTS) } else { 0 };
         let waits_before = self.dice.chance(long_wait).then(|| self.dice.below(count + 1));
@@ -134,7 +134,8 @@ impl Draft {
         }
     }
 
-    /// Half of the requests go to the latest victims, because those are the likeliest to disagree with the others.
+    /// Adds one request. Half of them go to the latest victims, which are the likeliest to disagree with the other
+    /// nodes.
     fn request(&mut self, action: StepAction) {
         let running = self.spared(&[FaultKind::Crash]);
         let victims = Vec::from_iter(running.iter().copied().filter(|node| self.victims.contains(node)));
@@ -145,7 +146,7 @@ impl Draft {
 }
 
 impl Schedule {
-    /// Draws the schedule with this number. The cluster must have at least three nodes.
+    /// Generates the random schedule with this number. The cluster must have at least three nodes.
     pub fn draw(model: &Model, search: &Search, number: u32) -> Self {
         let mut draft = Draft {
             dice: Dice::new(model.settings.seed.into(), Purpose::Command, number.into()),
@@ -176,7 +177,7 @@ impl Schedule {
         Self(draft.events)
     }
 
-    /// Returns each step with its command. No two writes have the same value, as far as the store's values go.
+    /// Returns each step with its command. Writes use distinct values until the store's list of values runs out.
     pub fn steps(&self, model: &Model) -> Vec<(Step, String)> {
         let (word, values) = model.clients.map_or(("", &[][..]), |clients| clients.values);
         let mut values = values.iter().copied().cycle();
@@ -195,7 +196,7 @@ impl Schedule {
                 }
                 Event::Request(action, node) => {
                     let value = if *action == StepAction::Write { values.next() } else { None };
-                    // The value stands between the node and the key.
+                    // In the command's syntax, the value goes between the node and the key.
                     let target = value.map_or(node.to_string(), |value| format!("{node} {word} {value}"));
                     let text = match (action, model.clients) {
                         (StepAction::Write, Some(clients)) => faults::write(clients, &target, DEFAULT_KEY),
@@ -209,8 +210,8 @@ impl Schedule {
         self.0.iter().map(describe).collect()
     }
 
-    /// Returns the variants with one event, one victim or some time less, the boldest first. A fault goes together with
-    /// its repair.
+    /// Returns the candidates for shrinking, largest reductions first: one event fewer, one victim fewer, two faults
+    /// merged, or a shorter wait. A fault's beginning and end are removed together.
     pub fn simpler(&self) -> impl Iterator<Item = Self> {
         let positions = 0..self.0.len();
         let is_removable =
@@ -246,7 +247,7 @@ impl Schedule {
         Self(events)
     }
 
-    /// Makes one fault of two, if one ends at `index` and the next event begins it again.
+    /// Merges two identical faults into one, if the first ends at `index` and the second begins with the next event.
     fn joined(&self, index: usize) -> Option<Self> {
         let [(before, Event::End(first)), (between, Event::Begin(second)), ..] = &self.0[index..] else { return None };
         if (first.kind, &first.nodes) != (second.kind, &second.nodes) {

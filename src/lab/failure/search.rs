@@ -12,17 +12,17 @@ use crate::time::Instant;
 use std::cell::RefCell;
 use std::ops::Range;
 
-/// A checked search of one cluster.
+/// A validated search on one cluster.
 pub struct Searcher {
     setup: Setup,
     model: Model,
     search: Search,
-    /// The limits of the simulator that runs have reached since this was last taken.
+    /// The simulator limits that runs have hit since this field was last cleared.
     limits: RefCell<Limits>,
 }
 
 impl Searcher {
-    /// `model` is that of `setup`.
+    /// Validates `search` and creates a searcher. `model` must have been built from `setup`.
     pub fn new(setup: Setup, model: Model, search: &Search) -> Result<Self, Problem> {
         let possible = Vec::from_iter(promises(&model)?.iter().map(|search| search.promise));
         choose(&possible, Some(&search.promise.to_string()), &setup.protocol)?;
@@ -56,7 +56,7 @@ impl Searcher {
     pub fn shrink(&self, failing: FailingSchedule) -> Result<Option<Counterexample>, Problem> {
         let seeds = if failing.is_rare { 1 } else { CONFIRMING_SEEDS };
         let mut schedule = Schedule::draw(&self.model, &self.search, failing.number);
-        // After a success, the next variant is tried from the same position. A whole pass without one ends it.
+        // After a successful shrink, continue from the same position. Stop after a whole pass without one.
         let (mut position, mut has_shrunk) = (0, false);
         loop {
             let variant = schedule.simpler().nth(position);
@@ -82,7 +82,7 @@ impl Searcher {
         Ok(violation.map(|violation| Counterexample { setup, steps, violation, schedule, limits }))
     }
 
-    /// Plays one schedule as the search does. Returns its setup, and the run where the search left it.
+    /// Runs one schedule as the search does. Returns its setup, and the simulation at the point where the check ended.
     #[cfg(feature = "cli")]
     pub fn play(&self, number: u32) -> Result<(Setup, Box<dyn Trial>), Problem> {
         let (schedule, seed) = (Schedule::draw(&self.model, &self.search, number), self.seed(number));

@@ -4,21 +4,22 @@ use super::{Kind, Measured};
 use crate::report::Reason;
 use serde::Serialize;
 
-/// With fewer pairs there is no verdict.
+/// The minimum number of pairs for a verdict other than `Unknown`.
 pub(super) const MIN_PAIRS: usize = 8;
-/// More seeds are worth running up to this many pairs. The test is exact up to here.
+/// The maximum number of seed pairs that are worth running. The test is exact up to this size.
 pub const MAX_PAIRS: usize = 100;
 /// The largest two-sided p-values that count as a difference, in the test of finished runs and in the signed-rank
 /// test. Callers test after every 20 pairs, so the two share Pocock's level of 0.0158 for five tests at 5% overall.
 const FINISHED_SIGNIFICANCE: f64 = 0.0028;
 const RANK_SIGNIFICANCE: f64 = 0.013;
-/// Medians that differ by less than this share of the larger one are about the same, however certain the difference is.
+/// Medians that differ by less than this fraction of the larger one count as the same, however significant the
+/// difference.
 const MIN_DIFFERENCE: f64 = 0.05;
-/// Means that differ by this share count, even if the medians are close.
+/// Means that differ by this fraction count as different, even if the medians are close.
 const NOTABLE_DIFFERENCE: f64 = 0.15;
-/// Medians or means that differ by this share are never called about the same.
+/// If medians or means differ by this fraction, an insignificant result is reported as unclear rather than the same.
 const LARGE_DIFFERENCE: f64 = 0.2;
-/// Nor are numbers of unfinished runs that differ by this share of all runs.
+/// If the numbers of unfinished runs differ by this fraction of all runs, an insignificant result is also unclear.
 const LARGE_GAP: f64 = 0.1;
 
 /// How one measure differs between two sets of runs with the same seeds.
@@ -26,7 +27,7 @@ const LARGE_GAP: f64 = 0.1;
 #[cfg_attr(test, derive(ts_rs::TS))]
 #[non_exhaustive]
 pub struct Comparison {
-    /// The second set against the first.
+    /// How the second set compares with the first.
     pub verdict: Verdict,
     /// The median of the first set.
     pub before: Measured,
@@ -38,19 +39,19 @@ pub struct Comparison {
     pub p: f64,
     /// Whether the results differ, but these seeds are too few to rule out chance.
     pub needs_more: bool,
-    /// Why all results are zero or never came, or why there is nothing to compare.
+    /// Why all results are zero or unfinished, or why there is nothing to compare.
     pub reason: Option<Reason>,
-    /// The figures that show a difference.
+    /// The statistic on which the verdict rests.
     pub basis: Basis,
-    /// In how many of the pairs the outcome did not come, before and after.
+    /// The number of runs in which the measured outcome did not occur, before and after.
     pub unfinished: [usize; 2],
     /// The means of the runs that finished, before and after; zero if none did.
     pub means: [f64; 2],
-    /// Whether the verdict is `Same` only because the runs vary too much: the two sets are far apart.
+    /// Whether the two sets are far apart, and the verdict is `Same` only because the runs vary too much.
     pub is_unclear: bool,
 }
 
-/// The figures on which a verdict rests.
+/// The statistic on which a verdict rests.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS), ts(rename = "ComparisonBasis"))]
 #[serde(rename_all = "lowercase")]
@@ -58,13 +59,13 @@ pub struct Comparison {
 pub enum Basis {
     /// The medians.
     Median,
-    /// The means, because the medians are close, or move against most of the change.
+    /// The means, because the medians are close, or move in the opposite direction to most pairs.
     Mean,
     /// The numbers of runs that never finish.
     Finished,
 }
 
-/// What the runs support.
+/// The conclusion of a comparison.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS), ts(rename = "ComparisonVerdict"))]
 #[serde(rename_all = "lowercase")]
@@ -82,9 +83,9 @@ pub enum Verdict {
 
 /// Compares one measure's results, which are paired by position.
 ///
-/// First, McNemar's test compares how many runs finish. Otherwise, a difference is claimed if Wilcoxon's signed-rank
-/// test is significant, and the medians or the means differ enough in the same direction. An outcome that did not come
-/// counts as larger than every value, and ties with its like.
+/// First, McNemar's test compares how many runs finish. If that is not significant, a difference is claimed if
+/// Wilcoxon's signed-rank test is significant, and the medians or the means differ enough in the same direction. An
+/// outcome that did not occur counts as larger than every value, and equal to other such outcomes.
 pub fn compare(before: &[Measured], after: &[Measured]) -> Comparison {
     let pairs: Vec<_> = before.iter().zip(after).filter_map(|(a, b)| Some([size(a)?, size(b)?])).collect();
     let common = if before.is_empty() || after.is_empty() { usize::MAX } else { before.len().min(after.len()) };
@@ -110,7 +111,8 @@ pub fn compare(before: &[Measured], after: &[Measured]) -> Comparison {
     let unfinished_gap = gap(unfinished, pairs.len());
     let is_open =
         differ(medians, MIN_DIFFERENCE) || differ(means, NOTABLE_DIFFERENCE) || unfinished_gap >= MIN_DIFFERENCE;
-    // The means of an event that few runs have differ by a large share whenever one more run has it.
+    // For a rare event, a single extra occurrence changes the mean by a large fraction, so require enough changed
+    // pairs.
     let changed = pairs.iter().filter(|[a, b]| a != b).count();
     let is_far = differ(medians, LARGE_DIFFERENCE)
         || differ(means, LARGE_DIFFERENCE) && changed >= MIN_PAIRS
@@ -170,7 +172,7 @@ fn differ([a, b]: [f64; 2], share: f64) -> bool {
 fn common_reason(sides: [&[Measured]; 2]) -> Option<Reason> {
     let reasons = || sides.into_iter().flatten().map(|result| result.reason);
     let last = reasons().max()??;
-    // Of the reasons for no false alarms, each also holds where an earlier one does.
+    // The reasons for having no false alarms are ordered so that each is implied by the earlier ones.
     let no_alarms = Some(Reason::NoLoss)..=Some(Reason::OnlySuspected);
     let is_common = reasons().all(|reason| reason == Some(last)) || reasons().all(|reason| no_alarms.contains(&reason));
     is_common.then_some(last)
@@ -184,7 +186,8 @@ fn size(result: &Measured) -> Option<f64> {
     }
 }
 
-/// Returns the median of the runs that had something to measure. Between a value and none, it is the latter.
+/// Returns the median of the runs that had something to measure. If it falls between a finished and an unfinished run,
+/// it is the unfinished one.
 fn median(results: &[Measured]) -> Measured {
     let mut sorted: Vec<_> = results.iter().filter_map(|result| Some((size(result)?, *result))).collect();
     sorted.sort_by(|a, b| a.0.total_cmp(&b.0).then(a.1.kind.cmp(&b.1.kind)));

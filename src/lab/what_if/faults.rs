@@ -3,12 +3,12 @@
 use crate::report::Clients;
 use crate::settings::Settings;
 
-/// Something that goes wrong for a while.
+/// A temporary fault.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Fault {
     /// The nodes crash, and keep their disks.
     Crash,
-    /// The nodes can reach only one another. Its repair ends all partitions.
+    /// The nodes can reach only one another. Ending this fault heals all partitions.
     Partition,
     Pause,
     /// The whole network loses this percentage of its packets.
@@ -18,7 +18,7 @@ pub enum Fault {
 }
 
 impl Fault {
-    /// Returns the command with which it begins.
+    /// Returns the command that starts the fault on `nodes`.
     pub fn begin(self, nodes: &[u32]) -> String {
         match self {
             Self::Crash => format!("kill {}", node_list(nodes)),
@@ -29,7 +29,7 @@ impl Fault {
         }
     }
 
-    /// Returns the command that repairs it, in a run that began with these settings.
+    /// Returns the command that ends the fault. Packet loss goes back to its value in `settings`.
     pub fn end(self, nodes: &[u32], settings: &Settings) -> String {
         match self {
             Self::Crash => format!("restart {}", node_list(nodes)),
@@ -51,7 +51,7 @@ pub fn read(clients: Clients, node: &str, key: &str) -> String {
     format!("{} {node} {} {key}", clients.read, clients.key)
 }
 
-/// Returns nodes as a command names them, such as `1-3,9`.
+/// Formats nodes in the command syntax, such as `1-3,9`.
 pub fn node_list(nodes: &[u32]) -> String {
     let mut sorted = nodes.to_vec();
     sorted.sort_unstable();

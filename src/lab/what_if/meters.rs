@@ -9,20 +9,21 @@ use crate::report::{Action, Estimate, Measure, Reason};
 use crate::sim::interval;
 use crate::time::{Duration, Instant};
 
-/// How often beliefs are counted during the window.
+/// How many times the nodes' membership views are sampled during the window.
 const BELIEF_SAMPLES: u64 = 300;
 
-/// Looks at a run, first at the start of its [`Span`], and says when to look again.
+/// A callback that takes one measure. It is first called at the start of its [`Span`], and returns when to call it
+/// again.
 pub type Meter = Box<dyn FnMut(&dyn Trial, &Counters) -> Next>;
 
-/// What a meter wants next.
+/// When to call a meter again, or its result.
 #[derive(Clone, Copy)]
 pub enum Next {
-    /// To look again at this time.
+    /// Call the meter again at this time.
     At(Instant),
-    /// To look again after the next event, or at this time if there is none.
+    /// Call the meter again after the next event, or at this time if there is none.
     Event(Instant),
-    /// To end with this result, unless a spread is still being measured at this time.
+    /// Use this result for now. If an update's spread is still being measured at this time, call the meter again.
     Provisional(Measured, Instant),
     Done(Measured),
 }
@@ -31,14 +32,14 @@ pub enum Next {
 #[derive(Clone, Copy)]
 pub struct Span {
     pub from: Instant,
-    /// For rates and shares of time.
+    /// The period over which rates and fractions of time are measured.
     pub window: Duration,
     pub last_command: Instant,
-    /// For outcomes.
+    /// The time at which to stop waiting for an outcome.
     pub deadline: Instant,
 }
 
-/// The totals that rates are taken from. Meters get those from just before the window.
+/// The totals from which rates are computed. Meters receive their values from just before the window.
 #[derive(Clone, Copy, Default)]
 pub struct Counters {
     pub sent: u64,
@@ -53,7 +54,7 @@ impl Counters {
 }
 
 impl Span {
-    /// Looks again after 1% of the time so far, or ends with `otherwise` at the deadline.
+    /// Schedules the next check after 1% of the elapsed time, or ends with `otherwise` at the deadline.
     pub fn poll(self, now: Instant, otherwise: Measured) -> Next {
         let step = Duration::from_micros(now.since(self.from).micros() / 100).max(Duration::from_millis(1));
         if now < self.deadline { Next::At((now + step).min(self.deadline)) } else { Next::Done(otherwise) }
@@ -92,7 +93,8 @@ pub fn new(measure: Measure, span: Span, model: &Model) -> Meter {
     }
 }
 
-/// As in the lab, an outcome counts only after the last command, which may restart a node that lacks the update.
+/// Measures the spread of updates. The result counts only after the last command, which may restart a node that lacks
+/// one.
 fn spread(measure: Measure, span: Span, why_none_missed: Option<Reason>, run: &dyn Trial) -> Next {
     if run.awaits_commands() && run.now() < span.last_command {
         return Next::At(span.last_command);
@@ -157,7 +159,7 @@ fn estimate(measure: Measure, span: Span, run: &dyn Trial) -> Next {
     }
 }
 
-/// A node that restarts before all others have noticed its crash does not count.
+/// Measures the time until all nodes have detected the crashes. Ignores a node that restarts before then.
 fn detection(span: Span, run: &dyn Trial) -> Next {
     let crashes = || run.tally().detection.crashes().iter().filter(|crash| crash.at == span.from);
     let counted = crashes().filter(|crash| crash.lasts || crash.all.is_some());
@@ -175,10 +177,11 @@ fn detection(span: Span, run: &dyn Trial) -> Next {
     })
 }
 
-/// A node that was declared dead and later forgotten still counts, or heavy loss would seem to do less harm.
+/// Measures the fraction of live pairs in which one node considers the other dead. A node that was declared dead and
+/// then forgotten still counts, or heavy loss would seem to do less harm.
 fn believed_dead(span: Span, is_lossless: bool) -> Meter {
     let (mut samples, mut wrong, mut pairs) = (0, 0_u64, 0_u64);
-    // By node, the fewest live nodes so far that knew nothing of it, such as those of other datacenters.
+    // For each node, the lowest count so far of live nodes that do not list it, such as those in other datacenters.
     let mut strangers = Vec::new();
     Box::new(move |run, _| {
         let Some(census) = run.census() else { return Next::Done(Measured::none(Reason::Unsupported)) };
@@ -213,7 +216,8 @@ fn why_no_false_alarms(run: &dyn Trial, is_lossless: bool) -> Reason {
     }
 }
 
-/// Traffic grows as an update spreads, so its window is extended by whole rounds for as long as the spread lasts.
+/// Measures messages, bytes or false alarms over time. Traffic grows as an update spreads, so its window is extended by
+/// whole rounds for as long as the spread lasts.
 fn rate(measure: Measure, span: Span, is_lossless: bool, run: &dyn Trial, before: &Counters) -> Next {
     if measure == Measure::FalseAlarms && run.census().is_none() {
         return Next::Done(Measured::none(Reason::Unsupported));

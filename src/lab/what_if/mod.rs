@@ -1,4 +1,5 @@
-//! What a change of one setting gains, what it costs, and whether the difference is more than chance.
+//! “What if”: measures the gains and costs of changing one setting, and tests whether they are statistically
+//! significant.
 //!
 //! [`Registry::change`](crate::registry::Registry::change) applies a change,
 //! [`Registry::question`](crate::registry::Registry::question) chooses its measures and offers an experiment,
@@ -34,33 +35,33 @@ use crate::settings::Setup;
 use crate::time::{Duration, Instant};
 use serde::{Deserialize, Serialize};
 
-/// Both runs of a change of one setting.
+/// The two setups to compare for a change of one setting.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS), ts(rename = "SettingChange"))]
 #[non_exhaustive]
 pub struct Change {
-    /// The original run, on the current models.
+    /// The original setup, updated to the current protocol models.
     pub before: Setup,
-    /// The run with the new value.
+    /// The setup with the new value.
     pub after: Setup,
-    /// The commands that `after` lacks because they set the setting.
+    /// The commands that were dropped from `after` because they would override the setting.
     pub overridden: Vec<String>,
-    /// The commands that `after` lacks because they are invalid now, as when their node is gone.
+    /// The commands that were dropped from `after` because they are now invalid, as when their node no longer exists.
     pub skipped: Vec<String>,
     /// Whether the original run used the models of an earlier release.
     pub is_updated: bool,
-    /// What is wrong with the new value.
+    /// The validation errors for the new value.
     pub problems: Vec<Problem>,
 }
 
-/// A run with the commands of another.
+/// A setup that has taken over the commands of another run, as far as they are valid in it.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 #[non_exhaustive]
 pub struct Fitted {
-    /// The run.
+    /// The resulting setup.
     pub setup: Setup,
-    /// The commands that are invalid in it, and were left out.
+    /// The commands that were left out because they are invalid in `setup`.
     pub skipped: Vec<String>,
 }
 
@@ -71,14 +72,14 @@ pub struct Fitted {
 pub struct Scope {
     /// The measures, in the order of their results.
     pub measures: Vec<Measure>,
-    /// The length of time that rates and shares of time cover, in microseconds.
+    /// The period over which rates and fractions of time are measured, in microseconds.
     pub window: u64,
     /// How long to wait for an outcome after the last command, in microseconds.
     pub horizon: u64,
 }
 
 impl Scope {
-    /// Returns a scope of one's own choice.
+    /// Creates a custom scope.
     pub fn new(measures: Vec<Measure>, window: Duration, horizon: Duration) -> Self {
         Self { measures, window: window.micros(), horizon: horizon.micros() }
     }
@@ -91,7 +92,7 @@ impl Scope {
 pub struct Sample {
     /// The run's seed.
     pub seed: u32,
-    /// The work that the run took, in events.
+    /// The number of events that the run processed.
     pub events: u64,
     /// The messages sent between the start of the first measure and its result.
     pub messages: u64,
@@ -124,11 +125,11 @@ pub struct Measured {
 #[serde(rename_all = "kebab-case")]
 #[non_exhaustive]
 pub enum Kind {
-    /// It has a value.
+    /// The result has a value.
     Value,
-    /// The outcome had not come by the horizon, but still might.
+    /// The outcome had not occurred by the horizon, but still might.
     NotWithin,
-    /// The outcome cannot come without another command.
+    /// The outcome cannot occur without another command.
     Never,
     /// The run has nothing to measure.
     None,

@@ -13,28 +13,28 @@ use crate::sim::command::{self, Command, Timed};
 use crate::sim::operation::Operation;
 use crate::time::{Duration, Instant};
 
-/// A checked scenario, and what its protocol says about it.
+/// A validated scenario, and the properties that its protocol reports for it.
 pub struct Model {
     pub(crate) settings: Settings,
-    /// The settings once all commands have acted. The fields below describe the protocol with these.
+    /// The settings after all commands have run. The protocol properties below are based on these.
     pub(super) final_settings: Settings,
-    /// In order of time.
+    /// The scenario's commands, in order of time.
     pub(crate) commands: Vec<Timed>,
     pub(super) trade_offs: &'static [TradeOff],
     pub(crate) clients: Option<Clients>,
-    /// Whether other nodes stand in for replicas that cannot be reached.
+    /// Whether the store uses sloppy quorums, in which other nodes stand in for unreachable replicas.
     pub(super) is_sloppy: bool,
     silence: Silence,
     pub(super) detection: DetectionTime,
     pub(super) horizon: Duration,
-    /// The schedule with which the commands end, if they were drawn for this seed.
+    /// The generated schedule at the end of `commands`, if there is one for this seed.
     pub(super) offered: Option<Offered>,
     start: Start,
 }
 
 type Start = fn(Settings, Vec<Timed>) -> Result<Box<dyn Trial>, Problem>;
 
-/// Describes a scenario of protocol `P`. Its runs use the same copy of the simulator as the lab's trials.
+/// Builds the model of a scenario of protocol `P`. Its runs share their simulator instantiation with the lab's trials.
 pub fn model<P: Protocol>(settings: Settings, mut commands: Vec<Timed>) -> Result<Model, Problem> {
     command::sort(&mut commands);
     let final_settings = after_commands(&settings, &commands)?;
@@ -72,12 +72,13 @@ pub(super) fn cuts_off(command: &Command) -> bool {
 }
 
 impl Model {
-    /// Starts the run of a seed. An offered schedule gets that seed's keys and victims.
+    /// Starts a run with `seed`. If the commands end with a generated schedule, its keys and victims are redrawn for
+    /// that seed.
     pub(crate) fn start(&self, seed: u32) -> Result<Box<dyn Trial>, Problem> {
         self.start_with(seed, self.redrawn(seed, self.settings.nodes).unwrap_or_else(|| self.commands.clone()))
     }
 
-    /// Starts a run with other commands.
+    /// Starts a run with `commands` instead of the scenario's own.
     pub(crate) fn start_with(&self, seed: u32, commands: Vec<Timed>) -> Result<Box<dyn Trial>, Problem> {
         let mut settings = self.settings.clone();
         settings.seed = seed;
@@ -89,12 +90,12 @@ impl Model {
         self.trade_offs.iter().any(|trade_off| trade_off.action() == Some(Action::Inject))
     }
 
-    /// Returns the commands for another seed or size, if they end with an offered schedule.
+    /// Returns the commands regenerated for another seed or cluster size, if they end with a generated schedule.
     pub(crate) fn redrawn(&self, seed: u32, nodes: u32) -> Option<Vec<Timed>> {
         self.offered?.redrawn(self, seed, nodes)
     }
 
-    /// Returns the commands without an offered schedule.
+    /// Returns the user's own commands, without any generated schedule.
     pub(super) fn own_commands(&self) -> &[Timed] {
         &self.commands[..self.offered.map_or(self.commands.len(), |offered| offered.first)]
     }
@@ -104,7 +105,7 @@ impl Model {
         self.detection.first
     }
 
-    /// Returns a time in which all nodes notice a fault, in whole seconds.
+    /// Returns an estimated upper bound on the time until all nodes notice a fault, rounded up to whole seconds.
     pub(crate) fn time_scale(&self) -> Duration {
         self.detection.all
     }
@@ -121,7 +122,7 @@ impl Model {
         self.has_stop_rule() || self.silence.is_final && impacts.any(|impact| impact.measure == Measure::LastDelivery)
     }
 
-    /// Returns whether nodes lose interest in an update, and nothing repairs what it missed.
+    /// Returns whether nodes stop spreading an update, with no anti-entropy to reach the nodes that missed it.
     pub(super) fn has_stop_rule(&self) -> bool {
         self.silence.is_final && self.silence.comes
     }

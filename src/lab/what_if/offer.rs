@@ -1,4 +1,4 @@
-//! Chooses the experiment to offer for a change, and fits it to both values.
+//! Chooses the experiment to offer for a change of a setting, and adapts it to both the old and the new value.
 
 use super::model::Model;
 use super::question::{declaration, has_done, magnitude, measures};
@@ -12,35 +12,36 @@ use crate::sim::interval;
 use crate::time::{Duration, Instant};
 use serde::Serialize;
 
-/// The time between a run's last command, or its start, and a schedule.
+/// The delay between a run's last command, or its start, and the offered schedule.
 const DELAY: Duration = Duration::from_secs(3);
-/// In a larger store, too few of a schedule's keys would be on its victim.
+/// The maximum size of a store in an experiment. In a larger one, too few of the schedule's keys would be on its
+/// victim.
 const MAX_STORE_NODES: u32 = 20;
-/// The same where a key's replicas must include several victims.
+/// The maximum size of a store if a key's replicas must include several victims.
 const MAX_STORE_NODES_FOR_SEVERAL: u32 = 8;
-/// The fewest nodes for a series of crashes.
+/// The minimum cluster size for a series of crashes.
 const MIN_SERIES_NODES: u32 = 12;
 
-/// An experiment for a change.
+/// An experiment that is offered to the user to show the effect of a change.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 #[non_exhaustive]
 pub struct Offer {
-    /// The action that it performs.
+    /// The action that the experiment performs.
     pub id: Action,
-    /// Its commands for the runs as they are, without `settings`.
+    /// The experiment's commands for the runs as they are, without `settings` applied.
     pub commands: Vec<OfferedCommand>,
-    /// What it does.
+    /// The schedule that the commands are generated from.
     pub schedule: Schedule,
-    /// How many nodes it crashes, pauses or cuts off in one step, or in a series.
+    /// How many nodes the experiment crashes, pauses or cuts off, at once or in a series.
     pub victims: u32,
-    /// The share of packets that it loses.
+    /// The fraction of packets that the experiment drops, if any.
     pub loss: Option<f64>,
-    /// The length of its pause, in microseconds.
+    /// The length of the experiment's pause, in microseconds.
     pub pause: Option<u64>,
-    /// The other settings that it changes for both values. One may be `nodes`.
+    /// The other settings that the experiment changes in both runs. One of them may be `nodes`.
     pub settings: Vec<OfferedSetting>,
-    /// The measure that it is meant to move.
+    /// The measure that the experiment is meant to affect.
     pub shows: Measure,
     /// Whether the run has too few crashes to test the setting, whatever its results are.
     pub lacks_fault: bool,
@@ -51,7 +52,7 @@ pub struct Offer {
 #[cfg_attr(test, derive(ts_rs::TS))]
 #[non_exhaustive]
 pub struct OfferedCommand {
-    /// Its time from the start of the action, in microseconds.
+    /// The command's time from the start of the experiment, in microseconds.
     pub after: u64,
     /// The command without a time.
     pub text: String,
@@ -62,9 +63,9 @@ pub struct OfferedCommand {
 #[cfg_attr(test, derive(ts_rs::TS))]
 #[non_exhaustive]
 pub struct OfferedSetting {
-    /// The name of a knob, or `nodes`.
+    /// The name of a setting, or `nodes`.
     pub name: String,
-    /// Its new value.
+    /// The setting's new value.
     pub value: String,
 }
 
@@ -84,7 +85,7 @@ pub struct Accepted {
 }
 
 impl Offer {
-    /// Returns whether a suggestion is worth showing, given how the run's results compare in the measure that it `shows`.
+    /// Returns whether this suggestion is worth showing. `comparison` is the result for its `shows` measure without it.
     pub fn is_needed(&self, comparison: &Comparison) -> bool {
         self.lacks_fault || matches!(comparison.verdict, Verdict::Same | Verdict::Unknown)
     }
@@ -93,7 +94,7 @@ impl Offer {
 /// An offer, and how to apply it.
 pub struct Plan {
     pub offer: Offer,
-    /// Whether the run has nothing to measure without it. Otherwise, it replaces the run's commands.
+    /// Whether the run has nothing to measure without the offer. If not, the offer replaces the run's commands.
     pub is_required: bool,
 }
 
@@ -166,7 +167,7 @@ impl Offer {
 }
 
 impl Plan {
-    /// Applies the offer to two runs, whose models these are. `now` is how far the user has played them.
+    /// Applies the offer to both `setups`, whose models are `models`. `now` is how far the user has played them.
     pub fn apply(&self, setups: [&Setup; 2], models: [&Model; 2], now: Option<Instant>) -> Accepted {
         let is_kept = |timed: &&Timed| {
             self.is_required || matches!(&timed.command, Command::Set(name, _) if name != "loss" && !self.sets(name))
@@ -211,7 +212,7 @@ fn plain(action: Action, declared: Option<Schedule>, measures: &[Asked]) -> Sche
     }
 }
 
-/// Returns false if a schedule's packet loss is no more than the network has anyway.
+/// Returns `false` if the schedule uses packet loss, but no more than the network already has.
 fn adds_loss_if_any(schedule: Schedule, model: &Model) -> bool {
     schedules::loss(schedule).is_none_or(|percent| model.settings.share("loss") < f64::from(percent) / 100.0)
 }
@@ -249,7 +250,7 @@ fn changed_settings(wanted: &[(&str, &str)], larger: u32, model: &Model) -> Vec<
     settings.filter(|setting| model.settings.text(&setting.name).is_some_and(|text| text != setting.value)).collect()
 }
 
-/// Returns the measure that a run without the setting's fault is least likely to move.
+/// Returns the measure that is least likely to change unless the run includes the fault that the setting is meant for.
 fn shown_measure(trade_off: &TradeOff, measures: &[Asked], models: [&Model; 2]) -> Measure {
     // A brief partition ends before any node stands in for a replica, so sloppy quorums act like strict ones.
     let is_brief = trade_off.schedule == Some(Schedule::BriefPartition);

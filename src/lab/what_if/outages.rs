@@ -9,10 +9,11 @@ use crate::protocol::NodeId;
 use crate::report::{Reason, Service};
 use crate::time::Duration;
 
-/// How long a service must have been lost to count as such. Votes that were in flight can still restore it.
+/// How long after the last command a lost service counts as permanently lost. Votes in flight can still restore it.
 const LOSS_CONFIRMED: Duration = Duration::from_secs(2);
 
-/// Returns the largest group of running nodes that are linked to its first one, in ascending order.
+/// Groups the running nodes by direct links to each group's first node, and returns the largest group in ascending
+/// order.
 fn largest_group(run: &dyn Trial) -> Vec<NodeId> {
     let mut rest: Vec<_> = run.nodes().filter(|node| run.is_up(*node) && !run.is_frozen(*node)).collect();
     let mut largest = Vec::new();
@@ -36,7 +37,7 @@ pub fn silence_detection(span: Span) -> Meter {
         let is_unaware =
             |observer: &NodeId| victims.iter().any(|victim| !facts::knows_is_gone(run, *observer, *victim));
         let is_watched = |victim: &NodeId| group.iter().any(|observer| run.monitors(*observer, *victim));
-        // A side that is cut off is noticed at its edge, but each paused node must be noticed.
+        // A partition counts as detected if any of its nodes is monitored, but every paused node must be monitored.
         let is_noticeable =
             || victims.iter().any(is_watched) && victims.iter().filter(|node| run.is_frozen(**node)).all(is_watched);
         Next::Done(match run.census() {
@@ -53,7 +54,7 @@ pub fn silence_detection(span: Span) -> Meter {
     })
 }
 
-/// Adds up all outages, each to within 1%.
+/// Returns a meter for the total length of all outages, each measured to within 1%.
 pub fn outage(span: Span, model: &Model) -> Meter {
     let commands = model.times_when(|_| true);
     let (mut total, mut down_since) = (Duration::ZERO, None);
@@ -61,7 +62,7 @@ pub fn outage(span: Span, model: &Model) -> Meter {
     Box::new(move |run, _| {
         let now = run.now();
         let (past, coming) = commands.split_at(commands.partition_point(|at| *at <= now));
-        // Right after a command, looks are more frequent than events.
+        // Right after a command, the meter is called more often than events occur, so cache the result.
         let progress = (run.tally().events, run.tally().up, past.len());
         if judged_at.replace(progress) != Some(progress) {
             judged = facts::service(run, &largest_group(run));

@@ -10,9 +10,9 @@ use crate::time::{Duration, Instant};
 use serde::Serialize;
 
 const MAX_MEASURES: usize = 3;
-/// With fewer reads and writes than this, a series is offered: one read is almost never stale.
+/// With fewer reads and writes than this, a series of requests is offered, because a single read is almost never stale.
 const MIN_REQUESTS: usize = 8;
-/// From this loss on, nodes stay marked dead for so long that false alarms get fewer as detection gets worse.
+/// At or above this loss rate, nodes stay marked dead for so long that false alarms decrease as detection gets worse.
 const HEAVY_LOSS: f64 = 0.5;
 /// Windows and horizons are rounded up to these seconds, so that they read well and seldom change with a setting.
 const ROUND_LENGTHS: [u64; 9] = [10, 30, 60, 120, 180, 300, 600, 1_800, 3_600];
@@ -22,14 +22,14 @@ const ROUND_LENGTHS: [u64; 9] = [10, 30, 60, 120, 180, 300, 600, 1_800, 3_600];
 #[cfg_attr(test, derive(ts_rs::TS))]
 #[non_exhaustive]
 pub struct Question {
-    /// Two or three measures. The first is what the setting is about.
+    /// Two or three measures. The first is the setting's main effect.
     pub measures: Vec<Asked>,
     /// The same measures, with the window and horizon for both sides.
     pub scope: Scope,
     /// The action to add first, if the run lacks the one that the measures need.
     pub offer: Option<Offer>,
-    /// The experiment that the setting exists for, if the run can be measured but is another one. It is worth showing
-    /// if [`Offer::is_needed`] says so.
+    /// An experiment that shows the setting's purpose, if the run is measurable but tests something else. It is worth
+    /// showing if [`Offer::is_needed`] returns `true`.
     pub suggestion: Option<Offer>,
 }
 
@@ -40,15 +40,15 @@ pub struct Question {
 pub struct Asked {
     /// What is measured.
     pub id: Measure,
-    /// Its side of the trade-off.
+    /// The measure's side of the trade-off.
     pub role: Role,
-    /// The unit of its values.
+    /// The unit of the measure's values.
     pub unit: Unit,
     /// The direction that the protocol declares for this change, if any.
     pub expected: Option<Direction>,
-    /// The explanation, should it turn out about the same.
+    /// The explanation to show if the measure turns out about the same.
     pub reason: Option<Reason>,
-    /// Whether nodes are cut off or paused, so that it counts only the largest connected group.
+    /// Whether nodes are cut off or paused, so that only the largest connected group is measured.
     pub is_largest_group: bool,
 }
 
@@ -74,14 +74,14 @@ pub fn question(before: &Model, after: &Model, setting: &str) -> Question {
     Question { measures, scope, offer, suggestion }
 }
 
-/// Returns the protocol's declaration for a change, if it has one.
+/// Returns the trade-off that the protocol declares for `setting`, unless the protocol itself is being changed.
 pub(super) fn declaration(before: &Model, after: &Model, setting: &str) -> Option<&'static TradeOff> {
     choose(after, setting).filter(|_| before.settings.protocol == after.settings.protocol)
 }
 
 pub(super) fn measures(before: &Model, after: &Model, setting: &str) -> Vec<Asked> {
     let declared = declaration(before, after, setting);
-    // A change of protocol keeps to what the previous one was measured by.
+    // Without a declared trade-off, as when the protocol changes, use the old protocol's measures for cluster size.
     let impacts = declared.or_else(|| choose(before, "nodes")).map_or(&[][..], |trade_off| trade_off.impacts);
     let ask = |impact: &Impact| match declared {
         Some(trade_off) if [before, after].iter().all(|model| is_capped(trade_off, model)) => {
@@ -122,7 +122,7 @@ fn asked(id: Measure, role: Role) -> Asked {
     Asked { id, role, unit: id.unit(), expected: None, reason: None, is_largest_group: false }
 }
 
-/// Returns the setting's declaration for the run's latest action, or else its first.
+/// Returns the setting's declared trade-off that matches the run's latest action, or else its first one.
 fn choose(model: &Model, setting: &str) -> Option<&'static TradeOff> {
     let declared = model.trade_offs.iter().filter(|trade_off| trade_off.setting == setting);
     declared.rev().max_by_key(|trade_off| trade_off.action().and_then(|action| last_done(model, action)))
@@ -132,7 +132,7 @@ fn last_done(model: &Model, action: Action) -> Option<Instant> {
     let times = model.times_of(action);
     match action {
         Action::Requests => times.last().copied().filter(|_| times.len() >= MIN_REQUESTS),
-        // A partition or a pause can be measured like a crash, but may only be the setting for another action.
+        // A partition or a pause can be measured like a crash, but may only be preparation for another action.
         Action::Crash => times.last().copied(),
         _ => model.start_of(action),
     }
@@ -143,7 +143,7 @@ pub(super) fn has_done(model: &Model, action: Action) -> bool {
     if action == Action::Crash { model.start_of(action) } else { last_done(model, action) }.is_some()
 }
 
-/// Replaces measures that would mislead in these runs, and adds the nodes that an update may miss.
+/// Replaces measures that would mislead in these runs, and adds `Missed` if an update may not reach every node.
 fn adapt(measures: &mut Vec<Asked>, models: [&Model; 2]) {
     let position = |measures: &[Asked], id| measures.iter().position(|asked| asked.id == id);
     if models.iter().any(|model| keeps_nodes_dead(model))
@@ -220,7 +220,7 @@ fn typical(latency: Latency) -> Duration {
 
 #[cfg(feature = "cli")]
 impl Model {
-    /// Returns when What if would stop waiting for an outcome of this scenario.
+    /// Returns the time at which “What if” would stop waiting for an outcome of this scenario.
     pub(crate) fn deadline(&self) -> crate::time::Instant {
         self.commanded().1 + Duration::from_micros(scope(Vec::new(), [self, self]).horizon)
     }

@@ -10,7 +10,7 @@ use crate::report::{Action, Holding, Measure, Reason, RequestLog, RequestStatus,
 use crate::sim::command::{Command, Rolling};
 use crate::sim::operation::Operation;
 
-/// Returns the meter of a share of the requests, or of their latency.
+/// Returns a meter for the fraction of stale or failed requests, or for their median latency.
 pub fn meter(measure: Measure, model: &Model) -> Meter {
     let end = model.times_of(Action::Requests).last().copied().unwrap_or_default() + CLIENT_TIMEOUT;
     let why_fresh = why_fresh(model);
@@ -22,8 +22,8 @@ pub fn meter(measure: Measure, model: &Model) -> Meter {
     })
 }
 
-/// Returns what to say if no read is stale. Overlapping quorums rule that out only as long as the replicas keep their
-/// disks, the clocks agree, and neither the ring nor the quorums change.
+/// Returns the explanation to show if no read is stale. Overlapping quorums rule out stale reads only as long as the
+/// replicas keep their disks, the clocks agree, and neither the ring nor the quorums change.
 pub fn why_fresh(model: &Model) -> Option<Reason> {
     let clients = model.clients?;
     let voids_guarantee = |command: &Command| match command.decode() {

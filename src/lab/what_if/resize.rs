@@ -1,5 +1,7 @@
-//! Fits the commands that divide a whole cluster to another size. Otherwise, new nodes would form a side of their own.
-//! Nodes from `add-node` are renumbered to follow the founders.
+//! Adapts a scenario's commands to another cluster size.
+//!
+//! Commands that divide the whole cluster are resized, because new nodes would otherwise form a side of their own.
+//! Nodes from `add-node` are renumbered to follow the initial nodes.
 
 use super::faults::node_list;
 use crate::sim::command::{Command, Selection, Timed};
@@ -7,7 +9,7 @@ use crate::sim::growth::{ADD_NODE, is_add_node};
 use crate::sim::operation::{Links, Operation};
 use std::collections::BTreeSet;
 
-/// Returns the commands of a cluster of `from` nodes for one of `to` nodes. All others stay as they were written.
+/// Adapts `commands` from a cluster of `from` nodes to one of `to` nodes. Unaffected commands keep their text.
 pub fn resized(commands: &[String], from: u32, to: u32) -> Vec<String> {
     let parsed: Vec<_> = commands.iter().map(|text| Timed::parse(text).ok()).collect();
     let others = parsed.iter().flatten().filter(|timed| division(&timed.command).is_none());
@@ -35,7 +37,7 @@ pub fn resized(commands: &[String], from: u32, to: u32) -> Vec<String> {
     commands.iter().zip(&parsed).map(|(text, timed)| timed.as_ref().and_then(fitted).unwrap_or(text.clone())).collect()
 }
 
-/// A change in the number of founders, in a run that adds nodes.
+/// Maps node numbers when the number of initial nodes changes in a run that adds nodes.
 struct Renumbering {
     from: u32,
     to: u32,
@@ -47,14 +49,14 @@ impl Renumbering {
         if node > self.from {
             node - self.from + self.to
         } else if (self.to + 1..=self.to + self.added).contains(&node) {
-            // This founder is gone. Its commands must become invalid, and not act on an added node.
+            // This initial node no longer exists. Its commands must become invalid, and not affect an added node.
             node + self.added
         } else {
             node
         }
     }
 
-    /// Returns the command with its new numbers, if any may change.
+    /// Returns the command with its nodes renumbered, or `None` to leave it unchanged.
     fn command(&self, timed: &Timed) -> Option<String> {
         if self.added == 0 {
             return None;
@@ -76,7 +78,7 @@ impl Renumbering {
     }
 }
 
-/// Returns the text before and after the first place at which it has this selection.
+/// Returns the text before and after the first occurrence of `selection`.
 fn split_around<'a>(text: &'a str, selection: &Selection) -> Option<(&'a str, &'a str)> {
     let separators = || text.match_indices([' ', '|', '>']).map(|(index, _)| index);
     separators().map(|index| index + 1).filter(|start| !text[*start..].starts_with(' ')).find_map(|start| {
@@ -86,7 +88,7 @@ fn split_around<'a>(text: &'a str, selection: &Selection) -> Option<(&'a str, &'
     })
 }
 
-/// Returns the verb of a command that divides the cluster, and what stands between its sides.
+/// Returns the verb of a command that divides the cluster, and the separator between its sides.
 fn division(command: &Command) -> Option<(&'static str, &'static str)> {
     let separator = |links: Links<'_>| if links.is_one_way { " > " } else { " | " };
     match command.decode() {
@@ -105,7 +107,7 @@ fn numbers(selection: &Selection, nodes: u32) -> BTreeSet<u32> {
     }
 }
 
-/// The `named` nodes, which other commands act on, stay on their side.
+/// Splits `size` nodes into two halves. The `named` nodes, which other commands refer to, stay on their original side.
 fn halves(sides: [&BTreeSet<u32>; 2], size: u32, named: &BTreeSet<u32>) -> Vec<Vec<u32>> {
     let lower = usize::from(!sides[0].contains(&1));
     let mut half: BTreeSet<_> = sides[lower].intersection(named).copied().filter(|node| *node <= size).collect();

@@ -9,21 +9,22 @@ use crate::report::{Action, Measure, Reason};
 use crate::sim::command::Command;
 use crate::time::{Duration, Instant};
 
-/// The work after which a run is given up, so that it cannot hold up the next question for minutes.
+/// A run is aborted after this many events, so that it cannot delay the next comparison for minutes.
 const MAX_EVENTS: u64 = 4_000_000;
-/// A run is also given up after this many looks in a row at one moment, so that no meter can wait forever.
+/// A run is also aborted after this many consecutive meter calls at the same instant, so that no meter can loop
+/// forever.
 const MAX_IDLE_LOOKS: u32 = 10_000;
-/// The number of seeds between two tests.
+/// The number of seeds to run between two significance tests.
 pub const SEED_BATCH: u32 = 20;
-/// The events that all runs of a change should take, for each node. The costliest events take about 1 µs, and the goal
-/// is 1 s at 20 nodes. A limit on time would give each machine other figures.
+/// The event budget per node for all runs of one comparison. The costliest events take about 1 µs, and the goal is 1 s
+/// at 20 nodes. A wall-clock limit would give different results on different machines.
 const EVENTS_PER_NODE: u64 = 55_000;
-/// The bounds of that budget, for the whole cluster.
+/// The lower and upper bounds of the event budget for the whole cluster.
 const EVENT_BUDGET: (u64, u64) = (1_100_000, 3_000_000);
-/// If even the fewest seeds would take more events than this, each side is run once.
+/// If even the minimum number of seeds would take more events than this, each side is run only once.
 const EVENT_LIMIT: u64 = 14_000_000;
 
-/// Returns how many of the `wanted` seeds to run, if one takes this many `events` on both sides together.
+/// Returns how many of the `wanted` seeds to run, given that one seed takes `events` events on both sides together.
 pub fn seed_count(events: u64, nodes: u32, wanted: u32) -> u32 {
     if events.saturating_mul(MIN_PAIRS as u64) > EVENT_LIMIT {
         return 1;
@@ -37,10 +38,10 @@ struct Pending {
     position: usize,
     meter: Meter,
     from: Instant,
-    /// When it looks at the run next, at the latest.
+    /// The latest time at which to call the meter again.
     due: Instant,
     watches_events: bool,
-    /// Whether it has a result, which it updates only while a spread is measured.
+    /// Whether the meter has a result, which it updates only while an update's spread is still being measured.
     is_provisional: bool,
 }
 
@@ -94,7 +95,7 @@ pub fn sample(model: &Model, scope: &Scope, seed: u32) -> Result<Sample, Problem
     Ok(Sample { seed, events: run.events, messages, results, limits: run.run.tally().limits.iter().collect() })
 }
 
-/// Returns the results of the measures that the scenario has no action for, and meters for the others.
+/// Returns a placeholder result for every measure, and a meter for each measure whose action the scenario contains.
 fn set_up(model: &Model, scope: &Scope) -> Result<(Vec<Measured>, Vec<Pending>), Problem> {
     let length = |name: &str, micros: u64| match Duration::from_micros(micros) {
         length if micros > 0 && length <= Duration::LONGEST => Ok(length),

@@ -1,7 +1,8 @@
-//! The steps of each [`Schedule`], and the commands that they give for one seed.
+//! The steps of each [`Schedule`], and the commands that they generate for one seed.
 //!
-//! A run holds the commands of its own seed as ordinary text, so it can be saved and shared. [`Offered::find`] recognizes
-//! them by drawing them again, and the other seeds of a measurement then get their own keys and victims.
+//! A run holds the commands for its own seed as ordinary text, so it can be saved and shared. [`Offered::find`]
+//! recognizes them by generating them again, so that the other seeds of a measurement can get their own keys and
+//! victims.
 
 use super::faults::{self, Fault};
 use super::model::Model;
@@ -11,13 +12,13 @@ use crate::settings;
 use crate::sim::command::{Command, Selection, Timed};
 use crate::time::Duration;
 
-/// The percentage of packets that a schedule loses.
+/// The percentage of packets that a schedule drops.
 const LOSS: u32 = 30;
 /// The number of keys that a schedule writes and reads.
 const KEYS: u32 = 30;
 /// The time between two requests.
 const REQUEST_GAP: Duration = Duration::from_millis(100);
-/// The most nodes that a schedule hits.
+/// The maximum number of nodes that a schedule's faults affect.
 pub const MAX_VICTIMS: u32 = 16;
 
 #[derive(Clone, Copy, PartialEq)]
@@ -26,13 +27,13 @@ enum Step {
     /// A fault begins on the victims.
     Begin(Fault),
     End(Fault),
-    /// Any running node crashes. The simulator draws it, so this also suits a run with faults of its own.
+    /// A random running node crashes. The simulator picks it, so this also suits a run that has faults of its own.
     CrashAny,
     /// A node that is not a victim crashes.
     CrashOther,
-    /// As many of the first nodes crash as there are victims.
+    /// Nodes 1 to n crash, where n is the number of victims.
     CrashFirst,
-    /// The victims crash, each once the previous crash has been dealt with.
+    /// The victims crash one at a time, leaving time for each crash to be detected.
     CrashEach,
     /// Each key is written through a random node.
     Write,
@@ -46,9 +47,9 @@ enum Step {
 enum Wait {
     Seconds(u64),
     Rounds(u64),
-    /// Until all nodes have noticed a fault, with either value.
+    /// Long enough for all nodes to notice a fault, under both the old and the new value of the setting.
     Noticed,
-    /// Longer than the shorter timeout, and shorter than the longer.
+    /// A time between the failure detection timeouts under the old and the new value of the setting.
     BetweenTimeouts,
 }
 
@@ -80,7 +81,7 @@ fn steps(schedule: Schedule) -> &'static [Step] {
     }
 }
 
-/// Returns the percentage of packets that a schedule loses, if any.
+/// Returns the percentage of packets that a schedule drops, if any.
 pub fn loss(schedule: Schedule) -> Option<u32> {
     steps(schedule).contains(&Step::Begin(Fault::Loss(LOSS))).then_some(LOSS)
 }
@@ -93,7 +94,8 @@ pub struct Timing {
     pub pause: Duration,
 }
 
-/// Returns a node that the run's own commands have not paused or isolated. `random` picks one that is running.
+/// Returns a node to write at, which the run's own commands have not paused or isolated. If they crash any node,
+/// returns `random`, which picks a running one.
 fn writer(model: &Model) -> String {
     let commands = || model.own_commands().iter().map(|timed| &timed.command);
     let is_silenced = |node: &u32| {
@@ -109,7 +111,7 @@ fn writer(model: &Model) -> String {
     node.map_or("random".into(), |node| node.to_string())
 }
 
-/// A schedule with all that its commands depend on, except for their times.
+/// The inputs from which a schedule's commands are generated, except for their times.
 #[derive(Clone, Copy)]
 pub struct Draw {
     pub schedule: Schedule,
@@ -120,7 +122,8 @@ pub struct Draw {
 }
 
 impl Draw {
-    /// Returns the commands with their times from the start. `keeps_commands` says that the run's own precede them.
+    /// Returns the commands with their offsets from the start. `keeps_commands` is set if the run's own commands
+    /// precede them.
     pub fn commands(self, model: &Model, timing: Timing, keeps_commands: bool) -> Vec<(Duration, String)> {
         let (victims, other) = self.nodes_hit(model);
         let first_key = 1_000 + self.hash(0) % 8_900;
@@ -154,8 +157,8 @@ impl Draw {
         commands
     }
 
-    /// Returns the victims, and one more node. Each node has a rank of its own, so clusters of two sizes share victims
-    /// as far as they can.
+    /// Returns the victims, and one further node. Nodes are ranked by a hash of their number, so that clusters of
+    /// different sizes have the same victims as far as possible.
     fn nodes_hit(self, model: &Model) -> (Vec<u32>, u32) {
         let absent = model.settings.nodes - settings::present(&model.settings);
         let mut ranked = Vec::from_iter(1..=self.nodes.saturating_sub(absent).max(1));
@@ -172,16 +175,16 @@ impl Draw {
     }
 }
 
-/// The commands of a run that were drawn from a schedule.
+/// The commands of a run that were generated from a schedule.
 #[derive(Clone, Copy)]
 pub struct Offered {
     draw: Draw,
-    /// The position of the first. All later commands belong to it.
+    /// The index of the first generated command. All later commands are generated too.
     pub first: usize,
 }
 
 impl Offered {
-    /// Returns the schedule with which a run's commands end, if they are exactly those of its seed.
+    /// Returns the schedule with which a run's commands end, if they match exactly what its seed generates.
     pub fn find(model: &Model) -> Option<Self> {
         let declared = model.trade_offs.iter().filter_map(|trade_off| trade_off.schedule);
         let plain = (!model.times_of(Action::Requests).is_empty()).then_some(Schedule::Requests);
@@ -202,7 +205,8 @@ impl Offered {
         })
     }
 
-    /// Returns all commands of the run, with these drawn for another seed or size, unless too few nodes are left.
+    /// Returns the run's commands with the schedule regenerated for another seed or size, or `None` if too few nodes
+    /// remain.
     pub fn redrawn(self, model: &Model, seed: u32, nodes: u32) -> Option<Vec<Timed>> {
         let (own, offered) = model.commands.split_at(self.first);
         let drawn = Draw { seed, nodes, ..self.draw }.commands(model, Timing::default(), false);
