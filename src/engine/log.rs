@@ -51,6 +51,7 @@ fn accuse(crashed: &str, node: NodeId, subject: NodeId, belief: Belief, source: 
 }
 
 /// Formats the log line at `index` as English text.
+#[doc(alias = "format")]
 pub fn tell<P: Protocol>(run: &Simulation<P, Recorder>, index: u64, line: &Line) -> LogLine {
     let protocol = run.protocol();
     let places = protocol.ring().map_or("places", |ring| ring.label);

@@ -14,6 +14,7 @@ const LISTED: usize = 24;
 /// The inspector's view of a node: its inbox, timers and membership view.
 #[derive(Clone, Debug, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
+#[doc(alias = "node inspection")]
 pub struct MindView {
     /// Whether the node's process is paused.
     pub frozen: bool,
@@ -29,6 +30,7 @@ pub struct MindView {
 /// left]`.
 #[derive(Clone, Debug, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
+#[doc(alias = "membership view")]
 pub struct BeliefsView {
     /// How many other nodes have each status in this node's view.
     pub of_others: [u32; 5],
@@ -123,6 +125,7 @@ pub fn timers(mut timers: Vec<(Instant, Alarm<'_>)>) -> Vec<(String, f64, bool)>
 }
 
 /// Summarizes the view that `node` has of the other nodes, and their view of it.
+#[doc(alias = "membership view")]
 pub fn beliefs(
     node: NodeId,
     others: &Others<'_>,

@@ -61,6 +61,7 @@ pub struct NodeDetails {
 #[derive(Clone, Debug, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 #[non_exhaustive]
+#[doc(alias = "node inspection")]
 pub struct MindDetails {
     /// The id of each of the view's `timers`.
     #[cfg_attr(test, ts(type = "import('./ids.js').TimerId[]"))]
