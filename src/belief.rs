@@ -1,68 +1,70 @@
-//! What nodes believe of each other's lives, in words that all protocols share, and how many believe what.
+//! Membership states that all protocols share, and counts of how many nodes hold each state for a member.
 
 use crate::names::NodeId;
 use crate::time::{Duration, Instant};
 use serde::Serialize;
 
-/// What one node believes of another.
+/// A member's status, as seen by one observing node.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 #[serde(rename_all = "lowercase")]
 #[repr(u8)]
 pub enum Belief {
-    /// Has not heard of it, or has forgotten it.
+    /// The observer has never heard of the member, or has forgotten it.
     #[default]
     Unknown = 0,
-    /// Takes it for running.
+    /// The observer considers the member alive.
     Alive = 1,
-    /// Waits for a sign of life.
+    /// The observer suspects that the member has failed.
     Suspect = 2,
-    /// Takes it for crashed.
+    /// The observer has declared the member dead.
     Dead = 3,
-    /// Knows that it has gone of its own will.
+    /// The observer knows that the member left gracefully.
     Left = 4,
 }
 
-/// How many observers believe what of one subject.
+/// Status counts for one member: how many observers hold each [`Belief`] about it.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Opinion([u32; 5]);
 
-/// How many observers believe what of each subject, itself included. Kept as beliefs change: nobody asks n² pairs. A process
-/// that has stopped believes nothing (`Unknown`), so all others are beliefs of running nodes.
+/// Status counts for every member, including each member's belief about itself.
+///
+/// The counts are updated incrementally, which avoids querying n² pairs. A stopped node counts as `Unknown`, so the
+/// other counts cover only running nodes.
 #[derive(Clone, Debug, Default)]
 pub struct Census {
-    /// By subject.
+    /// Indexed by the observed node.
     opinions: Vec<Opinion>,
 }
 
-/// A suspicion that runs out.
+/// A running suspicion timeout.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Countdown {
-    /// Who is suspected.
+    /// The suspected node.
     pub subject: NodeId,
-    /// When it is given up, unless it refutes; by the observer's steady clock.
+    /// When the suspect will be declared dead unless it refutes, on the observer's monotonic clock.
     pub ends: Instant,
-    /// The longest that such a suspicion lasts: as long as nobody confirms it.
+    /// The maximum timeout, which applies if no other node confirms the suspicion.
     pub longest: Duration,
 }
 
 impl Belief {
-    /// The beliefs of a node that has not noticed a crash yet.
+    /// The states in which an observer still treats a node as a live member.
     pub(crate) const MEMBER: [Self; 2] = [Self::Alive, Self::Suspect];
 }
 
 impl Opinion {
-    /// How many believe this.
+    /// Returns the number of observers that hold `belief`.
     pub fn of(&self, belief: Belief) -> u32 {
         self.0[belief as usize]
     }
 
-    /// Nobody of `observers` believes anything.
+    /// Creates counts in which all `observers` are `Unknown`.
     pub fn unknown(observers: u32) -> Self {
         Self([observers, 0, 0, 0, 0])
     }
 
-    /// Lets `observers` of those that believe `held` believe `belief` instead. There must be so many.
+    /// Moves `observers` from the count of `held` to that of `belief`. The count of `held` must be at least that large.
     #[inline]
     pub fn shift(&mut self, observers: u32, held: Belief, belief: Belief) {
         if held != belief {
@@ -72,14 +74,14 @@ impl Opinion {
         }
     }
 
-    /// Lets those whom `others` counts believe what they believe there, not nothing, as which they were counted here.
+    /// Merges in the counts of `others`, whose observers have so far been counted here as `Unknown`.
     pub fn tell(&mut self, others: &Self) {
         for belief in [Belief::Alive, Belief::Suspect, Belief::Dead, Belief::Left] {
             self.shift(others.of(belief), Belief::Unknown, belief);
         }
     }
 
-    /// The same without one observer, who believes `belief`.
+    /// Returns the counts without one observer that holds `belief`.
     pub fn without(mut self, belief: Belief) -> Self {
         self.0[belief as usize] -= 1;
         self
@@ -87,12 +89,13 @@ impl Opinion {
 }
 
 impl Census {
-    /// A census of what was counted elsewhere, by subject.
+    /// Creates a census from existing counts, in node order.
     pub fn of(opinions: Vec<Opinion>) -> Self {
         Self { opinions }
     }
 
-    /// Makes room for `nodes`, of which the first `present` all believe `belief` of each other, and the rest nothing of anybody.
+    /// Initializes the counts for a cluster of `nodes`. The first `present` nodes hold `belief` about each other, and
+    /// all other pairs are `Unknown`.
     pub fn found(&mut self, nodes: usize, present: usize, belief: Belief) {
         self.opinions = vec![Opinion::unknown(nodes as u32); nodes];
         for opinion in &mut self.opinions[..present] {
@@ -100,19 +103,19 @@ impl Census {
         }
     }
 
-    /// Adds a node that knows nobody, and that nobody knows.
+    /// Adds a node that knows no member, and that no member knows.
     pub fn add_node(&mut self) {
         self.opinions.iter_mut().for_each(|opinion| opinion.0[Belief::Unknown as usize] += 1);
         self.opinions.push(Opinion::unknown(self.opinions.len() as u32 + 1));
     }
 
-    /// An observer that believed `held` of the subject now believes `belief`.
+    /// Records that one observer changed its belief about `subject` from `held` to `belief`.
     #[inline]
     pub fn change(&mut self, subject: NodeId, held: Belief, belief: Belief) {
         self.opinions[subject.index()].shift(1, held, belief);
     }
 
-    /// What is believed of each subject, in order of their numbers.
+    /// Returns the status counts of each node, in node order.
     pub fn opinions(&self) -> &[Opinion] {
         &self.opinions
     }

@@ -1,8 +1,8 @@
-//! The only module that knows about wasm: the engine's face for JavaScript.
+//! The WebAssembly bindings, which expose the engine to JavaScript.
 //!
-//! Small things (settings, one node, the catalog) cross as objects through serde; columns cross as typed arrays, copied once, so
-//! that a worker can transfer them. Times are microseconds as numbers. Whatever is refused is thrown as a
-//! [`Problem`] or, for a set-up, as a list of them.
+//! Small values, such as settings, one node or the catalog, are converted to objects by serde. Per-node and per-message
+//! data is copied once into typed arrays, which a worker can transfer. Times are numbers of microseconds. An error is
+//! thrown as a [`Problem`], or as a list of them for an invalid setup.
 
 #[cfg(feature = "advise")]
 mod advise;
@@ -51,13 +51,13 @@ fn registry() -> &'static Registry {
     REGISTRY.get_or_init(Registry::builtin)
 }
 
-/// A run, as the page holds it.
+/// The JavaScript handle of a simulation run.
 #[wasm_bindgen]
 pub struct Workshop {
     engine: Box<dyn Engine>,
 }
 
-/// Everything static: limits, topologies, protocols with their knobs, commands.
+/// Returns the static metadata: limits, topologies, commands, and the protocols with their settings.
 #[wasm_bindgen]
 pub fn catalog() -> JsValue {
     let mut catalog = catalog::of_registry(registry());
@@ -75,8 +75,7 @@ pub fn catalog() -> JsValue {
     catalog
 }
 
-/// A seed that nobody chose, from the browser's own source of chance. The only place where a run is not a function of
-/// its settings.
+/// Returns a random seed from the browser's entropy source.
 #[wasm_bindgen]
 pub fn fresh_seed() -> Result<u32, JsValue> {
     getrandom::u32().map_err(|error| {
@@ -84,7 +83,7 @@ pub fn fresh_seed() -> Result<u32, JsValue> {
     })
 }
 
-/// Reads the text form of a scenario into a set-up.
+/// Parses a scenario's text into a setup.
 #[wasm_bindgen]
 pub fn parse_scenario(text: &str) -> Result<JsValue, JsValue> {
     scenario::read(text).map(|setup| to_js(&setup)).map_err(|problem| refusal(&problem))
@@ -109,7 +108,7 @@ pub fn check_scenario(text: &str) -> Result<Option<String>, JsValue> {
     Ok(scenario::program_warning(text, &setup))
 }
 
-/// The text form of a set-up.
+/// Formats a setup as a scenario's text.
 #[wasm_bindgen]
 pub fn scenario_text(setup: JsValue) -> Result<String, JsValue> {
     Ok(scenario::write(&from_js(setup)?))
@@ -133,15 +132,16 @@ pub fn discards_at_partitions(setup: JsValue) -> Result<bool, JsValue> {
     Ok(legacy::discards_at_partitions(&from_js(setup)?))
 }
 
-/// The spread that theory predicts for a set-up: columns `at` (rounds), `mean`, `low`, `high`, and a `sentence` that says what
-/// the curve is, or, where the columns are empty, why there is none. Throws a list of problems.
+/// Returns the theoretical spread for a setup: the arrays `at` (in rounds), `mean`, `low` and `high`, and a `sentence`
+/// that describes the curve. If no theory applies, the arrays are empty and `sentence` says why. Throws a list of
+/// problems.
 #[wasm_bindgen]
 pub fn forecast(setup: JsValue) -> Result<JsValue, JsValue> {
     let curve = crate::forecast::forecast(&from_js(setup)?).map_err(|problems| to_js(&problems))?;
     Ok(to_js(&curve))
 }
 
-/// Everything that is wrong with a set-up, as a list of problems; empty if nothing is.
+/// Validates a setup. Returns a list of problems, which is empty if the setup is valid.
 #[wasm_bindgen]
 pub fn check(setup: JsValue) -> Result<JsValue, JsValue> {
     Ok(to_js(&problems(&from_js(setup)?)))
@@ -149,7 +149,7 @@ pub fn check(setup: JsValue) -> Result<JsValue, JsValue> {
 
 #[wasm_bindgen]
 impl Workshop {
-    /// Begins a run that stands at time zero; throws a list of problems.
+    /// Creates a run at time zero. Throws a list of problems.
     #[wasm_bindgen(constructor)]
     pub fn new(setup: JsValue) -> Result<Workshop, JsValue> {
         let setup = from_js(setup)?;
@@ -161,38 +161,40 @@ impl Workshop {
         Ok(Self { engine })
     }
 
-    /// Runs until a time, or until about `most` events have happened; returns how many did.
+    /// Advances to `until_us`, stopping early after about `most` events. Returns the number of events processed.
     pub fn advance(&mut self, until_us: f64, most: f64) -> f64 {
         reserve_memory();
         self.engine.advance(instant(until_us), most as u64) as f64
     }
 
-    /// Lets happen what comes next and can be seen; false if nothing will.
+    /// Runs until a message is sent, is delivered or proves undeliverable, or a command runs.
+    ///
+    /// Returns `false` if none of these happens within 10 gossip intervals or 100,000 events.
     pub fn step(&mut self) -> bool {
         self.engine.step()
     }
 
-    /// Where the run stands.
+    /// Returns the current simulated time, in microseconds.
     pub fn now(&self) -> f64 {
         self.engine.now().micros() as f64
     }
 
-    /// Gives a command now; throws a problem.
+    /// Executes a command, such as `kill 3`, at the current time. Throws a problem.
     pub fn command(&mut self, text: &str) -> Result<(), JsValue> {
         self.engine.command(text).map_err(|problem| refusal(&problem))
     }
 
-    /// Takes in more of a scenario that is still being written; throws a problem.
+    /// Appends commands and events to a recording that is still in progress. Throws a problem.
     pub fn append(&mut self, more: JsValue) -> Result<(), JsValue> {
         self.engine.append(&from_js(more)?).map_err(|problem| refusal(&problem))
     }
 
-    /// Goes to any moment, past or future.
+    /// Moves the run to the given time, backward or forward.
     pub fn seek(&mut self, at_us: f64) {
         self.engine.seek(instant(at_us));
     }
 
-    /// Goes to a checkpoint from which `advance` reaches this time.
+    /// Moves to a checkpoint at or before `at_us`, from which `advance` can finish the seek.
     pub fn rewind(&mut self, at_us: f64) {
         self.engine.rewind(instant(at_us));
     }
@@ -202,27 +204,28 @@ impl Workshop {
         self.engine.restore(&from_js(setup)?, instant(at_us), instant(seen_us)).map_err(|problem| refusal(&problem))
     }
 
-    /// How far this future has been seen.
+    /// Returns the latest time that the current branch has reached, in microseconds.
     pub fn seen(&self) -> f64 {
         self.engine.seen().micros() as f64
     }
 
-    /// Futures that were left by acting in their past.
+    /// Returns the other branches of the run. A command given in the past starts a new branch.
     pub fn branches(&self) -> JsValue {
         to_js(&self.engine.branches())
     }
 
-    /// Changes to the future at this place in `branches()`.
+    /// Switches to the branch with this index in `branches()`.
     pub fn enter(&mut self, branch: usize) -> Result<(), JsValue> {
         self.engine.enter(branch).map_err(|problem| refusal(&problem))
     }
 
-    /// Makes the columns talk about one update, counted from 1, or about the latest (0).
+    /// Selects the update that `frame` reports on: its number, counted from 1, or 0 for the latest.
     pub fn watch(&mut self, update: usize) -> Result<(), JsValue> {
         self.engine.watch(update).map_err(|problem| refusal(&problem))
     }
 
-    /// The counters and the columns; messages that ended before `since_us` are left out.
+    /// Returns the run's counters, and typed arrays that describe nodes and messages. Omits messages that ended before
+    /// `since_us`.
     pub fn frame(&self, since_us: f64) -> JsValue {
         let frame = self.engine.frame(instant(since_us));
         let object: Object = to_js(&self.engine.status()).unchecked_into();
@@ -269,18 +272,18 @@ impl Workshop {
         extend(extend(object.into(), &updates), &estimates)
     }
 
-    /// One message and what came of it; null if it is not known here.
+    /// Returns a message's details and outcome, or null if it is not in the recorded history.
     pub fn message(&self, from: u32, to: u32, kind: u8, sent_us: f64) -> JsValue {
         to_js(&self.engine.message(&Name { from, to, kind, sent: instant(sent_us) }))
     }
 
-    /// The zone of each node, from 1.
+    /// Returns each node's zone. Zones are numbered from 1.
     pub fn zones(&self) -> Uint16Array {
         let zones: Vec<u16> = self.engine.zones().into_iter().map(|zone| zone as u16).collect();
         Uint16Array::from(&zones[..])
     }
 
-    /// The run's protocol as in the catalog, but with the names that this very run has for its messages, commands and groups.
+    /// Returns the catalog entry of the run's protocol, with this run's message kinds, commands and node groups.
     pub fn protocol(&self) -> JsValue {
         let Some(entry) = catalog::of_run_in(registry(), &*self.engine) else { return JsValue::NULL };
         let protocol = to_js(&entry);
@@ -290,8 +293,8 @@ impl Workshop {
         extend(protocol, &registry().find(entry.name).ok().map(catalog::ProtocolDetails::from))
     }
 
-    /// The closed roads: each node's side of a partition, and groups from which nothing reaches other groups.
-    /// `udp_blocks` lists those from which only datagrams do not.
+    /// Returns the network faults: each node's side of a partition, and the groups that cannot reach other groups.
+    /// `udp_blocks` lists the groups for which only UDP is blocked.
     pub fn cuts(&self) -> JsValue {
         let (cuts, reports) = (to_js(&self.engine.cuts()), self.engine.reports());
         let blocks = reports.as_ref().map_or(&[][..], |reports| reports.udp_blocks());
@@ -299,37 +302,37 @@ impl Workshop {
         cuts
     }
 
-    /// One node.
+    /// Returns one node's state for the inspector.
     pub fn inspect(&self, node: u32) -> Result<JsValue, JsValue> {
         let view = self.engine.inspect(NodeId::new(node)).map_err(|problem| refusal(&problem))?;
         Ok(extend(to_js(&view), &self.engine.reports().map(|reports| reports.node_details(&view))))
     }
 
-    /// What one node has in mind.
+    /// Returns a node's pending timers, inbox length and membership view.
     pub fn mind(&self, node: u32) -> Result<JsValue, JsValue> {
         let view = self.engine.mind(NodeId::new(node)).map_err(|problem| refusal(&problem))?;
         Ok(extend(to_js(&view), &MindDetails::from(&view)))
     }
 
-    /// What each of `observers` believes of each of `subjects`, observer by observer: 0 nothing, 1 alive, 2 suspect, 3 dead, 4
-    /// left.
+    /// Returns a matrix of membership states, with a row per observer and a column per subject: 0 unknown, 1 alive, 2
+    /// suspect, 3 dead, 4 left.
     pub fn beliefs(&self, observers: &[u32], subjects: &[u32]) -> Uint8Array {
         Uint8Array::from(&self.engine.beliefs(observers, subjects)[..])
     }
 
-    /// How crashes were found out, and who was wrongly suspected.
+    /// Returns failure detection results: how each crash was detected, and which nodes were falsely suspected.
     pub fn detection(&self) -> JsValue {
         to_js(&self.engine.detection())
     }
 
-    /// All nodes, if there are at most 120; else none.
+    /// Returns `inspect` of every node, or an empty array if there are more than 120.
     pub fn tables(&self) -> JsValue {
         let nodes = self.engine.status().nodes;
         let listed = if nodes <= 120 { nodes } else { 0 };
         (1..=listed).filter_map(|node| self.inspect(node).ok()).collect::<Array>().into()
     }
 
-    /// The samples so far, as an object of columns.
+    /// Returns the time series sampled so far, as an object with one array per metric.
     pub fn series(&self) -> JsValue {
         let object = Object::new();
         for (name, column) in self.engine.series() {
@@ -339,14 +342,14 @@ impl Workshop {
         object.into()
     }
 
-    /// The log from line `from` on, at most `most` lines.
+    /// Returns up to `most` log lines, starting at line `from`.
     pub fn log(&self, from: f64, most: usize) -> JsValue {
         let reports = self.engine.reports();
         let line = |line| extend(to_js(line), &reports.as_ref().and_then(|reports| reports.log_details(line)));
         self.engine.log(from as u64, most).iter().map(line).collect::<Array>().into()
     }
 
-    /// Sixteen hexadecimal digits that two runs share only if they are the same.
+    /// Returns the hash of the run's state as 16 hexadecimal digits. Identical runs have the same digest.
     pub fn digest(&self) -> String {
         format!("{:016x}", self.engine.digest())
     }
@@ -357,13 +360,13 @@ impl Workshop {
         Some(corrections.join("\n")).filter(|text| !text.is_empty())
     }
 
-    /// The run as it can be shared: what it started from, and all commands.
+    /// Returns a setup that reproduces the run: its initial settings and all commands.
     pub fn setup(&self) -> JsValue {
         to_js(&self.engine.setup())
     }
 }
 
-/// Everything that is wrong with a set-up, for a page.
+/// Validates a setup, including the page's stricter limit on the number of nodes.
 fn problems(setup: &Setup) -> Vec<Problem> {
     match too_many_nodes(setup) {
         Some(problem) => vec![problem],
@@ -385,7 +388,7 @@ fn reserve_memory() {
 }
 
 fn instant(micros: f64) -> Instant {
-    // A cast saturates: negative and NaN are the start, infinity the end of time.
+    // The cast saturates: negative values and NaN become time zero, and infinity becomes `Instant::NEVER`.
     Instant::from_micros(micros as u64)
 }
 

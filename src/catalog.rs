@@ -1,4 +1,4 @@
-//! Everything static that a page or a manual may want to know: limits, protocols, knobs, commands.
+//! Static metadata for menus, help and generated docs: limits, protocols, settings and commands.
 
 use crate::engine::{Description, Engine};
 use crate::kit::shop::ITEMS;
@@ -12,100 +12,100 @@ use crate::sim::command;
 use crate::topology::SHAPES;
 use serde::Serialize;
 
-/// What there is.
+/// The metadata of all protocols, topologies, commands and metrics.
 #[derive(Clone, Debug, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub struct Catalog {
-    /// The least and the most of what is no knob.
+    /// The allowed ranges of the cluster size and the seed.
     pub limits: Limits,
-    /// Shapes of neighbour lists.
+    /// The available topologies.
     pub topologies: Vec<Named>,
-    /// Protocols, each with all its knobs.
+    /// The protocols, each with all of its settings.
     pub protocols: Vec<ProtocolEntry<'static>>,
-    /// What may be done to a run.
+    /// The commands that a run accepts.
     pub commands: Vec<Named>,
-    /// What is measured of a run without a screen.
+    /// The metrics that headless runs report.
     pub metrics: Vec<MetricEntry>,
 }
 
-/// The least and the most of what is no knob.
+/// The allowed ranges of the cluster size and the seed, each as minimum and maximum.
 #[derive(Clone, Copy, Debug, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub struct Limits {
-    /// Of nodes.
+    /// The range of the cluster size.
     pub nodes: [u32; 2],
-    /// Of nodes, on the page.
+    /// The range of the cluster size in the browser.
     pub nodes_on_page: [u32; 2],
-    /// Of seeds.
+    /// The range of the seed.
     pub seed: [u32; 2],
 }
 
-/// Something with a name and a help text.
+/// A topology or a command, with its help text.
 #[derive(Clone, Debug, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub struct Named {
-    /// What is written.
+    /// The name in scenarios.
     pub name: &'static str,
-    /// What is read: a label or a usage.
+    /// A topology's display name, or a command's syntax.
     pub label: &'static str,
-    /// What it means.
+    /// The help text.
     pub help: &'static str,
 }
 
-/// Something that is measured.
+/// The description of a metric.
 #[derive(Clone, Copy, Debug, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub struct MetricEntry {
-    /// Its name in JSON and in tables.
+    /// The metric's name in JSON and in tables.
     pub name: &'static str,
-    /// In a few words, for a menu or an axis.
+    /// A short label for a menu or an axis.
     pub label: &'static str,
-    /// What it says.
+    /// The help text.
     pub help: &'static str,
-    /// What it is counted in.
+    /// The unit of the metric's values.
     pub unit: &'static str,
 }
 
-/// One protocol.
+/// The description of a protocol.
 #[derive(Clone, Debug, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub struct ProtocolEntry<'a> {
-    /// Its name in scenarios.
+    /// The name in scenarios.
     pub name: &'static str,
-    /// Its name on the page.
+    /// The display name.
     pub label: &'static str,
-    /// What it is.
+    /// A short description of the protocol.
     pub help: &'static str,
-    /// All its knobs.
+    /// All of the protocol's settings, including the shared ones.
     pub knobs: Vec<KnobEntry>,
-    /// What it calls a node that it takes for crashed.
+    /// The protocol's term for a crashed node, such as “dead” or “failed”.
     pub crashed: &'static str,
-    /// Whether who takes a node for crashed tells the others.
+    /// Whether a node that detects a crash notifies the others.
     pub tells_crashes: bool,
-    /// Its messages, commands and groups of nodes.
+    /// The protocol's message kinds, commands and node groups.
     #[serde(flatten)]
     pub names: Description<'a>,
 }
 
-/// What JavaScript's catalog adds to a [`ProtocolEntry`], where a new field would break Rust callers.
+/// Extra fields of a [`ProtocolEntry`] in JavaScript's catalog. Adding them to that struct would break Rust callers.
 #[derive(Clone, Debug, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 #[non_exhaustive]
 pub struct ProtocolDetails {
     /// A cluster size that is large enough to show the protocol's mechanism.
     pub default_nodes: u32,
-    /// The names of its own commands.
+    /// The names of the protocol-specific commands.
     pub commands: Vec<&'static str>,
     /// The settings that “What if…” offers: names of knobs, `nodes` and `topology`.
     pub main_settings: &'static [&'static str],
-    /// Its group in the menu.
+    /// The protocol's group in the menu.
     pub category: Category,
-    /// What it does with a topology other than the mesh.
+    /// How the protocol treats a topology other than the full mesh.
     #[cfg_attr(test, ts(inline))]
     pub topology: TopologyUse,
-    /// Whether it accepts `add-node`.
+    /// Whether the protocol supports `add-node`.
     pub can_add_nodes: bool,
-    /// The values that its commands accept for `ITEM`; empty if none takes one.
+    /// The values that the protocol's commands accept for `ITEM`. Empty if no command takes one.
     pub items: &'static [&'static str],
 }
 
@@ -119,32 +119,32 @@ impl From<&Entry> for ProtocolDetails {
     }
 }
 
-/// One knob.
+/// The description of a setting.
 #[derive(Clone, Debug, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub struct KnobEntry {
-    /// Its name in scenarios.
+    /// The name in scenarios.
     pub name: &'static str,
-    /// Its name on the page.
+    /// The display name.
     pub label: &'static str,
-    /// What it does.
+    /// The help text.
     pub help: &'static str,
-    /// Where its default comes from.
+    /// The source of the default value, such as a paper or a product.
     pub source: &'static str,
-    /// Its default, as it is written.
+    /// The default value, as written in a scenario.
     pub default: &'static str,
     /// `choice`, `int`, `number`, `share`, `duration`, `latency` or `switch`.
     #[cfg_attr(test, ts(type = "'choice' | 'int' | 'number' | 'share' | 'duration' | 'latency' | 'switch'"))]
     pub kind: &'static str,
-    /// The words of a choice.
+    /// The allowed values, if `kind` is `choice`.
     pub choices: &'static [&'static str],
-    /// Least and most: whole numbers, shares, or microseconds.
+    /// The minimum and maximum of a numeric setting. Durations are in microseconds.
     pub range: Option<[f64; 2]>,
-    /// The allowed values in words.
+    /// An English description of the allowed values.
     pub allowed: String,
-    /// Whether it may be turned while a run goes on.
+    /// Whether the setting can be changed during a run.
     pub live: bool,
-    /// The heading under which it is shown.
+    /// The heading under which the page shows the setting.
     pub group: &'static str,
 }
 
@@ -172,7 +172,7 @@ pub fn of_registry(registry: &Registry) -> Catalog {
     }
 }
 
-/// The protocol of a run, with the names that it has there.
+/// Returns the catalog entry of a run's protocol, with that run's message kinds, commands and node groups.
 pub fn of_run(run: &dyn Engine) -> Option<ProtocolEntry<'_>> {
     of_run_in(&Registry::builtin(), run)
 }

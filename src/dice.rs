@@ -1,36 +1,38 @@
-//! All randomness: seeded streams, one per node and purpose, and the float functions they need.
+//! Seeded random number generators, one per node and purpose, and portable floating-point functions.
 //!
-//! A stream is SplitMix64 (Steele, Lea, Flood 2014): eight bytes of state, so that a million nodes can each own
-//! one; the generators that `rand` ships take 32 bytes or are not portable. Where a stream *starts* is a hash
-//! of the run's seed, the purpose and the owner. Deriving starts by addition or xor gives neighbouring nodes
-//! shifted copies of one sequence, which is deterministic, looks harmless and is wrong by a factor of eight in
-//! the residue of rumor mongering; only the comparison with a paper shows it.
+//! The generator is SplitMix64 (Steele, Lea, Flood 2014). Its state is 8 bytes, so a million nodes can each have their
+//! own. Those in `rand` take 32 bytes or are not portable.
 //!
-//! [`Dice`] is a `rand` generator, so shuffles and the like come from there. Integers are drawn as `u32` or
-//! `u64`, never `usize`: pointer width must not change a run. `ln`, `exp` and `pow` come from `libm`, because the
-//! standard library's differ between native and wasm in the last bit, and one bit can reorder two events.
+//! A generator's initial state is a hash of the run's seed, the purpose and the owner. Deriving it by addition or XOR
+//! would give neighboring nodes shifted copies of one sequence. That looks harmless, but makes the residue of rumor
+//! mongering differ from published results by a factor of eight.
+//!
+//! [`Dice`] implements `rand`'s generator trait, so shuffling and sampling come from `rand`. Draw integers as `u32` or
+//! `u64`, never `usize`, so that pointer width cannot change a run. `ln`, `exp` and `pow` come from `libm`: the
+//! standard library's differ in the last bit between native and wasm builds, which can reorder two events.
 
 use core::convert::Infallible;
 use rand::rand_core::TryRng;
 
-/// What a stream is for. Each purpose has its own, so that turning on loss does not change whom a node chooses.
+/// The use of a random stream. Each has its own stream, so that, for example, enabling loss does not change which peers
+/// a node picks.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Purpose {
-    /// A node's own choices: peers, coins.
+    /// A protocol's own decisions, such as peer selection and coin flips.
     Protocol = 1,
-    /// Phases and gaps of a node's timers.
+    /// The phases and intervals of a node's gossip rounds.
     Clock = 2,
-    /// Delay and loss of the messages a node sends.
+    /// The latency and loss of the messages that a node sends.
     Network = 3,
-    /// Who is whose neighbour.
+    /// The links of a random topology.
     Topology = 4,
-    /// Which nodes a command without a name hits.
+    /// The nodes that a command such as `kill random` selects.
     Command = 5,
-    /// The order of a sweep.
+    /// Shuffles, such as the order in which nodes act under `clock=sweep`.
     Order = 6,
 }
 
-/// One seeded stream.
+/// A seeded random number generator (SplitMix64).
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Dice {
     state: u64,
@@ -39,7 +41,7 @@ pub struct Dice {
 /// SplitMix64's increment: 2^64 divided by the golden ratio.
 pub const GAMMA: u64 = 0x9e37_79b9_7f4a_7c15;
 
-/// SplitMix64's finaliser: a bijection in which every input bit reaches every output bit.
+/// Applies SplitMix64's finalizer, a bijection in which every input bit affects every output bit.
 #[inline]
 pub const fn mix(mut z: u64) -> u64 {
     z = (z ^ (z >> 30)).wrapping_mul(0xbf58_476d_1ce4_e5b9);
@@ -47,65 +49,68 @@ pub const fn mix(mut z: u64) -> u64 {
     z ^ (z >> 31)
 }
 
-/// The key from which all streams of one purpose are derived.
+/// Returns the key from which all of a run's generators for `purpose` are derived.
 #[inline]
 pub const fn key(seed: u64, purpose: Purpose) -> u64 {
     mix(mix(seed.wrapping_add(GAMMA)) ^ (purpose as u64).wrapping_mul(GAMMA))
 }
 
 impl Dice {
-    /// The stream of `owner` (a node, a link, a count) under a [`key`].
+    /// Creates the generator of `owner`, such as a node, a link or a counter, from a [`key`].
     #[inline]
     pub const fn from_key(key: u64, owner: u64) -> Self {
         Self { state: mix(key ^ mix(owner.wrapping_add(GAMMA))) }
     }
 
-    /// A short stream, of at most eight draws, for the `position`-th of many equal things (from 0 to 2^61): the place
-    /// where one long stream under `key` is entered. Half the cost of [`from_key`](Self::from_key).
+    /// Creates a generator for at most eight draws, by skipping `8 * position` draws into the stream of `key`.
+    ///
+    /// `position` must be below 2^61. This costs half as much as [`from_key`](Self::from_key).
     #[inline]
     pub const fn at(key: u64, position: u64) -> Self {
         Self { state: key.wrapping_add(position.wrapping_mul(GAMMA.wrapping_mul(8))) }
     }
 
-    /// The stream of `owner` for one purpose of a run.
+    /// Creates the generator of `owner` for one purpose in the run with this seed.
     pub const fn new(seed: u64, purpose: Purpose, owner: u64) -> Self {
         Self::from_key(key(seed, purpose), owner)
     }
 
-    /// Sixty-four fresh bits.
+    /// Returns 64 random bits.
     #[inline]
     pub const fn bits(&mut self) -> u64 {
         self.state = self.state.wrapping_add(GAMMA);
         mix(self.state)
     }
 
-    /// A whole number from 0 to `bound - 1`, by multiply and shift: biased by less than `bound` / 2^32, which no
-    /// experiment here can see, and one draw whatever the bound. `bound` must not be 0.
+    /// Returns a random integer in `0..bound`. `bound` must not be 0.
+    ///
+    /// It uses multiply-and-shift, which always takes one draw. The bias is below `bound` / 2^32, too small to affect
+    /// any measurement here.
     #[inline]
     pub const fn below(&mut self, bound: u32) -> u32 {
         scale(self.bits() >> 32, bound)
     }
 
-    /// True with probability `share` (0 to 1). Always takes one draw, so that changing `share` shifts nothing.
+    /// Returns `true` with probability `share` (0 to 1). Always takes one draw, so `share` does not affect later draws.
     #[inline]
     pub fn chance(&mut self, share: f64) -> bool {
         self.unit() < share
     }
 
-    /// A number in [0, 1) with 53 random bits.
+    /// Returns a number in [0, 1) with 53 random bits.
     #[inline]
     pub fn unit(&mut self) -> f64 {
         unit(self.bits())
     }
 
-    /// Another node than `me`, uniform among `1..=nodes`; `nodes` must be at least 2. Nodes count from 1.
+    /// Returns a uniformly random node number in `1..=nodes` other than `me`. `nodes` must be at least 2.
     #[inline]
     pub const fn other(&mut self, me: u32, nodes: u32) -> u32 {
         let pick = 1 + self.below(nodes - 1);
         pick + (pick >= me) as u32
     }
 
-    /// The raw state, for digests.
+    /// Returns the raw state, for digests.
     pub const fn state(&self) -> u64 {
         self.state
     }
@@ -123,37 +128,37 @@ pub fn unit(bits: u64) -> f64 {
     (bits >> 11) as f64 * (1.0 / 9_007_199_254_740_992.0)
 }
 
-/// An exponential variate with the given mean, from a number in [0, 1).
+/// Converts a uniform number in [0, 1) to an exponential variate with the given mean.
 pub fn exponential(mean: f64, unit: f64) -> f64 {
     -mean * ln(1.0 - unit)
 }
 
-/// A standard normal variate from two numbers in [0, 1) (Box and Muller 1958).
+/// Converts two uniform numbers in [0, 1) to a standard normal variate (Box and Muller 1958).
 pub fn normal(unit_a: f64, unit_b: f64) -> f64 {
     libm::sqrt(-2.0 * ln(1.0 - unit_a)) * libm::cos(core::f64::consts::TAU * unit_b)
 }
 
-/// Natural logarithm, the same bits on every target.
+/// Returns the natural logarithm, bit-identical on every target.
 pub fn ln(x: f64) -> f64 {
     libm::log(x)
 }
 
-/// Base-10 logarithm, the same bits on every target.
+/// Returns the base-10 logarithm, bit-identical on every target.
 pub fn log10(x: f64) -> f64 {
     libm::log10(x)
 }
 
-/// Base-2 logarithm, the same bits on every target.
+/// Returns the base-2 logarithm, bit-identical on every target.
 pub fn log2(x: f64) -> f64 {
     libm::log2(x)
 }
 
-/// e to the `x`, the same bits on every target.
+/// Returns e to the power `x`, bit-identical on every target.
 pub fn exp(x: f64) -> f64 {
     libm::exp(x)
 }
 
-/// `x` to the `y`, the same bits on every target.
+/// Returns `x` to the power `y`, bit-identical on every target.
 pub fn pow(x: f64, y: f64) -> f64 {
     libm::pow(x, y)
 }
@@ -199,7 +204,7 @@ mod tests {
             seen[dice.other(3, 5) as usize] += 1;
         }
         assert_eq!((seen[0], seen[3]), (0, 0));
-        // Four cells of 12,500; four standard deviations are 387.
+        // Each of the four other nodes expects 12,500 hits. Four standard deviations are 387.
         assert!([1, 2, 4, 5].iter().all(|&n| seen[n].abs_diff(12_500) < 387), "{seen:?}");
     }
 

@@ -1,4 +1,4 @@
-//! The small face of a run that page and command line talk to, whatever the protocol behind it.
+//! The [`Engine`] trait, through which the page and the command line control a run of any protocol.
 
 pub(crate) mod branches;
 pub(crate) mod commands;
@@ -31,69 +31,80 @@ use serde::Serialize;
 pub use status::Status;
 use std::borrow::Cow;
 
-/// A run with its history.
+/// A simulation run that can be advanced, inspected, rewound and branched, whatever its protocol.
 pub trait Engine {
-    /// Runs until `until`, or until about `most` events have happened; the answer is how many did.
+    /// Advances to `until`, stopping early after about `most` events. Returns the number of events processed.
     fn advance(&mut self, until: Instant, most: u64) -> u64;
-    /// Lets happen what comes next and can be seen; false if nothing will.
+    /// Runs until a message is sent, is delivered or proves undeliverable, or a command runs.
+    ///
+    /// Returns `false` if none of these happens within 10 gossip intervals or 100,000 events.
     fn step(&mut self) -> bool;
-    /// Where the run stands.
+    /// Returns the current simulated time.
     fn now(&self) -> Instant;
-    /// Gives a command now, as a scenario has them. Refused, and nothing has changed, if it does not fit.
+    /// Executes a command in scenario syntax, such as `kill 3`, at the current time. An invalid command returns an
+    /// error and changes nothing.
     fn command(&mut self, text: &str) -> Result<(), Problem>;
-    /// Takes in more of a scenario that is still being written: commands and lines of its program. What has been seen stays, and what
-    /// should have happened there happens right after it.
+    /// Appends commands and events to a recording that is still in progress.
+    ///
+    /// The run does not change up to [`seen`](Self::seen). Anything that was due earlier happens just after that time.
     fn append(&mut self, more: &Setup) -> Result<(), Problem>;
-    /// Goes to any moment, past or future.
+    /// Moves the run to time `at`, backward or forward.
     fn seek(&mut self, at: Instant);
     /// Goes to a checkpoint at or before `at`, so that [`advance`](Self::advance) can finish a seek in slices.
     fn rewind(&mut self, at: Instant) {
         self.seek(at);
     }
-    /// Replaces the commands and branches with those of an earlier [`setup`](Self::setup) of this run, which undoes
-    /// all that was done since, and [rewinds](Self::rewind) to `at`. They count as played up to `seen`.
-    /// If a command does not fit the run, nothing changes.
+    /// Undoes changes by restoring the commands and branches of an earlier [`setup`](Self::setup) of this run, and
+    /// [rewinds](Self::rewind) to `at`.
+    ///
+    /// The run then counts as played up to `seen`. If a command is invalid, nothing changes.
     fn restore(&mut self, _setup: &Setup, _at: Instant, _seen: Instant) -> Result<(), Problem> {
         Err(Problem::new("command", "This run cannot undo commands."))
     }
-    /// How far this future has been seen.
+    /// Returns the latest time that the current branch has reached.
     fn seen(&self) -> Instant;
-    /// Futures that were left by acting in their past.
+    /// Returns the other branches of the run. A command given in the past starts a new branch.
     fn branches(&self) -> Vec<BranchView>;
-    /// Changes to the future at this place in [`branches`](Self::branches).
+    /// Switches to the branch with this index in [`branches`](Self::branches).
     fn enter(&mut self, branch: usize) -> Result<(), Problem>;
-    /// Makes the columns talk about the `number`-th update (from 1), or about the latest (0), wherever the run goes from here. Where the
-    /// chosen one has not been written they talk about the latest there.
+    /// Selects the update that [`frame`](Self::frame) reports on: the `number`th one written, or the latest if `number`
+    /// is 0.
+    ///
+    /// The selection survives seeking. At times before that update was written, frames report on the latest one.
+    ///
+    /// # Errors
+    ///
+    /// Returns an error if fewer than `number` updates have been written.
     fn watch(&mut self, number: usize) -> Result<(), Problem>;
-    /// The columns; messages that ended before `since` are left out.
+    /// Returns a snapshot of nodes and messages for drawing. Omits messages that ended before `since`.
     fn frame(&self, since: Instant) -> Frame;
-    /// The counters.
+    /// Returns the run's counters.
     fn status(&self) -> Status;
-    /// What its protocol calls its messages, commands and groups of nodes.
+    /// Returns the protocol's message kinds, commands, node groups and hash ring in this run.
     fn describe(&self) -> Description<'_>;
-    /// The zone of each node, from 1.
+    /// Returns each node's zone. Zones are numbered from 1.
     fn zones(&self) -> Vec<u32>;
-    /// The closed roads, those that a command left to chance included.
+    /// Returns the current partitions and blocked links, including those that a command chose at random.
     fn cuts(&self) -> Cuts;
-    /// One node.
+    /// Returns one node's state for the inspector.
     fn inspect(&self, node: NodeId) -> Result<NodeView, Problem>;
-    /// What one node has in mind.
+    /// Returns a node's pending timers, inbox length and membership view.
     fn mind(&self, node: NodeId) -> Result<MindView, Problem>;
-    /// One message and what came of it, as long as it is remembered.
+    /// Returns a message's details and outcome, or `None` if it is not in the recorded history.
     fn message(&self, name: &Name) -> Option<MessageView>;
-    /// What each of `observers` believes of each of `subjects` ([`Belief`] as a number), observer by observer. Who does not exist
-    /// believes nothing and is unknown.
+    /// Returns a matrix of [`Belief`](crate::belief::Belief) values as numbers, with a row per observer and a column
+    /// per subject. Entries for nonexistent nodes are `Unknown`.
     fn beliefs(&self, observers: &[u32], subjects: &[u32]) -> Vec<u8>;
-    /// How crashes were found out, and who was wrongly suspected.
+    /// Returns failure detection results: how each crash was detected, and which nodes were falsely suspected.
     fn detection(&self) -> DetectionView;
-    /// The samples so far, as columns of equal length: those of [`Series`](crate::observe::series::Series), then messages sent so far of
-    /// each kind.
+    /// Returns the time series sampled so far, as named columns of equal length: those of
+    /// [`Series`](crate::observe::series::Series), then the cumulative count of each message kind.
     fn series(&self) -> Vec<(String, Cow<'_, [f64]>)>;
-    /// The log from line `from` on, at most `most` lines.
+    /// Returns up to `most` log lines, starting at line `from`.
     fn log(&self, from: u64, most: usize) -> Vec<LogLine>;
-    /// One number that two runs share only if they are the same.
+    /// Returns a hash of the run's state. Identical runs have the same digest.
     fn digest(&self) -> u64;
-    /// The run as it can be shared: what it started from, and all commands.
+    /// Returns a setup that reproduces the run: its initial settings and all commands.
     fn setup(&self) -> Setup;
     /// Returns access to the run's past, for [`trace`] and [`why`].
     fn past(&self) -> Option<trace::Past<'_>> {
@@ -103,54 +114,54 @@ pub trait Engine {
     fn reports(&self) -> Option<reports::Reports<'_>> {
         None
     }
-    /// Says what does not add up in it, if anything does not: see [`Simulation::audit`].
+    /// Checks the run's internal consistency, and describes any violation. See [`Simulation::audit`].
     #[cfg(not(target_arch = "wasm32"))]
     fn audit(&self) -> Result<(), String>;
 }
 
-/// What a protocol may know of itself only when it runs.
+/// The parts of a protocol's metadata that can depend on the run.
 #[derive(Clone, Debug, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub struct Description<'a> {
-    /// Its kinds of message; a message's kind is a position here.
+    /// The message kinds. A message's `kind` is an index into this list.
     pub messages: Cow<'a, [MessageKind<'a>]>,
-    /// Its own commands.
+    /// The protocol-specific commands.
     pub deeds: Cow<'a, [Deed<'a>]>,
-    /// The groups that its nodes fall into; a node's group is a position here.
+    /// The node groups. A node's `group` is an index into this list.
     pub groups: Cow<'a, [Group<'a>]>,
-    /// The ring that its nodes share, where there is one; unknown before it runs.
+    /// The hash ring, if the protocol has one. Known only for a run, not in the static catalog.
     pub ring: Option<Ring>,
 }
 
-/// One node, for the inspector.
+/// One node's state, for the inspector.
 #[derive(Clone, Debug, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub struct NodeView {
-    /// Its number.
+    /// The node's number.
     pub node: NodeId,
-    /// Whether it is up.
+    /// Whether the node's process is running.
     pub up: bool,
-    /// How often it has crashed.
+    /// How many times the node's process has stopped.
     pub life: u16,
-    /// Its zone.
+    /// The node's zone, counted from 1.
     pub zone: u32,
-    /// The state table `{writer: version}`.
+    /// The latest version that the node has from each writer.
     pub known: Vec<Known>,
-    /// The truth to hold it against: the newest version of each writer, the first hundred and twenty.
+    /// The latest version that each writer has written, to compare with `known`. Limited to 120 writers.
     pub truth: Vec<(NodeId, u32)>,
-    /// Label and value of anything else worth reading.
+    /// Other details to display, as pairs of label and value.
     pub facts: Vec<(String, String)>,
-    /// Why it crashed by itself, if it did and has not started again.
+    /// The error with which the node crashed itself, until it restarts.
     pub fault: Option<String>,
-    /// Its neighbours, the first 300.
+    /// The node's first 300 neighbors.
     pub neighbours: Vec<NodeId>,
-    /// How many neighbours it has.
+    /// The total number of neighbors.
     pub degree: u32,
-    /// Who told it the watched update first; nobody if it does not know, or wrote it.
+    /// The node from which this one first received the watched update. 0 if it wrote the update or lacks it.
     pub parent: NodeId,
-    /// How often messages have told it the watched update.
+    /// How many times the node has received the watched update.
     pub times_heard: u16,
-    /// When it heard the watched update, in microseconds.
+    /// When the node first got the watched update, in microseconds.
     pub heard_at: Option<f64>,
 }
 
@@ -159,18 +170,18 @@ pub struct Run<P: Protocol> {
     setup: Setup,
     planned: Vec<Timed>,
     history: History<P>,
-    /// The number of the update that somebody chose to watch, from 1; 0 is always the latest.
+    /// The number of the update that the user chose to watch, counted from 1, or 0 for the latest.
     watched: usize,
     replays: reports::Replays,
 }
 
 /// How many neighbors the inspector lists. The page draws the links of up to 300 nodes from these.
 const LISTED_NEIGHBORS: usize = 300;
-/// How many writers it lists.
+/// How many writers the inspector lists.
 const LISTED: usize = 120;
 
 impl<P: Protocol> Run<P> {
-    /// A run that stands at time zero, with futures that were left.
+    /// Creates a run from a simulation at time zero and any saved branches.
     pub fn new(setup: Setup, mut simulation: Simulation<P, Recorder>, branches: Vec<Branch>) -> Self {
         reports::questions::Timeline::attach(&mut simulation);
         let planned = simulation.commands().to_vec();
@@ -181,14 +192,15 @@ impl<P: Protocol> Run<P> {
         self.history.present()
     }
 
-    /// Tells the observer again which update to watch: another moment has another observer, which may have been told otherwise, and the
-    /// update may not have been written there, or only now.
+    /// Reapplies the choice of watched update after the run has moved. Each checkpoint has its own copy of the
+    /// observer, and the chosen update may exist at the new time but not the old, or vice versa.
     fn watch_again(&mut self) {
         let chosen = self.watched.checked_sub(1).and_then(|place| self.present().tally().order().get(place).copied());
         self.history.present_mut().observer_mut().watch(chosen);
     }
 
-    /// What a node should have been told, beside what it was told: only the world knows who is up.
+    /// Returns inspector rows with the correct result of the node's latest service lookup, and the lookup's age. The
+    /// protocol cannot supply these, as only the simulator knows which nodes are up.
     fn truth_about(&self, node: NodeId) -> Vec<(String, String)> {
         let run = self.present();
         let Some(answer) = run.protocol().answer(run.node(node)) else { return Vec::new() };
@@ -450,7 +462,7 @@ fn exists(node: NodeId, nodes: u32) -> Result<(), Problem> {
     (1..=nodes).contains(&node.number()).then_some(()).ok_or_else(|| Problem::new("node", message()))
 }
 
-/// The newest version of each writer: updates are ordered by writer and version.
+/// Returns the latest version of each writer. Relies on the tally's updates being sorted by writer and version.
 fn newest(tally: &Tally) -> Vec<(NodeId, u32)> {
     let writers = tally.updates().chunk_by(|one, next| one.update.subject == next.update.subject);
     let last = writers.filter_map(|of_one| of_one.last());

@@ -1,26 +1,26 @@
-//! The digest of a run: one number that two runs share only if they are the same.
+//! The hash of a run's state, called its digest, by which two runs are compared.
 
 use crate::dice::mix;
 
-/// Folds numbers, in order, into 64 bits.
+/// An order-sensitive 64-bit hasher for a run's state.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Fingerprint(u64);
 
 impl Default for Fingerprint {
     fn default() -> Self {
-        // The first digits of pi: nothing-up-my-sleeve.
+        // The first hexadecimal digits of pi's fraction, as an arbitrary nonzero constant.
         Self(0x243f_6a88_85a3_08d3)
     }
 }
 
 impl Fingerprint {
-    /// Adds one number.
+    /// Feeds one number into the hash.
     #[inline]
     pub fn add(&mut self, number: u64) {
         self.0 = mix(self.0.rotate_left(5) ^ number).wrapping_add(self.0);
     }
 
-    /// The digest so far.
+    /// Returns the hash of the numbers added so far.
     pub fn value(self) -> u64 {
         self.0
     }

@@ -1,4 +1,4 @@
-//! Theory beside a run: the curve that its own settings predict, or a sentence why there is none.
+//! Theoretical predictions for a setup, to compare with its simulated runs.
 
 use crate::lab::Until;
 use crate::protocols::rumor::Rumor;
@@ -10,19 +10,19 @@ use crate::theory::{self, Clock, Mode, Quantity, Setting, Stop};
 use crate::topology::Shape;
 use serde::Serialize;
 
-/// A curve, or a sentence in its place.
+/// The predicted spread of an update over time, or the reason why there is no prediction.
 #[derive(Clone, Debug, Default, PartialEq, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub struct Forecast {
-    /// In rounds, from the writing of the update; empty where no theory applies.
+    /// The time of each point, in rounds since the update was written. Empty if no theory applies.
     pub at: Vec<f64>,
-    /// Share of nodes that know, on average over many runs.
+    /// The fraction of nodes that have the update, averaged over runs.
     pub mean: Vec<f64>,
-    /// One run in twenty has less.
+    /// The 5th percentile of that fraction.
     pub low: Vec<f64>,
-    /// One run in twenty has more.
+    /// The 95th percentile of that fraction.
     pub high: Vec<f64>,
-    /// What the curve is, or why there is none.
+    /// A description of the curve, or the reason why there is none.
     pub sentence: String,
 }
 
@@ -48,19 +48,19 @@ pub fn forecast(setup: &Setup) -> Result<Forecast, Problems> {
     })
 }
 
-/// What a measure comes to, or a sentence in its place.
+/// The predicted value of a metric, or the reason why there is no prediction.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub struct Expected {
-    /// The mean over many runs, in the measure's own unit.
+    /// The mean over many runs, in the metric's unit.
     pub value: Option<f64>,
     /// The leading terms of the published formula, where there is one.
     pub leading: Option<f64>,
-    /// Where it comes from, or why there is none.
+    /// The source of the prediction, or the reason why there is none.
     pub sentence: String,
 }
 
-/// What the metric of this name comes to on average over runs that end as `until` says.
+/// Predicts the mean of the named metric, over runs that end as `until` specifies.
 pub fn expected(setup: &Setup, until: Option<Until>, metric: &str) -> Result<Expected, Problems> {
     let none = |sentence: &str| Ok(Expected { value: None, leading: None, sentence: sentence.to_string() });
     let quantity = match metric {
@@ -91,23 +91,23 @@ pub fn expected(setup: &Setup, until: Option<Until>, metric: &str) -> Result<Exp
     }
 }
 
-/// The equations of a disease for a set-up, as columns over time in intervals.
+/// The solution of the epidemic (SIR) equations for a setup.
 #[derive(Clone, Debug, Default, PartialEq, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub struct Epidemic {
-    /// Empty where the equations do not apply.
+    /// The time of each point, in gossip intervals. Empty if the equations do not apply.
     pub at: Vec<f64>,
-    /// Share that knows.
+    /// The fraction of nodes that have the update.
     pub informed: Vec<f64>,
-    /// Share that spreads.
+    /// The fraction of nodes that are spreading the update.
     pub infective: Vec<f64>,
-    /// Share that never hears.
+    /// The fraction of nodes that never get the update.
     pub residue: Option<f64>,
-    /// What the curve is, or why there is none.
+    /// A description of the curve, or the reason why there is none.
     pub sentence: String,
 }
 
-/// The epidemic that the settings of a run describe.
+/// Solves the epidemic equations for a setup.
 pub fn epidemic(setup: &Setup) -> Result<Epidemic, Problems> {
     let none = |sentence: &str| Ok(Epidemic { sentence: sentence.to_string(), ..Epidemic::default() });
     if setup.protocol != "rumor" {
@@ -129,7 +129,7 @@ pub fn epidemic(setup: &Setup) -> Result<Epidemic, Problems> {
     }
 }
 
-/// A run of rumor mongering, as far as theory knows it.
+/// Converts the settings and commands of a rumor mongering run to the parameters of the theoretical model.
 pub fn setting(settings: &Settings, commands: &[Timed]) -> Setting {
     let k = settings.int("k");
     let (feedback, reset) = (settings.on("feedback"), settings.on("reset"));

@@ -1,12 +1,14 @@
-//! One node outside the simulator: its timers, its dice and its clocks, still without I/O. Who owns a host tells it what time it is and what
-//! has come in, and does what it wants done.
+//! Runs one node outside the simulator, with its own timers and RNG, but without I/O.
+//!
+//! The caller passes each input to the [`Host`] along with the current time, and carries out the resulting effects.
 //!
 //! ```text
 //!   start / message / refused / order / wake, each with the time ──▶ Host ──▶ wishes: send, note, say, quit
 //!                                           sleep until due()
 //! ```
 //!
-//! With the same dice it does what it would do in a [`Simulation`](crate::sim::Simulation): `node/tests/real/same.rs` compares the two.
+//! Given the same seed, a node behaves as it does in a [`Simulation`](crate::sim::Simulation).
+//! `node/tests/real/same.rs` checks this.
 
 use crate::dice::{self, Dice, Purpose};
 use crate::knob::Problem;
@@ -21,16 +23,16 @@ use crate::topology::{Shape, Topology};
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
-/// What time it is.
+/// The current time on a node's two clocks.
 #[derive(Clone, Copy, Debug)]
 pub struct Times {
-    /// By the wall clock, since 1970.
+    /// The wall-clock time since the Unix epoch.
     pub wall: Instant,
-    /// By a clock that nobody sets, since the process began: protocols keep deadlines in few bits.
+    /// The monotonic time since the process started. It must start near zero, as protocols store deadlines in few bits.
     pub steady: Instant,
 }
 
-/// A node whose process is somewhere of its own. A copy stands where the original stood.
+/// A driver for one node that runs outside the simulator. A clone is an independent copy of the node's state.
 #[derive(Clone)]
 pub struct Host<P: Protocol> {
     protocol: P,
@@ -40,7 +42,7 @@ pub struct Host<P: Protocol> {
     state: P::Node,
     commons: P::Commons,
     dice: Dice,
-    /// By when they are due, then by when they were set.
+    /// Pending timers, keyed by deadline and then by the order in which they were set.
     timers: BTreeMap<(Instant, u64), P::Timer>,
     timers_set: u64,
     clock_key: u64,
@@ -48,7 +50,7 @@ pub struct Host<P: Protocol> {
 }
 
 impl<P: Protocol> Host<P> {
-    /// A node that has not started. `luck` must be fresh for each process.
+    /// Creates a node that has not started yet. `luck` is the RNG seed, which must differ for each process.
     pub fn new(settings: &Settings, me: NodeId, luck: u64) -> Result<Self, Problem> {
         let clock = Clock::new(settings);
         if clock.period().is_some() {
@@ -73,22 +75,22 @@ impl<P: Protocol> Host<P> {
         })
     }
 
-    /// The process starts.
+    /// Runs the protocol's start handler.
     pub fn start(&mut self, now: Times, how: Start) {
         self.run(now, true, |protocol, node, ctx| protocol.start(node, ctx, how));
     }
 
-    /// A message has come; the answer is what it did.
+    /// Delivers a message, and returns whether it was useful, redundant or refused.
     pub fn message(&mut self, now: Times, from: NodeId, message: &P::Message) -> Effectiveness {
         self.run(now, false, |protocol, node, ctx| protocol.message(node, ctx, from, message))
     }
 
-    /// Nothing listens at `to`.
+    /// Tells the node that its connection to `to` was refused.
     pub fn refused(&mut self, now: Times, to: NodeId) {
         self.run(now, false, |protocol, node, ctx| protocol.refused(node, ctx, to));
     }
 
-    /// Somebody wants something of this node.
+    /// Validates and executes a user's command.
     pub fn order(&mut self, now: Times, order: Order<'_>) -> Result<(), Problem> {
         if let Order::Do(Request { deed, .. }) = order
             && !self.protocol.deeds().iter().any(|own| own.name == deed)
@@ -100,12 +102,12 @@ impl<P: Protocol> Host<P> {
         Ok(())
     }
 
-    /// So many nodes have come so far, and each knows all of them.
+    /// Replaces the topology with a full mesh of the first `nodes` nodes, as more nodes join.
     pub fn meet(&mut self, nodes: u32) {
         self.topology = Topology::new(&Shape::Mesh, nodes.max(self.me.number()), 0).into();
     }
 
-    /// When [`wake`](Self::wake) is wanted next, by the steady clock.
+    /// Returns when to call [`wake`](Self::wake) next, on the monotonic clock, or `None` if no timer is set.
     pub fn due(&self) -> Option<Instant> {
         self.timers.first_key_value().map(|((at, _), _)| *at)
     }
@@ -118,32 +120,32 @@ impl<P: Protocol> Host<P> {
         }
     }
 
-    /// What the node wants done, in order; never a timer.
+    /// Takes the pending effects, in order, for the caller to carry out. The host handles timer effects itself.
     pub fn wishes(&mut self) -> Vec<Effect<P>> {
         std::mem::take(&mut self.wishes)
     }
 
-    /// The protocol as configured.
+    /// Returns the configured protocol.
     pub fn protocol(&self) -> &P {
         &self.protocol
     }
 
-    /// What the node holds.
+    /// Returns the node's state for display.
     pub fn view(&self) -> View {
         self.protocol.view(&self.state)
     }
 
-    /// What it believes of another.
+    /// Returns the membership status of `subject`, as this node sees it.
     pub fn belief(&self, subject: NodeId) -> Belief {
         self.protocol.belief(&self.commons, self.me, subject)
     }
 
-    /// Whether its protocol tells the living from the dead.
+    /// Returns whether the protocol detects failures.
     pub fn believes(&self) -> bool {
         self.protocol.census(&self.commons).is_some()
     }
 
-    /// Its state.
+    /// Returns the node's protocol state.
     pub fn state(&self) -> &P::Node {
         &self.state
     }
@@ -196,7 +198,7 @@ impl<P: Protocol> Host<P> {
 }
 
 impl<P: Portable> Host<P> {
-    /// Another node remembers `writes` writes of this one, of which this process knows nothing.
+    /// Restores the node's write counter after a restart, given that peer `from` has seen `writes` writes from it.
     pub fn recall(&mut self, now: Times, from: NodeId, writes: u32) {
         let own = Update { subject: self.me, version: writes };
         match self.protocol.telling(vec![own]) {

@@ -1,68 +1,68 @@
-//! Knobs: what may be set, declared once as data.
+//! Declarations of settings, which the code calls knobs.
 //!
-//! The page's sliders, the command line's `--set`, the scenario text and the generated tables all read the same
-//! [`Knob`] entries, and every value passes through the one grammar of [`Knob::parse`].
+//! The page's sliders, the command line's `--set`, scenario files and the generated docs all use the same [`Knob`]
+//! declarations, and every value is parsed by [`Knob::parse`].
 
 use crate::time::Duration;
 use serde::{Deserialize, Serialize};
 use std::fmt;
 
-/// One thing that may be set.
+/// The declaration of a setting: its name, type, default and help text.
 #[derive(Clone, Copy, Debug)]
 pub struct Knob {
     /// The name in scenarios and on the command line.
     pub name: &'static str,
-    /// The name on the page.
+    /// The display name.
     pub label: &'static str,
-    /// What it does, and what raising it does.
+    /// The help text, which describes the setting and the effect of raising it.
     pub help: &'static str,
-    /// Where the default comes from.
+    /// The source of the default value, such as a paper or a product.
     pub source: &'static str,
-    /// The default, in the grammar of [`Knob::parse`].
+    /// The default value, as text for [`Knob::parse`].
     pub default: &'static str,
-    /// What values it takes.
+    /// The setting's type and range.
     pub kind: Kind,
-    /// Under which heading the page shows it.
+    /// The heading under which the page shows the setting.
     pub group: &'static str,
-    /// Whether `set NAME VALUE` may change it while a run goes on.
+    /// Whether `set NAME VALUE` can change the setting during a run.
     pub live: bool,
 }
 
-/// What values a knob takes, with their range.
+/// The type of a setting, with its allowed range.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub enum Kind {
     /// One of these words.
     Choice(&'static [&'static str]),
-    /// A whole number, both ends included.
+    /// An integer in this inclusive range.
     Int(u64, u64),
-    /// A share from 0 to 1, written `0.3` or `30%`; both ends included. With an upper end above 1, a decimal number.
+    /// A fraction in this inclusive range, written `0.3` or `30%`. If the maximum is above 1, a plain decimal number.
     Share(f64, f64),
-    /// A length of time in whole microseconds, both ends included.
+    /// A duration in this inclusive range.
     Time(Duration, Duration),
-    /// A [`Latency`] whose longest constant or bound is this.
+    /// A [`Latency`] whose duration parameters are at most this long.
     Latency(Duration),
     /// `true` or `false` (also `on` and `off`).
     Switch,
 }
 
-/// A value that has passed its knob.
+/// The parsed and validated value of a setting.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub enum Value {
-    /// Position in the knob's list of choices.
+    /// An index into the setting's list of choices.
     Choice(usize),
-    /// A whole number.
+    /// An integer.
     Int(u64),
-    /// A share from 0 to 1.
+    /// A fraction or other decimal number.
     Share(f64),
-    /// A length of time.
+    /// A duration.
     Time(Duration),
-    /// How long messages travel.
+    /// A latency distribution.
     Latency(Latency),
     /// On or off.
     Switch(bool),
 }
 
-/// How long a message travels.
+/// The distribution of one-way message latency.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub enum Latency {
     /// Always the same: `20ms`.
@@ -75,7 +75,7 @@ pub enum Latency {
     LogNormal(Duration, f64),
 }
 
-/// What is wrong with an input, for the field that holds it.
+/// A validation error, with the input field that it concerns.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub struct Problem {
@@ -86,7 +86,7 @@ pub struct Problem {
 }
 
 impl Problem {
-    /// A problem with `field`, said by `message`.
+    /// Creates a validation error for `field`.
     pub fn new(field: &str, message: impl Into<String>) -> Self {
         Self { field: field.to_string(), message: message.into() }
     }
@@ -101,7 +101,7 @@ impl fmt::Display for Problem {
 impl std::error::Error for Problem {}
 
 impl Knob {
-    /// Reads a value; the error names the allowed range.
+    /// Parses and validates a value. The error states the allowed range.
     pub fn parse(&self, text: &str) -> Result<Value, Problem> {
         let text = text.trim();
         self.read(text).ok_or_else(|| {
@@ -142,13 +142,13 @@ impl Knob {
         }
     }
 
-    /// The declared default.
+    /// Returns the parsed default value. Panics if the declared default is invalid.
     pub fn default_value(&self) -> Value {
         self.read(self.default)
             .unwrap_or_else(|| panic!("knob {} declares the impossible default {}", self.name, self.default))
     }
 
-    /// The shortest text that reads back as `value`.
+    /// Formats `value` as text that [`parse`](Self::parse) accepts.
     pub fn text(&self, value: Value) -> String {
         match (self.kind, value) {
             (Kind::Choice(words), Value::Choice(index)) => words[index].to_string(),
@@ -163,7 +163,7 @@ impl Knob {
 }
 
 impl fmt::Display for Kind {
-    /// The allowed range, to stand after "must be".
+    /// Describes the allowed values, as a phrase that follows "must be".
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Kind::Choice(words) => write!(f, "one of {}", words.join(", ")),
@@ -180,7 +180,7 @@ impl fmt::Display for Kind {
 }
 
 impl Latency {
-    /// The largest number that the text names.
+    /// Returns the largest duration among the distribution's parameters.
     fn bound(self) -> Duration {
         match self {
             Latency::Constant(d) | Latency::Exponential(d) | Latency::LogNormal(d, _) => d,
@@ -188,7 +188,7 @@ impl Latency {
         }
     }
 
-    /// The mean, in seconds.
+    /// Returns the mean latency in seconds.
     pub fn mean_seconds(self) -> f64 {
         match self {
             Latency::Constant(d) | Latency::Exponential(d) => d.seconds(),
@@ -209,7 +209,9 @@ impl fmt::Display for Latency {
     }
 }
 
-/// Two lists of constants as one of `N`, which must be their length together: a protocol on top of another has the other's, too.
+/// Concatenates two slices at compile time. `N` must be their total length, and `first` must not be empty.
+///
+/// A protocol that builds on another uses this to extend that one's settings or message kinds.
 pub const fn joined<T: Copy, const N: usize>(first: &[T], then: &[T]) -> [T; N] {
     let mut all = [first[0]; N];
     let mut place = 0;
@@ -220,7 +222,7 @@ pub const fn joined<T: Copy, const N: usize>(first: &[T], then: &[T]) -> [T; N] 
     all
 }
 
-/// Reads `250us`, `20ms`, `1.5s`, `2m`, `1h`; to the microsecond, without rounding through floats.
+/// Parses a duration such as `250us`, `20ms`, `1.5s`, `2m` or `1h`, to the microsecond and without floating point.
 pub fn parse_duration(text: &str) -> Option<Duration> {
     let digits = text.find(|c: char| !c.is_ascii_digit() && c != '.')?;
     let (number, unit) = text.split_at(digits);
@@ -251,7 +253,7 @@ fn parse_share(text: &str) -> Option<f64> {
     Some(number).filter(|n| n.is_finite())
 }
 
-/// Reads the text of a [`Latency`].
+/// Parses a [`Latency`], such as `20ms` or `exp(20ms)`.
 pub fn parse_latency(text: &str) -> Option<Latency> {
     let call = |name: &str| text.strip_prefix(name)?.strip_prefix('(')?.strip_suffix(')');
     if let Some(mean) = call("exp") {
@@ -269,13 +271,13 @@ pub fn parse_latency(text: &str) -> Option<Latency> {
     parse_duration(text).map(Latency::Constant)
 }
 
-/// The name in `names` that is nearest to `given`, if any is near: for "did you mean".
+/// Returns the name closest to `given` by edit distance, if it is close enough for a "did you mean" hint.
 pub fn nearest<'a>(given: &str, names: impl IntoIterator<Item = &'a str>) -> Option<&'a str> {
     let scored = names.into_iter().map(|name| (edits(given, name), name));
     scored.min().filter(|(distance, name)| *distance <= 1 + name.len() / 2).map(|(_, name)| name)
 }
 
-/// Levenshtein's distance between two short words.
+/// Returns the Levenshtein distance between two words.
 pub fn edits(a: &str, b: &str) -> usize {
     let b: Vec<char> = b.chars().collect();
     let mut row: Vec<usize> = (0..=b.len()).collect();

@@ -1,4 +1,4 @@
-//! A node outside the simulator, of any protocol that can be a process, behind one face: bytes in, bytes out.
+//! A type-erased node of any [`Portable`] protocol, which runs outside the simulator and exchanges messages as bytes.
 
 use crate::host::{Host, Times};
 use crate::knob::Problem;
@@ -7,15 +7,15 @@ use crate::registry::{Problems, prepare};
 use crate::settings::{ABSENT, Settings, Setup};
 use std::rc::Rc;
 
-/// A protocol behind one face.
+/// A type-erased protocol: its metadata, and the function that creates a real node.
 #[derive(Clone, Copy)]
 pub struct Entry {
-    /// What is fixed about it.
+    /// The protocol's static metadata.
     pub info: Info,
     open: fn(&Setup, NodeId, u64) -> Opened,
 }
 
-/// A node that has not started, and the settings as they were read; or what is wrong with them.
+/// The parsed settings and a node that has not started yet, or the setup's validation errors.
 pub type Opened = Result<(Settings, Box<dyn Member>), Problems>;
 
 impl Entry {
@@ -23,7 +23,7 @@ impl Entry {
         Self { info: P::INFO, open: open::<P> }
     }
 
-    /// Whether members come and go by saying so, and know nobody before.
+    /// Returns whether nodes join and leave explicitly, instead of knowing all members from the start.
     pub fn has_members(&self) -> bool {
         self.info.knobs.iter().any(|knob| knob.name == ABSENT.name)
     }
@@ -33,50 +33,52 @@ impl Entry {
     }
 }
 
-/// What a node wants done.
+/// An output of a real node, for the caller to carry out.
 pub enum Wish {
-    /// Carry this to that node. The updates are those of its own that it tells.
+    /// Send `bytes` to node `to`. `tells` lists the updates known to the sender that the message carries.
     Send { to: NodeId, bytes: Vec<u8>, wire: Wire, tells: Vec<Update> },
-    /// Tell who watches.
+    /// Report an event for the log and the metrics.
     Note(Note),
-    /// Answer who has ordered something.
+    /// Reply to the user with this text.
     Say(Rc<str>),
-    /// End the process, in good order.
+    /// Exit the process gracefully.
     Quit,
-    /// End it by a fault of its own.
+    /// Crash the process with this error message.
     Fault(Rc<str>),
 }
 
-/// One running node.
+/// A type-erased [`Host`]: one real node, whose messages are serialized.
 pub trait Member {
-    /// Another that stands where this one does.
+    /// Returns an independent clone of the node.
     fn copy(&self) -> Box<dyn Member>;
-    /// The process starts.
+    /// Runs the protocol's start handler.
     fn start(&mut self, now: Times, how: Start);
-    /// Something has come; the answer is what it did. `None`: it was no message that a node of this cluster could send, and changed
-    /// nothing.
+    /// Decodes and delivers a message, and returns whether it was useful, redundant or refused.
+    ///
+    /// Returns `None`, and changes nothing, if `bytes` is not a valid message for this cluster.
     fn hear(&mut self, now: Times, from: NodeId, bytes: &[u8]) -> Option<Effectiveness>;
-    /// Somebody who speaks no more than JSON tells these updates; `None` if this protocol has no message for that.
+    /// Delivers updates that a third-party node sent as JSON. Returns `None` if the protocol cannot accept them, or if
+    /// they are invalid.
     fn listen(&mut self, now: Times, from: NodeId, updates: Vec<Update>) -> Option<Effectiveness>;
-    /// So many nodes have come so far, and each knows all of them.
+    /// Replaces the topology with a full mesh of the first `nodes` nodes, as more nodes join.
     fn meet(&mut self, nodes: u32);
-    /// Another remembers so many writes of this node.
+    /// Restores the node's write counter after a restart, given that peer `from` has seen `writes` writes from it.
     fn recall(&mut self, now: Times, from: NodeId, writes: u32);
-    /// Nothing listens at `to`.
+    /// Tells the node that its connection to `to` was refused.
     fn refused(&mut self, now: Times, to: NodeId);
-    /// Somebody wants something.
+    /// Validates and executes a user's command.
     fn order(&mut self, now: Times, order: Order<'_>) -> Result<(), Problem>;
     /// Fires the timers that are due.
     fn wake(&mut self, now: Times);
-    /// When that is wanted next, in microseconds of the steady clock.
+    /// Returns when to call [`wake`](Self::wake) next, in microseconds on the monotonic clock.
     fn due(&self) -> Option<u64>;
-    /// What it wants done, in order.
+    /// Takes the node's pending outputs, in order.
     fn wishes(&mut self) -> Vec<Wish>;
-    /// What it holds.
+    /// Returns the node's state for display.
     fn view(&self) -> View;
-    /// What it believes of another.
+    /// Returns the membership status of `subject`, as this node sees it.
     fn belief(&self, subject: NodeId) -> Belief;
-    /// Whether its protocol tells the living from the dead.
+    /// Returns whether the protocol detects failures.
     fn believes(&self) -> bool;
 }
 

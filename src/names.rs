@@ -1,36 +1,36 @@
-//! What everybody calls a node and a piece of news.
+//! Identifiers of nodes and updates.
 
 use serde::{Deserialize, Serialize};
 use std::fmt;
 
-/// A node's number. Nodes count from 1; 0 is nobody.
+/// A node's number. Nodes are numbered from 1, and 0 means no node.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub struct NodeId(u32);
 
 impl NodeId {
-    /// Nobody: the sender of an order, the teller of what a node found out itself.
+    /// No node. Used, for example, as the source of something that a node wrote or detected itself.
     pub const NOBODY: Self = Self(0);
 
-    /// The node with this number.
+    /// Creates an ID from a one-based node number.
     #[inline]
     pub const fn new(number: u32) -> Self {
         Self(number)
     }
 
-    /// The node at this position in a list of all nodes.
+    /// Creates an ID from a zero-based index.
     #[inline]
     pub const fn at(index: usize) -> Self {
         Self(index as u32 + 1)
     }
 
-    /// The number, from 1.
+    /// Returns the one-based node number.
     #[inline]
     pub const fn number(self) -> u32 {
         self.0
     }
 
-    /// The position in a list of all nodes, from 0.
+    /// Returns the zero-based index. Must not be called on [`NOBODY`](Self::NOBODY).
     #[inline]
     pub const fn index(self) -> usize {
         debug_assert!(self.0 > 0, "nobody has no position");
@@ -44,12 +44,13 @@ impl fmt::Display for NodeId {
     }
 }
 
-/// The name of one piece of news: the `version`-th (from 1) about `subject`. A newer one supersedes it, whoever writes that.
+/// The identifier of an update: one version of a subject. A higher version supersedes a lower one, whichever node wrote
+/// it.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub struct Update {
-    /// What it is about: what one node alone writes, by that node's number; or, as nobody's own, what all share.
+    /// The node whose value this updates, or [`NodeId::NOBODY`] for the cluster-wide value that any node can write.
     pub subject: NodeId,
-    /// How many there have been about it.
+    /// The version, counted from 1 for each subject.
     pub version: u32,
 }
 
@@ -61,21 +62,22 @@ impl Update {
         Some(if index < 26 { letter.into() } else { format!("{letter}{}", index / 26 + 1) })
     }
 
-    /// The same with one bit of its version flipped, the one that makes it look newest: 2^30. What really happened to
-    /// Amazon S3 on 20 July 2008 was one such bit.
+    /// Returns the update corrupted by flipping bit 30 of its version, which makes it look newer than any other.
+    ///
+    /// A single flipped bit in gossiped state caused the Amazon S3 outage of July 20, 2008.
     pub const fn poisoned(self) -> Self {
         Self { version: self.version ^ Self::POISON, ..self }
     }
 
-    /// Whether it can be the name of something in a cluster of `nodes`.
+    /// Returns whether the subject and version are in range for a cluster of `nodes`.
     pub fn is_plausible(self, nodes: u32) -> bool {
         self.subject.number() <= nodes && (1..Self::POISON).contains(&self.version)
     }
 
-    /// The bit that flips.
+    /// The version bit that [`poisoned`](Self::poisoned) flips.
     pub const POISON: u32 = 1 << 30;
 
-    /// Whether this is `other` or something newer about the same.
+    /// Returns whether this is `other`, or a newer version of the same subject.
     #[inline]
     pub fn covers(self, other: Self) -> bool {
         self.subject == other.subject && self.version >= other.version

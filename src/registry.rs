@@ -1,4 +1,4 @@
-//! Every protocol behind one face: one line each; and how runs of them begin.
+//! The list of protocols, with their types erased, and the functions that validate a setup and start a run.
 
 pub mod corrections;
 mod error;
@@ -54,7 +54,7 @@ pub const REGISTRY: &[Entry] = &[
 /// The registry that the functions of this module use.
 static BUILTIN: Registry = Registry::builtin();
 
-/// What real nodes did: no menu offers it, for it needs some.
+/// The pseudo-protocol that replays a recording of real nodes. Menus omit it, because it needs a recording.
 const RECORDED: Entry = Entry {
     trials: |_, _, _, _| Err(needs_own_seed()),
     model: |_| Err(needs_own_seed()),
@@ -67,8 +67,8 @@ fn needs_own_seed() -> Problems {
     vec![Problem::new("protocol", "A recording cannot be run with other seeds. Use gossip-lab replay.")]
 }
 
-/// Rumors come in two builds: one in which a version is all there is to say, so that a million nodes fit, and one whose
-/// updates carry contents.
+/// Rumor mongering, which is compiled twice: with updates that are bare versions, so that a million nodes fit in
+/// memory, and with updates that carry values. The settings select one.
 const RUMOR: Entry = Entry {
     begin: |setup| match needs_contents(setup) {
         true => begin_recorded::<RumorOf<Content>>(setup),
@@ -94,16 +94,16 @@ fn needs_contents(setup: &Setup) -> bool {
     Settings::check(setup, &knobs(&Rumor::INFO)).is_ok_and(|settings| rumor::needs_contents(&settings))
 }
 
-/// A protocol behind one face.
+/// A type-erased protocol: its metadata and the functions that start a run.
 #[derive(Clone, Copy)]
 pub struct Entry {
-    /// What is fixed about it.
+    /// The protocol's static metadata.
     pub info: Info,
     /// The cluster size that the page starts with: large enough to show the protocol's mechanism.
     pub default_nodes: u32,
     /// See [`Protocol::MAIN_SETTINGS`].
     pub main_settings: &'static [&'static str],
-    /// Its group in the page's menu.
+    /// The protocol's group in the page's menu.
     pub category: Category,
     /// See [`Protocol::TOPOLOGY`].
     pub topology: TopologyUse,
@@ -117,10 +117,10 @@ pub struct Entry {
     pub(crate) conclude: fn(&Setup, Plan, Instant) -> Result<Conclusion, Problems>,
 }
 
-/// Bare runs of one set-up, one per seed; see [`lab::trials`].
+/// A function that runs a setup once per seed, without recording. See [`lab::trials`].
 type Trials = fn(&Setup, Plan, &mut dyn Iterator<Item = u32>, &mut TrialReport<'_>) -> Result<(), Problems>;
 
-/// Everything that is wrong with a set-up.
+/// All validation errors of a setup.
 pub type Problems = Vec<Problem>;
 
 impl Entry {
@@ -143,7 +143,8 @@ impl Entry {
         }
     }
 
-    /// One that needs no world of its own; it has a line in [`family`], too.
+    /// Returns the entry of a protocol that shares [`Family`]'s compiled simulator. It must also be listed in
+    /// [`family`].
     const fn shared<P: Protocol>() -> Self {
         Self {
             info: P::INFO,
@@ -154,8 +155,8 @@ impl Entry {
         }
     }
 
-    /// Like [`shared`](Self::shared), for a protocol whose sweeps are faster with a simulator of its own. The page does
-    /// without that copy, to stay small.
+    /// Like [`shared`](Self::shared), but native builds compile a dedicated simulator for `P` to speed up sweeps. The
+    /// wasm build omits that copy, to stay small.
     const fn shared_except_trials<P: Protocol>() -> Self {
         let trials: Trials = if cfg!(target_arch = "wasm32") { run_trials::<Family> } else { run_trials::<P> };
         let model = if cfg!(target_arch = "wasm32") { model::<Family> } else { model::<P> };
@@ -174,34 +175,35 @@ impl Entry {
         Self { default_nodes, ..self }
     }
 
-    /// Sets its group in the page's menu.
+    /// Sets the protocol's group in the page's menu.
     #[must_use]
     pub const fn with_category(self, category: Category) -> Self {
         Self { category, ..self }
     }
 
-    /// All knobs that a run of this protocol has: its own, and those of clock, network and world.
+    /// Returns all settings of a run of this protocol: its own, and those of the clock, network, machines and
+    /// simulator.
     pub fn knobs(&self) -> Vec<Knob> {
         knobs(&self.info)
     }
 }
 
-/// The protocol of this name.
+/// Returns the built-in protocol with this name.
 pub fn find(name: &str) -> Result<&'static Entry, Problem> {
     BUILTIN.find(name)
 }
 
-/// Says everything that is wrong with a set-up, without beginning the run.
+/// Validates a setup without running it, and returns all errors.
 pub fn check(setup: &Setup) -> Result<(), Problems> {
     Ok(BUILTIN.check(setup)?)
 }
 
-/// Begins a recorded run that stands at time zero.
+/// Starts a run, paused at time zero, that can be inspected and rewound.
 pub fn begin(setup: &Setup) -> Result<Box<dyn Engine>, Problems> {
     Ok(BUILTIN.begin(setup)?)
 }
 
-/// Runs a set-up bare, once for each of `seeds` instead of its own; `report` gets each outcome.
+/// Runs a setup once for each of `seeds`, without recording, and passes each seed and outcome to `report`.
 pub fn trials(
     setup: &Setup,
     plan: Plan,
@@ -211,7 +213,7 @@ pub fn trials(
     Ok(BUILTIN.trials(setup, plan, seeds, report)?)
 }
 
-/// Checks a set-up for protocol `P`: its settings, its commands, and how they fit together.
+/// Parses and validates a setup's settings and commands for protocol `P`.
 pub fn prepare<P: Protocol>(setup: &Setup) -> Result<(Settings, Vec<Timed>), Problems> {
     let mut problems = Vec::new();
     let mut commands = Vec::new();
@@ -221,7 +223,7 @@ pub fn prepare<P: Protocol>(setup: &Setup) -> Result<(Settings, Vec<Timed>), Pro
             Err(problem) => problems.push(problem),
         }
     }
-    // A family's members are told apart by the set-up.
+    // `Family` has no name of its own, so look up the actual protocol by the setup's name.
     let info =
         if P::INFO.name.is_empty() { find(&setup.protocol).map_err(|problem| vec![problem])?.info } else { P::INFO };
     let settings = match Settings::check(setup, &knobs(&info)) {
@@ -271,7 +273,7 @@ fn model<P: Protocol>(setup: &Setup) -> Result<Model, Problems> {
 fn knobs(info: &Info) -> Vec<Knob> {
     let clock = if info.ticks_by_clock { clock::KNOBS } else { &[] };
     let world = [clock, network::KNOBS, machine::KNOBS, sim::KNOBS].concat();
-    // A protocol may have a default of its own for a knob of the world.
+    // A protocol can redeclare a shared setting, for example to change its default.
     let is_own = |knob: &Knob| info.knobs.iter().any(|own| own.name == knob.name);
     info.knobs.iter().copied().chain(world.into_iter().filter(|knob| !is_own(knob))).collect()
 }

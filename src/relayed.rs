@@ -1,4 +1,6 @@
-//! A member whose only road to the others is a relay: a phone in class. It hears and says lines of text.
+//! A real node that reaches the others only through a relay, such as a student's phone in class.
+//!
+//! The node and the relay exchange lines of text:
 //!
 //! ```text
 //!             3 1734433201000000 00a1f2…            from whom, when it was sent, the message
@@ -22,19 +24,19 @@ use crate::protocols::swim::Swim;
 use crate::registry::Problems;
 use crate::settings::Setup;
 
-/// What phones can speak: what tells the living from the dead and takes news along, and what somebody has written in class.
+/// The protocols that phones can run: SWIM with piggybacked updates, and a user's Python program.
 const PROTOCOLS: &[Entry] = &[
     Entry::of::<Swim>(),
     #[cfg(feature = "python")]
     Entry::of::<Program>(),
 ];
 
-/// The one that a set-up names.
+/// Returns the protocol that a setup names, or SWIM if phones cannot run that one.
 pub fn protocol(setup: &Setup) -> &'static Entry {
     PROTOCOLS.iter().find(|entry| entry.info.name == setup.protocol).unwrap_or(&PROTOCOLS[0])
 }
 
-/// One such member.
+/// A node that exchanges lines of text with a relay.
 pub struct Relayed {
     node: Box<dyn Member>,
     nodes: u32,
@@ -42,22 +44,22 @@ pub struct Relayed {
 }
 
 impl Relayed {
-    /// A node that has not started. `luck` must be fresh for each process.
+    /// Creates a node that has not started yet. `luck` is the RNG seed, which must differ for each process.
     pub fn new(setup: &Setup, me: u32, luck: u64) -> Result<Self, Problems> {
         let (settings, node) = protocol(setup).open(setup, NodeId::new(me), luck)?;
         Ok(Self { node, nodes: settings.nodes, said: String::new() })
     }
 
-    /// Its process starts, and knows one other; 0 = nobody.
+    /// Starts the node. `door` is the seed node to join through, or 0 for none.
     pub fn start(&mut self, now: Times, door: u32) {
         self.node.start(now, if door == 0 { Start::Recovered } else { Start::Joining(NodeId::new(door)) });
         self.tell(report::does);
     }
 
-    /// A line has come from the relay; what is none changes nothing. Timers that are due fire in any case.
+    /// Handles a line from the relay, ignoring it if it is invalid. Then fires the timers that are due.
     pub fn hear(&mut self, now: Times, line: &str) {
         match line.split_once(' ').unwrap_or((line, "")) {
-            // It may always write.
+            // Both protocols accept writes, so this cannot fail.
             ("write", _) => _ = self.node.order(now, Order::Inject),
             ("refused", by) => self.node.refused(now, NodeId::new(by.parse().unwrap_or(0))),
             ("recount", _) => self.recount(),
@@ -76,27 +78,27 @@ impl Relayed {
         Some(())
     }
 
-    /// When [`hear`](Self::hear) is wanted next, if only to look at the time, in microseconds of the steady clock.
+    /// Returns when to call [`hear`](Self::hear) next to fire timers, in microseconds on the monotonic clock.
     pub fn due(&self) -> Option<u64> {
         self.node.due()
     }
 
-    /// What it has said since this was last asked, a line each.
+    /// Takes the lines that the node has produced for the relay since the last call.
     pub fn said(&mut self) -> String {
         std::mem::take(&mut self.said)
     }
 
-    /// About how many things it has news.
+    /// Returns the number of subjects for which this node has an update.
     pub fn news(&self) -> u32 {
         self.node.view().known.iter().filter(|known| known.version > 0).count() as u32
     }
 
-    /// Whether its protocol tells the living from the dead.
+    /// Returns whether the protocol detects failures.
     pub fn believes(&self) -> bool {
         self.node.believes()
     }
 
-    /// Says all that it knows and believes, for who has lost sight of it.
+    /// Reports all of the node's updates and membership states, so that the relay can catch up after missing lines.
     fn recount(&mut self) {
         let learned = self.node.view().known.into_iter().filter(|known| known.version > 0);
         let learned = learned.map(|known| format!(" learned:{}:{}", known.origin, known.version)).collect::<String>();
@@ -106,7 +108,7 @@ impl Relayed {
         self.said += &format!("does{learned}{}\n", believed.collect::<String>());
     }
 
-    /// Writes down what the node wants, and before that what it has found.
+    /// Appends the node's pending outputs to `said`: first the line that `found` makes of its notes, then its messages.
     fn tell(&mut self, found: impl Fn(&[Note]) -> Option<String>) {
         let (mut notes, mut sends) = (Vec::new(), String::new());
         for wish in self.node.wishes() {

@@ -1,5 +1,5 @@
-//! What a run starts from: the raw [`Setup`] as a form, a link or a command line gives it, and the checked
-//! [`Settings`] that the engine runs on.
+//! A run's configuration: the unvalidated [`Setup`] from a form, a URL or the command line, and the validated
+//! [`Settings`].
 
 use crate::knob::{Kind, Knob, Latency, Problem, Value, nearest};
 use crate::time::Duration;
@@ -8,12 +8,12 @@ use serde::{Deserialize, Deserializer, Serialize};
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
-/// The largest cluster the engine takes. A million nodes run without a screen.
+/// The maximum cluster size. Only headless runs can be this large.
 pub const MAX_NODES: u32 = 1_000_000;
-/// The largest cluster that the page takes: beyond it neither screen nor memory of a phone follows.
+/// The maximum cluster size in the browser, set by a phone's screen and memory.
 pub const MAX_NODES_ON_PAGE: u32 = 20_000;
 
-/// Knob, for protocols that have the command `join`: how many nodes, the last ones, are not there at the start.
+/// The setting for how many nodes are outside the cluster at the start. For protocols that have a `join` command.
 pub const ABSENT: Knob = Knob {
     name: "absent",
     label: "Absent nodes",
@@ -26,13 +26,13 @@ pub const ABSENT: Knob = Knob {
     live: false,
 };
 
-/// How many nodes, the first ones, are there at the start.
+/// Returns the number of nodes that are in the cluster at the start. They are the lowest-numbered ones.
 pub fn present(settings: &Settings) -> u32 {
     let absent = if settings.has(ABSENT.name) { settings.int(ABSENT.name) } else { 0 };
     settings.founders() - absent.min(settings.founders() - 1)
 }
 
-/// A run as somebody wrote it down; nothing in it has been checked.
+/// The unvalidated description of a run, with every value as text.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 #[serde(default)]
@@ -45,29 +45,29 @@ pub struct Setup {
     /// The run's seed.
     #[serde(deserialize_with = "text_or_number")]
     pub seed: String,
-    /// The neighbour lists, as [`Shape::parse`] reads them; empty is `mesh`.
+    /// The topology, in the syntax of [`Shape::parse`]. Empty means `mesh`.
     pub topology: String,
-    /// Knobs that differ from their defaults.
+    /// The settings that override their defaults, by name.
     #[serde(deserialize_with = "texts_or_numbers")]
     pub knobs: BTreeMap<String, String>,
     /// Timed commands, such as `10s kill 3`.
     pub commands: Vec<String>,
-    /// Other futures, which were left by acting in their past.
+    /// The run's other branches. A command given in the past starts a new branch.
     pub branches: Vec<Branch>,
-    /// The text of a program, for the protocol that runs one.
+    /// The Python source for the `program` protocol, or the text of a recording.
     pub program: String,
 }
 
-/// Another future as somebody wrote it down: up to where it parts, it has the commands of the run itself.
+/// A saved branch of a run. Before it forks, it has the same commands as the run itself.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(test, derive(ts_rs::TS), ts(rename = "SetupBranch"))]
 #[serde(default)]
 pub struct Branch {
-    /// When it parts from the run, such as `8s`.
+    /// When the branch forks from the run, such as `8s`.
     pub parted: String,
-    /// How far it was seen.
+    /// The latest time that the branch has reached.
     pub seen: String,
-    /// Its timed commands from there on.
+    /// The branch's timed commands from the fork onward.
     pub commands: Vec<String>,
 }
 
@@ -98,26 +98,28 @@ fn texts_or_numbers<'de, D: Deserializer<'de>>(input: D) -> Result<BTreeMap<Stri
     Ok(fields.into_iter().map(|(name, field)| (name, field.into_text())).collect())
 }
 
-/// Everything a run needs to know before its first event, checked.
+/// The validated configuration of a run.
+///
+/// The typed getters, such as [`int`](Self::int), panic if the setting is undeclared or has another type.
 #[derive(Clone, Debug)]
 pub struct Settings {
     /// Name of the protocol.
     pub protocol: Rc<str>,
     /// Number of nodes, from 1 to [`MAX_NODES`]. In a run, it includes those added so far.
     pub nodes: u32,
-    /// The seed from which all dice come.
+    /// The seed from which all of the run's randomness is derived.
     pub seed: u32,
-    /// Who knows whom.
+    /// The topology.
     pub shape: Shape,
-    /// The text of a program, for the protocol that runs one.
+    /// The Python source for the `program` protocol, or the text of a recording.
     pub program: Rc<str>,
-    /// How many of the nodes, the last ones, `add-node` has added.
+    /// How many nodes `add-node` has added. They are the highest-numbered ones.
     pub(crate) added: u32,
     values: Vec<(Knob, Value)>,
 }
 
 impl Settings {
-    /// Checks `setup` against the knobs in `knobs`, and collects every problem rather than the first.
+    /// Validates `setup` against the declarations in `knobs`. On failure, returns all errors, not only the first.
     pub fn check(setup: &Setup, knobs: &[Knob]) -> Result<Self, Vec<Problem>> {
         let mut problems = Vec::new();
         let mut keep = |problem| {
@@ -143,23 +145,23 @@ impl Settings {
         }
     }
 
-    /// Returns the number of nodes before any was added, absent ones included.
+    /// Returns the initial number of nodes, including absent ones but not those from `add-node`.
     #[inline]
     pub fn founders(&self) -> u32 {
         self.nodes - self.added
     }
 
-    /// Returns the settings once this many nodes have been added to the founders.
+    /// Returns the settings for a cluster of the initial nodes plus `added` more.
     pub(crate) fn with_added(&self, added: u32) -> Self {
         Self { nodes: self.founders() + added, added, ..self.clone() }
     }
 
-    /// Sets one knob to what `text` says; on error nothing has changed.
+    /// Parses `text` as the new value of setting `name`. On error, nothing changes.
     pub fn set(&mut self, name: &str, text: &str) -> Result<(), Problem> {
         turn(&mut self.values, name, text)
     }
 
-    /// Whether there is a knob of this name.
+    /// Returns whether a setting with this name is declared.
     pub fn has(&self, name: &str) -> bool {
         self.values.iter().any(|(knob, _)| knob.name == name)
     }
@@ -169,13 +171,13 @@ impl Settings {
         !self.has("tcp") || self.choice("tcp") == "full"
     }
 
-    /// The declaration of the knob `name`.
+    /// Returns the declaration of setting `name`.
     pub fn knob(&self, name: &str) -> Result<Knob, Problem> {
         let found = self.values.iter().find(|(knob, _)| knob.name == name);
         found.map(|(knob, _)| *knob).ok_or_else(|| no_such_knob(&self.values, name))
     }
 
-    /// Name and text of every knob that is not at its default.
+    /// Returns the name and value of every setting that differs from its default.
     pub fn changed(&self) -> impl Iterator<Item = (&'static str, String)> + '_ {
         let changed = self.values.iter().filter(|(knob, value)| knob.default_value() != *value);
         changed.map(|(knob, value)| (knob.name, knob.text(*value)))
@@ -186,23 +188,23 @@ impl Settings {
         self.values.iter().find(|(knob, _)| knob.name == name).map(|(knob, value)| knob.text(*value))
     }
 
-    /// The whole number of knob `name`, which must be declared within 32 bits.
+    /// Returns the integer setting `name`. Panics if the value does not fit in 32 bits.
     pub fn int(&self, name: &str) -> u32 {
         let number = self.whole(name);
         u32::try_from(number).unwrap_or_else(|_| panic!("knob {name} holds {number}: more than 32 bits"))
     }
 
-    /// The whole number of knob `name`.
+    /// Returns the integer setting `name` as a `u64`.
     pub fn whole(&self, name: &str) -> u64 {
         match self.value(name) {
             Value::Int(number) => number,
-            // A knob that accepts fractions can still be read this way while it holds none.
+            // A decimal setting can also be read as an integer if its value has no fractional part.
             Value::Share(number) if number == number as u64 as f64 => number as u64,
             other => panic!("knob {name} holds {other:?}, not a whole number"),
         }
     }
 
-    /// The share of knob `name`.
+    /// Returns the fraction or decimal setting `name`.
     pub fn share(&self, name: &str) -> f64 {
         match self.value(name) {
             Value::Share(share) => share,
@@ -210,7 +212,7 @@ impl Settings {
         }
     }
 
-    /// The length of time of knob `name`.
+    /// Returns the duration setting `name`.
     pub fn time(&self, name: &str) -> Duration {
         match self.value(name) {
             Value::Time(time) => time,
@@ -218,7 +220,7 @@ impl Settings {
         }
     }
 
-    /// The latency of knob `name`.
+    /// Returns the latency setting `name`.
     pub fn latency(&self, name: &str) -> Latency {
         match self.value(name) {
             Value::Latency(latency) => latency,
@@ -226,7 +228,7 @@ impl Settings {
         }
     }
 
-    /// Whether knob `name` is on.
+    /// Returns the Boolean setting `name`.
     pub fn on(&self, name: &str) -> bool {
         match self.value(name) {
             Value::Switch(on) => on,
@@ -234,7 +236,7 @@ impl Settings {
         }
     }
 
-    /// The chosen word of knob `name`.
+    /// Returns the selected value of the choice setting `name`.
     pub fn choice(&self, name: &str) -> &'static str {
         let (knob, value) = self.entry(name);
         match (knob.kind, value) {

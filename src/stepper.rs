@@ -17,12 +17,12 @@ use crate::time::Instant;
 use serde::{Deserialize, Serialize};
 use small_python::Data;
 
-/// How far past the last command the next call is looked for: this many ticks, and at least this long.
+/// The search for the next call ends this many ticks after the last command, but no sooner than the minimum below.
 const LOOKAHEAD_TICKS: u64 = 2;
 const MIN_LOOKAHEAD_MICROS: u64 = 60_000_000;
 /// The length of the first period that is searched for a call. Each further one is twice as long.
 const FIRST_PERIOD_MICROS: u64 = 250_000;
-/// How many changes, messages and printed lines of one step are listed, of each kind.
+/// The maximum number of variable changes, of messages and of printed lines to list for one step.
 const MAX_EFFECTS: usize = 50;
 
 type Replay = Simulation<Family, Recorder>;
@@ -33,7 +33,7 @@ type Replay = Simulation<Family, Recorder>;
 #[serde(default)]
 #[non_exhaustive]
 pub struct CallQuery {
-    /// The node that runs it; 0 for any.
+    /// The node that runs the call, or 0 for any node.
     pub node: NodeId,
     /// The time to search from.
     pub at: f64,
@@ -41,9 +41,9 @@ pub struct CallQuery {
     pub index: Option<usize>,
     /// Which way to search.
     pub direction: Direction,
-    /// The kind of call. If there is none of this kind, any call will do.
+    /// The kind of call to find. If there is none of this kind, the search accepts any call.
     pub focus: Focus,
-    /// The step to open the call at. By default, that of its error, or else the one that `focus` selects.
+    /// The step to show first. Defaults to the step that raised an error, or else the one that `focus` selects.
     pub step: Option<usize>,
 }
 
@@ -60,12 +60,12 @@ impl CallQuery {
 #[serde(rename_all = "lowercase")]
 #[non_exhaustive]
 pub enum Direction {
-    /// There, or before.
+    /// At that position or before it.
     #[default]
     Latest,
-    /// Before.
+    /// Strictly before that position.
     Previous,
-    /// After.
+    /// Strictly after that position.
     Next,
 }
 
@@ -74,9 +74,9 @@ pub enum Direction {
 #[cfg_attr(test, derive(ts_rs::TS))]
 #[non_exhaustive]
 pub struct Call {
-    /// The node that ran it.
+    /// The node that ran the handler.
     pub node: NodeId,
-    /// When it ran.
+    /// When the handler ran, in microseconds.
     pub at: f64,
     /// How many calls that node had already run at the same time.
     pub index: usize,
@@ -84,11 +84,11 @@ pub struct Call {
     pub handler: Option<String>,
     /// The handler's arguments, as Python text.
     pub arguments: Vec<String>,
-    /// The program.
+    /// The program's source code.
     pub source: String,
     /// The line of every step. The last step, at line 0, is the end of the call.
     pub lines: Vec<u32>,
-    /// The step to open the call at.
+    /// The step to show first.
     pub step: usize,
     /// Some consecutive steps that include `step`.
     pub steps: Vec<Step>,

@@ -1,7 +1,7 @@
 //! Simulated time: whole microseconds, so that no rounding can reorder two events.
 //!
-//! [`Instant`] is a point, [`Duration`] a length. Arithmetic is checked: a run that would leave the range
-//! (about 584,000 years) is a bug and panics with both values.
+//! [`Instant`] is a point in time, and [`Duration`] a span. Addition and multiplication panic on overflow, at about
+//! 584,000 years.
 
 use serde::{Deserialize, Serialize};
 use std::fmt;
@@ -21,59 +21,59 @@ impl Instant {
     /// Later than every event: "never".
     pub const NEVER: Self = Self(u64::MAX);
 
-    /// The instant `micros` microseconds after the start.
+    /// Returns the instant `micros` microseconds after the start of the run.
     pub const fn from_micros(micros: u64) -> Self {
         Self(micros)
     }
 
-    /// Microseconds since the start.
+    /// Returns the microseconds since the start of the run.
     pub const fn micros(self) -> u64 {
         self.0
     }
 
-    /// Seconds since the start, for people and charts; never for deciding anything.
+    /// Returns the seconds since the start of the run. For display only: simulation logic must use integer time.
     pub fn seconds(self) -> f64 {
         self.0 as f64 / 1e6
     }
 
-    /// How long after `earlier` this is; zero when it is not.
+    /// Returns the time elapsed since `earlier`, or zero if `earlier` is later.
     pub const fn since(self, earlier: Self) -> Duration {
         Duration(self.0.saturating_sub(earlier.0))
     }
 }
 
 impl Duration {
-    /// No time at all.
+    /// A duration of zero.
     pub const ZERO: Self = Self(0);
-    /// A hundred years: no time that somebody writes down is longer, so that sums of them stay far from the end of time.
+    /// The longest duration that a user can enter: 100 years. This keeps sums of durations far from overflow.
     pub const LONGEST: Self = Self::from_secs(100 * 365 * 86_400);
 
-    /// A length in microseconds.
+    /// Creates a duration from microseconds.
     pub const fn from_micros(micros: u64) -> Self {
         Self(micros)
     }
 
-    /// A length in milliseconds.
+    /// Creates a duration from milliseconds.
     pub const fn from_millis(millis: u64) -> Self {
         Self(millis * 1_000)
     }
 
-    /// A length in whole seconds.
+    /// Creates a duration from seconds.
     pub const fn from_secs(secs: u64) -> Self {
         Self(secs * 1_000_000)
     }
 
-    /// The length in microseconds.
+    /// Returns the duration in microseconds.
     pub const fn micros(self) -> u64 {
         self.0
     }
 
-    /// How much is missing to the next whole multiple of `period`.
+    /// Returns the time left until the next multiple of `period`. At an exact multiple, that is a whole `period`.
     pub const fn until_next(self, period: Self) -> Self {
         Self(period.0 - self.0 % period.0)
     }
 
-    /// The length in seconds, for people and charts.
+    /// Returns the duration in seconds.
     pub fn seconds(self) -> f64 {
         self.0 as f64 / 1e6
     }
@@ -113,7 +113,7 @@ impl Mul<u64> for Duration {
 }
 
 impl fmt::Display for Duration {
-    /// The shortest exact form that the knob grammar reads back: `1s`, `20ms`, `1.5s`, `250us`.
+    /// Formats the duration exactly, in the syntax of settings: `1s`, `20ms`, `1.5s`, `250us`.
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let micros = self.0;
         if micros == 0 {

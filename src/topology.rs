@@ -1,4 +1,4 @@
-//! Who may talk to whom: neighbour lists as data.
+//! Network topologies, which define each node's neighbors.
 
 pub mod edge_list;
 pub(crate) mod node_names;
@@ -9,25 +9,25 @@ use crate::names::NodeId;
 use std::collections::BTreeSet;
 use std::fmt;
 
-/// The shape of the neighbour lists, as it stands in a scenario.
+/// A kind of topology, as a scenario names it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Shape {
-    /// Everybody knows everybody: `mesh`.
+    /// Every node is a neighbor of every other: `mesh`.
     Mesh,
     /// A circle: `ring`.
     Ring,
-    /// A ring that is cut open: `line`.
+    /// A chain: `line`.
     Line,
-    /// All know node 1, node 1 knows all: `star`.
+    /// Node 1 is linked to all others, which have no other links: `star`.
     Star,
-    /// As square, or cubic, as the number of nodes allows: `grid`, `cube`. If it is not perfect, each node also picks one other at
-    /// random: `imperfect grid`.
+    /// A lattice in two or three dimensions: `grid`, `cube`. Unless it is `perfect`, each node also links to one random
+    /// node: `imperfect grid`.
     Grid { dimensions: u32, perfect: bool },
-    /// Binary, node 1 at the root: `tree`.
+    /// A binary tree with node 1 at the root: `tree`.
     Tree,
-    /// Every node picks this many others; both ends know each other: `random 4`.
+    /// Each node adds two-way links to this many random nodes: `random 4`.
     Random(u32),
-    /// Written by hand: `lists 1:2,3 2:1 3:1`. A node without a list knows nobody.
+    /// Explicit, one-way neighbor lists: `lists 1:2,3 2:1 3:1`. A node without a list has no neighbors.
     Lists(Vec<(u32, Vec<u32>)>),
 }
 
@@ -61,11 +61,11 @@ pub(crate) fn canonical_name(text: &str) -> &str {
     ALIASES.iter().find(|(alias, _)| alias.eq_ignore_ascii_case(text.trim())).map_or(text, |(_, name)| name)
 }
 
-/// Random neighbour lists hold so many picks together, at most: a moment's work, and some 50 MB while they are made.
+/// The maximum total number of links in a random topology. Building that many takes about 50 MB.
 const MOST_PICKS: u32 = 2_000_000;
 
 impl Shape {
-    /// Reads the scenario's text. The nodes' names, which may follow `lists`, are checked and left out.
+    /// Parses a topology in scenario syntax. Node names, which may follow `lists`, are validated and discarded.
     pub fn parse(text: &str) -> Result<Self, Problem> {
         let mut words = canonical_name(text).split_whitespace();
         let name = words.next().unwrap_or("");
@@ -91,7 +91,7 @@ impl Shape {
         if words.next().is_some() { Err(wrong(text)) } else { Ok(shape) }
     }
 
-    /// Whether this shape fits `nodes` nodes.
+    /// Checks that the topology is valid for a cluster of `nodes`.
     pub fn check(&self, nodes: u32) -> Result<(), Problem> {
         match self {
             Shape::Random(picks) if *picks == 0 || *picks >= nodes || *picks > MOST_PICKS / nodes => {
@@ -178,16 +178,16 @@ impl fmt::Display for Shape {
     }
 }
 
-/// The neighbour lists of one run.
+/// The neighbor lists of all nodes in a run.
 #[derive(Clone, Debug)]
 pub struct Topology {
     nodes: u32,
-    /// `None` is the full mesh, which needs no lists; else where each node's list starts in `peers`, and its end.
+    /// Adjacency lists in compressed sparse row form: the offsets, then all neighbors. `None` for a full mesh.
     lists: Option<(Vec<u32>, Vec<NodeId>)>,
 }
 
 impl Topology {
-    /// Lays out `shape` over `nodes` nodes. The shape must have passed [`Shape::check`].
+    /// Builds the topology for a cluster of `nodes`. `shape` must have passed [`Shape::check`].
     pub fn new(shape: &Shape, nodes: u32, seed: u64) -> Self {
         let edges = match shape {
             Shape::Mesh => return Self { nodes, lists: None },
@@ -231,13 +231,13 @@ impl Topology {
         Self { nodes, lists: Some((starts, peers)) }
     }
 
-    /// How many nodes there are.
+    /// Returns the number of nodes.
     #[inline]
     pub fn nodes(&self) -> u32 {
         self.nodes
     }
 
-    /// How many neighbours `node` has.
+    /// Returns the number of neighbors of `node`.
     #[inline]
     pub fn degree(&self, node: NodeId) -> u32 {
         match &self.lists {
@@ -246,7 +246,7 @@ impl Topology {
         }
     }
 
-    /// The neighbour of `node` at `position`, from 0 to its degree - 1, in ascending order.
+    /// Returns the neighbor of `node` at index `position`, which must be below its degree. Neighbors are sorted by ID.
     #[inline]
     pub fn neighbour(&self, node: NodeId, position: u32) -> NodeId {
         match &self.lists {
@@ -261,7 +261,7 @@ impl Topology {
         peers[starts[from.index()] as usize..starts[from.index() + 1] as usize].binary_search(&to).is_ok()
     }
 
-    /// All neighbours of `node`.
+    /// Returns all neighbors of `node`, in ascending order.
     pub fn neighbours(&self, node: NodeId) -> impl Iterator<Item = NodeId> + '_ {
         (0..self.degree(node)).map(move |position| self.neighbour(node, position))
     }
@@ -284,7 +284,7 @@ fn grid(nodes: u32, dimensions: u32) -> Vec<(u32, u32)> {
 
 fn random(nodes: u32, picks: u32, seed: u64) -> Vec<(u32, u32)> {
     let mut edges = Vec::new();
-    // By whom each node was picked last.
+    // The last node that picked each node, to detect duplicate picks.
     let mut picked_by = vec![0; nodes as usize + 1];
     for node in 1..=nodes {
         let mut dice = Dice::new(seed, Purpose::Topology, u64::from(node));

@@ -15,7 +15,7 @@ use ts_rs::{Config, TS, TypeVisitor};
 const FILE: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/www/engine/generated.d.ts");
 const HEADER: &str = "// Generated from the Rust types by src/typescript.rs. Nodes count from 1, and 0 means none.\n";
 
-/// The declarations of some types and of all that they depend on, by name.
+/// The TypeScript declarations of the visited types and their dependencies, by name.
 struct Declarations {
     config: Config,
     by_name: BTreeMap<String, (TypeId, String)>,
