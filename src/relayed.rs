@@ -3,15 +3,15 @@
 //! The node and the relay exchange lines of text:
 //!
 //! ```text
-//!             3 1734433201000000 00a1f2…            from whom, when it was sent, the message
-//!             write / recount / refused 5           an order; nobody is there
-//!             room 12                               so many have come so far
+//!             3 1734433201000000 00a1f2…            a message: sender, send time, bytes in hex
+//!             write / recount / refused 5           write an update / report all state / node 5 is unreachable
+//!             room 12                               12 nodes have joined so far
 //!   relay ─────────────────────────────────▶ phone
 //!         ◀─────────────────────────────────
-//!             sends 5 0 24 1:1|00b3c4…              what a recording tells of it, and the message; after = by a stream
+//!             sends 5 0 24 1:1|00b3c4…              a line for the recording, then | (UDP) or = (TCP) and the bytes
 //!             hears 3 1734433201000000 useful learned:1:1
 //!             does suspect:4
-//!             fails line 3: there is no …           its program ends by a fault
+//!             fails line 3: there is no …           the node's program has crashed
 //! ```
 
 use crate::host::Times;
