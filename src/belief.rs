@@ -9,6 +9,7 @@ use serde::Serialize;
 #[cfg_attr(test, derive(ts_rs::TS))]
 #[serde(rename_all = "lowercase")]
 #[repr(u8)]
+#[doc(alias = "member status")]
 pub enum Belief {
     /// The observer has never heard of the member, or has forgotten it.
     #[default]
@@ -25,6 +26,7 @@ pub enum Belief {
 
 /// Status counts for one member: how many observers hold each [`Belief`] about it.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+#[doc(alias = "status counts")]
 pub struct Opinion([u32; 5]);
 
 /// Status counts for every member, including each member's belief about itself.
@@ -32,6 +34,7 @@ pub struct Opinion([u32; 5]);
 /// The counts are updated incrementally, which avoids querying n² pairs. A stopped node counts as `Unknown`, so the
 /// other counts cover only running nodes.
 #[derive(Clone, Debug, Default)]
+#[doc(alias = "status counts")]
 pub struct Census {
     /// Indexed by the observed node.
     opinions: Vec<Opinion>,
@@ -39,6 +42,7 @@ pub struct Census {
 
 /// A running suspicion timeout.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[doc(alias = "suspicion timeout")]
 pub struct Countdown {
     /// The suspected node.
     pub subject: NodeId,
@@ -75,6 +79,7 @@ impl Opinion {
     }
 
     /// Merges in the counts of `others`, whose observers have so far been counted here as `Unknown`.
+    #[doc(alias = "merge")]
     pub fn tell(&mut self, others: &Self) {
         for belief in [Belief::Alive, Belief::Suspect, Belief::Dead, Belief::Left] {
             self.shift(others.of(belief), Belief::Unknown, belief);

@@ -34,6 +34,7 @@ pub enum Purpose {
 
 /// A seeded random number generator (SplitMix64).
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[doc(alias = "rng")]
 pub struct Dice {
     state: u64,
 }

@@ -89,6 +89,7 @@ pub trait Engine {
     /// Returns one node's state for the inspector.
     fn inspect(&self, node: NodeId) -> Result<NodeView, Problem>;
     /// Returns a node's pending timers, inbox length and membership view.
+    #[doc(alias = "inspect node")]
     fn mind(&self, node: NodeId) -> Result<MindView, Problem>;
     /// Returns a message's details and outcome, or `None` if it is not in the recorded history.
     fn message(&self, name: &Name) -> Option<MessageView>;

@@ -4,6 +4,7 @@ use crate::dice::mix;
 
 /// An order-sensitive 64-bit hasher for a run's state.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[doc(alias = "hasher")]
 pub struct Fingerprint(u64);
 
 impl Default for Fingerprint {

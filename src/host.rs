@@ -121,6 +121,7 @@ impl<P: Protocol> Host<P> {
     }
 
     /// Takes the pending effects, in order, for the caller to carry out. The host handles timer effects itself.
+    #[doc(alias = "take outputs")]
     pub fn wishes(&mut self) -> Vec<Effect<P>> {
         std::mem::take(&mut self.wishes)
     }

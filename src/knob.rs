@@ -9,6 +9,7 @@ use std::fmt;
 
 /// The declaration of a setting: its name, type, default and help text.
 #[derive(Clone, Copy, Debug)]
+#[doc(alias = "setting")]
 pub struct Knob {
     /// The name in scenarios and on the command line.
     pub name: &'static str,
@@ -78,6 +79,7 @@ pub enum Latency {
 /// A validation error, with the input field that it concerns.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
+#[doc(alias = "validation error")]
 pub struct Problem {
     /// The field: `nodes`, `seed`, `protocol`, `topology`, a knob's name, `command` or `scenario`.
     pub field: String,

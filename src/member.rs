@@ -34,6 +34,7 @@ impl Entry {
 }
 
 /// An output of a real node, for the caller to carry out.
+#[doc(alias = "output")]
 pub enum Wish {
     /// Send `bytes` to node `to`. `tells` lists the updates known to the sender that the message carries.
     Send { to: NodeId, bytes: Vec<u8>, wire: Wire, tells: Vec<Update> },
@@ -56,6 +57,7 @@ pub trait Member {
     /// Decodes and delivers a message, and returns whether it was useful, redundant or refused.
     ///
     /// Returns `None`, and changes nothing, if `bytes` is not a valid message for this cluster.
+    #[doc(alias = "receive")]
     fn hear(&mut self, now: Times, from: NodeId, bytes: &[u8]) -> Option<Effectiveness>;
     /// Delivers updates that a third-party node sent as JSON. Returns `None` if the protocol cannot accept them, or if
     /// they are invalid.
@@ -73,6 +75,7 @@ pub trait Member {
     /// Returns when to call [`wake`](Self::wake) next, in microseconds on the monotonic clock.
     fn due(&self) -> Option<u64>;
     /// Takes the node's pending outputs, in order.
+    #[doc(alias = "take outputs")]
     fn wishes(&mut self) -> Vec<Wish>;
     /// Returns the node's state for display.
     fn view(&self) -> View;

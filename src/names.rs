@@ -65,6 +65,7 @@ impl Update {
     /// Returns the update corrupted by flipping bit 30 of its version, which makes it look newer than any other.
     ///
     /// A single flipped bit in gossiped state caused the Amazon S3 outage of July 20, 2008.
+    #[doc(alias = "corrupted")]
     pub const fn poisoned(self) -> Self {
         Self { version: self.version ^ Self::POISON, ..self }
     }

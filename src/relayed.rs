@@ -57,6 +57,7 @@ impl Relayed {
     }
 
     /// Handles a line from the relay, ignoring it if it is invalid. Then fires the timers that are due.
+    #[doc(alias = "receive")]
     pub fn hear(&mut self, now: Times, line: &str) {
         match line.split_once(' ').unwrap_or((line, "")) {
             // Both protocols accept writes, so this cannot fail.
@@ -84,11 +85,13 @@ impl Relayed {
     }
 
     /// Takes the lines that the node has produced for the relay since the last call.
+    #[doc(alias = "take output")]
     pub fn said(&mut self) -> String {
         std::mem::take(&mut self.said)
     }
 
     /// Returns the number of subjects for which this node has an update.
+    #[doc(alias = "update count")]
     pub fn news(&self) -> u32 {
         self.node.view().known.iter().filter(|known| known.version > 0).count() as u32
     }

@@ -147,6 +147,7 @@ impl Settings {
 
     /// Returns the initial number of nodes, including absent ones but not those from `add-node`.
     #[inline]
+    #[doc(alias = "initial nodes")]
     pub fn founders(&self) -> u32 {
         self.nodes - self.added
     }
