@@ -1,4 +1,4 @@
-//! My cluster's face for JavaScript.
+//! JavaScript bindings for “My cluster”, which analyzes a real product's configuration.
 
 use super::replies::Understood;
 use super::{refusal, to_js};
@@ -9,21 +9,21 @@ use crate::knob::{Problem, parse_duration};
 use serde::{Deserialize, Serialize};
 use wasm_bindgen::prelude::*;
 
-/// What the page asks.
+/// The request from the page.
 #[derive(Deserialize)]
 struct Asked {
     text: String,
     /// Named files, which are read instead of `text`.
     #[serde(default)]
     files: Vec<File>,
-    /// Empty where the text must tell.
+    /// The product's name, or empty to detect it from the input.
     product: String,
     nodes: u32,
     place: String,
     pause: String,
 }
 
-/// The results of one variant's runs: a row of [`STUDY_METRICS`] each.
+/// The results of one configuration variant, by experiment. Each run gives one row of [`STUDY_METRICS`].
 #[derive(Default, Deserialize)]
 #[serde(default)]
 struct Rows {
@@ -33,9 +33,10 @@ struct Rows {
     pause: Vec<Vec<f64>>,
 }
 
-/// Reads a configuration, and says what it comes to as far as runs have shown, and which to make next. `asked` is `{ text, product,
-/// nodes, place, pause }`; `found` holds for each variant what its runs came to, and is empty at first. Throws a problem,
-/// with `candidates` if choosing a product would resolve it.
+/// Parses a configuration, and returns the findings so far and the simulations to run next.
+///
+/// `asked` is `{ text, product, nodes, place, pause }`. `found` holds the results so far for each variant, and is empty
+/// on the first call. Throws a problem, with `candidates` if choosing a product would resolve it.
 #[wasm_bindgen]
 pub fn advise(asked: JsValue, found: JsValue) -> Result<JsValue, JsValue> {
     let asked: Asked = serde_wasm_bindgen::from_value(asked)?;
@@ -76,7 +77,7 @@ pub fn advise(asked: JsValue, found: JsValue) -> Result<JsValue, JsValue> {
     }))
 }
 
-/// What there is to choose from: `products`, each with `name` and `label`, and the names of `places`.
+/// Returns the form's options: `products`, each with `name` and `label`, and `places`, the network types.
 #[wasm_bindgen]
 pub fn advisable() -> JsValue {
     #[derive(Serialize)]

@@ -1,11 +1,11 @@
-//! Challenges for JavaScript: what there is to do, and how a program did.
+//! JavaScript bindings for programming challenges: listing them, and grading a program.
 
 use super::{refusal, to_js};
 use crate::grade::{self, Assignment, challenges};
 use crate::knob::Problem;
 use wasm_bindgen::prelude::*;
 
-/// Every challenge with its rows and rules.
+/// Returns the descriptions of all built-in challenges, with their tests and rules.
 #[wasm_bindgen(js_name = challenges)]
 pub fn all() -> JsValue {
     let all: Vec<_> = challenges::ALL.iter().map(Assignment::from).collect();
@@ -24,15 +24,16 @@ pub fn challenge_warnings(file: &str) -> Result<Vec<String>, JsValue> {
     Assignment::parse(file).map(|assignment| assignment.warnings()).map_err(|problem| refusal(&problem))
 }
 
-/// Returns the line that keeps a program from running, if there is one.
+/// Returns the line of the error that prevents a program from running, if any.
 #[wasm_bindgen(js_name = programErrorLine)]
 pub fn program_error_line(program: &str) -> Option<u32> {
     grade::error_line(program)
 }
 
-/// Runs a program `runs` times through one row of a challenge. Throws a list of problems, where the program can't run.
+/// Grades a program on the challenge's test named `row`, over `runs` runs. Throws a list of problems if the program
+/// cannot run.
 ///
-/// `seed` fixes the faults. `file` is the text of a challenge file, which takes the place of the built-in `challenge`.
+/// `seed` determines the faults. `file` is the text of a challenge file to use instead of the built-in `challenge`.
 #[wasm_bindgen]
 pub fn grade(
     program: &str,

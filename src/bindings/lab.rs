@@ -1,4 +1,4 @@
-//! The lab's face for JavaScript: bare runs by the seed, what they come to, and what theory says.
+//! JavaScript bindings for the lab: unrecorded runs over many seeds, their statistics, and theoretical predictions.
 
 use super::replies::Cell;
 use super::{from_js, problems, refusal, registry, to_js};
@@ -15,15 +15,16 @@ use js_sys::Float64Array;
 use serde::Deserialize;
 use wasm_bindgen::prelude::*;
 
-/// What varies, as somebody wrote it.
+/// One axis of a parameter sweep, as the user entered it.
 #[derive(Deserialize)]
 struct Varied {
     name: String,
     values: String,
 }
 
-/// A set-up for each combination of values, the last axis turning fastest; `axes` is a list of `{ name, values }`, where the name is a
-/// knob's, `nodes` or `topology` and the values are written with commas between them.
+/// Returns a setup for each combination of values in a sweep. The last axis varies fastest.
+///
+/// `axes` is a list of `{ name, values }`. `name` is a setting, `nodes` or `topology`, and `values` is comma-separated.
 #[wasm_bindgen]
 pub fn cells(setup: JsValue, axes: JsValue) -> Result<JsValue, JsValue> {
     let setup = from_js(setup)?;
@@ -42,9 +43,11 @@ pub fn read_edge_list(text: &str) -> Result<JsValue, JsValue> {
     edge_list::read(text).map(|graph| to_js(&graph)).map_err(|problem| refusal(&problem))
 }
 
-/// Runs a set-up once for each of `count` seeds from `first` on, until `until` (`60s`, `all`, `quiet`; empty is as the command line
-/// has it). Answers with a row per seed: every metric in the order of the catalog (NaN where it has no meaning), then 1 if what the run
-/// waited for never came. Throws a list of problems; a count of 0 only checks. A program that crashes is a problem.
+/// Runs a setup with `count` consecutive seeds, starting at `first`. A `count` of 0 only validates the setup.
+///
+/// `until` is the stop condition: `60s`, `all`, `quiet`, or empty for the default. Returns a flat array with one row
+/// per seed: every metric in catalog order (NaN if undefined), then 1 if the stop condition was never met, or else 0.
+/// Throws a list of problems, also if a Python program crashes.
 #[wasm_bindgen]
 pub fn trials(setup: JsValue, until: &str, first: u32, count: u32) -> Result<Float64Array, JsValue> {
     let mut setup = from_js(setup)?;
@@ -67,7 +70,7 @@ pub fn trials(setup: JsValue, until: &str, first: u32, count: u32) -> Result<Flo
     crash.map_or_else(|| Ok(Float64Array::from(&rows[..])), |problem| Err(to_js(&[problem])))
 }
 
-/// Repeats a program's run that ended with nodes down, to see whether the program crashed them.
+/// Returns the error if a Python program crashed a node. Replays the run to find out, if it ended with nodes down.
 fn find_crash(setup: &Setup, seed: u32, outcome: &Outcome) -> Option<Problem> {
     let nodes: u32 = setup.nodes.trim().parse().ok()?;
     if setup.protocol != "program" || outcome.metric("up") == Some(nodes.into()) {
@@ -79,13 +82,14 @@ fn find_crash(setup: &Setup, seed: u32, outcome: &Outcome) -> Option<Problem> {
     Some(Problem::new("program", format!("With seed {seed}, the program crashed on node {node}: {error}")))
 }
 
-/// How values spread: count, mean, sd, p5, p50, p95, min, max; null if there are none. NaN counts as none.
+/// Returns the count, mean, sd, p5, p50, p95, min and max of `values`, ignoring NaN. Returns null if none are left.
 #[wasm_bindgen]
 pub fn summary(values: &[f64]) -> JsValue {
     to_js(&Summary::of(values.iter().copied().filter(|value| !value.is_nan()).collect()))
 }
 
-/// What a metric comes to on average by theory: `value` (null if theory has none) and a `sentence`. Throws a list of problems.
+/// Returns a metric's theoretical mean as `value` (null if there is none), with an explanatory `sentence`. Throws a
+/// list of problems.
 #[wasm_bindgen]
 pub fn expected(setup: JsValue, until: &str, metric: &str) -> Result<JsValue, JsValue> {
     let mut setup = from_js(setup)?;
@@ -95,15 +99,15 @@ pub fn expected(setup: JsValue, until: &str, metric: &str) -> Result<JsValue, Js
     Ok(to_js(&expected))
 }
 
-/// The equations of a disease for a set-up: columns `at` (intervals), `informed` and `infective`, the `residue`, and a `sentence`.
-/// Throws a list of problems.
+/// Solves the epidemic equations for a setup. Returns the arrays `at` (in intervals), `informed` and `infective`, the
+/// `residue`, and an explanatory `sentence`. Throws a list of problems.
 #[wasm_bindgen]
 pub fn epidemic(setup: JsValue) -> Result<JsValue, JsValue> {
     let epidemic = forecast::epidemic(&from_js(setup)?).map_err(|problems| to_js(&problems))?;
     Ok(to_js(&epidemic))
 }
 
-/// Where runs end; nothing is left to the protocol.
+/// Parses a stop condition. Empty text gives `None`, which selects the protocol's default.
 fn end(text: &str) -> Result<Option<Until>, Problem> {
     let text = text.trim();
     if text.is_empty() { Ok(None) } else { text.parse().map(Some) }

@@ -1,4 +1,4 @@
-//! One real node for JavaScript: a phone in class.
+//! JavaScript bindings for a real node that runs on a student's phone.
 
 use super::{from_js, instant, refusal, to_js};
 use crate::host::Times;
@@ -6,7 +6,7 @@ use crate::knob::Problem;
 use crate::relayed::Relayed;
 use wasm_bindgen::prelude::*;
 
-/// A phone's node. Times are microseconds: since 1970, and since something that nobody sets.
+/// A real node on a phone. `wall_us` is microseconds since the Unix epoch, and `steady_us` is monotonic microseconds.
 #[wasm_bindgen]
 pub struct Phone {
     node: Relayed,
@@ -14,7 +14,7 @@ pub struct Phone {
 
 #[wasm_bindgen]
 impl Phone {
-    /// Starts the node; it knows `door`. Throws a list of problems.
+    /// Starts node `me`, which joins through the seed node `door`. Throws a list of problems.
     #[wasm_bindgen(constructor)]
     pub fn new(setup: JsValue, me: u32, door: u32, wall_us: f64, steady_us: f64) -> Result<Phone, JsValue> {
         let no_luck = |error| {
@@ -26,22 +26,22 @@ impl Phone {
         Ok(Self { node })
     }
 
-    /// Takes in a line from the relay, or none: then it only looks at the time.
+    /// Handles a line from the relay, and fires the timers that are due. Pass an empty line to only fire timers.
     pub fn hear(&mut self, line: &str, wall_us: f64, steady_us: f64) {
         self.node.hear(times(wall_us, steady_us), line);
     }
 
-    /// What it has said since this was last asked.
+    /// Takes the lines that the node has produced for the relay since the last call.
     pub fn said(&mut self) -> String {
         self.node.said()
     }
 
-    /// When it wants to look at the time again.
+    /// Returns when the next timer is due, in monotonic microseconds, or infinity if none is set.
     pub fn due(&self) -> f64 {
         self.node.due().map_or(f64::INFINITY, |at| at as f64)
     }
 
-    /// How much news it has.
+    /// Returns the number of subjects for which this node has an update.
     pub fn news(&self) -> u32 {
         self.node.news()
     }

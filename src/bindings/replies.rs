@@ -1,4 +1,5 @@
-//! Results that only JavaScript receives. They are apart from their functions, so that a native test can declare them.
+//! Result types that only JavaScript receives. They have their own module so that a native test can generate their
+//! TypeScript declarations.
 
 #[cfg(feature = "advise")]
 use crate::advise::{Basis, Findings, STUDY_METRICS, Stage, reading::Line};
@@ -14,7 +15,7 @@ pub struct Cell {
     pub chosen: Vec<(String, String)>,
 }
 
-/// A configuration that has been read, and what its runs have shown so far.
+/// A parsed product configuration, with the findings of its simulations so far.
 #[cfg(feature = "advise")]
 #[derive(Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
@@ -23,15 +24,15 @@ pub struct Understood {
     pub label: &'static str,
     pub basis: Basis,
     pub lines: Vec<Line>,
-    /// How many other things the input sets.
+    /// The number of settings in the input that `lines` does not list.
     pub others: usize,
     pub remarks: Vec<String>,
-    /// The settings that the product hard-codes, by the lab's names.
+    /// The settings that the product hard-codes, keyed by their names in the simulator.
     pub own: std::collections::BTreeMap<String, String>,
-    /// A crash to watch.
+    /// A run with a crash, for the user to watch.
     pub run: Setup,
     pub told: Findings,
-    /// The runs to make next, if any.
+    /// The simulations to run next, if any.
     pub next: Option<Stage>,
     /// The metrics to read from each run.
     pub measures: [&'static str; STUDY_METRICS.len()],

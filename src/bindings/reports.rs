@@ -27,14 +27,16 @@ impl Workshop {
         Ok(to_js(&reports_of(self)?.commands()))
     }
 
-    /// Returns `all`, `quiet` or `detected` if the lab would end the run now when waiting for `until`, or else null.
-    /// Commands that are still to come are ignored. `all` is about the watched update, and `quiet` then means never.
+    /// Returns `all`, `quiet` or `detected` if the stop condition `until` would end the run now, or else null.
+    ///
+    /// Future commands are ignored. `all` refers to the watched update. If `until` is `all`, the result `quiet` means
+    /// that the update will never reach every node.
     pub fn ending(&self, until: &str) -> Result<JsValue, JsValue> {
         let reports = reports_of(self)?;
         respond(until.parse().map(|until| reports.ending(until)))
     }
 
-    /// Returns the questions that the latest two actions raised, with each node's answer.
+    /// Returns the questions that the page asks about the user's last two actions, with each node's answer.
     pub fn questions(&self) -> Result<JsValue, JsValue> {
         let report = reports_of(self)?.questions();
         let object = to_js(&report);
@@ -48,49 +50,50 @@ impl Workshop {
         Ok(object)
     }
 
-    /// Returns every action so far with what came of it, and the consequences between them.
+    /// Returns the user's actions so far, each with its outcome, and the events that followed from them.
     pub fn story(&self) -> Result<JsValue, JsValue> {
         Ok(to_js(&reports_of(self)?.story()))
     }
 
-    /// Returns who changed their answer to the question with this id, without the first `from` changes.
-    /// With `by_round`, it has only the last count of each round, and no single node's answer.
+    /// Returns the history of the nodes' answers to question `id`, skipping the first `from` changes.
+    ///
+    /// With `by_round`, it returns only the counts at the end of each round, without individual nodes.
     pub fn answer_record(&self, id: i32, from: u32, by_round: Option<bool>) -> Result<JsValue, JsValue> {
         let record = reports_of(self)?.answer_record(id, from);
         Ok(to_js(&record.map(|record| if by_round == Some(true) { record.by_round() } else { record })))
     }
 
-    /// Returns how the question with this id came to its answer.
+    /// Returns the sequence of events that led to the answer to question `id`.
     pub fn narrative(&self, id: i32) -> Result<JsValue, JsValue> {
         Ok(to_js(&reports_of(self)?.narrative(id)))
     }
 
-    /// Does about `max_events` of the replay that `narrative` needs. Returns fewer once that is complete.
+    /// Replays about `max_events` events to prepare `narrative`. Returns the number replayed, which is lower when done.
     pub fn prepare_narrative(&self, id: i32, max_events: f64) -> Result<f64, JsValue> {
         Ok(reports_of(self)?.prepare_narrative(id, max_events as u64) as f64)
     }
 
-    /// Returns what some nodes hold.
+    /// Returns the state cards of the nodes that `query` selects.
     pub fn cards(&self, query: JsValue) -> Result<JsValue, JsValue> {
         respond(reports_of(self)?.cards(&parse(query)?))
     }
 
-    /// Returns what some messages carried.
+    /// Returns the contents of the messages that `query` selects.
     pub fn contents(&self, query: JsValue) -> Result<JsValue, JsValue> {
         respond(reports_of(self)?.contents(&parse(query)?))
     }
 
-    /// Returns a node's running timers and its tallies.
+    /// Returns a node's pending timeouts, and the replies or votes that it is counting.
     pub fn progress(&self, node: u32) -> Result<JsValue, JsValue> {
         respond(reports_of(self)?.progress(crate::protocol::NodeId::new(node)))
     }
 
-    /// Returns a quantity over time.
+    /// Returns the time series that `query` selects, for the Chart view.
     pub fn gauge(&self, query: JsValue) -> Result<JsValue, JsValue> {
         respond(reports_of(self)?.gauge(&parse(query)?))
     }
 
-    /// Returns a structure to draw.
+    /// Returns the graph that `query` selects, for drawing.
     pub fn graph(&self, query: JsValue) -> Result<JsValue, JsValue> {
         respond(reports_of(self)?.graph(&parse(query)?))
     }

@@ -6,11 +6,11 @@ use crate::engine::why::{self, About, Why};
 use crate::protocol::NodeId;
 use wasm_bindgen::prelude::*;
 
-/// A replay that lists what some nodes did.
+/// A replay in progress that records the events of selected nodes.
 #[wasm_bindgen]
 pub struct TraceJob(Trace);
 
-/// A “Why does it believe this?” that is being answered.
+/// A replay in progress that explains why a node holds a belief or value.
 #[wasm_bindgen]
 pub struct WhyJob(Why);
 
@@ -22,13 +22,14 @@ impl Workshop {
         Trace::new(&*self.engine, instant(from_us), &nodes, capacity).map(TraceJob).map_err(|problem| refusal(&problem))
     }
 
-    /// Returns what a node believes, the most telling belief first. Throws a problem.
+    /// Returns the node's beliefs that `why` can explain, the most informative first. Throws a problem.
     pub fn claims(&self, node: u32) -> Result<JsValue, JsValue> {
         why::claims(&*self.engine, NodeId::new(node)).map(|claims| to_js(&claims)).map_err(|problem| refusal(&problem))
     }
 
-    /// Asks about a node's verdict on `subject`, its value from `writer`, or its state row `key`. With none of them,
-    /// asks about its most telling belief. Throws a problem.
+    /// Starts explaining a node's membership status for `subject`, its value from `writer`, or its state row `key`.
+    ///
+    /// If none is given, it explains the node's most informative belief. Throws a problem.
     pub fn why(
         &self,
         node: u32,
@@ -44,7 +45,7 @@ impl Workshop {
 
 #[wasm_bindgen]
 impl TraceJob {
-    /// Replays about `max_events`. Returns the share that is done, which is 1 only at `until_us`.
+    /// Replays about `max_events` events. Returns the fraction done, which is 1 only on reaching `until_us`.
     pub fn advance(&mut self, until_us: f64, max_events: u32) -> f64 {
         self.0.advance(instant(until_us), max_events)
     }
@@ -57,12 +58,12 @@ impl TraceJob {
 
 #[wasm_bindgen]
 impl WhyJob {
-    /// Replays about `max_events`. Returns the explanation, or null if there is more to do.
+    /// Replays about `max_events` events. Returns the explanation, or null if not done yet.
     pub fn advance(&mut self, workshop: &Workshop, max_events: u32) -> JsValue {
         to_js(&self.0.advance(&*workshop.engine, max_events))
     }
 
-    /// Returns an estimate of the share that is done.
+    /// Returns an estimate of the fraction done.
     pub fn progress(&self) -> f64 {
         self.0.progress()
     }

@@ -9,7 +9,8 @@ use serde::Serialize;
 use serde::de::DeserializeOwned;
 use wasm_bindgen::prelude::*;
 
-/// Returns both runs of a change. The changed one gets the commands of `script`, if that is given.
+/// Returns the setups before and after changing `setting` to `value`. The second gets the commands of `script`, if
+/// given.
 #[wasm_bindgen]
 pub fn change(setup: JsValue, setting: &str, value: &str, script: JsValue) -> Result<JsValue, JsValue> {
     let setup: Setup = from_js(setup)?;
@@ -19,7 +20,7 @@ pub fn change(setup: JsValue, setting: &str, value: &str, script: JsValue) -> Re
     Ok(to_js(&change))
 }
 
-/// Returns a setup with another value, and with its commands fitted to a new size.
+/// Returns the setup with `setting` changed to `value`, and its commands adapted to any new cluster size.
 #[wasm_bindgen]
 pub fn with_setting(setup: JsValue, setting: &str, value: &str) -> Result<JsValue, JsValue> {
     reply(registry().with_setting(&from_js(setup)?, setting, value))
@@ -31,13 +32,14 @@ pub fn with_commands(setup: JsValue, script: JsValue, setting: &str) -> Result<J
     Ok(to_js(&registry().with_commands(&from_js(setup)?, &from_js(script)?, setting)))
 }
 
-/// Applies a question's offer, or else its suggestion, to both runs. `now` is the time on screen, in microseconds.
+/// Applies the experiment that `question` offers or suggests to both setups. `now` is the time on screen, in
+/// microseconds.
 #[wasm_bindgen]
 pub fn accept_offer(before: JsValue, after: JsValue, setting: &str, now: Option<f64>) -> Result<JsValue, JsValue> {
     reply(registry().accept_offer(&from_js(before)?, &from_js(after)?, setting, now.map(instant)))
 }
 
-/// Returns how many of the `wanted` seeds to run, if one takes this many `events` on both sides together.
+/// Returns how many of the `wanted` seeds to run, given that each costs `events` events for both setups together.
 #[wasm_bindgen]
 pub fn seed_count(events: f64, nodes: u32, wanted: u32) -> u32 {
     what_if::seed_count(events as u64, nodes, wanted)
@@ -73,19 +75,19 @@ pub fn protocols_for(setup: JsValue) -> Result<JsValue, JsValue> {
     reply(registry().protocols_for(&from_js(setup)?))
 }
 
-/// Returns a setup for another protocol, with the settings that mean the same there.
+/// Converts a setup to another protocol, keeping the settings that mean the same in both.
 #[wasm_bindgen]
 pub fn with_protocol(setup: JsValue, protocol: &str) -> Result<JsValue, JsValue> {
     reply(registry().with_protocol(&from_js(setup)?, protocol))
 }
 
-/// Returns the `SearchPlan` of a setup: the cluster that is searched for a failure, and its promises.
+/// Returns the `SearchPlan` for a setup: the cluster in which to search for a failure, and the properties to test.
 #[wasm_bindgen]
 pub fn plan_search(setup: JsValue) -> Result<JsValue, JsValue> {
     reply(registry().plan_search(&from_js(setup)?))
 }
 
-/// Tries the schedules from `first` up to `end`, and returns the least `FailingSchedule`, or null.
+/// Tries the fault schedules numbered `first..end`, and returns the best `FailingSchedule`, or null if none fails.
 #[wasm_bindgen]
 pub fn scan_for_failure(setup: JsValue, search: JsValue, first: u32, end: u32) -> Result<JsValue, JsValue> {
     reply(registry().scan_for_failure(&from_js(setup)?, &read("search", search)?, first..end))
