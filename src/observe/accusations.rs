@@ -1,7 +1,8 @@
-//! Who accused whom first. When a healthy node is taken for dead, looking at it is useless: the question is who began.
+//! Tracks which node first suspected each node or declared it dead. A false positive has its cause at that node.
 //!
-//! A *case* against a node opens when another finds it silent by itself (not because it was told), and closes when the first
-//! takes it for alive again. Later accusers and those who only pass the news on open no second one.
+//! A *case* against a node opens when another node's own failure detector suspects it or declares it dead. The case
+//! closes as soon as any node marks the accused alive again. Further accusations, first-hand or by gossip, do not open
+//! a second case while one is open.
 
 use super::Occasion;
 use crate::protocol::{Belief, NodeId};
@@ -15,30 +16,32 @@ pub struct Accusations {
     down: BTreeSet<NodeId>,
 }
 
-/// One case.
+/// One episode in which a node was suspected or declared dead.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Case {
-    /// Who began.
+    /// The first node whose own failure detector accused the node.
     pub accuser: NodeId,
-    /// When.
+    /// The time of that first accusation.
     pub at: Instant,
-    /// Of what: of being silent (`Suspect`), or dead at once.
+    /// The status that the accuser assigned: `Suspect`, or `Dead` if it skipped suspicion.
     pub verdict: Belief,
-    /// Whether the accused was running then.
+    /// Whether the accused node was running when the case opened.
     pub falsely: bool,
-    /// Who first took it for dead by its own finding, and when.
+    /// The first node whose own failure detector declared the accused dead, and when it did.
     pub condemned: Option<(NodeId, Instant)>,
-    /// When the first took it for alive again.
+    /// When a node first marked the accused alive again, or `None` while the case is open.
     pub closed: Option<Instant>,
 }
 
 impl Accusations {
-    /// The latest case against each accused, by its number.
+    /// Returns the latest case against each accused node.
     pub fn cases(&self) -> &BTreeMap<NodeId, Case> {
         &self.cases
     }
 
-    /// A node changes its belief of `subject`; true if that opens a case.
+    /// Records that `node` now assigns the status `belief` to `subject`. Returns `true` if that opens a case.
+    ///
+    /// `source` is the node that reported the status, or [`NodeId::NOBODY`] if `node` detected it itself.
     pub fn believed(&mut self, at: Instant, node: NodeId, subject: NodeId, belief: Belief, source: NodeId) -> bool {
         let found_out = source == NodeId::NOBODY && matches!(belief, Belief::Suspect | Belief::Dead);
         if !found_out && belief != Belief::Alive {
@@ -60,7 +63,7 @@ impl Accusations {
         false
     }
 
-    /// Something befell a node: the truth that accusations are held against.
+    /// Records a node event, to track which nodes are really down and so which accusations are false.
     pub fn befell(&mut self, node: NodeId, occasion: &Occasion) {
         match occasion {
             Occasion::Killed | Occasion::Failed(_) | Occasion::Left => self.down.insert(node),
@@ -73,7 +76,7 @@ impl Accusations {
         };
     }
 
-    /// Roughly how many bytes a copy takes.
+    /// Returns the approximate size of a clone, in bytes.
     pub fn size(&self) -> usize {
         self.cases.len() * size_of::<(NodeId, Case)>() + self.down.len() * size_of::<NodeId>()
     }

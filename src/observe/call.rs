@@ -1,4 +1,4 @@
-//! One handler call of a replay: what it was called for and what it did, with the protocol's types erased.
+//! A record of one handler call in a replay: its input and its effects, with the protocol's types erased.
 
 use super::marked_lines::Hit;
 use crate::protocol::{Belief, Mark, NodeId, Note, Update};
@@ -8,7 +8,7 @@ use serde::Serialize;
 use std::collections::BTreeSet;
 use std::rc::Rc;
 
-/// What a handler was called for.
+/// The event that triggered a handler.
 #[derive(Clone, Default)]
 pub(crate) enum Input {
     Timer(Rc<str>),
@@ -21,12 +21,12 @@ pub(crate) enum Input {
 /// A message that a call handled or sent.
 #[derive(Clone)]
 pub(crate) struct Envelope {
-    /// The other end.
+    /// The sender of an incoming message, or the receiver of an outgoing one.
     pub peer: NodeId,
-    /// The name of its kind.
+    /// The name of the message's kind, such as `ping`.
     pub kind: Rc<str>,
     pub has_updates: bool,
-    /// The most recently written update in it.
+    /// The most recently written update that the message carries.
     pub latest: Option<Update>,
 }
 
@@ -36,19 +36,19 @@ pub(crate) struct Call {
     pub marks: Vec<Mark>,
     pub sent: Vec<Envelope>,
     pub notes: Vec<Note>,
-    /// The labels of the timers that it set.
+    /// The labels of the timers that the handler set.
     pub timers: Vec<String>,
     pub has_answered: bool,
     pub before: Vec<Variable>,
     pub after: Vec<Variable>,
 }
 
-/// The value beside a line, for the caller to put into words.
+/// The run-time value shown beside a line of a pseudocode listing. The caller formats it as text.
 #[derive(Clone, Debug, Default, PartialEq, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 #[non_exhaustive]
 pub struct LineValue {
-    /// What it means:
+    /// The type of the value, which determines what the other fields hold:
     ///
     /// | kind | `nodes` | `texts` | `numbers` |
     /// | --- | --- | --- | --- |
@@ -64,11 +64,11 @@ pub struct LineValue {
     /// | `elapsed` | | | microseconds |
     /// | `timer` | the subject, if any | | its start and end, in microseconds |
     pub kind: &'static str,
-    /// Node numbers.
+    /// The nodes that the value refers to.
     pub nodes: Vec<NodeId>,
-    /// Names. Those of updates are users' text.
+    /// Update names and other text. Update names can be user input.
     pub texts: Vec<String>,
-    /// Numbers.
+    /// The numeric parts of the value, as listed under `kind`.
     pub numbers: Vec<f64>,
 }
 
@@ -92,7 +92,7 @@ impl LineValue {
     }
 }
 
-/// Returns the text of an update.
+/// A function that returns the display name of an update.
 pub(crate) type Namer<'a> = &'a dyn Fn(Update) -> String;
 
 impl Call {
@@ -110,7 +110,8 @@ impl Call {
         self.timers.iter().any(|label| names_timer(name, label))
     }
 
-    /// `sibling_ran` is about the previous line with the same indentation.
+    /// Returns whether the call shows `evidence` of having run a line. `sibling_ran` is whether the previous line with
+    /// the same indentation ran.
     pub fn did(&self, evidence: Evidence, sibling_ran: bool) -> bool {
         match evidence {
             Evidence::Always => true,
@@ -133,7 +134,7 @@ impl Call {
         }
     }
 
-    /// Returns the value of a line that this call ran. `hit` is the mark that lit it, if any.
+    /// Returns the value to show beside a line that this call ran. `hit` is the mark that matched the line, if any.
     pub(super) fn value(&self, line: &Line, hit: Option<&Hit>, name: Namer<'_>) -> Option<LineValue> {
         let found = || match hit {
             Some(hit) if line.sends.is_empty() => hit.value(line, name),
@@ -157,7 +158,8 @@ impl Call {
         }
     }
 
-    /// Describes the messages of these kinds. If `receivers` names any node, it leaves out those to other nodes.
+    /// Describes the sent messages of the given `kinds`. If `receivers` names any node, only messages to those nodes
+    /// count.
     fn sent(&self, kinds: &[&str], receivers: &[NodeId], name: Namer<'_>) -> Option<LineValue> {
         let to_anyone = receivers.iter().all(|node| *node == NodeId::NOBODY);
         let fits =
@@ -224,7 +226,7 @@ impl Call {
         let mut changes = Vec::new();
         for (index, new) in self.after.iter().enumerate().filter(|(_, variable)| variable.name == name) {
             let is_same = |old: &&Variable| old.subject == new.subject && old.name == name;
-            // Most variables keep their position, which saves a search.
+            // Most variables keep their index during a call, so try that index before searching.
             let old = self.before.get(index).filter(is_same).or_else(|| self.before.iter().find(is_same));
             let old = old.map_or(0.0, |old| old.value);
             if old != new.value {
@@ -243,7 +245,8 @@ impl Call {
         })
     }
 
-    /// Of several parts, shows the one whose subject the call judged, or else the one that it changed.
+    /// Returns the variable `part` as a share of the variable `whole`. If `part` exists for several subjects, picks one
+    /// whose membership status the call changed, or else the first whose value changed.
     fn share(&self, part: &str, whole: &str) -> Option<LineValue> {
         let judged = named(&self.after, part).find(|part| self.beliefs().any(|(subject, _)| subject == part.subject));
         let part = judged.copied().or_else(|| Some(self.changes(part).first()?.1))?;

@@ -1,43 +1,44 @@
-//! How long crashes went unnoticed, and who was taken for dead while it lived.
+//! Failure detection metrics: the time to detect each crash, and false positives.
 
 use crate::protocol::{Belief, NodeId};
 use crate::time::{Duration, Instant};
 use std::collections::BTreeSet;
 
-/// What came of every crash, and all mistakes.
+/// The detection times of every crash, and counts of the failure detector's mistakes.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Detection {
     crashes: Vec<Crash>,
-    /// One for each crash.
+    /// Running totals for each entry of `crashes`.
     counts: Vec<Counts>,
-    /// By node, as far as any has crashed: which of them lasts. Every node notices every crash, so it is asked for millions of times.
+    /// For each node that is still down after a crash, its index in `crashes`. Indexed by node, because every node
+    /// detects every crash, which makes millions of lookups.
     lasting: Vec<Option<u32>>,
-    /// How often a running node came to take a running one for dead.
+    /// The number of times that a running node declared another running node dead.
     pub false_positives: u64,
-    /// How often a running node came to suspect a running one.
+    /// The number of times that a running node began to suspect another running node.
     pub false_suspicions: u64,
-    /// Which running nodes have ever been taken for dead.
+    /// The nodes that were ever declared dead while they were running.
     accused: BTreeSet<NodeId>,
 }
 
-/// How the running nodes found one crash out, by what they believe.
+/// One crash, and how long the running nodes took to detect it.
 ///
-/// Each delay ends at the first moment at which its condition holds, and is zero if it held at the crash. A verdict
-/// that is retracted in the same microsecond does not count. A paused node counts as running, and a node that knows
-/// nothing of the crashed one does not count.
+/// Each delay ends when its condition first holds, and is zero if the condition held at the crash. A status change that
+/// is reverted in the same microsecond does not count. Paused nodes count as running. Nodes that never knew the crashed
+/// node are ignored.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Crash {
-    /// Who crashed.
+    /// The node that crashed.
     pub node: NodeId,
-    /// When.
+    /// The time of the crash.
     pub at: Instant,
-    /// Running nodes that take it for dead, or have forgotten it.
+    /// The number of running nodes that consider the crashed node dead, or have forgotten it.
     pub noticed: u32,
-    /// After how long the first took it for dead, half of them did, and none took it for alive any more.
+    /// The time until the first running node declared the crashed node dead.
     pub first: Option<Duration>,
-    /// See `first`.
+    /// The time until half of the running nodes had declared the crashed node dead.
     pub median: Option<Duration>,
-    /// See `first`.
+    /// The time until no running node considered the crashed node alive or merely suspect.
     pub all: Option<Duration>,
     /// Whether the node is still down.
     pub lasts: bool,
@@ -46,54 +47,56 @@ pub struct Crash {
 /// The running totals behind a [`Crash`].
 #[derive(Clone, Copy, Debug, PartialEq)]
 struct Counts {
-    /// Running nodes that take the crashed node for alive, or only suspect it.
+    /// The number of running nodes that still consider the crashed node alive or merely suspect.
     unaware: u32,
-    /// The fewest running nodes so far that knew nothing of it, such as those of other datacenters.
+    /// The lowest count so far of running nodes with no record of the crashed node, such as those in other datacenters.
     strangers: Option<u32>,
-    /// Whether any node has known of it. A node can crash before anyone hears that it joined.
+    /// Whether any node ever knew the crashed node. A node can crash before any other learns that it joined.
     was_known: bool,
-    /// Whether some live node watches it, or no node is live.
+    /// Whether a live node monitors the crashed node. Also `true` if no node is live.
     is_watched: bool,
 }
 
 impl Detection {
-    /// Every crash so far, in order of time.
+    /// Returns every crash so far, oldest first.
     pub fn crashes(&self) -> &[Crash] {
         &self.crashes
     }
 
-    /// Whether all running nodes have found out everyone who is down. A node that none of them watches is left out.
+    /// Returns whether all running nodes have detected every node that is still down. Ignores crashed nodes that no
+    /// running node monitors.
     pub fn all_noticed(&self) -> bool {
         self.relevant().all(|crash| crash.all.is_some() || !crash.lasts || self.is_unwatched(crash.node))
     }
 
-    /// Returns whether a node's crash has gone unnoticed, and no live node watches it.
+    /// Returns whether `node` has crashed, not all nodes have detected that, and no live node monitors it.
     pub(crate) fn is_unwatched(&self, node: NodeId) -> bool {
         self.lasting_crash(node)
             .is_some_and(|index| !self.counts[index].is_watched && self.crashes[index].all.is_none())
     }
 
-    /// Records whether any live node watches a crashed one.
+    /// Records whether any live node monitors the crashed `node`.
     pub(crate) fn set_watched(&mut self, node: NodeId, is_watched: bool) {
         if let Some(index) = self.lasting_crash(node) {
             self.counts[index].is_watched = is_watched;
         }
     }
 
-    /// Returns how many running nodes take a crashed node for alive, or only suspect it. Zero if it has not crashed.
+    /// Returns how many running nodes still consider the crashed `node` alive or merely suspect. Returns 0 unless
+    /// `node` is down after a crash.
     pub fn unaware(&self, node: NodeId) -> u32 {
         self.lasting_crash(node).map_or(0, |crash| self.counts[crash].unaware)
     }
 
-    /// Returns the mean of one of the crashes' delays, in seconds, or `None` while a crash that lasts lacks it. A node
-    /// that restarted before the delay ended is left out.
+    /// Returns the mean of `delay` over all crashes, in seconds, or `None` if it is still unknown for a node that is
+    /// down. Ignores nodes that restarted before the delay ended.
     pub(crate) fn mean(&self, delay: fn(&Crash) -> Option<Duration>) -> Option<f64> {
         let measured = || self.relevant().filter(|crash| crash.lasts || delay(crash).is_some());
         let sum: f64 = measured().map(|crash| delay(crash).map(Duration::seconds)).sum::<Option<_>>()?;
         Some(measured().count()).filter(|count| *count > 0).map(|count| sum / count as f64)
     }
 
-    /// Returns the crashes that there was something to notice about.
+    /// Returns the crashes that could be detected: those of nodes that some other node knew.
     fn relevant(&self) -> impl Iterator<Item = &Crash> {
         self.crashes.iter().zip(&self.counts).filter(|(_, counts)| counts.was_known).map(|(crash, _)| crash)
     }
@@ -103,7 +106,7 @@ impl Detection {
         Some((*self.lasting.get(node.index())?)? as usize)
     }
 
-    /// How many nodes were ever taken for dead by a running node while they ran.
+    /// Returns the number of nodes that were ever declared dead while they were running.
     pub fn falsely_accused(&self) -> usize {
         self.accused.len()
     }
@@ -113,7 +116,8 @@ impl Detection {
         &self.accused
     }
 
-    /// The share of pairs of a running and a crashed node where the first takes the second for dead; 1 if none is down.
+    /// Returns the fraction of (running node, crashed node) pairs in which the crash has been detected, or 1 if no node
+    /// is down. `up` is the number of running nodes.
     pub fn noticed(&self, up: u32) -> f64 {
         let (mut pairs, mut noticed) = (0, 0);
         for (crash, counts) in self.crashes.iter().zip(&self.counts).filter(|(crash, _)| crash.lasts) {
@@ -123,13 +127,13 @@ impl Detection {
         if pairs == 0 { 1.0 } else { noticed as f64 / pairs as f64 }
     }
 
-    /// Whether the node has crashed and not returned.
+    /// Returns whether `node` has crashed and not restarted.
     #[inline]
     pub(crate) fn is_down(&self, node: NodeId) -> bool {
         self.lasting.get(node.index()).is_some_and(Option::is_some)
     }
 
-    /// A node crashes.
+    /// Records that `node` crashed at time `at`.
     pub fn crashed(&mut self, node: NodeId, at: Instant) {
         self.lasting.resize(self.lasting.len().max(node.index() + 1), None);
         self.lasting[node.index()] = Some(self.crashes.len() as u32);
@@ -137,17 +141,18 @@ impl Detection {
         self.counts.push(Counts { unaware: 0, strangers: None, was_known: true, is_watched: true });
     }
 
-    /// A node starts again.
+    /// Records that `node` restarted.
     pub fn returned(&mut self, node: NodeId) {
         if let Some(crash) = self.lasting.get_mut(node.index()).and_then(Option::take) {
             self.crashes[crash as usize].lasts = false;
         }
     }
 
-    /// One of `up` running nodes changes its belief of `subject`.
+    /// Records that one of the `up` running nodes assigned the status `belief` to `subject`. `is_up` is whether
+    /// `subject` is really running.
     ///
-    /// The simulator reports beliefs about a crashed node here only if the protocol keeps no census. Each verdict then
-    /// counts as that of one more node.
+    /// The simulator reports a crashed `subject` here only if the protocol keeps no status counts (census). Each `Dead`
+    /// status then counts as one more node that has detected the crash.
     #[inline]
     pub fn believed(&mut self, subject: NodeId, belief: Belief, is_up: bool, up: u32, now: Instant) {
         self.false_suspicions += u64::from(belief == Belief::Suspect && is_up);
@@ -163,14 +168,15 @@ impl Detection {
         }
     }
 
-    /// Of `up` running nodes, `dead` now take the crashed `node` for dead or gone, and `unaware` for alive or suspect.
+    /// Updates the detection times of the crashed `node`. Of the `up` running nodes, `dead` consider it dead or
+    /// departed, and `unaware` consider it alive or suspect.
     #[inline]
     pub(crate) fn recount(&mut self, node: NodeId, dead: u32, unaware: u32, up: u32, now: Instant) {
         let Some(index) = self.lasting_crash(node) else { return };
         let (crash, counts) = (&mut self.crashes[index], &mut self.counts[index]);
         let unknowing = up.saturating_sub(dead + unaware);
         let was_known = counts.strangers.is_some() && counts.was_known;
-        // Those who knew of an unwatched node may have crashed before it.
+        // If no live node monitors the crashed node, the nodes that knew it may have crashed first.
         let was_known = was_known || !counts.is_watched || dead + unaware > 0 || self.accused.contains(&node);
         let strangers = counts.strangers.map_or(unknowing, |fewest| fewest.min(unknowing));
         *counts = Counts { unaware, strangers: Some(strangers), was_known, ..*counts };

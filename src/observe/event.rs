@@ -7,32 +7,32 @@ use serde::Serialize;
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 
-/// A traced event. Holding one keeps its causes alive; everything else is freed as the replay goes on.
+/// A traced event. Each event keeps its chain of causes alive, and unreferenced events are freed during the replay.
 #[derive(Debug)]
 pub(crate) struct Event {
-    /// Position in the replay. A cause has a lower number than its effect.
+    /// The event's sequence number in the replay. A cause has a lower number than its effect.
     pub id: u64,
     pub at: Instant,
-    /// Where it happened; nobody for a command.
+    /// The node at which the event happened, or `NodeId::NOBODY` for a command.
     pub node: NodeId,
     /// `None` for a command, a periodic timer, or a cause from before the replay began.
     pub cause: Option<Rc<Event>>,
-    /// The number of causes behind this event.
+    /// The length of this event's chain of causes.
     pub depth: u8,
     pub kind: Kind,
 }
 
-/// What happened.
+/// The type of a traced event, with its details.
 #[derive(Debug)]
 pub(crate) enum Kind {
     /// A command was given.
     Command(Rc<str>),
-    /// The node carried out a command.
+    /// The node executed a command.
     Order(Rc<str>),
-    /// A timer fired. A `timeout` waits for something, so it has a cause even if that was not traced.
+    /// A timer fired. `timeout` is `true` if the timer awaited something, and so has a cause even if none was traced.
     Timer { name: Rc<str>, timeout: bool },
-    /// The node sent a message. `carries` says whether it holds the watched update. Under packet loss, TCP adds its
-    /// `attempts` and corrects `due` as it goes. Only a message that `is_monitored` reaches the failure detector.
+    /// The node sent a message. `carries` is whether the message holds the watched update, and `is_monitored` whether
+    /// the receiver's failure detector sees it. Under packet loss, TCP appends to `attempts` and updates `due`.
     Send {
         to: NodeId,
         kind: u8,
@@ -43,14 +43,14 @@ pub(crate) enum Kind {
     },
     /// The node handled a message from this sender.
     Receive(NodeId),
-    /// The message that is this event's cause was not delivered.
+    /// A message was not delivered. The event's cause is the `Send` of that message.
     Failure(Delivery),
     /// A connection to this peer was refused or closed.
     Disconnect(NodeId),
-    /// The node's verdict on `subject` changed. `source` is nobody if that is its own finding, and `phi` is
-    /// set if an accrual detector made it.
+    /// The node changed the membership status of `subject`. `source` is `NodeId::NOBODY` if the node detected that
+    /// itself. `phi` is set if an accrual failure detector made the decision.
     Verdict { subject: NodeId, belief: Belief, source: NodeId, counter: Option<Counter>, phi: Option<Phi> },
-    /// The counter by which `subject` proves that it is alive changed at this node.
+    /// The node's copy of the incarnation number or heartbeat count of `subject` changed.
     Counter { subject: NodeId, counter: Counter },
     /// The node wrote an update (`own`) or learned it.
     Learn { update: Update, name: Rc<str>, from: NodeId, own: bool },
@@ -66,18 +66,18 @@ pub(crate) enum Kind {
 // public types that hold a trace would not be unwind safe.
 impl std::panic::RefUnwindSafe for Kind {}
 
-/// One attempt of TCP to get a message across. Times are in microseconds.
+/// One attempt by TCP to transmit a message. Times are in microseconds.
 #[derive(Clone, Copy, Debug, PartialEq, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 #[non_exhaustive]
 pub struct TraceAttempt {
-    /// When it left.
+    /// When the attempt left the sender.
     pub sent: f64,
-    /// When it arrives, or would have.
+    /// When the attempt arrives, or would have arrived.
     pub due: f64,
     /// Whether the receiver still lacks a segment afterward.
     pub lost: bool,
-    /// Whether a partition or a cut stopped it. TCP's further attempts at the same obstacle are not listed.
+    /// Whether a partition or a cut link blocked the attempt. Further retries on the blocked link are not listed.
     pub blocked: bool,
 }
 
@@ -106,27 +106,27 @@ pub(crate) enum Process {
     Resume,
 }
 
-/// What became of a message.
+/// The delivery status of a traced message.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 #[serde(rename_all = "lowercase")]
 #[non_exhaustive]
 pub enum Delivery {
-    /// It is in flight, or waits in the receiver's inbox.
+    /// The message is in flight, or waiting in the receiver's inbox.
     Pending,
-    /// The receiver handled it.
+    /// The receiver handled the message.
     Delivered,
-    /// The network lost it.
+    /// The network lost the message.
     Lost,
     /// The receiver was down.
     Down,
-    /// A partition or a cut link blocked it.
+    /// A partition or a cut link blocked the message.
     Cut,
     /// A buffer or an inbox was full.
     Full,
-    /// A `drop` command removed it.
+    /// A `drop` command removed the message.
     Dropped,
-    /// Its TCP connection closed first.
+    /// The message's TCP connection closed before delivery.
     Closed,
 }
 
@@ -136,7 +136,7 @@ impl Event {
         std::iter::successors(Some(self), |event| event.cause.as_ref())
     }
 
-    /// Returns the other end of a message that this event sends or receives.
+    /// Returns the receiver if this event sends a message, or the sender if it receives one.
     pub fn peer(&self) -> Option<NodeId> {
         match self.kind {
             Kind::Send { to: peer, .. } | Kind::Receive(peer) => Some(peer),

@@ -1,36 +1,38 @@
-//! The messages of a recorded run: those on their way, and those that have just ended.
+//! Records of the most recent messages in a run, both in flight and finished.
 
 use super::{Effectiveness, Fate};
 use crate::names::{NodeId, Update};
 use crate::time::Instant;
 use std::collections::BTreeMap;
 
-/// Messages kept, on their way or just ended.
+/// The capacity of the ring buffer of message records.
 const FLIGHTS: usize = 1 << 16;
 
-/// A message, on its way or ended: half a cache line, for there are thousands a second and each is looked at twice.
+/// The record of one message transmission, in flight or finished.
+///
+/// It takes half a cache line, because a run sends thousands per second and accesses each record twice.
 #[derive(Clone, Copy, Debug)]
 #[repr(align(32))]
 pub struct Flight {
-    /// When it was sent.
+    /// When the message was sent.
     pub sent: Instant,
-    /// When it arrives, or would have.
+    /// When the message arrives, or would have arrived.
     pub arrives: Instant,
-    /// Who sent it.
+    /// The sender.
     pub from: NodeId,
-    /// To whom.
+    /// The receiver.
     pub to: NodeId,
-    /// Its size on the wire.
+    /// The message's size on the wire, in bytes.
     pub bytes: u32,
-    /// Position in the protocol's list of message kinds.
+    /// An index into the protocol's list of message kinds.
     pub kind: u8,
-    /// What became of it, or will, as far as is known.
+    /// The delivery outcome, or the expected one while the message is in flight.
     pub fate: Fate,
-    /// Whether it tells the watched update, and what it did.
+    /// Flags for whether the message carries the watched update, and for the result of handling it.
     pub marks: Marks,
 }
 
-/// What a [`Flight`] is to a message that TCP had to hold back or resend.
+/// Identifies which transmission a [`Flight`] is, for a message that TCP delayed or retransmitted.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Attempt {
@@ -40,16 +42,18 @@ pub struct Attempt {
     pub resends: u16,
 }
 
-/// A connection whose messages a closed link has held up.
+/// A TCP connection whose messages are waiting because of a blocked link.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Stall {
-    /// The one to show, as the protocol sent it: the oldest that carries the watched update, or else the oldest.
+    /// The message to display, as first sent: the oldest that carries the watched update, or else the oldest.
     pub message: Flight,
-    /// How many wait.
+    /// The number of undelivered messages on the connection.
     pub count: u32,
 }
 
-/// Four things that a message may have or have done, as bits. Above them is the tag of the update that it carries.
+/// The flags of a [`Flight`]: carries the watched update, was useful, was redundant, and has ended.
+///
+/// The bits above these four hold a tag that identifies the newest update in the message.
 #[derive(Clone, Copy, Debug)]
 pub struct Marks(u16);
 
@@ -58,11 +62,12 @@ const USEFUL: u16 = 2;
 const REDUNDANT: u16 = 4;
 const ENDED: u16 = 8;
 const TAG_SHIFT: u32 = 4;
-/// An update's tag is its index among all writes modulo this, plus 1. A message is in flight for far fewer writes.
+/// The number of distinct update tags. A tag is the update's index among all writes, modulo `TAGS`, plus 1. Far fewer
+/// writes than that happen while one message is in flight.
 const TAGS: usize = (u16::MAX >> TAG_SHIFT) as usize;
 
 impl Marks {
-    /// Those of a message that leaves.
+    /// Returns the flags of a message that is being sent. `carries` is whether it holds the watched update.
     #[inline(always)]
     pub fn leaving(carries: bool) -> Self {
         Self(if carries { CARRIES } else { 0 })
@@ -76,7 +81,7 @@ impl Marks {
 }
 
 impl Flight {
-    /// Notes its end.
+    /// Marks the flight as ended, with its delivery outcome and the result of handling it.
     #[inline(always)]
     pub fn end(&mut self, fate: Fate, effect: Effectiveness) {
         self.fate = fate;
@@ -84,49 +89,51 @@ impl Flight {
         self.marks.0 |= ENDED | mark(Effectiveness::USEFUL, USEFUL) | mark(Effectiveness::REDUNDANT, REDUNDANT);
     }
 
-    /// Whether it tells the watched update.
+    /// Returns whether the message carries the watched update.
     pub fn carries(&self) -> bool {
         self.marks.0 & CARRIES > 0
     }
 
-    /// Returns the newest update that it carries, given all writes in their order.
+    /// Returns the newest update that the message carries. `writes` lists all updates in the order written.
     pub(crate) fn update(&self, writes: &[Update]) -> Option<Update> {
         let first = usize::from(self.marks.0 >> TAG_SHIFT).checked_sub(1)?;
         writes.get(first..)?.iter().step_by(TAGS).next_back().copied()
     }
 
-    /// Whether its target, or what stood in its way, is done with it.
+    /// Returns whether the message has been handled, or has failed at its receiver.
     pub fn has_ended(&self) -> bool {
         self.marks.0 & ENDED > 0
     }
 
-    /// Whether it told something needed.
+    /// Returns whether the message carried an update that the receiver needed.
     pub fn was_useful(&self) -> bool {
         self.marks.0 & USEFUL > 0
     }
 
-    /// Whether it told something known.
+    /// Returns whether the message carried an update that the receiver already had.
     pub fn was_redundant(&self) -> bool {
         self.marks.0 & REDUNDANT > 0
     }
 }
 
-/// The messages sent last. Each has a number, counted from 0, and lies at that number modulo [`FLIGHTS`]: to find it is a mask, for
-/// it is done twice per message.
+/// A ring buffer of the 65,536 most recently sent messages.
+///
+/// Messages are numbered from 0 and stored at their number modulo the capacity. That makes a lookup a single bit mask,
+/// which matters because each message is looked up twice.
 #[derive(Clone, Debug, Default)]
 pub struct Flights {
     ring: Vec<Flight>,
-    /// How many there have been, modulo 2^32.
+    /// The number of messages pushed so far, modulo 2^32.
     count: u32,
-    /// By number, those that had to make room before their end: they are not shown, but still counted when they arrive.
+    /// Messages evicted from the ring while in flight, by number. They are not displayed, but still count on arrival.
     ousted: BTreeMap<u32, Flight>,
-    /// By place in the ring, the attempts that left later than their message was written. Each has its flight's send
-    /// time, which shows whether the place has been reused.
+    /// The TCP attempts that left later than the protocol sent their message, by index in the ring. Each entry includes
+    /// its flight's send time, to detect that the index has been reused.
     attempts: BTreeMap<u16, (Instant, Attempt)>,
 }
 
 impl Flights {
-    /// Keeps a message, in the place of the oldest if there is no other; the answer is its number.
+    /// Adds a message and returns its number. Replaces the oldest message if the buffer is full.
     #[inline(always)]
     pub fn push(&mut self, flight: Flight) -> u32 {
         let number = self.count;
@@ -138,21 +145,22 @@ impl Flights {
         number
     }
 
-    /// Notes which attempt the flight with this number and send time is.
+    /// Records which TCP attempt the flight `number`, sent at `sent`, represents.
     pub(super) fn note_attempt(&mut self, number: u32, sent: Instant, attempt: Attempt) {
         if attempt.written != sent {
             self.attempts.insert(number as u16, (sent, attempt));
         }
     }
 
-    /// Returns which attempt a flight from [`iter`](Self::iter) or [`look`](Self::look) is.
+    /// Returns which TCP attempt `flight` represents. It must come from [`iter`](Self::iter) or [`look`](Self::look).
     pub(super) fn attempt(&self, flight: &Flight) -> Attempt {
         let late = self.ring.element_offset(flight).and_then(|place| self.attempts.get(&(place as u16)));
         let late = late.filter(|(sent, _)| *sent == flight.sent);
         late.map_or(Attempt { written: flight.sent, resends: 0 }, |(_, attempt)| *attempt)
     }
 
-    /// Frees the next place, or adds it. Apart from what goes there, which would else be put together elsewhere and copied.
+    /// Evicts the next entry of the ring, or grows the ring by one. Does not take the new flight as an argument,
+    /// because the caller would then have to build it in memory and copy it.
     #[cold]
     fn make_room(&mut self) {
         if let Some(old) = self.ring.get(self.count as usize % FLIGHTS) {
@@ -172,7 +180,8 @@ impl Flights {
         });
     }
 
-    /// Notes the end of the message of this number; the answer is its sender, its size, its kind, and whether it tells the watched update.
+    /// Marks message `number` as ended. Returns its sender, size in bytes, kind, and whether it carries the watched
+    /// update.
     #[inline(always)]
     pub fn end(&mut self, number: u32, fate: Fate, effect: Effectiveness) -> Option<(NodeId, u32, u8, bool)> {
         let about = |flight: &Flight| (flight.from, flight.bytes, flight.kind, flight.carries());
@@ -207,18 +216,18 @@ impl Flights {
         self.ousted.get(&number).or_else(|| self.look(number))
     }
 
-    /// What lies where the message of this number lay.
+    /// Returns the ring entry for message `number`. A newer message may have replaced that message.
     #[inline(always)]
     pub fn look(&self, number: u32) -> Option<&Flight> {
         self.ring.get(number as usize % FLIGHTS)
     }
 
-    /// Roughly how many bytes a copy takes.
+    /// Returns the approximate size of a clone, in bytes.
     pub fn size(&self) -> usize {
         (self.ring.len() + self.ousted.len() + self.attempts.len()) * size_of::<Flight>()
     }
 
-    /// Those that are kept, in the order they were sent.
+    /// Iterates over the messages in the buffer, in the order sent.
     pub fn iter(&self) -> impl Iterator<Item = &Flight> {
         let oldest = if self.ring.len() < FLIGHTS { 0 } else { self.count as usize % FLIGHTS };
         self.ring[oldest..].iter().chain(&self.ring[..oldest])

@@ -1,4 +1,4 @@
-//! Follows one node of a replay through its protocol's listings: which lines each handler call ran.
+//! Tracks which lines of the protocol's pseudocode listings each handler call of one node runs during a replay.
 
 use super::call::{Call, Input, LineValue, Namer};
 use super::marked_lines::{self, Candidate, Hit};
@@ -7,15 +7,15 @@ use crate::report::listing::{Condition, Line, Listing, Trigger, Variable, names_
 use crate::settings::Settings;
 use crate::time::Instant;
 
-/// One node's position in every listing.
+/// The followed node's position in each pseudocode listing.
 #[derive(Clone)]
 pub(crate) struct Follower {
     pub node: NodeId,
-    /// The node's crash count when it was last called. A crash clears every position.
+    /// The node's process generation at its last handler call. A new generation resets every cursor.
     pub life: u16,
-    /// The input of the next call, if the tracer cannot tell it.
+    /// The input of the next handler call, for cases in which the tracer cannot determine it.
     pub next_input: Option<Input>,
-    /// The marks of the call that is running.
+    /// The marks that the running handler has emitted so far.
     pub marks: Vec<Mark>,
     pub cursors: Vec<Cursor>,
     variables: Vec<Variable>,
@@ -25,36 +25,36 @@ pub(crate) struct Follower {
 #[derive(Clone)]
 pub(crate) struct Cursor {
     lines: &'static [Line],
-    /// For each line, how it ran in the latest pass through its block.
+    /// For each line, its execution in the latest pass through its block, or `None` if it did not run.
     visits: Vec<Option<Visit>>,
-    /// The latest call that ran any line.
+    /// The highlight for the latest handler call that ran any line of this listing.
     pub latest: Option<Highlight>,
 }
 
-/// One run of a line.
+/// One execution of a line.
 #[derive(Clone)]
 pub(crate) struct Visit {
     pub at: Instant,
     pub value: Option<LineValue>,
-    /// The outcome, if the line is a marked condition.
+    /// Whether the condition was true, if the line is a condition with a mark.
     pub holds: Option<bool>,
 }
 
-/// What one call leaves on screen.
+/// The lines and values to highlight for one handler call.
 #[derive(Clone)]
 pub(crate) struct Highlight {
     pub at: Instant,
-    /// The lines that it ran, in order.
+    /// The indices of the lines that the call ran, in order.
     pub ran: Vec<usize>,
-    /// The visits of the blocks that it ran.
+    /// For each line in the blocks that the call ran, its latest execution.
     pub visits: Vec<Option<Visit>>,
-    /// The later line of its block whose timer it set, and the timer's name.
+    /// The index of a later line in the block that waits for a timer set by this call, and that timer's name.
     pub awaits: Option<(usize, &'static str)>,
-    /// When that timer is due.
+    /// When the timer in `awaits` is due.
     pub due: Option<Instant>,
 }
 
-/// Returns the first of `conditions` that the settings fail.
+/// Returns the first of `conditions` that `settings` do not satisfy.
 pub(crate) fn unmet(conditions: &[Condition], settings: &Settings) -> Option<Condition> {
     let fails = |condition: &Condition| !condition.accepts(&settings.text(condition.setting()).unwrap_or_default());
     conditions.iter().copied().find(fails)
@@ -71,7 +71,8 @@ impl Follower {
         Box::new(Self { node, life, next_input: None, marks: Vec::new(), cursors, variables })
     }
 
-    /// Takes in a call of the node. The follower fills in [`Call::before`].
+    /// Advances every cursor past a handler call of the followed node. Fills in [`Call::before`] from the previous
+    /// call.
     #[cold]
     pub fn called(&mut self, at: Instant, life: u16, mut call: Call, settings: &Settings, name: Namer<'_>) {
         call.before = std::mem::replace(&mut self.variables, call.after.clone());
@@ -82,7 +83,7 @@ impl Follower {
         self.cursors.iter_mut().for_each(|cursor| cursor.follow(at, &call, settings, name));
     }
 
-    /// Takes in a timer that the node's latest call set.
+    /// Records the due time of a timer that the node's latest handler call set.
     #[cold]
     pub fn timer_set(&mut self, label: &str, due: Instant) {
         for highlight in self.cursors.iter_mut().filter_map(|cursor| cursor.latest.as_mut()) {
@@ -120,7 +121,8 @@ impl Cursor {
         self.latest = Some(Highlight { at, ran, visits, awaits, due: None });
     }
 
-    /// Returns the lines that `call` ran, among those whose triggers pass `is_triggered`, and the marks that lit them.
+    /// Returns the indices of the lines that `call` ran, and the marks that matched them. Considers only lines whose
+    /// triggers satisfy `is_triggered`.
     fn select(
         &self,
         call: &Call,
@@ -155,7 +157,8 @@ impl Cursor {
         ((0..ran.len()).filter(|index| ran[*index]).collect(), hits)
     }
 
-    /// Records that lines ran. Whatever an earlier pass left below them in their block is cleared.
+    /// Records that the lines in `ran` were executed. Clears what an earlier pass recorded for later lines of their
+    /// block.
     fn visit(&mut self, ran: &[usize], hits: &[Hit], at: Instant, call: &Call, name: Namer<'_>) {
         for &index in ran {
             let (line, end) = (&self.lines[index], self.block(index).end);

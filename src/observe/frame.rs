@@ -1,4 +1,4 @@
-//! One look at a run: what the stage draws, as columns.
+//! A snapshot of a run for the page to draw, stored as parallel arrays.
 
 use super::flights::Flight;
 use super::recorder::Recorder;
@@ -11,101 +11,108 @@ use crate::time::{Duration, Instant};
 pub mod bits {
     /// The node is up.
     pub const UP: u8 = 1;
-    /// It knows the watched update.
+    /// The node has the watched update.
     pub const KNOWS: u8 = 2;
-    /// It is spreading it.
+    /// The node is spreading the watched update.
     pub const SPREADING: u8 = 4;
-    /// It learned it by anti-entropy.
+    /// The node learned the watched update through anti-entropy.
     pub const REPAIRED: u8 = 8;
-    /// Its process is frozen.
+    /// The node's process is paused.
     pub const FROZEN: u8 = 16;
-    /// It has not been there yet.
+    /// The node has never started.
     pub const ABSENT: u8 = 32;
-    /// It is down because it left the cluster, not because it crashed.
+    /// The node is down because it left the cluster, not because it crashed.
     pub const LEFT: u8 = 64;
 }
 
-/// Bits of [`Frame::fate`] above the [`Fate`](super::Fate) itself.
+/// Flags in the high bits of [`Frame::fate`]. The low bits hold the [`Fate`](super::Fate).
 pub mod ended {
-    /// The message told only what was known.
+    /// The message carried only updates that the receiver already had.
     pub const REDUNDANT: u8 = 64;
-    /// The message told something needed.
+    /// The message carried an update that the receiver needed.
     pub const USEFUL: u8 = 128;
 }
 
-/// Up to so many nodes, every suspicion's end is told; up to so many, the earliest of each suspect; beyond, none: nobody could
-/// tell them apart.
+/// The largest cluster for which a frame lists every suspicion timeout.
 const EACH_COUNTDOWN: usize = 12;
+/// The largest cluster for which a frame lists each suspect's earliest timeout. More would be unreadable on screen.
 const EARLIEST_COUNTDOWN: usize = 120;
 
-/// Up to so many nodes, it is told who has which part of the ring, and who passes news on to whom: of more, nobody could tell them apart.
+/// The largest cluster for which a frame lists ring ranges and broadcast tree links. More would be unreadable on
+/// screen.
 const RANGES: usize = 120;
 
-/// Up to so many nodes, each one's next turn is told: only there is room to show it, and finding it means to look at every event.
+/// The largest cluster for which a frame lists each node's next gossip turn. Larger ones have no room to show it, and
+/// finding it scans the whole event queue.
 const TURNS: u32 = 12;
 
-/// The most messages in one frame; more cannot be told apart on a screen.
+/// The maximum number of messages in one frame. More would be unreadable on screen.
 const MOST_FLIGHTS: usize = 20_000;
 
-/// Columns: one entry per node, and one per message on its way or just ended. Nodes are numbers from 1, 0 is nobody; times
-/// are in microseconds.
+/// A snapshot of a run as parallel arrays, most with one entry per node or per recent message.
+///
+/// Nodes are numbered from 1, and 0 means no node. Times are in microseconds.
 #[derive(Clone, Debug, Default)]
 #[cfg_attr(test, derive(ts_rs::TS), ts(rename = "FrameColumns"))]
 pub struct Frame {
-    /// [`bits`] per node.
+    /// Each node's state, as a set of [`bits`].
     #[cfg_attr(test, ts(type = "Uint8Array"))]
     pub state: Vec<u8>,
-    /// Round of first hearing of the watched update, plus 1; 0 for never.
+    /// The round in which each node first learned the watched update, plus 1. It is 0 if the node has not learned it.
     #[cfg_attr(test, ts(type = "Uint16Array"))]
     pub heard_round: Vec<u16>,
-    /// When it first heard the watched update; not a number for never.
+    /// When each node first learned the watched update, or NaN if it has not.
     #[cfg_attr(test, ts(type = "Float64Array"))]
     pub heard_at: Vec<f64>,
-    /// How often the watched update was told to it.
+    /// How many times each node has received the watched update.
     #[cfg_attr(test, ts(type = "Uint16Array"))]
     pub times_heard: Vec<u16>,
-    /// Who told it first.
+    /// The node from which each node first learned the watched update.
     #[cfg_attr(test, ts(type = "Uint32Array"))]
     pub parent: Vec<u32>,
-    /// Which of its protocol's groups it belongs to.
+    /// The protocol-defined group of each node.
     #[cfg_attr(test, ts(type = "Uint8Array"))]
     pub group: Vec<u8>,
-    /// How many messages wait at it.
+    /// The number of messages waiting at each node.
     #[cfg_attr(test, ts(type = "Uint16Array"))]
     pub inbox: Vec<u16>,
-    /// How many other running nodes take each for running; empty, like the next three, if the protocol does not tell the
-    /// living from the dead.
+    /// For each node, how many other running nodes consider it alive. Like `suspect`, `dead` and `left`, this is empty
+    /// if the protocol does not track membership.
     #[cfg_attr(test, ts(type = "Uint16Array"))]
     pub alive: Vec<u16>,
-    /// How many wait for a sign of life.
+    /// For each node, how many other running nodes suspect it.
     #[cfg_attr(test, ts(type = "Uint16Array"))]
     pub suspect: Vec<u16>,
-    /// How many take it for crashed.
+    /// For each node, how many other running nodes consider it dead.
     #[cfg_attr(test, ts(type = "Uint16Array"))]
     pub dead: Vec<u16>,
-    /// How many know that it left.
+    /// For each node, how many other running nodes know that it left.
     #[cfg_attr(test, ts(type = "Uint16Array"))]
     pub left: Vec<u16>,
-    /// Who is suspected, of each suspicion that runs out: every one in a small cluster, else the earliest of each suspect.
+    /// The suspected node of each pending suspicion timeout. Lists all timeouts up to 12 nodes, only each suspect's
+    /// earliest up to 120 nodes, and none beyond that.
     #[cfg_attr(test, ts(type = "Uint32Array"))]
     pub suspected: Vec<u32>,
-    /// By whom.
+    /// The node that holds each suspicion.
     #[cfg_attr(test, ts(type = "Uint32Array"))]
     pub suspecting: Vec<u32>,
-    /// When the suspect is given up.
+    /// When each suspicion times out and the suspect is declared dead.
     #[cfg_attr(test, ts(type = "Float64Array"))]
     pub suspicion_ends: Vec<f64>,
-    /// How long such a suspicion lasts at most, in microseconds.
+    /// The maximum duration of each suspicion, in microseconds.
     #[cfg_attr(test, ts(type = "Float64Array"))]
     pub suspicion_longest: Vec<f64>,
-    /// When each takes its next turn: 0 for who takes none. Empty, like the next, in all but a small cluster.
+    /// When each node takes its next gossip turn, or 0 if it has none. Like `turn_every`, this is empty beyond 12
+    /// nodes.
     #[cfg_attr(test, ts(type = "Float64Array"))]
     pub turn_at: Vec<f64>,
-    /// How far apart its turns are.
+    /// The interval between each node's gossip turns.
     #[cfg_attr(test, ts(type = "Float64Array"))]
     pub turn_every: Vec<f64>,
-    /// The parts of the protocol's ring: who has each, its first and its last place, and 1 if that node answers for it, not only keeps
-    /// a copy. Empty beyond 120 nodes.
+    /// The node that holds each range of the key ring. Empty beyond 120 nodes.
+    ///
+    /// `range_first` and `range_last` are the range's first and last positions. `range_answers` is 1 if the node serves
+    /// the range, and 0 if it only keeps a replica.
     #[cfg_attr(test, ts(type = "Uint32Array"))]
     pub range_node: Vec<u32>,
     #[allow(missing_docs)]
@@ -117,7 +124,10 @@ pub struct Frame {
     #[allow(missing_docs)]
     #[cfg_attr(test, ts(type = "Uint8Array"))]
     pub range_answers: Vec<u8>,
-    /// Who passes news on, to whom, and 1 if that is at once, not only if asked. Empty beyond 120 nodes.
+    /// The sender on each link of a broadcast tree. Empty beyond 120 nodes.
+    ///
+    /// `link_to` is the receiver. `link_eager` is 1 if updates are pushed at once, and 0 if they are sent only on
+    /// request.
     #[cfg_attr(test, ts(type = "Uint32Array"))]
     pub link_from: Vec<u32>,
     #[allow(missing_docs)]
@@ -126,33 +136,33 @@ pub struct Frame {
     #[allow(missing_docs)]
     #[cfg_attr(test, ts(type = "Uint8Array"))]
     pub link_eager: Vec<u8>,
-    /// Sender of each message.
+    /// The sender of each message.
     #[cfg_attr(test, ts(type = "Uint32Array"))]
     pub from: Vec<u32>,
-    /// Target of each message.
+    /// The receiver of each message.
     #[cfg_attr(test, ts(type = "Uint32Array"))]
     pub to: Vec<u32>,
-    /// Position in the protocol's list of message kinds.
+    /// Each message's index in the protocol's list of message kinds.
     #[cfg_attr(test, ts(type = "Uint8Array"))]
     pub kind: Vec<u8>,
-    /// [`Fate`](super::Fate), with [`ended`] once it has arrived.
+    /// Each message's [`Fate`](super::Fate), combined with the [`ended`] flags once it has been handled.
     #[cfg_attr(test, ts(type = "Uint8Array"))]
     pub fate: Vec<u8>,
-    /// 1 if it tells the watched update.
+    /// For each message, 1 if it carries the watched update.
     #[cfg_attr(test, ts(type = "Uint8Array"))]
     pub carries: Vec<u8>,
-    /// When it was sent.
+    /// When each message was sent.
     #[cfg_attr(test, ts(type = "Float64Array"))]
     pub sent_at: Vec<f64>,
-    /// When it arrives, or would have.
+    /// When each message arrives, or would have arrived.
     #[cfg_attr(test, ts(type = "Float64Array"))]
     pub arrives_at: Vec<f64>,
-    /// How many messages there are to draw, drawn or not.
+    /// The total number of messages, including those omitted because the frame is full.
     pub flights_total: u32,
 }
 
 impl Frame {
-    /// Looks at `simulation`; messages that ended before `since` are left out.
+    /// Takes a snapshot of `simulation`. Omits messages that ended before `since`.
     pub fn new<P: Protocol>(simulation: &Simulation<P, Recorder>, since: Instant) -> Self {
         let mut frame = Self::default();
         frame.add_nodes(simulation);
@@ -203,7 +213,7 @@ impl Frame {
             if simulation.is_frozen(node) {
                 state |= bits::FROZEN;
             }
-            // Whoever has stopped has a life behind it.
+            // Stopping increments the process generation, so a down node in generation 0 has never started.
             if !simulation.is_up(node) && simulation.life(node) == 0 {
                 state |= bits::ABSENT;
             }
@@ -245,7 +255,7 @@ impl Frame {
         }
     }
 
-    /// What the others believe of each: the census, less what a node believes of itself.
+    /// Adds how many nodes assign each membership status to each node, excluding the node's `own` view of itself.
     fn add_beliefs(&mut self, census: &Census, own: &dyn Fn(NodeId) -> Belief) {
         for (index, opinion) in census.opinions().iter().enumerate() {
             let others = opinion.without(own(NodeId::at(index)));
@@ -281,7 +291,7 @@ impl Frame {
     }
 }
 
-/// Returns the messages that a frame lists, and how many there are in all.
+/// Returns the messages that fit in a frame, and the total number before that limit was applied.
 pub(crate) fn drawn_flights(recorder: &Recorder, since: Instant) -> (Vec<&Flight>, usize) {
     let mut flights: Vec<&Flight> = recorder.flights(since).collect();
     let total = flights.len();
@@ -289,7 +299,7 @@ pub(crate) fn drawn_flights(recorder: &Recorder, since: Instant) -> (Vec<&Flight
     (flights, total)
 }
 
-/// What became of a message, as in [`Frame::fate`].
+/// Encodes a message's delivery outcome as an entry of [`Frame::fate`].
 pub fn fate_of(flight: &Flight) -> u8 {
     let mark = match (flight.was_useful(), flight.was_redundant()) {
         (true, _) => ended::USEFUL,

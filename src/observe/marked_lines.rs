@@ -1,37 +1,38 @@
-//! Turns the marks of one handler call into lines of a listing.
+//! Maps the marks that one handler call emitted to lines of a pseudocode listing.
 //!
-//! A handler may loop, as over the entries of a message, but a listing shows each statement once. So the marks of a
-//! statement are split into passes, and only one pass is kept: two branches of one `if` are never lit together.
+//! A handler may loop, for example over the entries of a message, but a listing shows each statement once. The marks of
+//! a statement are therefore split into passes, and only one pass is kept, so that two branches of one `if` are never
+//! highlighted together.
 
 use super::call::{LineValue, Namer, belief_name};
 use crate::protocol::{Mark, Marked, NodeId};
 use crate::report::listing::{Line, Relation};
 
-/// The indentation of the statements of a block.
+/// The indentation of a block's top-level statements, in spaces.
 const STATEMENT_INDENT: usize = 4;
 
-/// A line that is not hidden, and whether the present call can run it.
+/// A visible line, and whether the current handler call can run it.
 pub(super) struct Candidate {
     pub index: usize,
     pub line: &'static Line,
     pub can_run: bool,
 }
 
-/// A line that a mark lit.
+/// A line that matched a mark.
 pub(super) struct Hit {
     pub index: usize,
     pub mark: Mark,
-    /// The subjects of this mark and of its repetitions.
+    /// The nodes that this mark and its repetitions refer to.
     pub subjects: Vec<NodeId>,
-    /// The branch of its statement, from 0.
+    /// The index of the `if` or `else` branch that contains the line, within its statement.
     branch: usize,
 }
 
-/// Returns the lines that `marks` light.
+/// Returns the lines that match `marks`.
 pub(super) fn hits(candidates: &[Candidate], marks: &[Mark]) -> Vec<Hit> {
     let continues =
         |_: &Candidate, next: &Candidate| next.line.indent() > STATEMENT_INDENT || next.line.is_alternative();
-    // The pass that got furthest says most. Of equals, the first is kept.
+    // Prefer the pass with the most marks that hold, then one whose first mark has a value. Ties go to the first.
     let rank = |pass: &Vec<Hit>| (pass.iter().filter(|hit| hit.mark.holds).count(), pass[0].mark.value.is_some());
     let best = |statement| passes(statement, marks).into_iter().rev().max_by_key(rank);
     candidates.chunk_by(continues).filter_map(best).flatten().collect()
@@ -67,7 +68,7 @@ fn hits_of(statement: &[Candidate], mark: Mark) -> Vec<Hit> {
 }
 
 impl Hit {
-    /// Returns the mark's values as `line` shows them. Below a condition, only the subjects are repeated.
+    /// Returns the mark's value as shown beside `line`. Lines under a condition repeat only the mark's subjects.
     pub fn value(&self, line: &Line, name: Namer<'_>) -> Option<LineValue> {
         let value = |kind, texts: &[&str], numbers: &[f64]| {
             LineValue::new(kind, self.subjects.clone(), texts.iter().map(ToString::to_string).collect(), numbers)

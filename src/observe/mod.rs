@@ -1,7 +1,7 @@
-//! What happened, as numbers and columns. Nothing here can change a run.
+//! Metrics and recordings of a run. Nothing in this module can change the run.
 //!
-//! [`Tally`] is always kept: a handful of counters. What costs more is behind [`Observer`]: [`Bare`] keeps nothing else,
-//! for sweeps; [`recorder::Recorder`] keeps everything that the page shows.
+//! Every run keeps a [`Tally`] of cheap counters. More expensive recording is up to an [`Observer`]: [`Bare`] records
+//! nothing and is used for sweeps, while [`recorder::Recorder`] records everything that the page shows.
 
 pub mod accusations;
 pub(crate) mod call;
@@ -32,71 +32,75 @@ use crate::protocol::{Belief, Means, NodeId, Range, Update};
 use crate::time::{Duration, Instant};
 use std::rc::Rc;
 
-/// What became of a message.
+/// The delivery outcome of a message.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[repr(u8)]
 pub enum Fate {
-    /// It arrives.
+    /// The message arrives.
     Arrives = 0,
-    /// Lost on the way.
+    /// The message was lost in transit.
     Lost = 1,
-    /// The target was down.
+    /// The receiver was down.
     Down = 2,
-    /// No road was open.
+    /// A partition, a cut link or a UDP block stopped the message.
     Cut = 3,
-    /// The target's inbox was full, or the target would take no more contacts.
+    /// A link buffer or the receiver's inbox was full, or the receiver refused the contact.
     Refused = 4,
 }
 
-/// What else is worth telling.
+/// A node event worth logging, such as a crash, a restart or a failover.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Occasion {
-    /// A node crashed.
+    /// A command crashed the node.
     Killed,
-    /// A node crashed by its own fault: this one.
+    /// The node crashed itself, with this error message.
     Failed(Rc<str>),
-    /// A node answered somebody at the keyboard.
+    /// The node replied to a user's command with this text.
     Said(Rc<str>),
-    /// A node stopped in good order.
+    /// The node left the cluster gracefully.
     Left,
-    /// A node started that knows this one other.
+    /// The node started, and joins through this seed node.
     Joined(NodeId),
-    /// A node started again, with its disk.
+    /// The node restarted with its disk intact.
     Restarted,
-    /// A node started again without its disk.
+    /// The node restarted with an empty disk.
     Wiped,
-    /// A node no longer remembers that something was deleted.
+    /// The node discarded the tombstone of this deletion.
     Forgot(Update),
-    /// A node answers its clients from now on (true), or refuses them.
+    /// The node began to serve client requests (`true`) or to refuse them (`false`).
     Serves(bool),
-    /// A node has taken the place of `from`, by so many votes of all, and this part of the ring.
+    /// The node took over from `from` with `votes` out of `of` votes. `range` is the part of the key ring that it
+    /// gained, if that is a single range.
     TookOver { from: NodeId, votes: u32, of: u32, range: Option<Range> },
-    /// A client asks a node for a key at this place of the ring.
+    /// A client asked the node for the key at this position on the ring.
     Asked(u64),
 }
 
-/// Who watches a run, beyond the tally. What it does not ask for passes unseen.
+/// Callbacks that record a run in more detail than the [`Tally`]. Most do nothing by default.
 #[allow(unused_variables)]
 pub trait Observer: Clone + 'static {
-    /// Whether a run under this observer can be traced. If not, the hooks for that are compiled out.
+    /// Whether a run with this observer can be traced. If `false`, the tracing hooks are compiled out.
     const TRACEABLE: bool = false;
 
-    /// For a cluster of this many nodes whose rounds are about `interval` long.
+    /// Creates an observer for a cluster of `nodes` nodes whose gossip rounds last about `interval`.
     fn new(nodes: u32, interval: Duration) -> Self;
-    /// The cluster has grown by one node, which is about to start.
+    /// Called when the cluster has grown by one node, just before that node starts.
     fn node_added(&mut self) {}
-    /// A message leaves; the answer names it later.
+    /// Called when a message is sent. Returns an ID that identifies this flight in later calls.
     fn sent(&mut self, flight: &Flight) -> u32 {
         0
     }
-    /// TCP tries to get a message across; returns a name for this attempt. Its fate is `Arrives` only if it completes
-    /// the message. `Cut` means that the message waits, and is reported once however often TCP tries.
+    /// Called when TCP attempts to transmit a message. Returns an ID for the attempt.
+    ///
+    /// The flight's fate is `Arrives` only if the attempt completes the message. `Cut` means that the message is
+    /// waiting at a blocked link, and is reported once however often TCP retries.
     fn attempted(&mut self, flight: &Flight, attempt: Attempt) -> u32 {
         self.sent(flight)
     }
-    /// A connection has closed before any attempt completed a message. The flight has the time and the cause.
+    /// Called when a connection closes before any attempt has completed a message. `end` holds the time and the
+    /// outcome.
     fn abandoned(&mut self, end: &Flight, was_attempted: bool) {}
-    /// A node causes TCP traffic that is no part of an attempt, such as a handshake or a needless retransmission.
+    /// Called for TCP traffic of `node` that belongs to no attempt, such as a handshake or a spurious retransmission.
     fn overhead(&mut self, node: NodeId, bytes: u32) {}
     /// Returns when the protocol sent the message of this flight, if that is known.
     fn written(&self, flight: u32) -> Option<Instant> {
@@ -106,48 +110,55 @@ pub trait Observer: Clone + 'static {
     fn departure(&self, flight: u32) -> Option<Instant> {
         None
     }
-    /// A node is about to handle a message. Its effects follow, and then [`ended`](Self::ended).
+    /// Called just before a node handles a message. Calls for the handler's effects follow, then
+    /// [`ended`](Self::ended).
     fn receiving(&mut self, flight: u32) {}
-    /// A message that was to arrive has come to its end.
+    /// Called when a message that was expected to arrive has been handled, or has failed after all.
     fn ended(&mut self, flight: u32, at: Instant, to: NodeId, fate: Fate, effect: Effectiveness) {}
-    /// A command has dropped a message in flight. No more is said of it.
+    /// Called when a command drops a message in flight. No further calls refer to that flight.
     fn dropped(&mut self, flight: u32, at: Instant) {}
-    /// A message leaves that will arrive and tell nothing new. The tally has counted that already, and no more is said of it.
+    /// Called instead of [`sent`](Self::sent) for a redundant message whose delivery the simulator skips.
+    ///
+    /// The tally has already counted the message as delivered, and no further calls refer to it.
     fn sent_in_vain(&mut self, flight: Flight) {}
-    /// Before when such a message must arrive.
+    /// Returns the time before which a redundant message must arrive for the simulator to skip its delivery. The
+    /// default, time zero, allows no skipping.
     fn foresight(&self) -> Instant {
         Instant::ZERO
     }
-    /// A node has something new.
+    /// Called when `node` stores `update` in place of version `held` (0 for none).
     fn learned(&mut self, at: Instant, node: NodeId, update: Update, held: u32, from: NodeId, means: Means) {}
-    /// A node now believes something else of another; `source` said so.
+    /// Called when `node` changes the membership status of `subject`. `source` is the node that reported the status, or
+    /// [`NodeId::NOBODY`] if `node` detected it itself.
     fn believed(&mut self, at: Instant, node: NodeId, subject: NodeId, belief: Belief, source: NodeId) {}
-    /// Something befell a node.
+    /// Called for a node event, such as a crash or a restart.
     fn befell(&mut self, at: Instant, node: NodeId, occasion: Occasion) {}
-    /// Somebody at the keyboard, or the scenario, gave a command.
+    /// Called just before a command from the user or the scenario runs.
     fn commanded(&mut self, at: Instant, text: String) {}
-    /// The latest command could not act, and has changed nothing.
+    /// Called when the latest command could not run, and so changed nothing.
     fn command_refused(&mut self, at: Instant, reason: &str) {}
-    /// A command waits for `node`, which is paused.
+    /// Called when a command has to wait because `node` is paused.
     fn command_waits(&mut self, at: Instant, node: NodeId, text: &str) {}
-    /// `node` has stopped before it reached a command that waited for it.
+    /// Called when `node` stops before handling a command that was waiting for it.
     fn command_lost(&mut self, at: Instant, node: NodeId, text: &str) {}
-    /// Reads what an event at `node`, or the end of this flight there, will touch, so that a large cluster's is fetched from
-    /// memory in time. Changes nothing.
+    /// Prefetches this observer's data for an upcoming event at `node`, which ends `flight` if that is given.
+    ///
+    /// Reads the data to bring it into the CPU cache, and changes nothing. The result only keeps the reads from being
+    /// optimized away.
     fn look(&self, node: NodeId, flight: Option<u32>) -> u32 {
         0
     }
-    /// The update that the columns talk about, if any.
+    /// Returns the watched update, whose spread is being displayed, if there is one.
     fn watched(&self) -> Option<Update> {
         None
     }
-    /// Time has moved on to `now`; called before whatever happens then. `waiting` looks how many messages wait where most do.
+    /// Called when time advances to `now`, before the event at that time. `waiting` returns the longest inbox length.
     fn clock(&mut self, now: Instant, tally: &Tally, waiting: impl Fn() -> usize) {}
-    /// So many messages wait at some node.
+    /// Called with the number of messages waiting at a node, whenever that number may have grown.
     fn waits(&mut self, waiting: usize) {}
 }
 
-/// Keeps nothing.
+/// A no-op observer, which records nothing.
 #[derive(Clone, Copy, Debug)]
 pub struct Bare;
 

@@ -1,38 +1,39 @@
-//! What a cluster goes through when nodes crash: suspicion, verdict, a new master, and clients that are answered again.
+//! The timeline of an outage: crash, suspicion, declaration of death, failover, and recovery of client service.
 
 use crate::protocol::{Belief, NodeId};
 use crate::time::{Duration, Instant};
 use std::collections::BTreeSet;
 
-/// When what came for the first time, counted from the first crash.
+/// The time from the run's first crash to each stage of the outage.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Outage {
     crash: Option<Instant>,
-    /// Running nodes that refuse their clients.
+    /// The running nodes that refuse client requests.
     refusing: BTreeSet<NodeId>,
-    /// Until somebody suspected a crashed node.
+    /// The time until a crashed node was first suspected.
     pub suspected: Option<Duration>,
-    /// Until somebody took one for dead.
+    /// The time until a crashed node was first declared dead.
     pub failed: Option<Duration>,
-    /// Until a node had taken the place of another.
+    /// The time until the first failover.
     pub taken_over: Option<Duration>,
-    /// Until no running node refused its clients any more; nothing if none did, or one still does.
+    /// The time until all running nodes served clients again. `None` if no node ever refused them, or if one still
+    /// does.
     pub recovered: Option<Duration>,
 }
 
 impl Outage {
-    /// How many running nodes refuse their clients.
+    /// Returns the number of running nodes that refuse client requests.
     pub fn refusing(&self) -> usize {
         self.refusing.len()
     }
 
-    /// A node crashes.
+    /// Records that `node` crashed.
     pub fn crashed(&mut self, node: NodeId, now: Instant) {
         self.crash.get_or_insert(now);
         self.refusing.remove(&node);
     }
 
-    /// A running node now believes this of one that has crashed.
+    /// Records that a running node assigned the status `belief` to a crashed node.
     pub fn believed(&mut self, belief: Belief, now: Instant) {
         let after = self.crash.map(|crash| now.since(crash));
         match belief {
@@ -42,12 +43,12 @@ impl Outage {
         }
     }
 
-    /// A node has taken the place of another.
+    /// Records a failover.
     pub fn taken_over(&mut self, now: Instant) {
         self.taken_over = self.taken_over.or(self.crash.map(|crash| now.since(crash)));
     }
 
-    /// A running node answers its clients from now on, or refuses them.
+    /// Records whether the running `node` serves client requests from now on.
     pub fn serves(&mut self, node: NodeId, serves: bool, now: Instant) {
         let changed = if serves { self.refusing.remove(&node) } else { self.refusing.insert(node) };
         if changed {

@@ -1,4 +1,4 @@
-//! Everything that the page shows of a run, kept as columns and within bounds.
+//! The observer that records everything the page shows of a run, in bounded memory.
 
 use super::accusations::Accusations;
 use super::flights::{Attempt, Flight, Flights};
@@ -8,13 +8,13 @@ use crate::protocol::{Belief, Means, NodeId, Update};
 use crate::time::{Duration, Instant};
 use std::collections::{BTreeSet, VecDeque};
 
-/// Updates whose spread is kept node by node; older ones are forgotten.
+/// The number of recent updates whose spread is recorded per node.
 const STORIES: usize = 8;
-/// Lines kept in the log.
+/// The maximum number of lines kept in the log.
 const LINES: usize = 1 << 13;
-/// Up to this many nodes, each arrival is a line in the log.
+/// The largest cluster in which every message gets a line in the log.
 const CHATTY: u32 = 120;
-/// Among more, so many in a row are told of who find out the same about a node.
+/// In a large cluster, the number of consecutive nodes to log that independently assign a node the same status.
 const FINDERS: u8 = 3;
 
 /// Records a run for the page.
@@ -22,103 +22,106 @@ const FINDERS: u8 = 3;
 pub struct Recorder {
     nodes: u32,
     watch: Option<Update>,
-    /// The update that the columns talk about; follows from `watch` and the stories, and is asked for with each message.
+    /// The watched update: `watch` if set, or else the latest. Cached because it is read for every message.
     watched: Option<Update>,
     stories: VecDeque<Story>,
     flights: Flights,
-    /// Messages sent so far, by kind.
+    /// The number of messages sent so far, by kind.
     kinds: Vec<u64>,
     series: Series,
     interval: Duration,
     period: Duration,
     next_sample: Instant,
     loads: Vec<Load>,
-    /// What was sent in vain and is still to be counted at its target: before the next sample, and after it.
+    /// Skipped redundant messages not yet counted at their receivers: those due by the next sample, and those due after
+    /// it.
     foreseen: [Vec<Heard>; 2],
-    /// Until then there is nothing to do about these or a sample.
+    /// The next time at which a skipped message must be counted or a sample taken.
     next_look: Instant,
-    /// Bytes that each node has sent since the last sample. Apart from `loads`: a message touches the one as it leaves, the other
-    /// as it ends.
+    /// The bytes that each node has sent since the last sample. Kept apart from `loads`, because this is written when a
+    /// message is sent, and `loads` when it arrives.
     sent: Vec<u32>,
-    /// The most messages that waited at one node since the last sample.
+    /// The longest inbox length at any node since the last sample.
     deepest: usize,
     log: VecDeque<Line>,
     lines: u64,
     accusations: Accusations,
-    /// By subject, as far as there are any: what was found out about it last, and by how many in a row.
+    /// For each node, the latest status that others detected for it, and how many in a row did. Allocated on first use.
     findings: Vec<(Belief, u8)>,
-    /// By subject, when any node last changed its verdict on it. Tells a replay where it can stop.
+    /// For each node, when any node last changed its membership status. A replay about that node can stop there.
     last_verdicts: Vec<Instant>,
     /// The nodes that are down because they left.
     departed: BTreeSet<NodeId>,
-    /// The flight that is being handled, and the number of the first line about its effects.
+    /// The flight that is being handled, and the number of the first log line that its handler can cause.
     first_effect: Option<(u32, u64)>,
 }
 
-/// How one update reached each node.
+/// The record of how one update spread. Each vector is indexed by node.
 #[derive(Clone, Debug)]
 pub struct Story {
-    /// Which.
+    /// The update that this record describes.
     pub update: Update,
-    /// When each node first heard it.
+    /// When each node first learned the update, or [`Instant::NEVER`] if it has not.
     pub heard: Vec<Instant>,
-    /// Who told it first; nobody, if it is still susceptible or wrote it itself.
+    /// The node from which each node first learned the update. [`NodeId::NOBODY`] for the writer and uninformed nodes.
     pub parent: Vec<NodeId>,
-    /// How often it was told, while this was the update that the columns talk about.
+    /// How many times each node received the update while it was the watched update.
     pub times: Vec<u16>,
-    /// Whether it came by anti-entropy.
+    /// Whether each node learned the update through anti-entropy.
     pub repaired: Vec<bool>,
 }
 
-/// What a node has heard since the last sample.
+/// The traffic that a node has received since the last sample.
 #[derive(Clone, Copy, Debug, Default)]
 struct Load {
     messages: u32,
     bytes: u32,
 }
 
-/// A message's target, its size, and whether it tells the watched update.
+/// A message's receiver, its size in bytes, and whether it carries the watched update.
 type Heard = (NodeId, u32, bool);
 
 /// A line of the log.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Line {
-    /// When.
+    /// The time of the event.
     pub at: Instant,
-    /// To whom.
+    /// The node at which the event happened. For a message, this is the receiver.
     pub node: NodeId,
-    /// By whom, if by anybody.
+    /// The other node involved, such as a message's sender, or [`NodeId::NOBODY`].
     pub peer: NodeId,
-    /// What.
+    /// The event that the line reports.
     pub event: Event,
 }
 
-/// What a line of the log tells.
+/// The event that a log line reports.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Event {
-    /// The node has something new.
+    /// The node wrote or learned an update.
     Learned(Update, Means),
-    /// A message of this kind came to its end.
+    /// A message of this kind was delivered or failed.
     Message(u8, Fate, Effectiveness),
-    /// The node believes something else of its peer, because this one said so.
+    /// The node assigned this status to the line's peer. The `NodeId` is the node that reported the status, if any.
     Believed(Belief, NodeId),
-    /// The same, by its own finding, and it is the first to accuse its peer.
+    /// The node was the first to suspect the line's peer or declare it dead, based on its own failure detector.
     Accused(Belief),
-    /// The node crashed or started.
+    /// A node event occurred, such as a crash or a restart.
     Befell(Occasion),
-    /// Somebody at the keyboard, or the scenario, gave a command. On a line with a node, the command waits for that
-    /// paused node. If that node is the peer too, it has stopped, and the command is lost.
+    /// The user or the scenario gave this command.
+    ///
+    /// If the line has a node, the command is waiting for that paused node. If the line's peer is that same node, the
+    /// node has stopped and the command is lost.
     Command(String),
 }
 
 impl Recorder {
-    /// The update that the columns talk about: the latest, unless somebody chose another.
+    /// Returns the record of how the watched update spread. See [`watch`](Self::watch).
     pub fn watched_story(&self) -> Option<&Story> {
         let watched = self.watched?;
         self.stories.iter().find(|story| story.update == watched)
     }
 
-    /// Chooses the update that the columns talk about; `None` is always the latest.
+    /// Selects the watched update, whose spread the page shows. `None` always selects the latest update.
     pub fn watch(&mut self, update: Option<Update>) {
         self.watch = update;
         self.set_watched();
@@ -128,22 +131,22 @@ impl Recorder {
         self.watched = self.watch.or_else(|| self.stories.back().map(|story| story.update));
     }
 
-    /// Messages that are on their way, or ended at or after `since`, in the order they were sent.
+    /// Returns the messages that are in flight or ended at or after `since`, in the order sent.
     pub fn flights(&self, since: Instant) -> impl Iterator<Item = &Flight> {
         self.flights.iter().filter(move |flight| flight.arrives >= since)
     }
 
-    /// Returns which attempt of its message one of the [`flights`](Self::flights) is.
+    /// Returns which TCP attempt `flight` represents. It must come from [`flights`](Self::flights).
     pub fn attempt(&self, flight: &Flight) -> Attempt {
         self.flights.attempt(flight)
     }
 
-    /// Who accused whom first.
+    /// Returns the record of which node first accused each node of having failed.
     pub fn accusations(&self) -> &Accusations {
         &self.accusations
     }
 
-    /// Returns when any node last changed its verdict on `subject`.
+    /// Returns when any node last changed the membership status of `subject`.
     pub(crate) fn last_verdict_on(&self, subject: NodeId) -> Option<Instant> {
         self.last_verdicts.get(subject.index()).copied().filter(|at| *at != Instant::NEVER)
     }
@@ -153,19 +156,19 @@ impl Recorder {
         self.departed.contains(&node)
     }
 
-    /// The samples so far.
+    /// Returns the time series sampled so far.
     pub fn series(&self) -> &Series {
         &self.series
     }
 
-    /// The number of the first line that is still kept, and the lines from number `from` on.
+    /// Returns the number of the first returned line, and the log lines from number `from` on that are still kept.
     pub fn log(&self, from: u64) -> (u64, impl Iterator<Item = &Line>) {
         let first = self.lines - self.log.len() as u64;
         let skipped = from.saturating_sub(first) as usize;
         (first.max(from), self.log.iter().skip(skipped))
     }
 
-    /// Roughly how many bytes a copy takes.
+    /// Returns the approximate size of a clone, in bytes.
     pub fn size(&self) -> usize {
         let story = size_of::<Instant>() + size_of::<NodeId>() + 2 + 1;
         self.stories.len() * story * self.nodes as usize
@@ -185,7 +188,7 @@ impl Recorder {
         }
     }
 
-    /// Counts messages at their targets. In such short loops the counters of many are fetched from memory side by side.
+    /// Counts `messages` as received. The loops are kept short so that the cache misses of many counters overlap.
     #[inline(always)]
     fn hear(&mut self, messages: &[Heard]) {
         let loads = &mut self.loads[..];
@@ -199,7 +202,7 @@ impl Recorder {
         }
     }
 
-    /// Counts what was foreseen, and takes the samples that lie before `now`.
+    /// Counts the skipped messages at their receivers, and takes every sample that is due before `now`.
     #[inline(never)]
     fn catch_up(&mut self, now: Instant, tally: &Tally, waiting: &dyn Fn() -> usize) {
         loop {
@@ -217,7 +220,8 @@ impl Recorder {
         self.next_look = self.next_sample;
     }
 
-    /// One more has found this out by itself.
+    /// Counts one more node that has itself detected `belief` about `subject`. Returns whether it is among the first
+    /// `FINDERS` in a row to do so.
     fn is_among_first(&mut self, subject: NodeId, belief: Belief) -> bool {
         self.findings.resize(self.nodes as usize, Default::default());
         let (found, finders) = &mut self.findings[subject.index()];
@@ -225,7 +229,7 @@ impl Recorder {
         *finders <= FINDERS
     }
 
-    /// Counts bytes that leave a node, and their message if it `is_new`.
+    /// Adds `bytes` to the traffic of `from`. Also counts one message of this `kind` if `is_new` is set.
     #[inline(always)]
     fn count_sent(&mut self, from: NodeId, kind: u8, bytes: u32, is_new: bool) {
         let (sent, kind) = (&mut self.sent[from.index()], usize::from(kind));
@@ -244,7 +248,7 @@ impl Recorder {
         self.lines += 1;
     }
 
-    /// Moves the last line, which says how a message ended, ahead of what its handler has logged.
+    /// Moves the last log line, which reports the delivery of `flight`, before the lines that its handler caused.
     fn move_before_effects(&mut self, flight: u32) {
         let Some((_, first)) = self.first_effect.take_if(|(handled, _)| *handled == flight) else { return };
         for index in (1..self.log.len()).rev().take((self.lines - 1 - first) as usize) {
@@ -252,7 +256,7 @@ impl Recorder {
         }
     }
 
-    /// `waiting`: how many messages wait where most do.
+    /// Takes one sample and resets the per-period counters. `waiting` is the current length of the longest inbox.
     fn sample(&mut self, tally: &Tally, waiting: usize) {
         let mut sample = Sample::of(tally, self.foreseen[1].len() as u64, self.nodes, self.next_sample);
         let rounds = self.period.micros() as f64 / self.interval.micros() as f64;
@@ -318,7 +322,7 @@ impl Observer for Recorder {
     #[inline(always)]
     fn sent(&mut self, flight: &Flight) -> u32 {
         self.count_sent(flight.from, flight.kind, flight.bytes, true);
-        // What will not arrive is told when it is sent: nothing happens to it afterwards.
+        // A message that will not arrive has no later event, so log it when it is sent.
         if flight.fate != Fate::Arrives && self.nodes <= CHATTY {
             let event = Event::Message(flight.kind, flight.fate, Effectiveness::default());
             self.note(flight.sent, flight.to, flight.from, event);
@@ -328,7 +332,7 @@ impl Observer for Recorder {
 
     fn attempted(&mut self, flight: &Flight, attempt: Attempt) -> u32 {
         self.count_sent(flight.from, flight.kind, flight.bytes, attempt.resends == 0);
-        // That the receiver is down is told when the sender hears of it.
+        // `Fate::Down` is logged later, when the sender learns that the receiver is down.
         if matches!(flight.fate, Fate::Lost | Fate::Cut) && self.nodes <= CHATTY {
             let effect = if flight.fate == Fate::Cut { Effectiveness::WAITS } else { Effectiveness::default() };
             self.note(flight.sent, flight.to, flight.from, Event::Message(flight.kind, flight.fate, effect));
@@ -393,7 +397,7 @@ impl Observer for Recorder {
         }
     }
 
-    /// Sums do not mind the order; the lines of the log do.
+    /// Allows skipping only in large clusters. Small ones log every message, and the log must stay in order.
     #[inline(always)]
     fn foresight(&self) -> Instant {
         if self.nodes > CHATTY { self.next_sample + self.period } else { Instant::ZERO }
@@ -431,7 +435,7 @@ impl Observer for Recorder {
         if self.accusations.believed(at, node, subject, belief, source) {
             self.note(at, node, subject, Event::Accused(belief));
         } else if self.nodes <= CHATTY || source == NodeId::NOBODY && self.is_among_first(subject, belief) {
-            // In a large cluster, who found out first is the story; the others would drown it.
+            // A large cluster logs only the first few nodes to detect a change, since the rest would flood the log.
             self.note(at, node, subject, Event::Believed(belief, source));
         }
     }
@@ -503,13 +507,13 @@ mod tests {
     use super::super::flights::Marks;
     use super::*;
 
-    /// What node 1 tells node 2.
+    /// Returns a message from node 1 to node 2 that carries the watched update.
     fn flight(at: Instant, bytes: u32) -> Flight {
         let (from, to) = (NodeId::new(1), NodeId::new(2));
         Flight { sent: at, arrives: at, from, to, bytes, kind: 0, fate: Fate::Arrives, marks: Marks::leaving(true) }
     }
 
-    /// Node 1 sends 70 bytes to node 2 every second.
+    /// Returns a recording in which node 1 sends 70 bytes to node 2 every second.
     fn chatter(seconds: u64) -> Recorder {
         let mut recorder = Recorder::new(3, Duration::from_secs(1));
         let to = NodeId::new(2);

@@ -1,4 +1,4 @@
-//! A run's course: one sample per period, as columns.
+//! The time series of a run: one sample per period, stored as columns.
 
 use super::Tally;
 use super::staleness::Staleness;
@@ -6,28 +6,28 @@ use crate::protocol::MessageKind;
 use crate::time::{Duration, Instant};
 use std::borrow::Cow;
 
-/// Samples kept; beyond that every second one goes and the rest is taken half as often.
+/// The maximum number of samples. On reaching it, every other sample is dropped and the sampling period doubles.
 const MOST: usize = 2_048;
 
-/// Defines [`Sample`] and the [`Series`] of columns that it is a row of.
+/// Defines the row type [`Sample`] and the column store [`Series`] from one list of fields.
 macro_rules! columns {
     ($($(#[$doc:meta])* $name:ident,)*) => {
-        /// How a run stands at one moment.
+        /// The metrics of a run at one moment.
         #[derive(Clone, Copy, Debug, Default, PartialEq)]
         pub struct Sample {
             $($(#[$doc])* pub $name: f64,)*
         }
 
-        /// Samples, as columns of equal length.
+        /// A time series of samples, stored as columns of equal length.
         #[derive(Clone, Debug, Default)]
         pub struct Series {
             $($(#[$doc])* pub $name: Vec<f64>,)*
-            /// Messages sent so far of each kind, by its position in the protocol's list; as far as kinds have come up.
+            /// Cumulative messages sent, with one column per message kind. Ends at the highest kind sent so far.
             pub by_kind: Vec<Vec<f64>>,
         }
 
         impl Series {
-            /// All columns but `by_kind`, with their names.
+            /// Returns every column except `by_kind`, each with its name.
             pub fn columns(&self) -> Vec<(&'static str, &[f64])> {
                 vec![$((stringify!($name), &self.$name[..])),*]
             }
@@ -44,61 +44,63 @@ macro_rules! columns {
 }
 
 columns! {
-    /// When, in seconds.
+    /// The time of the sample, in seconds.
     at,
-    /// Which update was the latest: 1 for the first, 0 before any.
+    /// The number of updates written so far, which is also the number of the latest.
     update,
-    /// Share of running nodes that know it.
+    /// The fraction of running nodes that have the latest update.
     knows,
-    /// Share of running nodes that do not: Demers' residue. 0 before there is one.
+    /// The fraction of running nodes that lack the latest update (Demers's residue). It is 0 before the first update.
     residue,
-    /// From its writing to a node's first hearing, on average so far, in seconds.
+    /// The mean time that nodes have taken to learn the latest update, in seconds since it was written.
     delay_mean,
-    /// The same, of the node that heard last so far.
+    /// The longest time that a node has taken to learn the latest update, in seconds since it was written.
     delay_last,
-    /// Nodes that are up.
+    /// The number of nodes that are up.
     up,
     /// Messages sent so far.
     sent,
     /// Messages lost so far.
     lost,
-    /// Messages so far that told something needed.
+    /// Messages so far that carried an update that the receiver needed.
     useful,
-    /// Messages so far that told only what was known.
+    /// Messages so far that carried only updates that the receiver already had.
     redundant,
-    /// Messages so far that told an update and arrived, per node.
+    /// Useful and redundant messages delivered so far, divided by the number of nodes.
     times_heard,
     /// Bytes sent so far.
     bytes,
-    /// Bytes that a node sent per round since the sample before, on average.
+    /// Bytes sent per round since the previous sample: the mean over all nodes.
     bytes_out_mean,
-    /// The same: nineteen of twenty nodes sent no more.
+    /// Bytes sent per round since the previous sample: the 95th percentile over all nodes.
     bytes_out_p95,
-    /// The same, where it was most.
+    /// Bytes sent per round since the previous sample: the maximum over all nodes.
     bytes_out_max,
-    /// Bytes of the messages that a node heard per round since the sample before, on average.
+    /// Bytes received per round since the previous sample: the mean over all nodes.
     bytes_in_mean,
-    /// The same: nineteen of twenty nodes heard no more.
+    /// Bytes received per round since the previous sample: the 95th percentile over all nodes.
     bytes_in_p95,
-    /// The same, where it was most.
+    /// Bytes received per round since the previous sample: the maximum over all nodes.
     bytes_in_max,
-    /// Messages that the busiest node heard per round since the sample before.
+    /// Messages that the busiest node received per round since the previous sample.
     busiest,
-    /// The most messages that waited at one node since the sample before.
+    /// The longest inbox length at any node since the previous sample.
     deepest_inbox,
     /// Mean staleness, in seconds; see [`Staleness`].
     staleness,
-    /// Share of pairs of a running and a crashed node where the first takes the second for dead.
+    /// The fraction of (running node, crashed node) pairs in which the crash has been detected.
     noticed,
-    /// How often so far a running node came to suspect a running one.
+    /// The number of times so far that a running node began to suspect another running node.
     false_suspicions,
-    /// How often so far a running node came to take a running one for dead.
+    /// The number of times so far that a running node declared another running node dead.
     false_positives,
 }
 
 impl Series {
-    /// Adds a sample, and how many messages of each kind were sent by then. True if the samples have just been thinned out, and are
-    /// to be taken half as often.
+    /// Appends a sample, with the cumulative number of messages sent of each kind.
+    ///
+    /// Returns `true` if this filled the series and every other sample was dropped. The caller should then sample half
+    /// as often.
     pub fn push(&mut self, row: &Sample, kinds: &[u64]) -> bool {
         let before = self.at.len();
         self.push_row(row);
@@ -114,7 +116,7 @@ impl Series {
         full
     }
 
-    /// All columns with their names: those of messages are called after the protocol's `kinds`.
+    /// Returns every column with its name, including a `sent_NAME` column for each of the protocol's message `kinds`.
     pub fn named(&self, kinds: &[MessageKind<'_>]) -> Vec<(String, Cow<'_, [f64]>)> {
         let columns = self.columns().into_iter().map(|(name, column)| (name.to_string(), Cow::Borrowed(column)));
         let by_kind = kinds.iter().enumerate().map(|(kind, message)| {
@@ -124,13 +126,13 @@ impl Series {
         columns.chain(by_kind).collect()
     }
 
-    /// Roughly how many bytes a copy takes.
+    /// Returns the approximate size of a clone, in bytes.
     pub fn size(&self) -> usize {
         self.at.len() * (self.columns().len() + self.by_kind.len()) * size_of::<f64>()
     }
 }
 
-/// Keeps every second entry, the last among them.
+/// Drops every other entry, starting with the first. A column of even length keeps its last entry.
 fn thin(column: &mut Vec<f64>) {
     let mut odd = false;
     column.retain(|_| {
@@ -140,8 +142,9 @@ fn thin(column: &mut Vec<f64>) {
 }
 
 impl Sample {
-    /// What the counters say at `now` of a cluster of so many nodes; nothing yet of what passed through each. `early`: how many
-    /// redundant messages they count that have not arrived.
+    /// Builds a sample from `tally` for a cluster of `nodes` nodes. Leaves the per-node traffic and inbox fields at 0.
+    ///
+    /// `early` is the number of redundant messages that the tally has counted but that have not arrived by `now`.
     pub fn of(tally: &Tally, early: u64, nodes: u32, now: Instant) -> Self {
         let redundant = tally.redundant - early;
         let mut sample = Self {
@@ -170,7 +173,7 @@ impl Sample {
     }
 }
 
-/// Mean, 95th percentile and largest of what each node has, of which there is one at least. Leaves `each` in another order.
+/// Returns the mean, the 95th percentile and the maximum of `each`, which must not be empty. Reorders `each`.
 pub fn spread(each: &mut [u32]) -> [f64; 3] {
     let nodes = each.len();
     let total: u64 = each.iter().map(|&one| u64::from(one)).sum();

@@ -1,17 +1,17 @@
-//! For how much of a ring of keys nobody answers, where a copy must take over before it does.
+//! Counts the unavailable shards of a key ring, for protocols in which a replica serves only after a failover.
 
 use crate::protocol::{Range, Ring};
 use serde::Serialize;
 
-/// How the parts of the ring stand, each counted with the node that answers for it or did so last.
+/// Shard availability. A shard is the part of the ring that one node serves, or served last.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub struct Shards {
-    /// How many there are.
+    /// The total number of shards.
     pub all: usize,
-    /// For how many no running node answers.
+    /// The number of shards that no running node serves.
     pub orphaned: usize,
-    /// Of how many of these none has a copy, either.
+    /// The number of orphaned shards with keys of which no running node has a replica.
     pub lost: usize,
 }
 
@@ -19,7 +19,8 @@ impl Shards {
     /// Like [`of`](Self::of), but a part of `ring` that no node claims any more also counts, as an orphaned shard.
     pub(crate) fn on_ring(ring: Ring, nodes: &mut dyn Iterator<Item = (bool, Vec<(Range, bool)>)>) -> Self {
         let mut nodes: Vec<_> = nodes.collect();
-        // Each copy, and then the whole ring, stands in for a master that is down. It counts if it claims anything new.
+        // Add each replica's ranges, then the whole ring, as stand-ins for masters that are down. A stand-in counts as
+        // a shard only if it covers keys that no node has claimed.
         let stand_in = |(_, ranges): &(bool, Vec<(Range, bool)>)| {
             (false, ranges.iter().filter(|(_, answers)| !answers).map(|(range, _)| (*range, true)).collect())
         };
@@ -28,11 +29,13 @@ impl Shards {
         Self::of(&mut nodes.into_iter())
     }
 
-    /// `nodes`: whether each runs, and its [`ranges`](crate::protocol::Protocol::ranges).
+    /// Counts the shards. For each node, `nodes` yields whether it is up, and its
+    /// [`ranges`](crate::protocol::Protocol::ranges).
     pub fn of(nodes: &mut dyn Iterator<Item = (bool, Vec<(Range, bool)>)>) -> Self {
-        // The living first: what the dead remember as theirs may have moved on.
+        // Running nodes claim their ranges first, because a down node's ranges may have moved to another node.
         let (living, dead): (Vec<_>, Vec<_>) = nodes.partition(|(is_up, _)| *is_up);
-        // The ring, cut wherever a range begins or ends: whether anybody has claimed a piece, and whether a running node has it.
+        // Split the ring at every range boundary. For each piece, track whether a node has claimed it, and whether a
+        // running node stores it.
         let all_ranges = living.iter().chain(&dead).flat_map(|(_, ranges)| ranges);
         let mut cuts = Vec::from_iter(all_ranges.flat_map(|(range, _)| [range.first, range.last.saturating_add(1)]));
         cuts.sort_unstable();
@@ -43,7 +46,7 @@ impl Shards {
             let (mut is_shard, mut is_lost) = (false, false);
             for (Range { first, last }, answers) in ranges {
                 let start = cuts.partition_point(|cut| *cut < first);
-                // One that goes past the end is judged by what lies before it.
+                // For a range that wraps around, only the part up to the end of the ring counts.
                 let end = if first <= last { cuts.partition_point(|cut| *cut <= last) } else { cuts.len() };
                 for (claimed, kept) in &mut pieces[start..end] {
                     *kept |= is_up;

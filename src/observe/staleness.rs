@@ -1,31 +1,31 @@
-//! How old is what nodes hold.
+//! Measures how out of date the nodes' data is.
 //!
-//! What a running node holds of a writer is *stale* from the writing of the oldest version that the node lacks until it has
-//! heard something as new; its staleness is the time since then, 0 while it lacks nothing. This is the staleness
-//! of a replica's entry in van Renesse et al. 2008 (Scuttlebutt), section 5, counted over all pairs of a running node and a
-//! writer that has written.
+//! A node's *staleness* with respect to a writer is the time since that writer wrote the oldest version that the node
+//! lacks, or 0 if it lacks none. This is the staleness of a replica's entry in van Renesse et al. 2008 (Scuttlebutt),
+//! section 5. It is measured over all pairs of a running node and a node that has written.
 
 use super::tally::{Tally, UpdateTally};
 use crate::time::Instant;
 
-/// How stale a cluster is at one moment, over all pairs of running node and writer; times are in seconds.
+/// Staleness statistics at one moment, over all (running node, writer) pairs. Times are in seconds.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
 pub struct Staleness {
-    /// How many pairs there are.
+    /// The number of (running node, writer) pairs.
     pub pairs: u64,
-    /// How many of them are stale.
+    /// The number of pairs in which the node lacks one of the writer's versions.
     pub stale: u64,
-    /// Their mean staleness, those that lack nothing included.
+    /// The mean staleness over all pairs, including those that are up to date.
     pub mean: f64,
-    /// Nineteen of twenty pairs are no staler than this.
+    /// The 95th percentile of staleness over all pairs.
     pub p95: f64,
-    /// The stalest pair.
+    /// The maximum staleness of any pair.
     pub max: f64,
 }
 
 impl Staleness {
-    /// As a run stands at `now`; all zero while nothing was written or nobody runs. Deletions that nodes have begun to
-    /// forget are left out.
+    /// Computes the staleness at `now`. All fields are 0 if nothing has been written or no node is running.
+    ///
+    /// Ignores deletions whose tombstones nodes have begun to discard.
     pub fn of(tally: &Tally, now: Instant) -> Self {
         let kept: Vec<&UpdateTally> = tally.updates().iter().filter(|entry| !entry.forgotten).collect();
         let mut pairs = 0;
@@ -34,7 +34,7 @@ impl Staleness {
             pairs += u64::from(of_writer[0].knowing + tally.lacking(of_writer[0]));
             let mut counted = 0;
             for entry in of_writer {
-                // Whoever lacks this one, but has the one before, lacks this one first.
+                // Count the nodes for which this is the oldest missing version.
                 let lacking = tally.lacking(entry).saturating_sub(counted);
                 groups.push((now.since(entry.born).seconds(), u64::from(lacking)));
                 counted += lacking;
@@ -43,14 +43,15 @@ impl Staleness {
         Self::over(pairs, groups)
     }
 
-    /// Of so many pairs, these groups are stale for so long.
+    /// Computes the statistics over `pairs` pairs. Each group is a staleness in seconds and the number of pairs with
+    /// it.
     fn over(pairs: u64, mut groups: Vec<(f64, u64)>) -> Self {
         groups.retain(|(_, count)| *count > 0);
         groups.sort_by(|(one, _), (other, _)| other.total_cmp(one));
         let stale = groups.iter().map(|(_, count)| count).sum();
-        // From plus zero: the sum of nothing is minus zero.
+        // Fold from +0.0, because `sum` returns -0.0 for an empty iterator.
         let total = groups.iter().fold(0.0, |sum, (age, count)| sum + age * *count as f64);
-        // From the stalest down, until one pair in twenty has been passed.
+        // Find the 95th percentile by skipping the stalest 5% of the pairs.
         let mut above = pairs / 20;
         let p95 = groups.iter().find(|(_, count)| {
             let reached = *count > above;
@@ -86,9 +87,9 @@ mod tests {
         }
         tally.born(update(2, 1), at(15), 0);
         tally.learned(update(2, 1), 0, true, at(15));
-        tally.learned(update(1, 1), 0, false, at(11)); // one node has the first version, not the second
+        tally.learned(update(1, 1), 0, false, at(11)); // One node has version 1 but not version 2.
         let staleness = Staleness::of(&tally, at(20));
-        // Of writer 1: 0, 10, 20, 20; of writer 2: 0, 5, 5, 5.
+        // The four nodes' staleness is 0, 10, 20 and 20 s for writer 1, and 0, 5, 5 and 5 s for writer 2.
         assert_eq!((staleness.pairs, staleness.stale, staleness.max), (8, 6, 20.0));
         assert_eq!((staleness.mean, staleness.p95), (65.0 / 8.0, 20.0));
     }

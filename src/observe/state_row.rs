@@ -3,18 +3,18 @@
 use crate::protocol::Update;
 use crate::report::{Card, Causality, Item, Row, Section};
 
-/// All rows of a state card that have the same key.
+/// The rows of a node's state card that share one key, merged into a single row of text.
 pub(crate) struct StateRow {
     pub key: String,
     pub label: String,
     pub value: String,
-    /// Whether it is replicated data.
+    /// Whether the row shows replicated data.
     pub is_data: bool,
-    /// The update that it shows, if it is simply that.
+    /// The update that the row shows, if it shows exactly one.
     pub update: Option<Update>,
 }
 
-/// Flattens a card. `name` returns the text of a write.
+/// Converts a state card to rows of text. `name` returns the display name of an update.
 pub(crate) fn from_card(card: Card, name: &dyn Fn(Update) -> String) -> Vec<StateRow> {
     let mut rows: Vec<StateRow> = Vec::new();
     for Row { key, label, items, section, causality, .. } in card.rows {
@@ -31,7 +31,7 @@ pub(crate) fn from_card(card: Card, name: &dyn Fn(Update) -> String) -> Vec<Stat
     rows
 }
 
-/// Returns the card of a protocol that reports only labels and values.
+/// Builds a state card for a protocol that reports only (label, value) pairs.
 pub(crate) fn card_of(facts: &[(String, String)]) -> Card {
     Card::new(facts.iter().map(|(label, value)| Row::detail(label, value)))
 }

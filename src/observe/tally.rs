@@ -10,89 +10,89 @@ use crate::protocol::{Belief, Effectiveness, Limits, NodeId, Sprinted, Update};
 use crate::time::{Duration, Instant};
 use std::collections::BTreeMap;
 
-/// Totals since the start of a run.
+/// Counters accumulated since the start of a run.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Tally {
-    /// Timers fired and messages arrived.
+    /// The number of timers fired, messages arrived, and deferred message parts handled.
     pub events: u64,
     /// Messages sent.
     pub sent: u64,
     /// Messages that reached a running node.
     pub delivered: u64,
-    /// Messages lost on the way.
+    /// Messages lost in transit.
     pub lost: u64,
-    /// Messages that came to a node that was down, or found no open road.
+    /// Messages that failed because the receiver was down, the link was blocked, or a buffer or an inbox was full.
     pub undeliverable: u64,
-    /// Pieces of messages that a node had no room to keep for later.
+    /// Deferred message parts that were dropped because a node's queue was full.
     pub overflowed: u64,
-    /// The longest that a message took through one node's link, waiting included.
+    /// The longest time that a message took to pass through one node's link, including queueing.
     pub slowest: Duration,
     /// Bytes sent.
     pub bytes: u64,
-    /// Messages sent that carried updates, less those whose contact was refused: Demers' traffic, times n.
+    /// Messages sent that carried updates, minus those that the receiver refused. This is Demers's traffic times n.
     pub telling: u64,
-    /// Arrived messages, and pieces that a busy machine had put aside, that told something needed.
+    /// Delivered messages, and deferred message parts, that carried an update that the receiver needed.
     pub useful: u64,
-    /// The same that told only what was known.
+    /// Delivered messages, and deferred message parts, that carried only updates that the receiver already had.
     pub redundant: u64,
-    /// Pairs of node and update where the node is spreading the update.
+    /// The number of (node, update) pairs in which the node is currently spreading the update.
     pub spreading: u64,
-    /// Nodes that are up.
+    /// The number of nodes that are currently up.
     pub up: u32,
-    /// The most messages that ever waited at one node.
+    /// The longest inbox length that any node has had.
     pub deepest_inbox: usize,
-    /// Who was found dead, and when.
+    /// Failure detection times and false positives.
     pub detection: Detection,
-    /// What the crashes did to clients.
+    /// The timeline of failover and client-visible downtime after the first crash.
     pub outage: Outage,
-    /// Pings sent, where the protocol has a message of that name.
+    /// Messages sent whose kind is named `ping`.
     pub pings: u64,
-    /// Whether a node may hold a version that nobody has written in this run: it began with it, or a bit had flipped.
+    /// Whether a node may hold a version that was not written in this run, from its initial state or from corruption.
     pub holds_unwritten: bool,
-    /// The limits of the simulator that have changed the run.
+    /// The simulator limits that the run has hit, and that have affected its result.
     pub(crate) limits: Limits,
     /// All updates so far, ordered by subject and version.
     updates: Vec<UpdateTally>,
-    /// The same, in the order they were written.
+    /// All updates so far, in the order written.
     order: Vec<Update>,
-    /// For each update that is meant for only some nodes, how many of those are up and lack it.
+    /// For each update that has only some nodes as recipients, the number of live recipients that lack it.
     lacking: BTreeMap<Update, u32>,
 }
 
-/// How one update has spread.
+/// Counters for the spread of one update.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct UpdateTally {
-    /// Which.
+    /// The update that these counters describe.
     pub update: Update,
-    /// When it was written.
+    /// When the update was written.
     pub born: Instant,
-    /// Running nodes that have it or something newer about the same.
+    /// The number of running nodes that have this update, or a newer version of the same subject.
     pub knowing: u32,
-    /// Nodes that ever heard it, the writer excluded.
+    /// The number of times that a node other than the writer has learned the update.
     pub heard: u64,
-    /// Sum of their delays from birth to first hearing, in microseconds.
+    /// The sum of the delays from the write until each node learned the update, in microseconds.
     pub delay_sum: u64,
-    /// The last first hearing.
+    /// When a node most recently learned the update.
     pub last: Instant,
-    /// Since when every running node that is meant to get it has it; never, while one lacks it.
+    /// The time since which every running recipient has had the update, or [`Instant::NEVER`] while one lacks it.
     pub complete: Instant,
-    /// Messages that brought it where it was needed, and the sum of their delays. Under synchronous rounds two may reach
-    /// one node in the same round, and both were needed.
+    /// The number of messages that brought the update to a node that needed it. With synchronous rounds, two messages
+    /// can reach a node in the same round, and both count.
     pub needed: u64,
-    /// See `needed`.
+    /// The sum of the delays from the write until each message counted in `needed` arrived, in microseconds.
     pub needed_sum: u64,
-    /// Whether nodes have begun to forget it, because it was deleted: then nobody waits for all to know it.
+    /// Whether the update is a deletion whose tombstone nodes have begun to discard. It then need not reach all nodes.
     pub forgotten: bool,
 }
 
 impl Tally {
-    /// Before anything has happened, with this many nodes up.
+    /// Creates the tally for the start of a run in which `up` nodes are running.
     pub fn new(up: u32) -> Self {
         Self { up, ..Self::default() }
     }
 
-    /// Becomes that of a run in which all nodes stayed up and which a protocol's own
-    /// [`Sprint`](crate::protocol::Sprint) made.
+    /// Replaces the counters with the totals from a protocol's fast path ([`Sprint`](crate::protocol::Sprint)), during
+    /// which all nodes stayed up.
     pub fn take_sprint(&mut self, total: &Sprinted) {
         let entry = UpdateTally {
             update: total.update,
@@ -127,7 +127,7 @@ impl Tally {
         };
     }
 
-    /// A message has arrived that did this.
+    /// Counts a delivered message as useful or redundant, according to `effect`.
     #[inline]
     pub fn told(&mut self, effect: Effectiveness) {
         let is_useful = effect.has(Effectiveness::USEFUL);
@@ -135,38 +135,41 @@ impl Tally {
         self.redundant += u64::from(!is_useful && effect.has(Effectiveness::REDUNDANT));
     }
 
-    /// A message came through a link in this time, or not at all.
+    /// Records how long a message took to pass through a node's link. `None` means that the link dropped it.
     pub fn passed(&mut self, took: Option<Duration>) {
         self.slowest = self.slowest.max(took.unwrap_or_default());
     }
 
-    /// The update written last.
+    /// Returns the most recently written update.
     pub fn latest(&self) -> Option<Update> {
         self.order.last().copied()
     }
 
-    /// All updates, in the order they were written.
+    /// Returns all updates, in the order written.
     pub fn order(&self) -> &[Update] {
         &self.order
     }
 
-    /// All updates, ordered by subject and version.
+    /// Returns the counters of all updates, ordered by subject and version.
     pub fn updates(&self) -> &[UpdateTally] {
         &self.updates
     }
 
-    /// How `update` has spread.
+    /// Returns the counters of `update`, if it was written in this run.
     pub fn of(&self, update: Update) -> Option<&UpdateTally> {
         let found = self.updates.binary_search_by_key(&update, |entry| entry.update);
         found.ok().map(|index| &self.updates[index])
     }
 
-    /// A node has written `update`. `knowing`: how many running nodes seem to know it already, because they hold something
-    /// newer that nobody has written.
+    /// Records that `update` was written.
+    ///
+    /// `knowing` is the number of running nodes that already count as having it, because they hold a higher version
+    /// that was not written in this run.
     pub fn born(&mut self, update: Update, at: Instant, knowing: u32) {
         self.order.push(update);
         if self.of(update).is_some() {
-            // A node that lost its disk counts from 1 again: to the others this is old news.
+            // A node that lost its disk reuses version numbers, and the other nodes treat the write as one they already
+            // have.
             return;
         }
         let place = self.updates.partition_point(|entry| entry.update < update);
@@ -185,8 +188,8 @@ impl Tally {
         self.updates.insert(place, fresh);
     }
 
-    /// A node that had version `held` of a subject now has `update`: all updates in between are superseded and count
-    /// as heard.
+    /// Records that a node stored `update` in place of version `held`. The node also counts as having learned every
+    /// version in between. `own` is whether the node wrote the update itself.
     #[inline]
     pub fn learned(&mut self, update: Update, held: u32, own: bool, at: Instant) {
         let from = self.updates.partition_point(|e| e.update <= Update { version: held, ..update });
@@ -206,13 +209,13 @@ impl Tally {
         self.holds_unwritten |= newest < update.version;
     }
 
-    /// A node that had `update` has it no longer, nor anything older about the same.
+    /// Records that a node discarded the tombstone `update`, and with it all older versions of the same subject.
     pub fn forgot(&mut self, update: Update) {
         self.dropped(update);
         self.updates.iter_mut().filter(|entry| update.covers(entry.update)).for_each(|entry| entry.forgotten = true);
     }
 
-    /// The same of an update that was not deleted.
+    /// Records that a node no longer has `update` or any older version of the same subject, but should still get them.
     pub fn dropped(&mut self, update: Update) {
         for entry in self.updates.iter_mut().filter(|entry| update.covers(entry.update)) {
             entry.knowing -= 1;
@@ -220,7 +223,7 @@ impl Tally {
         }
     }
 
-    /// A message brought `update` where it was needed.
+    /// Records that a message brought `update` to a node that needed it.
     #[inline]
     pub fn needed(&mut self, update: Update, at: Instant) {
         let found = self.updates.binary_search_by_key(&update, |entry| entry.update);
@@ -231,7 +234,7 @@ impl Tally {
         }
     }
 
-    /// A node has stopped or started; `knows` says which updates it has.
+    /// Records that a node started (`up`) or stopped. `knows` returns whether that node has a given update.
     pub fn came_or_went(&mut self, up: bool, at: Instant, knows: impl Fn(Update) -> bool) {
         if up {
             self.up += 1;
@@ -269,18 +272,18 @@ impl Tally {
         self.lacking.get(&entry.update).copied().unwrap_or(self.up.saturating_sub(entry.knowing))
     }
 
-    /// A node has crashed, and is no longer up.
+    /// Records that `node` crashed.
     pub fn crashed(&mut self, node: NodeId, now: Instant) {
         self.detection.crashed(node, now);
         self.outage.crashed(node, now);
     }
 
-    /// A node has started again.
+    /// Records that `node` restarted.
     pub fn returned(&mut self, node: NodeId) {
         self.detection.returned(node);
     }
 
-    /// A running node now believes this of `subject`, which is up or not.
+    /// Records that a running node assigned the status `belief` to `subject`. `is_up` is whether `subject` is running.
     pub fn believed(&mut self, subject: NodeId, belief: Belief, is_up: bool, now: Instant) {
         self.detection.believed(subject, belief, is_up, self.up, now);
         if !is_up {
@@ -288,7 +291,7 @@ impl Tally {
         }
     }
 
-    /// Whether every running node has every update that it is meant to get, unless that was deleted and forgotten.
+    /// Returns whether every update has reached all of its running recipients. Ignores discarded tombstones.
     pub fn all_know(&self) -> bool {
         !self.updates.iter().any(|entry| self.is_incomplete(entry))
     }
@@ -299,7 +302,7 @@ impl Tally {
         !entry.forgotten && self.lacking(entry) > 0
     }
 
-    /// Adds everything to a run's digest.
+    /// Hashes the message counters and the spread of each update into a run's digest.
     pub fn fingerprint(&self, print: &mut Fingerprint) {
         let counts = [self.events, self.sent, self.delivered, self.lost, self.undeliverable, self.bytes];
         counts.iter().for_each(|count| print.add(*count));

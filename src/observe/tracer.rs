@@ -1,7 +1,8 @@
 //! Records the events of a replay with their causes.
 //!
 //! Nothing here is generic over the protocol, so it is compiled once. Every event is created, but only those that pass
-//! the [`Filter`] are kept, along with their causes. Memory therefore follows the question, not the cluster's traffic.
+//! the [`Filter`] are kept, along with their causes. Memory use thus depends on the filter, not on the cluster's
+//! traffic.
 
 use super::call::{Envelope, Input};
 use super::event::{Counter, Delivery, Event, Kind, Phi, Process, TraceAttempt};
@@ -14,17 +15,18 @@ use std::cell::RefCell;
 use std::collections::VecDeque;
 use std::rc::Rc;
 
-/// A chain of direct causes is cut at this length: two nodes may answer each other forever.
+/// The maximum length of a chain of causes. Without a limit, two nodes that keep answering each other would grow one
+/// forever.
 const MAX_DEPTH: u8 = 96;
 
-/// The changes of state that a trace follows.
+/// The state changes that a trace records.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum Topic {
-    /// Every verdict and update, at the filter's nodes.
+    /// Every membership status change and every update, at the filter's nodes.
     Everything,
-    /// Verdicts on this node, everywhere.
+    /// Changes to this node's membership status, at all nodes.
     Verdict(NodeId),
-    /// Updates with the same subject as this one, everywhere.
+    /// Updates with the same subject as this one, at all nodes.
     Value(Update),
     /// The state row with this key, at the filter's nodes.
     State(String),
@@ -36,7 +38,7 @@ pub(crate) struct Filter {
     pub topic: Topic,
     /// Messages from or to these nodes are kept. Empty means all nodes.
     pub nodes: Vec<NodeId>,
-    /// Beyond this many events, the oldest are discarded.
+    /// The maximum number of events to keep. The oldest are discarded first.
     pub capacity: usize,
 }
 
@@ -44,7 +46,7 @@ pub(crate) struct Filter {
 pub(crate) trait StateReader {
     fn verdict(&self, node: NodeId, subject: NodeId) -> Belief;
     fn counter(&self, node: NodeId, subject: NodeId) -> Option<Counter>;
-    /// Returns φ and its threshold, if the node's accrual detector has reached that.
+    /// Returns φ and its threshold, if the accrual failure detector of `node` has reached the threshold for `subject`.
     fn excessive_phi(&self, node: NodeId, subject: NodeId) -> Option<Phi>;
     fn rows(&self, node: NodeId) -> Vec<StateRow>;
     fn update_name(&self, update: Update) -> String;
@@ -58,16 +60,16 @@ pub(crate) struct Tracer {
     pub events: VecDeque<Rc<Event>>,
     /// Whether events were discarded for lack of capacity.
     pub overflowed: bool,
-    /// Only in a replay for the Code view.
+    /// Tracks one node's position in the pseudocode. Set only in a replay for the Code view.
     pub follower: Option<Box<Follower>>,
-    /// The slot of the message received last.
+    /// The simulator's slot of the most recently received message.
     received_slot: u32,
     next_id: u64,
     /// The event whose effects are being applied.
     current: Option<Rc<Event>>,
-    /// The latest command, until an unrelated event begins.
+    /// The event of the latest command. Cleared when an unrelated event begins.
     command: Option<Rc<Event>>,
-    /// Whether that is one of the protocol's own commands, such as `leave`.
+    /// Whether the latest command is protocol-specific, such as `leave`.
     is_own_command: bool,
     /// Whether the message being sent is one that failure detectors see.
     pub is_monitored: bool,
@@ -88,7 +90,7 @@ struct Sent {
 struct NodeTrace {
     selected: bool,
     timers: Vec<PendingTimer>,
-    /// The arrivals whose pieces wait in the node's two heaps.
+    /// The receive events of the node's deferred message parts, as one stack per priority.
     deferred: [Vec<Rc<Event>>; 2],
     stopped: Option<Rc<Event>>,
     verdict: Belief,
@@ -104,7 +106,7 @@ struct PendingTimer {
 }
 
 impl Tracer {
-    /// Starts a trace of a cluster of `nodes` in its present state.
+    /// Starts tracing a cluster of `nodes` nodes, with its current `state` as the baseline.
     pub fn new(filter: Filter, nodes: u32, state: &dyn StateReader) -> Box<Self> {
         let baseline = |node: NodeId| {
             let selected = filter.nodes.is_empty() || filter.nodes.contains(&node);
@@ -139,7 +141,7 @@ impl Tracer {
     }
 
     fn create(&mut self, at: Instant, node: NodeId, cause: Option<Rc<Event>>, kind: Kind) -> Rc<Event> {
-        // Chains are cut only at a send or a timer, so that an arrival always has its message.
+        // Cut a chain only at a send or a timer, so that a receive event always keeps its send event.
         let may_cut = matches!(kind, Kind::Send { .. } | Kind::Timer { .. });
         let cause = cause.filter(|cause| cause.depth < MAX_DEPTH || !may_cut);
         let depth = cause.as_ref().map_or(0, |cause| cause.depth.saturating_add(1));
@@ -155,7 +157,7 @@ impl Tracer {
         self.events.push_back(event.clone());
     }
 
-    /// Keeps an effect of the current event.
+    /// Creates and keeps an event whose cause is the current event.
     fn record(&mut self, at: Instant, node: NodeId, kind: Kind) -> Rc<Event> {
         let event = self.create(at, node, self.current.clone(), kind);
         self.keep(&event);
@@ -171,7 +173,7 @@ impl Tracer {
         self.follower.as_deref_mut().filter(|follower| follower.node == node)
     }
 
-    /// Returns the input of the handler that has just run. `read` describes the message in a slot, from a sender.
+    /// Returns the input of the handler that has just run. `read` describes a message, given its slot and its sender.
     pub fn input(&self, read: &dyn Fn(u32, NodeId) -> Envelope) -> Input {
         match self.current.as_ref().map(|event| &event.kind) {
             Some(Kind::Timer { name, .. }) => Input::Timer(name.clone()),
@@ -186,7 +188,7 @@ impl Tracer {
         self.current.as_ref()
     }
 
-    /// Makes `event` the cause of what follows.
+    /// Makes `event` the cause of the events that follow.
     pub fn enter(&mut self, event: Option<Rc<Event>>) {
         self.command = None;
         self.current = event;
@@ -200,12 +202,12 @@ impl Tracer {
         self.current = self.command.clone();
     }
 
-    /// Returns the event of the command that is acting.
+    /// Returns the event of the command that is currently running.
     pub fn acting_command(&self) -> Option<Rc<Event>> {
         self.command.clone()
     }
 
-    /// A command that has waited since `at` acts now. It has no `event` if the trace began after that.
+    /// Makes a command that has waited since `at` the current cause. `event` is `None` if the trace began after `at`.
     #[cold]
     pub fn resume_command(&mut self, event: Option<Rc<Event>>, at: Instant, text: &str, is_own: bool) {
         self.is_own_command = is_own;
@@ -218,7 +220,8 @@ impl Tracer {
         known.unwrap_or_else(|| self.timer_names.push_mut(Rc::from(&*alarm.says)).clone())
     }
 
-    /// Remembers who set a timer. A periodic timer has no cause, whether it is declared so or merely sets itself again.
+    /// Records the current event as the cause of a timer. A periodic timer has no cause, whether it is declared as
+    /// periodic or just sets itself again.
     #[cold]
     pub fn timer_set(&mut self, node: NodeId, due: Instant, alarm: &Alarm<'_>) {
         if let Some(follower) = self.follower_of(node) {
@@ -233,7 +236,8 @@ impl Tracer {
         self.nodes[node.index()].timers.push(PendingTimer { due, name, cause });
     }
 
-    /// Timers of one name fire in order of their due times, even those that a pause has delayed.
+    /// Records that a timer fired, and finds its cause. Timers with the same name fire in order of their due times,
+    /// even if a pause has delayed them.
     #[cold]
     pub fn timer_fired(&mut self, at: Instant, node: NodeId, alarm: &Alarm<'_>) {
         let name = self.timer_name(alarm);
@@ -245,7 +249,8 @@ impl Tracer {
         self.enter(Some(event));
     }
 
-    /// Records a message. One that a selected node's message prompted is kept too: it may relay a request or its answer.
+    /// Records a sent message. It is kept if a selected node sends or receives it. It is also kept if a selected node's
+    /// message triggered it, since it may relay a request or a reply.
     #[cold]
     pub fn sent(&mut self, flight: Flight) {
         let Flight { sent, from, to, kind, arrives, .. } = flight;
@@ -263,7 +268,7 @@ impl Tracer {
         }
     }
 
-    /// The message just sent travels in `slot`.
+    /// Records that the simulator stored the message just sent in `slot`.
     #[cold]
     pub fn posted(&mut self, slot: u32) {
         self.in_flight.resize(self.in_flight.len().max(slot as usize + 1), None);
@@ -274,7 +279,7 @@ impl Tracer {
         Some(&self.in_flight.get(slot as usize)?.as_ref()?.event)
     }
 
-    /// TCP sends segments of the message in `slot`.
+    /// Records an attempt by TCP to transmit the message in `slot`.
     #[cold]
     pub fn attempted(&mut self, slot: u32, flight: &Flight) {
         if let Some(Event { kind: Kind::Send { due, attempts, .. }, .. }) = self.send_event(slot) {
@@ -283,7 +288,7 @@ impl Tracer {
         }
     }
 
-    /// A command has dropped the latest attempt of the message in `slot`, which was due at `arrives`.
+    /// Records that a command dropped the latest attempt for the message in `slot`, which was due at `arrives`.
     #[cold]
     pub fn lost_attempt(&mut self, slot: u32, arrives: Instant) {
         if let Some(Event { at, kind: Kind::Send { attempts, .. }, .. }) = self.send_event(slot) {
@@ -293,7 +298,7 @@ impl Tracer {
         }
     }
 
-    /// TCP will deliver the message in `slot` at `arrives`.
+    /// Records that TCP will deliver the message in `slot` at `arrives`.
     #[cold]
     pub fn rescheduled(&mut self, slot: u32, arrives: Instant) {
         if let Some(Event { kind: Kind::Send { due, .. }, .. }) = self.send_event(slot) {
@@ -331,13 +336,13 @@ impl Tracer {
         }
     }
 
-    /// A piece of the message just received is put aside.
+    /// Records that `node` deferred a part of the message that it just received.
     #[cold]
     pub fn deferred(&mut self, node: NodeId, urgency: Urgency) {
         self.nodes[node.index()].deferred[urgency as usize].extend(self.current.clone());
     }
 
-    /// The node handles a piece that it had put aside: the newest of its most urgent heap.
+    /// Records that `node` is handling a deferred message part: the newest one with the highest priority.
     #[cold]
     pub fn resumed(&mut self, at: Instant, node: NodeId, from: NodeId) {
         let heap = self.nodes[node.index()].deferred.iter_mut().find(|heap| !heap.is_empty());
@@ -367,7 +372,7 @@ impl Tracer {
         }
     }
 
-    /// Records what a handler changed at `node`, before its messages leave.
+    /// Records the state changes that a handler made at `node`. Call this before the handler's messages are sent.
     #[cold]
     pub fn handled(&mut self, at: Instant, node: NodeId, notes: &[Note], state: &dyn StateReader) {
         if let Some(command) = self.command.clone()
@@ -386,7 +391,7 @@ impl Tracer {
         }
         let trace = &mut self.nodes[node.index()];
         match &self.filter.topic {
-            // Protocols do not announce every change, such as forgetting a node or what they assume on a restart.
+            // Protocols do not report every status change, such as forgetting a node or resetting on a restart.
             &Topic::Verdict(subject) => {
                 let belief = state.verdict(node, subject);
                 if belief != trace.verdict {
@@ -409,7 +414,8 @@ impl Tracer {
         self.nodes.push(NodeTrace { selected, ..NodeTrace::default() });
     }
 
-    /// Without a subject, only a refutation is recorded: a node raising its own counter in answer to a message.
+    /// Records a change in the traced node's incarnation number or heartbeat count, as seen by `node`. With
+    /// `Topic::Everything`, records only refutations, where a node raises its own counter in response to a message.
     fn poll_counter(&mut self, at: Instant, node: NodeId, state: &dyn StateReader) {
         let (subject, wanted) = match self.filter.topic {
             Topic::Verdict(subject) => (subject, true),
@@ -445,7 +451,7 @@ impl Tracer {
     }
 }
 
-/// Returns the value of a node's row with this key; empty if there is none.
+/// Returns the value of the state row `key` at `node`, or an empty string if there is no such row.
 pub(crate) fn row(state: &dyn StateReader, node: NodeId, key: &str) -> String {
     state.rows(node).into_iter().find(|row| row.key == key).map(|row| row.value).unwrap_or_default()
 }
@@ -463,7 +469,7 @@ impl From<Fate> for Delivery {
 }
 
 impl Process {
-    /// Returns the change for an occasion on which a process starts or stops.
+    /// Converts a node event that starts or stops a process to the matching change.
     pub fn of(occasion: &Occasion) -> Self {
         match occasion {
             Occasion::Left => Self::Leave,
