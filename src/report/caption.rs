@@ -1,15 +1,15 @@
-//! What a protocol says about itself in the caption above the stage.
+//! A protocol's captions, which the page shows above the canvas.
 
 use serde::Serialize;
 
-/// One English sentence of at most 64 characters. Of those whose conditions hold, the page shows the first.
+/// A caption of one English sentence, up to 64 characters. The page shows the first caption whose conditions hold.
 #[derive(Clone, Copy, Debug, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 #[non_exhaustive]
 pub struct Caption {
-    /// When it is shown.
+    /// The phase of the run in which the caption is shown.
     pub phase: Phase,
-    /// The settings for which it is true, as pairs of name and value.
+    /// The settings that the caption requires, as pairs of name and value.
     pub when: &'static [(&'static str, &'static str)],
     /// The sentence.
     pub text: &'static str,
@@ -25,7 +25,7 @@ pub enum Phase {
     Opening,
     /// While some live node lacks the latest update.
     Spreading,
-    /// The same, outside a full mesh. Without such a caption, that of `Spreading` is shown.
+    /// Like `Spreading`, but for topologies other than the full mesh. Falls back to the `Spreading` caption.
     Neighbors,
 }
 

@@ -1,4 +1,4 @@
-//! State cards: what a node holds or a message carries, as rows of chips.
+//! State cards, which display a node's state or a message's contents as rows of small labeled values (chips).
 
 use super::{MerkleStep, default_id};
 use crate::belief::Belief;
@@ -23,50 +23,50 @@ pub struct Card {
 #[derive(Clone, Debug, Default, PartialEq, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub struct Row {
-    /// What kind of row it is, in kebab case: `update`, `member`, `key`, `hint`, or the protocol's own.
+    /// The row's type, in kebab case: `update`, `member`, `key`, `hint`, or a protocol-specific one.
     #[cfg_attr(test, ts(type = "import('./ids.js').RowId"))]
     pub id: String,
-    /// The node that it is about: a member, an update's writer or a hint's owner; otherwise 0.
+    /// The node that the row is about: a member, an update's writer or a hint's owner. 0 for none.
     pub node: NodeId,
-    /// The verdict on that node, in a row about a member.
+    /// That node's membership status, if the row describes a member.
     pub belief: Option<Belief>,
     /// Identifies the row across nodes, messages and time. Siblings share a key.
     pub key: String,
-    /// The part of the card that it belongs to.
+    /// The section of the card that the row belongs to.
     pub section: Section,
-    /// Its name; may be empty.
+    /// The row's name. May be empty.
     pub label: String,
     /// Whether the label is the user's text, which is not translated.
     pub literal: bool,
-    /// Its value.
+    /// The row's value, as a list of chips.
     pub items: Vec<Item>,
-    /// Its version, if it has one.
+    /// The value's version, if it has one.
     pub version: Option<u32>,
-    /// Its vector clock; empty if it has none.
+    /// The value's vector clock. Empty if it has none.
     pub clock: Vec<Counter>,
-    /// How it compares with other nodes and with the past.
+    /// Whether the row is current, new, stale, missing or a hint.
     pub status: Status,
-    /// Whether it is a fact of this node or message alone, such as a role, rather than a copy of replicated data.
+    /// Whether the row describes only this node or message, such as its role, rather than replicated data.
     pub(crate) local: bool,
     #[serde(skip)]
     pub(crate) causality: Causality,
 }
 
-/// One chip in a row.
+/// One value in a row, drawn as a small label (a chip).
 #[derive(Clone, Debug, Default, PartialEq, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub struct Item {
-    /// What it shows.
+    /// The text to display.
     pub text: String,
-    /// Its value, if it is a number.
+    /// The numeric value, if the text is a number.
     pub number: Option<f64>,
     /// Whether it is a tombstone.
     pub deleted: bool,
     /// Whether the text is the user's, which is not translated.
     pub literal: bool,
-    /// How it compares with other nodes and with the past.
+    /// Whether the item is current, new, stale, missing or a hint.
     pub status: Status,
-    /// The write that it stands for. Only the engine knows that write's text.
+    /// The write that the item represents. The engine fills in its text, which the protocol does not know.
     #[serde(skip)]
     pub(crate) write: Option<Update>,
 }
@@ -77,9 +77,9 @@ pub struct Item {
 pub struct Counter {
     /// The node that coordinated the writes.
     pub node: NodeId,
-    /// How many there were.
+    /// The number of writes that the node has coordinated.
     pub counter: u32,
-    /// Whether it has just advanced.
+    /// Whether the counter has just advanced.
     pub changed: bool,
 }
 
@@ -92,7 +92,7 @@ pub enum Section {
     /// Replicated data.
     #[default]
     Data,
-    /// Beliefs about other nodes.
+    /// The membership status of other nodes.
     Members,
     /// Everything else.
     Details,
@@ -121,14 +121,15 @@ pub enum Status {
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum Causality {
-    /// Neither: the value is local.
+    /// Neither row replaces the other.
     #[default]
     None,
-    /// The higher version. Every node should have the row.
+    /// The row with the higher version wins. Every node is expected to have the row.
     Update(Update),
-    /// The higher timestamp.
+    /// The row with the higher timestamp wins.
     Timestamp(u64),
-    /// The one whose `past` covers the other's `dot`. Both hold pairs of writer and counter.
+    /// Dotted version vectors: a row wins if its `past` covers the other's `dot`. Both hold pairs of writer and
+    /// counter.
     Dotted { dot: (u32, u32), past: Vec<(u32, u32)>, coordinator: NodeId },
 }
 
@@ -227,12 +228,12 @@ impl Row {
         Self { node, ..self }
     }
 
-    /// Sets how the row is ordered against other copies.
+    /// Sets the rule that decides whether this row supersedes another copy.
     pub fn ordered_by(self, causality: Causality) -> Self {
         Self { causality, ..self }
     }
 
-    /// Returns whether the row is a copy of something that was written, so that it can be up to date.
+    /// Returns whether the row holds replicated data, which can be current or stale.
     pub(crate) fn is_replicated(&self) -> bool {
         self.causality != Causality::None || self.key == "value" || self.items.iter().any(|item| item.write.is_some())
     }

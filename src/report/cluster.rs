@@ -1,28 +1,29 @@
-//! What a protocol declares so that the engine can ask the right question after an action, and judge the answers.
+//! Cluster-level reports: a protocol's category, the purpose of its commands, its elections and its quorums. The engine
+//! uses them to judge the outcome of a user's action.
 
 use crate::names::NodeId;
 use serde::Serialize;
 
-/// What a protocol is for. The page's menu groups protocols by it.
+/// A protocol's main purpose, by which the page's menu groups protocols.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS), ts(rename = "ProtocolCategory"))]
 #[serde(rename_all = "lowercase")]
 #[non_exhaustive]
 pub enum Category {
-    /// It spreads updates.
+    /// Disseminating updates.
     Spread,
-    /// It detects failures.
+    /// Detecting failures.
     Detect,
-    /// It replaces a failed leader or master.
+    /// Replacing a failed leader or master.
     Failover,
-    /// It stores data for clients.
+    /// Storing data for clients.
     Store,
     /// None of these.
     #[default]
     Other,
 }
 
-/// What one of a protocol's own commands sets out to do.
+/// The purpose of a protocol-specific command.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum Intent {
@@ -51,30 +52,31 @@ impl Intent {
     }
 }
 
-/// One server's part in electing a leader.
+/// One server's leader election state.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Leadership {
-    /// The server that it takes for the leader, which may be itself.
+    /// The leader according to this server, which may be the server itself.
     pub leader: Option<NodeId>,
-    /// The servers whose majority it needs. Empty until it has joined.
+    /// The voting servers, of which a leader needs a majority. Empty until this server has joined.
     pub voters: Vec<NodeId>,
-    /// The term and index of its log. It votes only for a server whose log is at least as recent.
+    /// The term and index of the server's log. It votes only for a candidate whose log is at least as recent.
     pub log: (u32, u32),
 }
 
 impl Leadership {
-    /// Returns the report of one server.
+    /// Creates the report of one server.
     pub fn new(leader: Option<NodeId>, voters: Vec<NodeId>, log: (u32, u32)) -> Self {
         Self { leader, voters, log }
     }
 
-    /// Returns the leader that this server follows, if that is among the `servers` that it reaches, and still leads.
+    /// Returns this server's leader, if it is among the reachable `servers` and still considers itself the leader.
     pub(crate) fn acting_leader<'a>(&self, servers: &'a [(NodeId, Self)]) -> Option<&'a (NodeId, Self)> {
         servers.iter().find(|(id, server)| self.leader == Some(*id) && server.leader == Some(*id))
     }
 
-    /// Returns whether server `me` leads or could win an election, if it reaches only `servers`, which include it.
+    /// Returns whether server `me` could keep or win the leadership. `servers` are those it can reach, including
+    /// itself.
     pub(crate) fn is_electable(&self, me: NodeId, servers: &[(NodeId, Self)]) -> bool {
         let supports = |other: &Self| self.leader == Some(me) || other.log <= self.log;
         let votes = servers.iter().filter(|(id, other)| self.voters.contains(id) && supports(other)).count();
@@ -82,15 +84,15 @@ impl Leadership {
     }
 }
 
-/// How far an operator's command about some node has got, as one node sees it.
+/// The progress of an operator's command, such as a staged leave, as one node sees it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 #[non_exhaustive]
 pub enum CommandPhase {
-    /// The node knows of no such command, or has given it up.
+    /// The node does not know of the command, or has abandoned it.
     Absent,
-    /// It waits for a commit.
+    /// The command is waiting for a commit.
     Staged,
-    /// It is being carried out.
+    /// The command is being carried out.
     Active,
 }
 
@@ -98,24 +100,24 @@ pub enum CommandPhase {
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct PendingLeave {
-    /// The members that have yet to agree to it.
+    /// The members that have yet to agree to the leave.
     pub members: Vec<NodeId>,
     /// The nodes that have yet to receive data. Only the leaving node's list is used.
     pub recipients: Vec<NodeId>,
-    /// Whether another staged change holds it up.
+    /// Whether the leave is blocked by another staged change that has not been committed.
     pub needs_commit: bool,
 }
 
-/// What a replica or master says when it gives up a manual failover. The log gives this line an id of its own.
+/// The reply of a replica or master that abandons a manual failover. The event log recognizes it and gives it an ID.
 pub(crate) const FAILOVER_TIMED_OUT: &str = "Manual failover timed out.";
 
 /// How many replicas must answer a store's requests.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Quorums {
-    /// For a read.
+    /// The read quorum.
     pub read: u32,
-    /// For a write.
+    /// The write quorum.
     pub write: u32,
     /// Whether other nodes stand in for replicas that cannot be reached.
     pub sloppy: bool,

@@ -8,16 +8,16 @@ use serde::Serialize;
 #[cfg_attr(test, derive(ts_rs::TS))]
 #[non_exhaustive]
 pub struct Fact {
-    /// What kind of fact it is, in kebab case. Several facts of a node may share it.
+    /// The fact's type, in kebab case. Several facts of a node may have the same.
     #[cfg_attr(test, ts(type = "import('./ids.js').FactId"))]
     pub id: String,
-    /// Its English name.
+    /// The fact's English name.
     pub label: String,
-    /// Its value in English.
+    /// The fact's value as English text.
     pub text: String,
-    /// The stored key or the variable that it is about.
+    /// The stored key or variable that the fact is about.
     pub key: Option<String>,
-    /// The node that it is about; 0 for none.
+    /// The node that the fact is about, or 0 for none.
     pub node: NodeId,
     /// The numbers in `text`, unrounded.
     pub numbers: Vec<f64>,
@@ -49,13 +49,13 @@ impl Fact {
         Self::new(id, label, text).with_nodes(nodes.iter().copied())
     }
 
-    /// Returns the siblings that are stored under a key.
+    /// Returns a fact that lists the siblings stored under `key`.
     pub fn stored(id: &str, label: String, key: &str, siblings: Vec<String>) -> Self {
         let fact = Self::new(id, label, siblings.join(" | ")).with_key(key);
         Self { texts: siblings, ..fact }
     }
 
-    /// Returns the siblings of a key that are held for `owner`.
+    /// Returns a fact that lists the siblings of `key` that are held as a hint for `owner`.
     pub fn hint(owner: NodeId, key: &str, siblings: Vec<String>) -> Self {
         Self::stored("hint", format!("Hint “{key}” for node {owner}"), key, siblings).about(owner)
     }
@@ -86,7 +86,7 @@ impl Fact {
     }
 }
 
-/// Returns the id of something that declares only a name: its ASCII words before any comma, in kebab case.
+/// Derives an ID from a display name: the ASCII words before the first comma, in kebab case.
 pub fn default_id(name: &str) -> String {
     let head = name.split(',').next().unwrap_or_default();
     let words = head.split(|c: char| !c.is_ascii_alphanumeric()).filter(|word| !word.is_empty());

@@ -1,13 +1,13 @@
-//! Judges clients' requests: whether each is waiting or has failed, and whether a read is fresh or stale.
+//! Classifies client requests as waiting, failed or successful, and successful reads as fresh or stale.
 
 use super::{ClientRequest, RequestLog};
 use crate::time::{Duration, Instant};
 
-/// What has become of a client's request.
+/// The outcome of a client's request.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum RequestStatus {
-    /// It has no answer yet.
+    /// The request has no reply yet.
     Waiting,
     /// A write that succeeded.
     Acknowledged,
@@ -15,12 +15,12 @@ pub enum RequestStatus {
     Fresh,
     /// A read that missed a write: see [`RequestLog::missed_write`].
     Stale,
-    /// It was refused, timed out, or was lost in a crash. A write that failed may still take effect.
+    /// The request was refused, timed out, or was lost in a crash. A failed write may still take effect.
     Failed,
 }
 
 impl RequestLog {
-    /// Judges the request at `index`.
+    /// Returns the outcome of the request at `index`.
     ///
     /// # Panics
     /// If there is no such request.
@@ -48,14 +48,14 @@ impl RequestLog {
         self.missed_writes(index).first().copied()
     }
 
-    /// Returns all that a stale read missed, the latest first: at most one write for each item.
+    /// Returns the indexes of the writes that a stale read missed, latest first, with at most one write per item.
     pub(crate) fn missed_writes(&self, index: usize) -> Vec<usize> {
         let requests = self.requests();
         let Some(read @ &ClientRequest { written: None, answer: Some((answered, items)), .. }) = requests.get(index)
         else {
             return Vec::new();
         };
-        // Positions decide between requests in the same microsecond.
+        // The order in the log breaks ties between requests in the same microsecond.
         let precedes = |first: usize, second: usize| {
             first < second && requests[first].answer.is_some_and(|(at, _)| at <= requests[second].began)
         };

@@ -1,7 +1,8 @@
-//! Pseudocode listings: the rule that each node runs, as data.
+//! Pseudocode listings, which describe a protocol's logic for the Code view.
 //!
-//! Each [`Line`] names the handler calls that can run it ([`Trigger`]) and the [mark](crate::protocol::Context::mark)
-//! by which the handler says that it did. The engine replays the run and lights the marked lines.
+//! Each [`Line`] declares which handler calls can execute it ([`Trigger`]), and the
+//! [mark](crate::protocol::Context::mark) that the handler records when it does. The engine replays the run and
+//! highlights ("lights") the marked lines.
 //!
 //! ```
 //! use gossip_workshop::report::listing::{Line, Listing, Trigger::*};
@@ -18,8 +19,8 @@
 //! );
 //! ```
 //!
-//! For handlers that make no marks, a line can instead name the [`Evidence`] that a call leaves. That is a guess: it
-//! evaluates no condition.
+//! If a handler records no marks, a line can instead declare [`Evidence`]: observable effects from which the engine
+//! infers that the line ran. This is a heuristic, as no condition is evaluated.
 
 use crate::belief::Belief;
 use crate::names::NodeId;
@@ -28,13 +29,13 @@ use crate::names::NodeId;
 #[derive(Clone, Copy, Debug)]
 #[non_exhaustive]
 pub struct Listing {
-    /// The name by which lessons select it.
+    /// The ID by which lessons select the listing.
     pub id: &'static str,
     /// The name on screen.
     pub title: &'static str,
     /// The pseudocode. An unindented line starts a block.
     pub lines: &'static [Line],
-    /// A Python node that follows the same rule, in pieces that settings select; empty if there is none.
+    /// An equivalent Python node, in fragments that the settings select. Empty if there is none.
     pub program: &'static [Line],
 }
 
@@ -56,32 +57,33 @@ impl Listing {
 pub struct Line {
     /// The text, indented with spaces. `{name}` inserts the value of a setting, or `{nodes}` the cluster size.
     pub text: &'static str,
-    /// The id of the block that it starts. If empty, it belongs to the block of the line above.
+    /// The ID of the block that the line starts. If empty, the line continues the previous block.
     pub block: &'static str,
-    /// The calls that can run it. If empty, those of the line above.
+    /// The handler calls that can execute the line. If empty, they are inherited from the line above.
     pub triggers: &'static [Trigger],
-    /// The id of the mark that lights it. A line without one ran if a line nested in it ran and its trigger matches.
+    /// The ID of the mark that highlights the line. Without one, the line counts as executed if its trigger matches and
+    /// a line nested in it was executed.
     pub mark: &'static str,
-    /// Whether it is a condition, which its mark lights whatever the outcome.
+    /// Whether the line is a condition, which is highlighted whether it is true or false.
     pub is_condition: bool,
-    /// How the condition relates the two numbers or times of its mark.
+    /// The comparison operator between the two numbers or durations in the line's mark.
     pub relation: Option<Relation>,
-    /// The kinds of message that it sends.
+    /// The message kinds that the line sends.
     pub sends: &'static [&'static str],
-    /// In place of a mark: what a call must have done, all of it.
+    /// An alternative to a mark: the line counts as executed if the handler call did all of these.
     pub evidence: &'static [Evidence],
-    /// The value to show beside it.
+    /// The value to show beside the line.
     pub show: Show,
     /// The line is dimmed unless all of these hold.
     pub needs: &'static [Condition],
     /// The line is hidden unless all of these hold.
     pub only: &'static [Condition],
-    /// Whether the call that ends this block may start it again.
+    /// Whether a single handler call may end this block and start it again.
     pub repeats: bool,
 }
 
 impl Line {
-    /// Returns a line that runs only through the lines nested in it.
+    /// Returns a plain line. Without a mark or evidence, it is highlighted only if a line nested in it is.
     pub const fn new(text: &'static str) -> Self {
         Self::block("", text)
     }
@@ -104,17 +106,17 @@ impl Line {
         }
     }
 
-    /// Lights the line when the handler makes this mark, unless it marks a condition that failed.
+    /// Highlights the line when the handler records this mark, unless the mark reports a false condition.
     pub const fn runs(self, mark: &'static str) -> Self {
         Self { mark, ..self }
     }
 
-    /// Makes the line a condition, which is lit with this mark whether it holds or not.
+    /// Makes the line a condition, which this mark highlights whether it is true or false.
     pub const fn tests(self, mark: &'static str) -> Self {
         Self { mark, is_condition: true, ..self }
     }
 
-    /// Makes the line a condition on the two numbers or times of this mark.
+    /// Makes the line a condition that compares the two numbers or durations in this mark.
     pub const fn compares(self, mark: &'static str, relation: Relation) -> Self {
         Self { relation: Some(relation), ..self.tests(mark) }
     }
@@ -149,8 +151,8 @@ impl Line {
         Self { only, ..self }
     }
 
-    /// Declares that the call that ends this block may start it again. The ending is lit, and the new values appear
-    /// with the block's next call.
+    /// Declares that a single handler call may end this block and start it again. The Code view then highlights the
+    /// end, and shows the new values at the block's next call.
     pub const fn repeats(self) -> Self {
         Self { repeats: true, ..self }
     }
@@ -188,7 +190,7 @@ impl Relation {
         }
     }
 
-    /// Returns whether it holds between two numbers.
+    /// Applies the comparison to two numbers.
     pub fn holds(self, left: f64, right: f64) -> bool {
         match self {
             Self::Less => left < right,
@@ -198,8 +200,8 @@ impl Relation {
     }
 }
 
-/// The labels of built-in timers whose ids are fixed here. Before rewording another label, add it with its present id,
-/// which listings, lessons and links use.
+/// Pairs of timer label and ID, for built-in timers whose ID is not derived from the label. Listings, lessons and URLs
+/// use the IDs, so add a timer here with its current ID before rewording its label.
 const TIMER_IDS: &[(&str, &str)] = &[("gossip and φ check", "gossip-and-check")];
 
 /// Returns the id of the timer with this label.
@@ -213,7 +215,7 @@ pub(crate) fn names_timer(name: &str, label: &str) -> bool {
     name == label || name == timer_id(label)
 }
 
-/// What a handler was called for.
+/// The event that caused a handler call.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum Trigger {
@@ -229,43 +231,43 @@ pub enum Trigger {
     Anything,
 }
 
-/// Something that a handler call did. Names of variables are those of [`Variable`].
+/// An observable effect of a handler call, which shows that a line ran. Variable names refer to a [`Variable`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum Evidence {
-    /// Nothing: the trigger is enough.
+    /// No effect is needed: a matching trigger is enough.
     Always,
-    /// It sent a message of one of these kinds.
+    /// The handler sent a message of one of these kinds.
     Sent(&'static [&'static str]),
-    /// It sent no message of these kinds.
+    /// The handler sent no message of these kinds.
     NotSent(&'static [&'static str]),
-    /// The message that it handled carries updates.
+    /// The incoming message carries updates.
     HasUpdates,
-    /// It wrote or learned an update.
+    /// The node wrote or learned an update.
     Learned,
-    /// It started (true) or stopped (false) spreading an update.
+    /// The node started (true) or stopped (false) spreading an update.
     Spreading(bool),
-    /// It changed its belief about some node to this.
+    /// The node changed some member's status to this one.
     Believes(Belief),
-    /// It changed its belief about some node.
+    /// The node changed some member's status.
     BeliefChanged,
-    /// It set the timer with this id or label.
+    /// The handler set the timer with this ID or label.
     Started(&'static str),
-    /// It took over from another node.
+    /// The node took over from another in a failover.
     TookOver,
-    /// It answered a user.
+    /// The node replied to a user.
     Answered,
-    /// It changed, added or removed this variable.
+    /// The handler changed, added or removed this variable.
     Changed(&'static str),
-    /// It left this variable as it was.
+    /// The handler left this variable unchanged.
     Unchanged(&'static str),
-    /// It increased this variable. A missing variable counts as 0.
+    /// The handler increased this variable. A missing variable counts as 0.
     Increased(&'static str),
     /// This variable exists after the call.
     Exists(&'static str),
-    /// It did not run the previous line with the same indentation.
+    /// The handler did not execute the previous line with the same indentation.
     Otherwise,
-    /// It did at least one of these.
+    /// At least one of these holds.
     Either(&'static [Evidence]),
 }
 
@@ -273,8 +275,8 @@ pub enum Evidence {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum Show {
-    /// What the line sent, the values of its mark, or what its first evidence found. Failing that, a line with its own
-    /// triggers shows the incoming message.
+    /// The messages that the line sent, the values in its mark, or the result of its first evidence. If there are none,
+    /// a line with its own triggers shows the incoming message.
     Auto,
     /// No value.
     Nothing,
@@ -331,11 +333,11 @@ impl Condition {
 #[derive(Clone, Copy, Debug, PartialEq)]
 #[non_exhaustive]
 pub struct Variable {
-    /// Its name in [`Evidence`] and [`Show`].
+    /// The name by which [`Evidence`] and [`Show`] refer to the variable.
     pub name: &'static str,
-    /// The node that it is about, if any. A name may occur once for each subject.
+    /// The node that the variable is about, if any. A name may occur once for each subject.
     pub subject: NodeId,
-    /// Its value.
+    /// The current value.
     pub value: f64,
 }
 

@@ -1,4 +1,4 @@
-//! What a change of a setting can gain or cost, and the reasons why a measure may have nothing to show.
+//! The quantities that “What if” compares, and the reasons why one may have no value or not change.
 
 use serde::{Deserialize, Serialize};
 
@@ -12,20 +12,22 @@ pub enum Measure {
     SpreadTime,
     /// The time from the last `inject` until the last node that the update ever reaches has it.
     LastDelivery,
-    /// The share of live recipients that lack the update when its spread ends, or at the horizon.
+    /// The fraction of live recipients that lack the update when it stops spreading, or when the measurement ends.
     Missed,
     /// The time from the last new input until every live node's estimate is within 1% of the average.
     EstimateTime,
-    /// The largest relative error of an estimate once the nodes agree, or at the horizon.
+    /// The largest relative error of an estimate when the nodes agree, or when the measurement ends.
     EstimateError,
-    /// The time from the last `kill` until no live node believes that its victims are alive, or only suspects them.
+    /// The time from the last `kill` until no live node considers its victims alive or merely suspect.
     /// Without a `kill`, the victims are the nodes that a partition, an isolation or a pause cuts off from the rest.
     DetectionTime,
     /// How often per minute a live node declares a live node dead.
     FalseAlarms,
-    /// The share of the time for which one live node believes another dead or has forgotten it, averaged over all pairs.
+    /// The fraction of time for which a live node considers another live node dead or has forgotten it, averaged over
+    /// all pairs.
     BelievedDead,
-    /// The total time, from the first crash, partition, isolation or pause on, for which clients cannot use all keys.
+    /// The total time for which clients cannot use some keys, counted from the first crash, partition, isolation or
+    /// pause.
     OutageTime,
     /// The number of nodes that only hold copies, and serve no keys.
     StandbyNodes,
@@ -96,12 +98,12 @@ impl Measure {
         }
     }
 
-    /// Returns whether it is about live nodes that are declared dead.
+    /// Returns whether the measure counts live nodes that are wrongly declared dead.
     pub(crate) fn counts_mistakes(self) -> bool {
         matches!(self, Self::FalseAlarms | Self::BelievedDead)
     }
 
-    /// Returns the action that it is measured from, or `None` if any run has a value.
+    /// Returns the action that the measure requires, or `None` if it has a value in every run.
     pub fn action(self) -> Option<Action> {
         match self {
             Self::SpreadTime | Self::LastDelivery | Self::Missed => Some(Action::Inject),
@@ -116,6 +118,8 @@ impl Measure {
 }
 
 /// Why a measure has no value, is zero, or does not depend on a setting.
+///
+/// "Never" below means that the awaited event, such as full delivery or the end of an outage, does not happen.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 #[serde(rename_all = "kebab-case")]
@@ -133,21 +137,21 @@ pub enum Reason {
     Restarted,
     /// No value: too few nodes are running.
     NoLiveNodes,
-    /// No value: the protocol has nothing of the kind.
+    /// No value: the measure does not apply to this protocol.
     Unsupported,
     /// No value: the run exceeded its limit of events.
     TooLarge,
-    /// Never: no node passes the update on any more.
+    /// Never completes: no node is spreading the update anymore.
     SpreadStopped,
-    /// Never: no live node has the update.
+    /// Never completes: no live node has the update.
     UpdateLost,
-    /// Never: no live node has the recent data of one shard.
+    /// Never recovers: no live node has the recent data of one shard.
     NoReplica,
-    /// Never: too few voters are left for an election.
+    /// Never recovers: too few voters are left for an election.
     NoMajority,
-    /// Never: the nodes form fewer than the three masters that a failover needs.
+    /// Never recovers: the cluster has fewer than the three masters that a failover needs.
     TooFewMasters,
-    /// Never: the nodes agree on a wrong average.
+    /// Never converges: the nodes agree on a wrong average.
     MassLost,
     /// No false alarms: the network loses nothing.
     NoLoss,
@@ -187,18 +191,18 @@ pub enum Reason {
     DiskNotModeled,
     /// No difference: the real cost is CPU time, which the model leaves out.
     CpuNotModeled,
-    /// Never: no live node watches a crashed one.
+    /// Never detected: no live node monitors the crashed one.
     Unwatched,
-    /// Never: a master came back empty before it was declared dead, so no failover begins.
+    /// Never recovers: a master restarted empty before it was declared dead, so no failover begins.
     MasterReplaced,
     /// The node that plans changes has refused, lost or never received the request to leave.
     NotStaged,
-    /// Never: another write of the key has won.
+    /// Never completes: another write to the same key has won.
     Overwritten,
     /// No difference: the sloppy quorums overlap with both values, as long as no other node stands in for a replica.
     AlreadyOverlap,
-    /// Never: a shard's replicas have its data, but lost their master too long ago to take over automatically.
+    /// Never recovers: a shard's replicas have its data, but lost their master too long ago to take over automatically.
     ReplicaTooOld,
-    /// Never: a shard's replicas have its data, but automatic failover is turned off.
+    /// Never recovers: a shard's replicas have its data, but automatic failover is turned off.
     FailoverDisabled,
 }

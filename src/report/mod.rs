@@ -1,4 +1,4 @@
-//! The vocabulary in which a protocol describes its state and messages for drawing.
+//! The types with which a protocol describes its state and messages for display.
 //!
 //! A protocol returns these values from its [`Reporter`](crate::protocol::Reporter). It only describes one node or one
 //! message; [`engine::reports`](crate::engine::reports) compares nodes and follows them over time.
@@ -51,22 +51,22 @@ pub enum Detector {
     Suspicion,
 }
 
-/// One node's part in computing an average.
+/// One node's state in a distributed computation of an average.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Estimate {
     /// The node's own value.
     pub input: f64,
-    /// What it believes the average to be.
+    /// The node's current estimate of the average.
     pub value: f64,
 }
 
 impl Estimate {
-    /// An estimate within this share of the average is accurate.
+    /// An estimate counts as accurate if its relative error is at most this.
     pub(crate) const ACCURACY: f64 = 0.01;
-    /// Estimates within this share of each other agree.
+    /// Estimates count as agreeing if their relative difference is at most this.
     pub(crate) const AGREEMENT: f64 = 0.001;
 
-    /// Returns the relative error of `value`. Inputs are whole numbers, so an average of zero counts as 1.
+    /// Returns the relative error of `value`. If the average is zero, it divides by 1 instead, as inputs are integers.
     pub(crate) fn error(value: f64, average: f64) -> f64 {
         (value - average).abs() / if average == 0.0 { 1.0 } else { average.abs() }
     }
@@ -81,7 +81,7 @@ pub struct Clocks {
     pub steady: Instant,
 }
 
-/// One observer's failure detector for one subject.
+/// The state of one node's failure detector for one peer.
 pub struct Reading {
     /// Changes whenever a new heartbeat arrives.
     pub heartbeat: u64,
@@ -108,12 +108,13 @@ pub struct Placement {
 }
 
 impl Placement {
-    /// How many nodes after the replicas are worth drawing.
+    /// How many nodes after the replicas to keep for drawing.
     const SUCCESSORS: usize = 7;
 
-    /// Takes the ring's members clockwise from the key, each once. The first `replicas` store the key.
+    /// Creates a placement from the ring's distinct members, clockwise from the key. The first `replicas` store the
+    /// key.
     pub fn new(clockwise: impl Iterator<Item = NodeId>, replicas: u32) -> Self {
-        // A walk of the ring does not know its length, and this is enough for the usual replica counts.
+        // The ring iterator has no size hint. This capacity is enough for the usual replica counts.
         let mut nodes = Vec::with_capacity(2 * Self::SUCCESSORS);
         nodes.extend(clockwise.take(replicas as usize + Self::SUCCESSORS));
         let is_full = nodes.len() >= replicas as usize;
@@ -147,20 +148,20 @@ pub struct Merkle {
 /// An entry under a Merkle tree.
 #[derive(Clone, Debug)]
 pub struct MerkleEntry {
-    /// The index of its leaf.
+    /// The index of the leaf that contains the entry.
     pub leaf: u32,
-    /// Its value, or one row per sibling.
+    /// The entry's value, with one row per sibling.
     pub rows: Vec<Row>,
-    /// Its size in a message.
+    /// The entry's size in a message, in bytes.
     pub bytes: u32,
 }
 
-/// A message's part in comparing two Merkle trees.
+/// The step of a Merkle tree comparison that one message carries.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct MerkleStep {
     /// See [`Merkle::range`].
     pub range: u64,
-    /// The cells whose hashes it carries; empty once the comparison has reached the entries.
+    /// The cells whose hashes the message carries. Empty once the comparison has reached the entries.
     pub cells: Vec<Cell>,
 }
 

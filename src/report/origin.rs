@@ -1,19 +1,20 @@
-//! What really caused an event that a recording replays.
+//! The original cause of an event that is replayed from a recording of real nodes.
 
 use crate::names::NodeId;
 use crate::time::Instant;
 
-/// The cause of a replayed note. One handler may replay several events, so its own input says nothing about them.
+/// The original cause of a replayed note. One handler call may replay several recorded events, so the call's own
+/// trigger does not identify the cause.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum Origin {
     /// A message.
     Message {
-        /// Its sender.
+        /// The message's sender.
         from: NodeId,
-        /// The index of its kind.
+        /// The index of the message's kind.
         kind: u8,
-        /// When it left.
+        /// When the message was sent.
         sent: Instant,
     },
     /// One of the node's timers.

@@ -1,16 +1,16 @@
-//! What a node is waiting for: timers that are running, and answers that it counts.
+//! A node's pending timeouts, and the replies or votes that it is collecting.
 
 use crate::names::NodeId;
 use crate::time::Duration;
 use serde::Serialize;
 
-/// A node's running timers and its tallies.
+/// A node's pending timeouts, and the replies or votes that it is counting.
 #[derive(Clone, Debug, Default)]
 #[non_exhaustive]
 pub struct Progress {
     /// The timers that still matter. The engine adds suspicion timeouts and periodic timers.
     pub waits: Vec<Wait>,
-    /// What the node counts.
+    /// The replies or votes that the node is counting.
     pub tallies: Vec<Count>,
 }
 
@@ -18,26 +18,27 @@ pub struct Progress {
 #[derive(Clone, Debug)]
 #[non_exhaustive]
 pub struct Wait {
-    /// Its name. Its id is the name's [`default_id`](super::default_id).
+    /// The timer's display name, from which [`default_id`](super::default_id) derives its ID.
     pub label: &'static str,
-    /// The node that it is about, or 0.
+    /// The node that the timer is about, or 0 for none.
     pub subject: NodeId,
-    /// Its full length.
+    /// The timer's full duration.
     pub length: Duration,
-    /// The time left. `None` means until the latest [`Alarm`](crate::protocol::Alarm) of that name fires.
+    /// The time left. With `None`, the engine takes it from the latest [`Alarm`](crate::protocol::Alarm) with this
+    /// label.
     pub left: Option<Duration>,
 }
 
-/// Answers that a node has counted, against the number that it needs.
+/// The replies or votes that a node has collected, and the number that it needs.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 #[non_exhaustive]
 pub struct Count {
-    /// What is counted, in kebab case.
+    /// The ID of what is counted, in kebab case, such as `acks`.
     pub id: &'static str,
-    /// Its name.
+    /// The display name.
     pub label: &'static str,
-    /// The node that it is about, or 0.
+    /// The node that the count is about, or 0 for none.
     pub subject: NodeId,
     /// The nodes that were counted.
     pub nodes: Vec<NodeId>,
@@ -63,7 +64,8 @@ impl Wait {
         Self::new(label, subject, length, Duration::from_micros(length.micros().saturating_sub(elapsed.micros())))
     }
 
-    /// Returns a timer that was set as an alarm. Alarms are never canceled, so only the protocol knows if it matters.
+    /// Returns a timer that was set through the handler's context. Such timers cannot be canceled, so the protocol must
+    /// report which still matter.
     pub fn alarm(label: &'static str, subject: NodeId, length: Duration) -> Self {
         Self { label, subject, length, left: None }
     }

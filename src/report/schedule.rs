@@ -1,4 +1,4 @@
-//! The names of the fault schedules under which a setting shows what it is for.
+//! The fault schedules that “What if” uses to demonstrate the effect of a setting.
 
 use serde::Serialize;
 
@@ -22,7 +22,7 @@ pub enum Schedule {
     CrashSeries,
     /// Lose packets for a while, then crash a node.
     LossCrash,
-    /// Pause a node for a time between the two timeouts, then crash another.
+    /// Pause a node for longer than one of the compared timeouts but not the other, then crash another node.
     PauseCrash,
     /// Write some keys, then read them.
     Requests,
@@ -46,8 +46,8 @@ pub enum Schedule {
 pub enum Victims {
     /// One node.
     One,
-    /// As many as the smaller of the two values: all of its copies, or one of its quorums.
+    /// The smaller of the two compared values: enough to take out all replicas, or a whole quorum, at that value.
     SmallerValue,
-    /// Half of the smaller value, rounded up, which leaves it without a majority.
+    /// Half of the smaller compared value, rounded up: enough to leave no majority at that value.
     HalfOfSmallerValue,
 }

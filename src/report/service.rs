@@ -1,4 +1,4 @@
-//! What a protocol's clients experience: whether it serves them, and what came of their requests.
+//! The clients' view of a cluster: its availability, and the outcomes of their requests.
 
 use super::{Reason, Version, Wait};
 use crate::names::NodeId;
@@ -6,22 +6,22 @@ use crate::time::{Duration, Instant};
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
-/// The key of a request that names none.
+/// The key that a request uses if it specifies none.
 pub(crate) const DEFAULT_KEY: &str = "lunch";
 
 /// Whether a cluster can serve its clients.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum Service {
-    /// It can, except for shards without a master and nodes that refuse clients, which the engine sees by itself.
+    /// Available, except for shards without a master and nodes that refuse clients, which the engine detects itself.
     Up,
-    /// It cannot at the moment.
+    /// Temporarily unavailable.
     Down,
-    /// It cannot until an operator steps in.
+    /// Unavailable until an operator intervenes.
     Lost(Reason),
 }
 
-/// How clients use a store: by commands such as `put 3 key lunch`.
+/// The syntax of a store's client commands, such as `put 3 key lunch`.
 #[derive(Clone, Copy, Debug)]
 #[non_exhaustive]
 pub struct Clients {
@@ -40,12 +40,13 @@ pub struct Clients {
 }
 
 impl Clients {
-    /// Names the two commands, and the word that precedes a key.
+    /// Creates the syntax from the write and read commands, and the keyword that precedes a key.
     pub const fn new(write: &'static str, read: &'static str, key: &'static str, quorums_overlap: bool) -> Self {
         Self { write, read, key, quorums_overlap, values: ("", &[]), removal: None }
     }
 
-    /// Names the values that a write can have, as in `put 3 item tea`. The search for a failure gives each write its own.
+    /// Declares the keyword and possible values of a write, as in `put 3 item tea`. The failure search uses them to
+    /// give each write a distinct value.
     #[must_use]
     pub const fn with_values(self, word: &'static str, values: &'static [&'static str]) -> Self {
         Self { values: (word, values), ..self }
@@ -57,7 +58,8 @@ impl Clients {
         Self { removal: Some(command), ..self }
     }
 
-    /// Describes a command that `node` has not taken up yet. Returns `None` if it is no read, write or removal.
+    /// Returns the request for a command that `node` has not handled yet, or `None` if it is not a read, write or
+    /// removal.
     pub(crate) fn request(self, node: NodeId, verb: &str, words: &[String], sent: Instant) -> Option<ClientRequest> {
         let (is_set, is_removal) = (self.removal.is_some(), self.removal == Some(verb));
         if verb != self.read && !self.is_write(verb) {
@@ -68,7 +70,7 @@ impl Clients {
         Some(ClientRequest { node, served: None, named: self.named(words), is_set, is_removal, ..request })
     }
 
-    /// Returns the item that a command's words name.
+    /// Returns the bit of the item that a command's arguments specify.
     pub(crate) fn named(self, words: &[String]) -> Option<u32> {
         let name = argument(words, self.values.0)?;
         1_u32.checked_shl(self.values.1.iter().position(|value| *value == name)? as u32)
@@ -84,34 +86,35 @@ fn argument<'a>(words: &'a [String], name: &str) -> Option<&'a str> {
     words.chunks_exact(2).rfind(|pair| pair[0] == name).map(|pair| &*pair[1])
 }
 
-/// A client's read or write. Values are sets of items with one bit for each.
+/// A client's read or write. Values are bit sets, with one bit per item.
 ///
-/// Times are on the node's steady clock in its own log, and on the run's clock in
-/// [`Simulation::requests`](crate::sim::Simulation::requests).
+/// In a node's own log, times are on that node's monotonic clock. In
+/// [`Simulation::requests`](crate::sim::Simulation::requests), they are global simulation times.
 #[derive(Clone, Debug)]
 #[non_exhaustive]
 pub struct ClientRequest {
-    /// The node's number for it.
+    /// The ID that the node assigned to the request.
     pub id: u32,
     /// The key.
     pub key: Rc<str>,
-    /// The items that a write adds; none for a removal, and until it is served. `None` for a read.
+    /// The items that a write adds, or `None` for a read. The set is empty for a removal, and until the write is
+    /// served.
     pub written: Option<u32>,
-    /// When the client sent it.
+    /// When the client sent the request.
     pub began: Instant,
-    /// When it succeeded, and the items that were read. `None` while it is pending, and if it failed.
+    /// When the request succeeded, and the items that were read. `None` if it is pending or has failed.
     pub answer: Option<(Instant, u32)>,
-    /// When it was refused, timed out, or was lost in a crash.
+    /// When the request was refused, timed out, or was lost in a crash.
     pub failed: Option<Instant>,
-    /// When the node took it up. `None` while it waits for a paused node, and if the node never did.
+    /// When the node began to handle the request. `None` if it has not, for example because it is paused.
     pub served: Option<Instant>,
-    /// The node that the client sent it to. A node's own log leaves it out.
+    /// The node that the client sent the request to. Unset in a node's own log.
     pub node: NodeId,
-    /// The item that its command names.
+    /// The bit of the item that the command specifies, if any.
     pub(crate) named: Option<u32>,
     /// Whether the key holds a set. Otherwise, it is a register.
     pub(crate) is_set: bool,
-    /// Whether it takes an item out.
+    /// Whether the request removes an item.
     pub(crate) is_removal: bool,
 }
 
@@ -125,23 +128,24 @@ impl ClientRequest {
     /// Returns the items that a write adds or removes, once that is known.
     pub(crate) fn changed(&self) -> Option<u32> {
         match self.written? {
-            // Without a name, a removal takes the first item that it reads.
+            // A removal that specifies no item removes the first one that it reads.
             0 => self.named.or(self.answer.map(|(_, read)| read & read.wrapping_neg())),
             items => Some(items),
         }
     }
 
-    /// Returns whether it has neither succeeded nor failed.
+    /// Returns whether the request has neither succeeded nor failed.
     pub fn is_waiting(&self) -> bool {
         self.answer.is_none() && self.failed.is_none()
     }
 }
 
-/// The requests that clients have sent to one node or to all. It is only for measuring: keep it out of the digest.
+/// The requests that clients have sent to one node, or to all nodes. Used only for measurement, so keep it out of the
+/// digest.
 #[derive(Clone, Debug, Default)]
 pub struct RequestLog {
     requests: Vec<ClientRequest>,
-    /// For the requests that the node has coordinated, by the client's node and its id there.
+    /// The versions of the requests that this node has coordinated, keyed by the client's node and the request's ID.
     versions: BTreeMap<(NodeId, u32), Vec<Version>>,
 }
 

@@ -1,24 +1,25 @@
-//! How a protocol declares what each of its main settings gains and costs.
+//! Declarations of the benefits and costs of a protocol's main settings, for “What if”.
 
 use super::{Action, Measure, Reason, Schedule, Victims};
 use serde::Serialize;
 
-/// What one setting gains and costs.
+/// The benefits and costs of one setting.
 ///
-/// A protocol may declare a setting more than once, for different [`Action`]s. The declaration for a run's latest action
-/// applies, or else the first. Those of `nodes` also serve for settings that are not declared.
+/// A protocol may declare a setting more than once, for different [`Action`]s. The declaration for a run's latest
+/// action applies, or else the first. Undeclared settings use the declarations for `nodes`.
 #[derive(Clone, Copy, Debug)]
 #[non_exhaustive]
 pub struct TradeOff {
     /// The name of a knob, `nodes` or `topology`.
     pub setting: &'static str,
-    /// Two or three impacts. The first is what the setting is about.
+    /// The two or three measures that the setting affects. The first is the main one.
     pub impacts: &'static [Impact],
     /// The value beyond which the setting has no further effect.
     pub cap: Option<Cap>,
-    /// The fault that the setting exists for. Without one, only the action that the measures need is offered.
+    /// The fault schedule that demonstrates the setting. With `None`, only the action that the measures need is
+    /// offered.
     pub schedule: Option<Schedule>,
-    /// How many nodes that fault hits.
+    /// How many nodes the schedule's fault affects.
     pub victims: Victims,
     /// The values of other settings that the experiment needs. They apply only where a protocol has the knob.
     pub other_settings: &'static [(&'static str, &'static str)],
@@ -36,21 +37,21 @@ pub enum Cap {
     Setting(&'static str),
 }
 
-/// How a setting moves one measure.
+/// The effect of a setting on one measure.
 #[derive(Clone, Copy, Debug)]
 #[non_exhaustive]
 pub struct Impact {
     /// What is measured.
     pub measure: Measure,
-    /// Whether people change the setting to improve this measure, or pay with it.
+    /// Whether the measure is the setting's benefit or its cost.
     pub role: Role,
-    /// The direction in which it moves.
+    /// How the measure changes as the setting increases.
     pub trend: Trend,
-    /// Why it may not move.
+    /// The explanation to show if the measure does not change.
     pub reason: Option<Reason>,
 }
 
-/// The side of a trade-off that a measure is on.
+/// Whether a measure is a setting's benefit or its cost.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS), ts(rename = "MeasureRole"))]
 #[serde(rename_all = "lowercase")]
@@ -65,15 +66,15 @@ pub enum Role {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum Trend {
-    /// A higher value gives more.
+    /// The measure increases with the setting.
     Rises,
-    /// A higher value gives less.
+    /// The measure decreases as the setting increases.
     Falls,
-    /// These values give more and more. Nothing is claimed for the others.
+    /// The measure increases along this list of values. Nothing is claimed about other values.
     Ranked(&'static [&'static str]),
     /// The direction depends on the other settings.
     Varies,
-    /// The setting has no effect on it.
+    /// The setting has no effect on the measure.
     Flat,
 }
 
@@ -94,17 +95,17 @@ impl TradeOff {
         }
     }
 
-    /// Names the fault that the setting exists for.
+    /// Sets the fault schedule that demonstrates the setting.
     pub const fn under(self, schedule: Schedule) -> Self {
         Self { schedule: Some(schedule), ..self }
     }
 
-    /// Declares how many nodes that fault hits.
+    /// Sets how many nodes the schedule's fault affects.
     pub const fn hitting(self, victims: Victims) -> Self {
         Self { victims, ..self }
     }
 
-    /// Declares values of other settings, without which this one has little to show.
+    /// Sets the values that other settings need for this one to have a visible effect.
     pub const fn with_settings(self, other_settings: &'static [(&'static str, &'static str)]) -> Self {
         Self { other_settings, ..self }
     }
@@ -114,24 +115,24 @@ impl TradeOff {
         Self { suggested_nodes, ..self }
     }
 
-    /// Declares that higher values act like this one.
+    /// Declares that values above `cap` have no further effect.
     pub const fn capped_at(self, cap: Cap) -> Self {
         Self { cap: Some(cap), ..self }
     }
 
-    /// Returns the action that its measures need.
+    /// Returns the action that the trade-off's measures require.
     pub fn action(&self) -> Option<Action> {
         self.impacts.iter().find_map(|impact| impact.measure.action())
     }
 }
 
 impl Impact {
-    /// Declares what a setting can gain.
+    /// Declares a benefit of a setting.
     pub const fn gain(measure: Measure, trend: Trend) -> Self {
         Self { measure, role: Role::Gain, trend, reason: None }
     }
 
-    /// Declares what a setting can cost.
+    /// Declares a cost of a setting.
     pub const fn cost(measure: Measure, trend: Trend) -> Self {
         Self { measure, role: Role::Cost, trend, reason: None }
     }
@@ -166,7 +167,7 @@ pub(crate) mod common {
         "topology",
         &[Impact::gain(SpreadTime, Ranked(DIAMETERS)), Impact::cost(Messages, Varies).unless(Reason::SameSchedule)],
     );
-    /// For a protocol that declares nothing.
+    /// The default trade-offs, for a protocol that declares none.
     pub const SPREAD: &[TradeOff] = &[SPREAD_NODES, SPREAD_LOSS, SPREAD_LATENCY, SPREAD_TOPOLOGY];
 
     pub const DETECTION_NODES: TradeOff = TradeOff::new(

@@ -1,4 +1,4 @@
-//! The identity of a store's write, which tells it from another write of the same item.
+//! Versions in a key-value store, which distinguish two writes of the same value.
 
 use crate::time::Instant;
 
@@ -6,11 +6,11 @@ use crate::time::Instant;
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Version {
-    /// Who wrote it, in the protocol's own numbering.
+    /// The writer's ID, in the protocol's own numbering.
     pub writer: u32,
     /// The writer's counter or timestamp.
     pub counter: u64,
-    /// When the coordinator recorded it, on the run's clock.
+    /// When the coordinator recorded the version, in global simulation time.
     pub at: Instant,
 }
 
@@ -32,8 +32,8 @@ impl Version {
 pub enum Holding {
     /// The copy is out of date.
     Lacks,
-    /// It has the write, or a version that descends from it.
+    /// The copy has the write, or a version that descends from it.
     Has,
-    /// It has another write, which wins over this one.
+    /// The copy has another write, which supersedes this one.
     Overwritten,
 }
