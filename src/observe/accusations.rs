@@ -28,6 +28,7 @@ pub struct Case {
     /// Whether the accused node was running when the case opened.
     pub falsely: bool,
     /// The first node whose own failure detector declared the accused dead, and when it did.
+    #[doc(alias = "declared dead")]
     pub condemned: Option<(NodeId, Instant)>,
     /// When a node first marked the accused alive again, or `None` while the case is open.
     pub closed: Option<Instant>,
@@ -64,6 +65,7 @@ impl Accusations {
     }
 
     /// Records a node event, to track which nodes are really down and so which accusations are false.
+    #[doc(alias = "on_node_event")]
     pub fn befell(&mut self, node: NodeId, occasion: &Occasion) {
         match occasion {
             Occasion::Killed | Occasion::Failed(_) | Occasion::Left => self.down.insert(node),

@@ -18,6 +18,7 @@ pub mod bits {
     /// The node learned the watched update through anti-entropy.
     pub const REPAIRED: u8 = 8;
     /// The node's process is paused.
+    #[doc(alias = "PAUSED")]
     pub const FROZEN: u8 = 16;
     /// The node has never started.
     pub const ABSENT: u8 = 32;
@@ -300,6 +301,7 @@ pub(crate) fn drawn_flights(recorder: &Recorder, since: Instant) -> (Vec<&Flight
 }
 
 /// Encodes a message's delivery outcome as an entry of [`Frame::fate`].
+#[doc(alias = "delivery outcome")]
 pub fn fate_of(flight: &Flight) -> u8 {
     let mark = match (flight.was_useful(), flight.was_redundant()) {
         (true, _) => ended::USEFUL,

@@ -33,6 +33,7 @@ use crate::time::{Duration, Instant};
 use std::rc::Rc;
 
 /// The delivery outcome of a message.
+#[doc(alias = "delivery outcome")]
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[repr(u8)]
 pub enum Fate {
@@ -49,6 +50,7 @@ pub enum Fate {
 }
 
 /// A node event worth logging, such as a crash, a restart or a failover.
+#[doc(alias = "node event")]
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Occasion {
     /// A command crashed the node.
@@ -120,6 +122,7 @@ pub trait Observer: Clone + 'static {
     /// Called instead of [`sent`](Self::sent) for a redundant message whose delivery the simulator skips.
     ///
     /// The tally has already counted the message as delivered, and no further calls refer to it.
+    #[doc(alias = "sent_redundant")]
     fn sent_in_vain(&mut self, flight: Flight) {}
     /// Returns the time before which a redundant message must arrive for the simulator to skip its delivery. The
     /// default, time zero, allows no skipping.
@@ -130,8 +133,10 @@ pub trait Observer: Clone + 'static {
     fn learned(&mut self, at: Instant, node: NodeId, update: Update, held: u32, from: NodeId, means: Means) {}
     /// Called when `node` changes the membership status of `subject`. `source` is the node that reported the status, or
     /// [`NodeId::NOBODY`] if `node` detected it itself.
+    #[doc(alias = "on_status_change")]
     fn believed(&mut self, at: Instant, node: NodeId, subject: NodeId, belief: Belief, source: NodeId) {}
     /// Called for a node event, such as a crash or a restart.
+    #[doc(alias = "on_node_event")]
     fn befell(&mut self, at: Instant, node: NodeId, occasion: Occasion) {}
     /// Called just before a command from the user or the scenario runs.
     fn commanded(&mut self, at: Instant, text: String) {}
@@ -145,6 +150,7 @@ pub trait Observer: Clone + 'static {
     ///
     /// Reads the data to bring it into the CPU cache, and changes nothing. The result only keeps the reads from being
     /// optimized away.
+    #[doc(alias = "prefetch")]
     fn look(&self, node: NodeId, flight: Option<u32>) -> u32 {
         0
     }
@@ -159,6 +165,7 @@ pub trait Observer: Clone + 'static {
 }
 
 /// A no-op observer, which records nothing.
+#[doc(alias = "no-op observer")]
 #[derive(Clone, Copy, Debug)]
 pub struct Bare;
 

@@ -57,6 +57,7 @@ pub struct Recorder {
 }
 
 /// The record of how one update spread. Each vector is indexed by node.
+#[doc(alias = "update spread")]
 #[derive(Clone, Debug)]
 pub struct Story {
     /// The update that this record describes.

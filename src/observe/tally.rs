@@ -11,6 +11,7 @@ use crate::time::{Duration, Instant};
 use std::collections::BTreeMap;
 
 /// Counters accumulated since the start of a run.
+#[doc(alias = "counters")]
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Tally {
     /// The number of timers fired, messages arrived, and deferred message parts handled.
@@ -93,6 +94,7 @@ impl Tally {
 
     /// Replaces the counters with the totals from a protocol's fast path ([`Sprint`](crate::protocol::Sprint)), during
     /// which all nodes stayed up.
+    #[doc(alias = "fast path")]
     pub fn take_sprint(&mut self, total: &Sprinted) {
         let entry = UpdateTally {
             update: total.update,
@@ -128,6 +130,7 @@ impl Tally {
     }
 
     /// Counts a delivered message as useful or redundant, according to `effect`.
+    #[doc(alias = "count_delivery")]
     #[inline]
     pub fn told(&mut self, effect: Effectiveness) {
         let is_useful = effect.has(Effectiveness::USEFUL);
@@ -165,6 +168,7 @@ impl Tally {
     ///
     /// `knowing` is the number of running nodes that already count as having it, because they hold a higher version
     /// that was not written in this run.
+    #[doc(alias = "record_write")]
     pub fn born(&mut self, update: Update, at: Instant, knowing: u32) {
         self.order.push(update);
         if self.of(update).is_some() {
@@ -303,6 +307,7 @@ impl Tally {
     }
 
     /// Hashes the message counters and the spread of each update into a run's digest.
+    #[doc(alias = "hash")]
     pub fn fingerprint(&self, print: &mut Fingerprint) {
         let counts = [self.events, self.sent, self.delivered, self.lost, self.undeliverable, self.bytes];
         counts.iter().for_each(|count| print.add(*count));
