@@ -10,11 +10,12 @@ use crate::topology::Shape;
 /// A correction that affects only some settings and commands.
 struct Correction {
     text: &'static str,
-    /// Returns whether it can change a run with these commands, which are in order of time.
+    /// Returns whether the correction can affect a run with this setup and these commands, sorted by time.
     applies: fn(&Setup, &[Command]) -> bool,
 }
 
-/// Partitions fill the TCP queues from about 100 nodes on. This leaves a margin.
+/// The smallest cluster in which a partition is assumed to fill the TCP queues. It happens from about 100 nodes, so
+/// this leaves a margin.
 const QUEUE_LIMIT_NODES: u32 = 50;
 
 const SINCE_FORMAT_6: &[Correction] = &[
@@ -185,7 +186,7 @@ pub(crate) fn corrections_of(setup: &Setup) -> Vec<&'static str> {
         return applying(SINCE_FORMAT_6);
     }
     let mut texts = [BEFORE_FORMAT_6, SINCE_FORMAT_6].map(applying).concat();
-    // The corrections of whole protocols are older than format 5. Only the earlier formats imply ideal TCP.
+    // The per-protocol corrections predate scenario format 5, and only the formats before that imply `tcp=ideal`.
     if texts.is_empty() || setting(setup, "tcp") == Some("ideal") {
         texts.extend(correction(&setup.protocol));
     }
@@ -237,7 +238,7 @@ fn reaches_paused_node(setup: &Setup, commands: &[Command]) -> bool {
         match command.decode() {
             Operation::Inject(nodes, _) | Operation::Remove(nodes) => return is_paused(nodes),
             Operation::Own(own) => {
-                // A command about a node that is down goes to another, by default the first that runs.
+                // A command about a down node is executed by another node, by default the first running one.
                 let is_relayed =
                     ["down", "force-leave", "force-remove", "forget", "remove-node", "removenode", "assassinate"];
                 let others = own.others.as_ref().map_or(&Selection::All, |(_, others)| others);

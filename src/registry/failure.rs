@@ -1,4 +1,4 @@
-//! The search for a failure in the protocols of a registry: see [`lab::failure`](crate::lab::failure).
+//! The [`Registry`] methods that search for a failing fault schedule. See [`lab::failure`](crate::lab::failure).
 
 use super::{Registry, SetupError};
 use crate::lab::failure::{
@@ -10,9 +10,10 @@ use crate::sim::legacy;
 use std::ops::Range;
 
 impl Registry {
-    /// Returns the cluster that a search of this setup uses, and the promises that it can test.
+    /// Returns the cluster in which to search for failures of this setup, and the properties that can be tested.
     ///
-    /// A large cluster gets the smallest size from [`MAX_SEARCH_NODES`] on that its settings allow, up to four times that.
+    /// A large cluster is reduced to the smallest size that its settings allow, between [`MAX_SEARCH_NODES`] and four
+    /// times that.
     pub fn plan_search(&self, setup: &Setup) -> Result<SearchPlan, SetupError> {
         let mut commands = setup.commands.iter().map(|text| Timed::parse(text)).collect::<Result<Vec<_>, _>>()?;
         command::sort(&mut commands);
@@ -30,7 +31,8 @@ impl Registry {
         Ok(SearchPlan { searches: failure::promises(&self.model(&setup)?)?, setup })
     }
 
-    /// Tries the schedules with these numbers, such as `0..1000`, and returns a shrunk run that breaks the promise.
+    /// Tries the fault schedules with these numbers, such as `0..1000`, and returns a shrunk run that violates the
+    /// property.
     ///
     /// It prefers a schedule that fails under several seeds. `None` means that no run failed, which is not a proof.
     pub fn find_failure(

@@ -1,7 +1,8 @@
-//! Protocols that share one world.
+//! One enum over several protocols, so that they share a single compiled copy of the simulator.
 //!
-//! The simulator is compiled for each protocol anew, which buys speed with some 90 kB of code. Where somebody watches, these need no such
-//! speed: for the simulator they are one protocol, and a node, a message and a timer say whose they are.
+//! The simulator is generic over the protocol. Each instantiation is faster than dispatching at run time, but adds
+//! about 90 kB of code. The protocols here do not need that speed in interactive runs, so [`Family`] wraps their nodes,
+//! messages and timers in enums, and forwards every call.
 
 mod effects;
 mod reporter;
@@ -28,19 +29,19 @@ use std::borrow::Cow;
 
 type Ctx<'a> = Context<'a, Family>;
 
-/// Whoever meets a stranger's node, message or timer.
+/// Panics because a node, message or timer belongs to another protocol than the run's.
 fn strange() -> ! {
     unreachable!("all nodes of a run have its protocol")
 }
 
-/// What is inside a node, message or timer of this member.
+/// Unwraps the given variant of a node, message or timer. Panics on any other variant.
 macro_rules! own {
     ($variant:path, $any:expr) => {
         if let $variant(own) = $any { own } else { strange() }
     };
 }
 
-/// [`lead`] for a member by name.
+/// Calls [`lead`] with the shared storage and the enum variants of the named protocol.
 macro_rules! lead {
     ($name:ident: $protocol:ty, $ctx:ident, $handler:expr) => {
         lead::<$protocol>($ctx, |commons| &mut commons.$name, Message::$name, Timer::$name, |$ctx| $handler)
@@ -49,29 +50,29 @@ macro_rules! lead {
 
 macro_rules! family {
     ($($name:ident: $protocol:ty,)*) => {
-        /// One of them.
+        /// Any of the protocols that share one compiled simulator.
         #[derive(Clone)]
         pub enum Family { $($name($protocol),)* }
 
-        /// What one of its nodes holds.
+        /// The node state of any of these protocols.
         #[derive(Clone)]
         pub enum Node { $($name(<$protocol as Protocol>::Node),)* }
 
-        /// What travels.
+        /// A message of any of these protocols.
         #[derive(Clone)]
         pub enum Message { $($name(<$protocol as Protocol>::Message),)* }
 
-        /// What nodes share: only the one protocol's own is in use.
+        /// The shared storage of each of these protocols. A run uses only its own protocol's field.
         #[derive(Clone, Default)]
         #[allow(non_snake_case)]
         pub struct Commons { $($name: <$protocol as Protocol>::Commons,)* }
 
-        /// What fires.
+        /// A timer of any of these protocols.
         #[derive(Clone, Copy)]
         pub enum Timer { $($name(<$protocol as Protocol>::Timer),)* }
 
         impl Protocol for Family {
-            /// Without a name of its own: a run's set-up says which of them it is.
+            /// The name is empty, because the run's setup selects the actual protocol.
             const INFO: Info = Info::PLAIN;
 
             type Node = Node;
@@ -320,7 +321,7 @@ family_with!();
 
 #[cfg(feature = "python")]
 impl Family {
-    /// What a variable of a node's program holds, where nodes run one.
+    /// Returns the value of a variable in a node's Python program, or `None` if the protocol is not `program`.
     pub fn read(&self, node: &Node, variable: &str) -> Option<small_python::Data> {
         match (self, node) {
             (Self::Program(program), Node::Program(node)) => program.read(node, variable),
@@ -331,7 +332,7 @@ impl Family {
 
 #[cfg(test)]
 mod tests {
-    /// Most of the trait has defaults, so that what is forgotten here would be lost without a word.
+    /// Most trait methods have defaults, so the compiler would not notice one that `Family` fails to forward.
     #[test]
     fn the_family_passes_on_all_that_a_protocol_says() {
         let named = |text: &'static str| {
@@ -342,7 +343,7 @@ mod tests {
             let (_, rest) = source.split_once(start).expect(start);
             named(rest.split_once(end).expect("the closing brace").0)
         };
-        // It has no way of its own through a sweep, and nobody goes on writing what they do.
+        // These are not forwarded: no member has a fast path, or replays a growing recording.
         let without = ["sprint", "read_on", "written"];
         let traits =
             [("Protocol", include_str!("../protocol/mod.rs")), ("Reporter", include_str!("../protocol/reporter.rs"))];

@@ -10,7 +10,7 @@ use crate::settings::Setup;
 use crate::sim::command::Timed;
 use crate::sim::scenario;
 
-/// Each invalid command costs several checks to find, and a longer list helps nobody.
+/// The maximum number of errors to list. Locating each invalid command takes several validation passes.
 const MAX_COMMAND_PROBLEMS: usize = 20;
 
 /// A statement of the scenario, split after its keyword.
@@ -53,7 +53,8 @@ fn problems(registry: &Registry, setup: &Setup) -> Problems {
     registry.check(setup).err().map(Problems::from).unwrap_or_default()
 }
 
-/// Returns the line of each command, if it has one. The scenario's are in order, with others possibly in between.
+/// Returns the scenario line of each command, or `None` for one that was added later. Assumes that the scenario's
+/// commands are still in their original order.
 fn command_lines(setup: &Setup, statements: &[Statement<'_>]) -> Vec<Option<usize>> {
     let mut written = statements.iter().filter(|statement| statement.keyword == "at").peekable();
     let all = setup.commands.iter().chain(setup.branches.iter().flat_map(|branch| &branch.commands));
@@ -75,7 +76,8 @@ struct Search<'a> {
 }
 
 impl Search<'_> {
-    /// Returns the problems of the run's commands and of each branch's, which can name different added nodes.
+    /// Returns the errors in the commands of the run and of each branch. Branches are checked separately, because each
+    /// may have added different nodes.
     fn in_commands(&self, setup: &Setup, lines: &[Option<usize>]) -> Vec<(Option<usize>, Problem)> {
         let (mut found, mut next) = (Vec::new(), setup.commands.len());
         self.bisect(&Subsets::new(self.registry, &self.bare, &setup.commands), 0, &lines[..next], &mut found);
@@ -95,7 +97,8 @@ impl Search<'_> {
         found
     }
 
-    /// Collects the problems that the commands on these lines add. The first of them has the index `first`.
+    /// Finds by bisection the errors that the commands on `lines` cause. `first` is the index of the first such
+    /// command.
     fn bisect(
         &self,
         subsets: &Subsets<'_>,
@@ -119,7 +122,8 @@ impl Search<'_> {
         }
     }
 
-    /// Finds the statement that sets the problem's field, or else the last one without which the problem is gone.
+    /// Returns an error with its line: that of the statement that sets its field, or else of the last statement whose
+    /// removal fixes it.
     fn locate(&self, problem: &Problem, text: &str, statements: &[Statement<'_>]) -> (Option<usize>, Problem) {
         if problem.field == "program" {
             return locate_in_program(problem, text, &self.bare.program);
@@ -132,7 +136,7 @@ impl Search<'_> {
         (own.or_else(cause).map(|(statement, _)| statement.line), problem.clone())
     }
 
-    /// Returns the field that a statement sets, if the setup has its value.
+    /// Returns the field that a statement sets, unless the setup's value has since been overridden.
     fn field<'a>(&self, &Statement { keyword, rest, .. }: &Statement<'a>) -> Option<&'a str> {
         let (field, value, actual) = match keyword {
             "protocol" => (keyword, rest, &self.bare.protocol),
@@ -168,7 +172,7 @@ fn locate_in_program(problem: &Problem, text: &str, program: &str) -> (Option<us
     }
     let numbered = problem.message.strip_prefix("line ").and_then(|rest| rest.split_once(": "));
     let numbered = numbered.and_then(|(number, message)| Some((number.parse::<usize>().ok()?, message)));
-    // The errors of a recording quote their line.
+    // A recording's errors quote the offending line instead of giving its number.
     let is_quoted = |line: &str| problem.message.contains(&format!("“{}”", line.trim()));
     let quoted = || 1 + program.lines().position(is_quoted).unwrap_or(0);
     let (number, message) = numbered.unwrap_or_else(|| (quoted(), &problem.message));

@@ -1,4 +1,4 @@
-//! The protocols that a program offers, as a value.
+//! The [`Registry`], a list of protocols that an application can extend.
 
 use super::{Entry, RECORDED, REGISTRY, SetupError};
 use crate::engine::Engine;
@@ -16,7 +16,7 @@ static UNLISTED: [Entry; 1] = [RECORDED];
 #[derive(Clone)]
 pub struct Registry {
     entries: Cow<'static, [Entry]>,
-    /// Found by name, but not offered in menus.
+    /// Protocols that can be found by name, but are not offered in menus.
     unlisted: &'static [Entry],
 }
 

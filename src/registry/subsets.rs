@@ -1,4 +1,4 @@
-//! Checks some of a run's commands apart from the rest, to find the invalid ones.
+//! Validates subsets of a run's commands, to find the invalid ones.
 
 use super::{Problems, Registry};
 use crate::settings::Setup;
@@ -11,12 +11,13 @@ pub(super) struct Subsets<'a> {
     registry: &'a Registry,
     bare: Setup,
     commands: &'a [String],
-    /// The indexes of the valid `add-node` commands. Every subset includes them, because it may name their nodes.
+    /// The indexes of the valid `add-node` commands. Every subset includes them, as other commands may refer to the
+    /// added nodes.
     additions: Vec<usize>,
 }
 
 impl<'a> Subsets<'a> {
-    /// Uses `commands` in place of the setup's own.
+    /// Prepares to validate subsets of `commands`, which replace the setup's own.
     pub fn new(registry: &'a Registry, setup: &Setup, commands: &'a [String]) -> Self {
         let bare = Setup { commands: Vec::new(), branches: Vec::new(), ..setup.clone() };
         let mut subsets = Self { registry, bare, commands, additions: Vec::new() };

@@ -10,10 +10,11 @@ use crate::sim::legacy;
 use crate::time::Instant;
 
 impl Registry {
-    /// Returns both runs of a change. `setting` is a knob's name, `nodes`, `topology` or `protocol`.
+    /// Returns the setups before and after changing `setting` to `value`. `setting` is a knob's name, `nodes`,
+    /// `topology` or `protocol`.
     ///
-    /// Both use the current models, and the new value holds throughout. The changed run gets the commands of `script`,
-    /// which is usually `setup` itself.
+    /// Both use the current models, and the new value applies for the whole run. The changed setup gets the commands of
+    /// `script`, which is usually `setup` itself.
     pub fn change(&self, setup: &Setup, setting: &str, value: &str, script: &Setup) -> Change {
         let before = legacy::updated(setup);
         let bare = Setup { commands: Vec::new(), branches: Vec::new(), ..before.clone() };
@@ -26,7 +27,8 @@ impl Registry {
         Change { is_updated: before != *setup, before, after, overridden, skipped, problems }
     }
 
-    /// Returns a setup with another value, and with its commands fitted to a new size. The result is not checked.
+    /// Returns the setup with `setting` changed to `value`, and its commands adapted to any new cluster size. The
+    /// result is not validated.
     pub fn with_setting(&self, setup: &Setup, setting: &str, value: &str) -> Result<Setup, SetupError> {
         let mut changed = setup.clone();
         match setting {
@@ -39,8 +41,9 @@ impl Registry {
         Ok(changed)
     }
 
-    /// Returns a setup with the commands of `script`, fitted to its size, and without those that are invalid in it.
-    /// For commands that change `setting`, it keeps its own.
+    /// Returns `setup` with the commands of `script`, adapted to its cluster size. Invalid commands are skipped.
+    ///
+    /// Commands that change `setting` are taken from `setup` instead of `script`.
     pub fn with_commands(&self, setup: &Setup, script: &Setup, setting: &str) -> Fitted {
         let mut commands: Vec<_> = setup.commands.iter().filter(|text| sets(text, setting)).cloned().collect();
         commands.extend(self.fitted_commands(script, setup, setting));
@@ -61,16 +64,16 @@ impl Registry {
         Fitted { setup: with(kept), skipped }
     }
 
-    /// Returns the run that [`measure`](Self::measure) takes for another seed.
+    /// Returns the setup that [`measure`](Self::measure) runs for `seed`.
     pub fn with_seed(&self, setup: &Setup, seed: u32) -> Result<Setup, SetupError> {
         let model = self.model(setup)?;
         let commands = model.redrawn(seed, model.settings.nodes).map_or_else(|| setup.commands.clone(), texts);
         Ok(Setup { seed: seed.to_string(), commands, ..setup.clone() })
     }
 
-    /// Applies the offer of a change's [`question`](Self::question), or else its suggestion, to both runs.
+    /// Applies the experiment that [`question`](Self::question) offers, or else its suggestion, to both setups.
     ///
-    /// The schedule begins 3 s after the last command that is kept, or at `now` if there is one.
+    /// The experiment's commands begin at `now` if it is given, or else 3 s after the last command that is kept.
     pub fn accept_offer(
         &self,
         before: &Setup,
@@ -93,7 +96,7 @@ impl Registry {
 
     /// Runs a setup once for each of `seeds` instead of its own, and returns the measures of `scope`.
     ///
-    /// If the commands end with an offered schedule, each seed draws its own keys and victims for it.
+    /// If the commands end with an offered experiment, each seed draws new keys and faulty nodes for it.
     pub fn measure(
         &self,
         setup: &Setup,
@@ -104,7 +107,8 @@ impl Registry {
         Ok(seeds.map(|seed| what_if::sample(&model, scope, seed)).collect::<Result<_, _>>()?)
     }
 
-    /// Returns a setup for another protocol, with the settings that mean the same there. Its commands are not checked.
+    /// Converts a setup to another protocol, keeping the settings that mean the same in both. Does not validate its
+    /// commands.
     pub fn with_protocol(&self, setup: &Setup, protocol: &str) -> Result<Setup, SetupError> {
         let (old, new) = (self.find(&setup.protocol)?.knobs(), self.find(protocol)?.knobs());
         let mut changed = Setup { protocol: protocol.into(), branches: Vec::new(), ..setup.clone() };
@@ -115,7 +119,7 @@ impl Registry {
         Ok(changed)
     }
 
-    /// Returns the protocols that accept a setup's commands and can be measured by them, in menu order.
+    /// Returns the protocols that accept a setup's commands and have something to measure under them, in menu order.
     pub fn protocols_for(&self, setup: &Setup) -> Result<Vec<&'static str>, SetupError> {
         let model = self.model(setup)?;
         let suits = |name: &&str| {
@@ -130,7 +134,7 @@ impl Registry {
         Ok((self.find(&setup.protocol)?.model)(setup)?)
     }
 
-    /// Returns the commands of `script` for the size of `target`, without those that change `setting`.
+    /// Returns the commands of `script`, adapted to the cluster size of `target`, except those that change `setting`.
     fn fitted_commands(&self, script: &Setup, target: &Setup, setting: &str) -> Vec<String> {
         let size = |setup: &Setup| setup.nodes.trim().parse().ok().filter(|nodes| (1..=MAX_NODES).contains(nodes));
         let mut commands = script.commands.clone();

@@ -1,9 +1,9 @@
-//! Runs a member's handler in the family's context.
+//! Runs the handlers of a protocol that `Family` wraps.
 
 use super::{Commons, Ctx, Message, Timer};
 use crate::protocol::{Context, Effect, Protocol};
 
-/// Lets a member handle something, and wraps what it wants done.
+/// Runs a handler of protocol `P`, and wraps the messages and timers in its effects in `Family`'s enums.
 pub(super) fn lead<P: Protocol>(
     ctx: &mut Ctx<'_>,
     commons: fn(&mut Commons) -> &mut P::Commons,
@@ -15,7 +15,8 @@ pub(super) fn lead<P: Protocol>(
     wrap(ctx, effects, message, timer);
 }
 
-/// Adds a member's effects to the family's. Apart from [`lead`], so that all handlers of a member share one copy.
+/// Wraps `effects` and appends them to `ctx`. Separate from [`lead`], so that it is compiled once per protocol, not
+/// once per handler.
 fn wrap<P: Protocol>(
     ctx: &mut Ctx<'_>,
     effects: Vec<Effect<P>>,

@@ -1,4 +1,4 @@
-//! Forwards the reports of the family to its member.
+//! Forwards `Family`'s `Reporter` methods to the wrapped protocol.
 
 macro_rules! forward_reporter {
     ($($name:ident: $protocol:ty,)*) => {
