@@ -1,4 +1,4 @@
-//! The rules for the conditions in a listing: what is lit must follow from the values beside it.
+//! Checks that the conditions that the Code view highlights agree with the values shown beside them.
 
 use super::rules::{BUSY, NODES, begin, setup};
 use crate::engine::reports::code::{CodeTrace, LineValue, LineView, ListingView};
@@ -8,8 +8,10 @@ use crate::registry::Registry;
 use crate::report::listing::{Listing, Relation};
 use crate::time::Instant;
 
-/// A lit condition has the outcome that its values give, and the lit lines are one path through each `if`.
-/// Listings that rely on evidence are exempt, since they evaluate no condition.
+/// Checks that each highlighted condition agrees with its operands, and that the highlighted lines follow one path
+/// through each `if`.
+///
+/// Listings that use `Evidence` instead of marks are exempt, since they evaluate no condition.
 pub fn a_lit_comparison_is_true_of_its_values(registry: &Registry) {
     for entry in registry.entries() {
         let mut run = begin(registry, &setup(entry, NODES, 1, &[], BUSY));
@@ -26,11 +28,12 @@ pub fn a_lit_comparison_is_true_of_its_values(registry: &Registry) {
     }
 }
 
-/// Checks one moment of a listing by the rule of [`a_lit_comparison_is_true_of_its_values`], for runs of your own.
+/// Applies the check of [`a_lit_comparison_is_true_of_its_values`] to one snapshot of a listing, for use in your own
+/// tests.
 ///
 /// # Errors
 ///
-/// Names the first lit line that is false, and says why.
+/// Describes the first highlighted line that is inconsistent.
 pub fn check_conditions(view: &ListingView) -> Result<(), String> {
     for (position, line) in view.lines.iter().enumerate().filter(|(_, line)| line.lit) {
         let checked = check_values(line).and_then(|()| check_path(&view.lines[..position], line));
@@ -53,12 +56,12 @@ fn check_values(line: &LineView) -> Result<(), &'static str> {
         }
         _ => return Ok(()),
     };
-    // The rest of a compound condition may decide it.
+    // In a compound condition, another operand may have decided the outcome.
     let is_excused = line.text.contains(if holds { " or " } else { " and " });
     if is_true == holds || is_excused { Ok(()) } else { Err("the values give the other outcome") }
 }
 
-/// An operator in the text must be the one that is shown, and a constant after it must be the right side.
+/// Checks that a line's operator matches `relation`, and that a constant after the operator equals `right`.
 fn check_text(text: &str, relation: Relation, right: f64) -> Result<(), &'static str> {
     let is_operator = |word: &&str| ["<", "<=", ">", ">=", "==", "!="].contains(word);
     let mut words = text.split([' ', ':']).skip_while(|word| !is_operator(word));
@@ -74,7 +77,7 @@ fn check_text(text: &str, relation: Relation, right: f64) -> Result<(), &'static
     }
 }
 
-/// A line cannot run inside a condition that failed, or in the `elif` or `else` of one that held.
+/// Checks that a line is not nested in a false condition, or in the `elif` or `else` of a true one.
 fn check_path(above: &[LineView], line: &LineView) -> Result<(), &'static str> {
     let indent = |line: &LineView| line.text.len() - line.text.trim_start().len();
     let is_alternative = |line: &LineView| ["elif ", "else:"].iter().any(|word| line.text.trim().starts_with(word));

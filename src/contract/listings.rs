@@ -24,7 +24,7 @@ fn message_kinds(line: &Line) -> Vec<&'static str> {
     received.chain(line.sends.iter().copied()).chain(line.evidence.iter().flat_map(kinds)).collect()
 }
 
-/// Listings have distinct ids, and name only messages, settings and values that the protocol declares.
+/// Checks that listings have distinct IDs, and refer only to messages, settings and values that the protocol declares.
 pub fn listings_name_declared_messages_and_settings(registry: &Registry) {
     for entry in registry.entries() {
         let (name, knobs) = (entry.info.name, entry.knobs());
@@ -55,15 +55,15 @@ pub fn listings_name_declared_messages_and_settings(registry: &Registry) {
     }
 }
 
-/// If a lit line says that it sends a message, the run has that message, from that node at that time, and to the
-/// receivers shown. Following a node does not change the run.
+/// Checks that when a highlighted line sends a message, the node really sent it at that time to the receivers shown.
+/// Also checks that tracing a node does not change the run.
 pub fn a_lit_line_has_sent_its_messages(registry: &Registry) {
     let node = NodeId::new(1);
     for entry in registry.entries() {
         let setup = setup(entry, NODES, 1, &[], BUSY);
         let (mut run, mut unfollowed) = (begin(registry, &setup), begin(registry, &setup));
         let mut trace = CodeTrace::new(&*run, node).expect("node 1 exists");
-        // A message that waits for its connection is in no frame yet.
+        // Use a trace, because frames omit messages that are still waiting for their connection.
         let mut sends = Trace::new(&*run, Instant::ZERO, &[node], 10_000).expect("node 1 exists");
         for tenth in 0..120 {
             run.advance(Instant::from_micros(tenth * 100_000), u64::MAX);

@@ -1,4 +1,4 @@
-//! The tests that every protocol must pass, so that rewinding, links and sweeps work with it.
+//! The tests that every protocol must pass, so that rewinding, shared URLs and sweeps work with it.
 //!
 //! Each function checks one rule for every protocol in a registry, and panics like `assert!` if it is broken.
 //! [`contract_tests!`](crate::contract_tests) declares a test for each.

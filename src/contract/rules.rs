@@ -12,7 +12,7 @@ use crate::time::{Duration, Instant};
 
 pub(super) const NODES: u32 = 20;
 
-/// A little of everything: writes, a crash with and one without the disk, a cut, a freeze.
+/// A varied workload: writes, crashes, restarts with and without the disk, a partition and a pause.
 pub(super) const BUSY: &[&str] = &[
     "0s inject 1",
     "3s kill 3",
@@ -55,7 +55,7 @@ fn after(registry: &Registry, secs: u64, setup: &Setup) -> Box<dyn Engine> {
     run
 }
 
-/// Every clock that the protocol can run on.
+/// Returns the values of the protocol's `clock` setting, or none if it has no such setting.
 fn clocks(entry: &Entry) -> Vec<&'static str> {
     let clock = entry.knobs().into_iter().find(|knob| knob.name == "clock");
     match clock.map(|knob| knob.kind) {
@@ -64,7 +64,7 @@ fn clocks(entry: &Entry) -> Vec<&'static str> {
     }
 }
 
-/// The same seed gives the same digest, and another seed gives another.
+/// Checks that the same seed gives the same digest, and that another seed gives a different one.
 pub fn the_seed_determines_the_run(registry: &Registry) {
     for entry in registry.entries() {
         let digest = |seed| after(registry, 20, &setup(entry, NODES, seed, &[], BUSY)).digest();
@@ -73,7 +73,8 @@ pub fn the_seed_determines_the_run(registry: &Registry) {
     }
 }
 
-/// A value written with `inject NODE VALUE` replaces the earlier one everywhere, unless the command is refused.
+/// Checks that a value written with `inject NODE VALUE` replaces the earlier one on every node. Skips protocols that
+/// reject the command.
 pub fn the_latest_value_reaches_every_node(registry: &Registry) {
     for entry in registry.entries() {
         let words = ["1s inject 1 pizza", "20s inject 2 \"soup & bread\""];
@@ -102,7 +103,7 @@ pub fn the_latest_value_reaches_every_node(registry: &Registry) {
     }
 }
 
-/// A cluster of one node sends nothing.
+/// Checks that a cluster of one node sends nothing.
 pub fn a_lone_node_is_quiet(registry: &Registry) {
     for entry in registry.entries() {
         for clock in clocks(entry).into_iter().map(Some).chain([None]) {
@@ -114,7 +115,7 @@ pub fn a_lone_node_is_quiet(registry: &Registry) {
     }
 }
 
-/// Every message goes to another existing node, and is of a declared kind.
+/// Checks that every message goes to another existing node, and is of a declared kind.
 pub fn messages_have_valid_recipients_and_kinds(registry: &Registry) {
     for entry in registry.entries() {
         let run = after(registry, 20, &setup(entry, NODES, 1, &[], BUSY));
@@ -133,7 +134,7 @@ pub fn messages_have_valid_recipients_and_kinds(registry: &Registry) {
     }
 }
 
-/// A crashed node does not change, send or receive.
+/// Checks that a crashed node does not change its state, send or receive.
 pub fn a_crashed_node_has_no_effects(registry: &Registry) {
     for entry in registry.entries() {
         let (dead, crash) = (3, 5_000_000.0);
@@ -157,12 +158,12 @@ pub fn a_crashed_node_has_no_effects(registry: &Registry) {
     }
 }
 
-/// `Protocol::census` agrees with `Protocol::belief`, and a crashed node believes nothing.
+/// Checks that `Protocol::census` agrees with `Protocol::belief`, and that all beliefs of a crashed node are `Unknown`.
 pub fn the_census_matches_the_beliefs(registry: &Registry) {
     let commands =
         ["1s kill 3", "20s restart 3", "22s partition 1-4 | 5-9", "40s kill 7", "50s heal", "70s restart 7 empty"];
     let all: Vec<u32> = (1..=NODES).collect();
-    // Zones are datacentres to Consul, each with a pool of its own.
+    // Consul treats each zone as a datacenter with its own gossip pool, so also test several zones.
     for (entry, zones) in registry.entries().iter().flat_map(|entry| [(entry, "1"), (entry, "3")]) {
         let mut run = begin(registry, &setup(entry, NODES, 1, &[("zones", zones)], &commands));
         for second in [0, 5, 15, 21, 35, 48, 60, 90] {
@@ -189,7 +190,7 @@ pub fn the_census_matches_the_beliefs(registry: &Registry) {
     }
 }
 
-/// The least and the most that a knob takes, and every word of a choice.
+/// Returns a setting's extreme values, or all values of a choice.
 fn ends(knob: &Knob) -> Vec<String> {
     let values = match knob.kind {
         Kind::Choice(words) => (0..words.len()).map(Value::Choice).collect(),
@@ -210,7 +211,7 @@ fn ends(knob: &Knob) -> Vec<String> {
     values.into_iter().map(|value| knob.text(value)).collect()
 }
 
-/// Ten simulated seconds, cut short where a knob asks for millions of events.
+/// Runs a setup for 10 simulated seconds or about 20,000 events, whichever comes first, and inspects every node.
 fn exercise(registry: &Registry, setup: &Setup) -> Result<(), SetupError> {
     let mut run = registry.begin(setup)?;
     run.advance(seconds(10), 20_000);
@@ -220,8 +221,9 @@ fn exercise(registry: &Registry, setup: &Setup) -> Result<(), SetupError> {
     Ok(())
 }
 
-/// With the other knobs at their defaults every value runs. Under another clock it may be refused, by its own name, where it
-/// means nothing.
+/// Checks that each setting runs at its extreme values, with the others at their defaults.
+///
+/// With a non-default `clock`, a value may be rejected, but the error must name that setting.
 pub fn every_knob_runs_at_both_ends_under_every_clock(registry: &Registry) {
     let commands = ["0s inject 1", "2s kill 2", "3s inject 3", "5s restart 2"];
     for entry in registry.entries() {
@@ -242,7 +244,7 @@ pub fn every_knob_runs_at_both_ends_under_every_clock(registry: &Registry) {
     }
 }
 
-/// Every live knob can be set to its extremes during a run.
+/// Checks that every setting that can change during a run can be set to its extreme values.
 pub fn live_knobs_can_change_during_a_run(registry: &Registry) {
     for entry in registry.entries() {
         for knob in entry.knobs().into_iter().filter(|knob| knob.live) {
@@ -256,10 +258,10 @@ pub fn live_knobs_can_change_during_a_run(registry: &Registry) {
     }
 }
 
-/// One update, and nothing else happens: no minute costs more than the one before, and messages do not pile up; nor do they
-/// when the network doubles every one of them.
+/// Checks that after a single update, traffic per minute does not grow and messages do not pile up, even if the network
+/// duplicates every message.
 pub fn messages_stay_bounded(registry: &Registry) {
-    // What is sent at random strays: ten messages a node of 1,500 bytes, and a tenth.
+    // The allowance for random variation, on top of 10%: ten messages of 1,500 bytes per node.
     let stray = f64::from(10 * NODES);
     for entry in registry.entries() {
         for duplication in ["0", "1"] {
@@ -279,7 +281,7 @@ pub fn messages_stay_bounded(registry: &Registry) {
     }
 }
 
-/// However one gets to a moment, it is the same moment: in one stride, in small ones, by seeking to and fro, by steps.
+/// Checks that a run reaches the same state by one advance, many small advances, seeking back and forth, or stepping.
 pub fn advance_seek_and_step_are_one_run(registry: &Registry) {
     for entry in registry.entries() {
         let setup = setup(entry, NODES, 5, &[("loss", "10%")], BUSY);
@@ -290,14 +292,14 @@ pub fn advance_seek_and_step_are_one_run(registry: &Registry) {
         [17, 4, 12, 0, 20].into_iter().for_each(|at| sought.seek(seconds(at)));
         let mut stepped = begin(registry, &setup);
         while stepped.now() < seconds(15) && stepped.step() {}
-        // A step ends at the next event that can be seen, which may lie beyond: an advance to 20 s would then do nothing.
+        // The last step may have passed 20 s, in which case `advance` would do nothing. So use `seek`.
         stepped.seek(seconds(20));
         let found = [small.digest(), sought.digest(), stepped.digest()];
         assert_eq!(found, [expected; 3], "{}", entry.info.name);
     }
 }
 
-/// What was done by hand is in the set-up, and the set-up in the scenario's text: both replay to the same run.
+/// Checks that a run with interactive commands replays identically from its setup, and from that setup's scenario text.
 pub fn a_run_replays_from_its_setup_and_from_its_text(registry: &Registry) {
     for entry in registry.entries() {
         let mut run =
@@ -314,7 +316,7 @@ pub fn a_run_replays_from_its_setup_and_from_its_text(registry: &Registry) {
     }
 }
 
-/// Acting in the past keeps the other future, which can be entered again and is as it was.
+/// Checks that a command in the past starts a new branch, and that both branches can be reentered unchanged.
 pub fn branches_are_kept(registry: &Registry) {
     for entry in registry.entries() {
         let mut run = after(registry, 20, &setup(entry, NODES, 2, &[], BUSY));
@@ -333,7 +335,7 @@ pub fn branches_are_kept(registry: &Registry) {
     }
 }
 
-/// A protocol accepts its own commands, and refuses those of the others.
+/// Checks that a protocol accepts its own commands, and rejects those of other protocols.
 pub fn only_declared_commands_are_accepted(registry: &Registry) {
     for entry in registry.entries() {
         for deed in registry.entries().iter().flat_map(|entry| entry.info.deeds) {
@@ -349,7 +351,7 @@ pub fn only_declared_commands_are_accepted(registry: &Registry) {
     }
 }
 
-/// Invalid commands are refused, and leave the run as it was.
+/// Checks that invalid commands are rejected, and leave the run unchanged.
 pub fn a_refused_command_changes_nothing(registry: &Registry) {
     for entry in registry.entries() {
         let mut run = after(registry, 5, &setup(entry, NODES, 1, &[], BUSY));
@@ -363,7 +365,8 @@ pub fn a_refused_command_changes_nothing(registry: &Registry) {
     }
 }
 
-/// The world, the page and real nodes read these by name, whoever has declared them.
+/// Checks that a protocol that redeclares a shared setting keeps its type. The simulator, the page and real nodes read
+/// these settings by name.
 pub fn shared_knobs_keep_their_kind(registry: &Registry) {
     let shared =
         [clock::KNOBS, network::KNOBS, machine::KNOBS, sim::KNOBS, &[ABSENT, repair::SWITCH, content::MERGE]].concat();
