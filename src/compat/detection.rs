@@ -3,29 +3,31 @@
 use crate::dice::{exp, pow};
 use core::f64::consts::E;
 
-/// Protocol periods until a crashed member is first pinged, as the group grows: e/(e-1) (SWIM: Das, Gupta, Motivala
-/// 2002).
+/// The expected number of protocol periods until a crashed member is first pinged, in a large group: e/(e-1) (SWIM:
+/// Das, Gupta, Motivala 2002).
 pub const SWIM_FIRST_DETECTION: f64 = E / (E - 1.0);
 
-/// Protocol periods until a crashed one of `nodes` members is first pinged, with random targets. Counts whole periods,
-/// the one of the ping included.
+/// Returns the expected number of protocol periods until a crashed member of a group of `nodes` is first pinged, with
+/// random targets. The period of the ping counts as a whole one.
 pub fn swim_first_detection(nodes: u32) -> f64 {
     let others = f64::from(nodes - 1);
     1.0 / (1.0 - pow(1.0 - 1.0 / others, others))
 }
 
-/// Chance that a live member is called failed by somebody in one period without suspicion, when each message arrives with
-/// chance `arrives` and `helpers` probe indirectly: 1 - e^-f.
+/// Returns the probability that some node declares a given live member failed in one period, without the suspicion
+/// mechanism.
 ///
-/// The paper prints f·e/(e-1), which counts per detection time, not per period.
+/// Each message arrives with probability `arrives`, and `helpers` nodes probe indirectly. The result is 1 - e^-f, where
+/// f is the probability that one probe fails. The paper's f·e/(e-1) is per detection time, not per period.
 pub fn swim_false_positive(arrives: f64, helpers: u32) -> f64 {
     let direct = arrives * arrives;
     let failed = (1.0 - direct) * pow(1.0 - direct * direct, f64::from(helpers));
     1.0 - exp(-failed)
 }
 
-/// Members that know an update `periods` after one did, when pings and acks both carry it (SWIM). Optimistic by
-/// 5 to 15 % in time for groups below sixty: early luck is not in it.
+/// Returns how many members have an update after `periods`, if both pings and acks carry it (SWIM).
+///
+/// For groups below 60, this is 5 to 15% too fast, because it ignores randomness in the early spread.
 pub fn swim_informed(nodes: u32, periods: f64) -> f64 {
     let n = f64::from(nodes);
     n / (1.0 + (n - 1.0) * exp(-(2.0 - 1.0 / n) * periods))
@@ -36,30 +38,30 @@ pub fn swim_informed(nodes: u32, periods: f64) -> f64 {
 pub struct Heartbeats {
     pub members: u32,
     pub failed: u32,
-    /// Chance that a gossip message is lost.
+    /// The probability that a gossip message is lost.
     pub loss: f64,
 }
 
-/// Seconds per round at which the figures of van Renesse et al. are drawn: lists of 8 bytes per entry, 250 bytes/s per
-/// member, and one member of n gossiping per round.
+/// The length of a round in seconds, as in the figures of van Renesse et al.: 8 bytes per list entry, 250 bytes/s per
+/// member, and one member gossiping per round.
 pub const HEARTBEAT_ROUND: f64 = 8.0 / 250.0;
 
 impl Heartbeats {
-    /// Rounds (one message of one member each) until the chance that some live member has missed a heartbeat is at most
-    /// `mistake`; none if more than `most` are needed.
+    /// Returns the number of rounds until the probability that some live member has missed a heartbeat is at most
+    /// `mistake`, or `None` if that takes more than `most`. In each round, one member sends one message.
     pub fn rounds(&self, mistake: f64, most: u32) -> Option<u32> {
         let live = (self.members - self.failed) as usize;
         let mut infected = vec![0.0; live + 1];
         infected[1] = 1.0;
         (1..=most).find(|_| {
             self.gossip_once(&mut infected);
-            // Summed from the small side: 1 - infected[live] would cancel near 1e-9.
+            // Sum the small terms: 1 - infected[live] would lose precision to cancellation near 1e-9.
             let missing: f64 = infected[..live].iter().sum();
             live as f64 * missing <= mistake
         })
     }
 
-    /// Moves the odds of each number of infected members on by one round.
+    /// Advances the probability distribution of the number of infected members by one round.
     fn gossip_once(&self, infected: &mut [f64]) {
         for k in (1..infected.len() - 1).rev() {
             let grown = infected[k] * self.growth(k as f64);
@@ -68,7 +70,7 @@ impl Heartbeats {
         }
     }
 
-    /// Chance that a round which starts with `infected` members ends with one more.
+    /// Returns the probability that a round that starts with `infected` members infects one more.
     fn growth(&self, infected: f64) -> f64 {
         let n = f64::from(self.members);
         let missing = n - f64::from(self.failed) - infected;

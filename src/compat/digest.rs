@@ -1,13 +1,13 @@
-//! Digests and deltas: "I have 5 of yours, you have 7: send me 6 and 7" (Scuttlebutt: van Renesse, Dumitriu, Gough, Thomas
-//! 2008; Cassandra's and chitchat's gossip).
+//! Anti-entropy by digests and deltas (Scuttlebutt: van Renesse, Dumitriu, Gough, Thomas 2008), as in Cassandra and
+//! chitchat.
 //!
-//! Each participant owns some entries and numbers its writes. A *scuttle* digest holds one number per participant, the
-//! highest version known. That only works if nobody ever has a gap: so deltas go out lowest version first, and a
-//! message that is too small for all of them leaves out the highest. A *precise* digest lists the version of every entry,
-//! which is long, but any delta may then go first.
+//! Each participant owns some entries and numbers its writes. A *scuttle* digest holds the highest known version of
+//! each participant. That requires a history without gaps, so deltas are sent lowest version first, and a full message
+//! omits the highest. A *precise* digest lists the version of every entry. It is larger, but allows deltas in any
+//! order.
 //!
-//! What holds under scuttle orders: whoever knows a participant up to version v holds every entry whose current version,
-//! at its owner, is at most v. It may lack a value that has been overwritten since.
+//! With scuttle digests, a replica that knows a participant up to version v holds every entry whose current version at
+//! the owner is at most v. It may lack values that have since been overwritten.
 
 use crate::dice::Dice;
 use crate::kit::ranking::in_order;
@@ -22,13 +22,13 @@ const KEY_BYTES: usize = 4;
 /// Bytes of a delta on the wire: owner, key, version, value and the time of writing.
 pub const DELTA_BYTES: usize = NODE_BYTES + KEY_BYTES + COUNTER_BYTES + VALUE_BYTES + 8;
 
-/// What one participant knows of all.
+/// One participant's copy of all participants' entries.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Replica {
     owners: BTreeMap<Node, Owned>,
 }
 
-/// One owner's entries, as known here.
+/// A replica's copy of one owner's entries.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 struct Owned {
     max: u32,
@@ -38,14 +38,14 @@ struct Owned {
 /// The value under one key of one owner.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Entry {
-    /// The owner's count of writes when it was written.
+    /// The owner's write counter at the time of this write.
     pub version: u32,
     pub value: Value,
-    /// By the owner's clock.
+    /// The time of the write, on the owner's clock.
     pub written: Instant,
 }
 
-/// An entry on its way.
+/// An entry with its owner and key, as sent to another replica.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Delta {
     pub owner: Node,
@@ -58,7 +58,7 @@ pub struct Delta {
 pub enum Digest {
     /// The highest version of each owner.
     Scuttle(BTreeMap<Node, u32>),
-    /// The version of each owner's each key.
+    /// The version of every entry, by owner and key.
     Precise(BTreeMap<(Node, u32), u32>),
 }
 
@@ -70,22 +70,22 @@ impl Replica {
         owned.entries.insert(key, Entry { version: owned.max, value, written: now });
     }
 
-    /// The entry under `key` of `owner`.
+    /// Returns `owner`'s entry for `key`.
     pub fn get(&self, owner: Node, key: u32) -> Option<Entry> {
         self.owners.get(&owner)?.entries.get(&key).copied()
     }
 
-    /// The highest version of `owner` known; 0 for none.
+    /// Returns the highest known version of `owner`, or 0 for none.
     pub fn max(&self, owner: Node) -> u32 {
         self.owners.get(&owner).map_or(0, |owned| owned.max)
     }
 
-    /// Every entry, by owner and key.
+    /// Iterates over all entries, sorted by owner and key.
     pub fn iter(&self) -> impl Iterator<Item = Delta> {
         self.owners.iter().flat_map(|(&owner, owned)| owned.deltas(owner))
     }
 
-    /// The summary that `order` works from.
+    /// Returns the kind of digest that `order` requires.
     pub fn digest(&self, order: Order) -> Digest {
         if order.is_precise() {
             Digest::Precise(self.iter().map(|delta| ((delta.owner, delta.key), delta.entry.version)).collect())
@@ -94,15 +94,19 @@ impl Replica {
         }
     }
 
-    /// The first `budget` deltas that the sender of the digest `theirs` lacks, in `order`. The dice settle which participants
-    /// come first among equals: a fixed order would starve the last. Panics if the digest isn't the one that `order`
-    /// works from: a gap would open and never be closed.
+    /// Returns the first `budget` deltas, in `order`, that the sender of the digest `theirs` lacks.
+    ///
+    /// Ties between participants are broken at random, because a fixed order would starve the last.
+    ///
+    /// # Panics
+    ///
+    /// If `theirs` is not the kind of digest that `order` requires, as that would leave permanent gaps.
     pub fn deltas(&self, theirs: &Digest, order: Order, budget: usize, dice: &mut Dice) -> Vec<Delta> {
         assert_eq!(order.is_precise(), matches!(theirs, Digest::Precise(_)), "{order:?} needs its own digest");
         order.first(self.missing(theirs), budget, |delta| delta.entry.written, dice)
     }
 
-    /// Takes over what is newer; true if anything was.
+    /// Applies the deltas that are newer than this replica's entries. Returns whether any was.
     pub fn apply(&mut self, deltas: &[Delta]) -> bool {
         let mut changed = false;
         for Delta { owner, key, entry } in deltas {
@@ -116,7 +120,7 @@ impl Replica {
         changed
     }
 
-    /// What the sender of a digest lacks: by owner, lowest version first.
+    /// Returns the deltas that the sender of `theirs` lacks, grouped by owner, lowest version first.
     fn missing(&self, theirs: &Digest) -> Vec<Vec<Delta>> {
         let ahead = self.owners.iter().filter(|(owner, owned)| match theirs {
             Digest::Scuttle(maxima) => maxima.get(owner).is_none_or(|max| *max < owned.max),
@@ -137,7 +141,7 @@ impl Owned {
 }
 
 impl Digest {
-    /// Bytes on the wire.
+    /// Returns the size on the wire, in bytes.
     pub fn size(&self) -> usize {
         match self {
             Self::Scuttle(maxima) => maxima.len() * (NODE_BYTES + COUNTER_BYTES),

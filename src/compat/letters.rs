@@ -1,24 +1,24 @@
-//! Messages on their way, kept apart from the queue so that an event stays small enough to sort quickly.
+//! Storage for messages in flight, separate from the event queue so that events stay small and quick to sort.
 
 use crate::protocol::NodeId;
 use slab::Slab;
 
-/// A message between two nodes.
+/// A message in flight between two nodes.
 #[derive(Clone, Debug)]
 pub struct Letter<M> {
-    /// Who sent it.
+    /// The sender.
     pub from: NodeId,
-    /// To whom.
+    /// The receiver.
     pub to: NodeId,
-    /// The observer's name for it.
+    /// The observer's ID for this message.
     pub flight: u32,
-    /// Whether it counts as a sent update.
+    /// Whether the message counts as carrying an update.
     pub tells: bool,
-    /// What it says.
+    /// The payload.
     pub message: M,
 }
 
-/// All letters on their way; a letter is known by its place, which is used again.
+/// A slab of the messages in flight. Each is identified by its key, which is reused after removal.
 #[derive(Clone)]
 pub struct Letters<M>(Slab<Letter<M>>);
 
@@ -29,40 +29,40 @@ impl<M> Default for Letters<M> {
 }
 
 impl<M> Letters<M> {
-    /// Keeps a letter; the answer is its place.
+    /// Stores a message, and returns its key.
     #[inline]
     pub fn post(&mut self, letter: Letter<M>) -> u32 {
         self.0.insert(letter) as u32
     }
 
-    /// The letter at a place.
+    /// Returns the message with this key.
     #[inline]
     pub fn look(&self, place: u32) -> &Letter<M> {
         &self.0[place as usize]
     }
 
-    /// The same, to be changed.
+    /// Returns a mutable reference to the message with this key.
     pub fn look_mut(&mut self, place: u32) -> &mut Letter<M> {
         &mut self.0[place as usize]
     }
 
-    /// Throws the letter away that lies there.
+    /// Removes the message with this key.
     #[inline]
     pub fn discard(&mut self, place: u32) {
         self.0.remove(place as usize);
     }
 
-    /// How many are on their way.
+    /// Returns the number of messages in flight.
     pub fn len(&self) -> usize {
         self.0.len()
     }
 
-    /// Whether none is on its way.
+    /// Returns whether no message is in flight.
     pub fn is_empty(&self) -> bool {
         self.0.is_empty()
     }
 
-    /// Those on their way, by place.
+    /// Iterates over the messages in flight, in key order.
     pub fn iter(&self) -> impl Iterator<Item = &Letter<M>> {
         self.0.iter().map(|(_, letter)| letter)
     }

@@ -1,4 +1,5 @@
-//! The first release's Merkle trees. Its `Snapshot` is today's `MerkleTree`, so its `MerkleTree` needs another name.
+//! The Merkle tree of the first release. It is now called `MutableMerkleTree`, because the former `Snapshot` has taken
+//! the name `MerkleTree`.
 
 use crate::kit::COUNTER_BYTES;
 use crate::kit::merkle_tree::{HASH_BYTES, INDEX_BYTES, MOST_BUCKETS, MerkleTree, bucket_of, cell_hash, entry_hash};
@@ -10,16 +11,16 @@ pub const ENTRY_BYTES: usize = 4 + COUNTER_BYTES;
 /// The former name of [`MerkleTree`].
 pub type Snapshot = MerkleTree;
 
-/// Keys with versions, and the hashes over them.
+/// A Merkle tree over keys and their versions, which is updated incrementally.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct MutableMerkleTree {
     fanout: u32,
-    /// From the root, level 0, to the buckets, level `depth`.
+    /// The hashes of each level, from the root (level 0) to the buckets (level `depth`).
     levels: Vec<Vec<u64>>,
     buckets: Vec<BTreeMap<u32, u32>>,
 }
 
-/// One comparison of two trees.
+/// The result of comparing two trees.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Descent {
     /// Buckets that differ, in order.
@@ -29,8 +30,8 @@ pub struct Descent {
 }
 
 impl MutableMerkleTree {
-    /// An empty tree with `fanout`^`depth` buckets. Both replicas need the same shape. Panics if `fanout` is below
-    /// 2 or there would be more than 2^20 buckets.
+    /// Creates an empty tree with `fanout`^`depth` buckets. Trees must have the same shape to be compared. Panics if
+    /// `fanout` is below 2 or there would be more than 2^20 buckets.
     pub fn new(fanout: u32, depth: u32) -> Self {
         let buckets = u64::from(fanout).checked_pow(depth).filter(|&buckets| buckets <= MOST_BUCKETS);
         let buckets = buckets.unwrap_or_else(|| panic!("{fanout}^{depth} buckets are too many"));
@@ -42,17 +43,17 @@ impl MutableMerkleTree {
         }
     }
 
-    /// Levels below the root.
+    /// Returns the number of levels below the root.
     pub fn depth(&self) -> usize {
         self.levels.len() - 1
     }
 
-    /// The hash over everything.
+    /// Returns the root hash.
     pub fn root(&self) -> u64 {
         self.levels[0][0]
     }
 
-    /// Sets the version of `key` and returns the one it had; 0 removes it, and means absent.
+    /// Sets the version of `key`, and returns the previous one. Version 0 means absent, so setting it removes the key.
     pub fn set(&mut self, key: u32, version: u32) -> u32 {
         let bucket = self.bucket_of(key);
         let keys = &mut self.buckets[bucket as usize];
@@ -61,20 +62,19 @@ impl MutableMerkleTree {
         old
     }
 
-    /// The version of `key`, 0 if it is absent.
+    /// Returns the version of `key`, or 0 if it is absent.
     pub fn get(&self, key: u32) -> u32 {
         self.bucket(self.bucket_of(key)).get(&key).copied().unwrap_or(0)
     }
 
-    /// The hashes of the children of a cell, one level further down: what one replica sends when the other asks. Cells
-    /// of the last level have none.
+    /// Returns the hashes of a cell's children. The slice is empty for a leaf.
     pub fn children(&self, level: usize, index: u32) -> &[u64] {
         let first = (index * self.fanout) as usize;
         self.levels.get(level + 1).map_or(&[], |below| &below[first..first + self.fanout as usize])
     }
 
-    /// Which children of a cell differ from `theirs`: where to go on. `theirs` of another length is from a tree of
-    /// another shape, in which case all children count as different.
+    /// Returns the indexes of a cell's children whose hashes differ from `theirs`. If the lengths differ, so do the
+    /// trees' shapes, and all children are returned.
     pub fn differing(&self, level: usize, index: u32, theirs: &[u64]) -> Vec<u32> {
         let mine = self.children(level, index);
         let same_shape = mine.len() == theirs.len();
@@ -83,13 +83,13 @@ impl MutableMerkleTree {
         differing.map(|(i, _)| index * self.fanout + i).collect()
     }
 
-    /// Keys and versions of a bucket, which are the cells of the last level.
+    /// Returns the keys and versions in a bucket, which is a leaf of the tree.
     pub fn bucket(&self, index: u32) -> &BTreeMap<u32, u32> {
         &self.buckets[index as usize]
     }
 
-    /// The whole comparison at once. Step by step it is the same: exchange roots, then [`Self::children`] of every
-    /// cell that [`Self::differing`] named, level by level.
+    /// Compares two trees in one call. This is equivalent to exchanging the roots and then, level by level, the
+    /// [`Self::children`] of every cell that [`Self::differing`] returns.
     pub fn compare(&self, other: &Self) -> Descent {
         let mut cells = if self.root() == other.root() { Vec::new() } else { vec![0] };
         let mut bytes = vec![HASH_BYTES];
@@ -105,7 +105,7 @@ impl MutableMerkleTree {
         bucket_of(key, self.buckets.len() as u32)
     }
 
-    /// A bucket's parts changed by `change`; so did all cells above it.
+    /// XORs `change` into a bucket's hash, and updates its ancestors.
     fn rehash(&mut self, bucket: u32, mut change: u64) {
         let mut index = bucket;
         for level in self.levels.iter_mut().rev() {

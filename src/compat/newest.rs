@@ -1,7 +1,7 @@
 //! One entry per writer; of two copies of an entry the newer version wins.
 //!
-//! Nothing is ever lost, because nobody writes another's entry. This is how membership tables gossip: Cassandra's
-//! endpoint states (`gms/Gossiper`: generation and version), Redis Cluster's epochs.
+//! No write conflicts with another, because each node writes only its own entry. Membership tables are gossiped this
+//! way: Cassandra's endpoint states (`gms/Gossiper`: generation and version) and Redis Cluster's epochs.
 
 use crate::kit::{COUNTER_BYTES, Merge, NODE_BYTES, Node, VALUE_BYTES, Value};
 use std::collections::BTreeMap;
@@ -12,14 +12,14 @@ use std::fmt;
 pub struct Newest(BTreeMap<Node, (u32, Value)>);
 
 impl Newest {
-    /// `node`'s next version. Only `node` itself may write its entry.
+    /// Writes `node`'s entry, and returns its new version. Only `node` itself may do so.
     pub fn write(&mut self, node: Node, value: Value) -> u32 {
         let entry = self.0.entry(node).or_insert((0, value));
         *entry = (entry.0 + 1, value);
         entry.0
     }
 
-    /// Version and value of `node`'s entry.
+    /// Returns the version and value of `node`'s entry.
     pub fn get(&self, node: Node) -> Option<(u32, Value)> {
         self.0.get(&node).copied()
     }
@@ -42,7 +42,7 @@ impl Merge for Newest {
 }
 
 impl fmt::Display for Newest {
-    /// `1:v5=7 3:v2=0`
+    /// Formats the entries as in `1:v5=7 3:v2=0`.
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let entry = |(node, (version, value)): (&Node, &(u32, Value))| format!("{node}:v{version}={value}");
         let entries: Vec<_> = self.0.iter().map(entry).collect();

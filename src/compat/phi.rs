@@ -4,31 +4,32 @@ use crate::kit::phi::{exponential, normal};
 use crate::time::{Duration, Instant};
 use std::collections::VecDeque;
 
-/// Cassandra: `gms/FailureDetector.INITIAL_VALUE_NANOS`, twice the gossip interval.
+/// Cassandra's initial heartbeat interval, twice the gossip interval (`gms/FailureDetector.INITIAL_VALUE_NANOS`).
 pub const CASSANDRA_FIRST_GAP: Duration = Duration::from_millis(2_000);
 
-/// Cassandra: `gms/FailureDetector.ArrivalWindow.MAX_INTERVAL_IN_NANO` as meant; a unit slip lifts it in 5.0
+/// The longest heartbeat interval that Cassandra is meant to record
+/// (`gms/FailureDetector.ArrivalWindow.MAX_INTERVAL_IN_NANO`). In 5.0, a unit error disables this limit
 /// (CASSANDRA-21025).
 pub const CASSANDRA_LONGEST_GAP: Duration = Duration::from_millis(2_000);
 
-/// Cassandra: `config/Config.phi_convict_threshold`; allowed are 5 to 16.
+/// Cassandra's default φ threshold (`config/Config.phi_convict_threshold`). It allows values from 5 to 16.
 pub const CASSANDRA_THRESHOLD: f64 = 8.0;
 
-/// How gaps between heartbeats are distributed.
+/// The assumed distribution of the intervals between heartbeats.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Model {
-    /// Hayashibara et al. 2004.
+    /// A normal distribution, as in Hayashibara et al. 2004.
     Normal,
-    /// Cassandra.
+    /// An exponential distribution, as in Cassandra.
     Exponential,
-    /// chitchat: no distribution at all.
+    /// No distribution: φ is the silence divided by the mean interval, as in chitchat.
     Ratio,
 }
 
-/// The recent gaps between one peer's heartbeats.
+/// A sliding window of the intervals between one peer's heartbeats.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Arrivals {
-    /// In microseconds; a gap of over 71 minutes counts as 71 minutes.
+    /// The intervals in microseconds, each capped at about 71 minutes.
     gaps: VecDeque<u32>,
     sum: u64,
     squares: u128,
@@ -37,7 +38,8 @@ pub struct Arrivals {
 }
 
 impl Arrivals {
-    /// The first heartbeat, at `now`, with a guess of the gap to come. `window` is the number of gaps kept, at least 1.
+    /// Starts a window with a first heartbeat at `now`, and `first_gap` as the initial estimate of the interval.
+    /// `window` is the number of intervals to keep, at least 1.
     pub fn new(now: Instant, first_gap: Duration, window: usize) -> Self {
         assert!(window > 0, "a window of no gaps has no mean");
         let mut arrivals = Self { gaps: VecDeque::new(), sum: 0, squares: 0, last: now, window };
@@ -45,7 +47,7 @@ impl Arrivals {
         arrivals
     }
 
-    /// A heartbeat at `now`. A gap longer than `longest` is a pause rather than a rhythm, and isn't kept.
+    /// Records a heartbeat at `now`. An interval above `longest` is treated as an outlier, and not stored.
     pub fn record(&mut self, now: Instant, longest: Option<Duration>) {
         let gap = now.since(self.last);
         self.last = now;
@@ -54,7 +56,7 @@ impl Arrivals {
         }
     }
 
-    /// Suspicion at `now`.
+    /// Returns the suspicion level φ at `now`.
     pub fn phi(&self, now: Instant, model: Model) -> f64 {
         let silence = now.since(self.last).micros() as f64;
         match model {
@@ -64,20 +66,20 @@ impl Arrivals {
         }
     }
 
-    /// The last heartbeat.
+    /// Returns the time of the last heartbeat.
     pub fn last(&self) -> Instant {
         self.last
     }
 
-    /// Mean gap in microseconds.
+    /// Returns the mean interval in microseconds.
     pub fn mean(&self) -> f64 {
         self.sum as f64 / self.gaps.len() as f64
     }
 
-    /// Standard deviation of the gaps in microseconds.
+    /// Returns the standard deviation of the intervals in microseconds.
     pub fn deviation(&self) -> f64 {
         let count = self.gaps.len() as u128;
-        // In whole numbers: the difference of two large floats would depend on what has left the window.
+        // Use integers: with floats, rounding errors from intervals that have left the window would remain.
         let scaled = count * self.squares - u128::from(self.sum) * u128::from(self.sum);
         libm::sqrt(scaled as f64) / count as f64
     }

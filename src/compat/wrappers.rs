@@ -1,27 +1,27 @@
-//! Former functions, in terms of today's.
+//! Deprecated functions, implemented with their replacements.
 
 use crate::names::{NodeId, Update};
 use crate::observe::{Fate, Flight, flights::Marks};
 use crate::sim::command::Command;
 use crate::time::Instant;
 
-/// A message as it leaves.
+/// A message at the moment when it is sent.
 #[derive(Clone, Copy, Debug)]
 #[deprecated(since = "0.2.0", note = "use `Flight`")]
 pub struct Dispatch {
-    /// When it was sent.
+    /// When the message was sent.
     pub sent: Instant,
-    /// When it arrives, or would have.
+    /// When the message arrives, or would have if it were not lost.
     pub arrives: Instant,
-    /// Who sends.
+    /// The sender.
     pub from: NodeId,
-    /// To whom.
+    /// The receiver.
     pub to: NodeId,
-    /// Position in the protocol's list of message kinds.
+    /// The index in the protocol's list of message kinds.
     pub kind: u8,
-    /// Size on the wire.
+    /// The size on the wire, in bytes.
     pub bytes: u32,
-    /// What will become of it, as far as the network knows.
+    /// The delivery outcome, as far as it is known when the message is sent.
     pub fate: Fate,
 }
 
