@@ -5,6 +5,7 @@ use slab::Slab;
 
 /// A message in flight between two nodes.
 #[derive(Clone, Debug)]
+#[doc(alias = "message in flight")]
 pub struct Letter<M> {
     /// The sender.
     pub from: NodeId,
