@@ -1,9 +1,11 @@
-//! The page's words for three commands. They parse as a protocol's own commands, which take precedence.
+//! The aliases `crash`, `pause` and `resume`, which are the page's names for three commands.
+//!
+//! They are parsed as protocol-specific commands and resolved later, so a protocol's command of the same name wins.
 
 use super::command::{Command, Timed};
 use crate::protocol::Deed;
 
-/// Each alias, and the name under which its command is saved.
+/// Each alias, with the name of the command that it stands for. Scenarios store the latter.
 pub(crate) const ALIASES: [(&str, &str); 3] = [("crash", "kill"), ("pause", "freeze"), ("resume", "thaw")];
 
 /// Returns the command that `name` is an alias of.

@@ -1,4 +1,4 @@
-//! What comes to a node: timers, letters, turns.
+//! Delivers events to nodes: timers, messages, and the turns of a synchronous round.
 
 use super::clock::{self, Clock};
 use super::machine::{Admission, Waiting};
@@ -10,6 +10,7 @@ use crate::protocol::{Context, NodeId, Protocol};
 use crate::time::{Duration, Instant};
 
 impl<P: Protocol, O: Observer> Simulation<P, O> {
+    /// Fires a timer. Ignores it if the node has stopped since setting it, and postpones it if the node is paused.
     #[inline(never)]
     pub(super) fn ring(&mut self, node: NodeId, life: u16, timer: P::Timer) {
         let body = &self.nodes[node.index()].body;
@@ -27,7 +28,8 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
         self.after_handler(node, Input::Timer(timer));
     }
 
-    /// A letter comes to its target: at once into the handler, or, where machines are not ideal, through its link and inbox.
+    /// Handles a message that has crossed the network. With ideal machines it is delivered at once. Otherwise it first
+    /// passes through the receiver's link and inbox.
     #[inline]
     pub(super) fn arrive(&mut self, place: u32) {
         if self.machines.is_some() {
@@ -37,6 +39,8 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
         }
     }
 
+    /// Runs the receiver's handler for a message, unless the receiver is down, the message was dropped, or its
+    /// connection has closed.
     #[inline(never)]
     pub(super) fn deliver(&mut self, place: u32) {
         let Letter { from, to, flight, tells, gate, weight, .. } = self.letters[place as usize];
@@ -70,7 +74,8 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
         self.observer.ended(flight, self.now, to, fate, effect);
     }
 
-    /// A letter has come to a node that is down, or was dropped on the way.
+    /// Handles a message whose receiver is down, or that a `drop` command has marked. Queues it again if TCP has
+    /// postponed it, and discards it otherwise.
     #[cold]
     fn return_letter(&mut self, place: u32) {
         if let Some(mut arrivals) = self.tcp.postponed.remove(&place) {
@@ -96,6 +101,7 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
         self.fail(place, Fate::Down);
     }
 
+    /// Passes a message through the receiver's link, which may delay or drop it, and then on to the inbox.
     #[cold]
     pub(super) fn land(&mut self, place: u32) {
         let letter = &self.letters[place as usize];
@@ -113,6 +119,7 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
         }
     }
 
+    /// Adds a message to its receiver's inbox, or delivers it at once if the receiver can handle it without delay.
     pub(super) fn admit(&mut self, place: u32) {
         let to = self.letters[place as usize].to;
         let body = self.nodes[to.index()].body;
@@ -130,6 +137,7 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
         }
     }
 
+    /// Handles the next message, deferred part or overdue timer that waits at `node`, and schedules the one after it.
     pub(super) fn handle_next(&mut self, node: NodeId, life: u16) {
         if self.nodes[node.index()].body.life != life {
             return;
@@ -144,7 +152,7 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
         self.resume(node);
     }
 
-    /// A machine that takes time for a letter has read it: what can wait is put aside, the rest is handled.
+    /// Delivers a message from the inbox. If handling takes simulated time, defers the parts that can wait.
     fn read(&mut self, place: u32) {
         let envelope = self.envelope_of(place);
         let letter = &mut self.letters[place as usize];
@@ -152,7 +160,7 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
         let takes_time = self.machines.as_ref().is_some_and(|machines| machines.takes_time(to));
         let aside = if takes_time { self.protocol.put_aside(&mut letter.message) } else { Vec::new() };
         self.deliver(place);
-        // The handler may have ended the process.
+        // The handler may have stopped the node.
         let Some(machines) = self.machines.as_mut().filter(|_| self.nodes[to.index()].body.up) else { return };
         for (urgency, piece) in aside {
             let has_room = machines.put_aside(to, urgency, from, (envelope, piece));
@@ -165,13 +173,13 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
         self.wait(depth);
     }
 
-    /// So many messages wait at a node.
+    /// Records that `depth` messages are waiting at one node.
     fn wait(&mut self, depth: usize) {
         self.tally.deepest_inbox = self.tally.deepest_inbox.max(depth);
         self.observer.waits(depth);
     }
 
-    /// A machine has come to a piece of a message of `from` that it had put aside.
+    /// Handles a deferred part of a message from `from`.
     fn take_up(&mut self, node: NodeId, from: NodeId, (envelope, piece): &Piece<P>) {
         self.tally.events += 1;
         self.trace(|tracer, now| tracer.resumed(now, node, from));
@@ -186,7 +194,7 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
         self.tally.told(effect);
     }
 
-    /// Lets a machine begin with what waits first at it.
+    /// Schedules the handling of the next item that waits at `node`, unless the node is paused or already busy.
     pub(super) fn resume(&mut self, node: NodeId) {
         if let Some(wait) = self.machines.as_mut().and_then(|machines| machines.resume(node)) {
             let life = self.nodes[node.index()].body.life;
@@ -194,7 +202,7 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
         }
     }
 
-    /// A letter finds no room in a link's buffer or an inbox.
+    /// Drops a message because a link buffer or an inbox is full.
     pub(super) fn drop_letter(&mut self, place: u32) {
         self.fail(place, Fate::Refused);
     }
@@ -216,7 +224,7 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
         self.observer.ended(flight, self.now, to, fate, Effectiveness::default());
     }
 
-    /// Everybody's turn, under a round clock.
+    /// Starts a round under a round-based clock, and runs the turns that are due in it.
     pub(super) fn take_turns(&mut self) {
         let Some(period) = self.clock.period() else { return };
         let round = self.now.micros() / period.micros();
@@ -226,8 +234,10 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
         self.go_on_with_round();
     }
 
-    /// What is left of a round, or as many events of it as this call may take: in a large cluster a round is a million messages.
-    /// What a turn of a sweep causes comes before the next turn, else all turns come first.
+    /// Runs the rest of the current round, or stops at the event limit: a round can have a million messages.
+    ///
+    /// Under the `sweep` clock, each turn's messages are delivered before the next turn. Under `rounds`, all turns come
+    /// first.
     pub(super) fn go_on_with_round(&mut self) {
         let is_sweep = matches!(self.clock, Clock::Sweep(_));
         while self.tally.events < self.last_event {
@@ -246,7 +256,7 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
         }
     }
 
-    /// Delivers what arrives in this instant, in the order it was sent, and what that causes.
+    /// Delivers the messages due at this instant in the order sent, including those that their handlers send.
     #[inline(never)]
     pub(super) fn settle(&mut self) {
         while let Some(place) = self.instant.pop_front() {

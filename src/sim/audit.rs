@@ -1,16 +1,19 @@
-//! What must hold at every moment, whatever was done to a run.
+//! Checks invariants that must hold at every moment of every run.
 
 use super::{Happening, Simulation};
 use crate::belief::Belief;
 use crate::observe::Observer;
 use crate::protocol::{Knowledge, NodeId, Protocol};
 
-/// Up to so many nodes, who believes what of whom is counted pair by pair.
+/// The largest cluster in which the audit recounts membership statuses, which takes one lookup per pair of nodes.
 const FEW: u32 = 64;
 
 impl<P: Protocol, O: Observer> Simulation<P, O> {
-    /// Counts again what the world counts as it goes; the error says what does not add up. Looks at every event, node and belief: for
-    /// tests.
+    /// Recomputes the simulator's running totals from scratch. Meant for tests, since it visits every event and node.
+    ///
+    /// # Errors
+    ///
+    /// Returns a description of the first total that differs from its recount.
     pub fn audit(&self) -> Result<(), String> {
         self.audit_letters()?;
         let up = || self.ids().filter(|node| self.is_up(*node));
@@ -24,7 +27,7 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
         if self.settings.nodes <= FEW { self.audit_census() } else { Ok(()) }
     }
 
-    /// Each letter waits for exactly one thing.
+    /// Checks that the number of stored messages equals the number waiting in the queue, in inboxes and in TCP.
     fn audit_letters(&self) -> Result<(), String> {
         let mut awaited = self.instant.len() + self.tcp.letters();
         awaited += self.machines.as_ref().map_or(0, |machines| machines.letters());

@@ -1,14 +1,14 @@
-//! Keeps the detection figures in step with what the running nodes believe.
+//! Updates the failure detection metrics as nodes change their views of the membership.
 
 use super::Simulation;
 use crate::observe::Observer;
 use crate::protocol::{Belief, NodeId, Protocol};
 
 impl<P: Protocol, O: Observer> Simulation<P, O> {
-    /// Records that a running node has changed its belief about `subject`.
+    /// Records that a running node has assigned the status `belief` to `subject`.
     #[inline]
     pub(super) fn note_belief(&mut self, subject: NodeId, belief: Belief) {
-        // Most subjects have crashed, and the list of crashes stays in the cache while their nodes do not.
+        // Check the crash list first: most subjects have crashed, and the list stays in the cache while nodes do not.
         let has_crashed = self.tally.detection.is_down(subject);
         if has_crashed && self.recount_beliefs(subject) {
             self.tally.outage.believed(belief, self.now);
@@ -17,7 +17,8 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
         }
     }
 
-    /// Recounts the beliefs about every crashed node, after `node` has stopped or started and so lost or gained its own.
+    /// Recounts how many nodes have detected each crash. Call this when `node` stops or starts, since only the views of
+    /// running nodes count.
     pub(super) fn recount_crashes(&mut self, node: NodeId) {
         if self.protocol.opinion(&self.commons, node).is_none() {
             return;
@@ -30,7 +31,8 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
         }
     }
 
-    /// Returns false if the protocol keeps no census.
+    /// Recounts how many nodes have detected the crash of `crashed`. Returns `false` if the protocol keeps no status
+    /// counts.
     #[inline]
     fn recount_beliefs(&mut self, crashed: NodeId) -> bool {
         let Some(opinion) = self.protocol.opinion(&self.commons, crashed) else { return false };
@@ -49,9 +51,9 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
         true
     }
 
-    /// Counts the live nodes that can notice a crash, in a protocol whose nodes monitor only their neighbors.
+    /// Returns the number of live neighbors of `crashed`, or `None` unless the protocol's nodes monitor only neighbors.
     fn live_monitors(&self, crashed: NodeId) -> Option<u32> {
-        // No node is its own neighbor.
+        // No node is its own neighbor, so this is true only if monitoring is not limited to neighbors.
         if self.protocol.reporter().monitors(crashed, crashed, self.topology()) {
             return None;
         }

@@ -9,7 +9,7 @@
 
 use super::command::{Command, Own, Selection};
 
-/// The command's name, usage and meaning.
+/// The command's name, usage and description.
 pub(crate) const BLOCK_UDP: (&str, &str, &str) = (
     "block-udp",
     "block-udp NODES [| NODES]",
@@ -17,7 +17,7 @@ pub(crate) const BLOCK_UDP: (&str, &str, &str) = (
      works.",
 );
 
-/// Parses what follows the command's name.
+/// Parses the arguments of `block-udp`.
 pub(super) fn parse(text: &str) -> Option<Command> {
     let split = |separator| text.split_once(separator).map(|(from, to)| (from, separator, to));
     let (from, separator, to) = split(">").or_else(|| split("|")).unwrap_or((text, "|", "all"));

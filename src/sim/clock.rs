@@ -1,8 +1,12 @@
-//! When nodes take their turns: the `clock` knob.
+//! The `clock` setting, which decides when each node takes its turn to gossip.
 //!
-//! Real libraries run a timer per node with a random phase. Theory likes Poisson processes; Demers' tables need rounds
-//! in which every node acts on the state at the round's start; the averaging factors need a sweep in an order
-//! that is reshuffled each round. Under the last two a contact takes no time.
+//! - `timers`: each node has a periodic timer with a random phase, as in real libraries.
+//! - `poisson`: each node's turns are a Poisson process, as in theoretical models.
+//! - `rounds`: every node acts on the state at the start of the round, as Demers's tables assume.
+//! - `sweep`: nodes act one at a time, in an order reshuffled each round, as the convergence factors for averaging
+//!   assume.
+//!
+//! The last two are the *round-based* clocks. Under them, messages take no time.
 
 use crate::dice::{self, Dice, Purpose};
 use crate::knob::{Kind, Knob};
@@ -11,7 +15,7 @@ use crate::settings::Settings;
 use crate::time::{Duration, Instant};
 use rand::seq::SliceRandom;
 
-/// The clock's knobs, for protocols that tick by them.
+/// The `interval` and `clock` settings, for protocols that gossip periodically.
 pub const KNOBS: &[Knob] = &[
     Knob {
         name: "interval",
@@ -37,34 +41,34 @@ pub const KNOBS: &[Knob] = &[
     },
 ];
 
-/// How turns are taken.
+/// The model that schedules the nodes' gossip turns.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Clock {
-    /// Each node's own timer, with a random phase.
+    /// Each node has its own periodic timer, with a random phase.
     Timers,
-    /// Each node's own Poisson process.
+    /// Each node's turns follow an independent Poisson process.
     Poisson,
-    /// All in the same instant, every this long, on states frozen at its start.
+    /// Synchronous rounds of this length. All nodes act at the same instant, on the state at the start of the round.
     Rounds(Duration),
-    /// All in the same instant, every this long, one after the other in a random order.
+    /// Rounds of this length, in which nodes act at the same instant but one at a time, in random order.
     Sweep(Duration),
 }
 
-/// A node's turn under a round clock.
+/// A node's scheduled gossip turn under a round-based clock.
 #[derive(Clone, Copy, Debug)]
 pub struct Turn<T> {
-    /// In which round.
+    /// The round in which the turn is due.
     pub round: u64,
-    /// Whose.
+    /// The node that takes the turn.
     pub node: NodeId,
-    /// In which life it was taken; a restart voids it.
+    /// The node's process generation when it scheduled the turn. The turn is ignored if the node has stopped since.
     pub life: u16,
-    /// What the node is told then.
+    /// The timer value to pass to the node's handler.
     pub timer: T,
 }
 
 impl Clock {
-    /// Reads the knobs; protocols without them run on timers.
+    /// Reads the clock from the settings. Protocols without a `clock` setting use [`Clock::Timers`].
     pub fn new(settings: &Settings) -> Self {
         if !settings.has("clock") {
             return Self::Timers;
@@ -79,7 +83,7 @@ impl Clock {
         }
     }
 
-    /// The length of a round, under a round clock.
+    /// Returns the length of a round, or `None` if the clock is not round-based.
     pub fn period(self) -> Option<Duration> {
         match self {
             Self::Rounds(period) | Self::Sweep(period) => Some(period),
@@ -87,7 +91,10 @@ impl Clock {
         }
     }
 
-    /// How long until a node's next turn, with turns `every` apart; `key` tells this draw from all others.
+    /// Returns the delay until a node's next turn, for turns that are `every` apart on average.
+    ///
+    /// If `starting` is set, a periodic timer gets a random phase. `seed_key` and `key` together identify the random
+    /// draw.
     #[inline]
     pub fn gap(self, every: Duration, starting: bool, seed_key: u64, key: impl FnOnce() -> u64) -> Duration {
         let unit = || Dice::from_key(seed_key, key()).unit();
@@ -101,20 +108,22 @@ impl Clock {
         }
     }
 
-    /// The key of the draw for a turn that a node asks for now, as the `position`-th of what a handler wants.
+    /// Returns the RNG key for a turn that `node` requests at `now`. `position` is the request's index among the
+    /// handler's effects.
     #[inline]
     pub fn turn_key(now: Instant, position: u64, node: NodeId) -> u64 {
         dice::mix(now.micros() << 2 ^ position) ^ u64::from(node.number())
     }
 
-    /// In which round a node takes its next turn, with turns `every` apart, if it is asked for at `now`.
+    /// Returns the round of a turn requested at `now`. `every` is rounded up to whole rounds of length `period`, and to
+    /// at least one.
     pub fn next_round(period: Duration, every: Duration, now: Instant) -> u64 {
         let rounds = every.micros().div_ceil(period.micros()).max(1);
         now.micros() / period.micros() + rounds
     }
 }
 
-/// Takes the turns that are due in `round` out of `turns`, in the order they take effect.
+/// Removes the turns that are due in `round` from `turns`, and returns them in the order in which they run.
 pub fn due<T: Copy>(turns: &mut Vec<Turn<T>>, round: u64, clock: Clock, seed: u32) -> Vec<Turn<T>> {
     let mut due: Vec<Turn<T>> = turns.extract_if(.., |turn| turn.round <= round).collect();
     if let Clock::Sweep(_) = clock {

@@ -1,6 +1,6 @@
-//! What a visitor, a lesson or a scenario may do to a run, and the words for it.
+//! The commands with which a user, a lesson or a scenario changes a run, and their text syntax.
 //!
-//! A command is an event like any other: recorded, replayable, shareable. The page changes a run in no other way.
+//! Every command is recorded, so that the run can be replayed and shared. The page changes a run in no other way.
 //!
 //! ```text
 //! inject 1            inject 1 pizza      inject 2 "Oak St"
@@ -12,7 +12,7 @@
 //! corrupt 3           rolling all 10 5s 2s                   drop 1 > 2 ping     block-udp 3
 //! ```
 //!
-//! Any other name is a protocol's own command ([`Deed`](crate::protocol::Deed)): `join 5-8 via 1`.
+//! Any other name is a protocol-specific command ([`Deed`](crate::protocol::Deed)), such as `join 5-8 via 1`.
 
 use super::aliases;
 use super::blocked_udp::{self, BLOCK_UDP};
@@ -26,97 +26,98 @@ use std::rc::Rc;
 
 pub use super::selection::Selection;
 
-/// A command and when it is given.
+/// A command with the time at which it runs.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Timed {
-    /// When; a command acts after everything else that happens in its microsecond.
+    /// When the command runs. It runs after all events that are already scheduled for the same microsecond.
     pub at: Instant,
-    /// What.
+    /// The parsed command.
     pub command: Command,
-    /// The same as it was written.
+    /// The command's source text, with whitespace normalized.
     text: String,
 }
 
-/// What may be done to a run.
+/// An action that changes a run from outside, such as a write, a crash or a partition.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Command {
-    /// Write something new at each of these nodes: of its own, or this about what all share.
+    /// Writes a new update at each node: to the node's own key or, if a value is given, to the key that all nodes
+    /// share.
     Inject(Selection, Option<Rc<str>>),
-    /// Take back what was written: at each of these nodes, what the merge rule understands by it.
+    /// Deletes data at each node. The merge rule defines the meaning: a tombstone, an emptied set or a decrement.
     Remove(Selection),
-    /// Crash these nodes.
+    /// Crashes the nodes.
     Kill(Selection),
-    /// Start these nodes again, with (false) or without (true) their disks.
+    /// Restarts the nodes that are down. If the flag is `true`, they lose the data on their disks.
     Restart(Selection, bool),
-    /// What only nodes of this protocol can do.
+    /// A protocol-specific command. Newer built-in commands, such as `drop`, are also stored in this form.
     Own(Own),
-    /// Turn a knob.
+    /// Changes a setting, given its name and its new value.
     Set(String, String),
-    /// Nodes of different groups stop talking.
+    /// Blocks all traffic between the groups.
     Partition(Vec<Selection>),
-    /// Close the roads from the first to the second; the way back stays open.
+    /// Blocks traffic from the first group to the second. The reverse direction is not affected.
     Cut(Selection, Selection),
-    /// Cut these nodes off from all others, both ways.
+    /// Blocks traffic between these nodes and all others, in both directions.
     Isolate(Selection),
-    /// Messages from the first to the second take this long.
+    /// Sets the latency from the first group to the second.
     Delay(Selection, Selection, Latency),
-    /// Stop these processes where they are; their machines still receive.
+    /// Pauses the nodes' processes. Incoming messages still reach their inboxes.
     Freeze(Selection),
-    /// Let them go on.
+    /// Resumes paused nodes.
     Thaw(Selection),
-    /// These nodes work this long on each message.
+    /// Sets how long the nodes take to handle each message.
     Slow(Selection, Duration),
-    /// Move the clocks of these nodes.
+    /// Moves the nodes' wall clocks forward or back.
     Clock(Selection, Offset),
-    /// Let the clocks of these nodes run too fast or too slow.
+    /// Makes the nodes' clocks run fast or slow.
     Drift(Selection, Drift),
-    /// Flip a bit in the next news that each of these nodes tells.
+    /// Flips a bit in the next update that each node sends.
     Corrupt(Selection),
-    /// Restart these nodes batch by batch.
+    /// Restarts the nodes in batches.
     Rolling(Rolling),
-    /// Open every road.
+    /// Removes all partitions, cuts and UDP blocks.
     Heal,
 }
 
-/// The longest gap and the longest rest of a rolling restart.
+/// The maximum for both [`Rolling::gap`] and [`Rolling::down`].
 pub const LONGEST_ROLL: Duration = Duration::from_secs(86_400);
 
-/// A protocol's own command, as it was written.
+/// A protocol-specific command, split into its parts.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Own {
-    /// Which.
+    /// The command's name, such as `join`.
     pub deed: String,
-    /// What stands behind its name.
+    /// The nodes listed directly after the name.
     pub nodes: Selection,
-    /// After `at` or `via`: the other nodes.
+    /// A second group of nodes, with the separator that precedes it, such as `at` or `via`.
     pub others: Option<(&'static str, Selection)>,
-    /// The rest.
+    /// The remaining arguments.
     pub words: Vec<String>,
 }
 
-/// A restart of many nodes, some at a time.
+/// A rolling restart, which restarts nodes in batches.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Rolling {
-    /// Which, in ascending order.
+    /// The nodes to restart, in ascending order.
     pub nodes: Selection,
-    /// How many stop at once, at least one.
+    /// The number of nodes that stop at once. It is at least 1.
     pub batch: u32,
-    /// From one batch's stop to the next one's.
+    /// The time from stopping one batch to stopping the next.
     pub gap: Duration,
-    /// How long each node is down.
+    /// How long each node stays down.
     pub down: Duration,
-    /// Whether their disks are gone.
+    /// Whether the nodes lose the data on their disks.
     pub empty: bool,
 }
 
-/// How far a clock is moved: `+2s`, `-500ms`.
+/// A signed amount by which to move a clock, such as `+2s` or `-500ms`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Offset {
     ahead: bool,
     length: Duration,
 }
 
-/// How much too fast a clock runs, in millionths: `+5%`, `-200ppm`. Less than 50 % either way.
+/// A clock's rate error in parts per million, written as `+5%` or `-200ppm`. At most 50% in either direction.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Drift(i32);
 
@@ -126,7 +127,7 @@ impl Offset {
         parse_duration(length).filter(|l| *l <= Duration::LONGEST).map(|length| Self { ahead, length })
     }
 
-    /// In microseconds; negative is behind.
+    /// Returns the offset in microseconds. A negative value moves the clock back.
     pub fn micros(self) -> i64 {
         let micros = self.length.micros() as i64;
         if self.ahead { micros } else { -micros }
@@ -144,7 +145,7 @@ impl Drift {
         (0.0..=500_000.0).contains(&millionths).then_some(Self(if fast { whole } else { -whole }))
     }
 
-    /// In millionths; negative is too slow.
+    /// Returns the drift in parts per million. A negative value means a slow clock.
     pub fn millionths(self) -> i64 {
         i64::from(self.0)
     }
@@ -155,7 +156,7 @@ fn signed(text: &str) -> Option<(bool, &str)> {
     plus.or_else(|| text.strip_prefix('-').map(|rest| (false, rest)))
 }
 
-/// Name, usage and meaning of each command, for menus and messages.
+/// The name, usage and description of built-in commands, for menus and error messages.
 pub const COMMANDS: [(&str, &str, &str); 18] = [
     (
         "inject",
@@ -198,21 +199,22 @@ pub const COMMANDS: [(&str, &str, &str); 18] = [
     ),
 ];
 
-/// Returns the name, usage and meaning of every command. [`COMMANDS`] is public, so its length is fixed.
+/// Returns the name, usage and description of every built-in command. Newer commands are appended here, because the
+/// length of the public [`COMMANDS`] cannot change.
 pub(crate) fn all() -> impl Iterator<Item = &'static (&'static str, &'static str, &'static str)> {
     COMMANDS.iter().chain([&DROP, &BLOCK_UDP, &ADD_NODE])
 }
 
-/// What a scenario's text reads as something else.
+/// Characters that a written value cannot contain, because they are syntax in a scenario.
 const NOT_IN_WORDS: [char; 5] = ['"', ';', '#', '\n', '\r'];
 
-/// Puts commands in order of time; those of one moment stay in order.
+/// Sorts commands by time. Commands with the same time keep their order.
 pub fn sort(commands: &mut [Timed]) {
     commands.sort_by_key(|timed| timed.at);
 }
 
 impl Timed {
-    /// Reads `10s kill 3`.
+    /// Parses a time followed by a command, such as `10s kill 3`.
     pub fn parse(text: &str) -> Result<Self, Problem> {
         let (at, command) = text.trim().split_once(char::is_whitespace).unwrap_or((text, ""));
         let at = parse_duration(at).ok_or_else(|| {
@@ -225,13 +227,13 @@ impl Timed {
         Self::new(Instant::ZERO + at, command)
     }
 
-    /// Reads `kill 3`, for this moment.
+    /// Parses a command without a time, such as `kill 3`, and schedules it for `at`.
     pub fn new(at: Instant, text: &str) -> Result<Self, Problem> {
         let text = text.split_whitespace().collect::<Vec<_>>().join(" ");
         Ok(Self { at, command: Command::parse(&text)?, text })
     }
 
-    /// What was written, without its time.
+    /// Returns the command's text, without its time.
     pub fn text(&self) -> &str {
         &self.text
     }
@@ -244,10 +246,10 @@ impl fmt::Display for Timed {
 }
 
 impl Command {
-    /// Reads one command, without its time.
+    /// Parses a command without a time, such as `kill 3`.
     pub fn parse(text: &str) -> Result<Self, Problem> {
         let (name, rest) = text.split_once(char::is_whitespace).unwrap_or((text, ""));
-        // A saved scenario would read these as the end of the command.
+        // In a saved scenario, these characters would end the command.
         if text.contains([';', '#']) {
             return Err(reserved_character(text));
         }
@@ -288,7 +290,7 @@ impl Command {
             "drop" if rest.contains('>') => dropping::parse(rest),
             "block-udp" => blocked_udp::parse(rest),
             "add-node" if let Some(command) = growth::parse(rest) => Some(command),
-            // Any switch: “anti-entropy on”.
+            // `NAME on` and `NAME off` are short for `set`, as in `anti-entropy on`.
             _ if matches!(rest, "on" | "off") => Some(Self::Set(name.into(), rest.into())),
             "slow" | "clock" | "drift" => Self::read_amount(name, rest),
             _ if COMMANDS.iter().any(|(known, ..)| *known == name) => None,
@@ -308,7 +310,7 @@ impl Command {
         Some(Self::Inject(Selection::parse(nodes.trim())?, Some(word.into())))
     }
 
-    /// Commands that end in an amount.
+    /// Parses the arguments of `slow`, `clock` or `drift`: a selection of nodes, followed by an amount.
     fn read_amount(name: &str, rest: &str) -> Option<Self> {
         let (nodes, amount) = rest.rsplit_once(char::is_whitespace)?;
         let nodes = Selection::parse(nodes.trim())?;
@@ -320,7 +322,7 @@ impl Command {
         }
     }
 
-    /// Every selection of nodes in the command.
+    /// Returns every selection of nodes in the command.
     pub fn selections(&self) -> Vec<&Selection> {
         match self {
             Self::Inject(nodes, _)
@@ -358,7 +360,7 @@ impl Own {
     }
 }
 
-/// The longest selection that a text begins with, and the rest.
+/// Splits `text` into its longest prefix that is a valid selection of nodes, and the rest.
 fn first_selection(text: &str) -> Option<(Selection, &str)> {
     let ends = text.match_indices(char::is_whitespace).map(|(place, _)| place).chain([text.len()]);
     let mut found = ends.filter_map(|end| Some((Selection::parse(text[..end].trim())?, text[end..].trim())));
@@ -377,7 +379,7 @@ impl Rolling {
     }
 }
 
-/// Takes a word off the end, if it is there.
+/// Removes the suffix `word` from `text`. Returns the remaining text, and whether the suffix was present.
 fn strip_word<'a>(text: &'a str, word: &str) -> (&'a str, bool) {
     match text.strip_suffix(word) {
         Some(rest) => (rest.trim(), true),
@@ -396,7 +398,7 @@ fn reserved_character(text: &str) -> Problem {
 }
 
 fn misused(name: &str, text: &str) -> Problem {
-    // Short names are left out, because a store's `put` and `get` are one letter from `cut` and `set`.
+    // Skip three-letter names, because a store's `put` and `get` are one letter away from `cut` and `set`.
     let is_misspelled = all().any(|(known, ..)| known.len() > 3 && edits(name, known) == 1);
     let message = match all().find(|(known, ..)| *known == name) {
         Some(("inject", ..)) if text.contains(NOT_IN_WORDS) => return reserved_character(text),
@@ -419,7 +421,7 @@ fn counts_from_zero(name: &str, text: &str) -> bool {
     Command::read(name, &parts.collect::<String>()).is_some()
 }
 
-/// Refuses a name that is neither a command nor among these, the protocol's own.
+/// Returns the error for an unknown command `name`, with a list of valid names. `own` holds the protocol's commands.
 pub fn unknown(name: &str, own: &[&str]) -> Problem {
     let names: Vec<_> = all().map(|(known, ..)| *known).chain(own.iter().copied()).collect();
     let hint = nearest(name, names.iter().copied().chain(aliases::ALIASES.map(|(alias, _)| alias)))

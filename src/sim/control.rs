@@ -1,5 +1,6 @@
-//! The operations that commands consist of. Only these are compiled for each protocol; [`obey`](super::obey) uses them
-//! through a trait object.
+//! The primitive operations from which commands are built.
+//!
+//! Only these are compiled once per protocol. [`obey`](super::obey) calls them through a trait object.
 
 use super::dropping::Target;
 use super::machine::{self, Machines, Waiting};
@@ -26,13 +27,13 @@ pub(super) trait Control {
     fn start(&mut self, node: NodeId, how: Start);
     fn add_node(&mut self, contact: Option<NodeId>);
     fn kill(&mut self, node: NodeId);
-    /// Schedules one node's part in a rolling restart.
+    /// Schedules the stop and the start of one node in a rolling restart.
     fn schedule_restart(&mut self, node: NodeId, stop_at: Instant, start_at: Instant, how: Start);
-    /// Passes the acting command to one running node. A paused node handles it when it resumes.
+    /// Passes the current command to one running node. A paused node handles it after it resumes.
     fn order(&mut self, node: NodeId, order: Order<'_>);
-    /// Makes a running node write `word`.
+    /// Makes a running node write the value `word`.
     fn write(&mut self, node: NodeId, word: &Rc<str>);
-    /// Applies a command that is about a node's machine.
+    /// Applies a command to a node's machine: pause, resume, processing time, clock offset or clock drift.
     fn tamper(&mut self, node: NodeId, operation: Operation<'_>);
     /// Flips a bit in the next update that each of these nodes sends.
     fn corrupt_next(&mut self, nodes: Vec<NodeId>);
@@ -146,14 +147,14 @@ impl<P: Protocol, O: Observer> Control for Simulation<P, O> {
 }
 
 impl<P: Protocol, O: Observer> Simulation<P, O> {
-    /// The machines, which from now on are not ideal.
+    /// Returns the machine model, creating it on first use. Until then, all machines are ideal.
     #[inline(never)]
     fn machines(&mut self) -> &mut Machines<P::Timer, Piece<P>> {
         let fresh = || Box::new(Machines::new(self.settings.nodes, &self.settings));
         self.machines.get_or_insert_with(fresh)
     }
 
-    /// A node's process ends, by a crash or in good order. Nothing if it is down already.
+    /// Stops a node's process, by a crash or a graceful leave. Does nothing if the node is already down.
     #[inline(never)]
     pub(super) fn stop(&mut self, node: NodeId, occasion: Occasion) {
         let body = &mut self.nodes[node.index()].body;
@@ -189,7 +190,7 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
         }
     }
 
-    /// A node's process starts: again, with or without its disk, or for the first time. Nothing if it runs.
+    /// Starts a node's process, either as a restart or for the first time. Does nothing if the node is already up.
     #[inline(never)]
     pub(super) fn start(&mut self, node: NodeId, how: Start) {
         if self.is_up(node) {
@@ -213,7 +214,7 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
         self.recount_crashes(node);
     }
 
-    /// Brings the tally in line with a node that has just stopped or is about to start.
+    /// Updates the tally for a node that is about to start (`up`) or has just stopped.
     fn count(&mut self, node: NodeId, up: bool) {
         let (protocol, state) = (&self.protocol, &self.nodes[node.index()].state);
         let hot = u64::from(protocol.spreading(state));

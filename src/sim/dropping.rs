@@ -1,4 +1,4 @@
-//! The `drop` command: loses one chosen message in flight.
+//! The `drop` command, which discards one chosen message in flight.
 //!
 //! ```text
 //! drop 1 > 2                 the next message from node 1 to arrive at node 2
@@ -6,10 +6,10 @@
 //! drop 1 > 2 ping 1.043s     the ping that is due at 1.043 s
 //! ```
 //!
-//! TCP resends a stream message, and the later ones on its connection wait for it. Under a round clock, nothing is
-//! in flight between rounds, so the command names a message of the next round.
+//! TCP resends a dropped stream message, and later messages on its connection wait for it. Under a round-based clock,
+//! nothing is in flight between rounds, so the command refers to a message of the next round.
 //!
-//! A message is named by its arrival time, which the queue knows under every observer.
+//! A message is identified by its arrival time, because the event queue knows that whichever observer is in use.
 
 use super::command::{Command, Own, Selection};
 use super::operation::{Links, Operation};
@@ -20,7 +20,7 @@ use crate::observe::event::Delivery;
 use crate::protocol::{MessageKind, NodeId, Protocol};
 use crate::time::Instant;
 
-/// The command's name, usage and meaning.
+/// The command's name, usage and description.
 pub(crate) const DROP: (&str, &str, &str) = (
     "drop",
     "drop NODE > NODE [MESSAGE] [TIME]",
@@ -29,7 +29,7 @@ pub(crate) const DROP: (&str, &str, &str) = (
 
 const SENT_BY_COMMAND: &str = "With synchronous rounds, a message that an action sends arrives at once, so cut its link before the action instead.";
 
-/// The message that a `drop` command names.
+/// Identifies the message that a `drop` command applies to.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Target<'a> {
     pub from: NodeId,
@@ -38,7 +38,7 @@ pub(crate) struct Target<'a> {
     due: Option<Instant>,
 }
 
-/// The messages that are to be dropped under a round clock, and have not been sent yet.
+/// Pending drops under a round-based clock, whose messages have not been sent yet.
 #[derive(Clone, Debug, Default)]
 pub(super) struct RoundDrops(Vec<RoundDrop>);
 
@@ -51,7 +51,7 @@ struct RoundDrop {
 }
 
 impl RoundDrops {
-    /// Returns whether this message is to be dropped. Each drop applies once.
+    /// Returns whether a pending drop matches this message, and removes that drop if so.
     #[inline(always)]
     pub fn take(&mut self, from: NodeId, to: NodeId, kind: u8, now: Instant) -> bool {
         !self.0.is_empty() && self.remove(from, to, kind.into(), now)
@@ -66,7 +66,7 @@ impl RoundDrops {
     }
 }
 
-/// Parses what follows the word `drop`.
+/// Parses the arguments of `drop`.
 pub(super) fn parse(text: &str) -> Option<Command> {
     let (from, rest) = text.split_once('>')?;
     let mut words = rest.split_whitespace();
@@ -77,7 +77,8 @@ pub(super) fn parse(text: &str) -> Option<Command> {
 }
 
 impl<'a> Target<'a> {
-    /// Returns the message that `words` name on one link, or `None` if the command is malformed.
+    /// Parses the optional message name and arrival time in `words`. Returns `None` if they are malformed, or if either
+    /// end of `link` is not a single node.
     pub(super) fn new(link: Links<'_>, words: &'a [String]) -> Option<Self> {
         let due = words.last().and_then(|word| parse_duration(word)).map(|time| Instant::from_micros(time.micros()));
         let name = match &words[..words.len() - usize::from(due.is_some())] {
@@ -88,7 +89,7 @@ impl<'a> Target<'a> {
         Some(Self { from: single(link.from)?, to: single(link.to)?, name, due })
     }
 
-    /// Refuses a message name that the protocol does not have.
+    /// Returns an error if the protocol has no message kind with the given name.
     pub fn check(&self, kinds: &[MessageKind<'_>]) -> Result<(), Problem> {
         let names: Vec<_> = kinds.iter().map(|kind| kind.name).collect();
         let Some(name) = self.name.filter(|name| !names.contains(name)) else { return Ok(()) };
@@ -115,13 +116,14 @@ pub(super) fn single(selection: &Selection) -> Option<NodeId> {
 }
 
 impl<P: Protocol, O: Observer> Simulation<P, O> {
-    /// Returns when the next round begins, under a round clock.
+    /// Returns when the next round begins, or `None` if the clock is not round-based.
     fn next_round_at(&self) -> Option<Instant> {
         let period = self.clock.period()?.micros();
         Some(Instant::from_micros((self.now.micros() / period + 1) * period))
     }
 
-    /// Refuses a drop that would match no message. Under a round clock, a copy of the run plays the next round.
+    /// Returns an error if the drop would match no message. Under a round-based clock, this simulates the next round on
+    /// a clone of the run.
     pub(super) fn check_drop(&self, target: &Target<'_>) -> Result<(), Problem>
     where
         Self: Clone,
@@ -163,7 +165,8 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
         first
     }
 
-    /// Marks the message as lost; it is discarded when it is due. Does nothing if there is none, as under another seed.
+    /// Marks the matching message as dropped, so that it is not delivered when due. Does nothing if no message matches,
+    /// which can happen when a scenario runs with another seed.
     #[cold]
     pub(super) fn drop_in_flight(&mut self, target: &Target<'_>) {
         if let Some(round) = self.next_round_at() {

@@ -1,4 +1,4 @@
-//! What a node does: one handler is run, and its effects are applied, in order.
+//! Runs a node's handler and applies its effects in order: sending messages, setting timers and reporting events.
 
 use super::clock::{Clock, Turn};
 use super::network::{Model, Verdict};
@@ -11,28 +11,30 @@ use crate::time::{Duration, Instant};
 use slab::Slab;
 use std::slice::IterMut;
 
-/// Up to this size, a message that lacks the latest update is searched for an earlier one.
+/// The largest cluster in which a message that lacks the latest update is searched for an earlier one, to label it.
 const MAX_LABELED_NODES: u32 = 120;
-/// How many of the latest writes that search covers.
+/// The number of recent writes to search for in a message when labeling it.
 const MAX_SEARCHED_WRITES: usize = 32;
 
-/// From so many bytes on, a message is as much work as an event for each kilobyte, to its sender and to its target: a whole table takes milliseconds.
+/// The payload size, in bytes, from which a message counts as one extra event per KiB, both when sent and when
+/// delivered. Handling a whole membership table takes milliseconds of CPU time.
 const HEAVY: u32 = 1 << 17;
 
-/// A protocol's answer to something that happens seldom.
+/// A type-erased handler, for infrequent events.
 type Handler<'h, P> = dyn Fn(&P, &mut <P as Protocol>::Node, &mut Context<'_, P>) + 'h;
 
-/// When a message arrives, and the observer's name for it.
+/// A message's arrival time, and the ID that the observer assigned to it.
 pub(super) type Departure = (Instant, u32);
 
-/// What the world must know of a message, to whomever it goes.
+/// The metadata of an outgoing message that is the same for all of its receivers.
 #[derive(Clone, Copy)]
 pub(super) struct Label {
     pub from: NodeId,
     pub wire: Wire,
     pub bytes: u32,
     marks: Marks,
-    /// If it arrives before this at a node that knows all, it need not travel: see [`old_news`](super::old_news).
+    /// Delivery can be skipped if the message arrives before this time at a node that has every update. See
+    /// [`old_news`](super::old_news).
     spared_before: Instant,
 }
 
@@ -45,13 +47,17 @@ impl Label {
 }
 
 impl<P: Protocol, O: Observer> Simulation<P, O> {
-    /// [`handle`](Self::handle) for what happens seldom: one copy of the code, called, instead of one at each place.
+    /// A non-inlined [`handle`](Self::handle) for infrequent events, so that their call sites share one copy of the
+    /// code.
     #[inline(never)]
     pub(super) fn prompt(&mut self, node: NodeId, cause: Cause, handler: &Handler<P>) -> Effectiveness {
         self.handle(node, cause, |protocol, state, ctx, _| handler(protocol, state, ctx))
     }
 
-    /// Runs one handler of one node, which may look at the letters, and applies its effects.
+    /// Runs `handler` on the state of `node`, and applies its effects. Returns whether the input was useful, redundant
+    /// or refused.
+    ///
+    /// The handler also gets the messages in flight, so that it can read one without a copy.
     #[inline(always)]
     pub(super) fn handle(
         &mut self,
@@ -95,9 +101,9 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
         }
         match self.effects[..] {
             [] => {}
-            // Most ticks find nothing to do.
+            // Fast path: most periodic handlers have nothing to do but set their timer again.
             [Effect::Timer(after, timer)] => {
-                // It owns nothing; to drop it, it would be copied and looked at again.
+                // This effect owns no memory. Dropping it would copy it and check its variant again.
                 std::mem::forget(self.effects.pop());
                 self.set_timer(node, after, timer);
             }
@@ -106,7 +112,7 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
         effectiveness
     }
 
-    /// Applies what a handler has written, in order. One copy of the code for all handlers: it is large.
+    /// Applies the effects of the handler that just ran, in order. Not inlined, because the code is large.
     #[inline(never)]
     fn apply(&mut self, node: NodeId, cause: Cause, effectiveness: &mut Effectiveness) {
         let mut effects = std::mem::take(&mut self.effects);
@@ -139,6 +145,7 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
         }
     }
 
+    /// Schedules `timer` to fire once the duration `after` has passed on the node's own clock.
     #[inline]
     pub(super) fn set_timer(&mut self, node: NodeId, after: Duration, timer: P::Timer) {
         let life = self.nodes[node.index()].body.life;
@@ -152,6 +159,7 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
         self.queue.push(self.now + after, Happening::Timer { node, life, timer });
     }
 
+    /// Schedules a node's next gossip turn, as the `clock` setting dictates.
     #[inline]
     pub(super) fn tick(&mut self, node: NodeId, cause: Cause, position: u64, every: Duration, timer: P::Timer) {
         if let Some(period) = self.clock.period() {
@@ -166,7 +174,9 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
         self.set_timer(node, gap, timer);
     }
 
-    /// Sends a message, and again as long as `rest` says so. It is looked at where it lies, and moved only if it becomes a letter.
+    /// Sends a message to its receiver, and to that of each `Effect::Again` that directly follows in `rest`.
+    ///
+    /// The message is read in place, and is moved or cloned only if it must be stored for delivery.
     #[inline(always)]
     fn send_each(&mut self, from: NodeId, send: &mut Effect<P>, rest: &mut IterMut<'_, Effect<P>>) {
         let Effect::Send(to, message) = send else { unreachable!("again, before anything was sent") };
@@ -196,7 +206,7 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
         Label { from, wire, bytes: wire.bytes(), marks, spared_before }
     }
 
-    /// Records whether a message carries the watched update, and the newest update that it carries.
+    /// Returns flags that say whether a message carries the watched update, and which is the newest update in it.
     #[inline(always)]
     fn marks(&self, message: &P::Message, watched: Update) -> Marks {
         let carries = self.protocol.carries(message, watched);
@@ -209,7 +219,8 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
         newest.map_or(marks, |index| marks.with_update(index))
     }
 
-    /// Returns the index of the latest write that a message carries. Large clusters draw no labels, and search less.
+    /// Returns the index of the latest write that a message carries. Returns `None` without searching in large
+    /// clusters, where the page draws no labels.
     #[inline(never)]
     fn newest_carried(&self, message: &P::Message) -> Option<usize> {
         let depth = if self.settings.nodes <= MAX_LABELED_NODES { MAX_SEARCHED_WRITES } else { 0 };
@@ -217,6 +228,8 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
         recent.find(|(_, update)| self.protocol.carries(message, **update)).map(|(index, _)| index)
     }
 
+    /// Decides whether one message arrives and when, and records it. Returns `Some` if the caller must
+    /// [`post`](Self::post) it.
     #[inline(always)]
     fn send(&mut self, label: Label, to: NodeId, message: &P::Message) -> Option<Departure> {
         let Label { from, wire, .. } = label;
@@ -246,7 +259,8 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
         self.depart(label, to, verdict)
     }
 
-    /// What becomes of a message that takes time.
+    /// Decides the outcome and the delay of a message, including its time on the sender's link. Not used under a
+    /// round-based clock.
     #[inline(always)]
     fn travel(&mut self, from: NodeId, to: NodeId, wire: Wire, dice: &mut Dice) -> Verdict {
         let verdict = self.network.verdict(from, to, wire.stream, dice);
@@ -256,11 +270,11 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
         leaves.map_or(Verdict::Full, |wait| Verdict::Arrives(wait + delay))
     }
 
-    /// Sends a message that arrives a second time, if the dice say so.
+    /// Sends a duplicate of a datagram, with the probability given by the `duplication` setting.
     #[inline(never)]
     fn double(&mut self, from: NodeId, to: NodeId, message: &P::Message, mut dice: Dice) {
         let mut label = self.label(from, message);
-        // Only the message itself was counted as sent, so only its refusal may be taken off again.
+        // Only the original counted toward `Tally::telling`, so a refused duplicate must not be subtracted from it.
         label.wire.tells = false;
         if !label.wire.stream
             && self.clock.period().is_none()
@@ -271,7 +285,7 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
         }
     }
 
-    /// The dice for the next message of a node.
+    /// Returns the network RNG for the next message from `from`, and advances that node's stream.
     #[inline(always)]
     pub(super) fn road_dice(&mut self, from: NodeId) -> Dice {
         let body = &mut self.nodes[from.index()].body;
@@ -279,9 +293,10 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
         Dice::at(self.keys.network, u64::from(from.number()) << 32 | u64::from(body.sent))
     }
 
-    /// Flips a bit in the first news of a node that has it coming. Without a checksum it arrives like that; with one, what
-    /// arrives is what was sent, as far as anybody can tell: the flipped copy is thrown away and sent again, unless
-    /// `resend-corrupt` is off.
+    /// Corrupts the first message in `effects` that carries an update, if a `corrupt` command is pending for `from`.
+    ///
+    /// Without checksums, the message arrives with a flipped bit. With checksums, it arrives intact, as if it had been
+    /// resent at once. If `resend-corrupt` is off, a datagram that fails its checksum is lost instead.
     #[cold]
     fn corrupt(&mut self, from: NodeId, effects: &mut Vec<Effect<P>>) {
         spell_out(effects);
@@ -304,7 +319,7 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
         });
     }
 
-    /// Sends a datagram that its receiver will discard.
+    /// Sends a datagram that will fail its checksum, and counts it as lost.
     fn send_rejected(&mut self, from: NodeId, to: NodeId, message: &P::Message) {
         let (label, mut dice) = (self.label(from, message), self.road_dice(from));
         if self.is_traced() {
@@ -318,7 +333,9 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
         self.depart(label, to, Verdict::Lost(delay));
     }
 
-    /// Records that a message leaves, and counts it if that is all there is to it.
+    /// Reports an outgoing message to the observer. Returns its departure if it must be delivered.
+    ///
+    /// Returns `None`, after counting the outcome, if the message is lost, blocked, or skipped as redundant.
     #[inline(always)]
     pub(super) fn depart(&mut self, label: Label, to: NodeId, verdict: Verdict) -> Option<Departure> {
         let (delay, fate) = match verdict {
@@ -343,6 +360,7 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
         None
     }
 
+    /// Stores a message and schedules its arrival. Under a round-based clock, it arrives at the current instant.
     #[inline(always)]
     fn post(&mut self, label: Label, to: NodeId, (arrives, flight): Departure, message: P::Message) {
         let place = self.store_letter(label, to, flight, message);
@@ -352,7 +370,7 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
         }
     }
 
-    /// Keeps a message until it arrives. Returns its slot.
+    /// Stores a message until it is delivered, and returns its slot.
     #[inline(always)]
     pub(super) fn store_letter(&mut self, label: Label, to: NodeId, flight: u32, message: P::Message) -> u32 {
         let Label { from, wire: Wire { payload, tells, stream, .. }, .. } = label;
@@ -374,7 +392,8 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
                 knowing += u32::from(is_other && self.knowledge(node, update) != Knowledge::Susceptible);
             }
         }
-        // Under another key the writer itself may hold what looks newer: then it has learned nothing that would count.
+        // The writer may already hold a higher version from another key. `Tally::learned` will not count it then, so
+        // count it here.
         self.tally.born(update, self.now, knowing + u32::from(held >= update.version));
     }
 
@@ -424,7 +443,7 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
     }
 }
 
-/// Takes the message out of an effect that sends one, and is then done with.
+/// Moves the message out of an `Effect::Send`, leaving a placeholder that must not be applied.
 #[inline(always)]
 fn take_message<P: Protocol>(send: &mut Effect<P>) -> P::Message {
     let Effect::Send(_, message) = std::mem::replace(send, Effect::Quit) else { unreachable!("it was being sent") };

@@ -1,4 +1,4 @@
-//! Events of the rarer kinds.
+//! Rare events: connection failures, TCP timers, the steps of a rolling restart, and resumed nodes.
 
 use super::streams::TcpEvent;
 use super::{Happening, Simulation};
@@ -6,20 +6,20 @@ use crate::observe::{Observer, Occasion};
 use crate::protocol::{NodeId, Protocol, Start};
 use crate::time::Instant;
 
-/// An event of a seldom kind, kept apart from the queue so that the others stay small enough to sort quickly.
+/// A rare event. It is stored outside the event queue, so that queue entries stay small and cheap to move.
 #[derive(Clone, Copy, Debug)]
 pub(super) enum Errand {
-    /// It comes back to a node that no process listens at another.
+    /// `node` learns that its connection to `by` was refused or closed. Ignored if `node` has stopped since.
     Refused {
         node: NodeId,
         life: u16,
         by: NodeId,
     },
-    /// The rolling restart with this command index has come to this node.
+    /// A rolling restart stops this node. The number is the command's index.
     Stop(NodeId, usize),
-    /// The node is started again.
+    /// A rolling restart starts this node again. The number is the command's index.
     Start(NodeId, Start, usize),
-    /// The node has resumed, and handles what was first to wait for it.
+    /// The node has resumed, and handles the held inputs that have no message or timer ahead of them.
     Resume(NodeId),
     Tcp(TcpEvent),
     /// The node's connection to `peer` has timed out.
@@ -54,7 +54,7 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
         }
     }
 
-    /// Sees to it that an errand is run then.
+    /// Schedules a rare event for time `at`.
     #[inline(never)]
     pub(super) fn send_on_errand(&mut self, at: Instant, errand: Errand) {
         let place = self.errands.insert(errand) as u32;

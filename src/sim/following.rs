@@ -9,11 +9,12 @@ use crate::observe::tracer::{Filter, Topic, Tracer};
 use crate::protocol::{Effect, NodeId, Protocol, Update};
 use crate::report::listing::Variable;
 
-/// Only this many of the latest updates are looked for in a message.
+/// The number of recent updates to search for in a message.
 const RECENT_UPDATES: usize = 16;
 
 impl<P: Protocol, O: Observer> Simulation<P, O> {
-    /// Follows `node` through the protocol's listings from now on. Advance the run with an event limit, as for a trace.
+    /// Starts tracking `node` through the protocol's pseudocode listings. As with a trace, advance the run with an
+    /// event limit, or redundant messages are skipped.
     pub(crate) fn start_following(&mut self, node: NodeId) {
         self.start_trace(Filter { topic: Topic::Everything, nodes: vec![node], capacity: 1 });
         let (life, variables) = if self.has_node(node) { (self.life(node), self.variables(node)) } else { (0, vec![]) };
@@ -25,7 +26,7 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
         if self.is_up(node) { self.protocol.reporter().variables(node, self.node(node), &self.commons) } else { vec![] }
     }
 
-    /// Reports the handler that has just run at `node`, before its effects are applied.
+    /// Passes the handler call that just ran at `node` to the follower. Call this before its effects are applied.
     pub(super) fn follow_handler(&self, tracer: &mut Tracer, node: NodeId) {
         let Some(mut follower) = tracer.follower.take_if(|follower| follower.node == node) else { return };
         let input = follower
@@ -50,7 +51,7 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
         tracer.follower = Some(follower);
     }
 
-    /// Reports that `node` is about to handle a piece of a message, which no longer has a slot.
+    /// Tells the follower that `node` is about to handle a deferred message part, which has no slot to look up.
     #[cold]
     #[inline(never)]
     pub(super) fn follow_piece(&mut self, node: NodeId, from: NodeId, piece: &P::Message) {
@@ -86,7 +87,7 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
 fn latest_carried(pending: &[Update], earlier: &[Update], carries: &dyn Fn(Update) -> bool) -> Option<Update> {
     let recent = earlier.iter().rev().take(RECENT_UPDATES);
     let latest = *pending.first().into_iter().chain(recent).find(|update| carries(**update))?;
-    // A corrupt version covers every real write, so it takes a search of its own.
+    // A corrupted version compares higher than every real write, so search the corrupted versions separately.
     let flipped = |version: u32| Update { version: version | Update::POISON, ..latest };
     if carries(flipped(u32::MAX)) {
         return Some(latest);

@@ -5,7 +5,8 @@
 //! add-node via 3      joins through node 3
 //! ```
 //!
-//! Every per-node table grows when the command acts. Nothing is reserved in advance, so it cannot change the past.
+//! Every per-node table grows when the command runs. Nothing is reserved in advance, so planning the command cannot
+//! affect earlier events.
 
 use super::command::{Command, Own, Selection, Timed};
 use super::dropping::single;
@@ -17,14 +18,14 @@ use crate::protocol::{NodeId, Protocol, Start};
 use crate::settings::{MAX_NODES, MAX_NODES_ON_PAGE, Settings};
 use std::rc::Rc;
 
-/// The command's name, usage and meaning.
+/// The command's name, usage and description.
 pub(crate) const ADD_NODE: (&str, &str, &str) = (
     "add-node",
     "add-node [via NODE]",
     "Adds a new, empty node with the next number. It joins through the given node, or else the first running one.",
 );
 
-/// Parses what follows the command's name.
+/// Parses the arguments of `add-node`.
 pub(super) fn parse(text: &str) -> Option<Command> {
     let nodes = match text {
         "" => Selection::All,
@@ -41,7 +42,7 @@ pub(super) fn refusal(reason: &str) -> Problem {
     Problem::new("command", format!("Cannot add a node: {reason}."))
 }
 
-/// Refuses `add-node` in a run that can never grow.
+/// Returns an error if the run can never grow, because of its protocol or because it has several zones.
 pub(super) fn check_support(can_add_nodes: bool, settings: &Settings) -> Result<(), Problem> {
     if !can_add_nodes {
         return Err(refusal("this protocol has a fixed list of members, and no rule for joining"));
@@ -52,7 +53,7 @@ pub(super) fn check_support(can_add_nodes: bool, settings: &Settings) -> Result<
     Ok(())
 }
 
-/// Returns the protocol for the settings of a grown cluster, unless that is too large.
+/// Returns the protocol reconfigured for the larger cluster in `grown`, or an error if that size is not supported.
 fn resized<P: Protocol>(protocol: &P, grown: &Settings) -> Result<P, Problem> {
     if grown.nodes > MAX_NODES {
         return Err(refusal(&format!("the simulator supports up to {MAX_NODES} nodes")));
@@ -60,7 +61,7 @@ fn resized<P: Protocol>(protocol: &P, grown: &Settings) -> Result<P, Problem> {
     protocol.turned(grown).map_err(|problem| Problem::new("command", format!("Cannot add a node. {}", problem.message)))
 }
 
-/// Checks all commands of a run, in any order, each against the size that the cluster has when it acts.
+/// Validates all commands of a run, each against the cluster size at the time it runs. They need not be sorted.
 pub(crate) fn check_all<P: Protocol>(protocol: &P, settings: &Settings, commands: &[Timed]) -> Vec<Problem> {
     let (mut problems, added) = check_each(settings, commands, &|settings, command| check(protocol, settings, command));
     if added > 0 && problems.is_empty() {
@@ -71,7 +72,7 @@ pub(crate) fn check_all<P: Protocol>(protocol: &P, settings: &Settings, commands
 
 type Check<'a> = dyn Fn(&Settings, &Command) -> Result<(), Problem> + 'a;
 
-/// Returns the problems of the commands, and how many nodes they add.
+/// Returns the validation errors of `commands`, and the number of nodes that they add.
 fn check_each(settings: &Settings, commands: &[Timed], check: &Check<'_>) -> (Vec<Problem>, u32) {
     let additions = commands.iter().enumerate().filter(|(_, timed)| is_add_node(&timed.command));
     let mut additions: Vec<_> = additions.map(|(index, timed)| (timed.at, index)).collect();
@@ -86,7 +87,7 @@ fn check_each(settings: &Settings, commands: &[Timed], check: &Check<'_>) -> (Ve
 }
 
 impl<P: Protocol, O: Observer> Simulation<P, O> {
-    /// Returns whether a node exists yet. A replay can begin before a node of the present was added.
+    /// Returns whether `node` exists yet. A replay can start at a time before `add-node` created it.
     pub(crate) fn has_node(&self, node: NodeId) -> bool {
         node.number() <= self.settings.nodes
     }
@@ -96,7 +97,7 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
         self.contacts.get(node.number().checked_sub(self.settings.founders() + 1)? as usize).copied()
     }
 
-    /// Refuses an `add-node` that cannot act now. Other commands pass.
+    /// Returns an error if `command` is an `add-node` that cannot run now. Accepts all other commands.
     pub(crate) fn check_growth(&self, command: &Command) -> Result<(), Problem> {
         let Operation::AddNode(contact) = command.decode() else { return Ok(()) };
         if cfg!(target_arch = "wasm32") && self.settings.nodes >= MAX_NODES_ON_PAGE {

@@ -1,4 +1,6 @@
-//! Rewind and branch. The truth is settings, seed and commands; checkpoints only make seeking fast.
+//! Rewinding and branching.
+//!
+//! A run is fully determined by its settings, seed and commands. Checkpoints exist only to make seeking fast.
 
 use super::command::{self, Timed};
 use super::operation::Operation;
@@ -8,59 +10,60 @@ use crate::observe::recorder::Recorder;
 use crate::protocol::Protocol;
 use crate::time::{Duration, Instant};
 
-/// Memory that checkpoints may take, in bytes.
+/// The memory budget for checkpoints, in bytes.
 const BUDGET: usize = 64 << 20;
-/// How many checkpoints of the present size the budget must have room for, if older ones are to make way for it.
+/// Older checkpoints are thinned out to make room for a new one only if this many of its size fit in the budget.
 const FEWEST: usize = 4;
-/// Rounds that a step waits for something to see. A rumor that has died leaves timers that ring for ever.
+/// The number of rounds after which `step` gives up. Timers keep firing forever, even after a rumor has died out.
 const PATIENCE: u64 = 10;
-/// Events that it waits for. Rounds may be long, and timers short.
+/// The number of events after which `step` gives up. A limit in rounds is not enough if timers are much shorter.
 const MOST_UNSEEN: u32 = 100_000;
 
-/// A run with its past and its other futures.
+/// A run that can be rewound, together with its alternative branches.
 pub struct History<P: Protocol> {
     simulation: Simulation<P, Recorder>,
-    /// Copies from the past, in order of time; the first stands at time zero.
+    /// Snapshots of the run, oldest first. The first is at time zero.
     checkpoints: Vec<Checkpoint<P>>,
-    /// How far apart they are taken, and when the next one is due.
+    /// The simulated time between checkpoints.
     spacing: Duration,
+    /// When the next checkpoint is due.
     due: Instant,
-    /// How far this future has been seen.
+    /// The latest time that the current branch has reached.
     seen: Instant,
     branches: Vec<Branch>,
 }
 
 struct Checkpoint<P: Protocol> {
     run: Simulation<P, Recorder>,
-    /// Roughly how many bytes it takes.
+    /// The approximate size of `run`, in bytes.
     size: usize,
 }
 
-/// A future that was left by acting in its past.
+/// An alternative timeline, saved when the user rewound the run and gave a new command.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Branch {
-    /// All its commands.
+    /// All commands of the branch, including those from before it forked.
     pub commands: Vec<Timed>,
-    /// When it parts from the present future.
+    /// When this branch forks from the current one.
     pub parted: Instant,
-    /// How far it had been seen.
+    /// The latest time that this branch reached.
     pub seen: Instant,
 }
 
 impl Branch {
-    /// What was done there since it parted.
+    /// Returns the branch's commands from the fork onward.
     pub fn own_commands(&self) -> impl Iterator<Item = &Timed> {
         self.commands.iter().filter(|timed| timed.at >= self.parted)
     }
 }
 
-/// How many commands two futures begin with alike.
+/// Returns the length of the common prefix of two command lists.
 fn alike(one: &[Timed], other: &[Timed]) -> usize {
     one.iter().zip(other).take_while(|(one, other)| one == other).count()
 }
 
-/// Finds anew where each branch parts from the present future, after that has changed. One that does the same as the present
-/// stays where it was.
+/// Recomputes when each branch forks from the current one, whose commands are `present`. A branch with identical
+/// commands keeps its fork time.
 fn part(branches: &mut [Branch], present: &[Timed]) {
     for branch in branches {
         let common = alike(&branch.commands, present);
@@ -70,10 +73,10 @@ fn part(branches: &mut [Branch], present: &[Timed]) {
 }
 
 impl<P: Protocol> History<P> {
-    /// Starts the history of a run that stands at time zero, with futures that were left.
+    /// Creates the history of `simulation`, which must be at time zero, with the given saved branches.
     pub fn new(simulation: Simulation<P, Recorder>, mut branches: Vec<Branch>) -> Self {
         let spacing = simulation.interval();
-        // A scenario written by hand may say that they part later than they do.
+        // A handwritten scenario may state a later fork time than its commands imply.
         part(&mut branches, simulation.commands());
         Self {
             spacing,
@@ -85,17 +88,18 @@ impl<P: Protocol> History<P> {
         }
     }
 
-    /// The run, where it stands.
+    /// Returns the run at the current position.
     pub fn present(&self) -> &Simulation<P, Recorder> {
         &self.simulation
     }
 
-    /// The run, to tell its observer what to watch.
+    /// Returns the run mutably, for example to select its observer's watched update.
     pub fn present_mut(&mut self) -> &mut Simulation<P, Recorder> {
         &mut self.simulation
     }
 
-    /// Returns a copy of the last checkpoint before `at`, or of the first, with this branch's commands planned.
+    /// Returns a clone of the last checkpoint before `at`, or else of the first, set up with the current branch's
+    /// commands.
     pub(crate) fn replay_from(&self, at: Instant) -> Simulation<P, Recorder> {
         let index = self.checkpoints.partition_point(|checkpoint| checkpoint.run.now() < at).saturating_sub(1);
         let mut replay = self.checkpoints[index].run.clone();
@@ -104,27 +108,29 @@ impl<P: Protocol> History<P> {
         replay
     }
 
-    /// Returns the checkpoints before the present, the latest first.
+    /// Returns the checkpoints before the current time, newest first.
     pub(crate) fn earlier(&self) -> impl Iterator<Item = &Simulation<P, Recorder>> {
         self.checkpoints.iter().rev().map(|checkpoint| &checkpoint.run).filter(|run| run.now() < self.simulation.now())
     }
 
-    /// Futures that were left.
+    /// Returns the saved branches, not including the current one.
     pub fn branches(&self) -> &[Branch] {
         &self.branches
     }
 
-    /// How far this future has been seen.
+    /// Returns the latest time that the current branch has reached.
     pub fn seen(&self) -> Instant {
         self.seen
     }
 
-    /// Runs on, as [`Simulation::advance`], and takes checkpoints on the way. Each counts as an event of every node: where rounds are
-    /// short and little happens, they are the work.
+    /// Like [`Simulation::advance`], but takes checkpoints along the way.
+    ///
+    /// Each checkpoint counts as one event per node, because checkpoints dominate the cost when rounds are short and
+    /// quiet.
     pub fn advance(&mut self, until: Instant, most: u64) -> u64 {
         let mut events = 0;
         loop {
-            // Without a limit the run can take short cuts.
+            // Pass `u64::MAX` through unchanged, since it enables the simulator's fast path.
             let left = if most == u64::MAX { most } else { most - events };
             events += self.simulation.advance(until.min(self.due), left);
             if events >= most || self.simulation.now() < self.due || until <= self.due {
@@ -140,8 +146,10 @@ impl<P: Protocol> History<P> {
         events
     }
 
-    /// Lets happen what comes next and can be seen: a message sent or ended, or a command. False if nothing does for
-    /// [`PATIENCE`] rounds or [`MOST_UNSEEN`] events, which have then passed.
+    /// Runs until a message is sent, is delivered or proves undeliverable, or a command runs.
+    ///
+    /// Returns `false` if none of these happens within 10 gossip intervals or 100,000 events. The run has then advanced
+    /// that far.
     pub fn step(&mut self) -> bool {
         let look =
             |s: &Simulation<P, Recorder>| (s.tally().sent, s.tally().delivered + s.tally().undeliverable, s.acted());
@@ -151,7 +159,8 @@ impl<P: Protocol> History<P> {
         while look(&self.simulation) == before && unseen < MOST_UNSEEN {
             unseen += 1;
             if !self.simulation.happen(deadline) {
-                // The queue has looked that far: a checkpoint on the way would have it ahead of its time.
+                // The queue has already moved toward the deadline. Advance the clock to match first, or a checkpoint
+                // could have its queue ahead of its clock.
                 self.simulation.advance(deadline, u64::MAX);
                 self.advance(deadline, u64::MAX);
                 return false;
@@ -161,13 +170,14 @@ impl<P: Protocol> History<P> {
         look(&self.simulation) != before
     }
 
-    /// Goes to any moment, past or future. Nothing is lost.
+    /// Moves the run to time `at`, backward or forward. Keeps all commands and branches.
     pub fn seek(&mut self, at: Instant) {
         self.rewind(at);
         self.advance(at, u64::MAX);
     }
 
-    /// Goes to the last checkpoint at or before `at`, unless the present is between the two.
+    /// Restores the last checkpoint at or before `at`, unless the current time is already between that checkpoint and
+    /// `at`.
     pub(crate) fn rewind(&mut self, at: Instant) {
         let now = self.simulation.now();
         let place = self.checkpoints.partition_point(|checkpoint| checkpoint.run.now() <= at) - 1;
@@ -176,19 +186,23 @@ impl<P: Protocol> History<P> {
         }
     }
 
-    /// Refuses to change the commands of a recording.
+    /// Returns an error if the run is a recording of real nodes, whose commands cannot be changed.
     pub(crate) fn check_changeable(&self) -> Result<(), Problem> {
         let message = "A recording of real nodes cannot be changed. Start a new run to try something else.";
         self.simulation.protocol().written().map_or(Ok(()), |_| Err(Problem::new("command", message)))
     }
 
-    /// Gives a command now. In the past this starts another future, and the one that was there is kept as a branch.
+    /// Runs a command at the current time.
+    ///
+    /// If the run has been rewound, this starts a new branch and saves the old one. Of the later commands, the new
+    /// branch gets only those in `planned`.
     pub fn command(&mut self, text: &str, planned: &[Timed]) -> Result<(), Problem> {
         self.check_changeable()?;
         let (simulation, now) = (&self.simulation, self.simulation.now());
         let command = Timed::new(now, text)?.command;
         check(simulation.protocol(), simulation.settings(), &command)?;
-        // A step may stand amid an instant. What is left of it comes first, as it has in a checkpoint of this instant.
+        // `step` can stop partway through a microsecond. Finish it first, so that the run matches a checkpoint taken at
+        // this time.
         self.simulation.advance(now, u64::MAX);
         let operation = command.decode();
         if let Operation::Drop(target) = operation {
@@ -211,7 +225,7 @@ impl<P: Protocol> History<P> {
         Ok(())
     }
 
-    /// Somebody will give these commands, later than all that has been seen.
+    /// Schedules more commands. They must be later than [`seen`](Self::seen).
     pub fn expect(&mut self, coming: Vec<Timed>) {
         if !coming.is_empty() {
             let mut commands = [self.simulation.commands().to_vec(), coming].concat();
@@ -220,7 +234,8 @@ impl<P: Protocol> History<P> {
         }
     }
 
-    /// Changes to another future, at the moment where it parted, and keeps the present one in its place.
+    /// Switches to the saved branch with index `branch`, and seeks to its fork. The current branch is saved at that
+    /// index.
     pub fn enter(&mut self, branch: usize) {
         let commands = self.simulation.commands().to_vec();
         let entered = self.branches[branch].clone();
@@ -230,10 +245,10 @@ impl<P: Protocol> History<P> {
         self.seek(entered.parted);
     }
 
-    /// Replaces all commands and branches. If that changes the past, goes to the last checkpoint that still holds.
+    /// Replaces all commands and branches. If that changes the past, restores the last checkpoint that is still valid.
     pub(crate) fn restore(&mut self, commands: Vec<Timed>, branches: Vec<Branch>, seen: Instant) {
         let common = alike(self.simulation.commands(), &commands);
-        // A new command drops later checkpoints only if it is given before `seen`, so none may lie beyond that.
+        // Keep no checkpoint after `seen`: a new command invalidates later checkpoints only if it runs before `seen`.
         let valid_until = commands.get(common).map_or(seen, |timed| timed.at.min(seen));
         self.checkpoints.retain(|checkpoint| checkpoint.run.acted() <= common);
         self.forget_after(valid_until);
@@ -247,21 +262,22 @@ impl<P: Protocol> History<P> {
         part(&mut self.branches, self.simulation.commands());
     }
 
-    /// Goes to a checkpoint, with these commands to come.
+    /// Restores the checkpoint with the given index, and replaces its commands with `commands`.
     fn go_to(&mut self, place: usize, commands: Vec<Timed>) {
         self.simulation.clone_from(&self.checkpoints[place].run);
         self.simulation.plan(commands);
     }
 
-    /// Drops the checkpoints of a future that is left at `parted`.
+    /// Discards the checkpoints after `parted`, and reschedules the next one.
     fn forget_after(&mut self, parted: Instant) {
         self.checkpoints.retain(|checkpoint| checkpoint.run.now() <= parted);
         let last = &self.checkpoints[self.checkpoints.len() - 1];
         self.due = last.run.now() + self.spacing;
     }
 
-    /// Keeps a copy of the present. When the budget is spent, every second one goes and they are taken half as often. A run
-    /// that has grown too large for that is not kept: seeking then starts from before it had.
+    /// Takes a checkpoint. If the budget is full, discards every other checkpoint and doubles their spacing.
+    ///
+    /// If the run is too large for that to help, takes no checkpoint. Seeking then starts from an earlier one.
     fn keep(&mut self) {
         let size = size(&self.simulation);
         while self.kept() + size > BUDGET && size <= BUDGET / FEWEST && self.checkpoints.len() > 1 {
@@ -278,7 +294,7 @@ impl<P: Protocol> History<P> {
         self.due = self.simulation.now() + self.spacing;
     }
 
-    /// Roughly how many bytes all checkpoints take.
+    /// Returns the approximate total size of the checkpoints, in bytes.
     fn kept(&self) -> usize {
         self.checkpoints.iter().map(|checkpoint| checkpoint.size).sum()
     }

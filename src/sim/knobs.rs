@@ -2,7 +2,7 @@
 
 use crate::knob::{Kind, Knob};
 
-/// Knobs of the world itself, beside those of network and clock.
+/// The simulator's general settings. Those for the network, the clock and the machines are in their own modules.
 pub const KNOBS: &[Knob] = &[
     Knob {
         name: "zones",

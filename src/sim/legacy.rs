@@ -7,13 +7,14 @@ use super::scenario::{CONNECTIONS, GROWTH, RESENDS};
 use crate::knob::Value;
 use crate::settings::Setup;
 
-/// Protocols that sent only datagrams when format 5 came. Any other may use streams, also one from another crate.
+/// The protocols that sent only datagrams when format 5 was introduced. Any other may use streams, including protocols
+/// from other crates.
 const DATAGRAM_PROTOCOLS: [&str; 9] =
     ["rumor", "anti-entropy", "mail", "central", "push-sum", "heartbeat", "heartbeats", "program", "recorded"];
 
 const IDEAL_TCP: (&str, &str) = (TCP.name, "ideal");
 const RESEND_TCP: (&str, &str) = (TCP.name, "resend");
-/// Stands for formats 1 to 4, which have the same network.
+/// Represents formats 1 to 4, which share one network model.
 const OLDEST: u32 = RESENDS - 1;
 
 /// Returns the settings that a format implies for a protocol.
@@ -35,14 +36,14 @@ fn commands(setup: &Setup) -> impl Iterator<Item = Command> {
     texts.filter_map(|text| Some(Timed::parse(text).ok()?.command))
 }
 
-/// Adds the implied settings to a setup that was read from a format.
+/// Adds the settings that format `version` implies to `setup`, unless they are already set.
 pub(super) fn imply(setup: &mut Setup, version: u32) {
     for (knob, value) in implied(&setup.protocol, version) {
         setup.knobs.entry(knob.to_string()).or_insert_with(|| value.to_string());
     }
 }
 
-/// Returns whether a format implies the setup's value of `knob`.
+/// Returns whether format `version` implies the value that `setup` has for the setting `knob`.
 pub(super) fn is_implied(setup: &Setup, knob: &str, version: u32) -> bool {
     implied(&setup.protocol, version).iter().any(|setting| setting.0 == knob && has(setup, *setting))
 }
@@ -64,7 +65,7 @@ fn needs_format_7(setup: &Setup, command: &Command) -> bool {
     }
 }
 
-/// Returns the oldest format that can express the setup's network and commands, or `None` if all can.
+/// Returns the oldest format that can express the setup's network model and commands, or `None` if every format can.
 pub(super) fn needed_format(setup: &Setup) -> Option<u32> {
     if commands(setup).any(|command| needs_format_7(setup, &command)) {
         return Some(GROWTH);
@@ -79,7 +80,7 @@ pub(super) fn needed_format(setup: &Setup) -> Option<u32> {
     (!fits_oldest).then_some(RESENDS)
 }
 
-/// Returns the same run on the current models.
+/// Returns a copy of `setup` without its legacy settings, so that it runs on the current models.
 pub fn updated(setup: &Setup) -> Setup {
     let mut updated = setup.clone();
     let old = [OLDEST, RESENDS].into_iter().flat_map(|version| implied(&setup.protocol, version));
@@ -89,7 +90,8 @@ pub fn updated(setup: &Setup) -> Setup {
     updated
 }
 
-/// Returns whether the run has a partition or a cut that discards TCP messages, which should wait instead.
+/// Returns whether the run combines a partition or a cut with a legacy TCP model, which discards blocked messages
+/// instead of delaying them.
 pub fn discards_at_partitions(setup: &Setup) -> bool {
     let closes_links = |command: Command| {
         matches!(command.decode(), Operation::Cut(_) | Operation::Partition(_) | Operation::Isolate(_))
@@ -97,7 +99,7 @@ pub fn discards_at_partitions(setup: &Setup) -> bool {
     has_streams(setup) && has_old_tcp(setup) && commands(setup).any(closes_links)
 }
 
-/// Returns whether the run has packet loss, at any time, that its streams ignore.
+/// Returns whether the run has packet loss at any time, and uses the `ideal` TCP model, which ignores loss.
 pub fn ignores_loss(setup: &Setup) -> bool {
     let loss = KNOBS.iter().find(|knob| knob.name == "loss").expect("the network has this knob");
     let is_lossy =

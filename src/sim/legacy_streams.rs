@@ -1,4 +1,5 @@
-//! Stream messages under `tcp resend` and `tcp ideal`, so that scenario formats 1 to 5 replay to their digests.
+//! Sends stream messages under the legacy models `tcp resend` and `tcp ideal`, so that scenario formats 1 to 5 replay
+//! to their saved digests.
 
 use super::effects::{Departure, Label};
 use super::network::Verdict;
@@ -9,7 +10,8 @@ use crate::observe::event::Delivery;
 use crate::protocol::{Lifetime, NodeId, Protocol};
 
 impl<P: Protocol, O: Observer> Simulation<P, O> {
-    /// Like [`send_on_stream`](Self::send_on_stream). A closed link discards the message before TCP sees it.
+    /// The legacy form of [`send_on_stream`](Self::send_on_stream). A blocked link discards the message before TCP sees
+    /// it.
     #[inline(never)]
     pub(super) fn send_format_5(&mut self, label: Label, to: NodeId, message: &P::Message) -> Option<Departure> {
         let (from, connection) = (label.from, self.connection(label.from, message));
@@ -51,7 +53,8 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
         peers.into_iter().for_each(|peer| self.refuse(peer, node));
     }
 
-    /// Tells `node` that no process listens at `by`. Loss does not stop that. Round clocks do the same.
+    /// Notifies `node`, after one network delay, that `by` refused its connection. Packet loss does not affect the
+    /// notification, but a blocked link does. Also used under round-based clocks.
     #[cold]
     pub(super) fn refuse(&mut self, node: NodeId, by: NodeId) {
         let mut dice = self.road_dice(by);

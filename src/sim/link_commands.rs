@@ -13,10 +13,10 @@ use super::operation::{Links, Operation};
 use crate::knob::Problem;
 use crate::protocol::NodeId;
 
-/// A command that names more links is accepted without checking that it changes one.
+/// The maximum number of links to check. A command that names more is accepted even if it changes none.
 const MAX_CHECKED_LINKS: usize = 100_000;
 
-/// Parses what follows `name`, which is `cut` or `heal`.
+/// Parses the arguments of the command `name`, which is `cut` or `heal`.
 pub(super) fn parse(name: &str, text: &str) -> Option<Command> {
     let separator = if text.contains('>') { ">" } else { "|" };
     let (from, to) = text.split_once(separator)?;
@@ -24,7 +24,8 @@ pub(super) fn parse(name: &str, text: &str) -> Option<Command> {
     Some(Command::Own(Own { deed: name.into(), nodes, others: Some((separator, to)), words: Vec::new() }))
 }
 
-/// Returns whether some links may still be blocked after `commands`. A cut ends with a heal that names the same nodes.
+/// Returns whether any link may still be blocked after `commands`. A cut counts as undone only by a full `heal`, or by
+/// one that names the same nodes.
 pub(crate) fn leaves_links_blocked(commands: &[Timed]) -> bool {
     let mut healed = Vec::new();
     let mut latest_first = commands.iter().rev().take_while(|timed| timed.command != Command::Heal);
@@ -43,7 +44,7 @@ pub(crate) fn leaves_links_blocked(commands: &[Timed]) -> bool {
 }
 
 impl Links<'_> {
-    /// Refuses a link from a node to itself.
+    /// Returns an error if the link leads from a node to itself.
     pub(super) fn check(self) -> Result<(), Problem> {
         match [self.from, self.to].map(single) {
             [Some(from), Some(to)] if from == to => {
@@ -55,7 +56,7 @@ impl Links<'_> {
 }
 
 impl Network {
-    /// Refuses a command that would neither close nor open any of the links that it names by number.
+    /// Returns an error if a `cut` or `heal` would change none of its links. Checks only links given by node numbers.
     pub(super) fn check_links(&self, operation: Operation<'_>) -> Result<(), Problem> {
         let (named, is_cut) = match operation {
             // A one-way cut is accepted even if it changes nothing.

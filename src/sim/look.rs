@@ -1,4 +1,4 @@
-//! What may be asked of a run. Nothing here changes it.
+//! Read-only queries about a run.
 
 use super::Happening;
 use super::command::Timed;
@@ -17,37 +17,37 @@ use crate::topology::Topology;
 use std::borrow::Cow;
 
 impl<P: Protocol, O: Observer> Simulation<P, O> {
-    /// Where the run stands.
+    /// Returns the current simulated time.
     pub fn now(&self) -> Instant {
         self.now
     }
 
-    /// The settings as they are now, live knobs included.
+    /// Returns the current settings, including changes made during the run.
     pub fn settings(&self) -> &Settings {
         &self.settings
     }
 
-    /// All commands: those that have acted, and those to come.
+    /// Returns all commands, both executed and pending.
     pub fn commands(&self) -> &[Timed] {
         &self.commands
     }
 
-    /// The counters.
+    /// Returns the run's counters.
     pub fn tally(&self) -> &Tally {
         &self.tally
     }
 
-    /// The observer.
+    /// Returns the observer.
     pub fn observer(&self) -> &O {
         &self.observer
     }
 
-    /// The protocol as configured.
+    /// Returns the protocol, configured with the current settings.
     pub fn protocol(&self) -> &P {
         &self.protocol
     }
 
-    /// One node's state.
+    /// Returns the protocol state of `node`.
     pub fn node(&self, node: NodeId) -> &P::Node {
         &self.nodes[node.index()].state
     }
@@ -57,7 +57,7 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
         &self.commons
     }
 
-    /// Returns the time on a node's own clocks.
+    /// Returns the current readings of a node's wall clock and monotonic clock.
     pub(crate) fn clocks(&self, node: NodeId) -> Clocks {
         match &self.machines {
             Some(machines) => Clocks { wall: machines.local(node, self.now), steady: machines.steady(node, self.now) },
@@ -65,67 +65,67 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
         }
     }
 
-    /// Whether a node is up.
+    /// Returns whether `node` is up. A paused node counts as up.
     pub fn is_up(&self, node: NodeId) -> bool {
         self.nodes[node.index()].body.up
     }
 
-    /// Why a node is down that crashed by its own fault.
+    /// Returns the error message of `node`, if it is down because it crashed itself.
     pub fn fault(&self, node: NodeId) -> Option<&str> {
         self.faults.get(&node).map(|why| &**why)
     }
 
-    /// How often a node has crashed.
+    /// Returns the process generation of `node`: the number of times that it has crashed or left.
     pub fn life(&self, node: NodeId) -> u16 {
         self.nodes[node.index()].body.life
     }
 
-    /// A node's zone, from 1.
+    /// Returns the zone of `node`. Zones are numbered from 1.
     pub fn zone(&self, node: NodeId) -> u32 {
         super::network::zone(node, self.settings.int("zones"), self.settings.nodes)
     }
 
-    /// The neighbour lists.
+    /// Returns the topology, which lists each node's neighbors.
     pub fn topology(&self) -> &Topology {
         &self.topology
     }
 
-    /// Whether a command is still to act, or to finish acting.
+    /// Returns whether any command has yet to run or to finish, such as a rolling restart in progress.
     pub fn awaits_commands(&self) -> bool {
         self.next_command < self.commands.len() || self.starts_due > 0 || self.has_commands_due()
     }
 
-    /// How many commands have acted.
+    /// Returns the number of commands that have run.
     pub fn acted(&self) -> usize {
         self.next_command
     }
 
-    /// How many messages wait at a node.
+    /// Returns the number of messages and deferred message parts waiting at `node`.
     pub fn inbox(&self, node: NodeId) -> usize {
         self.machines.as_ref().map_or(0, |machines| machines.depth(node))
     }
 
-    /// How many messages wait at the node where most do.
+    /// Returns the largest [`inbox`](Self::inbox) length of any node.
     pub fn deepest_inbox(&self) -> usize {
         self.machines.as_ref().map_or(0, |machines| machines.deepest())
     }
 
-    /// Whether a node's process is frozen.
+    /// Returns whether the process of `node` is paused.
     pub fn is_frozen(&self, node: NodeId) -> bool {
         self.machines.as_ref().is_some_and(|machines| machines.is_frozen(node))
     }
 
-    /// Whether any road is closed.
+    /// Returns whether a partition or a cut is in effect.
     pub fn is_cut(&self) -> bool {
         self.network.is_cut()
     }
 
-    /// The closed roads, if there are any.
+    /// Returns the partition and the cuts that are in effect, if any.
     pub fn cuts(&self) -> Option<&Cuts> {
         self.network.cuts()
     }
 
-    /// Returns whether the loss is 100%, and no TCP model that ignores loss is in use.
+    /// Returns whether every packet is lost: the loss is 100%, and the TCP model is not `ideal`, which ignores loss.
     pub(crate) fn loses_everything(&self) -> bool {
         self.network.is_loss_total() && self.tcp.model != super::network::Model::Ideal
     }
@@ -135,7 +135,7 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
         self.network.udp_blocks()
     }
 
-    /// Roughly how many bytes a copy takes, the observer's share excepted.
+    /// Returns the approximate size of a clone in bytes, not counting the observer.
     pub fn size(&self) -> usize {
         let node = size_of::<Host<P::Node>>() + size_of::<Turn<P::Timer>>();
         let heap = self.protocol.heap(self.nodes.iter().map(|host| &host.state), &self.commons);
@@ -144,18 +144,18 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
         self.nodes.len() * node + heap + monitor + self.queue.size() + letters + self.tcp.size()
     }
 
-    /// How many messages are on their way.
+    /// Returns the number of messages in flight, including those waiting in an inbox or a TCP stream.
     pub fn in_flight(&self) -> usize {
         self.letters.len()
     }
 
-    /// Whether a message on its way carries an update.
+    /// Returns whether any message in flight carries an update.
     pub fn telling_in_flight(&self) -> bool {
         self.letters.iter().any(|(_, letter)| self.protocol.wire(&letter.message).tells)
     }
 
-    /// Like [`is_arriving`](Self::is_arriving), but includes messages that wait in a connection or an inbox.
-    /// `counts` also learns whether a message carries an update.
+    /// Like [`is_arriving`](Self::is_arriving), but includes messages that wait in a connection or an inbox. The third
+    /// argument of `counts` is whether the message carries an update.
     pub(crate) fn is_undelivered(&self, counts: &dyn Fn(NodeId, NodeId, bool) -> bool) -> bool {
         self.letters.iter().any(|(_, letter)| counts(letter.from, letter.to, self.protocol.wire(&letter.message).tells))
     }
@@ -167,7 +167,7 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
         Some((letter.from, letter.to))
     }
 
-    /// Returns whether the network is about to deliver a message whose sender and receiver `counts` accepts.
+    /// Returns whether a message is scheduled to arrive for which `counts(sender, receiver)` is true.
     pub(crate) fn is_arriving(&self, counts: &dyn Fn(NodeId, NodeId) -> bool) -> bool {
         let is_wanted = |letter: &Letter<_>| letter.gate != Gate::Dropped && counts(letter.from, letter.to);
         let mut found = false;
@@ -181,27 +181,28 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
         found
     }
 
-    /// The round that the run is in: `now` divided by `interval`, where the protocol has one, else by a second.
+    /// Returns the current time in rounds: [`now`](Self::now) divided by [`interval`](Self::interval).
     pub fn round(&self) -> f64 {
         self.now.seconds() / self.interval().seconds()
     }
 
-    /// The length of a round.
+    /// Returns the length of a gossip round: the `interval` setting if the protocol has one, or else 1 second.
     pub fn interval(&self) -> Duration {
         interval(&self.settings)
     }
 
-    /// What one node believes of another.
+    /// Returns the membership status that `observer` assigns to `subject`.
     pub fn belief(&self, observer: NodeId, subject: NodeId) -> Belief {
         self.protocol.belief(&self.commons, observer, subject)
     }
 
-    /// How many running nodes believe what of each; `None` if the protocol does not tell the living from the dead.
+    /// Returns, for each node, how many running nodes assign it each membership status. Returns `None` if the protocol
+    /// does not track membership.
     pub fn census(&self) -> Option<Cow<'_, Census>> {
         self.protocol.census(&self.commons)
     }
 
-    /// An observer's suspicions that run out, by the clock of the run.
+    /// Returns the pending suspicion timeouts of `observer`, with their end times converted to simulated time.
     pub fn countdowns(&self, observer: NodeId) -> Vec<Countdown> {
         let mut countdowns = self.protocol.countdowns(&self.nodes[observer.index()].state);
         for countdown in &mut countdowns {
@@ -216,7 +217,7 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
         countdowns
     }
 
-    /// The timers of a running node, in no order.
+    /// Returns the due time and description of each pending timer of `node`, in no particular order.
     pub fn timers(&self, node: NodeId) -> Vec<(Instant, Alarm<'_>)> {
         let here = self.life(node);
         let mut timers = Vec::new();
@@ -234,8 +235,9 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
         timers
     }
 
-    /// When each running node takes its next turn, and how far apart its turns are; `None` for who takes none. In order of the
-    /// nodes. Looks at every event that waits.
+    /// Returns the time of each node's next gossip turn and the interval between its turns, indexed by node.
+    ///
+    /// The entry is `None` for a node that is down or has no periodic timer. This scans the whole event queue.
     pub fn next_turns(&self) -> Vec<Option<(Instant, Duration)>> {
         let mut next: Vec<Option<(Instant, Duration)>> = vec![None; self.nodes.len()];
         let mut note = |at: Instant, node: NodeId, life: u16, timer: P::Timer| {
@@ -259,19 +261,20 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
         next
     }
 
-    /// The words of a piece of news that has any. A flipped bit of its version does not change them.
+    /// Returns the text value that `inject` wrote in an update, if any. A corrupted version has the same text.
     pub fn word(&self, news: Update) -> Option<&str> {
         self.words.get(news)
     }
 
-    /// Returns an update's injected text, its protocol's name for it, or else A, B, … Z, A2, B2 … by its position among
-    /// all writes. Returns `None` if nobody wrote it during the run.
+    /// Returns a short name for an update: its injected text, the protocol's name for it, or else a letter (A to Z,
+    /// then A2, B2 and so on) by its position among all writes. Returns `None` if it has no name and was not written in
+    /// this run.
     pub(crate) fn short_name(&self, update: Update) -> Option<String> {
         let given = self.word(update).map(String::from).or_else(|| self.protocol.reporter().update_name(update));
         given.or_else(|| update.letter_among(self.tally.order(), &self.pending_writes()))
     }
 
-    /// Returns the writes of the handler that has just run. A trace sees them before the tally does.
+    /// Returns the writes of the handler that just ran. A trace needs them before the tally has counted them.
     pub(super) fn pending_writes(&self) -> Vec<Update> {
         let mut writes = Vec::new();
         for effect in &self.effects {
@@ -282,12 +285,13 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
         writes
     }
 
-    /// Like [`short_name`](Self::short_name), but a corrupt version without a word has none: its number shows the fault.
+    /// Like [`short_name`](Self::short_name), but returns `None` for a corrupted version without text, so that the
+    /// caller shows the corrupted number instead.
     pub(super) fn intact_name(&self, update: Update) -> Option<String> {
         if update.version & Update::POISON != 0 && self.word(update).is_none() { None } else { self.short_name(update) }
     }
 
-    /// Returns an update's name for a sentence: in quotes, or else its writer and version.
+    /// Returns an update's name for use in a sentence: its short name in quotes, or else its writer and version.
     pub fn name(&self, news: Update) -> String {
         match (self.intact_name(news), news.subject) {
             (Some(name), _) => format!("“{name}”"),
@@ -296,33 +300,35 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
         }
     }
 
-    /// Which of the protocol's groups a node belongs to.
+    /// Returns the index of the protocol-defined group that `node` belongs to.
     pub fn group(&self, node: NodeId) -> usize {
         self.protocol.group(&self.nodes[node.index()].state)
     }
 
-    /// The parts of the protocol's ring that a node has, and whether it answers for each.
+    /// Returns the ranges of the key ring that `node` holds, each with `true` if it serves the range and `false` if it
+    /// only keeps a replica.
     pub fn ranges(&self, node: NodeId) -> Vec<(Range, bool)> {
         self.protocol.ranges(node, &self.nodes[node.index()].state, &self.commons)
     }
 
-    /// How its shards stand, if the protocol has any.
+    /// Returns the availability of the shards, or `None` if the protocol has no shards.
     pub fn shards(&self) -> Option<Shards> {
         let ring = self.protocol.ring().filter(|ring| ring.has_shards)?;
         Some(Shards::on_ring(ring, &mut self.ids().map(|node| (self.is_up(node), self.ranges(node)))))
     }
 
-    /// To whom a node passes news on, at once or only if asked.
+    /// Returns the peers of `node` in the broadcast tree, each with `true` for eager push and `false` for sending on
+    /// request.
     pub fn links(&self, node: NodeId) -> Vec<(NodeId, bool)> {
         self.protocol.links(&self.nodes[node.index()].state)
     }
 
-    /// How a node stands to an update.
+    /// Returns whether `node` lacks `update`, is spreading it, or has stopped spreading it.
     pub fn knowledge(&self, node: NodeId, update: Update) -> Knowledge {
         self.protocol.knowledge(&self.nodes[node.index()].state, update)
     }
 
-    /// One number that two runs share only if they are the same: time, counters, and every node's state.
+    /// Returns a hash of the time, the counters and every node's state, for checking that two runs are identical.
     pub fn digest(&self) -> u64 {
         let mut print = Fingerprint::default();
         print.add(self.now.micros());

@@ -1,8 +1,8 @@
-//! The computers that nodes run on: their clocks, freezes, slowness, finite inboxes, and links of finite capacity.
+//! Models the machines that nodes run on: clock skew, pauses, processing time, bounded inboxes and limited bandwidth.
 //!
-//! A message leaves through the sender's link, travels, comes in through the receiver's link, waits in the receiver's inbox and
-//! is handled. Storms are caused here: what is sent faster than it can be carried or handled waits, and what waits
-//! behind it comes late. None of it costs anything until a knob or a command asks for it.
+//! A message leaves through the sender's link, crosses the network, enters through the receiver's link, waits in the
+//! inbox, and is handled. Overload arises here: when messages come faster than a link or a node can take them, they
+//! queue up and delay later ones. This model costs nothing until a setting or a command enables it.
 //!
 //! ```text
 //!            inbox, oldest first        what a protocol puts aside, newest first
@@ -11,7 +11,8 @@
 //!                                 └─▶ the rest is handled at once
 //! ```
 //!
-//! Reading a message takes a handling time, and so does each piece put aside. Each of the three holds as many as the inbox.
+//! Reading a message from the inbox takes one processing time, and so does handling each deferred (put-aside) part. The
+//! `inbox` setting is the capacity of each of the three queues.
 
 use crate::knob::{Kind, Knob};
 use crate::protocol::{NodeId, Urgency, Wire};
@@ -19,7 +20,7 @@ use crate::settings::Settings;
 use crate::time::{Duration, Instant};
 use std::collections::VecDeque;
 
-/// Knobs of all machines.
+/// The settings that apply to all machines.
 pub const KNOBS: &[Knob] = &[
     Knob {
         name: "handling",
@@ -78,7 +79,7 @@ pub const KNOBS: &[Knob] = &[
     },
 ];
 
-/// All machines of a run. `T` is what timers say, `M` what messages do.
+/// The machines of all nodes in a run. `T` is the timer type, and `M` the type of a deferred message part.
 #[derive(Clone)]
 pub struct Machines<T, M> {
     handling: Duration,
@@ -93,60 +94,61 @@ pub struct Machines<T, M> {
 struct Machine<T, M> {
     clock: WallClock,
     frozen: bool,
-    /// Its own handling time, if it differs from the others'.
+    /// This machine's processing time, if a `slow` command has overridden the `handling` setting.
     handling: Option<Duration>,
     waiting: VecDeque<Waiting<T, M>>,
-    /// How many of these are timers: they take no room in the inbox.
+    /// The number of timers in `waiting`. They do not count toward the inbox's capacity.
     timers: usize,
-    /// Heaps of what was put aside, by urgency.
+    /// The deferred message parts with their senders, as one stack per priority.
     aside: [Vec<(NodeId, M)>; 2],
-    /// Whether the end of a handling stands in the queue.
+    /// Whether the event that ends the current processing time is in the event queue.
     busy: bool,
     out_free: Instant,
     in_free: Instant,
 }
 
-/// A clock that may be off: at `set` it showed `shown`, and since then it has run `drift` millionths too fast.
+/// A clock with an offset and drift. At simulated time `set` it read `shown`, and it has run `drift` parts per million
+/// fast since then.
 #[derive(Clone, Copy, Debug, Default)]
 struct WallClock {
     set: Instant,
     shown: Instant,
     drift: i64,
-    /// By how many microseconds it has been moved, all in all.
+    /// The sum of all jumps applied to the clock, in microseconds.
     moved: i64,
 }
 
-/// What waits at a machine.
+/// An item that is waiting for a node to handle it.
 #[derive(Clone, Debug)]
 pub enum Waiting<T, M> {
-    /// The letter at this place, unread.
+    /// An unread message, identified by its slot among the messages in flight.
     Letter(u32),
-    /// A piece of a message that was read and put aside, and who sent it.
+    /// A deferred part of a message, with its sender.
     Piece(NodeId, M),
-    /// A timer that was due while the process was frozen.
+    /// A timer that came due while the process was paused, with the process generation that set it.
     Timer(u16, T),
 }
 
-/// What a machine does with a letter that has come in.
+/// The result of offering a message to a node's inbox.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Admission {
-    /// It is handled at once.
+    /// The message bypasses the inbox, and the caller should deliver it at once.
     Handled,
-    /// It waits.
+    /// The message was queued, because the node is busy or paused.
     Waits,
-    /// The machine was idle: it waits, and is handled after this long.
+    /// The message was queued at an idle node. The caller should handle it after this processing time.
     Begins(Duration),
-    /// The inbox is full, and the letter at this place is dropped.
+    /// The inbox is full, and the caller should drop the message in this slot: the new one or the oldest.
     Drops(u32),
 }
 
-/// Whether the knobs ask for machines at all.
+/// Returns whether the settings need the machine model, because they set a processing time or a link capacity.
 pub fn wanted(settings: &Settings) -> bool {
     settings.time("handling") > Duration::ZERO || settings.whole("capacity") > 0
 }
 
 impl<T: Copy, M: Clone> Machines<T, M> {
-    /// Machines for `nodes` nodes, as the knobs have them.
+    /// Creates idle machines for `nodes` nodes.
     pub fn new(nodes: u32, settings: &Settings) -> Self {
         let machines = vec![Machine::idle(); nodes as usize];
         let (handling, inbox, drop_oldest, capacity, buffer) = (Duration::ZERO, 1, false, 0, 0);
@@ -159,7 +161,7 @@ impl<T: Copy, M: Clone> Machines<T, M> {
         self.machines.push(Machine::idle());
     }
 
-    /// Reads the knobs again.
+    /// Applies changed settings.
     pub fn configure(&mut self, settings: &Settings) {
         self.handling = settings.time("handling");
         self.inbox = settings.int("inbox") as usize;
@@ -168,21 +170,22 @@ impl<T: Copy, M: Clone> Machines<T, M> {
         self.buffer = settings.whole("buffer");
     }
 
-    /// Puts a message on the sender's link: how long until it has left, or `None` if the buffer is full. What travels on a
-    /// stream is never dropped: its sender holds it back, and it waits all the longer.
+    /// Queues a message on the sender's link. Returns the time until it has left, or `None` if the buffer is full.
+    ///
+    /// A stream message is never dropped. Backpressure makes it wait longer instead.
     #[inline(never)]
     pub fn depart(&mut self, from: NodeId, wire: Wire, now: Instant) -> Option<Duration> {
         let buffer = if wire.stream { u64::MAX } else { self.buffer };
         pass(&mut self.machines[from.index()].out_free, self.capacity, buffer, wire.bytes(), now)
     }
 
-    /// Takes a message from the receiver's link, likewise.
+    /// Like [`depart`](Self::depart), but for the receiver's incoming link.
     pub fn receive(&mut self, to: NodeId, wire: Wire, now: Instant) -> Option<Duration> {
         let buffer = if wire.stream { u64::MAX } else { self.buffer };
         pass(&mut self.machines[to.index()].in_free, self.capacity, buffer, wire.bytes(), now)
     }
 
-    /// A letter has come in.
+    /// Offers the message in the given slot to the inbox of `to`.
     pub fn admit(&mut self, to: NodeId, place: u32) -> Admission {
         let (inbox, drop_oldest) = (self.inbox, self.drop_oldest);
         let handling = self.handling_of(to);
@@ -210,7 +213,7 @@ impl<T: Copy, M: Clone> Machines<T, M> {
         Admission::Begins(handling)
     }
 
-    /// Lets a timer wait if the process is frozen; the answer is whether it does.
+    /// Queues a timer for later if the node is paused. Returns whether it did.
     pub fn postpones(&mut self, node: NodeId, life: u16, timer: T) -> bool {
         let machine = &mut self.machines[node.index()];
         if machine.frozen {
@@ -220,12 +223,12 @@ impl<T: Copy, M: Clone> Machines<T, M> {
         machine.frozen
     }
 
-    /// Whether a machine that is at work on a message takes time for it.
+    /// Returns whether `node` has a nonzero processing time.
     pub fn takes_time(&self, node: NodeId) -> bool {
         self.handling_of(node) > Duration::ZERO
     }
 
-    /// Keeps a piece of a message of `from` for later; the answer is whether there was room.
+    /// Defers a part of a message from `from`. Returns `false`, and drops the part, if its queue is full.
     pub fn put_aside(&mut self, node: NodeId, urgency: Urgency, from: NodeId, piece: M) -> bool {
         let heap = &mut self.machines[node.index()].aside[urgency as usize];
         let has_room = heap.len() < self.inbox;
@@ -235,7 +238,8 @@ impl<T: Copy, M: Clone> Machines<T, M> {
         has_room
     }
 
-    /// What a machine handles next. Nothing while it is frozen.
+    /// Removes and returns the next item for `node` to handle, and marks the node as idle. Returns `None` if the node
+    /// is paused or nothing is waiting.
     pub fn next(&mut self, node: NodeId) -> Option<Waiting<T, M>> {
         let machine = &mut self.machines[node.index()];
         machine.busy = false;
@@ -248,8 +252,10 @@ impl<T: Copy, M: Clone> Machines<T, M> {
         next
     }
 
-    /// How long until the machine has handled what waits first: `None` if nothing waits or it is frozen or at work. The caller
-    /// lets it go on then.
+    /// Starts work on the next waiting item, and returns its processing time. The caller must call [`next`](Self::next)
+    /// after that time.
+    ///
+    /// Returns `None` if nothing is waiting, or if the node is paused or already busy.
     pub fn resume(&mut self, node: NodeId) -> Option<Duration> {
         let handling = self.handling_of(node);
         let machine = &mut self.machines[node.index()];
@@ -260,22 +266,23 @@ impl<T: Copy, M: Clone> Machines<T, M> {
         Some(if matches!(machine.waiting.front(), Some(Waiting::Timer(..))) { Duration::ZERO } else { handling })
     }
 
-    /// Stops the process where it is: it neither hears nor acts, but messages still reach its inbox.
+    /// Pauses the node's process. It runs no handlers, but messages still reach its inbox.
     pub fn freeze(&mut self, node: NodeId) {
         self.machines[node.index()].frozen = true;
     }
 
-    /// Lets it go on.
+    /// Resumes the node's paused process.
     pub fn thaw(&mut self, node: NodeId) {
         self.machines[node.index()].frozen = false;
     }
 
-    /// Gives one machine a handling time of its own.
+    /// Overrides the processing time of one node.
     pub fn slow(&mut self, node: NodeId, handling: Duration) {
         self.machines[node.index()].handling = Some(handling);
     }
 
-    /// The process is gone, and with it what waited for it.
+    /// Resets the machine after its process has stopped. Returns the messages and timers that were waiting, and
+    /// discards deferred parts.
     pub fn crash(&mut self, node: NodeId) -> VecDeque<Waiting<T, M>> {
         let machine = &mut self.machines[node.index()];
         machine.frozen = false;
@@ -285,11 +292,11 @@ impl<T: Copy, M: Clone> Machines<T, M> {
         std::mem::take(&mut machine.waiting)
     }
 
-    /// Moves a node's clock by this many microseconds.
+    /// Moves a node's wall clock by `offset` microseconds.
     pub fn set_clock(&mut self, node: NodeId, offset: i64, now: Instant) {
         let clock = &mut self.machines[node.index()].clock;
         let shown = clock.show(now);
-        // However often it is moved, there is room for what a protocol adds to what it reads.
+        // Cap the reading, so that repeated jumps leave room for a protocol to add durations without overflow.
         let latest = Duration::LONGEST.micros() * 1_000;
         let moved = shown.micros().saturating_add_signed(offset).min(latest.max(shown.micros()));
         let moved_now = moved as i64 - shown.micros() as i64;
@@ -297,36 +304,38 @@ impl<T: Copy, M: Clone> Machines<T, M> {
         *clock = WallClock { set: now, shown, drift: clock.drift, moved };
     }
 
-    /// Lets a node's clock run this many millionths too fast.
+    /// Makes a node's clock run fast by `millionths` parts per million, or slow if that is negative.
     pub fn set_drift(&mut self, node: NodeId, millionths: i64, now: Instant) {
         let clock = &mut self.machines[node.index()].clock;
         *clock = WallClock { set: now, shown: clock.show(now), drift: millionths, moved: clock.moved };
     }
 
-    /// What a node's clock shows.
+    /// Returns the reading of a node's wall clock at simulated time `now`.
     pub fn local(&self, node: NodeId, now: Instant) -> Instant {
         self.machines[node.index()].clock.show(now)
     }
 
-    /// What it would show had nobody moved it.
+    /// Returns the reading of a node's monotonic clock, which drifts like the wall clock but ignores its jumps.
     pub fn steady(&self, node: NodeId, now: Instant) -> Instant {
         let clock = self.machines[node.index()].clock;
         Instant::from_micros(clock.show(now).micros().saturating_add_signed(-clock.moved))
     }
 
-    /// How long `after`, measured by a node's clock, really is. Some time is never none, or a timer could ring for ever in one instant.
+    /// Converts a duration on a node's drifting clock to simulated time.
+    ///
+    /// A nonzero duration never becomes zero, since a repeating timer could then fire forever in one instant.
     pub fn real(&self, node: NodeId, after: Duration) -> Duration {
         let drift = self.machines[node.index()].clock.drift;
         let real = i128::from(after.micros()) * 1_000_000 / i128::from(1_000_000 + drift);
         Duration::from_micros(u64::try_from(real).unwrap_or(u64::MAX / 2).max(after.micros().min(1)))
     }
 
-    /// How many letters wait in all inboxes.
+    /// Returns the total number of unread messages in all inboxes.
     pub fn letters(&self) -> usize {
         self.machines.iter().map(|machine| machine.waiting.len() - machine.timers).sum()
     }
 
-    /// How many messages and pieces wait at a node.
+    /// Returns the number of unread messages and deferred parts waiting at `node`.
     pub fn depth(&self, node: NodeId) -> usize {
         self.machines[node.index()].depth()
     }
@@ -336,12 +345,12 @@ impl<T: Copy, M: Clone> Machines<T, M> {
         self.machines[node.index()].waiting.len()
     }
 
-    /// How many wait where most do.
+    /// Returns the largest [`depth`](Self::depth) of any node.
     pub fn deepest(&self) -> usize {
         self.machines.iter().map(Machine::depth).max().unwrap_or(0)
     }
 
-    /// Whether a node is frozen.
+    /// Returns whether `node` is paused.
     pub fn is_frozen(&self, node: NodeId) -> bool {
         self.machines[node.index()].frozen
     }
@@ -379,8 +388,9 @@ impl WallClock {
     }
 }
 
-/// Passes `bytes` through a link that is busy until `free`: how long until they are through, or `None` if more than
-/// `buffer` bytes wait already.
+/// Queues `bytes` on a link that is busy until `free`, and updates `free`. `capacity` is in bytes per second, and 0
+/// means unlimited. Returns the time until the bytes are through, or `None` if more than `buffer` bytes are already
+/// queued.
 fn pass(free: &mut Instant, capacity: u64, buffer: u64, bytes: u32, now: Instant) -> Option<Duration> {
     if capacity == 0 {
         return Some(Duration::ZERO);

@@ -1,9 +1,73 @@
-//! The simulated world. It knows the trait, no protocol.
+//! A deterministic discrete-event simulator for any [`Protocol`].
 //!
-//! [`Simulation`] is the run loop: take the earliest event, let the node's handler write its effects, apply them. It is
-//! generic over protocol and observer, so that a sweep pays for nothing that only the page wants to see.
+//! [`Simulation`] owns the nodes, the network and the event queue. Its loop pops the earliest event, runs one handler
+//! of one node, and applies the [`Effect`]s that the handler requested, such as sending a message or setting a timer.
+//! The same settings, seed and commands always produce the same run.
 //!
-//! Order within one microsecond: events in order of their making, then the commands given for it, then what those cause.
+//! The simulator is generic over the protocol and the [`Observer`], so a sweep does not pay for the recording that only
+//! the page needs. Drive it with [`Simulation::advance`] and [`Simulation::command`].
+//!
+//! Within one microsecond, events run in the order in which they were scheduled. The commands for that microsecond run
+//! next, each followed by the events that it causes at once.
+//!
+//! # The path of one message
+//!
+//! A handler calls [`Context::send`](crate::protocol::Context::send), which only records an effect. After the handler
+//! returns, the message passes through these methods of `Simulation`:
+//!
+//! | Step | File | What it does |
+//! | --- | --- | --- |
+//! | 1. `send` | `effects.rs` | Asks the [`network`] whether the message arrives, and after what delay. |
+//! | 2. `depart` | `effects.rs` | Reports the message to the observer. A lost or blocked message ends here. |
+//! | 3. `post` | `effects.rs` | Stores the message, and schedules its arrival in the event [`queue`]. |
+//! | 4. `next_event` | `mod.rs` | Pops the arrival once it is the earliest event, and advances the time. |
+//! | 5. `arrive` | `arrive.rs` | Routes the message through the receiver's link and inbox, if those are modeled. |
+//! | 6. `deliver` | `arrive.rs` | Checks that the receiver is up, and counts the delivery. |
+//! | 7. `handle` | `effects.rs` | Runs [`Protocol::message`] on the receiver's state, and collects its effects. |
+//! | 8. `apply` | `effects.rs` | Applies those effects in order. Each new message starts at step 1. |
+//!
+//! A timer is scheduled by `set_timer` in `effects.rs`, popped by `next_event`, and joins this path at step 7.
+//!
+//! # The core loop
+//!
+//! Read these files first. They are enough to follow a run that sends datagrams between ideal machines.
+//!
+//! | File | Contents |
+//! | --- | --- |
+//! | `mod.rs` | The state of a run, and the event loop |
+//! | `effects.rs` | Running a handler, and sending its messages |
+//! | `arrive.rs` | Delivering messages, and firing timers |
+//! | `network.rs` | Latency, loss, duplication and partitions |
+//! | `clock.rs` | When each node gossips |
+//! | `queue.rs`, `slot.rs` | The event queue |
+//! | `look.rs` | Read-only queries about a run |
+//!
+//! # Commands
+//!
+//! A command, such as `kill 3`, is the only way to change a run from outside.
+//!
+//! | File | Contents |
+//! | --- | --- |
+//! | `command.rs`, `selection.rs`, `aliases.rs` | Parsing |
+//! | `operation.rs` | The complete list of commands |
+//! | `obey.rs`, `control.rs` | Validating and executing a command; starting and stopping nodes |
+//! | `blocked_udp.rs`, `dropping.rs`, `growth.rs`, `link_commands.rs` | `block-udp`, `drop`, `add-node`, link cuts |
+//!
+//! # Optional features
+//!
+//! Each of these hooks into the core loop or wraps it, and can be skipped on a first reading.
+//!
+//! | Feature | Files |
+//! | --- | --- |
+//! | Slow or paused nodes, inboxes, bandwidth, clock skew | `machine.rs`, `paused.rs` |
+//! | TCP, which takes over stream messages in step 1 | `streams.rs`, `resending.rs`, `tcp/` |
+//! | Synchronous rounds, whose messages bypass the event queue | `take_turns` in `arrive.rs` |
+//! | Rare events, such as a refused connection | `errands.rs` |
+//! | Rewinding and branching | `history.rs` |
+//! | The scenario format and its legacy models | `scenario.rs`, `legacy.rs`, `legacy_streams.rs` |
+//! | Bookkeeping for metrics and reports | `beliefs.rs`, `recipients.rs`, `requests.rs`, `words.rs` |
+//! | Tracing and checking a run | `tracing.rs`, `following.rs`, `monitor.rs`, `audit.rs` |
+//! | Optimizations that do not change the result | `old_news.rs`, `prefetch.rs`, `wasm_heap.rs` |
 
 pub(crate) mod aliases;
 mod arrive;
@@ -73,12 +137,12 @@ use std::rc::Rc;
 use tcp::Tcp;
 use words::Words;
 
-/// So many bytes of nodes stay in a core's first cache.
+/// The total size of nodes, in bytes, that fits in a core's L1 cache and so needs no prefetching.
 const FITS_IN_NEAR_CACHE: usize = 48 << 10;
-/// What is recorded of clusters up to this size stays in its second.
+/// The largest number of nodes for which the observer's per-node data fits in the L2 cache.
 const FITS_IN_CACHE: usize = 16_384;
 
-/// A run in progress.
+/// One run of protocol `P` on a simulated cluster, recorded by observer `O`. See the [module docs](self) for a map.
 #[derive(Clone)]
 pub struct Simulation<P: Protocol, O: Observer> {
     settings: Settings,
@@ -90,58 +154,62 @@ pub struct Simulation<P: Protocol, O: Observer> {
     letters: Slab<Letter<P::Message>>,
     old_news: OldNews,
     nodes: Vec<Host<P::Node>>,
-    /// The node through which each added node joined.
+    /// For each node created by `add-node`, the node through which it joined.
     contacts: Vec<NodeId>,
     commons: P::Commons,
     network: Network,
     tcp: Tcp,
-    /// The connections that the running handler has closed.
+    /// The connections that the running handler has asked to close.
     disconnects: Vec<(NodeId, Connection)>,
-    /// Only if something about the machines is not ideal.
+    /// The model of the nodes' machines, or `None` while all are ideal: no pauses, processing time, bandwidth limits or
+    /// clock skew.
     machines: Option<Box<Machines<P::Timer, Piece<P>>>>,
     clock: Clock,
-    /// Turns to come, under a round clock; and whether the next round stands in the queue.
+    /// The gossip turns scheduled for future rounds, under a round-based clock.
     turns: Vec<Turn<P::Timer>>,
+    /// Whether the next round is already in the event queue.
     round_queued: bool,
-    /// Those of the present round that are still to be taken, and whether it is under way.
+    /// The turns of the current round that have not been taken yet.
     due: VecDeque<Turn<P::Timer>>,
+    /// Whether a round has started and not finished.
     is_amid_round: bool,
-    /// With which event the present call ends.
+    /// The value of `tally.events` at which the current call to `advance` stops.
     last_event: u64,
-    /// For how many events heavy messages have counted so far.
+    /// The extra work done so far for large messages and TCP, in events. It counts toward the limit of `advance`.
     weight: u64,
-    /// The slot of the queue that [`warm`](Self::warm) has looked at.
+    /// The queue slot that [`warm`](Self::warm) last prefetched.
     warmed: u64,
-    /// How many of the next events [`prefetch`](Self::prefetch) has looked at.
+    /// The number of upcoming events that [`prefetch`](Self::prefetch) has already covered.
     prefetched: usize,
-    /// Letters that arrive in this very instant, under a round clock.
+    /// The slots of the messages to deliver at the current instant. Used only under a round-based clock.
     instant: VecDeque<u32>,
-    /// Nodes in whose next news a bit will flip.
+    /// The nodes whose next outgoing update will have a bit flipped.
     corrupting: Vec<NodeId>,
     commands: Vec<Timed>,
     next_command: usize,
     words: Words,
     held: paused::HeldInputs,
     requests: requests::Requests,
-    /// Why nodes are down that crashed by their own fault.
+    /// The error message of each node that is down because it crashed itself.
     faults: BTreeMap<NodeId, Rc<str>>,
-    /// Starts that a rolling restart still owes.
+    /// The number of node starts that rolling restarts have scheduled but not yet performed.
     starts_due: u32,
     effects: Vec<Effect<P>>,
     tally: Tally,
     observer: O,
     keys: Keys,
-    /// Which kind of message is a ping.
+    /// The index of the message kind named `ping`, if the protocol has one.
     ping: Option<u8>,
-    /// Only in a replay that is traced.
+    /// The event tracer, which is set only in a traced replay.
     tracer: Option<Box<Tracer>>,
     monitoring: Option<Box<monitor::Monitoring<Self>>>,
-    /// The node whose messages a replay copies, and the copies.
+    /// Copies of the messages sent since the last `take_sends`, if `capture_sends` has been called.
     captured: Option<Vec<tracing::Captured<P::Message>>>,
 }
 
-/// A node: what the world keeps of it, and what the protocol does. They lie together, so that an arrival touches one
-/// place in memory; and in this order, which [`Simulation::warm`] relies on.
+/// One node: the simulator's bookkeeping, followed by the protocol's state.
+///
+/// The two are adjacent so that a delivery touches one region of memory. [`Simulation::warm`] relies on their order.
 #[derive(Clone)]
 #[repr(C)]
 struct Host<N> {
@@ -156,49 +224,46 @@ impl<N> Host<N> {
     }
 }
 
-/// What the world keeps of a node, whatever the protocol.
+/// The simulator's own state for one node, which is the same for every protocol.
 #[derive(Clone, Copy, Debug)]
 struct Body {
     dice: Dice,
-    /// Messages sent, which is also where its network stream stands.
+    /// The node's position in its network RNG stream. Each message that it sends advances this.
     sent: u32,
-    /// How often it has crashed; timers of an earlier life are void.
+    /// The process generation: how many times the node has stopped. Timers from an earlier generation are ignored.
     life: u16,
     up: bool,
 }
 
-/// A message on its way, kept apart from the queue so that an event stays small.
+/// A message in flight. It is stored outside the event queue, so that queue entries stay small.
 #[derive(Clone, Debug)]
 struct Letter<M> {
-    /// Who sent it.
     from: NodeId,
-    /// To whom.
     to: NodeId,
-    /// The observer's name for it.
+    /// The ID that the observer assigned to this message.
     flight: u32,
-    /// Whether it counts as a sent update.
+    /// Whether the message was counted in `Tally::telling` as one that carries updates.
     tells: bool,
     gate: Gate,
-    /// For how many events more it counts in a call's limit.
+    /// The extra work of a large message, in events. It counts toward the limit of `advance`.
     weight: u16,
-    /// What it says.
     message: M,
 }
 
 /// A part of a message that a busy node has deferred.
 type Piece<P> = (monitor::Envelope, <P as Protocol>::Message);
 
-/// What decides whether a letter gets into a running process.
+/// The condition for delivering a message to a receiver that is up.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Gate {
     Open,
-    /// The receiver must still have its connection.
+    /// The message is delivered only if the receiver still has its TCP connection.
     Connection,
-    /// A command has dropped it, or one ahead of it.
+    /// A `drop` command took this message, or delayed it by taking an earlier one on its connection.
     Dropped,
 }
 
-/// An event.
+/// An entry of the event queue. `T` is the protocol's timer type.
 #[derive(Clone, Copy, Debug, Default)]
 enum Happening<T> {
     Timer {
@@ -206,29 +271,29 @@ enum Happening<T> {
         life: u16,
         timer: T,
     },
-    /// A letter has come to its target's link.
+    /// The message in this slot has crossed the network and reached the receiver's link.
     Arrival(u32),
-    /// A letter has come through its target's link.
+    /// The message in this slot has passed through the receiver's link, and can enter its inbox.
     Landed(u32),
-    /// A machine is done with what waits first at it.
+    /// The node's processing time for its next waiting item has elapsed, so the handler runs now.
     Handled {
         node: NodeId,
         life: u16,
     },
-    /// The errand at this place.
+    /// The rare event in this slot of the `errands` slab is due.
     Errand(u32),
     #[default]
     Round,
 }
 
-/// Keys of the seeded streams that are not a node's own.
+/// The keys of the RNG streams for the network and the gossip clock, derived from the run's seed.
 #[derive(Clone, Copy, Debug)]
 struct Keys {
     network: u64,
     clock: u64,
 }
 
-/// What made a handler run: it decides what a tick means and where notes are counted.
+/// Why a handler runs. On `Start` (a process start or a settings change), periodic timers get a random phase.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Cause {
     Start,
@@ -236,13 +301,16 @@ enum Cause {
 }
 
 impl<P: Protocol, O: Observer> Simulation<P, O> {
-    /// A run that stands at time zero: nodes have started, no command has acted. Refused if the protocol cannot run
-    /// with these settings or a command does not fit them.
+    /// Creates a run at time zero, in which the nodes have started and no command has run yet.
+    ///
+    /// # Errors
+    ///
+    /// Returns an error if the protocol rejects `settings`, or if a command is invalid for them.
     pub fn new(settings: Settings, commands: Vec<Timed>) -> Result<Self, Problem> {
         Self::with_protocol(P::new(&settings)?, settings, commands)
     }
 
-    /// Like [`new`](Self::new), with a protocol that was made from `settings`.
+    /// Like [`new`](Self::new), but takes a protocol that was already built from `settings`.
     pub(crate) fn with_protocol(protocol: P, settings: Settings, mut commands: Vec<Timed>) -> Result<Self, Problem> {
         if let Some(problem) = growth::check_all(&protocol, &settings, &commands).into_iter().next() {
             return Err(problem);
@@ -303,10 +371,15 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
         Ok(simulation)
     }
 
-    /// Runs until nothing is left that is due by `until`, or about `most` events have happened; the answer is how many did. A
-    /// command counts as an event of every node, since it may touch each, and a heavy message as many.
-    /// Afterwards [`now`](Self::now) is `until`, unless `most` was reached or the run stood later already.
-    /// Without a limit (`u64::MAX`) it takes the short cut of [`old_news`].
+    /// Runs all events and commands due by `until`, stopping early after about `most` events. Returns the number of
+    /// events processed.
+    ///
+    /// A command counts as one event per node, since it may touch every node, and a large message counts as many
+    /// events. Afterward, [`now`](Self::now) is `until`, unless the limit was reached, the run was already later, or
+    /// `until` is [`Instant::NEVER`].
+    ///
+    /// If `most` is `u64::MAX`, a fast path may count redundant messages without delivering them. The result is the
+    /// same.
     pub fn advance(&mut self, until: Instant, most: u64) -> u64 {
         let start = self.happened();
         while self.happened() - start < most {
@@ -333,12 +406,13 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
         self.happened() - start
     }
 
-    /// Events so far, the weight of messages, and commands, each as an event of every node.
+    /// Returns the total work so far, in events. Includes the extra weight of large messages, and counts each command
+    /// as one event per initial node.
     fn happened(&self) -> u64 {
         self.tally.events + self.weight + self.next_command as u64 * u64::from(self.settings.founders())
     }
 
-    /// Brings the end of the present call nearer.
+    /// Counts `weight` extra events toward the limit of the current call to `advance`.
     #[inline(always)]
     fn weigh(&mut self, weight: u16) {
         if weight > 0 {
@@ -347,7 +421,7 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
         }
     }
 
-    /// Lets the next event or command happen, if it is due by `until`.
+    /// Runs the next event or command if it is due by `until`. Returns `false` if there is none.
     pub fn happen(&mut self, until: Instant) -> bool {
         self.last_event = u64::MAX;
         if self.is_amid_round {
@@ -361,12 +435,12 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
         true
     }
 
-    /// When the next command acts, if that is by `until`.
+    /// Returns the time of the next command, if it is due by `until`.
     fn next_command_by(&self, until: Instant) -> Option<Instant> {
         self.commands.get(self.next_command).map(|timed| timed.at).filter(|at| *at <= until)
     }
 
-    /// Lets the next command act, for which it is now time.
+    /// Advances the time to `at` and runs the next command.
     #[inline(never)]
     fn act(&mut self, at: Instant) {
         self.pass(at);
@@ -383,6 +457,7 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
         self.settle();
     }
 
+    /// Pops the earliest event and dispatches it. Returns `false` if no event is due by `until`.
     #[inline(always)]
     fn next_event(&mut self, until: Instant) -> bool {
         let Some((at, happening)) = self.queue.pop(until) else { return false };
@@ -403,8 +478,9 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
         true
     }
 
-    /// Looks at every letter and node that the new slot will touch, so that a large cluster's are fetched from memory side by side
-    /// instead of one after the other. Changes nothing.
+    /// Prefetches every message and node that the events in the queue's current slot will touch.
+    ///
+    /// In a large cluster, this makes their cache misses overlap. It has no effect on the run's result.
     fn warm(&mut self) {
         self.warmed = self.queue.slot();
         if size_of_val(&*self.nodes) < FITS_IN_NEAR_CACHE {
@@ -412,7 +488,7 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
         }
         let is_far = self.nodes.len() > FITS_IN_CACHE;
         let look = |node: NodeId, flight| {
-            // Its state lies between its own body and the next one.
+            // A node's state lies between its `Body` and the next node's, so read both.
             let next = self.nodes.get(node.index() + 1).map_or(0, |next| next.body.dice.state());
             let sent = (self.nodes[node.index()].body.dice.state() ^ next) as u32;
             if is_far { sent ^ self.observer.look(node, flight) } else { sent }
@@ -428,14 +504,18 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
         std::hint::black_box(touched.fold(0, u32::wrapping_add));
     }
 
+    /// Advances the simulated time to `at`, and notifies the observer.
     #[inline]
     fn pass(&mut self, at: Instant) {
         self.now = at;
         self.observer.clock(at, &self.tally, || self.machines.as_ref().map_or(0, |machines| machines.deepest()));
     }
 
-    /// Gives a command now. It is recorded, so that a replay gives it again. Refused, and nothing has changed, if it does
-    /// not fit the run.
+    /// Parses a command and runs it at the current time. The command is recorded, so that a replay repeats it.
+    ///
+    /// # Errors
+    ///
+    /// Returns an error, and changes nothing, if the command is malformed or invalid for this run.
     pub fn command(&mut self, text: &str) -> Result<(), Problem> {
         let mut timed = Timed::new(self.now, text)?;
         aliases::resolve(std::slice::from_mut(&mut timed), &self.protocol.deeds());
@@ -446,18 +526,18 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
         Ok(())
     }
 
-    /// The observer, to tell it what to watch.
+    /// Returns the observer mutably, for example to select the watched update.
     pub fn observer_mut(&mut self) -> &mut O {
         &mut self.observer
     }
 
-    /// Replaces the protocol with one that behaves the same, but is observed.
+    /// Replaces the protocol with an instrumented one, which must behave identically.
     #[cfg(feature = "python")]
     pub(crate) fn replace_protocol(&mut self, protocol: P) {
         self.protocol = protocol;
     }
 
-    /// Replaces the commands to come. Those that have acted must be the same.
+    /// Replaces the list of commands. The new list must start with the commands that have already run.
     pub fn plan(&mut self, mut commands: Vec<Timed>) {
         aliases::resolve(&mut commands, &self.protocol.deeds());
         debug_assert_eq!(self.commands[..self.next_command], commands[..self.next_command]);
@@ -469,7 +549,7 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
     }
 }
 
-/// The length of a round: the `interval` knob where the protocol has one, else a second.
+/// Returns the length of a gossip round: the `interval` setting if the protocol has one, or else 1 second.
 pub fn interval(settings: &Settings) -> Duration {
     match settings.has("interval") {
         true => settings.time("interval"),

@@ -1,6 +1,7 @@
-//! Lets a [`Monitor`] look at the run after its handlers and commands.
+//! Lets a [`Monitor`] inspect the run after each handler and command.
 //!
-//! Unlike an [`Observer`], it can read the nodes. It is part of the run, so checkpoints and branches have their own.
+//! Unlike an [`Observer`], a monitor can read node state. It is cloned with the run, so each checkpoint and branch has
+//! its own.
 
 use super::Simulation;
 use crate::observe::Observer;
@@ -11,37 +12,38 @@ use std::borrow::Cow;
 use std::panic::{RefUnwindSafe, UnwindSafe};
 use std::rc::Rc;
 
-/// Watches a run of type `S`, and cannot change it.
+/// A read-only watcher of a run of type `S`.
 pub(crate) trait Monitor<S>: Any + UnwindSafe + RefUnwindSafe {
-    /// The next command is about to act.
+    /// Called just before a command runs.
     fn before_command(&mut self, run: &S);
-    /// Looks at what has just happened. Returns whether it also wants to see handlers that report nothing.
+    /// Called after a handler or a command. Returns `true` to also be called after handlers that report no event or
+    /// reply.
     fn observe(&mut self, run: &S, activity: &Activity<'_>) -> bool;
     fn boxed_clone(&self) -> Box<dyn Monitor<S>>;
-    /// Returns roughly how many bytes a copy takes.
+    /// Returns the approximate size of a clone, in bytes.
     fn size(&self) -> usize;
 }
 
 /// A handler or a command that has just run.
 pub(crate) struct Activity<'a> {
-    /// The handler's node, or nobody for a command.
+    /// The node whose handler ran, or `NodeId::NOBODY` for a command.
     pub node: NodeId,
-    /// Whether only that node's state can have changed. False after a command, and if the node has stopped.
+    /// Whether only the state of `node` can have changed. `false` after a command, or if a node has stopped.
     pub is_local: bool,
     pub notes: &'a [(NodeId, Note)],
     pub replies: &'a [(NodeId, Rc<str>)],
-    /// Describes what made it run. Timers are given by their labels.
+    /// Returns the event that triggered the activity. A timer is identified by its label.
     pub input: &'a dyn Fn() -> Input<Cow<'a, str>>,
 }
 
-/// What made a handler run.
+/// The event that triggered a handler.
 #[derive(Clone, Copy)]
 pub(crate) enum Input<Timer, Message = Envelope> {
     Message(Message),
     Timer(Timer),
     /// The connection to this peer was refused or reset, or has timed out.
     Disconnect(NodeId),
-    /// The command at this position among the run's commands.
+    /// The command with this index in the run's command list.
     Command(usize),
 }
 
@@ -50,14 +52,14 @@ pub(crate) enum Input<Timer, Message = Envelope> {
 pub(crate) struct Envelope {
     pub from: NodeId,
     pub kind: u8,
-    /// When the attempt that arrived left its sender. Zero if the observer keeps no flights.
+    /// When the delivered transmission left its sender, or time zero if the observer does not record flights.
     pub sent: Instant,
 }
 
 /// A message that has been handled.
 #[derive(Clone, Copy)]
 pub(super) enum Received {
-    /// The letter in this slot.
+    /// The whole message in this slot.
     Letter(u32),
     /// A part that a busy node had deferred.
     Piece(Envelope),
@@ -69,18 +71,18 @@ pub(crate) struct LoggedReply {
     pub at: Instant,
     pub node: NodeId,
     pub text: Rc<str>,
-    /// How many commands had acted by then.
+    /// The number of commands that had run before the reply.
     pub commands_before: usize,
 }
 
-/// A monitor, and what it has yet to see.
+/// A monitor, with the events and replies that have not been passed to it yet.
 pub(super) struct Monitoring<S> {
     monitor: Box<dyn Monitor<S>>,
     pub notes: Vec<(NodeId, Note)>,
     pub replies: Vec<(NodeId, Rc<str>)>,
     pub has_node_stopped: bool,
     wants_every_handler: bool,
-    /// Every reply so far, if they are logged. Copies of the run have no log.
+    /// Every reply so far, if `log_replies` was called. Clones of the run do not inherit the log.
     #[cfg(feature = "cli")]
     reply_log: Option<Vec<LoggedReply>>,
 }
@@ -119,7 +121,7 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
         Some(&*self.monitoring.as_ref()?.monitor)
     }
 
-    /// Keeps the nodes' replies from now on, if the run has a monitor.
+    /// Starts logging the nodes' replies. Does nothing if the run has no monitor.
     #[cfg(feature = "cli")]
     pub(crate) fn log_replies(&mut self) {
         if let Some(monitoring) = &mut self.monitoring {
@@ -127,7 +129,7 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
         }
     }
 
-    /// Ends the log of replies, and returns it.
+    /// Stops logging replies, and returns the log.
     #[cfg(feature = "cli")]
     pub(crate) fn take_replies(&mut self) -> Vec<LoggedReply> {
         self.monitoring.as_mut().and_then(|monitoring| monitoring.reply_log.take()).unwrap_or_default()
@@ -140,12 +142,12 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
         }
     }
 
-    /// Call it once a command, or a part of one that was postponed, has had its effect.
+    /// Notifies the monitor that a command, or a postponed part of it, has taken effect.
     pub(super) fn after_command(&mut self, command: usize) {
         self.notify_monitor(NodeId::NOBODY, Input::Command(command));
     }
 
-    /// Call it once the handler's effects have been applied.
+    /// Notifies the monitor that a handler has run. Call this after the handler's effects have been applied.
     #[inline(always)]
     pub(super) fn after_handler(&mut self, node: NodeId, input: Input<P::Timer, Received>) {
         if self.monitoring.as_ref().is_some_and(|monitoring| monitoring.is_due()) {

@@ -1,8 +1,8 @@
-//! What happens to a message between two nodes: delay, loss, duplication, cuts.
+//! The network between nodes: latency, loss, duplication and blocked links.
 //!
-//! Every message gets one [`Verdict`] when it is sent. The dice are the sender's own network stream, one word per message
-//! split between delay and loss, so that changing the loss leaves every delay as it was, and neither touches whom
-//! a node chooses.
+//! Each message's outcome, a [`Verdict`], is decided when it is sent. The randomness comes from the sender's network
+//! RNG stream, and one 64-bit word is split between delay and loss. Changing the loss rate therefore leaves every delay
+//! unchanged, and neither affects the RNG with which a node chooses its peers.
 
 use super::clock::Clock;
 use super::dropping::RoundDrops;
@@ -13,7 +13,7 @@ use crate::settings::Settings;
 use crate::time::Duration;
 use serde::Serialize;
 
-/// The network's knobs.
+/// The network's settings.
 pub const KNOBS: &[Knob] = &[
     Knob {
         name: "latency",
@@ -61,7 +61,7 @@ pub const KNOBS: &[Knob] = &[
     TCP,
 ];
 
-/// Chooses the model for stream messages. Scenario format 5 implies `resend`, and earlier ones `ideal`.
+/// The setting that selects the TCP model. Scenario format 5 implies `resend`, and earlier formats imply `ideal`.
 pub(crate) const TCP: Knob = Knob {
     name: "tcp",
     label: "TCP model",
@@ -85,7 +85,8 @@ pub(super) enum Model {
 }
 
 impl Model {
-    /// Returns the model of a run. Under a round clock, messages take no time, so nothing can be resent.
+    /// Returns the TCP model of a run. It is always `Ideal` under a round-based clock, where messages take no time and
+    /// so cannot be resent.
     pub fn of(settings: &Settings) -> Self {
         match settings.has(TCP.name).then(|| settings.choice(TCP.name)) {
             _ if Clock::new(settings).period().is_some() => Self::Ideal,
@@ -96,42 +97,42 @@ impl Model {
     }
 }
 
-/// What becomes of one message.
+/// The network's delivery decision for one message.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Verdict {
-    /// It arrives after this long.
+    /// The message arrives after this delay.
     Arrives(Duration),
-    /// It is lost on the way, after it would have travelled this long.
+    /// The message is lost. It would have arrived after this delay.
     Lost(Duration),
-    /// No road leads from the sender to the target.
+    /// The link from the sender to the receiver is blocked.
     Cut,
-    /// The buffer of the sender's link is full.
+    /// The message is dropped because the buffer of the sender's link is full.
     Full,
 }
 
-/// The network's settings and its cuts.
+/// The state of the network: its settings, blocked links and latency overrides.
 #[derive(Clone, Debug)]
 pub struct Network {
     latency: Latency,
-    /// What a message takes beside that from zone to zone.
+    /// The extra latency between nodes in different zones.
     zone_latency: Latency,
-    /// The zones of the cluster, and its nodes.
+    /// The number of zones and the number of nodes.
     zones: (u32, u32),
-    /// Whether every road has the same latency.
+    /// Whether all links have the same latency distribution.
     even: bool,
-    /// Loss as a threshold on 32 random bits.
+    /// The loss probability, scaled by 2^32 for comparison with 32 random bits.
     loss: u64,
     duplication: f64,
-    /// Directed cuts, between groups of nodes; `None` while every road is open.
+    /// The partition and the one-way cuts, or `None` if there are none.
     cuts: Option<Box<Cuts>>,
-    /// Roads with a latency of their own; the last that fits counts.
+    /// Latency overrides for specific links. The last match wins.
     routes: Vec<Route>,
-    /// Sorted senders and receivers between which datagrams are blocked.
+    /// Pairs of sorted sender and receiver lists between which datagrams are blocked.
     udp_blocks: Vec<(Vec<NodeId>, Vec<NodeId>)>,
     pub(super) round_drops: RoundDrops,
 }
 
-/// From any node of the first list to any of the second, a message takes this long.
+/// A latency override for the links from any of `senders` to any of `targets`.
 #[derive(Clone, Debug)]
 struct Route {
     senders: Vec<NodeId>,
@@ -139,35 +140,36 @@ struct Route {
     latency: Latency,
 }
 
-/// Which roads are closed.
+/// The blocked links of a network: a partition, and any number of one-way cuts.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub struct Cuts {
-    /// Each node's side of a partition; different sides do not talk. Empty without a partition.
+    /// Each node's side of the partition, or empty if there is none. Traffic between different sides is blocked.
     pub sides: Vec<u16>,
-    /// Closed one-way roads: from any node of the first list to any of the second. Both are sorted.
+    /// One-way cuts. Each blocks traffic from any node in its first list to any in its second. Both lists are sorted.
     pub one_way: Vec<(Vec<NodeId>, Vec<NodeId>)>,
 }
 
 impl Cuts {
     pub(crate) fn closes(&self, from: NodeId, to: NodeId) -> bool {
-        // The copy that TCP keeps from a crash has no side for a node that was added later.
+        // TCP keeps a snapshot of the network from each crash, and that has no side for nodes added later.
         let apart = self.sides.get(from.index()) != self.sides.get(to.index());
         apart || self.one_way.iter().any(|(senders, targets)| among(senders, from) && among(targets, to))
     }
 }
 
-/// The zone of a node, from 1: zones are blocks of equal size.
+/// Returns the zone of `node`, numbered from 1. The nodes are divided into `zones` equal, consecutive blocks.
 pub fn zone(node: NodeId, zones: u32, nodes: u32) -> u32 {
     1 + (node.index() as u64 * u64::from(zones) / u64::from(nodes)) as u32
 }
 
-/// Whether `node` is in a sorted list.
+/// Returns whether `node` is in the sorted `list`.
 fn among(list: &[NodeId], node: NodeId) -> bool {
     list.binary_search(&node).is_ok()
 }
 
-/// Removes the links from `senders` to `targets` from pairs of lists. All lists are sorted.
+/// Removes the links from `senders` to `targets` from `links`, a list of (senders, receivers) pairs. All node lists
+/// must be sorted.
 fn remove_links(links: &mut Vec<(Vec<NodeId>, Vec<NodeId>)>, senders: &[NodeId], targets: &[NodeId]) {
     for (from, to) in std::mem::take(links) {
         let remaining: Vec<_> = to.iter().copied().filter(|node| !among(targets, *node)).collect();
@@ -179,7 +181,7 @@ fn remove_links(links: &mut Vec<(Vec<NodeId>, Vec<NodeId>)>, senders: &[NodeId],
 }
 
 impl Network {
-    /// Reads the knobs.
+    /// Creates a network from the settings, with no blocked links.
     pub fn new(settings: &Settings) -> Self {
         let mut network = Self {
             latency: Latency::Constant(Duration::ZERO),
@@ -197,7 +199,7 @@ impl Network {
         network
     }
 
-    /// Reads the knobs again; cuts stay.
+    /// Applies changed settings. Blocked links and latency overrides stay in effect.
     pub fn configure(&mut self, settings: &Settings) {
         self.latency = settings.latency("latency");
         self.zone_latency = settings.latency("zone-latency");
@@ -206,13 +208,13 @@ impl Network {
         self.duplication = settings.share("duplication");
     }
 
-    /// Notes whether roads still differ.
+    /// Recomputes whether all links have the same latency distribution.
     fn level(&mut self) {
         let far = self.zones.0 > 1 && self.zone_latency != Latency::Constant(Duration::ZERO);
         self.even = self.routes.is_empty() && !far;
     }
 
-    /// How long a message travels on one road, where roads differ.
+    /// Draws the delay from `from` to `to`, taking latency overrides and zones into account.
     #[cold]
     fn travel(&self, from: NodeId, to: NodeId, bits: u64, dice: &mut Dice) -> Duration {
         let fits = |route: &&Route| among(&route.senders, from) && among(&route.targets, to);
@@ -239,7 +241,7 @@ impl Network {
         dice.bits() >> 32 < self.loss
     }
 
-    /// Returns whether any packets are lost.
+    /// Returns whether the loss probability is above zero.
     pub(super) fn is_lossy(&self) -> bool {
         self.loss > 0
     }
@@ -248,7 +250,8 @@ impl Network {
         self.loss > u64::from(u32::MAX)
     }
 
-    /// Decides about one message. One on a stream is never lost here: its losses are the TCP model's.
+    /// Decides whether a message arrives, and after what delay. A `stream` message is never lost here, because the TCP
+    /// model handles its losses.
     #[inline(always)]
     pub fn verdict(&self, from: NodeId, to: NodeId, stream: bool, dice: &mut Dice) -> Verdict {
         let word = dice.bits();
@@ -265,7 +268,9 @@ impl Network {
         }
     }
 
-    /// Decides about one contact under a round clock: it takes no time, and fails as a whole or not at all.
+    /// Like [`verdict`](Self::verdict), but for a round-based clock, where messages take no time.
+    ///
+    /// Only a message that `opens` an exchange can be lost, so loss fails the whole exchange or none of it.
     #[inline]
     pub fn contact(&self, from: NodeId, to: NodeId, opens: bool, dice: &mut Dice) -> Verdict {
         if opens && self.loss > 0 && dice.bits() >> 32 < self.loss {
@@ -277,21 +282,21 @@ impl Network {
         }
     }
 
-    /// Whether messages may arrive twice.
+    /// Returns whether the duplication probability is above zero.
     #[inline]
     pub fn duplicates(&self) -> bool {
         self.duplication > 0.0
     }
 
-    /// The delay of a second copy, if the network makes one.
+    /// Draws whether a message is duplicated, and returns the duplicate's delay if so.
     #[cold]
     pub fn second_copy(&self, from: NodeId, to: NodeId, dice: &mut Dice) -> Option<Duration> {
         let twice = dice.chance(self.duplication);
         twice.then(|| self.delay(from, to, dice))
     }
 
-    /// Splits the cluster: nodes of different groups do not talk, nodes in no group form one more. Replaces an
-    /// earlier partition.
+    /// Partitions a cluster of `nodes` nodes into `groups`, replacing any earlier partition. Nodes in no group form one
+    /// more group.
     pub fn partition(&mut self, groups: &[Vec<NodeId>], nodes: u32) {
         let mut sides = vec![0; nodes as usize];
         for (side, group) in groups.iter().enumerate() {
@@ -302,7 +307,7 @@ impl Network {
         self.cuts.get_or_insert_default().sides = sides;
     }
 
-    /// Closes the roads from each of `senders` to each of `targets`; the way back stays open.
+    /// Blocks the links from each of `senders` to each of `targets`. The reverse direction is not affected.
     pub fn cut(&mut self, mut senders: Vec<NodeId>, mut targets: Vec<NodeId>) {
         senders.sort_unstable();
         targets.sort_unstable();
@@ -320,7 +325,7 @@ impl Network {
         self.cuts.take_if(|cuts| cuts.sides.is_empty() && cuts.one_way.is_empty());
     }
 
-    /// Gives the roads from each of `senders` to each of `targets` a latency of their own.
+    /// Overrides the latency of the links from each of `senders` to each of `targets`.
     pub fn reroute(&mut self, mut senders: Vec<NodeId>, mut targets: Vec<NodeId>, latency: Latency) {
         senders.sort_unstable();
         targets.sort_unstable();
@@ -349,8 +354,8 @@ impl Network {
         &self.udp_blocks
     }
 
-    /// Places a new node beside its contact. It gets the contact's side of a partition, and its place in each rule that
-    /// covers the whole cluster, such as an isolation. Rules for single links do not apply to it.
+    /// Adds `node` to the same side of any partition as its `contact`. It also inherits the contact's role in rules
+    /// that cover the whole cluster, such as an isolation, but not in rules for single links.
     pub(super) fn add_node(&mut self, node: NodeId, contact: NodeId) {
         let extend = |senders: &mut Vec<NodeId>, targets: &mut Vec<NodeId>| {
             if (0..node.index()).map(NodeId::at).all(|other| among(senders, other) || among(targets, other)) {
@@ -367,29 +372,29 @@ impl Network {
         self.zones.1 = node.number();
     }
 
-    /// Opens every road.
+    /// Removes the partition, all cuts and all UDP blocks.
     pub fn heal(&mut self) {
         self.cuts = None;
         self.udp_blocks.clear();
     }
 
-    /// Whether any road is closed.
+    /// Returns whether a partition or a cut is in effect.
     pub fn is_cut(&self) -> bool {
         self.cuts.is_some()
     }
 
-    /// The closed roads, if there are any.
+    /// Returns the partition and the cuts that are in effect, if any.
     pub fn cuts(&self) -> Option<&Cuts> {
         self.cuts.as_deref()
     }
 
-    /// Whether the road from one node to another is closed.
+    /// Returns whether a partition or a cut blocks the link from `from` to `to`.
     pub fn closed(&self, from: NodeId, to: NodeId) -> bool {
         self.cuts.as_ref().is_some_and(|cuts| cuts.closes(from, to))
     }
 }
 
-/// A delay from 32 random bits; only the log-normal takes another word.
+/// Samples `latency` from 32 random `bits`. Only the log-normal distribution also draws from the RNG.
 #[inline(always)]
 fn delay(latency: Latency, bits: u64, dice: &mut Dice) -> Duration {
     match latency {
@@ -420,7 +425,7 @@ mod tests {
     use crate::dice::Purpose;
     use crate::settings::Setup;
 
-    /// Ten nodes in two zones.
+    /// Returns a network of ten nodes with the given settings.
     fn network(knobs: &[(&str, &str)]) -> Network {
         let known = [KNOBS, crate::sim::KNOBS].concat();
         let knobs = knobs.iter().map(|(name, value)| (name.to_string(), value.to_string())).collect();

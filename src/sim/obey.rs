@@ -1,4 +1,4 @@
-//! How commands act on a run.
+//! Validates commands and applies them to a run.
 
 use super::clock::Clock;
 use super::command::{Command, LONGEST_ROLL, Own, Rolling, Selection, unknown};
@@ -57,7 +57,7 @@ impl dyn Control + '_ {
         self.select(selection, &|up| up).into_iter().for_each(|node| action(self, node));
     }
 
-    /// A command of the protocol's own, which [`check`] has let through.
+    /// Applies a protocol-specific command that has passed [`check`].
     fn obey_own(&mut self, own: &Own) {
         let Some(needs) = self.deeds().iter().find(|deed| deed.name == own.deed).map(|deed| deed.needs) else {
             return;
@@ -71,7 +71,7 @@ impl dyn Control + '_ {
             run.order(node, Order::Do(request));
         };
         for node in self.select(&own.nodes, &|up| up || needs != Needs::Running) {
-            // Whoever is named alone as its own other is asked itself, and says what it thinks of that.
+            // If a node names only itself after `at`, pass it the command anyway, so that the protocol can reply.
             let is_itself = own.others.is_some() && others == [node];
             let mut others = others.iter().copied().filter(|other| is_itself && needs == Needs::Down || *other != node);
             match needs {
@@ -132,7 +132,7 @@ impl dyn Control + '_ {
         }
     }
 
-    /// Returns the selected nodes for which `fits`, given whether the node is up, is true.
+    /// Returns the nodes in `selection` for which `fits(is_up)` is true.
     pub(super) fn select(&self, selection: &Selection, fits: &dyn Fn(bool) -> bool) -> Vec<NodeId> {
         let settings = self.settings();
         let mut dice = Dice::new(u64::from(settings.seed), Purpose::Command, self.acted() as u64);
@@ -142,14 +142,18 @@ impl dyn Control + '_ {
 }
 
 impl<P: Protocol, O: Observer> Simulation<P, O> {
-    /// Returns the nodes that a selection of the latest command meant, unless that has started or stopped any.
+    /// Resolves a selection as the latest command did. The result can differ if that command started or stopped nodes.
     pub(crate) fn selected(&self, selection: &Selection, only_up: bool) -> Vec<NodeId> {
         <dyn Control>::select(self, selection, &|up| up || !only_up)
     }
 }
 
-/// Refuses a command that this protocol's nodes do not obey, that names nodes, zones, knobs or values that do not exist, or
-/// that means nothing under the clock.
+/// Validates a command against a protocol and its settings.
+///
+/// # Errors
+///
+/// Returns an error if the protocol does not support the command, if the command names a node, zone, setting or value
+/// that does not exist, or if it has no meaning under the run's clock.
 pub fn check<P: Protocol>(protocol: &P, settings: &Settings, command: &Command) -> Result<(), Problem> {
     if is_add_node(command) && protocol.written().is_some() {
         return Err(growth::refusal("these are real nodes, and only a simulated cluster can grow on command"));
@@ -163,7 +167,7 @@ pub fn check<P: Protocol>(protocol: &P, settings: &Settings, command: &Command) 
     )
 }
 
-/// What a protocol accepts, without its type.
+/// The parts of a protocol that command validation needs, with the protocol's type erased.
 struct Vocabulary<'a> {
     deeds: &'a [Deed<'a>],
     messages: &'a [MessageKind<'a>],
@@ -173,7 +177,7 @@ struct Vocabulary<'a> {
 
 fn check_command(protocol: &Vocabulary<'_>, settings: &Settings, command: &Command) -> Result<(), Problem> {
     let operation = command.decode();
-    // Someone who writes “add-node 7” needs the usage, not the news that there is no node 7.
+    // For `add-node 7`, report the correct usage rather than that node 7 does not exist.
     if let Operation::Own(own) = operation
         && own.deed == ADD_NODE.0
     {
@@ -213,13 +217,14 @@ fn check_command(protocol: &Vocabulary<'_>, settings: &Settings, command: &Comma
     }
 }
 
-/// Refuses for some nodes what the knob would refuse for all.
+/// Checks that `value`, which a command applies to some nodes, would be valid for the cluster-wide setting `knob`.
 fn check_as(settings: &Settings, knob: &str, value: &str) -> Result<(), Problem> {
     let read = settings.knob(knob)?.parse(value);
     read.map(|_| ()).map_err(|problem| Problem::new("command", problem.message))
 }
 
-/// Refuses machines that take time under a clock whose contacts take none.
+/// Returns an error if the settings combine a processing time or a link capacity with a round-based clock, under which
+/// messages take no time.
 pub fn check_clock(settings: &Settings) -> Result<(), Problem> {
     if Clock::new(settings).period().is_some() && machine::wanted(settings) {
         let field = if settings.whole("capacity") > 0 { "capacity" } else { "handling" };
@@ -234,7 +239,7 @@ fn timeless(field: &str) -> Problem {
     Problem::new(field, message)
 }
 
-/// Refuses what is no command of this protocol, or is not written as its usage says.
+/// Returns an error if the protocol has no such command, or if the arguments do not match its usage.
 fn check_own(protocol: &Vocabulary<'_>, own: &Own) -> Result<(), Problem> {
     let deeds = protocol.deeds;
     let Some(deed) = deeds.iter().find(|deed| deed.name == own.deed) else {

@@ -1,25 +1,29 @@
-//! A short cut for runs that nobody watches until they have come to a given moment: a jump in time, a replay, a measurement.
+//! A fast path that skips the delivery of redundant messages. It applies when nothing inspects the run before a known
+//! deadline, as in a seek, a replay or a measurement.
 //!
-//! Nearly all messages of an epidemic tell their targets what these know. Where the protocol says that such a message [changes
-//! nothing](Protocol::merely_tells), it does not matter when it is handled: so it is counted and recorded as it leaves, and needs no letter, no
-//! event and no look at its target. That holds for what arrives before the next command and the end of the call.
-//! At each of these, and in the observer's samples, all is as if every message had travelled; `tests/engine/sprint.rs` compares the two.
+//! Most messages in an epidemic carry updates that their receivers already have. If the protocol declares that such a
+//! message [changes nothing](Protocol::merely_tells), its delivery time does not matter. It is then counted and
+//! recorded when it is sent, and is never stored, queued or handled.
+//!
+//! Only messages that arrive before the next command and before the end of the `advance` call are skipped. At those
+//! times, and in the observer's samples, the run is the same as if every message had been delivered.
+//! `tests/engine/sprint.rs` checks this.
 
 use super::Simulation;
 use crate::observe::{Effectiveness, Flight, Observer};
 use crate::protocol::{Knowledge, NodeId, Protocol};
 use crate::time::Instant;
 
-/// Until when old news need not travel, and to whom.
+/// The deadline until which redundant messages may be skipped, and the nodes for which they may.
 #[derive(Clone, Default)]
 pub(super) struct OldNews {
     until: Option<Instant>,
-    /// A bit for each node that was found, since the last command, to run and to know all that there is.
+    /// A bit set of the nodes known to be up and to have every update. Each command clears it.
     sated: Vec<u64>,
 }
 
 impl OldNews {
-    /// A command may change anything.
+    /// Forgets which nodes have every update. Call this for each command, since a command can change that.
     pub(super) fn forget(&mut self) {
         self.sated.clear();
     }
@@ -31,13 +35,17 @@ impl OldNews {
 }
 
 impl<P: Protocol, O: Observer> Simulation<P, O> {
-    /// From now on nobody looks and no command acts before `deadline`; without one, somebody may at any time.
+    /// Allows skipping until `deadline`, before which nothing inspects the run and no command runs. `None` disables
+    /// skipping.
+    ///
+    /// Skipping also stays off with the machine model, a round-based clock, or pending rare events or corruption.
     pub(super) fn unwatched_until(&mut self, deadline: Option<Instant>) {
         let is_calm = self.machines.is_none() && self.errands.is_empty() && self.corrupting.is_empty();
         self.old_news.until = deadline.filter(|_| !cfg!(no_shortcuts) && is_calm && self.clock.period().is_none());
     }
 
-    /// Notes whether a node that has just been told something knows all now.
+    /// Adds `node` to the set of up-to-date nodes if it now has every update. Call this after delivering a message to
+    /// it.
     #[inline(always)]
     pub(super) fn note_sated(&mut self, node: NodeId) {
         if self.old_news.until.is_some() && !self.old_news.is_sated(node) && self.knows_all(node) {
@@ -50,14 +58,14 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
         self.tally.order().iter().rev().all(|update| self.knowledge(node, *update) != Knowledge::Susceptible)
     }
 
-    /// Before when a message must arrive, at a node that knows all, to be counted now.
+    /// Returns the time before which `message` must arrive at an up-to-date node to be skipped. Time zero means never.
     #[inline(always)]
     pub(super) fn spared_before(&self, message: &P::Message) -> Instant {
         let until = self.old_news.until.filter(|_| self.protocol.merely_tells(message) && !self.tally.holds_unwritten);
         until.map_or(Instant::ZERO, |until| until.min(self.observer.foresight()))
     }
 
-    /// Counts what its arrival would.
+    /// Counts a skipped message as if it had been delivered and found redundant.
     #[inline(always)]
     pub(super) fn count_old_news(&mut self, flight: Flight) {
         self.tally.events += 1;

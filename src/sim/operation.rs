@@ -1,4 +1,4 @@
-//! The complete list of commands, for code that acts on a command or asks what it does.
+//! The complete list of commands, for code that executes or inspects them.
 //!
 //! [`Command`] is public and exhaustive, so it cannot gain variants. Newer commands are stored in it as a
 //! [`Command::Own`] with a separator that no protocol's command has. [`Command::decode`] is the only function that
@@ -12,7 +12,7 @@ use crate::protocol::NodeId;
 use crate::time::Duration;
 use std::rc::Rc;
 
-/// A decoded [`Command`]. A variant without a comment means the same as the one with its name there.
+/// A decoded [`Command`]. An undocumented variant means the same as the `Command` variant of that name.
 #[derive(Clone, Copy, Debug)]
 pub(crate) enum Operation<'a> {
     Inject(&'a Selection, Option<&'a Rc<str>>),
@@ -41,7 +41,7 @@ pub(crate) enum Operation<'a> {
     Drift(&'a Selection, Drift),
     Corrupt(&'a Selection),
     Rolling(&'a Rolling),
-    /// A command that the simulator leaves to the protocol.
+    /// A protocol-specific command.
     Own(&'a Own),
 }
 
@@ -50,7 +50,7 @@ pub(crate) enum Operation<'a> {
 pub(crate) struct Links<'a> {
     pub from: &'a Selection,
     pub to: &'a Selection,
-    /// Whether the links from `to` back to `from` are left out.
+    /// Whether only the direction from `from` to `to` is meant.
     pub is_one_way: bool,
 }
 
@@ -80,7 +80,7 @@ impl Command {
     }
 }
 
-/// Returns the simulator's command that `own` stores, or `None` if it is a protocol's.
+/// Returns the built-in command encoded in `own`, or `None` if `own` is protocol-specific.
 fn decode_built_in(own: &Own) -> Option<Operation<'_>> {
     let (separator, to) = own.others.as_ref()?;
     let links = Links { from: &own.nodes, to, is_one_way: *separator != "|" };

@@ -1,7 +1,6 @@
 //! Holds commands and connection events for a paused process until it resumes.
 //!
-//! They wait as they would in a socket: behind the messages and timers that came before them, and ahead of the rest.
-//! A crash loses them.
+//! They wait as they would in a socket, in arrival order with the node's messages and timers. A crash discards them.
 
 use super::command::Command;
 use super::{Errand, Simulation};
@@ -11,31 +10,31 @@ use crate::protocol::{NodeId, Order, Protocol, Request, Update};
 use std::collections::{BTreeMap, VecDeque};
 use std::rc::Rc;
 
-/// What waits for each node, oldest first. No queue is empty.
+/// The inputs held for each node, oldest first. Empty queues are removed.
 pub(super) type HeldInputs = BTreeMap<NodeId, VecDeque<Held>>;
 
-/// One node's part in a command.
+/// A command as it applies to one node.
 #[derive(Clone)]
 pub(super) enum Instruction {
     Inject,
     Tell(Update),
     Remove,
-    /// Write this word. It gets its version only when the node writes it.
+    /// Writes this value. Its version is assigned only when the node executes the write.
     Write(Rc<str>),
-    /// The protocol's own command, and the other node that it names.
+    /// A protocol-specific command, with the second node that it refers to.
     Own(NodeId),
 }
 
 #[derive(Clone)]
 pub(super) struct Held {
-    /// How many messages and timers the node must handle first.
+    /// The number of messages and timers that the node must handle before this input.
     ahead: usize,
     input: Input,
 }
 
 #[derive(Clone)]
 enum Input {
-    /// `command` is a position among the run's commands, and `cause` its event in a trace.
+    /// `command` is an index into the run's commands, and `cause` is its event if the run is traced.
     Command {
         command: usize,
         instruction: Instruction,
@@ -56,7 +55,7 @@ impl From<Order<'_>> for Instruction {
 }
 
 impl<P: Protocol, O: Observer> Simulation<P, O> {
-    /// Passes the acting command to a running node, or holds it if the node is paused.
+    /// Passes the current command to a running node. Holds it instead if the node is paused, or still has held inputs.
     pub(super) fn instruct(&mut self, node: NodeId, instruction: Instruction) {
         let command = self.next_command - 1;
         if self.is_frozen(node) {
@@ -69,12 +68,12 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
         self.hold(node, Input::Command { command, instruction, cause });
     }
 
-    /// Returns whether a node has yet to handle what reached it while it was paused.
+    /// Returns whether `node` still has commands or connection events that were held while it was paused.
     pub(crate) fn has_held_input(&self, node: NodeId) -> bool {
         self.held.contains_key(&node)
     }
 
-    /// Holds an errand that would run a handler of a paused node.
+    /// Holds a connection event for a paused node.
     pub(super) fn hold_errand(&mut self, node: NodeId, errand: Errand) {
         self.hold(node, Input::Errand(errand));
     }
@@ -102,7 +101,8 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
         self.serve(node, command, order);
     }
 
-    /// Lets a node handle what is due, now that it has worked off `handled` more messages and timers.
+    /// Releases the held inputs that are next in line, now that `node` has processed `handled` more messages and
+    /// timers.
     #[inline]
     pub(super) fn release_held(&mut self, node: NodeId, handled: usize) {
         if self.held.is_empty() || self.is_frozen(node) {
@@ -143,7 +143,7 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
         }
     }
 
-    /// Discards what waited for a node that has just stopped.
+    /// Discards the held inputs of a node that has just stopped, and reports its commands as lost.
     pub(super) fn discard_held(&mut self, node: NodeId) {
         for held in self.held.remove(&node).unwrap_or_default() {
             if let Input::Command { command, .. } = held.input {
@@ -153,7 +153,7 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
         }
     }
 
-    /// Returns the commands that wait, each as a node and a position among the run's commands.
+    /// Returns the node and the command index of every held command.
     fn held_commands(&self) -> impl Iterator<Item = (NodeId, usize)> {
         self.held.iter().flat_map(|(node, queue)| {
             queue.iter().filter_map(|held| match held.input {
@@ -163,7 +163,7 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
         })
     }
 
-    /// Returns whether a node that has resumed has yet to reach a command.
+    /// Returns whether any node has resumed and still has a held command.
     #[inline]
     pub(super) fn has_commands_due(&self) -> bool {
         !self.held.is_empty() && self.held_commands().any(|(node, _)| !self.is_frozen(node))

@@ -1,7 +1,7 @@
 //! Prefetches the nodes and messages of the next few events, for protocols whose handlers read a lot of memory.
 //!
-//! [`Simulation::warm`] does this for a whole slot of the queue. With large membership tables, the handlers would evict
-//! most of that from the cache before its turn came.
+//! [`Simulation::warm`] prefetches a whole slot of the queue at once. With large membership tables, earlier handlers
+//! would evict most of that data from the cache before it was used.
 
 use super::{Happening, Simulation};
 use crate::observe::Observer;
@@ -9,9 +9,9 @@ use crate::protocol::{NodeId, Protocol};
 
 /// The number of events that are prefetched together.
 const BATCH: usize = 16;
-/// Nodes of more bytes are taken to have tables of their own.
+/// The size in bytes above which a node's state is assumed to include large tables.
 const SMALL_NODE: usize = 128;
-/// The tables of up to this many nodes stay in the cache.
+/// The largest cluster whose tables fit in the CPU cache.
 const SMALL_CLUSTER: usize = 2_000;
 
 impl<P: Protocol, O: Observer> Simulation<P, O> {
@@ -20,7 +20,8 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
         size_of::<P::Node>() > SMALL_NODE && self.nodes.len() > SMALL_CLUSTER
     }
 
-    /// To be called for each event. Changes nothing that a run depends on.
+    /// Prefetches the next batch of events once the previous batch is used up. Call this for each event. It has no
+    /// effect on the run's result.
     #[inline(always)]
     pub(super) fn prefetch(&mut self) {
         if self.prefetched == 0 {
@@ -30,7 +31,7 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
         }
     }
 
-    /// Returns the number of events that it looked at.
+    /// Prefetches the data of up to `BATCH` upcoming events, and returns their number.
     #[inline(never)]
     fn prefetch_batch(&self) -> usize {
         // One short loop for each level of indirection, so that its cache misses overlap.
@@ -51,7 +52,7 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
             };
             found += 1;
         }
-        // A node's state lies between its own body and the next one.
+        // A node's state lies between its `Body` and the next node's, so read both.
         let body = |index: usize| self.nodes.get(index).map_or(0, |host| host.body.sent);
         let mut touched = 0;
         for (node, _) in &targets[..found] {

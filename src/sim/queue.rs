@@ -1,8 +1,9 @@
-//! The event queue: a time wheel that keeps exact order by (microsecond, order of insertion).
+//! The event queue: a timing wheel that orders events by microsecond, then by insertion.
 //!
-//! A binary heap costs three to five times as much at 10,000 nodes and twenty times at a million. Here an event
-//! goes into the slot of its 4,096 microseconds, in order of insertion; when the slot comes due, its events
-//! are dealt out to their microseconds ([`Slot`]). So ties break on the order of insertion without its being stored.
+//! A binary heap costs three to five times as much at 10,000 nodes, and twenty times as much at a million. Here, each
+//! event is appended to a slot that spans 4,096 microseconds. When that slot becomes current, its events are
+//! distributed into one list per microsecond (see `slot.rs`). Ties thus keep their insertion order without a sequence
+//! number.
 //!
 //! ```text
 //!  near  512 slots of 4.096 ms: this window of 1.05 s and the next
@@ -15,26 +16,27 @@ use crate::time::Instant;
 use slab::Slab;
 use std::collections::BTreeMap;
 
-/// Slots in a window, as a power of two.
+/// The base-2 logarithm of the number of slots in a window.
 const WINDOW_BITS: u32 = 8;
 const NEAR: usize = 2 << WINDOW_BITS;
 const FAR: u64 = 1_024;
-/// Entries in a block; a slot wastes at most one block less one entry.
+/// The number of entries in a block. A slot wastes at most `BLOCK - 1` entries.
 const BLOCK: usize = 32;
 const NONE: u32 = u32::MAX;
 
-/// Events ordered by time, then by order of insertion.
+/// A priority queue of events, ordered by time and then by insertion.
 #[derive(Clone)]
 pub struct Queue<T: Copy> {
-    /// The slot that is being emptied, counted from the start of time.
+    /// The number of the current slot, counted from time zero.
     slot: u64,
-    /// What is left of it.
+    /// The remaining events of the current slot.
     due: Slot<T>,
     near: Box<[Chain; NEAR]>,
-    /// A bit per near slot that holds something.
+    /// A bit set of the nonempty slots in `near`.
     occupied: Box<[u64; NEAR / 64]>,
     far: Vec<Vec<Entry<T>>>,
-    /// Keys into `parked`, so that all protocols share one copy of the map's code.
+    /// Maps each distant window to its key in `parked`. The indirection lets all protocols share one copy of the map's
+    /// code.
     later: BTreeMap<u64, usize>,
     parked: Slab<Vec<Entry<T>>>,
     blocks: Vec<Block<T>>,
@@ -42,19 +44,19 @@ pub struct Queue<T: Copy> {
     len: usize,
 }
 
-/// `at` is the time modulo 2^32 microseconds: enough to tell the place within a window.
+/// An event and its time modulo 2^32 microseconds, which is enough to locate it within a window.
 #[derive(Clone, Copy, Default)]
 struct Entry<T> {
     at: u32,
     item: T,
 }
 
-/// A slot's entries, as a list of blocks.
+/// A slot's entries, as a linked list of blocks.
 #[derive(Clone, Copy)]
 struct Chain {
     head: u32,
     tail: u32,
-    /// Entries in the tail block.
+    /// The number of entries used in the tail block.
     filled: u32,
 }
 
@@ -84,17 +86,17 @@ impl<T: Copy> Default for Queue<T> {
 }
 
 impl<T: Copy + Default> Queue<T> {
-    /// How many events wait.
+    /// Returns the number of pending events.
     pub fn len(&self) -> usize {
         self.len
     }
 
-    /// Whether nothing waits.
+    /// Returns whether no events are pending.
     pub fn is_empty(&self) -> bool {
         self.len == 0
     }
 
-    /// Roughly how many bytes a copy takes.
+    /// Returns the approximate size of a clone, in bytes.
     pub fn size(&self) -> usize {
         let entries: usize =
             self.far.iter().chain(self.later.values().map(|key| &self.parked[*key])).map(Vec::len).sum();
@@ -102,7 +104,7 @@ impl<T: Copy + Default> Queue<T> {
         empty + self.due.size() + self.blocks.len() * size_of::<Block<T>>() + entries * size_of::<Entry<T>>()
     }
 
-    /// Adds an event. It must not lie before the last event that was popped.
+    /// Schedules an event for time `at`, which must not be earlier than the last event popped.
     #[inline(always)]
     pub fn push(&mut self, at: Instant, item: T) {
         self.len += 1;
@@ -110,13 +112,14 @@ impl<T: Copy + Default> Queue<T> {
         let is_near = slot >> WINDOW_BITS < (self.slot >> WINDOW_BITS) + 2;
         debug_assert!(slot >= self.slot, "an event at {at} lies in the past");
         let at = at.micros() as u32;
-        // The place first: an event that is handed on is put together in memory and copied, for which a processor waits.
+        // Reserve the entry first and write the event in place. Passing the event to a callee would build it in memory
+        // and copy it, which stalls the CPU.
         let place =
             if is_near && slot != self.slot { self.place_near(slot, at) } else { self.place_elsewhere(slot, at) };
         *place = item;
     }
 
-    /// A place for what few events are: due in this very slot, or far ahead.
+    /// Reserves an entry for the uncommon cases: an event in the current slot, or one beyond the near windows.
     #[inline(never)]
     fn place_elsewhere(&mut self, slot: u64, at: u32) -> &mut T {
         let (window, item) = (slot >> WINDOW_BITS, T::default());
@@ -130,7 +133,7 @@ impl<T: Copy + Default> Queue<T> {
         }
     }
 
-    /// Removes the earliest event, if it is due by `until`.
+    /// Removes and returns the earliest event with its time, if it is due by `until`.
     #[inline(always)]
     pub fn pop(&mut self, until: Instant) -> Option<(Instant, T)> {
         if self.due.is_empty() && !self.advance(until.micros() >> SLOT_BITS) {
@@ -153,7 +156,7 @@ impl<T: Copy + Default> Queue<T> {
         Some(Instant::from_micros(self.slot << SLOT_BITS | self.due.front() as u64)).filter(|at| *at <= until)
     }
 
-    /// The events of the current slot, in no order; some may have been popped.
+    /// Iterates over the events of the current slot, in no particular order. May include some that were already popped.
     pub fn upcoming(&self) -> impl Iterator<Item = &T> {
         self.due.added()
     }
@@ -164,7 +167,7 @@ impl<T: Copy + Default> Queue<T> {
         self.due.visit(limit, |_, item| visit(item));
     }
 
-    /// Every event that waits, in no order.
+    /// Calls `visit` with every pending event and its time, in no particular order.
     #[inline(never)]
     pub fn each(&self, visit: &mut dyn FnMut(Instant, &T)) {
         let start = self.slot << SLOT_BITS;
@@ -187,13 +190,14 @@ impl<T: Copy + Default> Queue<T> {
         }
     }
 
-    /// Which slot is being emptied: when this changes, [`upcoming`](Self::upcoming) is all new.
+    /// Returns the number of the current slot. When it changes, [`upcoming`](Self::upcoming) yields a new set of
+    /// events.
     #[inline]
     pub fn slot(&self) -> u64 {
         self.slot
     }
 
-    /// Moves on to the next slot that holds something, but not beyond `until`. False if there is none.
+    /// Advances to the next nonempty slot, but not past slot number `last`. Returns `false` if there is no such slot.
     #[inline(never)]
     fn advance(&mut self, last: u64) -> bool {
         if self.len == 0 {
@@ -223,7 +227,7 @@ impl<T: Copy + Default> Queue<T> {
         }
     }
 
-    /// The first slot in `from..end` that holds something. The range lies within one window.
+    /// Returns the first nonempty slot in `from..end`. The range must lie within one window.
     fn next_occupied(&self, from: u64, end: u64) -> Option<u64> {
         let mut slot = from;
         while slot < end {
@@ -237,8 +241,8 @@ impl<T: Copy + Default> Queue<T> {
         None
     }
 
-    /// The window to enter when this one is empty: the next, or, where that is empty too, the one before the next that is not, so
-    /// that a quiet hour is crossed in one step.
+    /// Returns the window to enter once the current one is empty: the next window if it has events, or else the one
+    /// just before the first that does. A long idle period is thus skipped in one step.
     fn next_window(&self) -> u64 {
         let next = (self.slot >> WINDOW_BITS) + 1;
         let near = self.next_occupied(next << WINDOW_BITS, (next + 1) << WINDOW_BITS).map(|_| next);
@@ -247,8 +251,10 @@ impl<T: Copy + Default> Queue<T> {
         near.unwrap_or_else(|| far().or_else(later).map_or(next, |window| window - 1))
     }
 
-    /// Enters a window from an earlier one that has nothing left, brings the one after it near, and what is then less than
-    /// [`FAR`] windows ahead out of `later`.
+    /// Advances to window `current`. All earlier windows must be empty.
+    ///
+    /// Moves the windows that are now less than [`FAR`] ahead from `later` to `far`, and the next window from `far` to
+    /// `near`.
     #[cold]
     fn open_window(&mut self, current: u64) {
         self.slot = current << WINDOW_BITS;
@@ -264,7 +270,7 @@ impl<T: Copy + Default> Queue<T> {
         self.load(self.slot);
     }
 
-    /// Enters a near slot.
+    /// Makes a near slot the current one, and moves its events into `due`.
     fn load(&mut self, slot: u64) {
         self.slot = slot;
         let index = slot as usize % NEAR;
@@ -291,7 +297,7 @@ impl<T: Copy + Default> Queue<T> {
         &mut entry.item
     }
 
-    /// Adds a block to a near slot.
+    /// Appends an empty block to the near slot at `index`.
     #[inline(never)]
     fn begin_block(&mut self, index: usize) {
         if self.free == NONE {
@@ -311,7 +317,7 @@ impl<T: Copy + Default> Queue<T> {
 }
 
 impl Chain {
-    /// Visits the entries of a chain that has any, in order of insertion.
+    /// Visits the entries in insertion order. The chain must not be empty.
     #[inline]
     fn visit<T>(self, blocks: &[Block<T>], mut visit: impl FnMut(&Entry<T>)) {
         let mut place = self.head;
@@ -367,14 +373,15 @@ mod tests {
     }
 
     proptest! {
-        /// Against the plainest queue there is: a list searched for the least (time, sequence) each time.
+        /// Compares the queue with a naive model: a list that is searched for the smallest (time, sequence) on each
+        /// pop.
         #[test]
         fn order_is_that_of_a_sorted_list(steps in prop::collection::vec((0u64..5, 0u64..2_000_000_000, 0usize..4), 1..200)) {
             let mut queue = Queue::default();
             let mut list: Vec<(u64, usize)> = Vec::new();
             let mut now = 0;
             for (sequence, (scale, ahead, pops)) in steps.into_iter().enumerate() {
-                // From a second to an hour ahead.
+                // Depending on `scale`, the maximum delay ranges from a millisecond to about an hour.
                 let at = now + ahead * 2 / [1, 2, 2_000, 200_000, 4_000_000][scale as usize];
                 queue.push(Instant::from_micros(at), sequence);
                 list.push((at, sequence));

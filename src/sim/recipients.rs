@@ -1,11 +1,11 @@
-//! Counts who lacks an update that is meant for only some nodes. See [`Protocol::recipients`].
+//! Counts the nodes that lack an update that is meant for only some nodes. See [`Protocol::recipients`].
 
 use super::Simulation;
 use crate::observe::Observer;
 use crate::protocol::{Knowledge, NodeId, Protocol, Update};
 
 impl<P: Protocol, O: Observer> Simulation<P, O> {
-    /// Recounts `newest` and the versions that it replaces, after a node has learned or lost it.
+    /// Recounts the recipients that lack `newest` or an older version of it. Call this when a node learns or loses it.
     #[inline(always)]
     pub(super) fn recount_versions(&mut self, newest: Update) {
         if self.protocol.recipients(newest).is_some() {
@@ -13,7 +13,8 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
         }
     }
 
-    /// Recounts the updates that `is_affected` selects. Once no recipient is up, an update is judged like any other.
+    /// Recounts the live recipients that lack each update selected by `is_affected`. If none of an update's recipients
+    /// is up, all live nodes count as its recipients.
     #[cold]
     pub(super) fn recount_recipients(&mut self, is_affected: &dyn Fn(Update) -> bool) {
         let updates = self.tally.updates().iter().map(|entry| entry.update).filter(|update| is_affected(*update));

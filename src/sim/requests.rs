@@ -1,7 +1,7 @@
-//! The run's record of clients' reads and writes.
+//! Records clients' reads and writes as the clients saw them.
 //!
-//! A node's own log begins when it takes a request up, uses its own clock, and may be lost in a crash. This record
-//! follows those logs, but holds what the clients saw.
+//! A node's own request log is not enough: an entry starts only when the node handles the request, uses the node's
+//! clock, and may be lost in a crash. This record copies the outcomes from those logs and corrects for all three.
 
 use super::command::Command;
 use super::{Cause, Simulation};
@@ -12,32 +12,32 @@ use crate::time::Instant;
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
-/// All requests so far. Each keeps its index.
+/// All client requests so far. A request's index never changes.
 #[derive(Clone, Default)]
 pub(super) struct Requests {
     all: Vec<Recorded>,
-    /// Those that wait for a paused node, by that node and their command.
+    /// The indices of the requests that wait for a paused node, by that node and the command's index.
     held: BTreeMap<(NodeId, usize), usize>,
-    /// Includes all that are waiting, in order.
+    /// The indices of all requests without an outcome, oldest first. May also include some that have finished.
     open: Vec<usize>,
-    /// The write that was last sent or taken up: to any key, and to each.
+    /// The index of the write that was most recently sent or handled. `latest_writes` holds the same for each key.
     latest_write: Option<usize>,
     latest_writes: BTreeMap<Rc<str>, usize>,
 }
 
 #[derive(Clone)]
 struct Recorded {
-    /// Its position among the run's commands.
+    /// The index of the command that issued the request.
     command: usize,
     request: ClientRequest,
-    /// Its position in the node's own log, until the outcome has been copied from there.
+    /// The request's index in the node's own log. `None` if it is not in that log, or once its outcome has been copied.
     source: Option<usize>,
-    /// The versions that were copied from its coordinators.
+    /// The versions that the request wrote or read, as copied from its coordinators' logs.
     versions: Vec<Version>,
 }
 
 impl Requests {
-    /// Adds a request, or replaces it if it was held. Returns its index.
+    /// Adds a request, or replaces its entry if it was waiting for a paused node. Returns its index.
     fn insert(&mut self, command: usize, request: ClientRequest, source: Option<usize>) -> usize {
         let held = self.held.remove(&(request.node, command));
         let index = held.unwrap_or(self.all.len());
@@ -57,7 +57,7 @@ impl Requests {
 }
 
 impl<P: Protocol, O: Observer> Simulation<P, O> {
-    /// Returns all reads and writes that were commanded so far, in the order sent and with times on the run's clock.
+    /// Returns all client reads and writes so far, in the order sent. Their times are simulated time, not node clocks.
     pub fn requests(&self) -> RequestLog {
         let mut all = Vec::from_iter(&self.requests.all);
         all.sort_by_key(|recorded| (recorded.command, recorded.request.node));
@@ -72,19 +72,20 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
         self.with_outcome(&self.requests.all[index])
     }
 
-    /// Returns the versions that a write has created, or that a read has found. Some may be repeated.
+    /// Returns the versions that a write created or that a read found. The list may contain duplicates.
     pub(crate) fn request_versions(&self, index: usize) -> Vec<Version> {
         let Recorded { request, versions, .. } = &self.requests.all[index];
         let logged = (0..self.nodes.len()).flat_map(|node| self.logged_versions(NodeId::at(node), request));
         versions.iter().copied().chain(logged).collect()
     }
 
-    /// Returns the latest write to a key, or to any. One that waited at a paused node counts from when it was taken up.
+    /// Returns the index of the latest write to `key`, or to any key if it is `None`. A write that waited for a paused
+    /// node is ordered by when the node handled it.
     pub(crate) fn latest_write(&self, key: Option<&str>) -> Option<usize> {
         key.map_or(self.requests.latest_write, |key| self.requests.latest_writes.get(key).copied())
     }
 
-    /// Returns the latest request without an outcome.
+    /// Returns the index of the latest request that has no outcome yet.
     pub(crate) fn latest_waiting(&self) -> Option<usize> {
         self.requests.open.iter().copied().rfind(|index| self.request(*index).is_waiting())
     }
@@ -126,8 +127,9 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
         self.requests.insert(command, request, source)
     }
 
-    /// Copies the outcomes and versions from a node's log. Call it before the node's clock changes speed, and before
-    /// the node loses its memory: the open requests of a node that is down have failed.
+    /// Copies the outcomes and versions from a node's log. If the node is down, marks its open requests as failed.
+    ///
+    /// Call this before the node's clock drift changes, and before a crash clears its memory.
     pub(super) fn copy_outcomes(&mut self, node: NodeId) {
         let mut all = std::mem::take(&mut self.requests.all);
         for recorded in &mut all {
@@ -151,7 +153,7 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
     }
 
     fn logged_versions(&self, coordinator: NodeId, request: &ClientRequest) -> impl Iterator<Item = Version> {
-        // A node that has lost its disk may use an id again.
+        // Ignore versions older than the request, because a node that lost its disk may reuse request IDs.
         let served = request.served.unwrap_or(Instant::NEVER);
         let logged = self.protocol.reporter().versions(self.node(coordinator), request.node, request.id);
         logged.iter().copied().filter(move |version| version.at >= served)
@@ -171,14 +173,15 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
         request
     }
 
-    /// Converts a time on a node's steady clock, which has kept its speed since then, to the run's clock.
+    /// Converts a past reading of a node's monotonic clock to simulated time. The drift must not have changed since.
     fn run_time(&self, node: NodeId, steady: Instant) -> Instant {
         let Some(machines) = &self.machines else { return steady };
         let ago = machines.real(node, machines.steady(node, self.now).since(steady));
         Instant::from_micros(self.now.micros().saturating_sub(ago.micros()))
     }
 
-    /// Describes a request that its node has not taken up. Returns `None` if the command is no read or write.
+    /// Builds the record of a request that `node` has not handled. Returns `None` if the command is not a read or a
+    /// write.
     fn unserved(&self, node: NodeId, command: usize) -> Option<ClientRequest> {
         let timed = &self.commands[command];
         let Command::Own(own) = &timed.command else { return None };

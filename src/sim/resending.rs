@@ -1,4 +1,5 @@
-//! Resends a stream message that a `drop` command took. It is in the event queue by then, so it is postponed there.
+//! Retransmits a stream message after a `drop` command. The message is already in the event queue by then, so its
+//! arrival is postponed there.
 
 use super::network::Model;
 use super::streams::TcpEvent;
@@ -8,18 +9,19 @@ use crate::observe::{Attempt, Fate, Observer};
 use crate::protocol::{Connection, Lifetime, Protocol};
 use crate::time::{Duration, Instant};
 
-/// The next attempt for a dropped letter.
+/// The next retransmission of a dropped message.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Resend {
     slot: u32,
     attempt: Attempt,
     arrives: Instant,
-    /// Whether an earlier one has been reported as stopped by a closed link.
+    /// Whether an earlier attempt was already reported as stopped by a blocked link.
     was_held: bool,
 }
 
 impl<P: Protocol, O: Observer> Simulation<P, O> {
-    /// Has TCP resend a letter that was dropped while it was `due`. Returns false if the letter is lost for good.
+    /// Schedules the retransmission of a dropped message that was to arrive at `due`. Returns `false` if TCP does not
+    /// resend this message, so that it is lost.
     #[cold]
     pub(super) fn resend_dropped(&mut self, slot: u32, due: Instant) -> bool {
         let Letter { from, flight, ref message, .. } = self.letters[slot as usize];
@@ -33,17 +35,18 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
         true
     }
 
-    /// Schedules the attempt after one that has failed. The letters behind it wait.
+    /// Schedules the attempt that follows `failed`, and delays the later messages on the connection until it arrives.
     fn postpone(&mut self, failed: Resend) {
         let Resend { slot, arrives: due, attempt, .. } = failed;
         let Letter { from, to, ref message, .. } = self.letters[slot as usize];
         let (connection, mut dice) = (self.connection(from, message), self.road_dice(from));
         let delay = self.network.delay(from, to, &mut dice);
-        // The first resend is a probe, which does not double the timeout.
+        // The first retransmission is a tail loss probe, which does not double the timeout.
         let resent = due + delay + (MIN_RTO * (1 << attempt.resends.saturating_sub(1).min(10))).min(MAX_RTO);
         let arrives = resent + delay;
         if connection.lifetime == Lifetime::Persistent {
-            // Strictly later, because the delayed letters are queued again only when they fall due.
+            // New messages must arrive strictly later, because the delayed ones are requeued only when due and would
+            // lose a tie.
             let id = self.tcp.stream_id(from, to, &connection);
             self.tcp.in_order(id, self.tcp.socket_of(slot), self.now, arrives + Duration::from_micros(1));
         }
@@ -56,7 +59,8 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
         self.send_on_errand(resent, Errand::Tcp(TcpEvent::Resend(next)));
     }
 
-    /// Returns the letters on a letter's connection that are due in a period.
+    /// Returns the slots of the messages due in `since..=until` that share a connection with the one in `slot`,
+    /// including that one.
     fn letters_behind(&self, slot: u32, since: Instant, until: Instant) -> Vec<u32> {
         let stream = |slot: u32| {
             let Letter { from, to, ref message, .. } = self.letters[slot as usize];

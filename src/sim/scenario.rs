@@ -1,4 +1,4 @@
-//! The shareable text form of a run: set-up and timed commands, readable by a person, small enough for a link.
+//! The scenario format: a run's setup and timed commands as readable text that is small enough to share in a URL.
 //!
 //! ```text
 //! gossip 1
@@ -10,8 +10,9 @@
 //! at 10s kill 3
 //! ```
 //!
-//! The other futures of a run, which were left by acting in their past, follow after it, and make the form version 2. Up to where a
-//! branch parts it has the run's commands; then come its own, and it was seen so far:
+//! Version 2 adds branches, which follow the run's own commands. A `branch` line gives the time of the fork and the
+//! latest time that the branch reached. A branch shares the run's commands before the fork, and lists its own after
+//! that line:
 //!
 //! ```text
 //! gossip 2
@@ -21,7 +22,7 @@
 //! at 10s kill 3
 //! ```
 //!
-//! A program for the protocol that runs one makes the form version 3. Its lines follow a bar, and stand as they are:
+//! Version 3 adds source code for the `program` protocol. Each line of it follows a `|`, and is kept verbatim:
 //!
 //! ```text
 //! gossip 3
@@ -30,9 +31,10 @@
 //! |     every(1)
 //! ```
 //!
-//! Version 4 times memberlist as it was measured. Version 5 has TCP resend lost packets, and the command `block-udp`.
-//! In version 6, every packet of a connection meets the same network. Version 7 has `add-node`, commands for single
-//! links, and `drop` under a round clock. In version 8, `topology lists` can end with the names of the nodes.
+//! Version 4 uses the timing measured from real memberlist agents. Version 5 adds TCP retransmission and the command
+//! `block-udp`. In version 6, loss and partitions apply to every packet of a TCP connection. Version 7 adds `add-node`,
+//! commands for single links, and `drop` under a round-based clock. In version 8, `topology lists` can end with the
+//! names of the nodes.
 //!
 //! The first statement names the version. Statements end at a line break or a semicolon. A comment runs from `#` to the
 //! end of its line, semicolons included. Omitted settings have the defaults of that version.
@@ -42,17 +44,17 @@ use crate::knob::Problem;
 use crate::settings::{Branch, Setup};
 use crate::topology::node_names;
 
-/// The newest version that [`read`] reads. [`write`] writes the oldest that can say what there is to say.
+/// The newest format version that [`read`] accepts. [`write()`] uses the oldest version that can express the setup.
 pub const VERSION: u32 = 8;
-/// The version that messages suggest. It has the current models, and more releases read it.
+/// The version that error messages suggest. It has the current models, and more releases can read it than `VERSION`.
 pub(crate) const SUGGESTED: u32 = GROWTH;
 /// The first version with branches.
 const BRANCHES: u32 = 2;
 /// The first version with a program.
 const PROGRAM: u32 = 3;
-/// The first version in which memberlist is timed as it was measured.
+/// The first version with the timing measured from real memberlist agents.
 const MEASURED: u32 = 4;
-/// The first version in which TCP resends.
+/// The first version in which TCP retransmits lost packets.
 pub(super) const RESENDS: u32 = 5;
 /// The first version in which partitions, handshakes and restarts go through TCP.
 pub(super) const CONNECTIONS: u32 = 6;
@@ -60,18 +62,20 @@ pub(super) const CONNECTIONS: u32 = 6;
 pub(super) const GROWTH: u32 = 7;
 /// The first version in which nodes can have names.
 const NAMES: u32 = 8;
-/// Who stands on memberlist, and what held for them before: a link that was shared opens the same run.
+/// The protocols built on memberlist.
 const MEMBERLIST: [&str; 3] = ["swim", "serf", "consul"];
+/// The settings that formats before `MEASURED` imply for memberlist protocols, so that old URLs open the same run.
 const EARLY: [(&str, &str); 2] = [("model", "early"), ("compression", "false")];
-/// What a line of the program begins with.
+/// The prefix of each line of a program.
 const BAR: &str = "| ";
-/// The longest text that is read, in bytes, unless it is a recording.
+/// The maximum length of a scenario, in bytes. Recordings are limited by [`MAX_RECORDING_BYTES`] instead.
 pub const LONGEST: usize = 4 << 20;
-/// The longest recording of real nodes, in bytes: the 256 MiB that a page follows, plus the prefix of each line.
+/// The maximum length of a recording of real nodes, in bytes: the 256 MiB that the page accepts from a live cluster,
+/// plus each line's prefix.
 pub const MAX_RECORDING_BYTES: usize = 320 << 20;
 const KEYWORDS: [&str; 7] = ["protocol", "nodes", "seed", "topology", "set", "at", "branch"];
 
-/// Returns each line outside the program as its number, its statements and its comment.
+/// Returns the line number, the statements and the comment of each line that is not part of the program.
 fn split_comments(text: &str) -> impl Iterator<Item = (usize, &str, &str)> {
     (1..).zip(text.lines()).filter(|(_, line)| !line.starts_with('|')).map(|(number, line)| {
         let (statements, comment) = line.split_once('#').unwrap_or((line, ""));
@@ -86,19 +90,20 @@ pub(crate) fn statements(text: &str) -> impl Iterator<Item = (usize, &str)> {
         .filter(|(_, statement)| !statement.is_empty())
 }
 
-/// Returns the first line whose comment has a statement after a semicolon. Version 0.1.0 executed those.
+/// Returns the number of the first line whose comment contains a statement after a semicolon. Release 0.1.0 executed
+/// such statements.
 pub fn commented_statement(text: &str) -> Option<usize> {
     let is_statement = |part: &str| part.split_whitespace().next().is_some_and(|word| KEYWORDS.contains(&word));
     split_comments(text).find(|(.., comment)| comment.split(';').skip(1).any(is_statement)).map(|(number, ..)| number)
 }
 
-/// Returns the number of each line that holds a line of the program.
+/// Returns the line numbers of the program's lines.
 pub(crate) fn program_lines(text: &str) -> impl Iterator<Item = usize> {
     (1..).zip(text.lines()).filter(|(_, line)| line.starts_with('|')).map(|(number, _)| number)
 }
 
-/// Returns a warning if the run of `setup`, which was read from `text`, will not execute the program in that text, or
-/// will execute the starter for lack of one.
+/// Returns a warning if the program in `text` will be ignored, or if the built-in starter will run because there is no
+/// program. `setup` must have been read from `text`.
 pub fn program_warning(text: &str, setup: &Setup) -> Option<String> {
     let (protocol, is_empty) = (&setup.protocol, setup.program.trim().is_empty());
     let line = program_lines(text).next();
@@ -115,7 +120,7 @@ pub fn program_warning(text: &str, setup: &Setup) -> Option<String> {
     }
 }
 
-/// Reads the text form. Values are not checked here, only the form.
+/// Parses a scenario. Checks only the syntax, not the values or the commands.
 pub fn read(text: &str) -> Result<Setup, Problem> {
     let text = text.trim_start_matches('\u{feff}');
     let is_recording = statements(text).nth(1).is_some_and(|(_, statement)| statement == "protocol recorded");
@@ -189,7 +194,7 @@ fn refused(message: String) -> Problem {
     Problem::new("scenario", message)
 }
 
-/// Writes the text form, a line each.
+/// Formats `setup` as a scenario, with one statement per line.
 pub fn write(setup: &Setup) -> String {
     let Setup { protocol, nodes, seed, topology, .. } = setup;
     let version = match (setup.program.as_str(), setup.branches.as_slice()) {

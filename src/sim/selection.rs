@@ -1,27 +1,27 @@
-//! Which nodes a command means: numbers, a zone, a share, one at random, or all.
+//! Parses and resolves the node arguments of commands.
 
 use crate::dice::Dice;
 use crate::knob::Problem;
 use crate::names::NodeId;
 use rand::seq::SliceRandom;
 
-/// Which nodes a command means.
+/// The nodes that a command applies to.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Selection {
     /// Every node.
     All,
-    /// One at random, among those that the command can act on.
+    /// One random node, chosen from those to which the command can apply.
     Random,
-    /// This percentage of all nodes at random, at least one.
+    /// A random sample whose size is this percentage of all nodes, and at least one node.
     Percent(f64),
-    /// The nodes of one zone, counted from 1.
+    /// The nodes of one zone. Zones are numbered from 1.
     Zone(u32),
-    /// These numbers and ranges, both ends included.
+    /// Inclusive ranges of node numbers.
     Numbers(Vec<(u32, u32)>),
 }
 
 impl Selection {
-    /// Reads `1-3,9`, `zone 2`, `30%`, `random` or `all`.
+    /// Parses a selection such as `1-3,9`, `zone 2`, `30%`, `random` or `all`.
     pub fn parse(text: &str) -> Option<Self> {
         match text {
             "all" => return Some(Self::All),
@@ -43,7 +43,7 @@ impl Selection {
         text.split(',').map(range).collect::<Option<_>>().map(Self::Numbers)
     }
 
-    /// Refuses nodes and zones that do not exist.
+    /// Returns an error if the selection names a node or a zone that does not exist.
     pub fn check(&self, nodes: u32, zones: u32) -> Result<(), Problem> {
         let message = match self {
             Self::Zone(zone) if *zone > zones => format!("There is no zone {zone}; zones are numbered 1 to {zones}."),
@@ -56,7 +56,7 @@ impl Selection {
         Err(Problem::new("command", message))
     }
 
-    /// The nodes meant, among those that `fits` lets through, in ascending order.
+    /// Returns the selected nodes for which `fits` is true, in ascending order. `all` is the size of the cluster.
     pub fn nodes(
         &self,
         all: u32,
@@ -83,12 +83,12 @@ impl Selection {
             Self::Numbers(ranges) => {
                 let mut ranges = ranges.clone();
                 ranges.sort_unstable();
-                // Ranges may overlap as often as they like: each goes on where those before it have ended.
+                // Ranges may overlap, so start each one after the highest node already covered.
                 let mut next = 1;
                 let unseen = ranges.into_iter().flat_map(|(first, last)| {
                     let first = first.max(next);
                     next = next.max(last + 1);
-                    // A planned node may not have been added after all.
+                    // A range can exceed the cluster if an earlier `add-node` failed.
                     first..=last.min(all)
                 });
                 unseen.map(NodeId::new).filter(|node| fits(*node)).collect()

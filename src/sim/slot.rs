@@ -1,21 +1,23 @@
-//! The events of the four milliseconds that a run is in: a list for each of their microseconds.
+//! The event queue's current slot: 4,096 microseconds of events, in one linked list per microsecond.
 //!
-//! Nothing is compared or sorted, and an event that is made within the slot costs what any other does. In one datacenter most are: a
-//! message takes less than a slot, and a node may send thousands at once.
+//! Nothing is compared or sorted, so scheduling an event within the current slot costs no more than any other. That is
+//! the common case within a datacenter, where the latency is shorter than a slot and a node may send thousands of
+//! messages at once.
 
-/// Microseconds in a slot, as a power of two.
+/// The base-2 logarithm of the number of microseconds in a slot.
 pub const SLOT_BITS: u32 = 12;
 const MICROS: usize = 1 << SLOT_BITS;
 
-/// Events by microsecond, then by order of insertion.
+/// The events of one slot, ordered by microsecond and then by insertion.
 #[derive(Clone)]
 pub struct Slot<T> {
-    /// In order of insertion, each with the place of the next of its microsecond.
+    /// The events in insertion order, each with the index of the next event in the same microsecond.
     events: Vec<(T, u32)>,
-    /// The places of the first and the last of each microsecond that has any.
+    /// For each microsecond that has events, the indices of its first and last event.
     ends: Box<[(u32, u32); MICROS]>,
-    /// A bit for each such microsecond, and one for each word of these that has any.
+    /// A bit set of the microseconds that have events.
     micros: [u64; MICROS / 64],
+    /// A bit set of the nonzero words in `micros`.
     words: u64,
 }
 
@@ -26,13 +28,13 @@ impl<T> Default for Slot<T> {
 }
 
 impl<T: Copy> Slot<T> {
-    /// Whether nothing is left.
+    /// Returns whether no events remain.
     #[inline(always)]
     pub fn is_empty(&self) -> bool {
         self.words == 0
     }
 
-    /// Adds an event; of its time only the place within the slot counts. The answer is where it lies.
+    /// Appends an event at microsecond `at % MICROS` of this slot, and returns a reference to it.
     #[inline(always)]
     pub fn push(&mut self, at: u32, item: T) -> &mut T {
         let (micro, place) = (at as usize % MICROS, self.events.len() as u32);
@@ -48,14 +50,14 @@ impl<T: Copy> Slot<T> {
         &mut self.events.push_mut((item, 0)).0
     }
 
-    /// The earliest microsecond that has an event; there must be one.
+    /// Returns the earliest microsecond that has an event. The slot must not be empty.
     #[inline(always)]
     pub fn front(&self) -> usize {
         let word = self.words.trailing_zeros() as usize % self.micros.len();
         word * 64 + self.micros[word].trailing_zeros() as usize % 64
     }
 
-    /// Removes the earliest event; there must be one.
+    /// Removes and returns the earliest event. The slot must not be empty.
     #[inline(always)]
     pub fn pop(&mut self) -> T {
         let micro = self.front();
@@ -71,12 +73,12 @@ impl<T: Copy> Slot<T> {
         item
     }
 
-    /// All that were added since it was last empty, in no order.
+    /// Iterates over all events added since the slot was last empty, including popped ones.
     pub fn added(&self) -> impl Iterator<Item = &T> {
         self.events.iter().map(|(item, _)| item)
     }
 
-    /// Visits up to `limit` of the events that are left, in order, each with its microsecond.
+    /// Calls `visit` with the microsecond and the event for up to `limit` remaining events, in order.
     #[inline]
     pub fn visit(&self, mut limit: usize, mut visit: impl FnMut(usize, &T)) {
         for word in SetBits(self.words) {
@@ -96,13 +98,13 @@ impl<T: Copy> Slot<T> {
         }
     }
 
-    /// Roughly how many bytes a copy takes.
+    /// Returns the approximate size of a clone, in bytes.
     pub fn size(&self) -> usize {
         size_of_val(&*self.ends) + size_of_val(&*self.events)
     }
 }
 
-/// The positions of the set bits, lowest first.
+/// An iterator over the positions of the set bits, lowest first.
 struct SetBits(u64);
 
 impl Iterator for SetBits {

@@ -1,4 +1,4 @@
-//! Sends a simulation's stream messages through [`Tcp`], and carries out what that asks for.
+//! Connects the simulator to the [`Tcp`] model: passes stream messages in, and applies the model's outputs.
 
 use super::effects::{Departure, Label};
 use super::network::{Model, Verdict};
@@ -11,15 +11,15 @@ use crate::observe::{Attempt, Effectiveness, Fate, Flight, Observer, Stall};
 use crate::protocol::{Connection, Lifetime, Limit, NodeId, Protocol, Wire};
 use crate::time::Instant;
 
-/// How often Linux resends the FIN of a process that has ended (`tcp_orphan_retries`).
+/// The number of times that Linux resends the FIN of a process that has exited (`tcp_orphan_retries`).
 const FIN_RESENDS: u8 = 8;
 
-/// Something that TCP has scheduled.
+/// An event that the TCP model has scheduled.
 #[derive(Clone, Copy, Debug)]
 pub(super) enum TcpEvent {
     /// A packet or a timer of this stream is due.
     Wake(StreamId),
-    /// A reset arrives at the sender of a message that found no connection.
+    /// A reset reaches the sender of a message whose receiver no longer had the connection.
     Reset {
         from: NodeId,
         to: NodeId,
@@ -30,7 +30,7 @@ pub(super) enum TcpEvent {
     Resend(Resend),
 }
 
-/// The packet that tells `to` of the end of a process on `from`.
+/// A FIN packet, which tells `to` that the process on `from` has exited.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Fin {
     from: NodeId,
@@ -51,7 +51,7 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
         self.protocol.connection(self.node(from), message)
     }
 
-    /// Lends out TCP together with the path between two nodes.
+    /// Borrows the TCP model together with the network path from `from` to `to`.
     #[inline]
     pub(super) fn tcp_on(&mut self, from: NodeId, to: NodeId) -> (&mut Tcp, Path<'_>) {
         let [sender, receiver] = [from, to].map(|node| {
@@ -62,7 +62,8 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
         (&mut self.tcp, Path { network: &self.network, now: self.now, from, to, sender, receiver })
     }
 
-    /// Tells the tracer whether failure detectors see a message. They miss bare segments and extra channels.
+    /// Tells the tracer whether failure detectors see a message. They do not see TCP control segments or traffic on
+    /// channels other than 0.
     #[cold]
     pub(super) fn trace_connection(&mut self, from: NodeId, wire: Wire, message: &P::Message) {
         let Connection { lifetime, channel, .. } = self.connection(from, message);
@@ -70,15 +71,17 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
         self.trace(|tracer, _| tracer.is_monitored = is_monitored);
     }
 
-    /// Sends a stream message and counts its bytes. Returns its departure if it needs nothing but the network's delay;
-    /// otherwise it was lost, or a copy of it waits in a stream.
+    /// Sends a stream message and counts its bytes.
+    ///
+    /// Returns its departure if it takes the fast path, so that the caller schedules its arrival. Returns `None` if it
+    /// was lost, or if a copy now waits in a TCP stream.
     #[inline(never)]
     pub(super) fn send_on_stream(&mut self, label: Label, to: NodeId, message: &P::Message) -> Option<Departure> {
         if self.tcp.model == Model::Resend {
             return self.send_format_5(label, to, message);
         }
         let (connection, mut dice) = (self.connection(label.from, message), self.road_dice(label.from));
-        // The departure will be posted in this slot.
+        // On the fast path, the caller will store the message in this slot.
         let (leaves, slot) = (self.pass_link(label), self.letters.vacant_key() as u32);
         let (tcp, path) = self.tcp_on(label.from, to);
         let mut route = tcp.route(&connection, &path, leaves, &mut dice);
@@ -99,7 +102,7 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
         None
     }
 
-    /// Returns when a message has passed its sender's link.
+    /// Queues a message on its sender's link, and returns when it will have left.
     #[inline]
     pub(super) fn pass_link(&mut self, label: Label) -> Instant {
         let wait = self.machines.as_mut().and_then(|machines| machines.depart(label.from, label.wire, self.now));
@@ -107,7 +110,7 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
         self.now + wait.unwrap_or_default()
     }
 
-    /// Sends a message that needs no stream.
+    /// Sends a stream message on the fast path, which needs no per-stream state. Adds the bytes of its acknowledgments.
     #[inline]
     pub(super) fn depart_on_stream(
         &mut self,
@@ -123,7 +126,7 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
         self.depart(label, to, verdict)
     }
 
-    /// Stores a copy of a message that is about to join a stream.
+    /// Stores a copy of a message, and returns the `Write` with which to add it to a TCP stream.
     pub(super) fn keep_for_stream(
         &mut self,
         label: Label,
@@ -138,7 +141,8 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
         Write { letter, flight, payload: label.wire.payload, leaves, connection }
     }
 
-    /// Lets a letter in if its receiver still has its connection. Otherwise it is lost, and a reset travels back.
+    /// Returns `true` if the receiver still has the message's connection, and lets its handler reply on it. Otherwise
+    /// discards the message and sends a reset back.
     #[inline(never)]
     pub(super) fn enter_connection(&mut self, slot: u32) -> bool {
         let Letter { from, to, flight, .. } = self.letters[slot as usize];
@@ -163,7 +167,8 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
         false
     }
 
-    /// Follows the handler of a letter that has entered. A SYN-ACK may have let waiting messages go.
+    /// Ends what `enter_connection` began, after the handler has run. Applies pending TCP outputs, since a SYN-ACK may
+    /// have released waiting messages.
     #[inline]
     pub(super) fn leave_connection(&mut self) {
         self.tcp.end_request();
@@ -172,7 +177,7 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
         }
     }
 
-    /// Closes the connections that a handler of `node` has given up.
+    /// Closes the connections that the last handler of `node` asked to close.
     #[cold]
     pub(super) fn disconnect(&mut self, node: NodeId) {
         for (peer, connection) in std::mem::take(&mut self.disconnects) {
@@ -185,7 +190,7 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
         self.apply_tcp();
     }
 
-    /// Ends the connections of a process that has just ended.
+    /// Closes the connections of a node whose process has just stopped.
     pub(super) fn end_connections(&mut self, node: NodeId) {
         if self.tcp.model != Model::Full {
             return self.end_connections_format_5(node);
@@ -215,7 +220,7 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
         }
     }
 
-    /// Tells TCP that a command has acted.
+    /// Notifies TCP that a command has run. Wakes waiting handshakes if the command may have unblocked them.
     pub(super) fn update_connections(&mut self, operation: Operation<'_>) {
         self.tcp.forget_network();
         let may_unblock =
@@ -249,7 +254,7 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
         self.apply_tcp();
     }
 
-    /// Carries out what TCP has asked for.
+    /// Applies the pending outputs of the TCP model.
     #[inline(never)]
     pub(super) fn apply_tcp(&mut self) {
         let mut outputs = std::mem::take(&mut self.tcp.outputs);
@@ -266,7 +271,8 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
                 }
                 Output::Discard(letter, loss) => self.discard(letter, loss),
                 Output::Wake(id, at) => self.send_on_errand(at, Errand::Tcp(TcpEvent::Wake(id))),
-                // By errands, because this may run while a handler's effects are being applied.
+                // Schedule these as events, because this code may run while another handler's effects are being
+                // applied.
                 Output::TimedOut(node, peer) => {
                     self.send_on_errand(self.now, Errand::TimedOut { node, life: self.life(node), peer });
                 }
@@ -284,7 +290,7 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
         self.trace(|tracer, _| tracer.attempted(letter, &flight));
     }
 
-    /// Loses a letter whose connection has closed.
+    /// Discards a message whose connection has closed, and records the outcome.
     fn discard(&mut self, slot: u32, loss: Loss) {
         let Letter { from, to, flight, message, .. } = self.letters.remove(slot as usize);
         if self.tcp.model != Model::Full {
@@ -316,12 +322,12 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
         }
     }
 
-    /// Returns up to `limit` connections whose messages a closed link has held up.
+    /// Returns up to `limit` connections whose messages are waiting because of a blocked link.
     pub(crate) fn stalls(&self, limit: usize) -> Vec<Stall> {
         self.tcp.stalls().take(limit).collect()
     }
 
-    /// Returns whether TCP still has the message that `from` sent to `to` at this time.
+    /// Returns whether a TCP stream still holds the message of this `kind` that `from` sent to `to` at time `sent`.
     pub(crate) fn is_queued(&self, from: NodeId, to: NodeId, sent: Instant, kind: u8) -> bool {
         self.tcp.undelivered(from, to).any(|flight| (flight.sent, flight.kind) == (sent, kind))
     }

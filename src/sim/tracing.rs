@@ -1,7 +1,7 @@
 //! Connects a replay to a [`Tracer`].
 //!
-//! A traced run uses the same compiled loop as the run on screen. There, each hook is one test of a null pointer; under
-//! an observer without [`Observer::TRACEABLE`], the hooks are compiled out.
+//! Traced and untraced runs share one compiled loop. In an untraced run, each hook costs one null check. If the
+//! observer is not [`Observer::TRACEABLE`], the hooks are compiled out.
 
 use super::{Happening, Simulation};
 use crate::observe::Observer;
@@ -12,11 +12,11 @@ use crate::protocol::{Belief, Effect, NodeId, Protocol, Update};
 use crate::report::Detector;
 use crate::time::{Duration, Instant};
 
-/// A captured message: when it was sent, by whom, to whom, and its contents.
+/// A captured message: its send time, sender, receiver and contents.
 pub(crate) type Captured<M> = (Instant, NodeId, NodeId, M);
 
 impl<P: Protocol, O: Observer> Simulation<P, O> {
-    /// Traces the run from now on. Advance it with an event limit: without one, redundant messages are skipped.
+    /// Starts tracing the run. Advance it with an event limit afterward, or redundant messages are skipped.
     pub(crate) fn start_trace(&mut self, filter: Filter) {
         let mut tracer = Tracer::new(filter, self.settings.nodes, self);
         self.queue.each(&mut |due, happening| {
@@ -72,11 +72,11 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
         }
     }
 
-    /// Reports the handler that has just run, before its effects are applied.
+    /// Passes the handler call that just ran to the tracer. Call this before its effects are applied.
     #[cold]
     #[inline(never)]
     pub(super) fn trace_handler(&mut self, node: NodeId) {
-        // Tested here as a constant, so that nothing below is compiled for a sweep.
+        // Checking the constant here keeps the code below from being compiled for untraceable observers.
         if !O::TRACEABLE {
             return;
         }

@@ -1,4 +1,4 @@
-//! Grows the WebAssembly heap ahead of need. This has no effect on a run's result.
+//! Grows the WebAssembly heap in advance, in large steps. This has no effect on a run's result.
 //!
 //! The allocator asks for 64 KiB at a time, and in a large heap V8 answers many of those requests with a garbage
 //! collection. While messages pile up at a partition, that can take as long as the simulation itself.
@@ -9,10 +9,10 @@ use std::sync::atomic::{AtomicUsize, Ordering::Relaxed};
 const PAGE_BYTES: usize = 64 << 10;
 const MAX_HEADROOM_PAGES: usize = 64;
 
-/// The size of the memory after the last reservation.
+/// The memory size after the last reservation, in pages.
 static PAGES: AtomicUsize = AtomicUsize::new(0);
 
-/// If the memory has grown since the last call, leaves the allocator a free block of up to 4 MiB.
+/// If the memory has grown since the last call, allocates and frees up to 4 MiB, to give the allocator spare room.
 #[inline]
 pub(super) fn keep_headroom() {
     let pages = memory_size::<0>();
@@ -24,7 +24,7 @@ pub(super) fn keep_headroom() {
 #[cold]
 fn reserve(pages: usize) {
     let mut block = Vec::<u8>::new();
-    // The run may still fit if this fails.
+    // Ignore a failure, since the run may fit without the extra room.
     _ = block.try_reserve_exact((pages / 16).min(MAX_HEADROOM_PAGES) * PAGE_BYTES);
     std::hint::black_box(&block);
     PAGES.store(memory_size::<0>(), Relaxed);

@@ -1,35 +1,37 @@
-//! The text of updates. Protocols know an update only by its writer and version.
+//! The text values of updates. Protocols identify an update only by its writer and version.
 
 use crate::fingerprint::Fingerprint;
 use crate::protocol::{NodeId, Order, Update};
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
-/// Every word that `inject NODES WORD` has written.
+/// Every value written by `inject NODES WORD`.
 #[derive(Clone, Default)]
 pub(super) struct Words {
     /// The values of the register that all nodes share, by version.
     shared: Vec<Rc<str>>,
-    /// The words of writes under a merge rule.
+    /// The values of writes that a merge rule combines, by update.
     merged: BTreeMap<Update, Rc<str>>,
 }
 
 impl Words {
-    /// Stores a word, and returns the order that makes a node write it. Under a merge rule, the word only names the
-    /// ordinary write `merged`. Otherwise its version acts as a timestamp: the latest word is the newest for all nodes.
+    /// Stores a value, and returns the command that makes a node write it.
+    ///
+    /// Under a merge rule, the value only labels the ordinary write `merged`. Otherwise it gets the next version of the
+    /// shared register, so that the last write wins on all nodes.
     pub fn add(&mut self, word: &Rc<str>, merged: Option<Update>) -> Order<'static> {
         let Some(update) = merged else {
             self.shared.push(word.clone());
             return Order::Tell(Update { subject: NodeId::NOBODY, version: self.shared.len() as u32 });
         };
-        // A node that lost its disk can reuse a version, and then no node can tell the two writes apart.
+        // A node that lost its disk can reuse a version. No node can tell the two writes apart, so show both values.
         let earlier = self.merged.get(&update).filter(|earlier| *earlier != word);
         let word = earlier.map_or_else(|| word.clone(), |earlier| format!("{earlier}/{word}").into());
         self.merged.insert(update, word);
         Order::Inject
     }
 
-    /// Returns an update's word. A flipped bit in its version does not change it.
+    /// Returns the text value of an update. A corrupted version has the same value as the original.
     pub fn get(&self, update: Update) -> Option<&str> {
         let version = update.version & !Update::POISON;
         let word = match update.subject {
