@@ -1,4 +1,4 @@
-//! Which connection a message travels on, and how connections end: by a timeout, a reset, a `disconnect` or a crash.
+//! Assigns messages to connections, and closes connections on a timeout, a reset, a `disconnect` or a crash.
 
 use super::sockets::Socket;
 use super::stream::Stream;
@@ -10,16 +10,16 @@ use crate::sim::network::{Network, Verdict};
 use crate::time::{Duration, Instant};
 use std::rc::Rc;
 
-/// Once all streams together hold this much, routine messages no longer begin to wait at a closed link. A partition
-/// of a thousand nodes would otherwise hold gigabytes of pings. Their connections stay open.
+/// The limit on bytes queued in all streams. Beyond it, a routine message that would start a new stream at a blocked
+/// link is dropped, and its connection stays open. Partitioning 1,000 nodes would otherwise queue gigabytes of pings.
 const MAX_QUEUED_BYTES: u64 = 128 << 20;
 
-/// Binds a message to its connection, and to one life of each process.
+/// Identifies the connection that a message travels on, including the process generation at each end.
 #[derive(Clone, Copy, Debug)]
 pub(in crate::sim) struct Ticket {
     lifetime: Lifetime,
     channel: u8,
-    /// [`StreamId::is_reply`], which for a shared connection is not the same as `is_reply`.
+    /// The stream's [`StreamId::is_reply`]. On a shared connection, this can differ from the `is_reply` field below.
     side: bool,
     is_reply: bool,
     is_shared: bool,
@@ -27,7 +27,7 @@ pub(in crate::sim) struct Ticket {
     pub(super) socket: u32,
     from_life: u16,
     pub(super) to_life: u16,
-    /// When the opener closes a single-use connection.
+    /// When the initiator closes a single-use connection.
     pub(super) deadline: Instant,
 }
 
@@ -53,12 +53,12 @@ impl Ticket {
     }
 }
 
-/// How a message is about to travel.
+/// The connection chosen for an outgoing message, and its state.
 pub(in crate::sim) struct Route {
     id: StreamId,
     pub ticket: Ticket,
     state: State,
-    /// Whether [`Tcp::shortcut`] has dropped it because of [`MAX_QUEUED_BYTES`].
+    /// Whether [`Tcp::shortcut`] dropped the message because of [`MAX_QUEUED_BYTES`].
     pub overflows: bool,
 }
 
@@ -66,15 +66,16 @@ pub(in crate::sim) struct Route {
 enum State {
     Open,
     Closed,
-    /// A reply on a connection that its opener has since replaced. The first segment draws a reset.
+    /// The message replies on a connection that the replying node has since closed or replaced. It is sent as one
+    /// packet.
     Replaced,
 }
 
-/// When a process ended, and the network that its FINs met.
+/// The time at which a process exited, and a snapshot of the network through which its FINs traveled.
 pub(super) type Exit = (Instant, Rc<Network>);
 
 impl Tcp {
-    /// Finds the connection for a message that passes the sender's link at `leaves`.
+    /// Chooses the connection for a message that clears the sender's link at time `leaves`.
     #[inline]
     pub fn route(&mut self, connection: &Connection, path: &Path<'_>, leaves: Instant, dice: &mut Dice) -> Route {
         let id = self.stream_id(path.from, path.to, connection);
@@ -106,7 +107,7 @@ impl Tcp {
         Route { id, ticket, state, overflows: false }
     }
 
-    /// Returns the sender's socket. It is closed if the FIN of the process at its other end has arrived.
+    /// Returns the sender's socket, which is closed if the peer's process has exited and its FIN has arrived.
     #[inline]
     fn socket(&mut self, id: StreamId, path: &Path<'_>, dice: &mut Dice) -> Socket {
         match self.sockets.get(id, path.sender.life) {
@@ -120,8 +121,9 @@ impl Tcp {
         }
     }
 
-    /// Returns whether a socket needs no record of being closed, because its peer is down and nothing hides that. A mass
-    /// crash would otherwise add a record for each pair of nodes.
+    /// Returns whether a socket's closed state can be inferred instead of stored: the peer is down, the stream is idle,
+    /// and neither loss nor a blocked link could hide the FIN. A mass crash would otherwise store a record per pair of
+    /// nodes.
     fn is_evidently_closed(&self, id: StreamId, path: &Path<'_>) -> bool {
         let is_clear = |network: &Network| !network.is_lossy() && !Path { network, ..*path }.is_blocked();
         !path.receiver.is_up
@@ -133,8 +135,9 @@ impl Tcp {
                 .is_some_and(|(_, network)| is_clear(network))
     }
 
-    /// Draws the fate of the FIN that the receiver's machine sent when its process of `life` ended. That is done only
-    /// when somebody needs to know, so that a crash costs nothing for each idle connection.
+    /// Draws whether the FIN from the exit of the receiver's process generation `life` has arrived by now.
+    ///
+    /// This is evaluated lazily, so that a crash costs nothing per idle connection.
     #[cold]
     fn has_fin(&self, life: u16, path: &Path<'_>, dice: &mut Dice) -> bool {
         let Some((ended, network)) = self.exits.get(&(path.to, life)) else { return false };
@@ -145,8 +148,8 @@ impl Tcp {
         self.sockets.get(id, process.life).is_some_and(|socket| socket.number == number)
     }
 
-    /// Returns when a message leaves under Nagle's algorithm (RFC 9293, section 3.7.4): not before the earlier ones are
-    /// acknowledged, and together with all others that have waited for that.
+    /// Returns when a message leaves under Nagle's algorithm (RFC 9293, section 3.7.4). It waits until earlier data is
+    /// acknowledged, and then leaves together with all other waiting messages.
     #[inline]
     pub fn coalesce(&mut self, route: &Route, path: &Path<'_>, ready: Instant, dice: &mut Dice) -> Instant {
         if route.state != State::Open || self.is_busy(route.id) {
@@ -165,8 +168,8 @@ impl Tcp {
         leaves
     }
 
-    /// The fast path: decides about a message that needs no more than one packet's fate. Its delay counts from now.
-    /// Returns `None` if the message needs a stream.
+    /// The fast path: decides the outcome of a message as if it were a single packet, with its delay measured from now.
+    /// Returns `None` if the message needs a [`Stream`].
     #[inline]
     pub fn shortcut(
         &mut self,
@@ -205,7 +208,7 @@ impl Tcp {
             return None;
         }
         if !is_open {
-            // It stands for its SYN, which no process will take.
+            // The receiver is down, so the message acts as its own SYN. A stale generation makes sure it is refused.
             route.ticket.to_life = path.receiver.life.wrapping_sub(1);
         }
         let earliest = leaves + delay;
@@ -214,14 +217,14 @@ impl Tcp {
         Some(Verdict::Arrives(arrives.since(now)))
     }
 
-    /// Hands a message to its stream.
+    /// Appends a message to its stream, creating the stream if necessary.
     pub fn write(&mut self, route: &Route, write: &Write, path: &Path<'_>, dice: Dice) {
         let id = self.with_serial(route.id, &write.connection);
         let open = || Stream::new(write.connection, route.ticket, route.state == State::Open, path.now, dice);
         self.enqueue(id, write, path, open);
     }
 
-    /// Notes the connection of a letter that is now on its way.
+    /// Records the connection of the in-flight message in the given slot.
     #[inline]
     pub fn issue(&mut self, letter: u32, ticket: Ticket) {
         if self.tickets.len() <= letter as usize {
@@ -234,12 +237,12 @@ impl Tcp {
         self.tickets[letter as usize]
     }
 
-    /// Returns the socket of a letter on its way. The older models have only one.
+    /// Returns the socket number of an in-flight message. It is always 0 under the legacy models.
     pub fn socket_of(&self, letter: u32) -> u32 {
         if self.model == Model::Full { self.ticket(letter).socket } else { 0 }
     }
 
-    /// Returns whether two letters of one stream were sent by the same process, on the same connection.
+    /// Returns whether two messages of one stream were sent by the same process, on the same connection.
     pub fn share_connection(&self, letters: [u32; 2]) -> bool {
         self.model != Model::Full || {
             let [one, other] = letters.map(|letter| self.ticket(letter));
@@ -247,13 +250,13 @@ impl Tcp {
         }
     }
 
-    /// Has a letter on its way find no connection.
+    /// Invalidates the connection of an in-flight message, so that its receiver will reject it.
     pub fn revoke(&mut self, letter: u32) {
         let ticket = &mut self.tickets[letter as usize];
         ticket.to_life = ticket.to_life.wrapping_sub(1);
     }
 
-    /// Returns whether the receiver still has the connection that a ticket names.
+    /// Returns whether the receiver still has the connection that `ticket` identifies.
     #[inline]
     pub fn is_received(&self, ticket: &Ticket, path: &Path<'_>) -> bool {
         let socket = || self.sockets.get(ticket.stream(path.from, path.to).opposite(), path.receiver.life);
@@ -261,7 +264,7 @@ impl Tcp {
             && match ticket.lifetime {
                 Lifetime::SingleUse => true,
                 Lifetime::ControlSegment if !ticket.is_reply => true,
-                // A new connection does not close the ones that a process has accepted before.
+                // Ignore the socket number: a new connection does not close those that the process accepted earlier.
                 Lifetime::Persistent if !ticket.is_reply && !ticket.is_shared => {
                     socket().is_some_and(|socket| socket.is_readable)
                 }
@@ -269,7 +272,7 @@ impl Tcp {
             }
     }
 
-    /// Lets the receiver's handler reply on the connection of a message, until [`Tcp::end_request`].
+    /// Makes replies from the receiver's handler use the incoming message's connection, until [`Tcp::end_request`].
     #[inline]
     pub fn begin_request(&mut self, ticket: Ticket, path: &Path<'_>) {
         self.request = Some((path.from, ticket));
@@ -284,7 +287,7 @@ impl Tcp {
         self.request = None;
     }
 
-    /// Completes the handshake of a persistent connection, which the receiver's process of `life` has accepted.
+    /// Completes the handshake of a persistent connection that the receiver accepted in process generation `life`.
     pub(super) fn open(&mut self, id: StreamId, number: u32, life: u16, path: &Path<'_>) {
         self.open_socket(id, Socket::open(number, life), path.now);
         if path.receiver.is(life) {
@@ -306,7 +309,7 @@ impl Tcp {
         }
     }
 
-    /// Closes the sender's end of a persistent connection. The other end finds out when it next sends.
+    /// Closes the sender's end of a persistent connection. The peer finds out only when it next sends.
     #[cold]
     pub(super) fn close(&mut self, id: StreamId, reason: Closed) -> Socket {
         self.discard(id, reason);
@@ -315,12 +318,13 @@ impl Tcp {
         socket
     }
 
-    /// Closes a connection because the protocol at `node` has asked for that.
+    /// Closes a connection at the request of the protocol running on `node`.
     pub fn disconnect(&mut self, node: NodeId, peer: NodeId, connection: &Connection) {
         self.close(self.stream_id(node, peer, connection), Closed::Locally);
     }
 
-    /// Ends the connection of a ticket at its sender, unless that has already happened.
+    /// Closes the sender's end of the connection that `ticket` identifies, and reports a timeout or a reset to the
+    /// protocol where appropriate. Does nothing if that end is already closed.
     pub fn abort(&mut self, ticket: &Ticket, path: &Path<'_>, reason: Closed) {
         let id = ticket.stream(path.from, path.to);
         let is_single_use = ticket.lifetime == Lifetime::SingleUse;
@@ -332,7 +336,8 @@ impl Tcp {
         }
         match reason {
             Closed::TimedOut if !is_single_use => self.outputs.push(Output::TimedOut(id.from, id.to)),
-            // That an opener has closed its connection says nothing about its process.
+            // A reset in response to a reply only means that the initiator closed its connection, so report it only if
+            // the initiator is down.
             Closed::Reset if !ticket.is_reply || !path.receiver.is_up => {
                 self.outputs.push(Output::Refused(id.from, id.to));
             }
@@ -340,14 +345,15 @@ impl Tcp {
         }
     }
 
-    /// Returns whether the sender still has the connection that a ticket names.
+    /// Returns whether the sender still has the connection that `ticket` identifies.
     pub fn is_sending(&self, ticket: &Ticket, path: &Path<'_>) -> bool {
         let id = ticket.stream(path.from, path.to);
         path.sender.is(ticket.from_life)
             && (ticket.lifetime == Lifetime::SingleUse || self.holds(id, path.sender, ticket.socket))
     }
 
-    /// Ends the sockets of a process, and what they had yet to send. Its peers learn of it only through packets.
+    /// Closes the sockets of a stopped process, and discards their unsent data. Peers learn of that only through
+    /// packets.
     pub fn crash(&mut self, node: NodeId, life: u16, now: Instant, network: &Network) {
         let own: Vec<_> = self.streams.of_sender(node).map(|(id, _)| id).collect();
         own.into_iter().for_each(|id| self.discard(id, Closed::Locally));
@@ -356,7 +362,8 @@ impl Tcp {
         self.exits.insert((node, life), (now, network.clone()));
     }
 
-    /// The FIN of the receiver's process of `life` has reached the sender, whose protocol watches its connections.
+    /// Handles a FIN that reaches `path.from` from process generation `life` of `path.to`. Used for protocols that keep
+    /// connections open to all peers.
     pub fn take_fin(&mut self, life: u16, path: &Path<'_>) {
         let id = StreamId { from: path.from, to: path.to, channel: 0, is_reply: false, serial: 0 };
         let ids = [id, StreamId { is_reply: true, ..id }];
@@ -371,12 +378,12 @@ impl Tcp {
         }
     }
 
-    /// Notes that a command may have changed the network.
+    /// Invalidates the cached snapshot of the network, which a command may have changed.
     pub fn forget_network(&mut self) {
         self.snapshot = None;
     }
 
-    /// Wakes the handshakes, which sleep at a closed link or in a paused process.
+    /// Wakes all pending handshakes, since those at a blocked link or in a paused process do not retry by themselves.
     pub fn wake_handshakes(&mut self, now: Instant) {
         for (id, Entry { stream, wake, .. }) in self.streams.iter_mut() {
             if stream.as_ref().is_some_and(|stream| stream.is_dialing()) && *wake != now {

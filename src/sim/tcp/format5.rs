@@ -1,7 +1,7 @@
-//! Connections under `tcp resend`, so that scenario format 5 replays to its digests.
+//! The legacy `tcp resend` model, which lets scenario format 5 replay to its saved digests.
 //!
-//! It shares the [`Stream`]. Only loss goes through that: a handshake takes no time, an acknowledgment or a reset
-//! crosses a cut, and a connection outlives the process at its other end.
+//! It uses the same [`Stream`] as the current model, but only for packet loss. A handshake takes no time,
+//! acknowledgments and resets cross blocked links, and a connection survives the exit of its peer's process.
 
 use super::handshake::{Dial, Progress};
 use super::stream::{MAX_RTO, Stream};
@@ -13,7 +13,7 @@ use crate::sim::network::Network;
 use crate::time::Instant;
 
 impl Dial {
-    /// Like [`Dial::run`].
+    /// The legacy form of [`Dial::run`].
     pub(super) fn run_format_5(
         &mut self,
         connection: &Connection,
@@ -38,7 +38,7 @@ impl Dial {
 }
 
 impl Tcp {
-    /// Like [`Tcp::write`].
+    /// The legacy form of [`Tcp::write`].
     pub fn write_format_5(&mut self, write: &Write, path: &Path<'_>, dice: Dice) {
         let connection = Connection { deadline_excludes_opening: false, ..write.connection };
         let id = self.with_serial(self.stream_id(path.from, path.to, &connection), &connection);
@@ -49,7 +49,7 @@ impl Tcp {
         self.enqueue(id, write, path, open);
     }
 
-    /// Like [`Tcp::disconnect`]. It has no effect on an idle connection without loss.
+    /// The legacy form of [`Tcp::disconnect`]. Does nothing if the connection is idle and the network has no loss.
     pub fn disconnect_format_5(
         &mut self,
         node: NodeId,
@@ -64,7 +64,7 @@ impl Tcp {
         }
     }
 
-    /// Closes a persistent connection in both directions. That is forgotten after [`MAX_RTO`].
+    /// Closes a persistent connection in both directions. After [`MAX_RTO`] without traffic, it counts as open again.
     fn close_format_5(&mut self, id: StreamId, connection: &Connection, now: Instant) {
         self.discard(id, Closed::Locally);
         self.discard(id.opposite(), Closed::Locally);
@@ -85,7 +85,7 @@ impl Tcp {
         }
     }
 
-    /// Ends the streams from and to a node whose process has ended. Returns the nodes that were sending to it.
+    /// Discards the streams from and to a node whose process has stopped. Returns the nodes that were sending to it.
     pub fn crash_format_5(&mut self, node: NodeId) -> Vec<NodeId> {
         let ended: Vec<_> =
             self.streams.iter().map(|(id, _)| id).filter(|id| id.from == node || id.to == node).collect();

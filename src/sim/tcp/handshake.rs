@@ -1,4 +1,4 @@
-//! Opens a connection: a SYN, and then a SYN-ACK or a reset (RFC 9293, section 3.5).
+//! The TCP handshake: a SYN, answered by a SYN-ACK or a reset (RFC 9293, section 3.5).
 
 use super::{Closed, Path};
 use crate::dice::Dice;
@@ -6,29 +6,29 @@ use crate::observe::Fate;
 use crate::protocol::Connection;
 use crate::time::{Duration, Instant};
 
-/// A handshake under way.
+/// The state of a handshake in progress.
 #[derive(Clone, Copy)]
 pub(super) struct Dial {
     pub started: Instant,
-    /// The number of SYNs that have been due.
+    /// The number of SYN transmission times that have passed, whether or not a SYN was sent at each.
     pub syns: u8,
-    /// The packet that is on its way and will arrive, and when. No SYN is repeated meanwhile.
+    /// The handshake packet in flight, and its arrival time. No SYN is retransmitted while one is in flight.
     packet: Option<(Packet, Instant)>,
 }
 
 #[derive(Clone, Copy)]
 enum Packet {
     Syn,
-    /// From the process of this life.
+    /// A SYN-ACK from the receiver's process with this generation.
     SynAck(u16),
     Reset,
 }
 
-/// How far a handshake has come.
+/// The result of advancing a handshake.
 pub(super) enum Progress {
-    /// The receiver's process of this life has accepted the connection.
+    /// The receiver's process with this generation has accepted the connection.
     Open(u16),
-    /// There is more to do then. A packet may just have failed, with this fate and delay.
+    /// The handshake must run again at this time. If a packet has just failed, this also holds its outcome and delay.
     Pending(Instant, Option<(Fate, Duration)>),
 }
 
@@ -37,13 +37,15 @@ impl Dial {
         Self { started, syns: 0, packet: None }
     }
 
-    /// Returns whether a packet is on its way.
+    /// Returns whether a handshake packet is in flight.
     pub fn is_under_way(&self) -> bool {
         self.packet.is_some()
     }
 
-    /// Does what is due. At a closed link or in a paused process, it sleeps until its timeout; run it again when that
-    /// changes, and it takes up its schedule of SYNs.
+    /// Advances the handshake to the current time.
+    ///
+    /// At a blocked link or in a paused process, the handshake sleeps until its timeout, or indefinitely if the
+    /// connection redials. Call this again once that changes, and it resumes its SYN schedule.
     pub fn run(&mut self, connection: &Connection, path: &Path<'_>, dice: &mut Dice) -> Result<Progress, Closed> {
         let (now, (timeout, redial)) = (path.now, connection.dial_limits());
         if self.started + timeout <= now {
@@ -81,7 +83,7 @@ impl Dial {
         self.started + Connection::next_syn(self.syns)
     }
 
-    /// Sends a packet. Returns its fate and delay if the network loses it, or if no process is there to take it.
+    /// Sends a handshake packet. Returns its outcome and delay if the network loses it, or if the receiver is down.
     fn send(&mut self, packet: Packet, path: &Path<'_>, dice: &mut Dice) -> Option<(Fate, Duration)> {
         let delay = path.delay(dice);
         if !path.passes(dice) {

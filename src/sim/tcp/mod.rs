@@ -1,9 +1,12 @@
-//! TCP: messages arrive in order, late, or not at all once their connection closes.
+//! The TCP model. Messages arrive in order, possibly late, and are lost only if their connection closes.
 //!
-//! Every packet of a connection meets the same network, through a [`Path`]. Where that cannot go wrong, a message takes
-//! one network delay and only its order and its [`Ticket`] are kept. Otherwise it joins the [`Stream`] of its
-//! connection, which is forgotten once it is idle and its timeout is back to normal. So memory follows the messages in
-//! flight, the recent stalls and the connections that have been closed. `docs/tcp.md` lists what is left out.
+//! Every packet of a connection goes through a [`Path`], and so is subject to the network's loss and partitions. If
+//! neither applies, a message takes a fast path: it arrives after one network delay, and only its order and its
+//! [`Ticket`] are stored. Otherwise it joins the [`Stream`] of its connection, which is freed once it is idle and its
+//! retransmission timeout is back to normal.
+//!
+//! Memory use thus depends on the messages in flight, recent stalls and closed connections. `docs/tcp.md` lists what
+//! the model omits.
 //!
 //! Nothing here is generic, so it is compiled once; [`streams`](super::streams) connects it to a simulation.
 
@@ -33,7 +36,7 @@ use stream::{Peer, SEGMENT_BYTES, Stream};
 use table::{Entry, Position, StreamTable};
 use times::StreamTimes;
 
-/// The IP and TCP headers of a segment, which are all there is to an acknowledgment.
+/// The size of a segment's IP and TCP headers in bytes, which is also the size of an acknowledgment.
 const HEADER_BYTES: u32 = 52;
 
 /// One direction of a connection.
@@ -42,9 +45,10 @@ pub(super) struct StreamId {
     pub from: NodeId,
     pub to: NodeId,
     channel: u8,
-    /// Whether it leads from the end that accepted the connection. On a shared one, from the higher node.
+    /// Whether the stream starts at the end that accepted the connection. On a shared connection, whether it starts at
+    /// the higher-numbered node.
     is_reply: bool,
-    /// Tells single-use connections apart; 0 for a persistent one.
+    /// Distinguishes single-use connections. It is 0 for a persistent connection.
     serial: u32,
 }
 
@@ -53,30 +57,30 @@ impl StreamId {
         Self { from: self.to, to: self.from, is_reply: !self.is_reply, ..self }
     }
 
-    /// Packs a persistent stream and the low bits of its socket into a number other than 0. Node numbers have at most
-    /// 20 bits.
+    /// Packs a persistent stream's ID and the low 15 bits of its socket number into a nonzero key. Node numbers have at
+    /// most 20 bits.
     fn key(self, socket: u32) -> u64 {
         let nodes = u64::from(self.from.number()) << 20 | u64::from(self.to.number());
         nodes << 24 | u64::from(self.channel) << 16 | u64::from(self.is_reply) << 15 | u64::from(socket & 0x7fff)
     }
 }
 
-/// What TCP asks of the simulation. A letter is named by its slot.
+/// An action that the TCP model asks the simulator to perform. Messages are identified by their slots.
 #[derive(Clone, Copy, Debug)]
 pub(super) enum Output {
-    /// Segments of a letter leave.
+    /// Report an attempt to transmit this message.
     Transmit(u32, Flight, Attempt),
-    /// A node causes this many bytes of traffic that belong to no undelivered letter.
+    /// Count this many bytes of the node's traffic that belong to no undelivered message.
     Overhead(NodeId, u32),
-    /// The receiving process gets the letter then.
+    /// Deliver this message to the receiving process at this time.
     Deliver(u32, Instant),
-    /// The letter is lost with its connection.
+    /// Discard this message, because its connection has closed.
     Discard(u32, Loss),
-    /// Call [`Tcp::wake`] then.
+    /// Call [`Tcp::wake`] for this stream at this time.
     Wake(StreamId, Instant),
-    /// The first node's persistent connection to the second has timed out.
+    /// Tell the first node that its persistent connection to the second has timed out.
     TimedOut(NodeId, NodeId),
-    /// The first node has learned that its connection to the second was refused or reset.
+    /// Tell the first node that its connection to the second was refused or reset.
     Refused(NodeId, NodeId),
 }
 
@@ -85,19 +89,20 @@ pub(super) enum Output {
 pub(super) enum Closed {
     TimedOut,
     Reset,
-    /// The process has closed it, or has ended.
+    /// The local process closed the connection, or exited.
     Locally,
 }
 
-/// How far a message had come when its connection closed.
+/// The state of an undelivered message at the time its connection closed.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Loss {
     pub reason: Closed,
-    /// Whether all its segments had got through. It was waiting behind another, or was too late.
+    /// Whether all of its segments had arrived, so that it was only waiting for an earlier message or missed its
+    /// deadline.
     pub was_complete: bool,
-    /// Whether it had waited at a closed link.
+    /// Whether the message had waited at a blocked link.
     pub was_held: bool,
-    /// Whether the observer has seen an attempt.
+    /// Whether any transmission attempt was reported to the observer.
     pub was_attempted: bool,
 }
 
@@ -106,54 +111,55 @@ pub(super) struct Write {
     pub letter: u32,
     pub flight: Flight,
     pub payload: u32,
-    /// When it has passed the sender's link.
+    /// When the message clears the sender's link.
     pub leaves: Instant,
     pub connection: Connection,
 }
 
-/// All connections of a run.
+/// The state of all TCP connections in a run.
 #[derive(Clone, Default)]
 pub(super) struct Tcp {
     pub model: Model,
-    /// The latest scheduled arrival, which keeps messages in order when their delays differ.
+    /// Each stream's latest scheduled arrival time, which keeps messages in order when their delays differ.
     order: StreamTimes<()>,
-    /// Under Nagle's algorithm: when the latest segments are acknowledged, and their round trip in microseconds.
+    /// For Nagle's algorithm: when each stream's latest segments will be acknowledged, and their round-trip time in
+    /// microseconds.
     unacknowledged: StreamTimes<u32>,
-    /// Each stream with data outstanding.
+    /// The streams that have outstanding data or a lengthened retransmission timeout.
     streams: StreamTable,
     pool: StreamPool,
-    /// The sum of [`Stream::queued`].
+    /// The sum of [`Stream::queued`] over all streams, in bytes.
     queued: u64,
     sockets: Sockets,
-    /// By slot, the connection of each letter that is on its way.
+    /// The connection of each message in flight, indexed by the message's slot.
     tickets: Vec<Ticket>,
     /// The sender and the connection of the message that is being handled.
     request: Option<(NodeId, Ticket)>,
-    /// By node and life.
+    /// The exit of every stopped process, by node and process generation.
     exits: BTreeMap<(NodeId, u16), Exit>,
-    /// A copy of the network that all exits share until the next command.
+    /// A snapshot of the network, shared by all process exits until the next command.
     snapshot: Option<Rc<Network>>,
     serial: u32,
-    /// Letters that `drop` commands have delayed, and each later arrival time. They are queued again for each in turn,
-    /// which keeps them in order.
+    /// For each message that `drop` commands have delayed, its remaining arrival times. It is requeued for each in
+    /// turn, which keeps the connection's messages in order.
     pub postponed: BTreeMap<u32, Vec<Instant>>,
     pub outputs: Vec<Output>,
 }
 
 impl Tcp {
-    /// Creates the connections of a run in which the first `present` nodes start at time zero.
+    /// Creates the TCP state for a run in which the first `present` nodes start at time zero, already connected.
     pub fn new(model: Model, present: u32) -> Self {
         Self { model, sockets: Sockets::new(present), ..Self::default() }
     }
 
-    /// Returns the persistent stream from one node to another.
+    /// Returns the ID of the persistent stream from `from` to `to`.
     #[inline]
     pub fn stream_id(&self, from: NodeId, to: NodeId, connection: &Connection) -> StreamId {
         let is_reply = if connection.is_shared && self.model == Model::Full { from > to } else { connection.is_reply };
         StreamId { from, to, channel: connection.channel, is_reply, serial: 0 }
     }
 
-    /// Gives a single-use connection a stream of its own.
+    /// Returns `id` with a fresh serial number if the connection is single-use, and unchanged otherwise.
     fn with_serial(&mut self, id: StreamId, connection: &Connection) -> StreamId {
         if connection.lifetime != Lifetime::SingleUse {
             return id;
@@ -162,7 +168,8 @@ impl Tcp {
         StreamId { serial: self.serial, ..id }
     }
 
-    /// Returns the bytes of the acknowledgments for a message: one for every two segments (RFC 5681, section 4.2).
+    /// Returns the size in bytes of a message's acknowledgments: one per two segments (RFC 5681, section 4.2). Only
+    /// persistent connections count them.
     pub fn ack_bytes(wire: Wire, connection: &Connection) -> u32 {
         match connection.lifetime {
             Lifetime::Persistent => HEADER_BYTES * wire.payload.div_ceil(2 * SEGMENT_BYTES).max(1),
@@ -170,20 +177,21 @@ impl Tcp {
         }
     }
 
-    /// Returns whether a persistent stream has data outstanding, which a new message must wait behind.
+    /// Returns whether the connection has a [`Stream`] in this direction, which new messages must then go through.
     #[inline]
     pub fn is_busy(&self, id: StreamId) -> bool {
         self.streams.find(id).is_some_and(|position| self.streams[position].stream.is_some())
     }
 
-    /// Schedules an arrival on a persistent stream: at `earliest`, unless that would overtake another on its socket.
+    /// Returns and records a message's arrival time on a persistent stream: `earliest`, or later if it would otherwise
+    /// overtake an earlier message on the same socket.
     pub fn in_order(&mut self, id: StreamId, socket: u32, now: Instant, earliest: Instant) -> Instant {
         let (latest, ()) = self.order.of(id, socket, now);
         *latest = earliest.max(*latest);
         *latest
     }
 
-    /// Adds a message to a stream, which `open` creates if there is none.
+    /// Appends a message to a stream and runs the stream. Calls `open` to create the stream if it does not exist.
     fn enqueue(&mut self, id: StreamId, write: &Write, path: &Path<'_>, open: impl FnOnce() -> Stream) {
         let position = self.streams.find_or_insert(id);
         let stream = self.streams[position].stream.get_or_insert_with(|| self.pool.allocate(open()));
@@ -193,7 +201,7 @@ impl Tcp {
         self.run(id, position, path);
     }
 
-    /// Answers an [`Output::Wake`], unless a later one has replaced it.
+    /// Runs a stream in response to an [`Output::Wake`], unless the wake-up has been rescheduled since.
     pub fn wake(&mut self, id: StreamId, path: &Path<'_>) {
         if let Some(position) = self.streams.find(id).filter(|position| self.streams[*position].wake == path.now) {
             self.run(id, position, path);
@@ -201,7 +209,8 @@ impl Tcp {
     }
 
     fn run(&mut self, id: StreamId, position: Position, path: &Path<'_>) {
-        // It is taken out, so that the rest of `self` can be used meanwhile. That moves no entry of this sender.
+        // Take the stream out, so that the rest of `self` can be borrowed. `position` stays valid, because this
+        // sender's entries do not move meanwhile.
         let Some(mut stream) = self.streams[position].stream.take() else {
             self.streams.remove(position);
             return;
@@ -236,7 +245,7 @@ impl Tcp {
         }
     }
 
-    /// Lets a stream do all that is due. Returns when more will be, or `None` if it can be forgotten.
+    /// Advances a stream to the current time. Returns when it must run next, or `None` if it can be freed.
     fn advance(&mut self, id: StreamId, stream: &mut Stream, path: &Path<'_>) -> Result<Option<Instant>, Closed> {
         let (is_full, was_dialing) = (self.model == Model::Full, stream.is_dialing());
         if let Some(retry) = stream.connect(path, is_full, &mut self.outputs)? {
@@ -268,12 +277,13 @@ impl Tcp {
         }
     }
 
-    /// Returns the streams whose messages wait because of a closed link, or still wait for a resend after one.
+    /// Returns the streams whose messages are waiting at a blocked link, or for a retransmission after the link
+    /// reopened.
     pub fn stalls(&self) -> impl Iterator<Item = Stall> {
         self.open_streams().filter_map(Stream::stall)
     }
 
-    /// Returns the undelivered messages in the streams from one node to another, as the protocol sent them.
+    /// Returns the undelivered messages in the streams from `from` to `to`, as they were when first sent.
     pub fn undelivered(&self, from: NodeId, to: NodeId) -> impl Iterator<Item = &Flight> {
         let entries = self.streams.of_sender(from).filter(move |(id, _)| id.to == to);
         entries.filter_map(|(_, entry)| entry.stream.as_deref()).flat_map(Stream::flights)
@@ -283,14 +293,16 @@ impl Tcp {
         self.streams.iter().filter_map(|(_, entry)| entry.stream.as_deref())
     }
 
-    /// Returns the number of letters that wait in streams, or to be discarded. If a message that needs no stream finds
-    /// its connection closed, the old letters are discarded only at the next TCP event. Digests count that moment.
+    /// Returns the number of messages that wait in streams, or that are about to be discarded.
+    ///
+    /// If a fast-path message finds its connection closed, the older messages are discarded only at the next TCP event.
+    /// Digests depend on that timing.
     pub fn letters(&self) -> usize {
         let discarded = self.outputs.iter().filter(|output| matches!(output, Output::Discard(..))).count();
         discarded + self.open_streams().map(|stream| stream.flights().len()).sum::<usize>()
     }
 
-    /// Returns roughly how many bytes a copy takes.
+    /// Returns the approximate size of a clone, in bytes.
     pub fn size(&self) -> usize {
         let tables = self.order.size() + self.unacknowledged.size() + self.sockets.size() + size_of_val(&*self.tickets);
         tables + self.streams.size() + self.open_streams().map(Stream::size).sum::<usize>()

@@ -5,23 +5,23 @@ use crate::protocol::NodeId;
 use crate::sim::network::Network;
 use crate::time::{Duration, Instant};
 
-/// What TCP knows of the process on a node.
+/// The state of a node's process, as far as TCP needs it.
 #[derive(Clone, Copy, Debug)]
 pub(in crate::sim) struct Process {
-    /// How many processes have ended on the node.
+    /// The process generation: the number of times that the node has stopped.
     pub life: u16,
     pub is_up: bool,
     pub is_paused: bool,
 }
 
 impl Process {
-    /// Returns whether the process of that life still runs.
+    /// Returns whether the process with generation `life` is still running.
     pub fn is(self, life: u16) -> bool {
         self.is_up && self.life == life
     }
 }
 
-/// The way from a sender to a receiver and back, at one moment.
+/// The network path between a sender and a receiver, at one moment.
 #[derive(Clone, Copy)]
 pub(in crate::sim) struct Path<'a> {
     pub network: &'a Network,
@@ -33,7 +33,7 @@ pub(in crate::sim) struct Path<'a> {
 }
 
 impl Path<'_> {
-    /// Returns the way back.
+    /// Returns the path in the opposite direction.
     pub fn reversed(&self) -> Self {
         Self { from: self.to, to: self.from, sender: self.receiver, receiver: self.sender, ..*self }
     }
@@ -43,12 +43,12 @@ impl Path<'_> {
         self.network.delay(self.from, self.to, dice)
     }
 
-    /// Returns whether a partition or a cut stops the sender's packets.
+    /// Returns whether a partition or a cut blocks packets from the sender to the receiver.
     pub fn is_closed(&self) -> bool {
         self.network.closed(self.from, self.to)
     }
 
-    /// Returns whether either direction is closed.
+    /// Returns whether a partition or a cut blocks either direction.
     pub fn is_blocked(&self) -> bool {
         self.is_closed() || self.reversed().is_closed()
     }
@@ -58,7 +58,7 @@ impl Path<'_> {
         !self.is_closed() && !self.network.loses(dice)
     }
 
-    /// Sends one packet. Returns when it arrives, if it does.
+    /// Draws the outcome of one packet. Returns its arrival time, or `None` if it is lost or blocked.
     pub fn send(&self, dice: &mut Dice) -> Option<Instant> {
         self.passes(dice).then(|| self.now + self.delay(dice))
     }

@@ -1,4 +1,4 @@
-//! Reuses the memory of streams that have ended. At a partition, one begins and ends for nearly every message.
+//! Reuses the allocations of finished streams. During a partition, nearly every message creates and frees a stream.
 
 use super::stream::Stream;
 
@@ -9,7 +9,7 @@ const MAX_SPARE_STREAMS: usize = 1_024;
 pub(super) struct StreamPool(Vec<Box<Stream>>);
 
 impl StreamPool {
-    /// Boxes a new stream.
+    /// Boxes a new stream, reusing a spare allocation if there is one.
     #[inline]
     pub fn allocate(&mut self, stream: Stream) -> Box<Stream> {
         let Some(mut spare) = self.0.pop() else { return Box::new(stream) };
@@ -24,7 +24,7 @@ impl StreamPool {
     }
 }
 
-/// A checkpoint needs no spare memory.
+/// A clone starts empty, because checkpoints do not need spare allocations.
 impl Clone for StreamPool {
     fn clone(&self) -> Self {
         Self::default()

@@ -1,6 +1,6 @@
-//! What each end believes of its persistent connections. The two ends disagree until a packet tells them otherwise.
+//! Each node's view of its persistent connections. The two ends can disagree until a packet tells one of a change.
 //!
-//! The nodes that run at time zero are connected, so only connections that have been closed since take any memory.
+//! The nodes that run at time zero start out connected, so only sockets that have closed or opened since take memory.
 
 use super::StreamId;
 use crate::dice::mix;
@@ -9,11 +9,12 @@ use crate::protocol::NodeId;
 /// One end of a persistent connection.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) struct Socket {
-    /// Tells the connection from earlier and later ones. It grows whenever the socket is closed or opened.
+    /// Distinguishes this connection from earlier and later ones. It increases whenever the socket is closed or opened.
     pub number: u32,
-    /// The life of the process at the other end, while the socket is open.
+    /// The generation of the peer's process, or `None` if the socket is closed.
     pub peer: Option<u16>,
-    /// Whether data still gets in. A reset follows the data that its sender wrote earlier, so it does not end that.
+    /// Whether incoming data is still accepted. It is after a reset, because the peer's earlier data precedes its
+    /// reset.
     pub is_readable: bool,
 }
 
@@ -23,17 +24,17 @@ impl Socket {
     }
 }
 
-/// All sockets of a run. Each is named by the stream that leaves it.
+/// All sockets of a run. Each is identified by its outgoing stream.
 #[derive(Clone, Default)]
 pub(super) struct Sockets {
     /// The number of nodes that run at time zero.
     present: u32,
-    /// By node.
+    /// The sockets that have changed since time zero, indexed by node.
     changed: Vec<SocketTable>,
     last_number: u32,
 }
 
-/// Node numbers have at most 20 bits.
+/// Packs a stream's receiver, channel and direction into a key. Node numbers have at most 20 bits.
 fn key(id: StreamId) -> u32 {
     id.to.number() << 9 | u32::from(id.channel) << 1 | u32::from(id.is_reply)
 }
@@ -41,13 +42,13 @@ fn key(id: StreamId) -> u32 {
 /// One node's sockets by [`key`]. Every message looks one up at each end, so this is a hash table with linear probing.
 #[derive(Clone, Default)]
 struct SocketTable {
-    /// Empty, or a power of two long and at most three quarters full.
+    /// The length is 0 or a power of two, and at most three quarters of the slots are in use.
     slots: Vec<Option<(u32, Socket)>>,
     used: usize,
 }
 
 impl SocketTable {
-    /// Returns the slot that holds a key, or else the free one where it belongs.
+    /// Returns the index of the slot that holds `key`, or of the free slot where it would be inserted.
     #[inline]
     fn position(&self, key: u32) -> usize {
         let mask = self.slots.len() - 1;
@@ -79,7 +80,7 @@ impl Sockets {
         Self { present, ..Self::default() }
     }
 
-    /// Returns a socket of a process in this life, unless it has never had one.
+    /// Returns the socket for stream `id`, or `None` if the sender's process, of generation `life`, has never had one.
     #[inline]
     pub fn get(&self, id: StreamId, life: u16) -> Option<Socket> {
         if let Some(socket) = self.changed.get(id.from.index()).and_then(|row| row.get(key(id))) {
@@ -89,7 +90,7 @@ impl Sockets {
         is_original.then_some(Socket::open(0, 0))
     }
 
-    /// Returns a number that no connection has had.
+    /// Returns a fresh connection number.
     pub fn next_number(&mut self) -> u32 {
         self.last_number = self.last_number.wrapping_add(1);
         self.last_number
@@ -102,14 +103,14 @@ impl Sockets {
         self.changed[id.from.index()].insert(key(id), socket);
     }
 
-    /// Forgets the sockets of a process that has ended.
+    /// Removes all sockets of a node whose process has stopped.
     pub fn clear(&mut self, node: NodeId) {
         if let Some(row) = self.changed.get_mut(node.index()) {
             *row = SocketTable::default();
         }
     }
 
-    /// Returns the bytes that a copy takes.
+    /// Returns the size of a clone, in bytes.
     pub fn size(&self) -> usize {
         self.changed.iter().map(|row| size_of_val(row) + size_of_val(&*row.slots)).sum()
     }

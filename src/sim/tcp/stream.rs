@@ -1,8 +1,8 @@
-//! One direction of a connection, for as long as it has data outstanding or a stall has lengthened its timeout.
+//! One direction of a TCP connection. It exists only while data is outstanding or a stall has lengthened its timeout.
 //!
-//! The path keeps a connection's packets in order, so the fate of a segment and of its acknowledgment is drawn when the
-//! segment leaves. The sender acts on that only when the acknowledgment is due. Every acknowledgment is selective
-//! (RFC 2018), and so reveals each earlier loss (RFC 8985).
+//! The path never reorders a connection's packets, so the outcomes of a segment and of its acknowledgment are both
+//! drawn when the segment is sent. The sender acts on them only when the acknowledgment is due. Every acknowledgment is
+//! selective (RFC 2018), and so reveals all earlier losses (RFC 8985).
 
 use super::handshake::{Dial, Progress};
 use super::{Closed, HEADER_BYTES, Loss, Output, Path, Ticket, Write};
@@ -12,56 +12,59 @@ use crate::protocol::{Connection, Lifetime};
 use crate::time::{Duration, Instant};
 use std::collections::VecDeque;
 
-/// The payload of a full segment on Ethernet, with timestamps.
+/// The payload of a full segment in bytes, on Ethernet with TCP timestamps.
 pub(super) const SEGMENT_BYTES: u32 = 1_448;
-/// A SYN or a SYN-ACK, with its options.
+/// The size of a SYN or a SYN-ACK in bytes, including options.
 const SYN_BYTES: u32 = 60;
-/// Linux's `TCP_RTO_MIN`, which it adds to the round trip, and `TCP_RTO_MAX`.
+/// Linux's `TCP_RTO_MIN`: the minimum that the retransmission timeout adds to the round-trip time.
 pub(in crate::sim) const MIN_RTO: Duration = Duration::from_millis(200);
+/// Linux's `TCP_RTO_MAX`: the maximum retransmission timeout.
 pub(in crate::sim) const MAX_RTO: Duration = Duration::from_secs(120);
-/// Roughly what the simulator needs for a waiting message, beside its payload.
+/// The approximate memory that the simulator uses per waiting message, in bytes, not counting the payload.
 const MESSAGE_BYTES: u64 = 1_024;
 
-/// A message that the receiving process does not have yet.
+/// A message that has not been delivered to the receiving process yet.
 #[derive(Clone)]
 struct Message {
     letter: u32,
-    /// As it was when the protocol sent it.
+    /// The message's record from when the protocol sent it.
     flight: Flight,
-    /// When it has passed the sender's link. Its deadline counts from then.
+    /// When the message clears the sender's link. Its deadline is measured from then.
     leaves: Instant,
     payload: u32,
     missing_segments: u32,
     attempts: u16,
-    /// Whether it has been reported as waiting at a closed link. That is done once, however often TCP tries.
+    /// Whether the message has been reported as waiting at a blocked link. It is reported once, however often TCP
+    /// retries.
     is_held: bool,
 }
 
 #[derive(Clone, Copy)]
 struct Segment {
     sequence: u32,
-    /// The number of its message on this stream.
+    /// The number of the message that this segment belongs to, counted within the stream.
     message: u32,
     payload: u16,
-    /// Whether its acknowledgment has yet to be counted as traffic.
+    /// Whether this segment's acknowledgment counts as traffic. Only every other segment is acknowledged.
     counts_ack: bool,
     is_received: bool,
 }
 
-/// An acknowledgment on its way, and the send time that it echoes (RFC 7323).
+/// An acknowledgment in flight, with the send time that it echoes (RFC 7323).
 #[derive(Clone, Copy)]
 struct Ack {
     due: Instant,
     echo: Instant,
 }
 
-/// How the other end answers a segment.
+/// How the receiver responds to a segment.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Peer {
     Listens,
-    /// It no longer has the connection.
+    /// The receiver no longer has the connection, and responds with a reset.
     Resets,
-    /// It listens, and its acknowledgments cross a cut. Timeouts act only while segments are being resent.
+    /// The legacy model: the receiver accepts segments, and its acknowledgments cross blocked links. The user timeout
+    /// is checked only when a retransmission is due.
     Format5,
 }
 
@@ -71,41 +74,41 @@ pub(super) struct Stream {
     pub ticket: Ticket,
     dice: Dice,
     dial: Option<Dial>,
-    /// When a reset arrives.
+    /// When a reset from the receiver arrives, or `Instant::NEVER` if none is in flight.
     reset: Instant,
     queued: u64,
     messages: VecDeque<Message>,
     delivered: u32,
-    /// In sequence order: segments that are new, or that the sender takes for lost.
+    /// The segments to send, in sequence order: new ones, and those that the sender considers lost.
     unsent: VecDeque<Segment>,
-    /// In order of transmission, each with its acknowledgment if both get through.
+    /// The unacknowledged segments in the order sent, each with its acknowledgment if both get through.
     in_flight: VecDeque<(Segment, Option<Ack>)>,
     next_sequence: u32,
     highest_received: u32,
-    /// The send time that the receiver echoes. A duplicate of an older segment does not renew it.
+    /// The send time that the receiver echoes. A duplicate of an older segment does not update it.
     echo: Instant,
     /// The congestion window and the slow start threshold, in segments (RFC 5681). Unlimited until the first loss.
     window: f64,
     threshold: f64,
-    /// The smoothed round trip and its variation, in microseconds (RFC 6298).
+    /// The smoothed round-trip time and its variation, in microseconds (RFC 6298).
     round_trip: Option<(u64, u64)>,
-    /// Timeouts since the last acknowledgment.
+    /// The number of retransmission timeouts since the last acknowledgment.
     timeouts: u32,
-    /// The sender recovers from a loss until all segments before this one are acknowledged.
+    /// The sequence number that ends loss recovery, once all earlier segments are acknowledged.
     recovery_end: u32,
-    /// Whether the first of those timeouts is a tail loss probe.
+    /// Whether the first timeout since the last acknowledgment is a tail loss probe.
     probes: bool,
     timer: Option<Instant>,
-    /// Since when the sender has been waiting for an acknowledgment.
+    /// When the sender began waiting for an acknowledgment.
     waiting_since: Option<Instant>,
-    /// When the sender's link has passed on all that was written.
+    /// When all messages written so far will have cleared the sender's link.
     link_free: Instant,
     last_arrival: Instant,
     last_ack: Instant,
 }
 
 impl Stream {
-    /// Creates a stream. Unless it `is_open`, it begins with a handshake.
+    /// Creates a stream. It starts with a handshake unless `is_open` is set.
     pub fn new(connection: Connection, ticket: Ticket, is_open: bool, now: Instant, dice: Dice) -> Self {
         Self {
             connection,
@@ -135,14 +138,14 @@ impl Stream {
         }
     }
 
-    /// Becomes a new stream, and keeps the memory for its messages.
+    /// Overwrites this stream with `new`, but keeps the allocation of the message queue.
     #[inline]
     pub fn replace(&mut self, new: Self) {
         self.messages.clear();
         *self = Self { messages: std::mem::take(&mut self.messages), ..new };
     }
 
-    /// Returns whether it has never held more than a few messages and segments.
+    /// Returns whether the stream's buffers are small enough to be worth keeping for reuse.
     pub fn is_small(&self) -> bool {
         self.messages.capacity().max(self.unsent.capacity()).max(self.in_flight.capacity()) <= 4
     }
@@ -156,13 +159,13 @@ impl Stream {
         self.messages.push_back(Message { letter, flight, leaves, payload, missing_segments, attempts, is_held });
         self.queued += MESSAGE_BYTES + u64::from(payload);
         self.link_free = self.link_free.max(leaves);
-        // At a partition, most connections never open, and need no segments.
+        // Split into segments only once connected: during a partition, most connections never open.
         if !self.is_dialing() {
             self.queue_segments(self.messages.len() - 1);
         }
     }
 
-    /// Cuts the message at `position` into segments.
+    /// Splits the message at index `position` into segments, and queues them for sending.
     fn queue_segments(&mut self, position: usize) {
         let Message { payload, missing_segments, .. } = self.messages[position];
         let message = self.delivered + position as u32;
@@ -178,7 +181,7 @@ impl Stream {
         }
     }
 
-    /// Goes on with the handshake. Returns when more is due, or `None` if the connection is open.
+    /// Advances the handshake, if there is one. Returns when it must run next, or `None` if the connection is open.
     pub fn connect(
         &mut self,
         path: &Path<'_>,
@@ -216,7 +219,7 @@ impl Stream {
         self.dial.is_some()
     }
 
-    /// Ends the handshake, which the receiver's process of `life` has accepted.
+    /// Completes the handshake, which the receiver accepted in process generation `life`.
     pub fn open(&mut self, life: u16, now: Instant) {
         (self.dial, self.ticket.to_life) = (None, life);
         (0..self.messages.len()).for_each(|position| self.queue_segments(position));
@@ -225,7 +228,8 @@ impl Stream {
         }
     }
 
-    /// Does all that is due on an open connection. Returns when more will be, or `None` if the stream can be forgotten.
+    /// Processes the acknowledgments, timeouts and transmissions that are due on an open connection. Returns when the
+    /// stream must run next, or `None` if it can be freed.
     pub fn run(&mut self, path: &Path<'_>, peer: Peer, out: &mut Vec<Output>) -> Result<Option<Instant>, Closed> {
         let (now, is_full) = (path.now, peer != Peer::Format5);
         if self.reset <= now {
@@ -243,7 +247,8 @@ impl Stream {
         if is_full && path.is_blocked() {
             self.hold(now, out);
         }
-        // Nothing waits behind a single message, and its reply or the closing of the connection acknowledges it.
+        // A single-use stream is done once its message is delivered: no message follows, and the reply or the close
+        // acknowledges it.
         if self.connection.lifetime == Lifetime::SingleUse && self.messages.is_empty() {
             return Ok(None);
         }
@@ -254,13 +259,14 @@ impl Stream {
         Ok(Some(next).filter(|next| *next != Instant::NEVER))
     }
 
-    /// Returns how long an idle stream is kept, so that the next message has its lengthened timeout.
+    /// Returns the time until which an idle stream is kept, so that the next message inherits its lengthened timeout.
+    /// Returns `None` if it can be freed now.
     fn forget_at(&self, now: Instant) -> Option<Instant> {
         let (_, variation) = self.round_trip?;
         Some(self.last_ack + MAX_RTO).filter(|end| 4 * variation > MIN_RTO.micros() && now < *end)
     }
 
-    /// Returns when the oldest undelivered message closes the connection.
+    /// Returns the deadline of the oldest undelivered message. The connection times out if that passes.
     fn deadline(&self) -> Instant {
         match (self.messages.front(), self.connection.deadline) {
             (None, _) => Instant::NEVER,
@@ -294,12 +300,12 @@ impl Stream {
         (self.timeouts, self.timer, self.waiting_since) = (0, None, None);
     }
 
-    /// The timer does not fire while an acknowledgment is on its way.
+    /// Returns whether the retransmission timer has expired. It never expires while an acknowledgment is in flight.
     fn has_timer_expired(&self, now: Instant) -> bool {
         self.timer.is_some_and(|timer| timer <= now) && self.in_flight.iter().all(|(_, ack)| ack.is_none())
     }
 
-    /// Starts again from one segment, after a timeout.
+    /// Handles a retransmission timeout: requeues all segments in flight, and shrinks the window to one segment.
     fn restart(&mut self) {
         if self.timeouts == 0 {
             self.threshold = halved(self.in_flight.len());
@@ -312,7 +318,7 @@ impl Stream {
         self.waiting_since.zip(self.connection.user_timeout).map_or(Instant::NEVER, |(since, limit)| since + limit)
     }
 
-    /// Ends the first `count` transmissions, and queues the lost ones again. Returns their number.
+    /// Removes the first `count` segments from `in_flight`, and requeues the lost ones. Returns how many were lost.
     fn requeue(&mut self, count: usize, is_lost: fn(&Segment) -> bool) -> usize {
         let before = self.unsent.len();
         for (segment, _) in self.in_flight.drain(..count).rev().filter(|(segment, _)| is_lost(segment)) {
@@ -325,7 +331,7 @@ impl Stream {
         self.unsent.len() - before
     }
 
-    /// Sends as many segments as the window allows, and keeps the timer running.
+    /// Sends as many segments as the congestion window allows, and starts the retransmission timer if needed.
     fn transmit(&mut self, path: &Path<'_>, peer: Peer, out: &mut Vec<Output>) {
         let leaves = path.now.max(self.link_free);
         let count = (self.window as usize).saturating_sub(self.in_flight.len()).min(self.unsent.len());
@@ -333,7 +339,8 @@ impl Stream {
             self.send_burst(count, leaves, path, peer, out);
         }
         if let (None, false, Some((smoothed, variation))) = (self.timer, self.in_flight.is_empty(), self.round_trip) {
-            // Outside recovery, the first timeout is a probe, which does not double the next (RFC 8985, section 7.2).
+            // Outside loss recovery, the first timeout is a tail loss probe, which does not double the next timeout
+            // (RFC 8985, section 7.2).
             if self.timeouts == 0 {
                 self.probes = self.in_flight.iter().all(|(segment, _)| segment.sequence >= self.recovery_end);
             }
@@ -395,7 +402,8 @@ impl Stream {
         }
     }
 
-    /// Reports an attempt to get a message across. Its fate is `failure` unless it completes the message.
+    /// Reports an attempt to transmit message `number`. The outcome is `Arrives` if it completes the message, and
+    /// `failure` otherwise.
     fn report(&mut self, number: u32, bytes: u32, failure: Fate, times: (Instant, Instant), out: &mut Vec<Output>) {
         let message = &mut self.messages[(number - self.delivered) as usize];
         let fate = if message.missing_segments == 0 { Fate::Arrives } else { failure };
@@ -408,7 +416,7 @@ impl Stream {
         message.attempts = message.attempts.saturating_add(1);
     }
 
-    /// Reports the newest messages as held up by a closed link, although none of their segments has left.
+    /// Reports the newest messages as waiting at a blocked link, even if none of their segments has been sent.
     fn hold(&mut self, now: Instant, out: &mut Vec<Output>) {
         let first = self.messages.iter().rposition(|message| message.is_held).map_or(0, |last| last + 1);
         for index in first..self.messages.len() {
@@ -418,7 +426,7 @@ impl Stream {
         }
     }
 
-    /// Gives up on the undelivered messages.
+    /// Emits an [`Output::Discard`] for each undelivered message.
     pub fn discard(&self, reason: Closed, out: &mut Vec<Output>) {
         out.extend(self.messages.iter().map(|message| {
             let (was_complete, was_attempted) = (message.missing_segments == 0, message.attempts > 0);
@@ -426,24 +434,24 @@ impl Stream {
         }));
     }
 
-    /// Returns the undelivered messages, as the protocol sent them.
+    /// Returns the undelivered messages, as they were when first sent.
     pub fn flights(&self) -> impl ExactSizeIterator<Item = &Flight> {
         self.messages.iter().map(|message| &message.flight)
     }
 
-    /// Describes the undelivered messages, if a closed link has held any of them up.
+    /// Returns a summary of the undelivered messages, if any of them is waiting because of a blocked link.
     pub fn stall(&self) -> Option<Stall> {
         let held = || self.messages.iter().filter(|message| message.is_held && message.missing_segments > 0);
         let shown = held().find(|message| message.flight.carries()).or(held().next())?;
         Some(Stall { message: shown.flight, count: self.messages.len() as u32 })
     }
 
-    /// Returns roughly how many bytes the undelivered messages take.
+    /// Returns the approximate memory that the undelivered messages use, in bytes.
     pub fn queued(&self) -> u64 {
         self.queued
     }
 
-    /// Returns roughly how many bytes a copy takes.
+    /// Returns the approximate size of a clone, in bytes.
     pub fn size(&self) -> usize {
         let segments = (self.unsent.len() + self.in_flight.len()) * size_of::<(Segment, Option<Ack>)>();
         size_of::<Self>() + self.messages.len() * size_of::<Message>() + segments

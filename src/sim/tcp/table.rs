@@ -1,6 +1,6 @@
-//! The streams of a run, in the order of their ids.
+//! The streams of a run, ordered by ID.
 //!
-//! Every message at a partition passes through here several times, so each sender has a short sorted list of its own.
+//! During a partition, every message causes several lookups, so each sender has its own short sorted list.
 
 use super::StreamId;
 use super::stream::Stream;
@@ -9,9 +9,9 @@ use crate::time::Instant;
 
 #[derive(Clone)]
 pub(super) struct Entry {
-    /// `None` while the stream runs, and for a connection that [`format5`](super::format5) has closed.
+    /// `None` while the stream is taken out to run, and for a connection that [`format5`](super::format5) has closed.
     pub stream: Option<Box<Stream>>,
-    /// When the stream is next woken.
+    /// When the stream must run next.
     pub wake: Instant,
     key: u64,
 }
@@ -25,11 +25,11 @@ pub(super) struct Position {
 
 #[derive(Clone, Default)]
 pub(super) struct StreamTable {
-    /// By sender, sorted by [`key`].
+    /// Each sender's entries, sorted by [`key`].
     rows: Vec<Vec<Entry>>,
 }
 
-/// Packs all of an id but its sender, and keeps the order. Node numbers have at most 20 bits.
+/// Packs a stream ID, except for its sender, into a key with the same ordering. Node numbers have at most 20 bits.
 #[inline]
 fn key(id: StreamId) -> u64 {
     u64::from(id.to.number()) << 41 | u64::from(id.channel) << 33 | u64::from(id.is_reply) << 32 | u64::from(id.serial)
@@ -48,7 +48,7 @@ impl StreamTable {
         Some(Position { sender, index })
     }
 
-    /// Finds an entry, or adds one without a stream.
+    /// Returns the position of the entry for `id`, inserting one without a stream if necessary.
     pub fn find_or_insert(&mut self, id: StreamId) -> Position {
         let (sender, key) = (id.from.index(), key(id));
         if self.rows.len() <= sender {
@@ -79,7 +79,7 @@ impl StreamTable {
         rows.flat_map(|(sender, row)| row.iter_mut().map(move |entry| (id(NodeId::at(sender), entry.key), entry)))
     }
 
-    /// Returns the bytes that a copy takes, without the streams themselves.
+    /// Returns the size of a clone in bytes, not counting the streams themselves.
     pub fn size(&self) -> usize {
         self.rows.iter().map(|row| size_of_val(row) + size_of_val(&**row)).sum()
     }

@@ -6,7 +6,7 @@ use crate::time::Instant;
 
 const MIN_CAPACITY: usize = 64;
 
-/// A time and a value for each stream.
+/// A map from each stream to a time and a value.
 ///
 /// Every stream message passes through here, so this is a hash table with linear probing. Entries in the past are
 /// dropped whenever it fills up, so its size follows the messages in flight.
@@ -18,7 +18,7 @@ pub(super) struct StreamTimes<T> {
 }
 
 impl<T: Copy + Default> StreamTimes<T> {
-    /// Returns the entry of a stream on one socket. If it had none, the time is 0.
+    /// Returns the entry for a stream on one socket, inserting one with time zero if there is none.
     pub fn of(&mut self, id: StreamId, socket: u32, now: Instant) -> &mut (Instant, T) {
         if 2 * self.used >= self.entries.len() {
             self.rebuild(now);
@@ -41,9 +41,9 @@ impl<T: Copy + Default> StreamTimes<T> {
     #[cold]
     fn rebuild(&mut self, now: Instant) {
         let mut pending = std::mem::take(&mut self.entries);
-        // It shrinks slowly, because traffic comes in bursts.
+        // Shrink by at most half, because traffic comes in bursts.
         let smallest = (pending.len() / 2).max(MIN_CAPACITY);
-        // A free entry's time is 0.
+        // This also removes free entries, whose time is zero.
         pending.retain(|(_, (time, _))| *time > now);
         self.entries = vec![(0, (Instant::ZERO, T::default())); (6 * pending.len()).next_power_of_two().max(smallest)];
         self.used = 0;
@@ -52,7 +52,7 @@ impl<T: Copy + Default> StreamTimes<T> {
         }
     }
 
-    /// Returns the bytes that a copy takes.
+    /// Returns the size of a clone, in bytes.
     pub fn size(&self) -> usize {
         size_of_val(&*self.entries)
     }
