@@ -16,6 +16,7 @@ use crate::time::{Duration, Instant};
 use rand::seq::SliceRandom;
 
 /// The `interval` and `clock` settings, for protocols that gossip periodically.
+#[doc(alias = "SETTINGS")]
 pub const KNOBS: &[Knob] = &[
     Knob {
         name: "interval",

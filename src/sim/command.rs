@@ -62,8 +62,10 @@ pub enum Command {
     /// Sets the latency from the first group to the second.
     Delay(Selection, Selection, Latency),
     /// Pauses the nodes' processes. Incoming messages still reach their inboxes.
+    #[doc(alias = "Pause")]
     Freeze(Selection),
     /// Resumes paused nodes.
+    #[doc(alias = "Resume")]
     Thaw(Selection),
     /// Sets how long the nodes take to handle each message.
     Slow(Selection, Duration),
@@ -80,9 +82,11 @@ pub enum Command {
 }
 
 /// The maximum for both [`Rolling::gap`] and [`Rolling::down`].
+#[doc(alias = "MAX_ROLLING_DELAY")]
 pub const LONGEST_ROLL: Duration = Duration::from_secs(86_400);
 
 /// A protocol-specific command, split into its parts.
+#[doc(alias = "protocol-specific command")]
 #[derive(Clone, Debug, PartialEq)]
 pub struct Own {
     /// The command's name, such as `join`.

@@ -45,6 +45,7 @@ pub struct Branch {
     /// All commands of the branch, including those from before it forked.
     pub commands: Vec<Timed>,
     /// When this branch forks from the current one.
+    #[doc(alias = "forked_at")]
     pub parted: Instant,
     /// The latest time that this branch reached.
     pub seen: Instant,

@@ -3,6 +3,7 @@
 use crate::knob::{Kind, Knob};
 
 /// The simulator's general settings. Those for the network, the clock and the machines are in their own modules.
+#[doc(alias = "SETTINGS")]
 pub const KNOBS: &[Knob] = &[
     Knob {
         name: "zones",

@@ -33,6 +33,7 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
     }
 
     /// Returns the run's counters.
+    #[doc(alias = "counters")]
     pub fn tally(&self) -> &Tally {
         &self.tally
     }
@@ -76,6 +77,7 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
     }
 
     /// Returns the process generation of `node`: the number of times that it has crashed or left.
+    #[doc(alias = "process generation")]
     pub fn life(&self, node: NodeId) -> u16 {
         self.nodes[node.index()].body.life
     }
@@ -111,6 +113,7 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
     }
 
     /// Returns whether the process of `node` is paused.
+    #[doc(alias = "is_paused")]
     pub fn is_frozen(&self, node: NodeId) -> bool {
         self.machines.as_ref().is_some_and(|machines| machines.is_frozen(node))
     }
@@ -150,6 +153,7 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
     }
 
     /// Returns whether any message in flight carries an update.
+    #[doc(alias = "has_update_in_flight")]
     pub fn telling_in_flight(&self) -> bool {
         self.letters.iter().any(|(_, letter)| self.protocol.wire(&letter.message).tells)
     }
@@ -192,12 +196,14 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
     }
 
     /// Returns the membership status that `observer` assigns to `subject`.
+    #[doc(alias = "member status")]
     pub fn belief(&self, observer: NodeId, subject: NodeId) -> Belief {
         self.protocol.belief(&self.commons, observer, subject)
     }
 
     /// Returns, for each node, how many running nodes assign it each membership status. Returns `None` if the protocol
     /// does not track membership.
+    #[doc(alias = "status counts")]
     pub fn census(&self) -> Option<Cow<'_, Census>> {
         self.protocol.census(&self.commons)
     }
@@ -262,6 +268,7 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
     }
 
     /// Returns the text value that `inject` wrote in an update, if any. A corrupted version has the same text.
+    #[doc(alias = "value")]
     pub fn word(&self, news: Update) -> Option<&str> {
         self.words.get(news)
     }

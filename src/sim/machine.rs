@@ -21,6 +21,7 @@ use crate::time::{Duration, Instant};
 use std::collections::VecDeque;
 
 /// The settings that apply to all machines.
+#[doc(alias = "SETTINGS")]
 pub const KNOBS: &[Knob] = &[
     Knob {
         name: "handling",
@@ -122,8 +123,10 @@ struct WallClock {
 #[derive(Clone, Debug)]
 pub enum Waiting<T, M> {
     /// An unread message, identified by its slot among the messages in flight.
+    #[doc(alias = "Message")]
     Letter(u32),
     /// A deferred part of a message, with its sender.
+    #[doc(alias = "deferred message")]
     Piece(NodeId, M),
     /// A timer that came due while the process was paused, with the process generation that set it.
     Timer(u16, T),
@@ -229,6 +232,7 @@ impl<T: Copy, M: Clone> Machines<T, M> {
     }
 
     /// Defers a part of a message from `from`. Returns `false`, and drops the part, if its queue is full.
+    #[doc(alias = "defer")]
     pub fn put_aside(&mut self, node: NodeId, urgency: Urgency, from: NodeId, piece: M) -> bool {
         let heap = &mut self.machines[node.index()].aside[urgency as usize];
         let has_room = heap.len() < self.inbox;
@@ -267,11 +271,13 @@ impl<T: Copy, M: Clone> Machines<T, M> {
     }
 
     /// Pauses the node's process. It runs no handlers, but messages still reach its inbox.
+    #[doc(alias = "pause")]
     pub fn freeze(&mut self, node: NodeId) {
         self.machines[node.index()].frozen = true;
     }
 
     /// Resumes the node's paused process.
+    #[doc(alias = "unpause")]
     pub fn thaw(&mut self, node: NodeId) {
         self.machines[node.index()].frozen = false;
     }
@@ -316,6 +322,7 @@ impl<T: Copy, M: Clone> Machines<T, M> {
     }
 
     /// Returns the reading of a node's monotonic clock, which drifts like the wall clock but ignores its jumps.
+    #[doc(alias = "monotonic")]
     pub fn steady(&self, node: NodeId, now: Instant) -> Instant {
         let clock = self.machines[node.index()].clock;
         Instant::from_micros(clock.show(now).micros().saturating_add_signed(-clock.moved))
@@ -351,6 +358,7 @@ impl<T: Copy, M: Clone> Machines<T, M> {
     }
 
     /// Returns whether `node` is paused.
+    #[doc(alias = "is_paused")]
     pub fn is_frozen(&self, node: NodeId) -> bool {
         self.machines[node.index()].frozen
     }

@@ -422,6 +422,7 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
     }
 
     /// Runs the next event or command if it is due by `until`. Returns `false` if there is none.
+    #[doc(alias = "step")]
     pub fn happen(&mut self, until: Instant) -> bool {
         self.last_event = u64::MAX;
         if self.is_amid_round {

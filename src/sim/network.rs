@@ -14,6 +14,7 @@ use crate::time::Duration;
 use serde::Serialize;
 
 /// The network's settings.
+#[doc(alias = "SETTINGS")]
 pub const KNOBS: &[Knob] = &[
     Knob {
         name: "latency",
@@ -98,6 +99,7 @@ impl Model {
 }
 
 /// The network's delivery decision for one message.
+#[doc(alias = "delivery decision")]
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Verdict {
     /// The message arrives after this delay.
@@ -252,6 +254,7 @@ impl Network {
 
     /// Decides whether a message arrives, and after what delay. A `stream` message is never lost here, because the TCP
     /// model handles its losses.
+    #[doc(alias = "delivery decision")]
     #[inline(always)]
     pub fn verdict(&self, from: NodeId, to: NodeId, stream: bool, dice: &mut Dice) -> Verdict {
         let word = dice.bits();

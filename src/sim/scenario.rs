@@ -69,6 +69,7 @@ const EARLY: [(&str, &str); 2] = [("model", "early"), ("compression", "false")];
 /// The prefix of each line of a program.
 const BAR: &str = "| ";
 /// The maximum length of a scenario, in bytes. Recordings are limited by [`MAX_RECORDING_BYTES`] instead.
+#[doc(alias = "MAX_SCENARIO_BYTES")]
 pub const LONGEST: usize = 4 << 20;
 /// The maximum length of a recording of real nodes, in bytes: the 256 MiB that the page accepts from a live cluster,
 /// plus each line's prefix.
