@@ -1,4 +1,4 @@
-//! A run's latest question and its answer, in words and as JSON.
+//! Formats a run's latest question and its answer, as text and as JSON.
 
 use super::args::PlanArgs;
 use crate::engine::reports::questions::{
@@ -13,12 +13,12 @@ use crate::settings::Setup;
 use crate::time::Instant;
 use serde::Serialize;
 
-/// A list of more nodes than this is only counted.
+/// The maximum number of nodes to list by number. Longer lists are shown as a count.
 const MAX_NAMED_NODES: usize = 5;
 
-/// Where a run stands with its questions.
+/// The questions to report for a run.
 pub struct Answers {
-    /// The latest question, then the one before if it has no answer.
+    /// The latest question, followed by the previous one if that is still unanswered.
     questions: Vec<ActionQuestion>,
 }
 
@@ -34,15 +34,15 @@ pub struct QuestionJson<'a> {
     seconds: Option<f64>,
     reason: Option<Reason>,
     waiting: Option<Waiting>,
-    /// What the network lacks, if that is why the question is stuck.
+    /// The break in the topology, if that is why the question is stuck.
     #[serde(skip_serializing_if = "Option::is_none")]
     gap: Option<Gap>,
     outcome: Option<QuestionOutcome>,
-    /// The start and end of each.
+    /// The start and end of each period in which the answer was lost again.
     relapses: Vec<(f64, Option<f64>)>,
     unwatched: &'a [NodeId],
     yes: u32,
-    /// `yes`, without the nodes that have not heard of this very event.
+    /// Like `yes`, but without the nodes that have not learned of this particular event.
     informed: u32,
     total: u32,
     #[serde(skip_serializing_if = "<[_]>::is_empty")]
@@ -52,7 +52,7 @@ pub struct QuestionJson<'a> {
     text: String,
 }
 
-/// Returns how far a run's question may be followed. With `--until`, that is no further than the run itself.
+/// Returns the time up to which a run's question may be tracked. With `--until`, tracking stops when the run ends.
 pub fn horizon(registry: &Registry, setup: &Setup, args: &PlanArgs) -> Result<Instant, SetupError> {
     if args.until.is_some() {
         return Ok(Instant::ZERO);
@@ -60,7 +60,7 @@ pub fn horizon(registry: &Registry, setup: &Setup, args: &PlanArgs) -> Result<In
     Ok(registry.model(setup)?.deadline().min(args.cap.map_or(Instant::NEVER, |cap| Instant::ZERO + cap)))
 }
 
-/// Runs a setup once, with its own seed, and follows its question at most until `horizon`.
+/// Runs a setup once, with its own seed, and tracks its question at most until `horizon`.
 pub fn conclude(registry: &Registry, setup: &Setup, plan: Plan, horizon: Instant) -> Result<Conclusion, SetupError> {
     Ok((registry.find(&setup.protocol)?.conclude)(setup, plan, horizon)?)
 }
@@ -73,7 +73,7 @@ impl Answers {
         Self { questions }
     }
 
-    /// Returns the latest question.
+    /// Returns the latest question in its JSON form.
     pub fn json(&self) -> Option<QuestionJson<'_>> {
         let question = self.questions.first()?;
         let ActionQuestion { kind, state, reason, waiting, yes, total, .. } = *question;
@@ -139,7 +139,7 @@ fn sentences(question: &ActionQuestion) -> Vec<String> {
     lines
 }
 
-/// Returns what is true of those that are counted.
+/// Returns the predicate for the sentence about a question's count, such as "have a leader".
 fn claim(question: &ActionQuestion) -> String {
     let is_counted = |node: &NodeId| question.total == 0 || question.unwatched.binary_search(node).is_err();
     let counted: Vec<_> = question.subjects.iter().copied().filter(is_counted).collect();
@@ -187,7 +187,7 @@ fn claim(question: &ActionQuestion) -> String {
     }
 }
 
-/// Says who has heard of the event itself, if that is not everyone who was counted.
+/// Returns a sentence on which nodes learned of the event itself, if some of those that answered yes did not.
 fn awareness(question: &ActionQuestion) -> Option<String> {
     let ActionQuestion { informed, total, .. } = *question;
     if informed == question.yes || question.outcome == Some(QuestionOutcome::Unnoticed) {
@@ -261,7 +261,8 @@ fn side(side: &QuestionSide) -> String {
     format!("Side {}: {} of {}{remark}.", ranges.join(","), side.yes, side.total)
 }
 
-/// Under a partition, the stopwatch runs on after a takeover, until the other side has stopped serving.
+/// Returns a sentence on a takeover during a partition, where the reported time runs on until the other side stops
+/// serving.
 fn takeover(question: &ActionQuestion) -> Option<String> {
     let step = question.steps.iter().find(|step| step.id == StepId::TookOver && !question.sides.is_empty())?;
     let (node, seconds) = (step.node, (step.at - question.start) / 1e6);
@@ -336,7 +337,7 @@ fn missing_path(question: &ActionQuestion, gap: Gap) -> String {
     }
 }
 
-/// Explains the figures for one word that was written at several nodes. `rumor` counts that word from any writer.
+/// Explains the figures for one value that was written at several nodes. `rumor` counts that value from any writer.
 fn competing_writes(rumor: &ActionQuestion) -> String {
     let time = rumor.end.map(|end| format!(" after {:.3} s", (end - rumor.start) / 1e6)).unwrap_or_default();
     format!(

@@ -1,4 +1,4 @@
-//! A sweep as one table: a row for each combination, with its outcome, the spread of that, and its cost.
+//! Formats a sweep as a single table, with one row per combination: its outcome, the outcome's range, and its traffic.
 
 use super::console::Crashes;
 use super::each::Outcomes;
@@ -31,7 +31,7 @@ struct Layout {
     shows_rates: bool,
 }
 
-/// Returns the table, between a line of what the combinations share and a legend.
+/// Returns the table, preceded by the settings that all combinations share and followed by a legend.
 pub fn text(registry: &Registry, cells: &[Cell], outcomes: &[Outcomes], crashes: &Crashes) -> String {
     let protocols: BTreeSet<_> = cells.iter().map(|cell| &cell.setup.protocol).collect();
     let detectors: Vec<_> = protocols.iter().copied().filter(|name| has_failure_detector(registry, name)).collect();

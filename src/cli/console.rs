@@ -23,12 +23,12 @@ use std::fmt;
 /// How long a program without writes runs after the last command: it has no update to wait for.
 const TIME_WITHOUT_WRITES: Duration = Duration::from_secs(60);
 
-/// Returns false for a program that has no `on_write`, such as one for the challenges `members` and `push-sum`.
+/// Returns `false` for a program that has no `on_write`, such as one for the challenges `members` and `push-sum`.
 pub fn takes_writes(setup: &Setup) -> bool {
     setup.protocol != "program" || !program::read(&setup.program).is_ok_and(|code| code.defines("on_write").is_none())
 }
 
-/// Returns when a run ends by default, if its program takes no writes.
+/// Returns the default end time for a program without `on_write`, or `None` for any other setup.
 pub fn default_end(setup: &Setup, cap: Option<Duration>) -> Option<Until> {
     if takes_writes(setup) {
         return None;
@@ -59,7 +59,8 @@ impl fmt::Display for ProgramError {
     }
 }
 
-/// With `ECHO`, copies the program's output to standard error, which keeps JSON and CSV on standard output intact.
+/// An observer that records a program's crashes. With `ECHO`, it also copies the program's output to standard error,
+/// which keeps JSON and CSV on standard output intact.
 #[derive(Clone, Default)]
 struct Console<const ECHO: bool> {
     error: Option<ProgramError>,
@@ -106,7 +107,7 @@ pub fn conclude(setup: &Setup, plan: Plan, horizon: Instant) -> Result<(Conclusi
     Ok((conclusion.with_story(&mut run, horizon), error))
 }
 
-/// Repeats a run of a program to see whether it crashes. Other protocols are not run.
+/// Repeats a run of a program, and returns its first error. Returns `None` for other protocols without running them.
 pub fn find_error(setup: &Setup, until: Until) -> Result<Option<ProgramError>, Problems> {
     if setup.protocol != "program" {
         return Ok(None);
@@ -140,7 +141,7 @@ impl Crashes {
         Some(CrashedRuns { runs: runs.count() as u32, seed, error: error.clone() })
     }
 
-    /// Prints each combination's first error. Fails if there is any.
+    /// Prints each combination's first crash, and fails if there was any.
     pub fn report(&self, cells: &[Cell]) -> Result<(), Failure> {
         for (index, cell) in cells.iter().enumerate() {
             if let Some(crashed) = self.of_cell(index) {

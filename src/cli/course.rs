@@ -1,4 +1,4 @@
-//! A run's course: what the page draws as a curve, a sample each round.
+//! A run's time series for `run --series`: one sample per round, as the page charts it.
 
 use super::Failure;
 use super::report::ByName;
@@ -9,23 +9,23 @@ use crate::time::{Duration, Instant};
 use std::borrow::Cow;
 use std::io::Write;
 
-/// Columns of equal length.
+/// A run's time series, as named columns of equal length.
 pub struct Course(Vec<(String, Vec<f64>)>);
 
-/// Columns that tell a delay.
+/// The columns that hold a delay.
 const DELAYS: [&str; 2] = ["delay_mean", "delay_last"];
 
 impl Course {
-    /// The samples of a run until the end of the round in which it ended. The run is made again, recorded.
+    /// Repeats the run with a recorder, and returns its samples up to the end of the round in which it ended.
     pub fn of(registry: &Registry, setup: &Setup, outcome: &Outcome) -> Result<Self, Failure> {
         let mut run = registry.begin(setup)?;
         let round = Duration::from_micros(run.status().interval as u64);
         let rounds = outcome.at.micros().div_ceil(round.micros());
-        // The sample of a moment is taken once that is over.
+        // A sample is taken only after its instant has passed, so go one microsecond further.
         run.advance(Instant::ZERO + round * rounds + Duration::from_micros(1), u64::MAX);
         let told = |(name, column): (String, Cow<'_, [f64]>)| match name.as_str() {
             "at" => ("seconds".to_string(), column.into_owned()),
-            // In rounds where the measures are.
+            // Convert delays to rounds if the metrics use rounds.
             delay if outcome.in_rounds && DELAYS.contains(&delay) => {
                 (name, column.iter().map(|seconds| seconds / round.seconds()).collect())
             }
@@ -34,12 +34,12 @@ impl Course {
         Ok(Self(run.series().into_iter().map(told).collect()))
     }
 
-    /// For JSON.
+    /// Returns the columns in a form that serializes as a JSON object.
     pub fn by_name(self) -> ByName<Vec<f64>, String> {
         ByName(self.0)
     }
 
-    /// A row for each sample.
+    /// Writes the series as CSV, with one row per sample.
     pub fn write_csv(&self, out: &mut impl Write) -> Result<(), Failure> {
         let mut rows = csv::Writer::from_writer(out);
         rows.write_record(self.0.iter().map(|(name, _)| name))?;

@@ -1,4 +1,4 @@
-//! Turns a plausible but wrong command line into the one to type.
+//! Suggests corrections for command lines that are plausible but wrong.
 
 use super::args::Cli;
 use super::list::TOPICS;
@@ -19,7 +19,7 @@ fn arguments() -> Vec<String> {
     std::env::args_os().skip(1).map(|argument| argument.to_string_lossy().into()).collect()
 }
 
-/// Returns a command line to paste into a shell.
+/// Joins the program's name and `arguments` into a quoted command line that can be pasted into a shell.
 fn line(arguments: &[String]) -> String {
     let program = std::env::args_os().next().unwrap_or_default().to_string_lossy().into_owned();
     let quoted = std::iter::once(&program).chain(arguments).map(|word| {
@@ -27,7 +27,7 @@ fn line(arguments: &[String]) -> String {
         match word {
             _ if !word.is_empty() && word.chars().all(is_plain) => word.clone(),
             _ if word.contains(['"', '$', '`', '!']) => shlex::try_quote(word).unwrap_or_default().into(),
-            // Every shell takes double quotes.
+            // Double quotes work in every shell.
             _ => format!("\"{word}\""),
         }
     });
@@ -45,7 +45,7 @@ pub fn use_sweep() -> String {
     format!("Only `sweep` takes several values. Try: {}", line(&arguments))
 }
 
-/// Returns what to do about a command line that was refused.
+/// Returns advice for a command line that failed to parse, if there is any.
 pub fn advice(registry: &Registry) -> Option<String> {
     if arguments().iter().any(|argument| argument.starts_with("--metric")) {
         return Some("`run` and `sweep --full` print every metric, and `list metrics` explains them.".into());
@@ -53,12 +53,12 @@ pub fn advice(registry: &Registry) -> Option<String> {
     corrected(registry).map(|line| format!("Try: {line}"))
 }
 
-/// Returns an error's message, and explains the placeholder for nodes if it quotes a usage that has one.
+/// Returns `message`, with an explanation of the `NODES` placeholder appended if it contains one.
 pub fn explained(message: &str) -> String {
     if message.contains(NODES) { format!("{message} {}", about_nodes()) } else { message.into() }
 }
 
-/// Says what can stand for the placeholder for nodes.
+/// Returns a sentence that explains the `NODES` placeholder.
 pub fn about_nodes() -> String {
     format!("{NODES} is 3, 1-3,9, zone 2, 30%, random or all. Masters and servers have the lowest numbers at first.")
 }
@@ -153,7 +153,7 @@ fn with_known_flags(registry: &Registry, task: &clap::Command, given: &[String])
             _ => arguments.push(word.clone()),
         }
     }
-    // The last setting is the likeliest to be the one in question.
+    // Without `--change`, assume that the last `--set` was meant as the change.
     if task.get_name() == "what-if"
         && !arguments.iter().any(|argument| argument == "--change")
         && let Some(last) = arguments.iter_mut().rfind(|argument| *argument == "--set")
@@ -163,7 +163,8 @@ fn with_known_flags(registry: &Registry, task: &clap::Command, given: &[String])
     arguments
 }
 
-/// Points out a word that is injected at several nodes at once, which looks like one rumor with a head start.
+/// Prints a note if one value is injected at several nodes at once, because those writes compete instead of forming one
+/// rumor.
 pub fn note_competing_writes(setup: &Setup) {
     let mut seen = BTreeSet::new();
     let competes = |timed: &Timed| match &timed.command {
@@ -177,7 +178,7 @@ pub fn note_competing_writes(setup: &Setup) {
     }
 }
 
-/// Points out what the default `inject` does in push-sum, unless a later command sets that reading anyway.
+/// Prints a note that the default `inject` changes push-sum's average, unless a command sets node 1's reading anyway.
 pub fn note_changed_average(setup: &Setup) {
     let sets_reading = |timed: Timed| match timed.command {
         Command::Own(own) if own.deed == "read" => match own.nodes {
@@ -201,7 +202,7 @@ fn is_one_node(nodes: &Selection) -> bool {
     }
 }
 
-/// Points out each percentage that is written as `1`, which means 100%.
+/// Prints a note for each percentage setting that is written as `1`, which means 100%.
 pub fn note_whole_shares<'a>(registry: &Registry, setups: impl IntoIterator<Item = &'a Setup>) {
     let mut ones = BTreeSet::new();
     for setup in setups {

@@ -7,12 +7,12 @@ use std::fs::File;
 use std::io::{self, Read};
 use std::path::Path;
 
-/// Far more than any program or challenge file that the engine accepts.
+/// The size limit for a program or a challenge file. The engine's own limits are far lower.
 pub const MAX_SOURCE_BYTES: u64 = 1 << 20;
-/// How the files of gzip, bzip2, xz and Zstandard begin.
+/// The magic bytes of gzip, bzip2, xz and Zstandard files.
 const COMPRESSED: [&[u8]; 4] = [b"\x1f\x8b", b"BZh", b"\xfd7zXZ", b"\x28\xb5\x2f\xfd"];
 
-/// Returns a path, which someone else may have chosen, as one line without control characters.
+/// Formats an untrusted path as one line without control characters.
 pub fn printable(path: &Path) -> String {
     text::escape_controls(&path.to_string_lossy()).replace('\n', "\\n")
 }
@@ -56,7 +56,7 @@ pub fn read_within(path: &Path, max_bytes: u64) -> Result<Option<String>, String
     }
 }
 
-/// Reads a program to run. An empty one is refused, because the engine would run the starter in its place.
+/// Reads a program to run. An empty one is rejected, because the engine would run the starter program in its place.
 pub fn read_program(path: &Path) -> Result<String, Problem> {
     let program = read(path, MAX_SOURCE_BYTES).map_err(|message| Problem::new("program", message))?;
     if program.trim().is_empty() {

@@ -7,7 +7,7 @@ use crate::protocol::Limit;
 
 const WARNING: &str = "reached a limit of the simulator, so a real cluster may behave differently.";
 
-/// Names each of the limits once.
+/// Prints a note for each distinct limit.
 pub fn note_each(limits: impl IntoIterator<Item = Limit>) {
     let mut named = Vec::new();
     for limit in limits {
@@ -28,7 +28,7 @@ pub fn count(outcomes: &[Outcomes]) -> usize {
     outcomes.iter().flatten().filter(|run| run.limits > Some(0.0)).count()
 }
 
-/// Says how many runs have reached a limit, if any has.
+/// Prints a note with the number of runs that reached a limit, unless it is zero.
 pub fn note_count(count: usize) {
     if count > 0 {
         note(format!("{count} of the runs {WARNING} docs/validation.md lists the limits."));

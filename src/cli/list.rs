@@ -1,4 +1,4 @@
-//! `gossip-lab list`: what there is.
+//! `gossip-lab list`: lists the protocols, commands, settings, topologies and metrics.
 
 use super::Failure;
 use super::args::List;
@@ -20,7 +20,7 @@ gossip-lab list --full    Everything
 gossip-lab run PROTOCOL   Runs it
 ";
 
-/// `gossip-lab list`. Scripts rely on the piped form, so only a terminal gets the overview.
+/// Runs `gossip-lab list`. Only a terminal gets the short overview, because scripts rely on the full piped output.
 pub fn list(registry: &Registry, args: &List, out: &mut impl Write) -> Result<(), Failure> {
     let subject = args.subject.as_ref().map(|name| shorthand::protocol(registry, name));
     let (catalog, topic) = match subject.as_deref().map(|name| (name, registry.find(name))) {

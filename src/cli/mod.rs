@@ -43,13 +43,13 @@ use output::{Escaped, Stdout, diagnostic};
 use std::io::{self, ErrorKind, Write};
 use std::process::ExitCode;
 
-/// Why nothing, or not everything, was written.
+/// Why a subcommand did not succeed.
 enum Failure {
-    /// What was asked for makes no sense.
+    /// The input is invalid.
     Wrong(Vec<Problem>),
     /// The output could not be written.
     Output(io::Error),
-    /// All was written, and it says that a program or a promise failed.
+    /// The output is complete, and reports that a program failed or a promise was broken.
     Failed,
 }
 
@@ -86,11 +86,11 @@ impl From<SetupError> for Failure {
 /// Runs the command line on the arguments of the process, with the protocols of `registry`.
 ///
 /// The first protocol is the default. `advise` and `grade` always use the built-in models. Returns 0 on success, 1 if a
-/// program failed, a failure was found or the output could not be written, and 2 for invalid input. `--help`, `--version` and usage errors
-/// exit the process.
+/// program failed, a failure was found or the output could not be written, and 2 for invalid input. `--help`,
+/// `--version` and usage errors exit the process.
 pub fn main(registry: &Registry) -> ExitCode {
     let task = Cli::parse_for(registry).task;
-    // A log can be very long, so `replay` stops with its reader. Other tasks finish, to get their exit status right.
+    // A log can be very long, so `replay` stops on a closed pipe. Other tasks finish, to get their exit status right.
     let mut out = Escaped::new(Stdout { ignores_closed_pipe: !matches!(task, Task::Replay(_)) });
     let done = progress::during(|| match task {
         Task::List(list) => list::list(registry, &list, &mut out),
@@ -106,7 +106,7 @@ pub fn main(registry: &Registry) -> ExitCode {
     });
     match done.and_then(|()| Ok(out.flush()?)) {
         Ok(()) => ExitCode::SUCCESS,
-        // Whoever reads has seen enough, as in `gossip-lab replay FILE | head`.
+        // The reader closed the pipe early, as in `gossip-lab replay FILE | head`.
         Err(Failure::Output(error)) if error.kind() == ErrorKind::BrokenPipe => ExitCode::SUCCESS,
         Err(Failure::Output(error)) => {
             diagnostic(format!("error: cannot write the output: {error}"));

@@ -1,11 +1,11 @@
-//! Node names in `--at`. They become numbers here, so that the engine and saved commands know only numbers.
+//! Replaces node names in `--at` with numbers, so that the engine and saved commands see only numbers.
 
 use super::output::note;
 use crate::knob::Problem;
 use crate::sim::command::{Command, Selection};
 use crate::topology::node_names;
 
-/// What can stand between two nodes of a command.
+/// The characters that can separate two nodes in a command.
 const SEPARATORS: [char; 3] = [',', '|', '>'];
 /// The words that introduce a node.
 const PREPOSITIONS: [&str; 2] = ["at ", "via "];
@@ -33,7 +33,7 @@ fn with_numbers(text: &str, names: &[String]) -> Result<String, String> {
     let (time, command) = first_word(text);
     let (verb, arguments) = first_word(command);
     let is_setting = verb == "set" || matches!(Command::parse(command), Ok(Command::Set(..)));
-    // Without a time, the words are not what they seem, and the usual error says so.
+    // Without a leading time, the words are out of position. Leave the text for the parser to reject.
     if is_setting || !time.starts_with(|first: char| first.is_ascii_digit() || first == '.') {
         return Ok(text.into());
     }
@@ -59,7 +59,7 @@ fn first_word(text: &str) -> (&str, &str) {
 fn after_separator<'a>(text: &'a str, verb: &str) -> Option<&'a str> {
     let text = text.trim_start();
     let rest = match verb {
-        // Whatever else follows its nodes is the word to write.
+        // In `inject`, anything else after the nodes is the value to write.
         "inject" => text.strip_prefix(','),
         _ => text.strip_prefix(SEPARATORS).or_else(|| PREPOSITIONS.iter().find_map(|word| text.strip_prefix(word))),
     };

@@ -1,4 +1,4 @@
-//! Standard output and standard error. Control characters are escaped here, so that no input can drive a terminal.
+//! Standard output and standard error. Control characters are escaped here, so that input cannot control the terminal.
 
 use super::{Failure, progress};
 use crate::text::escape_controls;
@@ -6,7 +6,7 @@ use serde::Serialize;
 use std::fmt::Display;
 use std::io::{self, Write};
 
-/// Unbuffered standard output that keeps clear of the progress line.
+/// Unbuffered standard output that hides the progress line while writing.
 pub struct Stdout {
     pub ignores_closed_pipe: bool,
 }
@@ -56,7 +56,7 @@ impl<W: Write> Write for Escaped<W> {
     }
 }
 
-/// Prints a line to standard error. The work goes on if nobody reads it.
+/// Prints a line to standard error, ignoring write errors.
 pub fn diagnostic(line: impl Display) {
     let _ = progress::hidden(|| io::stderr().write_all(escape_controls(&format!("{line}\n")).as_bytes()));
 }

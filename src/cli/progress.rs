@@ -35,7 +35,7 @@ pub fn during<T>(work: impl FnOnce() -> T) -> T {
     let start = Instant::now();
     thread::scope(|scope| {
         let (_running, finished) = mpsc::channel::<()>();
-        // If the system refuses a thread, the work goes on without the line.
+        // If the thread cannot be spawned, the work continues without a progress line.
         let _ = thread::Builder::new().spawn_scoped(scope, move || {
             while finished.recv_timeout(TICK) == Err(RecvTimeoutError::Timeout) {
                 line().tick(start.elapsed());
@@ -76,7 +76,7 @@ impl Line {
             _ if done >= self.total => "{spinner} Working, {elapsed} so far".into(),
             0 => format!("{{spinner}} {{bar:30}} 0/{{len}} {}, {{elapsed}} so far", self.unit),
             _ => {
-                // The bar's own estimate would take all earlier work for the work of its first tick.
+                // The bar appears late, so its own estimate would attribute all earlier work to its first tick.
                 let left = HumanDuration(self.counted.mul_f64((self.total - done) as f64 / done as f64));
                 format!("{{spinner}} {{bar:30}} {{pos}}/{{len}} {}, {left:#} left", self.unit)
             }

@@ -1,4 +1,4 @@
-//! Why a measure of `what-if` has no value, is zero or stays the same.
+//! The sentences that explain why a measure of `what-if` has no value, is zero or stays the same.
 
 use crate::report::Reason;
 

@@ -6,11 +6,11 @@ use crate::lab::metrics::{METRICS, Metric, Unit};
 use crate::registry::Registry;
 use crate::settings::Setup;
 
-/// When a metric is shown. A value other than zero always is.
+/// The condition for showing a metric. A nonzero value is always shown.
 #[derive(Clone, Copy)]
 enum When {
     NonZero,
-    /// It has a value.
+    /// The metric has a value.
     Measured,
     /// An update was written.
     Updated,
@@ -121,7 +121,7 @@ pub fn index(name: &str) -> usize {
     METRICS.iter().position(|metric| metric.name == name).expect("a metric's name")
 }
 
-/// Only a running protocol can tell, so this starts a small cluster.
+/// Returns whether a protocol has a failure detector. Only a running instance can tell, so this starts a small cluster.
 pub fn has_failure_detector(registry: &Registry, protocol: &str) -> bool {
     let Ok(entry) = registry.find(protocol) else { return false };
     let nodes = entry.default_nodes.to_string();

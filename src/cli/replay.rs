@@ -1,4 +1,4 @@
-//! `gossip-lab replay`: a scenario's story as text. Nothing is added to the scenario, not even an update.
+//! `gossip-lab replay`: prints a scenario's event log and story. Unlike `run`, it adds no default update.
 
 use super::Failure;
 use super::answer::{Answers, conclude, horizon};
@@ -15,12 +15,12 @@ use crate::settings::Setup;
 use crate::time::{Duration, Instant};
 use std::io::{BufWriter, Write};
 
-/// Events between two looks at the log, few enough that it forgets nothing in between.
+/// The number of events between two reads of the bounded log, small enough that it drops no lines in between.
 const STRIDE: u64 = 1_000;
 /// Replayed messages take longer than real ones, so a replay runs this far past the end of its recording.
 const RECORDING_LAG: Duration = Duration::from_secs(1);
 
-/// `gossip-lab replay`.
+/// Runs `gossip-lab replay`.
 pub fn replay(registry: &Registry, args: &Replay, out: &mut impl Write) -> Result<(), Failure> {
     let source = Source::read(&args.file)?;
     source.warn_about_program();
@@ -70,9 +70,9 @@ pub fn replay(registry: &Registry, args: &Replay, out: &mut impl Write) -> Resul
 struct Ends {
     end: Instant,
     reason: &'static str,
-    /// For its latest question.
+    /// The time up to which the latest question is tracked.
     answered: Instant,
-    /// For its story.
+    /// The time up to which the story is tracked.
     told_until: Instant,
 }
 
@@ -93,7 +93,8 @@ fn find_end(registry: &Registry, setup: &Setup, args: &PlanArgs, saved: Option<S
     })
 }
 
-/// A recording's events start with a timestamp in microseconds. Its `since` line gives time zero.
+/// Returns when to stop replaying a recording. Its event lines start with a timestamp in microseconds, and its `since`
+/// line gives time zero.
 fn recording_end(setup: &Setup) -> Option<Instant> {
     let lines = (setup.protocol == "recorded").then(|| setup.program.lines())?;
     let since = lines.clone().find_map(|line| line.strip_prefix("since ")?.parse().ok()).unwrap_or(0);
@@ -101,7 +102,7 @@ fn recording_end(setup: &Setup) -> Option<Instant> {
     Some(Instant::ZERO + Duration::from_micros(last.saturating_sub(since)).min(Duration::LONGEST) + RECORDING_LAG)
 }
 
-/// Writes the log as it grows, from line `told` on. Returns the number of the next line.
+/// Runs until `end`, writing the log from line number `told` on. Returns the number of the next line.
 fn tell(run: &mut dyn Engine, mut told: u64, end: Instant, out: &mut impl Write) -> Result<u64, Failure> {
     loop {
         let events = run.advance(end, STRIDE);

@@ -1,12 +1,12 @@
-//! What nodes have replied to a run's commands, including their refusals.
+//! Formats the nodes' replies to a run's commands, including their refusals.
 
 use crate::sim::monitor::LoggedReply;
 use serde_json::{Value, json};
 
-/// Any further replies between two commands are only counted.
+/// The maximum number of replies to print per command. Any further ones are only counted.
 const MAX_PER_COMMAND: usize = 3;
 
-/// Returns a paragraph after an empty line, or nothing if there is no reply.
+/// Formats the replies as a paragraph that starts with an empty line. Returns an empty string if there are none.
 pub fn text(replies: &[LoggedReply]) -> String {
     let mut text = String::from(if replies.is_empty() { "" } else { "\nReplies to commands\n" });
     for group in replies.chunk_by(|first, second| first.commands_before == second.commands_before) {

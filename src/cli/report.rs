@@ -1,4 +1,4 @@
-//! What is said of runs, in JSON and in words.
+//! Shared helpers for describing runs, as JSON and as text.
 
 use super::relevant::has_failure_detector;
 use crate::engine::reports::questions::Conclusion;
@@ -10,10 +10,10 @@ use crate::topology::node_names;
 use serde::{Serialize, Serializer};
 use std::collections::BTreeMap;
 
-/// Why a run ended that has reached its time limit, where a higher one would not help.
+/// The reason given for a run that hit its time limit, if a higher limit would not help.
 pub const HOPELESS: &str = "the end condition was not met, and cannot be without another command";
 
-/// The same, where the run waits for nodes to stop that never will.
+/// The reason given for a run that hit its time limit while waiting for nodes that will never stop spreading.
 pub const ENDLESS: &str = "no time limit is enough: a node needs messages from its neighbors to stop spreading, \
                            and none will come (try --until all)";
 const NO_UPDATE: &str = "no update had been written";
@@ -34,7 +34,7 @@ pub fn impasse(conclusion: &Conclusion) -> Option<&'static str> {
     reason.filter(|_| conclusion.outcome.ending == Ending::Cap)
 }
 
-/// A checked set-up, as JSON.
+/// A validated setup, in the form that JSON reports use.
 #[derive(Serialize)]
 pub struct Described<'a> {
     protocol: &'a str,
@@ -53,7 +53,7 @@ impl<'a> Described<'a> {
         Self { protocol, nodes: whole(nodes), seed: whole(seed), topology, set: knobs, commands }
     }
 
-    /// In one line.
+    /// Describes the setup in one line of text.
     pub fn line(&self) -> String {
         let topology = super::topology::label(self.topology);
         let mut line = format!("{}, {} nodes, {topology}, seed {}", self.protocol, self.nodes, self.seed);
@@ -62,7 +62,7 @@ impl<'a> Described<'a> {
     }
 }
 
-/// An object whose entries keep their order.
+/// Name-value pairs that serialize as a JSON object, in their original order.
 pub struct ByName<T, N = &'static str>(pub Vec<(N, T)>);
 
 impl<T: Serialize, N: Serialize> Serialize for ByName<T, N> {
@@ -71,12 +71,12 @@ impl<T: Serialize, N: Serialize> Serialize for ByName<T, N> {
     }
 }
 
-/// What delays are counted in.
+/// Returns the name of the unit in which delays are measured.
 pub fn delays_in(in_rounds: bool) -> &'static str {
     if in_rounds { "rounds" } else { "seconds" }
 }
 
-/// A digest as it is written everywhere.
+/// Formats a digest as 16 hexadecimal digits.
 pub fn digest(digest: u64) -> String {
     format!("{digest:016x}")
 }
@@ -85,7 +85,7 @@ pub fn digest(digest: u64) -> String {
 pub fn ending_of(outcome: &Outcome) -> &'static str {
     match outcome.ending {
         Ending::All | Ending::Quiet | Ending::Detected if outcome.metric("up") == Some(0.0) => "every node was down",
-        // By default, a run also waits for detection.
+        // By default, a run also waits for crashes to be detected.
         Ending::All | Ending::Quiet if outcome.metric("detect_all").is_some() => match outcome.ending {
             _ if outcome.metric("informed").is_none() => ending(Ending::Detected),
             Ending::All => DETECTED_AND_INFORMED,
@@ -107,7 +107,7 @@ pub fn checked_reason(registry: &Registry, setup: &Setup, until: Option<Until>, 
     scoped_to_injects(setup, reason)
 }
 
-/// Rewords an ending that would seem to speak of a store's `put` or `take`, which no end condition waits for.
+/// Rewords `reason` so that it does not seem to cover a store's `put` or `take`, which no end condition waits for.
 pub fn scoped_to_injects(setup: &Setup, reason: &'static str) -> &'static str {
     let is_write = |timed: Timed| matches!(timed.command, Command::Own(own) if own.deed == "put" || own.deed == "take");
     match reason {
@@ -124,7 +124,7 @@ pub fn counted(count: usize, noun: &str) -> String {
     format!("{count} {noun}{}", if count == 1 { "" } else { "s" })
 }
 
-/// Why a run ended, in words.
+/// Describes why a run ended.
 pub fn ending(ending: Ending) -> &'static str {
     match ending {
         Ending::All => "every live node had every update meant for it",

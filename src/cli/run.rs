@@ -1,4 +1,4 @@
-//! One run, and what came of it.
+//! `gossip-lab run`: runs one simulation and prints its results.
 
 use super::Failure;
 use super::answer::{Answers, QuestionJson, conclude, horizon};
@@ -22,7 +22,7 @@ use serde::Serialize;
 use serde_json::{Value, json};
 use std::io::Write;
 
-/// `gossip-lab run`.
+/// Runs `gossip-lab run`.
 pub fn run(registry: &Registry, args: &Run, out: &mut impl Write) -> Result<(), Failure> {
     let setup = args.world.setup(registry)?;
     let plan = args.plan.plan(&setup, Digest::Whole);
@@ -80,7 +80,7 @@ struct RunReport<'a> {
     #[serde(flatten)]
     described: Described<'a>,
     ended: Ending,
-    /// Whether the run is known to reach any time limit.
+    /// Whether the run is known to be unable to finish, however high the time limit.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     cannot_finish: bool,
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -93,7 +93,7 @@ struct RunReport<'a> {
     story: Option<Vec<Value>>,
     #[serde(skip_serializing_if = "Vec::is_empty")]
     replies: Vec<Value>,
-    /// The largest relative error of an estimate of the average, where the question was left.
+    /// The largest relative error of an estimate of the average, at the time when tracking of the question ended.
     #[serde(skip_serializing_if = "Option::is_none")]
     estimate_error: Option<f64>,
     digest: String,
@@ -121,7 +121,7 @@ impl<'a> RunReport<'a> {
     }
 }
 
-/// A value as JSON writes it: whole numbers without a point.
+/// Converts a metric's value to JSON. Counts are written as integers.
 fn figure(metric: &Metric, value: Option<f64>) -> Value {
     match (metric.unit, value) {
         (Unit::Count, Some(count)) => json!(count as u64),

@@ -46,7 +46,7 @@ impl Saved {
         }
     }
 
-    /// Replays the run and compares it, but only if its model was corrected.
+    /// Replays the run and compares its digest, but only if a release has corrected the protocol's model.
     pub fn check_corrections(self, registry: &Registry, setup: &Setup) {
         let Some(correction) = corrections_text(setup) else { return };
         let Ok(mut run) = registry.begin(setup) else { return };

@@ -1,10 +1,10 @@
-//! Short forms that only the command line accepts: `10k`, `1..3` and `SWIM`. Setups get the full form.
+//! Expands the short forms that only the command line accepts: `10k`, `1..3` and `SWIM`.
 
 use crate::knob::Problem;
 use crate::lab::grid::Axis;
 use crate::registry::Registry;
 
-/// A longer range is not expanded, and [`check_ranges`] refuses it.
+/// The maximum number of values in a range. [`check_ranges`] rejects longer ones.
 const MAX_RANGE: u64 = 100_000;
 
 /// Expands `10k` and `1.5M`. Returns any other text unchanged.
@@ -32,7 +32,7 @@ pub fn axis(name: &str, text: &str) -> Axis {
     Axis { values, ..listed }
 }
 
-/// Refuses the ranges that [`axis`] could not expand.
+/// Rejects the ranges that [`axis`] could not expand.
 pub fn check_ranges(Axis { name, values }: &Axis) -> Result<(), Problem> {
     let message = match values.iter().find_map(|value| Some((value, range_ends(name, value)?))) {
         None => return Ok(()),

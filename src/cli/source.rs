@@ -11,7 +11,7 @@ use std::path::Path;
 
 pub struct Source {
     pub setup: Setup,
-    /// Empty if there is no scenario file.
+    /// The scenario file's text. Empty if there is no scenario file.
     pub text: String,
 }
 
@@ -40,7 +40,7 @@ impl Source {
         checked.map_err(|error| error.problems.into_iter().map(|problem| self.with_flag(problem, setup)).collect())
     }
 
-    /// Names the flag to use for `--set nodes=10` and its like.
+    /// Replaces the error for a mistake such as `--set nodes=10` with one that names the right flag.
     fn with_flag(&self, problem: Problem, setup: &Setup) -> Problem {
         let name = problem.field.as_str();
         match setup.knobs.get(name) {
@@ -54,7 +54,7 @@ impl Source {
         }
     }
 
-    /// Points out a program that is missing or will not run.
+    /// Prints a note if the scenario's program is missing or will not run.
     pub fn warn_about_program(&self) {
         if let Some(warning) = scenario::program_warning(&self.text, &self.setup) {
             note(warning);
@@ -62,13 +62,13 @@ impl Source {
     }
 }
 
-/// Returns whether a text was meant as a scenario. Its lines of two words would also pass for links.
+/// Returns whether a text was meant as a scenario, whose two-word lines could also be parsed as an edge list.
 fn has_keyword(text: &str) -> bool {
     scenario::statements(text)
         .any(|(_, line)| ["gossip ", "protocol ", "nodes "].iter().any(|word| line.starts_with(word)))
 }
 
-/// Points out packet loss and partitions that an old TCP model gets wrong in any of the setups that are about to run.
+/// Prints a note if any setup uses a legacy TCP model that handles its packet loss or partitions incorrectly.
 pub fn warn_about_ignored_loss<'a>(setups: impl IntoIterator<Item = &'a Setup>) {
     let setups: Vec<_> = setups.into_iter().collect();
     let flaw = if setups.iter().copied().any(legacy::ignores_loss) {

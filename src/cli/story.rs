@@ -1,4 +1,4 @@
-//! A run's story, in words and as JSON.
+//! Formats a run's story (its actions and their results) as text and as JSON.
 
 use super::answer::{because, writes};
 use crate::engine::reports::questions::{
@@ -11,7 +11,7 @@ use serde_json::Value;
 /// The fields of a line that hold a time, at any depth.
 const TIME_FIELDS: [&str; 4] = ["at", "since", "answered_at", "probe_period"];
 
-/// Returns a paragraph after an empty line, or nothing if nothing has happened.
+/// Formats the story as a paragraph that starts with an empty line. Returns an empty string if it has no lines.
 pub fn text(story: &Story) -> String {
     let mut text = String::from(if story.lines.is_empty() { "" } else { "\nStory\n" });
     for line in &story.lines {
@@ -93,7 +93,7 @@ fn sentence(line: &StoryLine) -> String {
     }
 }
 
-/// Returns what was done.
+/// Describes an action, such as "Killed node 3".
 fn describe(done: &StoryAction) -> String {
     let nodes = named(&done.nodes);
     let role = match (done.role, done.nodes.count) {
@@ -151,7 +151,7 @@ fn result(count: &StoryCount) -> String {
     parts.join("; ")
 }
 
-/// Returns a count, and what was true of those that it counts.
+/// Formats a count with its predicate, such as "3 of 4 nodes had a leader".
 fn tally(count: &StoryCount) -> String {
     let StoryCount { yes, total, noun, .. } = count;
     let subjects = named(&count.subjects);
@@ -238,7 +238,7 @@ fn named(set: &NodeSet) -> String {
     }
 }
 
-/// A reply or a program's error may have many lines, and the story has one for it.
+/// Returns the first line of a reply or a program's error, because each entry of the story takes one line.
 fn first_line(text: &str) -> &str {
     text.lines().next().unwrap_or_default()
 }

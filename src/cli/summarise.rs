@@ -1,4 +1,4 @@
-//! `gossip-lab summarise`: what one machine would have printed, from the runs of many.
+//! `gossip-lab summarize`: merges the per-run files of a sweep's shards, and prints the statistics of the whole sweep.
 
 use super::args::Summarise;
 use super::console::{self, Crashes, ProgramError};
@@ -14,10 +14,10 @@ use std::collections::{BTreeMap, BTreeSet, btree_map::Entry};
 use std::io::Write;
 use std::path::Path;
 
-/// Room for [`MAX_RUNS`] typical rows.
+/// The size limit for an input file, which is enough for [`MAX_RUNS`] typical rows.
 const MAX_FILE_BYTES: u64 = 4 << 30;
 
-/// `gossip-lab summarise`.
+/// Runs `gossip-lab summarize`.
 pub fn summarise(registry: &Registry, args: &Summarise, out: &mut impl Write) -> Result<(), Failure> {
     let mut runs = Runs::default();
     for file in &args.files {
@@ -59,13 +59,13 @@ pub fn summarise(registry: &Registry, args: &Summarise, out: &mut impl Write) ->
     crashes.report(&cells)
 }
 
-/// Whether a run may have had a crash. A node that crashed is down at the end, unless it was restarted.
+/// Returns whether a program may have crashed in a run. A crashed node is down at the end, unless it was restarted.
 fn may_have_crashed(setup: &Setup, outcome: &Outcome) -> bool {
     let restarts = |command: &String| command.contains("restart") || command.contains("rolling");
     outcome.metric("up") != setup.nodes.parse().ok() || setup.commands.iter().any(restarts)
 }
 
-/// Where a run stopped, if its row says so.
+/// Returns an end condition that reproduces where a run stopped, if its row has enough information.
 fn end_of(outcome: &Outcome) -> Option<Until> {
     match outcome.ending {
         Ending::All => Some(Until::All),
@@ -88,12 +88,12 @@ struct Runs<'a> {
     first: Option<(Sweep, &'a Path)>,
     /// Seed and digest by run number.
     seen: BTreeMap<u64, (u32, u64)>,
-    /// By run number minus seed: both count up within a cell, and the seed starts over in the next.
+    /// The cells, keyed by run number minus seed. That is constant within a cell, and grows from one cell to the next.
     cells: BTreeMap<i64, (Cell, Outcomes)>,
     missing_metrics: BTreeSet<&'static str>,
     /// Why programs crashed, by the key in `cells` and the seed.
     errors: BTreeMap<(i64, u32), ProgramError>,
-    /// How many runs were repeated because their file has no errors.
+    /// How many runs were repeated because their file has no error columns.
     repeated: u64,
     /// How many more should have been repeated, but have no known end.
     unchecked: u64,
@@ -125,7 +125,7 @@ impl<'a> Runs<'a> {
                 );
             }
             match self.seen.insert(number, (seed, outcome.digest)) {
-                // Its shard was run twice.
+                // Skip exact duplicates, which occur if a shard was run twice.
                 Some(earlier) if earlier == (seed, outcome.digest) => continue,
                 Some(_) => return Err(row.error(&format!("Run {number} appears twice, with different results."))),
                 None if self.seen.len() as u64 > MAX_RUNS => return Err(format!("The limit is {MAX_RUNS} runs.")),

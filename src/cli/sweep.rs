@@ -1,4 +1,4 @@
-//! `gossip-lab sweep`: many seeds, every combination, all cores.
+//! `gossip-lab sweep`: runs every combination of settings with many seeds, in parallel.
 
 use super::Failure;
 use super::args::{Form, Sweep};
@@ -32,7 +32,7 @@ const MAX_COMBINATIONS: u64 = 100_000;
 /// Each combination holds a copy of the scenario, with its program. This limits their total size.
 const MAX_GRID_BYTES: u64 = 256 << 20;
 
-/// `gossip-lab sweep`.
+/// Runs `gossip-lab sweep`.
 pub fn sweep(registry: &Registry, args: &Sweep, out: &mut impl Write) -> Result<(), Failure> {
     let (source, axes) = (args.world.base(registry)?, args.world.axes());
     let base = &source.setup;
@@ -70,7 +70,7 @@ pub fn sweep(registry: &Registry, args: &Sweep, out: &mut impl Write) -> Result<
     if let Some(file) = file {
         file.finish(&outcomes, &crashes)?;
     }
-    // A part's statistics would look like those of the whole.
+    // Print nothing for a shard, because its statistics could be mistaken for those of the whole sweep.
     if args.shard.is_none() {
         tell(registry, &cells, &outcomes, &crashes, plan.until, &args.form, out)?;
     }
@@ -94,7 +94,7 @@ fn check_size(base: &Setup, variants: u64, axes: &[Axis], runs: u32, shard: Shar
     Ok(())
 }
 
-/// Prints what came of all runs.
+/// Prints the statistics of all runs, in the format that `form` selects.
 pub fn tell(
     registry: &Registry,
     cells: &[Cell],
@@ -135,14 +135,15 @@ pub fn tell(
     }
 }
 
-/// How many of a combination's capped runs are repeated to choose the advice.
+/// How many of a combination's runs that hit the time limit are repeated to find out why.
 const MAX_REPEATED_RUNS: usize = 5;
 const FIRST_ARE_HOPELESS: &str =
     "the end condition was not met, and in the first five cannot be without another command";
 const FIRST_ARE_ENDLESS: &str =
     "the end condition was not met, and in the first five a node can never stop spreading (try --until all)";
 
-/// Repeats the start of a run that reached its time limit, to see whether it was stuck. Sweeps keep no questions.
+/// Repeats the start of a run that hit its time limit, to see whether it was stuck. The sweep itself does not track
+/// that.
 fn impasse(registry: &Registry, setup: &Setup, run: &SeedResult, until: Option<Until>) -> Option<&'static str> {
     let setup = Setup { seed: run.seed.to_string(), ..setup.clone() };
     if Described::new(&setup).nodes > MAX_NODES_ON_PAGE {
@@ -153,7 +154,7 @@ fn impasse(registry: &Registry, setup: &Setup, run: &SeedResult, until: Option<U
     report::impasse(&super::answer::conclude(registry, &setup, plan, Instant::ZERO).ok()?)
 }
 
-/// The seeds of every cell.
+/// Returns the range of seeds that every cell runs.
 fn seeds(cells: &[Cell], runs: u32) -> Result<Range<u64>, Vec<Problem>> {
     let first: u32 = cells[0].setup.seed.trim().parse().expect("a checked seed is a number");
     let most = u32::MAX - (runs - 1);
@@ -195,8 +196,9 @@ impl Queue {
     }
 }
 
-/// The outcomes of each cell, in the order of their seeds, as far as they are the shard's. Threads go through the cells side by side, so that none waits
-/// for another before the very end.
+/// Runs the shard's part of every cell, and returns each cell's outcomes in the order of their seeds.
+///
+/// A thread moves on to the next cell as soon as no seed is left to take, so none is idle until the very end.
 pub fn outcomes(
     registry: &Registry,
     cells: &[Cell],
@@ -247,7 +249,7 @@ pub fn outcomes(
     };
     thread::scope(|scope| {
         for _ in 1..cores {
-            // If the system refuses a thread, the others take its share.
+            // If a thread cannot be spawned, the others do its share of the work.
             let _ = thread::Builder::new().spawn_scoped(scope, work);
         }
         work();
@@ -260,7 +262,7 @@ fn all_cores() -> usize {
     thread::available_parallelism().map_or(1, NonZeroUsize::get)
 }
 
-/// What is said of one cell.
+/// The statistics of one cell of the grid.
 #[derive(Serialize)]
 struct Report<'a> {
     #[serde(flatten)]
@@ -272,16 +274,16 @@ struct Report<'a> {
     delays_in: &'static str,
     #[serde(flatten)]
     metrics: ByName<Option<Summary>>,
-    /// Over the counters of all runs, in the order of their seeds.
+    /// A hash of the counters of all runs, in the order of their seeds.
     digest: String,
     #[serde(skip)]
     cell: &'a Cell,
     #[serde(skip)]
     outcomes: &'a [SeedResult],
-    /// What to say of the runs that reached the time limit.
+    /// The reason to give for the runs that hit the time limit.
     #[serde(skip)]
     cap_reason: &'static str,
-    /// Whether some runs are known to reach any time limit.
+    /// Whether some runs are known to be unable to finish, however high the time limit.
     #[serde(skip)]
     cannot_finish: bool,
 }
@@ -346,7 +348,7 @@ impl<'a> Report<'a> {
     }
 }
 
-/// The columns of a table.
+/// The column headings of the statistics table.
 const HEADING: [&str; 10] = ["", "unit", "count", "mean", "sd", "p5", "p50", "p95", "min", "max"];
 
 fn statistics(summary: Option<&Summary>) -> [Option<f64>; 7] {
@@ -354,7 +356,7 @@ fn statistics(summary: Option<&Summary>) -> [Option<f64>; 7] {
     [Some(mean), sd, Some(p5), Some(p50), Some(p95), Some(min), Some(max)]
 }
 
-/// The tables of one protocol have the same rows, so that combinations are easy to compare.
+/// Formats one table per combination. All tables of one protocol have the same rows, so that they are easy to compare.
 fn in_words(registry: &Registry, reports: &[Report<'_>]) -> String {
     let mut tables = Vec::new();
     for group in reports.chunk_by(Report::has_same_protocol) {
@@ -379,7 +381,7 @@ fn warn_of_caps(reports: &[Report<'_>]) {
     }
 }
 
-/// A row for each cell and metric.
+/// Writes the statistics as CSV, with one row per cell and metric.
 fn write_csv(reports: &[Report<'_>], out: &mut impl Write) -> Result<(), Failure> {
     let mut rows = csv::Writer::from_writer(out);
     let knobs = reports[0].cell.chosen.iter().map(|(name, _)| name).filter(|name| *name != "nodes");

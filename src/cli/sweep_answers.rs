@@ -112,7 +112,7 @@ fn run(registry: &Registry, setup: &Setup, args: &PlanArgs) -> Result<Conclusion
 /// How the question of one run ended.
 #[derive(Clone, Copy)]
 enum RunResult {
-    /// After this many seconds.
+    /// The question was answered after this many seconds.
     Answered(f64),
     NoEffect,
     Stuck,
@@ -143,7 +143,7 @@ impl RunResult {
 /// How the runs of one combination ended.
 #[derive(Default)]
 struct Counts {
-    /// The time of each answer.
+    /// The time until each answer, in seconds.
     seconds: Vec<f64>,
     no_effect: u32,
     stuck: u32,

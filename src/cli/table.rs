@@ -1,11 +1,11 @@
-//! Numbers in columns.
+//! Formats text tables and numbers.
 
 use comfy_table::{CellAlignment, ColumnConstraint, ContentArrangement, Table, presets};
 
-/// The width of text that is wrapped.
+/// The width at which text is wrapped, in characters.
 pub const WIDTH: u16 = 100;
 
-/// Rows under a heading, those columns to the right that hold numbers.
+/// Formats `rows` as a table under `heading`. The columns whose indices are in `numbers` are right-aligned.
 pub fn columns<const N: usize>(
     heading: [String; N],
     rows: impl IntoIterator<Item = [String; N]>,
@@ -19,7 +19,7 @@ pub fn paragraph(text: &str) -> String {
     render(&[], [vec![text.into()]], &[], Some(0))
 }
 
-/// Like [`columns`], for any number of them. The column `wrapped` shrinks to keep the table within [`WIDTH`].
+/// Like [`columns`], but for any number of columns. The column `wrapped` shrinks to keep the table within [`WIDTH`].
 pub fn render(
     heading: &[&str],
     rows: impl IntoIterator<Item = Vec<String>>,
@@ -47,7 +47,7 @@ pub fn render(
     table.trim_fmt() + "\n"
 }
 
-/// A number to four significant digits, but never rounded above the point.
+/// Formats a number to about four significant digits, without ever dropping digits before the decimal point.
 pub fn number(value: Option<f64>) -> String {
     match value {
         None => "–".to_string(),

@@ -1,4 +1,4 @@
-//! `--topology FILE`, and what the command line says about topologies.
+//! Reads `--topology FILE`, and formats topologies for the command line's output.
 
 use super::input;
 use super::output::note;
@@ -11,17 +11,19 @@ use crate::topology::edge_list::{self, EdgeList};
 use std::collections::BTreeSet;
 use std::path::Path;
 
-/// Longer neighbor lists are left out of text for people. JSON and CSV have them in full.
+/// Longer neighbor lists are left out of human-readable output. JSON and CSV have them in full.
 const MAX_SHOWN_BYTES: usize = 120;
 
-/// Returns whether a value of `--topology` names a file. A shape wins over a file of the same name.
+/// Returns whether a value of `--topology` names a file. A built-in shape takes precedence over a file of the same
+/// name.
 pub fn is_file(value: &str) -> bool {
     let has_arguments = ["lists ", "random "].iter().any(|shape| value.starts_with(shape));
     let looks_like_path = value == "-" || value.contains(['.', '/', '\\']) && !has_arguments;
     (looks_like_path || Path::new(value).is_file()) && Shape::parse(value).is_err()
 }
 
-/// Reads an edge list, and says how it was understood. `nodes` is the value of `--nodes`, which must agree with it.
+/// Reads an edge list, and prints a note that summarizes it. `nodes` is the value of `--nodes`, which must agree with
+/// it.
 pub fn read(file: &str, nodes: Option<&str>) -> Result<EdgeList, Problem> {
     let (path, refusal) = (Path::new(file), |message: String| Problem::new("topology", message));
     if file.contains(',') && !path.exists() {
@@ -36,12 +38,12 @@ pub fn read(file: &str, nodes: Option<&str>) -> Result<EdgeList, Problem> {
     Ok(graph)
 }
 
-/// Returns a topology as a heading shows it.
+/// Returns the text to show for a topology in a heading.
 pub fn label(topology: &str) -> &str {
     if topology.len() > MAX_SHOWN_BYTES { "custom graph" } else { topology }
 }
 
-/// Points out each protocol that is given a topology and ignores it.
+/// Prints a note for each protocol that is given a topology and ignores it.
 pub fn note_ignored<'a>(registry: &Registry, setups: impl IntoIterator<Item = &'a Setup>) {
     let is_ignored = |setup: &&Setup| {
         registry.find(&setup.protocol).is_ok_and(|entry| entry.topology == TopologyUse::Ignored)

@@ -2,7 +2,7 @@
 
 use std::path::{Component, Path, PathBuf};
 
-/// Whether `path` has wildcards and is not the name of an existing file.
+/// Returns whether `path` has wildcards and is not the name of an existing file.
 pub fn is_pattern(path: &Path) -> bool {
     path.components().any(|component| wildcard_name(component).is_some()) && !path.exists()
 }
@@ -30,7 +30,7 @@ pub fn find(pattern: &Path) -> Vec<PathBuf> {
     paths
 }
 
-/// The `?` in a Windows prefix such as `\\?\C:` is not a wildcard.
+/// Returns the component's name if it contains a wildcard. The `?` in a Windows prefix such as `\\?\C:` is not one.
 fn wildcard_name(component: Component<'_>) -> Option<&str> {
     let Component::Normal(name) = component else { return None };
     name.to_str().filter(|name| name.contains(['*', '?']))
@@ -46,7 +46,7 @@ fn matching_children(directory: &Path, pattern: &str) -> Vec<PathBuf> {
 fn matches(pattern: &str, name: &str) -> bool {
     let fold = |text: &str| if cfg!(windows) { text.to_lowercase() } else { text.to_string() };
     let characters: Vec<char> = fold(name).chars().collect();
-    // The lengths of the beginnings of the name that the pattern so far matches, in ascending order.
+    // The lengths of the name's prefixes that match the pattern so far, in ascending order.
     let mut lengths = vec![0];
     for symbol in fold(pattern).chars() {
         let fits = |length: &usize| characters.get(*length).is_some_and(|next| symbol == '?' || symbol == *next);

@@ -1,4 +1,4 @@
-//! The command line, with the built-in protocols.
+//! The `gossip-lab` binary: the command line with the built-in protocols.
 
 use gossip_workshop::{cli, registry::Registry};
 use std::process::ExitCode;

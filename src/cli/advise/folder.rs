@@ -2,11 +2,11 @@
 
 use std::collections::BTreeSet;
 
-/// The files that are read from a Terraform module.
+/// The file extensions that are read from a Terraform module.
 const TERRAFORM_EXTENSIONS: &str = "tf tfvars hcl json yaml yml conf sh";
-/// The files that are read from a directory with HCL in it. Consul and Nomad ignore other configuration formats.
+/// The file extensions that are read from a directory with HCL in it. Consul and Nomad ignore other formats.
 const AGENT_EXTENSIONS: &str = "hcl json env";
-/// The files that are read from any other directory.
+/// The file extensions that are read from any other directory.
 const EXTENSIONS: &str = "hcl json env yaml yml conf options service sh dockerfile containerfile";
 
 /// Returns the names to read, out of the names of all files in a directory.
@@ -28,7 +28,7 @@ pub fn select<'a>(names: &BTreeSet<&'a str>) -> BTreeSet<&'a str> {
     names.iter().copied().filter(is_read).collect()
 }
 
-/// Returns what follows the last dot in lowercase, or the whole of a name such as `Dockerfile`.
+/// Returns a file's extension in lowercase, or its whole name if it has none, as for `Dockerfile`.
 fn extension(name: &str) -> String {
     name.rsplit('.').next().unwrap_or(name).to_ascii_lowercase()
 }

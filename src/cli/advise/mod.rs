@@ -21,7 +21,7 @@ use std::io::Write;
 
 const DEFAULT_NODES: u32 = 100;
 
-/// `gossip-lab advise`.
+/// Runs `gossip-lab advise`.
 pub fn advise(args: &Advise, out: &mut impl Write) -> Result<(), Failure> {
     let compares = args.files.len() == 2 && !args.merge;
     let groups = args.files.chunks(if compares { 1 } else { args.files.len() });
@@ -73,11 +73,11 @@ fn answer<'a>(args: &Advise, config: &'a Config) -> Result<Report<'a>, Failure> 
     })
 }
 
-/// Makes a stage's runs, and returns how many of them reached a limit of the simulator.
+/// Runs a stage's simulations, and returns how many of them hit a simulator limit.
 fn run(Stage { event, variants, setups, until, first, runs }: Stage, study: &mut Study) -> Result<usize, Failure> {
     let columns = STUDY_METRICS.map(|name| METRICS.iter().position(|metric| metric.name == name).expect("a metric"));
     let cells: Vec<Cell> = setups.into_iter().map(|setup| Cell { setup, chosen: Vec::new() }).collect();
-    // The default cap, as on the page and in the printed command.
+    // Use the default time limit, as the page and the printed command do.
     let plan =
         Plan { until: Some(until.parse().map_err(|problem| vec![problem])?), cap: None, digest: Digest::Counters };
     let (found, _) = outcomes(
@@ -97,7 +97,7 @@ fn run(Stage { event, variants, setups, until, first, runs }: Stage, study: &mut
     Ok(limits::count(&found))
 }
 
-/// The sweep that gives the same times.
+/// Returns the `sweep` command line that reproduces the reported times.
 fn command(setup: &Setup, until: &str, runs: u32) -> String {
     let sets = setup.knobs.iter().map(|(knob, value)| format!(" --set {knob}={value}")).collect::<String>();
     let at = setup.commands.iter().filter(|command| !command.contains("inject"));

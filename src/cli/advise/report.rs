@@ -1,4 +1,4 @@
-//! The answer for one configuration, as JSON and as text.
+//! The report of `gossip-lab advise` for one configuration, as JSON and as text.
 
 use crate::advise::reading::{Fate, Line};
 use crate::advise::{Advice, Answer, Basis, Dependency, Figures, Findings, Ring, Source};
@@ -18,20 +18,20 @@ pub struct Report<'a> {
     /// Whether `--nodes` was left out.
     #[serde(skip)]
     pub assumes_nodes: bool,
-    /// The knobs that the model sets for this product, and that no key does.
+    /// The simulator settings that are fixed for this product, because no configuration key controls them.
     pub constants: BTreeMap<String, String>,
     #[serde(rename = "where")]
     pub place: &'static str,
     pub pause: String,
-    /// What became of each key.
+    /// Each configuration key, and whether it was used, ignored or unknown.
     pub keys: &'a [Line],
     /// How many other settings the input has.
     pub others: usize,
-    /// The warnings above the answer.
+    /// The warnings to print above the results.
     pub remarks: &'a [String],
     #[serde(flatten)]
     pub findings: Findings,
-    /// The sweep that gives the same times.
+    /// The `sweep` command line that reproduces the reported times.
     pub command: String,
 }
 

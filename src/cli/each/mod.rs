@@ -1,4 +1,4 @@
-//! A row for each run: for whoever counts for themselves, and for `summarise`, which makes one sweep of the files of its shards.
+//! The per-run CSV file of `sweep --each`. Users can analyze it themselves, or merge several shards with `summarize`.
 
 mod number;
 mod read;
@@ -13,17 +13,17 @@ use crate::lab::{Outcome, Plan};
 use crate::sim::scenario;
 use std::ops::Range;
 
-/// The most runs that one process holds. Percentiles need every run, at about 560 bytes each.
+/// The maximum number of runs that one process holds in memory. Percentiles need every run, at about 560 bytes each.
 pub const MAX_RUNS: u64 = 10_000_000;
 
-/// Columns before the knobs that vary, and after them up to the metrics.
+/// The two groups of columns before the metrics. The columns of the varied settings go between them.
 const BEFORE: [[&str; 2]; 2] = [["protocol", "nodes"], ["seed", "ended"]];
-/// Columns that only the sweep of a program has, right after the metrics. They are empty if it did not crash.
+/// The columns that only the sweep of a program has, right after the metrics. They are empty if it did not crash.
 const ERROR: [&str; 4] = ["crashed_nodes", "error_node", "error_seconds", "error"];
-/// Columns after the metrics. The last one always has sixteen digits: a file that breaks off shows it.
+/// The columns after the metrics. The last one always has 16 digits, so a truncated row can be detected.
 const AFTER: [&str; 7] = ["delays_in", "digest", "scenario", "run", "runs", "shards", "sweep"];
 
-/// What came of one seed.
+/// The result of the run with one seed.
 #[derive(Clone, Copy)]
 pub struct SeedResult {
     pub seed: u32,
@@ -34,10 +34,10 @@ pub struct SeedResult {
 
 pub type Outcomes = Vec<SeedResult>;
 
-/// Which part of a sweep: one of so many, which take its runs in turns.
+/// One of the `of` shards of a sweep. Runs are assigned to the shards round-robin.
 #[derive(Clone, Copy, Debug)]
 pub struct Shard {
-    /// From 1.
+    /// The shard's number, counted from 1.
     pub number: u32,
     pub of: u32,
 }
@@ -45,7 +45,7 @@ pub struct Shard {
 impl Shard {
     pub const WHOLE: Self = Self { number: 1, of: 1 };
 
-    /// Reads `3/100`.
+    /// Parses a shard such as `3/100`.
     pub fn parse(text: &str) -> Result<Self, String> {
         let numbers = text.split_once('/').and_then(|(number, of)| Some((number.parse().ok()?, of.parse().ok()?)));
         let shard =
@@ -53,25 +53,26 @@ impl Shard {
         shard.ok_or_else(|| "expected I/N with I from 1 to N, such as 3/100".into())
     }
 
-    /// The shard that does a run, by the run's place in the sweep.
+    /// Returns which of `of` shards performs run number `run`. Both are counted from 1.
     pub fn of_run(run: u64, of: u32) -> u32 {
         ((run - 1) % u64::from(of)) as u32 + 1
     }
 
-    /// The first of a cell's seeds that this shard takes, when so many runs stand before the cell. It takes every `of`th from there on.
+    /// Returns this shard's first seed in a cell that is preceded by `before` runs. It takes every `of`th seed from
+    /// there.
     pub fn first(self, seeds: &Range<u64>, before: u64) -> u64 {
         let (of, place) = (u64::from(self.of), u64::from(self.number - 1));
         seeds.start + (place + of - before % of) % of
     }
 }
 
-/// What the files of one sweep have in common.
+/// Identifies a sweep. The files of all of its shards have the same values.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Sweep {
-    /// All runs of all cells.
+    /// The total number of runs in all cells.
     pub runs: u64,
     pub shards: u32,
-    /// Of all set-ups, and of where their runs end.
+    /// A hash of all setups, the seeds and the plan.
     print: u64,
 }
 

@@ -1,4 +1,4 @@
-//! Numbers as spreadsheets, R and pandas write them.
+//! Parses numbers in the formats that spreadsheets, R and pandas write.
 
 const MISSING: [&str; 8] = ["", "nan", "na", "n/a", "#n/a", "<na>", "null", "none"];
 const SEPARATORS: [char; 7] = ['.', ',', ' ', '\u{a0}', '\u{202f}', '\'', '’'];
@@ -7,7 +7,7 @@ pub fn is_missing(cell: &str) -> bool {
     MISSING.iter().any(|missing| cell.eq_ignore_ascii_case(missing))
 }
 
-/// Returns the decimal mark that a cell proves. `1,5` proves the comma; `1,500` and `15` prove nothing.
+/// Returns the decimal mark if `cell` determines it. `1,5` implies a comma, while `1,500` and `15` are ambiguous.
 pub fn decimal_mark(cell: &str) -> Option<char> {
     match (parse_with(cell, '.'), parse_with(cell, ',')) {
         (Some(_), None) if cell.contains('.') => Some('.'),

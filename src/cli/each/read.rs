@@ -29,15 +29,15 @@ pub struct Table<'a> {
     header: StringRecord,
     /// The header's names, [normalized](normalize).
     names: Vec<String>,
-    /// A knob may share its name with another column. The knob comes first, so this holds the last of each name.
+    /// Each column's index, by name. If a setting shares its name with a later column, this holds the later one.
     columns: BTreeMap<String, usize>,
     decimal_mark: Option<char>,
 }
 
-/// One run.
+/// One run, parsed from a row.
 pub struct Run {
     pub sweep: Sweep,
-    /// Its position in the whole sweep, from 1.
+    /// The run's position in the whole sweep, from 1.
     pub number: u64,
     pub seed: u32,
     pub outcome: Outcome,
@@ -90,12 +90,12 @@ impl<'a> Table<'a> {
         METRICS.iter().map(|metric| metric.name).filter(|name| !self.columns.contains_key(*name))
     }
 
-    /// Whether the rows say if a program crashed. Files of earlier releases do not.
+    /// Returns whether the file has the columns for a program's crashes. Files from earlier releases do not.
     pub fn has_errors(&self) -> bool {
         ERROR.iter().all(|name| self.columns.contains_key(*name))
     }
 
-    /// Skips title rows, blank rows, and the repeated headers of concatenated files.
+    /// Returns the data rows, skipping title rows, blank rows, and the repeated headers of concatenated files.
     pub fn rows(&self) -> impl Iterator<Item = Row<'_>> {
         records(self.text, self.delimiter)
             .skip_while(|record| *record != self.header)
@@ -150,7 +150,7 @@ impl Row<'_> {
     /// Returns why the program crashed, if it did. Requires [`Table::has_errors`].
     pub fn program_error(&self) -> Result<Option<ProgramError>, String> {
         let [count, node, seconds, message] = ERROR;
-        // Filling empty cells with 0 is common.
+        // Tools often fill empty cells with 0, so all zeros also means no crash.
         if ERROR.iter().all(|name| self.metric(name).is_ok_and(|number| number.unwrap_or(0.0) == 0.0)) {
             return Ok(None);
         }

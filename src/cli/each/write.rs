@@ -18,7 +18,7 @@ use std::io::{self, ErrorKind, Write};
 use std::path::{Path, PathBuf};
 use std::sync::Mutex;
 
-/// These name an open stream, even if it was redirected to a regular file.
+/// Paths that refer to an open stream, even if it was redirected to a regular file.
 const STREAMS: [&str; 3] = ["/dev/stdout", "/dev/stderr", "/dev/fd"];
 
 pub struct RunsFile<'a> {
@@ -53,7 +53,8 @@ impl Target {
 }
 
 impl<'a> RunsFile<'a> {
-    /// Call this before the first run, so that an unwritable path is reported at once.
+    /// Opens the output and writes its header. Call this before the first run, so that an unwritable path is reported
+    /// at once.
     pub fn create(path: &'a Path, sweep: Sweep, cells: &'a [Cell], first_seed: u64) -> Result<Self, Problem> {
         let target = Target::open(path).map_err(|error| unwritable(path, &error, None))?;
         let has_program = cells.iter().any(|cell| cell.setup.protocol == "program");
@@ -154,7 +155,7 @@ fn knobs(cell: &Cell) -> impl Iterator<Item = &(String, String)> {
     cell.chosen.iter().filter(|(name, _)| name != "nodes")
 }
 
-/// A scenario as it is written by hand, unless a program needs its lines.
+/// Formats a scenario on one line, with semicolons between statements. A scenario with a program keeps its line breaks.
 fn in_a_line(setup: &Setup) -> String {
     let text = scenario::write(setup);
     if setup.program.is_empty() { text.trim_end().replace('\n', ";") } else { text }

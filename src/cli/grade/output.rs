@@ -23,7 +23,7 @@ fn run_count(TestResult { passed, of, skipped, .. }: &TestResult) -> String {
     if *skipped == 0 { format!("{passed} of {of}") } else { format!("{passed} of {of} ({skipped} skipped)") }
 }
 
-/// In a class, each program has a heading and lists only its failed tests.
+/// Writes one program's results as text. With `is_class`, adds a heading and lists only the failed tests.
 pub fn text(submission: &Submission, is_class: bool, out: &mut impl Write) -> io::Result<()> {
     let Submission { file, score, max_score, problem, rows, .. } = submission;
     if is_class {
