@@ -1,4 +1,4 @@
-//! What may stand on the command line.
+//! The command line's subcommands and arguments.
 
 use super::completions::{self, Completions};
 use super::each::Shard;
@@ -33,7 +33,7 @@ pub struct Cli {
 }
 
 impl Cli {
-    /// Returns the grammar, with the protocols of `registry`.
+    /// Returns the clap command, with the protocols of `registry` as the values of `--protocol`.
     pub fn command_for(registry: &Registry) -> clap::Command {
         let protocol = |arg: Arg| {
             arg.value_parser(PossibleValuesParser::new(registry.entries().iter().map(|entry| entry.info.name)))
@@ -315,7 +315,7 @@ pub struct PlanArgs {
     pub cap: Option<Duration>,
 }
 
-/// Reads `NAME=VALUE`.
+/// Parses `NAME=VALUE`.
 pub fn parse_pair(text: &str) -> Result<(String, String), String> {
     let (knob, value) = text.split_once('=').ok_or("expected NAME=VALUE, such as fanout=3")?;
     Ok((knob.trim().to_string(), value.trim().to_string()))

@@ -23,7 +23,7 @@ pub struct Completions {
     shell: Shell,
 }
 
-/// Prints the script for the name that this program was started with.
+/// Prints the completion script, using the name under which this program was started.
 pub fn completions(registry: &Registry, args: &Completions, out: &mut impl Write) -> Result<(), Failure> {
     let program = PathBuf::from(std::env::args_os().next().unwrap_or_default());
     let name = program.file_stem().and_then(|name| name.to_str()).unwrap_or("gossip-lab");

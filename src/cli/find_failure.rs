@@ -19,7 +19,7 @@ use serde::Serialize;
 use std::io::Write;
 use std::{panic, thread};
 
-/// The schedules that one thread tries before the results are compared.
+/// The number of schedules that one thread tries before the results are compared.
 const BATCH: u32 = 25;
 
 pub const EXAMPLES: &str = "\
@@ -59,7 +59,7 @@ struct Report<'a> {
     setup: &'a Setup,
     #[serde(flatten)]
     search: &'a Search,
-    /// The schedules that the result rests on.
+    /// The number of schedules that were tried.
     schedules: u32,
     failure: Option<&'a Counterexample>,
     scenario: Option<&'a str>,
@@ -71,7 +71,7 @@ struct Report<'a> {
     error: Option<&'a ProgramError>,
 }
 
-/// Prints the shrunk scenario and fails, if there is one.
+/// Runs `gossip-lab find-failure`. If it finds a failing scenario, it prints that and returns an error.
 pub fn find_failure(registry: &Registry, args: &FindFailure, out: &mut impl Write) -> Result<(), Failure> {
     let given = args.world.setup_as_given(registry)?;
     let plan = registry.plan_search(&given)?;
@@ -95,7 +95,7 @@ pub fn find_failure(registry: &Registry, args: &FindFailure, out: &mut impl Writ
     let schedules = confirmed.map_or(args.runs, |found| found.schedule.number + 1);
     let searcher = registry.searcher(setup, &search)?;
     let crash = if setup.protocol == "program" { find_crash(&searcher, schedules, found.as_ref())? } else { None };
-    // A violation may only be the result of the crash.
+    // Discard the violation if the program crashed, because the crash may have caused it.
     found.take_if(|_| crash.is_some());
     let scenario = match &crash {
         Some(Crash { setup, end, .. }) => Some(saved_at(registry, setup, *end, "# The program crashes in this run.")?),
@@ -121,7 +121,7 @@ pub fn find_failure(registry: &Registry, args: &FindFailure, out: &mut impl Writ
     if scenario.is_some() { Err(Failure::Failed) } else { Ok(()) }
 }
 
-/// Adds why a protocol lacks the promise that was asked for.
+/// Appends to `problem` an explanation of why the protocol lacks the requested promise.
 fn explained(problem: Problem, args: &FindFailure) -> Problem {
     let reason = match args.promise.as_deref() {
         Some("fresh-reads") => " Only stores that acknowledge writes promise fresh reads.",
@@ -186,7 +186,7 @@ fn has_read_after_write(searcher: &Searcher, schedules: u32) -> Result<bool, Pro
     Ok(false)
 }
 
-/// Gives each thread a batch at a time, and reads their results in order.
+/// Scans the schedules in parallel, one batch per thread at a time, and reads the results in order.
 fn scan(registry: &Registry, setup: &Setup, search: &Search, args: &FindFailure) -> Result<FailureScan, SetupError> {
     let cores = args.cores.map_or_else(|| thread::available_parallelism().map_or(1, usize::from), usize::from);
     let starts = Vec::from_iter((0..args.runs).step_by(BATCH as usize));
@@ -201,7 +201,7 @@ fn scan(registry: &Registry, setup: &Setup, search: &Search, args: &FindFailure)
             let threads: Vec<_> = starts.iter().map(spawn).collect();
             let results = threads.into_iter().map(|(thread, work)| match thread {
                 Ok(thread) => thread.join().unwrap_or_else(|cause| panic::resume_unwind(cause)),
-                // If the system refuses a thread, this one does its work.
+                // If the thread could not be spawned, do its work on the current thread.
                 Err(_) => work(),
             });
             results.collect()

@@ -56,7 +56,7 @@ struct Report<'a> {
     measures: Vec<Row>,
     /// The experiment that was added.
     offer: Option<Offer>,
-    /// The experiment that `--suggested` would run, if these runs leave a side of the trade-off open.
+    /// The experiment that `--suggested` would run, if these runs do not show one side of the trade-off.
     suggestion: Option<&'a Offer>,
     #[serde(skip_serializing_if = "Option::is_none")]
     error: Option<Crash>,
@@ -115,7 +115,7 @@ pub fn what_if(registry: &Registry, args: &WhatIf, out: &mut impl Write) -> Resu
     Err(Failure::Failed)
 }
 
-/// Repeats a program's runs as far as they were measured.
+/// Repeats a program's runs as far as they were measured, and returns the first crash.
 fn find_crash(registry: &Registry, sides: [(&'static str, &Setup, &Side<'_>); 2]) -> Result<Option<Crash>, Failure> {
     for (side, setup, runs) in sides.into_iter().filter(|(_, setup, _)| setup.protocol == "program") {
         for Sample { seed, results, .. } in &runs.samples {
@@ -202,7 +202,7 @@ fn measure<'a>(
     }
 }
 
-/// Returns what an offer does, in the imperative.
+/// Describes an offered experiment in the imperative, such as "crash a node".
 fn sentence(offer: &Offer) -> String {
     let some = |noun: &str| if offer.victims == 1 { format!("a {noun}") } else { format!("{} {noun}s", offer.victims) };
     let loss = format!("lose {:.0}% of packets", 100.0 * offer.loss.unwrap_or_default());
@@ -229,7 +229,7 @@ fn sentence(offer: &Offer) -> String {
     if settings.is_empty() { text } else { format!("with {}, {text}", settings.join(" and ")) }
 }
 
-/// Returns what the medians hide.
+/// Returns a remark on the means or on unfinished runs, if the medians hide a difference in those.
 fn remark(Row { asked, comparison }: &Row) -> Option<String> {
     let (name, [before, after], pairs) = (label(asked.id), comparison.unfinished, comparison.pairs);
     if comparison.basis == Basis::Mean {

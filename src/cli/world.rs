@@ -1,4 +1,4 @@
-//! The arguments that say what to simulate, and the setups that they mean.
+//! The arguments that describe what to simulate, and their conversion to setups.
 
 use super::args::{default_protocol, parse_pair};
 use super::output::note;
@@ -48,7 +48,7 @@ pub struct World {
 }
 
 impl World {
-    /// Moves the positional argument to the flag that it stands for, and spells the protocols as the registry does.
+    /// Moves the positional argument to the flag that it stands for, and normalizes the protocols' names.
     pub fn resolve(&mut self, registry: &Registry) -> Result<(), String> {
         if let Some(subject) = self.subject.take() {
             let text = subject.to_string_lossy().into_owned();
@@ -77,7 +77,7 @@ impl World {
         Ok(())
     }
 
-    /// The checked set-up for a single run.
+    /// Returns the validated setup for a single run, adding a default `inject` if it has none.
     pub fn setup(&self, registry: &Registry) -> Result<Setup, Vec<Problem>> {
         let given = self.as_given(registry)?;
         let commands = given.setup.commands.len();
@@ -108,7 +108,8 @@ impl World {
         Ok(source.setup)
     }
 
-    /// Refuses what only a sweep takes. A list with an invalid value, such as `10,000`, gets the usual error instead.
+    /// Rejects lists of values, which only a sweep accepts. A list with an invalid value, such as `10,000`, gets the
+    /// usual error instead.
     fn refuse_lists(&self, registry: &Registry, base: &Setup) -> Result<(), Problem> {
         let knobs = registry.find(&base.protocol).map(|entry| entry.knobs()).unwrap_or_default();
         let is_valid = |name: &str, value: &str| match knobs.iter().find(|knob| knob.name == name) {
@@ -155,13 +156,13 @@ impl World {
         setups.iter().flat_map(|setup| topologies.iter().map(move |topology| cell(setup, topology))).collect()
     }
 
-    /// What varies in a sweep: every knob that was given, and the number of nodes.
+    /// Returns the axes of a sweep: `--nodes` and every `--set`, each with its list of values.
     pub fn axes(&self) -> Vec<Axis> {
         let nodes = self.nodes.iter().map(|nodes| shorthand::axis("nodes", nodes));
         nodes.chain(self.set.iter().map(|(knob, values)| shorthand::axis(knob, values))).collect()
     }
 
-    /// The set-up but for what may vary in a sweep.
+    /// Returns the base setup of a sweep, before its axes are applied.
     pub fn base(&self, registry: &Registry) -> Result<Source, Vec<Problem>> {
         let given = self.as_given(registry)?;
         let commands = given.setup.commands.len();
@@ -170,7 +171,7 @@ impl World {
         Ok(source)
     }
 
-    /// Points out a default write that changes what the nodes compute.
+    /// Prints a note if the default `inject` was added and changes the average that the nodes compute.
     fn note_default_write(&self, setup: &Setup, given_commands: usize) {
         let computes_average = self.protocol.iter().chain([&setup.protocol]).any(|name| name == "push-sum");
         if computes_average && setup.commands.len() > given_commands {
@@ -195,7 +196,7 @@ impl World {
         if let Some(saved) = Saved::find(&text) {
             saved.check_corrections(registry, &setup);
         }
-        // What an old format implies for one protocol is not meant for another.
+        // An old scenario format implies legacy models, which must not carry over to another protocol.
         if self.protocol.iter().any(|protocol| *protocol != setup.protocol) || self.program.is_some() {
             let updated = legacy::updated(&setup);
             if updated != setup && self.protocol.contains(&setup.protocol) {
@@ -230,7 +231,7 @@ impl World {
         Ok(source)
     }
 
-    /// Refuses an output file that is also an input.
+    /// Rejects an output file that is also an input.
     pub fn refuse_overwriting(&self, output: &Path) -> Result<(), Problem> {
         let Ok(resolved) = output.canonicalize() else { return Ok(()) };
         if self

@@ -18,7 +18,7 @@ use std::sync::OnceLock;
 use std::sync::atomic::{AtomicUsize, Ordering};
 use std::{fs, thread};
 
-/// How many tests run at once. Each has its own budgets, so this bounds the memory of the process.
+/// The maximum number of tests that run at once. Each has its own budgets, so this bounds the memory of the process.
 const MAX_THREADS: usize = 4;
 
 #[derive(Args)]
@@ -65,7 +65,7 @@ impl TypedValueParser for NameOrFile {
     }
 }
 
-/// How one program did.
+/// The grading result of one program.
 #[derive(Serialize)]
 struct Submission<'a> {
     file: String,
@@ -215,7 +215,7 @@ fn grade_program<'a>(
 }
 
 fn run_tests(program: &str, assignment: &Assignment, args: &Grade) -> Result<Vec<TestResult>, Problems> {
-    // The largest tests come last and start first.
+    // Reverse the list so that the largest tests, which come last, start first.
     let jobs: Vec<_> = assignment.tests.iter().rev().map(|test| (test, OnceLock::new())).collect();
     let next = AtomicUsize::new(0);
     let work = || {
@@ -226,7 +226,7 @@ fn run_tests(program: &str, assignment: &Assignment, args: &Grade) -> Result<Vec
     };
     thread::scope(|scope| {
         for _ in 1..thread::available_parallelism().map_or(1, usize::from).min(MAX_THREADS) {
-            // If the system refuses a thread, the others take its share.
+            // If a thread cannot be spawned, the others do its share of the work.
             let _ = thread::Builder::new().spawn_scoped(scope, work);
         }
         work();
