@@ -1,6 +1,6 @@
 //! Headless runs that are measured rather than watched. The command line and the page's sweeps are built on these.
 //!
-//! A [`Plan`] says when a run ends. [`trials`] runs each seed to that end, and an [`Outcome`] holds the resulting
+//! A [`Plan`] says when a run ends. [`trials()`] runs each seed to that end, and an [`Outcome`] holds the resulting
 //! [`metrics`]. A sweep also varies the settings over a [`grid`], and a [`summary`] gives each metric's distribution.
 
 pub(crate) mod cluster;

@@ -54,7 +54,7 @@ pub struct Why {
 }
 
 impl Why {
-    /// Asks why `node` believes what it does now about `about`, or about its first [claim](claims).
+    /// Asks why `node` believes what it does now about `about`, or about its first [claim](claims()).
     pub fn new(engine: &dyn Engine, node: NodeId, about: Option<About>) -> Result<Self, Problem> {
         let claim = claims::find(engine, node, about)?;
         let (topic, nodes) = match &claim.about {

@@ -3,9 +3,9 @@
 //! Each action raises one question, such as "who knows that node 3 is dead?". The nodes that it is about are its
 //! *subjects*. The report gives each node's answer, and the time at which the whole cluster had the answer.
 //!
-//! [`raise`] chooses a command's [`Topic`](topic::Topic), which polls every node once. From then on, the [`timeline`]
-//! is notified after each handler, a [`tracker`] checks only that handler's node, and any change goes into the
-//! [`record`]. The [`story`] lists every action with its question's result.
+//! `raise` chooses a command's `Topic`, which polls every node once. From then on, the `timeline`
+//! is notified after each handler, a `tracker` checks only that handler's node, and any change goes into the
+//! `record`. The `story` lists every action with its question's result.
 
 mod access;
 mod accusers;
