@@ -1,4 +1,4 @@
-//! The central master (lesson 1): what ten thousand polls cost one node, and what its death costs everybody.
+//! The central master (lesson 1): its load under 10,000 polling nodes, and the effect of its crash.
 
 use gossip_workshop::observe::recorder::Recorder;
 use gossip_workshop::observe::series::Series;
@@ -43,7 +43,8 @@ fn the_same_news_by_gossip_asks_a_few_messages_of_anybody() {
     let mut run = run::<Rumor>(10_000, &[("mode", "push-pull")], &["0s inject 1"]);
     run.advance(second(20), u64::MAX);
     assert!(run.tally().all_know());
-    // Callers of one node are Poisson(1): the most of 10,000 draws is about 8, and nobody answers more than it is asked.
+    // A node's number of callers is Poisson(1), so the maximum over 10,000 nodes is about 8. Each request gets at most
+    // one reply.
     assert!(busiest(run.observer().series(), 1) <= 20.0);
 }
 
@@ -59,9 +60,9 @@ fn without_the_master_nobody_ever_learns_anything_new() {
     let commands = ["2s inject 3", "10s kill 1", "10s inject 1", "11s inject 2", "12s inject 3"];
     let mut run = run::<Central>(50, &[], &commands);
     run.advance(second(3_600), u64::MAX);
-    // 2:1 and 3:2 stay with their writers; 3:1 was told in time.
+    // Node 2's write and node 3's second write stay on their writers. Node 3's first write spread before the crash.
     assert_eq!(knowing(&run), [1, 49, 1]);
-    // Gossip does not care who is dead.
+    // Gossip spreads all three writes despite the crash.
     let mut gossip = self::run::<Rumor>(50, &[], &commands);
     gossip.advance(second(60), u64::MAX);
     assert_eq!(knowing(&gossip), [49, 49, 49]);

@@ -1,4 +1,4 @@
-//! Commands as the page gets them.
+//! The JSON form in which the web page receives commands.
 
 use gossip_workshop::engine::CommandView;
 use gossip_workshop::sim::command::Command;

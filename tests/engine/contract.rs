@@ -1,4 +1,4 @@
-//! The built-in protocols keep the contract in `src/contract/`.
+//! The built-in protocols satisfy the contract in `src/contract/`.
 
 use gossip_workshop::contract;
 use gossip_workshop::knob::{Kind, Knob};
@@ -28,7 +28,7 @@ fn a_protocol_that_breaks_a_rule_is_named() {
     contract::messages_have_valid_recipients_and_kinds(&Registry::empty().with(mail));
 }
 
-/// The lab once took any knob called `stop` for that of rumors, and panicked.
+/// Regression test: the lab treated any setting named `stop` as the rumor protocol's stop rule, and panicked.
 #[test]
 fn all_other_names_of_knobs_are_free() {
     let mail = registry::find("mail").expect("direct mail");

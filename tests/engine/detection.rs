@@ -1,4 +1,4 @@
-//! The detection figures follow what the nodes believe, and agree with the log.
+//! The failure detection metrics match the nodes' membership views and the log.
 
 use gossip_workshop::dice::{Dice, Purpose};
 use gossip_workshop::engine::Engine;
@@ -43,7 +43,7 @@ fn only_the_neighbors_must_notice_where_no_other_node_can() {
     assert!(metric(&outcome, "detect_all").is_some_and(|all| (4.0..=6.1).contains(&all)), "{outcome:?}");
 }
 
-/// Node 2 wakes, declares all others dead, and then reads the heartbeats that waited. Its timeout begins anew.
+/// Node 2 resumes, declares all others dead, and then reads the queued heartbeats, which restart its timeouts.
 #[test]
 fn a_retracted_verdict_does_not_count() {
     for (thaw, expected) in [(45, 11.0), (50, 16.0)] {
@@ -69,11 +69,12 @@ fn agents_of_other_datacenters_are_not_waited_for() {
     assert!(metric(&outcome, "detect_first").unwrap() > 1.0);
 }
 
-/// What a reader of the log knows.
+/// Reconstructs membership views and detection times from the log.
 struct Reader {
-    /// By observer and subject. A node that is down believes nothing.
+    /// Indexed by observer, then subject. The row of a crashed observer is all `Unknown`.
     beliefs: [[Belief; NODES]; NODES],
-    /// The node, the time, whether it is still down, and the delays until the first, half and all noticed.
+    /// For each crash: the node, the time, whether the node is still down, and the delays until the first, half and all
+    /// of the observers detected it.
     crashes: Vec<(usize, f64, bool, [Option<f64>; 3])>,
 }
 

@@ -1,13 +1,13 @@
-//! The same run has the same digest on every machine: native and wasm, today and in a year.
+//! A run has the same digest on every machine, in native and wasm builds, and across releases.
 //!
-//! The expected digests stand in `tests/snapshots/golden.txt`; change one only with the reason in the commit. `tests/page/unit/digests.test.js` holds the
-//! page's own engine to the same ones.
+//! The expected digests are in `tests/snapshots/golden.txt`. A commit that changes one must give the reason.
+//! `tests/page/unit/digests.test.js` checks the wasm engine against the same digests.
 
 use gossip_workshop::registry;
 use gossip_workshop::sim::scenario;
 use gossip_workshop::time::Instant;
 
-/// A scenario per paragraph; its first line is the expected digest and how many simulated seconds to run.
+/// One scenario per paragraph. A paragraph's first line has the expected digest and the simulated seconds to run.
 const GOLDEN: &str = include_str!("../snapshots/golden.txt");
 
 fn cases() -> impl Iterator<Item = (&'static str, u64, &'static str)> {

@@ -1,4 +1,4 @@
-//! What the page needs to follow one message, and to show when each node acts next: told as the engine has it, not guessed.
+//! The engine data that lets the web page follow one message and show when each node next gossips.
 
 use gossip_workshop::engine::Engine;
 use gossip_workshop::engine::message::{MessageView, Name};
@@ -16,7 +16,7 @@ fn millis(millis: u64) -> Instant {
     Instant::ZERO + Duration::from_millis(millis)
 }
 
-/// Every message that a frame shows, looked for by its name.
+/// Looks up every message in `frame` by its `Name`.
 fn views(run: &dyn Engine, frame: &Frame) -> Vec<MessageView> {
     let name = |i: usize| Name {
         from: frame.from[i],
@@ -125,7 +125,7 @@ fn a_message_that_waits_in_an_inbox_has_not_ended() {
     assert!(waited > 0, "handling takes longer than the way to the next letter");
 }
 
-/// In pull mode every turn sends something, so that a turn can be seen.
+/// Uses pull mode, in which a node sends a message on every gossip tick, so that each tick is observable.
 #[test]
 fn turns_are_taken_when_they_are_told() {
     for clock in ["timers", "poisson"] {
@@ -165,7 +165,7 @@ fn every_protocol_tells_its_turns_in_a_small_cluster_only() {
     let mut periodic = 0;
     for entry in registry::REGISTRY {
         let run = |nodes: u32| {
-            // Mail takes turns only at anti-entropy.
+            // Direct mail has a periodic timer only if anti-entropy is on.
             let mail = if entry.info.name == "mail" { "set anti-entropy true\n" } else { "" };
             let mut run = begin(&format!("protocol {}\nnodes {nodes}\n{mail}", entry.info.name));
             run.seek(millis(4_321));
@@ -173,12 +173,12 @@ fn every_protocol_tells_its_turns_in_a_small_cluster_only() {
         };
         let told = run(12);
         let turns = told.iter().filter(|at| **at > 4.321e6).count();
-        // Node 1 is the master of a central cluster: it waits for the others.
+        // In the central protocol, node 1 is the master and does not poll.
         let expected = if entry.info.name == "central" { 11 } else { 12 };
         assert!(turns == expected || turns == 0, "{}: {told:?}", entry.info.name);
         periodic += usize::from(turns > 0);
         assert!(run(13).is_empty(), "{}", entry.info.name);
     }
-    // A new protocol may only react to messages, but those of 0.2.1 all take turns.
+    // A new protocol may have no periodic timer, but all 15 protocols of release 0.2.1 have one.
     assert!(periodic >= 15, "only {periodic} protocols take turns");
 }

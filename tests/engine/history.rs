@@ -1,4 +1,4 @@
-//! Rewinding loses nothing: every moment can be seen again, and acting in the past keeps both futures.
+//! Rewinding and branching: any earlier time can be revisited, and a command in the past keeps both branches.
 
 use gossip_workshop::engine::Engine;
 use gossip_workshop::registry;
@@ -15,7 +15,7 @@ fn second(second: u64) -> Instant {
     Instant::from_micros(second * 1_000_000)
 }
 
-/// The digest of a run that did `commands`, without ever looking back.
+/// Returns the digest after `until` seconds of a run that executes `commands` and never rewinds.
 fn straight(commands: &str, until: u64) -> u64 {
     let mut run = begin(&format!("{CLUSTER}{commands}"));
     run.advance(second(until), u64::MAX);
@@ -161,7 +161,7 @@ fn stepping_past_a_checkpoint_and_playing_on_is_the_same_run() {
     }
 }
 
-/// Every future of a run: what was done there, and its digest at 20 s. The one on screen is the last.
+/// Returns the commands and the digest at 20 s of every branch. The current branch comes last.
 fn futures(run: &mut dyn Engine) -> Vec<(Vec<String>, u64)> {
     let mut futures = Vec::new();
     for branch in 0..run.branches().len() {

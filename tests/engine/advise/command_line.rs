@@ -8,7 +8,7 @@ use std::process::Command;
 
 const CONFIGS: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/fixtures/configs");
 
-/// Returns the output, or the message of a refusal.
+/// Runs `gossip-lab`. Returns its output, or its error message if it rejects the input.
 fn lab(line: &str) -> Result<String, String> {
     let mut command = Command::new(env!("CARGO_BIN_EXE_gossip-lab"));
     let output = command.args(shlex::split(line).unwrap()).current_dir(CONFIGS).output().unwrap();

@@ -1,4 +1,4 @@
-//! No setting is assumed in silence if the input mentions it, and no vendor's tag is taken for a version.
+//! A setting that the input mentions is either applied or reported. A vendor's image tag is not mistaken for a version.
 
 use gossip_workshop::advise::products::PRODUCTS;
 use gossip_workshop::advise::{Config, Dependency, File, Source};

@@ -1,4 +1,5 @@
-//! My cluster gives the right answer or asks. The inputs are in `tests/fixtures/configs/`.
+//! The config advisor ("My cluster") reads a config correctly or asks for more information. The inputs are in
+//! `tests/fixtures/configs/`.
 
 #[cfg(feature = "cli")]
 mod command_line;
@@ -20,7 +21,7 @@ impl<'a> Case<'a> {
         Self { input: cells[0], product: cells[1], knobs: cells[2], message: cells[3] }
     }
 
-    /// Describes how a reading differs from this case. `knobs` are written `name=value`.
+    /// Describes how a parsed config differs from this case, if it does. Each of `knobs` has the form `name=value`.
     fn mismatch(&self, product: &str, knobs: &[String], messages: &str) -> Option<String> {
         let holds = |expected: &str| match expected.strip_suffix('-') {
             Some(unset) => !knobs.iter().any(|knob| knob.starts_with(unset)),

@@ -1,4 +1,4 @@
-//! The reader, without simulation.
+//! Tests of the config reader that run no simulation.
 
 use super::Case;
 use gossip_workshop::advise::products::PRODUCTS;
@@ -174,7 +174,7 @@ fn a_file_that_is_cut_off_anywhere_gets_an_answer_or_a_reason() {
 fn a_long_list_is_counted_instead_of_repeated() {
     let repeat = |line: &dyn Fn(u32) -> String| (1_000..1_800).map(line).collect::<String>();
     let services = repeat(&|n| format!("  n{n}: {{command: --cluster-enabled yes --cluster-node-timeout {n}}}\n"));
-    // A name is cut off at its first digit, which may start a secret.
+    // Warnings truncate a key at its first digit, which may start a secret, so these keys use letters.
     let letters = |n: u32| n.to_string().bytes().map(|digit| char::from(digit - b'0' + b'a')).collect::<String>();
     let unknown = repeat(&|n| format!("cluster-other-{} 1\n", letters(n)));
     let many = |file: &dyn Fn(u32) -> File| (0..800).map(file).collect::<Vec<_>>();

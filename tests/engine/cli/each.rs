@@ -1,4 +1,4 @@
-//! `sweep --each` loses neither the old file nor finished runs.
+//! An interrupted `sweep --each` keeps both the previous output file and the finished runs.
 
 use super::Lab;
 use std::time::Duration;

@@ -12,7 +12,7 @@ const LISTS: &str = "lists 1:2,3 2:1,3 3:1,2,4 4:3,5 5:4";
 
 #[test]
 fn every_usual_form_gives_the_same_graph() {
-    // A header, and a row in which A and B stand for the ids.
+    // Each case is a header and a row template, in which A and B stand for the node ids.
     for (header, row) in [
         ("", "A B"),
         ("", "  A   B  # a link"),
@@ -178,7 +178,7 @@ fn a_compressed_file_is_refused_as_such() {
 
 #[test]
 fn the_largest_graph_reopens_as_a_scenario() {
-    // Separate pairs have the most nodes, and so the longest lists.
+    // Disjoint pairs give the most nodes per link, and so the longest adjacency lists.
     let text: String = (0..MAX_LINKS).map(|link| format!("{} {}\n", 2 * link, 2 * link + 1)).collect();
     let graph = read(&text).unwrap();
     let saved = format!("gossip 6\nnodes {}\ntopology {}\n", graph.nodes, graph.topology);

@@ -1,4 +1,4 @@
-//! A newcomer's guess works, or gets the command to type.
+//! A command that a newcomer might guess either works or suggests the correct command.
 
 use super::Lab;
 

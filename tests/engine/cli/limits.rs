@@ -14,7 +14,7 @@ fn reach(limit: Limit, statements: &str, until: &str) -> Value {
     serde_json::from_str(&out).unwrap()
 }
 
-/// Erlang gives up a connection after 45 s at the earliest.
+/// Erlang drops a silent connection after 45 s at the earliest.
 #[test]
 fn a_full_tcp_queue_causes_no_verdict_in_a_short_partition() {
     let statements = "protocol riak; nodes 200; at 20s partition 1-100 | 101-200; at 35s heal";

@@ -10,7 +10,7 @@ use serde_json::json;
 const SAVED: &str =
     "gossip 8\nprotocol rumor\nnodes 3\nseed 1\ntopology lists 1:2 2:1,3 3:2 names Ann Bob%20Lee Zoë\nat 1s inject 2\n";
 
-/// Returns a CSV file that links the names in a line.
+/// Returns a CSV edge list that links each name to the next.
 fn line_of(names: &[&str]) -> String {
     let fields: Vec<_> = names.iter().map(|name| format!("\"{}\"", name.replace('"', "\"\""))).collect();
     fields.windows(2).fold("source,target\n".into(), |text, pair| text + &pair.join(",") + "\n")

@@ -1,4 +1,4 @@
-//! What reaches the terminal.
+//! Terminal output: tables, control characters and closed pipes.
 
 use super::Lab;
 

@@ -1,4 +1,4 @@
-//! A result is about the user's program, and says so if that crashed.
+//! Results come from the user's program, and report when that program crashes.
 
 use super::Lab;
 use gossip_workshop::grade::challenges;

@@ -1,11 +1,11 @@
 //! Compatibility with release b83e716, which wrote the files in `tests/fixtures/released/b83e716/`. Never regenerate them.
 //!
-//! `names.json` lists that release's flags, JSON fields, CSV columns, knobs and commands. Names may only be added.
+//! `names.json` lists that release's flags, JSON fields, CSV columns, settings and commands. Names may only be added.
 
 use super::Lab;
 use serde_json::{Value, json};
 
-/// The saved runs that an intended model correction changes.
+/// The saved runs whose digests changed because their model was deliberately corrected.
 const CORRECTED: [&str; 4] = ["cassandra.gossip", "consul.gossip", "serf.gossip", "swim.gossip"];
 
 fn items(value: &Value) -> impl Iterator<Item = &Value> {

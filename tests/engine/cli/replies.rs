@@ -1,4 +1,4 @@
-//! What `run` and `replay` say beside the answer: replies, refusals, the closing line and notes.
+//! The output of `run` and `replay` besides the answer: replies, rejected commands, the closing line and notes.
 
 use super::Lab;
 
@@ -57,7 +57,7 @@ fn run_prints_a_refusal_even_if_other_commands_follow() {
     assert_eq!(lab.json(many)["replies"].as_array().unwrap().len(), 5);
 }
 
-/// Node i starts with the reading i, so ten nodes have the average 5.5.
+/// Node i starts with the value i, so the average of ten nodes is 5.5.
 #[test]
 fn the_default_inject_is_pointed_out_if_it_changes_the_average() {
     let lab = Lab::new("changed-average");
@@ -70,7 +70,7 @@ fn the_default_inject_is_pointed_out_if_it_changes_the_average() {
     assert_eq!(lab.exits(0, "run push-sum --at '1s inject 2'").1, "");
 }
 
-/// A default agent discards them: see `ReplayOnJoin` and `eventMinTime` in hashicorp/serf.
+/// A real agent discards earlier events by default: see `ReplayOnJoin` and `eventMinTime` in hashicorp/serf.
 #[test]
 fn serf_says_that_it_replays_earlier_events_to_a_restarted_agent() {
     let lab = Lab::new("serf-replay");

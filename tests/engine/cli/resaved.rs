@@ -1,4 +1,4 @@
-//! A file of runs that another tool saved again gives the same summary, or an error that names the cause.
+//! A CSV file of runs that another tool has re-saved gives the same summary, or an error that names the cause.
 
 use super::Lab;
 

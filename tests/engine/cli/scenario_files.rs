@@ -1,4 +1,4 @@
-//! Encodings, comments and line numbers.
+//! Reading scenario files: encodings, comments and the line numbers in errors.
 
 use super::Lab;
 use gossip_workshop::sim::scenario;

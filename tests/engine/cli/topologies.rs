@@ -1,4 +1,4 @@
-//! The names of shapes, and what the command line says when a shape keeps a run from finishing.
+//! Topology names, and the messages shown when a topology keeps a run from finishing.
 
 use super::Lab;
 

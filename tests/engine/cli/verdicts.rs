@@ -1,4 +1,4 @@
-//! No command presents a crash, or a run with nothing to measure, as a result.
+//! No subcommand reports a crashed program, or a run with nothing to measure, as a valid result.
 
 use super::Lab;
 use serde_json::Value;

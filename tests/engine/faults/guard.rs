@@ -1,4 +1,4 @@
-//! What must hold at every moment, storm or not.
+//! Invariants that must hold throughout a run, with or without faults.
 
 use super::storms::Storm;
 use gossip_workshop::engine::{Engine, NodeView};
@@ -7,29 +7,29 @@ use gossip_workshop::protocol::NodeId;
 use proptest::prelude::*;
 use std::collections::BTreeMap;
 
-/// What the last look saw, to hold the next against it.
+/// Checks the invariants by comparing the cluster's state with the state at the previous check.
 pub struct Guard {
-    /// Each node's newest version of each writer, when last looked at, whether it was up, and how often it had crashed.
+    /// For each node, the newest version that it had from each writer at the previous check.
     pub known: Vec<BTreeMap<u32, u32>>,
-    /// What each node's value is under the merge rule.
+    /// Each node's merged value.
     pub values: Vec<Option<String>>,
     up: Vec<bool>,
     lives: Vec<u16>,
-    /// Whether a crash spares what a node knows.
+    /// Whether a node's data survives a crash.
     durable: bool,
-    /// Whether machines may be busy.
+    /// Whether handling a message can take time, so that nodes may defer parts of messages.
     puts_aside: bool,
     /// Whether a writer has several keys.
     has_keys: bool,
-    /// Whether nodes may start without their disks at any moment.
+    /// Whether a rolling restart may wipe a node's disk between two checks.
     rolls_empty: bool,
-    /// The newest version that each writer has shown of its own.
+    /// The highest version that each writer is known to have written.
     written: BTreeMap<u32, u32>,
     duplicates: bool,
-    /// Whether a bit may have flipped unnoticed.
+    /// Whether a message may have been corrupted without detection.
     poisoned: bool,
-    /// Whether newer news is never given up for older. A writer that lost its disk counts from 1 again, and the program that students begin
-    /// with takes what is written for the newest.
+    /// Whether a node's versions never decrease. False for the starter program if disks are lost: the writer counts
+    /// from 1 again, and the program treats each write as the newest.
     keeps: bool,
 }
 
@@ -53,14 +53,14 @@ impl Guard {
         }
     }
 
-    /// Looks at every node and every counter. `empty`: a command has just started nodes without their disks.
+    /// Checks every node and counter. `empty` means that a command has just restarted nodes with empty disks.
     pub fn look(&mut self, run: &dyn Engine, empty: bool) -> Result<(), TestCaseError> {
         let nodes = 1..=run.status().nodes;
         let views: Vec<_> = nodes.map(|node| run.inspect(NodeId::new(node)).expect("a node")).collect();
         for view in &views {
             let own = view.known.iter().filter(|row| row.origin == view.node);
             own.for_each(|row| raise(&mut self.written, row.origin.number(), row.version));
-            // What is nobody's own may have been written by anybody.
+            // Data without an owner may have been written by any node.
             let shared = view.truth.iter().filter(|(subject, _)| *subject == NodeId::NOBODY);
             shared.for_each(|(_, version)| raise(&mut self.written, 0, *version));
         }
@@ -82,7 +82,7 @@ impl Guard {
             }
             let crashed = view.life != self.lives[index];
             let returned = view.up && (!self.up[index] || crashed);
-            // Rolling restarts overlap: who has crashed may have been up in between.
+            // Rolling restarts overlap, so a node may have restarted and crashed again since the previous check.
             let wiped = returned && empty || (returned || crashed) && (self.rolls_empty || !self.durable);
             for (origin, before) in self.known[index].iter().filter(|_| self.keeps && !wiped) {
                 let now = known.get(origin).copied().unwrap_or(0);
@@ -94,17 +94,17 @@ impl Guard {
         self.count(run, hot as f64)
     }
 
-    /// Every message sent has come to one end or is on its way, and the counters are what the nodes add up to.
+    /// Checks that every sent message is accounted for, and that the counters match the nodes' state.
     fn count(&self, run: &dyn Engine, hot: f64) -> Result<(), TestCaseError> {
         let status = run.status();
         let ended = status.delivered + status.lost + status.undeliverable + status.in_flight as f64;
         let copies = if self.duplicates { status.sent } else { 0.0 };
         prop_assert!((status.sent..=status.sent + copies).contains(&ended), "{ended} of {} sent", status.sent);
-        // Each piece that a busy machine has put aside counts once more, and is an event.
+        // Each deferred part of a message is counted separately, so only the number of events bounds the total.
         let told = if self.puts_aside { status.events } else { status.delivered };
         prop_assert!(status.useful + status.redundant <= told, "{} and {} of {told}", status.useful, status.redundant);
         prop_assert_eq!(status.up as usize, self.up.iter().filter(|up| **up).count());
-        // What is shown of a writer is its newest version, of however many keys.
+        // A view has one row per writer, so with several keys it shows fewer updates than are being spread.
         prop_assert!(
             hot == status.spreading || self.has_keys && hot < status.spreading,
             "{hot} of {}",

@@ -1,7 +1,7 @@
-//! Random storms of faults: nothing may break while they last, and all must agree soon after they end.
+//! Random sequences of faults ("storms"). The invariants must hold throughout, and the nodes must converge afterward.
 //!
-//! The seed is fixed unless `SEED` gives one; `cargo xtask soak` tries new ones. A storm that breaks something is
-//! shrunk to the fewest faults that still do, and ends with the line that replays it.
+//! The seed is fixed unless `SEED` is set; `cargo xtask soak` tries new seeds. A failing storm is shrunk, and the
+//! failure message ends with the command that replays it.
 
 mod guard;
 mod storms;
@@ -39,7 +39,7 @@ fn storms_break_nothing_for_as_long_as_one_likes() {
     for_minutes(rage);
 }
 
-/// Storms drawn from this seed.
+/// Generates storms from `seed` and runs them.
 fn rage(seed: u64) {
     println!("seed {seed}; the same storms again: SEED={seed} cargo test --test engine -- faults::");
     let outcome = runner(seed, crate::repetitions(STORMS)).run(&storms(), |storm| {
@@ -51,11 +51,11 @@ fn rage(seed: u64) {
     }
 }
 
-/// Draws so many cases from a seed.
+/// Returns a proptest runner that generates `cases` cases from `seed`.
 pub fn runner(seed: u64, cases: u32) -> TestRunner {
     let mut bytes = [0; 32];
     bytes[..8].copy_from_slice(&seed.to_le_bytes());
-    // Shrinking ends in seconds, not when nothing is left to try.
+    // Limit shrinking to 15 s, even if smaller cases remain untried.
     let config = Config {
         cases,
         max_shrink_iters: 2_000,
@@ -66,7 +66,7 @@ pub fn runner(seed: u64, cases: u32) -> TestRunner {
     TestRunner::new_with_rng(config, TestRng::from_seed(RngAlgorithm::ChaCha, &bytes))
 }
 
-/// Searches with one seed after another for $SOAK minutes.
+/// Calls `search` with consecutive seeds for `$SOAK` minutes (default 1).
 pub fn for_minutes(search: fn(u64)) {
     let minutes: f64 = std::env::var("SOAK").ok().and_then(|minutes| minutes.parse().ok()).unwrap_or(1.0);
     let (start, first) = (std::time::Instant::now(), seed());
@@ -75,7 +75,7 @@ pub fn for_minutes(search: fn(u64)) {
         .for_each(|step| search(first.wrapping_add(step)));
 }
 
-/// Returns `SEED`, or 1.
+/// Returns the `SEED` environment variable, or 1 if it is unset.
 pub fn seed() -> u64 {
     std::env::var("SEED").map_or(1, |seed| seed.parse().expect("SEED is a whole number"))
 }
@@ -111,14 +111,14 @@ impl Storm {
         Ok(())
     }
 
-    /// What was promised comes within forty rounds per node: news crosses a link in a round or two on average, a line has as
-    /// many links as nodes, and the slowest repair runs every other round.
+    /// Checks that the nodes converge within 40 rounds per node. An update crosses a link in one or two rounds on
+    /// average, a line has about as many links as nodes, and the slowest repair runs every other round.
     fn agree(&self, run: &mut dyn Engine, guard: &mut Guard) -> Result<(), TestCaseError> {
         let promise = self.promise();
         for _ in 0..4 * self.nodes {
             run.advance(run.now() + Duration::from_secs(10), u64::MAX);
             guard.look(run, false)?;
-            // A bootstrap that finds a source down ends the process, and an operator must try again.
+            // A bootstrapping Cassandra node exits if a streaming source is down, and an operator must restart it.
             if self.protocol == "cassandra" && promise == Promise::AllAlive && run.status().up < self.nodes {
                 run.command("restart all").expect("a command of every protocol");
             }
@@ -137,7 +137,7 @@ impl Storm {
         Err(TestCaseError::fail(format!("no agreement by {}: {} {:?}", run.now(), self.strangers(run), guard.known)))
     }
 
-    /// Pairs of nodes where the first does not take the second for alive.
+    /// Counts the ordered pairs of nodes in which the first does not consider the second alive.
     fn strangers(&self, run: &dyn Engine) -> usize {
         let all: Vec<u32> = (1..=self.nodes).collect();
         let beliefs = run.beliefs(&all, &all);
@@ -150,7 +150,7 @@ fn all_same<T: PartialEq>(things: &[T]) -> bool {
     things.windows(2).all(|pair| pair[0] == pair[1])
 }
 
-/// As many nodes know the watched update as say so, each second of this scenario's first twenty.
+/// Checks, in each of the first 20 seconds, that the count of nodes with the watched update matches the nodes' state.
 fn counts_what_nodes_say(scenario: &str) {
     let mut run = registry::begin(&scenario::read(scenario).expect("a scenario")).expect("a set-up that runs");
     for second in 0..20 {
@@ -161,7 +161,7 @@ fn counts_what_nodes_say(scenario: &str) {
     }
 }
 
-/// Found by storms: a node that began with everything and lost its disk was counted before it forgot.
+/// Regression test: a preloaded node that lost its disk was counted before its data was cleared.
 #[test]
 fn who_loses_what_it_began_with_does_not_count_as_knowing() {
     counts_what_nodes_say(
@@ -170,8 +170,8 @@ fn who_loses_what_it_began_with_does_not_count_as_knowing() {
     );
 }
 
-/// Found by storms: who believes a version that nobody wrote seems to know all that its writer writes later, and was not counted
-/// until it crashed; then the count fell below nothing.
+/// Regression test: a node with a corrupted, too high version appears to have all later writes of that writer. It was
+/// not counted for them, so the count underflowed when it crashed.
 #[test]
 fn who_was_poisoned_counts_as_knowing_what_comes_after() {
     counts_what_nodes_say(
@@ -180,8 +180,8 @@ fn who_was_poisoned_counts_as_knowing_what_comes_after() {
     );
 }
 
-/// Found by storms, and true of Scuttlebutt: a digest names a writer's highest version only. Behind one that nobody wrote, what it writes
-/// under its other keys is never asked for. Whole tables heal that, and a checksum prevents it.
+/// A Scuttlebutt digest lists only each writer's highest version. If that is corrupted upward, the writer's later
+/// writes to other keys are never requested. Comparing full tables repairs this, and a checksum prevents it.
 #[test]
 fn a_flipped_version_hides_a_writer_s_other_keys_from_digests() {
     let values_agree = |compare: &str, checksum: bool| {
@@ -201,7 +201,7 @@ fn a_flipped_version_hides_a_writer_s_other_keys_from_digests() {
     );
 }
 
-/// Found by storms, whose calm sent everybody to the one node that stood outside.
+/// Regression test: the recovery phase made all nodes join through the one node that was outside the cluster.
 #[test]
 fn a_node_of_riak_that_joined_through_a_dead_one_is_brought_back() {
     let faults = ["kill 1,3", "join 1 via 3"].map(String::from).to_vec();

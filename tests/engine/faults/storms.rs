@@ -1,11 +1,11 @@
-//! Which storms there are: every fault that the engine knows, for every protocol, in every set-up that promises agreement afterwards.
+//! Generates storms: random sequences of faults, for every protocol, with settings under which it should converge.
 
 use gossip_workshop::registry::{self, REGISTRY};
 use gossip_workshop::settings::Setup;
 use gossip_workshop::sim::scenario;
 use proptest::prelude::*;
 
-/// A set-up and its faults, one per second.
+/// A cluster setup and a sequence of faults, applied one per second.
 #[derive(Clone, Debug)]
 pub struct Storm {
     pub protocol: &'static str,
@@ -18,19 +18,19 @@ pub struct Storm {
 
 type Knobs = Vec<(&'static str, &'static str)>;
 
-/// What is promised when a storm is over.
+/// The state that the cluster must reach after a storm.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Promise {
-    /// All tables become the same.
+    /// All nodes hold the same data.
     SameTables,
-    /// Everybody takes everybody for alive, once an operator has brought the nodes back together.
+    /// Every node considers every other node alive, once an operator has rejoined them.
     AllAlive,
-    /// Only that nothing breaks.
+    /// No convergence is required. Only the invariants are checked.
     Nothing,
 }
 
-/// Every road is open, machines are idle, clocks are steady, every process runs, and there is news. Who was told to leave while it was
-/// frozen leaves after it thaws, which takes some seconds: only then is it started again.
+/// The recovery phase: commands that undo every fault and then write an update. A node that was told to leave while
+/// paused takes some seconds to leave after it resumes, so `restart all` comes late.
 const CALM: [&str; 13] = [
     "heal",
     "thaw all",
@@ -47,80 +47,83 @@ const CALM: [&str; 13] = [
     "inject random",
 ];
 
-/// Members that took each other for dead, or lost their disks, do not look for each other again: somebody must introduce them. Each
-/// protocol has one of these words for it.
+/// The commands that rejoin a node; a protocol has at most one. Members that declared each other dead, or lost their
+/// disks, do not reconnect on their own.
 const INTRODUCE: [&str; 2] = ["join", "meet"];
 
 impl Storm {
-    /// What everybody hears of in the end, whatever the storm was.
+    /// Returns the state that the cluster must reach after this storm.
     pub fn promise(&self) -> Promise {
         match self.protocol {
-            // Whoever asks the master does not tell it what it has lost.
+            // Polling nodes do not send the master the data that it has lost.
             "central" if self.loses_disks() || self.may_be_poisoned() => Promise::Nothing,
             "rumor" | "anti-entropy" | "mail" | "central" => Promise::SameTables,
             "redis" if self.loses_disks() || self.renames() => Promise::Nothing,
             "cassandra" if self.sends_away() || self.loses_disks() && self.turns_clocks() => Promise::Nothing,
-            // Whoever is to leave Riak goes when its keys are handed over, and that may be after the calm. In Dynamo node 1 may be gone,
-            // through which all come back.
+            // A Riak node leaves once it has handed off its keys, which may be after the recovery phase. In Dynamo, the
+            // removed node may be node 1, through which the others rejoin.
             "dynamo" | "riak" if self.sends_away() => Promise::Nothing,
             _ if self.believes() => Promise::AllAlive,
-            // What a lost message carried is gone from push-sum's sum for good, and a program promises what its author does.
+            // In push-sum, a lost message's share of the sum is gone for good. A user program guarantees nothing.
             _ => Promise::Nothing,
         }
     }
 
-    /// Whether the protocol tells the living from the dead.
+    /// Returns whether the protocol has a failure detector.
     fn believes(&self) -> bool {
         registry::begin(&self.setup()).expect("a storm that can begin").status().believes
     }
 
-    /// Replicas are kept on disk and outlast a crash; membership stands in memory only.
+    /// Returns whether the protocol's state survives a crash. Replicas are on disk, but membership is only in memory.
     pub fn is_durable(&self) -> bool {
         ["rumor", "anti-entropy", "mail", "central", "push-sum"].contains(&self.protocol)
     }
 
-    /// Whether what is told may be something that nobody ever wrote.
+    /// Returns whether undetected corruption may produce a version that no node wrote.
     pub fn may_be_poisoned(&self) -> bool {
         self.knobs.contains(&("checksum", "false")) && self.faults.iter().any(|fault| fault.starts_with("corrupt"))
     }
 
-    /// Whether a node may lose its disk. Then it may give a new value the name of one that it wrote before and has forgotten, and who has
-    /// the old one does not ask for the new.
+    /// Returns whether a node may lose its disk. Such a node may reuse a version number for a new value, which nodes
+    /// with the old value never request.
     pub fn loses_disks(&self) -> bool {
         self.faults.iter().any(|fault| fault.ends_with("empty"))
     }
 
-    /// Whether nodes may agree on every writer's highest version for good, and not on the values: after a lost disk, or where digests
-    /// stand for several keys and a version has flipped.
+    /// Returns whether nodes may agree on each writer's highest version but never on the values. This can follow a lost
+    /// disk, or a corrupted version in a digest that covers several keys.
     pub fn may_hide_values(&self) -> bool {
         let has_keys = self.knobs.iter().any(|(knob, keys)| *knob == "keys" && *keys != "1");
         self.loses_disks() || self.may_be_poisoned() && has_keys && self.knobs.contains(&("compare", "versions"))
     }
 
-    /// Whether a node of Redis may become another one, for which nobody waits, while all go on waiting for the old one: without its
-    /// nodes.conf, and so when it comes anew by `meet`; or whether somebody was told to forget it.
+    /// Returns whether a Redis node may be forgotten, or may get a new ID by joining through `meet` without its
+    /// `nodes.conf`. In the second case, the others keep waiting for the old ID.
     fn renames(&self) -> bool {
         self.faults.iter().any(|fault| fault.starts_with("meet") || fault.starts_with("forget"))
     }
 
-    /// Whether an operator sends nodes of a database away for good. Who was sent away wrongly can't object.
+    /// Returns whether an operator permanently removes database nodes. A wrongly removed node cannot refute its
+    /// removal.
     fn sends_away(&self) -> bool {
         ["removenode", "assassinate", "decommission", "leave", "remove-node", "force-remove"]
             .iter()
             .any(|deed| self.faults.iter().any(|fault| fault.starts_with(deed)))
     }
 
-    /// Whether clocks are set. Cassandra numbers a node's starts by them: without its disk, a clock that was set back makes it old news.
+    /// Returns whether a fault sets a clock. Cassandra derives a node's generation from its clock, so a node that loses
+    /// its disk after its clock was set back looks outdated.
     fn turns_clocks(&self) -> bool {
         self.faults.iter().any(|fault| fault.starts_with("clock"))
     }
 
-    /// A fault a second, and calm after the last rolling restart is through, which takes six.
+    /// Returns the commands with their times in seconds: one fault per second, then the recovery phase. Recovery starts
+    /// after the last rolling restart, which takes 6 s.
     pub fn commands(&self) -> Vec<(u64, String)> {
         let calm = self.faults.len() as u64 + 8;
         let entry = registry::find(self.protocol).expect("a protocol of the registry");
         let word = entry.info.deeds.iter().find(|deed| INTRODUCE.contains(&deed.name));
-        // A node of Riak whose own joining has failed is a cluster by itself, which no member of another may join.
+        // A Riak node whose join failed forms its own cluster, which members of another cluster may not join.
         let has_joined = |node: &u32| self.faults.iter().any(|fault| fault.starts_with(&format!("join {node} ")));
         let door = (1..=self.nodes).find(|node| self.protocol != "riak" || !has_joined(node)).unwrap_or(1);
         let others: Vec<_> = (1..=self.nodes).filter(|node| *node != door).map(|node| node.to_string()).collect();
@@ -135,8 +138,8 @@ impl Storm {
         self.nodes - self.faults.iter().filter(|fault| *fault == "add-node").count() as u32
     }
 
-    /// Returns the storm with its last two nodes added along the way, if it can grow. Faults that name them too early
-    /// are left out.
+    /// Returns this storm with its last two nodes added during the run, or `None` if the cluster cannot grow. Drops the
+    /// faults that name a node before it is added.
     pub fn growing(mut self) -> Option<Self> {
         let faults = std::mem::replace(
             &mut self.faults,
@@ -175,21 +178,21 @@ impl Storm {
     }
 }
 
-/// What means nothing under round clocks, and is refused there.
+/// Returns whether `command` requires a timer-based clock. Round-based clocks reject such commands.
 fn needs_timers(command: &str) -> bool {
     ["set latency", "set duplication", "set capacity", "set handling", "set inbox", "set drop", "slow", "delay"]
         .iter()
         .any(|start| command.starts_with(start))
 }
 
-/// Storms over each protocol, over rumors and anti-entropy more than over the others.
+/// Generates storms for all protocols, with extra weight on rumor mongering and anti-entropy.
 pub fn storms() -> impl Strategy<Value = Storm> {
     let names: Vec<_> = REGISTRY.iter().map(|entry| entry.info.name).collect();
     let often = ["rumor", "rumor", "rumor", "anti-entropy"];
     prop::sample::select([names, often.to_vec()].concat()).prop_flat_map(storms_over)
 }
 
-/// Rumors promise agreement if nobody loses interest, or if anti-entropy helps.
+/// Rumor settings that guarantee convergence: either nodes never stop spreading, or anti-entropy is on.
 const RUMOR: [&[(&str, &str)]; 4] = [
     &[("stop", "never")],
     &[("stop", "counter"), ("k", "1"), ("anti-entropy", "on"), ("repair-interval", "2s")],
@@ -206,7 +209,7 @@ const ANTI_ENTROPY: [&[(&str, &str)]; 6] = [
     &[("compare", "merkle"), ("keys", "4"), ("merkle-fanout", "4")],
 ];
 
-/// Mail is sent once: only anti-entropy makes it sure.
+/// Direct mail sends each update once, so it needs anti-entropy to converge.
 const MAIL: [&[(&str, &str)]; 2] = [
     &[("anti-entropy", "on"), ("repair-interval", "2s"), ("compare", "versions")],
     &[("anti-entropy", "on"), ("repair-interval", "1s"), ("compare", "merkle"), ("repair-mode", "pull")],
@@ -217,7 +220,7 @@ const MEMBERS: [&[(&str, &str)]; 3] =
 
 const PLAIN: [&[(&str, &str)]; 1] = [&[]];
 
-/// Deletions are not forgotten in a storm: what comes back then is a zombie, and no agreement.
+/// The merge rules. Tombstones get a long grace period, because an expired one lets deleted data reappear.
 const MERGES: [&[(&str, &str)]; 7] = [
     &[("merge", "newest")],
     &[("merge", "last-writer")],
@@ -241,7 +244,7 @@ fn storms_over(protocol: &'static str) -> impl Strategy<Value = Storm> {
         _ => vec!["timers"],
     };
     let machines: Vec<&[(&str, &str)]> = vec![&[], &[], &[("checksum", "false")], &[("zones", "2")]];
-    // Zones are datacentres to Consul: nodes of two are no members of one another's pool.
+    // Consul treats zones as datacenters, whose nodes are in separate gossip pools.
     let machines =
         machines.into_iter().filter(|knobs| protocol != "consul" || *knobs != [("zones", "2")]).collect::<Vec<_>>();
     let any = (4u32..=25, prop::sample::select(clocks), prop::sample::select(own), prop::sample::select(merges));
@@ -264,7 +267,7 @@ fn any_seed() -> impl Strategy<Value = u32> {
     any::<u32>().no_shrink()
 }
 
-/// Rumors also take other shapes, and spread in all ways that there are.
+/// Generates a topology and spreading settings. Only the rumor protocol varies them; the others use a mesh.
 fn spread(protocol: &'static str) -> BoxedStrategy<(&'static str, Knobs)> {
     if protocol != "rumor" {
         return Just(("mesh", Vec::new())).boxed();
@@ -274,14 +277,14 @@ fn spread(protocol: &'static str) -> BoxedStrategy<(&'static str, Knobs)> {
     let fanout = prop::sample::select(vec!["1", "2", "3"]);
     let limit = prop::sample::select(vec!["0", "0", "1"]);
     let drawn = (topology, mode, fanout, limit).prop_map(|(topology, mode, fanout, limit)| {
-        // In sparser shapes a limit starves whoever always calls second.
+        // In sparse topologies, a connection limit can starve a node that always calls second.
         let limit = if topology == "mesh" { limit } else { "0" };
         (topology, vec![("mode", mode), ("fanout", fanout), ("limit", limit)])
     });
     drawn.boxed()
 }
 
-/// One fault, of all kinds that the engine has: on the roads, at the processes, in the machines, in messages; and what people do meanwhile.
+/// Generates one command: a network, process, machine or message fault, a write, or an operator's command.
 fn fault(nodes: u32, protocol: &'static str, clock: &'static str, removes: bool) -> BoxedStrategy<String> {
     let deeds = registry::find(protocol).expect("a protocol of the registry").info.deeds;
     let numbers = (1..=nodes, 1..=nodes, 2..=nodes, 0..90u32);
@@ -307,7 +310,7 @@ fn fault(nodes: u32, protocol: &'static str, clock: &'static str, removes: bool)
             format!("restart {a} empty"),
             "restart random empty".to_string(),
             "restart all".to_string(),
-            // Parts of a second, so that no batch falls on a full one, where the next fault is.
+            // Fractions of a second keep the batches from coinciding with the next fault, which is on a whole second.
             "rolling all 2 333ms 1111ms".to_string(),
             "rolling all 3 333ms 777ms empty".to_string(),
         ];

@@ -5,7 +5,8 @@ use crate::sampling::every_nth;
 
 const FOLDER: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/fixtures/cases/programs");
 
-/// Checks each case with this verdict. `check` gets the program, challenge, test and expected text.
+/// Runs `check` on every `step`th case, if it has this verdict. `check` gets the program, challenge, test and expected
+/// text, and returns any mismatch.
 fn check_all(verdict: &str, step: usize, check: impl Fn(&str, &str, &str, &str) -> Option<String>) {
     let (mut checked, mut wrong) = (0, Vec::new());
     for line in every_nth(step, include_str!("../../fixtures/cases/programs/expected.tsv").lines().skip(1)) {

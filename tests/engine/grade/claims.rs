@@ -17,7 +17,7 @@ const HEADER_BYTES: f64 = 28.0;
 
 type Check = fn(&Replay, &[&str]) -> bool;
 
-/// Every kind of sentence, with `#` for its values. Advice claims nothing.
+/// A template for each sentence of an explanation, with `#` for its values, and its check. Advice always passes.
 const CLAIMS: &[(&str, Check)] = &[
     ("At #, node # is missing #, written at #.", |run, v| {
         run.near(v[0], |at| !run.has_update(v[1], at)) && run.was_called(v[3], run.writer(), "on_write")
@@ -171,7 +171,8 @@ const CLAIMS: &[(&str, Check)] = &[
     ("End these chains: #", |_, _| true),
 ];
 
-/// Returns the call that a failed test opens at, or the first sentence of its explanation that is not borne out.
+/// Verifies a failed test's explanation. Returns the call that the stepper opens, or the first sentence that is false
+/// or has no check.
 pub fn verify(result: &TestResult) -> Result<Call, String> {
     let replay = Replay::new(result);
     let says = &replay.says;
@@ -187,7 +188,7 @@ pub fn verify(result: &TestResult) -> Result<Call, String> {
     Ok(replay.call)
 }
 
-/// Returns what stands for each `#` of `template` in `sentence`, if they match.
+/// Matches `sentence` against `template`, and returns the text in place of each `#`.
 fn values<'a>(template: &str, sentence: &'a str) -> Option<Vec<&'a str>> {
     let parts: Vec<_> = template.split('#').collect();
     let [first, middle @ .., last] = &parts[..] else { return (template == sentence).then(Vec::new) };
@@ -220,7 +221,7 @@ fn id(node: &str) -> NodeId {
     NodeId::new(number(node) as u32)
 }
 
-/// A failed run, played again from its scenario.
+/// A failed run, replayed from its scenario.
 struct Replay {
     engine: RefCell<Box<dyn Engine>>,
     scenario: String,
@@ -229,7 +230,7 @@ struct Replay {
     trace: Vec<TraceEvent>,
     /// The call that the stepper opens.
     call: Call,
-    /// When the check failed, and the moment that the failure points to.
+    /// The time of the failed check, in microseconds. `cause` is the time that the explanation blames.
     end: f64,
     cause: f64,
 }
@@ -251,12 +252,12 @@ impl Replay {
         Self { engine: engine.into(), scenario, nodes, says, trace, call, end, cause }
     }
 
-    /// The node that the first sentence is about.
+    /// Returns the first node that the explanation names.
     fn subject(&self) -> &str {
         values("#node # #", &self.says).expect("a node")[1]
     }
 
-    /// The key and version of the update that the first sentence is about.
+    /// Returns the writer and version of the first update that the explanation names.
     fn update(&self) -> (&str, f64) {
         let found = values("# x# = #,#", &self.says).expect("an update");
         (found[1], number(found[2]))
@@ -276,7 +277,7 @@ impl Replay {
         read(&**engine)
     }
 
-    /// Whether something holds at a moment that is printed as `time`.
+    /// Returns whether `holds` is true at `time`, or at either end of its rounding interval.
     fn near(&self, time: &str, holds: impl Fn(f64) -> bool) -> bool {
         [0.0, -ROUNDING_MICROS, ROUNDING_MICROS].iter().any(|offset| holds(micros(time) + offset))
     }
@@ -294,7 +295,7 @@ impl Replay {
         known.split_once(&format!("'{key}': "))?.1.split([',', '}']).next()?.parse().ok()
     }
 
-    /// Whether the update's key is in `known` after the opened call.
+    /// Returns whether the update's key is in `known` after the call that the stepper opens.
     fn keeps_key(&self, node: &str) -> bool {
         let key = format!("'x{}': ", self.writer());
         self.variable(node, "known", self.call.at).is_some_and(|known| known.contains(&key))
@@ -309,7 +310,7 @@ impl Replay {
         self.variable(node, "alive", at).unwrap().split(|c: char| !c.is_ascii_digit()).any(|id| id == member)
     }
 
-    /// The events of one kind on a node, or on all nodes if `node` is empty.
+    /// Returns the events of one kind on `node`, or on all nodes if `node` is empty.
     fn events(&self, kind: &str, node: &str) -> impl Iterator<Item = &TraceEvent> {
         let node = (!node.is_empty()).then(|| id(node));
         self.trace.iter().filter(move |it| it.kind == kind && node.is_none_or(|node| it.node == node))
@@ -327,7 +328,7 @@ impl Replay {
         self.events("send", "").filter(|it| it.cause.is_some_and(|it| self.trace[it].kind == "receive")).count() as f64
     }
 
-    /// Whether this many of `events` lie between `since` and the end, which is known only to its rounding.
+    /// Returns whether `count` of the `events` lie between `since` and the failed check, allowing for rounding.
     fn counts<'a>(&self, events: impl Iterator<Item = &'a TraceEvent>, since: f64, count: &str) -> bool {
         let times: Vec<_> = events.map(|event| event.at).filter(|at| *at >= since).collect();
         let certain = times.iter().filter(|at| **at > since && **at < self.end - ROUNDING_MICROS).count();
@@ -371,7 +372,7 @@ impl Replay {
         self.step().changes.iter().any(|change| change.0 == variable)
     }
 
-    /// Whether the opened line lowers an entry of `known` to `older`, or removes one.
+    /// Returns whether the stepper's line lowers an entry of `known` to `older`, or removes it if `older` is `None`.
     fn replaces(&self, node: &str, older: Option<&str>, time: &str) -> bool {
         let older = older.map(|entry| entry.split_once(" = ").unwrap());
         let key = older.map_or_else(|| format!("x{}", self.writer()), |(key, _)| key.to_string());

@@ -100,7 +100,8 @@ fn run_shows_errors_and_prints() {
     assert!(status == 1 && err.contains("message storm"), "{err}");
 }
 
-/// `tests/page/unit/grade.test.js` holds the page's engine to the same file. `cargo xtask generate` updates it.
+/// `tests/page/unit/grade.test.js` checks the wasm engine against the same file. `cargo xtask generate` updates the
+/// file.
 #[test]
 fn the_verdicts_are_those_of_the_page() {
     let file = Path::new(ROOT).join("tests/engine/grade/verdicts.json");

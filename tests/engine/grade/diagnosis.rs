@@ -1,4 +1,4 @@
-//! A failed test names the first thing that went wrong, and opens at its line.
+//! The explanation of a failed test names the first error, and the stepper opens at the line that caused it.
 
 use super::{claims, result};
 
@@ -19,7 +19,7 @@ fn assert_diagnosis(challenge: &str, test: &str, program: &str, phrase: &str, li
     says
 }
 
-/// A node that sends `payload` to a random peer on each tick, with this body of `on_message`.
+/// Returns a program that sends `payload` to a random peer on each tick, with the given body of `on_message`.
 fn gossip(payload: &str, on_message: &str) -> String {
     let on_message = on_message.replace('\n', "\n    ");
     format!(

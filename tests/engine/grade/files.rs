@@ -1,4 +1,4 @@
-//! A teacher's challenge file.
+//! Parsing and grading of challenge files that teachers write.
 
 use super::{SOLUTIONS, assignment, first_failure};
 use gossip_workshop::grade::Assignment;

@@ -6,7 +6,7 @@
 
 use super::{SEED, SOLUTIONS, assignment};
 
-/// Correct programs that differ in their algorithm, beside the model solutions.
+/// Correct programs, by challenge, whose algorithms differ from those of the model solutions.
 const DESIGNS: [(&str, &str); 12] = [
     ("anti-entropy", "right-pull-on-mismatch-a.py"),
     ("anti-entropy", "right-push-pull-a.py"),

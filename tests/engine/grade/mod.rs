@@ -19,7 +19,7 @@ use gossip_workshop::time::Instant;
 
 const SEED: Option<u32> = Some(1);
 
-/// Model solutions, by the names of the challenges. They are not part of the page.
+/// The model solution of each challenge. These are not shipped with the web page.
 const SOLUTIONS: [(&str, &str); 7] = [
     ("anti-entropy", include_str!("../../fixtures/challenges/anti_entropy.py")),
     ("only-pull", include_str!("../../fixtures/challenges/only_pull.py")),

@@ -1,11 +1,11 @@
 //! Mutation testing of the challenges: every mutant of a model solution fails, unless it is listed as still correct.
-//! Its explanation is true of the run, and the stepper mostly opens where the mutation is.
+//! Each explanation must be true, and the stepper must usually open in the mutated function.
 
 use super::{SOLUTIONS, assignment, claims, first_failure};
 use gossip_workshop::grade::{Assignment, TestResult};
 use gossip_workshop::stepper::Call;
 
-/// The mistakes that students make most, besides a dropped `global`, send or reply: a flipped or dropped comparison.
+/// Flipped or dropped comparisons. They count as common student mistakes, as does a dropped `global`, send or reply.
 const COMPARISONS: [(&str, &str); 9] = [
     (" > ", " < "),
     (" > ", " != "),
@@ -55,17 +55,17 @@ fn failed_test(assignment: &Assignment, program: &str, runs: u32) -> Option<Test
     results.find(|result| result.failure.is_some())
 }
 
-/// Where the stepper opened for the mutants of one kind.
+/// Counts how often the stepper opened at or near the mutation, for one class of mutants.
 #[derive(Debug, Default)]
 struct Score {
     failed: u32,
     at_line: u32,
-    /// At that line, or elsewhere in the function that holds it, or in a handler call that runs that function.
+    /// Failures that opened in a handler call that runs the mutated function. Includes `at_line`.
     in_handler: u32,
 }
 
 impl Score {
-    /// Counts a mutation of the line at `index`. Returns whether the stepper opened in its handler.
+    /// Records a failed mutant of the line at `index`. Returns whether the opened call runs the mutated function.
     fn add(&mut self, lines: &[&str], index: usize, call: &Call) -> bool {
         let definition = lines[..=index].iter().rposition(|line| !line.starts_with(' ') && !line.is_empty()).unwrap();
         let is_in_handler = call.lines.contains(&(definition as u32 + 1));
@@ -76,7 +76,7 @@ impl Score {
     }
 }
 
-/// `--nocapture` shows the scores, and each common mistake that opens elsewhere.
+/// Run with `--nocapture` to see the scores, and each common mistake for which the stepper opens elsewhere.
 #[test]
 fn every_mutant_that_breaks_the_property_fails_with_a_true_explanation() {
     let listed = include_str!("../../fixtures/challenges/correct-mutants.txt").lines();

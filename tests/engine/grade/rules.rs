@@ -1,9 +1,9 @@
-//! The generated rules say what the tests do.
+//! A challenge's generated rules match what its tests check.
 
 use super::{assignment, result};
 use gossip_workshop::grade::{Assignment, challenges};
 
-/// Returns everything that is said about a test.
+/// Returns the challenge's general rules and those of `test`, as one string.
 fn rules(assignment: &Assignment, test: &str) -> String {
     let description = assignment.describe();
     let test = description.tests.iter().find(|other| other.test.name == test).expect(test);

@@ -1,4 +1,4 @@
-//! Refusals, the new node's place in the network, and other sizes.
+//! The `add-node` command: rejections, the new node's links and partition side, and runs with other cluster sizes.
 
 use super::{at, has_logged, protocols, run, setup};
 use gossip_workshop::lab::{Plan, Until};

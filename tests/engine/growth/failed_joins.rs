@@ -1,4 +1,4 @@
-//! A join that has failed is reported with the action that helps.
+//! A failed join is reported together with the action that would fix it.
 
 use super::{at, has_logged, run};
 use gossip_workshop::engine::Engine;
@@ -51,7 +51,7 @@ fn a_heal_does_not_hide_an_expired_handshake() {
     assert_eq!(questions(&*run)[0].state, QuestionState::Answered);
 }
 
-/// The handshake outlives a pause of its contact until the node timeout, 15 s.
+/// A handshake with a paused contact stays pending until the node timeout, 15 s.
 #[test]
 fn a_handshake_with_a_paused_contact_needs_only_a_resume() {
     let paused = "protocol redis; nodes 6; at 1s pause 4; at 5s add-node via 4";

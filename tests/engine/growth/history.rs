@@ -1,4 +1,4 @@
-//! The past stays as it was, and everything that replays it copes with a node that did not exist yet.
+//! Adding a node changes no earlier event, and replays and reports handle times before the node existed.
 
 use super::{at, log, protocols, run};
 use gossip_workshop::engine::reports::Query;

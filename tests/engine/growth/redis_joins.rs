@@ -12,7 +12,8 @@ fn believes(run: &dyn Engine, observers: &[u32], subject: u32, belief: Belief) -
     run.beliefs(observers, &[subject]).iter().all(|found| *found == belief as u8)
 }
 
-/// `clusterProcessGossipSection` creates a node with its gossiped flags. Six of six real newcomers showed FAIL at once.
+/// `clusterProcessGossipSection` creates a node with its gossiped flags. In six of six real joins, the new node showed
+/// FAIL at once.
 #[test]
 fn a_new_node_adopts_a_gossiped_fail_flag() {
     for seed in 1..=5 {
@@ -27,7 +28,7 @@ fn a_new_node_adopts_a_gossiped_fail_flag() {
     }
 }
 
-/// One master of three cannot turn PFAIL into FAIL.
+/// With two of three masters down, there is no majority to turn PFAIL into FAIL.
 #[test]
 fn a_new_node_adopts_a_gossiped_pfail_flag() {
     let run = run("protocol redis; nodes 6; at 1s kill 2,3; at 40s add-node via 1", 41);
@@ -35,7 +36,7 @@ fn a_new_node_adopts_a_gossiped_pfail_flag() {
     assert!(!has_logged(&*run, "Node 7 marks node 3 alive"));
 }
 
-/// `clusterStartHandshake` refuses only a handshake that is in progress.
+/// `clusterStartHandshake` rejects a MEET only if a handshake with that node is already in progress.
 #[test]
 fn a_second_meet_repairs_one_sided_membership() {
     let mut run = run(&format!("{FORGET_6}; at 70s meet 6 via 1"), 69);
@@ -55,7 +56,8 @@ fn meeting_a_member_does_no_harm() {
     assert!(believes(&*expired, &[2], 4, Belief::Alive));
 }
 
-/// Pull requests 461 and 1307. The contact crashes after it has answered the MEET, at each stage of its own handshake.
+/// See Valkey pull requests 461 and 1307. The contact crashes after answering the MEET, at each stage of its own
+/// handshake.
 #[test]
 fn valkey_repeats_its_meet_after_the_contact_restarts() {
     for version in VALKEY {

@@ -1,4 +1,4 @@
-//! Each system takes in a new node in its own way.
+//! How each protocol integrates a node added with `add-node`.
 
 use super::{at, has_logged, log, protocols, run};
 use gossip_workshop::engine::Engine;
@@ -107,7 +107,7 @@ fn riak_names_what_blocks_the_commit_and_commits_afterward() {
     }
 }
 
-/// Writes go on before, during and after three joins, so that some keys lose all of their first replicas.
+/// Writes continue before, during and after three joins, so that some keys move off all of their original replicas.
 #[test]
 fn a_store_hands_over_part_of_its_ring_and_loses_no_acknowledged_write() {
     for (protocol, key) in [("cassandra", "key"), ("dynamo", "cart"), ("riak", "key")] {
@@ -116,10 +116,11 @@ fn a_store_hands_over_part_of_its_ring_and_loses_no_acknowledged_write() {
                 .iter()
                 .cycle(),
         ) {
-            // Cassandra stops a node that hears of another join, so only joins that start together can overlap.
+            // A joining Cassandra node exits if it learns of another join, so only joins that start together can
+            // overlap.
             let last = if protocol == "cassandra" { "70s" } else { "72s" };
             let joins = format!("at 10s add-node; at 70s add-node via 2; at {last} add-node via 3; at 200s set loss 0");
-            // Under loss, one of them may still start too late.
+            // Under packet loss, one of the two joins may still start too late and exit, so restart both nodes.
             let text = format!("protocol {protocol}; seed {seed}; {faults}; {joins}; at 130s restart 6-7");
             let mut run = run(&text, 0);
             let mut acknowledged = Vec::new();
@@ -139,7 +140,7 @@ fn a_store_hands_over_part_of_its_ring_and_loses_no_acknowledged_write() {
     }
 }
 
-/// Gives a command, and returns the latest reply about its key after two seconds.
+/// Runs `command`, waits two simulated seconds, and returns the latest reply about key `index`.
 fn request(run: &mut dyn Engine, command: &str, index: u64) -> String {
     run.command(command).unwrap();
     run.seek(run.now() + Duration::from_secs(2));
