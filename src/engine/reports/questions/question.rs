@@ -7,12 +7,13 @@ use super::raise::Raised;
 use super::record::{AnswerChange, RecordWriter, Trigger};
 use super::round_errors::RoundErrors;
 use super::sides::Sides;
+use super::staged_join::FrozenTransfers;
 use super::stopwatch::Stopwatch;
 use super::topic::{Outlook, Poll, Topic};
 use super::tracker::{Finding, Tracker};
 use super::{
     ActionQuestion, Gap, Newcomer, NodeAnswer, QuestionAction, QuestionKind, QuestionOutcome, QuestionState,
-    QuestionStep, Waiting, failover, membership, replayed, spread, staged_join, steps, store,
+    QuestionStep, Waiting, failover, membership, replayed, spread, steps, store,
 };
 use crate::engine::reports::world::World;
 use crate::engine::reports::{Truth, micros};
@@ -290,9 +291,10 @@ impl Question {
             _ if self.is_action_under_way(world) && *action == QuestionAction::Rolling => Waiting::Rolling,
             _ if self.is_action_under_way(world) => Waiting::FalseAlarm,
             Outlook::Answered if self.expects_news(world) => Waiting::Gossip,
-            Outlook::Answered if staged_join::freezes_transfers(world, &self.raised) => {
-                staged_join::needed_action(world, sides)
-            }
+            Outlook::Answered => match FrozenTransfers::find(world, &self.raised) {
+                Some(transfers) => transfers.needed_action(world, sides),
+                None => return poll,
+            },
             Outlook::Waiting(Waiting::Join) if is_joining(world) => Waiting::Reconnect,
             Outlook::Waiting(Waiting::Heal | Waiting::Resume) if is_meeting_contact && is_joining(world) => {
                 Waiting::Reconnect
@@ -319,7 +321,7 @@ impl Question {
             _ if self.timed_out.is_some() && self.timed_out == self.stopwatch.end() => Some(QuestionOutcome::TimedOut),
             _ if !self.is_answered(world) || self.stopwatch.end() != Some(self.raised.start) => None,
             _ if !self.held_before || self.expects_news(world) => None,
-            _ if staged_join::freezes_transfers(world, &self.raised) => None,
+            _ if FrozenTransfers::find(world, &self.raised).is_some() => None,
             (Topic::Left { .. }, _) => Some(QuestionOutcome::Unaffected),
             // These actions can take effect at once, so a duration of zero is a real result.
             (_, Start | Inject | Remove | Write | Failover | Leave) => None,

@@ -7,27 +7,38 @@ use crate::engine::reports::world::World;
 use crate::protocol::NodeId;
 use crate::report::Intent;
 
-/// Returns whether the question's staged join is stalling transfers, and no commit is on its way.
-pub(super) fn freezes_transfers(world: &dyn World, raised: &Raised) -> bool {
-    if raised.action != QuestionAction::Join {
-        return false;
-    }
-    let running = world.nodes().filter(|node| world.is_running(*node));
-    let staged = Vec::from_iter(running.flat_map(|node| world.transfer_blockers(node)));
-    // A node that `add-node` has added commits the whole plan by itself.
-    let will_commit = |node: &NodeId| world.contact_of(*node).is_some() && world.is_running(*node);
-    raised.subjects.iter().any(|subject| staged.contains(subject))
-        && !staged.iter().any(will_commit)
-        && world.forwarded_command(Intent::Commit).is_none()
+/// Transfers that a staged join has stalled.
+pub(super) struct FrozenTransfers {
+    /// The node that plans ring changes.
+    claimant: NodeId,
+    /// The node whose join is staged.
+    joiner: NodeId,
 }
 
-/// Returns the first action needed to resume stalled transfers. A commit is refused until every member has seen the
-/// ring.
-pub(super) fn needed_action(world: &dyn World, sides: &Sides) -> Waiting {
-    let fault = world.nodes().filter(|node| world.is_running(*node)).find_map(|claimant| {
-        let staged = *world.transfer_blockers(claimant).first()?;
-        let members = world.pending_leave(claimant, staged)?.members;
-        members.into_iter().find_map(|member| staged_leave::obstacle(world, sides, claimant, member))
-    });
-    fault.unwrap_or(Waiting::Commit)
+impl FrozenTransfers {
+    /// Finds the transfers that the question's staged join is stalling. Returns `None` if a commit is on its way.
+    pub fn find(world: &dyn World, raised: &Raised) -> Option<Self> {
+        if raised.action != QuestionAction::Join {
+            return None;
+        }
+        let mut all = Vec::new();
+        for claimant in world.nodes().filter(|node| world.is_running(*node)) {
+            all.extend(world.transfer_blockers(claimant).into_iter().map(|joiner| Self { claimant, joiner }));
+        }
+        // A node that `add-node` has added commits the whole plan by itself.
+        let will_commit = |one: &Self| world.contact_of(one.joiner).is_some() && world.is_running(one.joiner);
+        if all.iter().any(will_commit) {
+            return None;
+        }
+        let own = all.into_iter().find(|one| raised.subjects.contains(&one.joiner))?;
+        world.forwarded_command(Intent::Commit).is_none().then_some(own)
+    }
+
+    /// Returns the first action needed to resume the transfers. A commit is refused until every member has seen the
+    /// ring.
+    pub fn needed_action(&self, world: &dyn World, sides: &Sides) -> Waiting {
+        let members = world.pending_leave(self.claimant, self.joiner).unwrap_or_default().members;
+        let fault = members.into_iter().find_map(|member| staged_leave::obstacle(world, sides, self.claimant, member));
+        fault.unwrap_or(Waiting::Commit)
+    }
 }
