@@ -1,6 +1,6 @@
 //! Reports Serf's state and messages for display.
 
-use super::members::Kind;
+use super::members::{Kind, Status};
 use super::packets::Above;
 use super::{Commons, Node, Packet, Serf};
 use crate::protocol::{NodeId, Reporter};
@@ -68,6 +68,12 @@ impl Reporter<Self> for Serf {
 
     fn progress(&self, node: &Node, clocks: Clocks) -> Progress {
         self.swim.progress(&node.member, clocks)
+    }
+
+    /// Serf reconnects to failed members, but not to those that have left.
+    fn dials(&self, me: NodeId, node: &Node, commons: &Commons, peer: NodeId) -> bool {
+        let has_failed = matches!(commons.records.get(me, peer).status(), Status::Failed);
+        has_failed || self.swim.dials(me, &node.member, &commons.standings, peer)
     }
 
     fn gossip_interval(&self, settings: &Settings) -> Option<Duration> {

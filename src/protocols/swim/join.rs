@@ -74,6 +74,22 @@ impl Swim {
         !self.config.joins_all || !ctx.is_simulated()
     }
 
+    /// Returns whether `node` is still trying to join, and has the address of `peer`.
+    pub(super) fn may_join_through(&self, node: &Node, peer: NodeId) -> bool {
+        if !self.config.joins_all {
+            let has_address = match node.seed {
+                NodeId::NOBODY => node.knows_addresses || peer.number() <= self.contacts(),
+                seed => seed == peer,
+            };
+            return has_address && node.members <= 1 && node.attempts > 0;
+        }
+        node.passes.iter().any(|pass| match pass.addresses {
+            Addresses::Named(seed) => seed == peer,
+            Addresses::First(count) => peer.number() <= count,
+            Addresses::Snapshot => true,
+        })
+    }
+
     pub(super) fn begin_join(&self, node: &mut Node, ctx: &mut Ctx<'_>) {
         if self.stops_at_first_contact(ctx) {
             return self.try_again(node, ctx, Duration::ZERO);

@@ -1,6 +1,7 @@
 //! Reports SWIM's state and messages for display.
 
 use super::message::Body;
+use super::standing::State;
 use super::{Message, Node, Standing, Swim, listing};
 use crate::kit::views::Views;
 use crate::protocol::{Belief, NodeId, Reporter};
@@ -108,6 +109,11 @@ impl Reporter<Self> for Swim {
         let is_joining =
             if self.config.joins_all { !node.passes.is_empty() } else { node.members <= 1 && node.attempts > 0 };
         has_gossip && !node.graves.is_empty() || is_joining
+    }
+
+    /// memberlist never contacts a member that has left, or that it has erased, except to join.
+    fn dials(&self, me: NodeId, node: &Node, commons: &Views<Standing>, peer: NodeId) -> bool {
+        commons.get(me, peer).state().is_some_and(|state| state != State::Left) || self.may_join_through(node, peer)
     }
 
     fn gossip_interval(&self, _: &Settings) -> Option<Duration> {

@@ -155,6 +155,16 @@ macro_rules! forward_reporter {
                 match self { $(Self::$name(one) => one.reporter().reconnects(own!(Node::$name, node)),)* }
             }
 
+            fn dials(&self, me: NodeId, node: &Node, commons: &Commons, peer: NodeId) -> bool {
+                match self {
+                    $(Self::$name(one) => one.reporter().dials(me, own!(Node::$name, node), &commons.$name, peer),)*
+                }
+            }
+
+            fn can_restart(&self, node: &Node) -> bool {
+                match self { $(Self::$name(one) => one.reporter().can_restart(own!(Node::$name, node)),)* }
+            }
+
             fn trusts_gossip(&self, node: &Node, sender: &Node, commons: &Commons) -> Option<bool> {
                 match self {
                     $(Self::$name(one) => {

@@ -176,11 +176,10 @@ impl Islands {
         };
         let stranded = Vec::from_iter(rest.iter().copied().filter(is_stranded));
         rest.retain(|node| !stranded.contains(node));
+        let contacts = |from, to| is_any_trying && world.dials(from, to) || is_member(world.belief(from, to));
         let mut frontier = Vec::new();
         while let Some(node) = frontier.pop().or_else(|| rest.pop()) {
-            let is_in_touch = |other: &mut NodeId| {
-                is_any_trying || is_member(world.belief(node, *other)) || is_member(world.belief(*other, node))
-            };
+            let is_in_touch = |other: &mut NodeId| contacts(node, *other) || contacts(*other, node);
             frontier.extend(rest.extract_if(.., is_in_touch).inspect(|other| self.merge(node, *other)));
         }
     }
@@ -259,14 +258,10 @@ pub(super) fn between(world: &dyn World, sides: &Sides, a: NodeId, b: NodeId) ->
     };
     Outlook::Waiting(if sides.side(a) != sides.side(b) {
         Waiting::Heal
-    } else if !world.is_running(a) || !world.is_running(b) {
+    } else if !world.is_running(a) || !world.is_running(b) || joins(sides, &|node| world.is_up(node)) {
         Waiting::Resume
     } else if !follows_topology(world) {
-        // A handshake with a paused node goes on when that node resumes.
-        let has_handshakes = world.trusts_gossip(a, b).is_some();
-        if has_handshakes && joins(sides, &|node| world.is_up(node)) { Waiting::Resume } else { Waiting::Join }
-    } else if joins(sides, &|node| world.is_up(node)) {
-        Waiting::Resume
+        Waiting::Join
     } else if joins(sides, &|_| true) {
         Waiting::Restart
     } else if joins(&Sides::default(), &|_| true) {
