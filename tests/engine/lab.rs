@@ -1,5 +1,4 @@
-//! The command line, driven as a user drives it: what it prints is what the library computes, and what makes no sense is
-//! refused with a sentence.
+//! End-to-end tests of `gossip-lab`: its output matches the library's results, and invalid input gets a clear error.
 
 use crate::sampling::every_nth;
 use gossip_workshop::registry;
@@ -40,7 +39,7 @@ fn refusal(arguments: &[&str]) -> String {
     String::from_utf8(output.stderr).expect("the lab writes UTF-8")
 }
 
-/// What a sweep says of a metric.
+/// Returns one statistic of a metric, such as its mean, from a sweep's JSON output.
 fn statistic(sweep: &Value, metric: &str, which: &str) -> f64 {
     sweep[metric][which].as_f64().unwrap_or_else(|| panic!("{metric}.{which} is no number in {sweep}"))
 }
@@ -90,7 +89,7 @@ fn a_run_ends_in_the_very_moment_in_which_all_know() {
     assert_eq!(rounds["rounds_to_all"].as_f64().unwrap() * 0.5, rounds["seconds"].as_f64().unwrap());
 }
 
-/// Waiting for all in plain rounds goes through the protocol's shortcut, waiting for a moment through the general engine.
+/// With the round clock, `--until all` takes the protocol's fast path, and `--until TIME` uses the general engine.
 #[test]
 fn the_shortcut_through_plain_rounds_changes_nothing() {
     for mode in ["mode=push", "mode=pull", "mode=push-pull"] {
@@ -146,7 +145,7 @@ fn a_command_that_injects_replaces_the_update_at_node_1() {
     assert_eq!(run["up"], 3);
 }
 
-/// Also where only who asks finds out, and where a silence must be long.
+/// Covers Dynamo, which detects a crash only when a request fails, and a detector that needs a long silence.
 #[test]
 fn who_does_not_say_when_a_run_ends_learns_when_all_have_noticed_a_crash() {
     let patient = ["--protocol", "heartbeats", "--set", "detector=exponential", "--set", "phi-threshold=16"];
@@ -256,18 +255,18 @@ fn a_course_tells_when_inboxes_were_deep() {
     assert!(depth(10) > depth(7) && depth(7) > depth(6) && depth(20) < depth(10), "{depths:?}");
 }
 
-/// The page's lab is held to the same table in tests/page/unit/lab.test.js.
+/// `tests/page/unit/lab.test.js` checks the web page's lab against the same table.
 #[test]
 fn a_sweep_prints_the_table_that_the_page_makes() {
     let sweep = "sweep --protocol rumor --nodes 20,60 --seed 5 --runs 6 --set fanout=1,2 --set stop=coin --csv";
     let rest = ["--set", "latency=lognormal(20ms,0.5)", "--at", "0ms inject 1", "--at", "1s kill 2"];
     let mut arguments: Vec<_> = sweep.split(' ').collect();
-    // Columns stand in the order of the flags: the page writes what does not vary in the order of the alphabet.
+    // Columns follow the order of the flags. The page sorts the constant settings alphabetically, so do the same.
     arguments.splice(11..11, rest);
     assert_eq!(text(&lab(&arguments)), include_str!("../snapshots/golden-sweep.csv"));
 }
 
-/// A folder of its own for a test's files.
+/// Creates an empty directory for a test's files.
 fn folder(name: &str) -> PathBuf {
     let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join(name);
     let _ = std::fs::remove_dir_all(&folder);
@@ -320,7 +319,7 @@ fn files_that_make_no_sweep_are_refused() {
 
 const SPREAD: &str = "sweep --nodes 50,100 --runs 20 --set fanout=1,2";
 
-/// What five shards in a folder come to is what one machine says.
+/// Asserts that summarizing the five shards in `folder` gives the same output as the unsharded sweep.
 fn expect_the_whole_sweep(folder: &Path) {
     let files = [1, 2, 3, 4, 5].map(|shard| folder.join(format!("runs-{shard}.csv")).to_str().unwrap().to_string());
     let summary = lab(&[&["summarise"][..], &files.each_ref().map(String::as_str)].concat());
@@ -356,8 +355,8 @@ fn a_slurm_array_runs_a_sweep_to_the_same_digests() {
     expect_the_whole_sweep(&folder);
 }
 
-/// Demers et al. 1987, Table 1, first row: push, feedback, counter, k = 1, a thousand sites. Means and deviations per run
-/// are those of an independent program that agrees with all of the printed row; the tolerance is four standard errors.
+/// Demers et al. 1987, Table 1, first row: push, feedback, counter, k = 1, 1,000 sites. The means and standard
+/// deviations come from an independent program that matches the printed row. The tolerance is four standard errors.
 #[test]
 fn the_lab_reproduces_the_first_row_of_demers_table_1() {
     let rule = ["--set", "clock=rounds", "--set", "stop=counter", "--set", "k=1"];
@@ -480,10 +479,10 @@ fn a_configuration_gets_an_answer_and_the_setting_that_matters() {
     assert_eq!((&advised["advice"]["knob"], &advised["advice"]["value"]), (&"probe-interval".into(), &"1s".into()));
     assert!(3.0 * after(&advised["advice"]) < after(&advised["answer"]), "{advised}");
     assert!(!advised.to_string().contains("s3cret"));
-    // What a product fixes in its code is no advice.
+    // Values that a product hard-codes are not offered as advice.
     let mimir = advise("memberlist:\n  gossip_nodes: 3", &["--nodes", "20", "--product", "mimir"]);
     assert_eq!(mimir["advice"], Value::Null);
-    // The seconds that users of MetalLB report: metallb pull request 2956.
+    // MetalLB users report detection times in this range of seconds: see metallb pull request 2956.
     let metallb = advise("METALLB_ML_CUSTOM_CONFIG=true", &["--nodes", "5"]);
     assert!((5.0..8.0).contains(&after(&metallb["answer"])), "{metallb}");
     let nothing = lab_reading(&["advise", "-"], "kind: Pod");

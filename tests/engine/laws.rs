@@ -1,77 +1,83 @@
-//! Laws that runs are held against and that the page does not draw: each with its source, and with the figures that its authors print.
+//! Published formulas that only the tests use. Each has its source, and is checked against the authors' figures.
 
 use gossip_workshop::dice::{exp, ln, pow};
 use gossip_workshop::theory::laws::final_size;
 use std::f64::consts::E;
 
-/// Variance left per cycle of averaging, when each node starts one exchange per cycle in an order reshuffled each
-/// cycle: 1/(2√e) (Jelasity, Montresor, Babaoglu 2005).
+/// Returns the fraction of the variance left after a cycle of averaging in which each node starts one exchange, in a
+/// newly shuffled order: 1/(2√e) (Jelasity, Montresor, Babaoglu 2005).
 pub fn averaging_in_shuffled_order() -> f64 {
     0.5 * exp(-0.5)
 }
 
-/// Variance left per cycle of `n` exchanges between independent random pairs: 1/e (Jelasity et al. 2005).
+/// The fraction of the variance left after `n` exchanges between independent random pairs: 1/e (Jelasity et al. 2005).
 pub const AVERAGING_OF_RANDOM_PAIRS: f64 = 1.0 / E;
 
-/// Share left out by push rumors that cost `traffic` update messages per node (Demers et al. 1987, section 1.4).
+/// Returns the fraction of nodes that a push rumor misses, given `traffic` update messages per node (Demers et al.
+/// 1987, section 1.4).
 pub fn residue_of_traffic(traffic: f64) -> f64 {
     exp(-traffic)
 }
 
-/// Share left out by push with feedback and a coin of 1/`k`, from the differential equations: the root below 1 of
-/// s = e^(-(k+1)(1-s)) (Demers et al. 1987, section 1.4).
+/// Returns the fraction of nodes that push with feedback and a stop probability of 1/`k` misses: the root below 1 of s
+/// = e^(-(k+1)(1-s)) (Demers et al. 1987, section 1.4).
 pub fn residue_with_feedback(k: u32) -> f64 {
     1.0 - final_size(f64::from(k) + 1.0)
 }
 
-/// Share of infective nodes when `susceptible` are left, from the same equations: a curve without a clock.
+/// Returns the infective fraction as a function of the susceptible fraction (Demers et al. 1987, section 1.4).
 pub fn infective(susceptible: f64, k: u32) -> f64 {
     let k = f64::from(k);
     (k + 1.0) / k * (1.0 - susceptible) + ln(susceptible) / k
 }
 
-/// Share of ignorant nodes one cycle of pull anti-entropy later (Demers et al. 1987, section 1.3).
+/// Returns the uninformed fraction after one more cycle of pull anti-entropy (Demers et al. 1987, section 1.3).
 pub fn pull_tail(ignorant: f64) -> f64 {
     ignorant * ignorant
 }
 
-/// Share of ignorant nodes one cycle of push anti-entropy later (Demers et al. 1987, section 1.3).
+/// Returns the uninformed fraction after one more cycle of push anti-entropy (Demers et al. 1987, section 1.3).
 pub fn push_tail(ignorant: f64) -> f64 {
     ignorant * exp(-(1.0 - ignorant))
 }
 
-/// Chance that a node is called by exactly `calls` others in a cycle: e^-1/j! (Demers et al. 1987, section 1.4).
+/// Returns the probability that a node gets exactly j = `calls` calls in a cycle: e^-1/j! (Demers et al. 1987, section
+/// 1.4).
 pub fn incoming(calls: u32) -> f64 {
     (1..=calls).fold(exp(-1.0), |odds, j| odds / f64::from(j))
 }
 
-/// Calls per cycle, both ways, over a cut that splits a cluster in two: 2·n₁n₂/(n₁+n₂) (Demers et al. 1987, section 3).
+/// Returns the expected calls per cycle, in both directions, between two parts of a cluster: 2·n₁n₂/(n₁+n₂) (Demers et
+/// al. 1987, section 3).
 pub fn calls_over_a_cut(one_side: u32, other_side: u32) -> f64 {
     let (a, b) = (f64::from(one_side), f64::from(other_side));
     2.0 * a * b / (a + b)
 }
 
-/// Chance that forwarding once to ln n + `surplus` nodes on average reaches everyone, for large n: e^(-e^-c)
-/// (Kermarrec, Massoulié, Ganesh 2003).
+/// Returns the probability that a message reaches all of n nodes, for large n, if each node forwards it once to an
+/// average of ln n + c nodes, where c is `surplus`: e^(-e^-c) (Kermarrec, Massoulié, Ganesh 2003).
 pub fn atomic_delivery(surplus: f64) -> f64 {
     exp(-exp(-surplus))
 }
 
-/// Share informed `time` after it was `start`, in the SI model of contact rate `rate`. Describes Poisson clocks
-/// once many know; synchronous rounds double where this grows by e.
+/// Returns the informed fraction after `time` in the SI model with contact rate `rate`, starting from `start`.
+///
+/// This fits Poisson clocks once many nodes are informed. Early on, it grows by a factor of e per round, whereas
+/// synchronous rounds only double.
 pub fn logistic(start: f64, rate: f64, time: f64) -> f64 {
     1.0 / (1.0 + (1.0 / start - 1.0) * exp(-rate * time))
 }
 
-/// Protocol periods until a crashed one of `nodes` members is first pinged, with random targets. Counts whole periods,
-/// the one of the ping included.
+/// Returns the expected number of protocol periods until a crashed member is first pinged, with random targets. Counts
+/// whole periods, including that of the ping.
 pub fn swim_first_detection(nodes: u32) -> f64 {
     let others = f64::from(nodes - 1);
     1.0 / (1.0 - pow(1.0 - 1.0 / others, others))
 }
 
-/// Chance that a live member is called failed by somebody in one period without suspicion, when each message arrives with
-/// chance `arrives` and `helpers` probe indirectly: 1 - e^-f.
+/// Returns the probability that some member declares a given live member failed in one period, without suspicion: 1 -
+/// e^-f, where f is the probability that a probe fails. Each message arrives with probability `arrives`, and `helpers`
+/// members probe indirectly.
 ///
 /// The paper prints f·e/(e-1), which counts per detection time, not per period.
 pub fn swim_false_positive(arrives: f64, helpers: u32) -> f64 {
@@ -85,26 +91,26 @@ pub fn swim_false_positive(arrives: f64, helpers: u32) -> f64 {
 pub struct Heartbeats {
     pub members: u32,
     pub failed: u32,
-    /// Chance that a gossip message is lost.
+    /// The probability that a gossip message is lost.
     pub loss: f64,
 }
 
 impl Heartbeats {
-    /// Rounds (one message of one member each) until the chance that some live member has missed a heartbeat is at most
-    /// `mistake`; none if more than `most` are needed.
+    /// Returns the rounds needed until the probability that some live member has missed a heartbeat is at most
+    /// `mistake`, or `None` if that takes more than `most`. In a round, one member sends one message.
     pub fn rounds(&self, mistake: f64, most: u32) -> Option<u32> {
         let live = (self.members - self.failed) as usize;
         let mut infected = vec![0.0; live + 1];
         infected[1] = 1.0;
         (1..=most).find(|_| {
             self.gossip_once(&mut infected);
-            // Summed from the small side: 1 - infected[live] would cancel near 1e-9.
+            // Sum the small terms, because 1 - infected[live] would lose precision near 1e-9.
             let missing: f64 = infected[..live].iter().sum();
             live as f64 * missing <= mistake
         })
     }
 
-    /// Moves the odds of each number of infected members on by one round.
+    /// Advances the probability distribution of the number of infected members by one round.
     fn gossip_once(&self, infected: &mut [f64]) {
         for k in (1..infected.len() - 1).rev() {
             let grown = infected[k] * self.growth(k as f64);
@@ -113,7 +119,7 @@ impl Heartbeats {
         }
     }
 
-    /// Chance that a round which starts with `infected` members ends with one more.
+    /// Returns the probability that a round that starts with `infected` members infects one more.
     fn growth(&self, infected: f64) -> f64 {
         let n = f64::from(self.members);
         let missing = n - f64::from(self.failed) - infected;
@@ -128,7 +134,7 @@ fn close(got: f64, want: f64, tolerance: f64) {
 
 #[test]
 fn demers_feedback_law() {
-    // Five printed digits; the paper itself quotes 20 % and 6 %.
+    // Checked to five decimal places. The paper itself quotes only 20% and 6%.
     for (k, want) in (1..).zip([0.20319, 0.05952, 0.01983, 0.00698, 0.00252]) {
         close(residue_with_feedback(k), want, 0.000_006);
         close(infective(residue_with_feedback(k), k), 0.0, 1e-12);
@@ -177,8 +183,8 @@ fn swim_false_positives_per_period() {
 
 // van Renesse, Minsky and Hayden 1998.
 
-/// Seconds per round at which the figures of van Renesse et al. are drawn: lists of 8 bytes per entry, 250 bytes/s per
-/// member, and one member of n gossiping per round.
+/// Seconds per round in the figures of van Renesse et al. They assume 8 bytes per list entry, 250 bytes/s per member,
+/// and one of the n members gossiping per round.
 const HEARTBEAT_ROUND: f64 = 8.0 / 250.0;
 
 #[track_caller]

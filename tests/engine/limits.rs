@@ -1,4 +1,4 @@
-//! What nobody should ask for and somebody will: each was once a run that broke, hung or told nonsense.
+//! Regression tests for extreme inputs, each of which once caused a panic, a hang or a wrong result.
 
 use gossip_workshop::engine::Engine;
 use gossip_workshop::observe::recorder::Recorder;
@@ -46,7 +46,7 @@ fn a_full_inbox_loses_one_message_for_each_that_comes() {
 
 #[test]
 fn a_full_inbox_keeps_what_it_promises_to_keep() {
-    // Node 2 hears of the first update, then sleeps while a hundred messages come. Under `newest` the first three stay.
+    // Node 2 is paused while two versions arrive. With `newest`, its inbox of one message keeps the first version.
     let text = |drop| {
         format!(
             "gossip 1; nodes 2; seed 1; set latency 1ms; set inbox 1; set drop {drop}; set mode push; set fanout 1; \
@@ -116,7 +116,7 @@ fn random_neighbours_are_few_enough_to_be_drawn() {
     let many = scenario::read("gossip 1; nodes 20000; topology random 19999").expect("a scenario");
     let problems = registry::check(&many).expect_err("four hundred million roads");
     assert!(problems[0].message.contains("from 1 to 100 for 20000 nodes"), "{problems:?}");
-    // All of a thousand: whoever draws until the last is found draws each some seven times.
+    // The worst case: picking all 999 neighbors by rejection sampling draws each about seven times.
     let all = begin("gossip 1; nodes 1000; topology random 999");
     assert_eq!(all.inspect(NodeId::new(1)).expect("a node").degree, 999);
 }
@@ -132,7 +132,7 @@ fn checkpoints_count_what_heartbeats_keep_of_all_others() {
     let setup = scenario::read("gossip 1; protocol heartbeat; nodes 200").expect("a scenario");
     let (settings, commands) = prepare::<Heartbeat>(&setup).expect("a run");
     let simulation = Simulation::<Heartbeat, Recorder>::new(settings, commands).expect("a run");
-    // Of each neighbour: who, how much it wrote, and when it was heard.
+    // A node stores an id, a version and a timestamp for each neighbor.
     assert!(simulation.size() > 200 * 199 * 16, "{} bytes", simulation.size());
 }
 
@@ -142,7 +142,7 @@ fn a_round_of_a_large_cluster_is_done_a_slice_at_a_time() {
     let mut slices = begin(text);
     loop {
         let events = slices.advance(second(4), 1_000);
-        // A command and a checkpoint count as an event of every node, and are done whole.
+        // A command or a checkpoint counts as one event per node and cannot be split, so a call may exceed its budget.
         assert!(events <= 1_600, "{events} events in one call, at {}", slices.now());
         if events < 1_000 {
             break;

@@ -24,7 +24,7 @@ fn cut_links(run: &dyn Engine) -> BTreeSet<(u32, u32)> {
     links
 }
 
-/// Returns the sender, the receiver and the fate of each message of this name, from a time on.
+/// Returns the sender, receiver and outcome of each message called `name` that was sent at or after `since` (µs).
 fn sent(run: &dyn Engine, name: &str, since: u64) -> Vec<(u32, u32, Delivery)> {
     let mut trace = Trace::new(run, Instant::ZERO, &[], 100_000).unwrap();
     while trace.advance(run.now(), 100_000) < 1.0 {}

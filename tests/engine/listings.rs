@@ -1,4 +1,4 @@
-//! The Code view's listings are true of real runs. `src/contract/` has the rules for any protocol.
+//! The Code view's pseudocode listings match real runs. `src/contract/` has the checks that apply to any protocol.
 
 mod evidence;
 mod snapshots;
@@ -15,7 +15,7 @@ use gossip_workshop::sim::scenario;
 use gossip_workshop::time::Instant;
 use std::collections::BTreeSet;
 
-/// The most lines and columns that fit beside the stage.
+/// The maximum size of a listing that fits beside the canvas.
 const MAX_LINES: usize = 12;
 const MAX_COLUMNS: usize = 42;
 
@@ -65,7 +65,7 @@ const LATE_HINT: &str = "nodes 8; seed 3995; set tokens 1; at 0s kill 3; at 1s p
                          at 2s restart 3; at 3s put 3 item tea; at 5s restart 5";
 const SWIM_FAULTS: &str = "nodes 6; at 1s inject 4; at 2s kill 6; at 3s cut 1 > 2; at 14s freeze 5; at 18s thaw 5";
 
-/// Returns runs that together take every path of a protocol's listings, each with its length in seconds.
+/// Returns scenarios that together cover every line of a protocol's listings, each with its duration in seconds.
 fn tours(protocol: &str) -> Vec<(String, f64)> {
     let variants = |base: &str, settings: &[&str], length: f64| {
         let sets = |settings: &str| settings.split(", ").map(|one| format!("; set {one}")).collect::<String>();

@@ -1,4 +1,4 @@
-//! What machines and roads do to a run: each fault shows what it should, and nothing else.
+//! Machine and network faults: each has its intended effect and no other.
 
 use gossip_workshop::engine::Engine;
 use gossip_workshop::protocol::NodeId;
@@ -50,7 +50,7 @@ fn slow_handling_fills_the_inbox_to_its_brim() {
 
 #[test]
 fn a_narrow_link_delays_and_then_drops() {
-    // Some 130 bytes a second and node are sent; a link of 50 cannot carry them.
+    // Each node sends about 130 bytes per second, which a link of 50 bytes per second cannot carry.
     let wide = run(60, "nodes 30\nset latency 10ms\nset capacity 1000000\nat 0s inject 1").status();
     let narrow = run(60, "nodes 30\nset latency 10ms\nset capacity 50\nset buffer 500\nat 0s inject 1").status();
     assert_eq!((wide.undeliverable, wide.knows), (0.0, 30));

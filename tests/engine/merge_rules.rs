@@ -1,4 +1,4 @@
-//! The merge rules: the laws that all obey, on states that real histories reach, and what each forgets.
+//! The merge rules: the algebraic laws that they all obey on reachable states, and which writes each rule loses.
 
 use gossip_workshop::kit::Merge;
 use gossip_workshop::kit::grow_set::GrowSet;
@@ -15,16 +15,16 @@ use std::fmt::{Debug, Display};
 
 const REPLICAS: usize = 4;
 
-/// One step of a history: a replica acts on its own copy, or takes over another's.
+/// One step of a history: a replica writes to its own copy, or merges another replica's copy.
 #[derive(Clone, Copy, Debug)]
 enum Step {
     Act { at: usize, choice: u32 },
     Meet { to: usize, from: usize },
 }
 
-/// A rule whose copies a test can act on.
+/// A mergeable type on which the tests can perform random writes.
 trait Rule: Merge + Default + Debug + Display {
-    /// Any write that `node` may make; `choice` picks one.
+    /// Performs one of the writes that `node` can make, selected by `choice`.
     fn act(&mut self, node: u32, choice: u32);
 }
 
@@ -85,7 +85,7 @@ fn history() -> impl Strategy<Value = Vec<Step>> {
     prop::collection::vec(prop_oneof![act, meet], 1..40)
 }
 
-/// Every state that any replica ever had: a message may carry any of them.
+/// Returns every state that any replica had during `history`. A delayed message may carry any of them.
 fn states<R: Rule>(history: &[Step]) -> Vec<R> {
     let mut replicas = vec![R::default(); REPLICAS];
     let mut states = vec![R::default()];
@@ -177,7 +177,7 @@ proptest! {
         prop_assert_eq!(a.partial_cmp(b), order);
     }
 
-    /// A model that remembers every write: a value stands until a writer that has read it writes.
+    /// Compares with a model that records every write: a value survives until a writer that has read it overwrites it.
     #[test]
     fn siblings_keep_what_nobody_has_settled(steps in history()) {
         let mut copies = vec![(Siblings::default(), Model::default()); REPLICAS];
@@ -204,7 +204,7 @@ proptest! {
     }
 }
 
-/// All writes ever seen, by (node, number), and which of them were replaced.
+/// A reference model of siblings: all writes seen, keyed by node and sequence number, and those that were replaced.
 #[derive(Clone, Debug, Default)]
 struct Model {
     written: std::collections::BTreeMap<(usize, usize), u32>,
@@ -233,7 +233,7 @@ impl Model {
     }
 }
 
-// Two nodes write at once, on both sides of a cut: what is left when it heals?
+// Two nodes write concurrently on opposite sides of a partition. These tests check the state after it heals.
 
 fn healed<R: Rule, T>(write: impl Fn(&mut R, u32) -> T) -> R {
     let (mut one, mut two) = (R::default(), R::default());

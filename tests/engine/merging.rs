@@ -1,4 +1,4 @@
-//! What is left of two writes at once, and of a deletion: lessons 12 and 25, on every protocol that has a merge rule.
+//! The outcome of concurrent writes and of deletions (lessons 12 and 25), in every protocol that has a merge rule.
 
 use gossip_workshop::engine::Engine;
 use gossip_workshop::kit::content::Content;
@@ -10,7 +10,7 @@ use gossip_workshop::settings::Setup;
 use gossip_workshop::sim::Simulation;
 use gossip_workshop::time::Instant;
 
-/// Each protocol with what makes it reach everybody.
+/// Each protocol, with settings under which updates reach every node.
 const PROTOCOLS: [(&str, &[(&str, &str)]); 4] = [
     ("rumor", &[("mode", "push-pull")]),
     ("anti-entropy", &[("compare", "versions")]),
@@ -41,7 +41,7 @@ fn value(run: &dyn Engine, node: u32) -> String {
     value.map_or("nothing".into(), |(_, value)| value)
 }
 
-/// The value on which all nodes agree once the commands have acted, under a rule, on each protocol.
+/// Runs `commands` under a merge rule in each of `PROTOCOLS`, and returns the value that each run converges on.
 #[track_caller]
 fn agreed(rule: &[(&str, &str)], commands: &[&str]) -> Vec<String> {
     let agreed = PROTOCOLS.map(|(protocol, knobs)| {
@@ -54,7 +54,7 @@ fn agreed(rule: &[(&str, &str)], commands: &[&str]) -> Vec<String> {
     agreed.to_vec()
 }
 
-/// Nodes 1 and 3 write within the same half second, on both sides of a cut that heals.
+/// Nodes 1 and 3 write half a second apart, on opposite sides of a partition that later heals.
 const CUT: &[&str] = &["1s partition 1,2 | 3,4", "5s inject 1", "5.5s inject 3", "20s heal"];
 
 #[track_caller]
@@ -117,7 +117,7 @@ fn what_cannot_be_taken_back_is_refused_with_a_sentence() {
     assert!(refusal("central", &[]).contains("This protocol"));
 }
 
-/// Node 3 deletes what it wrote while node 4 is away, and node 4 comes back.
+/// Returns commands in which node 3 deletes its value while node 4 is down, followed by the command `back`.
 fn deleted_while_away(back: &str) -> [&str; 4] {
     ["1s inject 3", "20s kill 4", "21s remove 3", back]
 }
@@ -190,7 +190,7 @@ fn contents_change_nothing_about_how_news_spreads() {
     assert_eq!(totals::<Rumor>(&setup), totals::<RumorOf<Content>>(&setup));
 }
 
-/// Returns a run with this merge rule at 30 s.
+/// Runs `commands` under the merge rule `rule` for 30 s.
 fn merged(protocol: &str, knobs: &[(&str, &str)], rule: &str, commands: &[&str]) -> Box<dyn Engine> {
     let mut run = registry::begin(&setup(protocol, &[knobs, &[("merge", rule)]].concat(), commands)).unwrap();
     run.seek(second(30));

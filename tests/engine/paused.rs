@@ -1,4 +1,4 @@
-//! A paused process does nothing: commands wait for it, and a client's request begins when it is sent.
+//! A paused process does nothing. Commands queue until it resumes, but a client's request is timed from its sending.
 
 use gossip_workshop::dice::{Dice, Purpose};
 use gossip_workshop::engine::Engine;
@@ -147,12 +147,13 @@ fn requests_outlast_their_node_and_ignore_its_clock() {
     assert_eq!(statuses(&log), [Acknowledged, Failed, Failed]);
     let answered = log.requests()[0].answer.unwrap().0.seconds();
     assert!((10.199..10.7).contains(&answered), "{answered}");
-    // The write timeout of 2 s takes twice as long.
+    // The node's clock runs at half speed, so its write timeout of 2 s takes 4 s.
     let failed: Vec<_> = log.requests().iter().map(|request| request.failed.map(|at| at.seconds().round())).collect();
     assert_eq!(failed, [None, Some(17.0), Some(19.0)]);
 }
 
-/// Writes are an item, a start, and the time of the acknowledgment. The read lasts from 10 s to 12 s.
+/// Returns the status of a read that lasts from 10 s to 12 s and returns `items`. Each write is an item, a start time
+/// and an acknowledgment time, in seconds.
 fn judge(writes: &[(u32, u64, Option<u64>)], items: u32) -> RequestStatus {
     let mut all: Vec<_> = writes.iter().map(|&(item, began, acked)| (began, Some(item), acked)).collect();
     all.push((10, None, Some(12)));
@@ -191,7 +192,7 @@ fn a_write_that_waited_may_win_over_a_later_one() {
     assert_eq!(log.requests()[2].answer.map(|(_, items)| items), log.requests()[0].written);
 }
 
-/// Clocks are right and disks are kept, so overlapping quorums must give fresh reads. One replica is not enough.
+/// With accurate clocks and no disk loss, overlapping quorums must give fresh reads. Consistency ONE does not.
 #[test]
 fn cassandra_reads_are_fresh_at_quorum_under_pauses_crashes_and_partitions() {
     let count = |consistency: &str, status: RequestStatus| {

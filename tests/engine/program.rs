@@ -1,4 +1,4 @@
-//! A program that somebody writes in class, as a protocol like any other.
+//! Runs a student's Python program as a protocol.
 
 use gossip_workshop::engine::Engine;
 use gossip_workshop::protocol::NodeId;
@@ -79,7 +79,7 @@ fn a_program_that_cannot_run_is_refused_before_it_does() {
     assert_eq!(refusal(&format!("{REST}def On_Tick(): pass")), slip(5, "on_tick", "On_Tick"));
 }
 
-/// Whatever a program does with `known`, the meters stay whole.
+/// The metrics stay consistent whatever a program does with `known`.
 #[test]
 fn odd_programs_do_not_confuse_the_meters() {
     let ignores = after(

@@ -1,4 +1,4 @@
-//! Real nodes, watched: what they tell is a run while they tell it, and the same run ever after.
+//! Recordings of real nodes: they play while lines are still being appended, and replay to the same digest.
 
 use gossip_workshop::engine::Engine;
 use gossip_workshop::protocol::NodeId;
@@ -23,7 +23,7 @@ fn millis(millis: u64) -> Instant {
     Instant::from_micros(millis * 1_000)
 }
 
-/// The digest of the same run, from its text.
+/// Saves the run as text, replays it, and returns the replay's digest.
 fn replayed(run: &dyn Engine) -> u64 {
     let text = scenario::write(&run.setup());
     let mut again = begin(&scenario::read(&text).expect("a scenario"));
@@ -74,7 +74,7 @@ fn nobody_changes_what_real_nodes_did_or_plays_what_is_no_recording() {
         assert!(run.append(&setup(wrong, &[])).is_err(), "{wrong}");
         assert!(registry::check(&setup(wrong, &[])).is_err(), "{wrong}");
     }
-    // Nodes, news and kinds of messages that there are not.
+    // These lines name nodes, updates and message kinds that do not exist.
     let strange = "5 1 sends 9 0 24\n6 1 sends 2 7 24\n7 1 does learned:9:1 dead:9\n8 9 does wrote:9:1\n\
                    9 1 sends 2 0 24 9:1\n10 2 hears 1 9 useful learned:9:1\n";
     run.append(&setup(strange, &[])).expect("lines");

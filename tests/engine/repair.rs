@@ -1,4 +1,4 @@
-//! Anti-entropy: what an exchange leaves behind, what it costs, and how fast a cluster is repaired.
+//! Anti-entropy: the result and cost of one exchange, and how fast a cluster converges.
 
 use crate::sampling::only_rows;
 use gossip_workshop::dice::{Dice, Purpose};
@@ -36,12 +36,12 @@ fn second(number: u64) -> Instant {
     Instant::from_micros(number * 1_000_000)
 }
 
-// One exchange.
+// Tests of a single exchange.
 
 type Replica = Table<(), Content>;
 
-/// Two replicas compare until nobody has anything to say; the answer is how many messages and bytes that took, and the
-/// most updates that one of them carried.
+/// Runs one exchange between two replicas. Returns the number of messages, their total bytes, and the largest number of
+/// updates in one message.
 fn converse(knobs: &[(&str, &str)], one: &mut Replica, two: &mut Replica) -> (usize, u32, usize) {
     let (settings, _) = prepare::<AntiEntropy>(&setup(2, 1, knobs, &[])).expect("a set-up that runs");
     let keys = Keys(settings.int("keys"));
@@ -65,7 +65,7 @@ fn told(writer: u32, version: u32) -> Told<Content> {
     Told { update: Update { subject: NodeId::new(writer), version }, says: Content::OLD }
 }
 
-/// What a replica holds that has heard each of these writers up to a version.
+/// Returns a replica that has all updates of each `(writer, version)` in `heard`, up to that version.
 fn replica(keys: u32, heard: &[(u32, u32)]) -> Replica {
     let mut replica = Replica::default();
     for (writer, newest) in heard {
@@ -85,7 +85,7 @@ fn union(keys: u32, one: &Replica, two: &Replica) -> Replica {
 }
 
 proptest! {
-    /// However they compare: after a push the one called has everything, after a pull the caller, after a push-pull both.
+    /// With any comparison method, a push updates the callee, a pull updates the caller, and a push-pull updates both.
     #[test]
     fn an_exchange_repairs_in_its_direction_and_no_other(
         (a, b) in (heard(), heard()),
@@ -130,14 +130,14 @@ fn five_and_seven_make_six_and_seven() {
     let knobs = [("mode", "pull"), ("compare", "versions"), ("keys", "10"), ("value-bytes", "0")];
     let (messages, bytes, most) = converse(&knobs, &mut one, &mut two);
     assert_eq!((messages, most), (2, 2), "“I have 5”; “here are 6 and 7”");
-    // Two headers of 4; one name of 8; two updates of name and key.
+    // Two 4-byte headers, one 8-byte writer and version, and two 12-byte updates that also have a key.
     assert_eq!(bytes, 2 * 4 + 8 + 2 * 12);
     assert_eq!(one, two);
 }
 
 #[test]
 fn bytes_by_style_as_the_difference_shrinks() {
-    // A thousand entries of 100 bytes; the caller lacks this many of them.
+    // Returns the bytes exchanged if the caller lacks `lacking` of 1,000 entries with 100-byte values.
     let cost = |compare: &str, lacking: u32| {
         let (mut one, mut two) = (replica(1_000, &[(1, 1_000 - lacking)]), replica(1_000, &[(1, 1_000)]));
         let knobs = [("compare", compare), ("keys", "1000"), ("mode", "push-pull"), ("order", "precise-oldest")];
@@ -149,7 +149,8 @@ fn bytes_by_style_as_the_difference_shrinks() {
     let full = differences.map(|lacking| cost("full", lacking));
     let versions = differences.map(|lacking| cost("versions", lacking));
     let merkle = differences.map(|lacking| cost("merkle", lacking));
-    // An entry takes writer, version, key, time and value: 120 bytes; a name 12. Full: every entry travels once, whoever has it.
+    // An entry (writer, version, key, time, value) takes 120 bytes, and its id alone 12. A full comparison sends every
+    // entry once.
     assert_eq!(full, differences.map(|lacking| 4 + 1_000 * 120 + if lacking > 0 { 4 } else { 0 }));
     assert_eq!(
         versions,
@@ -158,7 +159,8 @@ fn bytes_by_style_as_the_difference_shrinks() {
             _ => 4 + (1_000 - lacking) * 12 + 4 + lacking * 120,
         })
     );
-    // Equal replicas: a header and a hash. One difference: one cell of sixteen hashes per level, one bucket of about four.
+    // Equal replicas cost a header and a hash. One difference costs 16 hashes per level and one bucket of about 4
+    // entries.
     assert_eq!(merkle[4], 4 + 8);
     assert!(merkle[3] < 1_000, "{merkle:?}");
     assert!(merkle.is_sorted_by(|more, less| more > less));
@@ -168,13 +170,13 @@ fn bytes_by_style_as_the_difference_shrinks() {
     }
 }
 
-// A cluster.
+// Tests of a whole cluster.
 
 #[test]
 fn anti_entropy_ends_as_demers_says() {
-    // Demers et al. 1987, section 1.3: of a share p that does not know, after one more cycle p² is left by pull, and
-    // p·e^-(1-p) by push. Each node decides by itself: the tolerance is 4 standard deviations of a binomial, and for push the
-    // 1/n by which its law differs from the exact power.
+    // Demers et al. 1987, section 1.3: if a fraction p is uninformed, one more cycle leaves p² under pull and
+    // p·e^-(1-p) under push. The tolerance is four binomial standard deviations, plus 2/n because the formula for push
+    // is exact only to within 1/n.
     let nodes = 20_000;
     for compare in only_rows(&[0], COMPARES) {
         for (mode, next) in [("pull", (|p| p * p) as fn(f64) -> f64), ("push", |p| p * (p - 1.0).exp())] {
@@ -239,8 +241,8 @@ fn every_style_converges_after_loss_crash_and_cut() {
 
 #[test]
 fn scuttle_orders_never_leave_a_gap() {
-    // van Renesse et al. 2008, section 3: who knows a writer up to version v holds every entry whose version at its writer
-    // is at most v.
+    // van Renesse et al. 2008, section 3: a node that has version v of a writer also has every entry whose current
+    // version at that writer is at most v.
     let writes: Vec<String> = (0..60).map(|tenth| format!("{}ms inject 30%", 100 * tenth)).collect();
     let writes: Vec<&str> = writes.iter().map(String::as_str).collect();
     for order in ["scuttle-breadth", "scuttle-depth"] {
@@ -272,7 +274,7 @@ fn a_preloaded_replica_that_lost_its_disk_fetches_everything() {
     let mut run = begin::<AntiEntropy>(10, 1, &knobs, &["1s kill 4", "2s inject 1", "5s restart 4 empty"]);
     run.advance(second(1), u64::MAX);
     let quiet = run.tally().bytes;
-    // Ten exchanges of a header and a hash: nobody answers who has the same.
+    // Ten messages of a header and a hash. A node with the same hash does not reply.
     assert_eq!(quiet, 10 * 40);
     run.advance(second(30), u64::MAX);
     assert_eq!(run.node(NodeId::new(4)).table.rows().len(), 200);
@@ -286,8 +288,8 @@ fn mail_reaches_those_whom_nothing_befalls_and_anti_entropy_the_others() {
     let loss = [("loss", "10%"), ("repair-interval", "1s"), ("compare", "versions")];
     let mut run = begin::<Mail>(nodes, 1, &loss, &commands);
     run.advance(second(60), u64::MAX);
-    // One letter to each of 999; the ten that were down hear nothing, and of the others nine in ten: 4 standard deviations
-    // of a binomial of 989 and 0.9 are 38.
+    // One message goes to each of 999 nodes. Ten are down, and 90% of the other 989 receive it. The tolerance of 38 is
+    // four binomial standard deviations.
     assert_eq!(run.tally().telling, 999);
     let knowing = run.tally().updates()[0].knowing;
     assert!(f64::from(knowing).mul_add(-1.0, 1.0 + 989.0 * 0.9).abs() < 38.0, "{knowing}");

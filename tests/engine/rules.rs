@@ -1,4 +1,4 @@
-//! Tests for those rules in the index of `docs/architecture.md` that no comparison with a paper or a product names.
+//! Tests for the rules in the index of `docs/architecture.md` that no comparison with a paper or a product covers.
 
 use gossip_workshop::engine::Engine;
 use gossip_workshop::registry;

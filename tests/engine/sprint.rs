@@ -1,4 +1,5 @@
-//! The short cuts are the general engine, number by number: a protocol's own way through plain runs, and old news that does not travel.
+//! The fast paths give exactly the general engine's results. They are a protocol's specialized loop for simple runs
+//! (`Sprint`), and counting redundant messages without delivering them.
 
 use gossip_workshop::fingerprint::Fingerprint;
 use gossip_workshop::lab::{Plan, Until, drive};
@@ -21,7 +22,7 @@ fn setup(nodes: u32, seed: u32, writer: u32, knobs: &[(&str, &str)]) -> Setup {
     }
 }
 
-/// Runs both ways, and compares all there is to compare.
+/// Runs a scenario on the fast path and on the general engine, and compares their counters, end times and digests.
 fn compare(nodes: u32, seed: u32, knobs: &[(&str, &str)], until: Until) {
     let case = format!("{nodes} nodes, seed {seed}, {knobs:?}, until {until:?}");
     let writer = 1 + seed % 3;
@@ -36,7 +37,7 @@ fn compare(nodes: u32, seed: u32, knobs: &[(&str, &str)], until: Until) {
         Until::Time(latest) => Course { latest, ends_when_all_know: false },
         _ => Course { latest: Instant::ZERO + cap, ends_when_all_know: true },
     };
-    // A first run with another seed must leave nothing behind.
+    // Run another seed first, to check that no state carries over.
     sprint.run(99, NodeId::new(2), course);
     let total = sprint.run(seed, NodeId::new(writer), course);
     let mut tally = Tally::new(nodes);
@@ -72,7 +73,8 @@ fn timers_are_the_general_engine() {
         &[("fanout", "2"), ("loss", "60%"), ("latency", "5ms")],
         &[("latency", "2ms..30ms"), ("interval", "31ms"), ("value-bytes", "0")],
         &[("latency", "500ms..999ms"), ("interval", "10s")],
-        // Phases and deadlines in the same microsecond: at an interval this short, every thousandth node starts at zero.
+        // At such a short interval, timers coincide in one microsecond, and about one node in 1,000 starts at time
+        // zero.
         &[("latency", "1024us"), ("interval", "1025us"), ("fanout", "3")],
         &[("loss", "100%")],
     ];
@@ -114,7 +116,8 @@ fn what_is_not_plain_is_left_to_the_general_engine() {
     }
 }
 
-/// Plays a run in jumps, where old news is only counted, and in slices as the page does, where all messages travel.
+/// Compares a run advanced in large jumps, where redundant messages are only counted, with one advanced in small
+/// slices, where every message is delivered.
 fn compare_jumps(nodes: u32, knobs: &[(&str, &str)], commands: &[&str], stops: &[u64]) {
     let mut setup = setup(nodes, 5, 1, &[&[("fanout", "3")], knobs].concat());
     setup.commands.extend(commands.iter().map(|command| command.to_string()));
@@ -157,7 +160,7 @@ fn a_jump_shows_all_that_playing_would_have() {
     for (knobs, commands) in knobs.iter().flat_map(|knobs| commands.map(|commands| (knobs, commands))) {
         compare_jumps(150, knobs, commands, &[4_000, 7_777, 12_000]);
     }
-    // Each arrival is a line of the log; and more are on their way than are kept to be drawn.
+    // In the first run, each arrival is logged. In the second, more messages are in flight than are kept for drawing.
     compare_jumps(20, &[], &[], &[9_000]);
     compare_jumps(8_000, &[("fanout", "16"), ("latency", "100ms..900ms")], &[], &[7_000]);
 }

@@ -1,4 +1,4 @@
-//! A protocol from another crate, whose handlers make no marks, still gets its lines lit from evidence.
+//! If a third-party protocol's handlers do not mark pseudocode lines, highlights are inferred from their effects.
 
 use super::{follow, line, read, step_to};
 use gossip_workshop::protocol::*;
@@ -7,7 +7,7 @@ use gossip_workshop::report::listing::{Evidence::*, Line, Listing, Trigger, Vari
 use gossip_workshop::{fingerprint::Fingerprint, knob::Problem, settings::Settings};
 use std::convert::Infallible;
 
-/// Two nodes return a ball until one of them has had it twice.
+/// Two nodes pass a message back and forth until one of them has received it twice.
 #[derive(Clone)]
 struct PingPong;
 

@@ -1,6 +1,6 @@
-//! Short runs with the lines that one node lights in them (`listings.md`), so that a change reads as a diff.
+//! Snapshot tests of the pseudocode lines that one node highlights in short runs (`listings.md`).
 //!
-//! `cargo xtask generate` writes down what is lit now.
+//! `cargo xtask generate` updates the snapshots.
 
 use super::{begin, follow, views};
 use gossip_workshop::contract::check_conditions;
@@ -42,7 +42,8 @@ fn parse_window(line: &str) -> Option<(u32, &str, Instant, Instant)> {
     Some((node.parse().ok()?, listing, Instant::ZERO + parse_duration(from)?, Instant::ZERO + parse_duration(until)?))
 }
 
-/// Returns a section with the lines that are lit now. A call that lights the same lines as the last one is left out.
+/// Reruns a section's scenario, and returns the section with fresh output. Omits a handler call that highlights the
+/// same lines as the previous one.
 fn rewrite(section: &str) -> String {
     let parts: Vec<&str> = section.splitn(5, "```").collect();
     let [opening, scenario, between, ..] = parts[..] else { panic!("no scenario and output in:\n{section}") };

@@ -1,12 +1,13 @@
 //! Push and push-pull under Poisson clocks of rate 1, with messages that take no time.
 //!
-//! From i informed nodes the next one hears at rate λᵢ = i(n-i)/(n-1) under push or pull, twice that under both, and the
-//! waits are independent: the time until all know has mean Σ1/λᵢ and variance Σ1/λᵢ² (a pure birth process; standard).
+//! With i informed nodes, the next one is informed at rate λᵢ = i(n-i)/(n-1) under push or pull, and twice that under
+//! push-pull. This is a pure birth process, so the time to inform all nodes has mean Σ1/λᵢ and variance Σ1/λᵢ².
 
 use super::lab::{NEWS, POISSON, Run, Sample, all_know, close, rumor};
 use crate::sampling::only_rows;
 
-/// Mean and standard deviation of the time until all know, to the printed digits.
+/// Each row has the nodes, the runs, and the exact mean and standard deviation of the time to inform all nodes, first
+/// for push and then for push-pull.
 const EXACT: [(u32, u32, [f64; 2], [f64; 2]); 4] = [
     (10, 4_000, [5.0921, 1.847], [2.5461, 0.923]),
     (100, 1_500, [10.2512, 1.846], [5.1256, 0.923]),
@@ -26,7 +27,7 @@ fn kurtosis(nodes: u32) -> f64 {
     3.0 + 6.0 * power(4) / power(2).powi(2)
 }
 
-/// Mean within 4σ/√R; variance within four of its own standard errors, σ²√((κ-1)/R).
+/// Asserts that the mean is within 4σ/√R, and the variance within four of its standard errors, σ²√((κ-1)/R).
 #[track_caller]
 fn meets(mode: &str, nodes: u32, found: &Sample, [mean, deviation]: [f64; 2]) {
     found.is(&format!("{mode}, {nodes} nodes: mean"), mean, 0.000_05);
@@ -43,7 +44,7 @@ fn push_completes_in_the_exact_time() {
     }
 }
 
-/// Push-pull: half of push's time, to the digit.
+/// Push-pull takes exactly half as long as push.
 #[test]
 fn push_pull_completes_in_half_the_time() {
     for (nodes, runs, _, both) in only_rows(&[0, 2], EXACT) {
@@ -51,7 +52,7 @@ fn push_pull_completes_in_half_the_time() {
     }
 }
 
-/// Pull: the same as push, one call at a time.
+/// With one call at a time, pull takes as long as push.
 #[test]
 fn pull_completes_in_the_time_of_push() {
     for (nodes, runs, push, _) in EXACT.into_iter().take(2) {

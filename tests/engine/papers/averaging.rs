@@ -1,8 +1,8 @@
 //! Jelasity, Montresor, Babaoglu 2005, *Gossip-based aggregation in large dynamic networks* (TOCS 23(3)).
 //!
-//! Each node holds a number; in an exchange both ends take the mean of the two. The variance over the nodes shrinks by a
-//! constant factor per cycle, and which one depends only on the order of exchanges: the clock knob. The factor of the fixed
-//! order is the reference's.
+//! Each node holds a number, and an exchange sets both nodes to the mean of the two. The variance across nodes shrinks
+//! by a constant factor per cycle. That factor depends only on the order of the exchanges, which the `clock` setting
+//! selects. The factor for a fixed order comes from an independent reference program.
 
 use super::lab::{Lab, Sample};
 use gossip_workshop::fingerprint::Fingerprint;
@@ -13,7 +13,7 @@ use gossip_workshop::settings::Settings;
 use gossip_workshop::sim::Simulation;
 use gossip_workshop::time::{Duration, Instant};
 
-/// Push-pull averaging. That it takes a page to add a protocol, from outside and without a line elsewhere, is tested too.
+/// Push-pull averaging. Also shows that a protocol can be defined outside the crate, with no change to the crate.
 #[derive(Clone)]
 struct Averaging {
     interval: Duration,
@@ -101,9 +101,9 @@ fn moments(run: &Simulation<Averaging, Bare>) -> (f64, f64) {
     (numbers.mean(), numbers.variance())
 }
 
-/// The factor per cycle of each of `runs` runs, and that no exchange makes or loses anything.
+/// Returns each run's variance reduction factor per cycle, and asserts that the mean is conserved.
 fn factors(runs: u32, knobs: &str) -> Sample {
-    // At this interval no two exchanges of 10,000 nodes share a microsecond with one another's halves.
+    // A long interval makes it unlikely that exchanges among 10,000 nodes interleave within one microsecond.
     let lab = Lab::<Averaging>::new(NODES, &format!("interval=1h {knobs}"), &[]);
     let one = |seed| {
         let mut run = lab.begin(seed);
@@ -116,7 +116,8 @@ fn factors(runs: u32, knobs: &str) -> Sample {
     (1..=runs).map(one).collect()
 }
 
-/// Each node once per cycle, in an order reshuffled each cycle: 1/(2√e) = 0.3033. 4σ/√R and 0.0003 for finite n.
+/// One exchange per node and cycle, in a newly shuffled order, leaves 1/(2√e) = 0.3033. The tolerance is 4σ/√R, plus
+/// 0.0003 for finite n.
 #[test]
 fn a_reshuffled_sweep_leaves_1_over_2_root_e_of_the_variance() {
     factors(20, "clock=sweep").is("sweep", crate::laws::averaging_in_shuffled_order(), 0.000_3);
@@ -128,8 +129,8 @@ fn random_pairs_leave_1_over_e_of_the_variance() {
     factors(20, "clock=poisson latency=0ms").is("pairs", crate::laws::AVERAGING_OF_RANDOM_PAIRS, 0.000_5);
 }
 
-/// The same fixed order every cycle is faster, 0.2942, because each initiator is the node that waited longest. Timers with
-/// random phases are such an order. Reference ±0.0005.
+/// A fixed order converges faster, because each initiator is the node that has waited longest. Timers with random
+/// phases give such an order. The reference program finds a factor of 0.2942 ± 0.0005.
 #[test]
 fn timers_in_a_fixed_order_are_faster_than_a_reshuffled_sweep() {
     factors(20, "clock=timers latency=0ms").is("timers", 0.2942, 0.000_5);

@@ -1,9 +1,9 @@
-//! Rounds until everybody knows, in the random phone call: one informed node, each call to one other node uniformly, all
-//! calls of a round at once, no stopping.
+//! Rounds until all nodes are informed, in the random phone call model: one node starts informed, rounds are
+//! synchronous, each call goes to a uniformly random other node, and no node stops.
 //!
-//! Frieze and Grimmett 1985 and Pittel 1987 give log₂n + ln n for push; Karp et al. 2000 log₃n + O(ln ln n) for push-pull;
-//! Doerr and Kostrygin 2017 the terms with loss and fanout. The exact odds come from the Markov chain on the number of
-//! informed nodes, by the reference program.
+//! Frieze and Grimmett 1985 and Pittel 1987 give log₂n + ln n for push, Karp et al. 2000 give log₃n + O(ln ln n) for
+//! push-pull, and Doerr and Kostrygin 2017 add loss and fanout. The exact probabilities come from a reference program
+//! that solves the Markov chain on the number of informed nodes.
 
 use super::lab::{ROUNDS, Run, Sample, all_know, fits, informed, round_by_round, rumor};
 use crate::sampling::only_rows;
@@ -17,20 +17,21 @@ fn rounds_to_all(nodes: u32, runs: u32, knobs: &str) -> Sample {
     rumor(nodes, &format!("{ROUNDS} {knobs}")).runs(runs, all_know, rounds).into_iter().collect()
 }
 
-/// How often each round was the last, with all before `first` and after the last of `odds` in the outer cells.
+/// Bins the completion rounds for a χ² test, starting at round `first`, and returns the counts and probabilities.
+/// Rounds out of range go into the first or last bin.
 fn cells(sample: &Sample, first: usize, odds: &[f64]) -> (Vec<f64>, Vec<f64>) {
     let mut counts = vec![0.0; odds.len()];
     for round in sample.values() {
         counts[(round as usize).clamp(first, first + odds.len() - 1) - first] += 1.0;
     }
-    // What is printed to four places leaves a little for both ends.
+    // The listed probabilities sum to slightly less than 1, so the last bin gets the remainder.
     let rest = 1.0 - odds.iter().sum::<f64>();
     let mut odds = odds.to_vec();
     *odds.last_mut().expect("some cells") += rest;
     (counts, odds)
 }
 
-/// Push among 100 nodes: the distribution of the last round (exact chain), by χ² at 4σ.
+/// Compares the completion round of push among 100 nodes with its exact distribution, by a χ² test at 4σ.
 #[test]
 fn push_completes_with_the_exact_odds() {
     let odds = [0.0391, 0.2483, 0.3384, 0.2147, 0.0975, 0.0387, 0.0146, 0.0054, 0.0020];
@@ -40,7 +41,7 @@ fn push_completes_with_the_exact_odds() {
     found.is("mean of push", 12.3045, 0.000_05);
 }
 
-/// Pull among 100 nodes: as for push.
+/// Compares the completion round of pull among 100 nodes with its exact distribution, by a χ² test at 4σ.
 #[test]
 fn pull_completes_with_the_exact_odds() {
     let odds = [0.0111, 0.1360, 0.3188, 0.2814, 0.1498, 0.0636, 0.0246, 0.0092, 0.0034, 0.0012];
@@ -50,7 +51,7 @@ fn pull_completes_with_the_exact_odds() {
     found.is("mean of pull", 9.7932, 0.000_05);
 }
 
-/// Among 1,000 nodes, push and pull: exact means. 4σ/√R.
+/// Compares push and pull among 1,000 nodes with their exact means, within 4σ/√R.
 #[test]
 fn a_thousand_nodes_take_log_2_n_and_ln_n_rounds() {
     for (mode, rounds) in only_rows(&[0], [("push", 18.0383), ("pull", 13.7671)]) {
@@ -58,7 +59,7 @@ fn a_thousand_nodes_take_log_2_n_and_ln_n_rounds() {
     }
 }
 
-/// Push with fanout 2 and 3 to distinct targets: reference means of 20,000 runs at 1,000 nodes, 40,000 at 100.
+/// Compares push to 2 and 3 distinct targets with the reference means of 40,000 runs (100 nodes) and 20,000 (1,000).
 #[test]
 fn fanout_shortens_push() {
     for (fanout, hundred, thousand) in only_rows(&[0], [(2, 7.351, 10.668), (3, 5.630, 8.173)]) {
@@ -68,8 +69,8 @@ fn fanout_shortens_push() {
     }
 }
 
-/// Push-pull: reference mean rounds, and update messages per node until all know, both directions counted, which grow as
-/// slowly as ln ln n (Karp et al. 2000): 4.51 at 100 nodes and 5.45 at 1,000.
+/// Compares push-pull with the reference means for rounds and for update messages per node, counting both directions.
+/// The messages grow only as ln ln n (Karp et al. 2000): 4.51 at 100 nodes and 5.45 at 1,000.
 #[test]
 fn push_pull_is_faster_and_cheap() {
     for (nodes, runs, rounds, traffic) in only_rows(&[0], [(100, 1_500, 6.530, 4.51), (1_000, 400, 9.151, 5.45)]) {
@@ -81,7 +82,7 @@ fn push_pull_is_faster_and_cheap() {
     }
 }
 
-/// The informed share after each of `rounds` rounds.
+/// Returns, for each of `rounds` rounds, the informed fraction in each of `runs` runs of 100 nodes.
 fn curve(runs: u32, rounds: usize, knobs: &str) -> Vec<Sample> {
     let lab = rumor(100, &format!("{ROUNDS} {knobs}"));
     let one = |seed| {
@@ -96,7 +97,8 @@ fn curve(runs: u32, rounds: usize, knobs: &str) -> Vec<Sample> {
     (0..rounds).map(|round| all.iter().map(|shares| shares[round]).collect()).collect()
 }
 
-/// Push and pull have one mean curve: turn time and calls around. Exact values among 100 nodes, 4σ/√R.
+/// Pull is push with time and the calls reversed, so both have the same mean curve. Compares both with the exact values
+/// for 100 nodes, within 4σ/√R.
 #[test]
 fn push_and_pull_share_one_mean_curve() {
     let exact = [
@@ -111,13 +113,13 @@ fn push_and_pull_share_one_mean_curve() {
     }
 }
 
-/// Synchronous rounds of fanout 1 in which every contact fails with chance 1/4, for `theory`.
+/// Returns the `theory` setting for synchronous rounds with fanout 1, in which 25% of the contacts fail.
 fn lossy(nodes: u32, mode: Mode) -> Setting {
     let (clock, stop) = (Clock::Rounds, Stop::Never);
     Setting { nodes, mode, fanout: 1, clock, loss: 0.25, latency: 0.0, stop, disturbed: false }
 }
 
-/// The same with every contact failing with chance 1/4, against the exact chain of `theory`.
+/// Compares the mean curves at 25% loss with the exact Markov chain in `theory`.
 #[test]
 fn push_and_pull_share_one_mean_curve_under_loss() {
     let exact = theory::predict(&lossy(100, Mode::Push)).expect("push in rounds has a theory").points;
@@ -129,8 +131,9 @@ fn push_and_pull_share_one_mean_curve_under_loss() {
     }
 }
 
-/// Loss slows push, and turns pull's doubly logarithmic end into a logarithmic one (Doerr and Kostrygin 2017: log_1.75 n +
-/// ln n / ln 4 at 25 %, which is 3 more rounds at 1,000 nodes). Means of the exact chain of `theory`, 4σ/√R.
+/// Loss slows push, and makes pull's final phase logarithmic instead of doubly logarithmic (Doerr and Kostrygin 2017:
+/// log_1.75 n + ln n / ln 4 at 25% loss, or 3 more rounds at 1,000 nodes). Compares the means with the exact Markov
+/// chain in `theory`, within 4σ/√R.
 #[test]
 fn rounds_under_loss_are_those_of_the_chain() {
     for (mode, name) in [(Mode::Push, "push"), (Mode::Pull, "pull"), (Mode::PushPull, "push-pull")] {

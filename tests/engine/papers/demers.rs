@@ -1,18 +1,21 @@
 //! Demers et al. 1987, *Epidemic algorithms for replicated database maintenance* (PODC; reprinted as Xerox PARC CSL-89-1).
 //!
-//! The paper does not spell out its simulator. This reading, and of seven only this one, meets every printed number:
+//! The paper does not specify its simulator. Of seven interpretations tried, only this one matches every printed
+//! number:
 //!
 //! 1. 1,000 sites, one update at one site; 250 runs (section 2 of the paper says so for other tables).
-//! 2. Who is infective is frozen at the start of a cycle; who hears in cycle t acts from t + 1 on.
+//! 2. The infective set is fixed at the start of a cycle. A site informed in cycle t spreads from cycle t + 1 on.
 //! 3. A contact is judged by the recipient's state at the start of the cycle, so two pushes onto one susceptible site in one
 //!    cycle were both necessary.
 //! 4. The counter counts *consecutive* unnecessary contacts. Only the footnote of Table 3 says so; Table 1 needs it too.
 //! 5. The coin is flipped after each send.
-//! 6. Pull: every site asks one other per cycle; what askers needed is settled once per cycle, however many asked.
-//! 7. Traffic m is update messages per site. Residue s is the share that never hears. t_last is the cycle of the last
-//!    first hearing.
-//! 8. t_ave of Tables 1 and 2 (of Table 3 it is the true mean, for a site pulls at most once a cycle) adds the arrival time once per *necessary contact* and divides by the sites reached, the first
-//!    one included: the mean first hearing of push at this size cannot exceed 10.07, yet 12.8 is printed.
+//! 6. Pull: every site asks one other site per cycle. The stop rule is applied once per cycle, however many sites
+//! asked.
+//! 7. Traffic m is update messages per site. Residue s is the fraction never informed. t_last is the cycle in which the
+//!    last site is informed.
+//! 8. In Tables 1 and 2, t_ave sums the arrival time once per *necessary contact*, and divides by the sites reached,
+//!    including the first. The true mean delay of push at this size cannot exceed 10.07, yet 12.8 is printed. In
+//!    Table 3, t_ave is the true mean, because a site pulls at most once per cycle.
 
 use super::lab::{
     Lab, NEWS, POISSON, ROUNDS, Run, Sample, all_know, close, informed, knowing, quiet, round_by_round, rumor,
@@ -33,19 +36,19 @@ const PRINTED_RUNS: f64 = 250.0;
 struct Columns {
     residue: Sample,
     traffic: Sample,
-    /// As printed: per necessary contact.
+    /// The mean delay as the paper computes it, summed once per necessary contact.
     delay_as_printed: Sample,
-    /// Per site.
+    /// The true mean delay, summed once per site.
     delay: Sample,
     last: Sample,
 }
 
-/// What one run left behind: residue, traffic, the two delays, and the cycle of the last hearing.
+/// Returns one run's residue, traffic, printed and true mean delay, and the cycle in which the last site was informed.
 fn columns_of(run: &Run) -> [f64; 5] {
     let tally = run.tally();
     let news = tally.of(NEWS).expect("it was written");
     let cycles = |micros: u64| micros as f64 / run.interval().micros() as f64;
-    // The site where it was written counts as reached, after no time.
+    // The writer counts as reached, with a delay of zero.
     let reached = 1.0 + news.heard as f64;
     let traffic = tally.telling as f64 / f64::from(run.settings().nodes);
     let last = cycles(news.last.micros());
@@ -63,15 +66,15 @@ fn push(runs: u32, k: u32, rule: &str) -> Columns {
     epidemics(runs, &format!("{ROUNDS} k={k} {rule}"))
 }
 
-/// s = e^-m to 2 % (section 1.4), beside the error of the residue itself.
+/// Asserts s = e^-m (section 1.4), within 2% plus the sampling error of the residue.
 #[track_caller]
 fn obeys_the_residue_law(name: &str, columns: &Columns) {
     let law = crate::laws::residue_of_traffic(columns.traffic.mean());
     columns.residue.is(&format!("{name}: s against e^-m"), law, 0.02 * law);
 }
 
-/// Table 1, push with feedback and counter, in all columns, k = 1 to 5: against the printed numbers within both sampling
-/// errors, and against 20,000 runs of the reference.
+/// Checks all columns of Table 1, for k = 1 to 5, against the printed numbers and against 20,000 runs of the reference
+/// program. The tolerance combines both sampling errors.
 #[test]
 fn table_1_push_with_feedback_and_counter() {
     // Printed s, m, t_ave, t_last, with the digits of Montresor's reprint; then reference s, m, t_ave, true t_ave, t_last.
@@ -100,10 +103,10 @@ fn table_1_push_with_feedback_and_counter() {
     }
 }
 
-/// What a row of Tables 2 and 3 prints, and half of the last digit of each.
+/// A row of Table 2 or 3. Each pair is a printed value and its rounding error, half a unit of the last digit.
 struct Row {
     k: u32,
-    /// Nothing where it is one site in all runs: that has no deviation of its own.
+    /// `None` if the printed value is one site in all runs, which is too few to estimate an error from.
     residue: Option<(f64, f64)>,
     traffic: (f64, f64),
     delay: (f64, f64),
@@ -111,7 +114,7 @@ struct Row {
 }
 
 impl Row {
-    /// `delay` is the column that the table's t_ave is to be held against.
+    /// Asserts that `found` matches this row, comparing `delay` with the table's t_ave.
     #[track_caller]
     fn is_met_by(&self, found: &Columns, delay: &Sample) {
         let columns =
@@ -131,8 +134,8 @@ const TABLE_2: [Row; 5] = [
     Row { k: 5, residue: Some((0.008, 5e-4)), traffic: (4.9, 0.05), delay: (13.8, 0.05), last: (32.0, 0.5) },
 ];
 
-/// Table 2, push blind with coin, in all columns, within both sampling errors and half of the last digit. A reached site sends
-/// 1/(1/k) = k times on average, so m = k(1-s) in expectation; and the residue law.
+/// Checks all columns of Table 2 within sampling and rounding error, and the residue law. A reached site sends k times
+/// on average, so m = k(1-s) in expectation.
 #[test]
 fn table_2_push_blind_with_coin() {
     for row in only_rows(&[2], TABLE_2) {
@@ -146,7 +149,8 @@ fn table_2_push_blind_with_coin() {
     }
 }
 
-/// Blind with counter (section 1.4): every reached site sends exactly k times, in every single run; and the residue law.
+/// Blind with counter (section 1.4): every reached site sends exactly k times, in every run. Also checks the residue
+/// law.
 #[test]
 fn blind_with_counter_sends_exactly_k_times() {
     for k in 2..=4 {
@@ -158,8 +162,8 @@ fn blind_with_counter_sends_exactly_k_times() {
     }
 }
 
-/// Table 2, k = 1: one site at a time passes the update on and stops, until it meets a site that knows. The number of sites
-/// reached is that of the birthday problem over the 999 others, about √(πn/2) = 39.6. Exact mean, 4σ/√R.
+/// Table 2, k = 1: each site passes the update on once, until it reaches an informed site. This is the birthday problem
+/// over the 999 other sites, so about √(πn/2) = 39.6 are reached. Compares with the exact mean, within 4σ/√R.
 #[test]
 fn table_2_with_k_1_is_a_single_chain() {
     let (mut exact, mut odds) = (0.0, 1.0);
@@ -173,8 +177,9 @@ fn table_2_with_k_1_is_a_single_chain() {
     reached.is("sites reached", exact, 0.0);
 }
 
-/// Feedback with coin (section 1.4): the differential equations give s = 0.20, 0.06, ...; synchronous cycles leave
-/// fewer out, because simultaneous contacts with one susceptible site all count as necessary. Reference of 20,000 runs.
+/// For feedback with coin (section 1.4), the differential equations give s = 0.20, 0.06, and so on. Synchronous cycles
+/// miss fewer sites, because simultaneous contacts with one susceptible site all count as necessary. The expected
+/// values are from 20,000 runs of the reference program.
 #[test]
 fn feedback_with_coin_in_synchronous_cycles() {
     for (k, want) in only_rows(&[1], (1..).zip([0.1746, 0.0499, 0.0164, 0.0058, 0.0021])) {
@@ -184,9 +189,8 @@ fn feedback_with_coin_in_synchronous_cycles() {
     }
 }
 
-/// The differential equations of section 1.4, s = e^(-(k+1)(1-s)), describe contacts one at a time: Poisson clocks, no
-/// latency, a cumulative counter. Reference at 1,000 sites; the equation's own root, for infinitely many, lies within
-/// 0.0005.
+/// The equation of section 1.4, s = e^(-(k+1)(1-s)), assumes one contact at a time: Poisson clocks, no latency, and a
+/// cumulative counter. The reference values are for 1,000 sites, and lie within 0.0005 of the equation's root.
 #[test]
 fn feedback_with_counter_one_contact_at_a_time_meets_the_equations() {
     for (k, reference) in only_rows(&[1], (1..).zip([0.2029, 0.0592, 0.0197, 0.00695, 0.0024])) {
@@ -202,9 +206,10 @@ const TABLE_3: [Row; 3] = [
     Row { k: 3, residue: None, traffic: (6.1, 0.05), delay: (10.08, 0.005), last: (14.0, 0.05) },
 ];
 
-/// Table 3, pull with feedback and counter, in all columns, within both sampling errors and half of the last digit. The mean delay is the true
-/// one: for k = 3, where next to nobody is missed, by duality that of push without a stop rule, 10.0725 over the 999 others. The
-/// printed residue for k = 3, 4.0e-6, is one site in 250 runs; of as many runs no more than 1 + 4√2 may be missed.
+/// Checks all columns of Table 3 within sampling and rounding error, using the true mean delay.
+///
+/// For k = 3, almost no site is missed, so by duality the delay is that of push without a stop rule: 10.0725 over the
+/// 999 other sites. The printed residue, 4.0e-6, is one site in 250 runs, so at most 1 + 4√2 sites may be missed.
 #[test]
 fn table_3_pull_with_feedback_and_counter() {
     for row in only_rows(&[2], TABLE_3) {
@@ -218,8 +223,8 @@ fn table_3_pull_with_feedback_and_counter() {
     }
 }
 
-/// Connection limit 1 (section 1.4): push gets better, -ln s / m lies above the unlimited 1 and moves towards
-/// λ = 1/(1-1/e) = 1.582, which it does not reach at 1,000 sites. Reference 1.13, 1.26, 1.33, within 4σ of ln s.
+/// A connection limit of 1 improves push (section 1.4): -ln s / m rises above 1 toward λ = 1/(1-1/e) = 1.582, which it
+/// does not reach at 1,000 sites. Compares with the reference values 1.13, 1.26 and 1.33, within 4σ of ln s.
 #[test]
 fn a_connection_limit_raises_the_exponent_of_push() {
     let mut least = 1.0;
@@ -233,13 +238,13 @@ fn a_connection_limit_raises_the_exponent_of_push() {
     }
 }
 
-/// Who called whom, and was heard.
+/// An observer that records the caller and the callee of each call that arrives.
 #[derive(Clone)]
 struct Calls {
     heard: Vec<(NodeId, NodeId)>,
 }
 
-/// Positions of requests and exchanges in the list of rumor's messages.
+/// The indexes of the request and exchange kinds in the rumor protocol's list of messages.
 const CALLS: [u8; 2] = [1, 2];
 
 impl Observer for Calls {
@@ -256,7 +261,7 @@ impl Observer for Calls {
     }
 }
 
-/// The calls of each of `cycles` synchronous cycles of pull.
+/// Runs `cycles` synchronous cycles of pull, and returns the calls of each.
 fn calls(nodes: u32, cycles: usize, knobs: &str) -> Vec<Vec<(NodeId, NodeId)>> {
     let mut run: Simulation<Rumor, Calls> = rumor(nodes, &format!("{ROUNDS} mode=pull {knobs}")).begin(1);
     let mut all = Vec::new();
@@ -264,13 +269,13 @@ fn calls(nodes: u32, cycles: usize, knobs: &str) -> Vec<Vec<(NodeId, NodeId)>> {
         all.push(run.observer().heard.clone());
         all.len() == cycles
     });
-    // Each look at the observer sees everything since the start.
+    // Each snapshot of the observer is cumulative, so drop the calls of earlier cycles.
     let starts = std::iter::once(0).chain(all.iter().map(Vec::len)).collect::<Vec<_>>();
     all.iter().zip(starts).map(|(heard, start)| heard[start..].to_vec()).collect()
 }
 
-/// Connection limit 1 and unlimited hunting (section 1.4) make each cycle a permutation: every site is called exactly once.
-/// Exact. The one exception is inherent: a last caller who finds only itself uncalled has nobody left to call.
+/// With a connection limit of 1 and unlimited hunting (section 1.4), every site is called exactly once per cycle. The
+/// only exception is a last caller that finds every site but itself already taken.
 #[test]
 fn a_connection_limit_with_hunting_makes_a_permutation() {
     let nodes = 50;
@@ -289,8 +294,8 @@ fn a_connection_limit_with_hunting_makes_a_permutation() {
     assert!(full > 180, "only {full} of 200 cycles were full");
 }
 
-/// A site has j incoming calls in a cycle with chance e^-1/j! (section 1.4). 4σ/√R over cycles, and 0.0005 for a thousand
-/// sites in place of infinitely many.
+/// A site gets j calls in a cycle with probability e^-1/j! (section 1.4). The tolerance is 4σ/√R over the cycles, plus
+/// 0.0005 for finite n.
 #[test]
 fn incoming_calls_are_poisson() {
     let cycles = calls(SITES, 100, "");
@@ -305,7 +310,8 @@ fn incoming_calls_are_poisson() {
     }
 }
 
-/// Calls per cycle over a cut of 50 and 200 sites (section 3): 2·n₁n₂/(n₁+n₂) = 80; exactly n - 1 in place of n. 4σ/√R.
+/// Parts of 50 and 200 sites exchange 2·n₁n₂/(n₁+n₂) = 80 calls per cycle (section 3). The exact value divides by n - 1
+/// instead of n. The tolerance is 4σ/√R.
 #[test]
 fn calls_over_a_cut() {
     let inside = |node: NodeId| node.number() <= 50;
@@ -314,8 +320,8 @@ fn calls_over_a_cut() {
     found.is("calls", crate::laws::calls_over_a_cut(50, 200) * 250.0 / 249.0, 0.0);
 }
 
-/// Shares of ignorant sites, cycle by cycle, from exactly one half: one half of the cluster is infected behind a
-/// partition, which then heals.
+/// Returns the uninformed fraction after each cycle, starting from exactly 0.5. To get there, it informs one half of
+/// the cluster behind a partition, and then heals the partition.
 fn tail_from_one_half(mode: &str, nodes: u32) -> Vec<f64> {
     let half = nodes / 2;
     let split = format!("0s partition 1-{half} | {}-{nodes}", half + 1);
@@ -331,8 +337,8 @@ fn tail_from_one_half(mode: &str, nodes: u32) -> Vec<f64> {
     tail
 }
 
-/// Each step of a tail is `law` of the step before, within four standard deviations of so many independent sites: more
-/// than the truth, because sites that share callers vary less. One site may be left where none is expected.
+/// Asserts that each cycle's uninformed fraction is `law` of the previous one, within four binomial standard deviations
+/// plus one site. This overstates the deviation, because sites that share callers vary less.
 #[track_caller]
 fn follows(mode: &str, law: impl Fn(f64) -> f64) {
     let sites = 100_000;
@@ -343,15 +349,15 @@ fn follows(mode: &str, law: impl Fn(f64) -> f64) {
     }
 }
 
-/// Anti-entropy by pull (section 1.3): p' = p², so 0.25, 0.0625, 0.0039, ... Synchronous cycles of one update that nobody
-/// stops telling, among 100,000 sites. 4σ of each step.
+/// Pull anti-entropy (section 1.3) gives p' = p², so 0.25, 0.0625, 0.0039, and so on. Uses synchronous cycles among
+/// 100,000 sites, no stop rule, and a tolerance of 4σ per cycle.
 #[test]
 fn tail_of_pull_anti_entropy() {
     follows("pull", crate::laws::pull_tail);
 }
 
-/// Anti-entropy by push (section 1.3): p' = p(1-1/n)^(n(1-p)), which is p·e^-(1-p) to within 1/n: 0.303, 0.151, 0.065,
-/// 0.025, ... 4σ of each step.
+/// Push anti-entropy (section 1.3) gives p' = p(1-1/n)^(n(1-p)), which is p·e^-(1-p) to within 1/n: 0.303, 0.151,
+/// 0.065, 0.025, and so on. The tolerance is 4σ per cycle.
 #[test]
 fn tail_of_push_anti_entropy() {
     follows("push", crate::laws::push_tail);

@@ -1,7 +1,7 @@
 //! Hayashibara, Défago, Yared, Katayama 2004, *The φ accrual failure detector* (SRDS).
 //!
-//! Their trace, a week of heartbeats from Switzerland to Japan, is not public, but what they say of it: one each 103.5 ms, 0.4 % lost, round
-//! trips that stray by 27.3 ms. In a stream with these figures thresholds do what they did there.
+//! The paper's trace, a week of heartbeats from Switzerland to Japan, is not public. These tests simulate one with its
+//! published statistics: a heartbeat every 103.5 ms, 0.4% loss, and a round-trip standard deviation of 27.3 ms.
 
 use gossip_workshop::dice::{self, Dice, Purpose};
 use gossip_workshop::kit::phi::{Rhythm, exponential, normal};
@@ -9,7 +9,7 @@ use gossip_workshop::time::{Duration, Instant};
 
 #[test]
 fn phi_is_minus_the_logarithm_of_the_chance() {
-    // Gaps of 1,000 that stray by 200; 0.30103 is the logarithm of 2.
+    // Intervals have mean 1,000 and standard deviation 200. At the mean, phi is log10(2) = 0.30103.
     let printed = [
         (500.0, 0.00271),
         (1000.0, std::f64::consts::LOG10_2),
@@ -31,11 +31,12 @@ fn cassandra_convicts_after_so_many_mean_gaps() {
     }
 }
 
-/// Mistakes per second with each threshold, and how long a crash goes unnoticed, in milliseconds after the last heartbeat.
+/// Returns, for each threshold, the false positives per second and the mean detection time in milliseconds since the
+/// last heartbeat.
 fn watch(thresholds: [f64; 5]) -> ([f64; 5], [f64; 5]) {
     const BEATS: u64 = 400_000;
     let mut dice = Dice::new(1, Purpose::Network, 0);
-    // Half the variance of a round trip is that of one way.
+    // The one-way variance is half that of a round trip.
     let strays = 27.3 / 2.0f64.sqrt();
     let at = |micros: f64| Instant::from_micros(micros as u64);
     let mut rhythm = Rhythm::new(at(0.0), Duration::from_micros(103_500), Duration::from_millis(20));
@@ -60,8 +61,8 @@ fn watch(thresholds: [f64; 5]) -> ([f64; 5], [f64; 5]) {
     (mistakes.map(|count| count / (BEATS as f64 * 0.1035)), waits)
 }
 
-/// Figures 8 and 9: a higher threshold makes fewer mistakes, and finds a crash later. With a low one delays alone are mistakes; from 12 on, not
-/// even a lost heartbeat is one.
+/// Figures 8 and 9: a higher threshold gives fewer false positives and slower detection. At a low threshold, jitter
+/// alone causes false positives. From 12 on, even a lost heartbeat rarely does.
 #[test]
 fn who_waits_longer_errs_less() {
     let (mistakes, waits) = watch([1.0, 4.0, 8.0, 12.0, 16.0]);
@@ -71,7 +72,7 @@ fn who_waits_longer_errs_less() {
     assert!(waits.windows(2).all(|pair| pair[1] > pair[0]), "{waits:?}");
 }
 
-/// Section 2: if gaps are normal, a threshold of Φ errs once in 10^Φ heartbeats.
+/// Section 2: with normally distributed intervals, a threshold of Φ gives one false positive in 10^Φ heartbeats.
 #[test]
 fn a_threshold_says_how_many_suspicions_are_wrong() {
     const BEATS: u32 = 300_000;
@@ -88,7 +89,8 @@ fn a_threshold_says_how_many_suspicions_are_wrong() {
     }
     for (count, share) in wrong.into_iter().zip([0.1, 0.01, 0.001]) {
         let expected = share * f64::from(BEATS);
-        // Four standard deviations; and the window's own mean and deviation stray by 3 %, which matters most far out.
+        // Allow four standard deviations, plus 5% because the window's estimates of mean and deviation are off by about
+        // 3%.
         assert!((count - expected).abs() < 4.0 * expected.sqrt() + 0.05 * expected, "{count} of {expected}");
     }
 }

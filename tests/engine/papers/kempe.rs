@@ -8,15 +8,16 @@ use gossip_workshop::sim::Simulation;
 
 const NODES: u32 = 100;
 
-/// All sums, all weights, and how far the nodes are from the average: the potential of section 2, for the readings in hand.
+/// Returns the total sum, the total weight, and the potential of section 2, which measures the nodes' distance from the
+/// average.
 fn mass(run: &Simulation<PushSum, Bare>) -> (f64, f64, f64) {
     let all = || (1..=NODES).map(|node| run.node(NodeId::new(node)));
     let (sum, weight): (f64, f64) = (all().map(|node| node.sum).sum(), all().map(|node| node.weight).sum());
     (sum, weight, all().map(|node| (node.sum - node.weight * sum / weight).powi(2)).sum())
 }
 
-/// Lemma 2.3: the potential halves each round, but for a part in n. For targets among the others only, that part is
-/// 1/2(n-1) + (n-2)/4(n-1)².
+/// Lemma 2.3: each round multiplies the potential by 1/2 minus a term of order 1/n. If nodes never pick themselves,
+/// that term is 1/2(n-1) + (n-2)/4(n-1)².
 #[test]
 fn the_potential_halves_each_round() {
     let lab = Lab::<PushSum>::new(NODES, ROUNDS, &[]);
@@ -36,7 +37,7 @@ fn the_potential_halves_each_round() {
     );
 }
 
-/// Proposition 2.2: nothing is made and nothing vanishes, whatever the clock; and every estimate comes to the average.
+/// Proposition 2.2: mass is conserved under every clock. Also checks that every estimate converges to the average.
 #[test]
 fn mass_is_conserved_and_all_find_the_average() {
     for knobs in [ROUNDS, "latency=0ms", "clock=sweep"] {

@@ -1,4 +1,4 @@
-//! Runs by the hundred, and what may be concluded from them.
+//! Helpers that run a scenario with many seeds and test the statistics of the results.
 
 use gossip_workshop::observe::{Bare, Observer};
 use gossip_workshop::protocol::{NodeId, Protocol, Update};
@@ -9,31 +9,32 @@ use gossip_workshop::sim::Simulation;
 use gossip_workshop::sim::command::Timed;
 use std::marker::PhantomData;
 
-/// A set-up that waits for its seed.
+/// A validated scenario that can be run with any seed.
 pub struct Lab<P> {
     settings: Settings,
     commands: Vec<Timed>,
     protocol: PhantomData<P>,
 }
 
-/// A rumor, counted only.
+/// A rumor simulation that keeps only counters.
 pub type Run = Simulation<Rumor, Bare>;
 
 /// The update that `at 0s inject 1` writes.
 pub const NEWS: Update = Update { subject: NodeId::new(1), version: 1 };
 
-/// Everybody at once on states frozen at the start of a cycle: how Demers' tables and the random phone call are to be read.
+/// Synchronous rounds, in which all nodes act on the state at the start of the cycle, as Demers' tables and the random
+/// phone call model assume.
 pub const ROUNDS: &str = "clock=rounds";
-/// Each node at the points of its own Poisson process, and messages that take no time.
+/// An independent Poisson clock for each node, and zero latency.
 pub const POISSON: &str = "clock=poisson latency=0ms";
 
-/// Rumors among `nodes` nodes, one of them written at node 1 at time zero.
+/// Returns a rumor scenario in which node 1 writes one update at time zero.
 pub fn rumor(nodes: u32, knobs: &str) -> Lab<Rumor> {
     Lab::new(nodes, knobs, &["0s inject 1"])
 }
 
 impl<P: Protocol> Lab<P> {
-    /// A set-up with knobs such as `mode=pull k=2`, and timed commands.
+    /// Creates a scenario from settings such as `mode=pull k=2`, and timed commands.
     pub fn new(nodes: u32, knobs: &str, commands: &[&str]) -> Self {
         let knob = |pair: &str| {
             let (name, value) = pair.split_once('=').expect("knobs are written name=value");
@@ -52,14 +53,14 @@ impl<P: Protocol> Lab<P> {
         Self { settings, commands, protocol: PhantomData }
     }
 
-    /// The run of this seed, at time zero.
+    /// Starts a run with this seed.
     pub fn begin<O: Observer>(&self, seed: u32) -> Simulation<P, O> {
         let mut settings = self.settings.clone();
         settings.seed = seed;
         Simulation::new(settings, self.commands.clone()).expect("the set-up has been checked")
     }
 
-    /// Runs seeds 1 to `runs`, each round by round until it is `done`, and looks at each.
+    /// Runs seeds 1 to `runs`, each round by round until `done`, and returns the result of `look` for each.
     pub fn runs<T>(
         &self,
         runs: u32,
@@ -90,27 +91,27 @@ pub fn round_by_round<P: Protocol, O: Observer>(
     panic!("not done after {:?}", run.now());
 }
 
-/// Whether everybody has heard.
+/// Returns whether every node has the update.
 pub fn all_know(run: &Run) -> bool {
     run.tally().all_know()
 }
 
-/// Whether nobody spreads any more, and nothing is on its way.
+/// Returns whether no node is spreading the update and no message is in flight.
 pub fn quiet(run: &Run) -> bool {
     run.tally().spreading == 0 && run.in_flight() == 0
 }
 
-/// How many nodes know the news.
+/// Returns the number of nodes that have the update.
 pub fn knowing(run: &Run) -> f64 {
     run.tally().of(NEWS).map_or(0.0, |entry| f64::from(entry.knowing))
 }
 
-/// The share of nodes that know the news.
+/// Returns the fraction of nodes that have the update.
 pub fn informed(run: &Run) -> f64 {
     knowing(run) / f64::from(run.settings().nodes)
 }
 
-/// Numbers of the same kind, one per run.
+/// One measurement per run.
 #[derive(Clone, Debug, Default)]
 pub struct Sample {
     values: Vec<f64>,
@@ -123,64 +124,63 @@ impl FromIterator<f64> for Sample {
 }
 
 impl Sample {
-    /// All of them, in the order of their seeds.
+    /// Returns the values in the order of their seeds.
     pub fn values(&self) -> impl Iterator<Item = f64> + '_ {
         self.values.iter().copied()
     }
 
-    /// How many there are.
     pub fn count(&self) -> f64 {
         self.values.len() as f64
     }
 
-    /// Their mean.
     pub fn mean(&self) -> f64 {
         self.values.iter().sum::<f64>() / self.count()
     }
 
-    /// Their variance, without bias.
+    /// Returns the unbiased sample variance.
     pub fn variance(&self) -> f64 {
         let mean = self.mean();
         self.values.iter().map(|value| (value - mean).powi(2)).sum::<f64>() / (self.count() - 1.0)
     }
 
-    /// Their standard deviation.
+    /// Returns the sample standard deviation.
     pub fn deviation(&self) -> f64 {
         self.variance().sqrt()
     }
 
-    /// Four standard errors of the mean.
+    /// Returns four standard errors of the mean.
     pub fn error(&self) -> f64 {
         4.0 * self.deviation() / self.count().sqrt()
     }
 
-    /// The mean is `want`, which is known without error except for `rounding`.
+    /// Asserts that the mean is the exact value `want`, within four standard errors plus `rounding`.
     #[track_caller]
     pub fn is(&self, what: &str, want: f64, rounding: f64) {
         close(what, self.mean(), want, self.error() + rounding);
     }
 
-    /// The mean is that of a published experiment over `runs` runs, printed to within `rounding`.
+    /// Asserts that the mean matches `want`, a published mean of `runs` runs, within four combined standard errors plus
+    /// `rounding`.
     #[track_caller]
     pub fn is_published(&self, what: &str, want: f64, runs: f64, rounding: f64) {
         let error = 4.0 * self.deviation() * (1.0 / self.count() + 1.0 / runs).sqrt();
         close(what, self.mean(), want, error + rounding);
     }
 
-    /// Two samples have the same mean.
+    /// Asserts that two samples have the same mean, within four combined standard errors.
     #[track_caller]
     pub fn is_as(&self, what: &str, other: &Self) {
         close(what, self.mean(), other.mean(), self.error().hypot(other.error()));
     }
 }
 
-/// `got` is `want` to within `tolerance`.
+/// Asserts that `got` is within `tolerance` of `want`.
 #[track_caller]
 pub fn close(what: &str, got: f64, want: f64, tolerance: f64) {
     assert!((got - want).abs() <= tolerance, "{what}: got {got:.6}, want {want:.6} ± {tolerance:.6}");
 }
 
-/// Pearson's χ² over cells of `counts` with these `odds`, which must sum to one.
+/// Asserts that `counts` fit the probabilities `odds`, which must sum to 1, by Pearson's χ² test.
 #[track_caller]
 pub fn fits(what: &str, counts: &[f64], odds: &[f64]) {
     let total: f64 = counts.iter().sum();

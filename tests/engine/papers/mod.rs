@@ -1,11 +1,11 @@
-//! The engine against numbers that others published: one file per paper, one test per claim.
+//! Compares the engine with published results, with one file per paper and one test per claim.
 //!
-//! Seeds are fixed, so a failure is a change of behaviour, never bad luck. A mean over R runs is accepted within 4σ/√R, with
-//! σ from the runs themselves: were the seeds free, one comparison in 16,000 would fail. Against a published mean of R₀
-//! runs that becomes 4σ√(1/R + 1/R₀) and half of the last printed digit.
+//! Seeds are fixed, so a failure means that behavior has changed. A mean over R runs must be within 4σ/√R, with σ
+//! estimated from the runs; with random seeds, one comparison in 16,000 would fail. Against a published mean of R₀
+//! runs, the tolerance is 4σ√(1/R + 1/R₀) plus half a unit of the last printed digit.
 //!
-//! "Reference" columns are neither ours nor published: they come from independent throw-away programs, one per claim,
-//! written before the engine to settle how a paper is to be read.
+//! "Reference" values come from independent throwaway programs, one per claim, that were written before the engine to
+//! decide how to interpret a paper.
 
 mod lab;
 

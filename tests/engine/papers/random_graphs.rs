@@ -1,20 +1,22 @@
-//! Infect and die: whoever hears forwards once, at once, to f distinct nodes, and never again.
+//! The infect-and-die model: a newly informed node forwards the update once, to f distinct nodes, and then stops.
 //!
 //! Kermarrec, Massoulié, Ganesh 2003 (*Probabilistic reliable dissemination in large-scale systems*) and Eugster,
-//! Guerraoui, Kermarrec, Massoulié 2004 (*From epidemics to distributed computing*): who hears is who can be reached in a
-//! random graph. No table of either paper is at hand, so what is held here is the theory, and the reference in 4,000 runs.
+//! Guerraoui, Kermarrec, Massoulié 2004 (*From epidemics to distributed computing*) show that the informed nodes are
+//! those reachable in a random graph. Their tables were not available, so these tests compare with the theory and with
+//! 4,000 runs of a reference program.
 
 use super::lab::{NEWS, ROUNDS, Run, Sample, informed, quiet, rumor};
 use crate::sampling::only_rows;
 use gossip_workshop::protocol::{Knowledge, NodeId};
 
-/// One turn of f contacts, of which the stop rule counts f sends.
+/// Returns the fraction of nodes reached in each run, when every informed node sends to `fanout` peers once.
 fn reach(nodes: u32, fanout: u32, runs: u32) -> Sample {
     let knobs = format!("{ROUNDS} fanout={fanout} stop=sends k={fanout}");
     rumor(nodes, &knobs).runs(runs, quiet, informed).into_iter().collect()
 }
 
-/// The share reached is π = 1 - e^(-fπ): infinitely many nodes, met by 10,000 within 4σ/√R and 0.0003.
+/// For infinitely many nodes, the fraction reached solves π = 1 - e^(-fπ). 10,000 nodes match that within 4σ/√R +
+/// 0.0003.
 #[test]
 fn the_share_reached_depends_on_fanout_only() {
     for fanout in only_rows(&[1], [2, 3, 4, 5, 6]) {
@@ -23,14 +25,14 @@ fn the_share_reached_depends_on_fanout_only() {
     }
 }
 
-/// With fanout 1 the message dies out: it walks until it meets itself, after about √(πn/2) nodes.
+/// With fanout 1, the message travels along one chain until it hits an informed node, after about √(πn/2) nodes.
 #[test]
 fn with_fanout_1_the_message_dies_out() {
     assert!(reach(10_000, 1, crate::repetitions(20)).values().all(|share| share < 0.06));
 }
 
-/// Everybody is reached with chance e^(-e^-c) at fanout ln n + c, a limit for many nodes that 1,000 meet within 0.02 beside
-/// the error of so many coin flips; and as often as in the reference.
+/// At fanout ln n + c, all nodes are reached with probability e^(-e^-c) in the limit of large n. 1,000 nodes match that
+/// within 0.02 plus sampling error. Also compares with the reference program.
 #[test]
 fn everybody_is_reached_as_often_as_in_a_random_graph() {
     let nodes = 1_000;
@@ -42,8 +44,8 @@ fn everybody_is_reached_as_often_as_in_a_random_graph() {
     }
 }
 
-/// Under a blind rule, who hears is decided by whom each node would tell, and not by when: the same set in every run of a
-/// seed, whatever the clock, the latency or the order of messages. Exact.
+/// Under a blind stop rule, the informed set depends only on each node's choice of peers. For a given seed, it is
+/// therefore the same under any clock, latency or message order.
 #[test]
 fn the_clock_does_not_decide_who_hears() {
     let clocks = ["clock=rounds", "clock=sweep", "clock=timers", "clock=poisson latency=exp(2s)"];

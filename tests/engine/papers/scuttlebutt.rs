@@ -1,20 +1,20 @@
 //! Van Renesse, Dumitriu, Gough and Thomas 2008, *Efficient reconciliation and flow control for anti-entropy protocols*, figure 2: which
 //! deltas go first when a message cannot hold all.
 //!
-//! The set-up: 128 participants with 64 keys each; every second each makes one exchange, both ways, with a random other, and writes
-//! random ones of its keys, one a second. Until 15 s a message holds everything, then 100 deltas. From 25 s to 75 s everybody writes
-//! twice a second, more than such messages can carry; at 120 s all writing stops.
+//! Each of 128 participants has 64 keys. Every second, it makes one two-way exchange with a random peer and writes one
+//! random key. Messages are unlimited until 15 s, and then hold 100 deltas. From 25 s to 75 s, participants write twice
+//! a second, which is more than the messages can carry. Writing stops at 120 s.
 //!
-//! The paper shows one run and does not spell out its simulator. Of these readings the one in capitals meets all of its curves:
+//! The paper shows one run and does not specify its simulator. These interpretations match all of its curves:
 //!
-//! * What figure 2 shows of staleness is that of ONE PARTICIPANT: the time since the first write that its replica misses, where that is
-//!   longest. Over all replicas at once the worst is 1.1 to 1.6 times as high as printed; the age of the newest write that is missed
-//!   stays far below the curves of scuttle-breadth and precise-oldest; the age of the value held grows with the run, under every order.
-//!   Participants differ much under precise-newest and scuttle-depth, so what is held against the curves is the median participant.
-//! * Participants act AT A PHASE of the second that each keeps, and write AT RANDOM MOMENTS. Where each writes just before it exchanges,
-//!   two orders leave some 320 entries stale before the overload, of 350 to 450 printed. A new random order each second makes
-//!   precise-oldest 1.15 to 1.25 times as stale. Two perfect matchings a second carry too much: at 100 s scuttle-breadth has 414 stale
-//!   entries then, where 1,350 are printed.
+//! - Staleness is that of *one participant*: the age of the oldest write that its replica lacks. The maximum over all
+//!   replicas is 1.1 to 1.6 times the printed value. The age of the newest missing write stays far below the curves of
+//!   scuttle-breadth and precise-oldest, and the age of the stored value grows without bound under every order.
+//!   Participants vary widely under precise-newest and scuttle-depth, so the test uses the median participant.
+//! - Each participant exchanges *at a fixed phase* of the second, and writes *at random times*. If it writes just
+//!   before each exchange, two orders leave about 320 entries stale before the overload, against 350 to 450 printed. A
+//!   new random order each second makes precise-oldest 1.15 to 1.25 times as stale. Two perfect matchings per second
+//!   carry too much: scuttle-breadth then has 414 stale entries at 100 s, against 1,350 printed.
 
 use super::lab::close;
 use gossip_workshop::dice::{Dice, Purpose};
@@ -27,7 +27,7 @@ const ENTRIES: usize = PARTICIPANTS * KEYS;
 const SECONDS: usize = 140;
 const SECOND: u32 = 1_000_000;
 
-/// What one participant knows: a version for each key of each owner, and the highest of each owner.
+/// One participant's state: a version for each key of each owner, and the highest version of each owner.
 #[derive(Clone)]
 struct Replica {
     versions: Vec<u32>,
@@ -36,7 +36,7 @@ struct Replica {
     complete: Vec<u32>,
 }
 
-/// A write of some owner's: when it happened, and when the same key was written next.
+/// A write: its entry, its time, and the time of the next write to the same key.
 #[derive(Clone, Copy)]
 struct Write {
     entry: usize,
@@ -54,17 +54,17 @@ struct World {
     order: Order,
     dice: Dice,
     replicas: Vec<Replica>,
-    /// Of each owner, by version; what all have from the start is version 0.
+    /// Each owner's writes, indexed by version. Version 0 is the initial state.
     writes: Vec<Vec<Write>>,
-    /// Of each key of each owner: when it was first written.
+    /// The time of the first write to each entry.
     first: Vec<Instant>,
 }
 
-/// How the cluster stood at some moment.
+/// A snapshot of the cluster's staleness.
 struct Look {
-    /// Stale entries of a replica, on average.
+    /// The mean number of stale entries per replica.
     stale: f64,
-    /// Of each participant: seconds since the first write that its replica misses.
+    /// For each participant, the age in seconds of the oldest write that its replica lacks.
     worst: Vec<f64>,
 }
 
@@ -82,7 +82,7 @@ impl World {
         }
     }
 
-    /// A look after each second.
+    /// Runs the experiment, and returns a snapshot for each second.
     fn run(mut self) -> Vec<Look> {
         let phases: Vec<u32> = (0..PARTICIPANTS).map(|_| self.dice.below(SECOND)).collect();
         let one = |second: usize| {
@@ -145,7 +145,8 @@ impl World {
         }
     }
 
-    /// What `to` lacks of what `from` has, by owner, lowest version first: as far as the digest of the order tells.
+    /// Returns the deltas that `from` has and `to` lacks according to its digest, grouped by owner, lowest version
+    /// first.
     fn missing(&self, from: usize, to: usize) -> Vec<Vec<Delta>> {
         let (from, to) = (&self.replicas[from], &self.replicas[to]);
         let known = if self.order.is_precise() { &to.complete } else { &to.highest };
@@ -183,7 +184,7 @@ impl World {
     }
 }
 
-/// The worst staleness of each participant over a whole run.
+/// Returns each participant's peak staleness over a whole run.
 fn peaks(course: &[Look]) -> Vec<f64> {
     let peak = |participant: usize| course.iter().map(|look| look.worst[participant]).fold(0.0, f64::max);
     (0..PARTICIPANTS).map(peak).collect()
@@ -195,12 +196,12 @@ fn median(values: &[f64]) -> f64 {
     sorted[sorted.len() / 2]
 }
 
-/// Of each order: what figure 2 prints.
+/// The values that figure 2 shows for one ordering.
 struct Printed {
     order: Order,
-    /// The most stale entries, how many at 100 s, and the second from which on all are fresh.
+    /// The peak number of stale entries, the number at 100 s, and the second from which none is stale.
     stale: (f64, f64, f64),
-    /// The worst staleness, in seconds: its peak, and what it is at 50, 75, 100 and 119 s.
+    /// The maximum staleness in seconds: its peak, and its values at 50, 75, 100 and 119 s.
     worst: (f64, [f64; 4]),
 }
 
@@ -211,8 +212,8 @@ const FIGURE: [Printed; 4] = [
     Printed { order: Order::ScuttleDepth, stale: (2200.0, 400.0, 126.0), worst: (24.0, [16.0, 21.0, 6.0, 4.6]) },
 ];
 
-/// Both panels, within 30 %, for the paper shows one run, read off its vector figure; and the peaks of staleness, within 20 %. Found:
-/// peaks of 68, 71, 47 and 25 s where 73, 62, 44 and 24 s are printed, and counts within 14 % at their peaks.
+/// Checks both panels within 30%, since the values are read from a plot of one run, and the staleness peaks within 20%.
+/// The simulated peaks are 68, 71, 47 and 25 s, against 73, 62, 44 and 24 s printed. Peak counts are within 14%.
 #[test]
 fn figure_2_which_deltas_go_first_under_overload() {
     let courses = std::thread::scope(|scope| {
@@ -222,7 +223,7 @@ fn figure_2_which_deltas_go_first_under_overload() {
     for (Printed { order, stale: (most, at_100, fresh), worst: (peak, levels) }, course) in FIGURE.iter().zip(&courses)
     {
         let name = |what: &str| format!("{order:?}, {what}");
-        // Before the overload: 350 to 450 stale entries, the oldest of 4 to 6 s.
+        // Before the overload, the paper shows 350 to 450 stale entries, of which the oldest is 4 to 6 s old.
         close(&name("stale at 24 s"), course[23].stale, 400.0, 120.0);
         close(&name("worst at 24 s"), median(&course[23].worst), 5.0, 1.5);
         close(&name("most stale"), course.iter().map(|look| look.stale).fold(0.0, f64::max), *most, 0.3 * most);
@@ -234,7 +235,7 @@ fn figure_2_which_deltas_go_first_under_overload() {
         }
         close(&name("peak of the worst"), median(&peaks(course)), *peak, 0.2 * peak);
     }
-    // The median participants of precise-newest and scuttle-breadth change places from run to run; the unluckiest do not.
+    // The medians of precise-newest and scuttle-breadth swap order between runs, so rank by the worst participant.
     let unluckiest = |course: &Vec<Look>| peaks(course).into_iter().fold(0.0, f64::max);
     let [newest, breadth, oldest, depth] = courses.each_ref().map(unluckiest);
     assert!(depth < oldest && oldest < breadth && breadth < newest, "{depth} {oldest} {breadth} {newest}");

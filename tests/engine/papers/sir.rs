@@ -1,17 +1,17 @@
-//! Kermack and McKendrick 1927 as gossip uses it: each infective node makes R₀ contacts on average, and stops.
+//! The SIR model of Kermack and McKendrick 1927: each infective node makes R₀ contacts on average, and then stops.
 //!
-//! Either the news dies out among the first few, or it reaches the final size z = 1 - e^(-R₀z); hardly ever does it stop in
-//! between. Bimodal Multicast (Birman et al. 1999) is named after that shape.
+//! An update either dies out early or reaches the final size z = 1 - e^(-R₀z), and almost never stops in between.
+//! Bimodal Multicast (Birman et al. 1999) is named after this distribution.
 
 use super::lab::{POISSON, ROUNDS, Sample, close, informed, quiet, rumor};
 use crate::sampling::only_rows;
 
-/// f contacts of which a share is lost: R₀ = f(1 - loss). Final size among the runs that took off, 4σ/√R and 1/n; the
-/// share of the others is the root of q = (loss + (1-loss)q)^f, a branching process that dies out. Nothing in between.
+/// With f contacts per node, R₀ = f(1 - loss). Runs that take off reach the final size within 4σ/√R + 1/n. The fraction
+/// that dies out is the extinction probability of a branching process, the root of q = (loss + (1-loss)q)^f.
 #[test]
 fn contacts_that_may_be_lost_give_two_outcomes() {
     let nodes = 1_000;
-    // R₀ of 1.5, 2, 2.5 and 3; the sizes are those of the standard table.
+    // R₀ is 1.5, 2, 2.5 and 3. The final sizes are the standard tabulated values.
     for (fanout, loss, size) in
         only_rows(&[1], [(3, 0.5, 0.58281), (4, 0.5, 0.79681), (5, 0.5, 0.89264), (4, 0.25, 0.94048)])
     {
@@ -29,8 +29,8 @@ fn contacts_that_may_be_lost_give_two_outcomes() {
     }
 }
 
-/// A coin of 1/k after each blind contact, under Poisson clocks: R₀ = k on average, whatever the distribution. Nobody stops
-/// before the first contact, so nothing dies out. 4σ/√R and 2/n: fluctuations leave out a little more at finite n.
+/// Stopping with probability 1/k after each contact gives R₀ = k. Every node makes at least one contact, so updates
+/// rarely die out. The tolerance is 4σ/√R + 2/n, because slightly more nodes are missed at finite n.
 #[test]
 fn only_the_mean_number_of_contacts_counts() {
     for (k, size) in only_rows(&[0], [(2, 0.79681), (3, 0.94048), (4, 0.98017)]) {

@@ -1,9 +1,12 @@
 //! van Renesse, Minsky, Hayden 1998, *A gossip-style failure detection service* (Middleware).
 //!
-//! Its model (section 3): in a round one random member of n sends its list to one random other, f members have failed from
-//! the start, and from k infected members k + 1 come with chance k/n·(n-f-k)/(n-1). The bound P_mistake adds up, over all
-//! heartbeats, the chance that one has not reached everybody. Here the lists themselves are gossiped, one member at a
-//! time: Poisson clocks call members in independent random order. `theory` turns the recurrence into the printed curves.
+//! In its model (section 3), one random member of n sends its list to a random other member in each round, and f
+//! members have failed from the start. With k members infected, a round infects one more with probability
+//! k/n·(n-f-k)/(n-1). The bound P_mistake sums, over all heartbeats, the probability that a heartbeat has not reached
+//! every member.
+//!
+//! This test gossips actual lists. Poisson clocks activate one member at a time, in independent random order.
+//! `laws::Heartbeats` computes the printed curves from the recurrence.
 
 use super::lab::{Lab, POISSON, Sample};
 use crate::laws::Heartbeats;
@@ -16,7 +19,7 @@ use gossip_workshop::settings::Settings;
 use gossip_workshop::sim::Simulation;
 use gossip_workshop::time::{Duration, Instant};
 
-/// Lists of heartbeats, as bits: what matters is who has heard the heartbeat that each member had at the start.
+/// Gossips heartbeat lists as bit sets, which track only each member's initial heartbeat.
 #[derive(Clone)]
 struct Lists {
     interval: Duration,
@@ -32,7 +35,7 @@ impl Protocol for Lists {
         ..Info::PLAIN
     };
 
-    /// Bit i: the first heartbeat of member i has been heard.
+    /// Bit i is set once member i's initial heartbeat has been received.
     type Node = u64;
     type Message = u64;
     type Timer = ();
@@ -83,13 +86,13 @@ impl Protocol for Lists {
     }
 }
 
-/// As in Figure 2; the last one has failed: it takes its turns, but nothing that it sends or is sent arrives.
+/// The cluster size of Figure 2. The last member has failed: its timer still fires, but it is isolated.
 const MEMBERS: u32 = 50;
 const LIVE: u32 = MEMBERS - 1;
 
-/// How many heartbeats of live members have not reached every live member after so many rounds.
+/// Runs `rounds` rounds, and returns how many live members' heartbeats have not reached every live member.
 fn missed_after(rounds: u32, run: &mut Simulation<Lists, Bare>) -> u32 {
-    // Timers and arrivals are events; the turns are the rounds.
+    // Each event is a timer or a delivery, and each timer event is one round.
     while run.tally().events - run.tally().delivered < u64::from(rounds) {
         run.happen(Instant::NEVER);
     }
@@ -98,9 +101,9 @@ fn missed_after(rounds: u32, run: &mut Simulation<Lists, Bare>) -> u32 {
     LIVE - (everywhere & ((1 << LIVE) - 1)).count_ones()
 }
 
-/// Figure 2, n = 50, f = 1: after 809 rounds (25.9 s) the expected number of heartbeats that somebody has missed is at
-/// most 0.1, and it was more a round earlier; likewise for larger shares. The mean over runs, within 4σ/√R and what one
-/// round makes; and what the paper bounds, that there is any, is rarer.
+/// Figure 2, n = 50, f = 1: the expected number of missed heartbeats first drops to 0.1 after 809 rounds (25.9 s).
+/// Checks this and two larger values, within 4σ/√R plus one round's change. The probability of any miss, which the
+/// paper bounds, must be no higher.
 #[test]
 fn heartbeats_reach_everybody_within_the_rounds_of_figure_2() {
     let lab = Lab::<Lists>::new(MEMBERS, POISSON, &["0s isolate 50"]);
@@ -109,7 +112,7 @@ fn heartbeats_reach_everybody_within_the_rounds_of_figure_2() {
         let needed = model.rounds(mistake, 10_000).expect("enough rounds");
         assert_eq!(rounds.unwrap_or(needed), needed);
         let missed: Sample = (1..=2_500).map(|seed| f64::from(missed_after(needed, &mut lab.begin(seed)))).collect();
-        // From one round to the next the chance falls by at most k/n·(n-f-k)/(n-1) at k = n - f - 1: 2 %.
+        // One round lowers the probability by at most k/n·(n-f-k)/(n-1) at k = n - f - 1, which is 2%.
         missed.is(&format!("missed after {needed} rounds"), mistake, 0.02 * mistake);
         let any: Sample = missed.values().map(|missed| missed.min(1.0)).collect();
         assert!(any.mean() <= mistake + any.error(), "{} of {mistake}", any.mean());

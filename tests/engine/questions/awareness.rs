@@ -1,4 +1,4 @@
-//! Who has heard of an event, and whose belief merely happens to be right.
+//! Distinguishes nodes that have learned of an event from nodes whose view is right only by coincidence.
 
 use super::{begin, latest, micros};
 use gossip_workshop::engine::reports::questions::Awareness::{Partial, Presumes, Verifying};
@@ -10,7 +10,7 @@ fn at(seconds: f64, scenario: &str) -> ActionQuestion {
     latest(&*run)
 }
 
-/// Returns the latest question after every event between two times.
+/// Returns the latest question as it stands after each event from `from` to `until`, in seconds.
 fn between(from: f64, until: f64, scenario: &str) -> Vec<ActionQuestion> {
     let mut run = begin(&format!("nodes 6; protocol {scenario}"));
     run.advance(micros(from * 1e6), u64::MAX);
@@ -23,7 +23,7 @@ fn nodes_behind_a_partition_know_of_no_leave_or_crash() {
         let question = at(90.0, &format!("swim; at 1s partition 1-3 | 4-6; at {action}"));
         assert_eq!((question.state, question.yes, question.informed), (QuestionState::Answered, 5, 2), "{action}");
     }
-    // By the later time, the other side has dropped its entry.
+    // By 120 s, the other side has removed node 3 from its member list.
     for seconds in [31.0, 120.0] {
         let question = at(seconds, "swim; at 1s partition 1-3 | 4-6; at 30s leave 3");
         assert_eq!(question.awareness, [None, None, None, Some(Presumes), Some(Presumes), Some(Presumes)]);

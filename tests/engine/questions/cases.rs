@@ -1,4 +1,4 @@
-//! What particular actions ask, and how they end.
+//! Examples of the question that each action raises, and of how that question ends.
 
 use super::{begin, latest, micros, report};
 use gossip_workshop::engine::Engine;

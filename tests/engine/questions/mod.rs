@@ -1,4 +1,5 @@
-//! The questions that actions raise: `cases` by example, `claims` by trying them, and `random` along different paths.
+//! The questions that actions raise, such as "who has noticed the crash?". `cases` has examples, `claims` tests each
+//! statement in a fork of the run, and `random` compares live runs with replays and the lab.
 
 mod awareness;
 mod cases;

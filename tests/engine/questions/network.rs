@@ -1,4 +1,4 @@
-//! Questions about cut links, gaps in a topology, one word from several writers, and added nodes.
+//! Questions about cut links, disconnected topologies, one value from several writers, and added nodes.
 
 use super::{begin, latest, micros};
 use gossip_workshop::engine::Engine;

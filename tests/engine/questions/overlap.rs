@@ -1,4 +1,4 @@
-//! What is asked when an action comes before the answer to the previous one.
+//! The questions raised when an action comes before the previous action's question is answered.
 
 use super::{begin, latest, micros, report};
 use gossip_workshop::engine::Engine;

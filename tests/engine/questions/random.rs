@@ -46,7 +46,8 @@ fn check_totals(question: &ActionQuestion) {
     assert_eq!(set.iter().filter(|is_set| **is_set).count(), 1, "{question:?}");
 }
 
-/// Compares a stopped stopwatch with the lab, where the lab waits for the same thing. Returns whether it does.
+/// Checks that an answered question ends when the lab's run does. Returns `false` if the lab has no matching end
+/// condition.
 fn check_with_lab(run: &dyn Engine, question: &ActionQuestion) -> bool {
     let setup = run.setup();
     let crashes = run.detection().crashes;
@@ -65,7 +66,7 @@ fn check_with_lab(run: &dyn Engine, question: &ActionQuestion) -> bool {
     true
 }
 
-/// Plays one run. Returns how many stopwatches were compared with the lab.
+/// Plays one run. Returns the number of questions whose end time was compared with the lab.
 fn play(protocol: &str, seed: u32) -> usize {
     let mut run = begin(&format!("protocol {protocol}; nodes {NODES}; seed {seed}"));
     let mut dice = Dice::new(seed.into(), Purpose::Command, protocol.len() as u64);
@@ -91,7 +92,7 @@ fn play(protocol: &str, seed: u32) -> usize {
     compared
 }
 
-/// The reports are the same from a link, and after a rewind.
+/// Asserts that the questions are the same when the run is reopened from its setup, and after rewinding.
 fn check_other_paths(run: &dyn Engine, seen: &[(Instant, Questions)]) {
     let (mut link, now, last) = (registry::begin(&run.setup()).unwrap(), run.now(), report(run));
     link.advance(now, u64::MAX);

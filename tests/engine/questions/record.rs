@@ -1,4 +1,4 @@
-//! The record of answers and the stopwatch. Expected values come from the runs' logs.
+//! The history of the nodes' answers to a question, and the question's duration. Expected values come from the logs.
 
 use super::{begin, latest, micros};
 use gossip_workshop::engine::Engine;

@@ -1,4 +1,4 @@
-//! A narrative's steps tell only what happened, and only of their own action.
+//! A narrative's steps describe only events that happened and that belong to its action.
 
 use super::{begin, latest, micros};
 use gossip_workshop::engine::reports::questions::{Narrative, NarrativeStep, NarrativeStepId as Id};
@@ -27,7 +27,7 @@ fn a_pulled_update_names_its_request() {
         let narrative = narrative_at(20.0, &format!("{protocol}; at 0.760931s inject 1"));
         narrative.steps.iter().find(|step| step.id == Id::FirstTold).unwrap().request
     };
-    // A poll is the central server's first kind of message.
+    // A poll is message kind 0 of the central protocol.
     assert_eq!(request("central"), Some(0));
     assert!(request("rumor; set mode pull").is_some());
     assert_eq!(request("rumor; set mode push"), None);
@@ -53,6 +53,6 @@ fn news_of_an_earlier_restart_is_no_step_of_a_cut() {
 fn only_the_larger_side_gets_a_write_to_a_majority() {
     let scenario = "consul; at 0.295657s partition 1 | 2-6; at 16.858366s inject 1; at 17.522995s inject 5";
     assert_eq!(narrative_at(17.5, scenario).majority_at, None);
-    // Node 2 is the second of the three servers to get it.
+    // At this time node 2 gets the write, as the second of three servers.
     assert_eq!(narrative_at(18.9, scenario).majority_at, Some(17_646_148.0));
 }

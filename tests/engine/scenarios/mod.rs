@@ -1,8 +1,8 @@
-//! Random scenarios of every protocol, knob and command, and random visitors, who rewind, act in the past and change futures.
+//! Fuzzes every protocol, setting and command, with simulated users who rewind, act in the past and switch branches.
 //!
-//! Nothing may panic, no count may be wrong, and what was written of the run must replay to the same digest. The seed is
-//! fixed; `cargo xtask soak` tries new ones for as long as one likes, and also asks that no call
-//! of the engine takes too long. What breaks is shrunk, and ends with the text that does it again.
+//! Nothing may panic, the counters must stay consistent, and the saved run must replay to the same digest. The seed is
+//! fixed. `cargo xtask soak` tries new seeds, and also limits the time of each engine call. A failing case is shrunk,
+//! and printed as a scenario that reproduces it.
 
 mod words;
 
@@ -18,15 +18,15 @@ use proptest::prelude::*;
 use proptest::test_runner::TestError;
 use words::{command, knob};
 
-/// Scenarios per run of the test.
+/// The number of scenarios in an exhaustive run of the test.
 const SCENARIOS: u32 = 4_000;
-/// Events that a visitor lets pass at a time, at most.
+/// The maximum number of events in one `Deed::Watch`.
 const STRIDE: u64 = 400;
-/// No instant of so small a cluster has so many events, unless it never ends.
+/// An event count that one instant of a small cluster reaches only in an infinite loop.
 const ENDLESS: u64 = 50_000_000;
-/// What a call of the engine may take, in CPU time: the page waits for it with everything that a visitor does.
+/// The maximum CPU time of an engine call. User actions on the web page wait for the current call.
 const LONGEST_CALL: Duration = Duration::from_millis(50);
-/// What takes longer is not given more events at a time (www/engine/serve.js).
+/// The event budget grows only while calls are faster than this, as in `www/engine/serve.js`.
 const QUICK: Duration = Duration::from_millis(2);
 
 #[derive(Clone, Debug)]
@@ -40,16 +40,16 @@ struct Scenario {
     visit: Vec<Deed>,
 }
 
-/// What a visitor does.
+/// An action of a simulated user.
 #[derive(Clone, Debug)]
 enum Deed {
-    /// Lets so many events pass, at most, but no more time than this.
+    /// Plays for at most this many events and this much simulated time.
     Watch(u64, Duration),
-    /// Gives a command.
+    /// Runs a command.
     Say(String),
-    /// Goes back to this share of what was seen.
+    /// Seeks to this fraction of the furthest time reached.
     Rewind(f64),
-    /// Changes to another future, if there is one.
+    /// Switches to the branch with this index, if it exists.
     Enter(usize),
     Step,
 }
@@ -65,7 +65,7 @@ fn no_scenario_breaks_anything_or_takes_long() {
     for_minutes(|seed| search(seed, SCENARIOS, LONGEST_CALL));
 }
 
-/// Found by the soak: a fast clock made no time of a microsecond, and in the same instant the same gap was drawn again.
+/// Regression test: a fast clock rounded a 1 µs delay to zero, so the same delay was drawn forever at one instant.
 #[test]
 fn time_goes_on_under_a_fast_clock() {
     let text = "gossip 1; protocol rumor; nodes 4; seed 1; set clock poisson; set interval 1ms; at 0s drift all +5%";
@@ -75,7 +75,7 @@ fn time_goes_on_under_a_fast_clock() {
     assert_eq!(run.now(), end);
 }
 
-/// Found by the search: a SYN found its old connection closed, and the audit missed the letters of that connection.
+/// Regression test: the audit missed the queued messages of a connection that a SYN had found closed.
 #[test]
 fn letters_that_wait_to_be_discarded_are_counted() {
     let text = "gossip 6; protocol redis; nodes 6; seed 3517886510; set latency lognormal(3.954107s,3.2661202049474634)
@@ -85,11 +85,11 @@ fn letters_that_wait_to_be_discarded_are_counted() {
     assert_eq!(run.audit(), Ok(()));
 }
 
-/// Plays scenarios drawn from this seed. `patience`: what a call of the engine may take.
+/// Plays `cases` scenarios generated from `seed`. `patience` is the maximum CPU time of an engine call.
 fn search(seed: u64, cases: u32, patience: Duration) {
     println!("seed {seed}; the same again: SEED={seed} cargo test --test engine -- scenarios::");
     let play = |scenario: Scenario| {
-        // What was slow only once was the machine.
+        // Repeat a slow scenario, to rule out noise from the machine.
         if scenario.play()?.0 > patience {
             let (took, deed) = scenario.play()?;
             prop_assert!(took <= patience, "{:?} took {}", scenario.visit[deed], took);
@@ -134,7 +134,7 @@ fn scenarios() -> impl Strategy<Value = Scenario> {
 }
 
 impl Scenario {
-    /// The run as it was drawn, less each knob and each command that does not fit what stands before it. Somebody would be told so.
+    /// Returns the generated setup, without the settings and commands that are invalid given the earlier ones.
     fn setup(&self) -> Setup {
         let mut setup = Setup {
             protocol: self.protocol.into(),
@@ -166,7 +166,8 @@ impl Scenario {
         scenario::write(&self.setup())
     }
 
-    /// The answer is what the longest call took, and of which deed it was.
+    /// Plays the scenario and checks its replay. Returns the longest engine call's CPU time, and the index of its
+    /// action.
     fn play(&self) -> Result<(Duration, usize), TestCaseError> {
         let mut longest = (Duration::ZERO, 0);
         let mut run = registry::begin(&self.setup()).expect("a set-up that was checked");
@@ -175,7 +176,7 @@ impl Scenario {
             longest = longest.max((took, place));
             run.audit().map_err(|wrong| TestCaseError::fail(format!("after {deed:?}: {wrong}")))?;
         }
-        // Whoever stops amid an instant stands where no replay can go.
+        // Finish the current instant, because a replay cannot stop between two simultaneous events.
         prop_assert!(run.advance(run.now(), ENDLESS) < ENDLESS, "time stands still at {}", run.now());
         let text = scenario::write(&run.setup());
         let setup = scenario::read(&text).map_err(|problem| TestCaseError::fail(format!("{problem}\n{text}")))?;
@@ -188,14 +189,15 @@ impl Scenario {
 }
 
 impl Deed {
-    /// The answer is what the longest call took. Going to another moment is many calls in one, and not counted.
+    /// Performs the action, and returns the CPU time of its longest engine call. Seeking, stepping and switching
+    /// branches count as zero.
     fn act(&self, run: &mut dyn Engine) -> Duration {
         match self {
             Self::Watch(events, length) => {
                 let until = run.now() + *length;
                 return watch(run, until, *events);
             }
-            // One that is refused changes nothing.
+            // A rejected command changes nothing, so the error can be ignored.
             Self::Say(command) => return time(|| _ = run.command(command)),
             Self::Rewind(share) => {
                 let seen = run.seen().micros() as f64;
@@ -208,7 +210,7 @@ impl Deed {
     }
 }
 
-/// As the page does it: a few events at first, and more while they are quick.
+/// Advances as the web page does, doubling the event budget while calls are fast. Returns the longest call's CPU time.
 fn watch(run: &mut dyn Engine, until: Instant, events: u64) -> Duration {
     let (mut longest, mut left, mut most) = (Duration::ZERO, events, 1);
     while left > 0 {
@@ -226,14 +228,14 @@ fn watch(run: &mut dyn Engine, until: Instant, events: u64) -> Duration {
     longest
 }
 
-/// The CPU time that something takes.
+/// Returns the CPU time that `call` takes.
 fn time(call: impl FnOnce()) -> Duration {
     let start = ThreadTime::now();
     call();
     Duration::from_micros(start.elapsed().as_micros() as u64)
 }
 
-/// All that the page asks of a run, of one node.
+/// Makes the queries that the web page makes of a run, with node 1 selected.
 fn look(run: &dyn Engine) {
     let node = NodeId::new(1);
     run.frame(Instant::ZERO);

@@ -1,4 +1,4 @@
-//! Anything that one may write: values of knobs from their declared ranges, commands from their declared usage.
+//! Generates scenario text: setting values from their declared ranges, and commands from their usage strings.
 
 use gossip_workshop::knob::{Kind, Knob};
 use gossip_workshop::registry::Entry;
@@ -6,12 +6,12 @@ use gossip_workshop::sim::command::COMMANDS;
 use gossip_workshop::time::Duration;
 use proptest::prelude::*;
 
-/// A knob and a value that it takes.
+/// Generates the name of one of `knobs` and a valid value for it.
 pub fn knob(knobs: &[Knob]) -> impl Strategy<Value = (&'static str, String)> + use<> {
     prop::sample::select(knobs.to_vec()).prop_flat_map(|knob| setting(&knob).prop_map(move |value| (knob.name, value)))
 }
 
-/// A value of a knob: often an end of its range, else anything between, small numbers as often as large ones.
+/// Generates a valid value for a setting, favoring the ends of its range.
 pub fn setting(knob: &Knob) -> BoxedStrategy<String> {
     match knob.kind {
         Kind::Choice(words) => prop::sample::select(words.to_vec()).prop_map(String::from).boxed(),
@@ -25,7 +25,7 @@ pub fn setting(knob: &Knob) -> BoxedStrategy<String> {
     }
 }
 
-/// A number from a range, each magnitude as likely as the others.
+/// Generates `min`, `max`, or a log-uniform number between them.
 fn between(min: u64, max: u64) -> impl Strategy<Value = u64> {
     let magnitude = 0.0..((max - min) as f64 + 1.0).log2();
     prop_oneof![1 => Just(min), 1 => Just(max), 8 => magnitude.prop_map(move |power| min + power.exp2() as u64 - 1)]
@@ -46,13 +46,13 @@ fn latency(max: Duration) -> BoxedStrategy<String> {
     .boxed()
 }
 
-/// When something is done: mostly within the first minute, and often at the very same moment as something else.
+/// Generates a time in the first minute. A third are round values, so that commands often coincide.
 pub fn moment() -> impl Strategy<Value = Duration> {
     let round = prop::sample::select(vec![0, 1, 2, 5, 10]).prop_map(Duration::from_secs);
     prop_oneof![1 => round, 2 => time(Duration::ZERO, Duration::from_secs(60))]
 }
 
-/// Any shape but the mesh.
+/// Generates a topology other than the mesh.
 pub fn topology(nodes: u32) -> impl Strategy<Value = String> {
     let plain = prop::sample::select(vec!["ring", "line", "star", "grid", "cube", "imperfect grid", "tree"])
         .prop_map(String::from);
@@ -64,7 +64,7 @@ pub fn topology(nodes: u32) -> impl Strategy<Value = String> {
     ]
 }
 
-/// A command that the protocol's nodes obey, written as its usage says.
+/// Generates a built-in or protocol-specific command from its usage string.
 pub fn command(entry: &'static Entry, nodes: u32) -> BoxedStrategy<String> {
     let everybody_s = COMMANDS.iter().map(|(_, usage, _)| *usage);
     let usages: Vec<_> = everybody_s.chain(entry.info.deeds.iter().map(|deed| deed.usage)).collect();
@@ -76,7 +76,7 @@ fn written(usage: &'static str, entry: &'static Entry, nodes: u32) -> BoxedStrat
         return knob(&entry.knobs()).prop_map(|(name, value)| format!("set {name} {value}")).boxed();
     }
     let words = |text: &'static str| text.split_whitespace().map(|part| word(part, nodes)).collect::<Vec<_>>();
-    // What stands in brackets may be left out.
+    // Parts in brackets are optional.
     let mut parts = usage.split(" [").map(|part| words(part.trim_end_matches(']')));
     let always = parts.next().expect("a name");
     let maybe: Vec<_> = parts.map(prop::option::of).collect();
@@ -86,7 +86,7 @@ fn written(usage: &'static str, entry: &'static Entry, nodes: u32) -> BoxedStrat
     (always, maybe).prop_map(join).boxed()
 }
 
-/// One word of a usage: what is in capitals stands for something.
+/// Generates one word of a usage string, replacing an uppercase placeholder with a value.
 fn word(part: &'static str, nodes: u32) -> BoxedStrategy<String> {
     if part.len() > 1 && part.contains('|') {
         let choices: Vec<_> = part.split('|').map(|choice| word(choice, nodes)).collect();
@@ -102,7 +102,7 @@ fn word(part: &'static str, nodes: u32) -> BoxedStrategy<String> {
         "TIME" | "GAP" | "DOWN" => moment().prop_map(|time| time.to_string()).boxed(),
         "LATENCY" => latency(Duration::from_secs(1)),
         "SHARE" => (0u32..=50).prop_map(|share| share.to_string()).boxed(),
-        // A word of the protocol's own, such as a key: what it does not take, it refuses.
+        // A protocol-specific argument, such as a key. The protocol rejects values that it does not accept.
         _ => prop::sample::select(vec!["pizza", "7", "\"Oak St\""]).prop_map(String::from).boxed(),
     };
     something.prop_map(move |something| part.replace(stands, &something)).boxed()

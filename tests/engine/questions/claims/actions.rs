@@ -12,7 +12,7 @@ pub fn pick<T: Clone>(dice: &mut Dice, choices: &[T]) -> Option<T> {
     (!choices.is_empty()).then(|| choices[dice.below(choices.len() as u32) as usize].clone())
 }
 
-/// Uses the mesh if the protocol refuses the seed's topology.
+/// Starts a cluster whose topology depends on `seed`, or a mesh if the protocol rejects that topology.
 pub fn start(protocol: &str, seed: u32, dice: &mut Dice) -> Cluster {
     let mesh = format!("protocol {protocol}; nodes {}; seed {seed}", 6 + dice.below(2));
     let shaped = format!("{mesh}; topology {}", TOPOLOGIES[seed as usize % TOPOLOGIES.len()]);
@@ -38,7 +38,8 @@ fn request(cluster: &Cluster, clients: &Clients, dice: &mut Dice) -> Option<Stri
     })
 }
 
-/// Returns an action on one link or message, an update with a word, or a new node. The protocol may refuse it.
+/// Returns a command that cuts or heals a link, drops a message, injects a text value or adds a node, depending on
+/// `turn`. The protocol may reject it.
 pub fn choose_pointed(cluster: &Cluster, dice: &mut Dice, turn: usize) -> Option<String> {
     let running = cluster.state().running();
     let node = pick(dice, &running)?;
@@ -61,7 +62,7 @@ pub fn choose_pointed(cluster: &Cluster, dice: &mut Dice, turn: usize) -> Option
     })
 }
 
-/// Returns `None` if the action that it drew does not apply.
+/// Returns a random command, or `None` if the chosen kind does not apply in the current state.
 fn action(cluster: &Cluster, dice: &mut Dice) -> Option<String> {
     let (state, last) = (cluster.state(), cluster.size());
     let [running, paused, down] = [state.running(), state.paused(), state.down()].map(|nodes| pick(dice, &nodes));

@@ -1,4 +1,4 @@
-//! What a lecturer does in a hurry: a few related actions, less than a second apart.
+//! Bursts of related actions less than a second apart, as in a hurried live demonstration.
 
 use super::actions::pick;
 use super::cluster::Cluster;
@@ -21,7 +21,7 @@ const STORE_BURSTS: [&str; 3] = [
     "partition 1-3 | 4-L; put A; put B; get C; heal",
 ];
 
-/// Successive seeds take the bursts in turn. A store begins with one of its own.
+/// Returns the burst for `seed`, with random nodes filled in. For a data store, one of `STORE_BURSTS` comes first.
 pub fn choose(cluster: &Cluster, seed: u32, dice: &mut Dice) -> Vec<String> {
     let mut script = format!("{}; wait", BURSTS[(seed as usize + cluster.protocol.len()) % BURSTS.len()]);
     if cluster.has_command("put") {

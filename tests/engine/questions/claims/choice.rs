@@ -1,4 +1,4 @@
-//! Is it the right question? A put asks about its own item, and a heal about every acknowledged one that is missing.
+//! Checks the choice of question. A put asks about its own item, and a heal about all acknowledged but missing items.
 
 use super::clients::Clients;
 use super::cluster::Cluster;
@@ -17,7 +17,7 @@ pub fn check(cluster: &Cluster, question: &ActionQuestion, clients: &Clients) ->
     let mut fork = cluster.fork_at(start);
     let mut owed = missing(&fork, clients, &owed);
     if cluster.protocol == "riak" && !owed.is_empty() {
-        // A write replaces what its client has read. Only time tells which items survive as siblings.
+        // A write replaces what its client has read, so run on to see which items survive as siblings.
         fork.wait(LONG);
         let state = fork.state();
         let lacking = missing(&fork, clients, &owed);
@@ -37,7 +37,7 @@ pub fn check(cluster: &Cluster, question: &ActionQuestion, clients: &Clients) ->
 fn missing<'a>(cluster: &Cluster, clients: &Clients, items: &[&'a str]) -> Vec<&'a str> {
     let (state, written) = (cluster.state(), clients.used_items());
     let (running, replicas) = (state.running(), latest(&*cluster.run).store.unwrap().replicas);
-    // In Cassandra, any later write will do.
+    // In Cassandra, a replica that has a later write does not count as lacking the item.
     let successors = if cluster.protocol == "cassandra" { written.len() } else { 0 };
     let is_missing = |item: &&str| {
         let good = || written.iter().skip_while(|other| *other != item).take(1 + successors);

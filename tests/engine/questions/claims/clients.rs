@@ -1,4 +1,4 @@
-//! A store's clients. They know only what they sent and what they were told, and judge freshness from that.
+//! Model clients of a data store. They judge freshness only from their own requests and the replies.
 
 use super::cluster::Cluster;
 use super::{Verdict, verdict};
@@ -7,7 +7,7 @@ use gossip_workshop::engine::reports::questions::{ActionQuestion, ClientVerdict}
 use gossip_workshop::kit::shop::ITEMS;
 use gossip_workshop::time::{Duration, Instant};
 
-/// How the replies of the three stores begin.
+/// The opening words of the success and failure replies of Dynamo, Cassandra and Riak.
 const SUCCESSES: [&str; 6] = ["The cart", "Added to", "Removed from", "Stored under", "Key “", "Value of"];
 const FAILURES: [&str; 6] =
     ["Quorum not", "Too few", "The request for", "Cannot achieve", "Operation timed out", "This node has not started"];
@@ -19,7 +19,7 @@ struct Request {
     item: String,
     sent: Instant,
     is_waiting: bool,
-    /// When it succeeded, and the reply.
+    /// The time and text of the reply, if the request succeeded.
     success: Option<(Instant, String)>,
 }
 
@@ -29,7 +29,7 @@ impl Request {
     }
 }
 
-/// Each node has at most one request at a time, so a reply needs no id. Each write has an item of its own.
+/// All clients' requests. A node has at most one pending request, so replies need no id. Each put writes a unique item.
 #[derive(Clone, Default)]
 pub struct Clients {
     requests: Vec<Request>,
@@ -62,7 +62,7 @@ impl Clients {
         self.requests.last().unwrap().success.is_some()
     }
 
-    /// Gives any command, and notes it if it is a request.
+    /// Runs `command`, and records it if it is a client request.
     pub fn send(&mut self, cluster: &mut Cluster, command: &str) {
         if let [verb @ ("put" | "take" | "get"), node, rest @ ..] = &command.split(' ').collect::<Vec<_>>()[..] {
             self.read_replies(cluster);
@@ -72,7 +72,8 @@ impl Clients {
         cluster.command(command);
     }
 
-    /// Runs on. The log keeps only its latest lines, so a waiting client reads it every second.
+    /// Advances the run by `time`. The log keeps only recent lines, so this reads it every second while a request is
+    /// pending.
     pub fn wait(&mut self, cluster: &mut Cluster, time: Duration) {
         let end = cluster.run.now() + time;
         while cluster.run.now() < end && self.requests.iter().any(|request| request.is_waiting) {
@@ -109,7 +110,7 @@ impl Clients {
     }
 }
 
-/// A cart must reflect each acknowledged change, unless the opposite change may have followed it.
+/// Returns whether a cart misses an acknowledged change that no opposite change can have followed.
 fn is_stale_cart(writes: &[&Request], read: &Request, reply: &str) -> bool {
     writes.iter().filter(|write| write.precedes(read)).any(|write| {
         let mut opposites = writes.iter().filter(|other| other.item == write.item && other.verb != write.verb);
@@ -117,7 +118,7 @@ fn is_stale_cart(writes: &[&Request], read: &Request, reply: &str) -> bool {
     })
 }
 
-/// A register must hold a value that no acknowledged write has replaced.
+/// Returns whether a write that was acknowledged before the read had replaced every returned value.
 fn is_stale_register(writes: &[&Request], read: &Request, reply: &str) -> bool {
     let returned = || writes.iter().filter(|write| reply.contains(&write.item));
     writes.iter().any(|write| write.precedes(read) && returned().all(|old| old.precedes(write)))

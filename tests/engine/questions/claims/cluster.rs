@@ -1,4 +1,4 @@
-//! A run that can be forked, and what each of its nodes would say if asked.
+//! A run that can be forked, with an independent definition of each node's answer to a question.
 
 use crate::questions::micros;
 use gossip_workshop::engine::Engine;
@@ -28,16 +28,17 @@ pub struct Cluster {
     pub protocol: String,
     settings: String,
     commands: Vec<(Instant, String)>,
-    /// Who is up or paused, by the number of commands and of live nodes. A frame after every event would be slow.
+    /// Caches the nodes' state bits, keyed by the numbers of commands and live nodes. Building a frame per event is
+    /// slow.
     processes: RefCell<((usize, u32), Vec<u8>)>,
-    /// The same run with its own type, because `Engine` does not show whom a server follows. It catches up on demand.
+    /// A typed copy of the run, advanced on demand, because `Engine` does not expose a Consul server's leader.
     consul: RefCell<Option<Simulation<Consul, Bare>>>,
 }
 
 impl Cluster {
     pub fn new(settings: &str) -> Self {
         let mut setup = scenario::read(&format!("gossip {VERSION}; {settings}")).unwrap();
-        // The starter falls silent. With an even seed, it keeps trying instead.
+        // The starter program stops sending. With an even seed, use a variant that keeps sending.
         if setup.protocol == "program" && setup.seed.ends_with(['0', '2', '4', '6', '8']) {
             setup.program = STARTER.replace("    pass ", "    push(known) ");
         }
@@ -110,7 +111,7 @@ impl Cluster {
         run.protocol().reporter().leadership(run.node(NodeId::new(node)))
     }
 
-    /// Returns each sender and receiver between which the network is open.
+    /// Returns the (sender, receiver) pairs that no partition or cut link separates.
     fn open_links(&self) -> Vec<(u32, u32)> {
         let cuts = self.run.cuts();
         let is_open = |from: NodeId, to: NodeId| {
@@ -122,7 +123,7 @@ impl Cluster {
         pairs.filter(|(from, to)| is_open(NodeId::new(*from), NodeId::new(*to))).collect()
     }
 
-    /// Returns whether some link is closed between two nodes of one side.
+    /// Returns whether some link is cut between two nodes that are still connected indirectly or in one direction.
     pub fn has_partial_cut(&self) -> bool {
         let (links, state, size) = (self.open_links(), self.state(), self.size());
         (1..=size).any(|a| (1..=size).any(|b| state.are_together(a, b) && !links.contains(&(a, b))))
@@ -207,7 +208,7 @@ impl State<'_> {
         self.cluster.run.beliefs(&[node], &[subject])[0]
     }
 
-    /// Only all-to-all heartbeats are limited to neighbors.
+    /// Returns whether `node` monitors `subject`. Only the all-to-all heartbeat protocol is limited to neighbors.
     pub fn watches(&self, node: u32, subject: u32) -> bool {
         let is_neighbor = || {
             let view = self.cluster.run.inspect(NodeId::new(node)).unwrap();
@@ -313,7 +314,8 @@ impl State<'_> {
         self.leader_of(node) == Some(node) && 2 * near.count() > server.voters.len()
     }
 
-    /// A write that only one of Consul's servers knows of counts only if that server can commit it.
+    /// Returns whether a Consul server has the write, or `None` for other nodes. If no other server has it, it counts
+    /// only if this server can commit it.
     fn has_committed(&self, node: u32) -> Option<bool> {
         let servers = self.nodes(|other| self.cluster.server(other).is_some());
         let is_shared = servers.iter().any(|other| *other != node && self.knows(*other));
@@ -324,12 +326,13 @@ impl State<'_> {
         self.nodes(|node| !self.has_stopped_again(question) && self.ask(question, node) == Some(true))
     }
 
-    /// A node that fails to join stops by itself. Those that still take it for alive do not know that it is there.
+    /// Returns whether all joining or restarted nodes are down again, as after a failed join. Peers that still consider
+    /// them alive then do not count as informed.
     fn has_stopped_again(&self, question: &ActionQuestion) -> bool {
         question.kind == QuestionKind::Back && question.subjects.iter().all(|id| !self.has(id.number(), bits::UP))
     }
 
-    /// Returns whether the cluster has the whole answer.
+    /// Returns whether the nodes' current state fully answers `question`.
     pub fn is_answered(&self, question: &ActionQuestion) -> bool {
         let running = self.running();
         match question.kind {

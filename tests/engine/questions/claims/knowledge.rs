@@ -1,5 +1,5 @@
-//! "This node knows": a fork watches its belief after every event since the action. A belief that was right all along
-//! is no knowledge.
+//! Checks the claim "this node knows" by watching the node's view after every event since the action, in a fork. A view
+//! that was right all along does not count as knowledge.
 
 use super::cluster::Cluster;
 use super::{Verdict, verdict};
@@ -8,7 +8,7 @@ use gossip_workshop::engine::reports::questions::{ActionQuestion, QuestionAction
 use gossip_workshop::protocol::Belief;
 
 pub fn check(cluster: &Cluster, question: &ActionQuestion) -> Verdict {
-    // A node that has heard must have held one of these beliefs at some time.
+    // A node that has really learned of the action must have held one of these beliefs at some time since.
     let signs: &[Belief] = match question.kind {
         QuestionKind::Dead if question.action == QuestionAction::Kill => &[Belief::Alive, Belief::Suspect],
         QuestionKind::Left => &[Belief::Left],
@@ -21,10 +21,10 @@ pub fn check(cluster: &Cluster, question: &ActionQuestion) -> Verdict {
     unheard.retain(|(node, subject)| state.watches(*node, *subject));
     let start = question.series.first().map_or(question.start, |first| first.at);
     let mut fork = cluster.fork_at(micros(start));
-    // Consul's leader announces a crashed server as left, which is news even to those that took it for dead.
+    // Consul's leader announces a crashed server as left, which informs even nodes that already considered it dead.
     let mut had_left = unheard.clone();
     had_left.retain(|&(node, subject)| fork.state().belief(node, subject) == Belief::Left as u8);
-    // An added node that meets the subjects for the first time gets no news of a return.
+    // An added node that has never seen the subjects cannot learn that they have returned.
     let is_return = matches!(question.action, QuestionAction::Restart | QuestionAction::Resume);
     let founders: u32 = cluster.run.setup().nodes.parse().unwrap();
     let is_stranger = |&(node, subject): &(u32, u32)| {
@@ -44,11 +44,11 @@ pub fn check(cluster: &Cluster, question: &ActionQuestion) -> Verdict {
     let is_said_to_know = |node: &&u32| question.awareness.get(**node as usize - 1).is_none_or(Option::is_none);
     let said = Vec::from_iter(yeses.iter().filter(is_said_to_know));
     let mut heard = Vec::from_iter(yeses.iter().filter(|node| unheard.iter().all(|(other, _)| other != *node)));
-    // No news crosses a partition.
+    // No information crosses a partition.
     let watched =
         |node| Vec::from_iter(question.subjects.iter().map(|id| id.number()).filter(|id| state.watches(node, *id)));
     heard.retain(|node| watched(**node).iter().all(|subject| state.are_together(**node, *subject)));
-    // A node may have dropped an entry without ever coming to a verdict.
+    // A node may have removed a member without ever declaring it dead.
     let lists = |node| watched(node).iter().all(|subject| state.belief(node, *subject) != Belief::Unknown as u8);
     heard.retain(|node| said.contains(node) || lists(**node));
     heard.retain(|node| said.contains(node) || !strangers.contains(node));

@@ -1,8 +1,8 @@
-//! Every statement of a question is a prediction. This test plays random actions, forks the run, and tries each one.
+//! Treats every statement in a question as a prediction: plays random actions, forks the run, and tests each one.
 //!
-//! It judges from the nodes' state, the log and the trace, and calls none of the code that judges for the product.
-//! For a longer sweep, set `CLAIM_SEEDS` to a range such as `1-500`, and optionally `CLAIM_PROTOCOL`.
-//! Each seed is three runs per protocol. Every false claim is reported, with a line for `regressions.txt`.
+//! The checks use the nodes' state, the log and the trace, and none of the code that produces the statements. For a
+//! longer sweep, set `CLAIM_SEEDS` to a range such as `1-500`, and optionally `CLAIM_PROTOCOL`. Each seed gives three
+//! runs per protocol. Every false claim is reported with a line for `regressions.txt`.
 
 mod actions;
 mod bursts;
@@ -27,9 +27,9 @@ use gossip_workshop::time::Duration;
 use std::collections::{BTreeMap, BTreeSet};
 
 const ACTIONS: usize = 6;
-/// How many further seeds are played while some kind of claim has not come up.
+/// The maximum number of extra seeds to play until every expected kind of claim has occurred.
 const EXTRA_SEEDS: u32 = 23;
-/// From two actions in quick succession to a wait that outlasts every failure detector.
+/// Waits between actions, from nearly none to longer than any failure detector needs.
 const GAPS_MS: [u64; 8] = [1, 30, 400, 3_000, 8_000, 18_000, 46_000, 100_000];
 /// The waits within a burst of actions, and after it.
 const QUICK_GAPS_MS: [u64; 5] = [1, 30, 200, 500, 900];
@@ -50,7 +50,7 @@ enum Claim {
     Knowledge,
 }
 
-/// Whether a claim held. `None` if the question makes no firm claim of that kind.
+/// The result of checking a claim, or `None` if the question makes no such claim.
 type Verdict = Option<Result<(), String>>;
 
 fn verdict(holds: bool, fault: impl FnOnce() -> String) -> Verdict {
@@ -61,7 +61,7 @@ fn verdict(holds: bool, fault: impl FnOnce() -> String) -> Verdict {
 struct Results {
     tried: BTreeMap<Claim, usize>,
     faults: Vec<String>,
-    /// The start and outlook of the last question that was tried in this run.
+    /// The start time and summary of the last question checked in this run.
     last: Option<(f64, String)>,
 }
 
@@ -74,7 +74,7 @@ impl Results {
             (Claim::Freshness, clients.check(cluster, question)),
             (Claim::Knowledge, knowledge::check(cluster, question)),
         ];
-        // A read, for one, brings back a question that may have been tried already.
+        // Skip the remaining checks if this question was already checked, as happens after a read.
         if self.last.replace((question.start, summary(question))) != self.last {
             verdicts.extend([
                 (Claim::Stuck, outlook::check_stuck(cluster, question)),
@@ -119,7 +119,7 @@ impl Results {
 
     fn play_burst(&mut self, protocol: &str, seed: u32) {
         let mut dice = Dice::new(seed.into(), Purpose::Command, protocol.bytes().map(u64::from).sum());
-        // The offset pairs each burst with another topology every time that it comes around.
+        // The offset pairs a burst with a different topology each time the list of bursts repeats.
         let (mut cluster, mut clients) = (actions::start(protocol, seed + seed / 8, &mut dice), Clients::default());
         clients.wait(&mut cluster, Duration::from_secs(1));
         self.last = None;
@@ -137,7 +137,7 @@ impl Results {
         }
     }
 
-    /// Plays each kind of pointed action in turn, among random others. Returns the verbs that were accepted.
+    /// Plays each action of `choose_pointed` in turn, mixed with random ones. Returns the verbs that were accepted.
     fn play_pointed(&mut self, protocol: &str, seed: u32) -> Vec<String> {
         let mut dice = Dice::new(seed.into(), Purpose::Command, protocol.bytes().map(u64::from).sum());
         let (mut cluster, mut clients) = (actions::start(protocol, seed, &mut dice), Clients::default());
@@ -161,7 +161,7 @@ impl Results {
     }
 }
 
-/// Returns a question with the replicas that its key has in a fork of the past, since a join or a leave changes them.
+/// Returns `question` with the replicas that its key has in `fork`, since a later join or leave may have changed them.
 fn as_asked_in(fork: &Cluster, question: &ActionQuestion) -> ActionQuestion {
     let mut question = question.clone();
     if question.kind == QuestionKind::Replicas {
@@ -281,11 +281,11 @@ fn a_one_way_cut_without_a_way_around_it_needs_a_heal() {
     }
 }
 
-/// Random actions rarely hit these.
+/// Replays the runs in `regressions.txt`, which random actions rarely produce.
 #[test]
 fn claims_hold_in_runs_that_once_had_a_false_one() {
     let (mut results, mut dice) = (Results::default(), Dice::new(1, Purpose::Command, 0));
-    // `CLAIM_RUNS` replaces the file's lines, to try one without a build.
+    // `CLAIM_RUNS` overrides the file, so that a run can be tried without rebuilding.
     for line in std::env::var("CLAIM_RUNS").unwrap_or(include_str!("regressions.txt").into()).lines() {
         results.last = None;
         let mut parts = line.split("; at ");

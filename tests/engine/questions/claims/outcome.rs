@@ -1,4 +1,4 @@
-//! "That was already true", "nobody noticed", "refused" and "timed out": a fork looks at the moment before the action.
+//! Checks the outcomes "already true", "nobody noticed", "refused" and "timed out" against forks of the run.
 
 use super::clients::Clients;
 use super::cluster::Cluster;
@@ -20,7 +20,7 @@ pub fn check(cluster: &Cluster, question: &ActionQuestion, clients: &Clients) ->
         Some(outcome) => verdict(is_instant && held_before(cluster, question, question.start)?, || {
             format!("{outcome:?}, but it did not hold before")
         }),
-        // An action that itself writes or takes over can be done in no time.
+        // An action that itself writes or takes over can legitimately finish in zero time.
         None if !is_instant || matches!(question.action, Inject | Write | Failover) => None,
         None => {
             let first = question.series.first().map_or(question.start, |command| command.at);
@@ -29,7 +29,7 @@ pub fn check(cluster: &Cluster, question: &ActionQuestion, clients: &Clients) ->
     }
 }
 
-/// Returns whether the client was told of no success, and no node has the item.
+/// Returns whether the write was never acknowledged and no node has its item.
 pub fn is_refused(cluster: &Cluster, question: &ActionQuestion, clients: &Clients) -> bool {
     question.value.iter().all(|item| {
         clients.acknowledged_at(item).is_none()
@@ -37,18 +37,18 @@ pub fn is_refused(cluster: &Cluster, question: &ActionQuestion, clients: &Client
     })
 }
 
-/// Returns `None` if the action added a node, so that the question could not have been asked before.
+/// Returns whether the answer already held just before the action, or `None` if the action added a node.
 fn held_before(cluster: &Cluster, question: &ActionQuestion, action_at: f64) -> Option<bool> {
     let [before, after] = [action_at - 1.0, question.start].map(|at| cluster.fork_at(micros(at)));
     let (old, new) = (before.state(), after.state());
     (before.size() == after.size()).then(|| match question.kind {
         QuestionKind::Service | QuestionKind::Leader => old.is_answered(question),
-        // The sides are new, so only the beliefs can be compared.
+        // The partition did not exist before, so only the membership views can be compared.
         QuestionKind::Split => {
             let all = Vec::from_iter(1..=before.size());
             before.run.beliefs(&all, &all) == after.run.beliefs(&all, &all)
         }
-        // A node that was down may have had data on its disk, but it saw nobody.
+        // A node that was down may have had the data on disk, but it had no membership view.
         kind => new.yeses(question).iter().all(|node| {
             old.ask(question, *node) == Some(true) || kind != QuestionKind::Members && old.down().contains(node)
         }),

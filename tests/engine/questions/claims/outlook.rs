@@ -1,4 +1,4 @@
-//! "Stuck until some action" and "waiting for something": a fork runs on, and then takes that action.
+//! Checks the claims "stuck until some action" and "waiting": a fork keeps running, and then takes that action.
 
 use super::cluster::Cluster;
 use super::{Verdict, summary, verdict};
@@ -15,7 +15,7 @@ pub const LONG: Duration = Duration::from_secs(200);
 /// Longer than TCP takes to give up on a connection.
 const VERY_LONG: Duration = Duration::from_secs(3_000);
 
-/// Runs on in growing steps until `is_done`. Returns false if that takes longer than `limit`.
+/// Advances in growing steps until `is_done`. Returns `false` if that takes longer than `limit`.
 fn run_until(cluster: &mut Cluster, limit: Duration, is_done: impl Fn(&Cluster) -> bool) -> bool {
     let start = cluster.run.now();
     while !is_done(cluster) {
@@ -73,7 +73,7 @@ pub fn check_stuck(cluster: &Cluster, question: &ActionQuestion) -> Verdict {
     }
 }
 
-/// Every node knows of a join that has frozen the transfers. What it waits for is a part of the ring.
+/// Checks a staged Riak join that has stalled the transfers: the new nodes must own no partition until a commit.
 fn check_frozen_ring(mut fork: Cluster, question: &ActionQuestion) -> Verdict {
     let owners = |fork: &Cluster| fork.run.frame(fork.run.now()).range_node;
     let before = owners(&fork);
@@ -91,7 +91,7 @@ fn check_frozen_ring(mut fork: Cluster, question: &ActionQuestion) -> Verdict {
     verdict(run_until(&mut fork, VERY_LONG, has_joined), || "Commit does not help".into())
 }
 
-/// The action must bring a node to say yes. If there are several obstacles, it must do so once the others are gone.
+/// Checks that `action` makes another node answer yes, if necessary after the other obstacles are removed too.
 fn try_action(mut fork: Cluster, question: &ActionQuestion, action: Waiting) -> Verdict {
     if commands(&fork, question, action).is_empty() {
         return Some(Err(format!("there is nothing to {action:?}")));
@@ -113,7 +113,7 @@ fn try_action(mut fork: Cluster, question: &ActionQuestion, action: Waiting) -> 
             return Some(Ok(()));
         }
     }
-    // Whether part of a sum is lost shows only once every node mixes again.
+    // In push-sum, lost mass shows only once all nodes communicate again.
     if latest(&*fork.run).reason == Some(Reason::MassLost) {
         return None;
     }

@@ -1,4 +1,4 @@
-//! "No answer will come, because…": the reason must be a fact about the nodes.
+//! Checks that the reason given for a question that cannot be answered is true of the nodes.
 
 use super::clients::Clients;
 use super::cluster::{Cluster, SHARD_KEYS};
@@ -32,7 +32,7 @@ pub fn check(cluster: &Cluster, question: &ActionQuestion, clients: &Clients) ->
             let faults = ["kill", "partition", "isolate", "cut", "drop", "set loss", "freeze"];
             !state.is_answered(question) && faults.iter().any(|fault| cluster.was_told(fault))
         }
-        // A replica loses its data only with its process.
+        // A replica loses its data only if it restarts.
         Reason::NoReplica => {
             let has_data = |node, slot| state.has_slot(node, slot) && !cluster.was_told(&format!("restart {node}"));
             shards(&|node, slot| state.owns(node, slot) || has_data(node, slot)) < SHARD_KEYS.len()
@@ -54,7 +54,7 @@ pub fn check(cluster: &Cluster, question: &ActionQuestion, clients: &Clients) ->
     verdict(holds, || "the nodes contradict that reason".into())
 }
 
-/// Returns a fork long after a heal, the end of every pause, and `commands`.
+/// Forks the run, heals the network, resumes all nodes, runs `commands`, and waits for `LONG`.
 fn after_repairs(cluster: &Cluster, commands: &[String]) -> Cluster {
     let mut fork = cluster.fork();
     fork.command("heal");

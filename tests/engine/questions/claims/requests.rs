@@ -1,4 +1,4 @@
-//! "This side can read, can write, serves or has a leader, or cannot": a fork sends that request there.
+//! Checks the claims that a side of a partition can or cannot read, write or serve, by sending that request in a fork.
 
 use super::actions::pick;
 use super::clients::Clients;
@@ -8,7 +8,7 @@ use gossip_workshop::dice::Dice;
 use gossip_workshop::engine::reports::questions::{ActionQuestion, QuestionKind, QuestionState};
 use gossip_workshop::time::Duration;
 
-/// A request that takes longer than this hangs.
+/// A request that takes longer than this counts as hanging.
 const PROMPT: Duration = Duration::from_secs(10);
 /// Longer than any store's timeout.
 const EVENTUALLY: Duration = Duration::from_secs(70);

@@ -1,4 +1,4 @@
-//! "So many say yes" and "it took so long": a fork asks every node after every event.
+//! Checks a question's count of yes answers and its duration, by querying every node after every event in a fork.
 
 use super::cluster::Cluster;
 use super::{Verdict, as_asked_in, has_removal, verdict};
@@ -7,7 +7,7 @@ use gossip_workshop::engine::reports::questions::{ActionQuestion, NodeAnswer, Qu
 use gossip_workshop::report::Reason;
 
 pub fn check_count(cluster: &Cluster, question: &ActionQuestion) -> Verdict {
-    // A replica that lacks an item may have dropped it, or never have had it.
+    // Skip removals: a replica that lacks the item may have removed it, or never have had it.
     if question.reason == Some(Reason::NoUpdate) || has_removal(question) {
         return None;
     }

@@ -1,4 +1,4 @@
-//! "This message told that node": the trace has it, and the node's answer differs before and after.
+//! Checks the claim that a message informed a node: the trace has the message, and the node's answer changes with it.
 
 use super::cluster::Cluster;
 use super::{Verdict, as_asked_in, verdict};
@@ -7,7 +7,7 @@ use gossip_workshop::engine::reports::questions::{ActionQuestion, AnswerChange, 
 use gossip_workshop::engine::trace::{Trace, TraceEvent};
 use gossip_workshop::time::Duration;
 
-/// Checks the latest node that a message brought to say yes.
+/// Checks the most recent change to yes that a message caused.
 pub fn check(cluster: &Cluster, question: &ActionQuestion) -> Verdict {
     let changes = cluster.run.reports()?.answer_record(question.id, 0)?.changes;
     // A run cannot be stopped between two changes in the same microsecond, as when a node resumes.
