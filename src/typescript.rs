@@ -104,6 +104,7 @@ fn the_declarations_match_the_rust_types() {
         report::Card,
         reports::Catalog,
         reports::Estimates,
+        reports::ExchangeView,
         reports::FrameUpdates,
         reports::Gauge,
         reports::Graph,

@@ -1,6 +1,6 @@
 //! State cards, gauges and graphs for JavaScript. `www/views/reports.d.ts` describes queries and results.
 
-use super::{Workshop, refusal, set_field, to_js};
+use super::{Workshop, instant, refusal, set_field, to_js};
 use crate::engine::reports::questions::ActionQuestion;
 use crate::engine::reports::{Query, Reports};
 use crate::knob::Problem;
@@ -81,6 +81,11 @@ impl Workshop {
     /// Returns the contents of the messages that `query` selects.
     pub fn contents(&self, query: JsValue) -> Result<JsValue, JsValue> {
         respond(reports_of(self)?.contents(&parse(query)?))
+    }
+
+    /// Returns the anti-entropy exchanges that had not ended before `since_us`, and earlier ones that repaired a node.
+    pub fn exchanges(&self, since_us: f64) -> Result<JsValue, JsValue> {
+        Ok(to_js(&reports_of(self)?.exchanges(instant(since_us))))
     }
 
     /// Returns a node's pending timeouts, and the replies or votes that it is counting.

@@ -7,7 +7,7 @@ use crate::report::{
     ClientRequest, Clients, CommandPhase, Holding, Intent, Leadership, PendingLeave, Quorums, Service, TradeOff,
     Version, common,
 };
-use crate::report::{Direction, Origin};
+use crate::report::{Direction, ExchangeStep, Origin};
 use crate::settings::Settings;
 use crate::time::Duration;
 use crate::topology::Topology;
@@ -103,6 +103,17 @@ pub trait Reporter<P: Protocol> {
 
     /// Returns the Merkle tree that a node would compare with `peer` to repair `key`.
     fn merkle(&self, node: &P::Node, commons: &P::Commons, peer: NodeId, key: &str) -> Option<Merkle> {
+        None
+    }
+
+    /// Returns whether the run may have sent a message that [`exchange_step`](Self::exchange_step) describes.
+    fn has_exchanges(&self) -> bool {
+        false
+    }
+
+    /// Describes a message of an anti-entropy exchange, and compares it with the state of a `receiver` that has not
+    /// handled it yet. Returns `None` for other messages. A timer starts each exchange, and each reply continues it.
+    fn exchange_step(&self, message: &P::Message, receiver: Option<&P::Node>) -> Option<ExchangeStep> {
         None
     }
 

@@ -54,7 +54,10 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
             }
         }
         self.tally.delivered += 1;
-        self.trace(|tracer, now| tracer.received(now, place, from, to));
+        if self.is_traced() {
+            self.trace(|tracer, now| tracer.received(now, place, from, to));
+            self.trace_exchange_arrival(place);
+        }
         self.observer.receiving(flight);
         let effect = self.handle(to, Cause::Other, |protocol, state, ctx, letters| {
             protocol.message(state, ctx, from, &letters[place as usize].message);

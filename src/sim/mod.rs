@@ -66,7 +66,7 @@
 //! | Rewinding and branching | `history.rs` |
 //! | The scenario format and its legacy models | `scenario.rs`, `legacy.rs`, `legacy_streams.rs` |
 //! | Bookkeeping for metrics and reports | `beliefs.rs`, `recipients.rs`, `requests.rs`, `words.rs` |
-//! | Tracing and checking a run | `tracing.rs`, `following.rs`, `monitor.rs`, `audit.rs` |
+//! | Tracing and checking a run | `tracing.rs`, `following.rs`, `exchanges.rs`, `monitor.rs`, `audit.rs` |
 //! | Optimizations that do not change the result | `old_news.rs`, `prefetch.rs`, `wasm_heap.rs` |
 
 pub(crate) mod aliases;
@@ -80,6 +80,7 @@ mod control;
 pub(crate) mod dropping;
 mod effects;
 mod errands;
+pub(crate) mod exchanges;
 mod following;
 pub(crate) mod growth;
 pub mod history;
@@ -205,6 +206,8 @@ pub struct Simulation<P: Protocol, O: Observer> {
     monitoring: Option<Box<monitor::Monitoring<Self>>>,
     /// Copies of the messages sent since the last `take_sends`, if `capture_sends` has been called.
     captured: Option<Vec<tracing::Captured<P::Message>>>,
+    /// Present only in a replay that traces anti-entropy exchanges.
+    exchange_steps: Option<Box<exchanges::ExchangeSteps>>,
 }
 
 /// One node: the simulator's bookkeeping, followed by the protocol's state.
@@ -360,6 +363,7 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
             tracer: None,
             monitoring: None,
             captured: None,
+            exchange_steps: None,
             protocol,
             settings,
         };

@@ -98,6 +98,7 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
         if let Some(captured) = &mut self.captured {
             captured.push((self.now, from, to, message.clone()));
         }
+        self.trace_exchange_send(message);
     }
 }
 

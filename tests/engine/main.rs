@@ -13,6 +13,7 @@ mod command_views;
 mod contract;
 mod deprecated;
 mod detection;
+mod exchanges;
 mod faults;
 mod following;
 mod grade;

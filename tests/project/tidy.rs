@@ -41,6 +41,7 @@ const MAY_IMPORT: &[(&str, &[&str])] = &[
     ("observe::call", &["report::listing"]),
     ("observe::follower", &["report::listing", "settings"]),
     ("observe::marked_lines", &["report::listing"]),
+    ("sim::exchanges", &["report::ExchangeStep"]),
     ("sim::following", &["report::listing"]),
     ("sim::tracing", &["report::Detector"]),
     ("contract", &["report::listing"]),

@@ -9,6 +9,7 @@ pub mod code;
 mod contents;
 mod details;
 mod estimates;
+mod exchanges;
 mod gauge;
 mod graph;
 mod merkle;
@@ -24,6 +25,7 @@ pub use cards::NodeCard;
 pub use contents::{MessageCard, Outcome};
 pub use details::{EventId, FrameUpdates, LogDetails, MindDetails, NamedKnown, NamedUpdate, NodeDetails};
 pub use estimates::Estimates;
+pub use exchanges::{ComparisonResult, ExchangeMessage, ExchangeOutcome, ExchangeView, Held, StateComparison};
 pub use gauge::{Gauge, Mark, MarkKind, Period, Threshold};
 pub use graph::{Bar, BarPart, Edge, EdgeStyle, Graph, Layout, LegendEntry, Note, Vertex, VertexShape};
 pub use progress::{NodeProgress, RunningTimer};
@@ -59,6 +61,7 @@ pub struct Reports<'a> {
 pub(super) struct Replays {
     samplers: sampler::Samplers,
     narrative: questions::PausedReplay,
+    exchanges: exchanges::KeptLog,
 }
 
 /// Selects a report. Each kind of report reads only some of the fields.

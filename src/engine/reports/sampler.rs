@@ -83,11 +83,8 @@ impl Samplers {
         let mut samplers = self.0.lock().expect("no earlier sampling panicked");
         let index = samplers.iter().position(|sampler| sampler.source == *source)?;
         let sampler = samplers.remove(index);
-        let (reached, acted) = (sampler.world.now(), sampler.world.acted());
-        let same_branch = present.commands().starts_with(&sampler.world.commands()[..acted])
-            && present.commands().get(acted).is_none_or(|next| next.at >= reached);
-        let overlaps = sampler.since <= since && (since..=present.now()).contains(&reached);
-        (same_branch && overlaps && sampler.period == period).then_some(sampler)
+        let overlaps = (sampler.since..=sampler.world.now()).contains(&since);
+        (sampler.world.leads_to(present) && overlaps && sampler.period == period).then_some(sampler)
     }
 
     pub(super) fn put(&self, sampler: Sampler) {

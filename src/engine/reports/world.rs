@@ -6,6 +6,7 @@ use crate::belief::Countdown;
 use crate::lab::cluster::Cluster;
 use crate::lab::{self, DetectionTime, Ending, Until};
 use crate::observe::Stall;
+use crate::observe::event::Event;
 use crate::observe::recorder::Recorder;
 use crate::observe::tracer::{Filter, Tracer};
 use crate::observe::{Flight, Observer, Tally};
@@ -15,10 +16,12 @@ use crate::report::{Caption, Card, Detector, Fact, Merkle, Progress, Reading, Ro
 use crate::report::{CommandPhase, Direction, Intent, Leadership, Origin, PendingLeave};
 use crate::sim::Simulation;
 use crate::sim::command::{Selection, Timed};
+use crate::sim::exchanges::ExchangeSteps;
 use crate::time::{Duration, Instant};
 use crate::topology::Topology;
 use std::any::Any;
 use std::borrow::Cow;
+use std::rc::Rc;
 
 /// A message sent during a replay.
 #[derive(Clone, Copy)]
@@ -108,6 +111,9 @@ pub(super) trait World: Cluster {
     fn happen(&mut self, until: Instant) -> bool;
     fn tracer(&self) -> Option<&Tracer>;
     fn start_witnessing(&mut self, filter: Filter, witness: Witness);
+    fn can_trace_exchanges(&self) -> bool;
+    fn trace_exchanges(&mut self);
+    fn take_exchange_trace(&mut self) -> (Vec<Rc<Event>>, ExchangeSteps);
     fn capture_sends(&mut self);
     fn drain_sends(&mut self, visit: &mut SendVisitor<'_>);
 }
@@ -115,6 +121,14 @@ pub(super) trait World: Cluster {
 impl dyn World + '_ {
     pub fn nodes(&self) -> impl Iterator<Item = NodeId> + use<> {
         (1..=self.settings().nodes).map(NodeId::new)
+    }
+
+    /// Returns whether this copy of a run lies in the past of `present`, on the same branch.
+    pub fn leads_to(&self, present: &dyn World) -> bool {
+        let (reached, acted) = (self.now(), self.acted());
+        reached <= present.now()
+            && present.commands().starts_with(&self.commands()[..acted])
+            && present.commands().get(acted).is_none_or(|next| next.at >= reached)
     }
 
     /// Returns an update's name, or its writer and version if nobody wrote it during the run.
@@ -425,6 +439,18 @@ impl<P: Protocol, O: Observer> World for Simulation<P, O> {
     fn start_witnessing(&mut self, filter: Filter, witness: Witness) {
         self.start_trace(filter);
         self.set_monitor(Some(Box::new(witness)));
+    }
+
+    fn can_trace_exchanges(&self) -> bool {
+        self.can_trace_exchanges()
+    }
+
+    fn trace_exchanges(&mut self) {
+        self.trace_exchanges();
+    }
+
+    fn take_exchange_trace(&mut self) -> (Vec<Rc<Event>>, ExchangeSteps) {
+        self.take_exchange_trace()
     }
 
     fn capture_sends(&mut self) {

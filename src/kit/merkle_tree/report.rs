@@ -18,6 +18,11 @@ impl MerkleTree {
 }
 
 impl Shown {
+    /// Returns the root hash, if that is what is shown.
+    pub(crate) fn root_hash(&self) -> Option<u64> {
+        self.hashes.first().copied().filter(|_| self.is_root())
+    }
+
     /// Returns the card that displays these hashes, omitting those of empty subtrees.
     pub(crate) fn card(&self, range: u64) -> Card {
         let (label, cells) = if self.is_root() {

@@ -21,6 +21,7 @@
 //! (Scuttlebutt: digests, budget, orders); Cassandra's `gms/GossipDigestAckMessage` (`wants`); DeCandia et al. 2007,
 //! section 4.7 (Dynamo's Merkle trees).
 
+mod comparison;
 mod knobs;
 mod message;
 pub mod order;

@@ -8,7 +8,7 @@ use crate::protocol::{NodeId, Reporter};
 use crate::report::Measure::{Bytes, SpreadTime};
 use crate::report::Trend::{Ranked, Varies};
 use crate::report::listing::Listing;
-use crate::report::{Caption, Card, Direction, Impact, Merkle, Reason, TradeOff, common};
+use crate::report::{Caption, Card, Direction, ExchangeStep, Impact, Merkle, Reason, TradeOff, common};
 use crate::settings::Settings;
 
 const TRADE_OFFS: &[TradeOff] = &[
@@ -47,6 +47,14 @@ impl Reporter<Self> for AntiEntropy {
 
     fn contents(&self, _: NodeId, message: &Message<Content>) -> Option<Card> {
         Some(self.replicas.exchange.card(message))
+    }
+
+    fn has_exchanges(&self) -> bool {
+        true
+    }
+
+    fn exchange_step(&self, message: &Message<Content>, receiver: Option<&Replica>) -> Option<ExchangeStep> {
+        Some(self.replicas.exchange.describe(message, receiver.map(|node| &node.table)))
     }
 
     fn merkle(&self, node: &Replica, (): &(), _: NodeId, _: &str) -> Option<Merkle> {

@@ -6,7 +6,7 @@ use crate::protocol::{NodeId, Reporter};
 use crate::report::Measure::{LastDelivery, Messages, Missed};
 use crate::report::Trend::{Falls, Flat, Rises};
 use crate::report::listing::Listing;
-use crate::report::{Caption, Card, Direction, Impact, Merkle, Reason, Schedule, TradeOff, common};
+use crate::report::{Caption, Card, Direction, ExchangeStep, Impact, Merkle, Reason, Schedule, TradeOff, common};
 use crate::settings::Settings;
 use crate::time::Duration;
 
@@ -34,6 +34,15 @@ impl Reporter<Self> for Mail {
             Message::Mail(told) => cards::updates(std::slice::from_ref(told), self.replicas.keys),
             Message::Repair(repair) => self.replicas.exchange.card(repair),
         })
+    }
+
+    fn has_exchanges(&self) -> bool {
+        self.repair_armed
+    }
+
+    fn exchange_step(&self, message: &Message, receiver: Option<&Replica>) -> Option<ExchangeStep> {
+        let Message::Repair(message) = message else { return None };
+        Some(self.replicas.exchange.describe(message, receiver.map(|node| &node.table)))
     }
 
     fn merkle(&self, node: &Replica, (): &(), _: NodeId, _: &str) -> Option<Merkle> {

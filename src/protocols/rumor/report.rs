@@ -8,7 +8,9 @@ use crate::protocol::{NodeId, Reporter};
 use crate::report::Measure::{Messages, SpreadTime};
 use crate::report::Trend::{Falls, Ranked, Rises};
 use crate::report::listing::Listing;
-use crate::report::{Cap, Caption, Card, Direction, Fact, Impact, Item, Merkle, Row, Section, TradeOff, common};
+use crate::report::{
+    Cap, Caption, Card, Direction, ExchangeStep, Fact, Impact, Item, Merkle, Row, Section, TradeOff, common,
+};
 use crate::settings::Settings;
 
 const TRADE_OFFS: &[TradeOff] = &[
@@ -73,6 +75,15 @@ impl<V: Payload> Reporter<Self> for RumorOf<V> {
             _ if message.updates().is_empty() => Card::titled("No updates."),
             _ => cards::updates(message.updates(), Keys::ONE),
         })
+    }
+
+    fn has_exchanges(&self) -> bool {
+        self.repair_armed
+    }
+
+    fn exchange_step(&self, message: &Message<V>, receiver: Option<&Node<V>>) -> Option<ExchangeStep> {
+        let Message::Repair(message) = message else { return None };
+        Some(self.repair.describe(message, receiver.map(|node| &node.table)))
     }
 
     fn merkle(&self, node: &Node<V>, (): &(), _: NodeId, _: &str) -> Option<Merkle> {

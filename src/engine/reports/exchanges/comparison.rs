@@ -1,0 +1,106 @@
+//! Sums up a comparison of two nodes' states as one pair of values.
+
+use crate::engine::reports::cards::finish;
+use crate::engine::reports::world::World;
+use crate::protocol::Update;
+use crate::report::{Card, Comparison, ExchangeContent, ExchangeStep, short_hash};
+use crate::time::Instant;
+use serde::Serialize;
+
+/// What a node found when it compared a message with its own state.
+#[derive(Clone, Debug, PartialEq, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+#[non_exhaustive]
+pub struct StateComparison {
+    /// What the message showed of its sender's state. Under the round clock, that is its state at the round's start.
+    pub sender: Held,
+    /// The same part of the receiver's state, before merging.
+    pub receiver: Held,
+    /// How the two relate.
+    pub result: ComparisonResult,
+    /// The number of further differences.
+    pub more: usize,
+}
+
+/// One side of a comparison.
+#[derive(Clone, Debug, PartialEq, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+#[serde(tag = "type", content = "text", rename_all = "lowercase")]
+#[non_exhaustive]
+pub enum Held {
+    /// The node has no such entry, or no entry differs.
+    Nothing,
+    /// The name of an update, or the node's whole value under a merge rule.
+    Value(String),
+    /// The version of an entry, where a digest was compared.
+    Version(u32),
+    /// The first digits of a Merkle tree's root hash.
+    Hash(String),
+}
+
+/// How the two sides of a comparison relate.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+#[serde(rename_all = "kebab-case")]
+#[non_exhaustive]
+pub enum ComparisonResult {
+    /// The whole states are equal.
+    Same,
+    /// The sender's entry is newer.
+    SenderNewer,
+    /// The receiver's entry is newer.
+    ReceiverNewer,
+    /// The states differ, and a merge rule combines their values.
+    Merges,
+    /// The hashes differ, which does not tell whose state is newer.
+    Differs,
+}
+
+/// Returns when an update was written; `None` if it was preloaded or is corrupt.
+pub(super) fn written_at(world: &dyn World, update: Update) -> Option<Instant> {
+    Some(world.tally().of(update)?.born)
+}
+
+/// Of several differences, picks the latest write that the exchange can repair.
+/// Returns `None` if nothing was compared, or if only a part of the state was, and that is equal.
+pub(super) fn summarize(world: &dyn World, step: &ExchangeStep) -> Option<StateComparison> {
+    let (differences, is_complete, merged) = match step.comparison.as_ref()? {
+        Comparison::Entries { differences, is_complete, merged } => (differences, *is_complete, merged),
+        Comparison::Roots(roots) => {
+            let result = if roots[0] == roots[1] { ComparisonResult::Same } else { ComparisonResult::Differs };
+            let [sender, receiver] = roots.map(|root| Held::Hash(short_hash(root)));
+            return Some(StateComparison { sender, receiver, result, more: 0 });
+        }
+    };
+    let chosen = differences.iter().max_by_key(|difference| {
+        let newer = difference.sender.max(difference.receiver);
+        (difference.is_repairable, newer.and_then(|update| written_at(world, update)))
+    });
+    let Some(chosen) = chosen else {
+        let result = ComparisonResult::Same;
+        return is_complete.then_some(StateComparison {
+            sender: Held::Nothing,
+            receiver: Held::Nothing,
+            result,
+            more: 0,
+        });
+    };
+    if let Some(cards) = merged {
+        let [sender, receiver] = cards.each_ref().map(|card| merged_value(world, card));
+        return Some(StateComparison { sender, receiver, result: ComparisonResult::Merges, more: 0 });
+    }
+    let [sender, receiver] = [chosen.sender, chosen.receiver].map(|update| match update {
+        None => Held::Nothing,
+        Some(update) if step.content == ExchangeContent::Versions => Held::Version(update.version),
+        Some(update) => Held::Value(world.update_name(update)),
+    });
+    let is_sender_newer = chosen.sender > chosen.receiver;
+    let result = if is_sender_newer { ComparisonResult::SenderNewer } else { ComparisonResult::ReceiverNewer };
+    Some(StateComparison { sender, receiver, result, more: differences.len() - 1 })
+}
+
+fn merged_value(world: &dyn World, card: &Card) -> Held {
+    let rows = finish(world, card.clone()).rows.into_iter().filter(|row| row.id == "value");
+    let items: Vec<String> = rows.flat_map(|row| row.items).map(|item| item.text).collect();
+    if items.is_empty() { Held::Nothing } else { Held::Value(items.join(", ")) }
+}

@@ -1,0 +1,175 @@
+//! Groups the messages of a traced copy of the run into exchanges, by following each one's causes to a timer.
+
+use super::comparison::{self, written_at};
+use super::{ExchangeMessage, ExchangeOutcome, ExchangeView, MAX_RECENT, MAX_REPAIRS};
+use crate::engine::reports::micros;
+use crate::engine::reports::world::World;
+use crate::observe::Fate;
+use crate::observe::event::{Delivery, Event, Kind};
+use crate::report::{ExchangeContent, ExchangeStep};
+use crate::sim::exchanges::ExchangeSteps;
+use crate::time::Instant;
+use std::collections::BTreeMap;
+use std::rc::Rc;
+use std::sync::Mutex;
+
+/// The trace is taken after this many events, which bounds its memory.
+const SLICE_EVENTS: u64 = 512;
+/// How many exchanges are kept besides the repairs.
+const KEPT: usize = 4 * MAX_RECENT;
+
+/// The log that a run keeps between queries.
+#[derive(Default)]
+pub(in crate::engine) struct KeptLog(
+    // Not a `RefCell`, which would keep `Run` from being `UnwindSafe`.
+    Mutex<Option<Log>>,
+);
+
+impl KeptLog {
+    pub(super) fn take(&self) -> Option<Log> {
+        self.0.lock().expect("no earlier replay panicked").take()
+    }
+
+    pub(super) fn put(&self, log: Log) {
+        *self.0.lock().expect("no earlier replay panicked") = Some(log);
+    }
+}
+
+pub(super) struct Log {
+    world: Box<dyn World>,
+    /// The log has the exchanges that had not ended before this time.
+    start: Instant,
+    /// By the trace id of the first send.
+    exchanges: BTreeMap<u64, Entry>,
+}
+
+struct Entry {
+    exchange: ExchangeView,
+    /// The trace id of each message's send.
+    sends: Vec<u64>,
+}
+
+impl Log {
+    pub fn new(start: Instant, mut world: Box<dyn World>) -> Self {
+        world.trace_exchanges();
+        Self { world, start, exchanges: BTreeMap::new() }
+    }
+
+    /// Returns whether the log covers `start`, and can go on to the present.
+    pub fn can_continue(&self, start: Instant, present: &dyn World) -> bool {
+        (self.start..=self.world.now()).contains(&start) && self.world.leads_to(present)
+    }
+
+    pub fn catch_up(&mut self, present: &dyn World) {
+        self.world.plan(present.commands());
+        loop {
+            let count = self.world.advance(present.now(), SLICE_EVENTS);
+            let (events, steps) = self.world.take_exchange_trace();
+            for event in &events {
+                self.record(event, &steps);
+            }
+            if self.exchanges.len() > 2 * KEPT {
+                let kept = self.latest(KEPT, &|_| true);
+                self.exchanges.retain(|id, _| kept.binary_search(id).is_ok());
+            }
+            if count < SLICE_EVENTS {
+                return;
+            }
+        }
+    }
+
+    /// Returns the latest repairs, and the latest exchanges that had not ended before `since`.
+    pub fn select(&self, since: f64) -> Vec<ExchangeView> {
+        let ids = self.latest(MAX_RECENT, &|exchange| exchange.ended_at.is_none_or(|at| at >= since));
+        ids.iter().map(|id| self.exchanges[id].exchange.clone()).collect()
+    }
+
+    /// Returns the sorted ids of the latest repairs, and of the latest `count` exchanges that pass `test`.
+    fn latest(&self, count: usize, test: &dyn Fn(&ExchangeView) -> bool) -> Vec<u64> {
+        let newest_first = || self.exchanges.iter().rev();
+        let repairs = newest_first().filter(|(_, entry)| entry.exchange.outcome == ExchangeOutcome::Repaired);
+        let recent = newest_first().filter(|(_, entry)| test(&entry.exchange));
+        let mut ids: Vec<u64> = repairs.take(MAX_REPAIRS).chain(recent.take(count)).map(|(id, _)| *id).collect();
+        ids.sort_unstable();
+        ids.dedup();
+        ids
+    }
+
+    fn record(&mut self, event: &Rc<Event>, steps: &ExchangeSteps) {
+        let Some((first_send, last_send)) = sends_behind(event) else { return };
+        let world = &*self.world;
+        let handler = event.cause.as_ref();
+        let sent = handler.and_then(|handler| steps.sent.get(&handler.id)).and_then(|step| message(world, event, step));
+        if let Some(message) = &sent
+            && handler.is_some_and(|handler| matches!(handler.kind, Kind::Timer { .. }))
+        {
+            let (caller, peer, outcome) = (message.from, message.to, ExchangeOutcome::Pending);
+            let exchange = ExchangeView { caller, peer, messages: Vec::new(), outcome, ended_at: None };
+            self.exchanges.insert(first_send, Entry { exchange, sends: Vec::new() });
+        }
+        // Rumors have no entry, nor has an exchange that began before the replay.
+        let Some(Entry { exchange, sends }) = self.exchanges.get_mut(&first_send) else { return };
+        if let Some(mut message) = sent {
+            if exchange.messages.first().is_some_and(|first| first.content == ExchangeContent::Request) {
+                message.content = ExchangeContent::State;
+            }
+            exchange.messages.push(message);
+            sends.push(last_send);
+        } else if let Some(index) = sends.iter().position(|send| *send == last_send) {
+            note_effect(world, &mut exchange.messages[index], event, steps.received.get(&event.id));
+        }
+        exchange.update_outcome();
+    }
+}
+
+/// Returns the ids of the first and the last send in the chain of messages that ends with `event`, or that caused it.
+fn sends_behind(event: &Rc<Event>) -> Option<(u64, u64)> {
+    let is_message = |event: &&Rc<Event>| event.peer().is_some();
+    let chain = event.lineage().skip(usize::from(!is_message(&event))).take_while(is_message);
+    let mut sends = chain.filter(|event| event.receiver().is_some()).map(|send| send.id);
+    let last = sends.next()?;
+    Some((sends.last().unwrap_or(last), last))
+}
+
+/// Returns the message that `event` sends, if it is a send.
+fn message(world: &dyn World, event: &Event, step: &ExchangeStep) -> Option<ExchangeMessage> {
+    let Kind::Send { to, kind, due, .. } = &event.kind else { return None };
+    let latest = step.updates.iter().max_by_key(|update| written_at(world, **update));
+    Some(ExchangeMessage {
+        from: event.node,
+        to: *to,
+        kind: *kind,
+        sent_at: micros(event.at),
+        arrives_at: micros(due.get()),
+        fate: Fate::Arrives as u8,
+        ended_at: None,
+        content: step.content,
+        update: latest.map(|update| world.update_name(*update)),
+        comparison: None,
+        repairs: false,
+    })
+}
+
+/// Records that a message has arrived, failed, or delivered an update.
+fn note_effect(world: &dyn World, message: &mut ExchangeMessage, event: &Event, received: Option<&ExchangeStep>) {
+    match &event.kind {
+        Kind::Receive(_) => {
+            message.ended_at = Some(micros(event.at));
+            // The entries that a node was found to lack say nothing about the rest of the sender's state.
+            if message.content != ExchangeContent::Updates {
+                message.comparison = received.and_then(|step| comparison::summarize(world, step));
+            }
+        }
+        Kind::Failure(delivery) => {
+            message.ended_at = Some(message.arrives_at.max(micros(event.at)));
+            message.fate = match delivery {
+                Delivery::Down => Fate::Down,
+                Delivery::Cut => Fate::Cut,
+                Delivery::Full => Fate::Refused,
+                _ => Fate::Lost,
+            } as u8;
+        }
+        Kind::Learn { .. } => message.repairs = true,
+        _ => {}
+    }
+}

@@ -1,0 +1,69 @@
+//! Adds the messages of anti-entropy exchanges to a traced replay. Only the tracer's cold paths lead here.
+
+use super::Simulation;
+use crate::observe::Observer;
+use crate::observe::event::Event;
+use crate::observe::tracer::{Filter, Topic};
+use crate::protocol::Protocol;
+use crate::report::ExchangeStep;
+use std::collections::BTreeMap;
+use std::rc::Rc;
+
+/// Above this many bytes of state on the heap, replaying every comparison would slow the page down.
+const MAX_STATE_BYTES: usize = 2 << 20;
+
+/// The exchange messages that handlers sent and received, each by the id of its handler's event.
+#[derive(Clone, Default)]
+pub(crate) struct ExchangeSteps {
+    pub sent: BTreeMap<u64, ExchangeStep>,
+    pub received: BTreeMap<u64, ExchangeStep>,
+}
+
+impl<P: Protocol, O: Observer> Simulation<P, O> {
+    /// Returns whether the run may have exchanges, and its state is small enough to trace them.
+    pub(crate) fn can_trace_exchanges(&self) -> bool {
+        let states = self.nodes.iter().map(|host| &host.state);
+        self.protocol.reporter().has_exchanges() && self.protocol.heap(states, &self.commons) <= MAX_STATE_BYTES
+    }
+
+    /// Traces all nodes from now on. Advance the run with an event limit, and take the trace after each slice.
+    pub(crate) fn trace_exchanges(&mut self) {
+        self.start_trace(Filter { topic: Topic::Everything, nodes: Vec::new(), capacity: usize::MAX });
+        self.exchange_steps = Some(Box::default());
+    }
+
+    /// Returns the events and exchange messages since the last call.
+    pub(crate) fn take_exchange_trace(&mut self) -> (Vec<Rc<Event>>, ExchangeSteps) {
+        let events = self.tracer.as_mut().map(|tracer| tracer.events.drain(..).collect());
+        let steps = self.exchange_steps.as_deref_mut().map(std::mem::take);
+        (events.unwrap_or_default(), steps.unwrap_or_default())
+    }
+
+    /// Describes a message that the current handler sends.
+    pub(super) fn trace_exchange_send(&mut self, message: &P::Message) {
+        if let Some(handler) = self.handler_event()
+            && let Some(steps) = &mut self.exchange_steps
+            && let Some(step) = self.protocol.reporter().exchange_step(message, None)
+        {
+            steps.sent.insert(handler, step);
+        }
+    }
+
+    /// Compares the message in `slot` with the state of its receiver, whose handler is about to run.
+    #[cold]
+    #[inline(never)]
+    pub(super) fn trace_exchange_arrival(&mut self, slot: u32) {
+        let letter = &self.letters[slot as usize];
+        let receiver = &self.nodes[letter.to.index()].state;
+        if let Some(handler) = self.handler_event()
+            && let Some(steps) = &mut self.exchange_steps
+            && let Some(step) = self.protocol.reporter().exchange_step(&letter.message, Some(receiver))
+        {
+            steps.received.insert(handler, step);
+        }
+    }
+
+    fn handler_event(&self) -> Option<u64> {
+        Some(self.tracer()?.current()?.id)
+    }
+}
