@@ -40,8 +40,10 @@ impl Saved {
     /// Prints a note if `digest`, taken at the saved time, is not the saved one.
     pub fn compare(self, digest: u64, setup: &Setup) {
         if digest != self.digest {
-            let cause = corrections_text(setup);
-            let cause = cause.as_deref().unwrap_or("The file was edited, or saved by a different engine.");
+            let cause = match corrections_text(setup) {
+                Some(corrections) => format!("It was either edited, or saved before these corrections: {corrections}"),
+                None => "The file was edited, or saved by a different engine.".into(),
+            };
             note(format!("This run's result has changed since it was saved. {cause}"));
         }
     }

@@ -79,6 +79,24 @@ const SINCE_FORMAT_6: &[Correction] = &[
         },
     },
     Correction {
+        text: "The Redis model was corrected: without full coverage, clients are now redirected to a failed master.",
+        applies: |setup, commands| {
+            const SETTING: &str = "require-full-coverage";
+            let sets_it = |command: &Command| matches!(command.decode(), Operation::Set(SETTING, _));
+            let may_be_off = setup.knobs.contains_key(SETTING) || commands.iter().any(sets_it);
+            setup.protocol == "redis" && has_full_tcp(setup) && has_verb(commands, "get") && may_be_off
+        },
+    },
+    Correction {
+        text: "The Cassandra model was corrected: a decommissioned node no longer rejoins when it is restarted.",
+        applies: |setup, commands| {
+            setup.protocol == "cassandra"
+                && has_full_tcp(setup)
+                && has_verb(commands, "decommission")
+                && commands.iter().any(restarts)
+        },
+    },
+    Correction {
         text: "The Cassandra model was corrected: a decommission that leaves fewer nodes than replicas needs “force”.",
         applies: |setup, commands| {
             setup.protocol == "cassandra" && has_full_tcp(setup) && has_verb(commands, "decommission")
@@ -104,10 +122,9 @@ const SINCE_FORMAT_6: &[Correction] = &[
     Correction {
         text: "The memberlist model was corrected: a starting node now contacts every join address.",
         applies: |setup, commands| {
-            let restarts = commands.iter().any(|command| matches!(command, Command::Restart(..) | Command::Rolling(_)));
             ["swim", "serf", "consul"].contains(&setup.protocol.as_str())
                 && has_full_tcp(setup)
-                && (restarts || has_verb(commands, "join") || setup.knobs.contains_key("formed"))
+                && (commands.iter().any(restarts) || has_verb(commands, "join") || setup.knobs.contains_key("formed"))
         },
     },
     Correction {
@@ -210,6 +227,10 @@ fn has_full_tcp(setup: &Setup) -> bool {
 
 fn has_verb(commands: &[Command], verb: &str) -> bool {
     commands.iter().any(|command| matches!(command.decode(), Operation::Own(own) if own.deed == verb))
+}
+
+fn restarts(command: &Command) -> bool {
+    matches!(command, Command::Restart(..) | Command::Rolling(_))
 }
 
 fn wipes(command: &Command) -> bool {

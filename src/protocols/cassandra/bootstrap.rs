@@ -2,7 +2,7 @@
 //!
 //! The node asks every live member, and joins the ring only when each of its ranges has arrived from a valid source. If
 //! a required source is down at the start, the process exits. If one goes down later, the node stays in the joining
-//! state and keeps retrying, as with `nodetool bootstrap resume`.
+//! state. Cassandra then waits for an operator to run `nodetool bootstrap resume`, which the model repeats by itself.
 
 use super::gossip::INTERVAL;
 use super::message::{Entry, Message};
@@ -11,6 +11,14 @@ use super::{Cassandra, Ctx, Node, Timer};
 use crate::kit::ring::place;
 use crate::protocol::NodeId;
 use std::rc::Rc;
+
+/// Why a joining node cannot get all of its data.
+enum SourceError {
+    /// The node knows no other member.
+    NoMembers,
+    /// This member must hand over a range, but is down.
+    Down(NodeId),
+}
 
 impl Cassandra {
     /// Starts streaming after the ring delay, or retries the missing streams. Joins the ring if none are missing.
@@ -30,15 +38,16 @@ impl Cassandra {
         let sources: Vec<_> = node.live.iter().copied().filter(is_source).collect();
         let check = self.check_sources(node, ctx, &|other| sources.contains(&other) || streamed.contains(&other));
         let missing = match check {
-            Err(None) if is_first => {
+            Err(SourceError::NoMembers) if is_first => {
                 ctx.fail("Unable to contact any seeds");
                 return false;
             }
-            Err(Some(down)) if is_first => {
+            Err(SourceError::Down(down)) if is_first => {
                 ctx.fail(&format!("Unable to bootstrap: node {down} must hand over a token range, but is down"));
                 return false;
             }
-            Err(down) => down,
+            Err(SourceError::NoMembers) => None,
+            Err(SourceError::Down(down)) => Some(down),
             Ok(()) if sources.is_empty() => return true,
             Ok(()) => {
                 let asked = std::mem::take(&mut node.storage.sources);
@@ -60,12 +69,14 @@ impl Cassandra {
     fn report_missing(&self, node: &mut Node, ctx: &mut Ctx<'_>, missing: Option<NodeId>) {
         let previous = std::mem::replace(&mut node.storage.missing_source, missing);
         if let Some(source) = missing.filter(|_| missing != previous && self.config.checks_join) {
-            ctx.say(format!("Streaming from node {source} has failed. The bootstrap resumes once it is reachable."));
+            ctx.say(format!(
+                "Streaming from node {source} has failed. Once it is reachable, an operator must run “nodetool \
+                 bootstrap resume”. The simulation does that for you."
+            ));
         }
     }
 
-    /// Checks that each range that this node takes over has an available source. The error holds a source that is down,
-    /// or `None` if this node knows no other member.
+    /// Checks that each range that this node takes over has an available source.
     ///
     /// A new node must stream from the replica that it displaces (`cassandra.consistent.rangemovement`). Any replica
     /// will do if the node displaces none or is replacing itself. A range whose replicas have all lost their disks
@@ -75,10 +86,10 @@ impl Cassandra {
         node: &Node,
         ctx: &Ctx<'_>,
         is_available: &dyn Fn(NodeId) -> bool,
-    ) -> Result<(), Option<NodeId>> {
+    ) -> Result<(), SourceError> {
         let is_member = |other: &NodeId| *other == ctx.me || node.counts(ctx, *other, Status::has_tokens);
         if !(0..node.digests.len()).map(NodeId::at).any(|other| other != ctx.me && is_member(&other)) {
-            return Err(None);
+            return Err(SourceError::NoMembers);
         }
         let (copies, is_new) = (self.config.copies as usize, node.status(ctx) == Status::Boot);
         let has_disk = |other: &NodeId| node.values_of(ctx, *other).status != Status::Hibernate;
@@ -91,7 +102,7 @@ impl Cassandra {
             replicas.retain(|replica| *replica != ctx.me && has_disk(replica));
             let sources = members.next().filter(|_| is_new).map_or(replicas, |displaced| vec![displaced]);
             if let Some(down) = sources.first().filter(|_| !sources.iter().copied().any(is_available)) {
-                return Err(Some(*down));
+                return Err(SourceError::Down(*down));
             }
         }
         Ok(())

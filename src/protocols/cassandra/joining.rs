@@ -42,6 +42,16 @@ pub struct Asking {
     conflict: Option<(NodeId, Status)>,
 }
 
+/// What a decommission has saved in `SystemKeyspace.BootstrapState`.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Departure {
+    None,
+    /// `NEEDS_BOOTSTRAP`: the node has handed over its data, and is announcing `LEFT`.
+    LeftRing,
+    /// `DECOMMISSIONED`.
+    Complete,
+}
+
 /// A pending `removenode` or `assassinate`, with the target's digest at the time of the command.
 #[derive(Clone, Copy, Debug)]
 pub struct Removal {
@@ -92,13 +102,26 @@ impl Cassandra {
         }
     }
 
+    /// Returns whether `node` refuses to start from its disk (`prepareToJoin`, CASSANDRA-8801).
+    pub(super) fn is_decommissioned(&self, node: &Node) -> bool {
+        self.config.checks_decommission && node.departure == Departure::Complete
+    }
+
     /// Starts a process with a new generation. It begins with a shadow round, unless it knows no other node.
     pub fn boot(&self, node: &mut Node, ctx: &mut Ctx<'_>, how: Start) {
         if let Start::Joining(door) = how {
             node.door = door;
             node.has_joined = false;
             node.saved.clear();
+        } else if self.is_decommissioned(node) {
+            return ctx.fail(
+                "This node was decommissioned and will not rejoin the ring. Use “join” or “restart … empty” to \
+                 bootstrap it again. Real Cassandra also offers cassandra.override_decommission",
+            );
+        } else if self.config.checks_decommission && node.departure == Departure::LeftRing {
+            node.has_joined = false;
         }
+        node.departure = Departure::None;
         node.generation = self.wall_clock(ctx).max(node.generation + 1);
         node.began = Some(ctx.steady);
         node.storage.asked = node.generation << 10;
@@ -236,10 +259,12 @@ impl Cassandra {
     pub fn depart(&self, node: &mut Node, ctx: &mut Ctx<'_>) {
         if node.status(ctx) == Status::Leaving {
             self.hand_on(node, ctx, ctx.me);
-            ctx.set_timer(INTERVAL, Timer::HandedOn);
-        } else {
-            ctx.quit();
+            return ctx.set_timer(INTERVAL, Timer::HandedOn);
         }
+        if node.departure == Departure::LeftRing {
+            node.departure = Departure::Complete;
+        }
+        ctx.quit();
     }
 
     /// Announces `LEFT` once all hints and handed-over data are acknowledged. Until then, resends them every second.
@@ -248,6 +273,7 @@ impl Cassandra {
             node.deliver(ctx);
             return ctx.set_timer(INTERVAL, Timer::HandedOn);
         }
+        node.departure = Departure::LeftRing;
         node.change(ctx, Key::Status, |values| values.status = Status::Left);
         ctx.set_timer(self.config.ring_delay, Timer::Depart);
     }

@@ -27,7 +27,7 @@ pub struct Config {
     /// Whether a node waits for an echo's reply or timeout before it sends that peer another.
     pub single_echo: bool,
     pub request_timeout: Duration,
-    /// Whether a decommission can be refused. Off in scenario formats 1 to 5.
+    /// Whether a decommission can be refused, and is remembered after a restart. Off in scenario formats 1 to 5.
     pub(super) checks_decommission: bool,
     /// Whether a failed schema pull is retried (`MigrationCoordinator.pullComplete`). Off in scenario formats 1 to 5.
     pub(super) retries_schema_pull: bool,

@@ -61,7 +61,7 @@ use crate::protocol::{
 use crate::settings::Settings;
 use crate::time::{Duration, Instant};
 use gossip::INTERVAL;
-use joining::{Asking, LOAD_INTERVAL, Removal};
+use joining::{Asking, Departure, LOAD_INTERVAL, Removal};
 use knobs::Config;
 use message::{Header, Message};
 use state::{Digest, Key, Place, Pool};
@@ -133,6 +133,8 @@ pub struct Node {
     warm_until: Instant,
     /// Whether the node has completed its bootstrap.
     has_joined: bool,
+    /// How far a decommission has come. Kept on disk.
+    departure: Departure,
     /// Whether the node is waiting for gossip to settle before it bootstraps.
     is_settling: bool,
     /// The seed node given by a `join` command, which replaces the configured ones, or `NodeId::NOBODY`.
@@ -258,6 +260,7 @@ impl Protocol for Cassandra {
             began: None,
             warm_until: Instant::ZERO,
             has_joined: false,
+            departure: Departure::None,
             is_settling: false,
             door: NodeId::NOBODY,
             heard: Vec::new(),
@@ -285,9 +288,9 @@ impl Protocol for Cassandra {
         let known = known.map(|(place, _)| NodeId::at(place)).filter(|other| *other != me);
         let saved = if node.phase == Phase::Gossips { known.collect() } else { std::mem::take(&mut node.saved) };
         let heard = node.heard.iter().copied().filter(|(subject, _)| [me, NodeId::NOBODY].contains(subject)).collect();
-        let Node { generation, has_joined, door, .. } = *node;
+        let Node { generation, has_joined, departure, door, .. } = *node;
         let storage = node.storage.saved();
-        *node = Node { generation, has_joined, door, heard, saved, storage, ..self.node(me) };
+        *node = Node { generation, has_joined, departure, door, heard, saved, storage, ..self.node(me) };
         commons.views.forget(me);
     }
 

@@ -104,6 +104,10 @@ impl Reporter<Self> for Cassandra {
         Some(if member == me { node.generation } else { node.digests.get(member.index())?.generation })
     }
 
+    fn can_restart(&self, node: &Node) -> bool {
+        !self.is_decommissioned(node)
+    }
+
     fn missing_source(&self, node: &Node) -> Option<NodeId> {
         node.storage.missing_source.filter(|source| node.storage.sources.contains(source))
     }

@@ -152,19 +152,21 @@ impl Redis {
     }
 
     /// Answers a client's request for a key in `slot`. The client follows a MOVED reply, and has followed `moves` so
-    /// far.
+    /// far. A failed master keeps its slots, so clients are still redirected to it (`getNodeByQuery`).
     pub fn look_up(&self, node: &Node, ctx: &mut Ctx<'_>, slot: u16, moves: u8) {
         let owner = node.slots.owner(slot);
         ctx.note(Note::Asked(slot.into()));
-        if !node.state.accepts {
+        if owner == NodeId::NOBODY {
+            ctx.say("CLUSTERDOWN Hash slot not served (the slot is assigned to no master)");
+        } else if !node.state.accepts {
             ctx.say(format!("CLUSTERDOWN The cluster is down: {}", node.state.why()));
-        } else if owner == NodeId::NOBODY || held(ctx, owner).belief == Belief::Dead {
-            ctx.say("CLUSTERDOWN Hash slot not served (the slot has no live master)");
         } else if owner == ctx.me {
             ctx.say(format!("OK, slot {slot} is served here"));
         } else {
             ctx.say(format!("MOVED {slot} to node {owner}"));
-            if moves < MOST_MOVES && node.links.state(owner) != State::Lost {
+            // In scenario formats 1 to 5, a client never tries a failed master.
+            let gives_up = self.config.is_legacy && held(ctx, owner).belief == Belief::Dead;
+            if moves < MOST_MOVES && node.links.state(owner) != State::Lost && !gives_up {
                 ctx.send(owner, Message::Query(slot, moves + 1));
             }
         }

@@ -65,3 +65,45 @@ fn a_heartbeat_run_without_a_crash_ends_when_the_writers_neighbors_have_the_upda
     assert_eq!(report["question"]["yes"], 3);
     assert!(!lab.text("sweep heartbeat -n 8 --topology ring,mesh --runs 2").contains("time limit"));
 }
+
+/// `StorageService.joinTokenRing` only logs “Use nodetool to check bootstrap state and resume”.
+#[test]
+fn a_failed_cassandra_stream_says_that_it_needs_an_operator() {
+    let text = Lab::new("failed-stream").text("run cassandra -n 4 --at '5s add-node' --at '40s kill 3' --until 120s");
+    assert!(text.contains("an operator must run “nodetool bootstrap resume”"), "{text}");
+}
+
+#[test]
+fn a_decommissioned_cassandra_node_needs_a_join_and_not_another_restart() {
+    let lab = Lab::new("decommissioned");
+    let run = "run cassandra -n 5 --at '10s decommission 5' --at '200s restart 5'";
+    let text = lab.text(run);
+    assert!(text.contains("node 5: This node was decommissioned and will not rejoin the ring."), "{text}");
+    let question = &lab.json(run)["question"];
+    assert_eq!([&question["state"], &question["waiting"]], ["stuck", "join"]);
+}
+
+/// Three real Serf agents were still apart 130 s after the restart. See also hashicorp/serf issue 231.
+#[test]
+fn a_serf_node_that_left_and_has_nobody_to_contact_needs_a_join() {
+    let lab = Lab::new("left-seed");
+    for (flags, node) in [
+        ("-n 3 --at '10s leave 1' --at '30s restart 1'", 1),
+        // Reconnecting to a failed member does not bring back another that has left.
+        ("-n 4 --at '5s kill 4' --at '30s leave 1' --at '50s restart 1'", 1),
+        // The only contact is down.
+        ("-n 4 --at '5s kill 1' --at '30s leave 4' --at '50s restart 4'", 4),
+    ] {
+        let run = format!("run serf --set contacts=1 {flags}");
+        let text = lab.text(&run);
+        assert!(!text.contains("--cap") && !text.contains("waiting for a repair"), "{text}");
+        for until in ["", "--until 1000s"] {
+            let question = &lab.json(&format!("{run} {until}"))["question"];
+            assert_eq!([&question["state"], &question["waiting"]], ["stuck", "join"], "{flags} {until}");
+        }
+        assert_eq!(lab.json(&format!("{run} --at '100s join {node} via 2'"))["question"]["state"], "answered");
+    }
+    // The others do reconnect to a node that has crashed.
+    let crashed = lab.json("run serf --set contacts=1 -n 3 --at '10s kill 1' --at '90s restart 1' --until 90.1s");
+    assert_eq!(crashed["question"]["waiting"], "reconnect");
+}

@@ -95,3 +95,37 @@ fn a_failed_schema_pull_is_retried_a_minute_later() {
     advance(&mut run, 163);
     assert!(has_logged(&run, "Node 2 received “pizza”"));
 }
+
+const DECOMMISSION: &str = "nodes 5; at 5s put 1 item soup; at 10s decommission 5; at 100s put 1 item tea";
+
+/// `StorageService.prepareToJoin`, since CASSANDRA-8801.
+#[test]
+fn a_decommissioned_node_refuses_every_restart() {
+    let commands = "at 200s restart 5; at 210s restart 5; at 220s set consistency one; at 221s get 5";
+    let run = run(&format!("{DECOMMISSION}; {commands}"), 230);
+    let error = error(&run, 5).unwrap();
+    for part in ["was decommissioned", "“join”", "empty", "cassandra.override_decommission"] {
+        assert!(error.contains(part), "{error}");
+    }
+    assert_eq!(run.status().up, 4);
+}
+
+#[test]
+fn a_decommissioned_node_bootstraps_again_after_a_join_or_an_empty_restart() {
+    for remedy in ["join 5", "restart 5 empty"] {
+        let commands = format!("at 200s restart 5; at 210s {remedy}; at 270s kill 5; at 271s restart 5");
+        let mut run = run(&format!("{DECOMMISSION}; {commands}; at 290s set consistency one; at 291s get 5"), 295);
+        assert!(is_on_ring(&mut run, 5) && has_logged(&run, "ask-share"), "{remedy}");
+        assert!(said(&run).last().unwrap().contains("tea"), "{remedy}: {:?}", said(&run));
+    }
+}
+
+/// `leaveRing` saves `NEEDS_BOOTSTRAP` before it announces `LEFT`, and `DECOMMISSIONED` follows a ring delay later.
+#[test]
+fn a_node_that_crashes_during_its_decommission_bootstraps_again_only_if_it_had_left_the_ring() {
+    for (crash, bootstraps) in [(20, false), (60, true)] {
+        let mut run = run(&format!("{DECOMMISSION}; at {crash}s kill 5; at 200s restart 5"), 250);
+        assert!(is_on_ring(&mut run, 5), "{crash}");
+        assert_eq!(has_logged(&run, "ask-share"), bootstraps, "{crash}");
+    }
+}

@@ -19,6 +19,19 @@ fn only_a_saved_run_whose_result_changed_gets_a_note() {
     assert_eq!(replay("unchanged", same), "");
 }
 
+/// Release 0.2.5 saved this run with seed 7, after every correction that applies to it.
+#[test]
+fn the_note_says_that_the_run_may_have_been_edited() {
+    let saved = |seed| {
+        let run = format!("gossip 7; protocol cassandra; nodes 4; seed {seed}");
+        let commands = "at 0.071047s add-node; at 3.827165s add-node";
+        replay("edited", &format!("{run}; {commands}\n# stands at 12855917 us, digest 70ac26a8a519f0c6\n"))
+    };
+    assert_eq!(saved(7), "");
+    let note = saved(8);
+    assert!(note.contains("either edited, or saved before these corrections: The Cassandra model"), "{note}");
+}
+
 #[test]
 fn the_note_names_the_corrections_that_apply_to_the_run() {
     let topics = ["a paused node", "a joining node", "a repair", "after their timeout", "Valkey", "round timing"];
@@ -51,6 +64,10 @@ fn a_run_of_format_6_names_only_later_corrections() {
         ("redis; nodes 6; at 1s add-node", &["failure flags"]),
         ("redis; nodes 6; at 1s failover 4", &["election timer"]),
         ("cassandra; nodes 3; at 1s repair 1; at 2s decommission 3", &["decommission"]),
+        ("cassandra; nodes 5; at 1s decommission 3; at 90s restart 3", &["no longer rejoins", "force"]),
+        ("redis; nodes 6; set require-full-coverage false; at 1s get 2", &["failed master"]),
+        ("redis; nodes 6; at 1s set require-full-coverage false; at 1s get 2", &["failed master"]),
+        ("redis; nodes 6; at 1s get 2", &[]),
         ("cassandra; nodes 3; at 1s inject 1 \"exam\"", &["newer schema"]),
         ("cassandra; nodes 4; set absent 1; at 1s join 4", &["gossip to settle"]),
         ("cassandra; nodes 3; at 1s kill 3; at 2s restart 3 empty", &["gossip to settle"]),

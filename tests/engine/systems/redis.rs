@@ -444,6 +444,31 @@ fn a_client_is_sent_to_the_owner_of_its_key_or_told_that_the_cluster_is_down() {
     );
 }
 
+/// Six real nodes answered “MOVED 3300” while node 2 listed node 1 as “master,fail”.
+#[test]
+fn without_full_coverage_a_client_is_sent_to_a_failed_master() {
+    let (_, story) = run(&setup(6, 1, &[("require-full-coverage", "false")], &["10s kill 1,4", "60s get 2 key b"]), 61);
+    assert_eq!(said(&story), ["2: MOVED 3300 to node 1"]);
+}
+
+/// A master that has slots keeps its FAIL flag for two node timeouts, even if it is back.
+#[test]
+fn a_master_that_is_still_flagged_as_failed_serves_a_redirected_client() {
+    let commands = ["10s kill 1,4", "35s restart 1", "45s get 2 key b"];
+    let (_, story) = run(&setup(6, 1, &[("require-full-coverage", "false")], &commands), 46);
+    assert_eq!(said(&story), ["2: MOVED 3300 to node 1", "1: OK, slot 3300 is served here"]);
+}
+
+/// `getNodeByQuery` looks for the slot's owner before it checks the cluster's state.
+#[test]
+fn a_slot_is_not_served_if_it_has_no_owner() {
+    for coverage in ["true", "false"] {
+        let commands = ["10s kill 1,4", "50s forget 1 at 2", "51s get 2 key b"];
+        let (_, story) = run(&setup(6, 1, &[("require-full-coverage", coverage)], &commands), 52);
+        assert_eq!(said(&story), ["2: CLUSTERDOWN Hash slot not served (the slot is assigned to no master)"]);
+    }
+}
+
 #[test]
 fn what_a_node_cannot_do_is_refused_in_redis_words() {
     let commands =

@@ -352,8 +352,8 @@ export default {
   'MOVED # to node #': 'MOVED # zu Knoten #',
   'OK, slot # is served here': 'OK, Slot # wird hier bedient',
   'CLUSTERDOWN The cluster is down: #': 'CLUSTERDOWN The cluster is down: #',
-  'CLUSTERDOWN Hash slot not served (the slot has no live master)':
-    'CLUSTERDOWN Hash slot not served: Sein Master ist tot, und niemand hat übernommen',
+  'CLUSTERDOWN Hash slot not served (the slot is assigned to no master)':
+    'CLUSTERDOWN Hash slot not served: Der Slot ist keinem Master zugeteilt',
   'this node can reach only # of # masters and needs a majority':
     'dieser Knoten erreicht nur # von # Mastern und braucht die Mehrheit',
   'this node just rejoined and is waiting for configuration updates':

@@ -48,8 +48,14 @@ export default {
     'Das Cassandra-Modell wurde korrigiert: Ein Knoten fordert ein neueres Schema jetzt so lange an, bis er es hat.',
   'The Cassandra model was corrected: a joining node now waits for gossip to settle, refuses clients, and stops if another node is joining or leaving.':
     'Das Cassandra-Modell wurde korrigiert: Ein beitretender Knoten wartet jetzt, bis sich der Gossip beruhigt hat, weist Clients ab und beendet sich, wenn gerade ein anderer beitritt oder austritt.',
-  'Streaming from node # has failed. The bootstrap resumes once it is reachable.':
-    'Das Streaming von Knoten # ist fehlgeschlagen. Der Bootstrap geht weiter, sobald er erreichbar ist.',
+  'Streaming from node # has failed. Once it is reachable, an operator must run “nodetool bootstrap resume”. The simulation does that for you.':
+    'Das Streaming von Knoten # ist fehlgeschlagen. Sobald er erreichbar ist, muss jemand „nodetool bootstrap resume“ ausführen. Die Simulation übernimmt das.',
+  'This node was decommissioned and will not rejoin the ring. Use “join” or “restart … empty” to bootstrap it again. Real Cassandra also offers cassandra.override_decommission':
+    'Dieser Knoten wurde stillgelegt und tritt dem Ring nicht wieder bei. „join“ oder „restart … empty“ beginnt einen neuen Bootstrap. Das echte Cassandra bietet außerdem cassandra.override_decommission',
+  'The Cassandra model was corrected: a decommissioned node no longer rejoins when it is restarted.':
+    'Das Cassandra-Modell wurde korrigiert: Ein stillgelegter Knoten tritt nach einem Neustart nicht mehr bei.',
+  'The Redis model was corrected: without full coverage, clients are now redirected to a failed master.':
+    'Das Redis-Modell wurde korrigiert: Ohne volle Abdeckung werden Clients jetzt zu einem ausgefallenen Master umgeleitet.',
   'Unable to bootstrap: node # must hand over a token range, but is down':
     'Kein Bootstrap möglich: Knoten # muss einen Token-Bereich übergeben, ist aber ausgefallen',
   'This node is still joining, and accepts no clients yet.':

@@ -352,8 +352,8 @@ export default {
   'MOVED # to node #': 'MOVED # al nodo #',
   'OK, slot # is served here': 'OK, el slot # se sirve aquí',
   'CLUSTERDOWN The cluster is down: #': 'CLUSTERDOWN The cluster is down: #',
-  'CLUSTERDOWN Hash slot not served (the slot has no live master)':
-    'CLUSTERDOWN Hash slot not served: su maestro está muerto y nadie ha tomado el relevo',
+  'CLUSTERDOWN Hash slot not served (the slot is assigned to no master)':
+    'CLUSTERDOWN Hash slot not served: el slot no está asignado a ningún maestro',
   'this node can reach only # of # masters and needs a majority':
     'este nodo solo alcanza a # de # maestros y necesita la mayoría',
   'this node just rejoined and is waiting for configuration updates':

@@ -48,8 +48,14 @@ export default {
     'Se corrigió el modelo de Cassandra: ahora un nodo sigue pidiendo un esquema más reciente hasta que lo obtiene.',
   'The Cassandra model was corrected: a joining node now waits for gossip to settle, refuses clients, and stops if another node is joining or leaving.':
     'Se corrigió el modelo de Cassandra: ahora un nodo que se une espera a que el gossip se estabilice, rechaza a los clientes y se detiene si otro nodo se está uniendo o retirando.',
-  'Streaming from node # has failed. The bootstrap resumes once it is reachable.':
-    'Falló la transferencia desde el nodo #. El bootstrap continúa en cuanto sea accesible.',
+  'Streaming from node # has failed. Once it is reachable, an operator must run “nodetool bootstrap resume”. The simulation does that for you.':
+    'Falló la transferencia desde el nodo #. Cuando sea accesible, un operador debe ejecutar «nodetool bootstrap resume». La simulación lo hace por ti.',
+  'This node was decommissioned and will not rejoin the ring. Use “join” or “restart … empty” to bootstrap it again. Real Cassandra also offers cassandra.override_decommission':
+    'Este nodo fue retirado y no volverá al anillo. Usa «join» o «restart … empty» para repetir su bootstrap. El Cassandra real también ofrece cassandra.override_decommission',
+  'The Cassandra model was corrected: a decommissioned node no longer rejoins when it is restarted.':
+    'Se corrigió el modelo de Cassandra: un nodo retirado ya no vuelve a unirse al reiniciarse.',
+  'The Redis model was corrected: without full coverage, clients are now redirected to a failed master.':
+    'Se corrigió el modelo de Redis: sin cobertura completa, ahora se redirige a los clientes a un maestro caído.',
   'Unable to bootstrap: node # must hand over a token range, but is down':
     'No se puede hacer el bootstrap: el nodo # debe entregar un rango de tokens, pero está caído',
   'This node is still joining, and accepts no clients yet.':
