@@ -81,6 +81,19 @@ macro_rules! forward_reporter {
                 }
             }
 
+            fn has_exchanges(&self) -> bool {
+                match self { $(Self::$name(one) => one.reporter().has_exchanges(),)* }
+            }
+
+            fn exchange_step(&self, message: &Message, receiver: Option<&Node>) -> Option<ExchangeStep> {
+                match self {
+                    $(Self::$name(one) => {
+                        let receiver = receiver.map(|node| own!(Node::$name, node));
+                        one.reporter().exchange_step(own!(Message::$name, message), receiver)
+                    })*
+                }
+            }
+
             fn tree_repairs(&self) -> &'static [&'static str] {
                 match self { $(Self::$name(one) => one.reporter().tree_repairs(),)* }
             }
