@@ -17,10 +17,9 @@ use crate::protocol::{
 use crate::protocols::{anti_entropy, cassandra, central, dynamo, heartbeats, mail, push_sum, riak};
 use crate::report::listing::{Listing, Variable};
 use crate::report::{Caption, Card, Clocks, Detector, Estimate, ExchangeStep, Fact, Merkle, Placement, Progress};
-use crate::report::{Reading, Row};
 use crate::report::{
-    ClientRequest, Clients, CommandPhase, Holding, Intent, Leadership, Origin, PendingLeave, Quorums, Service,
-    TradeOff, Version,
+    ClientRequest, Clients, CommandPhase, Holding, Intent, Leadership, Origin, PendingLeave, Quorums, Reading, Row,
+    Service, TradeOff, Version,
 };
 use crate::settings::Settings;
 use crate::time::Duration;
