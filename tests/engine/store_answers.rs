@@ -1,4 +1,5 @@
-//! What the questions say of a store: whether a read is fresh, which replicas have a write, and what a side can do.
+//! Questions about data stores: whether a read is fresh, which replicas have a write, and whether each side of a
+//! partition can read and write.
 
 use ClientVerdict::{Acknowledged, Failed, Fresh, Stale};
 use gossip_workshop::engine::reports::questions::{ActionQuestion, ClientVerdict, StoreClient, Waiting};
@@ -8,7 +9,7 @@ use gossip_workshop::sim::scenario::{self, VERSION};
 use gossip_workshop::time::Instant;
 
 const STORES: [&str; 3] = ["cassandra", "dynamo", "riak"];
-/// Tea is removed on one side of a partition.
+/// A scenario that removes the item "tea" on one side of a partition.
 const REMOVAL: &str = "dynamo; nodes 6; at 1s put 1 item tea; at 2s partition 1-3 | 4-6; at 10s take 1 item tea";
 
 fn at(seconds: f64, scenario: &str) -> ActionQuestion {

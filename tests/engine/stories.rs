@@ -1,6 +1,6 @@
-//! Ten stories with the log that is expected below each (`../snapshots/stories.md`): a change of behaviour reads as a change of the story.
+//! Snapshot tests of the event logs of the scenarios in `tests/snapshots/stories.md`.
 //!
-//! `cargo xtask generate` writes down what happens now; `git diff` then says what has changed.
+//! `cargo xtask generate` updates the snapshots. Review the changes with `git diff`.
 
 use gossip_workshop::knob::parse_duration;
 use gossip_workshop::registry;
@@ -8,10 +8,11 @@ use gossip_workshop::sim::scenario;
 use gossip_workshop::time::Instant;
 use std::path::Path;
 
-/// Lines about single messages, which would drown the story; only what is lost is told.
+/// Kinds of log lines about single messages, which the snapshots omit. Lost messages are still shown.
 const SMALL_TALK: [&str; 4] = ["message", "useful", "redundant", "refused"];
 
-/// A story with its log as it is now: a title, “Until TIME.”, the scenario and the log, each between fences.
+/// Reruns a section's scenario, and returns the section with a fresh log. A section has a title, a line “Until TIME.”,
+/// and two fenced blocks: the scenario and the log.
 fn retold(story: &str) -> String {
     let parts: Vec<&str> = story.splitn(5, "```").collect();
     let [opening, scenario, between, ..] = parts[..] else { panic!("a story has a scenario and a log:\n{story}") };

@@ -1,7 +1,7 @@
-//! The theory module against numbers that others published, and against itself.
+//! Checks the `theory` module against published numbers, and for internal consistency.
 //!
-//! "Exact" columns come from an independent program that follows the same chains; they are printed to four places, so the
-//! tolerance is half of the last. Monte Carlo means have 4 standard errors of the runs they were made from.
+//! "Exact" values come from an independent program that solves the same Markov chains. They have four decimal places,
+//! so the tolerance is half a unit of the last. Monte Carlo means have a tolerance of four standard errors.
 
 use crate::sampling::{every_nth, only_rows};
 use gossip_workshop::theory::{self, Clock, Mode, NoTheory, Quantity, Setting, Stop, epidemic, laws};
@@ -75,7 +75,7 @@ fn push_lies_within_the_bounds_of_doerr_and_kuennemann() {
 
 #[test]
 fn push_pull_and_wider_fanout_agree_with_simulation() {
-    // Monte Carlo: mean, deviation, runs. At n = 100 the deviation isn't printed; the chain's own takes its place.
+    // Each row ends with a Monte Carlo mean and its number of runs. The tolerance uses the chain's standard deviation.
     let table = [
         (Mode::PushPull, 1, 100, 6.530, 40_000.0),
         (Mode::PushPull, 1, 1000, 9.151, 20_000.0),
@@ -132,7 +132,7 @@ fn leading_terms_reproduce_the_printed_excess() {
 
 // Mean curves.
 
-/// Mean informed share of synchronous push and pull after rounds 1, 2, ...
+/// The mean informed fraction of 1,000 nodes after rounds 1, 2, … of synchronous push or pull.
 const MEAN_1000: [f64; 18] = [
     0.0020, 0.0040, 0.0080, 0.0159, 0.0314, 0.0614, 0.1173, 0.2151, 0.3671, 0.5616, 0.7500, 0.8819, 0.9511, 0.9811,
     0.9929, 0.9974, 0.9990, 0.9996,
@@ -151,7 +151,7 @@ fn mean_curves_of_push_and_pull_are_exact_and_equal_at_100_nodes() {
         close(push[round], want, HALF_A_DIGIT);
         close(push[round], pull[round], 1e-12);
     }
-    // Mean time of first hearing over the other 99 nodes.
+    // The mean time until each of the other 99 nodes is informed.
     let missing: f64 = push.iter().map(|share| (1.0 - share) * 100.0 / 99.0).sum();
     close(missing, 6.7572, 0.001);
 }
@@ -169,7 +169,7 @@ fn duality_holds_with_loss_and_fanout() {
 
 #[test]
 fn large_clusters_are_right_to_a_few_ten_thousandths() {
-    // At 1,000 nodes the curve is the crowd approximation; the table is the exact chain.
+    // At 1,000 nodes, `predict` uses its large-cluster approximation, whereas the table is exact.
     for mode in [Mode::Push, Mode::Pull] {
         let curve = means(&rounds(mode, 1000, 1, 0.0));
         for (round, want) in (1..).zip(MEAN_1000) {
@@ -180,7 +180,8 @@ fn large_clusters_are_right_to_a_few_ten_thousandths() {
 
 #[test]
 fn after_round_is_the_chain_and_demers_tails() {
-    // Demers et al. 1987, section 1.3, from one half: squares for pull; for push the printed series.
+    // Demers et al. 1987, section 1.3, starting from 0.5: pull squares the uninformed fraction, and push follows the
+    // listed series.
     let mut pull = 0.5;
     for want in [0.25, 0.0625, 0.003906, 1.53e-5] {
         pull = crate::laws::pull_tail(pull);
@@ -209,7 +210,7 @@ fn the_chain_keeps_the_expectation() {
 
 #[test]
 fn logistic_is_not_the_synchronous_curve() {
-    // Half of 1,000 nodes know after ln 999 = 6.9 time units of the SI model, but after 9.7 synchronous rounds.
+    // The SI model informs half of 1,000 nodes in ln 999 = 6.9 time units, whereas synchronous push needs 9.7 rounds.
     close(crate::laws::logistic(0.001, 1.0, 999f64.ln()), 0.5, 1e-12);
     let curve = means(&rounds(Mode::Push, 1000, 1, 0.0));
     let half = curve.iter().position(|&share| share > 0.5).unwrap();
@@ -250,8 +251,8 @@ fn poisson_curve_of_two_nodes_is_an_exponential() {
     }
 }
 
-/// Mean of the time at which a node first hears, from the birth chain: node by node it is the mean over k of the
-/// sum of the waits up to the k-th birth.
+/// Returns the mean time until a node is informed: the mean over k of the expected time of the k-th birth in the birth
+/// process.
 fn mean_first_hearing(n: u32) -> f64 {
     let mut elapsed = 0.0;
     let births = (1..n).map(|i| {
@@ -264,8 +265,8 @@ fn mean_first_hearing(n: u32) -> f64 {
 
 #[test]
 fn poisson_curve_has_the_exact_mean_hearing_time() {
-    // The area over the curve is the mean time of first hearing. Trapezoids of a tenth of an interval are off by less
-    // than 0.001; so does the crowd, from 513 nodes on.
+    // The area above the curve is the mean time until a node is informed. Trapezoids of a tenth of an interval add an
+    // error below 0.001, and so does the approximation used from 513 nodes on.
     for (n, tolerance) in [(100, 0.001), (1000, 0.002)] {
         let points = theory::predict(&poisson(Mode::Push, n, 1, 0.0)).unwrap().points;
         let area: f64 = points
@@ -280,11 +281,11 @@ fn poisson_curve_has_the_exact_mean_hearing_time() {
 fn poisson_push_and_pull_share_one_curve() {
     let (push, pull) = (means(&poisson(Mode::Push, 200, 1, 0.0)), means(&poisson(Mode::Pull, 200, 1, 0.0)));
     let both = means(&poisson(Mode::PushPull, 200, 1, 0.0));
-    // Uniformisation leaves out odds of 1e-14 a step.
+    // Uniformization drops a probability of 1e-14 per step.
     for (step, share) in push.iter().enumerate() {
         close(*share, pull[step], 1e-11);
     }
-    // Twice the rate: the same curve in half the time, and the points lie twice as close.
+    // Push-pull doubles the rate and halves the spacing of the points, so the values are the same.
     for (slow, fast) in push.iter().zip(&both) {
         close(*slow, *fast, 1e-11);
     }
@@ -319,7 +320,7 @@ fn residue_laws_follow_the_stop_rule() {
     close(theory::residue(&forward_once).unwrap(), 1.0 - 0.79681, 0.000_006);
 }
 
-// Where theory is silent.
+// Settings to which no theory applies.
 
 #[test]
 fn no_curve_is_drawn_where_none_applies() {
@@ -350,7 +351,7 @@ fn no_residue_is_given_where_none_applies() {
     assert_eq!(theory::residue(&Setting { stop: Stop::Never, ..push }), Ok(0.0));
 }
 
-// What a measure comes to.
+// Expected values of the metrics.
 
 fn expect(setting: &Setting, quantity: Quantity) -> f64 {
     theory::expected(setting, quantity).unwrap_or_else(|reason| panic!("{setting:?}: {reason}")).value
@@ -358,7 +359,7 @@ fn expect(setting: &Setting, quantity: Quantity) -> f64 {
 
 #[test]
 fn rounds_to_all_are_those_of_the_chain_and_of_simulation() {
-    // Exact (papers, section 2.2), then Monte Carlo with four standard errors of its runs (section 2.3).
+    // First the exact values, then Monte Carlo means with a tolerance of four standard errors.
     let push = |nodes, fanout| expect(&rounds(Mode::Push, nodes, fanout, 0.0), Quantity::ToAll);
     close(push(100, 1), 12.3045, HALF_A_DIGIT);
     for (nodes, want) in [(1000, 18.0383), (1024, 18.0967)] {
@@ -396,7 +397,7 @@ fn what_a_stop_rule_costs_follows_from_who_is_left_out() {
     assert_eq!(theory::expected(&endless, Quantity::Traffic), Err(NoTheory::Unstopped));
 }
 
-// The equations of a disease.
+// The differential equations of an epidemic.
 
 #[test]
 fn without_a_stop_rule_the_epidemic_is_logistic() {
@@ -419,7 +420,7 @@ fn an_epidemic_that_ends_leaves_out_whom_the_final_size_relation_says() {
         close(1.0 - course.points.last().unwrap().informed, want, 0.0001);
         close(course.residue, want, 0.000_006);
         for stage in &course.points[200..] {
-            // Demers' curve without a clock.
+            // Demers et al. give the infective fraction as a function of the susceptible fraction.
             close(stage.infective, crate::laws::infective(1.0 - stage.informed, k), 0.0001);
         }
     }

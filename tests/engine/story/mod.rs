@@ -1,4 +1,5 @@
-//! The story of a run: `snapshots` by example, `oracle` against the log, and `stage` for what it changes in questions.
+//! A run's story, the summary of its actions and their results. `snapshots` has examples, `oracle` checks stories
+//! against the log, and `stage` checks which action a question is timed from.
 
 mod oracle;
 #[cfg(feature = "cli")]

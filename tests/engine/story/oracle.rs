@@ -1,4 +1,4 @@
-//! Plays quick random actions in every protocol, and judges the story from the commands and the log.
+//! Plays random actions in every protocol, and checks the story against the commands and the log.
 
 use super::{begin, story};
 use crate::sampling::every_nth;
@@ -14,12 +14,12 @@ use gossip_workshop::registry::Registry;
 use gossip_workshop::time::{Duration, Instant};
 
 const NODES: u32 = 6;
-/// Of all protocols together.
+/// The number of runs in an exhaustive test, over all protocols.
 const RUNS: usize = 1_000;
-/// The log is read after this many events, before it forgets any.
+/// The number of events between reads of the log, which keeps only its recent lines.
 const STRIDE: u64 = 500;
 const GAPS_IN_MILLISECONDS: [u64; 7] = [0, 1, 40, 400, 1_500, 6_000, 25_000];
-/// How long `rolling A,B 1 2s 1s` takes if one of the nodes is up, and if both are.
+/// The duration of `rolling A,B 1 2s 1s` with one of the two nodes up, and with both up.
 const ROLLING_MICROS: [f64; 2] = [1e6, 3e6];
 /// Longer than any request's timeout.
 const FINAL_WAIT: Duration = Duration::from_secs(70);
@@ -33,7 +33,7 @@ struct Event {
     peer: NodeId,
 }
 
-/// A run, with all that it has logged and told.
+/// A run, with its complete log and a snapshot of its story after each wait.
 struct Played {
     run: Box<dyn Engine>,
     log: Vec<Event>,
@@ -54,7 +54,7 @@ impl Played {
                 break;
             }
         }
-        // A seek goes past every command of its moment, so only the last story of a moment can be compared.
+        // Seeking applies all commands at the target time, so keep only the last story for each time.
         self.stories.pop_if(|(at, _)| *at == until);
         self.stories.push((until, story(&*self.run)));
     }
@@ -148,7 +148,7 @@ fn check_count(played: &Played, count: &StoryCount) {
     count.takeovers.iter().for_each(|takeover| check_takeover(played, takeover));
     let kinds: &[&str] = match (count.ending, count.kind) {
         (StoryEnding::Interrupted, _) => &["command"],
-        // A count that is stuck may last have changed for any reason.
+        // The last change of a stuck count can have any cause.
         (StoryEnding::Stuck, _) => return,
         _ if count.at == count.since => &["command"],
         _ if played.ends_rolling_restart(count) => return,
@@ -195,7 +195,7 @@ fn check_line(played: &Played, line: &StoryLine) {
     }
 }
 
-/// After the final wait, only a request to a node that is still paused has not ended.
+/// Asserts that every request has ended after the final wait, unless its node is still paused.
 fn check_requests_have_outcomes(played: &Played, story: &Story) {
     use QuestionAction::{Read, Write};
     for line in &story.lines {
@@ -205,7 +205,7 @@ fn check_requests_have_outcomes(played: &Played, story: &Story) {
     }
 }
 
-/// A takeover is a consequence, or part of a result, or its line is still open.
+/// Asserts that every logged takeover appears in the story, unless a line of the story is still open.
 fn check_takeovers_are_told(played: &Played, story: &Story) {
     let count = |line: &StoryLine| match (&line.event, &line.result) {
         (StoryEvent::Takeover { count, .. }, _) => *count as usize,

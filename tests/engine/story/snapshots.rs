@@ -1,4 +1,4 @@
-//! Classroom stories as `gossip-lab replay` tells them, in `tests/snapshots/story-lines.md`.
+//! Snapshot tests of the stories that `gossip-lab replay` prints, in `tests/snapshots/story-lines.md`.
 
 use std::path::Path;
 use std::process::Command;
@@ -17,7 +17,8 @@ fn story_of(output: &str) -> String {
     lines.take_while(|line| !line.is_empty()).map(|line| format!("{line}\n")).collect()
 }
 
-/// Returns a section with its present story. It has a title, and then the scenario and the story between fences.
+/// Reruns a section's scenario, and returns the section with a fresh story. A section has a title and two fenced
+/// blocks: the scenario and the story.
 fn retold(section: &str) -> String {
     let parts: Vec<&str> = section.splitn(4, "```").collect();
     let [title, scenario, ..] = parts[..] else { panic!("no scenario in:\n{section}") };
@@ -50,7 +51,7 @@ fn run_tells_of_a_failed_bootstrap_in_words_and_as_json() {
     let lines = json["story"].as_array().unwrap();
     assert_eq!(lines.len(), text.lines().count());
     let stop = lines.iter().find(|line| line["event"]["type"] == "stopped").unwrap();
-    // After the shadow round (1 s), the wait for gossip to settle (8 s) and the ring delay (30 s).
+    // The node stops after the shadow round (1 s), the wait for gossip to settle (8 s) and the ring delay (30 s).
     assert_eq!(stop["at"].as_f64().unwrap().round(), 44.0);
     assert!(text.contains(stop["text"].as_str().unwrap()));
 }

@@ -1,4 +1,4 @@
-//! The stopwatch starts at the action that matters.
+//! A question is timed from the action that caused or unblocked it.
 
 use super::begin;
 use gossip_workshop::engine::reports::questions::{ActionQuestion, QuestionAction, QuestionKind};

@@ -1,6 +1,7 @@
-//! Cassandra's gossip against what its source comes to: how soon a crash is noticed, by whom, and what else nodes make of silence.
+//! Checks Cassandra's gossip and failure detection against the behavior that follows from its source code.
 //!
-//! Conviction needs a silence of more than threshold × ln 10 mean gaps (`gms/FailureDetector.java`), looked for once a second.
+//! A peer is convicted once its silence exceeds threshold × ln 10 mean heartbeat intervals
+//! (`gms/FailureDetector.java`). Nodes check this once a second.
 
 use super::cluster;
 use crate::sampling::{every_nth, only_rows};
@@ -15,7 +16,7 @@ use gossip_workshop::time::Instant;
 fn setup(nodes: u32, seed: u32, knobs: &[(&str, &str)], commands: &[&str]) -> Setup {
     let mut setup =
         Setup { protocol: "cassandra".into(), nodes: nodes.to_string(), seed: seed.to_string(), ..Setup::default() };
-    // Within one datacentre.
+    // The latency within one datacenter.
     let near = [("latency", "0.2ms..1ms")];
     setup.knobs = near.iter().chain(knobs).map(|(name, value)| (name.to_string(), value.to_string())).collect();
     setup.commands = commands.iter().map(|command| command.to_string()).collect();
@@ -26,7 +27,7 @@ fn seconds(seconds: f64) -> Instant {
     Instant::from_micros((seconds * 1e6) as u64)
 }
 
-/// What these metrics say of many runs, sorted, without those in which they say nothing.
+/// Returns the sorted values of each named metric over `runs` runs, skipping runs in which the metric has no value.
 fn measure<const N: usize>(setup: &Setup, runs: u32, until: f64, names: [&str; N]) -> [Vec<f64>; N] {
     let places = names.map(|name| METRICS.iter().position(|metric| metric.name == name).expect(name));
     let mut measured = names.map(|_| Vec::new());
@@ -43,13 +44,13 @@ fn begin(setup: &Setup) -> Box<dyn Engine> {
     registry::begin(setup).unwrap_or_else(|problems| panic!("{problems:?}"))
 }
 
-/// What `observer` takes `subject` for.
+/// Returns the status of `subject` in the view of `observer`.
 fn belief(run: &dyn Engine, observer: u32, subject: u32) -> Belief {
     let all = [Belief::Unknown, Belief::Alive, Belief::Suspect, Belief::Dead, Belief::Left];
     all[usize::from(run.beliefs(&[observer], &[subject])[0])]
 }
 
-/// Whether all others take `subject` for this.
+/// Returns whether all other nodes see `subject` with the status `expected`.
 fn all_believe(run: &dyn Engine, nodes: u32, subject: u32, expected: Belief) -> bool {
     (1..=nodes).filter(|observer| *observer != subject).all(|observer| belief(run, observer, subject) == expected)
 }
@@ -59,7 +60,7 @@ fn fact(run: &dyn Engine, node: u32, name: &str) -> String {
     facts.into_iter().find(|(label, _)| label == name).expect(name).1
 }
 
-/// How long ago `observer` last heard of `subject`, as it says itself.
+/// Returns the seconds since `observer` last got a heartbeat of `subject`, as `getendpoints` reports them.
 fn silence(run: &mut dyn Engine, observer: u32, subject: u32) -> f64 {
     run.command(&format!("getendpoints {observer}")).expect("a question");
     run.advance(run.now(), u64::MAX);
@@ -69,14 +70,15 @@ fn silence(run: &mut dyn Engine, observer: u32, subject: u32) -> f64 {
     gossip_workshop::knob::parse_duration(said).expect(said).seconds()
 }
 
-/// Three nodes hear of each other once a second: 18.42 gaps with a threshold of 8, 27.63 with 12, and up to a second until the next look.
+/// With three nodes, heartbeats arrive once a second. Conviction takes 18.42 intervals at threshold 8 and 27.63 at 12,
+/// plus up to a second until the next check.
 #[test]
 fn a_node_is_down_when_its_silence_is_too_improbable() {
     for (threshold, least) in [("8", 18.42), ("12", 27.63)] {
         for seed in every_nth(10, 1..=10) {
             let setup = setup(3, seed, &[("phi-convict-threshold", threshold)], &["600.4s kill 3"]);
             let mut run = begin(&setup);
-            // By now its last heartbeat has reached both.
+            // By 612 s, node 3's last heartbeat has reached both peers.
             run.advance(seconds(612.0), u64::MAX);
             let heard = [1, 2].map(|observer| 612.0 - silence(&mut *run, observer, 3));
             for (observer, heard) in [1, 2].into_iter().zip(heard) {
@@ -85,7 +87,7 @@ fn a_node_is_down_when_its_silence_is_too_improbable() {
                     run.advance(seconds(heard + seconds_after), u64::MAX);
                     belief(&*run, observer, 3)
                 };
-                // The mean of a thousand gaps strays by a hundredth.
+                // The mean of 1,000 intervals varies by about 1%.
                 let looks = [0.985 * least, 1.015 * least + 1.0].map(after);
                 assert_eq!(looks, [Belief::Alive, Belief::Dead], "{threshold}, seed {seed}, {observer}, {heard}");
             }
@@ -93,8 +95,8 @@ fn a_node_is_down_when_its_silence_is_too_improbable() {
     }
 }
 
-/// In larger clusters heartbeats take detours, and gaps beyond 2 s don't count. Medians of a model written from the source, apart from this one.
-/// That model counts gaps of two rounds, so the limit is raised here to let them count.
+/// In larger clusters, heartbeats arrive indirectly, and intervals above 2 s are ignored. The expected medians come
+/// from an independent model of the source. That model counts intervals of two rounds, so this test raises the limit.
 #[test]
 fn in_larger_clusters_it_takes_longer() {
     for (nodes, runs, median) in only_rows(&[0], [(10, 40, 21.0), (30, 20, 22.5), (100, 6, 24.0)]) {
@@ -106,7 +108,7 @@ fn in_larger_clusters_it_takes_longer() {
     }
 }
 
-/// A run begins as it goes on: whoever crashes in its first seconds is missed as soon as who crashes later.
+/// The initial mean heartbeat interval matches the steady state, so early and late crashes are detected equally fast.
 #[test]
 fn heartbeats_come_as_often_as_the_run_begins_with() {
     for (nodes, until) in [(3, 900.0), (10, 900.0), (30, 600.0), (100, 300.0)] {
@@ -123,7 +125,8 @@ fn heartbeats_come_as_often_as_the_run_begins_with() {
     }
 }
 
-/// A window with one gap of 2 s in it: 36.8 s. The other hears of it a part of a second before the crash.
+/// After one heartbeat, the window holds only the initial 2 s interval, so conviction takes 36.8 s. That heartbeat
+/// arrives less than a second before the crash.
 #[test]
 fn who_was_seen_only_once_is_given_twice_as_long() {
     let commands = ["10s kill 2", "60s restart 2", "61.98s kill 2"];
@@ -140,7 +143,7 @@ fn who_was_seen_only_once_is_given_twice_as_long() {
     }
 }
 
-/// One exchange a second, now and then one more with a seed: 1 + 0.97 × 0.03.
+/// A node starts one exchange per second, and sometimes a second one with a seed node: 1 + 0.97 × 0.03 on average.
 #[test]
 fn a_quiet_cluster_of_a_hundred_exchanges_once_a_second_and_node() {
     let mut run = begin(&setup(100, 1, &[], &["20s inject 1"]));
@@ -153,7 +156,7 @@ fn a_quiet_cluster_of_a_hundred_exchanges_once_a_second_and_node() {
     assert!((3.0..5.0).contains(&last[20]) && last[39] < 8.0, "a change took {} to {} s", last[0], last[39]);
 }
 
-/// Every later word of a node that is not up asks it again: no ECHO is the last.
+/// Every later update about a node that is marked down triggers a new ECHO, so a lost ECHO is retried.
 #[test]
 fn a_lost_echo_is_repeated_with_the_next_news() {
     let commands = ["10s kill 5", "60s restart 5", "60s cut 7 > 5", "70s heal"];
@@ -168,13 +171,13 @@ fn a_lost_echo_is_repeated_with_the_next_news() {
 fn who_wakes_from_a_long_pause_judges_nobody_unless_the_guard_is_off() {
     for (guard, wrong) in [("5s", 0), ("1h", 9)] {
         let mut run = begin(&setup(10, 1, &[("max-local-pause", guard)], &["100.5s freeze 1", "125.5s thaw 1"]));
-        // Before any answer can have come.
+        // Check right after the resume, before any reply can have arrived.
         run.advance(seconds(125.50005), u64::MAX);
         let down = |run: &dyn Engine| (2..=10).filter(|subject| belief(run, 1, *subject) == Belief::Dead).count();
         assert_eq!(down(&*run), wrong, "with a guard of {guard}");
         run.advance(seconds(135.0), u64::MAX);
         assert_eq!(down(&*run), 0);
-        // The others had given it up. It comes back as the same start of its process.
+        // The others had marked node 1 down. It comes back with the same generation.
         assert!(all_believe(&*run, 10, 1, Belief::Alive));
         assert_eq!(fact(&*run, 1, "Generation"), "10");
     }
@@ -188,14 +191,14 @@ fn a_restart_is_a_new_generation_and_is_up_again_within_seconds() {
     run.advance(seconds(60.0), u64::MAX);
     assert!(all_believe(&*run, 10, 3, Belief::Alive));
     assert_eq!(fact(&*run, 3, "Generation"), "3660");
-    // Who lost its disk takes its own place again: for half a minute it counts as down.
+    // A node that lost its disk replaces itself, and counts as down for about 30 s.
     run.advance(seconds(90.0), u64::MAX);
     assert!(all_believe(&*run, 10, 4, Belief::Dead));
     run.advance(seconds(115.0), u64::MAX);
     assert!(all_believe(&*run, 10, 4, Belief::Alive));
 }
 
-/// Whatever is still on its way about it, or asked of it.
+/// The node stays marked as shut down even if older gossip or ECHO replies are still in flight.
 #[test]
 fn who_says_goodbye_is_down_at_once() {
     for seed in 1..=20 {
@@ -226,7 +229,7 @@ fn a_newcomer_owns_its_share_after_half_a_minute_and_who_leaves_none_after_as_lo
     assert_eq!(share(&mut *run), 0);
     run.advance(seconds(50.0), u64::MAX);
     let owned = share(&mut *run);
-    // Three copies of each key, and ten nodes.
+    // With three replicas and ten nodes, a node holds about 30% of the keys.
     assert!((15..50).contains(&owned), "{owned} of 100 keys");
     run.advance(seconds(100.0), u64::MAX);
     assert!(all_believe(&*run, 10, 10, Belief::Left));
@@ -248,7 +251,7 @@ fn a_dead_node_is_removed_by_order_and_a_living_one_is_not() {
     assert!(log.iter().any(|line| line.text.contains("Node 5 is alive")));
 }
 
-/// Two halves that know different seeds would stay apart for ever if nobody called a seed that it has not met.
+/// The halves find each other again because nodes keep gossiping to unreachable peers and to seed nodes.
 #[test]
 fn a_cut_heals_by_itself() {
     let mut run = begin(&setup(20, 1, &[], &["10s partition 1-10 | 11-20", "100s heal"]));
@@ -352,7 +355,7 @@ fn since_5_0_7_only_one_echo_is_in_flight() {
     assert!(echoes("5.0.6") > 3);
 }
 
-/// TCP's retries double, so after a long outage only a new connection delivers soon. Nobody is marked down here.
+/// TCP's backoff doubles, so after a long outage only a new connection delivers promptly. No node is marked down here.
 #[test]
 fn the_user_timeout_replaces_a_stalled_connection() {
     let delay = |timeout| {

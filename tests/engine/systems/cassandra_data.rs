@@ -1,11 +1,11 @@
-//! What Cassandra's nodes keep, and that a quorum reads what a quorum has written, whatever happens to the nodes, as long as they keep their disks.
+//! Cassandra's data path: where keys are stored, and that overlapping quorums lose no write as long as disks survive.
 
 use super::cluster::{Run, System, advance, facts, said, stress};
 use std::collections::BTreeSet;
 
 const CASSANDRA: System = System("cassandra");
 
-/// Who has a key of its own account.
+/// Returns the nodes that store `key` as a replica, and not as a hint.
 fn owners(run: &Run, nodes: u32, key: &str) -> Vec<u32> {
     facts(run, nodes, &format!("Key “{key}”")).into_iter().map(|(node, ..)| node).collect()
 }
@@ -14,7 +14,7 @@ fn strings(commands: &[String]) -> Vec<&str> {
     commands.iter().map(String::as_str).collect()
 }
 
-/// One at a time is written under each name, so that no later write takes its place.
+/// Each write has its own key, so that no later write overwrites it.
 #[test]
 fn nothing_that_was_acknowledged_is_lost_while_disks_are_kept() {
     let runs = crate::repetitions(100);
@@ -69,7 +69,7 @@ fn who_was_down_gets_what_was_written_meanwhile_and_if_the_hint_is_lost_by_a_rep
     }
 }
 
-/// Whoever comes or goes, three have each key, and anybody finds it.
+/// Every key stays readable when a node joins, leaves, is removed or loses its disk.
 #[test]
 fn keys_move_with_the_ring() {
     let puts = (0..20).map(|key| format!("1s put {} key k{key}", key % 5 + 1));

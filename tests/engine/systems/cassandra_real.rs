@@ -1,7 +1,7 @@
 //! The Cassandra model against real clusters of 5.0.9 and 5.0.2. `docs/validation.md` has the method.
 //!
 //! Each cluster ran on one machine's loopback interface with one seed, 16 tokens and no data, and was left alone for
-//! two minutes before its first trial. Verdicts come from the nodes' logs, and bytes from a firewall counter.
+//! two minutes before its first trial. Convictions come from the nodes' logs, and bytes from a firewall counter.
 
 use super::cluster::{System, advance, assert_close, believes, median};
 use crate::sampling::only_rows;
@@ -14,8 +14,8 @@ fn cluster(version: &str, nodes: u32, seed: u32, commands: &[&str]) -> Setup {
     System("cassandra").setup(nodes, seed, &knobs, commands)
 }
 
-/// Medians of 12 trials, in each of which the last of five nodes got SIGSTOP. Only silence convicts a peer, so a crash,
-/// which the metrics time, is the same.
+/// The real values are medians of 12 trials that sent SIGSTOP to the last of five nodes. The model uses a crash, which
+/// the metrics can time. That is equivalent, because only silence convicts a peer.
 #[test]
 fn a_stopped_node_is_detected_as_fast_as_in_5_0_9() {
     let setup = cluster("5.0.9", 5, 1, &["10s kill 5"]);
@@ -32,8 +32,8 @@ fn idle_traffic_is_that_of_both_versions() {
     }
 }
 
-/// Pauses the last of eight nodes ten times, and returns the seconds until the first peer marks it down. As in the real
-/// trials, it resumes once all peers have, and runs for 40 s in between.
+/// Pauses the last of eight nodes ten times, and returns each time the seconds until the first peer marks it down. As
+/// in the real trials, the node resumes once all peers have marked it down, and then runs for about 40 s.
 fn successive_pauses(version: &str, seed: u32) -> [f64; 10] {
     let mut run = gossip_workshop::registry::begin(&cluster(version, 8, seed, &[])).expect("a valid setup");
     advance(&mut run, 10);
@@ -81,7 +81,7 @@ fn wrongly_down(loss: u32) -> f64 {
     samples.iter().sum::<f64>() / samples.len() as f64
 }
 
-/// The count of verdicts falls at high loss, because peers stay marked down. The share of wrong views keeps rising.
+/// At high loss, there are fewer convictions because peers stay marked down, but the share of wrong views keeps rising.
 #[test]
 fn peers_stay_marked_down_under_heavy_loss_as_in_5_0_9() {
     for (loss, real) in only_rows(&[1], [(40, 26.0), (50, 82.0), (60, 90.0)]) {

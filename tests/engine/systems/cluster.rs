@@ -1,4 +1,4 @@
-//! Runs of a system, and what their nodes say.
+//! Helpers that run a protocol and read its nodes' state and replies.
 
 use gossip_workshop::dice::{Dice, Purpose};
 use gossip_workshop::engine::Engine;
@@ -10,7 +10,7 @@ use gossip_workshop::registry;
 use gossip_workshop::settings::Setup;
 use gossip_workshop::time::Instant;
 
-/// A protocol, by its name.
+/// A protocol, identified by its name in the registry.
 pub struct System(pub &'static str);
 
 pub type Run = Box<dyn Engine>;
@@ -37,7 +37,7 @@ pub fn advance(run: &mut Run, seconds: u64) {
     run.advance(Instant::from_micros(seconds * 1_000_000), u64::MAX);
 }
 
-/// Nodes with a fact that begins like this, and the fact.
+/// Returns the node, label and value of each inspector fact whose label starts with `begins`.
 pub fn facts(run: &Run, nodes: u32, begins: &str) -> Vec<(u32, String, String)> {
     let of = |node: u32| {
         let facts = run.inspect(NodeId::new(node)).expect("a node").facts;
@@ -46,13 +46,13 @@ pub fn facts(run: &Run, nodes: u32, begins: &str) -> Vec<(u32, String, String)> 
     (1..=nodes).flat_map(of).collect()
 }
 
-/// What nodes have said, one after the other.
+/// Returns the nodes' replies to commands, in order.
 pub fn said(run: &Run) -> Vec<String> {
     let says = |text: &str| text.split_once(" replies: ").map(|(_, said)| said.to_string());
     run.log(0, usize::MAX).iter().filter_map(|line| says(&line.text)).collect()
 }
 
-/// Who believes that of whom.
+/// Returns the (observer, subject) pairs of distinct nodes in which the observer holds `belief` about the subject.
 pub fn believes(run: &Run, nodes: u32, belief: Belief) -> Vec<(u32, u32)> {
     let all: Vec<_> = (1..=nodes).collect();
     let beliefs = run.beliefs(&all, &all);
@@ -60,7 +60,7 @@ pub fn believes(run: &Run, nodes: u32, belief: Belief) -> Vec<(u32, u32)> {
     pairs.zip(beliefs).filter(|((a, b), found)| a != b && *found == belief as u8).map(|(pair, _)| pair).collect()
 }
 
-/// What a metric says of many runs, sorted.
+/// Returns the sorted values of a metric over seeds 1 to `runs`.
 pub fn measure(setup: &Setup, runs: u32, name: &str) -> Vec<f64> {
     measure_by(Plan::default(), setup, runs, name)
 }
@@ -78,7 +78,7 @@ pub fn assert_close(what: &str, simulated: f64, real: f64, tolerance: f64) {
     assert!((simulated / real - 1.0).abs() <= tolerance, "{what}: real {real}, simulated {simulated:.2}");
 }
 
-/// Parses `name=value` pairs, for a network that is as fast as loopback.
+/// Parses `name=value` settings, and adds the latency of a loopback interface.
 pub fn on_loopback(knobs: &str) -> Vec<(&str, &str)> {
     let knobs = knobs.split_whitespace().map(|knob| knob.split_once('=').expect("name=value"));
     [("latency", "0.2ms..1ms")].into_iter().chain(knobs).collect()
@@ -94,8 +94,8 @@ fn measure_by(plan: Plan, setup: &Setup, runs: u32, name: &str) -> Vec<f64> {
     values
 }
 
-/// A minute of faults and writes at nine nodes, each of something else, under one of four names; then all are well, and at `looks` somebody reads
-/// each. `under` is the word before a name.
+/// Returns a minute of random faults and writes for nine nodes. Each write adds a new item to one of four keys. All
+/// faults end at 60 s, and each key is read at second `looks`. `under` is the keyword before a key: `key` or `cart`.
 pub fn stress(seed: u32, under: &str, looks: u64) -> Vec<String> {
     let mut dice = Dice::new(u64::from(seed), Purpose::Order, 0);
     let mut left: Vec<(usize, &str)> = (0..4).flat_map(|name| ITEMS.map(move |item| (name, item))).collect();

@@ -1,4 +1,4 @@
-//! Consul on top of Serf: pools by datacentre, a catalog that gossip does not carry, and answers that may be stale.
+//! Consul on top of Serf: a gossip pool per datacenter, a catalog that is not gossiped, and possibly stale lookups.
 
 use gossip_workshop::lab::metrics::Scale;
 use gossip_workshop::lab::{Ending, Outcome, Plan, finish};
@@ -42,12 +42,12 @@ fn fact(run: &Run, node: u32, label: &str) -> String {
     facts.into_iter().find(|(name, _)| name == label).unwrap_or_else(|| panic!("no fact {label}")).1
 }
 
-/// What a node was told where a service is, without who said so.
+/// Returns the last lookup result that `node` got, without the note on which server answered.
 fn told(run: &Run, node: u32) -> String {
     fact(run, node, "Last answer").split(" (from").next().expect("a part").to_string()
 }
 
-/// Two datacentres of eight, three servers in each: 1-3 and 9-11.
+/// Two datacenters. With 16 nodes, the servers are nodes 1-3 and 9-11.
 const TWO: &[(&str, &str)] = &[("zones", "2")];
 
 #[test]
@@ -72,7 +72,7 @@ fn a_client_knows_its_datacentre_and_a_server_the_others_servers() {
 
 #[test]
 fn any_agent_says_where_a_service_is_here_and_there() {
-    // Service 2 runs at nodes 2, 5, 8 of the first datacentre, and 11, 14 of the second.
+    // Service 2 runs on nodes 2, 5 and 8 in the first datacenter, and on 11 and 14 in the second.
     let run = run(16, TWO, &["5s ask 6 2", "5s ask 7 2 in 2", "5s ask 1 2", "5s ask 16 1 in 1"], 6);
     assert_eq!(told(&run, 6), "service 2 in datacenter 1: on nodes 2, 5, 8");
     assert_eq!(told(&run, 1), "service 2 in datacenter 1: on nodes 2, 5, 8");
@@ -96,7 +96,7 @@ fn who_fails_or_leaves_is_struck_out_when_the_leader_hears_of_it() {
 #[test]
 fn a_registration_reaches_the_servers_and_nobody_else_until_it_is_asked_for() {
     let run = run(16, TWO, &["10s inject 5"], 12);
-    // The agent and three servers: not by gossip.
+    // Only the agent and the three servers have the registration, because it is not gossiped.
     assert_eq!(run.tally().updates()[0].knowing, 4);
     assert_eq!(fact(&run, 5, "Service"), "2, registration 1: in the catalog");
     let run = self::run(16, TWO, &["10s inject 5", "12s ask 7 2", "12s ask 13 2 in 1"], 13);
@@ -105,7 +105,7 @@ fn a_registration_reaches_the_servers_and_nobody_else_until_it_is_asked_for() {
 
 #[test]
 fn without_a_majority_of_servers_nothing_is_registered_and_answers_grow_old() {
-    // Two of three servers of the first datacentre are gone; the third still answers, from before.
+    // Two of the first datacenter's three servers are down. The third still answers, with stale data.
     let commands = ["10s kill 2,3", "40s inject 5", "60s ask 7 2", "100s restart 2"];
     let run = run(16, TWO, &commands, 90);
     assert_eq!(fact(&run, 5, "Service"), "2, registration 1: not in the catalog yet");
@@ -136,7 +136,7 @@ fn a_datacentre_that_is_cut_off_goes_on_by_itself() {
 
 #[test]
 fn an_agent_that_cannot_keep_up_puts_the_news_of_its_pool_aside() {
-    // As memberlist's members do: it reads every packet, so that it answers pings, and comes to the news much later.
+    // As in memberlist, the agent reads every packet so that it answers pings, and defers the membership updates.
     let run = run(100, &[], &["5s slow 1 30ms", "10s kill 51-70"], 60);
     assert!(run.tally().deepest_inbox > 100, "{} waited at most", run.tally().deepest_inbox);
     assert_eq!(run.tally().detection.false_positives, 0);
@@ -144,7 +144,7 @@ fn an_agent_that_cannot_keep_up_puts_the_news_of_its_pool_aside() {
 
 #[test]
 fn who_comes_back_and_finds_nobody_at_one_address_tries_the_next() {
-    // At two of three addresses nobody runs. memberlist's Join tries each of them.
+    // Two of the three join addresses are down. memberlist's `Join` tries all of them.
     let commands = ["10s kill 1,2,10", "60s restart 10 empty"];
     let joins = |seed: &u32| {
         let run = run_seed(12, *seed, &[("contacts", "3")], &commands, 61);
@@ -171,7 +171,7 @@ fn an_agent_without_its_disk_hears_from_the_catalog_how_often_it_had_registered(
     assert_eq!(fact(&run, 5, "Service"), "2, registration 2: in the catalog");
     let run = self::run(16, TWO, &[&commands[..], &["110s inject 5"]].concat(), 120);
     assert_eq!(fact(&run, 5, "Service"), "2, registration 3: in the catalog");
-    // The agent and three servers.
+    // The agent and the three servers have the newest registration.
     let newest = run.tally().updates().last().expect("three registrations");
     assert_eq!((newest.update.version, newest.knowing), (3, 4));
 }
@@ -182,7 +182,7 @@ fn nobody_is_in_a_datacentre_that_is_absent_as_a_whole() {
     assert_eq!((belief(&run, 1, 1), belief(&run, 9, 9)), (Belief::Alive, Belief::Unknown));
     let counted = run.census().expect("Consul tells the living from the dead").opinions()[8];
     assert_eq!(counted.of(Belief::Unknown), 16);
-    // It forms through the first of its agents that come.
+    // The second datacenter forms once its first agents join each other.
     let run = self::run(16, &[("zones", "2"), ("absent", "8")], &["5s join 10 via 9", "6s join 9 via 10"], 30);
     assert_eq!((belief(&run, 9, 10), belief(&run, 10, 9)), (Belief::Alive, Belief::Alive));
 }

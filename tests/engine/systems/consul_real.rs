@@ -40,7 +40,7 @@ fn a_registration_waits_for_the_election_after_a_leader_crash() {
     assert_close("leader crash", time_to_register(&["40s kill 1", "41s inject 5"], 41), 16.1, 0.15);
 }
 
-/// Six real runs say little about the median, so it only has to lie within their range.
+/// Six real runs are too few to estimate a median, so the simulated median only has to lie within their range.
 #[test]
 fn a_registration_succeeds_soon_after_the_quorum_returns() {
     let seconds = time_to_register(&["10s kill 1,2", "30s inject 5", "60s restart all"], 60);

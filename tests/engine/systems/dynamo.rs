@@ -1,5 +1,5 @@
-//! Dynamo, held to its paper (DeCandia et al. 2007): who keeps a cart, what a failure costs, and that nothing is lost that was
-//! acknowledged.
+//! Checks Dynamo against its paper (DeCandia et al. 2007): replica placement, failure handling, and the durability of
+//! acknowledged writes.
 
 use super::cluster::{Run, System, believes, facts, measure, said, stress};
 use gossip_workshop::protocol::{Belief, NodeId};
@@ -7,12 +7,12 @@ use std::collections::BTreeSet;
 
 const DYNAMO: System = System("dynamo");
 
-/// Who has a cart of its own account.
+/// Returns the nodes that store `cart` as a replica, and not as a hint.
 fn owners(run: &Run, nodes: u32, cart: &str) -> Vec<u32> {
     facts(run, nodes, &format!("Cart “{cart}”")).into_iter().map(|(node, ..)| node).collect()
 }
 
-/// One exchange a second, both ways: a model of nothing but that takes 3.3 to 4.7 s for a hundred nodes, and about 7 s for a thousand.
+/// A minimal model of one push-pull exchange per second takes 3.3 to 4.7 s for 100 nodes, and about 7 s for 1,000.
 #[test]
 fn an_operator_s_change_reaches_all_within_seconds() {
     let all_know = |nodes, runs| {
@@ -46,7 +46,7 @@ fn who_stands_in_for_a_node_that_is_down_hands_over_when_it_is_back() {
     }
 }
 
-/// Section 4.8.2: A is told to begin a ring, and B another; each is a member of a ring, and neither hears of the other.
+/// Section 4.8.2: two rings that were started separately form a logical partition, unless a seed node connects them.
 #[test]
 fn rings_that_were_begun_apart_find_each_other_through_a_seed() {
     let commands = ["1s join 2 via 1", "1s restart 3 empty", "5s join 4 via 3"];
@@ -58,7 +58,7 @@ fn rings_that_were_begun_apart_find_each_other_through_a_seed() {
     assert_eq!(strangers("1"), []);
 }
 
-/// Both ways, for of a question and its answer one is always lost. All others reach both.
+/// The two nodes mark each other dead, because either the request or its reply is lost. All others reach both.
 #[test]
 fn a_road_that_is_cut_one_way_parts_that_pair_alone() {
     let commands = ["1s cut 1 > 2", "200s heal"];
@@ -66,7 +66,7 @@ fn a_road_that_is_cut_one_way_parts_that_pair_alone() {
     assert_eq!(believes(&DYNAMO.run(10, 1, &[], &commands, 212), 10, Belief::Dead), []);
 }
 
-/// Nobody reads the cart: only Merkle trees can find out that it is missing.
+/// No client reads the cart, so only Merkle tree anti-entropy can find that it is missing.
 #[test]
 fn who_has_lost_its_disk_gets_its_carts_back() {
     for seed in 1..=10 {
@@ -110,7 +110,7 @@ fn both_sides_of_a_cut_take_orders_and_what_was_taken_out_may_come_back() {
     for seed in 1..=20 {
         let said = said(&DYNAMO.run(8, seed, &[], &commands, 40));
         assert!(said[1..3].contains(&"Added to cart “lunch”: soup".to_string()), "seed {seed}: {said:?}");
-        // Who puts soup in without having seen the pizza does not bring it back.
+        // The pizza comes back only if the writer of the soup had seen it.
         let holds = said[3].split(" (").next().expect("a part");
         assert!(
             ["pizza, soup", "soup"].iter().any(|items| holds == format!("The cart “lunch” holds {items}")),

@@ -1,4 +1,4 @@
-//! Heartbeats to everybody: what they cost, how soon they find the dead, and what lost messages do to them.
+//! All-to-all heartbeats: their cost, their detection time, and their false positives under packet loss.
 
 use gossip_workshop::observe::Bare;
 use gossip_workshop::protocol::{Belief, NodeId};
@@ -27,7 +27,7 @@ fn everybody_tells_everybody_every_second() {
 
 #[test]
 fn the_dead_are_found_after_the_timeout_by_each_for_itself() {
-    // The last heartbeat left up to a second before the crash; silence is looked for once a second.
+    // The last heartbeat was sent up to a second before the crash, and timeouts are checked once a second.
     for seed in 1..=10 {
         let crash = run(20, seed, &[], &["10s kill 1"], 30).tally().detection.crashes()[0];
         let (first, all) = (crash.first.expect("found").seconds(), crash.all.expect("by all").seconds());
@@ -37,7 +37,7 @@ fn the_dead_are_found_after_the_timeout_by_each_for_itself() {
 
 #[test]
 fn lost_heartbeats_in_a_row_make_false_verdicts() {
-    // A silence of more than 5 s: at least five in a row lost, in 380 pairs over 115 s. About 74; four standard deviations.
+    // A false positive needs five losses in a row. 380 pairs over 115 s give about 74, within four standard deviations.
     let lossy = run(20, 1, &[("loss", "30%")], &[], 120).tally().detection.false_positives;
     let expected = 0.3f64.powi(5) * 0.7 * 380.0 * 115.0;
     assert!((lossy as f64 - expected).abs() < 4.0 * expected.sqrt(), "{lossy} against {expected}");

@@ -1,4 +1,4 @@
-//! Gossiped heartbeats: what they cost, how soon they find the dead, and how often they are wrong.
+//! Gossiped heartbeats: their cost, their detection time, and their false positives.
 
 use crate::laws;
 use gossip_workshop::observe::Bare;
@@ -34,7 +34,7 @@ fn run(seed: u32, knobs: &[(&str, &str)], commands: &[&str], seconds: u64) -> Si
 fn each_sends_one_list_a_second_of_eight_bytes_a_member() {
     let run = run(1, &[], &[], 100);
     assert_eq!(run.tally().sent, 100 * u64::from(NODES));
-    // Of whom nobody has heard yet, nobody tells: only in the first seconds.
+    // Lists are shorter in the first seconds, because they omit members whose heartbeat has not arrived yet.
     let full = 100 * u64::from(NODES) * u64::from(8 * NODES + 28);
     let bytes = run.tally().bytes;
     assert!(bytes < full && bytes as f64 > 0.95 * full as f64, "{bytes} of {full}");
@@ -46,7 +46,7 @@ fn the_dead_are_found_after_the_timeout_and_forgotten_after_two() {
         let run = run(seed, &[], &["30s kill 1"], 110);
         let crash = run.tally().detection.crashes()[0];
         let (first, all) = (crash.first.expect("found").seconds(), crash.all.expect("by all").seconds());
-        // Its last count was told up to a second before the crash, and reaches all within another timeout: else that would be too short.
+        // The last heartbeat was sent up to a second before the crash, and must reach all nodes within one timeout.
         assert!(first > 24.0 && all < 25.0 + 25.0 && all - first > 1.0, "seed {seed}: {first} to {all}");
         assert_eq!(run.tally().detection.false_positives, 0);
         let forgotten = |observer| run.belief(NodeId::new(observer), NodeId::new(1)) == Belief::Unknown;
@@ -54,8 +54,9 @@ fn the_dead_are_found_after_the_timeout_and_forgotten_after_two() {
     }
 }
 
-/// The paper bounds the chance that a heartbeat has not reached everybody after so many rounds. Its model calls members one at a time, in
-/// random order, as Poisson clocks do; and a count is up to a turn old when it is told: about an interval.
+/// The paper bounds the probability that a heartbeat has not reached every member after a given number of rounds. Its
+/// model activates members one at a time in random order, as Poisson clocks do. The timeout adds one interval, because
+/// a heartbeat can be that old when it is first sent.
 #[test]
 fn mistakes_are_as_rare_as_the_paper_of_1998_says() {
     let members = laws::Heartbeats { members: NODES, failed: 0, loss: 0.0 };
@@ -79,7 +80,8 @@ fn mistakes_are_as_rare_as_the_paper_of_1998_says() {
     }
 }
 
-/// Counts take detours, so that some gaps are far longer than most: no normal distribution. That is why Cassandra has another.
+/// Gossiped heartbeats arrive over paths of varying length, so their intervals have a longer tail than a normal
+/// distribution. Cassandra uses an exponential distribution for that reason.
 #[test]
 fn by_its_rhythm_a_crash_is_found_sooner_but_gossip_is_not_normal() {
     let watch = |detector| {

@@ -1,4 +1,4 @@
-//! Protocols of real systems, held to those systems' rules, constants and papers.
+//! Checks the models of real systems against those systems' source code, papers and measurements.
 
 mod cassandra;
 mod cassandra_data;

@@ -13,7 +13,7 @@ fn larger_clusters_fail_over_as_fast_as_real_ones() {
     compare_kills(10..u32::MAX);
 }
 
-/// Few nodes of so many hear from most masters in time, but who does finds out all the dead at once.
+/// At this size, few nodes get failure reports from a majority in time, but such a node marks all dead nodes at once.
 #[test]
 #[ignore = "takes half a minute"]
 fn a_third_of_2000_nodes_is_found_out_within_64_megabytes() {

@@ -1,4 +1,4 @@
-//! Restarted memberlist nodes, held to memberlist's `Join`, Serf's `handleRejoin` and Consul's `retryJoin`.
+//! Checks restarted nodes against memberlist's `Join`, Serf's `handleRejoin` and Consul's `retryJoin`.
 
 use crate::sampling::every_nth;
 use gossip_workshop::engine::Engine;
@@ -28,7 +28,7 @@ fn exchanges(protocol: &str, nodes: u32, contacts: u32, how: &str) -> (f64, Vec<
 
 #[test]
 fn nodes_that_restart_together_rejoin_the_others() {
-    // The others have forgotten them, or do not reconnect in time.
+    // The surviving nodes have forgotten the restarted ones, or do not try to reconnect in time.
     for protocol in ["swim", "serf; set reconnect-interval 24h", "consul; set reconnect-interval 24h"] {
         for seed in every_nth(5, 1..=60) {
             let commands = "at 0s inject 1; at 1s kill 1-3; at 100s restart 1-3";

@@ -1,5 +1,5 @@
-//! Riak, held to what its source comes to (`riak_core`, `riak_kv`): what a change of the ring costs, who waits for whom, how broadcast trees grow and
-//! mend, and that nothing is lost that was acknowledged.
+//! Checks Riak against its source (`riak_core`, `riak_kv`): the cost of ring changes, what blocks them, broadcast
+//! trees, and the durability of acknowledged writes.
 
 use super::cluster::{Run, System, advance, believes, facts, measure, said, stress};
 use crate::sampling::{every_nth, only_rows};
@@ -8,10 +8,11 @@ use gossip_workshop::time::Instant;
 use std::collections::BTreeSet;
 
 const RIAK: System = System("riak");
-/// Within one rack; handling a ring takes its time.
+/// The latency within one rack, including the time to process a ring.
 const NEAR: (&str, &str) = ("latency", "2ms");
 
-/// The messages of a kind, by its place in the protocol's list, that were sent from then on: who to whom, and when, in seconds.
+/// Returns the sender, receiver and time in seconds of each message sent since second `from`. `kind` is an index into
+/// the protocol's message kinds.
 fn sent(run: &Run, kind: u8, from: u64) -> Vec<(u32, u32, f64)> {
     let frame = run.frame(Instant::from_micros(from * 1_000_000));
     let all = frame.from.iter().zip(&frame.to).zip(&frame.sent_at).zip(&frame.kind);
@@ -22,16 +23,16 @@ fn sent(run: &Run, kind: u8, from: u64) -> Vec<(u32, u32, f64)> {
 const RING: u8 = 0;
 const NEWS: u8 = 5;
 
-/// Whether the claimant knows that all have seen the ring.
+/// Returns whether the claimant knows that all members have seen the ring.
 fn has_converged(run: &Run) -> bool {
     facts(run, 1, "Ring not yet seen by")[0].2 == "none"
 }
 
-/// A model of nothing but the pushes comes to about 280 for 16 nodes and 1,070 for 32, and all agree within a tenth of a second. Of 64, each has said
-/// all that it may before all have heard who has heard: that takes more periods of ten seconds.
+/// A minimal model of ring gossip needs about 280 pushes for 16 nodes and 1,070 for 32, and converges within 0.1 s.
+/// With 64 nodes, the gossip tokens run out first, so convergence takes further 10 s periods.
 #[test]
 fn a_change_of_the_ring_costs_pushes_by_the_hundred_and_beyond_some_sixty_nodes_patience() {
-    // One more has crashed, and is marked as down: nothing else follows from that.
+    // Crash an extra node and mark it down. This changes the ring without causing any transfers.
     let change = |nodes: u32, seed| {
         let (kill, down) = (format!("1s kill {}", nodes + 1), format!("2s down {} at 1", nodes + 1));
         RIAK.run(nodes + 1, seed, &[NEAR], &[&kill, &down], 3)
@@ -70,7 +71,7 @@ fn a_process_that_ends_is_missed_at_once_and_a_machine_that_falls_silent_within_
     }
 }
 
-/// The ring changes only when all have seen it, and who is down sees nothing new: until an operator says so.
+/// A ring change needs every member to have seen the ring, so a crashed member blocks it until it is marked down.
 #[test]
 fn one_who_has_crashed_holds_up_every_change_until_it_is_marked_as_down() {
     for seed in 1..=10 {
@@ -116,7 +117,7 @@ fn who_joins_gets_its_share_and_the_keys_with_it() {
     }
 }
 
-/// Before the first news each has five eager links and a lazy one. Then all hear everything once, over as many links as a tree has.
+/// Each node starts with five eager links and one lazy link. After pruning, a broadcast takes n - 1 messages.
 #[test]
 fn a_broadcast_prunes_its_links_to_a_tree_and_lazy_ones_mend_it() {
     for seed in 1..=10 {
@@ -137,7 +138,7 @@ fn a_broadcast_prunes_its_links_to_a_tree_and_lazy_ones_mend_it() {
     }
 }
 
-/// The copies of a key, by node.
+/// Returns the nodes that store `key` as a replica.
 fn copies(run: &Run, nodes: u32, key: &str) -> Vec<u32> {
     facts(run, nodes, &format!("Key “{key}”")).into_iter().map(|(node, ..)| node).collect()
 }

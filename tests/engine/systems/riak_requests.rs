@@ -32,7 +32,7 @@ fn two_nodes_meet_a_quorum_of_three() {
     assert_eq!(said(&run), ["Stored under “lunch”: tea", "Value of “lunch”: tea"]);
 }
 
-/// `insufficient_vnodes`: a node hosts one vnode for each partition that it owns.
+/// Riak returns `insufficient_vnodes`, because a node hosts only one vnode for each partition that it owns.
 #[test]
 fn a_lone_node_with_one_partition_refuses_a_write_and_stores_nothing() {
     let run = RIAK.run(8, 1, &[("ring-size", "8")], &["1s isolate 1", "100s put 1 item tea"], 101);

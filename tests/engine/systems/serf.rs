@@ -1,6 +1,6 @@
-//! Serf on top of SWIM: who left and who failed, intents and events by Lamport time, and what it does that memberlist does not.
+//! What Serf adds to memberlist: left and failed members, intents and events in Lamport time, and reconnects.
 //!
-//! Rules and constants are those of hashicorp/serf (`serf.go`, `delegate.go`, `config.go`); networks are quick (0.2 to 1 ms).
+//! Rules and constants come from hashicorp/serf (`serf.go`, `delegate.go`, `config.go`). Latency is 0.2 to 1 ms.
 
 use gossip_workshop::observe::Bare;
 use gossip_workshop::protocol::{Belief, NodeId, Protocol};
@@ -32,7 +32,7 @@ fn members(run: &Run) -> impl Iterator<Item = NodeId> + use<> {
     (1..=run.settings().nodes).map(NodeId::new)
 }
 
-/// What the running members believe of one, if they agree.
+/// Returns the status that all other running members hold for `subject`, or `None` if they disagree.
 fn verdict(run: &Run, subject: u32) -> Option<Belief> {
     let subject = NodeId::new(subject);
     let mut beliefs =
@@ -41,7 +41,7 @@ fn verdict(run: &Run, subject: u32) -> Option<Belief> {
     beliefs.all(|belief| belief == first).then_some(first)
 }
 
-/// Everybody takes for alive exactly those that are up.
+/// Returns whether every running member considers exactly the running members alive.
 fn is_settled(run: &Run) -> bool {
     let knows = |observer, subject| (run.belief(observer, subject) == Belief::Alive) == run.is_up(subject);
     members(run).filter(|o| run.is_up(*o)).all(|observer| members(run).all(|subject| knows(observer, subject)))
@@ -65,7 +65,7 @@ fn who_leaves_left_and_who_crashes_failed() {
 
 #[test]
 fn a_crash_is_found_as_soon_as_memberlist_finds_it() {
-    // Sheet 3.8, oracle 2: at least a probe of 1 s and 8 s of suspicion; all within 1 s of the first.
+    // Detection needs at least a 1 s probe and 8 s of suspicion. All nodes follow within 1 s of the first.
     for seed in 1..=3 {
         let run = run_until(cluster::<Serf>(100, seed, &[], &["10s kill 1"]), 30.0);
         let crash = run.tally().detection.crashes()[0];
@@ -98,7 +98,8 @@ fn who_lives_answers_a_forced_leave_with_a_join_intent() {
 
 #[test]
 fn a_long_split_heals_because_the_failed_are_sought() {
-    // With as many failed as alive, each agent tries one every 30 s. memberlist alone stays split: see the tests of swim.
+    // With as many failed members as live ones, each agent tries to reconnect every 30 s. Plain memberlist stays split
+    // (see `swim.rs`).
     let run = cluster(20, 1, &[], &["10s partition 1-10 | 11-20", "200s heal"]);
     let run = run_until(run, 200.0);
     assert_eq!(fact(&run, 1, "Serf members"), "10 alive, 0 leaving, 0 left, 10 failed");
@@ -157,7 +158,7 @@ fn an_agent_sends_what_memberlist_sends_and_a_coordinate_with_each_answer() {
     let rate = serf.tally().sent as f64 / 60.0 / 30.0;
     assert!((1.96..=2.02).contains(&rate), "{rate} messages per agent and second");
     let mean = |tally: &gossip_workshop::observe::Tally| tally.bytes as f64 / tally.sent as f64;
-    // 132 bytes with every second message.
+    // Every second message is an ack, which carries a coordinate of 132 bytes.
     let added = mean(serf.tally()) - mean(swim.tally());
     assert!((added - 66.0).abs() < 0.5, "{added} bytes a message");
 }
@@ -181,7 +182,8 @@ fn every_cluster_converges_after_faults_stop() {
         ];
         let run = run_until(cluster(24, seed, &[("duplication", "5%")], &commands), 150.0);
         assert!(is_settled(&run), "seed {seed}");
-        // One may be “leaving” for good: a push and pull can tell of an old leave intent after its sender is back.
+        // A member may stay “leaving” forever, because a push-pull can carry an old leave intent after that member has
+        // returned.
         let members = fact(&run, 1, "Serf members");
         assert!(members.ends_with(" 0 left, 0 failed") && !members.starts_with("21"), "seed {seed}: {members}");
     }
@@ -202,7 +204,7 @@ fn the_log_says_failed_where_memberlist_s_says_dead() {
 
 #[test]
 fn events_are_put_aside_like_all_news() {
-    // Thirty events a packet, each of which takes 30 ms: most wait.
+    // A packet has about 30 events, each of which takes 30 ms to handle, so most of them are deferred.
     let run = run_until(cluster::<Serf>(40, 1, &[], &["5s slow 1 30ms", "10s inject 2-40"]), 12.0);
     assert!(run.tally().deepest_inbox > 60, "{} waited at most", run.tally().deepest_inbox);
 }

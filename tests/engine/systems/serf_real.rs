@@ -1,9 +1,9 @@
-//! Serf against the real one: agents of Serf 0.9.4 on one machine, killed by `kill -9`, told to leave, started again, or sending events;
-//! and Serf's library of summer 2026 with memberlist 0.6.0, all members in one process.
+//! Compares the Serf model with real crashes, leaves and events. The measurements are of Serf 0.9.4 agents on one
+//! machine, and of the Serf library of summer 2026 with memberlist 0.6.0, with all members in one process.
 //!
-//! Figures are seconds: least, median, most of the real runs, and how far a simulated median may be from the real one: as far as chance allows
-//! (2.6 standard errors, of both where there are many real runs), at least 0.1 s, for the machine was busy. Of ten runs eight must lie between least and
-//! most, widened by as much.
+//! Each `Row` is in seconds. The median's tolerance is 2.6 standard errors (of both samples if there are many real
+//! runs), and at least 0.1 s because the machine was busy. 80% of the runs must lie in the real range, widened by that
+//! tolerance.
 
 use crate::sampling::only_rows;
 use gossip_workshop::observe::Bare;
@@ -15,16 +15,16 @@ use gossip_workshop::sim::Simulation;
 use gossip_workshop::time::{Duration, Instant};
 
 type Run = Simulation<Serf, Bare>;
-/// Least, median, most; tolerance of the median.
+/// The real minimum, median and maximum, and the tolerance of the median.
 type Row = (f64, f64, f64, f64);
 
 const RUNS: u32 = 60;
 const STEP: Duration = Duration::from_millis(5);
-/// Nobody waits longer for any of this.
+/// The maximum wait, in seconds, for all agents to learn of a command.
 const PATIENCE: f64 = 100.0;
 
-/// A run in which something happens at a moment that differs from seed to seed, for an agent's rounds count from its start. `set` names
-/// what is not as usual in a LAN: `profile=wan gossip-nodes=3`.
+/// Starts a run and advances it to `command`, whose time varies with the seed so that its phase does too. `set`
+/// overrides the LAN defaults, as in `profile=wan gossip-nodes=3`.
 fn begin(nodes: u32, set: &str, seed: u32, command: &str) -> (Run, Instant) {
     let at = Instant::from_micros(2_000_000 + u64::from(seed) * 137_113);
     let mut setup =
@@ -39,7 +39,8 @@ fn begin(nodes: u32, set: &str, seed: u32, command: &str) -> (Run, Instant) {
     (run, at)
 }
 
-/// After how long each of the others came to know, and when node 1 had stopped; in order.
+/// Returns the sorted seconds from `command` until `knows` holds for each other agent, and the seconds until node 1
+/// stopped.
 fn known(nodes: u32, set: &str, seed: u32, command: &str, knows: fn(&Run, NodeId) -> bool) -> (Vec<f64>, f64) {
     let (mut run, at) = begin(nodes, set, seed, command);
     let (mut times, mut stopped) = (vec![f64::NAN; nodes as usize - 1], f64::NAN);
@@ -63,7 +64,8 @@ fn known(nodes: u32, set: &str, seed: u32, command: &str, knows: fn(&Run, NodeId
     (times, stopped)
 }
 
-/// First, median and last of the others; and when it had stopped.
+/// Returns four sorted samples over all seeds: the times until the first, median and last agent knew, and until node 1
+/// stopped.
 fn measure(nodes: u32, set: &str, command: &str, knows: fn(&Run, NodeId) -> bool) -> [Vec<f64>; 4] {
     let mut measured = [const { Vec::new() }; 4];
     for seed in 1..=RUNS {
@@ -77,7 +79,7 @@ fn measure(nodes: u32, set: &str, command: &str, knows: fn(&Run, NodeId) -> bool
     measured
 }
 
-/// What strays from the real figures.
+/// Describes how `simulated` deviates from the real figures, or returns `None` if it is within tolerance.
 fn compare(what: &str, simulated: &[f64], (least, median, most, tolerance): Row) -> Option<String> {
     let found = simulated[simulated.len() / 2];
     let within = simulated.iter().filter(|value| (least - tolerance..=most + tolerance).contains(*value)).count();
@@ -106,7 +108,7 @@ fn a_crash_is_known_as_soon_as_in_real_clusters() {
         (5, "profile=local", &[(4.20, 5.12, 6.38, 0.73), (4.22, 5.12, 6.39, 0.73), (4.23, 5.15, 6.39, 0.75)]),
         (10, "", &[(5.00, 5.55, 7.01, 0.71), (5.04, 5.66, 7.06, 0.62), (5.24, 5.70, 7.19, 0.61)]),
         (50, "", &[(7.82, 8.39, 11.52, 0.67), (7.94, 8.48, 11.62, 0.70), (8.12, 8.65, 11.80, 0.66)]),
-        // From here on the library.
+        // The remaining rows were measured with the library.
         (20, "", &[(6.21, 6.91, 10.05, 0.39), (6.24, 7.01, 10.13, 0.40), (6.31, 7.12, 10.18, 0.38)]),
         (100, "", &[(9.08, 9.74, 12.59, 0.37), (9.18, 9.93, 12.79, 0.42), (9.34, 10.11, 12.98, 0.45)]),
         (10, "profile=local", &[(4.02, 4.68, 10.48, 0.38), (4.02, 4.70, 10.51, 0.39), (4.06, 4.76, 10.58, 0.41)]),
@@ -135,7 +137,7 @@ fn a_crash_is_known_as_soon_as_in_real_clusters() {
 
 #[test]
 fn a_goodbye_takes_as_long_as_in_real_clusters() {
-    // That it has stopped is known a tenth of a second late: the command has to start, and the process to end.
+    // The real stop times are about 0.1 s late, because they include starting the command and ending the process.
     let tables: [(u32, &str, &[Row]); 6] = [
         (5, "", &[(0.03, 0.28, 0.41, 0.1), (0.21, 0.36, 0.70, 0.1), (0.24, 0.42, 0.74, 0.1), (1.29, 1.56, 2.24, 0.2)]),
         (
@@ -143,8 +145,9 @@ fn a_goodbye_takes_as_long_as_in_real_clusters() {
             "",
             &[(0.39, 0.49, 0.61, 0.16), (0.63, 0.79, 0.97, 0.16), (0.85, 1.02, 1.25, 0.13), (1.92, 2.09, 2.30, 0.31)],
         ),
-        // From here on the library. Among 20 and 100 in a LAN its goodbyes came 0.1 s later than simulated ones: whether one still rides in the tick
-        // in which the intent goes out for the last time is a race of two threads, which the simulated one always wins.
+        // The remaining rows were measured with the library. With 20 and 100 LAN members, its leave messages came 0.1 s
+        // later than simulated. Two threads race over whether the leave goes out in the same tick as the last intent;
+        // in the model it always does.
         (
             10,
             "profile=local",
@@ -174,7 +177,7 @@ fn an_event_spreads_as_fast_as_in_real_clusters() {
     let tables: [(u32, &str, &[Row]); 8] = [
         (5, "", &[(0.00, 0.09, 0.18, 0.1), (0.00, 0.11, 0.26, 0.1), (0.01, 0.16, 0.35, 0.1)]),
         (50, "", &[(0.01, 0.11, 0.21, 0.1), (0.15, 0.31, 0.45, 0.1), (0.39, 0.53, 0.74, 0.1)]),
-        // From here on the library.
+        // The remaining rows were measured with the library.
         (20, "", &[(0.00, 0.07, 0.20, 0.10), (0.06, 0.20, 0.37, 0.10), (0.14, 0.38, 0.59, 0.10)]),
         (100, "", &[(0.00, 0.08, 0.22, 0.10), (0.15, 0.32, 1.03, 0.10), (0.33, 0.58, 2.52, 0.10)]),
         (10, "profile=local", &[(0.00, 0.05, 0.10, 0.10), (0.02, 0.08, 0.16, 0.10), (0.06, 0.16, 13.79, 0.10)]),
@@ -194,8 +197,8 @@ fn an_event_spreads_as_fast_as_in_real_clusters() {
 
 #[test]
 fn some_take_a_goodbye_for_a_failure_first_as_in_real_clusters() {
-    // Who hears the goodbye before the intent: 1 of 75 real goodbyes among 5 agents, 2 of 7 among 50. The chance that such counts come from is,
-    // 19 times of 20, at most 7 % and at least 3.7 % (Clopper and Pearson 1934).
+    // An agent that gets the leave message before the intent reports a failure. That happened in 1 of 75 real leaves
+    // with 5 agents, and 2 of 7 with 50. The 95% bounds are at most 7% and at least 3.7% (Clopper and Pearson 1934).
     let mistaken = |nodes: u32| {
         let is_mistaken = |seed: &u32| {
             let (mut run, at) = begin(nodes, "", *seed, "leave 1");
@@ -218,7 +221,8 @@ fn a_push_and_pull_weighs_as_much_as_a_real_one() {
         run.advance(Instant::from_micros(600_000_000), u64::MAX);
         run.tally().bytes as f64
     };
-    // Of 50 agents each begins one a minute (`util.go: pushPullScale`); both ways, 2.9 kB were measured.
+    // Each of 50 agents starts one push-pull per minute (`util.go: pushPullScale`). A real one took 2.9 kB, both ways
+    // together.
     let exchange = (bytes("on") - bytes("off")) / 500.0;
     assert!((2_600.0..=3_200.0).contains(&exchange), "{exchange} bytes");
 }

@@ -1,4 +1,4 @@
-//! The stores keep their data and their rules while nodes join, repair and lag under faults.
+//! The data stores lose no data and follow their products' rules when faults hit joins, repairs and slow replicas.
 
 use super::cluster::{Run, advance, facts, said};
 use gossip_workshop::protocol::{Belief, NodeId};
@@ -29,7 +29,7 @@ fn fault(run: &Run, node: u32) -> Option<String> {
 fn a_joining_node_that_is_cut_off_loses_no_key() {
     let faults = "nodes 4; set absent 1; at 1s put 1 item soup; at 10s join 4";
     for (protocol, settings) in [("cassandra", "set consistency one"), ("dynamo", "set r 1"), ("riak", "set r 1")] {
-        // Before it knows anyone, long before it streams, and while it asks for its data.
+        // Isolate the new node before it knows any peer, well before it streams, and while it requests its data.
         for (seed, cut) in [(8, "16s"), (1, "10.5s"), (2, "11.5s"), (3, "35s"), (4, "41s"), (4, "49s")] {
             let commit = if protocol == "riak" { "at 10.4s commit 1;" } else { "" };
             let text = format!(
@@ -141,7 +141,7 @@ fn the_only_valkey_primary_is_a_majority_by_itself() {
     assert_eq!(belief(&replica, 2, 1), Belief::Suspect as u8, "a replica has no vote");
 }
 
-/// CASSANDRA-12510.
+/// This check was added by CASSANDRA-12510.
 #[test]
 fn a_decommission_below_the_replication_factor_needs_force() {
     for (text, up, refusal) in [

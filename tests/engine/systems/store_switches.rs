@@ -4,9 +4,9 @@ use super::cluster::{Run, System, facts, said};
 
 struct Store {
     system: System,
-    /// How the inspector labels a node's own copy of the default key.
+    /// The inspector's label for a node's own copy of the default key.
     copy: &'static str,
-    /// Settings that keep anti-entropy out of the way.
+    /// Settings that keep anti-entropy from running during the test.
     knobs: &'static [(&'static str, &'static str)],
 }
 
@@ -24,7 +24,7 @@ impl Store {
         self.holders(&self.system.run(5, seed, self.knobs, &["1s put 1"], 3))
     }
 
-    /// One replica is down during a write. Returns whether it has the write in the end.
+    /// Crashes one replica during a write and restarts it. Returns whether it eventually gets the write.
     fn catches_up(&self, seed: u32, knobs: &[(&str, &str)], later: &[&str]) -> bool {
         let [victim, writer, _] = self.replicas(seed)[..] else { panic!("three replicas") };
         let commands = [format!("1s kill {victim}"), format!("30s put {writer}"), format!("35s restart {victim}")];

@@ -1,13 +1,13 @@
-//! The gossip storm: a rolling restart of a healthy cluster, on links that carry a quarter of a megabit.
+//! A gossip storm, caused by a rolling restart of a healthy cluster on 250 kbit/s links.
 //!
-//! A hundred agents, of which nodes 1 to 3 are the servers that everybody joins through, as Consul's `retry_join` has it. Every
-//! agent that comes back swaps the whole membership with each of them: 100 entries with the 87 bytes that Consul's tags take,
-//! 17 kB each way with headers. So many a second fit through a server's link, and no more: 31 kB/s ÷ 17 kB = 1.8. What comes
-//! faster waits, and pings, acks and refutations wait behind it.
+//! Of 100 agents, nodes 1 to 3 are the servers that all join through, as with Consul's `retry_join`. A restarted agent
+//! exchanges the full member list with each server: 100 entries with 87 bytes of Consul tags, or 17 kB each way with
+//! headers. A server's link carries 31 kB/s ÷ 17 kB = 1.8 such exchanges per second. Faster joins queue up, and delay
+//! pings, acks and refutations.
 //!
-//! The numbers stand for larger ones: as many per cent a minute of n nodes are n times the joins, each n times as large. A
-//! hundred nodes on 250 kbit/s are 1,000 on 25 Mbit/s, and 4,500, of which memberlist's issue 312 tells, on 500 Mbit/s. A
-//! message takes a millisecond to handle, as on a host that is busy with its own work.
+//! At a fixed fraction of restarts per minute, the load grows as n². So 100 nodes on 250 kbit/s correspond to 1,000 on
+//! 25 Mbit/s, and to the 4,500 of memberlist's issue 312 on 500 Mbit/s. A message takes 1 ms to handle, as on a busy
+//! host.
 
 use crate::sampling::every_nth;
 use gossip_workshop::observe::{Bare, Tally};
@@ -17,7 +17,7 @@ use gossip_workshop::settings::Setup;
 use gossip_workshop::sim::Simulation;
 use gossip_workshop::time::Instant;
 
-/// Restarts nodes 4 to 100 one by one, so many milliseconds apart, on links of so many bytes a second.
+/// Restarts nodes 4 to 100 one at a time, `gap_ms` apart, on links of `capacity` bytes per second.
 fn rollout(gap_ms: u64, capacity: u64, seed: u32) -> Tally {
     let mut setup = Setup { protocol: "swim".into(), nodes: "100".into(), seed: seed.to_string(), ..Setup::default() };
     let capacity = capacity.to_string();
@@ -25,7 +25,7 @@ fn rollout(gap_ms: u64, capacity: u64, seed: u32) -> Tally {
         ("latency", "0.5ms..2ms"),
         ("contacts", "3"),
         ("metadata-bytes", "87"),
-        // With compression joins are a third as large, and it takes more of them, or narrower links.
+        // Compression shrinks joins to a third, so a storm would need more joins or narrower links.
         ("compression", "off"),
         ("handling", "1ms"),
         ("capacity", capacity.as_str()),
@@ -38,10 +38,10 @@ fn rollout(gap_ms: u64, capacity: u64, seed: u32) -> Tally {
     run.tally().clone()
 }
 
-/// A quarter of a megabit a second, in bytes.
+/// 250 kbit/s, in bytes per second.
 const QUARTER: u64 = 31_250;
 
-/// How many of these runs took a running node for dead, and the longest that a message waited for a link in any.
+/// Returns the number of rollouts that declared a live node dead, and the longest queuing delay on a link, in seconds.
 fn storms(gap_ms: u64, capacity: u64, seeds: u32) -> (usize, f64) {
     let tallies = every_nth(10, 1..=seeds).map(|seed| rollout(gap_ms, capacity, seed));
     tallies.fold((0, 0.0), |(storms, longest), tally| {
@@ -54,13 +54,14 @@ fn a_fast_rollout_declares_healthy_nodes_dead_and_a_slow_one_none() {
     for seed in every_nth(20, 1..=20) {
         let fast = rollout(300, QUARTER, seed);
         assert!(fast.detection.falsely_accused() > 0, "seed {seed}: nobody was taken for dead");
-        // The verdict of most of a hundred, not one node's mistake.
+        // Require about one false positive per node, so that a single node's mistake does not pass.
         assert!(fast.detection.false_positives > 90, "seed {seed}: {}", fast.detection.false_positives);
-        // Suspicion lasts 8 s at least: a link that holds everything up for about as long keeps the refutation back.
+        // Suspicion lasts at least 8 s, so a refutation comes too late only if links are about that far behind.
         assert!(fast.slowest.seconds() > 5.0, "seed {seed}: links were {} s behind at most", fast.slowest.seconds());
         let slow = rollout(3_000, QUARTER, seed);
         assert_eq!(slow.detection.falsely_accused(), 0, "seed {seed}");
-        // 2.5 s for one exchange and its gossip, and 0.55 s for each of the two full lists that the agent then sends.
+        // The bound is 2.5 s for one exchange and its gossip, plus 0.55 s for each of the agent's two further full
+        // lists.
         assert!(slow.slowest.seconds() < 3.6, "seed {seed}: links were {} s behind", slow.slowest.seconds());
         assert!(slow.deepest_inbox > 0 && fast.deepest_inbox > 0, "inboxes were in use");
     }
@@ -68,9 +69,9 @@ fn a_fast_rollout_declares_healthy_nodes_dead_and_a_slow_one_none() {
 
 #[test]
 fn the_cliff_is_where_the_links_are_full() {
-    // The fast rollout above needs 1.8 times what the links carry, and this one a third of it.
+    // The fast rollout above needs 1.8 times the link capacity, and this one needs a third of the capacity.
     assert_eq!(storms(1_500, QUARTER, 10).0, 0);
-    // Four times the links, and the fast rollout is as harmless; a fifth of them, and the slow one is not.
+    // With four times the capacity, the fast rollout is harmless. With a fifth, even the slow one causes a storm.
     let (wide, behind) = storms(300, 4 * QUARTER, 10);
     assert!(wide == 0 && behind < 1.0, "{wide} storms on wide links, {behind} s behind");
     assert_eq!(storms(3_000, QUARTER / 5, 5).0, every_nth(10, 1..=5).count());

@@ -1,8 +1,7 @@
-//! SWIM as memberlist runs it: the oracles of its formulas, the claims of the SWIM and Lifeguard papers, and the rules that
-//! only several members together show.
+//! SWIM as memberlist implements it: its timing formulas, the claims of the SWIM and Lifeguard papers, and behavior
+//! that needs several members.
 //!
-//! Bands come from arithmetic on memberlist's constants where that is possible; which, stands at each test. Networks here are
-//! quick (0.2 to 1 ms), as in the arithmetic.
+//! Where possible, each test derives its expected range from memberlist's constants, assuming a latency of 0.2 to 1 ms.
 
 #[path = "lifeguard.rs"]
 mod lifeguard;
@@ -20,14 +19,14 @@ use gossip_workshop::time::{Duration, Instant};
 
 type Run = Simulation<Swim, Watch>;
 
-/// What tests want to see of a run.
+/// An observer that records belief changes, messages and deliveries of updates.
 #[derive(Clone, Default)]
 struct Watch {
-    /// Every change of belief: when, whose, about whom, what, and who said so.
+    /// Every belief change: time, observer, subject, new belief and source.
     beliefs: Vec<(Instant, NodeId, NodeId, Belief, NodeId)>,
-    /// Every message: when, whose, to whom, and which kind.
+    /// Every message sent: time, sender, receiver and kind.
     sent: Vec<(Instant, NodeId, NodeId, u8)>,
-    /// When each node heard a user's broadcast.
+    /// The times at which nodes learned a user broadcast.
     heard: Vec<Instant>,
     largest_datagram: u32,
 }
@@ -51,7 +50,7 @@ impl Observer for Watch {
     }
 }
 
-/// A cluster on a quick network that stands at time zero.
+/// Returns a new cluster with a latency of 0.2 to 1 ms, at time zero.
 fn cluster(nodes: u32, seed: u32, knobs: &[(&str, &str)], commands: &[&str]) -> Run {
     let mut setup =
         Setup { protocol: "swim".into(), nodes: nodes.to_string(), seed: seed.to_string(), ..Setup::default() };
@@ -71,7 +70,8 @@ fn run_until(mut run: Run, seconds: f64) -> Run {
     run
 }
 
-/// How long after its crash node 1 was first taken for dead, and by the last if by all, in a cluster that runs for `seconds`.
+/// Crashes node 1 and runs until `seconds`. Returns the seconds until the first node declared it dead, and until all
+/// did.
 fn crash(nodes: u32, seed: u32, seconds: f64, knobs: &[(&str, &str)]) -> (f64, Option<f64>) {
     let crash_at = format!("{}ms kill 1", 10_000 + seed % 1_000);
     let run = run_until(cluster(nodes, seed, knobs, &[&crash_at]), seconds);
@@ -82,14 +82,14 @@ fn crash(nodes: u32, seed: u32, seconds: f64, knobs: &[(&str, &str)]) -> (f64, O
     (first.seconds(), crash.all.map(Duration::seconds))
 }
 
-/// All running members believe `belief` of `subject`.
+/// Returns whether all other running members hold `belief` about `subject`.
 fn all_believe(run: &Run, subject: u32, belief: Belief) -> bool {
     let subject = NodeId::new(subject);
     let mut others = members(run).filter(|other| *other != subject && run.is_up(*other));
     others.all(|other| run.belief(other, subject) == belief)
 }
 
-/// Everybody takes for alive exactly those that are up.
+/// Returns whether every running member considers exactly the running members alive.
 fn is_settled(run: &Run) -> bool {
     let knows = |observer, subject| (run.belief(observer, subject) == Belief::Alive) == run.is_up(subject);
     let sees = |observer| members(run).all(|subject| knows(observer, subject));
@@ -100,7 +100,7 @@ fn members(run: &Run) -> impl Iterator<Item = NodeId> + use<> {
     (1..=run.settings().nodes).map(NodeId::new)
 }
 
-/// What the inspector says of a node under `label`.
+/// Returns the value of the inspector's fact `label` for a node.
 fn fact(run: &Run, node: u32, label: &str) -> String {
     let facts = run.protocol().view(run.node(NodeId::new(node))).facts;
     facts.into_iter().find(|(name, _)| name == label).unwrap_or_else(|| panic!("no fact {label}")).1
@@ -115,16 +115,16 @@ fn median(mut values: Vec<f64>) -> f64 {
     values[values.len() / 2]
 }
 
-// memberlist's arithmetic
+// Timings that follow from memberlist's constants.
 
-/// A ping on its way at the crash finds nobody, either: so many seconds does one travel at most.
+/// The maximum latency in seconds. A ping sent this long before a crash can still go unanswered.
 const TRAVEL: f64 = 0.001;
 
 #[test]
 fn the_dead_of_a_hundred_are_found_nine_seconds_after_their_first_ping() {
-    // A failed probe takes 1 s, suspicion at least 4 × log10(100) × 1 s = 8 s: nobody is faster than 9 s. Before that the crashed
-    // must be pinged: 99 members ping somebody once a second, so that the wait for the first is exponential, one second long.
-    // The sheet's 40 model runs, 9.05 to 12.4 s, are 40 draws of that law, under which one in thirty comes later.
+    // A failed probe takes 1 s and suspicion at least 4 × log10(100) × 1 s = 8 s. Before that comes the wait for the
+    // first ping, which is exponential with a mean of 1 s. 40 runs of a reference model took 9.05 to 12.4 s; by this
+    // distribution, one run in 30 takes longer.
     let runs = 120;
     let mut found: Vec<_> = (1..=runs).map(|seed| crash(100, seed, 30.0, &[])).collect();
     found.sort_by(|one, other| one.0.total_cmp(&other.0));
@@ -132,14 +132,14 @@ fn the_dead_of_a_hundred_are_found_nine_seconds_after_their_first_ping() {
     let law = |first: f64| 1.0 - (9.0 - first).exp();
     let gap = |(place, (first, _)): (usize, &(f64, _))| (law(*first) - (place as f64 + 0.5) / f64::from(runs)).abs();
     let farthest = found.iter().enumerate().map(gap).fold(0.0, f64::max);
-    // Kolmogorov and Smirnov: by chance one in a hundred lies farther off.
+    // A Kolmogorov-Smirnov test at the 1% level.
     assert!(farthest < 1.63 / f64::from(runs).sqrt(), "{farthest}: {found:?}");
-    // All have long been of one mind, so that suspicion lasts its shortest: it began 8 s before.
+    // Enough nodes confirm the suspicion in time, so it lasts only its minimum of 8 s.
     let run = run_until(cluster(100, 1, &[], &["10s kill 1"]), 30.0);
     let first = |belief| run.observer().beliefs.iter().find(|one| one.3 == belief).expect("noticed").0;
     let lasted = first(Belief::Dead).since(first(Belief::Suspect)).seconds();
     assert!((8.0..=8.001).contains(&lasted), "{lasted}");
-    // Everybody's own suspicion runs out, or the verdict comes: about 0.4 s after the first.
+    // The last node follows about 0.4 s after the first, by its own timeout or by gossip.
     let spreads: Vec<f64> = found.iter().map(|(first, all)| all.expect("all notice") - first).collect();
     assert!((0.25..=0.45).contains(&median(spreads.clone())), "{spreads:?}");
     assert!(spreads.iter().all(|spread| *spread <= 0.6), "{spreads:?}");
@@ -147,23 +147,23 @@ fn the_dead_of_a_hundred_are_found_nine_seconds_after_their_first_ping() {
 
 #[test]
 fn small_and_large_clusters_find_the_dead_in_time() {
-    // Three: a probe of 1 s, then 4 s of suspicion without accusers to wait for. Before it up to 3 s of waiting: one may be
-    // pinged first in one round and last in the next, which the sheet's 2 s leave out. Most wait less.
+    // Three nodes: a 1 s probe, then 4 s of suspicion with no confirmations to wait for. The wait for the probe is up
+    // to 3 s, if the node is first in one round and last in the next, but usually under 2 s.
     let late = |found: &[f64], than: f64| found.iter().filter(|first| **first > than).count();
     let found: Vec<f64> = (1..=200).map(|seed| crash(3, seed, 20.0, &[]).0).collect();
     assert!(found.iter().all(|first| (5.0 - TRAVEL..=8.01).contains(first)) && late(&found, 7.0) <= 5, "{found:?}");
-    // Ten: 4 s, too, but three accusers are needed. The sheet's 8.2 s are one in thirty again.
+    // Ten nodes: also 4 s of suspicion, but only once three nodes suspect. About one run in 30 exceeds 8.2 s.
     let found: Vec<f64> = (1..=200).map(|seed| crash(10, seed, 30.0, &[]).0).collect();
     assert!(found.iter().all(|first| *first >= 5.0 - TRAVEL) && late(&found, 8.2) <= 12, "{found:?}");
     assert!((5.45..=5.85).contains(&median(found.clone())), "{found:?}");
-    // A thousand: 12 s.
+    // 1,000 nodes: 12 s of suspicion.
     let found: Vec<f64> = (1..=3).map(|seed| crash(1_000, seed, 40.0, &[]).0).collect();
     assert!(found.iter().all(|first| (13.0..=15.2).contains(first)), "{found:?}");
 }
 
 #[test]
 fn an_idle_cluster_sends_one_ping_and_one_ack_per_node_and_second_and_now_and_then_everything() {
-    // A push/pull is two messages, every 30 s up to 32 nodes and every 150 s of 300.
+    // A push-pull is two messages. It runs every 30 s with up to 32 nodes, and every 150 s with 300.
     for (nodes, sync, expected) in [
         (3, "off", 2.0),
         (30, "off", 2.0),
@@ -182,7 +182,7 @@ fn an_idle_cluster_sends_one_ping_and_one_ack_per_node_and_second_and_now_and_th
 
 #[test]
 fn every_member_sends_a_broadcast_twelve_times_in_a_hundred() {
-    // 4 × ⌈log10(101)⌉ = 12 sends by each of 100 members, whatever carries them.
+    // Each of 100 members sends the broadcast 4 × ⌈log10(101)⌉ = 12 times, in gossip or piggybacked on probes.
     let run = run_until(cluster(100, 1, &[("anti-entropy", "off")], &["5s inject 7"]), 30.0);
     assert_eq!(run.tally().telling, 1_200);
     assert!(run.tally().all_know());
@@ -191,7 +191,7 @@ fn every_member_sends_a_broadcast_twelve_times_in_a_hundred() {
 
 #[test]
 fn news_reaches_all_within_a_second() {
-    // The sheet's model runs: 0.4 to 0.8 s of 100, 0.7 to 1.0 s of 1,000, with a tenth of the packets lost as well.
+    // A reference model takes 0.4 to 0.8 s for 100 nodes and 0.7 to 1.0 s for 1,000, even at 10% loss.
     for (nodes, loss, low, high, seeds) in only_rows(
         &[0, 1],
         [(100, "0", 0.4, 0.8, 10), (100, "10%", 0.4, 0.8, 10), (1_000, "0", 0.7, 1.0, 7), (1_000, "10%", 0.7, 1.0, 7)],
@@ -210,7 +210,7 @@ fn news_reaches_all_within_a_second() {
 
 #[test]
 fn no_datagram_exceeds_the_budget() {
-    // 1,400 bytes, the checksum of 5, and 28 of UDP and IP, in a cluster where a fifth crashes and comes back.
+    // The limit is 1,400 bytes, plus 5 of checksum and 28 of UDP and IP headers. Crashes and restarts fill the packets.
     let commands = ["5s kill 20%", "40s restart all"];
     let run = run_until(cluster(200, 1, &[("metadata-bytes", "100")], &commands), 60.0);
     let largest = run.observer().largest_datagram;
@@ -219,7 +219,8 @@ fn no_datagram_exceeds_the_budget() {
 
 #[test]
 fn the_profiles_differ_in_pace() {
-    // Ten members. Local: a probe of 1 s, then 3 × 1 × 1 s; wan: 5 s, then 6 × 1 × 5 s. More while accusers are waited for.
+    // With ten members, local needs a 1 s probe and 3 × 1 s of suspicion, and wan 5 s and 6 × 5 s. Waiting for
+    // confirmations adds to that.
     for (profile, least, typical) in [("local", 4.0, 6.0), ("wan", 35.0, 50.0)] {
         let found: Vec<f64> = (1..=10).map(|seed| crash(10, seed, 300.0, &[("profile", profile)]).0).collect();
         assert!(found.iter().all(|first| *first >= least), "{profile}: {found:?}");
@@ -227,7 +228,7 @@ fn the_profiles_differ_in_pace() {
     }
 }
 
-// Freezes, refutation, health
+// Pauses, refutation and local health.
 
 #[test]
 fn who_freezes_for_five_seconds_is_suspected_and_refutes() {
@@ -258,7 +259,8 @@ fn who_freezes_for_twenty_seconds_is_dead_and_comes_back() {
 
 #[test]
 fn the_prober_of_a_dead_member_blames_itself_because_nacks_come_late() {
-    // lan: 500 ms + 500 ms and the way back are more than the deadline of 1 s. local: 200 ms + 200 ms are not.
+    // With lan, the two 500 ms timeouts plus the latency exceed the 1 s deadline. With local, two 200 ms timeouts do
+    // not.
     for (profile, score) in [("lan", "3"), ("local", "0")] {
         let mut run = cluster(6, 1, &[("profile", profile)], &["10s kill 1"]);
         while run.observer().beliefs.is_empty() {
@@ -275,15 +277,16 @@ fn while_tcp_answers_lost_datagrams_make_nobody_suspect() {
     let run = run_until(cluster(20, 1, &[], &["0s block-udp all"]), 30.0);
     assert!(run.observer().beliefs.is_empty());
     assert!(fact(&run, 1, "Probes acked only over TCP").parse::<u32>().expect("a number") > 10);
-    // Without it, and without anybody to confirm or refute, suspicion lasts its longest: 6 × 5.2 s.
+    // Without the TCP fallback, suspicions are neither confirmed nor refuted, and expire after the maximum of 6 × 5.2
+    // s.
     let run = run_until(cluster(20, 1, &[("tcp-fallback", "off")], &["0s block-udp all"]), 60.0);
     assert!(run.tally().detection.false_positives > 0);
 }
 
 #[test]
 fn a_member_that_cannot_keep_up_with_the_news_still_answers_pings() {
-    // Some 15 packets a second, each with ten and more pieces of news, at 30 ms for each packet and each piece: the node reads
-    // every packet, and comes to what it put aside much later.
+    // About 15 packets arrive per second, each with ten or more updates, and each packet or update takes 30 ms. The
+    // node reads every packet, and handles the deferred updates much later.
     let run = run_until(cluster(100, 1, &[], &["5s slow 1 30ms", "10s kill 51-70"]), 60.0);
     let slow = NodeId::new(1);
     let beliefs = &run.observer().beliefs;
@@ -308,12 +311,12 @@ fn clocks_that_are_set_change_nothing() {
     assert_eq!(found(&["10s kill 1", "13s clock 2-20 +1h"]), plain);
 }
 
-// Membership
+// Joining, leaving and partitions.
 
 #[test]
 fn a_cluster_forms_through_one_member() {
     for seed in 1..=3 {
-        // Who joins early tells few, for few are known: now and then one stays unheard of until the first push/pull.
+        // An early joiner has few peers to gossip to, so some members learn of it only at the first push-pull.
         let run = run_until(cluster(60, seed, &[("formed", "off")], &[]), 60.0);
         assert!(is_settled(&run), "seed {seed}");
         assert_eq!(run.tally().detection.false_positives, 0);
@@ -330,7 +333,7 @@ fn who_restarts_joins_again_above_its_old_incarnation() {
 
 #[test]
 fn who_finds_nobody_waits_half_a_minute_before_it_tries_again() {
-    // Three addresses in a row, on which nobody listens; then Consul's and Serf's retry_interval.
+    // The node tries three dead addresses in a row, and then waits for Consul's and Serf's `retry_interval`.
     let sent = |seconds| {
         let run = run_until(cluster(5, 1, &[("contacts", "3")], &["10s kill all", "60s restart 5"]), seconds);
         run.tally().sent
@@ -348,7 +351,7 @@ fn all_learn_of_a_newcomer_that_knows_one() {
     let run = run_until(run, 5.0);
     let knows = |subject| run.belief(NodeId::new(19), NodeId::new(subject)) != Belief::Unknown;
     assert_eq!((1..=20).filter(|subject| knows(*subject)).collect::<Vec<_>>(), [19]);
-    // One who has news sends it every 0.2 s to three.
+    // Three seconds suffice, because a node gossips each update to three peers every 0.2 s.
     assert!(is_settled(&run_until(run, 8.0)));
 }
 
@@ -386,10 +389,10 @@ fn joining_one_of_the_others_heals_a_long_split() {
 
 #[test]
 fn a_short_split_heals_and_a_long_one_stays() {
-    // The dead are gossiped to for 30 s, and erased at the next round of probes. Nobody in plain memberlist tries to
-    // reach them afterwards; Serf does.
+    // Nodes gossip to dead members for 30 s, and erase them at the next probe round. After that, plain memberlist never
+    // contacts them again, whereas Serf does.
     let halves = "10s partition 1-10 | 11-20";
-    // How soon a short one heals hangs on news that is still under way: of 60 runs 21 are whole after 15 s, 50 after 75.
+    // Healing depends on which updates are still being gossiped. Of 60 runs, 21 healed within 15 s and 50 within 75 s.
     let heals = |seed: &u32| is_settled(&run_until(cluster(20, *seed, &[], &[halves, "25s heal"]), 100.0));
     assert!((1..=20).filter(heals).count() >= 12);
     let run = run_until(cluster(20, 1, &[], &[halves, "200s heal"]), 500.0);

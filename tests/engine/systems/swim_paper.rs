@@ -1,19 +1,19 @@
-//! Das, Gupta, Motivala 2002: what the SWIM paper proves and measures, on memberlist's members with what SWIM's first version did not
-//! have turned off. Numbers beside the published ones are from papers.md, section 3.
+//! Checks the results of the SWIM paper (Das, Gupta, Motivala 2002), using the memberlist model with its later
+//! extensions turned off. Expected values that the paper lacks come from a reference simulation.
 
 use super::{Belief, NodeId, Run, cluster, crash, mean, run_until};
 use crate::laws::{swim_false_positive, swim_first_detection};
 use crate::sampling::every_nth;
 use std::collections::BTreeMap;
 
-/// SWIM's first version.
+/// The settings for basic SWIM, without suspicion or memberlist's extensions.
 const PLAIN: &[(&str, &str)] =
     &[("suspicion", "off"), ("health", "off"), ("buddy", "off"), ("tcp-fallback", "off"), ("anti-entropy", "off")];
 
 #[test]
 fn first_detection_takes_e_over_e_minus_one_periods() {
-    // Whole periods from the crash to the end of that in which a live member first pings; the probe itself takes one more.
-    // Random targets: exact. Round-robin with reshuffle: simulated for papers.md.
+    // Count whole periods from the crash through the one with the first ping; the probe takes one more. The value for
+    // random targets is exact, and the one for round-robin is from the reference simulation.
     let table =
         [("random", 8, swim_first_detection(8)), ("random", 32, swim_first_detection(32)), ("round-robin", 8, 1.462)];
     for (targets, nodes, expected) in every_nth(2, table) {
@@ -23,7 +23,7 @@ fn first_detection_takes_e_over_e_minus_one_periods() {
             (first - 1.0).max(0.001).ceil()
         };
         let periods: Vec<f64> = (1..=runs).map(periods).collect();
-        // σ is about 0.95 periods (papers.md); four standard errors.
+        // The tolerance is four standard errors, with σ ≈ 0.95 periods from the reference simulation.
         let error = (mean(&periods) - expected).abs();
         assert!(
             error < 4.0 * 0.95 / f64::from(runs).sqrt(),
@@ -35,8 +35,8 @@ fn first_detection_takes_e_over_e_minus_one_periods() {
 
 #[test]
 fn false_positives_come_as_often_as_lost_messages_make_them() {
-    // 1 - e^-f per member and period. While a refutation is under way, for about a second, its member is not probed again,
-    // which takes about the probability itself off.
+    // The expected rate is p = 1 - e^-f per member and period. A member is not probed during the second or so that its
+    // refutation takes, which lowers the rate by about p².
     let (nodes, periods) = (100, 600);
     for (loss, helpers) in [(0.05, 1), (0.10, 3)] {
         let (loss_text, helpers_text) = (loss.to_string(), helpers.to_string());
@@ -57,18 +57,18 @@ fn false_positives_come_as_often_as_lost_messages_make_them() {
     }
 }
 
-/// Members' datagrams: pings and acks.
+/// The message kinds of the probe datagrams, such as pings and acks.
 const PROBES: std::ops::RangeInclusive<u8> = 1..=3;
 
-/// Runs an idle cluster of the first version for so many periods, and a little longer.
+/// Runs an idle cluster of basic SWIM for `periods` protocol periods, plus 0.1 s for the last replies.
 fn idle(nodes: u32, seed: u32, periods: u32) -> Run {
     run_until(cluster(nodes, seed, PLAIN, &[]), f64::from(periods) + 0.1)
 }
 
 #[test]
 fn a_member_sends_fewer_than_five_messages_in_nearly_every_period() {
-    // A ping, and an ack for each of the others that happens to ping it: at 28 members, P(at most 3 of 27 at 1/27 each).
-    // The paper prints 0.99 for one run of some forty periods.
+    // A member sends one ping, and one ack per ping received. So it sends fewer than five messages if at most 3 of the
+    // 27 others ping it, each with probability 1/27. The paper reports 0.99 from one run of about 40 periods.
     let (nodes, periods) = (28, 200);
     let chance = 1.0 / 27.0_f64;
     let ways = [1.0, 27.0, 351.0, 2_925.0];
@@ -92,7 +92,8 @@ fn a_member_sends_fewer_than_five_messages_in_nearly_every_period() {
 
 #[test]
 fn nobody_waits_longer_than_two_rounds_less_one_period_for_a_ping() {
-    // Round-robin with reshuffle: first in one round and last in the next, so 2(n - 1) - 1 periods of n - 1 others.
+    // With shuffled round-robin, a target can be first in one round and last in the next: a gap of 2(n - 1) - 1
+    // periods.
     let nodes = 9;
     for seed in 1..=5 {
         let run = idle(nodes, seed, 400);
@@ -111,8 +112,8 @@ fn nobody_waits_longer_than_two_rounds_less_one_period_for_a_ping() {
 
 #[test]
 fn what_rides_on_probes_alone_reaches_half_the_members_in_two_periods() {
-    // Figure 3 (b), whose points are single runs; in papers.md means of 2,000, with a deviation of 0.41 from run to run. Half are half
-    // of the others.
+    // Figure 3(b) shows single runs, so the expected values are means of 2,000 reference runs, with σ = 0.41. "Half"
+    // excludes the writer.
     let time = |nodes: u32, seed: u32| {
         let inject = format!("{}ms inject 1", 5_000 + seed * 37 % 1_000);
         let run = run_until(cluster(nodes, seed, &[PLAIN, &[("gossip", "off")]].concat(), &[&inject]), 15.0);
@@ -130,7 +131,8 @@ fn what_rides_on_probes_alone_reaches_half_the_members_in_two_periods() {
 
 #[test]
 fn suspicion_keeps_members_that_lost_messages_would_cost() {
-    // Figure 4: 17 members at 10 % loss for 175 s, one helper. Of 17, 12 are left with suspicion and 4 without: a direction.
+    // Figure 4 has 17 members, 10% loss, one helper and 175 s. 12 members remain with suspicion, and 4 without. Check
+    // only the direction.
     let mistakes = |suspicion| {
         let knobs = [PLAIN, &[("loss", "10%"), ("indirect-checks", "1"), ("suspicion", suspicion)]].concat();
         (1..=5)

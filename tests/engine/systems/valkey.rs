@@ -42,7 +42,8 @@ fn a_short_ping_interval_starts_the_timeout_sooner() {
     assert!((15.0..17.0).contains(&median(&setup, 20, 30, "fail_first")));
 }
 
-/// A frozen master keeps its connections, so the throttle does not apply. The real median was 17.7 s.
+/// A paused master keeps its connections open, so Valkey's reconnect throttle does not apply. The real median was 17.7
+/// s.
 #[test]
 fn a_frozen_master_is_detected_sooner_than_a_killed_one() {
     let detected = |fault| {
@@ -53,14 +54,14 @@ fn a_frozen_master_is_detected_sooner_than_a_killed_one() {
     assert!(frozen > 15 && killed < 8, "within 20 s: {frozen} and {killed} of 30");
 }
 
-/// Returns the whole seconds at which this was logged.
+/// Returns the times, in whole seconds, of the log lines with this `id`.
 fn times_of(run: &Run, id: EventId) -> Vec<u32> {
     let reports = run.reports().unwrap();
     let lines = run.log(0, usize::MAX).into_iter().filter(|line| reports.log_details(line).unwrap().id == id);
     lines.map(|line| (line.at_us / 1e6) as u32).collect()
 }
 
-/// Pull requests 1305 and 1356 are in the release notes of 8.1.
+/// Valkey pull requests 1305 and 1356 made this change, according to the release notes of 8.1.
 #[test]
 fn masters_vote_again_within_two_node_timeouts_since_8_1() {
     for version in ["valkey-8.1", "valkey-9.0"] {
@@ -79,7 +80,7 @@ fn a_redis_failover_that_reuses_old_votes_times_out() {
     assert_eq!(times_of(&run, EventId::FailoverTimedOut), [31]);
 }
 
-/// Pull request 782. Redis waits until four node timeouts after the replica's first election.
+/// See Valkey pull request 782. Redis instead waits until four node timeouts after the replica's first election.
 #[test]
 fn a_valkey_replica_forgets_its_election_when_it_gets_a_new_primary() {
     let commands = ["10s failover 4", "18s failover 1", "25s kill 1"];
@@ -89,8 +90,8 @@ fn a_valkey_replica_forgets_its_election_when_it_gets_a_new_primary() {
     }
 }
 
-/// Real Redis 7.0.15 and Valkey 9.0.3 did this. The third command comes after the limit on votes has ended, but within
-/// four node timeouts of the replica's first election.
+/// Real Redis 7.0.15 and Valkey 9.0.3 behaved this way. The third command comes after masters may vote again, but
+/// within four node timeouts of the replica's first election.
 #[test]
 fn only_valkey_resets_the_election_timer_for_a_manual_failover() {
     let commands = ["10s failover 4", "16s failover 1", "23s failover 4", "32s failover 4"];
@@ -100,7 +101,7 @@ fn only_valkey_resets_the_election_timer_for_a_manual_failover() {
     assert_eq!(times_of(&run("valkey-9.0"), EventId::Takeover), [10, 16, 23]);
 }
 
-/// Pull request 1009. Both replicas ask in the same epoch, and the loser would otherwise wait for a minute.
+/// See Valkey pull request 1009. Both replicas request votes in one epoch, and in Redis the loser waits for a minute.
 #[test]
 fn a_replica_whose_epoch_another_has_won_retries_at_once_since_8_1() {
     for (version, takeovers) in [("redis-7.2", 1), ("valkey-8.1", 2)] {
@@ -109,7 +110,7 @@ fn a_replica_whose_epoch_another_has_won_retries_at_once_since_8_1() {
     }
 }
 
-/// Pull request 1191. Real 9.1.0 took over 0.68 and 0.72 s after the restart.
+/// See Valkey pull request 1191. In real 9.1.0, the replica took over 0.68 and 0.72 s after the restart.
 #[test]
 fn a_primary_that_restarts_empty_is_replaced_without_a_timeout_since_8_1() {
     let takeovers = |version, seed| {
@@ -118,7 +119,8 @@ fn a_primary_that_restarts_empty_is_replaced_without_a_timeout_since_8_1() {
     };
     for seed in 1..=5 {
         assert!(takeovers("redis-7.2", seed).is_empty());
-        // Here, 8.1 redials only at the next ping, within 7.5 s of the kill. A timeout could not end before 25 s.
+        // The model of 8.1 reconnects only at the next ping, within 7.5 s of the kill. A node timeout would end after
+        // 25 s.
         assert!(matches!(takeovers("valkey-8.1", seed)[..], [11..=18]), "seed {seed}");
         assert!(matches!(takeovers("valkey-9.0", seed)[..], [11 | 12]), "seed {seed}");
         assert_eq!(takeovers("valkey-9.1", seed), [11], "seed {seed}");

@@ -21,7 +21,7 @@ fn run(text: &str, seconds: u64) -> Box<dyn Engine> {
     run
 }
 
-/// Returns the median number of false verdicts over 20 seeds.
+/// Returns the median number of false positives over 20 seeds.
 fn false_verdicts(statements: &str, seconds: u64) -> f64 {
     let setup = scenario::read(&format!("gossip 6; {statements}")).unwrap();
     let index = METRICS.iter().position(|metric| metric.name == "false_verdicts").unwrap();
@@ -32,11 +32,11 @@ fn false_verdicts(statements: &str, seconds: u64) -> f64 {
     counts[counts.len() / 2]
 }
 
-/// Checks the real medians at 10%, 20% and more loss. The method is in `docs/validation.md`.
+/// Compares the model with the real median false positives at 10%, 20%, … loss. `docs/validation.md` has the method.
 fn assert_near_real(cluster: &str, measured: &[f64]) {
     let model = |loss| false_verdicts(&format!("{cluster}; set latency 0.1ms; at 60s set loss {loss}%"), 360);
     let mut curve = BTreeMap::new();
-    // At 40% loss, all three products have false verdicts.
+    // The sampled row is 40% loss, where all three products have false positives.
     for (loss, real) in only_rows(&[3], (10..).step_by(10).zip(measured)) {
         let near = [loss - 5, loss, loss + 5].map(|loss: u32| *curve.entry(loss).or_insert_with(|| model(loss)));
         let (low, high) = (near[0].min(near[1]).min(near[2]), near[0].max(near[1]).max(near[2]));

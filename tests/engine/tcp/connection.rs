@@ -1,4 +1,4 @@
-//! One connection: order, deadlines, and delays beside those measured on Linux.
+//! A single TCP connection: ordering, timeouts, and delays compared with those measured on Linux.
 
 use super::sender::{Log, MESSAGES, Sender};
 use crate::faults::runner;
@@ -23,7 +23,8 @@ fn numbers(log: &Log) -> Vec<u32> {
     log.received.iter().map(|(number, _)| *number).collect()
 }
 
-/// Statements for a run in which loss and cuts come and go, delays vary widely, and `drop` takes messages. It ends calm.
+/// Generates a scenario with changing loss, cut links, dropped messages and widely varying latency. All faults end at
+/// 140 s.
 fn rough_network() -> impl Strategy<Value = String> {
     let fault = prop::sample::select(vec!["drop 1 > 2", "drop 1 > 2", "cut 1 > 2", "cut 2 > 1", "heal", "set loss 0"]);
     let command =
@@ -96,11 +97,12 @@ fn the_wait_for_a_resend_doubles() {
         let statements = format!("seed 1; set latency 1ms; set loss 100%; at {}ms set loss 0", 1_000 + outage_ms);
         logs::<Sender<700, 0>>(2, &statements, 60)[1].received[0].1.micros() / 1_000
     };
-    // The timeout is 200 ms more than the round trip of 2 ms. The first resend is a probe, which does not double it.
+    // The retransmission timeout is 200 ms plus the 2 ms round trip. The first resend is a loss probe, which does not
+    // double it.
     assert_eq!([100, 300, 500, 900, 1_700].map(delay), [203, 405, 809, 1_617, 3_233]);
 }
 
-/// Returns the percentage of messages that come more than a second late.
+/// Returns the percentage of messages that do not arrive within a second.
 fn late_percentage<const BYTES: u32>(loss: u32) -> f64 {
     let logs = logs::<Sender<BYTES, 0>>(300, &format!("seed 1; set latency 0.1ms; set loss {loss}%"), 150);
     let on_time = logs.iter().flat_map(|log| &log.received).filter(|(_, delay)| *delay <= Duration::from_secs(1));

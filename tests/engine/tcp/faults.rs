@@ -8,7 +8,7 @@ use gossip_workshop::time::Instant;
 
 const CUT_OFF_WRITE: &str = "protocol cassandra; nodes 3; at 1s partition 1 | 2-3; at 1.01s put 1 item tea";
 
-/// Returns the traced messages of one name.
+/// Returns the traced messages that are called `name`.
 fn traced(run: &dyn Engine, name: &str) -> Vec<TraceMessage> {
     let mut trace = Trace::new(run, Instant::ZERO, &[], 100_000).unwrap();
     while trace.advance(run.now(), 100_000) < 1.0 {}
@@ -93,7 +93,7 @@ fn a_push_pull_fails_on_a_network_that_is_slower_than_its_timeout() {
     };
     let slow = deliveries("15s");
     assert!(slow.contains(&Delivery::Closed) && !slow.contains(&Delivery::Delivered), "{slow:?}");
-    // The dial and the exchange each take 8 of their 10 s.
+    // Connecting and the exchange each take 8 s, within their timeouts of 10 s.
     let bearable = deliveries("4s");
     assert!(bearable.contains(&Delivery::Delivered) && !bearable.contains(&Delivery::Closed), "{bearable:?}");
 }

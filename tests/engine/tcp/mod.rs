@@ -1,4 +1,4 @@
-//! The TCP model: one connection, whole clusters under faults, and both beside real measurements.
+//! The TCP model: single connections and whole clusters under faults, compared with real measurements.
 
 mod clusters;
 mod connection;

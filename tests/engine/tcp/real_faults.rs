@@ -1,4 +1,4 @@
-//! The model beside real Serf, Redis and Linux TCP under latency, cuts, partitions and pauses.
+//! Compares the model with real Serf, Redis and Linux TCP under latency, cut links, partitions and pauses.
 //!
 //! `faults.csv` has the real trials, and `docs/validation.md` the method. `--nocapture` shows the figures.
 
@@ -39,7 +39,8 @@ fn mean(values: &[f64]) -> f64 {
     values.iter().sum::<f64>() / values.len() as f64
 }
 
-/// The means may differ by three standard errors of the real trials, plus a fixed part and a share of the real mean.
+/// Asserts that the model's mean matches each real mean, within three standard errors, plus `fixed`, plus `share` of
+/// the real mean.
 fn assert_agrees(figure: &str, step: usize, (fixed, share): (f64, f64), model: impl Fn(&Cell) -> Vec<f64>) {
     let (cells, mut misses) = (cells(figure), Vec::new());
     assert!(!cells.is_empty());
@@ -58,7 +59,8 @@ fn assert_agrees(figure: &str, step: usize, (fixed, share): (f64, f64), model: i
     assert!(misses.is_empty(), "{misses:#?}");
 }
 
-/// Returns a scenario, and when its fault ends. As in the trials, it begins a few seconds after the cluster has formed.
+/// Returns a scenario, and the time at which its fault ends. As in the trials, the fault starts a few seconds into the
+/// run.
 fn cluster(cell: &Cell, seed: u32) -> (String, f64) {
     let Cell { subject, nodes, setting, fault, seconds: (shortest, longest), latency_ms, .. } = cell;
     let spread = |step: f64| (f64::from(seed) * step).fract();

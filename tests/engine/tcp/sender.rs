@@ -17,7 +17,7 @@ pub struct Sender<const BYTES: u32, const TIMEOUT: u64> {
 #[derive(Clone, Default)]
 pub struct Log {
     sent: u32,
-    /// The number and the delay of each message, in order of arrival.
+    /// The sequence number and the delay of each message, in order of arrival.
     pub received: Vec<(u32, Duration)>,
     pub timeouts: u32,
 }

@@ -9,18 +9,18 @@ use proptest::prelude::*;
 
 const NODES: u32 = 6;
 const SECONDS: f64 = 50.0;
-/// All their messages use TCP.
+/// The protocols that send all of their messages over TCP.
 const STORES: [&str; 4] = ["redis", "cassandra", "dynamo", "riak"];
 /// Redis's handshake and Riak's FIN are single segments, which need no connection.
 const BARE_SEGMENTS: [&str; 3] = ["connect", "accept", "closed"];
-/// memberlist opens a connection for each of these.
+/// The messages for which memberlist opens a new connection.
 const DIALED: [&str; 2] = ["tcp-ping", "push-pull"];
-/// These return on the connection of their request.
+/// The messages that use the connection of the request that they answer.
 const REPLIES: [&str; 4] = ["tcp-ack", "push-pull-reply", "pong", "accept"];
 
 #[derive(Clone, Debug)]
 enum Fault {
-    /// Between the nodes up to this one and the rest.
+    /// Separates the nodes up to this number from the rest.
     Partition(u32),
     Cut(u32, u32),
     Heal,
@@ -36,7 +36,7 @@ fn schedules() -> impl Strategy<Value = Schedule> {
     let node = || 1..=NODES;
     let command = |verb: &'static str| node().prop_map(move |node| Fault::Other(format!("{verb} {node}")));
     let other = |text: &str| Just(Fault::Other(text.into()));
-    // A fault, and what ends it.
+    // An episode is a fault and the command that ends it.
     let episode = prop_oneof![
         ((1..NODES).prop_map(Fault::Partition), Just(Fault::Heal)),
         (
@@ -58,7 +58,7 @@ fn schedules() -> impl Strategy<Value = Schedule> {
     let length_ms = prop_oneof![1..100_u32, 100..3_000_u32, 3_000..25_000_u32];
     prop::collection::vec((0..25_000_u32, length_ms, episode), 3..14).prop_map(|episodes| {
         let ends = |(at, length, (fault, end))| [(at, fault), (at + length, end)];
-        // The odd microseconds keep commands apart from each other, and from timers that others have set.
+        // Offset each command by a few microseconds, so that it coincides with no other command or timer.
         let timed = |(index, (ms, fault)): (u32, (u32, Fault))| (f64::from(ms * 1_000 + 7 * index), fault);
         let mut faults: Vec<_> = (1..).zip(episodes.into_iter().flat_map(ends)).map(timed).collect();
         faults.sort_by(|a, b| a.0.total_cmp(&b.0));
@@ -81,7 +81,7 @@ impl Schedule {
         self.0.iter().map(statement).collect::<Vec<_>>().join("; ")
     }
 
-    /// Returns whether a packet that leaves at this time can arrive.
+    /// Returns whether a packet sent at time `at` can arrive.
     fn is_open(&self, from: u32, to: u32, at: f64) -> bool {
         let (mut is_split, mut is_cut, mut loss) = (false, false, 0);
         for (_, fault) in self.0.iter().take_while(|(time, _)| *time <= at) {
@@ -109,7 +109,7 @@ struct Process {
     is_paused: bool,
 }
 
-/// How often each rule had something to check.
+/// Counts the messages that each check applied to, to show that the checks are not vacuous.
 #[derive(Debug, Default)]
 struct Coverage {
     waited: u32,
@@ -173,7 +173,7 @@ impl Checker<'_> {
             return Ok(());
         }
         prop_assert!(left >= started, "left for an earlier process: {send:?}");
-        // The connection is no older than either process.
+        // The connection was opened after both processes had started.
         let restarted = |event: &&TraceEvent| matches!(event.kind, "restart" | "wipe") && event.node == send.node;
         let sender_started = self.events.iter().take_while(|event| event.at <= send.at).filter(restarted).last();
         let opened = if is_dialed { send.at } else { sender_started.map_or(0.0, |event| event.at) }.max(started);

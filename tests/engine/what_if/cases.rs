@@ -1,4 +1,4 @@
-//! Scenarios for which What if must give the answer that an operator of the system would expect.
+//! Scenarios in which `what-if` must give the answer that an operator of the system would expect.
 
 use super::{answer, comparison, row};
 use serde_json::{Value, json};

@@ -1,4 +1,4 @@
-//! The test of a difference, on samples whose true effect is known.
+//! Checks the statistical test for a difference, on samples whose true effect is known.
 
 use super::offers::{accepted, setup};
 use gossip_workshop::dice::{Dice, Purpose};
@@ -15,7 +15,7 @@ fn measured(value: f64) -> Measured {
     serde_json::from_value(json!({ "kind": kind, "value": value, "reason": null, "from": 0, "at": 0 })).unwrap()
 }
 
-/// Compares 100 pairs, which are functions of their position.
+/// Compares 100 pairs of values, which `before` and `after` compute from the index.
 fn compared(before: impl Fn(f64) -> f64, after: impl Fn(f64) -> f64) -> Comparison {
     let side = |value: &dyn Fn(f64) -> f64| Vec::from_iter((0..100).map(|index| measured(value(index.into()))));
     compare(&side(&before), &side(&after))
@@ -43,7 +43,7 @@ fn a_large_effect_is_found_whatever_the_medians_do() {
 
 #[test]
 fn a_large_difference_that_could_be_chance_is_unclear_and_a_small_one_is_not() {
-    // Half of the runs gain what the other half lose, and then a little.
+    // About half of the runs improve, and slightly more get worse by the same amount.
     let mixed = compared(|i| if i < 49.0 { 100.0 } else { 10.0 }, |i| if i < 49.0 { 10.0 } else { 100.0 });
     assert_eq!((mixed.verdict, mixed.is_unclear), (Verdict::Same, true));
     for small in [compared(|i| 100.0 + i, |i| 101.0 + i), compared(|_| 0.0, |_| 0.0), compared(|_| NEVER, |_| NEVER)] {
@@ -66,7 +66,7 @@ fn false_claims(results: &[Measured]) -> usize {
 
 #[test]
 fn like_with_like_claims_a_difference_at_most_one_time_in_twenty() {
-    // Wide enough for every comparison to go on, and with runs that never finish, so that both tests can claim.
+    // The values vary enough for every comparison to add seeds. Some runs never finish, so both kinds of test apply.
     let results = Vec::from_iter((0..100).map(|i| measured(if i % 3 == 0 { NEVER } else { f64::from(i * i) })));
     let claims = false_claims(&results);
     assert!((1..=50).contains(&claims), "{claims}");

@@ -1,4 +1,4 @@
-//! What if compares like with like, and judges an outcome as the questions and the lab do.
+//! `what-if` compares runs under equal conditions, and judges their outcomes as the questions and the lab do.
 
 use super::offers::{accepted, setup};
 use super::{answer, comparison, row};
@@ -17,7 +17,7 @@ fn more_replicas_fail_no_requests_and_show_their_gain() {
     let answer = answer("--scenario what-if-more-replicas-fail.gossip --change n=5");
     assert_eq!(medians(&answer, "failed-requests"), [0.0, 0.0]);
     assert_eq!(comparison(&answer, "stale-reads")["verdict"], "less");
-    // Five nodes must be left after three crashes, or after two where a majority is needed.
+    // The offered cluster must still have five nodes after three crashes, or after two if a majority is needed.
     assert_eq!(accepted("protocol riak; nodes 4", "n-val", "5").after.nodes, "8");
     assert_eq!(accepted("protocol cassandra; nodes 4", "replication-factor", "5").after.nodes, "7");
 }

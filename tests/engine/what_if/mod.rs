@@ -1,4 +1,5 @@
-//! What if: its offers, its answers and its test. `tests/engine/cli/what_if.rs` checks what the command prints.
+//! The `what-if` comparison: the fault schedules that it offers, its answers, and its statistical test.
+//! `tests/engine/cli/what_if.rs` checks what the command prints.
 
 mod cases;
 mod comparison;

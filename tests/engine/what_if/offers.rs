@@ -1,4 +1,4 @@
-//! How a change and an offer are applied to a run.
+//! How `what-if` applies a changed setting, and an offered fault schedule, to a run.
 
 use crate::sampling::only_rows;
 use gossip_workshop::lab::what_if::{Accepted, Schedule};
@@ -141,7 +141,7 @@ fn every_offer_is_valid_at_any_size_and_leaves_nothing_more_to_offer() {
                 let Ok(question) = registry.question(&change.before, &change.after, knob.name) else { continue };
                 let Some(offer) = question.offer.filter(|_| change.problems.is_empty()) else { continue };
                 let label = format!("{}, {nodes} nodes, {} {value}", entry.info.name, knob.name);
-                // Callers of earlier releases add the commands themselves.
+                // Code written for earlier releases applies `offer.commands` directly, so those must be valid too.
                 let commands = offer.commands.iter().map(|one| format!("{}us {}", one.after, one.text)).collect();
                 assert_eq!(registry.check(&Setup { commands, ..change.after.clone() }), Ok(()), "{label}");
                 let runs = registry.accept_offer(&change.before, &change.after, knob.name, None).unwrap();

@@ -26,10 +26,10 @@ const COPIES: &str = "Our reasoning: each further copy survives more crashes, an
 const QUORUM: &str = "Our reasoning: a larger quorum asks more copies, and waits for the slowest";
 const REPAIR: &str = "Our reasoning: a repair takes messages, and without it a node that missed data stays behind";
 
-/// The protocol, the change, what it does to the measures, and why.
+/// Each row has a protocol, a change, the expected effects on the measures, and their source.
 ///
-/// `+` is more, and `-` is less. A final `?` marks a cost that is mostly outside the model: if it does not show, the
-/// answer must say so.
+/// `+` means an increase and `-` a decrease. A trailing `?` marks a cost that is mostly not modeled: if it does not
+/// appear, the answer must say so.
 const TABLE: &[(&str, &str, &str, &str)] = &[
     ("rumor", "nodes=20", "+spread-time +messages", SIZE),
     ("rumor", "fanout=3", "-spread-time +messages", CONTACTS),

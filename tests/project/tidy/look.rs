@@ -6,22 +6,22 @@ use std::ops::RangeInclusive;
 use syn::spanned::Spanned;
 use syn::visit::{self, Visit};
 
-/// What one file does, its unit tests left out.
+/// The paths, calls and items in one file, excluding its unit tests.
 #[derive(Default)]
 pub struct Look {
     pub module: Vec<String>,
-    /// Every path that is named, with `use` trees spread out and `super` and `crate` followed; and its line, as of all that follows.
+    /// Every path in the file, with its line. `use` trees are flattened, and `super` and `self` are resolved.
     pub paths: Vec<(Vec<String>, usize)>,
     pub methods: Vec<(String, usize)>,
     /// The name of each function, and its lines.
     pub functions: Vec<(String, RangeInclusive<usize>)>,
-    /// Modules declared here that have a file of their own.
+    /// The modules declared here that have their own file.
     pub declared: Vec<String>,
-    /// Those of them that others may look into.
+    /// The public modules among `declared`.
     pub open: Vec<String>,
     /// Public functions and constants.
     pub offered: Vec<(String, usize)>,
-    /// Every word of the code.
+    /// Every identifier in the file.
     pub words: BTreeSet<String>,
     /// The lines of each module of unit tests.
     pub test_modules: Vec<RangeInclusive<usize>>,
@@ -41,7 +41,7 @@ fn is_public(visibility: &syn::Visibility) -> bool {
 }
 
 impl Look {
-    /// Follows `crate`, `self` and `super` to a path from the crate's root; the engine's own name is its root, too.
+    /// Records `path`, rewriting a leading `self`, `super` or `gossip_workshop` so that the path starts with `crate`.
     fn name(&mut self, path: Vec<String>, span: Span) {
         let ups = path.iter().take_while(|part| *part == "super").count();
         let inside = self.module.len().saturating_sub(ups);
@@ -91,7 +91,7 @@ impl<'a> Visit<'a> for Look {
         visit::visit_path(self, path);
     }
 
-    /// What stands in a macro such as `format!` is looked at where it reads as expressions.
+    /// Visits the arguments of a macro such as `format!`, if they parse as expressions.
     fn visit_macro(&mut self, call: &'a syn::Macro) {
         type Expressions = syn::punctuated::Punctuated<syn::Expr, syn::Token![,]>;
         if let Ok(expressions) = call.parse_body_with(Expressions::parse_terminated) {
