@@ -1,7 +1,7 @@
-//! The engine's tests, all but two in one program: it is linked once, and its tests share the cores.
+//! The engine's integration tests. They form one binary, so that they link once and run in parallel.
 //!
-//! `cargo test --test engine -- repair::` runs those of one file. Alone stand `determinism.rs`, which is quick to build, and `../project/tidy.rs`,
-//! which reads the sources.
+//! `cargo test --test engine -- repair::` runs the tests of one file. Two files are separate binaries:
+//! `determinism.rs`, so that it builds quickly, and `../project/tidy.rs`, which checks the source files.
 
 mod advise;
 mod aliases;

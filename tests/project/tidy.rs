@@ -1,8 +1,8 @@
-//! Rules that a reader may rely on, held by a test: who imports whom, what the engine must not touch, how long things get.
+//! Enforces the project's structural rules: allowed imports, banned APIs, and the lengths of files and functions.
 //!
-//! The import table is the architecture. The bans keep a run a pure function of its inputs, the same on every target: no
-//! clock, no file, no thread, no global dice, no container whose order is not a function of the seed, and no float function
-//! whose last bit differs between native and wasm (7 % of inputs for `ln`).
+//! The import table defines the architecture. The bans keep a run a pure function of its inputs on every target. They
+//! cover clocks, files, threads, global RNGs, containers with a random iteration order, and float functions whose last
+//! bit differs between native and wasm builds (for `ln`, on 7% of inputs).
 
 #[path = "tidy/look.rs"]
 mod look;
@@ -14,8 +14,8 @@ use std::path::{Path, PathBuf};
 use std::sync::LazyLock;
 use syn::visit::Visit;
 
-/// Who may import whom, beside itself. A row is for a module and all below it or, with `*`, for each of a module's children; where
-/// several fit, all count. `protocol::Order` is that item only.
+/// The paths that each module may import, besides its own. A row applies to a module and its descendants or, with `*`,
+/// to each of its children. All matching rows apply. A path such as `protocol::Order` allows only that item.
 const MAY_IMPORT: &[(&str, &[&str])] = &[
     ("text", &[]),
     ("time", &[]),
@@ -25,11 +25,11 @@ const MAY_IMPORT: &[(&str, &[&str])] = &[
     ("knob", &["dice", "time"]),
     ("topology", &["dice", "knob", "names", "text"]),
     ("settings", &["knob", "time", "topology"]),
-    // The words for what nodes believe of each other.
+    // The types for one node's view of another's status.
     ("belief", &["names", "time"]),
     ("protocol", &["belief", "dice", "fingerprint", "knob", "names", "settings", "time", "topology"]),
     ("kit", &["belief", "dice", "fingerprint", "knob", "names", "settings", "time"]),
-    // How a protocol describes itself for drawing.
+    // The types through which a protocol describes itself to the UI.
     ("report", &["belief", "names", "time"]),
     ("report::direction", &["settings"]),
     ("protocol", &["report"]),
@@ -48,24 +48,24 @@ const MAY_IMPORT: &[(&str, &[&str])] = &[
     ("registry", &["report", "topology"]),
     ("catalog", &["kit::shop", "report::Category"]),
     ("engine::reports", &["kit::shop", "report", "topology"]),
-    // Words of the boundary, without the trait: what is ordered, and how a message is drawn.
+    // The kit may use the types for commands and message kinds, but not the `Protocol` trait.
     ("kit", &["protocol::MessageKind", "protocol::Order", "protocol::Shape"]),
-    // Not the simulator, not the observers, not one another; `replica` is what anti-entropy and mail share.
+    // Protocols may not import the simulator, the observers or each other. Anti-entropy and mail share `replica`.
     ("protocols::*", &["belief", "dice", "fingerprint", "kit", "knob", "protocol", "settings", "time", "topology"]),
     ("protocols::*", &["protocols::replica"]),
-    // Serf stands on memberlist, by memberlist's own door to a layer above; and Consul on pools of Serf.
+    // Serf builds on memberlist through its delegate interface, and Consul builds on Serf pools.
     ("protocols::serf", &["protocols::swim"]),
     ("protocols::consul", &["protocols::serf", "protocols::swim"]),
-    // No protocol.
+    // The simulator imports no concrete protocol.
     ("sim", &["belief", "dice", "fingerprint", "knob", "names", "observe", "protocol", "settings", "time", "topology"]),
-    // One node without the simulator; it only takes its turns by the same clock.
+    // The host runs one real node. It shares only the `Clock` type with the simulator.
     ("host", &["dice", "fingerprint", "knob", "protocol", "settings", "sim::clock::Clock", "time", "topology"]),
     ("member", &["host", "knob", "protocol", "registry", "settings"]),
-    // It speaks one of two protocols, and tells what it does as a recording has it.
+    // A relayed node runs SWIM or a user program, and reports its events in the recording format.
     ("relayed", &["host::Times", "member", "protocol", "protocols::program", "protocols::recorded", "protocols::swim"]),
     ("relayed", &["registry", "settings"]),
     ("observe", &["fingerprint", "names", "protocol", "time"]),
-    // One look at a whole run.
+    // A frame is a snapshot of a whole simulation.
     ("observe::frame", &["belief", "sim::Simulation"]),
     ("engine", &["belief", "knob", "observe", "protocol", "settings", "sim", "time"]),
     ("lab", &["fingerprint", "knob", "observe", "protocol", "settings", "sim", "time"]),
@@ -82,7 +82,7 @@ const MAY_IMPORT: &[(&str, &[&str])] = &[
     ("observe", &["compat"]),
     ("sim", &["compat"]),
     ("theory", &["compat"]),
-    // The only one that knows every protocol.
+    // Only the registry imports every protocol.
     (
         "registry",
         &[
@@ -100,12 +100,12 @@ const MAY_IMPORT: &[(&str, &[&str])] = &[
             "time",
         ],
     ),
-    // A program goes through faults and is judged: it knows that one protocol.
+    // The grader runs user programs under faults, so it imports that one protocol.
     (
         "grade",
         &["dice", "knob", "names", "observe", "protocol", "protocols::program", "registry", "settings", "sim", "time"],
     ),
-    // Replays one call of a program.
+    // The stepper replays one handler call of a user program.
     ("stepper", &["engine", "knob", "observe", "protocol", "protocols::program", "registry", "sim", "text", "time"]),
     ("grade", &["stepper"]),
     ("bindings", &["stepper"]),
@@ -120,7 +120,7 @@ const MAY_IMPORT: &[(&str, &[&str])] = &[
     ("grade", &["text"]),
     ("protocols::program", &["text"]),
     ("bin", &["cli", "registry"]),
-    // A test that writes the page's types.
+    // This module is a test that generates the web page's TypeScript types.
     ("typescript", &["advise", "catalog", "engine", "forecast", "grade", "lab", "observe", "report", "sim", "stepper"]),
     (
         "bindings",
@@ -129,7 +129,7 @@ const MAY_IMPORT: &[(&str, &[&str])] = &[
     ("cli", &["catalog", "engine", "fingerprint", "grade", "knob", "lab", "registry", "settings", "sim", "time"]),
 ];
 
-/// Paths that are banned from the engine, and the modules that may use them all the same.
+/// The paths that are banned from the engine, each with the modules that are exempt.
 const BANNED: [(&str, &[&str]); 13] = [
     ("std::collections::HashMap", &[]),
     ("std::collections::HashSet", &[]),
@@ -143,11 +143,11 @@ const BANNED: [(&str, &[&str]); 13] = [
     ("rand::rng", &[]),
     ("rand::random", &[]),
     ("rand::thread_rng", &[]),
-    // A seed for who gave none.
+    // The bindings pick a random seed if the caller gives none.
     ("getrandom", &["bindings"]),
 ];
 
-/// Methods of floats that the standard library leaves to the platform. `dice` has them from `libm`.
+/// The float methods whose results depend on the platform. The `dice` module has portable versions from `libm`.
 const PLATFORM_FLOATS: [&str; 21] = [
     "acos", "acosh", "asin", "asinh", "atan", "atan2", "cbrt", "cos", "cosh", "exp", "exp2", "exp_m1", "hypot", "ln",
     "ln_1p", "log10", "log2", "powf", "powi", "sin", "tan",
@@ -156,14 +156,14 @@ const PLATFORM_FLOATS: [&str; 21] = [
 /// The maximum length of a file, without its comments and unit tests. Files get hard to follow at about 400 lines; 500
 /// leaves room for a protocol with its settings.
 const FILE_LINES: usize = 500;
-/// The longest function: what fits on a screen without scrolling (TigerBeetle's limit).
+/// The maximum length of a function, so that it fits on one screen (TigerBeetle's limit).
 const FUNCTION_LINES: usize = 70;
-/// The length that half of the engine's functions keep within.
+/// The maximum median length of the engine's functions.
 const MEDIAN_LINES: usize = 8;
 
-/// A source file, and what it does.
+/// A parsed source file.
 struct Source {
-    /// From the project's root, with forward slashes.
+    /// The path from the project's root, with forward slashes.
     name: String,
     /// For each line, whether it holds nothing but a comment.
     is_comment: Vec<bool>,
@@ -188,7 +188,7 @@ impl Source {
     }
 }
 
-/// All Rust of the project, read once for all tests: reading takes nearly all of their time.
+/// All of the project's Rust files. Parsing them takes most of the tests' time, so it is done once.
 static SOURCES: LazyLock<Vec<Source>> = LazyLock::new(|| {
     ["src", "tests", "benches", "examples", "node", "python", "xtask/src"].into_iter().flat_map(read).collect()
 });
@@ -197,7 +197,7 @@ fn root() -> &'static Path {
     Path::new(env!("CARGO_MANIFEST_DIR"))
 }
 
-/// All files below a directory of the project, in order; what tools put there is left out.
+/// Returns all files below a project directory, sorted, skipping generated and vendored directories.
 fn files(directory: &str) -> Vec<PathBuf> {
     let made = ["vendor", "dist", "target", "pkg", "node_modules"];
     let entries = std::fs::read_dir(root().join(directory)).into_iter().flatten();
@@ -212,7 +212,7 @@ fn files(directory: &str) -> Vec<PathBuf> {
     paths.into_iter().flat_map(below).collect()
 }
 
-/// Whether a file holds the binary attributes that macOS stores beside another, on a stick or a network drive.
+/// Returns whether `name` is an AppleDouble file, in which macOS stores metadata on USB and network drives.
 fn is_apple_double(name: &str) -> bool {
     name.starts_with("._")
 }
@@ -236,12 +236,13 @@ fn read(directory: &str) -> Vec<Source> {
     rust.map(read).collect()
 }
 
-/// Those below one directory.
+/// Returns the parsed files below `directory`.
 fn sources(directory: &str) -> impl Iterator<Item = &'static Source> {
     SOURCES.iter().filter(move |source| Path::new(&source.name).starts_with(directory))
 }
 
-/// The module's path: `sim::obey`, `sim` for `sim/mod.rs`, `bin` for all of a program.
+/// Returns a file's module path, such as `sim::network`. `sim/mod.rs` gives `sim`, and any file in `src/bin/` gives
+/// `bin`.
 fn module(file: &str) -> Vec<String> {
     let path = file.trim_start_matches("src/").trim_end_matches(".rs").trim_end_matches("/mod");
     match path.split_once('/') {
@@ -256,7 +257,7 @@ fn none(what: &str, found: Vec<String>) {
     assert!(found.is_empty(), "{what}:\n{}", found.join("\n"));
 }
 
-/// What a module may import; nothing at all is said of a module without a row.
+/// Returns the paths that `module` may import, or `None` if no row of `MAY_IMPORT` applies to it.
 fn allowed(module: &[String]) -> Option<Vec<&'static str>> {
     let fits = |row: &str| match row.strip_suffix("::*") {
         Some(parent) => module.len() > 1 && module[0] == parent,
@@ -266,7 +267,7 @@ fn allowed(module: &[String]) -> Option<Vec<&'static str>> {
     (!rows.is_empty()).then(|| rows.iter().flat_map(|(_, allowed)| *allowed).copied().collect())
 }
 
-/// Whether `path` is `name` or below it.
+/// Returns whether `path` equals `name` or starts with it.
 fn is_below(path: &[String], name: &str) -> bool {
     let mut steps = path.iter();
     name.split("::").all(|part| steps.next().is_some_and(|step| step == part))
@@ -275,12 +276,12 @@ fn is_below(path: &[String], name: &str) -> bool {
 #[test]
 fn imports_follow_the_table() {
     let mut wrong = Vec::new();
-    // The map and the list of protocols only declare.
+    // These two files only declare modules.
     for source in sources("src").filter(|source| !["src/lib.rs", "src/protocols/mod.rs"].contains(&&*source.name)) {
         let look = &source.look;
         let allowed =
             allowed(&look.module).unwrap_or_else(|| panic!("{} has no row in the table of imports", source.name));
-        // A protocol's files are a world of their own; elsewhere a module is all below its name.
+        // A module may import from its own top-level module, but a protocol only from its own directory.
         let own = if look.module[0] == "protocols" { look.module.len().min(2) } else { 1 };
         for (path, line) in look.paths.iter().filter(|(path, _)| path[0] == "crate" && path.len() > 1) {
             let path = &path[1..];
@@ -369,20 +370,20 @@ fn no_file_is_dead() {
     none("files that no module declares", dead.map(|source| source.name.clone()).collect());
 }
 
-/// Whether a release had this public function, constant or module. It then stays, even if the project does not use it.
+/// Returns whether a release had this public function, constant or module, which must then stay even if unused.
 fn is_released(file: &str, name: &str) -> bool {
     let row = format!("{}: ", module(file).join("::"));
     let names = include_str!("tidy/released.txt").lines().find_map(|line| line.strip_prefix(&row));
     file.starts_with("src/compat/") || names.is_some_and(|names| names.split(' ').any(|released| released == name))
 }
 
-/// Since tests and programs may use all that is public, the compiler can't tell what nobody uses.
+/// The compiler's dead-code lint ignores public items, so this test checks them.
 #[test]
 fn what_is_public_is_used_elsewhere() {
-    // Real nodes are a package of their own.
+    // The `node` package also uses the engine.
     let programs = || sources("src").chain(sources("node/src"));
     let mut wrong = Vec::new();
-    // JavaScript calls the bindings, and reads the bits of a frame.
+    // JavaScript calls the bindings, and uses the constants of `src/observe/frame.rs`.
     let script = std::fs::read_to_string(root().join("www/engine/frame.js")).expect("how the page reads frames");
     for Source { name: file, look, .. } in sources("src").filter(|source| !source.name.starts_with("src/bindings")) {
         let named_in_rust =
@@ -395,7 +396,7 @@ fn what_is_public_is_used_elsewhere() {
             let path = [vec!["crate".to_string()], look.module.clone(), vec![module.clone()]].concat();
             let inside = path[1..].to_vec();
             let above = &path[..path.len() - 1];
-            // Named as its parent names it, there or by whoever imports all that the parent has.
+            // A module can also be named by a relative path, in its parent or after a glob import of its parent.
             let sees =
                 |other: &Look| other.module == look.module || other.paths.iter().any(|(named, _)| named == above);
             let from_above = |other: &Look, named: &[String]| named[0] == *module && sees(other);
@@ -420,7 +421,7 @@ fn no_test_is_forgotten() {
 
 #[test]
 fn nothing_is_left_for_later_and_nobody_s_machine_is_named() {
-    // Spelt in halves, or this file would be the first to be found. A home is fine in an example: it is nobody's.
+    // The words are split so that this file does not match itself. Home directories are allowed, for examples.
     let words = [("TO", "DO"), ("FIX", "ME"), ("/ro", "ot/"), ("/wo", "rk/"), ("/tm", "p/")];
     let words = words.map(|(one, two)| format!("{one}{two}"));
     let kinds = ["rs", "js", "mjs", "ts", "css", "html", "md", "toml", "txt", "yml"];
@@ -428,7 +429,7 @@ fn nothing_is_left_for_later_and_nobody_s_machine_is_named() {
         |path: &PathBuf| path.extension().and_then(|kind| kind.to_str()).is_some_and(|kind| kinds.contains(&kind));
     let directories = ["src", "tests", "benches", "node", "xtask", "www", "scripts", ".github", ".cargo"];
     let top = std::fs::read_dir(root()).expect("the project").map(|entry| entry.expect("an entry").path());
-    // In the built page the engine is a megabyte of letters, and some words stand in it by chance.
+    // Skip the built page, whose megabyte of encoded wasm contains some of the words by chance.
     let top = top.filter(|path| path.is_file() && !path.ends_with("gossip-workshop.html"));
     let top = top.filter(|path| !is_apple_double(&relative(path)));
     let all = top.chain(directories.into_iter().flat_map(files));

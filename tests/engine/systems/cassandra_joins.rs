@@ -1,4 +1,4 @@
-//! A Cassandra node joins, and pulls a schema, as the source of 5.0.9 says.
+//! Checks Cassandra's bootstrap and schema pulls against the source of 5.0.9.
 
 use super::cluster::{Run, advance, said};
 use gossip_workshop::protocol::NodeId;
@@ -28,7 +28,7 @@ fn has_logged(run: &Run, text: &str) -> bool {
     run.log(0, usize::MAX).iter().any(|line| line.text.contains(text))
 }
 
-/// `StorageService.checkForEndpointCollision`, right after the shadow round.
+/// `StorageService.checkForEndpointCollision` makes this check right after the shadow round.
 #[test]
 fn a_second_join_stops_at_startup_and_works_after_a_restart() {
     let mut run = run("nodes 3; at 5s add-node; at 20s add-node; at 60s restart 5", 22);
@@ -74,7 +74,7 @@ fn a_joining_node_streams_after_gossip_has_settled_and_a_ring_delay_has_passed()
     }
 }
 
-/// `CassandraDaemon.validateTransportsCanStart`.
+/// Follows `CassandraDaemon.validateTransportsCanStart`.
 #[test]
 fn a_node_serves_no_clients_until_its_bootstrap_is_complete() {
     for (start, node) in [("at 1s add-node", 6), ("at 0s kill 5; at 1s restart 5 empty", 5)] {

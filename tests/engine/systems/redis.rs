@@ -1,8 +1,9 @@
-//! Redis Cluster against the real one: `redis-server` 7.0.15, processes on one machine, killed by `kill -9` or cut off.
+//! Compares the Redis Cluster model with `redis-server` 7.0.15 processes on one machine, killed with `kill -9` or
+//! isolated.
 //!
-//! Figures are seconds after the fault: least, median, most of the real runs. A simulated median may be as far from the real one as chance
-//! allows the real one to stray (2.6 standard errors, at least 0.15 s), and of ten runs eight must lie between the real least and most, widened by a
-//! tenth. Where in the second a fault comes matters, and differs from seed to seed.
+//! Real figures are the minimum, median and maximum seconds after the fault. The simulated median must be within 2.6
+//! standard errors of the real one (at least 0.15 s), and 80% of the runs must lie in the real range, widened by 10%.
+//! The fault's phase relative to the nodes' timers matters, and varies with the seed.
 
 use crate::sampling::only_rows;
 use gossip_workshop::lab::metrics::METRICS;
@@ -24,7 +25,7 @@ pub(super) fn setup(nodes: u32, seed: u32, knobs: &[(&str, &str)], commands: &[&
     setup
 }
 
-/// What these metrics say of many runs, sorted, without the runs in which they say nothing.
+/// Returns the sorted values of each named metric over `runs` runs, skipping runs in which the metric has no value.
 fn measure<const N: usize>(setup: &Setup, runs: u32, until: Option<u64>, names: [&str; N]) -> [Vec<f64>; N] {
     let until = until.map(|second| Until::Time(Instant::from_micros(second * 1_000_000)));
     let mut measured = names.map(|_| Vec::new());
@@ -39,7 +40,7 @@ fn measure<const N: usize>(setup: &Setup, runs: u32, until: Option<u64>, names: 
     measured
 }
 
-/// Least, median, most of what was measured; how far the median may be off, where that was reckoned.
+/// The measured minimum, median and maximum, and the tolerance of the median if one was computed.
 type Row = (f64, f64, f64, Option<f64>);
 
 #[track_caller]
@@ -53,8 +54,9 @@ fn compare(what: &str, simulated: &[f64], runs: u32, (least, median, most, toler
     assert!(10 * within >= 8 * simulated.len(), "{what}: {within} of {runs} runs from {least} to {most} s");
 }
 
-/// Least, median and most after a crash, and the median's tolerance where it was reckoned. What stands from the timeout of 1 s on was measured when
-/// the engine had been fitted to the rest.
+/// Real times after a crash. Each cell is a `Row`. The rows from the 1 s timeout on were measured after the model had
+/// been fitted to the earlier ones.
+///
 /// Recovery with 15 nodes has no tolerance because the model is too fast there: see `docs/validation.md`.
 const KILLS: &str = include_str!("redis_kills.csv");
 const RUNS: u32 = 120;
@@ -110,7 +112,7 @@ fn an_idle_cluster_pings_as_often_as_a_real_one() {
     }
 }
 
-/// The command line of docs/lab.md measures as long as it takes, whatever the timeout.
+/// By default, a run such as the one in `docs/lab.md` lasts long enough to measure recovery, whatever the node timeout.
 #[test]
 fn a_run_lasts_until_it_is_clear_what_comes_of_a_crash() {
     let setup = setup(6, 1, &[], &["20.37s kill 1"]);
@@ -118,7 +120,7 @@ fn a_run_lasts_until_it_is_clear_what_comes_of_a_crash() {
     assert_eq!((recovered.len(), seconds[0]), (3, 20.37 + 8.0 * 15.0 + 10.0));
 }
 
-/// What happened in a run.
+/// An observer that records belief changes and node events.
 #[derive(Clone, Default)]
 struct Watch(Vec<(Instant, Fact)>);
 
@@ -150,7 +152,7 @@ fn run(setup: &Setup, seconds: u64) -> (Run, Vec<(f64, Fact)>) {
     (run, story)
 }
 
-/// The first time that something happened after `from`, counted from there.
+/// Returns the seconds from `from` until the first event that `fits`.
 fn first(story: &[(f64, Fact)], from: f64, fits: impl Fn(&Fact) -> bool) -> Option<f64> {
     story.iter().find(|(at, fact)| *at >= from && fits(fact)).map(|(at, _)| at - from)
 }
@@ -165,7 +167,8 @@ fn sorted(values: impl Iterator<Item = f64>) -> Vec<f64> {
     values
 }
 
-/// Cuts off part of six nodes and heals it again; then asks each run's story.
+/// Isolates `who` in a cluster of six for `lasts` seconds, with 30 seeds. Returns the sorted results of `ask`, which
+/// gets a run's events and the time of the heal.
 fn cut(
     timeout: &str,
     who: &str,
@@ -197,7 +200,7 @@ fn who_is_cut_off_refuses_and_comes_back_as_in_real_clusters() {
     };
     within("a master refuses", &cut("2s", "1", 8, &[], refuses), 2.31, 3.02);
     within("its replica has its slots", &cut("2s", "1", 8, &[], replaced), 3.31, 4.62);
-    // Of all 22 real ones that came back to find themselves replaced, whatever the timeout: six alone would not span what is usual.
+    // This range pools all 22 real masters that returned after being replaced, at any timeout. Six trials are too few.
     within("as a replica it accepts", &cut("2s", "1", 8, &[], accepts), 0.13, 0.88);
     within("all links are back", &cut("2s", "1", 8, &[], settled), 0.56, 1.10);
     within("a master that nobody replaced waits", &cut("2s", "1", 8, &[("no-failover", "on")], accepts), 2.17, 2.96);
@@ -212,7 +215,7 @@ fn who_is_cut_off_refuses_and_comes_back_as_in_real_clusters() {
     );
 }
 
-/// Fourteen real ones were stopped by `SIGSTOP` for eight seconds, and were replicas at once when they went on.
+/// Fourteen real masters were stopped with `SIGSTOP` for 8 s, and each became a replica as soon as it resumed.
 #[test]
 fn a_master_that_hangs_is_replaced_like_one_that_dies() {
     let taken = sorted((1..=30).filter_map(|seed| {
@@ -224,7 +227,8 @@ fn a_master_that_hangs_is_replaced_like_one_that_dies() {
     compare("new master", &taken, 30, read("3.14 3.81 4.19 0.27"));
 }
 
-/// FAIL of a master holds for two timeouts: the election goes on, and the master loses its slots after it is back.
+/// A master's FAIL flag lasts two node timeouts, so the election continues, and the master loses its slots after
+/// returning.
 #[test]
 fn who_is_back_in_time_can_lose_its_slots_all_the_same() {
     let commands = ["12s isolate 1", "15s heal"];
@@ -262,7 +266,7 @@ fn a_newcomer_gets_known_as_fast_as_in_real_clusters() {
             found[2].push(by_itself[nodes as usize - 1]);
         }
         for ((least, most), found) in rows.into_iter().zip(found) {
-            // A cron comes every tenth of a second, and four to nine real joins have not seen its best and its worst.
+            // Allow an extra 0.1 s, the cron period, because four to nine real joins do not cover the extremes.
             let within = found.iter().filter(|value| (0.9 * least - 0.1..=1.1 * most + 0.1).contains(*value)).count();
             assert!(within >= 48, "{nodes} nodes, {timeout}: {found:.2?}, really {least} to {most}");
         }
@@ -285,7 +289,8 @@ fn two_of_six_masters_can_be_replaced_at_once_and_half_of_them_never() {
     }
 }
 
-/// Twelve real clusters of 30, measured when the engine stood as it does: five masters and the replicas of five others were killed.
+/// Compares with 12 real clusters of 30 nodes, measured after the model was fitted. Each lost five masters and the
+/// replicas of five other masters.
 #[test]
 fn a_third_of_the_nodes_is_replaced_as_fast_as_in_real_clusters() {
     let setup = setup(30, 1, &[("node-timeout", "2s")], &["12.37s kill 1-5,21-25"]);
@@ -311,7 +316,7 @@ fn what_a_dead_master_remembers_of_slots_that_have_moved_on_is_no_shard() {
     assert_eq!([14, 20].map(|seconds| run(&setup, seconds).0.shards()), [shards(0), shards(1)]);
 }
 
-/// Both replicas ask in the same epoch, the masters are divided, and the loser waits for four timeouts.
+/// Both replicas request votes in the same epoch, the votes split, and the loser retries after four node timeouts.
 #[test]
 fn replicas_of_two_masters_can_stand_in_each_other_s_way() {
     let knobs = [("masters", "6"), ("node-timeout", "2s"), ("latency", "20ms")];
@@ -332,7 +337,8 @@ fn a_dead_master_comes_back_as_a_replica_and_an_empty_one_as_a_stranger() {
     assert_eq!(empty.belief(NodeId::new(2), NodeId::new(1)), Belief::Dead, "to the others it is another node");
 }
 
-/// Its data was in memory only, and its master sends a new copy after five seconds: if that dies before, nobody can take over.
+/// A restarted replica has no data until its master sends a copy after 5 s. If the master dies first, there is no
+/// failover.
 #[test]
 fn a_replica_that_has_just_started_can_t_take_over() {
     let taken_over = |commands: &[&str]| {
@@ -343,7 +349,7 @@ fn a_replica_that_has_just_started_can_t_take_over() {
     assert!(taken_over(&["12s kill 1", "20s restart 1", "28s kill 4"]));
 }
 
-/// Nobody notices, and it accepts again two seconds after its start.
+/// No peer suspects the master, and it accepts clients again 2 s after its restart.
 #[test]
 fn a_master_that_is_back_within_the_timeout_stays_master() {
     let (run, story) = run(&setup(6, 1, &[("node-timeout", "5s")], &["12s kill 1", "13s restart 1"]), 25);
@@ -353,7 +359,7 @@ fn a_master_that_is_back_within_the_timeout_stays_master() {
     assert_eq!(role(&run, 1), "master");
 }
 
-/// What a node has answered to people.
+/// Returns the nodes' replies to commands, each prefixed with its node.
 fn said(story: &[(f64, Fact)]) -> Vec<String> {
     let answer = |(_, fact): &(f64, Fact)| match fact {
         Fact::Befell(node, Occasion::Said(answer)) => Some(format!("{node}: {answer}")),
@@ -362,7 +368,7 @@ fn said(story: &[(f64, Fact)]) -> Vec<String> {
     story.iter().filter_map(answer).collect()
 }
 
-/// Five of six were told to forget a node, the sixth still tells of it: after a minute it is back with all.
+/// Four nodes forget node 4, but node 1 still gossips about it, so they add it again once the 60 s ban ends.
 #[test]
 fn a_node_that_one_still_knows_comes_back_after_a_minute() {
     for seed in 1..=5 {
@@ -415,7 +421,8 @@ fn of_two_replicas_that_take_over_one_master_at_once_only_one_keeps_its_slots() 
     for seed in 1..=5 {
         let knobs = [("masters", "3"), ("node-timeout", "2s")];
         let (after, _) = run(&setup(9, seed, &knobs, &["1s failover 4,7 takeover"]), 10);
-        // Both pick the same epoch, and the smaller name then takes a newer one.
+        // Both pick the same epoch, and the node with the smaller ID then resolves the collision by taking a higher
+        // one.
         let roles = [1, 4, 7].map(|node| role(&after, node));
         assert_eq!(roles, ["replica of node 4", "master", "replica of node 4"], "seed {seed}");
     }
@@ -493,7 +500,7 @@ fn what_a_node_cannot_do_is_refused_in_redis_words() {
 fn a_master_that_has_lost_its_last_replica_gets_one_of_another_s() {
     let knobs = [("masters", "3"), ("node-timeout", "2s")];
     let (after, _) = run(&setup(9, 1, &knobs, &["5s kill 4,7"]), 20);
-    // Nodes 5 and 8 copy from node 2, 6 and 9 from node 3: of those who can be spared the first name moves.
+    // Nodes 5 and 8 replicate node 2, and 6 and 9 replicate node 3. The spare replica with the smallest ID migrates.
     assert_eq!([5, 6, 8, 9].map(|node| role(&after, node)), [1, 3, 2, 3].map(|of| format!("replica of node {of}")));
     let (after, _) = run(&setup(6, 1, &knobs, &["5s kill 4"]), 20);
     assert_eq!(
@@ -503,8 +510,8 @@ fn a_master_that_has_lost_its_last_replica_gets_one_of_another_s() {
     );
 }
 
-/// Two replicas that ask for votes together get too few each, and ask again 8 s later. Valkey 8.1 lets them ask in turn, half a second apart; but
-/// each also waits for up to as long by lot, and for its cron, so that even there some still meet.
+/// If two replicas request votes at once, the votes can split, and they retry 8 s later. Valkey 8.1 staggers them by
+/// 0.5 s, but the random delay of up to 0.5 s and the cron period still let some collide.
 #[test]
 fn replicas_of_several_dead_masters_seldom_collide_and_in_valkey_more_seldom() {
     let late = |version| {
