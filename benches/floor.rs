@@ -1,16 +1,16 @@
-//! The bare loops: what the machine itself needs for each workload, with no engine around it.
+//! Baselines: minimal hand-written loops that run each workload without the engine.
 //!
-//! Bitsets, flat arrays and an inlined generator, nothing recorded, nothing pluggable. They are not part of the engine and
-//! may be unsafe; they exist so that the engine's distance to them can be seen in one run.
+//! They use bitsets, flat arrays, an inlined RNG and unsafe indexing, and record nothing. The benchmark reports the
+//! engine's time as a multiple of theirs.
 
-/// What a loop did.
+/// The amount of work that a run did.
 #[derive(Clone, Copy, Default)]
 pub struct Done {
     /// Messages (push), contacts (push-pull) or events (timers).
     pub units: u64,
 }
 
-/// SplitMix64 or xoshiro256++, as a stream of 64-bit words.
+/// An RNG that yields 64-bit words: SplitMix64 or xoshiro256++.
 pub trait Words {
     fn new(seed: u64) -> Self;
     fn word(&mut self) -> u64;
@@ -63,14 +63,15 @@ pub fn below(bits: u32, bound: u32) -> u32 {
     ((u64::from(bits) * u64::from(bound)) >> 32) as u32
 }
 
-/// Memory that serves run after run.
+/// Buffers that are reused between runs.
 #[derive(Default)]
 pub struct Room {
     bits: Vec<u64>,
     list: Vec<u32>,
 }
 
-/// W1: push, fanout 1, synchronous rounds, until all know. Two targets per word; branch-free until nearly all know.
+/// W1: push with fanout 1 in synchronous rounds, until all nodes are informed. Each random word picks two targets, and
+/// the loop is branch-free until nearly all nodes are informed.
 pub fn push<W: Words>(nodes: u32, seed: u64, room: &mut Room) -> Done {
     let mut words = W::new(seed);
     room.bits.clear();
@@ -119,7 +120,8 @@ pub fn push<W: Words>(nodes: u32, seed: u64, room: &mut Room) -> Done {
     Done { units: messages }
 }
 
-/// W2: push-pull, synchronous rounds, until all know. Old and new state of 32 nodes share a word; two targets per draw.
+/// W2: push-pull in synchronous rounds, until all nodes are informed. One `u64` holds the old and new state of 32
+/// nodes, and each random word picks two targets.
 pub fn push_pull<W: Words>(nodes: u32, seed: u64, room: &mut Room) -> Done {
     let mut words = W::new(seed);
     let count = nodes.div_ceil(32) as usize;
@@ -169,8 +171,11 @@ pub fn push_pull<W: Words>(nodes: u32, seed: u64, room: &mut Room) -> Done {
 const TIMER: u64 = 1 << 31;
 const SECOND: u64 = 1_000_000;
 
-/// W3: unsynchronised 1 s timers, fanout 3, latency 10 to 100 ms, 1 % loss, `seconds` simulated seconds, exact order by
-/// microsecond: a wheel of 1.024 ms slots, each sorted when due (by counting, from 50,000 nodes on).
+/// W3: push with unsynchronized 1 s timers, fanout 3, 10 to 100 ms of latency and 1% loss, for `seconds` simulated
+/// seconds.
+///
+/// Events run in exact microsecond order. They wait in a timing wheel of 1.024 ms slots, and each slot is sorted when
+/// it is due (with a counting sort from 50,000 nodes on).
 pub fn timers<W: Words>(nodes: u32, seed: u64, seconds: u64) -> Done {
     let mut words = W::new(seed);
     let mut bits = vec![0u64; nodes.div_ceil(64) as usize];
@@ -198,7 +203,7 @@ pub fn timers<W: Words>(nodes: u32, seed: u64, seconds: u64) -> Done {
             }
             events += 1;
             let node = (event & (TIMER - 1)) as u32;
-            // SAFETY: nodes are below `nodes`, slots are masked.
+            // SAFETY: node numbers are below `nodes`, and slot indexes are masked to the wheel's size.
             unsafe {
                 let word = bits.get_unchecked_mut((node >> 6) as usize);
                 let bit = 1u64 << (node & 63);

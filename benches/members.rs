@@ -1,16 +1,17 @@
-//! W4's bare loop: SWIM with full views, on a clock of milliseconds.
+//! The baseline for W4: SWIM with full membership views, on a millisecond clock.
 //!
-//! A view is one byte per pair, all observers of a subject together: alive at incarnation i is 2i, suspected 2i + 1, dead 255. What
-//! beats what is then the order of numbers. Whatever has a constant period or delay needs no queue, only a list.
+//! Each (subject, observer) pair takes one byte, grouped by subject: 2i for alive at incarnation i, 2i + 1 for
+//! suspected, and 255 for dead. A higher number therefore overrides a lower one. Timers with a constant period or delay
+//! are kept in plain lists instead of a priority queue.
 
 use crate::floor::{Done, SplitMix, Words, below};
 use std::collections::VecDeque;
 
 const DEAD: u8 = 255;
-/// The most facts in a message.
+/// The maximum number of membership updates in a message.
 const PACKET: usize = 32;
 const KILL_AT: u32 = 20_000;
-/// Milliseconds that a message can be on its way, and more.
+/// The number of 1 ms slots in the delivery wheel. It must exceed the maximum latency.
 const WHEEL: usize = 128;
 
 #[derive(Clone, Copy)]
@@ -25,11 +26,11 @@ struct Message {
     from: u32,
     to: u32,
     kind: Kind,
-    /// Where its facts stand among those that arrive in the same millisecond.
+    /// The range of this message's updates in the buffer of its delivery slot.
     facts: std::ops::Range<usize>,
 }
 
-/// What a member tells: the subject above, a view of it below; and how often still.
+/// A member's broadcast queue. Each entry is an update (`subject << 8 | state`) and its remaining transmissions.
 struct News {
     facts: Vec<(u32, u8)>,
     next: usize,
@@ -50,7 +51,7 @@ struct Cluster {
     now: u32,
 }
 
-/// `seconds` simulated seconds of `nodes` members, one in twenty of which dies after 20 s; 1 % of messages are lost.
+/// Simulates `nodes` members for `seconds` seconds at 1% loss. One member in 20 crashes at 20 s.
 pub fn swim(nodes: u32, seed: u64, seconds: u32) -> Done {
     let digits = f64::from(nodes + 1).log10();
     let mut words = SplitMix::new(seed);
@@ -95,7 +96,7 @@ impl Cluster {
 
     #[inline(always)]
     fn view(&mut self, observer: u32, subject: u32) -> &mut u8 {
-        // SAFETY: both are below `nodes`.
+        // SAFETY: `observer` and `subject` are below `nodes`.
         unsafe { self.views.get_unchecked_mut(subject as usize * self.nodes as usize + observer as usize) }
     }
 
@@ -176,7 +177,7 @@ impl Cluster {
         self.arriving[slot] = (messages, room);
     }
 
-    /// What runs out: waits for an answer, and suspicions.
+    /// Handles the probe timeouts and suspicion timeouts that are due.
     fn expire(&mut self) {
         while let Some((_, node)) = self.unanswered.pop_front_if(|(due, _)| *due <= self.now) {
             if !self.answered[node as usize] && self.is_up(node) {

@@ -1,11 +1,11 @@
-//! How far the engine is from the bare loops, in one run: `cargo bench`.
+//! `cargo bench`: compares the engine's speed with that of minimal baseline loops.
 //!
-//! Engine and bare loop take turns, each several times; what counts is the ratio of their medians, per message, contact, event, or node
-//! and simulated second. Natively CPU time counts, so that a busy machine costs little. `cargo bench -- W3` runs the workloads whose names hold
-//! "W3". When the native part is done, the same code runs as WebAssembly under Node, if rustup has the target and Node is
-//! there.
+//! The engine and the baseline run alternately, several times each. The result is the ratio of their median times per
+//! unit of work. Native runs measure CPU time, which a busy machine affects less. `cargo bench -- W3` runs the
+//! workloads whose names contain "W3". Afterward, the same code runs as WebAssembly, if Node and the wasm target are
+//! installed.
 //!
-//! It reports and does not fail: a timed test is a coin toss on a shared machine.
+//! The benchmark only reports and never fails, because timings on a shared machine are unreliable.
 
 mod floor;
 mod members;
@@ -46,7 +46,7 @@ fn main() {
     }
 }
 
-/// What an event costs at a million nodes, in what it costs at ten thousand.
+/// Prints the ratio of the cost per event at 1,000,000 nodes to that at 10,000.
 #[cfg(not(target_arch = "wasm32"))]
 fn print_growth(times: &[String]) {
     let at = |nodes| {
@@ -59,8 +59,8 @@ fn print_growth(times: &[String]) {
     );
 }
 
-/// Nanoseconds per unit of the bare loop and of the engine: medians of alternating runs, after one to warm up where they are
-/// short.
+/// Returns the median nanoseconds per unit of the baseline and of the engine. Starts with a warm-up run, unless the
+/// workload runs only once.
 fn measure(workload: &Workload, seconds: &dyn Fn() -> f64) -> (f64, f64) {
     let rounds = workload.rounds;
     let mut memory = Memory::default();
@@ -92,7 +92,7 @@ fn print(workload: &Workload, (floor, engine): (f64, f64)) {
     println!("{name:<16} {nodes:>9}  {floor:>10.2} {engine:>10.2} {:>6.2}× {most:>7}  per {unit}", engine / floor);
 }
 
-/// Builds this very file for wasm and runs it under Node: the workloads that have a native time, one argument each.
+/// Builds this benchmark for wasm and runs it under Node. `times` has each workload's native time, or "" to skip it.
 #[cfg(not(target_arch = "wasm32"))]
 fn in_node(times: &[String]) {
     use std::process::Command;
@@ -115,7 +115,7 @@ fn main() {}
 
 #[cfg(target_arch = "wasm32")]
 mod wasm {
-    //! Numbers in, numbers out: no bindings.
+    //! Exports for `wasm.mjs`. They pass only numbers, so they need no bindings.
 
     use super::{Memory, WORKLOADS, measure};
 
@@ -153,11 +153,11 @@ mod wasm {
 
     #[unsafe(no_mangle)]
     extern "C" fn run(index: usize) {
-        // SAFETY: one thread.
+        // SAFETY: the wasm module is single-threaded.
         unsafe { LAST = measure(&WORKLOADS[index], &|| seconds()) };
     }
 
-    /// The engine alone, once, to see its memory.
+    /// Runs only the engine, once, so that the caller can measure its memory.
     #[unsafe(no_mangle)]
     extern "C" fn run_engine(index: usize) {
         let work = &WORKLOADS[index];

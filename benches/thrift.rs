@@ -1,11 +1,12 @@
-//! What a run takes besides time: memory, allocations, and how well sweeps share the cores. Natively only.
+//! Measures peak memory, allocations, and how sweeps scale across cores. Runs only natively.
 
 use crate::workloads::{Memory, WORKLOADS, Workload};
 use std::alloc::{GlobalAlloc, Layout, System};
 use std::sync::atomic::{AtomicBool, AtomicIsize, AtomicUsize, Ordering::Relaxed};
 use std::time::Instant;
 
-/// The system's allocator, with a count of what it does, once times have been taken: counting costs as much as allocating.
+/// Wraps the system allocator to count allocations. Counting costs as much as allocating, so it starts after the timed
+/// runs.
 struct Counting;
 
 static COUNTS: AtomicBool = AtomicBool::new(false);
@@ -16,17 +17,17 @@ static ALLOCATIONS: AtomicUsize = AtomicUsize::new(0);
 #[global_allocator]
 static COUNTING: Counting = Counting;
 
-// SAFETY: all work is the system's.
+// SAFETY: every call is forwarded to the system allocator.
 unsafe impl GlobalAlloc for Counting {
     unsafe fn alloc(&self, layout: Layout) -> *mut u8 {
         count(layout.size().cast_signed());
-        // SAFETY: the caller's promise.
+        // SAFETY: the caller upholds the contract of `GlobalAlloc::alloc`.
         unsafe { System.alloc(layout) }
     }
 
     unsafe fn dealloc(&self, block: *mut u8, layout: Layout) {
         count(-layout.size().cast_signed());
-        // SAFETY: the caller's promise.
+        // SAFETY: the caller upholds the contract of `GlobalAlloc::dealloc`.
         unsafe { System.dealloc(block, layout) }
     }
 }
@@ -38,7 +39,7 @@ fn count(bytes: isize) {
     }
 }
 
-/// Bytes that a run has at most at one time.
+/// Returns the peak heap usage of one run of the engine, in bytes.
 fn peak(work: &Workload) -> f64 {
     let before = LIVE.load(Relaxed);
     PEAK.store(before, Relaxed);
@@ -51,7 +52,7 @@ fn find(name: &str, nodes: u32) -> &'static Workload {
     WORKLOADS.iter().find(fits).expect("a workload of this name and size")
 }
 
-/// Prints it all.
+/// Takes all of this module's measurements and prints them.
 pub fn print() {
     println!();
     COUNTS.store(true, Relaxed);
@@ -70,7 +71,7 @@ pub fn print() {
     cores(sweep);
 }
 
-/// The time of one sweep by itself, in that of one on each core side by side: the best of some, for others work here too.
+/// Prints the speedup from running one sweep per core. Uses the best of seven timings, since the machine may be busy.
 fn cores(sweep: &Workload) {
     let cores = std::thread::available_parallelism().map_or(1, usize::from);
     let work = || {

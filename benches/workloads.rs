@@ -1,4 +1,4 @@
-//! The same workloads through the engine.
+//! The list of workloads, and the code that runs each on the engine.
 
 use gossip_workshop::observe::{Bare, Observer, recorder::Recorder};
 use gossip_workshop::protocol::{Course, NodeId, Protocol, Sprint};
@@ -11,20 +11,21 @@ use gossip_workshop::time::Instant;
 use crate::floor::{self, Done, Room, SplitMix, Xoshiro};
 use crate::members;
 
-/// A workload: what it is called, how large, the bare loop, and the engine.
+/// A benchmark workload, with a baseline implementation (`floor`) and one that uses the engine.
 pub struct Workload {
     pub name: &'static str,
-    /// What is counted, and the most that the engine may take of the bare loop's time; nothing, if that is only told.
+    /// The unit of work, such as "message" or "event".
     pub unit: &'static str,
+    /// The target for the engine's time, as a multiple of the baseline's. `None` if the ratio is only reported.
     pub most: Option<f64>,
     pub nodes: u32,
-    /// How often both run.
+    /// The number of timed runs of each implementation.
     pub rounds: usize,
     pub floor: fn(u32, &mut Memory) -> Done,
     pub engine: fn(u32, &mut Memory) -> Done,
 }
 
-/// What both keep from run to run, so that a run allocates nothing.
+/// State that is reused between runs, so that a run need not allocate.
 #[derive(Default)]
 pub struct Memory {
     room: Room,
@@ -33,12 +34,15 @@ pub struct Memory {
 }
 
 const SEEDS: u32 = 1_000;
-/// Events in a call.
+/// Event budgets for one call of `advance`: unlimited, and a small slice.
 const WHOLE: u64 = u64::MAX;
 const SLICE: u64 = 2_048;
 
-/// Every workload of the targets. W3 is plain, so that bare runs sprint; `W3 general` is what other bare runs of its kind cost.
-/// These and `W3 recorded` go to their end in one call, where old news is only counted; `W3 played` is recorded in slices, as the page plays.
+/// All workloads.
+///
+/// `W3 bare` takes the protocol's fast path, and `W3 general` runs the same scenario on the general engine. `W3
+/// general` and `W3 recorded` finish in one call, in which redundant messages are only counted. `W3 played` advances in
+/// slices, as the web page does.
 pub const WORKLOADS: &[Workload] = &[
     rounds("W1 push", "message", 1_000, floor_push, |n, m| sprint("push", n, m)),
     rounds("W1 push", "message", 100_000, floor_push, |n, m| sprint("push", n, m)),
@@ -80,7 +84,7 @@ const fn members(name: &'static str, nodes: u32, most: Option<f64>, engine: Run)
     Workload { name, unit: "node and second", most, nodes, rounds, floor, engine }
 }
 
-/// How many simulated seconds of W3 are run.
+/// The simulated duration of W3.
 const SECONDS: u64 = 30;
 
 impl Memory {
@@ -109,12 +113,12 @@ fn setup(protocol: &str, nodes: u32, seed: u32, knobs: &[(&str, &str)], command:
     }
 }
 
-/// The mode of runs that tick by timers; other modes tick by rounds.
+/// The `mode` that selects W3, which uses timers. The other modes use synchronous rounds.
 const TIMERS: &str = "timers";
 const W3: &[(&str, &str)] = &[("fanout", "3"), ("loss", "1%"), ("latency", "10ms..100ms")];
 
-/// A plain run. In rounds it runs until all know: under push the sum of senders is the number of messages; under push-pull a
-/// contact is one message and its answer.
+/// Runs one rumor on the fast path. With rounds, it runs until all nodes are informed, and counts messages for push and
+/// contacts (a request and its reply) for push-pull. With timers, it counts events.
 fn sprint(mode: &'static str, nodes: u32, memory: &mut Memory) -> Done {
     let seed = memory.next() as u32;
     if memory.sprint.as_ref().is_none_or(|(n, m, _)| (*n, *m) != (nodes, mode)) {
@@ -128,7 +132,7 @@ fn sprint(mode: &'static str, nodes: u32, memory: &mut Memory) -> Done {
     let units = match mode {
         TIMERS => total.events,
         "push" => total.sent,
-        // A round of everybody's timer, and as many contacts.
+        // Every node makes one contact per round.
         _ => total.at.micros() / 1_000_000 * u64::from(nodes),
     };
     Done { units }
@@ -141,7 +145,7 @@ fn timers<O: Observer, const MOST: u64>(nodes: u32, memory: &mut Memory) -> Done
     Done { units: run.tally().events }
 }
 
-/// 5 % of the members are killed after 20 of 60 seconds.
+/// Runs W4: SWIM for 60 simulated seconds, in which 5% of the members crash at 20 s.
 fn swim<O: Observer>(nodes: u32, memory: &mut Memory) -> Done {
     let mut run = begin::<Swim, O>(&setup("swim", nodes, memory.next() as u32, &[("loss", "1%")], "20s kill 5%"));
     run.advance(Instant::from_micros(60_000_000), u64::MAX);
