@@ -1,17 +1,17 @@
-//! Real browsers for the tests: what the machine has, else what can be had without asking.
+//! Finds browsers for the tests, and installs missing ones if that needs no password.
 
 use crate::shell::{Result, Shell, ask, run};
 use crate::tools;
 use std::path::PathBuf;
 
-/// A browser that tests may use.
+/// The places in which to look for a browser, and the package that provides it.
 struct Browser {
-    /// The environment variable that names one, for the user and for the test programs.
+    /// The environment variable that holds the browser's path. Users can set it, and the test scripts read it.
     variable: &'static str,
     programs: &'static [&'static str],
-    /// Where macOS keeps it.
+    /// The browser's path on macOS.
     application: &'static str,
-    /// Where Windows keeps it, below one of [`WINDOWS_FOLDERS`].
+    /// The browser's possible paths on Windows, relative to one of [`WINDOWS_FOLDERS`].
     windows: &'static [&'static str],
     debian_package: &'static str,
 }
@@ -47,7 +47,7 @@ const FIREFOX: Browser = Browser {
     debian_package: "firefox-esr",
 };
 
-/// Chromium's path for `$CHROMIUM`, or nothing when Playwright's own copy has to serve.
+/// Returns Chromium's path. If there is none, installs Playwright's own copy and returns `None`.
 pub fn chromium(shell: &Shell) -> Result<Option<PathBuf>> {
     if let Some(found) = find_or_install(shell, &CHROMIUM) {
         return Ok(Some(found));
@@ -79,7 +79,7 @@ pub fn install_all(shell: &Shell) {
     find_or_install_headless(shell);
 }
 
-/// Firefox's path, if there is one to be had.
+/// Returns Firefox's path, after installing Firefox if necessary and possible.
 pub fn firefox(shell: &Shell) -> Option<PathBuf> {
     find_or_install(shell, &FIREFOX)
 }
@@ -96,7 +96,8 @@ fn find_or_install(shell: &Shell, browser: &Browser) -> Option<PathBuf> {
     tools::find_or_install(shell, &[browser.debian_package], || find(shell, browser))
 }
 
-/// The first that really starts: some systems put a stub there that only says where to get the real one.
+/// Returns the first path at which `browser` really runs. Some systems ship a stub that only prints installation
+/// advice.
 fn find(shell: &Shell, browser: &Browser) -> Option<PathBuf> {
     let named = std::env::var_os(browser.variable).map(PathBuf::from);
     let installed = browser.programs.iter().filter_map(|program| shell.find(program));

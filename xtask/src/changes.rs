@@ -1,11 +1,12 @@
-//! Finds out what a contributor has changed, so that `test quick` runs only the checks that can notice it.
+//! Classifies a contributor's changes, so that `test quick` runs only the affected checks.
 
 use crate::shell::{Shell, ask};
 use std::collections::BTreeSet;
 
 const PAGE_FOLDERS: [&str; 5] = ["www/", "scripts/", "npm/", "tests/page/", "tests/fixtures/lessons/"];
 const PAGE_FILES: [&str; 4] = ["index.html", "package", "biome", "tsconfig"];
-/// The modules of `src/protocols/` that others build on, and those others. `tests/project/tidy.rs` allows no further imports.
+/// Each module of `src/protocols/` that other protocols import, with those protocols. `tests/project/tidy.rs` forbids
+/// any other such import.
 const DEPENDENTS: [(&str, &[&str]); 3] =
     [("swim", &["serf", "consul"]), ("serf", &["consul"]), ("replica", &["anti-entropy", "mail"])];
 
@@ -21,7 +22,8 @@ pub struct Changes {
 }
 
 impl Changes {
-    /// Returns the uncommitted changes or, if there are none, those of the last commit. Without git, all has changed.
+    /// Returns the uncommitted changes or, if there are none, those of the last commit. Without git, assumes that both
+    /// the engine and the page have changed.
     pub fn find(shell: &Shell) -> Self {
         let git = |arguments: &[&str]| ask(shell.command("git").args(["-c", "core.quotePath=false"]).args(arguments));
         let since = |commit| git(&["diff", "--name-only", "--no-renames", commit]);
@@ -38,7 +40,7 @@ impl Changes {
         let paths = paths.lines().filter(|path| !path.is_empty());
         let (page, engine): (Vec<_>, Vec<_>) = paths.partition(|path| is_page(path));
         let manual = engine.iter().any(|path| is_manual(path));
-        // The engine's tests run the manual's examples. A change to the page does not compile them just for that.
+        // The engine's tests run the manual's examples. If the page has changed too, skip them to avoid compiling them.
         let tests = engine.iter().filter_map(|path| test_filter(path)).collect();
         let engine: Vec<_> = engine.into_iter().filter(|path| page.is_empty() || !is_manual(path)).collect();
         let sources = engine.iter().filter(|path| !path.starts_with("tests/") && !is_manual(path));
@@ -65,7 +67,7 @@ fn test_filter(path: &str) -> Option<String> {
         return Some("cli::docs::".into());
     }
     let module = path.strip_prefix("tests/engine/")?.strip_suffix(".rs")?.trim_end_matches("/mod");
-    // Some files there are modules of a sibling, through `#[path]`.
+    // Some files in `systems/` are submodules of a sibling through `#[path]`, so match only the file's name.
     let module = module.strip_prefix("systems").filter(|file| file.starts_with('/')).unwrap_or(module);
     Some(format!("{}::", module.replace('/', "::")))
 }

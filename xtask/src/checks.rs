@@ -24,7 +24,7 @@ const STEPS: &[Step] = &[
     Step { name: "integration", lane: Lane::Engine, check: integration, quick: Some(native_quick) },
     Step { name: "libraries", lane: Lane::Engine, check: |shell| passed(native::test_libraries(shell)), quick: None },
     Step { name: "external", lane: Lane::Engine, check: native::test_external, quick: None },
-    // Before `lint`, which shares Cargo's lock with the native tests.
+    // This comes before `lint`, which must wait for the Cargo lock that the native tests hold.
     Step { name: "lint-wasm", lane: Lane::Either, check: lints::clippy_wasm, quick: None },
     Step {
         name: "lint",
@@ -78,8 +78,8 @@ pub fn test(shell: &Shell, names: &[&str]) -> Result<bool> {
     let mut records = Vec::new();
     for steps in phases {
         let has = |name| steps.iter().any(|(step, _)| step.name == name);
-        // Up front, because rustup must not change the toolchain while the other lane compiles. A step that still
-        // lacks its part of the toolchain reports that itself.
+        // Install toolchain components first, because rustup must not change the toolchain while a lane compiles.
+        // Errors are ignored here; the step that needs the component reports them.
         if has("build") || has("lint-wasm") || !engine::is_committed(&shell.root) {
             let _ = tools::rust_target(shell, tools::WASM_TARGET);
         }
@@ -108,8 +108,8 @@ fn needs_build(shell: &Shell, names: &[&str]) -> bool {
     names.contains(&"size") || reads_build && !engine::is_built(&shell.root)
 }
 
-/// Returns the steps of `test rest`. What may have run on the committed engine runs again on the new one: `units`, and
-/// the journeys as part of `browser`.
+/// Returns the steps of `test rest`. If the short run used the committed engine, `units` runs again on the new build.
+/// The journeys always do, as part of `browser`.
 fn remaining_steps(is_engine_committed: bool) -> Vec<&'static str> {
     let names = STEPS.iter().map(|step| step.name);
     names.filter(|name| !SHORT.contains(name) || *name == "units" && is_engine_committed).collect()
@@ -128,8 +128,8 @@ fn select(names: &[&str]) -> Result<Vec<(&'static Step, Check)>> {
     Ok(STEPS.iter().filter(|step| is_selected(step.name)).map(|step| (step, step.check)).collect())
 }
 
-/// Returns what `test quick` does of a step. No step sees an outdated engine: if `pkg/` is one, the development engine
-/// takes its place, because a release build takes minutes.
+/// Returns the check that `test quick` runs for `step`, if any. If `pkg/` is outdated, the checks use the development
+/// engine instead, because a release build takes minutes.
 fn quick_check(step: &Step, changes: &Changes, is_engine_current: bool) -> Option<Check> {
     let check = step.quick?;
     Some(match (step.lane, step.name) {
@@ -153,8 +153,8 @@ fn native_quick(shell: &Shell) -> Result<Outcome> {
     passed(native::test_quick(&shell.incremental(), &Changes::find(shell)))
 }
 
-/// Searches for what breaks the engine, and then for a program that breaks the small Python, one seed after another from a new one on. Two
-/// searches share the cores; each ends with its first find.
+/// Fuzzes the engine and then the Python interpreter, starting from a new seed. Each fuzz test runs for `minutes`, or
+/// until its first failure.
 pub fn soak(shell: &Shell, minutes: &str) -> Result {
     let minutes: f64 = minutes.parse().map_err(|_| format!("`{minutes}` is not a number of minutes"))?;
     let since_epoch = std::time::SystemTime::now().duration_since(std::time::UNIX_EPOCH).unwrap_or_default();
@@ -242,7 +242,8 @@ fn journeys(shell: &Shell) -> Result<Outcome> {
     Ok(Outcome::PassedExcept(exercise.into_iter().chain(others).collect()))
 }
 
-/// The tests that need `gossip-lab` or `gossip-node` come last, so that the others run while those compile.
+/// Runs the Chromium tests. Those that need `gossip-lab` or `gossip-node` come last, so the others run while these
+/// compile.
 fn browser(shell: &Shell) -> Result<Outcome> {
     let simulated = browser_tests(shell, &["--grep-invert", "@real"], &[]);
     let stopwatch = ["--test-reporter=spec", "tests/page/questions/stopwatch.test.js"];
@@ -257,12 +258,12 @@ pub fn sampled_browser_tests(shell: &Shell) -> Result<Outcome> {
     browser_tests(shell, &["--grep", "@sampled|@exhaustive"], EXHAUSTIVE_ENV).map(Outcome::PassedExcept)
 }
 
-/// Whether the page opens, as modules and from disk.
+/// Checks that the page opens, both as ES modules and from disk.
 fn browser_quick(shell: &Shell) -> Result<Outcome> {
     browser_tests(shell, &["opens"], &[]).map(Outcome::PassedExcept)
 }
 
-/// Returns the tests that were skipped.
+/// Runs the Playwright tests that match `filters`, and returns those that were skipped.
 fn browser_tests(shell: &Shell, filters: &[&str], env: &[(&str, &str)]) -> Result<Vec<Exception>> {
     tools::page_packages(shell)?;
     let mut command = shell.node("node_modules/@playwright/test/cli.js");
@@ -285,7 +286,8 @@ fn missing_browser(reason: &'static str) -> Result<Outcome> {
     }
 }
 
-/// Firefox's rules for local files differ from Chromium's, and Playwright can't drive an ordinary Firefox.
+/// Tests the page in Firefox, whose rules for local files differ from Chromium's. Uses a separate script, because
+/// Playwright cannot drive a stock Firefox.
 pub fn firefox(shell: &Shell, env: &[(&str, &str)]) -> Result<Outcome> {
     tools::page_packages(shell)?;
     let Some(firefox) = browsers::firefox(shell) else {

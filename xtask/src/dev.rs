@@ -5,7 +5,7 @@ use crate::tools::{self, WASM_TARGET};
 
 /// The development engine. It is outside `pkg/`, so that it never reaches the one-file page or a package.
 pub const ENGINE: &str = "target/dev/pkg";
-/// Separate from `target/`, whose lock an editor's `cargo check` takes on every save.
+/// The build directory. It is separate from the default one, which an editor's `cargo check` locks on every save.
 const TARGET_DIR: &str = "target/dev";
 const PROFILE: &str = "wasm-dev";
 
@@ -23,7 +23,8 @@ pub fn build(shell: &Shell) -> Result {
     let mut bindgen = tools::optimized_bindgen(shell)?;
     let mut cargo = shell.incremental().command("cargo");
     cargo.args(["rustc", "--lib", "--crate-type", "cdylib", "--profile", PROFILE, "--target", WASM_TARGET]);
-    // The shortcuts would bypass an edited handler. This is not a feature, which `--all-features` would enable.
+    // Disable the fast paths, which would bypass an edited handler. This is a cfg, because `--all-features` would
+    // enable a feature.
     run(cargo.args(["--target-dir", TARGET_DIR, "--", "--cfg", "no_shortcuts"]))?;
     let wasm = format!("{TARGET_DIR}/{WASM_TARGET}/{PROFILE}/gossip_workshop.wasm");
     run(bindgen.args([&wasm, "--out-dir", ENGINE]))

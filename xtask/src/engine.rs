@@ -52,7 +52,8 @@ pub fn is_committed(root: &Path) -> bool {
     source_hash::of_engine(root).is_ok_and(|hash| source_hash::records(root, COMMITTED_PAGE, "engine-hash", &hash))
 }
 
-/// Covers the output too, because a plain `wasm-pack build` replaces that and leaves the stamp.
+/// Returns the contents for `STAMP`. They include a hash of the output, which a plain `wasm-pack build` replaces
+/// without updating the stamp.
 fn stamp(root: &Path, source_hash: &str) -> Result<String> {
     Ok(format!("{source_hash} {}\n", source_hash::of_files(root, &[WASM, BINDINGS])?))
 }
@@ -79,7 +80,7 @@ pub fn build(shell: &Shell) -> Result<String> {
     Ok(hash)
 }
 
-/// Returns whether the sources have changed since the last stamp, but Cargo has compiled nothing. It goes by
+/// Returns whether the sources have changed since the last stamp, but Cargo has compiled nothing. Cargo relies on
 /// modification times, so it misses a file that was restored from a backup.
 fn cargo_missed_a_change(root: &Path, hash: &str) -> bool {
     let [compiled, stamped] = [CARGO_OUTPUT, STAMP].map(|file| root.join(file).metadata().ok()?.modified().ok());

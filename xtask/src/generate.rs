@@ -5,15 +5,16 @@ use crate::{browsers, native, page, tools};
 
 /// The Rust modules whose tests rewrite a file if `REWRITE` is set.
 const SNAPSHOT_MODULES: &[&str] = &["grade::cli", "listings::snapshots", "stories", "story::snapshots", "typescript"];
-/// The Node tests that do.
+/// The Node tests that rewrite a file if `REWRITE` is set.
 const SNAPSHOT_SCRIPTS: &[&str] = &["tests/page/unit/ids.test.js", "tests/page/unit/stage-snapshots.test.js"];
 
-/// Leaves the golden digests, which change only for a stated reason, and the large files that `renew` makes.
+/// Regenerates the derived files, except the golden digests, which need a stated reason, and the large files of
+/// `renew`.
 pub fn generate(shell: &Shell) -> Result {
     tools::page_packages(shell)?;
     run(&mut shell.node("scripts/vendor.mjs"))?;
     native::rewrite_snapshots(shell, SNAPSHOT_MODULES)?;
-    // The rest reads the built engine and page.
+    // The remaining steps need the built engine and page.
     page::build(shell)?;
     run(shell.node("--test").args(SNAPSHOT_SCRIPTS).env("REWRITE", "1"))?;
     run(&mut shell.node("scripts/docs.mjs"))?;

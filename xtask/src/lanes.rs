@@ -14,20 +14,20 @@ pub struct Step {
     pub name: &'static str,
     pub lane: Lane,
     pub check: Check,
-    /// What `test quick` does of it.
+    /// The check that `test quick` runs instead, or `None` if it omits this step.
     pub quick: Option<Check>,
 }
 
-/// Two kinds of steps, which go on side by side. Compilers take what cores there are; browsers mostly wait for a run that goes by the
-/// clock.
+/// The thread on which a step runs. The engine's and the page's steps overlap well, because compilers use all available
+/// cores, whereas browser tests mostly wait.
 #[derive(Clone, Copy, PartialEq)]
 pub enum Lane {
     Engine,
-    /// All of it looks at what `build`, the first, made. When that failed, an older build must not pass in its place.
+    /// Steps that use the built page. They do not run if the build failed, so that they cannot pass on an older build.
     Page,
     /// Runs in whichever lane finishes first.
     Either,
-    /// Like `Either`, but it needs what `build` made.
+    /// Like `Either`, but needs the built page.
     AfterBuild,
 }
 
@@ -37,7 +37,8 @@ impl Step {
     }
 }
 
-/// Runs the engine's steps in the background of the page's, if there are both. A lane that is done takes the rest.
+/// Runs `steps`. If there are both engine and page steps, the engine's run in the background. A lane that finishes
+/// takes over the steps that either lane can run.
 pub fn in_lanes(shell: &Shell, steps: Vec<(&Step, Check)>) -> Result<Vec<Record>> {
     let of = |lanes: &[Lane]| Vec::from_iter(steps.iter().copied().filter(|(step, _)| lanes.contains(&step.lane)));
     let (engine, page) = (of(&[Lane::Engine]), of(&[Lane::Page]));
@@ -60,7 +61,7 @@ pub fn in_lanes(shell: &Shell, steps: Vec<(&Step, Check)>) -> Result<Vec<Record>
     records.map_err(|_| "a step panicked".into())
 }
 
-/// Runs a step. One that needs the page waits until `built` says whether the build passed.
+/// Runs a step. If the step needs the page, first waits until `built` says whether the build passed.
 fn after_build(step: &Step, built: &OnceLock<bool>, run: impl FnOnce() -> Record) -> Record {
     let needs_page = matches!(step.lane, Lane::Page | Lane::AfterBuild) && !step.makes_page();
     if needs_page && !built.wait() {
@@ -74,12 +75,12 @@ fn after_build(step: &Step, built: &OnceLock<bool>, run: impl FnOnce() -> Record
     outcome.unwrap_or_else(|panic| resume_unwind(panic))
 }
 
-/// A step whose output is shown as it runs.
+/// Runs a step and shows its output live.
 fn in_view(shell: &Shell, step: &Step, check: Check) -> Record {
     progress::in_foreground(step.name, || Record::of(step.name, || check(shell)))
 }
 
-/// A step whose output is shown only when it fails.
+/// Runs a step with its output in a log file, and prints the log only if the step fails.
 fn aside(shell: &Shell, step: &Step, check: Check) -> Record {
     let path = shell.root.join(format!("target/{}.log", step.name));
     let (seconds, result) = match File::create(&path) {

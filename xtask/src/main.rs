@@ -1,5 +1,5 @@
-//! The project's own commands: `cargo xtask demo` shows the workshop, `cargo xtask test` tests it. Both get
-//! what the machine lacks, and both work in a fresh clone.
+//! The project's development commands, such as `cargo xtask demo` and `cargo xtask test`. They install missing tools,
+//! so they work in a fresh clone.
 
 mod browsers;
 mod changes;
@@ -60,7 +60,7 @@ fn main() -> ExitCode {
     }
 }
 
-/// Whether all went well; what is false has already been reported.
+/// Runs a command. Returns `Ok(false)` for a failure that has already been reported.
 fn dispatch(words: &[&str]) -> Result<bool> {
     let shell = Shell::new(tools::private_folders)?;
     match words {

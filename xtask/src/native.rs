@@ -15,7 +15,8 @@ const UNIT_TESTS: [&str; 3] = ["--lib", "--config", "profile.test.package.gossip
 
 const PROPTEST_SEED: &str = "PROPTEST_RNG_SEED";
 
-/// Always selects the whole workspace: another selection changes the dependencies' features, and recompiles the engine.
+/// Returns a `cargo test` command. It always selects the whole workspace, because another selection changes the
+/// dependencies' features and recompiles the engine.
 fn cargo_test(shell: &Shell, arguments: &[&str]) -> Command {
     let mut command = shell.command("cargo");
     command.args(["test", "--workspace", "--all-features", "--no-fail-fast"]).args(arguments);
@@ -85,7 +86,7 @@ pub fn test_quick(shell: &Shell, changes: &Changes) -> Result {
 pub fn test_sweeps(shell: &Shell) -> Result {
     let mut command = cargo_test(shell, &["--test", "engine", "--", "--include-ignored"]);
     command.args(include_str!("../../tests/engine/sampled.txt").lines());
-    // These belong to `soak`.
+    // Skip the open-ended tests, which `cargo xtask soak` runs.
     command.args(["--skip", "no_scenario_breaks_anything_or_takes_long", "--skip", "for_as_long_as_one_likes"]);
     run(command.envs([("EXHAUSTIVE", "1"), ("SEEDS", "150"), ("QUESTION_SEEDS", "60"), ("CLAIM_SEEDS", "1-4")]))
 }

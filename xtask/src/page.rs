@@ -1,4 +1,4 @@
-//! From `src/` and `www/` to something one can open.
+//! Builds, serves and opens the web page.
 
 use crate::shell::{Result, Shell, run};
 use crate::{browsers, engine, native, source_hash, tools};
@@ -6,26 +6,27 @@ use std::path::Path;
 use std::process::Stdio;
 use std::time::SystemTime;
 
-/// The page as a folder: opens from a double click once built.
+/// The entry point of the multi-file page. Once built, it opens with a double click.
 pub const INDEX: &str = "index.html";
-/// The page as one file, to be mailed or put on a stick.
+/// The page as a single self-contained file.
 pub const SINGLE_FILE: &str = "www/dist/gossip-workshop.html";
-/// The same file as it lies in the repository, for whoever has no tools to build it, and when it was built.
+/// The build outputs that are committed for users without build tools: the single-file page, and its build date.
 const KEPT_FILES: [&str; 2] = [COMMITTED_PAGE, "built.js"];
 pub const COMMITTED_PAGE: &str = "gossip-workshop.html";
-/// The engine.
+/// The compiled engine.
 pub const WASM: &str = "pkg/gossip_workshop_bg.wasm";
 
-/// Makes `pkg/` and `www/dist/`. Node comes first: to learn after minutes of compiling that it is missing would be sad.
+/// Builds `pkg/` and `www/dist/`. Checks for Node first, so that a missing Node is reported before minutes of
+/// compiling.
 pub fn build(shell: &Shell) -> Result {
     tools::page_packages(shell)?;
-    // Hashed first, so that an edit made during the build leaves the page outdated.
+    // Hash the sources before building, so that an edit during the build marks the page as outdated.
     let hash = source_hash::compute(&shell.root)?;
     let engine_hash = engine::build(shell)?;
     run(shell.node("scripts/bundle.mjs").env("SOURCE_HASH", hash).env("ENGINE_HASH", engine_hash))
 }
 
-/// Makes `www/dist/` for the tests, from the present `www/` and any engine that matches the sources.
+/// Builds `www/dist/` for the tests, from the current `www/` and any engine that matches the sources.
 pub fn bundle(shell: &Shell) -> Result {
     tools::page_packages(shell)?;
     run(shell.node("scripts/bundle.mjs").arg("--fast").env("ENGINE_DIR", engine::prepare(shell)?))
@@ -57,11 +58,11 @@ pub fn serve(shell: &Shell, port: &str) -> Result {
     run(shell.node("scripts/serve.mjs").arg(port))
 }
 
-/// Puts a new build into the repository, and a picture of it. Each takes a megabyte of its history for ever, so it is done once a round of
-/// work.
+/// Rebuilds the committed page and the screenshots. Each commit of them adds about a megabyte to the history, so do
+/// this rarely.
 pub fn renew(shell: &Shell) -> Result {
     build(shell)?;
-    // One picture shows real nodes.
+    // One screenshot shows real nodes, so it needs the binaries.
     native::build_binaries(shell)?;
     let chromium = browsers::chromium(shell)?;
     for script in ["scripts/screenshots.mjs", "scripts/animation.mjs"] {
@@ -77,7 +78,7 @@ pub fn renew(shell: &Shell) -> Result {
 
 /// Opens the committed page if it is current, and otherwise a new build. Prints the page's location either way.
 pub fn demo(shell: &Shell) -> Result {
-    // Not `index.html`, which picks a page by date and might pick an outdated one.
+    // Avoid `index.html`, which picks a build by date and might pick an outdated one.
     let page = if source_hash::is_current(&shell.root, COMMITTED_PAGE) {
         println!("No build was needed: {COMMITTED_PAGE} matches the sources.");
         shell.root.join(COMMITTED_PAGE)
@@ -93,7 +94,7 @@ pub fn demo(shell: &Shell) -> Result {
     Ok(())
 }
 
-/// Best effort: the address has been printed.
+/// Tries to open `page` in a browser. A failure is not an error, because the caller has printed the address.
 fn open(shell: &Shell, page: &Path) {
     let Some((program, before)) = opener() else {
         println!("No display was found. Open the address in a browser.");
@@ -108,7 +109,7 @@ fn open(shell: &Shell, page: &Path) {
     }
 }
 
-/// The program that opens a file as a double click would, or nothing where there is no one to see it.
+/// Returns the platform's command for opening a file, or `None` in CI or without a display.
 fn opener() -> Option<(&'static str, &'static [&'static str])> {
     let set = |name| std::env::var_os(name).is_some_and(|value| !value.is_empty());
     if set("CI") {
@@ -122,7 +123,7 @@ fn opener() -> Option<(&'static str, &'static [&'static str])> {
     }
 }
 
-/// A path as a browser's address: everything but plain characters escaped.
+/// Converts a path to a percent-encoded `file://` URL.
 pub fn file_address(path: &Path) -> String {
     let path = path.to_string_lossy().replace('\\', "/");
     let escape = |byte: u8| match byte {

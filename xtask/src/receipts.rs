@@ -1,7 +1,8 @@
-//! `cargo xtask receipts`: is the simulation right? The real programs and the simulation go through the same, and a table shows both.
+//! `cargo xtask receipts`: runs the same experiments on real Serf and Redis clusters and in the simulator, and prints a
+//! table of both.
 //!
-//! The programs run on this machine only, in a folder that is gone afterwards; each prints what it does, and when a line came is what is
-//! measured. It takes some three minutes, whatever happens.
+//! The real processes run locally, in a temporary directory. Times are measured by when their log lines arrive. The
+//! command takes about three minutes.
 
 use crate::shell::{self, Result, Shell};
 use std::io::{BufRead, BufReader};
@@ -11,16 +12,16 @@ use std::sync::mpsc::{Receiver, Sender, channel};
 use std::thread;
 use std::time::{Duration, Instant};
 
-/// Nothing that is waited for takes longer.
+/// The maximum wait for an expected log line.
 const PATIENCE: Duration = Duration::from_secs(30);
-/// After this, no further round begins.
+/// No new round of an experiment starts after this time.
 const BUDGET: Duration = Duration::from_secs(150);
-/// How often each thing is done at most.
+/// The maximum number of rounds of each experiment.
 const ROUNDS: usize = 12;
-/// Ports from here on are used.
+/// The first of the ports that the real processes use.
 const PORTS: u16 = 21_700;
 
-/// A line of the table: what happens, what it is measured by, and in which simulated runs.
+/// A row of the table: a description, the real times in seconds, and the metric and `sweep` flags that simulate them.
 struct Receipt {
     what: &'static str,
     real: Vec<f64>,
@@ -28,10 +29,10 @@ struct Receipt {
     sweep: &'static [&'static str],
 }
 
-/// A line that a program printed, which program, and when.
+/// A line of output: the index of its process, its arrival time, and its text.
 type Line = (usize, Instant, String);
 
-/// Processes that end with whoever holds them, and their folder with them.
+/// A group of child processes. Dropping it kills them and deletes their directory.
 struct Programs {
     folder: PathBuf,
     running: Vec<Child>,
@@ -46,14 +47,14 @@ impl Drop for Programs {
     }
 }
 
-/// As a crash does: no goodbye.
+/// Kills `child` without a graceful shutdown, as in a crash.
 fn stop(child: &mut Child) {
     let _ = child.kill();
     let _ = child.wait();
 }
 
 impl Programs {
-    /// Starts as many, each in a folder of its own.
+    /// Starts `count` processes, each in its own directory.
     fn start(name: &str, count: usize, command: impl Fn(usize) -> Command) -> Result<Self> {
         let folder = std::env::temp_dir().join(format!("gossip-receipts-{}-{name}", std::process::id()));
         let (speaker, lines) = channel();
@@ -90,7 +91,8 @@ impl Programs {
         Ok(())
     }
 
-    /// Waits until this many different programs have printed such a line. Answers with who was last, and when.
+    /// Waits until `count` different processes have printed a line that matches `says`. Returns the last one's index
+    /// and time.
     fn hear(&self, count: usize, says: impl Fn(&str) -> bool) -> Result<(usize, Instant)> {
         let (mut heard, until) = (Vec::new(), Instant::now() + PATIENCE);
         while let Ok((place, at, line)) = self.lines.recv_timeout(until.saturating_duration_since(Instant::now())) {
@@ -109,7 +111,7 @@ impl Programs {
     }
 }
 
-/// Runs both, and prints the table.
+/// Runs the Serf and Redis experiments, and prints the table.
 pub fn receipts(shell: &Shell) -> Result {
     let missing: Vec<_> =
         ["serf", "redis-server", "redis-cli"].into_iter().filter(|name| shell.find(name).is_none()).collect();
@@ -139,14 +141,14 @@ pub fn receipts(shell: &Shell) -> Result {
     Ok(())
 }
 
-/// By Debian's word, for programs may say something else of themselves.
+/// Returns a program's version. Prefers that of its Debian package, because `--version` may report a different one.
 fn version(shell: &Shell, program: &str) -> String {
     let debian = shell::ask(shell.command("dpkg-query").args(["-W", "-f", "${Version}", program]));
     let own = || shell::ask(shell.command(program).arg("--version"));
     debian.or_else(own).unwrap_or_default().lines().next().unwrap_or_default().to_string()
 }
 
-/// Median, least and most.
+/// Formats the median, minimum and maximum of `seconds`.
 fn in_words(mut seconds: Vec<f64>) -> String {
     seconds.sort_by(f64::total_cmp);
     match (seconds.first(), seconds.last()) {
@@ -157,7 +159,7 @@ fn in_words(mut seconds: Vec<f64>) -> String {
     }
 }
 
-/// The same in a few hundred simulated runs.
+/// Simulates an experiment with 200 seeds, and formats the median, minimum and maximum.
 fn simulate(shell: &Shell, receipt: &Receipt) -> Result<String> {
     let lab = Path::new("target/release/gossip-lab");
     let mut command = shell.command(&shell.root.join(lab).to_string_lossy());
@@ -171,14 +173,14 @@ fn simulate(shell: &Shell, receipt: &Receipt) -> Result<String> {
     Ok(format!("{median:.2} s ({least:.2} to {most:.2}, 200 runs)"))
 }
 
-/// Moments that fall anywhere in a second, for agents and servers act by the second.
+/// Sleeps for 1 to 2 s, depending on `round`, so that faults hit different phases of the processes' one-second timers.
 fn wait_a_while(round: usize) {
     thread::sleep(Duration::from_millis(1_000 + round as u64 * 370 % 1_000));
 }
 
 const AGENTS: usize = 5;
 
-/// Agents of Serf: one sends an event, and one crashes, again and again.
+/// Measures a Serf cluster. In each round, one agent sends an event, and another crashes and restarts.
 fn serf(shell: &Shell) -> Result<Vec<Receipt>> {
     let address = |place: usize, more: u16| format!("127.0.0.1:{}", PORTS + place as u16 + more);
     let agent = |place: usize| {
@@ -249,7 +251,8 @@ fn serf(shell: &Shell) -> Result<Vec<Receipt>> {
 
 const SERVERS: usize = 6;
 
-/// Three masters with a replica each: the first master dies, its replica takes over, it comes back as the replica, and so on.
+/// Measures a Redis cluster of three masters with one replica each. In each round, a master crashes, its replica takes
+/// over, and the old master restarts as the replica.
 fn redis(shell: &Shell) -> Result<Vec<Receipt>> {
     let port = |place: usize| (PORTS + 50 + place as u16).to_string();
     let server = |place: usize| {

@@ -34,7 +34,7 @@ const STEPS: &[(&str, Step)] = &[
     ("windows", windows::check),
 ];
 
-/// Later steps use what these make, and must not pass on the output of an earlier run.
+/// The steps whose output later steps use. If one fails, the rest do not run, so that they cannot pass on stale output.
 const PREREQUISITES: [&str; 3] = ["build", "package", "foca-wasm"];
 const ENGINE: &str = "gossip-workshop";
 const NODE: &str = "gossip-node";
@@ -102,7 +102,7 @@ impl<'a> Release<'a> {
         let folder = self.scratch.join(name);
         let patches: String = unpublished.iter().map(|name| format!("{name}.path = '../{name}'\n")).collect();
         write(&folder.join(".cargo/config.toml"), format!("[patch.crates-io]\n{patches}").as_bytes())?;
-        // Without -m the files keep a fixed date, and Cargo would take an earlier build for current.
+        // Without -m, the files keep a fixed date, and Cargo would consider an earlier build up to date.
         run(self.command("tar", &folder).arg("-xmzf").arg(archive).arg("--strip-components=1"))?;
         // Records the patches in the packaged lock file.
         run(self.command("cargo", &folder).args(["update", "--workspace"]))?;
@@ -114,7 +114,8 @@ impl<'a> Release<'a> {
         self.unpack(ENGINE, &[PYTHON])
     }
 
-    /// Copies the foca example to where it builds on the packaged engine, and returns that folder.
+    /// Copies the foca example into the unpacked engine crate, so that it builds against the package. Returns its
+    /// folder.
     fn unpack_foca(&self) -> Result<PathBuf> {
         let engine = self.unpack_engine()?;
         let files =
@@ -180,7 +181,7 @@ fn install_from_git(release: &Release) -> Result {
     release.run_installed()
 }
 
-/// Checks what a plain `cargo test` compiles, and then for wasm, which includes the bindings.
+/// Type-checks the tests with the default features, and the wasm library with no feature and with each optional one.
 fn check_features(release: &Release) -> Result {
     run(release.shell.command("cargo").args(["check", "--tests"]))?;
     tools::rust_target(release.shell, tools::WASM_TARGET)?;

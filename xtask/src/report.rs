@@ -5,7 +5,7 @@ use std::time::Instant;
 
 pub enum Outcome {
     Passed,
-    /// Nothing failed, but these tests did not simply pass.
+    /// No test failed, but these were skipped.
     PassedExcept(Vec<Exception>),
     /// The step did not run, for this reason.
     Skipped(&'static str),
@@ -15,7 +15,7 @@ pub fn passed(result: Result) -> Result<Outcome> {
     result.map(|()| Outcome::Passed)
 }
 
-/// A test that was `skipped`.
+/// A test that neither passed nor failed, with its status, such as `skipped`.
 pub struct Exception {
     pub status: String,
     pub test: String,
@@ -45,7 +45,7 @@ pub fn report(records: &[Record]) -> bool {
     records.iter().all(|record| record.result.is_ok())
 }
 
-/// Tools parse the last line, which counts steps.
+/// Formats the table. Other tools parse its last line, which counts the passed and failed steps.
 fn table(records: &[Record]) -> String {
     let (mut table, mut passed, mut failed) = (String::new(), 0, 0);
     for Record { name, seconds, result } in records {

@@ -1,4 +1,4 @@
-//! Child processes: every command that is run is shown first, and a failure names the command that failed.
+//! Runs child processes. Each command is echoed before it runs, and an error names the command that failed.
 
 use std::ffi::{OsStr, OsString};
 use std::fs::File;
@@ -11,7 +11,7 @@ use std::time::Duration;
 /// How long to wait for the rest of a command's output after it has exited.
 const OUTPUT_TIMEOUT: Duration = Duration::from_secs(5);
 
-/// The cheapest way to compile tests once. A plain `cargo test` keeps the defaults, which suit repeated edits.
+/// Cargo settings that make a one-off build of the tests fastest. A plain `cargo test` keeps Cargo's defaults.
 const BUILD_SETTINGS: [(&str, &str); 2] = [
     ("CARGO_INCREMENTAL", "0"),
     // A panic names its file and line without debug info.
@@ -20,8 +20,8 @@ const BUILD_SETTINGS: [(&str, &str); 2] = [
 
 const CODEGEN_UNITS: &str = "CARGO_PROFILE_DEV_CODEGEN_UNITS";
 
-/// Overrides [`BUILD_SETTINGS`] for repeated small edits. The dependencies' builds are shared with them. There are
-/// more units than modules, because rustc otherwise merges them by size, and an edit then recompiles nearly all.
+/// Overrides [`BUILD_SETTINGS`] for repeated small edits, while still sharing the compiled dependencies. It allows more
+/// codegen units than there are modules, because rustc otherwise merges modules, and an edit recompiles nearly all.
 const INCREMENTAL_SETTINGS: [(&str, &str); 2] = [("CARGO_INCREMENTAL", "1"), (CODEGEN_UNITS, "8192")];
 
 /// Returns the number of CPU cores that this process may use.
@@ -35,22 +35,23 @@ fn codegen_units(cores: usize) -> &'static str {
     if cores >= 4 { "16" } else { "1" }
 }
 
-/// What a task gives back; the error is a sentence for the person at the keyboard.
+/// The result of a task. The error is a message for the user.
 pub type Result<T = ()> = std::result::Result<T, String>;
 
-/// Where commands run, and where they find programs.
+/// The working directory, `PATH` and output destination for commands.
 pub struct Shell {
     /// The repository's root, the working directory of every command.
     pub root: PathBuf,
     /// `PATH` with the private tools first.
     path: OsString,
-    /// Where commands write instead of to the terminal.
+    /// The file to which commands write, or `None` for the terminal.
     log: Option<File>,
     is_incremental: bool,
 }
 
 impl Shell {
-    /// `private_folders`: where, given the root, programs are looked for first.
+    /// Creates a shell at the repository's root. `private_folders` maps that root to the folders to put first on
+    /// `PATH`.
     pub fn new(private_folders: fn(&Path) -> Result<Vec<PathBuf>>) -> Result<Self> {
         let manifest = Path::new(env!("CARGO_MANIFEST_DIR"));
         let root = manifest.parent().ok_or("xtask/ has no parent")?.to_owned();
@@ -61,7 +62,7 @@ impl Shell {
         Ok(Self { root, path, log: None, is_incremental: false })
     }
 
-    /// The same for work that goes on beside what the terminal shows: its commands write to a file.
+    /// Returns a shell for background work, whose commands write to `log`.
     pub fn aside(&self, log: File) -> Self {
         Self { root: self.root.clone(), path: self.path.clone(), log: Some(log), ..*self }
     }
@@ -72,7 +73,7 @@ impl Shell {
         Self { root: self.root.clone(), path: self.path.clone(), log, is_incremental: true }
     }
 
-    /// A program found on `PATH`, to be run at the root without a keyboard.
+    /// Returns a command that runs `program` from `PATH` at the repository's root, without standard input.
     pub fn command(&self, program: &str) -> Command {
         let found = self.find(program).unwrap_or_else(|| program.into());
         let mut command = Command::new(found);
@@ -91,7 +92,8 @@ impl Shell {
         command
     }
 
-    /// Like [`command`](Self::command), but it leaves the compiler, which everything else waits for, a whole core.
+    /// Like [`command`](Self::command), but runs under `nice`, so as not to slow the compiler that other steps wait
+    /// for.
     pub fn low_priority(&self, program: &str) -> Command {
         if cfg!(windows) || self.find("nice").is_none() {
             return self.command(program);
@@ -101,14 +103,14 @@ impl Shell {
         command
     }
 
-    /// A Node program, given by the path of its script.
+    /// Returns a command that runs `script` with Node.
     pub fn node(&self, script: &str) -> Command {
         let mut command = self.command("node");
         command.arg(script);
         command
     }
 
-    /// The first executable file of that name on `PATH`. npm is a script, which Windows finds only by its full name.
+    /// Returns the first file named `program` on `PATH`. On Windows, it tries `.exe` and `.cmd`, the extension of npm.
     pub fn find(&self, program: &str) -> Option<PathBuf> {
         let endings: &[&str] = if cfg!(windows) { &[".exe", ".cmd"] } else { &[""] };
         std::env::split_paths(&self.path)
@@ -117,7 +119,7 @@ impl Shell {
     }
 }
 
-/// Runs to the end, output to the terminal.
+/// Echoes `command` and runs it to completion. Returns an error if it cannot start or fails.
 pub fn run(command: &mut Command) -> Result {
     announce(command);
     let status = command.status();
@@ -148,7 +150,7 @@ pub fn run_and_read(shell: &Shell, command: &mut Command, on_line: impl Fn(&str)
     judge(command, status)
 }
 
-/// What a command prints, or nothing when it can't be run or fails. Silent: for questions like `--version`.
+/// Runs a query such as `--version` silently. Returns its trimmed output, or `None` if it cannot start or fails.
 pub fn ask(command: &mut Command) -> Option<String> {
     let output = command.stdout(Stdio::piped()).stderr(Stdio::null()).output().ok()?;
     let text = String::from_utf8_lossy(&output.stdout).trim().to_owned();
@@ -171,7 +173,7 @@ fn cannot_start(command: &Command, problem: std::io::Error) -> String {
     format!("could not start `{}`: {problem}", show(command))
 }
 
-/// The command as one would type it.
+/// Formats a command for display, without the program's directory.
 fn show(command: &Command) -> String {
     let program = Path::new(command.get_program()).file_name().unwrap_or_default();
     let words: Vec<_> = std::iter::once(program).chain(command.get_args()).map(OsStr::to_string_lossy).collect();

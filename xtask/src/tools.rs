@@ -1,5 +1,5 @@
-//! The tools that a build needs, each fetched when it is missing. Nothing that the machine already has is replaced:
-//! our versions go to a folder of their own under Cargo's home, shared by all clones.
+//! Installs the build tools that are missing. Existing tools are never replaced: pinned versions go into a separate
+//! folder under Cargo's home, which all clones share.
 
 use crate::shell::{Result, Shell, ask, run};
 use std::env::consts::EXE_SUFFIX;
@@ -10,11 +10,11 @@ use std::sync::{Mutex, Once};
 /// The version the build was tested with.
 const WASM_PACK: &str = "0.15.1";
 const SEMVER_CHECKS: &str = "0.51.0";
-/// The oldest Node that the page's tools run on.
+/// The oldest major version of Node that the page's tools support.
 const NODE_MAJOR: u32 = 20;
 pub const WASM_TARGET: &str = "wasm32-unknown-unknown";
 
-/// Where privately installed programs lie, in the order in which `PATH` should list them.
+/// Returns the `bin` folders of the privately installed tools, in `PATH` order.
 pub fn private_folders(root: &Path) -> Result<Vec<PathBuf>> {
     let bindgen = locked_version(root, "wasm-bindgen")?;
     let crates = [("wasm-pack", WASM_PACK), ("wasm-bindgen-cli", &bindgen)];
@@ -30,7 +30,7 @@ pub fn cargo_home() -> PathBuf {
     std::env::var_os("CARGO_HOME").map_or_else(default, PathBuf::from)
 }
 
-/// The version of a package in Cargo.lock. The generated glue and the tool that makes it must agree to the last digit.
+/// Returns a package's version in `Cargo.lock`. The wasm-bindgen CLI, for one, must match its crate's version exactly.
 pub fn locked_version(root: &Path, package: &str) -> Result<String> {
     let file = root.join("Cargo.lock");
     let lock = std::fs::read_to_string(&file).map_err(|problem| format!("{}: {problem}", file.display()))?;
@@ -43,7 +43,7 @@ fn version_in<'a>(lock: &'a str, package: &str) -> Option<&'a str> {
     Some(version.strip_prefix("version = ")?.trim_matches('"'))
 }
 
-/// Everything between `src/` and `pkg/`.
+/// Installs what is needed to build `pkg/`: the wasm target, wasm-pack and wasm-bindgen.
 pub fn wasm_tools(shell: &Shell) -> Result {
     rust_target(shell, WASM_TARGET)?;
     cargo_tool(shell, "wasm-pack", "wasm-pack", WASM_PACK)?;
@@ -59,7 +59,7 @@ pub fn rust_target(shell: &Shell, target: &str) -> Result {
     rustup(shell, &["target", "add", target])
 }
 
-/// A part of the toolchain that rustup's minimal profile leaves out.
+/// Installs the rustup component `name`, unless `cargo subcommand` already works.
 pub fn component(shell: &Shell, name: &str, subcommand: &str) -> Result {
     match ask(shell.command("cargo").args([subcommand, "--version"])) {
         Some(_) => Ok(()),
@@ -77,9 +77,10 @@ fn rustup(shell: &Shell, arguments: &[&str]) -> Result {
     run(shell.command("rustup").args(arguments))
 }
 
-/// A program from the crate registry, compiled only when the right version isn't at hand. Compiled without optimising,
-/// which takes less than half the time; the tool then needs 0.2 s a run instead of 0.05 s. A target folder of its own lets
-/// the tools share what they have in common, and an interrupted installation go on where it stopped.
+/// Installs `program` from the crate `name`, unless that version is already on `PATH`.
+///
+/// The build is unoptimized, which more than halves its time; the tool then takes 0.2 s per run instead of 0.05 s. A
+/// shared target folder lets tools reuse dependencies, and lets an interrupted installation resume.
 fn cargo_tool(shell: &Shell, name: &str, program: &str, version: &str) -> Result {
     let answer = ask(shell.command(program).arg("--version")).unwrap_or_default();
     if answer.split_whitespace().any(|word| word == version) {
@@ -129,7 +130,7 @@ pub fn semver_checks(shell: &Shell) -> Result<Command> {
     Ok(shell.command(&program.to_string_lossy()))
 }
 
-/// Node itself, and the packages of package-lock.json, fetched only when the lock differs from what is installed.
+/// Checks for Node, and runs `npm ci` if `package-lock.json` has changed since the last installation.
 pub fn page_packages(shell: &Shell) -> Result {
     static NPM: Mutex<()> = Mutex::new(());
     let _turn = NPM.lock();
@@ -156,8 +157,8 @@ pub fn node(shell: &Shell) -> Result {
     }
 }
 
-/// Returns what `find` finds, after installing Debian's `packages` if necessary. One thread at a time, so that none
-/// finds a half-installed program.
+/// Returns the result of `find`, after installing Debian's `packages` if necessary. Holds a lock, so that no other
+/// thread finds a half-installed program.
 pub fn find_or_install<T>(shell: &Shell, packages: &[&str], find: impl Fn() -> Option<T>) -> Option<T> {
     static APT: Mutex<()> = Mutex::new(());
     let _turn = APT.lock();
@@ -179,7 +180,7 @@ fn debian_packages(shell: &Shell, packages: &[&str]) -> Option<()> {
         command.args(["DEBIAN_FRONTEND=noninteractive", "apt-get", "-o", "DPkg::Lock::Timeout=120"]);
         run(command.args(arguments)).ok()
     };
-    // One unreachable source fails the update, while the package may well be had from another.
+    // Ignore a failed update: one unreachable source causes that, but another source may have the package.
     static UPDATE: Once = Once::new();
     UPDATE.call_once(|| _ = apt(&["update"]));
     apt(&[&["install", "-y", "--no-install-recommends"], packages].concat())
