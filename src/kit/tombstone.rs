@@ -129,7 +129,7 @@ mod tests {
     }
 
     #[test]
-    fn after_it_the_zombie_comes_back() {
+    fn deleted_data_reappears_if_a_node_restarts_after_the_grace_period() {
         let (mut here, away) = deleted_while_one_was_away();
         assert_eq!(here.purge(day(11), DAY * 10), 1);
         assert!(here.merge(&away));

@@ -26,7 +26,7 @@ fn aliases_give_the_same_run_and_are_saved_as_the_released_words() {
 }
 
 #[test]
-fn a_switch_keeps_its_name() {
+fn pause_on_is_parsed_as_a_setting_and_not_as_an_alias() {
     assert_eq!(Command::parse("pause on"), Ok(Command::Set("pause".into(), "on".into())));
 }
 

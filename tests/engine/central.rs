@@ -31,7 +31,7 @@ fn busiest(series: &Series, from: usize) -> f64 {
 }
 
 #[test]
-fn ten_thousand_nodes_are_ten_thousand_requests_a_second_at_one() {
+fn the_master_of_ten_thousand_nodes_gets_ten_thousand_requests_a_second() {
     let mut run = run::<Central>(10_000, &[("latency", "20ms")], &[]);
     run.advance(second(5), u64::MAX);
     // Every node but the master polls exactly once in any second; the first sample is at time zero.
@@ -39,7 +39,7 @@ fn ten_thousand_nodes_are_ten_thousand_requests_a_second_at_one() {
 }
 
 #[test]
-fn the_same_news_by_gossip_asks_a_few_messages_of_anybody() {
+fn gossip_among_ten_thousand_nodes_keeps_the_load_per_node_low() {
     let mut run = run::<Rumor>(10_000, &[("mode", "push-pull")], &["0s inject 1"]);
     run.advance(second(20), u64::MAX);
     assert!(run.tally().all_know());
@@ -49,14 +49,14 @@ fn the_same_news_by_gossip_asks_a_few_messages_of_anybody() {
 }
 
 #[test]
-fn one_interval_and_two_messages_bring_news_from_any_writer_to_all() {
+fn an_update_reaches_all_nodes_within_one_interval_plus_message_delays() {
     let mut run = run::<Central>(100, &[("latency", "20ms")], &["5s inject 7"]);
     run.advance(Instant::from_micros(6_060_000), u64::MAX);
     assert_eq!(knowing(&run), [100]);
 }
 
 #[test]
-fn without_the_master_nobody_ever_learns_anything_new() {
+fn updates_do_not_spread_while_the_master_is_down() {
     let commands = ["2s inject 3", "10s kill 1", "10s inject 1", "11s inject 2", "12s inject 3"];
     let mut run = run::<Central>(50, &[], &commands);
     run.advance(second(3_600), u64::MAX);
@@ -69,7 +69,7 @@ fn without_the_master_nobody_ever_learns_anything_new() {
 }
 
 #[test]
-fn writers_tell_a_restarted_master_until_it_knows() {
+fn writers_resend_updates_until_a_restarted_master_has_them() {
     let commands = ["2s kill 1", "3s inject 2", "10s restart 1", "20s kill 1", "21s restart 1 empty"];
     let mut run = run::<Central>(20, &[("loss", "20%")], &commands);
     run.advance(second(3), u64::MAX);

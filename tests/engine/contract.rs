@@ -30,7 +30,7 @@ fn a_protocol_that_breaks_a_rule_is_named() {
 
 /// Regression test: the lab treated any setting named `stop` as the rumor protocol's stop rule, and panicked.
 #[test]
-fn all_other_names_of_knobs_are_free() {
+fn a_protocol_may_reuse_the_setting_names_of_other_protocols() {
     let mail = registry::find("mail").expect("direct mail");
     let setup = scenario::read("gossip 4; protocol mail; nodes 20; at 0s inject 1").expect("a scenario");
     let (plain, commands) = registry::prepare::<Mail>(&setup).expect("a run");

@@ -26,7 +26,7 @@ fn metric(outcome: &Outcome, name: &str) -> Option<f64> {
 }
 
 #[test]
-fn a_node_that_already_believed_in_the_crash_counts() {
+fn a_node_declared_dead_before_its_crash_counts_as_detected_at_once() {
     let outcome = outcome("protocol heartbeat; nodes 3; at 1s cut 3 > 1; at 10s kill 3", "detected");
     assert_eq!(outcome.ending, Ending::Detected);
     assert_eq!([metric(&outcome, "detect_first"), metric(&outcome, "fail_first")], [Some(0.0); 2]);
@@ -55,7 +55,7 @@ fn a_retracted_verdict_does_not_count() {
 }
 
 #[test]
-fn a_restart_that_nobody_noticed_leaves_the_other_figures() {
+fn an_undetected_restart_does_not_affect_the_metrics_of_a_later_crash() {
     let outcome = outcome("protocol heartbeat; nodes 6; at 2s kill 1; at 3s restart 1; at 10s kill 2", "detected");
     for name in ["detect_first", "detect_median", "detect_all"] {
         assert!((4.0..=6.1).contains(&metric(&outcome, name).unwrap()), "{name}");

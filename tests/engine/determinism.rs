@@ -49,7 +49,7 @@ fn seeking_back_and_forth_ends_in_the_same_run() {
 }
 
 #[test]
-fn small_steps_and_one_stride_are_the_same_run() {
+fn advancing_in_small_steps_gives_the_same_digest() {
     for (digest, seconds, text) in cases() {
         let setup = scenario::read(text).expect(text);
         let mut run = registry::begin(&setup).expect("a golden scenario runs");

@@ -34,7 +34,7 @@ fn again(run: &dyn Engine, view: &MessageView) -> MessageView {
 }
 
 #[test]
-fn a_message_is_followed_to_what_it_causes() {
+fn a_message_view_lists_the_effects_of_the_message() {
     let mut run = begin("nodes 8\nseed 3\nset latency 200ms..400ms\nset mode push\nset fanout 2\nat 0s inject 1\n");
     let mut taught = 0;
     for at in (0..6_000).step_by(100) {
@@ -62,7 +62,7 @@ fn a_message_is_followed_to_what_it_causes() {
 }
 
 #[test]
-fn a_message_has_the_name_that_it_has_in_every_future() {
+fn a_message_has_the_same_name_in_every_branch() {
     let mut run = begin("nodes 8\nseed 3\nset latency 200ms..400ms\nset mode push\nat 0s inject 1\n");
     run.seek(millis(1_500));
     let before = views(&*run, &run.frame(Instant::ZERO));
@@ -81,7 +81,7 @@ fn a_message_has_the_name_that_it_has_in_every_future() {
 }
 
 #[test]
-fn a_message_that_fails_ends_where_it_fails() {
+fn a_failed_message_ends_at_its_arrival_time() {
     let mut run =
         begin("nodes 6\nseed 1\nset latency 200ms..400ms\nset mode push\nset loss 40%\nat 0s inject 1\nat 2s kill 2\n");
     let mut seen = [false; 5];
@@ -98,7 +98,7 @@ fn a_message_that_fails_ends_where_it_fails() {
 }
 
 #[test]
-fn the_log_tells_each_message_that_is_lost_or_finds_no_road() {
+fn the_log_lists_each_lost_or_partitioned_message() {
     let mut run = begin("nodes 6\nseed 4\nset loss 30%\nat 0s inject 1\nat 3s partition 1-3 | 4-6\n");
     run.seek(millis(6_000));
     let log = run.log(0, usize::MAX);
@@ -127,7 +127,7 @@ fn a_message_that_waits_in_an_inbox_has_not_ended() {
 
 /// Uses pull mode, in which a node sends a message on every gossip tick, so that each tick is observable.
 #[test]
-fn turns_are_taken_when_they_are_told() {
+fn nodes_gossip_at_the_times_that_the_frame_predicts() {
     for clock in ["timers", "poisson"] {
         let mut run = begin(&format!("nodes 12\nseed 9\nset mode pull\nset clock {clock}\nat 3s kill 5\n"));
         for at in (500..8_000).step_by(700) {
@@ -154,14 +154,14 @@ fn turns_are_taken_when_they_are_told() {
 }
 
 #[test]
-fn under_a_round_clock_all_take_the_next_round() {
+fn under_a_round_clock_all_nodes_gossip_in_the_next_round() {
     let mut run = begin("nodes 5\nset clock rounds\nset interval 2s\n");
     run.seek(millis(3_000));
     assert_eq!(run.frame(Instant::ZERO).turn_at, [4e6; 5]);
 }
 
 #[test]
-fn every_protocol_tells_its_turns_in_a_small_cluster_only() {
+fn frames_include_gossip_times_only_in_small_clusters() {
     let mut periodic = 0;
     for entry in registry::REGISTRY {
         let run = |nodes: u32| {

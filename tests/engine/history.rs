@@ -23,7 +23,7 @@ fn straight(commands: &str, until: u64) -> u64 {
 }
 
 #[test]
-fn acting_in_the_past_keeps_both_futures() {
+fn a_command_in_the_past_keeps_both_branches() {
     let mut run = begin(CLUSTER);
     run.advance(second(10), u64::MAX);
     run.command("kill 3").expect("node 3 runs");
@@ -51,7 +51,7 @@ fn acting_in_the_past_keeps_both_futures() {
 }
 
 #[test]
-fn what_is_watched_stays_watched_wherever_the_run_goes() {
+fn the_watched_update_survives_seeking_and_branching() {
     let mut run = begin(CLUSTER);
     let watched = |run: &dyn Engine| {
         let status = run.status();
@@ -80,7 +80,7 @@ fn what_is_watched_stays_watched_wherever_the_run_goes() {
 }
 
 #[test]
-fn what_the_scenario_plans_happens_in_every_future() {
+fn scenario_commands_run_in_every_branch() {
     let mut run = begin(CLUSTER);
     run.advance(second(20), u64::MAX);
     run.seek(second(5));
@@ -104,7 +104,7 @@ fn a_refused_command_changes_nothing() {
 }
 
 #[test]
-fn a_shared_run_is_the_same_run() {
+fn a_saved_run_reopens_with_the_same_digest() {
     let mut run = begin(CLUSTER);
     run.advance(second(7), u64::MAX);
     for command in ["kill 10%", "set loss 30%", "partition 1-15 | 16-30", "anti-entropy on"] {
@@ -136,7 +136,7 @@ fn a_long_run_stays_within_its_memory_and_seeks_anywhere() {
 }
 
 #[test]
-fn a_step_gives_up_where_nothing_will_be_seen_again() {
+fn step_returns_false_once_the_cluster_is_quiet() {
     for clock in ["timers", "rounds"] {
         let mut run =
             begin(&format!("gossip 1\nnodes 5\nset clock {clock}\nset stop sends\nset k 1\nat 0s inject 1\n"));
@@ -176,7 +176,7 @@ fn futures(run: &mut dyn Engine) -> Vec<(Vec<String>, u64)> {
 }
 
 #[test]
-fn a_shared_run_keeps_its_other_futures_also_those_of_a_future_that_was_left() {
+fn a_saved_run_keeps_all_branches_including_nested_ones() {
     let mut run = begin(CLUSTER);
     run.advance(second(10), u64::MAX);
     for (at, command) in [(9, "kill 3"), (8, "set loss 30%"), (4, "kill 5-9"), (15, "restart 5"), (11, "heal")] {
@@ -200,14 +200,14 @@ fn a_shared_run_keeps_its_other_futures_also_those_of_a_future_that_was_left() {
 }
 
 #[test]
-fn thousands_of_commands_in_one_instant_are_done_a_slice_at_a_time() {
+fn thousands_of_simultaneous_commands_respect_the_event_budget() {
     let mut run = begin(&format!("gossip 1\nnodes 1000\n{}", "at 0s set loss 1%\n".repeat(3_000)));
     let slices = std::iter::from_fn(|| Some(run.advance(second(0), 10_000))).take_while(|done| *done > 0).count();
     assert!((200..=400).contains(&slices), "{slices} slices");
 }
 
 #[test]
-fn closed_roads_can_be_told_also_where_chance_chose_them() {
+fn cut_links_are_reported_even_if_chosen_at_random() {
     let mut run = begin(CLUSTER);
     run.command("isolate 10%").expect("three nodes");
     run.advance(second(1), u64::MAX);

@@ -79,7 +79,7 @@ fn flags_mean_what_a_scenario_means() {
 }
 
 #[test]
-fn a_run_ends_in_the_very_moment_in_which_all_know() {
+fn a_run_ends_as_soon_as_all_nodes_are_informed() {
     let run = json(&["run", "--nodes", "300", "--seed", "5", "--set", "fanout=2", "--json"]);
     assert_eq!((run["ended"].as_str(), run["residue"].as_f64()), (Some("all"), Some(0.0)));
     assert_eq!(run["rounds_to_all"], run["seconds"]);
@@ -91,7 +91,7 @@ fn a_run_ends_in_the_very_moment_in_which_all_know() {
 
 /// With the round clock, `--until all` takes the protocol's fast path, and `--until TIME` uses the general engine.
 #[test]
-fn the_shortcut_through_plain_rounds_changes_nothing() {
+fn the_fast_path_for_rounds_gives_the_same_results() {
     for mode in ["mode=push", "mode=pull", "mode=push-pull"] {
         let world = ["run", "--nodes", "500", "--seed", "3", "--set", "clock=rounds", "--set", mode, "--json"];
         for cap in ["4s", "1h"] {
@@ -118,7 +118,7 @@ fn under_a_stop_rule_a_run_ends_when_nobody_spreads_any_more() {
 }
 
 #[test]
-fn a_run_that_waits_in_vain_ends_at_the_cap_and_says_so() {
+fn a_run_that_cannot_finish_ends_at_the_cap_and_says_so() {
     let output = lab(&["run", "--set", "loss=100%", "--cap", "50s", "--json"]);
     let run: Value = serde_json::from_str(text(&output)).unwrap();
     assert_eq!((run["ended"].as_str(), run["seconds"].as_f64()), (Some("cap"), Some(50.0)));
@@ -137,7 +137,7 @@ fn a_run_waits_for_a_rolling_restart_to_end() {
 }
 
 #[test]
-fn a_command_that_injects_replaces_the_update_at_node_1() {
+fn an_inject_command_replaces_the_default_update() {
     let run = json(&["run", "--at", "3s inject 2", "--json"]);
     assert_eq!(run["commands"], serde_json::json!(["3s inject 2"]));
     let run = json(&["run", "--at", "3s kill 2", "--json"]);
@@ -147,7 +147,7 @@ fn a_command_that_injects_replaces_the_update_at_node_1() {
 
 /// Covers Dynamo, which detects a crash only when a request fails, and a detector that needs a long silence.
 #[test]
-fn who_does_not_say_when_a_run_ends_learns_when_all_have_noticed_a_crash() {
+fn by_default_a_run_lasts_until_all_nodes_detect_a_crash() {
     let patient = ["--protocol", "heartbeats", "--set", "detector=exponential", "--set", "phi-threshold=16"];
     for world in [&["--protocol", "dynamo"][..], &["--protocol", "swim"], &patient] {
         let sweep = ["sweep", "--nodes", "20", "--at", "20s kill 4", "--runs", "5", "--json"];
@@ -207,7 +207,7 @@ fn a_sweep_runs_every_combination() {
 }
 
 #[test]
-fn a_course_has_a_sample_each_round_and_ends_where_the_measures_do() {
+fn a_time_series_has_one_sample_per_round_and_ends_at_the_final_metrics() {
     let world = ["run", "--nodes", "100", "--set", "clock=rounds", "--set", "mode=push-pull", "--until", "12s"];
     let run = json(&[&world[..], &["--json", "--series"]].concat());
     let column = |name: &str| run["series"][name].as_array().unwrap_or_else(|| panic!("{name} in {}", run["series"]));
@@ -230,7 +230,7 @@ fn a_course_has_a_sample_each_round_and_ends_where_the_measures_do() {
 }
 
 #[test]
-fn a_course_tells_when_inboxes_were_deep() {
+fn a_time_series_shows_inbox_depth_over_time() {
     let run = json(&[
         "run",
         "--nodes",
@@ -277,7 +277,7 @@ fn folder(name: &str) -> PathBuf {
 const SHARDED: &str = "sweep --nodes 20,30 --seed 5 --runs 7 --set loss=5% --set latency=20ms,lognormal(20ms,0.5)";
 
 #[test]
-fn shards_put_together_print_what_one_machine_prints() {
+fn merged_shards_give_the_output_of_the_unsharded_sweep() {
     let folder = folder("shards");
     let file = |name: &str| folder.join(name).to_str().unwrap().to_string();
     let program = format!("{SHARDED} --program python/tests/programs/starter.py --until 9s");
@@ -298,7 +298,7 @@ fn shards_put_together_print_what_one_machine_prints() {
 }
 
 #[test]
-fn files_that_make_no_sweep_are_refused() {
+fn files_that_do_not_form_one_sweep_are_refused() {
     let folder = folder("no-sweep");
     let [a, b, broken] = ["a", "b", "broken"].map(|name| folder.join(name).to_str().unwrap().to_string());
     let sweep = |more: &[&str]| text(&lab(&[&["sweep", "--runs", "4", "--shard"], more].concat())).to_string();
@@ -374,7 +374,7 @@ fn the_lab_reproduces_the_first_row_of_demers_table_1() {
 }
 
 #[test]
-fn list_shows_every_protocol_and_knob_with_range_and_source() {
+fn list_shows_every_protocol_and_setting_with_range_and_source() {
     let output = lab(&["list"]);
     let listed = text(&output);
     for entry in registry::REGISTRY {
@@ -389,7 +389,7 @@ fn list_shows_every_protocol_and_knob_with_range_and_source() {
 }
 
 #[test]
-fn replay_tells_the_story() {
+fn replay_prints_the_event_log() {
     let scenario = "gossip 1;nodes 3;at 1s inject 2;at 20s kill 3";
     let output = lab_reading(&["replay", "-"], scenario);
     let story = text(&output);
@@ -401,7 +401,7 @@ fn replay_tells_the_story() {
 }
 
 #[test]
-fn what_makes_no_sense_is_refused_with_range_and_suggestion() {
+fn invalid_arguments_are_refused_with_a_range_or_suggestion() {
     let cases: &[(&[&str], &[&str])] = &[
         (&["run", "--set", "fanout=17"], &["fanout", "from 1 to 16", "“17”"]),
         (&["run", "--set", "fanot=2"], &["Unknown setting", "“fanout”"]),
@@ -435,7 +435,7 @@ fn what_makes_no_sense_is_refused_with_range_and_suggestion() {
 }
 
 #[test]
-fn a_reader_that_goes_away_is_no_mishap() {
+fn replay_into_a_closed_pipe_is_not_an_error() {
     let mut command = Command::new(env!("CARGO_BIN_EXE_gossip-lab"));
     command
         .args(["replay", "-", "--until", "100s"])

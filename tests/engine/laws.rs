@@ -150,7 +150,7 @@ fn demers_small_formulas() {
 }
 
 #[test]
-fn everybody_or_not() {
+fn atomic_delivery_probabilities_match_the_tabulated_values() {
     let table = [(-1.0, 0.0660), (0.0, 0.3679), (1.0, 0.6922), (2.0, 0.8734), (3.0, 0.9514), (4.0, 0.9819)];
     for (surplus, want) in table {
         close(atomic_delivery(surplus), want, 0.000_06);
@@ -240,7 +240,7 @@ fn heartbeat_seconds_of_figure_4() {
 }
 
 #[test]
-fn heartbeat_rounds_of_the_appendix_in_turns_of_all() {
+fn heartbeat_rounds_per_member_match_the_appendix() {
     for (members, want) in [(10, 26.0), (20, 27.6), (50, 30.3), (100, 32.4), (150, 33.7), (200, 34.6)] {
         let rounds = Heartbeats { members, failed: 1, loss: 0.05 }.rounds(1e-6, 100_000).unwrap();
         close(f64::from(rounds) / f64::from(members), want, 0.06);

@@ -30,7 +30,7 @@ fn refusal(text: &str) -> String {
 }
 
 #[test]
-fn a_full_inbox_loses_one_message_for_each_that_comes() {
+fn a_full_inbox_drops_one_message_per_arrival() {
     let busy =
         "gossip 1; nodes 5; seed 1; set interval 100ms; set latency 1ms; set handling 1s; set inbox 3; at 0s inject 1";
     for (drop, waits) in [("newest", 15), ("oldest", 15)] {
@@ -45,7 +45,7 @@ fn a_full_inbox_loses_one_message_for_each_that_comes() {
 }
 
 #[test]
-fn a_full_inbox_keeps_what_it_promises_to_keep() {
+fn a_full_inbox_follows_its_drop_policy() {
     // Node 2 is paused while two versions arrive. With `newest`, its inbox of one message keeps the first version.
     let text = |drop| {
         format!(
@@ -58,7 +58,7 @@ fn a_full_inbox_keeps_what_it_promises_to_keep() {
 }
 
 #[test]
-fn times_that_no_knob_would_take_are_refused_in_commands_too() {
+fn out_of_range_durations_in_commands_are_refused() {
     assert!(refusal("at 1s delay 1 > 2 18446744073709s").contains("up to 3600s"));
     assert!(refusal("at 1s delay 1 > 2 0ms..2h").contains("up to 3600s"));
     assert!(refusal("at 1s slow all 18446744073709s").contains("to 60s"));
@@ -75,7 +75,7 @@ fn a_clock_can_be_moved_again_and_again() {
 }
 
 #[test]
-fn what_was_done_can_be_shared_as_it_was_written() {
+fn a_run_that_switches_anti_entropy_saves_as_a_valid_scenario() {
     for command in ["set anti-entropy true", "anti-entropy on", "set anti-entropy no"] {
         let run = run(2, &format!("gossip 1; nodes 4; at 1s {command}"));
         let written = scenario::write(&run.setup());
@@ -84,7 +84,7 @@ fn what_was_done_can_be_shared_as_it_was_written() {
 }
 
 #[test]
-fn nobody_believes_more_often_than_there_are_nodes() {
+fn belief_counts_stay_below_the_cluster_size() {
     let serf = "gossip 1; protocol serf; nodes 4; seed 1; at 1us force-leave random at all prune; at 2s cut all > 87%";
     let consul = "gossip 1; protocol consul; nodes 15; seed 1; at 8s force-leave 1-12 at all prune; at 40s kill 9";
     for (text, nodes) in [(serf, 4), (consul, 15)] {
@@ -99,7 +99,7 @@ fn nobody_believes_more_often_than_there_are_nodes() {
 }
 
 #[test]
-fn a_future_that_says_it_parts_later_than_it_does_can_be_entered_all_the_same() {
+fn a_branch_with_a_wrong_fork_time_can_still_be_entered() {
     let text = "gossip 2; nodes 18; seed 3; at 0s inject 1; branch 20s seen 1m; at 5s rolling 11 2 0ms 1h empty; at 20s anti-entropy on";
     let mut run = run(7, text);
     assert_eq!(run.branches()[0].parted, 5e6);
@@ -112,7 +112,7 @@ fn a_future_that_says_it_parts_later_than_it_does_can_be_entered_all_the_same() 
 }
 
 #[test]
-fn random_neighbours_are_few_enough_to_be_drawn() {
+fn the_degree_of_a_random_topology_is_limited_in_large_clusters() {
     let many = scenario::read("gossip 1; nodes 20000; topology random 19999").expect("a scenario");
     let problems = registry::check(&many).expect_err("four hundred million roads");
     assert!(problems[0].message.contains("from 1 to 100 for 20000 nodes"), "{problems:?}");
@@ -128,7 +128,7 @@ fn naming_all_nodes_ten_thousand_times_is_naming_them_once() {
 }
 
 #[test]
-fn checkpoints_count_what_heartbeats_keep_of_all_others() {
+fn checkpoint_size_includes_per_peer_heartbeat_state() {
     let setup = scenario::read("gossip 1; protocol heartbeat; nodes 200").expect("a scenario");
     let (settings, commands) = prepare::<Heartbeat>(&setup).expect("a run");
     let simulation = Simulation::<Heartbeat, Recorder>::new(settings, commands).expect("a run");
@@ -137,7 +137,7 @@ fn checkpoints_count_what_heartbeats_keep_of_all_others() {
 }
 
 #[test]
-fn a_round_of_a_large_cluster_is_done_a_slice_at_a_time() {
+fn a_round_of_a_large_cluster_respects_the_event_budget() {
     let text = "gossip 1; protocol heartbeat; nodes 300; set clock sweep; at 0s inject 1; at 2s kill 7; at 2s inject 2";
     let mut slices = begin(text);
     loop {
@@ -152,7 +152,7 @@ fn a_round_of_a_large_cluster_is_done_a_slice_at_a_time() {
 }
 
 #[test]
-fn a_command_between_two_of_the_same_instant_loses_neither() {
+fn a_command_between_two_simultaneous_commands_keeps_both() {
     let mut run = run(5, "gossip 1; nodes 4; at 2s kill 1; at 2s kill 2");
     run.seek(second(1));
     run.step();
@@ -164,7 +164,7 @@ fn a_command_between_two_of_the_same_instant_loses_neither() {
 }
 
 #[test]
-fn a_step_through_a_long_silence_can_be_rewound_and_acted_in() {
+fn rewinding_and_branching_work_after_a_step_through_an_idle_period() {
     let text = "gossip 1; nodes 1; at 0s rolling 1 1 0s 10.6s";
     let mut stepped = run(0, text);
     assert!(!stepped.step(), "nothing is to be seen for ten rounds");
@@ -187,7 +187,7 @@ fn a_member_that_leaves_after_it_was_pruned_is_counted_right() {
 }
 
 #[test]
-fn a_call_ends_after_a_few_messages_that_carry_whole_tables() {
+fn messages_with_whole_tables_use_up_the_event_budget() {
     let text = "gossip 1; protocol anti-entropy; nodes 11; set keys 1024; set preload on";
     let mut sliced = begin(text);
     assert!(sliced.advance(second(2), 2_048) >= 2_048, "it says that there is more");
@@ -197,14 +197,14 @@ fn a_call_ends_after_a_few_messages_that_carry_whole_tables() {
 }
 
 #[test]
-fn who_stops_while_it_reads_a_message_keeps_nothing_of_it_for_later() {
+fn a_node_that_stops_while_handling_a_message_defers_none_of_it() {
     let text =
         "gossip 4; protocol swim; nodes 9; seed 4197462917; set handling 3145us; at 18us leave all; at 2954us inject 1";
     run(10, text).audit().expect("counts that add up");
 }
 
 #[test]
-fn a_writer_that_holds_a_flipped_version_counts_as_knowing_what_it_writes() {
+fn a_writer_with_a_corrupted_version_counts_as_informed_of_its_writes() {
     let text = "gossip 1; protocol anti-entropy; nodes 6; seed 758322173; set checksum false; set keys 344; \
                 at 1s inject 1 pizza; at 5s corrupt 1; at 30s inject 5 sushi";
     run(31, text).audit().expect("counts that add up");

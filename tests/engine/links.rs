@@ -34,7 +34,7 @@ fn sent(run: &dyn Engine, name: &str, since: u64) -> Vec<(u32, u32, Delivery)> {
 }
 
 #[test]
-fn any_cuts_and_heals_leave_the_links_that_a_set_would() {
+fn random_cuts_and_heals_match_a_set_model() {
     for seed in 1..=200 {
         let mut dice = Dice::new(seed, Purpose::Command, 0);
         let mut draw = |count: u32| (dice.bits() % u64::from(count)) as u32;
@@ -120,7 +120,7 @@ fn an_impossible_command_names_the_cause_and_changes_nothing() {
 }
 
 #[test]
-fn direct_mail_outside_a_round_is_not_denied() {
+fn dropping_direct_mail_under_a_round_clock_says_that_it_arrives_at_once() {
     let mut run = run("protocol mail; set clock rounds; at 0s inject 1", 0);
     assert!(run.command("drop 1 > 2 0us").unwrap_err().message.contains("arrives at once"));
 }

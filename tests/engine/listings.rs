@@ -181,7 +181,7 @@ fn a_rumor_listing_omits_what_its_settings_rule_out() {
 }
 
 #[test]
-fn every_line_is_lit_in_some_run_and_true_of_its_values() {
+fn every_line_is_highlighted_in_some_run_and_matches_its_values() {
     let mut unlit = Vec::new();
     for protocol in REGISTRY.iter().map(|entry| entry.info.name).filter(|name| *name != "program") {
         let listings = CodeTrace::listings(&*begin(&format!("protocol {protocol}; nodes 6")));
@@ -217,7 +217,7 @@ fn every_line_is_lit_in_some_run_and_true_of_its_values() {
 }
 
 #[test]
-fn the_contract_rejects_what_does_not_follow_from_the_values() {
+fn the_contract_rejects_conditions_that_contradict_their_values() {
     let mut run = begin("protocol dynamo; nodes 3; set r 3; set w 3; at 0s kill 3; at 1s put 1 item tea");
     let mut trace = follow(&*run, 1);
     let view = step_to(&mut *run, &mut trace, "else: answer(failure)");
@@ -326,7 +326,7 @@ fn a_failed_probe_keeps_its_peer_and_counts_down_to_the_deadline() {
 }
 
 #[test]
-fn the_highlight_depends_only_on_the_moment() {
+fn the_highlight_is_the_same_after_stepping_seeking_and_branching() {
     for text in ["protocol swim; nodes 6; at 1s kill 3", "protocol rumor; nodes 6; set clock rounds; at 0s inject 1"] {
         let mut run = begin(text);
         let mut trace = follow(&*run, 2);

@@ -19,7 +19,7 @@ fn version(run: &dyn Engine, node: u32, writer: u32) -> u32 {
 }
 
 #[test]
-fn a_frozen_process_hears_what_waited_when_it_thaws() {
+fn a_paused_process_handles_queued_messages_when_it_resumes() {
     let text = "nodes 4\nseed 3\nset latency 10ms\nat 0s freeze 3\nat 0s inject 1\nat 20s thaw 3";
     let frozen = run(19, text);
     assert_eq!(version(&*frozen, 3, 1), 0);
@@ -30,7 +30,7 @@ fn a_frozen_process_hears_what_waited_when_it_thaws() {
 }
 
 #[test]
-fn a_crash_loses_what_waited_and_the_frost() {
+fn a_crash_clears_the_inbox_and_ends_a_pause() {
     let text = "nodes 2\nset latency 10ms\nat 0s freeze 2\nat 0s inject 1\nat 5s kill 2\nat 6s restart 2";
     let before = run(5, text).status();
     assert_eq!(before.delivered, 0.0);
@@ -39,7 +39,7 @@ fn a_crash_loses_what_waited_and_the_frost() {
 }
 
 #[test]
-fn slow_handling_fills_the_inbox_to_its_brim() {
+fn slow_handling_fills_the_inbox_to_its_limit() {
     let text = "nodes 50\nset latency 10ms\nset interval 100ms\nset inbox 20\nat 0s inject 1\nat 0s slow 7 1s";
     let slow = run(60, text);
     let frame = slow.frame(Instant::ZERO);
@@ -59,7 +59,7 @@ fn a_narrow_link_delays_and_then_drops() {
 }
 
 #[test]
-fn a_flipped_bit_is_believed_only_without_checksums() {
+fn a_flipped_bit_spreads_only_without_checksums() {
     let text = |checksum| format!("nodes 20\nset checksum {checksum}\nat 0s inject 1\nat 0s corrupt 1");
     let believed = run(60, &text(false));
     let protected = run(60, &text(true));
@@ -69,7 +69,7 @@ fn a_flipped_bit_is_believed_only_without_checksums() {
 }
 
 #[test]
-fn restarting_the_nodes_one_by_one_does_not_cure_a_poisoned_cluster() {
+fn a_rolling_restart_does_not_remove_a_corrupted_version() {
     let text = "nodes 20\nset checksum false\nat 0s inject 1\nat 0s corrupt 1\nat 30s rolling all 1 2s 1s empty";
     let poisoned = run(100, text);
     assert!((2..=20).all(|node| version(&*poisoned, node, 1) == 1 ^ 1 << 30));
@@ -90,7 +90,7 @@ fn a_fast_clock_ticks_more_often() {
 }
 
 #[test]
-fn a_road_of_its_own_latency_is_one_way() {
+fn a_link_delay_applies_in_one_direction() {
     let text = "nodes 2\nset latency 10ms\nset interval 10s\nat 0s delay 1 > 2 5s\nat 0s inject 1\nat 0s inject 2";
     let arrivals = run(20, text);
     let frame = arrivals.frame(Instant::ZERO);
@@ -103,7 +103,7 @@ fn a_road_of_its_own_latency_is_one_way() {
 }
 
 #[test]
-fn what_takes_time_is_refused_under_a_round_clock() {
+fn delays_and_bandwidth_limits_are_refused_under_a_round_clock() {
     for line in ["set handling 1ms", "set capacity 100", "at 1s slow 1 10ms", "at 1s delay 1 > 2 1s"] {
         let setup = scenario::read(&format!("gossip 1\nset clock rounds\n{line}")).expect("a scenario");
         let problems = registry::check(&setup).expect_err(line);

@@ -179,7 +179,7 @@ proptest! {
 
     /// Compares with a model that records every write: a value survives until a writer that has read it overwrites it.
     #[test]
-    fn siblings_keep_what_nobody_has_settled(steps in history()) {
+    fn siblings_keep_every_value_that_no_reader_has_overwritten(steps in history()) {
         let mut copies = vec![(Siblings::default(), Model::default()); REPLICAS];
         for step in &steps {
             match *step {
@@ -258,7 +258,7 @@ fn last_writer_loses_a_later_write_to_a_fast_clock() {
 }
 
 #[test]
-fn the_other_rules_lose_neither() {
+fn the_other_rules_keep_both_concurrent_writes() {
     assert_eq!(healed(|copy: &mut PnCounter, node| copy.add(node, 5)).value(), 10);
     assert_eq!(healed(|copy: &mut GrowSet, node| copy.add(node)).to_string(), "{1 2}");
     assert_eq!(healed(|copy: &mut OrSet, node| copy.add(node, node)).to_string(), "{1 2} seen 1:1 2:1");
@@ -290,7 +290,7 @@ fn removed_elements_leave_no_trace_in_the_size() {
 }
 
 #[test]
-fn a_reader_settles_siblings_even_where_they_were_not_written() {
+fn a_write_after_a_read_resolves_siblings_on_any_replica() {
     let nothing = VersionVector::default();
     let (mut one, mut two) = (Siblings::default(), Siblings::default());
     one.write(1, &nothing, 10);

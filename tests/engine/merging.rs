@@ -68,7 +68,7 @@ fn last_writer_wins_loses_exactly_one_of_two_concurrent_writes() {
 }
 
 #[test]
-fn no_other_rule_loses_either() {
+fn the_other_rules_keep_both_concurrent_writes() {
     assert_eq!(after_the_cut("union"), ["{1001 3001}"; 4]);
     assert_eq!(after_the_cut("counter"), ["2 = 1:+1-0 3:+1-0"; 4]);
     assert_eq!(after_the_cut("or-set"), ["{1001 3001} seen 1:1 3:1"; 4]);
@@ -85,7 +85,7 @@ fn a_fast_clock_wins_against_a_write_that_came_later() {
 }
 
 #[test]
-fn many_writes_of_one_node_count_though_only_the_newest_travels() {
+fn all_writes_of_a_node_count_although_only_its_newest_version_is_sent() {
     let writes = ["1s kill 4", "2s inject 1", "3s inject 1", "4s inject 1", "5s inject 2", "30s restart 4"];
     assert_eq!(agreed(&[("merge", "union")], &writes), ["{1001 1002 1003 2001}"; 4]);
     let and_back = [&writes[..], &["6s remove 2"]].concat();
@@ -101,13 +101,13 @@ fn a_removal_takes_out_what_it_has_seen_and_nothing_else() {
 }
 
 #[test]
-fn whoever_has_read_the_siblings_settles_them() {
+fn a_writer_that_has_read_the_siblings_resolves_them() {
     let commands = [CUT, &["40s inject 2"]].concat();
     assert_eq!(agreed(&[("merge", "siblings")], &commands), ["2001 after 1:1 2:1 3:1"; 4]);
 }
 
 #[test]
-fn what_cannot_be_taken_back_is_refused_with_a_sentence() {
+fn remove_is_refused_if_the_merge_rule_does_not_support_it() {
     let refusal = |protocol, knobs: &[(&str, &str)]| {
         let problems = registry::begin(&setup(protocol, knobs, &["1s remove 1"])).err().expect("a refusal");
         problems[0].message.clone()
@@ -123,7 +123,7 @@ fn deleted_while_away(back: &str) -> [&str; 4] {
 }
 
 #[test]
-fn within_the_grace_period_a_deletion_reaches_whoever_was_away() {
+fn a_deletion_reaches_a_node_that_restarts_within_the_grace_period() {
     let knobs = [("merge", "tombstones"), ("grace", "30s")];
     for protocol in agreed(&knobs, &deleted_while_away("40s restart 4")) {
         assert_eq!(protocol, "nothing", "deleted everywhere, and forgotten everywhere");
@@ -133,13 +133,13 @@ fn within_the_grace_period_a_deletion_reaches_whoever_was_away() {
 }
 
 #[test]
-fn after_it_the_zombie_comes_back() {
+fn deleted_data_reappears_if_a_node_restarts_after_the_grace_period() {
     let knobs = [("merge", "tombstones"), ("grace", "30s")];
     assert_eq!(agreed(&knobs, &deleted_while_away("60s restart 4")), ["3=3001"; 4]);
 }
 
 #[test]
-fn the_log_tells_when_a_deletion_is_forgotten() {
+fn the_log_shows_when_a_tombstone_is_purged() {
     let knobs = [("mode", "push-pull"), ("merge", "tombstones"), ("grace", "30s")];
     let setup = setup("rumor", &knobs, &["1s inject 3", "21s remove 3"]);
     assert_eq!(registry::check(&setup), Ok(()), "a form asks first");
@@ -152,14 +152,14 @@ fn the_log_tells_when_a_deletion_is_forgotten() {
 }
 
 #[test]
-fn a_writer_that_forgot_its_deletion_writes_on_above_the_zombie() {
+fn a_write_after_a_purged_tombstone_wins_over_the_deleted_value() {
     let knobs = [("merge", "tombstones"), ("grace", "30s")];
     let commands = [&deleted_while_away("60s inject 3")[..], &["70s restart 4"]].concat();
     assert_eq!(agreed(&knobs, &commands), ["3=3003"; 4]);
 }
 
 #[test]
-fn counters_follow_what_is_forgotten() {
+fn update_counts_reflect_purged_tombstones() {
     let knobs = [("mode", "push-pull"), ("merge", "tombstones"), ("grace", "30s")];
     let setup = setup("rumor", &knobs, &deleted_while_away("60s restart 4"));
     let (settings, commands) = registry::prepare::<RumorOf<Content>>(&setup).expect("a set-up that runs");
@@ -177,7 +177,7 @@ fn counters_follow_what_is_forgotten() {
 }
 
 #[test]
-fn contents_change_nothing_about_how_news_spreads() {
+fn update_contents_do_not_affect_spreading() {
     let commands = ["0s inject 1", "3s kill 2", "4s inject 3", "9s restart 2"];
     let setup = setup("rumor", &[("stop", "counter"), ("loss", "20%")], &commands);
     fn totals<P: Protocol>(setup: &Setup) -> (u64, u64, u64, Vec<u32>) {
@@ -198,7 +198,7 @@ fn merged(protocol: &str, knobs: &[(&str, &str)], rule: &str, commands: &[&str])
 }
 
 #[test]
-fn every_rule_applies_to_updates_with_a_word() {
+fn every_rule_applies_to_text_values() {
     let commands = ["0s clock 1 +10s", "0s partition 1-2 | 3-4", "1s inject 1 pizza", "2s inject 3 sushi", "5s heal"];
     for (protocol, knobs) in PROTOCOLS {
         for (rule, expected) in [
@@ -217,7 +217,7 @@ fn every_rule_applies_to_updates_with_a_word() {
 }
 
 #[test]
-fn a_set_has_each_word_once_and_words_can_be_removed() {
+fn text_values_are_deduplicated_and_can_be_removed() {
     for (protocol, knobs) in PROTOCOLS {
         let last = |rule, command| merged(protocol, knobs, rule, &["1s inject 1 tea", "1s inject 3 soup", command]);
         assert_eq!(value(&*last("union", "15s inject 2 tea"), 4), "tea, soup");

@@ -167,7 +167,7 @@ fn judge(writes: &[(u32, u64, Option<u64>)], items: u32) -> RequestStatus {
 }
 
 #[test]
-fn a_read_is_stale_only_if_all_that_it_holds_was_overwritten() {
+fn a_read_is_stale_only_if_every_returned_value_was_overwritten() {
     let (tea, cake) = (1, 2);
     let read_tea = |tea_write: (u64, Option<u64>), cake_write: (u64, Option<u64>)| {
         judge(&[(tea, tea_write.0, tea_write.1), (cake, cake_write.0, cake_write.1)], tea)

@@ -28,7 +28,7 @@ const REST: &str =
     "def on_write(key, value):\n    known[key] = value\ndef on_message(sender, message):\n    known.update(message)\n";
 
 #[test]
-fn the_starter_spreads_news_and_a_restarted_node_knows_nothing() {
+fn the_starter_spreads_updates_and_a_restart_clears_its_state() {
     let run = after(5, "", 20, &["1s inject 3", "2s inject 1 pizza"]);
     assert!(run.status().knows > 15, "{:?}", run.status());
     let view = run.inspect(NodeId::new(3)).unwrap();
@@ -48,7 +48,7 @@ fn a_mistake_crashes_the_node_and_says_where() {
 }
 
 #[test]
-fn a_handler_that_takes_too_little_is_named_with_its_line() {
+fn a_handler_with_too_few_parameters_is_reported_with_its_line() {
     let run = after(
         3,
         "known = {}\ndef on_write(key, value): send(2, key)\ndef on_message(message): pass",
@@ -60,7 +60,7 @@ fn a_handler_that_takes_too_little_is_named_with_its_line() {
 }
 
 #[test]
-fn a_program_that_cannot_run_is_refused_before_it_does() {
+fn an_invalid_program_is_refused_before_the_run_starts() {
     let refusal = |program: &str| {
         let setup = Setup {
             protocol: "program".into(),
@@ -81,7 +81,7 @@ fn a_program_that_cannot_run_is_refused_before_it_does() {
 
 /// The metrics stay consistent whatever a program does with `known`.
 #[test]
-fn odd_programs_do_not_confuse_the_meters() {
+fn unusual_programs_do_not_corrupt_the_metrics() {
     let ignores = after(
         20,
         "def on_write(key, value): pass\ndef on_message(a, b): pass\ndef on_tick(): pass",

@@ -32,7 +32,7 @@ fn replayed(run: &dyn Engine) -> u64 {
 }
 
 #[test]
-fn what_nodes_tell_is_played_while_they_tell_it_and_again() {
+fn a_recording_plays_live_and_replays_to_the_same_digest() {
     let mut run = begin(&setup(HEAD, &[]));
     run.advance(millis(500), u64::MAX);
     let told = "1001000 1 does wrote:1:1 spreads\n1201000 1 sends 2 0 24 1:1\n\
@@ -55,7 +55,7 @@ fn what_nodes_tell_is_played_while_they_tell_it_and_again() {
 }
 
 #[test]
-fn what_comes_late_happens_at_once_and_changes_nothing_that_was_seen() {
+fn late_lines_apply_at_the_current_time_and_leave_the_past_unchanged() {
     let mut run = begin(&setup(HEAD, &[]));
     run.advance(millis(3_000), u64::MAX);
     run.append(&setup("1001000 1 does wrote:1:4\n", &["1s kill 2"])).expect("lines of a recording");
@@ -67,7 +67,7 @@ fn what_comes_late_happens_at_once_and_changes_nothing_that_was_seen() {
 }
 
 #[test]
-fn nobody_changes_what_real_nodes_did_or_plays_what_is_no_recording() {
+fn a_recording_rejects_commands_and_malformed_lines() {
     let mut run = begin(&setup(HEAD, &[]));
     assert!(["inject 1", "kill 2", "set loss 10%"].iter().all(|command| run.command(command).is_err()));
     for wrong in ["hello", "5 1 dances", "5 0 does", "5 1 sends 2 0 24 1:0", "5 1 does dead:x"] {
@@ -83,7 +83,7 @@ fn nobody_changes_what_real_nodes_did_or_plays_what_is_no_recording() {
 }
 
 #[test]
-fn who_comes_later_is_not_there_before() {
+fn a_node_that_starts_late_is_down_until_then() {
     let mut setup = setup(HEAD, &["1s restart 2"]);
     setup.knobs.insert("absent".into(), "2".into());
     let mut run = begin(&setup);

@@ -125,7 +125,7 @@ proptest! {
 }
 
 #[test]
-fn five_and_seven_make_six_and_seven() {
+fn a_replica_at_version_5_pulls_only_versions_6_and_7() {
     let (mut one, mut two) = (replica(10, &[(1, 5)]), replica(10, &[(1, 7)]));
     let knobs = [("mode", "pull"), ("compare", "versions"), ("keys", "10"), ("value-bytes", "0")];
     let (messages, bytes, most) = converse(&knobs, &mut one, &mut two);
@@ -136,7 +136,7 @@ fn five_and_seven_make_six_and_seven() {
 }
 
 #[test]
-fn bytes_by_style_as_the_difference_shrinks() {
+fn the_bytes_of_each_comparison_method_depend_on_the_difference() {
     // Returns the bytes exchanged if the caller lacks `lacking` of 1,000 entries with 100-byte values.
     let cost = |compare: &str, lacking: u32| {
         let (mut one, mut two) = (replica(1_000, &[(1, 1_000 - lacking)]), replica(1_000, &[(1, 1_000)]));
@@ -173,7 +173,7 @@ fn bytes_by_style_as_the_difference_shrinks() {
 // Tests of a whole cluster.
 
 #[test]
-fn anti_entropy_ends_as_demers_says() {
+fn anti_entropy_converges_at_the_rate_that_demers_predicts() {
     // Demers et al. 1987, section 1.3: if a fraction p is uninformed, one more cycle leaves p² under pull and
     // p·e^-(1-p) under push. The tolerance is four binomial standard deviations, plus 2/n because the formula for push
     // is exact only to within 1/n.
@@ -204,7 +204,7 @@ fn anti_entropy_ends_as_demers_says() {
 }
 
 #[test]
-fn every_style_converges_after_loss_crash_and_cut() {
+fn every_comparison_method_converges_after_loss_crash_and_partition() {
     let commands = [
         "0s inject all",
         "2s kill 3",
@@ -282,7 +282,7 @@ fn a_preloaded_replica_that_lost_its_disk_fetches_everything() {
 }
 
 #[test]
-fn mail_reaches_those_whom_nothing_befalls_and_anti_entropy_the_others() {
+fn anti_entropy_reaches_the_nodes_that_direct_mail_misses() {
     let nodes = 1_000;
     let commands = ["1s kill 2-11", "2s inject 1", "3s restart all"];
     let loss = [("loss", "10%"), ("repair-interval", "1s"), ("compare", "versions")];

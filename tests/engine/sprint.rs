@@ -53,7 +53,7 @@ fn compare(nodes: u32, seed: u32, knobs: &[(&str, &str)], until: Until) {
 }
 
 #[test]
-fn rounds_are_the_general_engine() {
+fn the_fast_path_matches_the_general_engine_under_rounds() {
     for mode in ["push", "pull", "push-pull"] {
         let knobs = [("clock", "rounds"), ("mode", mode), ("interval", "500ms")];
         for (nodes, seed) in [(3, 1), (32, 2), (33, 3), (100, 4), (1_000, 5), (5_001, 7)] {
@@ -66,7 +66,7 @@ fn rounds_are_the_general_engine() {
 }
 
 #[test]
-fn timers_are_the_general_engine() {
+fn the_fast_path_matches_the_general_engine_under_timers() {
     let cases: [&[(&str, &str)]; 7] = [
         &[("fanout", "3"), ("loss", "1%"), ("latency", "10ms..100ms")],
         &[("fanout", "1")],
@@ -90,7 +90,7 @@ fn timers_are_the_general_engine() {
 }
 
 #[test]
-fn what_is_not_plain_is_left_to_the_general_engine() {
+fn unsupported_settings_disable_the_fast_path() {
     let rounds: &[(&str, &str)] =
         &[("clock", "sweep"), ("loss", "1%"), ("fanout", "2"), ("stop", "counter"), ("limit", "1")];
     let timers: &[(&str, &str)] = &[
@@ -138,7 +138,7 @@ fn compare_jumps(nodes: u32, knobs: &[(&str, &str)], commands: &[&str], stops: &
 }
 
 #[test]
-fn a_jump_shows_all_that_playing_would_have() {
+fn skipping_redundant_deliveries_changes_no_observable_state() {
     let knobs: [&[(&str, &str)]; 10] = [
         &[("loss", "5%"), ("duplication", "10%")],
         &[("latency", "0ms"), ("checksum", "off")],

@@ -42,7 +42,7 @@ fn a_cart_that_keeps_a_removed_item_is_stale() {
 }
 
 #[test]
-fn only_an_opposite_request_that_may_have_followed_excuses_a_cart() {
+fn a_cart_with_a_removed_item_is_fresh_only_if_a_later_put_may_have_restored_it() {
     for (commands, verdict) in [
         ("at 15s put 1 item tea", Fresh),
         ("at 14s freeze 2; at 15s put 2 item tea", Fresh),
@@ -103,7 +103,7 @@ fn a_write_is_complete_once_a_dead_replica_has_been_replaced() {
 }
 
 #[test]
-fn a_side_promises_nothing_until_it_has_noticed_the_partition() {
+fn requests_may_hang_until_a_side_has_detected_the_partition() {
     let riak = "riak; nodes 6; at 1s put 4 item fish; at 2s partition 1-3 | 4-6";
     assert!(at(3.0, riak).sides[0].may_hang);
     assert!(at(100.0, riak).sides.iter().all(|side| !side.may_hang && side.can_read == Some(true)));

@@ -27,7 +27,7 @@ fn retold(story: &str) -> String {
 }
 
 #[test]
-fn every_story_goes_as_it_is_told() {
+fn event_logs_match_the_snapshots() {
     let path = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/snapshots/stories.md");
     let told = std::fs::read_to_string(&path).expect("the stories");
     let (head, stories) = told.split_once("\n## ").expect("a story");

@@ -48,7 +48,7 @@ fn completion_of_push_and_pull_is_exact() {
 }
 
 #[test]
-fn completion_rounds_have_the_exact_odds() {
+fn completion_rounds_have_the_exact_distribution() {
     let table: [(Mode, u32, usize, &[f64]); 4] = [
         (Mode::Push, 100, 10, &[0.0391, 0.2483, 0.3384, 0.2147, 0.0975, 0.0387, 0.0146, 0.0054, 0.0020]),
         (Mode::Push, 1000, 15, &[0.0010, 0.0738, 0.3073, 0.3190, 0.1763, 0.0756, 0.0294, 0.0111, 0.0041, 0.0015]),
@@ -179,7 +179,7 @@ fn large_clusters_are_right_to_a_few_ten_thousandths() {
 }
 
 #[test]
-fn after_round_is_the_chain_and_demers_tails() {
+fn after_round_matches_the_tail_formulas_of_demers() {
     // Demers et al. 1987, section 1.3, starting from 0.5: pull squares the uninformed fraction, and push follows the
     // listed series.
     let mut pull = 0.5;
@@ -200,7 +200,7 @@ fn after_round_is_the_chain_and_demers_tails() {
 }
 
 #[test]
-fn the_chain_keeps_the_expectation() {
+fn the_first_round_of_the_chain_matches_after_round() {
     for (mode, fanout, loss) in [(Mode::PushPull, 1, 0.0), (Mode::PushPull, 3, 0.2), (Mode::Push, 4, 0.5)] {
         let setting = rounds(mode, 90, fanout, loss);
         let expected = theory::after_round(&setting, 1.0).unwrap();
@@ -264,7 +264,7 @@ fn mean_first_hearing(n: u32) -> f64 {
 }
 
 #[test]
-fn poisson_curve_has_the_exact_mean_hearing_time() {
+fn poisson_curve_has_the_exact_mean_delay() {
     // The area above the curve is the mean time until a node is informed. Trapezoids of a tenth of an interval add an
     // error below 0.001, and so does the approximation used from 513 nodes on.
     for (n, tolerance) in [(100, 0.001), (1000, 0.002)] {
@@ -292,7 +292,7 @@ fn poisson_push_and_pull_share_one_curve() {
 }
 
 #[test]
-fn bands_hold_the_mean_and_never_fall() {
+fn predicted_curves_are_monotone_and_their_bands_are_ordered() {
     let settings = [
         rounds(Mode::Push, 40, 1, 0.0),
         rounds(Mode::PushPull, 5_000, 2, 0.3),
@@ -358,7 +358,7 @@ fn expect(setting: &Setting, quantity: Quantity) -> f64 {
 }
 
 #[test]
-fn rounds_to_all_are_those_of_the_chain_and_of_simulation() {
+fn rounds_to_all_match_the_chain_and_simulation() {
     // First the exact values, then Monte Carlo means with a tolerance of four standard errors.
     let push = |nodes, fanout| expect(&rounds(Mode::Push, nodes, fanout, 0.0), Quantity::ToAll);
     close(push(100, 1), 12.3045, HALF_A_DIGIT);
@@ -386,7 +386,7 @@ fn the_mean_delay_is_the_area_over_the_curve() {
 }
 
 #[test]
-fn what_a_stop_rule_costs_follows_from_who_is_left_out() {
+fn the_traffic_of_a_stop_rule_follows_from_its_residue() {
     let feedback = Setting { stop: Stop::Coin { k: 1, feedback: true }, ..poisson(Mode::Push, 1000, 1, 0.0) };
     close(expect(&feedback, Quantity::Traffic), 2.0 * (1.0 - 0.20319), 0.0001);
     close(expect(&feedback, Quantity::Redundant), 0.5, 1e-12);
@@ -412,7 +412,7 @@ fn without_a_stop_rule_the_epidemic_is_logistic() {
 }
 
 #[test]
-fn an_epidemic_that_ends_leaves_out_whom_the_final_size_relation_says() {
+fn the_residue_of_an_epidemic_matches_the_final_size_relation() {
     let poisson = poisson(Mode::Push, 1_000_000, 1, 0.0);
     let feedback = |k| Setting { stop: Stop::Coin { k, feedback: true }, ..poisson };
     for (k, want) in (1..).zip([0.20319, 0.05952, 0.01983]) {
@@ -430,7 +430,7 @@ fn an_epidemic_that_ends_leaves_out_whom_the_final_size_relation_says() {
 }
 
 #[test]
-fn a_disease_has_no_rounds() {
+fn no_epidemic_curve_is_given_where_the_equations_do_not_apply() {
     let why = |setting: Setting| epidemic::course(&setting).unwrap_err();
     let push = poisson(Mode::Push, 100, 1, 0.0);
     assert_eq!(why(rounds(Mode::Push, 100, 1, 0.0)), NoTheory::Doubling);

@@ -304,7 +304,7 @@ fn every_row_has_a_module() {
 }
 
 #[test]
-fn the_engine_reaches_for_nothing_outside() {
+fn the_engine_uses_no_banned_api() {
     let mut wrong = Vec::new();
     for source in sources("src") {
         let look = &source.look;
@@ -334,7 +334,7 @@ fn float_functions_come_from_libm() {
 }
 
 #[test]
-fn no_file_outgrows_what_a_reader_holds_in_mind() {
+fn no_file_exceeds_the_length_limit() {
     let mut wrong = Vec::new();
     for source in &*SOURCES {
         let length = source.length();
@@ -346,7 +346,7 @@ fn no_file_outgrows_what_a_reader_holds_in_mind() {
 }
 
 #[test]
-fn no_function_outgrows_a_screen() {
+fn no_function_exceeds_the_length_limit() {
     let mut wrong = Vec::new();
     for source in &*SOURCES {
         let long = source.functions().filter(|(_, length)| *length > FUNCTION_LINES);
@@ -361,7 +361,7 @@ fn no_function_outgrows_a_screen() {
 }
 
 #[test]
-fn no_file_is_dead() {
+fn every_source_file_is_declared_as_a_module() {
     let children =
         |look: &'static Look| look.declared.iter().map(|name| [&look.module[..], std::slice::from_ref(name)].concat());
     let declared: BTreeSet<Vec<String>> = sources("src").flat_map(|source| children(&source.look)).collect();
@@ -411,7 +411,7 @@ fn what_is_public_is_used_elsewhere() {
 }
 
 #[test]
-fn no_test_is_forgotten() {
+fn every_test_file_is_declared_as_a_module() {
     let declared: BTreeSet<&String> = sources("tests").flat_map(|source| &source.look.declared).collect();
     let programs = ["tests/engine/main.rs", "tests/engine/determinism.rs", "tests/project/tidy.rs"];
     let parts = sources("tests").filter(|source| !programs.contains(&source.name.as_str()));
@@ -420,7 +420,7 @@ fn no_test_is_forgotten() {
 }
 
 #[test]
-fn nothing_is_left_for_later_and_nobody_s_machine_is_named() {
+fn no_file_has_unfinished_work_markers_or_local_paths() {
     // The words are split so that this file does not match itself. Home directories are allowed, for examples.
     let words = [("TO", "DO"), ("FIX", "ME"), ("/ro", "ot/"), ("/wo", "rk/"), ("/tm", "p/")];
     let words = words.map(|(one, two)| format!("{one}{two}"));

@@ -87,7 +87,7 @@ pub fn test_sweeps(shell: &Shell) -> Result {
     let mut command = cargo_test(shell, &["--test", "engine", "--", "--include-ignored"]);
     command.args(include_str!("../../tests/engine/sampled.txt").lines());
     // Skip the open-ended tests, which `cargo xtask soak` runs.
-    command.args(["--skip", "no_scenario_breaks_anything_or_takes_long", "--skip", "for_as_long_as_one_likes"]);
+    command.args(["--skip", "no_scenario_breaks_anything_or_takes_long", "--skip", "in_a_soak_test"]);
     run(command.envs([("EXHAUSTIVE", "1"), ("SEEDS", "150"), ("QUESTION_SEEDS", "60"), ("CLAIM_SEEDS", "1-4")]))
 }
 

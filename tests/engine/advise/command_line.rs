@@ -57,7 +57,7 @@ fn an_ambiguous_file_names_its_candidates() {
 }
 
 #[test]
-fn a_ring_s_answer_leads_with_its_timeout() {
+fn the_answer_for_a_ring_starts_with_its_timeout() {
     let text = advise("ring-a.yaml").unwrap();
     assert!(text.lines().nth(2).unwrap().contains("unhealthy after 585 to 600 s"), "{text}");
     for part in [
@@ -70,7 +70,7 @@ fn a_ring_s_answer_leads_with_its_timeout() {
 }
 
 #[test]
-fn redis_leads_with_the_failover_that_the_printed_sweep_repeats() {
+fn redis_reports_the_failover_first_and_the_printed_sweep_reproduces_it() {
     let report = json("spelling-a.conf").unwrap();
     let answer = &report["answer"];
     assert_eq!(answer["takeover"]["count"], 10);
@@ -85,12 +85,12 @@ fn redis_leads_with_the_failover_that_the_printed_sweep_repeats() {
 }
 
 #[test]
-fn serf_is_not_advised_keys_that_it_lacks() {
+fn advice_for_serf_names_no_key_that_serf_lacks() {
     assert_eq!(json("no-such-key-c.json").unwrap()["advice"], Value::Null);
 }
 
 #[test]
-fn advice_names_only_keys_that_reach_the_pinned_version() {
+fn advice_names_only_keys_that_the_pinned_version_supports() {
     let pinned = json("version-a.yaml").unwrap();
     assert_eq!((&pinned["advice"], &pinned["fixed"]["knob"]), (&Value::Null, &"probe-interval".into()));
     assert_eq!(json("invented-a.yml").unwrap()["advice"]["key"], "probe_interval");
@@ -141,7 +141,7 @@ fn a_skipped_file_can_be_added_by_name() {
 }
 
 #[test]
-fn the_refusal_of_an_unsupported_product_names_the_way_around_it() {
+fn the_error_for_an_unsupported_product_suggests_the_product_flag() {
     assert!(advise("foreign-a.yaml").unwrap_err().contains("name it with --product"));
 }
 

@@ -85,7 +85,7 @@ fn comments_and_lines_that_were_read_get_no_warning() {
 }
 
 #[test]
-fn only_the_plain_replacement_of_an_edit_is_assumed() {
+fn a_sed_edit_sets_the_assumed_value_only_if_its_replacement_is_literal() {
     for (script, value) in [
         ("s/^# cluster-node-timeout .*/cluster-node-timeout 4000/g", "4000"),
         ("s#cluster-node-timeout 15000#cluster-node-timeout 4000#", "4000"),
@@ -111,7 +111,7 @@ fn only_the_plain_replacement_of_an_edit_is_assumed() {
 }
 
 #[test]
-fn a_quoted_line_keeps_its_secrets() {
+fn a_quoted_line_does_not_reveal_secrets() {
     for text in [
         "sed -i 's/x/requirepass hunter/;s/cluster-node-timeout.*/cluster-node-timeout hunter/' r.conf",
         "tool --password 7654321 hunter_cluster-node-timeout_hunter \u{1b}[2K 4000",

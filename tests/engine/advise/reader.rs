@@ -20,7 +20,7 @@ fn knobs(config: &Config) -> Vec<String> {
 }
 
 #[test]
-fn every_snippet_is_read_correctly_also_as_windows_saves_it() {
+fn every_snippet_is_read_correctly_with_and_without_bom_and_crlf() {
     let mut wrong = Vec::new();
     for (case, text) in snippets() {
         let saved = format!("\u{feff}{}", text.replace('\n', "\r\n"));
@@ -81,7 +81,7 @@ fn every_product_runs_and_is_advised_only_keys_that_it_has() {
 }
 
 #[test]
-fn a_ring_follows_its_product_s_defaults_and_precedence() {
+fn ring_timeouts_follow_the_defaults_and_precedence_of_the_product() {
     for (text, earliest, latest) in [
         ("blocks_storage: {}", 45.0, 60.0),
         ("mimir -ingester.ring.heartbeat-timeout=2m", 105.0, 120.0),
@@ -162,7 +162,7 @@ fn secrets_and_terminal_escapes_are_never_echoed() {
 }
 
 #[test]
-fn a_file_that_is_cut_off_anywhere_gets_an_answer_or_a_reason() {
+fn a_truncated_file_is_read_or_rejected_with_a_reason() {
     for (_, text) in snippets() {
         for end in (0..text.len()).step_by(3) {
             assert!(read(&text[..end], None).err().is_none_or(|refusal| refusal.problem.message.ends_with('.')));
@@ -191,13 +191,13 @@ fn a_long_list_is_counted_instead_of_repeated() {
 }
 
 #[test]
-fn what_a_desktop_adds_to_a_directory_gets_no_warning() {
+fn a_ds_store_file_gets_no_warning() {
     let files = [File::new("redis.conf", "cluster-enabled yes"), File::skipped(".DS_Store")];
     assert!(Config::read(&files, None).unwrap().reading.remarks.is_empty());
 }
 
 #[test]
-fn an_operator_s_own_option_gets_no_warning() {
+fn an_option_of_a_kubernetes_operator_gets_no_warning() {
     let (_, text) = snippets().find(|(_, text)| text.contains("cassandra_ring_delay_ms")).unwrap();
     let remarks = read(text, None).unwrap().reading.remarks.join(" ");
     assert!(!remarks.contains("ring_delay"), "{remarks}");

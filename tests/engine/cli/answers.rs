@@ -54,7 +54,7 @@ fn a_split_cluster_says_so() {
 }
 
 #[test]
-fn the_answer_takes_as_long_as_the_metric_says() {
+fn the_time_in_the_answer_matches_the_metric() {
     let lab = Lab::new("stopwatch");
     for (line, metric) in [
         ("run --nodes 200", "rounds_to_all"),
@@ -101,14 +101,14 @@ fn the_log_has_a_message_before_its_effects() {
 }
 
 #[test]
-fn every_waiting_client_is_followed() {
+fn replay_continues_while_any_client_is_waiting() {
     let lab = Lab::new("clients");
     lab.write("reads.gossip", "gossip 6; protocol dynamo; nodes 6; at 1s freeze 3; at 2s get 1-3");
     assert!(lab.text("replay reads.gossip").contains("follows the question"));
 }
 
 #[test]
-fn an_acknowledged_write_that_another_has_beaten_says_so() {
+fn an_acknowledged_but_overwritten_write_is_reported() {
     let run = Lab::new("overwritten")
         .json("run --protocol cassandra --nodes 3 --at '0s clock 3 +3600s' --at '1s put 3' --at '2s put 1'");
     assert_eq!([&run["question"]["reason"], &run["question"]["client"]], ["overwritten", "acknowledged"]);
@@ -164,7 +164,7 @@ fn an_answer_says_only_what_is_true() {
 }
 
 #[test]
-fn a_crash_that_nobody_watches_has_no_detection_time() {
+fn a_crashed_node_without_a_live_neighbor_has_no_detection_time() {
     let lab = Lab::new("unwatched-crash");
     for (topology, nodes, is_detected) in
         [("star", "1,3", false), ("line", "1,2", false), ("line", "7,8", false), ("line", "4,5", true)]

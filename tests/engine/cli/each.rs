@@ -45,7 +45,7 @@ fn a_sweep_does_not_overwrite_its_input() {
 
 #[cfg(unix)]
 #[test]
-fn rows_go_through_links_and_pipes_in_order() {
+fn rows_are_written_in_order_through_symlinks_and_pipes() {
     let lab = Lab::new("links");
     std::os::unix::fs::symlink("sweep.csv", lab.0.join("link.csv")).unwrap();
     lab.text("sweep --nodes 50,5 --runs 9 --cores 4 --each link.csv");

@@ -13,7 +13,7 @@ fn the_result_is_the_same_on_any_number_of_threads_and_replays() {
 }
 
 #[test]
-fn it_says_what_it_tried_if_nothing_fails() {
+fn a_search_that_finds_no_failure_reports_what_it_tried() {
     let lab = Lab::new("find-nothing");
     let line = "find-failure --protocol swim --nodes 50 --faults crash --runs 3";
     let (out, err) = lab.exits(0, line);

@@ -89,7 +89,7 @@ fn errors_name_the_cause() {
 }
 
 #[test]
-fn a_share_of_1_is_pointed_out() {
+fn a_loss_of_1_gets_a_note_that_it_means_100_percent() {
     let lab = Lab::new("whole-share");
     let notes = |line| lab.exits(0, line).1.matches("=1 means 100%").count();
     assert_eq!(notes("run --until 1s --set loss=1"), 1);

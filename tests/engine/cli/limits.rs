@@ -16,7 +16,7 @@ fn reach(limit: Limit, statements: &str, until: &str) -> Value {
 
 /// Erlang drops a silent connection after 45 s at the earliest.
 #[test]
-fn a_full_tcp_queue_causes_no_verdict_in_a_short_partition() {
+fn a_full_tcp_queue_causes_no_false_positive_in_a_short_partition() {
     let statements = "protocol riak; nodes 200; at 20s partition 1-100 | 101-200; at 35s heal";
     let metrics = reach(Limit::TcpQueue, statements, "120s");
     assert_eq!(metrics["false_verdicts"], 0);

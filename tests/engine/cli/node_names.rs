@@ -35,7 +35,7 @@ fn names_are_saved_as_format_8_and_leave_the_digest_alone() {
 }
 
 #[test]
-fn numeric_ids_are_no_names_and_names_that_do_not_fit_are_left_out() {
+fn numeric_ids_and_overlong_names_are_not_kept_as_names() {
     let graph = read("10 20\n20 40").unwrap();
     assert_eq!(graph.named_topology, graph.topology);
     let graph = read(&line_of(&[&"<".repeat(500_000), "Al", &">".repeat(600_000)])).unwrap();
@@ -44,7 +44,7 @@ fn numeric_ids_are_no_names_and_names_that_do_not_fit_are_left_out() {
 }
 
 #[test]
-fn any_name_stays_text() {
+fn special_characters_in_names_are_escaped() {
     let long = "x".repeat(5000);
     let names =
         ["a;at 0s kill 1", "#1", "say \"hi\"", "Lee, A", "\x1b[2J", "\u{202e}x", "=1+1", "5%", "names", "007", &long];
@@ -63,7 +63,7 @@ fn any_name_stays_text() {
 }
 
 #[test]
-fn at_turns_names_into_numbers_only_where_a_node_is_expected() {
+fn the_at_flag_resolves_names_only_where_a_node_is_expected() {
     let lab = Lab::new("names-in-at");
     lab.write("graph.csv", line_of(&["Ann", "Bob Lee", "empty", "loss", "on", "via"]));
     let commands = [

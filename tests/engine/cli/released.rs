@@ -108,7 +108,7 @@ fn json_output_keeps_the_fields_of_release_612d7fb() {
 }
 
 #[test]
-fn flags_on_an_old_file_are_warned_of_ignored_loss_and_can_change_its_protocol() {
+fn setting_loss_on_an_old_file_warns_unless_the_protocol_is_changed() {
     let lab = Lab::new("released-flags");
     lab.write("old.gossip", "gossip 4\nprotocol cassandra\nnodes 6\n");
     let warns =

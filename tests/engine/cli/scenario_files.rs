@@ -74,7 +74,7 @@ fn every_invalid_statement_is_named_by_its_line() {
 }
 
 #[test]
-fn a_run_that_was_saved_with_words_under_a_merge_rule_names_the_correction() {
+fn an_old_run_with_text_values_and_a_merge_rule_names_the_correction() {
     let lab = Lab::new("merge-correction");
     let saved = "# stands at 9000000 us, digest 0123456789abcdef";
     lab.write("union.gossip", format!("gossip 1\nset merge union\nat 1s inject 1 pizza\n{saved}\n"));

@@ -3,7 +3,7 @@
 use super::Lab;
 
 #[test]
-fn the_course_projects_names_stand_for_shapes() {
+fn course_project_names_are_aliases_for_topologies() {
     let lab = Lab::new("shape-names");
     assert_eq!(
         lab.text("sweep -n 27 --runs 2 --topology full,2D,3d,imp2D,imp3D"),
@@ -16,7 +16,7 @@ fn the_course_projects_names_stand_for_shapes() {
 }
 
 #[test]
-fn a_stuck_run_has_its_true_reason() {
+fn a_stuck_run_reports_the_correct_reason() {
     let lab = Lab::new("gaps");
     for (lines, reason) in [
         ("nodes 6; topology lists 1:2 2:1,3 3:2 4:5 5:4,6 6:5; at 0s inject 1", "no link leads to nodes 4, 5 and 6"),
@@ -75,7 +75,7 @@ fn a_system_that_ignores_the_topology_says_so() {
 }
 
 #[test]
-fn one_word_at_several_nodes_makes_competing_writes() {
+fn injecting_one_value_at_several_nodes_is_reported_as_competing_writes() {
     let lab = Lab::new("competing-writes");
     for (nodes, competes) in [("1-10", true), ("1", false), ("random", false)] {
         let flags = format!("-n 100 --set clock=rounds --at '0s inject {nodes} exam'");

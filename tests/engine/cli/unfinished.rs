@@ -3,7 +3,7 @@
 use super::Lab;
 
 #[test]
-fn a_refused_cassandra_join_is_told_with_its_remedy() {
+fn a_refused_cassandra_join_is_reported_with_its_remedy() {
     let lab = Lab::new("refused-join");
     for (flags, line) in [
         ("-n 3 --at '5s add-node' --at '20s add-node'", "node 5: Unable to bootstrap while node 4 is joining"),
@@ -17,7 +17,7 @@ fn a_refused_cassandra_join_is_told_with_its_remedy() {
 }
 
 #[test]
-fn a_cassandra_bootstrap_that_loses_its_source_is_told_and_resumes() {
+fn a_cassandra_bootstrap_that_loses_its_source_is_reported_and_resumes() {
     let lab = Lab::new("stalled-join");
     let line = "Node 5 cannot finish joining until it reaches node 3";
     for (fault, repair) in [("kill 3", "restart 3"), ("cut 5 | 3", "heal")] {
@@ -33,7 +33,7 @@ fn a_cassandra_bootstrap_that_loses_its_source_is_told_and_resumes() {
 }
 
 #[test]
-fn frozen_riak_transfers_are_told_with_their_remedy() {
+fn stalled_riak_transfers_are_reported_with_their_remedy() {
     let lab = Lab::new("frozen-transfers");
     let run = "run riak -n 6 --set absent=5 --at '1s join 2-4 via 1' --at '10s commit 1' --at '12s join 5-6 via 1'";
     let text = lab.text(run);

@@ -21,12 +21,12 @@ use storms::{Promise, Storm, storms};
 const STORMS: u32 = 200;
 
 #[test]
-fn storms_break_nothing_and_all_agree_when_they_are_over() {
+fn random_faults_keep_the_invariants_and_nodes_converge_afterward() {
     rage(seed());
 }
 
 #[test]
-fn storms_break_nothing_while_nodes_are_added() {
+fn random_faults_keep_the_invariants_while_nodes_are_added() {
     let growing = storms().prop_filter_map("cannot grow", Storm::growing);
     if let Err(failure) = runner(seed(), crate::repetitions(STORMS)).run(&growing, |storm| storm.rage()) {
         report(seed(), failure);
@@ -35,7 +35,7 @@ fn storms_break_nothing_while_nodes_are_added() {
 
 #[test]
 #[ignore = "goes on for as long as one likes: cargo xtask soak"]
-fn storms_break_nothing_for_as_long_as_one_likes() {
+fn random_faults_keep_the_invariants_in_a_soak_test() {
     for_minutes(rage);
 }
 
@@ -163,7 +163,7 @@ fn counts_what_nodes_say(scenario: &str) {
 
 /// Regression test: a preloaded node that lost its disk was counted before its data was cleared.
 #[test]
-fn who_loses_what_it_began_with_does_not_count_as_knowing() {
+fn a_node_that_loses_its_preloaded_data_is_not_counted_as_informed() {
     counts_what_nodes_say(
         "gossip 1; protocol anti-entropy; nodes 8; seed 1; set compare versions; set preload true; set keys 4; \
          at 1s rolling all 3 333ms 777ms empty; at 2s inject 1; at 9s kill 2; at 12s restart 2 empty",
@@ -173,7 +173,7 @@ fn who_loses_what_it_began_with_does_not_count_as_knowing() {
 /// Regression test: a node with a corrupted, too high version appears to have all later writes of that writer. It was
 /// not counted for them, so the count underflowed when it crashed.
 #[test]
-fn who_was_poisoned_counts_as_knowing_what_comes_after() {
+fn a_node_with_a_corrupted_version_counts_as_informed_of_later_writes() {
     counts_what_nodes_say(
         "gossip 1; protocol anti-entropy; nodes 8; seed 1; set checksum false; set budget 2; \
          at 1s inject all; at 2s corrupt 1; at 3s inject all; at 5s kill 1-8; at 7s restart all empty; at 9s inject 3",
@@ -183,7 +183,7 @@ fn who_was_poisoned_counts_as_knowing_what_comes_after() {
 /// A Scuttlebutt digest lists only each writer's highest version. If that is corrupted upward, the writer's later
 /// writes to other keys are never requested. Comparing full tables repairs this, and a checksum prevents it.
 #[test]
-fn a_flipped_version_hides_a_writer_s_other_keys_from_digests() {
+fn a_corrupted_version_hides_other_keys_of_the_writer_from_digests() {
     let values_agree = |compare: &str, checksum: bool| {
         let text = format!(
             "gossip 1; protocol anti-entropy; nodes 10; seed 832232243; set compare {compare}; set checksum {checksum}; \
@@ -203,7 +203,7 @@ fn a_flipped_version_hides_a_writer_s_other_keys_from_digests() {
 
 /// Regression test: the recovery phase made all nodes join through the one node that was outside the cluster.
 #[test]
-fn a_node_of_riak_that_joined_through_a_dead_one_is_brought_back() {
+fn a_riak_node_that_joined_through_a_dead_node_rejoins() {
     let faults = ["kill 1,3", "join 1 via 3"].map(String::from).to_vec();
     let storm = Storm { protocol: "riak", nodes: 5, seed: 1, topology: "mesh", knobs: Vec::new(), faults };
     storm.rage().expect("agreement");

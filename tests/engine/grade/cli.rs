@@ -37,7 +37,7 @@ fn class(name: &str) -> PathBuf {
 }
 
 #[test]
-fn a_class_becomes_a_table_in_which_student_text_stays_text() {
+fn grading_a_class_gives_a_table_with_student_text_escaped() {
     let (folder, line) = (class("grade-csv"), "grade class =1+1.py --challenge ring.yaml --runs 2 --seed 7");
     let (status, table, _) = lab(&folder, &format!("{line} --csv"));
     let rows: Vec<_> = csv::Reader::from_reader(table.as_bytes()).records().map(Result::unwrap).collect();
@@ -103,7 +103,7 @@ fn run_shows_errors_and_prints() {
 /// `tests/page/unit/grade.test.js` checks the wasm engine against the same file. `cargo xtask generate` updates the
 /// file.
 #[test]
-fn the_verdicts_are_those_of_the_page() {
+fn the_verdicts_match_those_of_the_web_page() {
     let file = Path::new(ROOT).join("tests/engine/grade/verdicts.json");
     let recorded: Vec<Value> = serde_json::from_slice(&fs::read(&file).unwrap()).unwrap();
     let mut cases = recorded.clone();

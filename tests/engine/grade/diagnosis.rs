@@ -93,7 +93,7 @@ fn a_missing_global_is_named_at_its_assignment() {
 }
 
 #[test]
-fn a_local_that_is_meant_to_be_one_is_not_blamed() {
+fn an_intentional_local_variable_is_not_blamed() {
     let program = gossip("known", "known = message\nmerge(known)") + "def merge(theirs):\n    known.update(theirs)\n";
     let says = assert_diagnosis("anti-entropy", "many-writes", &program, "overwrote", "known.update(theirs)");
     assert!(!says.contains("Add “global"), "{says}");

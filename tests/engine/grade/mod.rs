@@ -66,7 +66,7 @@ fn every_challenge_has_a_solution_and_begins_unsolved() {
 
 /// Sending the whole table is too expensive, even if it is sent rarely.
 #[test]
-fn the_byte_budget_asks_for_a_summary() {
+fn the_byte_budget_rejects_sending_the_whole_table() {
     let solved = include_str!("../../../python/tests/programs/solved.py");
     for program in [solved, include_str!("../../fixtures/challenges/styles/objects.py")] {
         let says = first_failure(&assignment("anti-entropy"), program, 5).unwrap();
@@ -97,7 +97,7 @@ fn invented_overwritten_and_removed_entries_are_named() {
 
 /// With two nodes, this program would fail for another reason: there is no node 3.
 #[test]
-fn the_smallest_run_fails_as_the_real_one_does() {
+fn a_shrunk_run_fails_for_the_same_reason_as_the_original() {
     let four = assignment("quiet").starter.replace("random_peers(1)", "{1, 2, 3, 4} - {me}");
     assert_eq!(result("anti-entropy", "four-nodes", &four, 20).passed, 20);
     assert_eq!(assert_explains("lost-messages", &four, "No message reached node 5 after that.").nodes, 5);
@@ -137,7 +137,7 @@ fn a_storm_stops_the_test_and_grows_in_its_replay_until_nodes_crash() {
 }
 
 #[test]
-fn only_a_fixed_seed_survives_a_comment_and_any_seed_survives_windows() {
+fn the_default_seed_depends_on_comments_but_not_on_bom_or_crlf() {
     let challenge = grade::find("anti-entropy").unwrap();
     let test = &assignment("anti-entropy").tests[2];
     let seed = |program: &str, seed| test.grade(program, 5, seed).unwrap().seed.unwrap();

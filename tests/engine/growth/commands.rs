@@ -60,7 +60,7 @@ fn a_planned_addition_without_a_live_contact_is_skipped_with_its_commands() {
 }
 
 #[test]
-fn the_default_contact_is_one_that_can_help() {
+fn the_default_contact_is_running_and_reachable() {
     let run = run("nodes 6; at 0s isolate 1; at 0s kill 2; at 0s freeze 3; at 1s add-node", 1);
     assert!(has_logged(&*run, "Node 7 started and is joining through node 4"));
 }
@@ -80,7 +80,7 @@ fn outside_a_mesh_only_a_link_to_the_contact_is_added() {
 }
 
 #[test]
-fn a_new_node_is_on_the_side_of_its_contact() {
+fn a_new_node_is_in_the_partition_of_its_contact() {
     for (fault, contact, reached) in [
         ("partition 1,2 | 3,4", 3, &[3, 4][..]),
         ("isolate 2", 2, &[2]),

@@ -66,7 +66,7 @@ greeter!(Growing { const CAN_ADD_NODES: bool = true; });
 const SCENARIO: &str = "protocol greeter; nodes 3; at 1s add-node via 2";
 
 #[test]
-fn it_is_refused_by_default() {
+fn add_node_is_refused_by_default() {
     let Err(problems) = registry::prepare::<Fixed>(&setup(SCENARIO)) else { panic!("add-node was accepted") };
     assert!(problems[0].message.contains("no rule for joining"), "{problems:?}");
 }

@@ -17,7 +17,7 @@ fn has_ranges(run: &dyn Engine, node: u32) -> bool {
 }
 
 #[test]
-fn without_membership_a_node_starts_empty_and_catches_up_or_not() {
+fn a_new_node_starts_empty_and_catches_up_only_if_updates_still_spread() {
     for (settings, catches_up) in [
         ("protocol rumor; set stop never", true),
         ("protocol rumor; set stop counter", false),
@@ -47,7 +47,7 @@ fn the_average_moves_to_include_the_new_value() {
 
 /// The means may differ by three standard errors, and by the step at which they are sampled.
 #[test]
-fn all_learn_of_an_added_node_as_fast_as_of_a_reserved_one() {
+fn an_added_node_becomes_known_as_fast_as_an_initially_absent_one() {
     const STEP: Duration = Duration::from_millis(10);
     for protocol in WITH_MEMBERSHIP {
         let join = if protocol == "redis" { "meet" } else { "join" };

@@ -98,7 +98,7 @@ impl Reporter<Self> for PingPong {
 }
 
 #[test]
-fn effects_and_variables_light_lines_without_marks() {
+fn lines_are_highlighted_from_effects_and_variables_without_marks() {
     let registry = Registry::empty().with(Entry::of::<PingPong>());
     let mut run = registry.begin(&read("protocol ping-pong; nodes 2; at 0s inject 1")).expect("a run");
     let mut trace = follow(&*run, 2);
@@ -123,7 +123,7 @@ fn a_protocol_from_another_crate_gets_a_question_without_declaring_any() {
 }
 
 #[test]
-fn its_own_command_takes_precedence_over_an_alias() {
+fn a_protocol_command_takes_precedence_over_an_alias() {
     let setup = gossip_workshop::sim::scenario::read("gossip 6; protocol ping-pong; at 1s pause 1; at 2s crash 2");
     let run = Registry::empty().with(Entry::of::<PingPong>()).begin(&setup.unwrap()).unwrap();
     assert_eq!(run.setup().commands, ["1s pause 1", "2s kill 2"]);

@@ -68,7 +68,7 @@ fn rewrite(section: &str) -> String {
 }
 
 #[test]
-fn every_run_lights_the_lines_that_are_written_down() {
+fn highlighted_lines_match_the_snapshots() {
     let path = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/snapshots/listings.md");
     let expected = std::fs::read_to_string(&path).expect("the snapshots");
     let (head, sections) = expected.split_once("\n## ").expect("a section");

@@ -33,7 +33,7 @@ fn cells(sample: &Sample, first: usize, odds: &[f64]) -> (Vec<f64>, Vec<f64>) {
 
 /// Compares the completion round of push among 100 nodes with its exact distribution, by a χ² test at 4σ.
 #[test]
-fn push_completes_with_the_exact_odds() {
+fn push_completion_matches_the_exact_distribution() {
     let odds = [0.0391, 0.2483, 0.3384, 0.2147, 0.0975, 0.0387, 0.0146, 0.0054, 0.0020];
     let found = rounds_to_all(100, 4_000, "mode=push");
     let (counts, odds) = cells(&found, 10, &odds);
@@ -43,7 +43,7 @@ fn push_completes_with_the_exact_odds() {
 
 /// Compares the completion round of pull among 100 nodes with its exact distribution, by a χ² test at 4σ.
 #[test]
-fn pull_completes_with_the_exact_odds() {
+fn pull_completion_matches_the_exact_distribution() {
     let odds = [0.0111, 0.1360, 0.3188, 0.2814, 0.1498, 0.0636, 0.0246, 0.0092, 0.0034, 0.0012];
     let found = rounds_to_all(100, 5_000, "mode=pull");
     let (counts, odds) = cells(&found, 7, &odds);
@@ -135,7 +135,7 @@ fn push_and_pull_share_one_mean_curve_under_loss() {
 /// log_1.75 n + ln n / ln 4 at 25% loss, or 3 more rounds at 1,000 nodes). Compares the means with the exact Markov
 /// chain in `theory`, within 4σ/√R.
 #[test]
-fn rounds_under_loss_are_those_of_the_chain() {
+fn rounds_under_loss_match_the_markov_chain() {
     for (mode, name) in [(Mode::Push, "push"), (Mode::Pull, "pull"), (Mode::PushPull, "push-pull")] {
         for (nodes, runs) in only_rows(&[0], [(100, 1_000), (1_000, 150)]) {
             let exact = theory::completion(&lossy(nodes, mode)).expect("rounds have a theory");

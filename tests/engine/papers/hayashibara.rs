@@ -8,7 +8,7 @@ use gossip_workshop::kit::phi::{Rhythm, exponential, normal};
 use gossip_workshop::time::{Duration, Instant};
 
 #[test]
-fn phi_is_minus_the_logarithm_of_the_chance() {
+fn phi_is_the_negative_log_of_the_tail_probability() {
     // Intervals have mean 1,000 and standard deviation 200. At the mean, phi is log10(2) = 0.30103.
     let printed = [
         (500.0, 0.00271),
@@ -25,7 +25,7 @@ fn phi_is_minus_the_logarithm_of_the_chance() {
 }
 
 #[test]
-fn cassandra_convicts_after_so_many_mean_gaps() {
+fn cassandra_convicts_after_a_fixed_multiple_of_the_mean_interval() {
     for (threshold, gaps) in [(5.0, 11.51), (8.0, 18.42), (10.0, 23.03), (12.0, 27.63), (16.0, 36.84)] {
         assert!((exponential(gaps, 1.0) - threshold).abs() < 0.01, "threshold {threshold}");
     }
@@ -64,7 +64,7 @@ fn watch(thresholds: [f64; 5]) -> ([f64; 5], [f64; 5]) {
 /// Figures 8 and 9: a higher threshold gives fewer false positives and slower detection. At a low threshold, jitter
 /// alone causes false positives. From 12 on, even a lost heartbeat rarely does.
 #[test]
-fn who_waits_longer_errs_less() {
+fn a_higher_threshold_gives_fewer_false_positives_and_slower_detection() {
     let (mistakes, waits) = watch([1.0, 4.0, 8.0, 12.0, 16.0]);
     let lost = 0.004 / 0.1035;
     assert!(mistakes[0] > lost && mistakes[3] < lost / 10.0, "{mistakes:?} a second, and {lost} were lost");
@@ -74,7 +74,7 @@ fn who_waits_longer_errs_less() {
 
 /// Section 2: with normally distributed intervals, a threshold of Φ gives one false positive in 10^Φ heartbeats.
 #[test]
-fn a_threshold_says_how_many_suspicions_are_wrong() {
+fn the_threshold_predicts_the_false_positive_rate() {
     const BEATS: u32 = 300_000;
     let mut dice = Dice::new(2, Purpose::Network, 0);
     let mut now = Instant::ZERO;

@@ -47,7 +47,7 @@ fn everybody_is_reached_as_often_as_in_a_random_graph() {
 /// Under a blind stop rule, the informed set depends only on each node's choice of peers. For a given seed, it is
 /// therefore the same under any clock, latency or message order.
 #[test]
-fn the_clock_does_not_decide_who_hears() {
+fn the_informed_set_does_not_depend_on_the_clock() {
     let clocks = ["clock=rounds", "clock=sweep", "clock=timers", "clock=poisson latency=exp(2s)"];
     let who = |clock: &str| {
         let hearers = |run: &Run| (1..=300).map(|node| run.knowledge(NodeId::new(node), NEWS)).collect::<Vec<_>>();

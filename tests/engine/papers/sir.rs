@@ -9,7 +9,7 @@ use crate::sampling::only_rows;
 /// With f contacts per node, R₀ = f(1 - loss). Runs that take off reach the final size within 4σ/√R + 1/n. The fraction
 /// that dies out is the extinction probability of a branching process, the root of q = (loss + (1-loss)q)^f.
 #[test]
-fn contacts_that_may_be_lost_give_two_outcomes() {
+fn lossy_contacts_give_a_bimodal_final_size() {
     let nodes = 1_000;
     // R₀ is 1.5, 2, 2.5 and 3. The final sizes are the standard tabulated values.
     for (fanout, loss, size) in

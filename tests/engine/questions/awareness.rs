@@ -56,7 +56,7 @@ fn a_node_that_knows_of_one_crash_of_two_is_partly_aware() {
 }
 
 #[test]
-fn a_healed_cluster_still_has_its_sides() {
+fn right_after_a_heal_nodes_still_see_only_their_own_side() {
     let question = at(101.0, "swim; at 1s partition 1-2 | 3-6; at 100s heal");
     assert_eq!(question.sees, [[2, 6], [2, 6], [4, 6], [4, 6], [4, 6], [4, 6]]);
 }
@@ -69,7 +69,7 @@ fn a_refused_write_says_how_many_replicas_it_reached() {
 }
 
 #[test]
-fn a_restarted_node_has_not_given_up_on_a_paused_node_that_it_has_yet_to_meet() {
+fn a_restarted_node_is_not_informed_of_a_paused_node_that_it_has_not_met() {
     let mut run = begin("nodes 6; protocol swim; at 1s kill 3; at 1.1s pause 5; at 1.5s restart 3");
     run.advance(micros(1.5e6), u64::MAX);
     let pause = &super::report(&*run).questions[1];

@@ -199,7 +199,7 @@ fn a_manual_failover_is_awaited_only_until_it_times_out() {
 }
 
 #[test]
-fn a_read_judges_the_write() {
+fn a_read_is_checked_against_the_latest_write() {
     let scenario = "dynamo; at 1s put 1 item curry; at 5s partition 1-3 | 4-6; at 20s put 6 item bread; at 40s get 2";
     let questions = report(&*run_for(60.0, scenario)).questions;
     let (write, store) = (&questions[0], questions[0].store.as_ref().unwrap());
@@ -218,7 +218,7 @@ fn a_read_judges_the_write() {
 }
 
 #[test]
-fn a_later_action_keeps_what_a_request_was_and_how_it_went() {
+fn a_later_action_keeps_the_value_and_result_of_a_request() {
     let removal = at(90.0, "dynamo; at 1s put 2 item tea; at 2s isolate 1; at 25s take 2 item tea; at 30s heal");
     assert_eq!((removal.value.as_deref(), removal.is_removal, removal.yes), (Some("tea"), true, 3));
     for (scenario, verdict) in [

@@ -68,7 +68,7 @@ fn on_one_way_links_a_spread_is_stuck_only_once_it_has_reached_its_last_node() {
 }
 
 #[test]
-fn a_cut_says_if_its_link_was_of_no_use() {
+fn cutting_an_unused_link_says_why_it_was_unused() {
     for (scenario, unused) in [
         ("protocol swim", None),
         ("topology line", Some(UnusedLink::NotNeighbors)),
@@ -85,7 +85,7 @@ fn a_cut_says_if_its_link_was_of_no_use() {
 
 /// An independent simulation of synchronous push, with 400 runs, takes 12.3 rounds from one node and 8.8 from ten.
 #[test]
-fn one_word_from_ten_writers_spreads_as_one_rumor() {
+fn one_value_from_ten_writers_spreads_as_one_rumor() {
     let (mut competing, mut shared) = (0.0, 0.0);
     for seed in 1..=100 {
         let question = at(40.0, &format!("nodes 100; seed {seed}; set clock rounds; at 0s inject 1-10 exam"));
@@ -96,7 +96,7 @@ fn one_word_from_ten_writers_spreads_as_one_rumor() {
 }
 
 #[test]
-fn only_the_same_word_at_the_same_time_is_one_rumor() {
+fn only_simultaneous_writes_of_the_same_value_form_one_rumor() {
     for (scenario, yes) in [
         ("at 1s inject 1-4 exam", Some(4)),
         ("protocol swim; at 1s inject 1-4 exam", Some(4)),
@@ -116,7 +116,7 @@ fn only_the_same_word_at_the_same_time_is_one_rumor() {
 }
 
 #[test]
-fn an_added_node_gets_a_part_of_a_stores_ring_but_no_slots() {
+fn an_added_node_gets_ring_ranges_in_a_store_but_no_slots_in_redis() {
     for protocol in ["swim", "serf", "consul", "redis", "cassandra", "dynamo", "riak"] {
         let scenario = format!("nodes 6; protocol {protocol}; at 1s add-node via 2");
         assert!(at(1.0, &scenario).newcomer.unwrap().ring_share <= Some(0.0), "{protocol}");

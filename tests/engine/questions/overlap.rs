@@ -49,7 +49,7 @@ fn quick_kills_make_one_question_with_a_verdict_on_each() {
 }
 
 #[test]
-fn only_like_actions_before_the_answer_are_merged() {
+fn only_similar_actions_before_the_answer_share_a_question() {
     for (scenario, kind, subjects) in [
         ("swim; at 1s kill 3; at 40s kill 5", Kind::Dead, &[5][..]),
         ("swim; at 1s kill 3; at 2s inject 1; at 3s kill 5", Kind::Dead, &[5]),
@@ -80,7 +80,7 @@ fn a_rewind_splits_a_series_again() {
 }
 
 #[test]
-fn no_step_tells_of_an_unrelated_comeback() {
+fn no_step_mentions_the_return_of_an_unrelated_node() {
     for scenario in [
         "swim; at 1s kill 3,5; at 20s restart 3; at 20s freeze 6; at 20.01s restart 5",
         "redis; at 1s kill 1; at 40s restart 1; at 40s kill 5",

@@ -34,7 +34,7 @@ fn an_outage_that_follows_a_heal_keeps_the_stopwatch_running() {
 }
 
 #[test]
-fn a_late_relapse_is_reported_and_leaves_the_time_alone() {
+fn a_late_relapse_is_reported_without_changing_the_end_time() {
     let scenario =
         "protocol heartbeat; nodes 4; at 1s kill 3; at 20s restart 3; at 60s set loss 100%; at 80s set loss 0%";
     let [before, during, after] = [50.0, 79.0, 99.0].map(|seconds| latest(&*played(scenario, seconds)));

@@ -6,7 +6,7 @@ use gossip_workshop::engine::reports::questions::{QuestionState, Waiting};
 const COMMITTED: &str = "protocol riak; nodes 6; set absent 5; at 1s join 2-4 via 1; at 10s commit 1";
 
 #[test]
-fn a_join_that_freezes_transfers_is_stuck_until_a_commit() {
+fn a_join_that_stalls_transfers_is_stuck_until_a_commit() {
     for committer in [1, 3] {
         let mut run = begin(&format!("{COMMITTED}; at 12s join 5-6 via 1"));
         run.advance(micros(20e6), u64::MAX);
@@ -27,14 +27,14 @@ fn a_join_that_freezes_transfers_is_stuck_until_a_commit() {
 
 /// `riak_core_claimant:maybe_commit_staged` refuses until the ring is ready.
 #[test]
-fn frozen_transfers_first_need_a_member_that_is_down() {
+fn stalled_transfers_first_need_the_restart_of_a_crashed_member() {
     let mut run = begin(&format!("{COMMITTED}; at 11s kill 3; at 12s join 5 via 1"));
     run.advance(micros(200e6), u64::MAX);
     assert_eq!(latest(&*run).waiting, Some(Waiting::Restart));
 }
 
 #[test]
-fn a_join_that_freezes_nothing_is_not_stuck() {
+fn a_join_that_stalls_no_transfer_is_not_stuck() {
     // The transfers are over by then, or the added node commits by itself.
     for (command, seconds) in [("join 5 via 1", 600), ("add-node via 1", 12)] {
         let mut run = begin(&format!("{COMMITTED}; at {seconds}s {command}"));

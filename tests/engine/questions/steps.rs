@@ -15,7 +15,7 @@ fn ids(narrative: &Narrative) -> Vec<Id> {
 }
 
 #[test]
-fn a_verdict_that_a_node_loads_from_disk_is_no_quorum() {
+fn a_fail_flag_loaded_from_disk_is_not_narrated_as_a_quorum() {
     let scenario = "redis; at 3.309655s kill 1; at 32.048768s kill 4; at 63.520425s restart 4";
     assert!(ids(&narrative_at(30.0, scenario)).contains(&Id::Reported));
     assert_eq!(ids(&narrative_at(95.0, scenario)), [Id::Action, Id::Settled]);
@@ -44,7 +44,7 @@ fn a_graceful_leave_is_no_death_unless_nodes_time_out() {
 }
 
 #[test]
-fn news_of_an_earlier_restart_is_no_step_of_a_cut() {
+fn the_narrative_of_a_cut_omits_an_earlier_restart() {
     let scenario = "heartbeats; at 0.327763s kill 3; at 26.556905s restart 3; at 27.767571s cut 1 | 2";
     assert_eq!(ids(&narrative_at(33.0, scenario)), [Id::Action, Id::Blocked]);
 }

@@ -67,7 +67,7 @@ fn no_scenario_breaks_anything_or_takes_long() {
 
 /// Regression test: a fast clock rounded a 1 µs delay to zero, so the same delay was drawn forever at one instant.
 #[test]
-fn time_goes_on_under_a_fast_clock() {
+fn time_advances_under_a_fast_clock() {
     let text = "gossip 1; protocol rumor; nodes 4; seed 1; set clock poisson; set interval 1ms; at 0s drift all +5%";
     let mut run = registry::begin(&scenario::read(text).expect("a scenario")).expect("a set-up that runs");
     let end = Instant::ZERO + Duration::from_secs(2);
@@ -77,7 +77,7 @@ fn time_goes_on_under_a_fast_clock() {
 
 /// Regression test: the audit missed the queued messages of a connection that a SYN had found closed.
 #[test]
-fn letters_that_wait_to_be_discarded_are_counted() {
+fn messages_that_wait_to_be_discarded_are_counted() {
     let text = "gossip 6; protocol redis; nodes 6; seed 3517886510; set latency lognormal(3.954107s,3.2661202049474634)
         at 21us set loss 0.22559871923813718; at 3.457091s rolling 3-5 4 2s 0ms; at 5s meet all via 3";
     let mut run = registry::begin(&scenario::read(text).expect("a scenario")).expect("a valid setup");

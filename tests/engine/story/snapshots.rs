@@ -27,7 +27,7 @@ fn retold(section: &str) -> String {
 }
 
 #[test]
-fn each_story_has_its_lines() {
+fn each_story_matches_its_snapshot() {
     let path = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/snapshots/story-lines.md");
     let expected = std::fs::read_to_string(&path).unwrap();
     let (head, sections) = expected.split_once("\n## ").unwrap();
@@ -41,7 +41,7 @@ fn each_story_has_its_lines() {
 }
 
 #[test]
-fn run_tells_of_a_failed_bootstrap_in_words_and_as_json() {
+fn run_reports_a_failed_bootstrap_as_text_and_as_json() {
     let scenario = "gossip 7\nprotocol cassandra\nnodes 4\nat 5s add-node via 1\nat 5s cut 5 | 3\n";
     let text = story_of(&gossip_lab(&["run"], scenario, "bootstrap.gossip"));
     assert!(text.contains("node 5: Unable to bootstrap"), "{text}");

@@ -11,7 +11,7 @@ fn latest_question(scenario: &str, seconds: u64) -> ActionQuestion {
 }
 
 #[test]
-fn an_outage_keeps_its_cause_after_other_questions_have_had_the_stage() {
+fn an_outage_keeps_its_cause_after_later_actions() {
     let scenario = "protocol consul; nodes 6; seed 1; at 1s kill 1; at 2s inject 4; at 3s inject 5; at 9s kill 6";
     let question = latest_question(scenario, 40);
     let cause = question.outage_cause.unwrap();
@@ -23,14 +23,14 @@ const MISSED_RUMOR: &str = "protocol rumor; nodes 6; seed 1; set stop sends; set
     at 1s kill 3; at 2s inject 1 sushi; at 30s restart 3";
 
 #[test]
-fn a_setting_that_frees_a_stuck_update_takes_over_its_question() {
+fn a_setting_that_unblocks_an_update_restarts_its_question() {
     let question = latest_question(&format!("{MISSED_RUMOR}; at 100s anti-entropy on"), 200);
     assert_eq!((question.action, question.start), (QuestionAction::Set, 100e6));
     assert_eq!((question.yes, question.total), (6, 6));
 }
 
 #[test]
-fn a_setting_that_frees_nothing_leaves_the_question() {
+fn a_setting_that_unblocks_nothing_leaves_the_question_unchanged() {
     let question = latest_question(&format!("{MISSED_RUMOR}; at 100s set loss 10%"), 200);
     assert_eq!((question.action, question.start), (QuestionAction::Restart, 30e6));
     assert_eq!((question.yes, question.total), (5, 6));

@@ -73,7 +73,7 @@ fn silence(run: &mut dyn Engine, observer: u32, subject: u32) -> f64 {
 /// With three nodes, heartbeats arrive once a second. Conviction takes 18.42 intervals at threshold 8 and 27.63 at 12,
 /// plus up to a second until the next check.
 #[test]
-fn a_node_is_down_when_its_silence_is_too_improbable() {
+fn a_node_is_marked_down_when_phi_exceeds_the_threshold() {
     for (threshold, least) in [("8", 18.42), ("12", 27.63)] {
         for seed in every_nth(10, 1..=10) {
             let setup = setup(3, seed, &[("phi-convict-threshold", threshold)], &["600.4s kill 3"]);
@@ -98,7 +98,7 @@ fn a_node_is_down_when_its_silence_is_too_improbable() {
 /// In larger clusters, heartbeats arrive indirectly, and intervals above 2 s are ignored. The expected medians come
 /// from an independent model of the source. That model counts intervals of two rounds, so this test raises the limit.
 #[test]
-fn in_larger_clusters_it_takes_longer() {
+fn detection_takes_longer_in_larger_clusters() {
     for (nodes, runs, median) in only_rows(&[0], [(10, 40, 21.0), (30, 20, 22.5), (100, 6, 24.0)]) {
         let setup = setup(nodes, 1, &[("fd-max-interval", "2010ms")], &["300.4s kill 3"]);
         let [half, all, wrong] = measure(&setup, runs, 345.0, ["detect_median", "detect_all", "false_verdicts"]);
@@ -110,7 +110,7 @@ fn in_larger_clusters_it_takes_longer() {
 
 /// The initial mean heartbeat interval matches the steady state, so early and late crashes are detected equally fast.
 #[test]
-fn heartbeats_come_as_often_as_the_run_begins_with() {
+fn the_initial_mean_heartbeat_interval_matches_the_steady_state() {
     for (nodes, until) in [(3, 900.0), (10, 900.0), (30, 600.0), (100, 300.0)] {
         let mut run = begin(&setup(nodes, 1, &[], &[]));
         let gap = |run: &dyn Engine| {
@@ -128,7 +128,7 @@ fn heartbeats_come_as_often_as_the_run_begins_with() {
 /// After one heartbeat, the window holds only the initial 2 s interval, so conviction takes 36.8 s. That heartbeat
 /// arrives less than a second before the crash.
 #[test]
-fn who_was_seen_only_once_is_given_twice_as_long() {
+fn a_peer_with_only_one_heartbeat_takes_twice_as_long_to_convict() {
     let commands = ["10s kill 2", "60s restart 2", "61.98s kill 2"];
     for seed in 1..=20 {
         let mut run = begin(&setup(2, seed, &[], &commands));
@@ -145,7 +145,7 @@ fn who_was_seen_only_once_is_given_twice_as_long() {
 
 /// A node starts one exchange per second, and sometimes a second one with a seed node: 1 + 0.97 × 0.03 on average.
 #[test]
-fn a_quiet_cluster_of_a_hundred_exchanges_once_a_second_and_node() {
+fn each_of_a_hundred_nodes_starts_about_one_exchange_per_second() {
     let mut run = begin(&setup(100, 1, &[], &["20s inject 1"]));
     run.advance(seconds(60.0), u64::MAX);
     let frame = run.frame(Instant::ZERO);
@@ -158,7 +158,7 @@ fn a_quiet_cluster_of_a_hundred_exchanges_once_a_second_and_node() {
 
 /// Every later update about a node that is marked down triggers a new ECHO, so a lost ECHO is retried.
 #[test]
-fn a_lost_echo_is_repeated_with_the_next_news() {
+fn a_lost_echo_is_retried_at_the_next_update() {
     let commands = ["10s kill 5", "60s restart 5", "60s cut 7 > 5", "70s heal"];
     let mut run = begin(&setup(100, 1, &[], &commands));
     run.advance(seconds(70.0), u64::MAX);
@@ -168,7 +168,7 @@ fn a_lost_echo_is_repeated_with_the_next_news() {
 }
 
 #[test]
-fn who_wakes_from_a_long_pause_judges_nobody_unless_the_guard_is_off() {
+fn a_node_convicts_no_peer_after_a_local_pause_unless_the_guard_is_off() {
     for (guard, wrong) in [("5s", 0), ("1h", 9)] {
         let mut run = begin(&setup(10, 1, &[("max-local-pause", guard)], &["100.5s freeze 1", "125.5s thaw 1"]));
         // Check right after the resume, before any reply can have arrived.
@@ -200,7 +200,7 @@ fn a_restart_is_a_new_generation_and_is_up_again_within_seconds() {
 
 /// The node stays marked as shut down even if older gossip or ECHO replies are still in flight.
 #[test]
-fn who_says_goodbye_is_down_at_once() {
+fn a_drained_node_is_marked_as_shut_down_at_once() {
     for seed in 1..=20 {
         let far = [("latency", "10ms..100ms")];
         let mut run = begin(&setup(10, seed, &far, &["10s drain 3", "20s restart 3"]));
@@ -214,7 +214,7 @@ fn who_says_goodbye_is_down_at_once() {
 }
 
 #[test]
-fn a_newcomer_owns_its_share_after_half_a_minute_and_who_leaves_none_after_as_long() {
+fn a_join_or_decommission_changes_ownership_after_the_ring_delay() {
     let mut run = begin(&setup(10, 1, &[("absent", "1")], &["10s join 10 via 4", "60s decommission 10"]));
     let share = |run: &mut dyn Engine| {
         let owned = (0..100).filter(|key| {
@@ -237,7 +237,7 @@ fn a_newcomer_owns_its_share_after_half_a_minute_and_who_leaves_none_after_as_lo
 }
 
 #[test]
-fn a_dead_node_is_removed_by_order_and_a_living_one_is_not() {
+fn removenode_removes_a_dead_node_and_refuses_a_live_one() {
     let commands = ["10s kill 3", "40s removenode 3 at 1", "40s removenode 5 at 1"];
     let mut run = begin(&setup(10, 1, &[], &commands));
     run.advance(seconds(80.0), u64::MAX);
@@ -253,7 +253,7 @@ fn a_dead_node_is_removed_by_order_and_a_living_one_is_not() {
 
 /// The halves find each other again because nodes keep gossiping to unreachable peers and to seed nodes.
 #[test]
-fn a_cut_heals_by_itself() {
+fn nodes_reconnect_by_themselves_after_a_partition() {
     let mut run = begin(&setup(20, 1, &[], &["10s partition 1-10 | 11-20", "100s heal"]));
     run.advance(seconds(99.0), u64::MAX);
     assert_eq!([belief(&*run, 1, 15), belief(&*run, 15, 1)], [Belief::Dead; 2]);
@@ -290,7 +290,7 @@ fn detection_time(knobs: &str, at: u64) -> f64 {
 }
 
 #[test]
-fn a_gap_of_two_rounds_is_just_too_long_to_count() {
+fn a_heartbeat_interval_of_two_rounds_just_exceeds_the_default_maximum() {
     let [below, default, above] =
         ["1990ms", "2s", "2010ms"].map(|max| detection_time(&format!("fd-max-interval={max}"), 300));
     println!("{below:.1} s, {default:.1} s, {above:.1} s");
@@ -311,7 +311,7 @@ fn the_threshold_accepts_fractions() {
 }
 
 #[test]
-fn a_slow_network_is_no_silence_when_the_run_begins() {
+fn high_latency_causes_no_false_positives_at_the_start_of_a_run() {
     for latency in ["10ms..5s", "10s"] {
         let [wrong] = measure(&setup(10, 1, &[("latency", latency)], &[]), 3, 300.0, ["false_verdicts"]);
         assert_eq!(wrong, [0.0; 3], "{latency}");

@@ -49,7 +49,7 @@ fn nothing_that_was_acknowledged_is_lost_while_disks_are_kept() {
 }
 
 #[test]
-fn who_was_down_gets_what_was_written_meanwhile_and_if_the_hint_is_lost_by_a_repair() {
+fn a_replica_gets_missed_writes_from_a_hint_or_else_from_a_repair() {
     for seed in 1..=10 {
         let keepers = owners(&CASSANDRA.run(8, seed, &[], &["1s put 1"], 5), 8, "lunch");
         assert_eq!(keepers.len(), 3);
@@ -97,7 +97,7 @@ fn keys_move_with_the_ring() {
 }
 
 #[test]
-fn the_latest_write_counts_by_the_clock_of_who_took_it() {
+fn the_last_write_wins_by_the_clock_of_its_coordinator() {
     let commands = ["1s put 1 item pizza", "2s put 2 item soup", "3s get 3", "4s clock 1 +60s", "5s put 1 item fish"];
     let commands = [&commands[..], &["6s put 2 item rice", "7s get 3", "8s kill 4-8", "40s get 1"]].concat();
     let said = said(&CASSANDRA.run(8, 1, &[("replication-factor", "8")], &commands, 41));

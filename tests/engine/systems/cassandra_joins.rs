@@ -50,7 +50,7 @@ fn a_join_during_a_decommission_stops_at_startup_and_works_after_a_restart() {
 
 /// `StorageService.prepareForBootstrap` checks again, also for a node that replaces itself.
 #[test]
-fn a_ring_change_that_the_shadow_round_lets_pass_stops_the_node_once_gossip_has_settled() {
+fn a_conflict_that_the_shadow_round_misses_stops_the_node_once_gossip_has_settled() {
     for (commands, node, conflict) in [
         ("at 35s add-node; at 40s add-node", 7, "node 6 is joining"),
         ("at 40s add-node; at 43s decommission 5", 6, "node 5 is leaving"),

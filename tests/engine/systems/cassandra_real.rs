@@ -26,7 +26,7 @@ fn a_stopped_node_is_detected_as_fast_as_in_5_0_9() {
 
 /// Bytes per node and second, with IP and TCP headers and bare acknowledgments.
 #[test]
-fn idle_traffic_is_that_of_both_versions() {
+fn idle_traffic_matches_both_real_versions() {
     for (version, real) in [("5.0.9", 1_871.0), ("5.0.2", 714.0)] {
         assert_close(version, median(&cluster(version, 5, 1, &[]), 5, 120, "bytes_rate"), real, 0.15);
     }

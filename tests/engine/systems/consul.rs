@@ -51,7 +51,7 @@ fn told(run: &Run, node: u32) -> String {
 const TWO: &[(&str, &str)] = &[("zones", "2")];
 
 #[test]
-fn a_client_knows_its_datacentre_and_a_server_the_others_servers() {
+fn clients_see_their_datacenter_and_servers_also_see_remote_servers() {
     let run = run(16, TWO, &["10s kill 8", "10s kill 16", "10s kill 3"], 200);
     assert_eq!(
         (belief(&run, 5, 8), belief(&run, 5, 7), belief(&run, 5, 12)),
@@ -71,7 +71,7 @@ fn a_client_knows_its_datacentre_and_a_server_the_others_servers() {
 }
 
 #[test]
-fn any_agent_says_where_a_service_is_here_and_there() {
+fn any_agent_can_look_up_local_and_remote_services() {
     // Service 2 runs on nodes 2, 5 and 8 in the first datacenter, and on 11 and 14 in the second.
     let run = run(16, TWO, &["5s ask 6 2", "5s ask 7 2 in 2", "5s ask 1 2", "5s ask 16 1 in 1"], 6);
     assert_eq!(told(&run, 6), "service 2 in datacenter 1: on nodes 2, 5, 8");
@@ -81,7 +81,7 @@ fn any_agent_says_where_a_service_is_here_and_there() {
 }
 
 #[test]
-fn who_fails_or_leaves_is_struck_out_when_the_leader_hears_of_it() {
+fn lookups_omit_a_failed_or_left_node_once_the_leader_learns_of_it() {
     let commands = ["10s kill 5", "10s leave 8", "11s ask 6 2", "25s ask 7 2", "40s restart 5", "50s ask 4 2"];
     let run = run(16, TWO, &commands, 51);
     assert_eq!(
@@ -104,7 +104,7 @@ fn a_registration_reaches_the_servers_and_nobody_else_until_it_is_asked_for() {
 }
 
 #[test]
-fn without_a_majority_of_servers_nothing_is_registered_and_answers_grow_old() {
+fn without_a_quorum_registrations_wait_and_lookups_are_stale() {
     // Two of the first datacenter's three servers are down. The third still answers, with stale data.
     let commands = ["10s kill 2,3", "40s inject 5", "60s ask 7 2", "100s restart 2"];
     let run = run(16, TWO, &commands, 90);
@@ -115,7 +115,7 @@ fn without_a_majority_of_servers_nothing_is_registered_and_answers_grow_old() {
 }
 
 #[test]
-fn an_answer_stands_beside_the_truth() {
+fn the_inspector_shows_a_stale_lookup_beside_the_actual_state() {
     let mut run = registry::begin(&setup(16, 1, TWO, &["10s kill 5", "11s ask 7 2"])).expect("a run");
     run.advance(Instant::from_micros(12_000_000), u64::MAX);
     let facts = run.inspect(NodeId::new(7)).expect("a node").facts;
@@ -125,7 +125,7 @@ fn an_answer_stands_beside_the_truth() {
 }
 
 #[test]
-fn a_datacentre_that_is_cut_off_goes_on_by_itself() {
+fn a_partitioned_datacenter_keeps_working_locally() {
     let commands = ["10s partition zone 1 | zone 2", "20s inject 5", "200s ask 7 2 in 2", "200s ask 6 2"];
     let run = run(16, TWO, &commands, 202);
     assert_eq!((belief(&run, 1, 9), belief(&run, 9, 1)), (Belief::Dead, Belief::Dead));
@@ -135,7 +135,7 @@ fn a_datacentre_that_is_cut_off_goes_on_by_itself() {
 }
 
 #[test]
-fn an_agent_that_cannot_keep_up_puts_the_news_of_its_pool_aside() {
+fn an_overloaded_agent_defers_membership_updates() {
     // As in memberlist, the agent reads every packet so that it answers pings, and defers the membership updates.
     let run = run(100, &[], &["5s slow 1 30ms", "10s kill 51-70"], 60);
     assert!(run.tally().deepest_inbox > 100, "{} waited at most", run.tally().deepest_inbox);
@@ -143,7 +143,7 @@ fn an_agent_that_cannot_keep_up_puts_the_news_of_its_pool_aside() {
 }
 
 #[test]
-fn who_comes_back_and_finds_nobody_at_one_address_tries_the_next() {
+fn a_restarted_agent_tries_the_next_address_if_one_is_down() {
     // Two of the three join addresses are down. memberlist's `Join` tries all of them.
     let commands = ["10s kill 1,2,10", "60s restart 10 empty"];
     let joins = |seed: &u32| {
@@ -155,7 +155,7 @@ fn who_comes_back_and_finds_nobody_at_one_address_tries_the_next() {
 }
 
 #[test]
-fn an_agent_with_its_disk_finds_its_pool_without_being_told_where() {
+fn an_agent_rejoins_from_its_snapshot_without_a_join_address() {
     let rejoined = |how: &str| {
         let run = run(12, &[("contacts", "1"), ("reconnect-interval", "1h")], &["10s kill 1", how], 140);
         belief(&run, 1, 7) == Belief::Alive
@@ -165,7 +165,7 @@ fn an_agent_with_its_disk_finds_its_pool_without_being_told_where() {
 }
 
 #[test]
-fn an_agent_without_its_disk_hears_from_the_catalog_how_often_it_had_registered() {
+fn an_agent_that_lost_its_disk_recovers_its_registration_count_from_the_catalog() {
     let commands = ["10s inject 5", "20s inject 5", "30s kill 5", "40s restart 5 empty"];
     let run = run(16, TWO, &commands, 110);
     assert_eq!(fact(&run, 5, "Service"), "2, registration 2: in the catalog");
@@ -177,7 +177,7 @@ fn an_agent_without_its_disk_hears_from_the_catalog_how_often_it_had_registered(
 }
 
 #[test]
-fn nobody_is_in_a_datacentre_that_is_absent_as_a_whole() {
+fn a_datacenter_of_absent_nodes_has_no_members_until_they_join() {
     let run = run(16, &[("zones", "2"), ("absent", "8")], &[], 5);
     assert_eq!((belief(&run, 1, 1), belief(&run, 9, 9)), (Belief::Alive, Belief::Unknown));
     let counted = run.census().expect("Consul tells the living from the dead").opinions()[8];

@@ -117,7 +117,7 @@ fn format_5_keeps_its_quorums_elections_and_decommissions() {
 }
 
 #[test]
-fn format_5_keeps_valkeys_fail_messages() {
+fn format_5_keeps_the_old_fail_messages_of_valkey() {
     for (text, digest) in [
         ("valkey-8.1; at 10s kill 1; at 11s restart 1 empty", "f425b20ed0903b76"),
         ("valkey-9.1; at 10s kill 1; at 11s restart 1 empty", "7ece180fa0cf8f39"),

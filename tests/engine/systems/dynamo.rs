@@ -14,7 +14,7 @@ fn owners(run: &Run, nodes: u32, cart: &str) -> Vec<u32> {
 
 /// A minimal model of one push-pull exchange per second takes 3.3 to 4.7 s for 100 nodes, and about 7 s for 1,000.
 #[test]
-fn an_operator_s_change_reaches_all_within_seconds() {
+fn a_gossiped_change_reaches_all_nodes_within_seconds() {
     let all_know = |nodes, runs| {
         let setup = DYNAMO.setup(nodes, 1, &[("latency", "1ms")], &["0s inject 1"]);
         measure(&setup, runs, "rounds_to_all")[runs as usize / 2]
@@ -24,7 +24,7 @@ fn an_operator_s_change_reaches_all_within_seconds() {
 }
 
 #[test]
-fn who_stands_in_for_a_node_that_is_down_hands_over_when_it_is_back() {
+fn a_fallback_hands_off_its_hint_when_the_replica_returns() {
     for seed in 1..=10 {
         let put = |knobs| DYNAMO.run(8, seed, knobs, &["1s put 1"], 5);
         let keepers = owners(&put(&[]), 8, "lunch");
@@ -48,7 +48,7 @@ fn who_stands_in_for_a_node_that_is_down_hands_over_when_it_is_back() {
 
 /// Section 4.8.2: two rings that were started separately form a logical partition, unless a seed node connects them.
 #[test]
-fn rings_that_were_begun_apart_find_each_other_through_a_seed() {
+fn separately_started_rings_merge_through_a_seed_node() {
     let commands = ["1s join 2 via 1", "1s restart 3 empty", "5s join 4 via 3"];
     let strangers = |seeds| {
         let knobs = [("seeds", seeds), ("absent", "3")];
@@ -60,7 +60,7 @@ fn rings_that_were_begun_apart_find_each_other_through_a_seed() {
 
 /// The two nodes mark each other dead, because either the request or its reply is lost. All others reach both.
 #[test]
-fn a_road_that_is_cut_one_way_parts_that_pair_alone() {
+fn a_one_way_cut_makes_only_its_two_ends_mark_each_other_dead() {
     let commands = ["1s cut 1 > 2", "200s heal"];
     assert_eq!(believes(&DYNAMO.run(10, 1, &[], &commands, 199), 10, Belief::Dead), [(1, 2), (2, 1)]);
     assert_eq!(believes(&DYNAMO.run(10, 1, &[], &commands, 212), 10, Belief::Dead), []);
@@ -68,7 +68,7 @@ fn a_road_that_is_cut_one_way_parts_that_pair_alone() {
 
 /// No client reads the cart, so only Merkle tree anti-entropy can find that it is missing.
 #[test]
-fn who_has_lost_its_disk_gets_its_carts_back() {
+fn a_node_that_lost_its_disk_gets_its_carts_back() {
     for seed in 1..=10 {
         let keepers = owners(&DYNAMO.run(8, seed, &[], &["1s put 1"], 5), 8, "lunch");
         let (kill, restart) = (format!("5s kill {}", keepers[0]), format!("6s restart {} empty", keepers[0]));
@@ -78,7 +78,7 @@ fn who_has_lost_its_disk_gets_its_carts_back() {
 }
 
 #[test]
-fn who_goes_by_an_operator_s_word_leaves_its_carts_to_others() {
+fn the_carts_of_a_node_that_leaves_or_is_removed_move_to_other_nodes() {
     for seed in 1..=10 {
         let keepers = owners(&DYNAMO.run(8, seed, &[], &["1s put 1"], 5), 8, "lunch");
         let goer = keepers[0];
@@ -96,7 +96,7 @@ fn who_goes_by_an_operator_s_word_leaves_its_carts_to_others() {
 }
 
 #[test]
-fn both_sides_of_a_cut_take_orders_and_what_was_taken_out_may_come_back() {
+fn both_sides_of_a_partition_accept_writes_and_removed_items_may_reappear() {
     let commands = [
         "1s put 1 item pizza",
         "2s partition 1-4 | 5-8",

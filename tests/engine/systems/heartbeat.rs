@@ -20,13 +20,13 @@ fn run(nodes: u32, seed: u32, knobs: &[(&str, &str)], commands: &[&str], seconds
 }
 
 #[test]
-fn everybody_tells_everybody_every_second() {
+fn every_node_sends_a_heartbeat_to_every_peer_each_second() {
     let run = run(20, 1, &[], &[], 30);
     assert_eq!(run.tally().sent, 30 * 20 * 19);
 }
 
 #[test]
-fn the_dead_are_found_after_the_timeout_by_each_for_itself() {
+fn each_node_detects_a_crash_independently_after_the_timeout() {
     // The last heartbeat was sent up to a second before the crash, and timeouts are checked once a second.
     for seed in 1..=10 {
         let crash = run(20, seed, &[], &["10s kill 1"], 30).tally().detection.crashes()[0];
@@ -36,7 +36,7 @@ fn the_dead_are_found_after_the_timeout_by_each_for_itself() {
 }
 
 #[test]
-fn lost_heartbeats_in_a_row_make_false_verdicts() {
+fn consecutive_lost_heartbeats_cause_false_positives() {
     // A false positive needs five losses in a row. 380 pairs over 115 s give about 74, within four standard deviations.
     let lossy = run(20, 1, &[("loss", "30%")], &[], 120).tally().detection.false_positives;
     let expected = 0.3f64.powi(5) * 0.7 * 380.0 * 115.0;
@@ -45,7 +45,7 @@ fn lost_heartbeats_in_a_row_make_false_verdicts() {
 }
 
 #[test]
-fn who_comes_back_is_alive_again() {
+fn a_restarted_node_is_marked_alive_again() {
     let run = run(20, 1, &[], &["10s kill 1-3", "30s restart 1-3"], 40);
     for observer in 1..=20 {
         for subject in (1..=20).filter(|subject| *subject != observer) {

@@ -31,7 +31,7 @@ fn run(seed: u32, knobs: &[(&str, &str)], commands: &[&str], seconds: u64) -> Si
 }
 
 #[test]
-fn each_sends_one_list_a_second_of_eight_bytes_a_member() {
+fn each_node_sends_one_list_per_second_with_eight_bytes_per_member() {
     let run = run(1, &[], &[], 100);
     assert_eq!(run.tally().sent, 100 * u64::from(NODES));
     // Lists are shorter in the first seconds, because they omit members whose heartbeat has not arrived yet.
@@ -41,7 +41,7 @@ fn each_sends_one_list_a_second_of_eight_bytes_a_member() {
 }
 
 #[test]
-fn the_dead_are_found_after_the_timeout_and_forgotten_after_two() {
+fn a_crashed_node_is_detected_after_one_timeout_and_removed_after_two() {
     for seed in 1..=10 {
         let run = run(seed, &[], &["30s kill 1"], 110);
         let crash = run.tally().detection.crashes()[0];
@@ -58,7 +58,7 @@ fn the_dead_are_found_after_the_timeout_and_forgotten_after_two() {
 /// model activates members one at a time in random order, as Poisson clocks do. The timeout adds one interval, because
 /// a heartbeat can be that old when it is first sent.
 #[test]
-fn mistakes_are_as_rare_as_the_paper_of_1998_says() {
+fn false_positives_stay_within_the_bound_of_van_renesse_1998() {
     let members = laws::Heartbeats { members: NODES, failed: 0, loss: 0.0 };
     for mistake in [0.3, 0.03] {
         let rounds = members.rounds(mistake, 10_000).expect("enough rounds");
@@ -83,7 +83,7 @@ fn mistakes_are_as_rare_as_the_paper_of_1998_says() {
 /// Gossiped heartbeats arrive over paths of varying length, so their intervals have a longer tail than a normal
 /// distribution. Cassandra uses an exponential distribution for that reason.
 #[test]
-fn by_its_rhythm_a_crash_is_found_sooner_but_gossip_is_not_normal() {
+fn a_normal_phi_detector_is_faster_but_has_many_false_positives() {
     let watch = |detector| {
         let runs = (1..=10).map(|seed| run(seed, &[("detector", detector)], &["300s kill 1"], 360));
         let each = runs.map(|run| {
@@ -101,7 +101,7 @@ fn by_its_rhythm_a_crash_is_found_sooner_but_gossip_is_not_normal() {
 }
 
 #[test]
-fn who_lost_its_disk_counts_from_one_again_and_is_not_believed_until_it_is_forgotten() {
+fn a_node_that_lost_its_heartbeat_counter_stays_dead_until_it_is_removed() {
     let commands = ["100s kill 1-2", "103s restart 1", "103s restart 2 empty"];
     let mut run = begin(1, &[], &commands);
     let taken_for = |run: &Simulation<Heartbeats, Bare>, subject| run.belief(NodeId::new(7), NodeId::new(subject));
@@ -113,7 +113,7 @@ fn who_lost_its_disk_counts_from_one_again_and_is_not_believed_until_it_is_forgo
 
 /// Section 2 of the paper: a member that is deleted too soon is reinstalled by gossip from those that still list it.
 #[test]
-fn without_a_cleanup_wait_a_dead_node_comes_back_as_a_ghost() {
+fn without_a_cleanup_delay_gossip_revives_a_dead_node() {
     for seed in 1..=5 {
         let revivals = |cleanup| {
             let mut run = run(seed, &[("cleanup", cleanup)], &["30s kill 1"], 30);

@@ -26,7 +26,7 @@ fn lifeguard(parts_on: &[&str], [block, free]: [&str; 2], [blocked, alone]: [f64
 }
 
 #[test]
-fn lifeguard_s_parts_reduce_false_positives_as_published() {
+fn lifeguard_components_reduce_false_positives_as_published() {
     // Each message takes 12 s to handle and blocks the inbox. Timers still fire, so slow nodes keep accusing others.
     let counts = CONFIGURATIONS.map(|parts| lifeguard(parts, ["slow 1-16 12s", "slow 1-16 0ms"], [12.0, 0.5]));
     let [(swim, swim_messages), (health, _), (confirmations, _), (buddy, _), (all, messages)] = counts;
@@ -41,7 +41,7 @@ fn lifeguard_s_parts_reduce_false_positives_as_published() {
 }
 
 #[test]
-fn lifeguard_s_parts_cost_messages_as_published() {
+fn lifeguard_components_add_messages_as_published() {
     // The 16 nodes are paused for 32 s of every 48 s (the paper uses 32.8 s and 16.4 s), so they accuse few others. The
     // extra messages are nacks, and independent suspicions, which every node retransmits 12 times.
     let counts = CONFIGURATIONS.map(|parts| lifeguard(parts, ["freeze 1-16", "thaw 1-16"], [32.0, 16.0]));
@@ -54,7 +54,7 @@ fn lifeguard_s_parts_cost_messages_as_published() {
 }
 
 #[test]
-fn a_smaller_multiplier_finds_the_dead_sooner_as_published() {
+fn a_smaller_multiplier_detects_crashes_sooner_as_published() {
     // For 128 nodes at α = 5, suspicion lasts 5 × log10(128) = 10.54 s, and detection takes 12.4 s in all. With α = 4,
     // memberlist's LAN default, full detection takes 84.5% as long (read from HashiCorp's chart, ±0.5%).
     let found = |multiplier: &str, detector: &str| {

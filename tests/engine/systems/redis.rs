@@ -67,7 +67,7 @@ fn read(cell: &str) -> Row {
 }
 
 #[test]
-fn who_dies_is_found_out_and_replaced_as_fast_as_in_real_clusters() {
+fn detection_and_failover_are_as_fast_as_in_real_clusters() {
     compare_kills(0..10);
 }
 
@@ -114,7 +114,7 @@ fn an_idle_cluster_pings_as_often_as_a_real_one() {
 
 /// By default, a run such as the one in `docs/lab.md` lasts long enough to measure recovery, whatever the node timeout.
 #[test]
-fn a_run_lasts_until_it_is_clear_what_comes_of_a_crash() {
+fn by_default_a_run_lasts_long_enough_to_measure_recovery() {
     let setup = setup(6, 1, &[], &["20.37s kill 1"]);
     let [recovered, seconds] = measure(&setup, 3, None, ["recovered", "seconds"]);
     assert_eq!((recovered.len(), seconds[0]), (3, 20.37 + 8.0 * 15.0 + 10.0));
@@ -184,7 +184,7 @@ fn cut(
 }
 
 #[test]
-fn who_is_cut_off_refuses_and_comes_back_as_in_real_clusters() {
+fn an_isolated_node_refuses_clients_and_recovers_as_in_real_clusters() {
     let refuses =
         |story: &[(f64, Fact)], _| first(story, 12.0, |fact| *fact == Fact::Befell(1, Occasion::Serves(false)));
     let accepts =
@@ -230,7 +230,7 @@ fn a_master_that_hangs_is_replaced_like_one_that_dies() {
 /// A master's FAIL flag lasts two node timeouts, so the election continues, and the master loses its slots after
 /// returning.
 #[test]
-fn who_is_back_in_time_can_lose_its_slots_all_the_same() {
+fn a_master_that_returns_during_the_election_can_still_lose_its_slots() {
     let commands = ["12s isolate 1", "15s heal"];
     let late = (1..=30).filter(|seed| {
         let (run, story) = run(&setup(6, *seed, &[("node-timeout", "2s")], &commands), 25);
@@ -310,7 +310,7 @@ fn a_shard_is_lost_when_its_master_and_its_replica_are() {
 }
 
 #[test]
-fn what_a_dead_master_remembers_of_slots_that_have_moved_on_is_no_shard() {
+fn stale_slot_claims_of_a_dead_master_do_not_count_as_a_shard() {
     let setup = setup(12, 1, &[("node-timeout", "2s")], &["1s kill 2", "10s move-slots 1 2731-2799", "15s kill 8"]);
     let shards = |lost| Some(Shards { all: 6, orphaned: lost, lost });
     assert_eq!([14, 20].map(|seconds| run(&setup, seconds).0.shards()), [shards(0), shards(1)]);
@@ -318,7 +318,7 @@ fn what_a_dead_master_remembers_of_slots_that_have_moved_on_is_no_shard() {
 
 /// Both replicas request votes in the same epoch, the votes split, and the loser retries after four node timeouts.
 #[test]
-fn replicas_of_two_masters_can_stand_in_each_other_s_way() {
+fn simultaneous_elections_in_two_shards_can_split_the_vote() {
     let knobs = [("masters", "6"), ("node-timeout", "2s"), ("latency", "20ms")];
     let [recovered] = measure(&setup(12, 1, &knobs, &["12.37s kill 1,2"]), 60, Some(40), ["recovered"]);
     let late = recovered.iter().filter(|value| (11.0..15.0).contains(*value)).count();
@@ -326,7 +326,7 @@ fn replicas_of_two_masters_can_stand_in_each_other_s_way() {
 }
 
 #[test]
-fn a_dead_master_comes_back_as_a_replica_and_an_empty_one_as_a_stranger() {
+fn a_replaced_master_restarts_as_a_replica_or_without_its_disk_as_a_new_node() {
     let knobs = [("node-timeout", "2s")];
     let (back, story) = run(&setup(6, 1, &knobs, &["12s kill 1", "20s restart 1"]), 30);
     assert_eq!((role(&back, 1), role(&back, 4)), ("replica of node 4".into(), "master".into()));
@@ -340,7 +340,7 @@ fn a_dead_master_comes_back_as_a_replica_and_an_empty_one_as_a_stranger() {
 /// A restarted replica has no data until its master sends a copy after 5 s. If the master dies first, there is no
 /// failover.
 #[test]
-fn a_replica_that_has_just_started_can_t_take_over() {
+fn a_replica_that_has_just_restarted_cannot_take_over() {
     let taken_over = |commands: &[&str]| {
         let (_, story) = run(&setup(6, 1, &[("node-timeout", "2s")], commands), 50);
         first(&story, 20.0, |fact| matches!(fact, Fact::Befell(1, Occasion::TookOver { .. }))).is_some()
@@ -370,7 +370,7 @@ fn said(story: &[(f64, Fact)]) -> Vec<String> {
 
 /// Four nodes forget node 4, but node 1 still gossips about it, so they add it again once the 60 s ban ends.
 #[test]
-fn a_node_that_one_still_knows_comes_back_after_a_minute() {
+fn a_forgotten_node_returns_after_a_minute_if_one_peer_still_knows_it() {
     for seed in 1..=5 {
         let setup = setup(6, seed, &[("node-timeout", "2s")], &["12s forget 4 at 2,3,5,6"]);
         let (_, story) = run(&setup, 90);
@@ -381,7 +381,7 @@ fn a_node_that_one_still_knows_comes_back_after_a_minute() {
 }
 
 #[test]
-fn a_replica_takes_over_by_order_without_anybody_missing_its_master() {
+fn a_manual_failover_causes_no_outage() {
     let (after, story) = run(&setup(6, 1, &[], &["12s failover 4"]), 20);
     assert_eq!((role(&after, 1), role(&after, 4)), ("replica of node 4".into(), "master".into()));
     let taken = first(&story, 12.0, |fact| matches!(fact, Fact::Befell(4, Occasion::TookOver { votes: 2.., .. })));
@@ -436,7 +436,7 @@ fn a_takeover_is_refused_at_a_master_and_together_with_force() {
 }
 
 #[test]
-fn a_client_is_sent_to_the_owner_of_its_key_or_told_that_the_cluster_is_down() {
+fn a_client_gets_moved_or_clusterdown() {
     let (_, story) = run(
         &setup(6, 1, &[], &["1s get 1 key foo", "2s get 3 key foo", "3s move-slots 1 12182", "5s get 3 key foo"]),
         6,
@@ -477,7 +477,7 @@ fn a_slot_is_not_served_if_it_has_no_owner() {
 }
 
 #[test]
-fn what_a_node_cannot_do_is_refused_in_redis_words() {
+fn invalid_commands_get_the_error_messages_of_redis() {
     let commands =
         ["1s failover 1", "2s move-slots 1 0-9", "3s move-slots 4 9000", "4s forget 1 at 4", "5s forget 2 at 2"];
     let (_, story) = run(&setup(6, 1, &[], &commands), 6);
@@ -497,7 +497,7 @@ fn what_a_node_cannot_do_is_refused_in_redis_words() {
 }
 
 #[test]
-fn a_master_that_has_lost_its_last_replica_gets_one_of_another_s() {
+fn a_spare_replica_migrates_to_an_orphaned_master() {
     let knobs = [("masters", "3"), ("node-timeout", "2s")];
     let (after, _) = run(&setup(9, 1, &knobs, &["5s kill 4,7"]), 20);
     // Nodes 5 and 8 replicate node 2, and 6 and 9 replicate node 3. The spare replica with the smallest ID migrates.
@@ -513,7 +513,7 @@ fn a_master_that_has_lost_its_last_replica_gets_one_of_another_s() {
 /// If two replicas request votes at once, the votes can split, and they retry 8 s later. Valkey 8.1 staggers them by
 /// 0.5 s, but the random delay of up to 0.5 s and the cron period still let some collide.
 #[test]
-fn replicas_of_several_dead_masters_seldom_collide_and_in_valkey_more_seldom() {
+fn split_votes_are_rare_in_redis_and_rarer_in_valkey() {
     let late = |version| {
         let knobs = [("masters", "6"), ("node-timeout", "2s"), ("latency", "5ms..15ms"), ("version", version)];
         let [recovered] = measure(&setup(12, 1, &knobs, &["5s kill 1,2"]), 200, Some(20), ["recovered"]);

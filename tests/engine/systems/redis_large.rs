@@ -16,7 +16,7 @@ fn larger_clusters_fail_over_as_fast_as_real_ones() {
 /// At this size, few nodes get failure reports from a majority in time, but such a node marks all dead nodes at once.
 #[test]
 #[ignore = "takes half a minute"]
-fn a_third_of_2000_nodes_is_found_out_within_64_megabytes() {
+fn detecting_the_crash_of_a_third_of_2000_nodes_needs_under_64_megabytes() {
     let (settings, commands) = prepare::<Redis>(&setup(2_000, 1, &[], &["2s kill 1-333,1334-1666"])).expect("a run");
     let mut run = Simulation::<Redis, Bare>::new(settings, commands).expect("prepared");
     for second in 1..=35 {

@@ -31,7 +31,7 @@ fn has_converged(run: &Run) -> bool {
 /// A minimal model of ring gossip needs about 280 pushes for 16 nodes and 1,070 for 32, and converges within 0.1 s.
 /// With 64 nodes, the gossip tokens run out first, so convergence takes further 10 s periods.
 #[test]
-fn a_change_of_the_ring_costs_pushes_by_the_hundred_and_beyond_some_sixty_nodes_patience() {
+fn a_ring_change_takes_hundreds_of_pushes_and_is_throttled_at_64_nodes() {
     // Crash an extra node and mark it down. This changes the ring without causing any transfers.
     let change = |nodes: u32, seed| {
         let (kill, down) = (format!("1s kill {}", nodes + 1), format!("2s down {} at 1", nodes + 1));
@@ -54,7 +54,7 @@ fn a_change_of_the_ring_costs_pushes_by_the_hundred_and_beyond_some_sixty_nodes_
 }
 
 #[test]
-fn a_process_that_ends_is_missed_at_once_and_a_machine_that_falls_silent_within_a_minute_or_so() {
+fn a_crash_is_detected_at_once_and_a_partition_in_about_a_minute() {
     let first_and_last = |command: &str| {
         let setup = RIAK.setup(10, 1, &[("latency", "0.2ms..1ms")], &[command]);
         let [first, last] = ["detect_first", "detect_all"].map(|name| measure(&setup, 20, name));
@@ -73,7 +73,7 @@ fn a_process_that_ends_is_missed_at_once_and_a_machine_that_falls_silent_within_
 
 /// A ring change needs every member to have seen the ring, so a crashed member blocks it until it is marked down.
 #[test]
-fn one_who_has_crashed_holds_up_every_change_until_it_is_marked_as_down() {
+fn a_crashed_member_blocks_ring_changes_until_it_is_marked_down() {
     for seed in 1..=10 {
         let commands = [
             "1s kill 5",
@@ -102,7 +102,7 @@ fn one_who_has_crashed_holds_up_every_change_until_it_is_marked_as_down() {
 }
 
 #[test]
-fn who_joins_gets_its_share_and_the_keys_with_it() {
+fn a_joining_node_gets_its_share_of_partitions_and_their_keys() {
     for seed in 1..=10 {
         let puts: Vec<_> = (0..20).map(|key| format!("1s put {} key k{key}", key % 5 + 1)).collect();
         let orders = ["5s join 6 via 2", "30s commit 3"].map(String::from);
@@ -119,7 +119,7 @@ fn who_joins_gets_its_share_and_the_keys_with_it() {
 
 /// Each node starts with five eager links and one lazy link. After pruning, a broadcast takes n - 1 messages.
 #[test]
-fn a_broadcast_prunes_its_links_to_a_tree_and_lazy_ones_mend_it() {
+fn broadcasts_prune_eager_links_to_a_tree_and_lazy_links_repair_it() {
     for seed in 1..=10 {
         let mut run = RIAK.run(50, seed, &[NEAR], &["1s inject 1", "4s inject 1", "7s inject 1"], 8);
         let of = |run: &Run, from, to| sent(run, NEWS, from).iter().filter(|(.., at)| *at < f64::from(to)).count();
@@ -144,7 +144,7 @@ fn copies(run: &Run, nodes: u32, key: &str) -> Vec<u32> {
 }
 
 #[test]
-fn who_stands_in_gives_back_after_one_to_two_idle_minutes_and_a_lost_disk_is_filled_again() {
+fn a_fallback_hands_off_within_two_minutes_and_a_lost_disk_is_repaired() {
     for seed in every_nth(5, 1..=10) {
         let keepers = copies(&RIAK.run(8, seed, &[], &["1s put 1"], 5), 8, "lunch");
         assert_eq!(keepers.len(), 3);

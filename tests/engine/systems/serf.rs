@@ -53,7 +53,7 @@ fn fact(run: &Run, node: u32, label: &str) -> String {
 }
 
 #[test]
-fn who_leaves_left_and_who_crashes_failed() {
+fn a_leaving_agent_is_marked_left_and_a_crashed_one_failed() {
     let run = run_until(cluster(40, 1, &[], &["10s leave 5", "10s kill 6"]), 14.0);
     assert_eq!(verdict(&run, 5), Some(Belief::Left));
     assert!(!run.is_up(NodeId::new(5)), "an intent, a goodbye, and a second for it to spread");
@@ -75,7 +75,7 @@ fn a_crash_is_found_as_soon_as_memberlist_finds_it() {
 }
 
 #[test]
-fn the_failed_can_be_declared_left_or_forgotten() {
+fn force_leave_marks_a_failed_agent_left_or_prunes_it() {
     for (command, expected) in
         [("40s force-leave 6 at 2", Belief::Left), ("40s force-leave 6 at 2 prune", Belief::Unknown)]
     {
@@ -86,7 +86,7 @@ fn the_failed_can_be_declared_left_or_forgotten() {
 }
 
 #[test]
-fn who_lives_answers_a_forced_leave_with_a_join_intent() {
+fn a_live_agent_refutes_a_forced_leave_with_a_join_intent() {
     let run: Run = run_until(cluster(20, 1, &[], &["10s force-leave 6 at 2"]), 10.0);
     assert_eq!(fact(&run, 2, "Serf members"), "19 alive, 1 leaving, 0 left, 0 failed");
     let run = run_until(run, 13.0);
@@ -97,7 +97,7 @@ fn who_lives_answers_a_forced_leave_with_a_join_intent() {
 }
 
 #[test]
-fn a_long_split_heals_because_the_failed_are_sought() {
+fn a_long_partition_heals_because_agents_reconnect_to_failed_members() {
     // With as many failed members as live ones, each agent tries to reconnect every 30 s. Plain memberlist stays split
     // (see `swim.rs`).
     let run = cluster(20, 1, &[], &["10s partition 1-10 | 11-20", "200s heal"]);
@@ -107,7 +107,7 @@ fn a_long_split_heals_because_the_failed_are_sought() {
 }
 
 #[test]
-fn who_has_failed_or_left_for_long_is_forgotten() {
+fn failed_and_left_members_are_reaped_after_their_timeouts() {
     let knobs = [("reconnect-timeout", "60s"), ("tombstone-timeout", "120s")];
     let run = run_until(cluster(20, 1, &knobs, &["10s kill 6", "10s leave 5"]), 60.0);
     assert_eq!((verdict(&run, 5), verdict(&run, 6)), (Some(Belief::Left), Some(Belief::Dead)));
@@ -117,7 +117,7 @@ fn who_has_failed_or_left_for_long_is_forgotten() {
 }
 
 #[test]
-fn who_left_or_failed_comes_back() {
+fn an_agent_that_left_or_failed_can_rejoin() {
     for commands in
         [["10s leave 5", "30s restart 5"], ["10s kill 5", "60s join 5 via 9"], ["10s leave 5", "90s join 5 via 9"]]
     {
@@ -137,7 +137,7 @@ fn a_cluster_forms_through_one_agent_and_takes_newcomers_in() {
 }
 
 #[test]
-fn every_agent_sends_an_event_twelve_times_in_a_hundred() {
+fn each_of_a_hundred_agents_sends_an_event_twelve_times() {
     let run = run_until(cluster::<Serf>(100, 1, &[("anti-entropy", "off")], &["5s inject 7"]), 15.0);
     let (tally, entry) = (run.tally(), run.tally().updates()[0]);
     assert_eq!((tally.telling, tally.spreading, tally.all_know()), (1_200, 0, true));
@@ -145,13 +145,13 @@ fn every_agent_sends_an_event_twelve_times_in_a_hundred() {
 }
 
 #[test]
-fn events_outlive_a_crash_with_the_others_and_come_by_push_and_pull() {
+fn a_restarted_agent_gets_missed_events_by_push_pull() {
     let run = run_until(cluster::<Serf>(20, 1, &[], &["5s kill 4", "6s inject 1", "30s restart 4"]), 32.0);
     assert!(run.tally().all_know());
 }
 
 #[test]
-fn an_agent_sends_what_memberlist_sends_and_a_coordinate_with_each_answer() {
+fn an_idle_agent_sends_the_traffic_of_memberlist_plus_a_coordinate_per_ack() {
     let knobs = [("anti-entropy", "off")];
     let serf = run_until(cluster::<Serf>(30, 1, &knobs, &[]), 60.0);
     let swim = run_until(cluster::<Swim>(30, 1, &knobs, &[]), 60.0);
@@ -190,7 +190,7 @@ fn every_cluster_converges_after_faults_stop() {
 }
 
 #[test]
-fn the_log_says_failed_where_memberlist_s_says_dead() {
+fn the_log_says_failed_for_serf_and_dead_for_memberlist() {
     for (protocol, word) in [("serf", "failed"), ("consul", "failed"), ("swim", "dead")] {
         let (nodes, seed) = ("10".to_string(), "1".to_string());
         let commands = vec!["5s kill 3".to_string()];
@@ -203,7 +203,7 @@ fn the_log_says_failed_where_memberlist_s_says_dead() {
 }
 
 #[test]
-fn events_are_put_aside_like_all_news() {
+fn an_overloaded_agent_defers_events() {
     // A packet has about 30 events, each of which takes 30 ms to handle, so most of them are deferred.
     let run = run_until(cluster::<Serf>(40, 1, &[], &["5s slow 1 30ms", "10s inject 2-40"]), 12.0);
     assert!(run.tally().deepest_inbox > 60, "{} waited at most", run.tally().deepest_inbox);

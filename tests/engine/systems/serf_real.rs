@@ -136,7 +136,7 @@ fn a_crash_is_known_as_soon_as_in_real_clusters() {
 }
 
 #[test]
-fn a_goodbye_takes_as_long_as_in_real_clusters() {
+fn a_graceful_leave_takes_as_long_as_in_real_clusters() {
     // The real stop times are about 0.1 s late, because they include starting the command and ending the process.
     let tables: [(u32, &str, &[Row]); 6] = [
         (5, "", &[(0.03, 0.28, 0.41, 0.1), (0.21, 0.36, 0.70, 0.1), (0.24, 0.42, 0.74, 0.1), (1.29, 1.56, 2.24, 0.2)]),
@@ -196,7 +196,7 @@ fn an_event_spreads_as_fast_as_in_real_clusters() {
 }
 
 #[test]
-fn some_take_a_goodbye_for_a_failure_first_as_in_real_clusters() {
+fn a_leave_is_sometimes_mistaken_for_a_failure_as_in_real_clusters() {
     // An agent that gets the leave message before the intent reports a failure. That happened in 1 of 75 real leaves
     // with 5 agents, and 2 of 7 with 50. The 95% bounds are at most 7% and at least 3.7% (Clopper and Pearson 1934).
     let mistaken = |nodes: u32| {
@@ -212,7 +212,7 @@ fn some_take_a_goodbye_for_a_failure_first_as_in_real_clusters() {
 }
 
 #[test]
-fn a_push_and_pull_weighs_as_much_as_a_real_one() {
+fn a_push_pull_is_as_large_as_a_real_one() {
     let bytes = |anti_entropy: &str| {
         let knobs = [("anti-entropy", anti_entropy)].map(|(knob, value)| (knob.into(), value.into())).into();
         let setup = Setup { protocol: "serf".into(), nodes: "50".into(), seed: "1".into(), knobs, ..Setup::default() };

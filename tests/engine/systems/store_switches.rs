@@ -61,13 +61,13 @@ fn without_read_repair_a_read_leaves_a_stale_replica_alone() {
 
 /// Cassandra's switch stops new hints only. Riak's fallbacks keep their data until handoff is allowed again.
 #[test]
-fn hints_outlast_the_switch() {
+fn existing_hints_survive_turning_handoff_off() {
     assert!(CASSANDRA.catches_up(1, &[], &["33s set hinted-handoff-enabled false"]));
     assert!(RIAK.catches_up(1, &[("handoff-outbound", "false")], &["170s set handoff-outbound true"]));
 }
 
 #[test]
-fn without_hinted_handoff_dynamo_has_no_stand_ins() {
+fn without_hinted_handoff_dynamo_uses_no_fallback_nodes() {
     let replicas = DYNAMO.replicas(1);
     let client = (1..=5).find(|node| !replicas.contains(node)).unwrap();
     for (down, w) in [(2, "2"), (3, "1")] {

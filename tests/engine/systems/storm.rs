@@ -68,7 +68,7 @@ fn a_fast_rollout_declares_healthy_nodes_dead_and_a_slow_one_none() {
 }
 
 #[test]
-fn the_cliff_is_where_the_links_are_full() {
+fn false_positives_start_when_the_links_saturate() {
     // The fast rollout above needs 1.8 times the link capacity, and this one needs a third of the capacity.
     assert_eq!(storms(1_500, QUARTER, 10).0, 0);
     // With four times the capacity, the fast rollout is harmless. With a fifth, even the slow one causes a storm.

@@ -121,7 +121,7 @@ fn median(mut values: Vec<f64>) -> f64 {
 const TRAVEL: f64 = 0.001;
 
 #[test]
-fn the_dead_of_a_hundred_are_found_nine_seconds_after_their_first_ping() {
+fn among_a_hundred_nodes_a_crash_is_detected_nine_seconds_after_the_first_ping() {
     // A failed probe takes 1 s and suspicion at least 4 × log10(100) × 1 s = 8 s. Before that comes the wait for the
     // first ping, which is exponential with a mean of 1 s. 40 runs of a reference model took 9.05 to 12.4 s; by this
     // distribution, one run in 30 takes longer.
@@ -146,7 +146,7 @@ fn the_dead_of_a_hundred_are_found_nine_seconds_after_their_first_ping() {
 }
 
 #[test]
-fn small_and_large_clusters_find_the_dead_in_time() {
+fn small_and_large_clusters_detect_a_crash_in_the_expected_time() {
     // Three nodes: a 1 s probe, then 4 s of suspicion with no confirmations to wait for. The wait for the probe is up
     // to 3 s, if the node is first in one round and last in the next, but usually under 2 s.
     let late = |found: &[f64], than: f64| found.iter().filter(|first| **first > than).count();
@@ -162,7 +162,7 @@ fn small_and_large_clusters_find_the_dead_in_time() {
 }
 
 #[test]
-fn an_idle_cluster_sends_one_ping_and_one_ack_per_node_and_second_and_now_and_then_everything() {
+fn an_idle_node_sends_a_ping_and_an_ack_per_second_plus_periodic_push_pulls() {
     // A push-pull is two messages. It runs every 30 s with up to 32 nodes, and every 150 s with 300.
     for (nodes, sync, expected) in [
         (3, "off", 2.0),
@@ -181,7 +181,7 @@ fn an_idle_cluster_sends_one_ping_and_one_ack_per_node_and_second_and_now_and_th
 }
 
 #[test]
-fn every_member_sends_a_broadcast_twelve_times_in_a_hundred() {
+fn each_of_a_hundred_members_sends_a_broadcast_twelve_times() {
     // Each of 100 members sends the broadcast 4 × ⌈log10(101)⌉ = 12 times, in gossip or piggybacked on probes.
     let run = run_until(cluster(100, 1, &[("anti-entropy", "off")], &["5s inject 7"]), 30.0);
     assert_eq!(run.tally().telling, 1_200);
@@ -190,7 +190,7 @@ fn every_member_sends_a_broadcast_twelve_times_in_a_hundred() {
 }
 
 #[test]
-fn news_reaches_all_within_a_second() {
+fn a_broadcast_reaches_all_members_within_a_second() {
     // A reference model takes 0.4 to 0.8 s for 100 nodes and 0.7 to 1.0 s for 1,000, even at 10% loss.
     for (nodes, loss, low, high, seeds) in only_rows(
         &[0, 1],
@@ -218,7 +218,7 @@ fn no_datagram_exceeds_the_budget() {
 }
 
 #[test]
-fn the_profiles_differ_in_pace() {
+fn detection_time_follows_the_local_and_wan_profiles() {
     // With ten members, local needs a 1 s probe and 3 × 1 s of suspicion, and wan 5 s and 6 × 5 s. Waiting for
     // confirmations adds to that.
     for (profile, least, typical) in [("local", 4.0, 6.0), ("wan", 35.0, 50.0)] {
@@ -231,7 +231,7 @@ fn the_profiles_differ_in_pace() {
 // Pauses, refutation and local health.
 
 #[test]
-fn who_freezes_for_five_seconds_is_suspected_and_refutes() {
+fn a_node_paused_for_five_seconds_is_suspected_and_refutes() {
     let mut suspected = 0;
     for seed in 1..=10 {
         let run = run_until(cluster(100, seed, &[], &["10s freeze 1", "15s thaw 1"]), 15.0);
@@ -248,7 +248,7 @@ fn who_freezes_for_five_seconds_is_suspected_and_refutes() {
 }
 
 #[test]
-fn who_freezes_for_twenty_seconds_is_dead_and_comes_back() {
+fn a_node_paused_for_twenty_seconds_is_declared_dead_and_recovers() {
     for seed in 1..=5 {
         let run = run_until(cluster(100, seed, &[], &["10s freeze 1", "30s thaw 1"]), 30.0);
         assert!(all_believe(&run, 1, Belief::Dead), "seed {seed}");
@@ -258,7 +258,7 @@ fn who_freezes_for_twenty_seconds_is_dead_and_comes_back() {
 }
 
 #[test]
-fn the_prober_of_a_dead_member_blames_itself_because_nacks_come_late() {
+fn late_nacks_worsen_the_health_score_of_the_prober() {
     // With lan, the two 500 ms timeouts plus the latency exceed the 1 s deadline. With local, two 200 ms timeouts do
     // not.
     for (profile, score) in [("lan", "3"), ("local", "0")] {
@@ -273,7 +273,7 @@ fn the_prober_of_a_dead_member_blames_itself_because_nacks_come_late() {
 }
 
 #[test]
-fn while_tcp_answers_lost_datagrams_make_nobody_suspect() {
+fn the_tcp_fallback_prevents_suspicion_when_udp_is_blocked() {
     let run = run_until(cluster(20, 1, &[], &["0s block-udp all"]), 30.0);
     assert!(run.observer().beliefs.is_empty());
     assert!(fact(&run, 1, "Probes acked only over TCP").parse::<u32>().expect("a number") > 10);
@@ -284,7 +284,7 @@ fn while_tcp_answers_lost_datagrams_make_nobody_suspect() {
 }
 
 #[test]
-fn a_member_that_cannot_keep_up_with_the_news_still_answers_pings() {
+fn an_overloaded_member_still_answers_pings() {
     // About 15 packets arrive per second, each with ten or more updates, and each packet or update takes 30 ms. The
     // node reads every packet, and handles the deferred updates much later.
     let run = run_until(cluster(100, 1, &[], &["5s slow 1 30ms", "10s kill 51-70"]), 60.0);
@@ -300,7 +300,7 @@ fn a_member_that_cannot_keep_up_with_the_news_still_answers_pings() {
 }
 
 #[test]
-fn clocks_that_are_set_change_nothing() {
+fn clock_jumps_do_not_affect_detection() {
     let found = |commands: &[&str]| {
         let run = run_until(cluster(20, 3, &[], commands), 60.0);
         run.tally().detection.crashes()[0].all
@@ -324,7 +324,7 @@ fn a_cluster_forms_through_one_member() {
 }
 
 #[test]
-fn who_restarts_joins_again_above_its_old_incarnation() {
+fn restarted_members_rejoin_and_are_marked_alive() {
     for how in ["40s restart 1-5", "12s restart 1-5 empty"] {
         let run = run_until(cluster(40, 2, &[], &["10s kill 1-5", how]), 60.0);
         assert!(is_settled(&run), "{how}");
@@ -332,7 +332,7 @@ fn who_restarts_joins_again_above_its_old_incarnation() {
 }
 
 #[test]
-fn who_finds_nobody_waits_half_a_minute_before_it_tries_again() {
+fn a_failed_join_is_retried_after_30_seconds() {
     // The node tries three dead addresses in a row, and then waits for Consul's and Serf's `retry_interval`.
     let sent = |seconds| {
         let run = run_until(cluster(5, 1, &[("contacts", "3")], &["10s kill all", "60s restart 5"]), seconds);
@@ -343,7 +343,7 @@ fn who_finds_nobody_waits_half_a_minute_before_it_tries_again() {
 }
 
 #[test]
-fn all_learn_of_a_newcomer_that_knows_one() {
+fn all_members_learn_of_a_node_that_joins_through_one_contact() {
     let commands = ["5s join 19 via 3", "6s join 20 via 19"];
     let run = run_until(cluster(20, 1, &[("absent", "2")], &commands), 4.9);
     assert_eq!(run.tally().up, 18);
@@ -356,7 +356,7 @@ fn all_learn_of_a_newcomer_that_knows_one() {
 }
 
 #[test]
-fn who_leaves_has_left_and_who_crashes_is_dead() {
+fn a_leaving_member_is_marked_left_and_a_crashed_one_dead() {
     let run = run_until(cluster(40, 1, &[], &["10s leave 5", "10s kill 6"]), 12.0);
     assert!(all_believe(&run, 5, Belief::Left), "a goodbye is news like any other");
     assert!(!run.is_up(NodeId::new(5)), "all is said after 8 sends to 3 each, every 0.2 s");
@@ -368,7 +368,7 @@ fn who_leaves_has_left_and_who_crashes_is_dead() {
 }
 
 #[test]
-fn who_has_left_may_come_back() {
+fn a_member_that_left_can_rejoin() {
     for back in ["15s restart 5", "15s join 5 via 9", "200s join 5 via 9"] {
         let run = run_until(cluster(20, 1, &[], &["10s leave 5", back]), 220.0);
         assert!(is_settled(&run), "{back}");
@@ -382,7 +382,7 @@ fn a_lone_node_leaves_at_once() {
 }
 
 #[test]
-fn joining_one_of_the_others_heals_a_long_split() {
+fn one_join_across_the_sides_heals_a_long_partition() {
     let commands = ["10s partition 1-10 | 11-20", "200s heal", "300s join 1 via 11"];
     assert!(is_settled(&run_until(cluster(20, 1, &[], &commands), 310.0)));
 }

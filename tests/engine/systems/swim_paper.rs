@@ -34,7 +34,7 @@ fn first_detection_takes_e_over_e_minus_one_periods() {
 }
 
 #[test]
-fn false_positives_come_as_often_as_lost_messages_make_them() {
+fn the_false_positive_rate_under_loss_matches_the_formula() {
     // The expected rate is p = 1 - e^-f per member and period. A member is not probed during the second or so that its
     // refutation takes, which lowers the rate by about p².
     let (nodes, periods) = (100, 600);
@@ -91,7 +91,7 @@ fn a_member_sends_fewer_than_five_messages_in_nearly_every_period() {
 }
 
 #[test]
-fn nobody_waits_longer_than_two_rounds_less_one_period_for_a_ping() {
+fn round_robin_pings_each_member_within_two_rounds_less_one_period() {
     // With shuffled round-robin, a target can be first in one round and last in the next: a gap of 2(n - 1) - 1
     // periods.
     let nodes = 9;
@@ -111,7 +111,7 @@ fn nobody_waits_longer_than_two_rounds_less_one_period_for_a_ping() {
 }
 
 #[test]
-fn what_rides_on_probes_alone_reaches_half_the_members_in_two_periods() {
+fn a_piggybacked_update_reaches_half_the_members_in_about_two_periods() {
     // Figure 3(b) shows single runs, so the expected values are means of 2,000 reference runs, with σ = 0.41. "Half"
     // excludes the writer.
     let time = |nodes: u32, seed: u32| {
@@ -130,7 +130,7 @@ fn what_rides_on_probes_alone_reaches_half_the_members_in_two_periods() {
 }
 
 #[test]
-fn suspicion_keeps_members_that_lost_messages_would_cost() {
+fn suspicion_prevents_most_false_positives_under_loss() {
     // Figure 4 has 17 members, 10% loss, one helper and 175 s. 12 members remain with suspicion, and 4 without. Check
     // only the direction.
     let mistakes = |suspicion| {

@@ -45,7 +45,7 @@ fn a_short_ping_interval_starts_the_timeout_sooner() {
 /// A paused master keeps its connections open, so Valkey's reconnect throttle does not apply. The real median was 17.7
 /// s.
 #[test]
-fn a_frozen_master_is_detected_sooner_than_a_killed_one() {
+fn a_paused_master_is_detected_sooner_than_a_killed_one() {
     let detected = |fault| {
         let run = |seed| REDIS.run(6, seed, &[("version", "valkey-9.1")], &[fault], 40);
         (1..=30).filter(|seed| !believes(&run(*seed), 6, Belief::Dead).is_empty()).count()

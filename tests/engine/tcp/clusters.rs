@@ -45,22 +45,22 @@ fn assert_near_real(cluster: &str, measured: &[f64]) {
 }
 
 #[test]
-fn serf_errs_under_loss_as_a_real_cluster_does() {
+fn serf_false_positives_under_loss_match_a_real_cluster() {
     assert_near_real("protocol serf; nodes 8", &[0.0, 1.0, 22.0, 76.0, 98.5]);
 }
 
 #[test]
-fn redis_errs_under_loss_as_a_real_cluster_does() {
+fn redis_false_positives_under_loss_match_a_real_cluster() {
     assert_near_real("protocol redis; nodes 6; set node-timeout 5s", &[0.0, 0.0, 0.0, 51.0, 209.0, 137.0]);
 }
 
 #[test]
-fn cassandra_errs_under_loss_as_a_real_cluster_does() {
+fn cassandra_false_positives_under_loss_match_a_real_cluster() {
     assert_near_real("protocol cassandra; nodes 5", &[0.0, 0.0, 0.0, 52.0, 37.0, 21.5]);
 }
 
 #[test]
-fn the_tcp_model_changes_a_lossy_run_exactly_where_there_are_streams() {
+fn the_tcp_model_changes_lossy_runs_only_in_protocols_that_use_tcp() {
     for name in REGISTRY.iter().map(|entry| entry.info.name).filter(|name| *name != "recorded") {
         let digest = |version: u32, loss: u32| {
             run(&format!("gossip {version}; protocol {name}; nodes 6; set loss {loss}%; at 1s inject 1"), 90).digest()
@@ -72,7 +72,7 @@ fn the_tcp_model_changes_a_lossy_run_exactly_where_there_are_streams() {
 }
 
 #[test]
-fn memberlist_with_transport_tcp_errs_under_heavy_loss() {
+fn memberlist_over_tcp_has_false_positives_under_heavy_loss() {
     let verdicts = |loss| false_verdicts(&format!("protocol serf; nodes 8; set transport tcp; set loss {loss}%"), 120);
     assert_eq!(verdicts(0), 0.0);
     assert!(verdicts(60) > 0.0);

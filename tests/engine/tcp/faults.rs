@@ -47,7 +47,7 @@ fn a_long_partition_reports_each_message_once_and_then_its_end() {
 }
 
 #[test]
-fn no_connection_opens_without_a_way_back() {
+fn no_connection_opens_across_a_one_way_cut() {
     let run = run("protocol swim; nodes 2; at 0s cut 1 > 2", 4.0);
     assert!(!log(&*run, "tcp-ping from node 2 to node 1 is waiting").is_empty());
     assert_eq!(log(&*run, "tcp-ping from node 2 to node 1 arrived"), [0.0; 0]);
@@ -67,7 +67,7 @@ fn a_reset_is_lost_like_any_packet() {
 }
 
 #[test]
-fn a_message_does_not_reach_the_next_process() {
+fn a_message_in_flight_does_not_reach_a_restarted_process() {
     let commands = "at 1s put 1 item tea; at 1.1s kill 2; at 1.2s restart 2 empty";
     let run = run(&format!("protocol cassandra; nodes 3; set latency 500ms; {commands}"), 3.0);
     assert_eq!(
@@ -126,7 +126,7 @@ fn a_dropped_message_is_not_resent_across_a_partition() {
 }
 
 #[test]
-fn what_happened_to_an_earlier_process_spares_the_next_one() {
+fn connection_failures_before_a_restart_do_not_affect_the_new_process() {
     let cluster = "protocol dynamo; nodes 2; set n 2; set r 1; set w 2; set latency 10ms";
     for commands in [
         "at 1s put 1 item tea; at 1.001s drop 1 > 2; at 1.002s kill 1; at 1.003s restart 1; at 1.05s put 1 item soup",

@@ -72,7 +72,7 @@ fn cluster(cell: &Cell, seed: u32) -> (String, f64) {
 }
 
 #[test]
-fn false_verdicts_are_as_frequent_as_in_real_clusters() {
+fn false_positives_are_as_frequent_as_in_real_clusters() {
     assert_agrees("verdicts", 5, (1.0, 0.15), |cell| {
         let verdicts = |seed| {
             let (text, end) = cluster(cell, seed);

@@ -208,12 +208,12 @@ fn check_schedules(seed: u64, cases: u32) {
 }
 
 #[test]
-fn every_packet_meets_the_same_network() {
+fn every_packet_obeys_the_fault_schedule() {
     check_schedules(1, crate::repetitions(25));
 }
 
 #[test]
 #[ignore = "takes a minute"]
-fn every_packet_meets_the_same_network_in_many_more_schedules() {
+fn every_packet_obeys_the_fault_schedule_in_a_thousand_schedules() {
     check_schedules(2, 1_000);
 }

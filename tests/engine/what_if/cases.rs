@@ -15,7 +15,7 @@ fn assert_verdicts(answer: &Value, expected: &[(&str, &str)]) {
 }
 
 #[test]
-fn one_copy_loses_to_three_when_a_node_crashes() {
+fn one_replica_fails_more_requests_than_three_when_a_node_crashes() {
     for name in ["offer-one-copy-wins", "textbook-replicas"] {
         let answer = case(name, "replication-factor=1");
         assert_verdicts(&answer, &[("failed-requests", "more"), ("messages", "less")]);
@@ -72,7 +72,7 @@ fn strict_quorums_overlap_unless_a_disk_or_a_clock_fails() {
 }
 
 #[test]
-fn suspicion_is_not_free_to_give_up() {
+fn turning_suspicion_off_speeds_up_detection_but_adds_false_positives() {
     let answer = case("offer-suspicion-looks-free", "suspicion=false");
     assert_eq!(answer["offer"]["schedule"], "loss-crash");
     assert_verdicts(&answer, &[("detection-time", "less"), ("false-alarms", "more")]);
@@ -80,7 +80,7 @@ fn suspicion_is_not_free_to_give_up() {
 }
 
 #[test]
-fn a_run_that_hides_the_cost_gets_the_fault_that_shows_it() {
+fn a_fault_schedule_is_suggested_if_the_run_hides_a_cost() {
     let own = case("offer-suspicion-looks-free", "suspicion=false --at '3s kill 4'");
     assert_verdicts(&own, &[("detection-time", "less"), ("false-alarms", "same")]);
     assert_eq!(
@@ -133,7 +133,7 @@ fn a_node_that_restarts_unnoticed_does_not_hide_another_crash() {
 }
 
 #[test]
-fn runs_that_never_finish_are_a_difference() {
+fn more_unfinished_runs_count_as_a_difference() {
     for (name, change, measure) in [
         ("what-if-unfinished-runs", "loss=2%", "spread-time"),
         ("what-if-infinite-sums", "loss=40%", "spread-time"),

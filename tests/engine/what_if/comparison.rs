@@ -65,7 +65,7 @@ fn false_claims(results: &[Measured]) -> usize {
 }
 
 #[test]
-fn like_with_like_claims_a_difference_at_most_one_time_in_twenty() {
+fn equal_distributions_are_called_different_at_most_5_percent_of_the_time() {
     // The values vary enough for every comparison to add seeds. Some runs never finish, so both kinds of test apply.
     let results = Vec::from_iter((0..100).map(|i| measured(if i % 3 == 0 { NEVER } else { f64::from(i * i) })));
     let claims = false_claims(&results);
@@ -74,7 +74,7 @@ fn like_with_like_claims_a_difference_at_most_one_time_in_twenty() {
 
 #[test]
 #[ignore = "makes 4,000 runs and 16,000 comparisons"]
-fn that_holds_for_the_results_of_every_measure() {
+fn the_false_claim_rate_is_at_most_5_percent_for_every_measure() {
     let runs: [(_, &[Measure]); 8] = [
         (setup("protocol mail; nodes 10; set loss 5%; at 3s inject 1"), &[SpreadTime]),
         (setup("nodes 20; set stop counter; set k 2; at 3s inject 1"), &[LastDelivery, Missed, Messages, Bytes]),

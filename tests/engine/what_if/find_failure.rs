@@ -45,7 +45,7 @@ fn a_rumor_with_a_stop_rule_misses_a_node_that_was_down() {
 }
 
 #[test]
-fn swim_takes_a_pause_for_death() {
+fn swim_declares_a_paused_node_dead() {
     for found in must_find(SWIM, NoFalseDeath, &[Crash, Pause]) {
         assert!(hits(&found, Pause, found.violation.nodes[0]) && found.violation.accuser.is_some(), "{found:#?}");
         assert_eq!(found.steps.len(), 2);
@@ -96,7 +96,7 @@ fn a_thousand_schedules_break_no_guarantee() {
 }
 
 #[test]
-fn a_large_cluster_is_searched_small_with_its_final_settings() {
+fn the_search_shrinks_a_large_cluster_and_uses_its_final_settings() {
     let given = setup("protocol rumor; nodes 500; at 9s set fanout 3; at 2s set fanout 2; at 3s kill 400", 1);
     let plan = REGISTRY.plan_search(&given).unwrap();
     assert_eq!(plan.setup, setup("protocol rumor; nodes 8; set fanout 3", 1));

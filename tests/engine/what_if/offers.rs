@@ -75,7 +75,7 @@ fn a_measured_run_is_the_run_that_its_saved_scenario_plays() {
 }
 
 #[test]
-fn commands_that_the_user_wrote_or_added_to_stay_as_they_are() {
+fn reseeding_keeps_commands_that_the_user_wrote_or_extended() {
     let registry = Registry::builtin();
     let mut extended = accepted("protocol riak; nodes 8", "n-val", "1").after;
     extended.commands.push("60s restart 3".into());
@@ -109,7 +109,7 @@ fn a_pause_lies_between_the_two_timeouts() {
 }
 
 #[test]
-fn the_users_own_fault_gets_only_the_missing_action_at_the_time_on_screen() {
+fn an_offer_for_a_run_with_a_fault_adds_only_requests_at_the_current_time() {
     let (registry, before) = (Registry::builtin(), setup("protocol dynamo; nodes 8; at 1s partition 1-4 | 5-8"));
     let after = registry.with_setting(&before, "r", "1").unwrap();
     let runs = registry.accept_offer(&before, &after, "r", Some(Instant::from_micros(40_000_000))).unwrap();
@@ -118,7 +118,7 @@ fn the_users_own_fault_gets_only_the_missing_action_at_the_time_on_screen() {
 }
 
 #[test]
-fn one_crash_does_not_test_five_servers_against_three() {
+fn comparing_five_servers_with_three_suggests_two_crashes() {
     let (registry, before) = (Registry::builtin(), setup("protocol consul; nodes 8; at 3s kill 1"));
     let after = registry.with_setting(&before, "servers", "5").unwrap();
     let offer = registry.question(&before, &after, "servers").unwrap().suggestion.unwrap();

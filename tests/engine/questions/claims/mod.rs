@@ -233,7 +233,7 @@ fn claims_hold_when_actions_are_less_than_a_second_apart() {
 }
 
 #[test]
-fn claims_hold_with_cut_links_drops_words_and_added_nodes() {
+fn claims_hold_with_cut_links_drops_text_values_and_added_nodes() {
     let ((protocols, [first, last]), mut results) = (sweep(), Results::default());
     let mut verbs = BTreeSet::new();
     for protocol in &protocols {
@@ -283,7 +283,7 @@ fn a_one_way_cut_without_a_way_around_it_needs_a_heal() {
 
 /// Replays the runs in `regressions.txt`, which random actions rarely produce.
 #[test]
-fn claims_hold_in_runs_that_once_had_a_false_one() {
+fn claims_hold_in_the_regression_runs() {
     let (mut results, mut dice) = (Results::default(), Dice::new(1, Purpose::Command, 0));
     // `CLAIM_RUNS` overrides the file, so that a run can be tried without rebuilding.
     for line in std::env::var("CLAIM_RUNS").unwrap_or(include_str!("regressions.txt").into()).lines() {
