@@ -241,7 +241,7 @@ fn compare(programs: &[String]) {
 
 #[test]
 #[ignore = "needs python3"]
-fn expressions_are_worth_the_same() {
+fn random_expressions_match_cpython() {
     let mut author = Author(1);
     let mut programs = Vec::new();
     for _ in 0..cases() {
@@ -253,7 +253,7 @@ fn expressions_are_worth_the_same() {
 
 #[test]
 #[ignore = "needs python3"]
-fn programs_do_the_same() {
+fn random_programs_match_cpython() {
     let mut author = Author(2);
     let mut programs = Vec::new();
     for _ in 0..cases() / 3 {
@@ -265,7 +265,7 @@ fn programs_do_the_same() {
 
 #[test]
 #[ignore = "needs python3"]
-fn library_types_combine_the_same() {
+fn operations_on_library_types_match_cpython() {
     const PRELUDE: &str = "import copy, enum, json
 from collections import Counter, deque, namedtuple
 P = namedtuple('P', 'x y')

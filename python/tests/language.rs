@@ -26,7 +26,7 @@ fn says(program: &str) -> String {
 }
 
 #[test]
-fn the_workshops_programs_gossip() {
+fn the_starter_and_the_solution_forward_updates() {
     for (source, tells_all) in
         [(include_str!("programs/starter.py"), false), (include_str!("programs/solved.py"), true)]
     {
@@ -48,7 +48,7 @@ fn the_workshops_programs_gossip() {
 }
 
 #[test]
-fn functions_share_variables_as_pythons_do() {
+fn closures_and_scopes_work_as_in_cpython() {
     prints(
         "def counter():\n    count = 0\n    def more(by=1):\n        nonlocal count\n        count += by\n        return count\n    return more\na = counter()\nb = counter()\na(); a(5); b()\nprint(a(), b())\n",
         &["7 2"],
@@ -65,13 +65,13 @@ fn functions_share_variables_as_pythons_do() {
 }
 
 #[test]
-fn changing_a_dict_while_going_through_it_is_a_mistake() {
+fn changing_a_dict_during_iteration_raises_an_error() {
     let program = "known = {'a': 1, 'b': 2}\nfor key in known:\n    del known[key]\n";
     assert!(says(program).starts_with("line 2: RuntimeError: dictionary changed size"), "{}", says(program));
 }
 
 #[test]
-fn mistakes_are_told_to_a_beginner() {
+fn common_mistakes_get_helpful_error_messages() {
     let told = [
         ("known = {}\nknwon.update({})", "line 2: NameError: name 'knwon' is not defined. Did you mean: 'known'?"),
         ("json.dumps(1)", "line 1: NameError: name 'json' is not defined. Did you forget to import 'json'?"),
@@ -140,7 +140,7 @@ fn steps_are_counted() {
 }
 
 #[test]
-fn what_is_thrown_away_is_cleaned_up() {
+fn garbage_is_collected_and_live_values_survive() {
     let source =
         "kept = {'a': [1, 2], 'b': {3}}\nboth = (kept, 1)\ndef on_tick():\n    waste = [[] for i in range(1000)]\n";
     let (program, mut memory, mut world) = begin(source).unwrap();
@@ -202,7 +202,7 @@ fn the_deepest_program_runs_on_a_small_stack() {
 }
 
 #[test]
-fn a_program_says_what_it_defines() {
+fn defines_finds_only_top_level_functions() {
     let program = Program::new("\ndef on_tick():\n    def on_write(): pass\n").unwrap();
     assert_eq!((program.defines("on_tick"), program.defines("on_write")), (Some(2), None));
 }

@@ -60,7 +60,7 @@ fn calls_come_back(program: &str) -> bool {
 }
 
 #[test]
-fn no_program_makes_it_panic_or_hang() {
+fn no_mutant_makes_the_interpreter_panic_or_hang() {
     let ran = search(1, 5_000);
     assert!((500..4_500).contains(&ran), "{ran} of 5000 ran");
 }
@@ -68,7 +68,7 @@ fn no_program_makes_it_panic_or_hang() {
 /// Run by `cargo xtask soak`, which sets the duration in minutes (`SOAK`) and the first seed (`SEED`).
 #[test]
 #[ignore = "a search for whoever has time"]
-fn no_program_of_a_million_does() {
+fn no_mutant_panics_or_hangs_in_a_soak_test() {
     let number = |name: &str| std::env::var(name).ok().and_then(|number| number.parse::<f64>().ok());
     let (minutes, seed) = (number("SOAK").unwrap_or(1.0), number("SEED").unwrap_or(1.0) as u64);
     let begun = std::time::Instant::now();

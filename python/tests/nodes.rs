@@ -14,7 +14,7 @@ fn digest(memory: &Memory) -> u64 {
 }
 
 #[test]
-fn no_handler_swallows_a_refusal_or_a_limit() {
+fn except_cannot_catch_unsupported_features_or_exceeded_limits() {
     for (statement, named) in [
         ("import uuid; uuid.uuid4()", "'uuid' is not supported"),
         ("from datetime import datetime as d; d.now()", "'datetime.datetime'"),

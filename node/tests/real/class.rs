@@ -144,7 +144,7 @@ fn live(lines: &Receiver<String>, regard: &Mutex<Value>, has_news: &AtomicBool, 
 }
 
 #[test]
-fn thirty_phones_find_out_who_dies() {
+fn thirty_phones_detect_a_crashed_phone() {
     let class = Class::start(&["--set", "probe-timeout=900ms"]);
     let phones: Vec<Phone> = (1..=PHONES).map(|number| Phone::open(&class, number)).collect();
     // The server runs a node too, so each phone has `PHONES` peers.
@@ -162,7 +162,7 @@ fn thirty_phones_find_out_who_dies() {
 }
 
 #[test]
-fn phones_run_what_somebody_wrote() {
+fn phones_run_a_user_program() {
     let program = concat!(env!("CARGO_MANIFEST_DIR"), "/../src/protocols/program/starter.py");
     let class = Class::start(&["--program", program, "--set", "interval=50ms"]);
     let phones: Vec<Phone> = (1..=6).map(|number| Phone::open(&class, number)).collect();
@@ -173,7 +173,7 @@ fn phones_run_what_somebody_wrote() {
 }
 
 #[test]
-fn a_class_is_for_who_has_its_link() {
+fn phone_and_projector_tokens_grant_only_their_own_access() {
     let class = Class::start(&[]);
     let (phone, projector) = (&class.phone, &class.projector);
     assert!(class.ask("GET", "/", "").contains("404"), "nobody gets in without a token");

@@ -30,7 +30,7 @@ fn simulated(runs: u32) -> (f64, f64) {
 }
 
 #[test]
-fn swim_finds_a_kill_as_soon_as_the_simulation_says() {
+fn real_swim_nodes_detect_a_kill_in_the_simulated_time() {
     let flags: Vec<String> =
         KNOBS.iter().flat_map(|(name, value)| ["--set".to_string(), format!("{name}={value}")]).collect();
     let flags: Vec<&str> = ["--protocol", "swim"].into_iter().chain(flags.iter().map(String::as_str)).collect();

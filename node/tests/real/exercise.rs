@@ -35,7 +35,7 @@ fn update_kill_and_restart() {
 }
 
 #[test]
-fn who_speaks_no_more_than_json_takes_part() {
+fn a_plain_json_client_can_gossip() {
     let cluster = Cluster::start(2, QUICK);
     until("node 1 lists node 2", || cluster.version(1, 2));
     let answer = cluster.send(1, "POST", "/gossip", r#"{"5": 7}"#).expect("an answer");
@@ -46,7 +46,7 @@ fn who_speaks_no_more_than_json_takes_part() {
 }
 
 #[test]
-fn who_leaves_is_not_taken_for_dead() {
+fn a_node_that_leaves_is_marked_left_and_can_rejoin() {
     let mut cluster = Cluster::start(3, &["--protocol", "swim", "--set", "gossip-interval=20ms"]);
     let belief = |cluster: &Cluster, node, of: &str| {
         cluster.ask(node, "GET", "/state").map(|state| state["beliefs"][of].clone())

@@ -20,7 +20,7 @@ fn status(stream: &TcpStream) -> u16 {
 
 #[test]
 #[ignore = "needs curl"]
-fn curl_is_understood() {
+fn curl_requests_get_the_expected_responses() {
     let cluster = Cluster::start(1, &[]);
     let cases: &[(&str, &[&str], &str)] = &[
         ("update", &["-X", "POST"], r#""new_version":1"#),

@@ -92,7 +92,7 @@ fn compare<P: Protocol>() {
 }
 
 #[test]
-fn a_host_is_a_node_of_the_simulation() {
+fn hosts_reach_the_same_state_as_simulated_nodes() {
     compare::<Rumor>();
     compare::<AntiEntropy>();
     compare::<Mail>();
