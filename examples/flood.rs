@@ -9,21 +9,23 @@ use gossip_workshop::report::listing::{Line, Listing, Trigger};
 use gossip_workshop::{fingerprint::Fingerprint, knob::Problem, settings::Settings, sim::scenario, time::Instant};
 use std::{collections::BTreeMap, convert::Infallible};
 
+/// The protocol itself. It would hold the settings, but flooding has none.
 #[derive(Clone)]
 struct Flood;
 
-/// The latest version that a node has of each subject.
+/// A node's state: the latest version that it has of each subject. A subject identifies a value, such as a node's own.
 type Versions = BTreeMap<NodeId, u32>;
 
 fn version(node: &Versions, subject: NodeId) -> u32 {
     node.get(&subject).copied().unwrap_or(0)
 }
 
+/// Stores a new update, and sends it to every neighbor except `from`. `means` says how the node got the update.
 fn store_and_forward(node: &mut Versions, ctx: &mut Context<'_, Flood>, update: Update, from: NodeId, means: Means) {
     let held = node.insert(update.subject, update.version).unwrap_or(0);
-    // Notes feed the metrics, the colors and the event list.
+    // A note reports an event to the simulator, which uses it for the metrics, the node colors and the event log.
     ctx.note(Note::Learned { update, held, from, means });
-    // Marks light the lines of the listing below.
+    // A mark highlights the matching line of the pseudocode in `listings` below.
     ctx.mark("newer").newer(update, held);
     for peer in ctx.topology.neighbours(ctx.me).filter(|peer| *peer != from) {
         ctx.mark("forward");
@@ -42,6 +44,7 @@ impl Protocol for Flood {
 
     type Node = Versions;
     type Message = Update;
+    // Flooding needs no timers, and no storage that is shared between nodes.
     type Timer = Infallible;
     type Commons = ();
 
@@ -55,6 +58,7 @@ impl Protocol for Flood {
 
     fn start(&self, _: &mut Versions, _: &mut Context<'_, Self>, _: Start) {}
 
+    /// Handles a user's `inject` command by writing an update.
     fn order(&self, node: &mut Versions, ctx: &mut Context<'_, Self>, order: Order<'_>) {
         let update = match order {
             Order::Tell(update) => update,
@@ -63,6 +67,7 @@ impl Protocol for Flood {
         store_and_forward(node, ctx, update, NodeId::NOBODY, Means::Own);
     }
 
+    /// Forwards an update if it is new, and otherwise counts the message as redundant.
     fn message(&self, node: &mut Versions, ctx: &mut Context<'_, Self>, from: NodeId, update: &Update) {
         let held = version(node, update.subject);
         if held >= update.version {
@@ -79,6 +84,7 @@ impl Protocol for Flood {
         match timer {}
     }
 
+    /// Describes a message to the network model: an 8-byte datagram that carries an update.
     fn wire(&self, _: &Update) -> Wire {
         Wire { kind: 0, payload: 8, tells: true, opens: true, stream: false }
     }
@@ -87,6 +93,7 @@ impl Protocol for Flood {
         message.covers(update)
     }
 
+    /// Returns whether a node has `update`. It forwards at once, so it is never still spreading (`Infective`).
     fn knowledge(&self, node: &Versions, update: Update) -> Knowledge {
         if version(node, update.subject) >= update.version { Knowledge::Removed } else { Knowledge::Susceptible }
     }
@@ -100,6 +107,7 @@ impl Protocol for Flood {
         self
     }
 
+    /// Hashes a node's state into the run's digest, which shows whether a replay is identical.
     fn fingerprint(&self, node: &Versions, print: &mut Fingerprint) {
         for (subject, &version) in node {
             print.add(subject.number().into());
@@ -107,12 +115,13 @@ impl Protocol for Flood {
         }
     }
 
+    /// Estimates the nodes' heap memory in bytes, for the checkpoint budget.
     fn heap<'a>(&self, nodes: impl Iterator<Item = &'a Versions>, (): &()) -> usize {
         nodes.map(|node| node.len() * size_of::<Update>()).sum()
     }
 }
 
-/// Optional: the rule as pseudocode, for the Code view.
+/// Optional: describes the protocol as pseudocode, which the web page's Code view highlights as it runs.
 impl Reporter<Self> for Flood {
     fn listings(&self) -> &'static [Listing] {
         const LINES: &[Line] = &[
@@ -129,7 +138,8 @@ fn registry() -> Registry {
     Registry::empty().with(Entry::of::<Flood>())
 }
 
-/// Flooding never repeats an update, so a node that is down at the wrong moment misses it.
+/// Searches for a crash schedule that breaks delivery. Flooding never resends, so a node that is down misses the
+/// update.
 fn find_failure() -> Result<Option<Counterexample>, Box<dyn std::error::Error>> {
     let setup = scenario::read("gossip 6; protocol flood; nodes 5")?;
     Ok(registry().find_failure(&setup, &Search::new(Promise::Delivery, &[FaultKind::Crash]), 0..1_000)?)

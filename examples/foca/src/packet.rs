@@ -1,4 +1,4 @@
-//! Names foca's packets for the stage and the Sequence view.
+//! Classifies foca's packets, so that the web page can label and draw them.
 
 use crate::instance::Id;
 use foca::{Codec, Header, Message, PostcardCodec};

@@ -10,7 +10,7 @@ use gossip_workshop::{
 };
 use std::{borrow::Cow, collections::BTreeMap, rc::Rc};
 
-/// Every node holds a full member list, which is scanned after each event.
+/// The cluster size is limited because every node holds a full member list, which is scanned after each event.
 const MAX_NODES: u32 = 500;
 
 const PRESET: Knob = Knob {
@@ -34,7 +34,7 @@ pub struct Foca {
 pub struct Node {
     /// `None` while the process is down.
     instance: Option<Instance>,
-    /// The simulator's timers must be `Copy`, so foca's own wait here.
+    /// foca's pending timers. The simulator's timers must be `Copy`, so they hold only a key into this map.
     timers: BTreeMap<u64, foca::Timer<Id>>,
     next_timer: u64,
     /// A hash of all packets sent, which stands in for foca's private state.
@@ -47,7 +47,7 @@ pub struct Timer {
     describe: fn(&Foca) -> Alarm<'static>,
 }
 
-/// One cell of the belief matrix.
+/// One cell of the belief matrix: the status that one node holds for another.
 #[derive(Clone, Copy, Default, PartialEq, Eq)]
 pub struct Cell(Belief);
 
@@ -100,7 +100,7 @@ impl Foca {
         }
     }
 
-    /// Copies the member list into the belief matrix. Foca's notifications would not do: they omit suspicion.
+    /// Copies the member list into the belief matrix. Foca's notifications are not enough, because they omit suspicion.
     fn report_beliefs(&self, instance: &mut Instance, ctx: &mut Context<'_, Self>, source: NodeId) {
         let mut beliefs = vec![Belief::Unknown; self.nodes as usize];
         for member in instance.members() {
@@ -187,7 +187,7 @@ impl Protocol for Foca {
 
     fn check(&self, order: Order<'_>) -> Result<(), Problem> {
         match order {
-            // Sweeps and contract tests give this command to every protocol.
+            // Accept and ignore `inject`, because sweeps and contract tests send it to every protocol.
             Order::Inject => Ok(()),
             _ => Err(Problem::new("command", "The foca example tracks membership only. It stores no values.")),
         }
