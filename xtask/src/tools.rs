@@ -89,7 +89,7 @@ fn cargo_tool(shell: &Shell, name: &str, program: &str, version: &str) -> Result
     install(shell, &format!("{name}@{version}"), program, &private_home(name, version), &[])
 }
 
-/// Returns a `wasm-bindgen` that is fast enough to run after every edit. Only the crates that do its work are optimized.
+/// Returns a `wasm-bindgen` that is fast enough to run after every edit. Only its core crates are optimized.
 pub fn optimized_bindgen(shell: &Shell) -> Result<Command> {
     let version = locked_version(&shell.root, "wasm-bindgen")?;
     let home = private_home("optimized-wasm-bindgen-cli", &version);

@@ -1,4 +1,5 @@
-//! Compatibility with release b83e716, which wrote the files in `tests/fixtures/released/b83e716/`. Never regenerate them.
+//! Compatibility with release b83e716, which wrote the files in `tests/fixtures/released/b83e716/`. Never regenerate
+//! them.
 //!
 //! `names.json` lists that release's flags, JSON fields, CSV columns, settings and commands. Names may only be added.
 

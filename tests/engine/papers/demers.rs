@@ -1,16 +1,16 @@
-//! Demers et al. 1987, *Epidemic algorithms for replicated database maintenance* (PODC; reprinted as Xerox PARC CSL-89-1).
+//! Demers et al. 1987, *Epidemic algorithms for replicated database maintenance* (PODC; reprinted as Xerox PARC
+//! CSL-89-1).
 //!
 //! The paper does not specify its simulator. Of seven interpretations tried, only this one matches every printed
 //! number:
 //!
 //! 1. 1,000 sites, one update at one site; 250 runs (section 2 of the paper says so for other tables).
 //! 2. The infective set is fixed at the start of a cycle. A site informed in cycle t spreads from cycle t + 1 on.
-//! 3. A contact is judged by the recipient's state at the start of the cycle, so two pushes onto one susceptible site in one
-//!    cycle were both necessary.
-//! 4. The counter counts *consecutive* unnecessary contacts. Only the footnote of Table 3 says so; Table 1 needs it too.
+//! 3. A contact is judged by the recipient's state at the start of the cycle, so two pushes to one susceptible site in
+//!    one cycle both count as necessary.
+//! 4. The counter counts *consecutive* unnecessary contacts. Only Table 3's footnote says so, but Table 1 needs it too.
 //! 5. The coin is flipped after each send.
-//! 6. Pull: every site asks one other site per cycle. The stop rule is applied once per cycle, however many sites
-//! asked.
+//! 6. Pull: every site asks one other site per cycle. The stop rule applies once per cycle, however many sites asked.
 //! 7. Traffic m is update messages per site. Residue s is the fraction never informed. t_last is the cycle in which the
 //!    last site is informed.
 //! 8. In Tables 1 and 2, t_ave sums the arrival time once per *necessary contact*, and divides by the sites reached,
@@ -77,7 +77,8 @@ fn obeys_the_residue_law(name: &str, columns: &Columns) {
 /// program. The tolerance combines both sampling errors.
 #[test]
 fn table_1_push_with_feedback_and_counter() {
-    // Printed s, m, t_ave, t_last, with the digits of Montresor's reprint; then reference s, m, t_ave, true t_ave, t_last.
+    // Each row has the printed s, m, t_ave and t_last (with the digits of Montresor's reprint), and then the reference
+    // program's s, m, t_ave, true t_ave and t_last.
     let rows = [
         ([0.176, 1.74, 11.0, 16.8], [0.1744, 1.745, 10.99, 9.78, 16.83]),
         ([0.037, 3.30, 12.1, 16.9], [0.0368, 3.300, 12.09, 9.95, 16.95]),

@@ -1,5 +1,5 @@
-//! Van Renesse, Dumitriu, Gough and Thomas 2008, *Efficient reconciliation and flow control for anti-entropy protocols*, figure 2: which
-//! deltas go first when a message cannot hold all.
+//! Van Renesse, Dumitriu, Gough and Thomas 2008, *Efficient reconciliation and flow control for anti-entropy
+//! protocols*, figure 2: which deltas to send first when a message cannot hold them all.
 //!
 //! Each of 128 participants has 64 keys. Every second, it makes one two-way exchange with a random peer and writes one
 //! random key. Messages are unlimited until 15 s, and then hold 100 deltas. From 25 s to 75 s, participants write twice
