@@ -78,7 +78,8 @@ impl Opinion {
         }
     }
 
-    /// Merges in the counts of `others`, whose observers have so far been counted here as `Unknown`.
+    /// Adds the status counts in `others` to these counts. The observers in `others` must have been counted here as
+    /// `Unknown`, and are removed from that count.
     #[doc(alias = "merge")]
     pub fn tell(&mut self, others: &Self) {
         for belief in [Belief::Alive, Belief::Suspect, Belief::Dead, Belief::Left] {
@@ -94,7 +95,7 @@ impl Opinion {
 }
 
 impl Census {
-    /// Creates a census from existing counts, in node order.
+    /// Creates the status counts of a cluster from those of each member, in node order.
     pub fn of(opinions: Vec<Opinion>) -> Self {
         Self { opinions }
     }

@@ -61,7 +61,8 @@ pub struct Workshop {
 #[wasm_bindgen]
 pub fn catalog() -> JsValue {
     let mut catalog = catalog::of_registry(registry());
-    // Callers of the first release look for the protocols' own commands under `commands`, here and in each protocol.
+    // Also list the protocol-specific commands under `commands`, where code written for the first release looks for
+    // them.
     for deed in registry().entries().iter().flat_map(|entry| entry.info.deeds) {
         if catalog.commands.iter().all(|command| command.name != deed.name) {
             catalog.commands.push(catalog::Named { name: deed.name, label: deed.usage, help: deed.help });
@@ -89,13 +90,15 @@ pub fn parse_scenario(text: &str) -> Result<JsValue, JsValue> {
     scenario::read(text).map(|setup| to_js(&setup)).map_err(|problem| refusal(&problem))
 }
 
-/// Returns the first line of a scenario whose comment holds a statement that version 0.1.0 would have executed.
+/// Returns the number of the first line with a statement inside a comment, after a semicolon. Version 0.1.0 executed
+/// such statements.
 #[wasm_bindgen(js_name = commentedStatement)]
 pub fn commented_statement(text: &str) -> Option<usize> {
     scenario::commented_statement(text)
 }
 
-/// Checks a scenario. Throws a list of problems that name their lines. Returns a warning if its program will not run.
+/// Validates a scenario's text. Throws a list of errors, each with its line number. Returns a warning if the scenario's
+/// Python program is missing or will be ignored.
 #[wasm_bindgen(js_name = checkScenario)]
 pub fn check_scenario(text: &str) -> Result<Option<String>, JsValue> {
     let setup = scenario::read(text).map_err(|problem| refusal(&problem))?;
@@ -120,13 +123,14 @@ pub fn updated(setup: JsValue) -> Result<JsValue, JsValue> {
     Ok(to_js(&legacy::updated(&from_js(setup)?)))
 }
 
-/// Returns whether a run from an old scenario format has packet loss that its TCP messages ignore.
+/// Returns whether the setup has packet loss, but uses the legacy TCP model that never loses a packet.
 #[wasm_bindgen(js_name = ignoresLoss)]
 pub fn ignores_loss(setup: JsValue) -> Result<bool, JsValue> {
     Ok(legacy::ignores_loss(&from_js(setup)?))
 }
 
-/// Returns whether a run from an old scenario format has a partition or a cut that discards its TCP messages.
+/// Returns whether the setup blocks links, and uses a legacy TCP model that discards blocked messages instead of
+/// delaying them.
 #[wasm_bindgen(js_name = discardsAtPartitions)]
 pub fn discards_at_partitions(setup: JsValue) -> Result<bool, JsValue> {
     Ok(legacy::discards_at_partitions(&from_js(setup)?))
@@ -184,7 +188,7 @@ impl Workshop {
         self.engine.command(text).map_err(|problem| refusal(&problem))
     }
 
-    /// Appends commands and events to a recording that is still in progress. Throws a problem.
+    /// Appends commands and events to a recording of real nodes that is still in progress. Throws a `Problem` on error.
     pub fn append(&mut self, more: JsValue) -> Result<(), JsValue> {
         self.engine.append(&from_js(more)?).map_err(|problem| refusal(&problem))
     }
@@ -199,7 +203,8 @@ impl Workshop {
         self.engine.rewind(instant(at_us));
     }
 
-    /// Replaces the commands and branches with those of an earlier `setup()`, and rewinds. Throws a problem.
+    /// Undoes changes: restores the commands and branches of an earlier `setup()`, and rewinds to `at_us`. The run then
+    /// counts as played up to `seen_us`. Throws a `Problem` on error.
     pub fn restore(&mut self, setup: JsValue, at_us: f64, seen_us: f64) -> Result<(), JsValue> {
         self.engine.restore(&from_js(setup)?, instant(at_us), instant(seen_us)).map_err(|problem| refusal(&problem))
     }
@@ -325,7 +330,8 @@ impl Workshop {
         to_js(&self.engine.detection())
     }
 
-    /// Returns `inspect` of every node, or an empty array if there are more than 120.
+    /// Returns an array with the result of `inspect` for each node. The array is empty if there are more than 120
+    /// nodes.
     pub fn tables(&self) -> JsValue {
         let nodes = self.engine.status().nodes;
         let listed = if nodes <= 120 { nodes } else { 0 };
@@ -354,7 +360,7 @@ impl Workshop {
         format!("{:016x}", self.engine.digest())
     }
 
-    /// Returns what was corrected in this run's model since earlier releases, if anything.
+    /// Returns text that lists the bug fixes that may have changed this run's result since earlier releases, if any.
     pub fn correction(&self) -> Option<String> {
         let corrections = crate::registry::corrections::corrections_of(&self.engine.setup());
         Some(corrections.join("\n")).filter(|text| !text.is_empty())
@@ -396,7 +402,8 @@ fn to_js(value: &impl Serialize) -> JsValue {
     value.serialize(&Serializer::json_compatible()).expect("our own types serialise")
 }
 
-/// Sets a field of a plain object. Each name is converted only once, because that costs more than a small column.
+/// Sets a field of a JavaScript object. Field names are cached as JavaScript strings, because converting one costs more
+/// than copying a small array.
 fn set_field(object: &JsValue, name: &'static str, value: &JsValue) {
     thread_local!(static NAMES: RefCell<BTreeMap<&'static str, JsValue>> = RefCell::default());
     NAMES

@@ -94,9 +94,9 @@ pub struct ProtocolEntry<'a> {
 pub struct ProtocolDetails {
     /// A cluster size that is large enough to show the protocol's mechanism.
     pub default_nodes: u32,
-    /// The names of the protocol-specific commands.
+    /// The names of the commands that only this protocol defines, such as `leave`.
     pub commands: Vec<&'static str>,
-    /// The settings that “What if…” offers: names of knobs, `nodes` and `topology`.
+    /// The names of the settings that the “What if…” dialog offers to change. They can include `nodes` and `topology`.
     pub main_settings: &'static [&'static str],
     /// The protocol's group in the menu.
     pub category: Category,
@@ -105,7 +105,8 @@ pub struct ProtocolDetails {
     pub topology: TopologyUse,
     /// Whether the protocol supports `add-node`.
     pub can_add_nodes: bool,
-    /// The values that the protocol's commands accept for `ITEM`. Empty if no command takes one.
+    /// The item names, such as `pizza`, that can replace the `ITEM` placeholder in the protocol's commands. Empty if no
+    /// command has that placeholder.
     pub items: &'static [&'static str],
 }
 

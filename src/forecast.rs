@@ -54,7 +54,7 @@ pub fn forecast(setup: &Setup) -> Result<Forecast, Problems> {
 pub struct Expected {
     /// The mean over many runs, in the metric's unit.
     pub value: Option<f64>,
-    /// The leading terms of the published formula, where there is one.
+    /// The value of only the leading terms of the published formula, if the metric has such a formula.
     pub leading: Option<f64>,
     /// The source of the prediction, or the reason why there is none.
     pub sentence: String,

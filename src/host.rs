@@ -102,7 +102,7 @@ impl<P: Protocol> Host<P> {
         Ok(())
     }
 
-    /// Replaces the topology with a full mesh of the first `nodes` nodes, as more nodes join.
+    /// Replaces the topology with a full mesh of the first `nodes` nodes. Call this when more nodes have joined.
     pub fn meet(&mut self, nodes: u32) {
         self.topology = Topology::new(&Shape::Mesh, nodes.max(self.me.number()), 0).into();
     }

@@ -7,7 +7,7 @@ use crate::registry::{Problems, prepare};
 use crate::settings::{ABSENT, Settings, Setup};
 use std::rc::Rc;
 
-/// A type-erased protocol: its metadata, and the function that creates a real node.
+/// A protocol with its types erased: its metadata, and a function that creates one node to run outside the simulator.
 #[derive(Clone, Copy)]
 pub struct Entry {
     /// The protocol's static metadata.
@@ -36,7 +36,7 @@ impl Entry {
 /// An output of a real node, for the caller to carry out.
 #[doc(alias = "output")]
 pub enum Wish {
-    /// Send `bytes` to node `to`. `tells` lists the updates known to the sender that the message carries.
+    /// Send `bytes` to node `to`. `tells` lists which of the sender's updates the message carries.
     Send { to: NodeId, bytes: Vec<u8>, wire: Wire, tells: Vec<Update> },
     /// Report an event for the log and the metrics.
     Note(Note),
@@ -62,7 +62,7 @@ pub trait Member {
     /// Delivers updates that a third-party node sent as JSON. Returns `None` if the protocol cannot accept them, or if
     /// they are invalid.
     fn listen(&mut self, now: Times, from: NodeId, updates: Vec<Update>) -> Option<Effectiveness>;
-    /// Replaces the topology with a full mesh of the first `nodes` nodes, as more nodes join.
+    /// Replaces the topology with a full mesh of the first `nodes` nodes. Call this when more nodes have joined.
     fn meet(&mut self, nodes: u32);
     /// Restores the node's write counter after a restart, given that peer `from` has seen `writes` writes from it.
     fn recall(&mut self, now: Times, from: NodeId, writes: u32);

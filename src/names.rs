@@ -44,8 +44,8 @@ impl fmt::Display for NodeId {
     }
 }
 
-/// The identifier of an update: one version of a subject. A higher version supersedes a lower one, whichever node wrote
-/// it.
+/// The identifier of an update: its key (`subject`) and a version. A higher version of the same key supersedes a lower
+/// one, whichever node wrote it.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub struct Update {
     /// The node whose value this updates, or [`NodeId::NOBODY`] for the cluster-wide value that any node can write.
@@ -55,7 +55,8 @@ pub struct Update {
 }
 
 impl Update {
-    /// Returns A, B, … Z, A2, B2 … by this update's position among all writes.
+    /// Returns a letter name for this update (A to Z, then A2, B2 and so on), from its position among all writes:
+    /// `earlier`, then `pending`.
     pub(crate) fn letter_among(self, earlier: &[Self], pending: &[Self]) -> Option<String> {
         let index = earlier.iter().chain(pending).position(|written| [self, self.poisoned()].contains(written))?;
         let letter = char::from(b'A' + (index % 26) as u8);

@@ -54,7 +54,8 @@ pub const REGISTRY: &[Entry] = &[
 /// The registry that the functions of this module use.
 static BUILTIN: Registry = Registry::builtin();
 
-/// The pseudo-protocol that replays a recording of real nodes. Menus omit it, because it needs a recording.
+/// The pseudo-protocol that replays a recording of real nodes. Menus omit it, because it cannot run without a
+/// recording.
 const RECORDED: Entry = Entry {
     trials: |_, _, _, _| Err(needs_own_seed()),
     model: |_| Err(needs_own_seed()),
@@ -143,8 +144,8 @@ impl Entry {
         }
     }
 
-    /// Returns the entry of a protocol that shares [`Family`]'s compiled simulator. It must also be listed in
-    /// [`family`].
+    /// Returns the entry of a protocol that runs inside the [`Family`] enum, so that it needs no compiled simulator of
+    /// its own. `P` must also be listed in [`family`].
     const fn shared<P: Protocol>() -> Self {
         Self {
             info: P::INFO,

@@ -60,7 +60,7 @@ impl Relayed {
     #[doc(alias = "receive")]
     pub fn hear(&mut self, now: Times, line: &str) {
         match line.split_once(' ').unwrap_or((line, "")) {
-            // Both protocols accept writes, so this cannot fail.
+            // Both protocols that phones run (SWIM and Python programs) accept writes, so the result can be ignored.
             ("write", _) => _ = self.node.order(now, Order::Inject),
             ("refused", by) => self.node.refused(now, NodeId::new(by.parse().unwrap_or(0))),
             ("recount", _) => self.recount(),
@@ -90,7 +90,7 @@ impl Relayed {
         std::mem::take(&mut self.said)
     }
 
-    /// Returns the number of subjects for which this node has an update.
+    /// Returns the number of keys of which this node has a version. Each writer has one key.
     #[doc(alias = "update count")]
     pub fn news(&self) -> u32 {
         self.node.view().known.iter().filter(|known| known.version > 0).count() as u32
@@ -111,7 +111,8 @@ impl Relayed {
         self.said += &format!("does{learned}{}\n", believed.collect::<String>());
     }
 
-    /// Appends the node's pending outputs to `said`: first the line that `found` makes of its notes, then its messages.
+    /// Appends the node's pending outputs to the text for the relay: first one line for its events, which `found`
+    /// formats, then a line for each message.
     fn tell(&mut self, found: impl Fn(&[Note]) -> Option<String>) {
         let (mut notes, mut sends) = (Vec::new(), String::new());
         for wish in self.node.wishes() {

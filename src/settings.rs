@@ -13,7 +13,8 @@ pub const MAX_NODES: u32 = 1_000_000;
 /// The maximum cluster size in the browser, set by a phone's screen and memory.
 pub const MAX_NODES_ON_PAGE: u32 = 20_000;
 
-/// The setting for how many nodes are outside the cluster at the start. For protocols that have a `join` command.
+/// The `absent` setting: how many nodes are outside the cluster at the start. Only protocols with a `join` command use
+/// it.
 pub const ABSENT: Knob = Knob {
     name: "absent",
     label: "Absent nodes",
@@ -184,7 +185,7 @@ impl Settings {
         changed.map(|(knob, value)| (knob.name, knob.text(*value)))
     }
 
-    /// Returns the value of knob `name` as scenarios write it, if there is such a knob.
+    /// Returns the value of setting `name` as text in scenario syntax, or `None` if there is no such setting.
     pub(crate) fn text(&self, name: &str) -> Option<String> {
         self.values.iter().find(|(knob, _)| knob.name == name).map(|(knob, value)| knob.text(*value))
     }

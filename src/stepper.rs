@@ -17,10 +17,12 @@ use crate::time::Instant;
 use serde::{Deserialize, Serialize};
 use small_python::Data;
 
-/// The search for the next call ends this many ticks after the last command, but no sooner than the minimum below.
+/// The search for the next call ends this many gossip intervals after the last command, but after no less than
+/// `MIN_LOOKAHEAD_MICROS`.
 const LOOKAHEAD_TICKS: u64 = 2;
 const MIN_LOOKAHEAD_MICROS: u64 = 60_000_000;
-/// The length of the first period that is searched for a call. Each further one is twice as long.
+/// The length of the first time window that is searched for a call, in microseconds. Each further window is twice as
+/// long.
 const FIRST_PERIOD_MICROS: u64 = 250_000;
 /// The maximum number of variable changes, of messages and of printed lines to list for one step.
 const MAX_EFFECTS: usize = 50;
@@ -54,18 +56,18 @@ impl CallQuery {
     }
 }
 
-/// Where a call lies relative to the query's time and index.
+/// The direction in which to search for a call, starting from the query's position (its time and index).
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Deserialize, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 #[serde(rename_all = "lowercase")]
 #[non_exhaustive]
 pub enum Direction {
-    /// At that position or before it.
+    /// Find the last call at or before the query's position.
     #[default]
     Latest,
-    /// Strictly before that position.
+    /// Find the last call strictly before the query's position.
     Previous,
-    /// Strictly after that position.
+    /// Find the first call strictly after the query's position.
     Next,
 }
 
@@ -78,7 +80,7 @@ pub struct Call {
     pub node: NodeId,
     /// When the handler ran, in microseconds.
     pub at: f64,
-    /// How many calls that node had already run at the same time.
+    /// The number of handler calls that the node had already run in the same microsecond.
     pub index: usize,
     /// The handler's name; `None` for the program's top level, which runs when the node starts.
     pub handler: Option<String>,
@@ -86,13 +88,13 @@ pub struct Call {
     pub arguments: Vec<String>,
     /// The program's source code.
     pub source: String,
-    /// The line of every step. The last step, at line 0, is the end of the call.
+    /// The source line number of each execution step. The last step has line 0, and marks the end of the call.
     pub lines: Vec<u32>,
-    /// The step to show first.
+    /// The index of the step to show first.
     pub step: usize,
-    /// Some consecutive steps that include `step`.
+    /// The details of a window of consecutive steps, which includes the step at index `step`.
     pub steps: Vec<Step>,
-    /// The number of the first of `steps`.
+    /// The index of `steps[0]` among all steps of the call.
     pub first_step: usize,
     /// Why the node crashed in this call, if it did.
     pub error: Option<String>,
@@ -214,11 +216,12 @@ impl Search<'_> {
         }))
     }
 
-    /// Returns a copy of the run in which `tap` sees every call from `from` on.
+    /// Returns a copy of the run with the hook `tap` installed, which sees every handler call from time `from` on.
     fn replay(&self, from: u64, tap: Tap) -> Result<Replay, Problem> {
         let mut run = self.checkpoint(from)?;
         let tapped = Family::Program(program_of(&run).with_tap(tap));
-        // Even the first checkpoint is taken after the nodes have started.
+        // To see the calls at time zero, start a fresh run: even the first checkpoint is taken after the nodes have
+        // started.
         if from == 0 {
             return Replay::with_protocol(tapped, run.settings().clone(), run.commands().to_vec());
         }

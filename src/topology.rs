@@ -46,7 +46,7 @@ pub const SHAPES: [(&str, &str, &str); 11] = [
     ("lists 1:2,3 2:1 3:1", "Custom", "You specify the neighbors of each node."),
 ];
 
-/// The names that course projects use, and the shapes that they stand for.
+/// Other names for topologies, as used in university course projects, each with its canonical name.
 const ALIASES: [(&str, &str); 6] = [
     ("full", "mesh"),
     ("full mesh", "mesh"),
@@ -111,7 +111,7 @@ fn grid_of(name: &str, perfect: bool) -> Shape {
 
 fn unknown(name: &str) -> Problem {
     let known = ["mesh", "ring", "line", "star", "grid", "cube", "imperfect", "tree", "random", "lists"];
-    // Beyond two edits, it is another word rather than a typo: “torus” must not suggest “tree”.
+    // Suggest a name only within two edits. Anything further is not a typo: “torus” must not suggest “tree”.
     let typed = format!("{name:.40}").to_lowercase();
     let near = nearest(&typed, known).filter(|near| edits(&typed, near) <= 2);
     let hint = near.map(|near| format!(" Did you mean “{near}”?")).unwrap_or_default();

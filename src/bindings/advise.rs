@@ -9,7 +9,7 @@ use crate::knob::{Problem, parse_duration};
 use serde::{Deserialize, Serialize};
 use wasm_bindgen::prelude::*;
 
-/// The request from the page.
+/// The form input from the page: a product's configuration, and the cluster to simulate it in.
 #[derive(Deserialize)]
 struct Asked {
     text: String,
@@ -23,7 +23,8 @@ struct Asked {
     pause: String,
 }
 
-/// The results of one configuration variant, by experiment. Each run gives one row of [`STUDY_METRICS`].
+/// The simulation results for one variant of the configuration, with a field for each experiment. Each run gives one
+/// row, which holds the values of [`STUDY_METRICS`].
 #[derive(Default, Deserialize)]
 #[serde(default)]
 struct Rows {

@@ -70,7 +70,8 @@ pub fn trials(setup: JsValue, until: &str, first: u32, count: u32) -> Result<Flo
     crash.map_or_else(|| Ok(Float64Array::from(&rows[..])), |problem| Err(to_js(&[problem])))
 }
 
-/// Returns the error if a Python program crashed a node. Replays the run to find out, if it ended with nodes down.
+/// Returns the error message if a Python program crashed a node in this run. The outcome does not hold the message, so
+/// a run that ended with nodes down is replayed.
 fn find_crash(setup: &Setup, seed: u32, outcome: &Outcome) -> Option<Problem> {
     let nodes: u32 = setup.nodes.trim().parse().ok()?;
     if setup.protocol != "program" || outcome.metric("up") == Some(nodes.into()) {

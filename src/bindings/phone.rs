@@ -41,7 +41,7 @@ impl Phone {
         self.node.due().map_or(f64::INFINITY, |at| at as f64)
     }
 
-    /// Returns the number of subjects for which this node has an update.
+    /// Returns the number of keys of which this node has a version. Each writer has one key.
     pub fn news(&self) -> u32 {
         self.node.news()
     }

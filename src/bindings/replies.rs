@@ -11,7 +11,7 @@ use serde::Serialize;
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub struct Cell {
     pub setup: Setup,
-    /// The name and value on each axis.
+    /// The name of each swept setting, with its value in this combination.
     pub chosen: Vec<(String, String)>,
 }
 
@@ -24,7 +24,7 @@ pub struct Understood {
     pub label: &'static str,
     pub basis: Basis,
     pub lines: Vec<Line>,
-    /// The number of settings in the input that `lines` does not list.
+    /// The number of other settings in the configuration, which are not listed in `lines`.
     pub others: usize,
     pub remarks: Vec<String>,
     /// The settings that the product hard-codes, keyed by their names in the simulator.

@@ -8,7 +8,7 @@ use js_sys::{Array, Reflect, Uint8Array, Uint16Array};
 use serde::Serialize;
 use wasm_bindgen::prelude::*;
 
-/// Adds a question's typed arrays, which serde leaves out.
+/// Copies the per-node arrays of `question`, which serde skips, into the JavaScript object `target` as typed arrays.
 fn set_columns(target: &JsValue, question: &ActionQuestion) {
     let answers: Vec<u8> = question.answers.iter().map(|answer| *answer as u8).collect();
     set_field(target, "answers", &Uint8Array::from(&answers[..]));
@@ -22,7 +22,7 @@ impl Workshop {
         Ok(to_js(&reports_of(self)?.catalog()))
     }
 
-    /// Returns each of `setup().commands` as typed data.
+    /// Returns the run's commands as structured objects instead of text, in the order of `setup().commands`.
     pub fn commands(&self) -> Result<JsValue, JsValue> {
         Ok(to_js(&reports_of(self)?.commands()))
     }
@@ -36,7 +36,8 @@ impl Workshop {
         respond(until.parse().map(|until| reports.ending(until)))
     }
 
-    /// Returns the questions that the page asks about the user's last two actions, with each node's answer.
+    /// Returns the progress of the user's last two actions. Each is tracked as a yes-or-no question, such as whether a
+    /// node has the update, with every node's current answer.
     pub fn questions(&self) -> Result<JsValue, JsValue> {
         let report = reports_of(self)?.questions();
         let object = to_js(&report);
@@ -55,7 +56,8 @@ impl Workshop {
         Ok(to_js(&reports_of(self)?.story()))
     }
 
-    /// Returns the history of the nodes' answers to question `id`, skipping the first `from` changes.
+    /// Returns the history of the progress question `id` (see `questions`): when each node's answer changed. Skips the
+    /// first `from` changes.
     ///
     /// With `by_round`, it returns only the counts at the end of each round, without individual nodes.
     pub fn answer_record(&self, id: i32, from: u32, by_round: Option<bool>) -> Result<JsValue, JsValue> {
@@ -63,17 +65,19 @@ impl Workshop {
         Ok(to_js(&record.map(|record| if by_round == Some(true) { record.by_round() } else { record })))
     }
 
-    /// Returns the sequence of events that led to the answer to question `id`.
+    /// Returns the sequence of events that explains the outcome of the user action that question `id` tracks (see
+    /// `questions`).
     pub fn narrative(&self, id: i32) -> Result<JsValue, JsValue> {
         Ok(to_js(&reports_of(self)?.narrative(id)))
     }
 
-    /// Replays about `max_events` events to prepare `narrative`. Returns the number replayed, which is lower when done.
+    /// Replays about `max_events` events of the run, to prepare the result of `narrative`. Returns the number of events
+    /// replayed, which is below `max_events` once the replay is complete.
     pub fn prepare_narrative(&self, id: i32, max_events: f64) -> Result<f64, JsValue> {
         Ok(reports_of(self)?.prepare_narrative(id, max_events as u64) as f64)
     }
 
-    /// Returns the state cards of the nodes that `query` selects.
+    /// Returns the state of each node that `query` selects, as rows of labeled values for display.
     pub fn cards(&self, query: JsValue) -> Result<JsValue, JsValue> {
         respond(reports_of(self)?.cards(&parse(query)?))
     }

@@ -9,8 +9,8 @@ use serde::Serialize;
 use serde::de::DeserializeOwned;
 use wasm_bindgen::prelude::*;
 
-/// Returns the setups before and after changing `setting` to `value`. The second gets the commands of `script`, if
-/// given.
+/// Returns two setups to compare: before and after changing `setting` to `value`. If the setup `script` is given, the
+/// changed setup uses its commands.
 #[wasm_bindgen]
 pub fn change(setup: JsValue, setting: &str, value: &str, script: JsValue) -> Result<JsValue, JsValue> {
     let setup: Setup = from_js(setup)?;
@@ -26,32 +26,34 @@ pub fn with_setting(setup: JsValue, setting: &str, value: &str) -> Result<JsValu
     reply(registry().with_setting(&from_js(setup)?, setting, value))
 }
 
-/// Returns a setup with the commands of `script`, and the commands that are invalid in it.
+/// Returns `setup` with the commands of the setup `script`, and a list of the commands that were skipped as invalid.
 #[wasm_bindgen]
 pub fn with_commands(setup: JsValue, script: JsValue, setting: &str) -> Result<JsValue, JsValue> {
     Ok(to_js(&registry().with_commands(&from_js(setup)?, &from_js(script)?, setting)))
 }
 
-/// Applies the experiment that `question` offers or suggests to both setups. `now` is the time on screen, in
-/// microseconds.
+/// Adds the fault experiment that `question` proposes, such as a crash, to both setups. The experiment starts at `now`,
+/// in microseconds, if that is given.
 #[wasm_bindgen]
 pub fn accept_offer(before: JsValue, after: JsValue, setting: &str, now: Option<f64>) -> Result<JsValue, JsValue> {
     reply(registry().accept_offer(&from_js(before)?, &from_js(after)?, setting, now.map(instant)))
 }
 
-/// Returns how many of the `wanted` seeds to run, given that each costs `events` events for both setups together.
+/// Returns how many seeds to run, at most `wanted`. `events` is the cost of one seed: the number of events in both
+/// setups together.
 #[wasm_bindgen]
 pub fn seed_count(events: f64, nodes: u32, wanted: u32) -> u32 {
     what_if::seed_count(events as u64, nodes, wanted)
 }
 
-/// Returns the `Question` for a change of `setting` from one setup to another.
+/// Returns what to measure in order to compare two setups that differ in `setting`, as a `Question`.
 #[wasm_bindgen]
 pub fn question(before: JsValue, after: JsValue, setting: &str) -> Result<JsValue, JsValue> {
     reply(registry().question(&from_js(before)?, &from_js(after)?, setting))
 }
 
-/// Runs a setup with `count` seeds from `first` on, and returns a `Sample` of the scope's measures for each.
+/// Runs a setup with `count` consecutive seeds, starting at `first`. For each seed, returns a `Sample` with the
+/// measures that `scope` lists.
 #[wasm_bindgen]
 pub fn measure(setup: JsValue, scope: JsValue, first: u32, count: u32) -> Result<JsValue, JsValue> {
     let (setup, scope) = (from_js(setup)?, read::<Scope>("scope", scope)?);
@@ -62,14 +64,15 @@ pub fn measure(setup: JsValue, scope: JsValue, first: u32, count: u32) -> Result
     reply(registry().measure(&setup, &scope, &mut (0..count).map(|offset| first.wrapping_add(offset))))
 }
 
-/// Returns the `Comparison` of two lists of one measure's results, which are paired by position.
+/// Compares the values of one measure before and after a change, and returns a `Comparison`. The two lists are paired
+/// by index.
 #[wasm_bindgen]
 pub fn compare(before: JsValue, after: JsValue) -> Result<JsValue, JsValue> {
     let (before, after): (Vec<Measured>, Vec<Measured>) = (read("results", before)?, read("results", after)?);
     Ok(to_js(&what_if::compare(&before, &after)))
 }
 
-/// Returns the names of the protocols for which a setup's commands mean something.
+/// Returns the names of the protocols that accept the setup's commands and have something to measure under them.
 #[wasm_bindgen]
 pub fn protocols_for(setup: JsValue) -> Result<JsValue, JsValue> {
     reply(registry().protocols_for(&from_js(setup)?))
@@ -93,13 +96,15 @@ pub fn scan_for_failure(setup: JsValue, search: JsValue, first: u32, end: u32) -
     reply(registry().scan_for_failure(&from_js(setup)?, &read("search", search)?, first..end))
 }
 
-/// Like `scan_for_failure`, but returns a `FailureScan`, which also names the limits that the runs reached.
+/// Tries the fault schedules numbered `first..end`. Returns a `FailureScan`: the best failing schedule, if any, and the
+/// simulator limits that the runs reached.
 #[wasm_bindgen]
 pub fn scan_schedules(setup: JsValue, search: JsValue, first: u32, end: u32) -> Result<JsValue, JsValue> {
     reply(registry().scan_schedules(&from_js(setup)?, &read("search", search)?, first..end))
 }
 
-/// Like `scan_for_failure`, but shrinks the schedule to a `Counterexample`.
+/// Tries the fault schedules numbered `first..end`. Returns a failing one, shrunk to a `Counterexample`, or null if
+/// none fails.
 #[wasm_bindgen]
 pub fn find_failure(setup: JsValue, search: JsValue, first: u32, end: u32) -> Result<JsValue, JsValue> {
     reply(registry().find_failure(&from_js(setup)?, &read("search", search)?, first..end))

@@ -70,8 +70,8 @@ pub fn atomic_delivery(surplus: f64) -> f64 {
 /// Returns the informed fraction after `time` in the SI model, given the initial fraction `start` and the contact
 /// `rate`.
 ///
-/// This fits Poisson clocks once many nodes are informed. Where it grows by a factor of e, synchronous rounds only
-/// double.
+/// This fits gossip at random (Poisson) times, once many nodes are informed. In the time in which this model grows by a
+/// factor of e, synchronous rounds only double the informed fraction.
 pub fn logistic(start: f64, rate: f64, time: f64) -> f64 {
     1.0 / (1.0 + (1.0 / start - 1.0) * exp(-rate * time))
 }

@@ -11,7 +11,7 @@ pub struct Letter<M> {
     pub from: NodeId,
     /// The receiver.
     pub to: NodeId,
-    /// The observer's ID for this message.
+    /// The ID that the run's `Observer` assigned to this message.
     pub flight: u32,
     /// Whether the message counts as carrying an update.
     pub tells: bool,

@@ -11,7 +11,8 @@ use crate::time::Instant;
 /// Checks that each highlighted condition agrees with its operands, and that the highlighted lines follow one path
 /// through each `if`.
 ///
-/// Listings that use `Evidence` instead of marks are exempt, since they evaluate no condition.
+/// Listings whose highlights are inferred from a handler's effects (`Evidence`) are skipped, since they evaluate no
+/// condition.
 pub fn a_lit_comparison_is_true_of_its_values(registry: &Registry) {
     for entry in registry.entries() {
         let mut run = begin(registry, &setup(entry, NODES, 1, &[], BUSY));

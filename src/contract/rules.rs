@@ -261,7 +261,8 @@ pub fn live_knobs_can_change_during_a_run(registry: &Registry) {
 /// Checks that after a single update, traffic per minute does not grow and messages do not pile up, even if the network
 /// duplicates every message.
 pub fn messages_stay_bounded(registry: &Registry) {
-    // The allowance for random variation, on top of 10%: ten messages of 1,500 bytes per node.
+    // Traffic may grow by 10% from one minute to the next, plus this many messages (of 1,500 bytes) for random
+    // variation.
     let stray = f64::from(10 * NODES);
     for entry in registry.entries() {
         for duplication in ["0", "1"] {

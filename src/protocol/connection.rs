@@ -73,7 +73,7 @@ impl Connection {
         Self { channel, ..self }
     }
 
-    /// Selects the connection that the receiver has opened.
+    /// Sends the message on the connection that its receiver opened, as a reply, instead of on the sender's own.
     #[must_use]
     pub const fn reply(self) -> Self {
         Self { is_reply: true, ..self }
@@ -100,14 +100,15 @@ impl Connection {
         Self { user_timeout: Some(timeout), ..self }
     }
 
-    /// Limits how long a message stays undelivered, opening included. On a single-use connection, the reply must arrive
-    /// within the same time.
+    /// Limits how long a message may stay undelivered, including the time to connect. On a single-use connection, the
+    /// reply must arrive within the same limit.
     #[must_use]
     pub const fn deadline(self, deadline: Duration) -> Self {
         Self { deadline: Some(deadline), ..self }
     }
 
-    /// Like [`deadline`](Self::deadline) for a single-use connection, but counted from when it has opened.
+    /// Like [`deadline`](Self::deadline) for a single-use connection, but the time starts only once the connection is
+    /// open.
     pub(crate) const fn deadline_once_open(self, deadline: Duration) -> Self {
         Self { deadline_excludes_opening: true, ..self.deadline(deadline) }
     }
@@ -131,8 +132,8 @@ impl Connection {
         }
     }
 
-    /// Returns when the next SYN is due, counted from the first, after `sent` of them: 1, 2, 3, 4, 5, 7, 11 s and so on
-    /// (RFC 6298, and Linux's `tcp_syn_linear_timeouts` of 4).
+    /// Returns the time from the first SYN until the next one, once `sent` SYNs have been sent: 1, 2, 3, 4, 5, 7, 11 s
+    /// and so on (RFC 6298, and Linux's `tcp_syn_linear_timeouts` of 4).
     pub(crate) const fn next_syn(sent: u8) -> Duration {
         let doublings = if sent < 20 { sent } else { 20 };
         Duration::from_secs(if sent <= 5 { sent as u64 } else { 3 + (1 << (doublings - 4)) })

@@ -29,7 +29,8 @@ pub struct Info {
     pub crashed: &'static str,
     /// Whether a node that detects a crash notifies the others, so that they need not detect it themselves.
     pub tells_crashes: bool,
-    /// The protocol-specific commands. The page may give the first with [`Needs::Running`] its own button.
+    /// The protocol-specific commands. The page may show a button for the first one that applies to running nodes
+    /// ([`Needs::Running`]).
     pub deeds: &'static [Deed<'static>],
     /// The roles or locations by which the page colors and sorts nodes. Empty if all nodes are alike.
     pub groups: &'static [Group<'static>],
@@ -195,7 +196,7 @@ pub struct Deed<'a> {
 pub enum Needs {
     /// Running nodes, which execute the command themselves.
     Running,
-    /// Nodes that may be down. A second, running node executes the command about them.
+    /// The command is about nodes that may be down, as in `force-leave`. Another, running node executes it.
     Down,
     /// Nodes that join through a seed node. Those that are down are started, and know only the seed.
     Newcomers,

@@ -8,17 +8,17 @@ use serde::Serialize;
 #[serde(rename_all = "kebab-case")]
 #[non_exhaustive]
 pub enum Limit {
-    /// The bytes that may wait in all TCP connections together.
+    /// The limit on the total bytes queued in all TCP connections.
     TcpQueue,
-    /// The number of members that a joining node exchanges its state with.
+    /// The limit on the number of members with which a joining node exchanges its state.
     JoinContacts,
-    /// The number of lost peers that a node handles one by one.
+    /// The limit on the number of unreachable peers that a node handles individually.
     LostPeers,
-    /// The largest incarnation number.
+    /// The upper limit on incarnation numbers.
     Incarnation,
-    /// The longest suspicion timeout.
+    /// The upper limit on suspicion timeouts.
     SuspicionTimeout,
-    /// The latest time on a node's clock.
+    /// The limit on a node's clock reading, beyond which the clock wraps around.
     Clock,
 }
 
@@ -47,7 +47,7 @@ impl Limits {
         self.0 |= 1 << limit as u8;
     }
 
-    /// Returns the value of the metric `limits_reached`.
+    /// Returns the number of limits in the set, or `None` if it is empty. This is the metric `limits_reached`.
     pub fn metric(self) -> Option<f64> {
         (self.0 > 0).then(|| self.0.count_ones().into())
     }

@@ -10,13 +10,13 @@ use crate::time::Duration;
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(crate) struct Mark {
     pub id: &'static str,
-    /// False if the handler tested a condition and skipped its body.
+    /// Whether the condition was true. `false` if the handler tested the condition and skipped its body.
     pub holds: bool,
     pub subject: NodeId,
     pub value: Option<Marked>,
 }
 
-/// The values of a [`Mark`]. [`Marker`] has a method for each kind.
+/// The values that a [`Mark`] shows beside its pseudocode line. [`Marker`] has a method to set each variant.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(crate) enum Marked {
     Numbers(f64, f64),
@@ -28,7 +28,7 @@ pub(crate) enum Marked {
     Flag(bool),
 }
 
-/// Adds details to the mark that [`Context::mark`] has just made.
+/// A builder that attaches values to the pseudocode line that [`Context::mark`] has just recorded.
 pub struct Marker<'a>(Option<&'a mut Mark>);
 
 impl<P: Protocol> Context<'_, P> {
@@ -38,7 +38,8 @@ impl<P: Protocol> Context<'_, P> {
         Marker(self.marks.as_deref_mut().map(|marks| record(marks, id)))
     }
 
-    /// Returns whether marks are being recorded. Use it only to skip work that nothing but a mark needs.
+    /// Returns whether the Code view is recording which pseudocode lines this node runs. Use it only to skip work that
+    /// just [`mark`](Self::mark) needs.
     #[inline(always)]
     pub fn is_followed(&self) -> bool {
         self.marks.is_some()
@@ -50,7 +51,8 @@ impl<P: Protocol> Context<'_, P> {
         self.marks.as_ref().map_or(0, |marks| marks.len())
     }
 
-    /// Keeps only those marks from `start` on for which `keep` returns true. It may also change them.
+    /// Filters the recorded marks from index `start` on, keeping those for which `keep` returns `true`. `keep` may also
+    /// modify them.
     #[inline]
     pub(crate) fn retain_marks(&mut self, start: usize, mut keep: impl FnMut(&mut Mark) -> bool) {
         if let Some(marks) = &mut self.marks {

@@ -140,8 +140,8 @@ pub trait Protocol: Clone + Sized + 'static {
 
     // Tracking updates
 
-    /// Returns whether `node` lacks `update`, is spreading it, or has stopped. A newer version of the same subject
-    /// counts.
+    /// Returns whether `node` lacks `update`, is spreading it, or has stopped spreading it. A newer version of the same
+    /// key counts as having the update.
     fn knowledge(&self, node: &Self::Node, update: Update) -> Knowledge {
         Knowledge::Susceptible
     }
@@ -157,8 +157,8 @@ pub trait Protocol: Clone + Sized + 'static {
         None
     }
 
-    /// Returns the number of updates that `node` is spreading. This must equal its [`Note::Spreading`] notes with
-    /// `true` minus those with `false`.
+    /// Returns the number of updates that `node` is spreading. This must equal the number of times that the node has
+    /// reported [`Note::Spreading`] with `true`, minus the times with `false`.
     fn spreading(&self, node: &Self::Node) -> u32 {
         0
     }
@@ -168,7 +168,8 @@ pub trait Protocol: Clone + Sized + 'static {
         Silence::default()
     }
 
-    /// Returns the update that [`Order::Inject`] would write at this node, if a merge rule combines the nodes' writes.
+    /// Returns the update that [`Order::Inject`] would write at this node next. Returns `None` unless the `merge`
+    /// setting selects a rule, such as a CRDT, that combines the nodes' writes.
     ///
     /// In that case, `inject NODE VALUE` also arrives as [`Order::Inject`], and `VALUE` labels the returned update.
     fn next_merged_write(&self, me: NodeId, node: &Self::Node) -> Option<Update> {
@@ -358,7 +359,7 @@ pub trait Protocol: Clone + Sized + 'static {
 
     // Measurement
 
-    /// The settings that the “What if…” dialog offers. Each is the name of a knob, `nodes` or `topology`.
+    /// The names of the settings that the “What if…” dialog offers to change. They can include `nodes` and `topology`.
     const MAIN_SETTINGS: &'static [&'static str] = &["nodes", "loss"];
 
     /// Returns how long a measurement runs after the last command, unless the user chooses an end.
@@ -416,8 +417,8 @@ pub trait Protocol: Clone + Sized + 'static {
 pub struct Silence {
     /// Whether nodes eventually stop spreading on their own, so that a measurement can wait for that.
     pub comes: bool,
-    /// Whether a node that lacks an update at that point will never get it, as there is no anti-entropy or other
-    /// repair.
+    /// Whether a node that still lacks an update when spreading stops will never get it, because there is no
+    /// anti-entropy or other repair.
     pub is_final: bool,
 }
 
@@ -546,7 +547,7 @@ pub struct Answer {
     pub at: Instant,
 }
 
-/// The latest update that a node has for one subject.
+/// The latest version that a node has of one key, for display.
 #[derive(Clone, Debug, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub struct Known {

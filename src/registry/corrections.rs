@@ -7,7 +7,7 @@ use crate::sim::growth::is_add_node;
 use crate::sim::operation::Operation;
 use crate::topology::Shape;
 
-/// A correction that affects only some settings and commands.
+/// A bug fix in a protocol's model, with a test for which saved runs it can affect.
 struct Correction {
     text: &'static str,
     /// Returns whether the correction can affect a run with this setup and these commands, sorted by time.
@@ -57,7 +57,8 @@ const SINCE_FORMAT_6: &[Correction] = &[
     },
     Correction {
         text: "The Consul model was corrected: servers now forward a registration any number of times.",
-        // A chain of more than three hops, the old limit, needs more than the default three servers.
+        // The old model forwarded at most three times. That limit mattered only with more than the default three
+        // servers.
         applies: |setup, _| setup.protocol == "consul" && has_full_tcp(setup) && setup.knobs.contains_key("servers"),
     },
     Correction {
@@ -190,7 +191,7 @@ const BEFORE_FORMAT_6: &[Correction] = &[
     },
 ];
 
-/// Returns every correction that can have changed a saved run.
+/// Returns a description of every model fix that may have changed the result of a run saved with this setup.
 pub(crate) fn corrections_of(setup: &Setup) -> Vec<&'static str> {
     let mut timed: Vec<_> = setup.commands.iter().filter_map(|text| Timed::parse(text).ok()).collect();
     command::sort(&mut timed);
@@ -210,7 +211,8 @@ pub(crate) fn corrections_of(setup: &Setup) -> Vec<&'static str> {
     texts
 }
 
-/// Like [`correction`], but prefers a correction that affects the run's own settings and commands.
+/// Returns a description of the first model fix that may have changed this run. Unlike [`correction`], this considers
+/// the run's settings and commands.
 pub fn correction_of(setup: &Setup) -> Option<&'static str> {
     corrections_of(setup).first().copied()
 }
@@ -219,7 +221,7 @@ fn setting<'a>(setup: &'a Setup, name: &str) -> Option<&'a str> {
     setup.knobs.get(name).map(|value| value.trim())
 }
 
-/// Returns whether the run uses the TCP model that came with format 6.
+/// Returns whether the run's protocol uses TCP, and does so with the current TCP model (scenario format 6 and later).
 fn has_full_tcp(setup: &Setup) -> bool {
     ["swim", "serf", "consul", "redis", "cassandra", "dynamo", "riak"].contains(&setup.protocol.as_str())
         && setting(setup, "tcp").is_none_or(|model| model == "full")

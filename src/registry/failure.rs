@@ -46,8 +46,8 @@ impl Registry {
         Ok(searcher.shrink(failing)?)
     }
 
-    /// Like [`find_failure`](Self::find_failure), without shrinking. To share a search among workers, scan a range in
-    /// each, take the least result, and call `find_failure` for that one schedule.
+    /// Like [`find_failure`](Self::find_failure), but does not shrink the failing schedule. To search in parallel, scan
+    /// one range in each worker, take the minimum of their results, and call `find_failure` for that one schedule.
     pub fn scan_for_failure(
         &self,
         setup: &Setup,

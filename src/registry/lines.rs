@@ -71,7 +71,7 @@ struct Search<'a> {
     registry: &'a Registry,
     /// The setup without commands.
     bare: Setup,
-    /// The problems of `bare`.
+    /// The validation errors that the setup has even without its commands.
     known: Problems,
 }
 
@@ -122,8 +122,8 @@ impl Search<'_> {
         }
     }
 
-    /// Returns an error with its line: that of the statement that sets its field, or else of the last statement whose
-    /// removal fixes it.
+    /// Returns `problem` with the number of the scenario line that causes it. That is the statement that sets the
+    /// invalid field, or else the last statement whose removal makes the error go away.
     fn locate(&self, problem: &Problem, text: &str, statements: &[Statement<'_>]) -> (Option<usize>, Problem) {
         if problem.field == "program" {
             return locate_in_program(problem, text, &self.bare.program);
@@ -136,7 +136,8 @@ impl Search<'_> {
         (own.or_else(cause).map(|(statement, _)| statement.line), problem.clone())
     }
 
-    /// Returns the field that a statement sets, unless the setup's value has since been overridden.
+    /// Returns the name of the setup field that a statement sets. Returns `None` if it sets none, or if the value has
+    /// since been overridden.
     fn field<'a>(&self, &Statement { keyword, rest, .. }: &Statement<'a>) -> Option<&'a str> {
         let (field, value, actual) = match keyword {
             "protocol" => (keyword, rest, &self.bare.protocol),
@@ -165,7 +166,8 @@ impl Search<'_> {
     }
 }
 
-/// Converts a line of the program to a line of the scenario, unless the program came from elsewhere.
+/// Returns a Python program's error with its line number in the scenario `text`. There is no line number if `program`
+/// did not come from that text.
 fn locate_in_program(problem: &Problem, text: &str, program: &str) -> (Option<usize>, Problem) {
     if !scenario::read(text).is_ok_and(|setup| setup.program == program) {
         return (None, problem.clone());

@@ -8,11 +8,12 @@ use crate::settings::Setup;
 use std::borrow::Cow;
 use std::fmt;
 
-// Statics, because every crate that reads a constant compiles the simulator again for each protocol in it.
+// These are statics, not constants: a crate that reads such a constant compiles the simulator again for each protocol.
 static LISTED: &[Entry] = REGISTRY;
 static UNLISTED: [Entry; 1] = [RECORDED];
 
-/// Protocols by name. The command line, the wasm bindings and the contract tests all take one.
+/// The set of available protocols, looked up by name. The command line, the wasm bindings and the contract tests all
+/// take a registry.
 #[derive(Clone)]
 pub struct Registry {
     entries: Cow<'static, [Entry]>,
@@ -63,7 +64,8 @@ impl Registry {
         })
     }
 
-    /// Returns the registered protocol that people also know by this name.
+    /// Returns the name of the registered protocol for which `name` is a common synonym, such as `swim` for
+    /// `memberlist`.
     pub(crate) fn synonym(&self, name: &str) -> Option<&'static str> {
         let protocol = match name.to_ascii_lowercase().as_str() {
             "gossip" | "epidemic" => "rumor",

@@ -71,7 +71,7 @@ impl Registry {
         Ok(Setup { seed: seed.to_string(), commands, ..setup.clone() })
     }
 
-    /// Applies the experiment that [`question`](Self::question) offers, or else its suggestion, to both setups.
+    /// Adds the fault experiment that [`question`](Self::question) proposes, such as a crash, to both setups.
     ///
     /// The experiment's commands begin at `now` if it is given, or else 3 s after the last command that is kept.
     pub fn accept_offer(

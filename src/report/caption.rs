@@ -30,17 +30,18 @@ pub enum Phase {
 }
 
 impl Caption {
-    /// Returns the opening question of a protocol that does something other than spread injected values.
+    /// Creates the caption shown before anything has happened. It is a question to the viewer, for a protocol whose
+    /// purpose is not to spread updates.
     pub const fn opening(text: &'static str) -> Self {
         Self { phase: Phase::Opening, when: &[], text }
     }
 
-    /// Returns a sentence about how an update reaches the nodes.
+    /// Creates the caption shown while an update is spreading.
     pub const fn spreading(text: &'static str) -> Self {
         Self { phase: Phase::Spreading, when: &[], text }
     }
 
-    /// Returns a sentence about how an update spreads where each node is linked to only some others.
+    /// Creates the caption shown while an update is spreading in a topology other than the full mesh.
     pub const fn neighbors(text: &'static str) -> Self {
         Self { phase: Phase::Neighbors, when: &[], text }
     }

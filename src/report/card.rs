@@ -5,21 +5,21 @@ use crate::belief::Belief;
 use crate::names::{NodeId, Update};
 use serde::Serialize;
 
-/// The contents of a node or a message.
+/// A node's state or a message's contents, as a titled list of rows for display.
 #[derive(Clone, Debug, Default, PartialEq, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub struct Card {
     /// A one-line summary; may be empty.
     pub title: String,
-    /// The contents.
+    /// The rows of labeled values.
     pub rows: Vec<Row>,
-    /// How many rows the engine left out.
+    /// The number of rows that the engine left out of `rows`.
     pub omitted: usize,
     #[serde(skip)]
     pub(crate) merkle_step: Option<MerkleStep>,
 }
 
-/// One value on a card.
+/// One labeled row of a [`Card`], such as a stored value or a member's status.
 #[derive(Clone, Debug, Default, PartialEq, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub struct Row {
@@ -28,9 +28,10 @@ pub struct Row {
     pub id: String,
     /// The node that the row is about: a member, an update's writer or a hint's owner. 0 for none.
     pub node: NodeId,
-    /// That node's membership status, if the row describes a member.
+    /// The membership status of `node`, if the row describes a member.
     pub belief: Option<Belief>,
-    /// Identifies the row across nodes, messages and time. Siblings share a key.
+    /// An identifier that matches this row with its counterparts on other nodes, in messages and at other times.
+    /// Concurrent versions (siblings) have the same key.
     pub key: String,
     /// The section of the card that the row belongs to.
     pub section: Section,
@@ -38,7 +39,7 @@ pub struct Row {
     pub label: String,
     /// Whether the label is the user's text, which is not translated.
     pub literal: bool,
-    /// The row's value, as a list of chips.
+    /// The row's value, as a list of items. Each is drawn as a small label.
     pub items: Vec<Item>,
     /// The value's version, if it has one.
     pub version: Option<u32>,
@@ -60,9 +61,9 @@ pub struct Item {
     pub text: String,
     /// The numeric value, if the text is a number.
     pub number: Option<f64>,
-    /// Whether it is a tombstone.
+    /// Whether the item is a tombstone, which marks a deleted value.
     pub deleted: bool,
-    /// Whether the text is the user's, which is not translated.
+    /// Whether `text` is user input, which must not be translated.
     pub literal: bool,
     /// Whether the item is current, new, stale, missing or a hint.
     pub status: Status,
@@ -98,26 +99,26 @@ pub enum Section {
     Details,
 }
 
-/// How a value compares with other nodes and with the past.
+/// How a displayed value compares with the copies on other nodes, and with its own earlier state.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS), ts(rename = "RowStatus"))]
 #[serde(rename_all = "lowercase")]
 #[non_exhaustive]
 pub enum Status {
-    /// Up to date.
+    /// The value is up to date.
     #[default]
     Current,
-    /// Just changed; in a message, new to the receiver.
+    /// The value has just changed. In a message, this means that the receiver does not have the value yet.
     New,
-    /// Superseded on another node.
+    /// Another node has a newer value.
     Stale,
-    /// Held only by other nodes.
+    /// This node lacks the value, but another node has it.
     Missing,
-    /// Held for another node.
+    /// The node holds the value on behalf of another node (hinted handoff).
     Hint,
 }
 
-/// Decides which of two rows with the same key replaces the other.
+/// The rule that decides which of two rows with the same key supersedes the other.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum Causality {
@@ -150,14 +151,14 @@ impl Card {
         self
     }
 
-    /// Marks a message as part of a Merkle tree comparison.
+    /// Marks this card as that of a message in a Merkle tree comparison, at the given step.
     pub fn in_comparison(self, step: MerkleStep) -> Self {
         Self { merkle_step: Some(step), ..self }
     }
 }
 
 impl Row {
-    /// Whether the row's writes form a set, in which two writes of the same word are one element.
+    /// Returns whether the row's items form a set, in which two writes of the same text count as one element.
     pub(crate) fn is_set(&self) -> bool {
         matches!(self.causality, Causality::None)
     }
@@ -184,12 +185,12 @@ impl Row {
         Self { section: Section::Details, ..Self::new(label, vec![Item::new(value)]) }
     }
 
-    /// Returns the row of an update that replaces its writer's previous one.
+    /// Creates the row that displays `update`, for a writer that has only one key.
     pub fn update(update: Update) -> Self {
         Self::update_in(update, 0)
     }
 
-    /// Returns the row of an update to one of its writer's keys.
+    /// Creates the row that displays `update`, which writes the key with index `slot` among its writer's keys.
     pub fn update_in(update: Update, slot: u32) -> Self {
         let writer = update.subject;
         Self {
@@ -204,7 +205,8 @@ impl Row {
         }
     }
 
-    /// Returns a row about a member. [`Belief::Unknown`] shows only the version.
+    /// Creates the row that displays a member's status and version. With [`Belief::Unknown`], it shows only the
+    /// version.
     pub fn member(node: NodeId, belief: Belief, version: Option<u32>) -> Self {
         let text = match belief {
             Belief::Unknown => None,
@@ -218,7 +220,8 @@ impl Row {
         Self { section: Section::Members, version, belief: text.map(|_| belief), ..row }
     }
 
-    /// Sets the id. A row needs its own if its label contains a value, or has been reworded.
+    /// Overrides the ID that is derived from the label. Use this if the label contains a variable value, or has been
+    /// reworded.
     pub fn with_id(self, id: &str) -> Self {
         Self { id: id.into(), ..self }
     }
@@ -252,19 +255,19 @@ impl Row {
 }
 
 impl Item {
-    /// Returns a chip with a number or an English phrase.
+    /// Creates an item that displays a number, or an English phrase that the page may translate.
     pub fn new(text: impl ToString) -> Self {
         let text = text.to_string();
         let number = text.parse().ok().filter(|number: &f64| number.is_finite());
         Self { text, number, ..Self::default() }
     }
 
-    /// Returns a chip whose text is never translated.
+    /// Creates an item whose text is never translated.
     pub fn literal(text: impl ToString) -> Self {
         Self { literal: true, ..Self::new(text) }
     }
 
-    /// Returns a chip that the engine fills with the text of a write.
+    /// Creates an item that stands for `update`. The engine later fills in the update's text.
     pub fn write(update: Update) -> Self {
         Self { literal: true, write: Some(update), ..Self::default() }
     }

@@ -6,11 +6,11 @@ use crate::settings::Settings;
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum Direction {
-    /// Only to the neighbor.
+    /// Updates travel only from the node to the neighbor that it contacts.
     Push,
-    /// Only from the neighbor, in its reply.
+    /// Updates travel only from the contacted neighbor to the node, in the reply.
     Pull,
-    /// Both ways.
+    /// Updates travel in both directions.
     Both,
 }
 
@@ -24,7 +24,8 @@ impl Direction {
         }
     }
 
-    /// Adds the direction of anti-entropy, if that is switched on.
+    /// Combines this gossip direction with that of anti-entropy: returns `Both` if anti-entropy is on and has another
+    /// direction.
     pub(crate) fn with_repair(self, settings: &Settings) -> Self {
         let differs = settings.on("anti-entropy") && Self::of_mode(settings.choice("repair-mode")) != self;
         if differs { Self::Both } else { self }

@@ -26,9 +26,10 @@ pub enum ExchangeContent {
 #[derive(Clone, Debug)]
 pub struct ExchangeStep {
     pub(crate) content: ExchangeContent,
-    /// The updates whose values it carries.
+    /// The updates whose values the message carries.
     pub(crate) updates: Vec<Update>,
-    /// Set only if a receiver was given, and the message holds something to compare.
+    /// How the message differs from its receiver's state. `None` if no receiver was given, or if there is nothing to
+    /// compare.
     pub(crate) comparison: Option<Comparison>,
 }
 
@@ -39,9 +40,11 @@ pub(crate) enum Comparison {
     Roots([u64; 2]),
     Entries {
         differences: Vec<Difference>,
-        /// Whether the message covers all of the sender's state, so that no difference means equal states.
+        /// Whether the message covers all of the sender's state. If so, an empty `differences` means that the two nodes
+        /// agree.
         is_complete: bool,
-        /// Both values under a merge rule, if the message holds the sender's whole value.
+        /// The merged values of the sender and the receiver. Set only if a merge rule is in use and the message holds
+        /// the sender's whole value.
         merged: Option<[Card; 2]>,
     },
 }

@@ -3,21 +3,22 @@
 use crate::names::NodeId;
 use serde::Serialize;
 
-/// One line of the inspector. Programs select it by `id` and read the typed fields; `label` and `text` may be reworded.
+/// One labeled line of a node's state in the inspector panel. Code should select a line by `id` and read its typed
+/// fields, because `label` and `text` may be reworded.
 #[derive(Clone, Debug, Default, PartialEq, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 #[non_exhaustive]
 pub struct Fact {
-    /// The fact's type, in kebab case. Several facts of a node may have the same.
+    /// A stable ID for this kind of line, in kebab case. Several lines of one node may have the same ID.
     #[cfg_attr(test, ts(type = "import('./ids.js').FactId"))]
     pub id: String,
-    /// The fact's English name.
+    /// The line's English label.
     pub label: String,
-    /// The fact's value as English text.
+    /// The line's value, as English text.
     pub text: String,
-    /// The stored key or variable that the fact is about.
+    /// The stored key or variable that this line describes, if any.
     pub key: Option<String>,
-    /// The node that the fact is about, or 0 for none.
+    /// The node that this line describes, or 0 for none.
     pub node: NodeId,
     /// The numbers in `text`, unrounded.
     pub numbers: Vec<f64>,
@@ -28,18 +29,18 @@ pub struct Fact {
 }
 
 impl Fact {
-    /// Returns a fact that has only text.
+    /// Creates an inspector line with a text value and no typed values.
     pub fn new(id: &str, label: impl Into<String>, text: impl ToString) -> Self {
         Self { id: id.into(), label: label.into(), text: text.to_string(), ..Self::default() }
     }
 
-    /// Returns a fact that is one number.
+    /// Creates an inspector line whose value is one number.
     pub fn number(id: &str, label: &str, value: impl Into<f64>) -> Self {
         let value = value.into();
         Self::new(id, label, value).with_numbers([value])
     }
 
-    /// Returns a list of nodes. Above ten, the text gives only their count.
+    /// Creates an inspector line that lists nodes. For more than ten nodes, its text gives only their count.
     pub fn node_list(id: &str, label: &str, nodes: &[NodeId]) -> Self {
         let text = match nodes.len() {
             0 => "none".to_string(),
@@ -49,23 +50,23 @@ impl Fact {
         Self::new(id, label, text).with_nodes(nodes.iter().copied())
     }
 
-    /// Returns a fact that lists the siblings stored under `key`.
+    /// Creates an inspector line that lists the concurrent values (siblings) stored under `key`.
     pub fn stored(id: &str, label: String, key: &str, siblings: Vec<String>) -> Self {
         let fact = Self::new(id, label, siblings.join(" | ")).with_key(key);
         Self { texts: siblings, ..fact }
     }
 
-    /// Returns a fact that lists the siblings of `key` that are held as a hint for `owner`.
+    /// Creates an inspector line that lists the values of `key` that are held for `owner` (hinted handoff).
     pub fn hint(owner: NodeId, key: &str, siblings: Vec<String>) -> Self {
         Self::stored("hint", format!("Hint “{key}” for node {owner}"), key, siblings).about(owner)
     }
 
-    /// Sets the node that the fact is about.
+    /// Sets the node that this inspector line describes.
     pub fn about(self, node: NodeId) -> Self {
         Self { node, ..self }
     }
 
-    /// Sets the key or variable that the fact is about.
+    /// Sets the key or variable that this inspector line describes.
     pub fn with_key(self, key: &str) -> Self {
         Self { key: Some(key.into()), ..self }
     }

@@ -61,7 +61,7 @@ impl RequestLog {
         };
         let is_write = |position: &usize| requests[*position].written.is_some() && requests[*position].key == read.key;
         let acknowledged = (0..index).rev().filter(is_write).filter(|write| precedes(*write, index));
-        // The writes that may have taken effect after `write`, including itself. The likeliest come first.
+        // Yields `write` and every write that may have taken effect after it. Those that began later come first.
         let rivals = |write: usize| {
             let positions = (write..requests.len()).chain((0..write).rev()).filter(is_write);
             positions.filter(move |other| !precedes(*other, write)).map(|other| &requests[other])

@@ -35,7 +35,8 @@ pub struct Listing {
     pub title: &'static str,
     /// The pseudocode. An unindented line starts a block.
     pub lines: &'static [Line],
-    /// An equivalent Python node, in fragments that the settings select. Empty if there is none.
+    /// The source of an equivalent Python program, in fragments that are included or omitted depending on the settings.
+    /// Empty if there is no such program.
     pub program: &'static [Line],
 }
 
@@ -45,7 +46,8 @@ impl Listing {
         Self { id, title, lines, program: &[] }
     }
 
-    /// Adds a Python program. Only the text and the [`only`](Line::only) conditions of its pieces are used.
+    /// Attaches an equivalent Python program, given as fragments. Only each fragment's text and its
+    /// [`only`](Line::only) conditions are used.
     pub const fn with_program(self, program: &'static [Line]) -> Self {
         Self { program, ..self }
     }
@@ -61,29 +63,31 @@ pub struct Line {
     pub block: &'static str,
     /// The handler calls that can execute the line. If empty, they are inherited from the line above.
     pub triggers: &'static [Trigger],
-    /// The ID of the mark that highlights the line. Without one, the line counts as executed if its trigger matches and
-    /// a line nested in it was executed.
+    /// The ID that a handler passes to `Context::mark` when it runs this line. If empty, the line counts as executed
+    /// when its trigger matches and a line nested in it was executed.
     pub mark: &'static str,
     /// Whether the line is a condition, which is highlighted whether it is true or false.
     pub is_condition: bool,
-    /// The comparison operator between the two numbers or durations in the line's mark.
+    /// The operator to show between the two numbers or durations that the handler records for this line, if it is a
+    /// comparison.
     pub relation: Option<Relation>,
     /// The message kinds that the line sends.
     pub sends: &'static [&'static str],
-    /// An alternative to a mark: the line counts as executed if the handler call did all of these.
+    /// The effects from which to infer that the line ran, for a handler that does not call `Context::mark`. The handler
+    /// call must have had all of them.
     pub evidence: &'static [Evidence],
     /// The value to show beside the line.
     pub show: Show,
-    /// The line is dimmed unless all of these hold.
+    /// Conditions on the settings. The line is dimmed unless all of them hold.
     pub needs: &'static [Condition],
-    /// The line is hidden unless all of these hold.
+    /// Conditions on the settings. The line is hidden unless all of them hold.
     pub only: &'static [Condition],
     /// Whether a single handler call may end this block and start it again.
     pub repeats: bool,
 }
 
 impl Line {
-    /// Returns a plain line. Without a mark or evidence, it is highlighted only if a line nested in it is.
+    /// Creates a line that continues the current block. By default, it is highlighted only if a line nested in it is.
     pub const fn new(text: &'static str) -> Self {
         Self::block("", text)
     }
@@ -106,17 +110,20 @@ impl Line {
         }
     }
 
-    /// Highlights the line when the handler records this mark, unless the mark reports a false condition.
+    /// Highlights the line when the handler calls `Context::mark` with this ID, unless the handler reports a false
+    /// condition.
     pub const fn runs(self, mark: &'static str) -> Self {
         Self { mark, ..self }
     }
 
-    /// Makes the line a condition, which this mark highlights whether it is true or false.
+    /// Declares the line a condition. It is highlighted when the handler calls `Context::mark` with this ID, whether
+    /// the condition is true or false.
     pub const fn tests(self, mark: &'static str) -> Self {
         Self { mark, is_condition: true, ..self }
     }
 
-    /// Makes the line a condition that compares the two numbers or durations in this mark.
+    /// Like [`tests`](Self::tests), for a condition that applies `relation` to the two numbers or durations that the
+    /// handler records.
     pub const fn compares(self, mark: &'static str, relation: Relation) -> Self {
         Self { relation: Some(relation), ..self.tests(mark) }
     }
@@ -126,12 +133,12 @@ impl Line {
         Self { sends: kinds, ..self }
     }
 
-    /// Sets the triggers of this line and the following ones.
+    /// Sets which events (timers, messages or commands) can run this line and the lines that follow it.
     pub const fn on(self, triggers: &'static [Trigger]) -> Self {
         Self { triggers, ..self }
     }
 
-    /// Sets the evidence that the line ran.
+    /// Sets the effects of a handler call from which the engine infers that this line ran.
     pub const fn when(self, evidence: &'static [Evidence]) -> Self {
         Self { evidence, ..self }
     }
@@ -146,7 +153,7 @@ impl Line {
         Self { needs, ..self }
     }
 
-    /// Hides the line under other settings, so that alternatives take no space.
+    /// Shows the line only if the settings meet all of these conditions, so that unused alternatives take no space.
     pub const fn only(self, only: &'static [Condition]) -> Self {
         Self { only, ..self }
     }
@@ -227,7 +234,7 @@ pub enum Trigger {
     AnyMessage,
     /// A user's command, such as `inject`.
     Command,
-    /// Any call.
+    /// Any handler call, whatever caused it.
     Anything,
 }
 
@@ -271,12 +278,12 @@ pub enum Evidence {
     Either(&'static [Evidence]),
 }
 
-/// The value beside a line.
+/// Selects the run-time value that the Code view shows beside a pseudocode line.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum Show {
-    /// The messages that the line sent, the values in its mark, or the result of its first evidence. If there are none,
-    /// a line with its own triggers shows the incoming message.
+    /// The default: the messages that the line sent, the values that the handler recorded for it, or what its first
+    /// [`Evidence`] found. Failing those, a line with its own triggers shows the incoming message.
     Auto,
     /// No value.
     Nothing,
@@ -292,11 +299,11 @@ pub enum Show {
     Countdown,
     /// How the call changed this variable.
     Change(&'static str),
-    /// The node that this variable was about before the call.
+    /// The [`subject`](Variable::subject) node that the named variable had before the handler call.
     Subject(&'static str),
     /// The first variable as a share of the second: "2 of 3".
     Share(&'static str, &'static str),
-    /// The nodes about which the call changed this variable.
+    /// The [`subject`](Variable::subject) nodes for which the handler call changed the named variable.
     ChangedFor(&'static str),
 }
 
@@ -304,7 +311,7 @@ pub enum Show {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum Condition {
-    /// This switch is on.
+    /// The Boolean setting with this name is on.
     On(&'static str),
     /// This setting has one of these values.
     Is(&'static str, &'static [&'static str]),

@@ -3,8 +3,8 @@
 use crate::names::NodeId;
 use crate::time::Instant;
 
-/// The original cause of a replayed note. One handler call may replay several recorded events, so the call's own
-/// trigger does not identify the cause.
+/// The original cause of an event in a recording of real nodes. One handler call may replay several recorded events, so
+/// the call's own trigger does not identify the cause.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum Origin {

@@ -8,7 +8,7 @@ use serde::Serialize;
 #[derive(Clone, Debug, Default)]
 #[non_exhaustive]
 pub struct Progress {
-    /// The timers that still matter. The engine adds suspicion timeouts and periodic timers.
+    /// The timeouts that the node is still waiting on. The engine adds suspicion timeouts and periodic timers.
     pub waits: Vec<Wait>,
     /// The replies or votes that the node is counting.
     pub tallies: Vec<Count>,
@@ -40,9 +40,9 @@ pub struct Count {
     pub label: &'static str,
     /// The node that the count is about, or 0 for none.
     pub subject: NodeId,
-    /// The nodes that were counted.
+    /// The nodes whose replies or votes have been received.
     pub nodes: Vec<NodeId>,
-    /// How many are needed.
+    /// The number of replies or votes required.
     pub needed: u32,
 }
 
@@ -54,7 +54,7 @@ impl Progress {
 }
 
 impl Wait {
-    /// Returns a timer that the protocol keeps in its own state.
+    /// Describes a timeout whose remaining time, `left`, the protocol tracks itself.
     pub fn new(label: &'static str, subject: NodeId, length: Duration, left: Duration) -> Self {
         Self { label, subject, length, left: Some(left) }
     }
@@ -64,15 +64,15 @@ impl Wait {
         Self::new(label, subject, length, Duration::from_micros(length.micros().saturating_sub(elapsed.micros())))
     }
 
-    /// Returns a timer that was set through the handler's context. Such timers cannot be canceled, so the protocol must
-    /// report which still matter.
+    /// Describes a timeout that was set with `Context::set_timer`, whose remaining time the engine looks up. Such
+    /// timers cannot be canceled, so report only those that the node is still waiting on.
     pub fn alarm(label: &'static str, subject: NodeId, length: Duration) -> Self {
         Self { label, subject, length, left: None }
     }
 }
 
 impl Count {
-    /// Returns a tally that is about no particular node.
+    /// Creates a count of the replies or votes from `nodes`, of which `needed` are required.
     pub fn new(id: &'static str, label: &'static str, nodes: Vec<NodeId>, needed: u32) -> Self {
         Self { id, label, subject: NodeId::NOBODY, nodes, needed }
     }
@@ -87,7 +87,7 @@ impl Count {
         self.nodes.len() >= self.needed as usize
     }
 
-    /// Sets the node that the tally is about.
+    /// Sets the node that the replies or votes are about.
     pub fn about(self, subject: NodeId) -> Self {
         Self { subject, ..self }
     }

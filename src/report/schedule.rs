@@ -46,8 +46,10 @@ pub enum Schedule {
 pub enum Victims {
     /// One node.
     One,
-    /// The smaller of the two compared values: enough to take out all replicas, or a whole quorum, at that value.
+    /// As many nodes as the smaller of the two setting values being compared. At that value, this takes out all
+    /// replicas, or a whole quorum.
     SmallerValue,
-    /// Half of the smaller compared value, rounded up: enough to leave no majority at that value.
+    /// Half as many nodes as the smaller of the two setting values being compared, rounded up. At that value, this
+    /// leaves no majority.
     HalfOfSmallerValue,
 }

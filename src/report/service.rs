@@ -13,7 +13,7 @@ pub(crate) const DEFAULT_KEY: &str = "lunch";
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum Service {
-    /// Available, except for shards without a master and nodes that refuse clients, which the engine detects itself.
+    /// The cluster is available. The engine separately detects shards without a master and nodes that refuse clients.
     Up,
     /// Temporarily unavailable.
     Down,
@@ -29,7 +29,7 @@ pub struct Clients {
     pub write: &'static str,
     /// The command that reads.
     pub read: &'static str,
-    /// The word that precedes a key.
+    /// The keyword that precedes the key in a command, such as `key` in `put 3 key lunch`.
     pub key: &'static str,
     /// Whether the read and write quorums add up to more than the number of replicas.
     pub quorums_overlap: bool,
@@ -70,7 +70,7 @@ impl Clients {
         Some(ClientRequest { node, served: None, named: self.named(words), is_set, is_removal, ..request })
     }
 
-    /// Returns the bit of the item that a command's arguments specify.
+    /// Returns the item that a command's arguments name, as a bit set with one bit set, or `None` if they name no item.
     pub(crate) fn named(self, words: &[String]) -> Option<u32> {
         let name = argument(words, self.values.0)?;
         1_u32.checked_shl(self.values.1.iter().position(|value| *value == name)? as u32)
@@ -95,14 +95,15 @@ fn argument<'a>(words: &'a [String], name: &str) -> Option<&'a str> {
 pub struct ClientRequest {
     /// The ID that the node assigned to the request.
     pub id: u32,
-    /// The key.
+    /// The key that is read or written.
     pub key: Rc<str>,
-    /// The items that a write adds, or `None` for a read. The set is empty for a removal, and until the write is
-    /// served.
+    /// The items that a write adds, as a bit set, or `None` for a read. The set is empty for a removal, and for a write
+    /// that the node has not handled yet.
     pub written: Option<u32>,
     /// When the client sent the request.
     pub began: Instant,
-    /// When the request succeeded, and the items that were read. `None` if it is pending or has failed.
+    /// The time at which the request succeeded, and the items that it read, as a bit set. `None` if the request is
+    /// pending or has failed.
     pub answer: Option<(Instant, u32)>,
     /// When the request was refused, timed out, or was lost in a crash.
     pub failed: Option<Instant>,
@@ -110,7 +111,7 @@ pub struct ClientRequest {
     pub served: Option<Instant>,
     /// The node that the client sent the request to. Unset in a node's own log.
     pub node: NodeId,
-    /// The bit of the item that the command specifies, if any.
+    /// The item that the client's command names, if any, as a bit set with one bit set.
     pub(crate) named: Option<u32>,
     /// Whether the key holds a set. Otherwise, it is a register.
     pub(crate) is_set: bool,
@@ -125,7 +126,8 @@ impl ClientRequest {
         Self { id, key, written, began, answer: None, failed: None, served, node, named, is_set, is_removal }
     }
 
-    /// Returns the items that a write adds or removes, once that is known.
+    /// Returns the items that a write adds or removes, as a bit set. Returns `None` for a read, or if the items are not
+    /// known yet.
     pub(crate) fn changed(&self) -> Option<u32> {
         match self.written? {
             // A removal that specifies no item removes the first one that it reads.
@@ -140,8 +142,8 @@ impl ClientRequest {
     }
 }
 
-/// The requests that clients have sent to one node, or to all nodes. Used only for measurement, so keep it out of the
-/// digest.
+/// The requests that clients have sent to one node, or to all nodes. The log is only for measurement, so protocols must
+/// not hash it into the run's digest.
 #[derive(Clone, Debug, Default)]
 pub struct RequestLog {
     requests: Vec<ClientRequest>,
@@ -179,7 +181,8 @@ impl RequestLog {
         self.versions.get(&(client, id)).map_or(&[], Vec::as_slice)
     }
 
-    /// Returns the timer of the latest request, if its client still waits.
+    /// Returns the running timeout of the latest request, if that request is still pending. `read` and `write` are the
+    /// two timeout lengths.
     pub(crate) fn timeout(&self, now: Instant, read: Duration, write: Duration) -> Option<Wait> {
         let request = self.requests.last().filter(|request| request.is_waiting())?;
         let length = if request.written.is_some() { write } else { read };

@@ -10,20 +10,21 @@ use serde::Serialize;
 #[derive(Clone, Copy, Debug)]
 #[non_exhaustive]
 pub struct TradeOff {
-    /// The name of a knob, `nodes` or `topology`.
+    /// The name of the setting, which can also be `nodes` or `topology`.
     pub setting: &'static str,
     /// The two or three measures that the setting affects. The first is the main one.
     pub impacts: &'static [Impact],
     /// The value beyond which the setting has no further effect.
     pub cap: Option<Cap>,
-    /// The fault schedule that demonstrates the setting. With `None`, only the action that the measures need is
-    /// offered.
+    /// The fault schedule that demonstrates the setting's effect. With `None`, “What if” offers only the action that
+    /// the measures need, such as a write or a crash.
     pub schedule: Option<Schedule>,
     /// How many nodes the schedule's fault affects.
     pub victims: Victims,
-    /// The values of other settings that the experiment needs. They apply only where a protocol has the knob.
+    /// Other settings that the experiment changes, as pairs of name and value. Settings that the protocol lacks are
+    /// ignored.
     pub other_settings: &'static [(&'static str, &'static str)],
-    /// The cluster size to suggest if a smaller one hides the cost.
+    /// The cluster size to suggest when the cluster is too small to show the setting's cost.
     pub suggested_nodes: u32,
 }
 
@@ -31,9 +32,9 @@ pub struct TradeOff {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum Cap {
-    /// The number of other nodes.
+    /// The limit is the number of other nodes in the cluster.
     Peers,
-    /// The value of this knob, or of `nodes`.
+    /// The limit is the value of the setting with this name, which can also be `nodes`.
     Setting(&'static str),
 }
 
@@ -62,7 +63,8 @@ pub enum Role {
     Cost,
 }
 
-/// How a measure follows a setting. A switch counts as higher when it is on, and a choice when it is listed later.
+/// How a measure changes as a setting increases. A Boolean setting counts as higher when on, and a choice as higher
+/// when listed later.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum Trend {
@@ -79,7 +81,8 @@ pub enum Trend {
 }
 
 impl TradeOff {
-    /// In [`with_settings`](Self::with_settings), stands for the larger of the two values that are compared.
+    /// A placeholder value for [`with_settings`](Self::with_settings). It is replaced by the larger of the two setting
+    /// values being compared.
     pub const LARGER_VALUE: &str = "larger value";
 
     /// Declares the impacts of a setting.
@@ -110,7 +113,7 @@ impl TradeOff {
         Self { other_settings, ..self }
     }
 
-    /// Declares the cluster size to suggest if a smaller one hides the cost.
+    /// Sets the cluster size to suggest when the cluster is too small to show the setting's cost.
     pub const fn suggesting_nodes(self, suggested_nodes: u32) -> Self {
         Self { suggested_nodes, ..self }
     }
@@ -174,7 +177,8 @@ pub(crate) mod common {
         "nodes",
         &[Impact::gain(DetectionTime, Rises).unless(Reason::TimersDominate), Impact::cost(Messages, Rises)],
     );
-    /// Loss can shorten detection: the victim's last messages are lost, or it was believed dead already.
+    /// The effects of packet loss on a failure detector. Loss can even shorten detection: the crashed node's last
+    /// messages are lost, or it was already believed dead.
     pub const DETECTION_LOSS: TradeOff = TradeOff::new(
         "loss",
         &[Impact::cost(BelievedDead, Rises), Impact::cost(DetectionTime, Varies).unless(Reason::TimersDominate)],
@@ -183,10 +187,11 @@ pub(crate) mod common {
         "latency",
         &[Impact::cost(DetectionTime, Rises).unless(Reason::TimersDominate), Impact::cost(BelievedDead, Rises)],
     );
-    /// The impacts of a timeout or a threshold.
+    /// The effects of raising a failure detector's timeout or threshold: slower detection, but fewer false alarms.
     pub const TIMEOUT: &[Impact] = &[Impact::gain(DetectionTime, Rises), Impact::cost(FalseAlarms, Falls)];
 
-    /// memberlist's profiles. `local` detects sooner than `lan` only until loss makes its nodes drop one another.
+    /// The effects of memberlist's `profile` setting. `local` is not ranked for detection time: it is faster than `lan`
+    /// only until loss makes its nodes drop one another.
     pub const PROFILE: TradeOff = TradeOff::new(
         "profile",
         &[
@@ -201,13 +206,15 @@ pub(crate) mod common {
     pub const QUORUM: &[Impact] =
         &[Impact::gain(StaleReads, Falls), Impact::cost(FailedRequests, Rises), Impact::cost(RequestLatency, Rises)];
 
-    /// Declares a sloppy quorum. The minority that is cut off can form the smaller quorum, but not the larger.
+    /// Declares the effects of a sloppy read or write quorum size. The experiment cuts off a minority that can form the
+    /// smaller of the two compared quorums, but not the larger.
     pub const fn sloppy_quorum(setting: &'static str, replicas: &'static str) -> TradeOff {
         let trade_off = TradeOff::new(setting, QUORUM).capped_at(Cap::Setting(replicas));
         trade_off.under(Schedule::PartitionWriteRead).hitting(Victims::SmallerValue)
     }
 
-    /// Declares the number of replicas where other nodes stand in for crashed ones: requests succeed, but miss the data.
+    /// Declares the effects of the replication factor in a store with sloppy quorums. If all replicas crash, requests
+    /// still succeed on fallback nodes, but miss the data.
     pub const fn sloppy_replicas(setting: &'static str) -> TradeOff {
         const IMPACTS: &[Impact] = &[
             Impact::gain(StaleReads, Varies),
@@ -215,7 +222,7 @@ pub(crate) mod common {
             Impact::cost(FailedRequests, Varies).unless(Reason::StandIns),
         ];
         let trade_off = TradeOff::new(setting, IMPACTS).capped_at(Cap::Setting("nodes"));
-        // With a smaller read quorum, empty stand-ins could answer first, and hide the copies that are left.
+        // Raise the read quorum `r`. Otherwise, empty fallback nodes could answer first, and hide the surviving copies.
         let trade_off = trade_off.with_settings(&[("r", TradeOff::LARGER_VALUE)]);
         trade_off.under(Schedule::WriteCrashRead).hitting(Victims::SmallerValue)
     }

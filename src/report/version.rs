@@ -15,7 +15,7 @@ pub struct Version {
 }
 
 impl Version {
-    /// Returns a version that is recorded at `at`.
+    /// Creates a version that the coordinator recorded at time `at`.
     pub fn new(writer: u32, counter: u64, at: Instant) -> Self {
         Self { writer, counter, at }
     }
