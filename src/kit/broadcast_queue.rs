@@ -49,16 +49,18 @@ pub struct BroadcastQueue<M>(Option<Box<Backlog<M>>>);
 struct Backlog<M> {
     /// The broadcasts, oldest first. Dropped ones stay here until the vector is full and gets compacted.
     pieces: Vec<M>,
-    /// The index of the first pending broadcast. Pending ones are not bundled yet, and have replaced nothing.
+    /// The index in `pieces` of the first pending broadcast: one that was pushed, but has not yet been added to a
+    /// bundle or replaced older broadcasts on its topic.
     first_pending: usize,
-    /// The bundles in reverse send order, so the last one is sent next.
+    /// The broadcasts grouped by size and send count (see [`Bundle`]), in reverse send order: the last bundle is sent
+    /// next.
     bundles: Vec<Bundle>,
-    /// The number of bundled broadcasts. `bytes` is their total size.
+    /// The number of queued broadcasts, not counting pending ones. `bytes` is their total size.
     waiting: u32,
     bytes: u64,
     /// A lower bound on the size of any queued broadcast, in bytes.
     shortest: u32,
-    /// The last packet, cached for as long as the queued broadcasts are a prefix of it.
+    /// The contents of the last packet, cached for reuse. Valid while the queued broadcasts are a prefix of this list.
     packet: Option<Rc<[M]>>,
 }
 
@@ -72,7 +74,7 @@ struct Bundle {
 }
 
 const SPAN: usize = u64::BITS as usize;
-/// The amount by which one send increases a bundle's rank.
+/// The amount added to [`Bundle::rank`] each time the bundle is sent. The send count is in the top 16 bits.
 const SEND: u64 = 1 << 48;
 
 impl Bundle {
@@ -92,7 +94,7 @@ impl Bundle {
         (!self.rank >> 32) as u32 & 0xffff
     }
 
-    /// Returns the index at which this bundle's span starts.
+    /// Returns the first index of the range of 64 broadcasts that this bundle's bit mask covers.
     fn start(self) -> usize {
         !self.rank as u32 as usize
     }
@@ -158,7 +160,8 @@ impl<M: News> BroadcastQueue<M> {
         backlog.pieces.push(news);
     }
 
-    /// Does the work that [`push_lazily`](Self::push_lazily) deferred.
+    /// Drops the queued broadcasts that were replaced by calls to [`push_lazily`](Self::push_lazily), and orders the
+    /// new ones for sending.
     #[inline(always)]
     pub(crate) fn flush(&mut self) {
         if let Some(backlog) = self.0.as_mut().filter(|backlog| backlog.has_pending()) {
@@ -254,7 +257,7 @@ impl<M: News> Backlog<M> {
         merged
     }
 
-    /// Bundles the pending broadcasts, and drops the ones that they replace.
+    /// Adds the newly pushed broadcasts to the send order, and drops older broadcasts on the same topics.
     #[inline(never)]
     fn merge_pending(&mut self) {
         let has_topics = self.pieces[self.first_pending..].iter().any(|news| news.topic().is_some());
@@ -271,7 +274,8 @@ impl<M: News> Backlog<M> {
         self.packet = None;
     }
 
-    /// Bundles the pending broadcasts, keeping only the newest per topic, and adds their topics to `topics`.
+    /// Adds the newly pushed broadcasts to the send order, keeping only the newest per topic. Records their topics in
+    /// `topics`.
     #[inline(always)]
     fn bundle_pending(&mut self, topics: &mut TopicSet) {
         let mut open = Bundle { rank: 0, members: 0 };
@@ -300,7 +304,7 @@ impl<M: News> Backlog<M> {
         }
     }
 
-    /// Drops the broadcasts about these topics, except for pending ones.
+    /// Drops the older broadcasts on these topics. Newly pushed (pending) broadcasts are kept.
     fn forget_topics(&mut self, topics: &TopicSet) {
         let older = &self.pieces[..self.first_pending];
         let is_replaced = |news: &M| news.topic().is_some_and(|topic| topics.contains(topic));
@@ -550,7 +554,7 @@ mod tests {
         #[test]
         fn packets_are_those_of_a_list_that_is_sorted_each_time(
             steps in prop::collection::vec((0u8..20, 0usize..300, 1u32..4), 1..800),
-            // The second case has large budgets and few pushes, so that packets share their list.
+            // The second set of parameters has large budgets and few pushes, to test the reuse of the cached packet.
             (room, takes, kept) in prop_oneof![Just((1, 4, 100)), Just((3, 12, 0))],
             limit in 1u32..6,
         ) {

@@ -12,10 +12,11 @@ use super::{Stored, Value};
 use crate::names::{NodeId, Update};
 use crate::report::{Card, Causality, Counter, Item, MerkleStep, Row, Section, Status};
 
-/// A writer's ID in a stored version vector holds its node number in these bits, and an epoch above them.
+/// The bits of a writer's ID in a stored version vector that hold its node number. The higher bits hold an epoch.
 const NODE_MASK: u32 = (1 << 14) - 1;
 
-/// Returns a table's card, titled with the latest version if one writer has several entries.
+/// Returns the display rows of a node's table. If all rows are from one writer and there are several, the title gives
+/// the latest version.
 pub(crate) fn table<T: Copy, V: Payload>(table: &Table<T, V>, keys: Keys) -> Card {
     let told: Vec<_> = table.rows().iter().map(|row| row.told()).collect();
     let mut card = updates(&told, keys);
@@ -38,7 +39,7 @@ pub(crate) fn updates<V: Payload>(told: &[Told<V>], keys: Keys) -> Card {
 }
 
 fn merged(value: &Merged) -> Vec<Row> {
-    // The inverse of `Writer::value`.
+    // Decode the writer and the version from a value, which `Writer::value` encoded as `1000 * node + version`.
     let item = |value: Value| Item {
         text: value.to_string(),
         ..Item::write(Update { subject: NodeId::new(value / 1_000), version: value % 1_000 })

@@ -211,7 +211,7 @@ impl Payload for Content {
     }
 }
 
-/// A node's reply to a `remove` that finds no value of its own under the tombstones rule.
+/// The reply to a `remove` command when deletion uses tombstones and the node has no value of its own to delete.
 pub(crate) const NOTHING_TO_DELETE: &str = "Nothing to delete. With tombstones, a node can delete only its own value.";
 
 /// Returns an error if `order` is a deletion and the merge rule does not support deletion.

@@ -15,7 +15,8 @@ use std::hint::select_unpredictable;
 pub struct Deck {
     key: u64,
     drawn: u32,
-    /// The next cards in reverse order, of which `held` remain. A batch is computed in parallel for little extra cost.
+    /// A buffer of the next elements of the permutation, in reverse order, of which `held` are unused. Computing
+    /// several at once costs little more than one.
     hand: [u32; HAND],
     held: u32,
 }
@@ -46,8 +47,9 @@ impl Deck {
         Some(self.hand[self.held as usize])
     }
 
-    /// Like [`draw`](Self::draw), for a deck that began with `original` cards and may grow between draws. Each added
-    /// card takes a random position, whose card moves to the end, as in memberlist's `aliveNode`.
+    /// Like [`draw`](Self::draw), for a permutation that began with `original` elements and has grown to `cards`. Each
+    /// added element takes a random position, and the element that was there moves to the end, as in memberlist's
+    /// `aliveNode`.
     #[inline]
     pub(crate) fn draw_growing(&mut self, original: u32, cards: u32) -> Option<u32> {
         if original == cards { self.draw(cards) } else { self.draw_grown(original, cards) }
@@ -80,7 +82,7 @@ impl Deck {
         (self.key, self.drawn)
     }
 
-    /// Computes the next `HAND` cards and stores them in `hand`.
+    /// Computes the next `HAND` elements of the permutation, and stores them in the buffer `hand`.
     fn deal(&mut self, cards: u32) {
         let rounds = ROUNDS_PER_BIT * (u32::BITS - cards.leading_zeros()) + ROUNDS;
         let mut hand = std::array::from_fn(|place| (self.drawn + (HAND - 1 - place) as u32).min(cards - 1));
@@ -90,7 +92,7 @@ impl Deck {
                 let sum = scale(key >> 32, cards) + cards - card;
                 // Branchless `sum % cards`: if the subtraction wraps, `sum` is the smaller value.
                 let partner = sum.min(sum.wrapping_sub(cards));
-                // Use the product's top bit, which depends on all bits of both factors.
+                // Flip the coin that decides the swap. The product's top bit depends on all bits of both factors.
                 let coin = (key ^ u64::from(card.max(partner))).wrapping_mul(COIN) >> 63;
                 select_unpredictable(coin == 1, partner, card)
             });

@@ -16,7 +16,7 @@ pub enum Few<T> {
     None,
     /// One entry, stored inline.
     One(T),
-    /// A prefix of a shared slice, and its length.
+    /// Several entries: their count, and a shared slice that starts with them.
     Many(u32, Rc<[T]>),
 }
 

@@ -37,7 +37,8 @@ impl<T: Merge> Hints<T> {
         self.0.entry((owner, key.clone())).or_default()
     }
 
-    /// Removes and returns a hint if `is_had` confirms that its owner has all of it. Otherwise keeps the hint.
+    /// Removes and returns the hint for `owner` and `key`, if `is_had` confirms that the owner has received the hint's
+    /// whole value. Otherwise keeps the hint.
     pub fn deliver(&mut self, owner: NodeId, key: &Rc<str>, is_had: impl Fn(&T) -> bool) -> Option<T> {
         let place = (owner, key.clone());
         if self.0.get(&place).is_some_and(is_had) { self.0.remove(&place) } else { None }

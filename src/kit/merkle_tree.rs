@@ -173,7 +173,8 @@ pub(crate) fn entry_hash(key: u32, version: u32) -> u64 {
 
 /// Returns a tree node's contribution to its parent's hash, which is 0 for an empty subtree.
 ///
-/// `hash` is mixed first, because a mixed small index would equal the hash of a small entry, and the two would cancel.
+/// `hash` is mixed before it is combined with `index`. Otherwise, the result could equal an entry's hash, and the two
+/// would cancel under XOR.
 pub(crate) fn cell_hash(index: u32, hash: u64) -> u64 {
     if hash == 0 { 0 } else { mix(mix(hash) ^ (u64::from(index) + 1)) }
 }

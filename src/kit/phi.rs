@@ -52,7 +52,8 @@ pub struct Rhythm {
     mean: f32,
     variance: f32,
     count: u16,
-    /// The sub-millisecond part of `last`. Needed because many intervals are within 1 ms of the cutoff in `beat`.
+    /// The sub-millisecond part of the last heartbeat's time, in microseconds. `beat` needs it, because many intervals
+    /// are within 1 ms of its `longest` limit.
     micros: u16,
 }
 
@@ -69,7 +70,8 @@ impl Rhythm {
         }
     }
 
-    /// Weights the current estimate as `gaps` samples, so that one outlier changes it little.
+    /// Treats the current mean and variance as if they came from `gaps` samples, so that one outlier changes them
+    /// little.
     pub fn settled(self, gaps: u16) -> Self {
         Self { count: gaps, ..self }
     }
@@ -131,7 +133,7 @@ impl Rhythm {
         Duration::from_millis((f64::from(self.mean) + deviations * self.deviation()) as u64)
     }
 
-    /// Returns a reading for charts, using the given formula.
+    /// Returns this detector's state for the Chart view. `formula` computes φ.
     pub(crate) fn reading(self, now: Instant, formula: fn(&Self, Instant) -> f64) -> Reading {
         Reading { heartbeat: self.last.into(), value_after: Box::new(move |more| formula(&self, now + more)) }
     }

@@ -10,7 +10,7 @@ const CACHE_LINE: usize = 64;
 /// The maximum number of items that [`scattered`] loads.
 const BATCH: usize = 32;
 
-/// Loads one item, if there is one. `field` reads any part of it.
+/// Loads `item` into the CPU cache, if there is one. `field` must read some part of the item.
 #[inline(always)]
 pub fn item<T>(item: Option<&T>, field: impl Fn(&T) -> u32) {
     black_box(item.map_or(0, field));
@@ -23,7 +23,8 @@ pub fn slice<T>(items: &[T], field: impl Fn(&T) -> u32) {
     black_box(items.iter().rev().step_by(step).fold(0, |all, item| all ^ field(item)));
 }
 
-/// Loads items that lie far apart. It finds all addresses first, to keep the loop with the loads short.
+/// Loads up to `BATCH` items that lie far apart in memory into the CPU cache. Collects all addresses first, so that the
+/// loads overlap.
 #[inline(always)]
 pub fn scattered<'a, T: 'a>(mut items: impl Iterator<Item = &'a T>, field: impl Fn(&T) -> u32) {
     let Some(first) = items.next() else { return };

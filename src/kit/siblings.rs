@@ -28,7 +28,7 @@ struct Writes {
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Merged {
     pub changed: bool,
-    /// A writer whose new versions were added, with its incoming counter and its previous one.
+    /// A writer of which the merge added new versions: its ID, its incoming write counter, and its previous counter.
     pub ahead: Option<(Node, u32, u32)>,
     /// A writer whose version was dropped, because the incoming versions supersede it.
     pub superseded: Option<Node>,

@@ -2,10 +2,11 @@
 //!
 //! A vector that doubles is a third empty on average. With one per node at 10,000 nodes, that can waste 100 MB.
 
-/// A nonempty list is not shrunk unless its capacity is more than twice this number.
+/// The shrink threshold: a nonempty list keeps its memory unless its capacity is more than twice this many entries.
 const STEP: usize = 27;
 
-/// Lists double up to this length, which leaves a few kilobytes unused at most and saves most of the copying.
+/// The capacity up to which a full list doubles. Doubling saves most of the copying, and at this size wastes only a few
+/// kilobytes.
 const DOUBLING_LIMIT: usize = 512;
 
 /// Reserves capacity for one more entry. A short list doubles, and a long one grows by a quarter.

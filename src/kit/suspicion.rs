@@ -62,9 +62,11 @@ pub struct Terms {
     max_multiplier: u32,
     probe_interval: Duration,
     accusers_count: bool,
-    /// The result of `agreement` for each number of confirmations. Cached, because a run can have millions of them.
+    /// For each number of confirmations, how far the timeout is shortened, from 0 (not at all) to 1 (to its minimum).
+    /// Cached, because a run can have millions of confirmations.
     agreed: [f64; MOST_ACCUSERS + 1],
-    /// The cluster size of the last query. `waits` caches its timeout for each number of confirmations.
+    /// The cluster size for which `waits` is valid. `waits` caches the suspicion timeout for each number of
+    /// confirmations.
     nodes: Cell<Option<u32>>,
     waits: [Cell<Duration>; MOST_ACCUSERS + 1],
 }
@@ -228,7 +230,8 @@ impl Suspicion {
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Suspicions {
     all: Vec<Suspicion>,
-    /// Sorted `(subject, accuser)` pairs that do not fit inline. Always empty if the multiplier is at most 5.
+    /// The accusers that do not fit in `Suspicion::accusers`, as sorted (suspect, accuser) pairs. Always empty if the
+    /// suspicion multiplier is at most 5.
     overflow: Vec<(u16, u16)>,
 }
 
@@ -254,7 +257,7 @@ impl Suspicions {
     /// Prefetches the suspicions at up to 32 indices.
     #[inline(always)]
     pub(crate) fn prefetch(&self, places: impl Iterator<Item = usize>) {
-        // Two fields, because a suspicion may straddle two cache lines.
+        // Read two fields of each suspicion, because it may straddle two cache lines.
         let fields = |suspicion: &Suspicion| u32::from(suspicion.accusers[0] ^ suspicion.nodes);
         prefetch::scattered(places.filter_map(|place| self.all.get(place)), fields);
     }

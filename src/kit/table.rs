@@ -177,7 +177,8 @@ impl<T: Copy, V: Payload> Table<T, V> {
         }
     }
 
-    /// Builds the update for the command `order` at node `me`, which has written `count` times. Does not store it.
+    /// Builds the update that node `me` writes for the command `order`, without storing it. `count` is the number of
+    /// writes that `me` has made so far.
     ///
     /// Returns `None` if there is nothing to do under `rule`.
     pub fn write(&self, rule: V::Rule, order: Order<'_>, me: NodeId, count: u32, now: Instant) -> Option<Told<V>> {
@@ -191,7 +192,8 @@ impl<T: Copy, V: Payload> Table<T, V> {
         Some(Told { update, says })
     }
 
-    /// Returns the next update of `me`, which has written `count` times.
+    /// Returns the ID of the next update that node `me` will write. `count` is the number of writes that `me` has made
+    /// so far.
     pub(crate) fn next_write(&self, me: NodeId, count: u32) -> Update {
         Update { subject: me, version: 1 + self.version(me).max(count) }
     }

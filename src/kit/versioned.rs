@@ -29,7 +29,8 @@ impl Versioned for Siblings {
 }
 
 impl LastWriter {
-    /// Returns the version of the winning write. Its `writer` field also encodes the item, which breaks ties.
+    /// Returns the version of the winning write. The version's `writer` field packs the node number with the index of
+    /// the written item, which breaks ties.
     pub(crate) fn version(&self, now: Instant) -> Option<Version> {
         self.get().map(|write| Version::new(write.by << 8 | write.value.trailing_zeros(), write.at.micros(), now))
     }
@@ -46,7 +47,8 @@ impl Versioned for LastWriter {
     }
 }
 
-/// Implements `Reporter::holding` for a node's data and hints.
+/// Returns whether a node's copy of `key` lacks, has or has overwritten a write. If `hint_for` is given, checks the
+/// hint held for that node instead. See `Reporter::holding`.
 pub(crate) fn holding<T: Versioned>(
     store: &Store<T>,
     hints: &Hints<T>,

@@ -27,18 +27,21 @@ pub struct Views<T> {
     /// The last status on which all observers agreed, indexed by subject.
     baseline: Vec<T>,
     rows: Vec<Row<T>>,
-    /// By observer: its private list of statuses, or `None` if it uses `rows`. An empty list knows no subject.
+    /// For each observer that is still catching up, its private list of statuses, indexed by subject. An empty list
+    /// means that it knows no node. `None` for observers that use the shared `rows`.
     apart: Vec<Option<Box<[T]>>>,
     /// The number of observers that use the shared `rows`.
     together: u32,
     census: Census,
 }
 
-/// One subject's status by observer. `cells` is empty while all agree, and is ignored for observers with private lists.
+/// The status of one node as seen by each observer. `cells` is empty while all observers agree. The cells of observers
+/// that have a private list are ignored.
 #[derive(Clone, Debug)]
 struct Row<T> {
     cells: Box<[T]>,
-    /// The status on which observers may converge. `holders` counts those without private lists that hold it.
+    /// The status on which the observers are expected to agree. `holders` is the number of observers that hold it, not
+    /// counting those with private lists.
     candidate: T,
     holders: u32,
 }
@@ -219,7 +222,8 @@ impl<T: Copy + Eq + Default + Into<u32> + Into<Belief>> Views<T> {
                 row.holders += u32::from(*belief == row.candidate);
                 self.settle(subject);
             } else {
-                // `put` assumes that the observer holds the agreed status, as it is now counted in `together`.
+                // All other observers agree on this subject. `put` treats this observer as agreeing too, and then
+                // stores its real status.
                 self.put(observer, NodeId::at(subject), *belief);
             }
         }

@@ -9,7 +9,7 @@ use crate::protocol::{Belief, NodeId};
 use crate::time::Instant;
 use std::collections::{BTreeMap, BTreeSet};
 
-/// The latest case against each node that was ever accused.
+/// The latest episode of suspicion ([`Case`]) for each node that was ever suspected or declared dead.
 #[derive(Clone, Debug, Default)]
 pub struct Accusations {
     cases: BTreeMap<NodeId, Case>,
@@ -19,28 +19,30 @@ pub struct Accusations {
 /// One episode in which a node was suspected or declared dead.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Case {
-    /// The first node whose own failure detector accused the node.
+    /// The first node that suspected the accused node or declared it dead, by its own failure detector rather than from
+    /// gossip.
     pub accuser: NodeId,
-    /// The time of that first accusation.
+    /// When the node was first suspected or declared dead in this episode.
     pub at: Instant,
     /// The status that the accuser assigned: `Suspect`, or `Dead` if it skipped suspicion.
     pub verdict: Belief,
-    /// Whether the accused node was running when the case opened.
+    /// Whether the accusation was false: the accused node was running when it was first accused.
     pub falsely: bool,
     /// The first node whose own failure detector declared the accused dead, and when it did.
     #[doc(alias = "declared dead")]
     pub condemned: Option<(NodeId, Instant)>,
-    /// When a node first marked the accused alive again, or `None` while the case is open.
+    /// When any node first marked the accused node alive again, which ends the episode. `None` until then.
     pub closed: Option<Instant>,
 }
 
 impl Accusations {
-    /// Returns the latest case against each accused node.
+    /// Returns the latest episode of suspicion for each node that was ever suspected or declared dead.
     pub fn cases(&self) -> &BTreeMap<NodeId, Case> {
         &self.cases
     }
 
-    /// Records that `node` now assigns the status `belief` to `subject`. Returns `true` if that opens a case.
+    /// Records that `node` now assigns the status `belief` to `subject`. Returns `true` if this starts a new episode of
+    /// suspicion ([`Case`]) for `subject`.
     ///
     /// `source` is the node that reported the status, or [`NodeId::NOBODY`] if `node` detected it itself.
     pub fn believed(&mut self, at: Instant, node: NodeId, subject: NodeId, belief: Belief, source: NodeId) -> bool {

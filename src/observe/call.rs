@@ -80,7 +80,7 @@ impl LineValue {
         Self { kind, nodes, texts, numbers: numbers.to_vec() }
     }
 
-    /// Returns the value for an update that replaces version `held`.
+    /// Creates the display value for `update`, which replaces version `held` (0 for none).
     pub(super) fn update(kind: &'static str, update: Update, held: u32, name: Namer<'_>) -> Self {
         let mut texts = vec![name(update)];
         texts.extend((held > 0).then(|| name(Update { version: held, ..update })));
@@ -110,8 +110,8 @@ impl Call {
         self.timers.iter().any(|label| names_timer(name, label))
     }
 
-    /// Returns whether the call shows `evidence` of having run a line. `sibling_ran` is whether the previous line with
-    /// the same indentation ran.
+    /// Returns whether the handler call had the effect `evidence`, which implies that a pseudocode line ran.
+    /// `sibling_ran` is whether the previous line with the same indentation ran.
     pub fn did(&self, evidence: Evidence, sibling_ran: bool) -> bool {
         match evidence {
             Evidence::Always => true,
@@ -245,8 +245,8 @@ impl Call {
         })
     }
 
-    /// Returns the variable `part` as a share of the variable `whole`. If `part` exists for several subjects, picks one
-    /// whose membership status the call changed, or else the first whose value changed.
+    /// Returns the display value “`part` of `whole`” for two named variables. If there is a `part` variable for several
+    /// nodes, picks a node whose membership status the call changed, or else the first whose variable changed.
     fn share(&self, part: &str, whole: &str) -> Option<LineValue> {
         let judged = named(&self.after, part).find(|part| self.beliefs().any(|(subject, _)| subject == part.subject));
         let part = judged.copied().or_else(|| Some(self.changes(part).first()?.1))?;

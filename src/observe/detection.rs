@@ -44,12 +44,13 @@ pub struct Crash {
     pub lasts: bool,
 }
 
-/// The running totals behind a [`Crash`].
+/// The counters from which the detection times of one [`Crash`] are computed.
 #[derive(Clone, Copy, Debug, PartialEq)]
 struct Counts {
     /// The number of running nodes that still consider the crashed node alive or merely suspect.
     unaware: u32,
-    /// The lowest count so far of running nodes with no record of the crashed node, such as those in other datacenters.
+    /// The number of running nodes that never knew the crashed node, such as those in other datacenters. Estimated as
+    /// the lowest count so far of nodes with no record of it.
     strangers: Option<u32>,
     /// Whether any node ever knew the crashed node. A node can crash before any other learns that it joined.
     was_known: bool,
@@ -176,7 +177,8 @@ impl Detection {
         let (crash, counts) = (&mut self.crashes[index], &mut self.counts[index]);
         let unknowing = up.saturating_sub(dead + unaware);
         let was_known = counts.strangers.is_some() && counts.was_known;
-        // If no live node monitors the crashed node, the nodes that knew it may have crashed first.
+        // Decide whether any node ever knew the crashed node. If none monitors it now, assume so: those that did may
+        // have crashed first.
         let was_known = was_known || !counts.is_watched || dead + unaware > 0 || self.accused.contains(&node);
         let strangers = counts.strangers.map_or(unknowing, |fewest| fewest.min(unknowing));
         *counts = Counts { unaware, strangers: Some(strangers), was_known, ..*counts };

@@ -15,7 +15,7 @@ pub(crate) struct Event {
     pub at: Instant,
     /// The node at which the event happened, or `NodeId::NOBODY` for a command.
     pub node: NodeId,
-    /// `None` for a command, a periodic timer, or a cause from before the replay began.
+    /// The event that caused this one. `None` for a command, for a periodic timer, or if the cause predates the replay.
     pub cause: Option<Rc<Event>>,
     /// The length of this event's chain of causes.
     pub depth: u8,
@@ -29,7 +29,8 @@ pub(crate) enum Kind {
     Command(Rc<str>),
     /// The node executed a command.
     Order(Rc<str>),
-    /// A timer fired. `timeout` is `true` if the timer awaited something, and so has a cause even if none was traced.
+    /// A timer fired. `timeout` is `true` if the timer was a timeout, which has a cause even if the trace does not
+    /// include it.
     Timer { name: Rc<str>, timeout: bool },
     /// The node sent a message. `carries` is whether the message holds the watched update, and `is_monitored` whether
     /// the receiver's failure detector sees it. Under packet loss, TCP appends to `attempts` and updates `due`.
@@ -54,7 +55,7 @@ pub(crate) enum Kind {
     Counter { subject: NodeId, counter: Counter },
     /// The node wrote an update (`own`) or learned it.
     Learn { update: Update, name: Rc<str>, from: NodeId, own: bool },
-    /// The watched row of the node's state now has this value.
+    /// The row of the node's state that is being traced (`Topic::State`) changed to this value.
     State(Rc<str>),
     /// The node's process started, stopped, paused or resumed.
     Process(Process),
@@ -75,7 +76,7 @@ pub struct TraceAttempt {
     pub sent: f64,
     /// When the attempt arrives, or would have arrived.
     pub due: f64,
-    /// Whether the receiver still lacks a segment afterward.
+    /// Whether the attempt failed: the receiver still lacks at least one segment of the message afterward.
     pub lost: bool,
     /// Whether a partition or a cut link blocked the attempt. Further retries on the blocked link are not listed.
     pub blocked: bool,

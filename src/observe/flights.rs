@@ -28,7 +28,7 @@ pub struct Flight {
     pub kind: u8,
     /// The delivery outcome, or the expected one while the message is in flight.
     pub fate: Fate,
-    /// Flags for whether the message carries the watched update, and for the result of handling it.
+    /// Flags for whether the message carries the update that the page displays, and whether it was useful or redundant.
     pub marks: Marks,
 }
 
@@ -45,7 +45,8 @@ pub struct Attempt {
 /// A TCP connection whose messages are waiting because of a blocked link.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Stall {
-    /// The message to display, as first sent: the oldest that carries the watched update, or else the oldest.
+    /// The waiting message to display, as it was first sent. This is the oldest one that carries the update that the
+    /// page displays, or else the oldest of all.
     pub message: Flight,
     /// The number of undelivered messages on the connection.
     pub count: u32,
@@ -67,7 +68,8 @@ const TAG_SHIFT: u32 = 4;
 const TAGS: usize = (u16::MAX >> TAG_SHIFT) as usize;
 
 impl Marks {
-    /// Returns the flags of a message that is being sent. `carries` is whether it holds the watched update.
+    /// Returns the flags of a message that is being sent. `carries` is whether it holds the update that the page
+    /// displays.
     #[inline(always)]
     pub fn leaving(carries: bool) -> Self {
         Self(if carries { CARRIES } else { 0 })
@@ -89,7 +91,8 @@ impl Flight {
         self.marks.0 |= ENDED | mark(Effectiveness::USEFUL, USEFUL) | mark(Effectiveness::REDUNDANT, REDUNDANT);
     }
 
-    /// Returns whether the message carries the watched update.
+    /// Returns whether the message carries the [watched](super::Observer::watched) update, whose spread the page
+    /// displays.
     pub fn carries(&self) -> bool {
         self.marks.0 & CARRIES > 0
     }
@@ -125,10 +128,11 @@ pub struct Flights {
     ring: Vec<Flight>,
     /// The number of messages pushed so far, modulo 2^32.
     count: u32,
-    /// Messages evicted from the ring while in flight, by number. They are not displayed, but still count on arrival.
+    /// The messages that were evicted from the ring buffer while still in flight, by number. They are not displayed,
+    /// but are needed to count their bytes on arrival.
     ousted: BTreeMap<u32, Flight>,
-    /// The TCP attempts that left later than the protocol sent their message, by index in the ring. Each entry includes
-    /// its flight's send time, to detect that the index has been reused.
+    /// Details of the TCP transmissions that were delayed or are retries, by index in the ring buffer. Each entry
+    /// includes the transmission's send time, to detect that the index has been reused.
     attempts: BTreeMap<u16, (Instant, Attempt)>,
 }
 

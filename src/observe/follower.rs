@@ -7,15 +7,17 @@ use crate::report::listing::{Condition, Line, Listing, Trigger, Variable, names_
 use crate::settings::Settings;
 use crate::time::Instant;
 
-/// The followed node's position in each pseudocode listing.
+/// Tracks which lines of each pseudocode listing one node has executed, for the Code view.
 #[derive(Clone)]
 pub(crate) struct Follower {
     pub node: NodeId,
-    /// The node's process generation at its last handler call. A new generation resets every cursor.
+    /// How many times the node had stopped as of its last handler call. If that changes, its position in every listing
+    /// is reset.
     pub life: u16,
-    /// The input of the next handler call, for cases in which the tracer cannot determine it.
+    /// The event that will trigger the next handler call. Set only if the tracer cannot determine it, as for a deferred
+    /// message part.
     pub next_input: Option<Input>,
-    /// The marks that the running handler has emitted so far.
+    /// The pseudocode branches that the running handler has reported so far, through `Context::mark`.
     pub marks: Vec<Mark>,
     pub cursors: Vec<Cursor>,
     variables: Vec<Variable>,
@@ -36,7 +38,7 @@ pub(crate) struct Cursor {
 pub(crate) struct Visit {
     pub at: Instant,
     pub value: Option<LineValue>,
-    /// Whether the condition was true, if the line is a condition with a mark.
+    /// Whether the line's condition was true. `None` unless the line is a condition whose outcome the handler reported.
     pub holds: Option<bool>,
 }
 
@@ -71,8 +73,8 @@ impl Follower {
         Box::new(Self { node, life, next_input: None, marks: Vec::new(), cursors, variables })
     }
 
-    /// Advances every cursor past a handler call of the followed node. Fills in [`Call::before`] from the previous
-    /// call.
+    /// Updates the node's position in every listing after it has run a handler call. Fills in [`Call::before`] from the
+    /// previous call.
     #[cold]
     pub fn called(&mut self, at: Instant, life: u16, mut call: Call, settings: &Settings, name: Namer<'_>) {
         call.before = std::mem::replace(&mut self.variables, call.after.clone());

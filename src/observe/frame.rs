@@ -11,11 +11,11 @@ use crate::time::{Duration, Instant};
 pub mod bits {
     /// The node is up.
     pub const UP: u8 = 1;
-    /// The node has the watched update.
+    /// The node has the watched update, whose spread the page displays.
     pub const KNOWS: u8 = 2;
-    /// The node is spreading the watched update.
+    /// The node is spreading the watched update, whose spread the page displays.
     pub const SPREADING: u8 = 4;
-    /// The node learned the watched update through anti-entropy.
+    /// The node learned the displayed (watched) update through anti-entropy.
     pub const REPAIRED: u8 = 8;
     /// The node's process is paused.
     #[doc(alias = "PAUSED")]
@@ -59,16 +59,17 @@ pub struct Frame {
     /// Each node's state, as a set of [`bits`].
     #[cfg_attr(test, ts(type = "Uint8Array"))]
     pub state: Vec<u8>,
-    /// The round in which each node first learned the watched update, plus 1. It is 0 if the node has not learned it.
+    /// The round in which each node first learned the displayed (watched) update, plus 1. It is 0 if the node has not
+    /// learned the update.
     #[cfg_attr(test, ts(type = "Uint16Array"))]
     pub heard_round: Vec<u16>,
-    /// When each node first learned the watched update, or NaN if it has not.
+    /// When each node first learned the displayed (watched) update, or NaN if it has not.
     #[cfg_attr(test, ts(type = "Float64Array"))]
     pub heard_at: Vec<f64>,
-    /// How many times each node has received the watched update.
+    /// How many times each node has received the displayed (watched) update.
     #[cfg_attr(test, ts(type = "Uint16Array"))]
     pub times_heard: Vec<u16>,
-    /// The node from which each node first learned the watched update.
+    /// The node from which each node first learned the displayed (watched) update.
     #[cfg_attr(test, ts(type = "Uint32Array"))]
     pub parent: Vec<u32>,
     /// The protocol-defined group of each node.
@@ -149,7 +150,7 @@ pub struct Frame {
     /// Each message's [`Fate`](super::Fate), combined with the [`ended`] flags once it has been handled.
     #[cfg_attr(test, ts(type = "Uint8Array"))]
     pub fate: Vec<u8>,
-    /// For each message, 1 if it carries the watched update.
+    /// For each message, 1 if it carries the displayed (watched) update, and otherwise 0.
     #[cfg_attr(test, ts(type = "Uint8Array"))]
     pub carries: Vec<u8>,
     /// When each message was sent.
@@ -214,7 +215,8 @@ impl Frame {
             if simulation.is_frozen(node) {
                 state |= bits::FROZEN;
             }
-            // Stopping increments the process generation, so a down node in generation 0 has never started.
+            // `life` counts how often the node has stopped, so a node that is down and has never stopped has never
+            // started.
             if !simulation.is_up(node) && simulation.life(node) == 0 {
                 state |= bits::ABSENT;
             }

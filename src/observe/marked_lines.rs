@@ -11,28 +11,29 @@ use crate::report::listing::{Line, Relation};
 /// The indentation of a block's top-level statements, in spaces.
 const STATEMENT_INDENT: usize = 4;
 
-/// A visible line, and whether the current handler call can run it.
+/// A visible pseudocode line, and whether the current handler call can run it.
 pub(super) struct Candidate {
     pub index: usize,
     pub line: &'static Line,
     pub can_run: bool,
 }
 
-/// A line that matched a mark.
+/// A pseudocode line that the handler reported having run, with the [`Mark`] that reported it.
 pub(super) struct Hit {
     pub index: usize,
     pub mark: Mark,
-    /// The nodes that this mark and its repetitions refer to.
+    /// The nodes that the line ran for. There are several if the handler ran the line in a loop.
     pub subjects: Vec<NodeId>,
     /// The index of the `if` or `else` branch that contains the line, within its statement.
     branch: usize,
 }
 
-/// Returns the lines that match `marks`.
+/// Returns the pseudocode lines that a handler call ran, according to the `marks` that it recorded.
 pub(super) fn hits(candidates: &[Candidate], marks: &[Mark]) -> Vec<Hit> {
     let continues =
         |_: &Candidate, next: &Candidate| next.line.indent() > STATEMENT_INDENT || next.line.is_alternative();
-    // Prefer the pass with the most marks that hold, then one whose first mark has a value. Ties go to the first.
+    // A loop can run a statement several times, but only one iteration is shown. Prefer the one with the most true
+    // conditions, then one whose first mark has a value, then the earliest.
     let rank = |pass: &Vec<Hit>| (pass.iter().filter(|hit| hit.mark.holds).count(), pass[0].mark.value.is_some());
     let best = |statement| passes(statement, marks).into_iter().rev().max_by_key(rank);
     candidates.chunk_by(continues).filter_map(best).flatten().collect()
@@ -68,7 +69,8 @@ fn hits_of(statement: &[Candidate], mark: Mark) -> Vec<Hit> {
 }
 
 impl Hit {
-    /// Returns the mark's value as shown beside `line`. Lines under a condition repeat only the mark's subjects.
+    /// Returns the value to display beside `line`. A line inside a condition shows only the nodes involved, not the
+    /// condition's operands again.
     pub fn value(&self, line: &Line, name: Namer<'_>) -> Option<LineValue> {
         let value = |kind, texts: &[&str], numbers: &[f64]| {
             LineValue::new(kind, self.subjects.clone(), texts.iter().map(ToString::to_string).collect(), numbers)

@@ -88,7 +88,7 @@ pub trait Observer: Clone + 'static {
     fn new(nodes: u32, interval: Duration) -> Self;
     /// Called when the cluster has grown by one node, just before that node starts.
     fn node_added(&mut self) {}
-    /// Called when a message is sent. Returns an ID that identifies this flight in later calls.
+    /// Called when a message is sent. Returns an ID that identifies this transmission (flight) in later calls.
     fn sent(&mut self, flight: &Flight) -> u32 {
         0
     }
@@ -102,13 +102,14 @@ pub trait Observer: Clone + 'static {
     /// Called when a connection closes before any attempt has completed a message. `end` holds the time and the
     /// outcome.
     fn abandoned(&mut self, end: &Flight, was_attempted: bool) {}
-    /// Called for TCP traffic of `node` that belongs to no attempt, such as a handshake or a spurious retransmission.
+    /// Called for TCP bytes that `node` sends apart from transmitting a pending message, such as a handshake or a
+    /// spurious retransmission.
     fn overhead(&mut self, node: NodeId, bytes: u32) {}
-    /// Returns when the protocol sent the message of this flight, if that is known.
+    /// Returns when the protocol sent the message with this ID, if that is known. TCP may have transmitted it later.
     fn written(&self, flight: u32) -> Option<Instant> {
         None
     }
-    /// Returns when a flight that has not ended left its sender, if that is known.
+    /// Returns when the transmission with this ID left its sender, if that is known. It must still be in flight.
     fn departure(&self, flight: u32) -> Option<Instant> {
         None
     }
@@ -124,8 +125,8 @@ pub trait Observer: Clone + 'static {
     /// The tally has already counted the message as delivered, and no further calls refer to it.
     #[doc(alias = "sent_redundant")]
     fn sent_in_vain(&mut self, flight: Flight) {}
-    /// Returns the time before which a redundant message must arrive for the simulator to skip its delivery. The
-    /// default, time zero, allows no skipping.
+    /// Returns the time up to which the simulator may skip delivering redundant messages, as an optimization. A message
+    /// is skipped only if it would arrive before this time. The default, time zero, allows no skipping.
     fn foresight(&self) -> Instant {
         Instant::ZERO
     }

@@ -14,7 +14,7 @@ const STORIES: usize = 8;
 const LINES: usize = 1 << 13;
 /// The largest cluster in which every message gets a line in the log.
 const CHATTY: u32 = 120;
-/// In a large cluster, the number of consecutive nodes to log that independently assign a node the same status.
+/// In a large cluster, the log lists only this many of the nodes that independently detect the same status change.
 const FINDERS: u8 = 3;
 
 /// Records a run for the page.
@@ -22,7 +22,8 @@ const FINDERS: u8 = 3;
 pub struct Recorder {
     nodes: u32,
     watch: Option<Update>,
-    /// The watched update: `watch` if set, or else the latest. Cached because it is read for every message.
+    /// The update whose spread the page displays: `watch` if set, or else the latest. Cached because it is read for
+    /// every message.
     watched: Option<Update>,
     stories: VecDeque<Story>,
     flights: Flights,
@@ -33,10 +34,10 @@ pub struct Recorder {
     period: Duration,
     next_sample: Instant,
     loads: Vec<Load>,
-    /// Skipped redundant messages not yet counted at their receivers: those due by the next sample, and those due after
-    /// it.
+    /// Redundant messages whose delivery the simulator skipped, and that have yet to be added to their receivers'
+    /// traffic. The first list arrives by the next sample, and the second after it.
     foreseen: [Vec<Heard>; 2],
-    /// The next time at which a skipped message must be counted or a sample taken.
+    /// The next time at which the recorder has work to do: taking a sample, or counting a message in `foreseen`.
     next_look: Instant,
     /// The bytes that each node has sent since the last sample. Kept apart from `loads`, because this is written when a
     /// message is sent, and `loads` when it arrives.
@@ -46,13 +47,15 @@ pub struct Recorder {
     log: VecDeque<Line>,
     lines: u64,
     accusations: Accusations,
-    /// For each node, the latest status that others detected for it, and how many in a row did. Allocated on first use.
+    /// For each node, the latest status that another node's failure detector assigned to it, and how many detectors in
+    /// a row have assigned that status. Allocated on first use.
     findings: Vec<(Belief, u8)>,
-    /// For each node, when any node last changed its membership status. A replay about that node can stop there.
+    /// For each node, the last time that any node changed its view of that node's status. A replay that explains the
+    /// status can stop at that time.
     last_verdicts: Vec<Instant>,
     /// The nodes that are down because they left.
     departed: BTreeSet<NodeId>,
-    /// The flight that is being handled, and the number of the first log line that its handler can cause.
+    /// The ID of the message that is being handled, and the number of the first log line that its handler can add.
     first_effect: Option<(u32, u64)>,
 }
 
@@ -66,7 +69,7 @@ pub struct Story {
     pub heard: Vec<Instant>,
     /// The node from which each node first learned the update. [`NodeId::NOBODY`] for the writer and uninformed nodes.
     pub parent: Vec<NodeId>,
-    /// How many times each node received the update while it was the watched update.
+    /// How many times each node received the update. Counted only while the page is displaying this update.
     pub times: Vec<u16>,
     /// Whether each node learned the update through anti-entropy.
     pub repaired: Vec<bool>,
@@ -79,7 +82,7 @@ struct Load {
     bytes: u32,
 }
 
-/// A message's receiver, its size in bytes, and whether it carries the watched update.
+/// A received message: its receiver, its size in bytes, and whether it carries the update that the page displays.
 type Heard = (NodeId, u32, bool);
 
 /// A line of the log.
@@ -203,7 +206,8 @@ impl Recorder {
         }
     }
 
-    /// Counts the skipped messages at their receivers, and takes every sample that is due before `now`.
+    /// Adds the redundant messages whose delivery was skipped to their receivers' traffic, and takes every sample that
+    /// is due before `now`.
     #[inline(never)]
     fn catch_up(&mut self, now: Instant, tally: &Tally, waiting: &dyn Fn() -> usize) {
         loop {
@@ -398,7 +402,8 @@ impl Observer for Recorder {
         }
     }
 
-    /// Allows skipping only in large clusters. Small ones log every message, and the log must stay in order.
+    /// Lets the simulator skip the delivery of redundant messages only in large clusters. Small clusters log every
+    /// message, and the log must stay in order.
     #[inline(always)]
     fn foresight(&self) -> Instant {
         if self.nodes > CHATTY { self.next_sample + self.period } else { Instant::ZERO }

@@ -11,7 +11,7 @@ pub struct Shards {
     pub all: usize,
     /// The number of shards that no running node serves.
     pub orphaned: usize,
-    /// The number of orphaned shards with keys of which no running node has a replica.
+    /// The number of shards that no running node serves, and that include keys of which no running node has a replica.
     pub lost: usize,
 }
 
@@ -19,8 +19,8 @@ impl Shards {
     /// Like [`of`](Self::of), but a part of `ring` that no node claims any more also counts, as an orphaned shard.
     pub(crate) fn on_ring(ring: Ring, nodes: &mut dyn Iterator<Item = (bool, Vec<(Range, bool)>)>) -> Self {
         let mut nodes: Vec<_> = nodes.collect();
-        // Add each replica's ranges, then the whole ring, as stand-ins for masters that are down. A stand-in counts as
-        // a shard only if it covers keys that no node has claimed.
+        // Add placeholder masters that are down: one for each replica's ranges, then one for the whole ring. A
+        // placeholder counts as a shard only if it covers keys that no real node serves.
         let stand_in = |(_, ranges): &(bool, Vec<(Range, bool)>)| {
             (false, ranges.iter().filter(|(_, answers)| !answers).map(|(range, _)| (*range, true)).collect())
         };

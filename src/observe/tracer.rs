@@ -62,7 +62,7 @@ pub(crate) struct Tracer {
     pub overflowed: bool,
     /// Tracks one node's position in the pseudocode. Set only in a replay for the Code view.
     pub follower: Option<Box<Follower>>,
-    /// The simulator's slot of the most recently received message.
+    /// The index, in the simulator's storage of messages in flight, of the most recently received message.
     received_slot: u32,
     next_id: u64,
     /// The event whose effects are being applied.
@@ -71,10 +71,10 @@ pub(crate) struct Tracer {
     command: Option<Rc<Event>>,
     /// Whether the latest command is protocol-specific, such as `leave`.
     is_own_command: bool,
-    /// Whether the message being sent is one that failure detectors see.
+    /// Whether the receiver's failure detector treats the message that is being sent as a sign of life.
     pub is_monitored: bool,
     last_send: Option<Sent>,
-    /// Messages in flight, by their slot in the simulator.
+    /// The send event of each message in flight, by the message's index (slot) in the simulator's storage.
     in_flight: Vec<Option<Sent>>,
     timer_names: Vec<Rc<str>>,
     nodes: Vec<NodeTrace>,
@@ -168,7 +168,7 @@ impl Tracer {
         self.nodes[node.index()].selected
     }
 
-    /// Returns the follower, if it follows `node`.
+    /// Returns the tracker of pseudocode lines for the Code view, if it is tracking `node`.
     pub fn follower_of(&mut self, node: NodeId) -> Option<&mut Follower> {
         self.follower.as_deref_mut().filter(|follower| follower.node == node)
     }
@@ -207,7 +207,8 @@ impl Tracer {
         self.command.clone()
     }
 
-    /// Makes a command that has waited since `at` the current cause. `event` is `None` if the trace began after `at`.
+    /// Makes a command that was given at `at`, and has waited for a paused node, the cause of the events that follow.
+    /// `event` is `None` if the trace began after `at`.
     #[cold]
     pub fn resume_command(&mut self, event: Option<Rc<Event>>, at: Instant, text: &str, is_own: bool) {
         self.is_own_command = is_own;
@@ -249,8 +250,8 @@ impl Tracer {
         self.enter(Some(event));
     }
 
-    /// Records a sent message. It is kept if a selected node sends or receives it. It is also kept if a selected node's
-    /// message triggered it, since it may relay a request or a reply.
+    /// Records a sent message. The trace keeps it if its sender or receiver is one of the filter's nodes. It also keeps
+    /// a message sent in response to one from such a node, since that may relay a request or a reply.
     #[cold]
     pub fn sent(&mut self, flight: Flight) {
         let Flight { sent, from, to, kind, arrives, .. } = flight;

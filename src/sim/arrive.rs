@@ -28,8 +28,8 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
         self.after_handler(node, Input::Timer(timer));
     }
 
-    /// Handles a message that has crossed the network. With ideal machines it is delivered at once. Otherwise it first
-    /// passes through the receiver's link and inbox.
+    /// Handles a message that has crossed the network. It is delivered at once, unless the run models bandwidth,
+    /// processing time or pauses. In that case, it first passes through the receiver's link and inbox.
     #[inline]
     pub(super) fn arrive(&mut self, place: u32) {
         if self.machines.is_some() {

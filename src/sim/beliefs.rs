@@ -8,7 +8,8 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
     /// Records that a running node has assigned the status `belief` to `subject`.
     #[inline]
     pub(super) fn note_belief(&mut self, subject: NodeId, belief: Belief) {
-        // Check the crash list first: most subjects have crashed, and the list stays in the cache while nodes do not.
+        // Ask the crash list before the node itself whether `subject` is down. Most subjects have crashed, and the list
+        // stays in the CPU cache while nodes do not.
         let has_crashed = self.tally.detection.is_down(subject);
         if has_crashed && self.recount_beliefs(subject) {
             self.tally.outage.believed(belief, self.now);
@@ -53,7 +54,8 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
 
     /// Returns the number of live neighbors of `crashed`, or `None` unless the protocol's nodes monitor only neighbors.
     fn live_monitors(&self, crashed: NodeId) -> Option<u32> {
-        // No node is its own neighbor, so this is true only if monitoring is not limited to neighbors.
+        // Test whether the protocol monitors nodes other than neighbors, by asking about a node and itself: no node is
+        // its own neighbor.
         if self.protocol.reporter().monitors(crashed, crashed, self.topology()) {
             return None;
         }

@@ -62,7 +62,8 @@ pub struct Turn<T> {
     pub round: u64,
     /// The node that takes the turn.
     pub node: NodeId,
-    /// The node's process generation when it scheduled the turn. The turn is ignored if the node has stopped since.
+    /// How many times the node had stopped when it scheduled the turn. The turn is ignored if the node has stopped
+    /// again since.
     pub life: u16,
     /// The timer value to pass to the node's handler.
     pub timer: T,

@@ -402,7 +402,8 @@ fn reserved_character(text: &str) -> Problem {
 }
 
 fn misused(name: &str, text: &str) -> Problem {
-    // Skip three-letter names, because a store's `put` and `get` are one letter away from `cut` and `set`.
+    // Treat a name one edit away from a built-in command as a typo. Skip three-letter commands, because a store's `put`
+    // and `get` are one letter away from `cut` and `set`.
     let is_misspelled = all().any(|(known, ..)| known.len() > 3 && edits(name, known) == 1);
     let message = match all().find(|(known, ..)| *known == name) {
         Some(("inject", ..)) if text.contains(NOT_IN_WORDS) => return reserved_character(text),

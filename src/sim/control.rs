@@ -147,7 +147,8 @@ impl<P: Protocol, O: Observer> Control for Simulation<P, O> {
 }
 
 impl<P: Protocol, O: Observer> Simulation<P, O> {
-    /// Returns the machine model, creating it on first use. Until then, all machines are ideal.
+    /// Returns the model of the nodes' machines, creating it on first use. Until then, nodes have no pauses, processing
+    /// time, bandwidth limit or clock skew.
     #[inline(never)]
     fn machines(&mut self) -> &mut Machines<P::Timer, Piece<P>> {
         let fresh = || Box::new(Machines::new(self.settings.nodes, &self.settings));

@@ -19,7 +19,8 @@ pub(super) enum Errand {
     Stop(NodeId, usize),
     /// A rolling restart starts this node again. The number is the command's index.
     Start(NodeId, Start, usize),
-    /// The node has resumed, and handles the held inputs that have no message or timer ahead of them.
+    /// This node is no longer paused. It now handles the commands and connection events that waited for it, unless a
+    /// message or timer is ahead of them.
     Resume(NodeId),
     Tcp(TcpEvent),
     /// The node's connection to `peer` has timed out.

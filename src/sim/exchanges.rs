@@ -1,4 +1,4 @@
-//! Adds the messages of anti-entropy exchanges to a traced replay. Only the tracer's cold paths lead here.
+//! Records the messages of anti-entropy exchanges during a traced replay. An untraced run never calls this code.
 
 use super::Simulation;
 use crate::observe::Observer;
@@ -9,10 +9,12 @@ use crate::report::ExchangeStep;
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
-/// Above this many bytes of state on the heap, replaying every comparison would slow the page down.
+/// The largest total size of node state, in bytes, for which anti-entropy exchanges are traced. With more, replaying
+/// every comparison would slow the page down.
 const MAX_STATE_BYTES: usize = 2 << 20;
 
-/// The exchange messages that handlers sent and received, each by the id of its handler's event.
+/// Descriptions of the anti-entropy messages that were sent and received, each keyed by the ID of the trace event whose
+/// handler did so.
 #[derive(Clone, Default)]
 pub(crate) struct ExchangeSteps {
     pub sent: BTreeMap<u64, ExchangeStep>,
@@ -26,7 +28,8 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
         self.protocol.reporter().has_exchanges() && self.protocol.heap(states, &self.commons) <= MAX_STATE_BYTES
     }
 
-    /// Traces all nodes from now on. Advance the run with an event limit, and take the trace after each slice.
+    /// Starts tracing the anti-entropy exchanges of all nodes. Afterward, advance the run with an event limit, and call
+    /// `take_exchange_trace` after each advance.
     pub(crate) fn trace_exchanges(&mut self) {
         self.start_trace(Filter { topic: Topic::Everything, nodes: Vec::new(), capacity: usize::MAX });
         self.exchange_steps = Some(Box::default());
@@ -39,7 +42,7 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
         (events.unwrap_or_default(), steps.unwrap_or_default())
     }
 
-    /// Describes a message that the current handler sends.
+    /// Adds a message that the current handler sends to the trace, if it is part of an anti-entropy exchange.
     pub(super) fn trace_exchange_send(&mut self, message: &P::Message) {
         if let Some(handler) = self.handler_event()
             && let Some(steps) = &mut self.exchange_steps

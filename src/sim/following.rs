@@ -13,8 +13,8 @@ use crate::report::listing::Variable;
 const RECENT_UPDATES: usize = 16;
 
 impl<P: Protocol, O: Observer> Simulation<P, O> {
-    /// Starts tracking `node` through the protocol's pseudocode listings. As with a trace, advance the run with an
-    /// event limit, or redundant messages are skipped.
+    /// Starts tracking which pseudocode lines `node` executes. Afterward, pass an event limit to `advance`: without
+    /// one, the simulator skips the delivery of redundant messages.
     pub(crate) fn start_following(&mut self, node: NodeId) {
         self.start_trace(Filter { topic: Topic::Everything, nodes: vec![node], capacity: 1 });
         let (life, variables) = if self.has_node(node) { (self.life(node), self.variables(node)) } else { (0, vec![]) };
@@ -26,7 +26,8 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
         if self.is_up(node) { self.protocol.reporter().variables(node, self.node(node), &self.commons) } else { vec![] }
     }
 
-    /// Passes the handler call that just ran at `node` to the follower. Call this before its effects are applied.
+    /// Reports the handler call that just ran at `node` to the Code view's [`Follower`]. Call this before the call's
+    /// effects are applied.
     pub(super) fn follow_handler(&self, tracer: &mut Tracer, node: NodeId) {
         let Some(mut follower) = tracer.follower.take_if(|follower| follower.node == node) else { return };
         let input = follower
@@ -51,7 +52,8 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
         tracer.follower = Some(follower);
     }
 
-    /// Tells the follower that `node` is about to handle a deferred message part, which has no slot to look up.
+    /// Tells the Code view's [`Follower`] that `node` is about to handle `piece`, a deferred part of a message. The
+    /// tracer cannot look such a part up among the messages in flight.
     #[cold]
     #[inline(never)]
     pub(super) fn follow_piece(&mut self, node: NodeId, from: NodeId, piece: &P::Message) {

@@ -12,7 +12,8 @@ use crate::time::{Duration, Instant};
 
 /// The memory budget for checkpoints, in bytes.
 const BUDGET: usize = 64 << 20;
-/// Older checkpoints are thinned out to make room for a new one only if this many of its size fit in the budget.
+/// The minimum number of checkpoints that must fit in the memory budget. If the run is too large for that, older
+/// checkpoints are not discarded to make room for a new one.
 const FEWEST: usize = 4;
 /// The number of rounds after which `step` gives up. Timers keep firing forever, even after a rumor has died out.
 const PATIENCE: u64 = 10;
@@ -77,7 +78,7 @@ impl<P: Protocol> History<P> {
     /// Creates the history of `simulation`, which must be at time zero, with the given saved branches.
     pub fn new(simulation: Simulation<P, Recorder>, mut branches: Vec<Branch>) -> Self {
         let spacing = simulation.interval();
-        // A handwritten scenario may state a later fork time than its commands imply.
+        // Recompute the fork times, because a handwritten scenario may state a later one than its commands imply.
         part(&mut branches, simulation.commands());
         Self {
             spacing,

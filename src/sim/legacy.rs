@@ -14,7 +14,7 @@ const DATAGRAM_PROTOCOLS: [&str; 9] =
 
 const IDEAL_TCP: (&str, &str) = (TCP.name, "ideal");
 const RESEND_TCP: (&str, &str) = (TCP.name, "resend");
-/// Represents formats 1 to 4, which share one network model.
+/// The format version that stands for all of versions 1 to 4, which share one network model.
 const OLDEST: u32 = RESENDS - 1;
 
 /// Returns the settings that a format implies for a protocol.

@@ -128,7 +128,8 @@ pub enum Waiting<T, M> {
     /// A deferred part of a message, with its sender.
     #[doc(alias = "deferred message")]
     Piece(NodeId, M),
-    /// A timer that came due while the process was paused, with the process generation that set it.
+    /// A timer that came due while the process was paused. The number is how many times the node had stopped when it
+    /// set the timer.
     Timer(u16, T),
 }
 

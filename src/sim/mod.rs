@@ -176,13 +176,14 @@ pub struct Simulation<P: Protocol, O: Observer> {
     is_amid_round: bool,
     /// The value of `tally.events` at which the current call to `advance` stops.
     last_event: u64,
-    /// The extra work done so far for large messages and TCP, in events. It counts toward the limit of `advance`.
+    /// The extra work done so far for large messages and TCP, as an equivalent number of events. It counts toward the
+    /// event limit of `advance`.
     weight: u64,
-    /// The queue slot that [`warm`](Self::warm) last prefetched.
+    /// The number of the event queue's time slot whose data [`warm`](Self::warm) last prefetched.
     warmed: u64,
     /// The number of upcoming events that [`prefetch`](Self::prefetch) has already covered.
     prefetched: usize,
-    /// The slots of the messages to deliver at the current instant. Used only under a round-based clock.
+    /// The messages to deliver at the current instant, as indices into `letters`. Used only under a round-based clock.
     instant: VecDeque<u32>,
     /// The nodes whose next outgoing update will have a bit flipped.
     corrupting: Vec<NodeId>,
@@ -206,7 +207,7 @@ pub struct Simulation<P: Protocol, O: Observer> {
     monitoring: Option<Box<monitor::Monitoring<Self>>>,
     /// Copies of the messages sent since the last `take_sends`, if `capture_sends` has been called.
     captured: Option<Vec<tracing::Captured<P::Message>>>,
-    /// Present only in a replay that traces anti-entropy exchanges.
+    /// The anti-entropy messages recorded so far. `None` except in a replay that traces them.
     exchange_steps: Option<Box<exchanges::ExchangeSteps>>,
 }
 
@@ -248,12 +249,13 @@ struct Letter<M> {
     /// Whether the message was counted in `Tally::telling` as one that carries updates.
     tells: bool,
     gate: Gate,
-    /// The extra work of a large message, in events. It counts toward the limit of `advance`.
+    /// The extra work of handling a large message, as an equivalent number of events. It counts toward the event limit
+    /// of `advance`.
     weight: u16,
     message: M,
 }
 
-/// A part of a message that a busy node has deferred.
+/// A part of a message that a busy node has deferred, with the original message's sender, kind and send time.
 type Piece<P> = (monitor::Envelope, <P as Protocol>::Message);
 
 /// The condition for delivering a message to a receiver that is up.
@@ -262,7 +264,8 @@ enum Gate {
     Open,
     /// The message is delivered only if the receiver still has its TCP connection.
     Connection,
-    /// A `drop` command took this message, or delayed it by taking an earlier one on its connection.
+    /// A `drop` command has discarded this message, or has delayed it by discarding an earlier one on its TCP
+    /// connection.
     Dropped,
 }
 
@@ -274,9 +277,9 @@ enum Happening<T> {
         life: u16,
         timer: T,
     },
-    /// The message in this slot has crossed the network and reached the receiver's link.
+    /// The message with this index in `letters` has crossed the network and reached the receiver's link.
     Arrival(u32),
-    /// The message in this slot has passed through the receiver's link, and can enter its inbox.
+    /// The message with this index in `letters` has passed through the receiver's link, and can enter its inbox.
     Landed(u32),
     /// The node's processing time for its next waiting item has elapsed, so the handler runs now.
     Handled {
@@ -493,7 +496,8 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
         }
         let is_far = self.nodes.len() > FITS_IN_CACHE;
         let look = |node: NodeId, flight| {
-            // A node's state lies between its `Body` and the next node's, so read both.
+            // Load the node's state into the CPU cache by reading on both sides of it: this node's `Body`, and the next
+            // node's.
             let next = self.nodes.get(node.index() + 1).map_or(0, |next| next.body.dice.state());
             let sent = (self.nodes[node.index()].body.dice.state() ^ next) as u32;
             if is_far { sent ^ self.observer.look(node, flight) } else { sent }

@@ -16,8 +16,8 @@ use std::rc::Rc;
 pub(crate) trait Monitor<S>: Any + UnwindSafe + RefUnwindSafe {
     /// Called just before a command runs.
     fn before_command(&mut self, run: &S);
-    /// Called after a handler or a command. Returns `true` to also be called after handlers that report no event or
-    /// reply.
+    /// Called after a command, or after a handler that reported an event or replied to a user. Returns `true` to be
+    /// called after every other handler as well.
     fn observe(&mut self, run: &S, activity: &Activity<'_>) -> bool;
     fn boxed_clone(&self) -> Box<dyn Monitor<S>>;
     /// Returns the approximate size of a clone, in bytes.
@@ -59,9 +59,9 @@ pub(crate) struct Envelope {
 /// A message that has been handled.
 #[derive(Clone, Copy)]
 pub(super) enum Received {
-    /// The whole message in this slot.
+    /// A whole message, identified by its index among the messages in flight.
     Letter(u32),
-    /// A part that a busy node had deferred.
+    /// A part of a message, which a busy node had deferred.
     Piece(Envelope),
 }
 

@@ -154,7 +154,8 @@ pub struct Cuts {
 
 impl Cuts {
     pub(crate) fn closes(&self, from: NodeId, to: NodeId) -> bool {
-        // TCP keeps a snapshot of the network from each crash, and that has no side for nodes added later.
+        // Use `get`, because a node may be missing from `sides`: TCP keeps old snapshots of the network, which predate
+        // nodes added later.
         let apart = self.sides.get(from.index()) != self.sides.get(to.index());
         apart || self.one_way.iter().any(|(senders, targets)| among(senders, from) && among(targets, to))
     }

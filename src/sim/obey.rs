@@ -71,7 +71,8 @@ impl dyn Control + '_ {
             run.order(node, Order::Do(request));
         };
         for node in self.select(&own.nodes, &|up| up || needs != Needs::Running) {
-            // If a node names only itself after `at`, pass it the command anyway, so that the protocol can reply.
+            // Handle a command that names the same node as both target and executor, as in `force-leave 3 at 3`. The
+            // node still gets the command, so that the protocol can reply.
             let is_itself = own.others.is_some() && others == [node];
             let mut others = others.iter().copied().filter(|other| is_itself && needs == Needs::Down || *other != node);
             match needs {
@@ -142,7 +143,8 @@ impl dyn Control + '_ {
 }
 
 impl<P: Protocol, O: Observer> Simulation<P, O> {
-    /// Resolves a selection as the latest command did. The result can differ if that command started or stopped nodes.
+    /// Returns the nodes in `selection`, using the same random draws as the latest command. The result can differ from
+    /// that command's if it started or stopped nodes.
     pub(crate) fn selected(&self, selection: &Selection, only_up: bool) -> Vec<NodeId> {
         <dyn Control>::select(self, selection, &|up| up || !only_up)
     }

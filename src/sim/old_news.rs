@@ -14,7 +14,8 @@ use crate::observe::{Effectiveness, Flight, Observer};
 use crate::protocol::{Knowledge, NodeId, Protocol};
 use crate::time::Instant;
 
-/// The deadline until which redundant messages may be skipped, and the nodes for which they may.
+/// The state of the optimization that skips the delivery of redundant messages: until when it applies, and to which
+/// receivers.
 #[derive(Clone, Default)]
 pub(super) struct OldNews {
     until: Option<Instant>,

@@ -52,7 +52,8 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
             };
             found += 1;
         }
-        // A node's state lies between its `Body` and the next node's, so read both.
+        // Load each node's state into the CPU cache by reading on both sides of it: its own `Body`, and the next
+        // node's.
         let body = |index: usize| self.nodes.get(index).map_or(0, |host| host.body.sent);
         let mut touched = 0;
         for (node, _) in &targets[..found] {

@@ -35,8 +35,8 @@ pub struct Queue<T: Copy> {
     /// A bit set of the nonempty slots in `near`.
     occupied: Box<[u64; NEAR / 64]>,
     far: Vec<Vec<Entry<T>>>,
-    /// Maps each distant window to its key in `parked`. The indirection lets all protocols share one copy of the map's
-    /// code.
+    /// The events beyond the range of `far`: maps each time window to the key of its event list in `parked`. The
+    /// indirection lets all protocols share one copy of the map's code.
     later: BTreeMap<u64, usize>,
     parked: Slab<Vec<Entry<T>>>,
     blocks: Vec<Block<T>>,

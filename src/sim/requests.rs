@@ -20,7 +20,7 @@ pub(super) struct Requests {
     held: BTreeMap<(NodeId, usize), usize>,
     /// The indices of all requests without an outcome, oldest first. May also include some that have finished.
     open: Vec<usize>,
-    /// The index of the write that was most recently sent or handled. `latest_writes` holds the same for each key.
+    /// The index of the write that was most recently sent or handled. `latest_writes` holds that index for each key.
     latest_write: Option<usize>,
     latest_writes: BTreeMap<Rc<str>, usize>,
 }

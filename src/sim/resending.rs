@@ -15,7 +15,7 @@ pub(super) struct Resend {
     slot: u32,
     attempt: Attempt,
     arrives: Instant,
-    /// Whether an earlier attempt was already reported as stopped by a blocked link.
+    /// Whether the observer has already been told that this message is waiting at a blocked link.
     was_held: bool,
 }
 
@@ -45,8 +45,8 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
         let resent = due + delay + (MIN_RTO * (1 << attempt.resends.saturating_sub(1).min(10))).min(MAX_RTO);
         let arrives = resent + delay;
         if connection.lifetime == Lifetime::Persistent {
-            // New messages must arrive strictly later, because the delayed ones are requeued only when due and would
-            // lose a tie.
+            // Make messages sent from now on arrive at least 1 µs after the retransmission. At the same microsecond,
+            // they would overtake the delayed messages, which are requeued only when due.
             let id = self.tcp.stream_id(from, to, &connection);
             self.tcp.in_order(id, self.tcp.socket_of(slot), self.now, arrives + Duration::from_micros(1));
         }

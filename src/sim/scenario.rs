@@ -46,7 +46,8 @@ use crate::topology::node_names;
 
 /// The newest format version that [`read`] accepts. [`write()`] uses the oldest version that can express the setup.
 pub const VERSION: u32 = 8;
-/// The version that error messages suggest. It has the current models, and more releases can read it than `VERSION`.
+/// The format version that error messages suggest. It uses the current models, and unlike `VERSION`, some older
+/// releases can read it.
 pub(crate) const SUGGESTED: u32 = GROWTH;
 /// The first version with branches.
 const BRANCHES: u32 = 2;
@@ -103,8 +104,8 @@ pub(crate) fn program_lines(text: &str) -> impl Iterator<Item = usize> {
     (1..).zip(text.lines()).filter(|(_, line)| line.starts_with('|')).map(|(number, _)| number)
 }
 
-/// Returns a warning if the program in `text` will be ignored, or if the built-in starter will run because there is no
-/// program. `setup` must have been read from `text`.
+/// Returns a warning if the Python program in `text` will be ignored, or if the built-in example program will run
+/// because none was given. `setup` must have been read from `text`.
 pub fn program_warning(text: &str, setup: &Setup) -> Option<String> {
     let (protocol, is_empty) = (&setup.protocol, setup.program.trim().is_empty());
     let line = program_lines(text).next();

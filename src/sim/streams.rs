@@ -81,7 +81,8 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
             return self.send_format_5(label, to, message);
         }
         let (connection, mut dice) = (self.connection(label.from, message), self.road_dice(label.from));
-        // On the fast path, the caller will store the message in this slot.
+        // Find when the message leaves the sender's link, and the index under which the caller will store it if it
+        // takes the fast path.
         let (leaves, slot) = (self.pass_link(label), self.letters.vacant_key() as u32);
         let (tcp, path) = self.tcp_on(label.from, to);
         let mut route = tcp.route(&connection, &path, leaves, &mut dice);
@@ -167,8 +168,8 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
         false
     }
 
-    /// Ends what `enter_connection` began, after the handler has run. Applies pending TCP outputs, since a SYN-ACK may
-    /// have released waiting messages.
+    /// Stops routing replies to the connection of the message that was just handled (see `enter_connection`). Also
+    /// applies pending TCP outputs, since a SYN-ACK may have released waiting messages.
     #[inline]
     pub(super) fn leave_connection(&mut self) {
         self.tcp.end_request();

@@ -16,7 +16,8 @@ use crate::time::{Duration, Instant};
 pub(crate) type Captured<M> = (Instant, NodeId, NodeId, M);
 
 impl<P: Protocol, O: Observer> Simulation<P, O> {
-    /// Starts tracing the run. Advance it with an event limit afterward, or redundant messages are skipped.
+    /// Starts tracing the run. Afterward, pass an event limit to `advance`: without one, the simulator skips the
+    /// delivery of redundant messages.
     pub(crate) fn start_trace(&mut self, filter: Filter) {
         let mut tracer = Tracer::new(filter, self.settings.nodes, self);
         self.queue.each(&mut |due, happening| {

@@ -18,7 +18,7 @@ impl MerkleTree {
 }
 
 impl Shown {
-    /// Returns the root hash, if that is what is shown.
+    /// Returns the root hash if this message carries it, or `None` if it carries the hashes of a lower level.
     pub(crate) fn root_hash(&self) -> Option<u64> {
         self.hashes.first().copied().filter(|_| self.is_root())
     }

@@ -9,7 +9,8 @@ use crate::names::Update;
 use crate::report::{Comparison, Difference, ExchangeContent, ExchangeStep};
 
 impl Exchange {
-    /// Describes a message, and compares it with the `receiver`'s table as that is before merging.
+    /// Describes a message for display. If the `receiver`'s table is given, also compares the message with it. Call
+    /// this before the receiver merges the message.
     pub fn describe<T: Copy, V: Payload>(&self, message: &Message<V>, receiver: Option<&Table<T, V>>) -> ExchangeStep {
         let content = match message {
             Message::State(_) | Message::Swap(_) => ExchangeContent::State,
@@ -26,7 +27,8 @@ impl Exchange {
 
     fn comparison<T: Copy, V: Payload>(&self, message: &Message<V>, table: &Table<T, V>) -> Option<Comparison> {
         match message {
-            // `Rest` is a whole state only in reply to `Ask`. The engine knows that, and ignores the others.
+            // `Rest` holds the sender's whole state only in reply to `Ask`. The engine ignores this comparison for any
+            // other `Rest`.
             Message::State(told) | Message::Rest(told) => Some(self.compare_entries(told, table, Direction::Push)),
             Message::Swap(told) => Some(self.compare_entries(told, table, Direction::PushPull)),
             Message::Digest(digest) if digest.scope != Scope::Listed => Some(self.compare_digest(digest, table)),
@@ -34,7 +36,8 @@ impl Exchange {
                 let theirs = hashes.shown.root_hash()?;
                 Some(Comparison::Roots([theirs, self.tree(table.all(None)).root()]))
             }
-            // These only ask for entries or deliver them, after the comparison.
+            // These messages only request or deliver entries once the replicas have been compared, so there is nothing
+            // to compare.
             Message::Ask | Message::Digest(_) | Message::Deltas(_) => None,
         }
     }
@@ -49,7 +52,7 @@ impl Exchange {
         let mut mine = versions(table.all(None).map(|row| row.update), self.keys);
         let is_complete = told.len() < self.budget;
         if !is_complete {
-            // The sender may have more than it had room for.
+            // The message is full, so the sender may have more keys. Compare only those that it lists.
             mine.retain(|key, _| theirs.contains_key(key));
         }
         let mut contents = told.iter().map(|told| &told.says).chain(table.all(None).map(|row| &row.says));

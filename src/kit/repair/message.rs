@@ -71,7 +71,8 @@ pub struct Hashes {
 
 /// Bytes of a key on the wire. Keys are sent only if a writer has more than one.
 const KEY_BYTES: u32 = 4;
-/// Bytes of a write's timestamp on the wire. Timestamps are sent only under the precise orders.
+/// Bytes of a write's timestamp on the wire. Timestamps are sent only if the `order` setting is `precise-newest` or
+/// `precise-oldest`.
 const TIME_BYTES: u32 = 8;
 
 /// The message kinds, indexed by [`Message::kind`].

@@ -313,7 +313,7 @@ fn order(settings: &Settings) -> Order {
     }
 }
 
-/// Returns the key of `update` in [`Versions`].
+/// Returns the writer and the key index of `update`, which together identify its entry in a [`Versions`] map.
 fn place(update: Update, grain: Keys) -> (NodeId, u32) {
     (update.subject, grain.slot(update.version))
 }

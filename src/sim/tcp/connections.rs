@@ -19,7 +19,8 @@ const MAX_QUEUED_BYTES: u64 = 128 << 20;
 pub(in crate::sim) struct Ticket {
     lifetime: Lifetime,
     channel: u8,
-    /// The stream's [`StreamId::is_reply`]. On a shared connection, this can differ from the `is_reply` field below.
+    /// The direction of the message's stream, as in [`StreamId::is_reply`]. On a connection that both nodes share, this
+    /// can differ from whether the message is a reply.
     side: bool,
     is_reply: bool,
     is_shared: bool,
@@ -27,7 +28,7 @@ pub(in crate::sim) struct Ticket {
     pub(super) socket: u32,
     from_life: u16,
     pub(super) to_life: u16,
-    /// When the initiator closes a single-use connection.
+    /// The time at which the initiator closes a single-use connection, or `Instant::NEVER`.
     pub(super) deadline: Instant,
 }
 
@@ -208,7 +209,8 @@ impl Tcp {
             return None;
         }
         if !is_open {
-            // The receiver is down, so the message acts as its own SYN. A stale generation makes sure it is refused.
+            // The connection is closed and the receiver is down, so send the message itself in place of a SYN. Address
+            // it to an earlier process generation, so that it is refused even if the receiver restarts meanwhile.
             route.ticket.to_life = path.receiver.life.wrapping_sub(1);
         }
         let earliest = leaves + delay;
@@ -264,7 +266,8 @@ impl Tcp {
             && match ticket.lifetime {
                 Lifetime::SingleUse => true,
                 Lifetime::ControlSegment if !ticket.is_reply => true,
-                // Ignore the socket number: a new connection does not close those that the process accepted earlier.
+                // A request on a connection that the sender opened. Do not compare socket numbers: a new connection
+                // does not close those that the receiver accepted earlier.
                 Lifetime::Persistent if !ticket.is_reply && !ticket.is_shared => {
                     socket().is_some_and(|socket| socket.is_readable)
                 }

@@ -13,7 +13,7 @@ use crate::sim::network::Network;
 use crate::time::Instant;
 
 impl Dial {
-    /// The legacy form of [`Dial::run`].
+    /// Advances a handshake under the legacy TCP model of scenario format 5. Compare [`Dial::run`].
     pub(super) fn run_format_5(
         &mut self,
         connection: &Connection,
@@ -38,7 +38,7 @@ impl Dial {
 }
 
 impl Tcp {
-    /// The legacy form of [`Tcp::write`].
+    /// Appends a message to its stream under the legacy TCP model of scenario format 5. Compare [`Tcp::write`].
     pub fn write_format_5(&mut self, write: &Write, path: &Path<'_>, dice: Dice) {
         let connection = Connection { deadline_excludes_opening: false, ..write.connection };
         let id = self.with_serial(self.stream_id(path.from, path.to, &connection), &connection);

@@ -19,14 +19,15 @@ pub(super) struct Dial {
 #[derive(Clone, Copy)]
 enum Packet {
     Syn,
-    /// A SYN-ACK from the receiver's process with this generation.
+    /// A SYN-ACK. The number is the receiver's process generation: how many times that node has stopped.
     SynAck(u16),
     Reset,
 }
 
 /// The result of advancing a handshake.
 pub(super) enum Progress {
-    /// The receiver's process with this generation has accepted the connection.
+    /// The receiver has accepted the connection. The number is its process generation: how many times that node has
+    /// stopped.
     Open(u16),
     /// The handshake must run again at this time. If a packet has just failed, this also holds its outcome and delay.
     Pending(Instant, Option<(Fate, Duration)>),

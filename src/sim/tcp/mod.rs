@@ -70,7 +70,7 @@ impl StreamId {
 pub(super) enum Output {
     /// Report an attempt to transmit this message.
     Transmit(u32, Flight, Attempt),
-    /// Count this many bytes of the node's traffic that belong to no undelivered message.
+    /// Add this many bytes to the node's traffic, for packets that carry no pending message, such as a handshake.
     Overhead(NodeId, u32),
     /// Deliver this message to the receiving process at this time.
     Deliver(u32, Instant),
@@ -97,8 +97,8 @@ pub(super) enum Closed {
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Loss {
     pub reason: Closed,
-    /// Whether all of its segments had arrived, so that it was only waiting for an earlier message or missed its
-    /// deadline.
+    /// Whether all segments of the message had arrived. If so, it was only waiting for an earlier message, or had
+    /// missed its deadline.
     pub was_complete: bool,
     /// Whether the message had waited at a blocked link.
     pub was_held: bool,
@@ -135,7 +135,7 @@ pub(super) struct Tcp {
     tickets: Vec<Ticket>,
     /// The sender and the connection of the message that is being handled.
     request: Option<(NodeId, Ticket)>,
-    /// The exit of every stopped process, by node and process generation.
+    /// The time and the network state at which each stopped process exited, by node and process generation.
     exits: BTreeMap<(NodeId, u16), Exit>,
     /// A snapshot of the network, shared by all process exits until the next command.
     snapshot: Option<Rc<Network>>,

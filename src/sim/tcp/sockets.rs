@@ -13,8 +13,8 @@ pub(super) struct Socket {
     pub number: u32,
     /// The generation of the peer's process, or `None` if the socket is closed.
     pub peer: Option<u16>,
-    /// Whether incoming data is still accepted. It is after a reset, because the peer's earlier data precedes its
-    /// reset.
+    /// Whether the socket still accepts incoming data. This stays `true` after a reset, because data that the peer sent
+    /// before the reset arrives first.
     pub is_readable: bool,
 }
 

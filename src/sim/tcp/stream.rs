@@ -85,7 +85,8 @@ pub(super) struct Stream {
     in_flight: VecDeque<(Segment, Option<Ack>)>,
     next_sequence: u32,
     highest_received: u32,
-    /// The send time that the receiver echoes. A duplicate of an older segment does not update it.
+    /// The timestamp that the receiver echoes in its acknowledgments (RFC 7323). A duplicate of an older segment does
+    /// not update it.
     echo: Instant,
     /// The congestion window and the slow start threshold, in segments (RFC 5681). Unlimited until the first loss.
     window: f64,
