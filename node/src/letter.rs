@@ -8,7 +8,7 @@ const LENGTH: usize = 16;
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Head {
     pub from: u32,
-    /// In microseconds since 1970.
+    /// The send time, in microseconds since 1970.
     pub sent: u64,
 }
 

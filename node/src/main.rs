@@ -30,7 +30,8 @@ fn main() -> ExitCode {
         Ok(Cli { task: Some(Task::Up(args)), .. }) => up::up(&args),
         Ok(Cli { task: Some(Task::Class(args)), .. }) => class::run(&args),
         Ok(Cli { task: None, node }) => process::run(&node),
-        // Print the error below, escaped. clap would echo an argument's control characters.
+        // Return usage errors, so that they are printed below with control characters escaped. clap would echo those
+        // unchanged.
         Err(error) if error.use_stderr() => Err(error.to_string().trim_end().into()),
         Err(help) => help.exit(),
     };

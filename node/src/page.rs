@@ -9,14 +9,15 @@ use std::sync::OnceLock;
 static EMBEDDED: &[u8] = include_bytes!(concat!(env!("CARGO_MANIFEST_DIR"), "/", env!("EMBEDDED_PAGE")));
 
 pub struct Page {
-    /// Overrides the embedded page.
+    /// The HTML file to serve instead of the embedded page.
     file: Option<PathBuf>,
     /// The page's bytes, shared by all responses. Loaded on first use, because most nodes never serve a browser.
     content: OnceLock<Result<Bytes, String>>,
 }
 
 impl Page {
-    /// Chooses the `named` file, or else a surrounding checkout's own build, or else the embedded page.
+    /// Chooses the page to serve: the `named` file, or else the page built in the surrounding source checkout, or else
+    /// the embedded page.
     pub fn find(named: Option<&Path>) -> Result<Self, String> {
         if let Some(file) = named {
             load(file)?;
@@ -50,7 +51,7 @@ fn local_build() -> Option<PathBuf> {
 }
 
 fn load(file: &Path) -> Result<Bytes, String> {
-    // UTF-8 is served as it is. Normalizing it would hold several copies of the page in memory.
+    // Serve a UTF-8 file unchanged. Converting it with `read_text` would hold several copies of the page in memory.
     let utf8 = std::fs::read_to_string(file).ok().filter(|text| text.contains("<html"));
     utf8.map_or_else(|| read_text(file), Ok).map(Bytes::from)
 }

@@ -6,7 +6,7 @@ use std::fmt::{self, Write};
 use std::hash::Hasher;
 use std::rc::Rc;
 
-/// Starts the first item of a tuple that encodes an instance.
+/// The prefix of the string that marks a tuple as an encoded class instance. That string is the tuple's first item.
 pub(crate) const INSTANCE_TAG: &str = "\0class ";
 
 /// An immutable Python value outside any node's memory, such as a message or an argument from the host.

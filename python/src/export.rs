@@ -7,7 +7,7 @@ use crate::value::{DEEPEST_DATA, Dict, Instance, Key, Object, Value, same};
 use crate::{Data, Memory};
 use std::rc::Rc;
 
-/// Why a value can't leave the memory.
+/// Why a value cannot be copied out of a node's memory.
 pub(crate) enum NoCopy {
     TooLong,
     TooDeep,
@@ -19,9 +19,9 @@ pub(crate) enum NoCopy {
 
 #[derive(PartialEq)]
 pub(crate) enum Purpose {
-    /// Instances are tagged with their class, so that the receiver can rebuild them.
+    /// Copying for a message. Instances are tagged with their class, so that the receiver can rebuild them.
     Message,
-    /// Instances become the plain data that they hold.
+    /// Copying for inspection. Instances become the plain data that they hold.
     Inspection,
 }
 

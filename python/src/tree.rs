@@ -47,7 +47,7 @@ pub(crate) struct Code {
     pub assignments: Vec<(u16, u32)>,
     /// The names that this function or a nested one reads.
     pub reads: Vec<u16>,
-    /// `locals` as text; empty for a slot that has no name.
+    /// The name of each slot in the frame, as text. Empty for a slot that has no name.
     pub local_names: Vec<Rc<str>>,
     /// Whether the function takes `*args`, and whether it takes `**kwargs`.
     pub takes_more: [bool; 2],

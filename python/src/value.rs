@@ -87,7 +87,8 @@ pub(crate) struct Instance {
     /// The primitive value that it extends, such as the dict of a `Counter`; otherwise unset.
     pub base: Value,
     pub attributes: Dict,
-    /// The address of the dict that holds the attributes instead, once the program has asked for `__dict__`.
+    /// The heap address of the instance's `__dict__`, once the program has asked for it. That dict then holds the
+    /// attributes instead of `attributes`.
     pub exposed: Option<u32>,
 }
 
@@ -107,7 +108,7 @@ pub(crate) struct Dict {
 impl Dict {
     /// Looks up a string key without allocating.
     pub fn named(&self, name: &str) -> Option<&Value> {
-        // Comparing a few lengths is faster than hashing.
+        // In a small dict, a linear search is faster than hashing the name.
         if self.len() <= 12 {
             return self.iter().find(|(key, _)| key.0.as_str() == Some(name)).map(|(_, value)| value);
         }

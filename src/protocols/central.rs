@@ -253,7 +253,8 @@ fn learn(node: &mut Node, ctx: &mut Context<'_, Central>, told: Told, from: Node
     true
 }
 
-/// Marks this node's writes for resending if the master lacks them, and unmarks those that it `holds`.
+/// Checks this node's own writes against the master's table, which `holds` tests. Marks the missing ones for resending,
+/// and unmarks the others.
 fn confirm(node: &mut Node, ctx: &mut Context<'_, Central>, holds: impl Fn(Update) -> bool) {
     let me = ctx.me;
     for row in node.table.rows_mut().iter_mut().filter(|row| row.mark || row.update.subject == me) {

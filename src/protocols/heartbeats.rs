@@ -147,8 +147,8 @@ impl Protocol for Heartbeats {
     }
 
     fn horizon(settings: &Settings) -> Option<Duration> {
-        // Counters arrive indirectly, about two intervals apart. This leaves time for the nodes that heard of a member
-        // least often to declare it dead too.
+        // How long to keep running under a phi accrual detector. Gossiped counters arrive about two intervals apart,
+        // and even the nodes that get them least often need time to declare a member dead.
         let by_rhythm = settings.time("interval") * (20 + 12 * u64::from(settings.int("phi-threshold")));
         Some(if settings.choice("detector") == "timeout" { settings.time("timeout") * 2 } else { by_rhythm })
     }

@@ -32,7 +32,7 @@ pub struct Mail {
     replicas: Replicas,
     repair_interval: Duration,
     repairing: bool,
-    /// Whether nodes run repair timers. Stays `true` once anti-entropy has been enabled.
+    /// Whether nodes run the anti-entropy timer. Stays `true` once anti-entropy has been enabled.
     repair_armed: bool,
     value_bytes: u32,
 }

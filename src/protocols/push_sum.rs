@@ -44,8 +44,8 @@ pub struct Node {
     pub weight: f64,
     /// The number of consecutive messages that left the estimate unchanged.
     still: u32,
-    /// The number of new readings that this node knows of. `found` is this number when the node last converged or
-    /// wrote.
+    /// The number of changed readings that this node knows of. `found` is the value that `heard` had when the node last
+    /// converged or changed its own reading.
     heard: u32,
     found: u32,
 }

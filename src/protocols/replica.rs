@@ -19,7 +19,7 @@ pub struct Replicas {
     pub exchange: Exchange,
     /// How many keys each writer has.
     pub keys: Keys,
-    /// Whether a replica counts as spreading the updates that it has learned.
+    /// Whether a replica is reported as still spreading (infective) the updates that it has learned.
     pub infective: bool,
     rule: Option<Rule>,
     grace: Duration,
@@ -45,7 +45,7 @@ impl Replicas {
         content::check(self.rule, order)
     }
 
-    /// See [`Protocol::next_merged_write`].
+    /// Implements [`Protocol::next_merged_write`] for one replica.
     pub(crate) fn next_merged_write(&self, me: NodeId, replica: &Replica) -> Option<Update> {
         self.rule.map(|_| replica.table.next_write(me, replica.writes))
     }

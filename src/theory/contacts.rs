@@ -20,7 +20,8 @@ impl Contacts {
     pub fn new(setting: &Setting) -> Self {
         let fanout = setting.fanout.min(setting.nodes - 1);
         let arrives = 1.0 - setting.loss;
-        // Round clocks lose a contact as a whole. With the others, both the request and the reply must arrive.
+        // The probability that a pull is answered. In rounds, a contact is lost as a whole. With other clocks, the
+        // request and the reply can each be lost.
         let answered = match setting.clock {
             Clock::Rounds | Clock::Sweep => arrives,
             Clock::Timers | Clock::Poisson => arrives * arrives,

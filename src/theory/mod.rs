@@ -214,7 +214,8 @@ fn contacts_per_spreader(setting: &Setting) -> Result<f64, NoTheory> {
         Stop::Counter { reset: true, .. } => Err(NoTheory::CounterReset),
         Stop::Counter { k, .. } | Stop::Coin { k, .. } => {
             judged_one_by_one(setting)?;
-            // Each node makes k redundant contacts, and on average one useful one, as each was informed by one.
+            // Each node makes k redundant contacts and, on average, one useful one, because informing a node takes
+            // exactly one useful contact.
             Ok(f64::from(k) + 1.0)
         }
     }

@@ -58,8 +58,8 @@ impl<'a> Births<'a> {
         let joining = runs.settle(odds);
         let share: f64 = joining.iter().map(|(_, odds)| odds).sum();
         if share > 0.0 {
-            // Merge the paths that left the exact range, as they differ by less than the fanout. On average, they left
-            // it half a step ago.
+            // Merge the outcomes that have just outgrown exact tracking into one, since their informed counts differ by
+            // less than the fanout. On average, they outgrew it half a step ago.
             let sum: f64 = joining.iter().map(|(informed, odds)| informed * odds).sum();
             runs.crowd.push((self.drift(sum / share, time / 2.0), share));
         }

@@ -22,7 +22,8 @@ pub(super) struct Population {
     nodes: u32,
     /// The exact probability of 0, 1, ... informed nodes.
     pub counted: Vec<f64>,
-    /// The paths beyond the exact range, each as its expected number of informed nodes and its probability.
+    /// The outcomes with too many informed nodes to track exactly, each as its expected number of informed nodes and
+    /// its probability.
     pub crowd: Vec<(f64, f64)>,
 }
 
@@ -45,7 +46,8 @@ impl Population {
         self.counted.len() - 1
     }
 
-    /// Replaces the exact probabilities with `next`. Returns each count beyond the exact range, with its probability.
+    /// Replaces the exact probabilities with `next`. Returns each informed count that is too large to track exactly,
+    /// with its probability.
     pub fn settle(&mut self, mut next: Vec<f64>) -> Vec<(f64, f64)> {
         let first = self.counted.len();
         let beyond = next.split_off(first).into_iter().enumerate();
@@ -53,13 +55,14 @@ impl Population {
         beyond.filter(|&(_, odds)| odds > TINY).map(|(k, odds)| ((first + k) as f64, odds)).collect()
     }
 
-    /// Returns the probability that all nodes are informed, or 0 if that is beyond the exact range.
+    /// Returns the probability that all nodes are informed, or 0 if the cluster is too large to track exactly to the
+    /// end.
     pub fn complete(&self) -> f64 {
         self.counted.get(self.nodes as usize).copied().unwrap_or(0.0)
     }
 
-    /// Returns the probability that all nodes are informed, including the paths in `crowd`. Their few uninformed nodes
-    /// are taken to be Poisson distributed, as if each were missed independently.
+    /// Returns the probability that all nodes are informed, including the approximated outcomes in `crowd`. For those,
+    /// the number of uninformed nodes is taken to be Poisson distributed.
     pub fn nearly_complete(&self) -> f64 {
         let nodes = f64::from(self.nodes);
         let crowd: f64 = self.crowd.iter().map(|(informed, odds)| odds * exp(informed - nodes)).sum();

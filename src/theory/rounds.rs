@@ -146,7 +146,8 @@ impl Row {
         self.first += low;
     }
 
-    /// Adds this row, weighted by `share` and offset by `informed`, to the distribution `next`.
+    /// Adds this row's probabilities, multiplied by `share`, to the distribution `next`, starting `informed` entries
+    /// further on.
     fn add_to(&self, next: &mut Vec<f64>, informed: usize, share: f64) {
         let first = informed + self.first;
         if next.len() < first + self.odds.len() {

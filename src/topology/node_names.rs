@@ -32,7 +32,7 @@ pub fn check_count(topology: &str, nodes: u32) -> Result<(), Problem> {
     Ok(())
 }
 
-/// Returns `lists` followed by these names, none of which may be empty.
+/// Returns the topology text `lists` with `names` appended. No name may be empty.
 pub(super) fn append(lists: &str, names: impl Iterator<Item = String>) -> String {
     let words: Vec<_> = names.map(|name| encode(&name)).collect();
     format!("{lists} {KEYWORD} {}", words.join(" "))

@@ -186,7 +186,7 @@ impl Room {
     /// Gives a phone its previous slot, a new one, or, if the class is full, an abandoned one. Returns its event
     /// stream.
     fn seat(&mut self, key: String, from: IpAddr) -> Reply {
-        // On `full`, the phone shows a notice and retries.
+        // The reply when the class is full. The phone shows a notice and retries.
         let refuse = || Reply::Stream(json!({ "full": true }).to_string(), mpsc::channel(1).1);
         let (phone, letters) = mpsc::channel(MOST_UNREAD);
         let own = self.seats.iter().position(|seat| seat.key == key);
@@ -242,7 +242,7 @@ impl Room {
                 ("starts", _) => {
                     self.befall("kill", number);
                     self.befall("restart", number);
-                    // A restarted node has forgotten the class size.
+                    // Resend the class size, which a restarted node has forgotten.
                     self.count();
                 }
                 ("lives", _) => self.befall("restart", number),

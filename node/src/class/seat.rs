@@ -34,7 +34,7 @@ pub struct Seat {
     /// Whether the participant's node is running, as far as the relay knows.
     pub is_up: bool,
     pub name: String,
-    /// Whether the participant may set a name. False once the teacher has removed it.
+    /// Whether the participant may set a name. False once the teacher has removed the participant's name.
     pub may_be_named: bool,
     /// This node's view of each other node, such as `alive` or `dead`.
     pub believes: BTreeMap<u32, String>,
@@ -60,7 +60,8 @@ impl Seat {
         }
     }
 
-    /// Attaches a phone's event stream. A reloaded page has forgotten what the others believe, so that is sent again.
+    /// Attaches a phone's event stream. Makes the next status update go out even if unchanged, because a reloaded page
+    /// has lost the last one.
     pub fn connect(&mut self, phone: Sender<ServerEvent>) {
         self.road = Road::Phone(phone);
         self.regard = Value::Null;

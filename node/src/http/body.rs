@@ -15,7 +15,7 @@ impl ResponseBody {
         Self { chunks: chunks.into_iter(), is_complete: true }
     }
 
-    /// Returns the start of a body of unknown length.
+    /// Returns a response body that starts with `text`, and whose total length is unknown.
     pub fn starting_with(text: String) -> Self {
         Self { chunks: vec![text.into()].into_iter(), is_complete: false }
     }

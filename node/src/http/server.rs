@@ -26,7 +26,8 @@ const MAX_CONNECTIONS: usize = 512;
 /// How many connections over the limit can be getting a 503 response at once. The rest wait in the listen backlog.
 const MAX_REJECTIONS: usize = 16;
 const MAX_HEAD_BYTES: usize = 16 << 10;
-/// To bound memory, only [`MAX_LARGE_BODIES`] bodies over this size are read at a time.
+/// The size above which a request body counts as large. To bound memory, only [`MAX_LARGE_BODIES`] large bodies are
+/// read at a time.
 const LARGE_BODY_BYTES: usize = 8 << 10;
 const MAX_LARGE_BODIES: usize = 2;
 /// How long a client may take to send its whole request, and how long it may block the response.
@@ -99,8 +100,8 @@ where
             .keep_alive(false)
             .half_close(true)
             .serve_connection(TokioIo::new(Box::pin(stream)), service);
-        // This relies on hyper flushing the response before it returns the socket. After an error, either the client
-        // is gone or hyper has already replied.
+        // Serve the request, and then take the socket back from hyper, which flushes the response first. After an
+        // error, either the client is gone or hyper has already replied.
         let Ok(mut socket) = connection.without_shutdown().await.map(|parts| parts.io.into_inner()) else { return };
         // An event stream continues on the bare socket: hyper's buffers would take 16 kB for each watcher.
         if let Some(events) = subscription.into_inner() {

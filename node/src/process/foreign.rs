@@ -52,8 +52,8 @@ impl Process {
         effect.ok_or_else(|| format!("The {protocol} protocol does not accept JSON gossip. Try --protocol rumor."))
     }
 
-    /// Publishes the updates that a membership protocol ignored. JSON gossip has no Lamport time, so Serf considers it
-    /// too old once its event buffer has wrapped around.
+    /// Republishes from this node the updates that a membership protocol ignored when they arrived as JSON gossip. Such
+    /// gossip has no Lamport time, so Serf rejects it as too old once its event buffer has wrapped around.
     fn publish_dropped(&mut self, updates: &[Update]) {
         if !self.entry.has_members() {
             return;
@@ -84,14 +84,16 @@ impl Process {
         is_other && (self.neighbors.is_foreign(node) || !self.book.all().contains_key(&node))
     }
 
-    /// Returns where the protocol sends its replies to gossip without a sender. Logs and events never name this node.
+    /// Returns the node that stands in as the sender of anonymous gossip, and so gets the protocol's replies. Logs and
+    /// events never name this stand-in.
     pub(super) fn anonymous_sender(&self) -> NodeId {
         let is_live_foreign = |node: &u32| self.neighbors.is_foreign(*node) && self.neighbors.is_up(*node);
         let other = if self.me.number() == 1 { 2 } else { 1 };
         NodeId::new(self.book.all().keys().copied().find(is_live_foreign).unwrap_or(other))
     }
 
-    /// Reports a foreign node's versions on this node's event stream, since a foreign node has no stream of its own.
+    /// Reports the versions held by a foreign node (another program that gossips in JSON) on this node's event stream,
+    /// since it has no stream of its own.
     pub(super) fn speak_for(&mut self, node: u32, states: &States) {
         let word = |update: Update| {
             let word = if update.subject.number() == node { "wrote" } else { "learned" };

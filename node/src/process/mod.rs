@@ -53,7 +53,7 @@ enum Event {
     Asked(Asked),
     /// A poll of this neighbor has finished.
     Polled(u32, std::io::Result<Snapshot>),
-    /// A foreign node has replied to JSON gossip with its versions.
+    /// A foreign node (another program that gossips in JSON) has replied with the versions that it holds.
     Knows(u32, States),
 }
 
@@ -122,11 +122,12 @@ struct Process {
     /// The process's first events, kept because a restarted node may catch up before a page has reconnected.
     startup_events: Vec<String>,
     neighbors: Neighbors,
-    /// The nodes known to exist. The state lists them with version 0 until they write.
+    /// The IDs of the nodes known to exist. `GET /state` lists them with version 0 until they write.
     writers: BTreeSet<u32>,
     writes: Writes,
     history: History,
-    /// Whether this process has heard from any node. Until then, no foreign node can have its writes.
+    /// Whether this process has heard from any node. Until then, no other program's node can have this process's
+    /// writes.
     has_had_contact: bool,
     /// Whether the message being handled came without a sender.
     is_sender_unknown: bool,

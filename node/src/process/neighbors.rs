@@ -10,7 +10,7 @@ use std::collections::BTreeMap;
 use std::io::{self, ErrorKind};
 use std::net::SocketAddr;
 
-/// Foreign neighbors are polled at this interval, in microseconds.
+/// How often foreign neighbors (other programs that gossip in JSON) are polled, in microseconds.
 const POLL_INTERVAL: u64 = 1_000_000;
 /// Every third round also polls the neighbors that are not responding, and one of the other neighbors in turn.
 const SLOW_POLL_EVERY: usize = 3;
@@ -21,7 +21,8 @@ const MAX_FAILURES: u32 = 2;
 pub struct Snapshot {
     address: SocketAddr,
     states: States,
-    /// See [`super::writes::History::ages`].
+    /// The recent versions of this node's data that the neighbor has, each with the microseconds since it learned that
+    /// version.
     history: Vec<(u32, u64)>,
     is_foreign: bool,
 }
@@ -49,7 +50,7 @@ struct Neighbor {
 #[derive(Default)]
 struct Foreign {
     states: States,
-    /// The version 0 entries that were last sent to this neighbor.
+    /// The nodes without any writes (version 0) that this neighbor was last told about.
     introduced: States,
 }
 
@@ -75,7 +76,8 @@ impl Neighbors {
         self.rounds > 1 || self.all.values().all(|neighbor| !neighbor.is_polling)
     }
 
-    /// Returns the `foreign` field of the `hello` event.
+    /// Returns, for the `hello` event, whether each neighbor that runs another program is up, and which versions it
+    /// holds.
     pub fn describe_foreign(&self) -> Value {
         let describe = |(node, neighbor): (&u32, &Neighbor)| {
             let states = &neighbor.foreign.as_ref()?.states;
@@ -147,7 +149,8 @@ impl Process {
         }
     }
 
-    /// Reports a foreign neighbor's changes, and sends it the version 0 entries it lacks, which no protocol carries.
+    /// Reports changes in a foreign neighbor's versions. Also tells it about the nodes that exist but have not written
+    /// yet (version 0), which no protocol's gossip mentions.
     fn track_foreign(&mut self, node: u32, address: SocketAddr, states: States) {
         let mut missing = self.states();
         missing.retain(|writer, version| *version == 0 && !states.contains_key(writer));

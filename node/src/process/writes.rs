@@ -49,7 +49,7 @@ pub struct Writes {
     highest_local: u32,
     /// The highest version known to come from an earlier process, and the node that had it.
     earlier: Option<(u32, NodeId)>,
-    /// Whether a neighbor has been seen with a version above `base`.
+    /// Whether a neighbor has been seen with one of this process's writes, that is, with a version above `base`.
     is_replicated: bool,
 }
 
@@ -103,7 +103,8 @@ impl Process {
         if self.writes.base == 0 {
             self.node.order(now, Order::Inject)?;
         } else if self.node.order(now, Order::Tell(Update { subject: self.me, version })).is_err() {
-            // This protocol can only increment its own counter.
+            // The protocol cannot write a given version, only increment its counter. So set the counter to one less,
+            // and then write.
             self.node.recall(now, self.anonymous_sender(), version - 1);
             self.node.order(now, Order::Inject)?;
         }

@@ -11,7 +11,8 @@ use crate::tree::{Arguments, Expr, Kind, Statement, Target, Trailer};
 use crate::value::Value;
 use std::rc::Rc;
 
-/// Names that `import *` binds only if the program mentions them. Binding more globals would change saved digests.
+/// Names that `import *` binds only if the program mentions them. Binding more globals would change the state hashes of
+/// saved runs.
 const BOUND_ON_USE: [&str; 2] = ["erf", "erfc"];
 
 /// Which unsupported imports raise an exception, according to the enclosing handlers.
@@ -19,7 +20,8 @@ const BOUND_ON_USE: [&str; 2] = ["erf", "erfc"];
 pub(super) enum ImportGuard {
     #[default]
     None,
-    /// Under a catch-all handler, only modules that CPython also lacks raise. It would hide any other import error.
+    /// The import is under a catch-all handler. Only a module that CPython also lacks raises an exception, because the
+    /// handler would hide that any other module is unsupported.
     CatchAll,
     /// Under a handler that names `ImportError` or `ModuleNotFoundError`, every unsupported import raises.
     Explicit,
@@ -184,7 +186,8 @@ impl Parser<'_> {
             self.type_names.extend(bindings.error.is_none().then_some((alias, value)));
             return Ok(());
         }
-        // Saved digests depend on the numbering of names, which includes the original of an alias.
+        // Give the original name an index too, although only its alias is bound. The state hashes of saved runs depend
+        // on these indices.
         self.number(&name)?;
         let alias = self.number(&alias)?;
         let place = self.bind(alias);

@@ -144,7 +144,8 @@ impl Parser<'_> {
     }
 
     fn yield_statement(&mut self, line: u32) -> Outcome<Kind> {
-        // CPython unwinds `try` and `with` when it frees an unfinished generator. That needs reference counting.
+        // Reject `yield` inside `try` or `with`. CPython runs their cleanup when it frees an unfinished generator,
+        // which would need reference counting.
         if self.guards > 0 {
             return unsupported(line, "'yield' inside 'try' or 'with'", "");
         }

@@ -7,8 +7,8 @@ use crate::tree::Binding;
 use crate::value::{Dict, Key, Object, Value, same, short_name};
 use std::rc::Rc;
 
-/// Special attributes that are missing here only where CPython lacks them too. Any other missing special attribute is
-/// reported as unsupported.
+/// The special attributes that exist here wherever they do in CPython, so that a missing one is an ordinary
+/// `AttributeError`. Any other missing special attribute is reported as unsupported.
 const TRACKED_SPECIALS: &str = "__call__ __contains__ __dataclass_fields__ __dict__ __enter__ __exit__ __getitem__ \
     __isabstractmethod__ __iter__ __len__ __match_args__ __members__ __name__ __next__ __post_init__ __qualname__ \
     __setitem__ __wrapped__";
@@ -138,7 +138,8 @@ impl Run<'_> {
                     return Ok(Some(value.clone()));
                 }
                 let path = format!("{}.{name}", module.name);
-                // A module holds only constants, and each node has its own root logger.
+                // Fetch `logging.root` with a call: each node has its own root logger, and a module can hold only
+                // shared constants.
                 if path == "logging.root" {
                     return self.call_library("logging.getLogger", &[]).map(Some);
                 }
@@ -207,7 +208,8 @@ impl Run<'_> {
             }
             (_, Some(Object::Function(.., dict))) => *dict = Value::Object(address),
             (Value::Function(code), _) => {
-                // All copies of such a function are the same value here, so they would share their attributes.
+                // This function has no heap object. If it is a nested function, all its instances are one value, and
+                // would wrongly share their attributes.
                 if self.code(*code).qualified.contains("<locals>") {
                     return self.unsupported("an attribute on an inner function that uses no outer variable", "");
                 }

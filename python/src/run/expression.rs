@@ -268,7 +268,8 @@ impl Run<'_> {
     ) -> Outcome<()> {
         let Some(this) = comprehension.clauses.get(clause) else {
             let item = self.expression(&comprehension.item, frame)?;
-            // Memory is charged when the result is complete. Until then, the step limit bounds its size.
+            // Adding an item is not charged to the memory limit until the result is complete. Meanwhile, the step limit
+            // bounds its size.
             if comprehension.shape == Shape::List {
                 list.push(item);
             } else {

@@ -24,7 +24,8 @@ impl Run<'_> {
         )
     }
 
-    /// Creates a generator that is suspended at the end of its loop's body, before the first item of `source`.
+    /// Creates the generator for a generator expression. It starts suspended at the end of its loop's body, so resuming
+    /// it fetches the first item of `source`.
     #[inline(never)]
     pub fn generator_expression(&mut self, code: u16, source: &Expr, outer: &mut Frame) -> Outcome<Value> {
         let (walk, shared, mut frame) = (self.walk(source, outer)?, self.share(code, outer)?, Vec::new());
@@ -71,7 +72,7 @@ impl Run<'_> {
     }
 
     fn resume_statement(&mut self, kind: &Kind, frame: &mut Frame, path: &mut Vec<Walk>) -> Outcome<Flow> {
-        // The path ends at the `yield` itself.
+        // An empty path means that this statement is the `yield` itself, so continue after it.
         let Some(mut step) = path.pop() else { return Ok(Flow::Next) };
         let (line, in_else) = (self.line, matches!(step.source, Source::Branch) && step.at == ELSE);
         let body = match kind {

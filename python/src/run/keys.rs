@@ -100,7 +100,7 @@ impl Run<'_> {
             Value::Object(_) => {}
             _ => Key(value).hash(&mut mixer),
         }
-        // 32 bits, so that a program can multiply and add hashes without overflow.
+        // Return only 32 bits, so that a program can multiply and add hashes without overflow.
         Ok((mixer.finish() >> 32) as i64)
     }
 }

@@ -63,7 +63,7 @@ pub(crate) struct Run<'a> {
     pub inside: u16,
     /// The exception that an `except` block or `__exit__` method is handling.
     pub caught: Option<Box<Error>>,
-    /// Present only in a call that is traced.
+    /// Records the call line by line. `None` unless the call is being traced.
     pub tracer: Option<Box<Tracer>>,
     library: &'a Library,
     /// The innermost running function that is not part of the library.
@@ -224,7 +224,7 @@ impl<'a> Run<'a> {
 
     #[cold]
     fn unknown(&mut self, name: u16) -> Outcome<Value> {
-        // The search for a similar name is slow.
+        // Charge extra steps, because the search for a similar name to suggest is slow.
         self.work(500)?;
         let name = &self.program.names[usize::from(name)];
         let has_value = |(_, value): &(&Rc<str>, &Value)| !matches!(value, Value::Unset);

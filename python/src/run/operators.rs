@@ -4,7 +4,7 @@ use super::{Outcome, Part, Run, numbers};
 use crate::tree::{OPERATORS, Operator};
 use crate::value::{Dict, Object, Value, number, same, whole};
 
-/// The stems of the special methods, in the order of [`Operator`].
+/// The name of each [`Operator`]'s special method without its underscores, such as `add` for `__add__`.
 const METHODS: [&str; 12] =
     ["add", "sub", "mul", "truediv", "floordiv", "mod", "pow", "or", "xor", "and", "lshift", "rshift"];
 
@@ -90,7 +90,8 @@ impl Run<'_> {
     fn combine_view(&mut self, operator: Operator, a: &Value, b: &Value) -> Outcome<Value> {
         let has_items = |value| matches!(self.memory.object(value), Some(Object::View(_, Part::Both)));
         let (view, other) = if has_items(b) { (b, a) } else { (a, b) };
-        // Only the items in the result need to be hashable.
+        // For `&` and `^` on `items()`, test each item for membership instead of building sets, because only the items
+        // in the result need to be hashable.
         let passes = match operator {
             Operator::BitAnd if has_items(view) => vec![(other, view)],
             Operator::BitXor if has_items(a) && has_items(b) => vec![(a, b), (b, a)],

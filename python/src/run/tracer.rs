@@ -28,7 +28,8 @@ pub(crate) struct Tracer {
 
 struct Scope {
     code: u16,
-    /// A copy of the function's variables, as last seen. Nothing moves on the heap during a call.
+    /// A copy of the function's variables, as last seen. Its heap addresses stay valid, because no garbage is collected
+    /// during a call.
     frame: Frame,
     line: u32,
     /// Whether the current line is an expression whose value is not used.

@@ -18,34 +18,35 @@ pub(crate) struct Walk {
 /// Where a [`Walk`] gets its values.
 #[derive(Clone, Copy, Debug, Default)]
 pub(crate) enum Source {
-    /// The iterator's own `values`.
+    /// Yields the items stored in the iterator's own `values`.
     #[default]
     Values,
-    /// The list `subject`, which may change meanwhile.
+    /// Iterates over the list in `subject`, which may change during the iteration.
     List,
-    /// The list `subject`, backward from this length.
+    /// Iterates backward over the list in `subject`, which had this length at the start.
     Reversed(usize),
-    /// The list `subject` behind a deque. Iteration fails if its length or first item (saved in `values`) changes.
+    /// Iterates over a deque, whose list is in `subject`. Fails if the list's length or first item (saved in `values`)
+    /// changes.
     Deque(usize),
-    /// The dict or set `subject`, which must keep this size.
+    /// Iterates over the dict or set in `subject`, which had this size at the start. Fails if the size changes.
     Dict(usize, Part),
     ReversedDict(usize, Part),
     Range(Range),
-    /// The iterator `subject`, which others may advance too.
+    /// Advances the iterator in `subject`, which other code may advance too.
     Shared,
-    /// Calls to `subject.__next__()`.
+    /// Calls `__next__()` on the object in `subject`.
     Custom,
     Zip,
-    /// The function `subject`, applied to the values of `inner`.
+    /// Applies the function in `subject` to the values of the `inner` iterators.
     Map,
     Filter,
-    /// The values of `inner`, numbered starting at `subject`.
+    /// Numbers the values of the `inner` iterator, starting at the integer in `subject`.
     Enumerate,
     /// The generator with this code index. Its frame is in `values`, and the path to its `yield` in `inner`.
     Generator(u16),
     /// One step of a generator's resume path: the statement or branch number `at`.
     Branch,
-    /// Stands in for an iterator while it runs.
+    /// A placeholder that takes an iterator's place while that iterator is being advanced.
     Running,
     Exhausted,
 }
@@ -62,7 +63,7 @@ pub(crate) enum Part {
 pub(crate) struct Range {
     pub start: i64,
     pub stop: i64,
-    /// Never 0.
+    /// The difference between consecutive items. Never 0.
     pub step: i64,
 }
 
@@ -336,7 +337,7 @@ impl Run<'_> {
         self.exists(source, &mut |run, value| visit(run, value).map(|()| false)).map(drop)
     }
 
-    /// Maps `values` one level deeper in the recursion.
+    /// Applies `map` to each of `values`. This counts as one level toward the recursion limit.
     pub fn map_values(
         &mut self,
         values: &[Value],

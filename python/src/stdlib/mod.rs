@@ -126,7 +126,7 @@ pub(crate) struct Item {
 #[derive(Default)]
 pub(crate) struct Library {
     pub codes: Vec<Code>,
-    /// The values of [`Place::Library`].
+    /// The values of the library's global names, indexed by [`Place::Library`].
     pub constants: Vec<Value>,
     items: Vec<Item>,
     /// Every definition, by its dotted name.
@@ -267,7 +267,7 @@ fn join(owner: &str, name: &str) -> String {
 /// Turns the definitions of one module into items.
 struct Linker<'a> {
     library: &'a mut Library,
-    /// The module and name of each [`Place::Library`].
+    /// The module and name of each global in library code, indexed by [`Place::Library`].
     globals: &'a [(&'a str, Rc<str>)],
 }
 
@@ -303,7 +303,8 @@ impl Linker<'_> {
                     ("_unsupported", _) => {
                         listed.for_each(|path| self.library.define(&path, Value::Missing(path.as_str().into())));
                     }
-                    // Public functions become items, so that they do not bind as methods, like CPython's builtins.
+                    // Store a module's public function as a builtin item, so that it does not bind as a method when a
+                    // class holds it. CPython's builtins behave the same way.
                     (_, Value::Function(code)) if !self.code(scope).is_class && !name.starts_with('_') => {
                         self.library.declare(&path).class.code = *code;
                     }
@@ -348,7 +349,7 @@ impl Linker<'_> {
                 let object = self.evaluate(object, path, scope);
                 trailers.iter().fold(object, |object, trailer| self.trailer(object, trailer, path))
             }
-            // Only `math.nan`, which has no literal.
+            // NaN has no literal, so `math.nan` is the only constant that may be written with operators.
             Expr::Chain(..) if path == "math.nan" => Value::Float(f64::NAN),
             _ => Value::Unset,
         };

@@ -25,7 +25,8 @@ const fn offer(text: &'static str, only: &'static [Condition]) -> Line {
     Line::new(text).runs("offer").sends(&["state"]).only(only)
 }
 
-/// Builds a line that requests entries. The request shares a message with the offered entries, if there are any.
+/// Builds a pseudocode line in which a node requests entries. If the node also offers entries, one message carries both
+/// the request and the offer.
 const fn request(text: &'static str, only: &'static [Condition]) -> Line {
     Line::new(text).runs("request").sends(&["state", "digest"]).shows(Show::Receivers).only(only)
 }
@@ -50,7 +51,7 @@ const LINES: &[Line] = &[
     request("    ask(what I lack)", &[VERSIONS, PUSHES]),
     offer("    send(what it lacks)", &[MERKLE, PUSHES, PULLS]),
     request("    ask(what I lack)", &[MERKLE, PUSHES, PULLS]),
-    // The depth of the tree decides which of the two nodes gets the digest.
+    // Either node may get the last message of a Merkle comparison, depending on the tree's depth, so list both cases.
     offer("    if I started: send(what it lacks)", &[MERKLE, PUSH]),
     request("    else: ask(what I lack)", &[MERKLE, PUSH]),
     request("    if I started: ask(what I lack)", &[MERKLE, PULL]),
@@ -69,8 +70,8 @@ const COUNTER: &[Condition] = &[Is("merge", &["counter"])];
 const TOMBSTONES: &[Condition] = &[Is("merge", &["tombstones"])];
 const OTHER_RULES: &[Condition] = &[Not("merge", &["last-writer", "union", "counter", "tombstones"])];
 
-/// The merge rules. Only a handler call that stores or drops an entry highlights them, so the last change stays
-/// visible.
+/// The pseudocode of the merge rules. Its highlight changes only when a handler stores or drops an entry, so the last
+/// change stays visible.
 const MERGE: &[Line] = &[
     Line::block("delete", "on delete:").on(&[Command]).only(TOMBSTONES),
     Line::new("    mine = tombstone").runs("delete").only(TOMBSTONES),

@@ -7,7 +7,8 @@ use crate::kit::{ring, shop};
 use crate::knob::Problem;
 use crate::protocol::{Deed, Needs, NodeId, Request};
 
-/// Starts a node with a single seed node, or changes the seed node of a running one (`nodetool reloadseeds`).
+/// The `join` command. It starts a node with a single seed node, or changes the seed node of a running node (`nodetool
+/// reloadseeds`).
 pub const JOIN: Deed = Deed {
     name: "join",
     label: "Join",

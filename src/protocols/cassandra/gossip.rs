@@ -67,14 +67,14 @@ impl Cassandra {
     pub fn answer_syn(&self, node: &Node, ctx: &mut Ctx<'_>, from: NodeId, theirs: &[Digest]) {
         let mut answer = Answer::default();
         match (&node.phase, theirs) {
-            // If both nodes are in the shadow round, an empty ACK tells the sender so.
+            // This node is starting up, and an empty SYN means that the sender is too. Reply with an empty ACK.
             (Phase::Asks(_), []) => {}
             (Phase::Asks(_), _) => return,
             (Phase::Gossips, []) => {
                 (0..node.digests.len()).for_each(|place| self.tell(node, ctx, &mut answer, place, 0));
             }
             (Phase::Gossips, _) => {
-                // Counting first costs less than growing both lists.
+                // Count the requests and the states to send first, which is cheaper than growing both lists.
                 let count = |order| {
                     theirs.iter().zip(&node.digests).filter(|(a, b)| a.version.cmp(&b.version) == order).count()
                 };

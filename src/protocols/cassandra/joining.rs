@@ -20,7 +20,7 @@ const FOUNDED: u32 = 10;
 const HOUR: u32 = 3_600;
 /// How often a node publishes its load (`LoadBroadcaster.BROADCAST_INTERVAL`).
 pub const LOAD_INTERVAL: Duration = Duration::from_secs(60);
-/// Seconds between retries of an unanswered shadow round (CASSANDRA-8072).
+/// The seconds between retries of the shadow round, a starting node's request for the cluster state (CASSANDRA-8072).
 const ASKS_AGAIN: u64 = 5;
 /// The minimum duration of `Gossiper.waitToSettle`: five seconds, then three polls a second apart.
 const SETTLE_TIME: Duration = Duration::from_secs(8);
@@ -32,7 +32,7 @@ pub struct Asking {
     /// Seconds spent waiting for a reply.
     waited: u64,
     answered: bool,
-    /// Peers that replied that they are in the shadow round too.
+    /// The peers that replied that they are also starting up, and so have no cluster state to give.
     alike: Vec<NodeId>,
     /// The status that the cluster has on record for this node's address.
     predecessor: Status,
@@ -42,13 +42,13 @@ pub struct Asking {
     conflict: Option<(NodeId, Status)>,
 }
 
-/// What a decommission has saved in `SystemKeyspace.BootstrapState`.
+/// How far a decommission has come, as saved on disk in `SystemKeyspace.BootstrapState`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Departure {
     None,
     /// `NEEDS_BOOTSTRAP`: the node has handed over its data, and is announcing `LEFT`.
     LeftRing,
-    /// `DECOMMISSIONED`.
+    /// `DECOMMISSIONED`: the decommission has finished.
     Complete,
 }
 
@@ -195,7 +195,8 @@ impl Cassandra {
             _ if is_seed => Status::Normal,
             _ => Status::Boot,
         };
-        // `checkForEndpointCollision`, which a node that replaces itself skips.
+        // A new node may not bootstrap while another is joining or leaving (`checkForEndpointCollision`). A node that
+        // replaces itself skips this check.
         if self.config.checks_join
             && status == Status::Boot
             && let Phase::Asks(Asking { conflict: Some(conflict), .. }) = node.phase

@@ -24,10 +24,11 @@ pub struct Config {
     pub measured: bool,
     /// Whether a node sends its whole state, not only the newer values, to a peer whose copy is out of date.
     pub sends_whole_state: bool,
-    /// Whether a node waits for an echo's reply or timeout before it sends that peer another.
+    /// Whether at most one echo (liveness check) to each peer may be pending at a time.
     pub single_echo: bool,
     pub request_timeout: Duration,
-    /// Whether a decommission can be refused, and is remembered after a restart. Off in scenario formats 1 to 5.
+    /// Whether a decommission can be refused, and is remembered after a restart. Off for scenario files in the older
+    /// formats 1 to 5.
     pub(super) checks_decommission: bool,
     /// Whether a failed schema pull is retried (`MigrationCoordinator.pullComplete`). Off in scenario formats 1 to 5.
     pub(super) retries_schema_pull: bool,

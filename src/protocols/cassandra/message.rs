@@ -27,7 +27,7 @@ pub struct Answer {
     /// The nodes whose state the sender requests, each with the digest of what it already has.
     pub requests: Vec<(NodeId, Digest)>,
     pub deltas: Vec<Delta>,
-    /// The user updates contained in `deltas`.
+    /// The user writes, as opposed to Cassandra's own gossip state, that `deltas` contains.
     pub news: Vec<Update>,
     /// The size of `deltas` in bytes.
     pub payload: u32,

@@ -115,7 +115,7 @@ pub struct Node {
     live: Vec<NodeId>,
     /// The peers marked down.
     unreachable: Vec<NodeId>,
-    /// The peers with a pending echo, and when the latest echo was sent.
+    /// The peers that have not yet answered an echo (liveness check), each with the time when the latest echo was sent.
     asked: Vec<(NodeId, Instant)>,
     /// The nodes about which gossip is ignored, and until when.
     quarantined: Vec<(NodeId, Instant)>,
@@ -146,7 +146,7 @@ pub struct Node {
     storage: Storage,
 }
 
-/// Whether a process is still in its shadow round or has started gossiping.
+/// Whether a process is still fetching the cluster state at startup (the shadow round), or has started gossiping.
 #[derive(Clone, Debug, PartialEq, Eq)]
 enum Phase {
     Asks(Asking),
@@ -419,7 +419,8 @@ impl Protocol for Cassandra {
         Some(Ring::TOKENS)
     }
 
-    /// Skips the peers that are down, so their ranges fall to the next nodes on the ring.
+    /// Returns the token ranges that this node serves in its own view. The ranges of peers that are down fall to the
+    /// next nodes on the ring.
     fn ranges(&self, me: NodeId, node: &Node, commons: &Commons) -> Vec<(Range, bool)> {
         let has_tokens = |other: NodeId| {
             node.peers.get(other.index()).is_some_and(|peer| commons.pool.get(peer.values).status.has_tokens())

@@ -42,7 +42,8 @@ impl History {
         if settings.int("zones") > 1 {
             trip = trip + slow_trip(settings.latency("zone-latency"));
         }
-        // An exchange takes three messages. Many overlap, so each hop reaches at least ten times as many nodes.
+        // Estimate how many hops a heartbeat takes to reach every node. Each hop is an exchange of three messages.
+        // Exchanges overlap, so each hop multiplies the nodes reached by at least ten.
         let hops = (present(settings).max(2) - 1).ilog10() + 1;
         let transit = trip * 3 * u64::from(hops);
         let mut gaps = sample(settings, |nodes, dice, gaps| match is_fast {
@@ -55,7 +56,7 @@ impl History {
         gaps.retain(|gap| *gap <= max_gap.micros());
         let count = settings.time("uptime").micros().saturating_mul(gaps.len() as u64) / sampled_time;
         let (count, mean) = (count.min(WINDOW as u64), mean(&gaps).unwrap_or(0));
-        // The initial value stays in the window until the window is full.
+        // The detector's initial estimate (`fd-initial-value`) counts as one sample until the sample window is full.
         let initial = u64::from(count < WINDOW as u64);
         let sum = count * mean + initial * settings.time("fd-initial-value").micros();
         Self { mean_gap: Duration::from_micros(sum / (count + initial)), gaps: (count + initial) as u16, transit }
@@ -149,7 +150,7 @@ enum Step {
     Ack2(u32),
 }
 
-/// A message's arrival time, number, sender, target and content.
+/// A message in flight: its arrival time, sequence number, sender, receiver and content.
 type InFlight = (u64, u32, u32, u32, Step);
 
 /// The messages in flight between the nodes of a sample.

@@ -280,7 +280,8 @@ mod tests {
     use crate::host::{Host, Times};
     use crate::protocol::Effect;
 
-    /// Consul's `ForwardRPC` has no hop limit. Scenario formats 1 to 5 keep the model's former limit of three.
+    /// Checks that forwarding has no hop limit, like Consul's `ForwardRPC`. Only scenario files in the older formats 1
+    /// to 5 have a limit of three.
     #[test]
     fn a_follower_forwards_a_registration_however_often_it_was_forwarded() {
         for (format, hops, is_forwarded) in [(6, 3, true), (6, 100, true), (5, 2, true), (5, 3, false)] {

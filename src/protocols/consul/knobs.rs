@@ -97,7 +97,8 @@ const OWN: [Knob; 7] = [
     },
 ];
 
-/// memberlist's settings followed by Consul's own. The metadata size defaults to that of Consul's tags.
+/// The settings of a LAN pool: memberlist's, followed by Consul's own. The metadata size defaults to the size of
+/// Consul's tags.
 const LAN: [Knob; swim::KNOBS.len() + OWN.len()] = {
     let mut knobs = joined(swim::KNOBS, &OWN);
     let mut position = 0;

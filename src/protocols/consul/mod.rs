@@ -273,7 +273,8 @@ impl Protocol for Consul {
     fn alarm(&self, timer: Timer) -> Alarm<'_> {
         match timer {
             Timer::Lan(timer) => self.lans[0].alarm(timer),
-            // Only the LAN pool's timer is displayed as the node's periodic round.
+            // Hide the period of the WAN pool's timers, so that the page shows only the LAN pool's as the node's
+            // rounds.
             Timer::Wan(timer) => Alarm { every: None, ..self.wan.alarm(timer) },
             Timer::Sync => Alarm::once("catalog sync"),
             Timer::Lead => Alarm::once("leader heartbeat"),
@@ -308,8 +309,8 @@ impl Protocol for Consul {
         self.wan.put_aside(packet).into_iter().map(|(urgency, piece)| (urgency, again(piece))).collect()
     }
 
-    /// Notifies both pools, because a refusal does not say which one it belongs to. A pool that was not waiting for
-    /// `to` ignores it.
+    /// Handles a connection that `to` refused. Notifies both gossip pools, because either may have dialed. A pool that
+    /// was not waiting for `to` ignores the refusal.
     fn refused(&self, node: &mut Node, ctx: &mut Ctx<'_>, to: NodeId) {
         node.calls.refused(ctx, to);
         node.server.iter_mut().for_each(|server| server.raft.followers.retain(|(follower, _)| *follower != to));
@@ -376,7 +377,7 @@ impl Protocol for Consul {
         }
     }
 
-    /// Only the servers of the agent's own datacenter hold its registration.
+    /// Returns the nodes that a registration should reach: the servers of the registering agent's datacenter.
     fn recipients(&self, update: Update) -> Option<Vec<NodeId>> {
         Some(self.centres.servers(self.centres.of(update.subject)).collect())
     }
@@ -399,8 +400,8 @@ impl Protocol for Consul {
         Some(Cow::Owned(Census::of((1..=nodes).map(opinion).collect())))
     }
 
-    /// Adds up the beliefs about `subject` in its LAN pool and, for a server, in the WAN pool. Servers in the same
-    /// datacenter are in both pools, and count only in the LAN pool.
+    /// Counts how many agents see `subject` as alive, dead and so on, in its LAN pool and, for a server, in the WAN
+    /// pool. Servers in the same datacenter are in both pools, and count only in the LAN pool.
     fn opinion(&self, commons: &Commons, subject: NodeId) -> Option<Opinion> {
         let (centre, mut opinion) = (self.centres.of(subject), Opinion::unknown(self.centres.nodes_in_all()));
         opinion.tell(&self.lans[centre].opinion(&commons.lans[centre], self.centres.local(subject))?);

@@ -31,7 +31,8 @@ impl Consul {
     ) {
         let centre = self.centres.of(ctx.me);
         let Some(local) = self.local(pool, ctx.me, ctx.me) else { return };
-        // User events are not catalog updates, so a duplicate must not count as a redundant message.
+        // Save whether the current message counts as useful, to restore that after Serf has run. Serf's user events are
+        // not catalog updates, so a duplicate event must not count as a redundant message.
         let (effect, marks) = (ctx.effect, ctx.mark_count());
         let wants = match (pool, &mut node.wan) {
             (Pool::Lan, _) => {
@@ -44,7 +45,7 @@ impl Consul {
             (Pool::Wan, None) => return,
         };
         ctx.effect = effect;
-        // The Code view follows only the LAN pool, so drop the marks of the WAN pool.
+        // The page's pseudocode follows only the LAN pool, so discard the line highlights that the WAN pool recorded.
         let me = ctx.me;
         ctx.retain_marks(marks, |mark| {
             if mark.subject != NodeId::NOBODY {
@@ -85,7 +86,7 @@ impl Consul {
             (Effect::Again(_), _) => unreachable!("`within` spells it out"),
             (Effect::Fault(why), _) => ctx.fail(&why),
             (Effect::Say(answer), _) => ctx.say(answer),
-            // memberlist never sets ticks (timers that follow the `clock` setting). Other notes are dropped.
+            // Ignore the remaining events. Ticks (timers that follow the `clock` setting) never occur in memberlist.
             (Effect::Tick(..) | Effect::Note(_), _) => {}
         }
     }

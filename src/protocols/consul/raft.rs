@@ -60,7 +60,7 @@ pub struct Raft {
     /// The servers that count toward the quorum. Empty on a server that has not joined yet.
     pub voters: Vec<NodeId>,
     pub leader: Option<NodeId>,
-    /// The most recent leader known to this server. Used only to report a takeover.
+    /// The most recent leader known to this server. Used only to report when another server takes over.
     last_leader: NodeId,
     /// The votes for this server. Empty unless it is a candidate.
     votes: Vec<NodeId>,

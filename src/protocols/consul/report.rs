@@ -160,13 +160,13 @@ impl Reporter<Self> for Consul {
         "servers"
     }
 
-    /// Across datacenters, only servers know each other.
+    /// Returns whether `observer` tracks the health of `subject`: both are in one datacenter, or both are servers.
     fn monitors(&self, observer: NodeId, subject: NodeId, _: &Topology) -> bool {
         let centres = &self.centres;
         centres.of(observer) == centres.of(subject) || centres.is_server(observer) && centres.is_server(subject)
     }
 
-    /// Each datacenter needs a leader to accept registrations.
+    /// Returns whether the cluster can accept registrations, which needs a leader in each datacenter.
     fn service(&self, running: &[&Node]) -> Option<Service> {
         let mut service = Service::Up;
         for centre in (0..self.centres.count()).filter(|centre| self.centres.present(*centre).next().is_some()) {

@@ -17,7 +17,7 @@ const HOLD_TIMEOUT: Duration = Duration::from_secs(7);
 const RETRY_JITTER: Duration = Duration::from_micros(HOLD_TIMEOUT.micros() / 16);
 /// An agent syncs within this time after a server joins or a leader is elected (`serverUpIntv`).
 const SERVER_UP_INTERVAL: Duration = Duration::from_secs(3);
-/// Larger clusters spread their syncs over more time (`scaleThreshold`).
+/// The datacenter size above which agents spread their catalog syncs over more time (`scaleThreshold`).
 const SCALE_THRESHOLD: usize = 128;
 
 /// The request in an RPC.

@@ -10,14 +10,15 @@ const CALL: u32 = 200;
 /// The size of each catalog entry in an RPC, in bytes.
 const ENTRY: u32 = 150;
 
-/// Calls share a pooled yamux session, which is dialed within 10 s (`agent/pool/pool.go`). It closes when a keepalive,
-/// sent every 30 s, stays unanswered for 10 s (`yamux.DefaultConfig`).
+/// The connection for RPCs: a pooled yamux session with a 10 s dial timeout (`agent/pool/pool.go`). It closes when a
+/// keepalive, sent every 30 s, stays unanswered for 10 s (`yamux.DefaultConfig`).
 const RPC: Connection =
     Connection::PERSISTENT.connect_timeout(Duration::from_secs(10)).user_timeout(Duration::from_secs(40));
-/// Raft has connections of its own, with one timeout for dialing and for each call (`agent/consul/server.go`).
+/// The timeout on Raft's connections, both for dialing and for each call (`agent/consul/server.go`).
 const RAFT_TIMEOUT: Duration = Duration::from_secs(10);
 const RAFT: Connection = Connection::PERSISTENT.channel(1).connect_timeout(RAFT_TIMEOUT).user_timeout(RAFT_TIMEOUT);
-/// Replication has its own connection, so that it does not delay heartbeats (hashicorp/raft `replication.go`).
+/// The connection for replication. It is separate so that it does not delay heartbeats (hashicorp/raft
+/// `replication.go`).
 const REPLICATION: Connection = RAFT.channel(2);
 
 impl Consul {

@@ -65,7 +65,7 @@ pub struct Task {
 /// The result of a client request.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Answer {
-    /// The cart's items after the operation. `held` has the items before it.
+    /// The cart's items after the operation, as a bit mask. `held` has the items from before the operation.
     pub holds: Value,
     pub held: Value,
     /// The number of siblings that the read returned.

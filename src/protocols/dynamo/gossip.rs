@@ -54,7 +54,7 @@ impl Standing {
     }
 }
 
-/// Returns an update's contribution to the membership digest.
+/// Returns the hash that a gossiped update contributes to the digest of a node's membership history.
 fn note_digest(update: Update) -> u64 {
     mix(mix(u64::from(update.subject.number())) ^ u64::from(update.version))
 }

@@ -9,7 +9,8 @@ pub const LISTINGS: &[Listing] = &[
     Listing::new("versions", "Vector clocks", VERSIONS),
 ];
 
-/// A quorum request, which spans several handler calls. `pending` means that some node may still reply.
+/// The pseudocode of a quorum request, which spans several handler calls. In it, `pending` means that some node may
+/// still reply.
 const QUORUM: &[Line] = &[
     Line::block("request", "on request(cart):").on(&[Anything]).runs("request"),
     Line::new("    if from a client and I am no replica:"),
@@ -50,7 +51,7 @@ const GOSSIP: &[Line] = &[
     Line::new("    if theirs is full: send(what it lacks)").runs("rest").sends(&["history"]),
 ];
 
-/// How a replica merges a write. Its counters cover all the siblings that it holds.
+/// The pseudocode of a replica merging a write. The replica's version vector covers all the siblings that it holds.
 const VERSIONS: &[Line] = &[
     Line::block("write", "on write(theirs):").on(&[Message("write")]).shows(Show::Nothing),
     Line::new("    if a counter of theirs > mine:").compares("ahead", Greater),

@@ -101,7 +101,7 @@ pub struct Node {
     changes: changes::Changes,
     /// Whether this node is joining, and so overrides gossip that says it has left.
     joins: bool,
-    /// Whether a peer knows that this node has left.
+    /// Whether this node has left the ring, and at least one peer has learned that.
     is_heard: bool,
     /// The last request ID used. `awaited` holds the requests that have no reply yet.
     asked: u32,
@@ -258,7 +258,8 @@ impl Protocol for Dynamo {
         self.give_up(node, ctx, |awaited| awaited.of == to);
     }
 
-    /// Times out a connection after the longest request timeout. The paper specifies no connection timeouts.
+    /// Returns the connection for a message. It times out after the longest request timeout, because the paper
+    /// specifies no connection timeouts.
     fn connection(&self, _: &Node, _: &Message) -> Connection {
         let timeout = self.config.patience * silence::ERRAND;
         Connection::PERSISTENT.connect_timeout(timeout).user_timeout(timeout)

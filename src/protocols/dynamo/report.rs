@@ -109,7 +109,8 @@ impl Reporter<Self> for Dynamo {
     }
 
     fn clients(&self) -> Option<Clients> {
-        // Sloppy quorums need not overlap, however large they are.
+        // `false` says that a read may miss an acknowledged write: sloppy quorums need not overlap, however large they
+        // are.
         Some(Clients::new("put", "get", "cart", false).with_values("item", &ITEMS).with_removal("take"))
     }
 

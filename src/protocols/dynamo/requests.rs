@@ -65,7 +65,8 @@ impl Job {
         self.quorum.answer(node);
     }
 
-    /// Records a condition for the Code view, with the numbers of replies received and required.
+    /// Records whether the pseudocode's condition `id` holds, with the numbers of replies received and required, so
+    /// that the page can highlight it.
     fn mark(&self, ctx: &mut Ctx<'_>, id: &'static str, holds: bool) {
         ctx.mark(id).holds(holds).numbers(self.quorum.answers() as u32, self.quorum.needed() as u32);
     }
@@ -89,8 +90,8 @@ impl Dynamo {
         self.send_errand(node, ctx, number);
     }
 
-    /// Coordinates a client request here if this node serves the cart, and otherwise forwards it to the first that
-    /// does.
+    /// Coordinates a client request here if this node serves the cart. Otherwise forwards the request to the first node
+    /// that serves it.
     pub(super) fn send_errand(&self, node: &mut Node, ctx: &mut Ctx<'_>, number: u32) {
         let Some(errand) = node.errands.iter().find(|errand| errand.number == number) else { return };
         let task = errand.task.clone();

@@ -7,7 +7,7 @@ use crate::protocol::{Belief, NodeId};
 /// An outstanding request to a peer.
 #[derive(Clone, Copy, Debug)]
 pub struct Awaited {
-    /// The ID that the request's timeout timer carries.
+    /// The request's ID, which its timeout timer carries too.
     pub question: u32,
     pub of: NodeId,
     pub about: About,

@@ -45,7 +45,8 @@ impl Reporter<Self> for Heartbeat {
         Some(Reading::silence(last.micros(), clocks.steady.since(last)))
     }
 
-    /// Lists the running timeouts. An expired one stays for one more interval, because nodes check only that often.
+    /// Returns the progress of the node's timeouts, for display. An expired timeout stays listed for one more interval,
+    /// because nodes check only once per interval.
     fn progress(&self, node: &Node, clocks: Clocks) -> Progress {
         let waits = node.heard.iter().filter_map(|heard| {
             let silence = clocks.steady.since(heard.at);

@@ -80,7 +80,8 @@ impl Reporter<Self> for Heartbeats {
         })
     }
 
-    /// Lists the running timeouts. An expired one stays for one more interval, because nodes check only that often.
+    /// Returns the progress of the node's timeouts, for display. An expired timeout stays listed for one more interval,
+    /// because nodes check only once per interval.
     fn progress(&self, node: &Node, clocks: Clocks) -> Progress {
         let deviations = if let Detector::Normal(threshold) = self.detector { phi::deviations(threshold) } else { 0.0 };
         let peers = (1..).map(NodeId::new).zip(&node.members).filter(|(peer, _)| *peer != node.me);

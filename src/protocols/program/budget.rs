@@ -4,7 +4,8 @@ use crate::knob::{Kind, Knob};
 use crate::settings::Settings;
 use crate::time::Instant;
 
-/// The settings that only the grader declares. A run that has them is [monitored](super::monitor::Monitor).
+/// The settings that limit a program's resources. Only the grader declares them, and a run that has them is
+/// [monitored](super::monitor::Monitor).
 pub(crate) const BUDGETS: [Knob; 4] = [
     budget("messages", "The message budget", "Messages per node per second.", 1_000),
     budget("bytes", "The byte budget", "Payload bytes per node per second.", 100_000),
@@ -35,7 +36,7 @@ pub(crate) struct Budgets {
 }
 
 impl Budgets {
-    /// Returns `None` unless the run is being graded.
+    /// Reads the budgets from the settings. Returns `None` unless the run is being graded.
     pub(crate) fn new(settings: &Settings) -> Option<Self> {
         let nodes = u64::from(settings.nodes);
         let [messages, bytes, steps, memory] = settings

@@ -20,7 +20,7 @@ pub(super) const RANDOM_IDS: Knob = Knob {
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Ids {
     nodes: u32,
-    /// `None` if each node's ID is its number.
+    /// The seed from which random IDs are drawn, or `None` if each node's ID is its number.
     seed: Option<u32>,
 }
 

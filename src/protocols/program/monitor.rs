@@ -33,9 +33,9 @@ pub(crate) struct Monitor {
     latest_calls: Vec<(Instant, u32)>,
     /// Every change to a node's `known`, in order. Crashes are not included.
     pub changes: Vec<Change>,
-    /// Determines [`Sent::has_update`]. Present only if the grader needs that field.
+    /// Detects updates in messages, for [`Sent::has_update`]. Present only if the grader needs that field.
     pub probe: Option<Probe>,
-    /// Present only in the replay of a failure.
+    /// Records some nodes' variables around each call. Present only when the grader replays a failure.
     pub watch: Option<Watch>,
 }
 
@@ -57,7 +57,7 @@ pub(crate) enum Trigger {
     Start,
     Tick,
     Write(Update),
-    /// Holds the message's position in [`Monitor::sent`].
+    /// A message arrived. Holds the message's index in [`Monitor::sent`].
     Message(u32),
 }
 
@@ -85,7 +85,7 @@ pub(crate) struct Sent {
     pub depth: u8,
     /// Whether the message contains a key and version that would be a valid entry of `known`.
     pub has_entries: bool,
-    /// Whether the probe found an update that it looks for in the message.
+    /// Whether the message carries an update that the grader is looking for, according to the [`Probe`].
     pub has_update: bool,
     /// Whether handling the message added or changed an entry in the receiver's `known`.
     pub taught: bool,

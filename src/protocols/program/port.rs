@@ -19,7 +19,7 @@ pub(super) struct Port<'a, 'b> {
     pub printed: &'a mut Vec<Rc<str>>,
     /// The [`Message::depth`] of the messages that this call sends.
     pub depth: u8,
-    /// Whether the call is only being traced, so that the monitor must not see it.
+    /// Whether this is a trial run of the call for the debugger's trace, which the grader must not record.
     pub is_dry_run: bool,
     pub usage: Usage,
 }

@@ -9,7 +9,7 @@ use crate::protocol::{NodeId, Update};
 use small_python::{Data, Host};
 use std::collections::BTreeMap;
 
-/// How many `on_tick` calls the receiver's copy gets, in case it only queued the message.
+/// How many times `on_tick` is called after a trial delivery, in case the program only queued the message.
 const TICKS: usize = 3;
 /// The limits on trial deliveries, and on their interpreter steps, in one run. Beyond them, only updates in the form
 /// `{key: version}` or `(key, version)` are recognized.

@@ -10,7 +10,8 @@ use crate::time::{Duration, Instant};
 pub(super) struct StormGuard {
     window_start: Instant,
     sent: u32,
-    /// The messages sent in reply to a message with nothing new, not counting the first of each call.
+    /// The number of extra messages that the node sent in response to messages that taught it nothing. The first
+    /// message of each call is not extra.
     multiplied: u32,
 }
 

@@ -1,4 +1,4 @@
-//! Lists the handler calls of a replay, and traces one of them line by line. Only a replay has a tap.
+//! The debugger's hook into a replay: a [`Tap`] lists the handler calls, and traces one of them line by line.
 
 use super::port::{Port, Usage};
 use super::{Ctx, Node, Program};
@@ -21,29 +21,30 @@ const MAX_SEARCHED_STEPS: usize = 2_000;
 #[serde(tag = "kind", rename_all = "lowercase")]
 #[non_exhaustive]
 pub enum Focus {
-    /// Any call, at its first step.
+    /// Selects any call, and opens it at its first step.
     #[default]
     Any,
-    /// A call of one handler, at its first step.
+    /// Selects a call of the named handler, and opens it at its first step.
     Handler {
         /// The handler's name, such as `on_write`.
         name: String,
     },
-    /// A call that sends a message, at the first such line.
+    /// Selects a call that sends a message, and opens it at the first line that sends one.
     Send {
         /// The receiver; 0 for any.
         to: NodeId,
     },
-    /// A call that changes a global variable, at the last such line.
+    /// Selects a call that changes a global variable, and opens it at the last line that changes the variable.
     Change {
         /// The variable's name.
         variable: String,
         /// If the variable is a dict, the key of the entry that must change.
         key: Option<String>,
     },
-    /// Any call, at the last condition that it tested, which is probably why it did not do more.
+    /// Selects any call, and opens it at the last condition tested, which probably explains why the call did no more.
     Condition {
-        /// Prefers the first condition that fails while a local variable holds this key of `known`.
+        /// A key of `known`. If set, the debugger prefers the first condition that fails while a local variable holds
+        /// this key.
         key: Option<String>,
     },
 }
@@ -223,7 +224,8 @@ fn deciding_step(steps: &[Step], key: Option<&str>) -> usize {
         .unwrap_or(1)
 }
 
-/// Returns the last step at the fault's line. An error inside a statement of several lines belongs to its first line.
+/// Returns the index of the step that raised the trace's error: the last step at the error's line. An error inside a
+/// multi-line statement belongs to the statement's first line.
 fn error_step(trace: &Trace) -> Option<usize> {
     let line = trace.fault.as_ref()?.line;
     let nearest = trace.lines.iter().filter(|other| (1..=line).contains(*other)).max();

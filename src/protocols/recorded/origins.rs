@@ -32,7 +32,8 @@ impl Departures {
     }
 }
 
-/// Returns the cause of a `does` line. Such a line may also list what a node knew when its stream opened.
+/// Returns the likely cause of a recorded event that no message triggered (a `does` line). The cause is unknown if the
+/// line may only list what the node already knew when its event stream opened.
 pub fn of_own_event(words: &[Word]) -> Origin {
     if words.iter().any(|word| matches!(word, Word::Learned(_, Means::Own))) {
         Origin::Client

@@ -11,7 +11,7 @@ use super::peers::Recent;
 /// The gossip entries that a ping or pong carries about a random sample of nodes.
 #[derive(Clone, Debug)]
 pub struct Entries {
-    /// Healthy nodes that have their original identity and the same pong time.
+    /// The entries that are stored as one bit each: healthy nodes that have their original ID and share a pong time.
     pub group: Option<Box<Recent>>,
     /// All other entries, in the order drawn.
     pub listed: Box<[Rumor]>,
@@ -28,7 +28,8 @@ impl Entries {
     pub fn grouped(mut entries: Vec<Rumor>, group: Recent) -> Self {
         let (len, mut kept) = (entries.len(), 0);
         if (group.nodes.count() as usize) < len {
-            // `retain` would branch on random draws, which the processor cannot predict.
+            // Remove the group's members from the list without branching. `retain` would be slower, because the
+            // processor cannot predict which entries stay.
             for index in 0..len {
                 let entry = entries[index];
                 entries[kept] = entry;

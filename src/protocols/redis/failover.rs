@@ -174,7 +174,8 @@ impl Redis {
     /// Handles a vote request, and grants the vote if the rules allow it (`clusterSendFailoverAuthIfNeeded`).
     pub fn vote(&self, node: &mut Node, ctx: &mut Ctx<'_>, from: NodeId, header: &Header, by_order: bool) {
         let master = held(ctx, from).master();
-        // Handlers take no time here, so an immediate request can overtake the FAIL broadcast that caused it.
+        // Accept the candidate's word that its master has failed. Simulated handlers take no time, so a vote request
+        // can overtake the FAIL broadcast that caused it.
         if self.config.trusts_candidates() && header.master_failed {
             self.fail(node, ctx, &[header.master], from);
         }
@@ -186,7 +187,8 @@ impl Redis {
         let now = self.clock(ctx);
         let is_due = by_order || held(ctx, master).belief == Belief::Dead;
         let lately = |(of, at): &(NodeId, Millis)| *of == master && now.saturating_sub(*at) < 2 * self.config.timeout;
-        // Valkey dropped this limit in pull requests 1305 and 1356.
+        // Redis votes for one master's replicas at most once in two node timeouts. Valkey dropped this limit in pull
+        // requests 1305 and 1356.
         let is_too_soon = !self.config.retries_elections_early() && node.ballots.iter().any(lately);
         if !is_due || is_too_soon || newer_owners(node, ctx, header).next().is_some() {
             return;
@@ -282,7 +284,8 @@ impl Redis {
             return Some("ERR Master is down or failed, please use CLUSTER FAILOVER FORCE");
         }
         node.handover = Some(Handover { until: self.clock(ctx) + HANDOVER, with: master, is_ready: by_force });
-        // Redis starts no election within the retry time of its last one, even on command (Valkey's pull request 1274).
+        // Let the election start at once, as Valkey does (pull request 1274). Redis waits out the retry time of its
+        // last election, even for a manual failover.
         if self.config.version >= Version::Valkey81 || self.config.is_legacy {
             node.election.at = 0;
         }

@@ -34,7 +34,8 @@ impl Redis {
             make_room(suspects);
             suspects.push(Name::new(subject, standing.birth));
             judge(ctx, subject, Belief::Suspect, NodeId::NOBODY);
-            // In Valkey, a primary with slots casts its own vote at once (pull request 1061). It may be the only one.
+            // In Valkey, a master with slots checks for a majority at once, because its own vote may be enough (pull
+            // request 1061).
             if self.config.version >= Version::Valkey81 && node.slots.serves(ctx.me) {
                 node.reports.expire(self.clock(ctx).saturating_sub(HOLDS * self.config.timeout));
                 let votes = node.reports.count(subject) + 1;
@@ -93,7 +94,8 @@ impl Redis {
 
     pub(super) fn announce_failure(&self, node: &mut Node, ctx: &mut Ctx<'_>, failed: &[NodeId]) {
         let starts_failover = self.mark_failed(node, ctx, failed, NodeId::NOBODY);
-        // A replica that may ask for votes at once sends FAIL first.
+        // Since Valkey 9.1, a replica may request votes without a delay, so it must broadcast FAIL before it starts the
+        // failover.
         let announces_first = self.config.version >= Version::Valkey91 && !self.config.is_legacy;
         if starts_failover && !announces_first {
             self.start_failover_now(node, ctx);

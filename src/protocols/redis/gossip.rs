@@ -175,7 +175,8 @@ impl Redis {
             if belief == Belief::Alive || self.config.is_legacy {
                 self.acquaint(node, ctx, name.node(), name.birth);
             } else if !node.knows(ctx, name.node()) {
-                // The model keeps one ID per machine, and a failed ID must not displace its successor.
+                // Add the failed node only if no ID is known for its machine. The model keeps one ID per machine, and a
+                // failed ID must not displace a newer one.
                 self.add_peer(node, ctx, name, belief, from);
             }
         }
@@ -238,7 +239,8 @@ impl Redis {
     }
 }
 
-/// Makes the same draws as [`Redis::draw`] in the usual case: every node is known, and the candidates cannot run out.
+/// Samples up to `wanted` gossip entries from the nodes in `fit`. This is a faster [`Redis::draw`] with the same
+/// result, for when every node is known and the candidates cannot run out.
 fn draw_among_all(fit: &mut NodeSet, nodes: u32, wanted: usize, source: &mut Dice) -> Vec<Rumor> {
     let (mut drawn, mut count, mut dice) = (vec![Rumor::default(); wanted], 0, *source);
     for _ in 0..3 * wanted {

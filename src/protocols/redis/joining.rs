@@ -94,7 +94,8 @@ impl Redis {
         if !has_link {
             return node.shake_hands(other, now, true);
         }
-        // A real handshake has a second link. The model has one, so it reconnects at once and buffers meanwhile.
+        // Redis opens a second link for a handshake with a known node. The model has one link per peer, so it
+        // reconnects that link and buffers messages meanwhile.
         node.handshakes.push(Handshake { with: other, since: now, asks: true });
         if node.links.state(other) == State::Up {
             node.links.set(other, State::Opening, now);
@@ -102,7 +103,8 @@ impl Redis {
         }
     }
 
-    /// Drops timed-out handshakes as scenario formats 1 to 5 do: silently, and removing the link even to a known node.
+    /// Drops timed-out handshakes without reporting them, and removes their links even to known nodes. Used only for
+    /// scenario files in the older formats 1 to 5.
     pub fn end_handshakes(&self, node: &mut Node, now: Millis) {
         for other in self.take_overdue_handshakes(node, now) {
             node.links.forget(other);
@@ -143,7 +145,7 @@ impl Redis {
         hold(ctx, peer, Standing { belief, ..Standing::well(other.birth, 0) }, source);
         match belief {
             Belief::Suspect => Rc::make_mut(&mut node.suspects).push(other),
-            // `createClusterNode` leaves `fail_time` at 0, so the first PONG clears the flag.
+            // Record a failure time of 0, as `createClusterNode` does, so that the first PONG clears the FAIL flag.
             Belief::Dead => node.failed.push((peer, 0)),
             _ => {}
         }

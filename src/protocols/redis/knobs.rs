@@ -26,7 +26,7 @@ pub struct Config {
     pub abstains: bool,
     pub full_coverage: bool,
     pub version: Version,
-    /// Whether elections and joins work as in scenario formats 1 to 5.
+    /// Whether elections and joins keep the older behavior that scenario files in formats 1 to 5 rely on.
     pub(super) is_legacy: bool,
     /// Whether a link buffers messages while it connects. False in the legacy TCP models.
     pub buffers_while_connecting: bool,
@@ -79,7 +79,8 @@ impl Config {
         self.repeats_verdict() || self.version >= Version::Valkey91
     }
 
-    /// Returns whether masters may vote again at once, and a replica retries an epoch that another has won.
+    /// Returns whether elections are retried without delay, as in Valkey: masters may vote again at once, and a replica
+    /// starts over if another node has won its epoch.
     pub(super) fn retries_elections_early(&self) -> bool {
         self.version >= if self.is_legacy { Version::Valkey90 } else { Version::Valkey81 }
     }
@@ -160,7 +161,8 @@ impl Config {
     }
 }
 
-/// Redis has no upper limit. This one keeps multiples of the timeout within the 32-bit clock.
+/// The upper limit of a time setting. Redis has none, but multiples of the node timeout must fit in the model's 32-bit
+/// clock.
 const MAX_TIME: Duration = Duration::from_secs(2 * 86_400);
 
 /// The protocol's settings.

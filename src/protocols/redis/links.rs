@@ -87,7 +87,8 @@ impl Links {
         }
     }
 
-    /// Returns whether the current cron has a link to queue a ping on, even one that is about to be refused.
+    /// Returns whether the current cron run can queue a ping to `to`. That needs a link, even one that is about to be
+    /// refused.
     pub fn can_ping(&self, to: NodeId) -> bool {
         self.state(to) != State::Down && !self.throttle.skipped.contains(to)
     }

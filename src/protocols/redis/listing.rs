@@ -41,9 +41,9 @@ const FAILURE: &[Line] = &[
 const VALKEY: Condition = Condition::Not("version", &["redis-7.0", "redis-7.2"]);
 const FULL_TCP: Condition = Is("tcp", &["full"]);
 const REDIS: Condition = Is("version", &["redis-7.0", "redis-7.2"]);
-/// These versions also rank the replicas of different masters that have failed.
+/// Holds for the versions that stagger the elections of different failed masters' replicas.
 const RANKS_SHARDS: Condition = Is("version", &["valkey-8.1", "valkey-9.0"]);
-/// Later versions scale the election delay with the node timeout.
+/// Holds for the versions with a fixed election delay. Later versions scale the delay with the node timeout.
 const FIXED_DELAY: Condition = Not("version", &["valkey-9.0", "valkey-9.1"]);
 const SKIPS_DELAY: Condition = Is("version", &["valkey-9.1"]);
 const AUTOMATIC: &[Condition] = &[Not("no-failover", &["true"])];

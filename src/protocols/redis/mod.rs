@@ -317,7 +317,8 @@ impl Protocol for Redis {
         }
     }
 
-    /// Redis redials in every cron, so its timeouts do not depend on when a node notices that a link has closed.
+    /// Returns whether the simulator must notify the other nodes when a process exits. Only Valkey 9 needs that:
+    /// earlier versions redial in every cron run, so their timeouts do not depend on noticing a closed link.
     fn keeps_connections(&self) -> bool {
         self.config.version >= knobs::Version::Valkey90
     }
@@ -366,7 +367,8 @@ impl Protocol for Redis {
         matches!(message, Message::Publish(_, published) if published.covers(update))
     }
 
-    /// A message is published once, and nothing repairs its loss.
+    /// Tells measurements not to wait for spreading to stop, and that a missed update stays missed: a message is
+    /// published once, and nothing repairs its loss.
     fn silence(&self) -> Silence {
         Silence { comes: false, is_final: true }
     }

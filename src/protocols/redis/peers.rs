@@ -15,14 +15,16 @@ pub const NEVER_DUE: Millis = Millis::MAX;
 
 /// The minimum cluster size for grouping gossip entries. Smaller clusters send too few entries to benefit.
 const MIN_NODES_TO_GROUP: usize = 320;
-/// How many gossip sections a node receives between scans for a [`Recent`] majority.
+/// How many gossip sections a node receives between two checks of whether most pongs came in the same second. See
+/// [`Recent`].
 const SECTIONS_PER_SCAN: u8 = 64;
 
 /// One node's ping and pong times for all its peers.
 #[derive(Clone, Debug, Default)]
 pub struct Peers {
     pongs: Vec<Millis>,
-    /// Present while most pongs came within one second. It may omit nodes, but never includes a wrong one.
+    /// The peers whose last pong came in one particular second, if most peers' did. It may omit peers, but never
+    /// includes a wrong one.
     recent: Option<Recent>,
     sections_until_scan: u8,
     /// A lower bound on the pong times of peers without an outstanding ping. It lets most cron runs skip the scan.
@@ -94,7 +96,8 @@ impl Peers {
         }
     }
 
-    /// Like [`hear_of`](Self::hear_of), but skips the nodes whose pong is known to be as recent.
+    /// Merges one gossiped pong time for a whole group of nodes. Skips the nodes whose stored pong time is already
+    /// known to be at least as late.
     pub fn hear_of_group(&mut self, group: Recent) {
         let news = match &self.recent {
             Some(recent) if recent.second >= group.second => group.nodes - recent.nodes,
@@ -105,7 +108,7 @@ impl Peers {
         }
     }
 
-    /// Returns the nodes whose pongs came within one second, if most did.
+    /// Returns the peers whose last pong came in one particular second, or `None` if most peers do not share a second.
     pub fn recent(&self) -> Option<&Recent> {
         self.recent.as_ref()
     }
@@ -164,7 +167,7 @@ impl Peers {
         }
     }
 
-    /// Returns since when a node has been silent, if a ping to it is unanswered.
+    /// Returns the time at which `node`'s silence began, or `None` if no ping to it is outstanding.
     pub(super) fn silent_since(&self, node: NodeId) -> Option<Millis> {
         let (block, place) = self.awaited.rank_in_block(node);
         self.awaited.contains(node).then(|| self.pings[block][place].silent)

@@ -15,7 +15,7 @@ use std::rc::Rc;
 /// The failure reports that one node has received.
 #[derive(Clone, Debug, Default)]
 pub struct Reports {
-    /// Sorted by reporting master. No two reports from the same master name the same node.
+    /// The reports, sorted by reporting master. No two reports from the same master name the same node.
     all: Vec<Report>,
     counts: Counts,
     /// A superset of the masters that have a report in `all`. It avoids searching for those that have none.

@@ -12,7 +12,7 @@ use crate::protocol::NodeId;
 pub struct SendBuffers(Vec<(Message, NodeSet)>);
 
 impl SendBuffers {
-    /// Empties the buffer of one link into `take`.
+    /// Removes the messages buffered for the link to `to`, and passes each to `take`.
     pub fn drain(&mut self, to: NodeId, mut take: impl FnMut(&Message)) {
         self.0.retain_mut(|(message, links)| {
             if !links.remove(to) {
@@ -23,7 +23,7 @@ impl SendBuffers {
         });
     }
 
-    /// Returns its approximate heap size in bytes.
+    /// Returns the buffers' approximate heap size in bytes.
     pub fn size(&self) -> usize {
         size_of_val(&*self.0)
     }

@@ -16,11 +16,11 @@ pub const SLOTS: u16 = 16_384;
 /// The first and last slot of each run that one node serves.
 pub type Claim = SmallVec<[(u16, u16); 1]>;
 
-/// The slots from `first` up to where the next run begins.
+/// A run of consecutive slots with one owner. It starts at `first`, and ends where the next run begins.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 struct Run {
     first: u16,
-    /// `NOBODY` if the slots are unassigned.
+    /// The node that owns the slots, or `NOBODY` if they are unassigned.
     owner: NodeId,
 }
 
@@ -32,13 +32,14 @@ pub fn range((first, last): (u16, u16)) -> Range {
 /// Every slot and its owner.
 #[derive(Clone, Debug)]
 pub struct Slots {
-    /// Sorted, starting at slot 0. Adjacent runs have different owners.
+    /// The runs of consecutive slots with one owner, sorted and starting at slot 0. Adjacent runs have different
+    /// owners.
     runs: Vec<Run>,
     /// The nodes that own at least one slot. Includes `NOBODY` if any slot is unassigned.
     owners: NodeSet,
     /// The lowest and highest slot of each owner, indexed by node number.
     spans: Vec<(u16, u16)>,
-    /// The owners of more than one run.
+    /// The nodes whose slots are not all consecutive.
     fragmented: NodeSet,
 }
 
@@ -71,7 +72,7 @@ impl Slots {
     pub fn shared_by(masters: u32) -> Self {
         let first = |master: u32| {
             let (slots, masters) = (u64::from(SLOTS), u64::from(masters));
-            // One past the rounded last slot of the previous master.
+            // A master's first slot is `master * slots / masters`, rounded to the nearest integer.
             ((2 * slots * u64::from(master) + masters) / (2 * masters)) as u16
         };
         Self::new((0..masters).map(|master| Run { first: first(master), owner: NodeId::new(master + 1) }).collect())
@@ -177,7 +178,8 @@ impl Slots {
     }
 }
 
-/// The number of changes to cache. It should cover those that spread at the same time, in every order of arrival.
+/// The number of slot map changes to cache. It should cover all the changes that spread at the same time, in every
+/// order of arrival.
 const REMEMBERED: usize = 64;
 
 /// A cache of recent slot map changes and their results, newest first. All nodes make the same changes, so the first
@@ -200,7 +202,8 @@ impl Common {
             *slots = after;
             return;
         }
-        // This always moves the map to a new address, because `before` refers to the old one.
+        // `before` holds a weak reference to the map, so `make_mut` always moves it. A cached address therefore never
+        // refers to a changed map.
         Rc::make_mut(slots).apply(change);
         let mut results = self.0.iter().filter_map(|(.., after)| after.upgrade());
         if let Some(same) = results.find(|other| other.owners == slots.owners && other.runs == slots.runs) {

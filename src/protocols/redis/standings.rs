@@ -70,7 +70,7 @@ pub struct Flags {
 #[derive(Clone, Debug, Default)]
 pub struct Standings {
     views: Views<Standing>,
-    /// Indexed by the node that owns the table.
+    /// The flags of each node's table, indexed by the node that owns the table.
     flags: Vec<Flags>,
     /// The last `nodes.conf` saved. Nodes that crash together usually have equal tables, and share this copy.
     saved: Rc<[Standing]>,

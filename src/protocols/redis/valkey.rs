@@ -6,7 +6,7 @@ use super::node_set::NodeSet;
 use super::{Ctx, Millis, Node, Redis, cron, flags, held};
 use crate::protocol::NodeId;
 
-/// `NODE_CONNECTION_RETRIES_PER_TIMEOUT`: connection attempts per ping interval.
+/// The number of connection attempts allowed per ping interval (`NODE_CONNECTION_RETRIES_PER_TIMEOUT`).
 const RETRIES: u32 = 10;
 
 /// Limits the attempts to reconnect to nodes that refuse connections (PR 2154).
@@ -22,14 +22,15 @@ pub struct Throttle {
 }
 
 impl Throttle {
-    /// Returns its approximate heap size in bytes.
+    /// Returns the throttle's approximate heap size in bytes.
     pub fn size(&self) -> usize {
         size_of_val(&*self.attempts)
     }
 }
 
 impl Redis {
-    /// Chooses the nodes that this cron does not dial. Large clusters get a budget of unthrottled attempts.
+    /// Chooses the nodes that this cron run does not redial, because they refused a connection and were tried too
+    /// recently. In a large cluster, the first few are redialed regardless.
     pub(super) fn throttle_reconnects(&self, node: &mut Node, now: Millis) {
         let interval = self.config.ping_interval.max(1);
         let budget = node.known * (cron::PERIOD.micros() / 1_000) as u32 / interval * RETRIES;

@@ -8,7 +8,7 @@ use crate::kit::repair::Message;
 use crate::protocol::{Context, Protocol};
 use crate::time::Instant;
 
-/// Marks one step of an anti-entropy exchange.
+/// Records which pseudocode lines one step of an anti-entropy exchange ran.
 #[inline]
 pub fn exchange<P: Protocol>(ctx: &mut Context<'_, P>, message: &Message<Content>, answer: Option<&Message<Content>>) {
     if !ctx.is_followed() {
@@ -33,7 +33,7 @@ pub fn exchange<P: Protocol>(ctx: &mut Context<'_, P>, message: &Message<Content
     }
 }
 
-/// Marks how the merge rule combines a replica's value with a new entry that it is about to store.
+/// Records which pseudocode lines run when the merge rule combines a replica's value with a new entry.
 #[cold]
 pub fn merge<P: Protocol>(ctx: &mut Context<'_, P>, replica: &Replica, theirs: &Content) {
     ctx.mark("delete").holds(theirs.deleted_at().is_some());
@@ -51,13 +51,15 @@ pub fn merge<P: Protocol>(ctx: &mut Context<'_, P>, replica: &Replica, theirs: &
     }
 }
 
-/// Marks a last-writer-wins merge. Uses the real merge's result, so that contract tests can check the pseudocode.
+/// Records which pseudocode lines a last-writer-wins merge runs. Uses the real merge's result, so that tests can check
+/// the pseudocode against it.
 fn last_writer<P: Protocol>(ctx: &mut Context<'_, P>, mut register: LastWriter, other: &LastWriter) {
     let (Some(mine), Some(theirs)) = (register.get(), other.get()) else { return };
     let (wins, is_tied) = (register.merge(other), theirs.at == mine.at);
     ctx.mark("later").holds(wins && !is_tied).durations(theirs.at.since(Instant::ZERO), mine.at.since(Instant::ZERO));
     if is_tied {
-        // Between two writes of one node at one time, the later write has the higher value.
+        // The timestamps are equal, so the writer's ID breaks the tie. If one node made both writes, the value does,
+        // because the later write has the higher value.
         let (left, right) = if theirs.by == mine.by { (theirs.value, mine.value) } else { (theirs.by, mine.by) };
         ctx.mark("tie").holds(wins).numbers(left, right);
     }

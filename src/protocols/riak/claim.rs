@@ -81,8 +81,9 @@ impl Claim<'_> {
         quotas
     }
 
-    /// Returns the partitions in the order that a member tries them: conflicts first, or, in a cluster that is too
-    /// small to avoid conflicts, those that the member would own once the cluster has grown.
+    /// Returns the partitions in the order in which `member` tries to claim them. Those too close to another partition
+    /// of their owner come first. If the cluster is too small for the spacing, those that `member` would own in a
+    /// larger cluster come first.
     fn preferences(self, owners: &[NodeId], member: usize) -> Vec<usize> {
         let size = owners.len();
         if self.can_space(size) {

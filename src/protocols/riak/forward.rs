@@ -11,9 +11,9 @@ use crate::protocol::NodeId;
 use crate::time::Duration;
 use std::rc::Rc;
 
-/// `DEFAULT_MBOX_CHECK_TIMEOUT_MILLIS`.
+/// How long to wait for a vnode to answer a mailbox check (`DEFAULT_MBOX_CHECK_TIMEOUT_MILLIS`).
 const MAILBOX_TIMEOUT: Duration = Duration::from_millis(100);
-/// `put_coordinator_failure_timeout`.
+/// How long to wait for a coordinator to accept a forwarded put (`put_coordinator_failure_timeout`).
 const COORDINATOR_TIMEOUT: Duration = Duration::from_secs(3);
 
 /// One attempt to forward a put.

@@ -41,7 +41,7 @@ impl Riak {
             node.admission = None;
         } else if !admission.has_requested_commit && node.ring.waits_for().is_empty() && is_up(ctx, claimant) {
             admission.has_requested_commit = true;
-            // The claimant may not know yet that every member has seen the ring.
+            // Push the ring before the commit, because the claimant may not know yet that every member has seen it.
             self.push(node, ctx, claimant);
             self.forward(node, ctx, Errand::Commit);
         }
@@ -50,8 +50,8 @@ impl Riak {
     pub(super) fn retry_admission(&self, node: &mut Node, ctx: &mut Ctx<'_>) {
         let Some(Admission { contact, .. }) = node.admission else { return };
         if node.ring.status(ctx.me) == Status::Joining {
-            // Name the unreachable member here. The claimant's error would also list live nodes whose gossip passes
-            // through it.
+            // If an unreachable member blocks the commit, report that member from here. The claimant's own error would
+            // also list the live nodes whose gossip passes through it.
             match node.ring.waits_for().into_iter().find(|member| !is_up(ctx, *member)) {
                 Some(member) => ctx.say(format!("Cannot commit until node {member} is reachable or marked as down.")),
                 None => self.forward(node, ctx, Errand::Commit),

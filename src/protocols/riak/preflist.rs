@@ -18,7 +18,7 @@ impl Document {
         let mut spare: Vec<_> = after.iter().chain(before).map(|(_, owner)| *owner).collect();
         let mut primaries = Vec::new();
         for _ in 0..spare.len().min(config.copies as usize) {
-            // As in `keepers`, primaries share a node only if there are too few nodes.
+            // Take the next owner that is not a primary yet. A node is repeated only if there are too few nodes.
             let next = spare.iter().position(|owner| !primaries.contains(owner)).unwrap_or(0);
             primaries.push(spare.remove(next));
         }

@@ -78,7 +78,7 @@ pub struct Document {
     pub clock: Clock,
     /// The vector clock of ownership changes (`rvsn`).
     pub claims: Clock,
-    /// Indexed by node.
+    /// Each node's membership entry, indexed by node.
     pub members: Rc<Vec<Member>>,
     /// The latest ring version that each node is known to have seen.
     seen: Vec<Clock>,

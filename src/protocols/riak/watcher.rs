@@ -86,7 +86,8 @@ impl Riak {
         node.next_tick = ctx.steady + self.config.tick();
     }
 
-    /// Returns when each open connection closes if it stays silent, counted from the tick before its last message.
+    /// Returns the time left until each open connection is closed for silence, for display. The full wait starts at the
+    /// keepalive tick before the connection's last message.
     pub(super) fn tick_timeouts(&self, node: &Node, now: Instant) -> impl Iterator<Item = Wait> {
         let tick = self.config.tick();
         (1..).map(NodeId::new).zip(&node.lines).filter(|(_, line)| line.is_open).map(move |(peer, line)| {
@@ -100,7 +101,7 @@ impl Riak {
     pub(super) fn lose(&self, node: &mut Node, ctx: &mut Ctx<'_>, other: NodeId) {
         node.lines[other.index()] = Line::default();
         ctx.disconnect(other, DISTRIBUTION);
-        // With the setting `tcp resend`, each direction is a separate connection.
+        // Close the reverse direction too, which is a separate connection under the setting `tcp resend`.
         ctx.disconnect(other, DISTRIBUTION.reply());
         if ctx.commons.get(ctx.me, other).0 == Belief::Alive {
             ctx.mark("down").about(other);

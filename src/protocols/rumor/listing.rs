@@ -31,7 +31,8 @@ const fn contact(text: &'static str, only: &'static [Condition]) -> Line {
     Line::new(text).runs("contact").sends(&["push", "request", "exchange"]).only(only)
 }
 
-/// Builds the stop rule's first line for the settings in `only`. The handler marks it only when spreading stops.
+/// Builds the first pseudocode line of a stop rule, shown under the settings in `only`. The line is highlighted only
+/// when a node stops spreading.
 const fn stop(text: &'static str, only: &'static [Condition]) -> Line {
     Line::block("stop", text).compares("stop", AtLeast).only(only)
 }
@@ -65,7 +66,8 @@ const LINES: &[Line] = &[
     stop("after receiving it {k} times:", &[HEARD, K_IS_MORE]),
     stop("after receiving it once:", &[HEARD, K_IS_ONE]),
     stop("after a send, if random() < 1/{k}:", &[COIN, BLIND, K_IS_MORE]),
-    // With feedback, each push counts. A round's replies count once, and only if no requester needed the update.
+    // The stop rules with feedback. Each push counts separately. All replies in a round count as one contact, and only
+    // if no requester needed the update.
     stop("after {k} peers in a row already had it:", &[COUNTER, FEEDBACK, K_IS_MORE, PUSH, RESETS]),
     stop("after {k} peers already had it:", &[COUNTER, FEEDBACK, K_IS_MORE, PUSH, NO_RESET]),
     stop("after {k} useless reply rounds in a row:", &[COUNTER, FEEDBACK, K_IS_MORE, PULL, RESETS]),

@@ -48,11 +48,12 @@ pub struct RumorOf<V: Payload> {
     repair: Exchange,
     repair_interval: Duration,
     repairing: bool,
-    /// Whether nodes run repair timers. Stays `true` once anti-entropy has been enabled.
+    /// Whether nodes run the anti-entropy timer. Stays `true` once anti-entropy has been enabled.
     repair_armed: bool,
     value_bytes: u32,
     rule: V::Rule,
-    /// The configured merge rule. Unlike `rule`, it is available for any `V`.
+    /// The configured merge rule. The type of `rule` depends on the payload `V`, but this field can be read for any
+    /// `V`.
     merge: Option<Rule>,
     grace: Duration,
 }
@@ -351,7 +352,8 @@ impl<V: Payload> Protocol for RumorOf<V> {
     #[inline(always)]
     fn merely_tells(&self, message: &Message<V>) -> bool {
         let counts = self.limit > 0 || self.listens() || matches!(self.stop, Stop::Heard(_));
-        // With payloads, a node can purge a tombstone and later learn the update again, so the handler must run.
+        // Only updates without a payload qualify. With payloads, a node can purge a tombstone and later learn the
+        // update again, so even a duplicate must reach the handler.
         size_of::<V>() == 0 && !counts && matches!(message, Message::Push(_) | Message::Reply(_))
     }
 
@@ -430,7 +432,7 @@ pub fn needs_contents(settings: &Settings) -> bool {
 }
 
 impl Rumor {
-    /// Returns a node's state on the fast path, before and after it receives the first update of `writer`.
+    /// Returns the two states that a node can have on the fast path: without, and with, the first update of `writer`.
     fn plain_nodes(&self, writer: NodeId) -> (Node, Node) {
         let mut knowing = Node::default();
         knowing.table.take(&Told::from(Update { subject: writer, version: 1 }), Keys::ONE, 0, HOT);

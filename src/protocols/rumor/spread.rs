@@ -219,7 +219,7 @@ impl<V: Payload> RumorOf<V> {
 
     /// Counts one contact toward the stop rule, and stops spreading the update if the rule is met.
     pub(super) fn bored(&self, row: &mut Row<Heat, V>, ctx: &mut Context<'_, Self>) {
-        // Existing run digests depend on the count saturating at 255, so only a higher limit raises the ceiling.
+        // The count saturates at 255 unless the send limit is higher. The state hashes of saved runs depend on this.
         let ceiling = if let Stop::Sends(limit) = self.stop { limit.max(255) } else { 255 };
         row.mark.count += u16::from(u32::from(row.mark.count) < ceiling);
         let stops = match self.stop {

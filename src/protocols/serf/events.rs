@@ -24,7 +24,7 @@ pub struct Event {
 }
 
 impl News for Event {
-    /// Serf's broadcasts never replace each other (`broadcast.go: Invalidates`).
+    /// Returns `None`, because Serf's broadcasts never replace each other (`broadcast.go: Invalidates`).
     fn topic(&self) -> Option<u16> {
         None
     }

@@ -27,7 +27,7 @@ pub enum Status {
     Leaving,
     /// Left gracefully, or was forced to leave.
     Left,
-    /// Lost by memberlist without a leave intent.
+    /// Declared dead by memberlist, without having announced that it would leave.
     Failed,
 }
 
@@ -104,7 +104,7 @@ pub enum Kind {
 }
 
 impl News for Intent {
-    /// Serf's broadcasts never replace each other (`broadcast.go: Invalidates`).
+    /// Returns `None`, because Serf's broadcasts never replace each other (`broadcast.go: Invalidates`).
     fn topic(&self) -> Option<u16> {
         None
     }

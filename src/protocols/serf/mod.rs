@@ -113,7 +113,7 @@ pub struct Commons {
 pub enum Timer {
     /// A memberlist timer.
     Member(swim::Timer),
-    /// May try to reconnect to a failed member.
+    /// Fires periodically, and may start a reconnection attempt to a failed member.
     Reconnect,
     /// Erases the members that failed or left long ago.
     Reap,
@@ -346,7 +346,8 @@ impl Protocol for Serf {
         Some(Cow::Owned(Census::of(subjects.filter_map(|subject| self.opinion(commons, subject)).collect())))
     }
 
-    /// Counts Serf's statuses, then moves suspects out of the alive count, because Serf's list has no suspect status.
+    /// Counts how many agents see `subject` as alive, suspect, dead and so on. Serf's list has no suspect status, so
+    /// the suspects come from memberlist's.
     fn opinion(&self, commons: &Commons, subject: NodeId) -> Option<Opinion> {
         let standings = commons.standings.census().opinions();
         let standing = standings.get(subject.index())?;

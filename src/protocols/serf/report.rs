@@ -70,7 +70,8 @@ impl Reporter<Self> for Serf {
         self.swim.progress(&node.member, clocks)
     }
 
-    /// Serf reconnects to failed members, but not to those that have left.
+    /// Returns whether `me` may still contact `peer`. Serf reconnects to failed members, but not to those that have
+    /// left.
     fn dials(&self, me: NodeId, node: &Node, commons: &Commons, peer: NodeId) -> bool {
         let has_failed = matches!(commons.records.get(me, peer).status(), Status::Failed);
         has_failed || self.swim.dials(me, &node.member, &commons.standings, peer)

@@ -6,8 +6,8 @@ use crate::kit::awareness::Awareness;
 use crate::protocol::Connection;
 use crate::time::Duration;
 
-/// The connection for one packet under `transport tcp`. dskit limits only the dial (`tcp_transport.go:
-/// PacketDialTimeout`), then writes, closes, and leaves retransmission to Linux.
+/// The connection for one packet under `transport tcp`. As in Grafana's dskit, only the dial has a timeout
+/// (`tcp_transport.go: PacketDialTimeout`), and retransmission is left to Linux.
 const PACKET: Connection =
     Connection::SINGLE_USE.connect_timeout(Duration::from_secs(2)).user_timeout(Connection::LINUX_TIMEOUT);
 

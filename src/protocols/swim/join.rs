@@ -126,7 +126,8 @@ impl Swim {
         if let Some(pass) = node.take_pass(|pass| pass.asked == by) {
             self.ask_next(node, ctx, Pass { answers: pass.answers + 1, ..pass });
         } else if let Some(pass) = node.take_pass(|pass| pass.overdue == by)
-            // If the pass is waiting to be retried, a late reply cancels it.
+            // A late reply from an address that timed out counts as an answer. If the pass is only waiting to be
+            // retried, the reply cancels the retry instead.
             && pass.order.is_some()
         {
             node.passes.push(Pass { answers: pass.answers + 1, overdue: NodeId::NOBODY, ..pass });
@@ -155,7 +156,8 @@ impl Swim {
         }
     }
 
-    /// Draws the next address. A pass that has only this node's own address never begins.
+    /// Draws the next address to try joining through. Returns `None` if none is left, or if the only address is this
+    /// node's own.
     fn next_address(&self, ctx: &mut Ctx<'_>, pass: &mut Pass) -> Option<NodeId> {
         let count = match pass.addresses {
             Addresses::Named(seed) => return pass.order.get_or_insert(Deck::new(0)).draw(1).map(|_| seed),

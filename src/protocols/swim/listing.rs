@@ -56,8 +56,8 @@ pub const ANSWER: Listing = Listing::new(
     ],
 );
 
-/// The suspicion listing. Its timeout applies even with `suspicion` off, because a push-pull turns dead members into
-/// suspects.
+/// The pseudocode of suspicion. Its timeout applies even with `suspicion` off, because a member that a push-pull lists
+/// as dead becomes a suspect.
 pub const SUSPICION: Listing = Listing::new(
     "suspicion",
     "Suspicion",

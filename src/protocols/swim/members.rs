@@ -79,10 +79,11 @@ impl Swim {
             if prefetches && news != 0 {
                 let burials = set_bits(news).filter(|index| facts[*index].standing().is_gone()).count();
                 node.suspicions.prefetch(set_bits(news).map(|index| held[index].place()));
-                // Each death moves the last suspicion to a new index, so prefetch its subject's state too.
+                // Declaring a member dead moves the last suspicion into the freed index, so prefetch the states of the
+                // last suspects too.
                 node.suspicions.last_subjects(burials).for_each(|subject| _ = black_box(standing(ctx, subject)));
             }
-            // Duplicates are unpredictable, so filter them out without branching.
+            // Clear the bits of repeated accusations. The processor cannot predict which those are, so avoid branching.
             for index in set_bits(news) {
                 news ^= u32::from(is_repeated(node, held[index], facts[index])) << index;
             }
@@ -241,11 +242,13 @@ impl Swim {
 fn prefetch_node(node: &Node) {
     node.facts.prefetch_header();
     prefetch::item(node.graves.last(), |grave| grave.since_ms);
-    // Each death moves a suspicion from the end of the list, so prefetch more once members are dying.
+    // Declaring a member dead moves the last suspicion in the list, so prefetch more of the list's end once some
+    // members are dead.
     node.suspicions.prefetch_last(if node.graves.is_empty() { 1 } else { 12 });
 }
 
-/// Returns whether `fact` repeats an accusation that was already counted, as most that pass the first filter do.
+/// Returns whether the membership update `fact` repeats an accusation that was already counted. This is common during a
+/// failure.
 #[inline(always)]
 fn is_repeated(node: &Node, held: Standing, fact: Fact) -> bool {
     let is_held = (held.code() == fact.standing().code()) & held.is_suspect();
@@ -270,7 +273,7 @@ fn acquit(node: &mut Node, ctx: &mut Ctx<'_>, held: Standing) {
     }
 }
 
-/// Sets the single timer shared by all suspicions to `deadline`, unless it is already due earlier.
+/// Sets the single timer that all suspicions share to `deadline`, unless the timer is already due earlier.
 fn set_alarm(node: &mut Node, ctx: &mut Ctx<'_>, deadline: Instant) {
     if deadline < node.alarm {
         node.alarm = deadline;

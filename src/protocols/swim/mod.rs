@@ -138,8 +138,8 @@ pub struct Node {
     heard: Table<()>,
     /// The number of probes that were acked only over TCP, a sign that the network drops datagrams.
     tcp_only: u32,
-    /// When the suspicion timer fires next. This field and the next two come last, because the simulator prefetches
-    /// both ends of a node.
+    /// When the suspicion timer fires next. This field and the next two are read often, and come last because the
+    /// simulator prefetches the start and the end of the struct.
     alarm: Instant,
     suspicions: Suspicions,
     /// The members that are dead or have left and are not erased yet, oldest first.

@@ -103,7 +103,8 @@ impl Reporter<Self> for Swim {
         Progress::new(waits.map(|(label, length)| Wait::alarm(label, probe.target, length)), tallies)
     }
 
-    /// memberlist contacts the dead only to gossip, and only until it erases them. A new process keeps trying to join.
+    /// Returns whether `node` may still contact lost peers: it is trying to join, or has gossip to send and dead
+    /// members that it has not erased yet.
     fn reconnects(&self, node: &Node) -> bool {
         let has_gossip = node.facts.len() + node.broadcasts.len() > 0;
         let is_joining =
@@ -111,7 +112,8 @@ impl Reporter<Self> for Swim {
         has_gossip && !node.graves.is_empty() || is_joining
     }
 
-    /// memberlist never contacts a member that has left, or that it has erased, except to join.
+    /// Returns whether `me` may still contact `peer`. Except to join, memberlist never contacts a member that has left
+    /// or been erased.
     fn dials(&self, me: NodeId, node: &Node, commons: &Views<Standing>, peer: NodeId) -> bool {
         commons.get(me, peer).state().is_some_and(|state| state != State::Left) || self.may_join_through(node, peer)
     }

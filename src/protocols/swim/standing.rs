@@ -26,7 +26,8 @@ pub enum State {
 #[doc(alias = "member state")]
 pub struct Standing {
     code: u16,
-    /// The index in the holder's list of suspicions. Meaningless to other nodes, so it is not serialized.
+    /// For a suspect, the index of its entry in this node's list of suspicions. Meaningless to other nodes, so it is
+    /// not serialized.
     #[serde(skip)]
     place: u16,
 }

@@ -14,10 +14,10 @@ use crate::time::Instant;
 pub struct Rounds {
     rumor: Rumor,
     nodes: u32,
-    /// 32 nodes per word. The low half marks those informed at the start of the round, the high half those informed
-    /// now.
+    /// Two bits per node, 32 nodes per word. A word's low half marks the nodes informed at the start of the round, and
+    /// its high half those informed now.
     words: Vec<u64>,
-    /// Initial RNG states. In push mode they parallel `informed`; otherwise they are indexed by node.
+    /// Each node's initial RNG state. In push mode these are in the order of `informed`, and otherwise in node order.
     starts: Vec<u64>,
     /// In push mode, the informed nodes' indices, in the order they learned. `begins` holds each round's offset.
     informed: Vec<u32>,
