@@ -9,6 +9,23 @@
  */
 const REMOTE_KEYS = { ArrowDown: 'PageDown', ArrowUp: 'PageUp' };
 
+/**
+ * Other remotes send these. Outside Present they single-step, so they act as the page keys only there.
+ * @type {Readonly<Record<string, string>>}
+ */
+const SIDEWAYS_KEYS = { ArrowRight: 'PageDown', ArrowLeft: 'PageUp' };
+
+/**
+ * Returns the page key that Left or Right stands for in Present, or undefined for any other press.
+ * @param {import('../session/modes.js').Modes} modes
+ * @param {KeyboardEvent} event
+ */
+export function sidewaysPageKey(modes, { key, shiftKey, target }) {
+  if (!modes.has('presenter') || shiftKey || !(key in SIDEWAYS_KEYS)) return undefined;
+  const focused = /** @type {HTMLElement} */ (target);
+  return focused.matches('input:not([type=checkbox]), textarea, select') ? undefined : SIDEWAYS_KEYS[key];
+}
+
 /** The keys that single-step. Any other shortcut acts once, however long it is held. */
 const REPEATING_KEYS = ['ArrowLeft', 'ArrowRight'];
 
@@ -29,7 +46,8 @@ export function listen(app) {
   addEventListener('keydown', (event) => {
     if (event.altKey || event.defaultPrevented) return;
     if (event.ctrlKey || event.metaKey) return handleChord(app, event);
-    const mayRepeat = REPEATING_KEYS.includes(event.key) && !app.session.modes.has('dark');
+    const { modes } = app.session;
+    const mayRepeat = REPEATING_KEYS.includes(event.key) && !modes.has('dark') && !sidewaysPageKey(modes, event);
     if ((event.repeat && !mayRepeat) || !handle(app, event)) return;
     event.preventDefault();
     if (!mayRepeat) heldKey = event.key;
@@ -70,12 +88,15 @@ function handle(app, event) {
   if (hasAudience && event.key === 'F5') return press('startPresenting');
   const typed = actionOf(event.key) ? event.key : layoutIndependentKey(event);
   const keepsArrows = target.closest('[type=radio], .scrolls') || canScroll(target, typed);
-  const key = hasAudience && !keepsArrows ? (REMOTE_KEYS[typed] ?? typed) : typed;
+  const upOrDown = hasAudience && !keepsArrows ? REMOTE_KEYS[typed] : undefined;
+  const key = upOrDown ?? sidewaysPageKey(session.modes, event) ?? typed;
+  // In Present, Shift only tells Left and Right from a remote's keys.
+  const shiftKey = event.shiftKey && !(session.modes.has('presenter') && key in SIDEWAYS_KEYS);
   if (wants(target, key)) return false;
   if (hasAudience && key === '.') return press('blank');
-  if (app.offer({ key, shiftKey: event.shiftKey, repeat: event.repeat, target })) return true;
+  if (app.offer({ key, shiftKey, repeat: event.repeat, target })) return true;
   if (hasAudience && /^b$/i.test(key)) return press('blank');
-  return press((event.shiftKey && actionOf(`Shift+${key}`)) || actionOf(key));
+  return press((shiftKey && actionOf(`Shift+${key}`)) || actionOf(key));
 }
 
 /** Closes the open menu, and returns whether there was one. */

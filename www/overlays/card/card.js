@@ -21,7 +21,7 @@ export class Card {
    * @type {{ target: Target, jumps: number, isTracking: boolean } | null}
    */
   #open = null;
-  #popover = new Popover(() => this.close());
+  #popover;
   #app;
   #onToggle;
 
@@ -31,6 +31,7 @@ export class Card {
    */
   constructor(app, onToggle) {
     this.#app = app;
+    this.#popover = new Popover(app.session.modes, () => this.close());
     this.#onToggle = onToggle;
   }
 

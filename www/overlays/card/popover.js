@@ -1,5 +1,6 @@
 /** The card's element: a small dialog beside its subject, or a sheet on a phone. */
 import { el } from '../../ui/dom.js';
+import { sidewaysPageKey } from '../../ui/keys.js';
 import { html, nothing, render } from '../../vendor/lit-html-3.3.3.js';
 import { words } from '../../words/words.js';
 import { placeCard } from './placement.js';
@@ -24,9 +25,14 @@ export class Popover {
   #isExpanded = false;
   #place = () => {};
   #close;
+  #modes;
 
-  /** @param {() => void} close Asks the owner to call `hide`. */
-  constructor(close) {
+  /**
+   * @param {import('../../session/modes.js').Modes} modes
+   * @param {() => void} close Asks the owner to call `hide`.
+   */
+  constructor(modes, close) {
+    this.#modes = modes;
     this.#close = close;
     document.body.append(this.#host);
     this.#host.addEventListener('contextmenu', (event) => isField(event.target) || event.preventDefault());
@@ -173,7 +179,7 @@ export class Popover {
     // These blank the screen for an audience. Otherwise, B makes the selected nodes leave.
     const mayBlank = !isField(target) && (key === '.' || (key === 'b' && this.#content.shortcuts));
     if (key === 'Escape') this.#close();
-    else if (REMOTE_KEYS.includes(key) || mayBlank) {
+    else if (REMOTE_KEYS.includes(key) || sidewaysPageKey(this.#modes, event) || mayBlank) {
       this.#close();
       if (forward()) return;
     } else if (shortcut) this.#choose(shortcut);
