@@ -10,12 +10,12 @@ use crate::report::{ClientRequest, Quorums};
 /// The side's result is then provisional anyway, and each coordinator costs a walk of the ring.
 const MAX_PROVISIONAL_NODES: usize = 24;
 
-/// The nodes, or vnodes, that could answer one coordinator, counted up to the larger quorum.
+/// The number of nodes, or vnodes, that could reply to one coordinator, counted up to the larger quorum.
 #[derive(Default)]
 struct Reach {
-    /// How many of them the coordinator can reach.
+    /// The number of replicas that the coordinator can reach.
     reachable: usize,
-    /// How many of the reachable ones the coordinator considers alive, and so sends requests to.
+    /// The number of reachable replicas that the coordinator considers alive, and so sends requests to.
     usable: usize,
     /// Whether the coordinator may also send a request to a node that cannot answer.
     may_hang: bool,
@@ -53,7 +53,8 @@ impl Reach {
     }
 }
 
-/// Returns `[reachable, needed]` replica counts if a request failed and its node reaches fewer than a quorum.
+/// Returns the replica counts `[reachable, needed]` if `request` failed and the node that received it can reach fewer
+/// replicas than a quorum.
 pub(super) fn shortfall(world: &dyn World, request: &ClientRequest) -> Option<[u32; 2]> {
     let ClientRequest { node, failed, .. } = *request;
     // If a command ran after the failure, the current state no longer explains it.
@@ -65,8 +66,8 @@ pub(super) fn shortfall(world: &dyn World, request: &ClientRequest) -> Option<[u
     (reachable < needed && world.accepts_clients(node)).then_some([reachable, needed])
 }
 
-/// Sets `can_read`, `can_write` and `may_hang` for each side. The first two are `None` unless a request for `key`
-/// succeeds at all of the side's running nodes, or at none.
+/// Sets `can_read`, `can_write` and `may_hang` for each side of a partition. The first two are `None` if a request for
+/// `key` would succeed at only some of the side's running nodes.
 pub(super) fn judge_sides(world: &dyn World, sides: &Sides, key: &str, reports: &mut [QuestionSide]) {
     let Some(quorums) = world.quorums() else { return };
     let has_beliefs = world.census().is_some();

@@ -14,15 +14,17 @@ const MAX_NODES: u32 = 250;
 
 #[derive(Clone)]
 pub(super) struct Accusers {
-    /// The paused nodes, sorted. Under a partition, each node's subjects are those on the other sides.
+    /// The paused nodes, sorted. `None` for a partition, where each node is expected to declare the nodes on the other
+    /// sides dead.
     paused: Option<Vec<NodeId>>,
-    /// For each node, whether it has declared a subject dead since it last started. It may have dropped the entry
-    /// since.
+    /// For each node, whether it has declared a paused or unreachable peer dead since it last started. The node may
+    /// since have dropped that peer from its member list.
     has_accused: Vec<bool>,
 }
 
 impl Accusers {
-    /// Returns `None` unless the question is about a pause or a partition, in a cluster of at most `MAX_NODES`.
+    /// Starts tracking accusations after a pause or a partition. Returns `None` for other actions, and in a cluster of
+    /// more than `MAX_NODES` nodes.
     pub fn new(raised: &Raised, world: &dyn World) -> Option<Self> {
         let paused = match &raised.topic {
             Topic::Dead(nodes) if raised.action == QuestionAction::Pause => Some(nodes.clone()),
@@ -38,7 +40,7 @@ impl Accusers {
             Some(paused) => paused.binary_search(&other).is_ok(),
             None => {
                 let is_across = |one| sides.side(node) != sides.side(one);
-                // Crashed nodes count as subjects only if every node on the other sides has crashed.
+                // // placeholder
                 is_across(other) && (world.is_up(other) || !world.nodes().any(|one| is_across(one) && world.is_up(one)))
             }
         }
@@ -56,7 +58,8 @@ impl Accusers {
         }
     }
 
-    /// Returns each node's [`Awareness`], or an empty list if no node's answer is misleading.
+    /// Returns each node's [`Awareness`] of the pause or partition, or an empty list if `answers` needs no such
+    /// qualification.
     pub fn describe(&self, world: &dyn World, sides: &Sides, answers: &[NodeAnswer]) -> Vec<Option<Awareness>> {
         let misleads = |node: NodeId, answer: NodeAnswer| {
             let doubts = |subject| {

@@ -9,7 +9,7 @@ use crate::protocol::{Belief, NodeId, Note};
 use crate::sim::monitor::Activity;
 use serde::Serialize;
 
-/// The maximum number of subjects to track, at one bit each. Any further subjects are ignored.
+/// The maximum number of crashed, departed or returning nodes to track, at one bit each. Any further ones are ignored.
 const MAX_SUBJECTS: usize = u64::BITS as usize;
 
 /// What a node knows about a crash, leave or return, in cases where its [`NodeAnswer`] alone would be misleading.
@@ -18,18 +18,19 @@ const MAX_SUBJECTS: usize = u64::BITS as usize;
 #[serde(rename_all = "kebab-case")]
 #[non_exhaustive]
 pub enum Awareness {
-    /// The node answers yes or doubt, but has noticed nothing: it never saw the subjects as down, or does not list
-    /// them.
+    /// The node's view is at least partly right, but it has noticed nothing: it never saw the affected nodes as down,
+    /// or does not list them.
     Unaware,
-    /// The node answers yes because it considers the subjects dead, but has not learned of this crash or leave.
+    /// The node already considers the affected nodes dead, but has not learned of this crash or leave.
     Presumes,
-    /// The node has learned about only some of the subjects.
+    /// The node has learned about only some of the nodes that crashed, left or returned.
     Partial,
-    /// The node has learned of the restart, but answers no until the subjects reply to it directly.
+    /// The node has learned of the restart, but will not mark the restarted nodes alive until they reply to it
+    /// directly.
     Verifying,
 }
 
-/// Counts the nodes that answer yes without having learned of the event.
+/// Counts the nodes whose view is right only by coincidence, since they have not learned of the crash, leave or return.
 pub(super) fn uninformed(answers: &[NodeAnswer], awareness: &[Option<Awareness>]) -> u32 {
     answers.iter().zip(awareness).filter(|(answer, own)| **answer == NodeAnswer::Yes && own.is_some()).count() as u32
 }
@@ -48,28 +49,29 @@ pub(super) fn takes_for_dead(world: &dyn World, node: NodeId, subject: NodeId) -
     }
 }
 
-/// Tracks which nodes have learned of the event, for each of a question's subjects.
+/// Tracks which nodes have learned that other nodes (the *subjects*) have crashed, left or returned.
 #[derive(Clone)]
 pub(super) struct Hearers {
     kind: QuestionKind,
-    /// Whether the subjects have started a new process.
+    /// Whether the event is the start of a new process, as in a restart or a join.
     is_start: bool,
-    /// Whether the subjects were restarted or resumed.
+    /// Whether the event is a restart or the end of a pause.
     is_return: bool,
     /// Whether the network was partitioned at the time of the event. If not, a leave message may have reached any side
     /// of a later partition.
     was_split: bool,
     /// The nodes that the question is about, in ascending order.
     subjects: Vec<NodeId>,
-    /// For each node, one bit per subject.
+    /// For each node, a bit set of the `subjects` whose crash, leave or return it has learned of.
     heard: Vec<u64>,
-    /// The added nodes that have yet to meet the subjects. A first meeting does not count as a return.
+    /// The nodes added during the run that have never known the returning nodes. A first meeting does not count as
+    /// noticing a return.
     strangers: Vec<NodeId>,
 }
 
 impl Hearers {
-    /// Returns `None` unless the question is about a crash, leave or return. A pause does not count, because declaring
-    /// a paused node dead is a false positive.
+    /// Starts tracking a crash, leave or return, or returns `None` for any other event. A pause does not count, because
+    /// declaring a paused node dead is a false positive.
     pub fn new(raised: &Raised, world: &dyn World, sides: &Sides) -> Option<Self> {
         let (Topic::Dead(nodes) | Topic::Left { nodes, .. } | Topic::Back(nodes)) = &raised.topic else { return None };
         let kind = raised.topic.kind();
@@ -90,7 +92,7 @@ impl Hearers {
             };
             hearers.strangers = world.nodes().skip(world.settings().founders() as usize).filter(is_stranger).collect();
         }
-        // A node can be told to leave again while it is leaving.
+        // A node can be told to leave twice, so its peers may already know of the leave.
         for &subject in nodes.iter().take(MAX_SUBJECTS).filter(|_| kind == QuestionKind::Left) {
             for node in world.nodes().filter(|node| sides.side(*node) == sides.side(subject)) {
                 hearers.set(node, subject, world.belief(node, subject) == Belief::Left);
@@ -99,7 +101,7 @@ impl Hearers {
         Some(hearers)
     }
 
-    /// Copies what nodes learned during an earlier question about some of the same subjects.
+    /// Copies what nodes had learned about the same crashed, departed or returning nodes after an earlier action.
     pub fn inherit(&mut self, earlier: &Self) {
         for (index, heard) in earlier.heard.iter().enumerate() {
             for (bit, subject) in earlier.subjects.iter().enumerate() {
@@ -108,7 +110,7 @@ impl Hearers {
         }
     }
 
-    /// Returns whether no node has heard about any subject.
+    /// Returns whether no node has learned of the crash, leave or return yet.
     pub fn is_empty(&self) -> bool {
         self.heard.iter().all(|heard| *heard == 0)
     }
@@ -137,7 +139,8 @@ impl Hearers {
             let is_news = match (self.kind, belief) {
                 _ if self.strangers.contains(&node) => false,
                 (QuestionKind::Left, Belief::Left) if !self.was_split => true,
-                // Across a partition, a node would have come to the same belief without the event.
+                // This counts only on the subject's side of a partition. Elsewhere, a node would have come to the same
+                // belief anyway.
                 (QuestionKind::Dead | QuestionKind::Left, Belief::Left)
                 | (QuestionKind::Dead, Belief::Dead)
                 | (QuestionKind::Back, Belief::Alive) => sides.side(node) == sides.side(subject),
@@ -149,13 +152,13 @@ impl Hearers {
         }
     }
 
-    /// Returns false if a later command has undone the event for this subject.
+    /// Returns whether the crash, leave or return of `subject` still stands, and no later command has undone it.
     fn holds_for(&self, world: &dyn World, subject: NodeId) -> bool {
         self.kind == QuestionKind::Left || world.is_up(subject) == (self.kind == QuestionKind::Back)
     }
 
-    /// Returns whether a running node has yet to learn of a restarted subject's new generation, and so will mark it
-    /// down.
+    /// Returns whether a running node has yet to learn a restarted node's new generation, and so will still mark that
+    /// node down.
     pub fn expects_news(&self, world: &dyn World) -> bool {
         let is_observer = |node: &NodeId| world.is_running(*node) && self.subjects.binary_search(node).is_err();
         self.subjects.iter().filter(|subject| self.is_start && world.is_running(**subject)).any(|&subject| {
@@ -164,7 +167,7 @@ impl Hearers {
         })
     }
 
-    /// Returns each node's [`Awareness`], or an empty list if no node's answer is misleading.
+    /// Returns each node's [`Awareness`] of the event, or an empty list if `answers` needs no such qualification.
     pub fn describe(&self, world: &dyn World, answers: &[NodeAnswer]) -> Vec<Option<Awareness>> {
         let all: Vec<_> = world.nodes().zip(answers).map(|(node, answer)| self.of(world, node, *answer)).collect();
         if all.iter().any(Option::is_some) { all } else { Vec::new() }
@@ -176,7 +179,8 @@ impl Hearers {
         let is_unconcerned = |subject: &NodeId| {
             world.belief(node, *subject) != Belief::Suspect && !takes_for_dead(world, node, *subject)
         };
-        // A node can answer doubt merely because it does not list one of the subjects.
+        // `Doubt` can merely mean that the node never listed one of the affected nodes, and not that it has noticed
+        // anything.
         if answer == NodeAnswer::Doubt
             && self.kind != QuestionKind::Back
             && heard == 0

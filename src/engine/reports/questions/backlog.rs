@@ -8,7 +8,7 @@ use crate::engine::reports::world::World;
 use crate::lab::facts::replicas;
 use crate::protocol::NodeId;
 
-/// A question follows at most this many writes, the latest ones.
+/// The maximum number of missed writes that are tracked together. The latest ones are kept.
 const MAX_WRITES: usize = 64;
 
 /// Returns the writes that one of `nodes` lacks and can still receive. If `nodes` is empty, all nodes are checked.
@@ -37,7 +37,7 @@ pub(super) fn missed(world: &dyn World, nodes: &[NodeId]) -> Option<Write> {
     Some(Write { others, ..Write::of_request(world, last) })
 }
 
-/// Returns the write that a waiting request is about, together with those that one of `nodes` has missed.
+/// Returns the write that a pending client request concerns, together with the writes that one of `nodes` has missed.
 pub(super) fn with_request(world: &dyn World, request: usize, nodes: &[NodeId]) -> Write {
     let own = Write::of_request(world, request);
     let missed = missed(world, nodes).map(|missed| missed.parts(world)).unwrap_or_default();

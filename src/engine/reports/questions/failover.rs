@@ -1,6 +1,7 @@
-//! The questions about failover: which shards are served, and which servers have a leader.
+//! Tracks the progress of a failover: which shards are served, and which servers have a leader.
 //!
-//! Under a partition, these questions are answered once a side that can serve does, and the others have stopped.
+//! Under a partition, a failover is complete once a side that is able to serve clients does so, and the other sides
+//! have stopped serving.
 
 use super::sides::Sides;
 use super::topic::{Outlook, Poll};
@@ -29,7 +30,7 @@ pub(super) fn service(world: &dyn World, sides: &Sides, candidates: &[NodeId]) -
         let is_here = |node: NodeId| sides.side(node) == index && world.is_running(node);
         let (here, absent): (Vec<_>, Vec<_>) =
             world.nodes().filter(|node| has_keys[node.index()]).partition(|node| is_here(*node));
-        // Counting shards is the costly part, and a single side has the cluster's count.
+        // Counting shards is costly, so reuse the cluster-wide count if there is no partition.
         (side.yes, side.total) = if sides.count() == 1 { (poll.yes, poll.total) } else { served(&is_here) };
         let service = facts::service(world, &here);
         side.reason = if let Some(Service::Lost(reason)) = service { Some(reason) } else { None };
@@ -83,7 +84,7 @@ pub(super) fn is_voter_majority(world: &dyn World, server: NodeId, test: &dyn Fn
     2 * voters.iter().filter(|voter| test(**voter)).count() > voters.len()
 }
 
-/// Returns whether `poll` is answered, waiting or stuck. Each side's `reason` must already be set.
+/// Returns whether the failover in `poll` is complete, in progress or stuck. Each side's `reason` must already be set.
 fn conclude(world: &dyn World, sides: &Sides, poll: &Poll, waiting: Option<Waiting>) -> Outlook {
     match (waiting, poll.sides[0].reason) {
         _ if world.tally().up == 0 => Outlook::Never(Reason::NoLiveNodes),
@@ -93,7 +94,8 @@ fn conclude(world: &dyn World, sides: &Sides, poll: &Poll, waiting: Option<Waiti
     }
 }
 
-/// Returns the outlook if `nodes` cannot declare anyone dead because their sides lack a majority of the masters.
+/// Returns what blocks the failover, if `nodes` cannot declare anyone dead because they cannot reach a majority of the
+/// masters.
 pub(super) fn verdict_outlook(world: &dyn World, sides: &Sides, nodes: &[NodeId]) -> Option<Outlook> {
     if !world.has_shards() {
         return None;
@@ -153,8 +155,8 @@ impl<'a> Servers<'a> {
         self.by_side[self.sides.side(node)].iter().find(|(id, _)| *id == server).map(|(_, server)| server)
     }
 
-    /// Returns whether `node` has a working leader. Following a lost leader counts as `No`, and knowing of none as
-    /// `Doubt`.
+    /// Returns `Yes` if `node` has a working leader, `No` if it still follows a lost leader, and `Doubt` if it knows of
+    /// no leader.
     fn answer(&self, node: NodeId) -> NodeAnswer {
         let Some(own) = self.get(node, node) else { return NodeAnswer::Unasked };
         match own.leader {
@@ -163,7 +165,7 @@ impl<'a> Servers<'a> {
         }
     }
 
-    /// Returns whether a server can have a leader without another action.
+    /// Returns whether the server `node` has a leader, or can get one without another action by the user.
     fn has_prospect(&self, node: NodeId) -> bool {
         let Some(own) = self.get(node, node) else { return false };
         let could_lead = |candidate: &NodeId| {
@@ -220,7 +222,7 @@ pub(super) fn uncommitted_at(world: &dyn World, sides: &Sides, update: Update) -
     (world.is_up(holder) && !(leads && Servers::of(world, sides).electable.contains(&holder))).then_some(holder)
 }
 
-/// Returns the outlook of an update that is stalled because the servers that it can reach have no leader.
+/// Returns what an update is waiting for, if it is stalled because the servers that it can reach have no leader.
 pub(super) fn write_outlook(world: &dyn World, sides: &Sides, update: Update, poll: &Poll) -> Option<Outlook> {
     let mut near = world.recipients(update)?;
     world.leadership(*near.first()?)?;

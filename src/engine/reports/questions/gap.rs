@@ -1,4 +1,4 @@
-//! Finds out why no path in the topology leads to the nodes that a stuck question waits for.
+//! Finds out why no path in the topology leads to the nodes that still lack an update.
 
 use super::obstacles::follows_topology;
 use super::sides::Sides;
@@ -9,12 +9,12 @@ use crate::protocol::{NodeId, Update};
 use crate::report::{Direction, Reason};
 use serde::Serialize;
 
-/// A break in the topology that keeps an update from reaching the remaining nodes.
+/// A gap in the topology that keeps an update from reaching the remaining nodes.
 #[derive(Clone, Copy, Debug, PartialEq, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS), ts(rename = "QuestionGap"))]
 #[non_exhaustive]
 pub struct Gap {
-    /// The cause of the break.
+    /// The cause of the gap.
     pub kind: GapKind,
     /// The dead node that every path goes through, if there is just one.
     pub node: Option<NodeId>,
@@ -77,7 +77,7 @@ impl Graph {
 }
 
 impl Gap {
-    /// Returns the gap that explains a stuck poll, if any does.
+    /// Returns the gap in the topology that keeps the remaining nodes in `poll` from being informed, if there is one.
     pub(super) fn of(topic: &Topic, world: &dyn World, sides: &Sides, poll: &Poll) -> Option<Self> {
         match (&spread::written(topic, world)[..], poll.outlook) {
             (_, Outlook::Never(Reason::UpdateLost)) => None,
@@ -111,7 +111,7 @@ impl Gap {
         } else {
             (GapKind::NoLink, None)
         };
-        // Where nodes forward nothing, a longer path would not help.
+        // If nodes do not relay updates, only a permanent gap is reported, because a longer path would not help.
         Some(Self { kind, node }).filter(|gap| gap.is_permanent() || world.relays())
     }
 

@@ -13,7 +13,8 @@ use crate::report::Reason;
 /// In a larger cluster, the canvas has no room to show the size of each node's view.
 const MAX_NODES_WITH_VIEW_SIZES: u32 = 60;
 
-/// Returns, for each node, how many running nodes it considers alive and how many it should. Both include itself.
+/// Returns two counts for each node: the running nodes that it considers alive, and those that it should consider
+/// alive. Both include the node itself.
 pub(super) fn view_sizes(world: &dyn World) -> Vec<[u32; 2]> {
     let size = |node| {
         let peers =
@@ -23,8 +24,8 @@ pub(super) fn view_sizes(world: &dyn World) -> Vec<[u32; 2]> {
     if world.settings().nodes <= MAX_NODES_WITH_VIEW_SIZES { world.nodes().map(size).collect() } else { Vec::new() }
 }
 
-/// Builds the survey for a membership topic. Returns `None` for other topics, and if the subjects cannot leave because
-/// one is paused, or cannot return because none is running.
+/// Builds the [`Survey`] that checks each node's membership view for `topic`. Returns `None` if the topic is not about
+/// membership, if a node that should leave is paused, or if none of the nodes that should return is running.
 pub(super) fn survey(topic: &Topic, world: &dyn World, sides: &Sides) -> Option<Survey> {
     let is_running = |node: &NodeId| world.is_running(*node);
     let (expected, audience, subjects) = match topic {
@@ -72,7 +73,7 @@ pub(super) fn ask(topic: &Topic, world: &dyn World, sides: &Sides, survey: &Surv
     judge(topic, world, sides, survey, poll)
 }
 
-/// Sets the outlook of a poll that has the survey's answers.
+/// Decides whether the membership views in `poll` have converged, and if not, what they are waiting for.
 pub(super) fn judge(topic: &Topic, world: &dyn World, sides: &Sides, survey: &Survey, poll: Poll) -> Poll {
     if let Topic::Left { nodes, is_staged: true } = topic
         && let Some(outlook) = nodes.iter().find_map(|node| staged_leave::staging_outlook(world, *node))
@@ -113,8 +114,8 @@ fn outlook(world: &dyn World, sides: &Sides, survey: &Survey, poll: &Poll) -> Ou
     failover::verdict_outlook(world, sides, &doubters).unwrap_or(Outlook::Waiting(waiting))
 }
 
-/// Returns the outlook of a question that waits for nodes to see each other alive. Waiting helps as long as some node
-/// is wrong about a subject that it can hear from.
+/// Returns what the nodes are waiting for before they all see each other alive. Time alone helps as long as some node
+/// has the wrong status for a peer that it can hear from.
 fn reunion_outlook(world: &dyn World, sides: &Sides, survey: &Survey, poll: &Poll) -> Outlook {
     let islands = Islands::of(world, sides);
     // If only one of two nodes lists the other, that node still gets replies from it.

@@ -18,7 +18,7 @@ pub(super) fn follows_topology(world: &dyn World) -> bool {
     world.settings().shape != Shape::Mesh && world.clients().is_none() && !world.has_shards() && world.hub().is_none()
 }
 
-/// Returns the outlook of a blocked update, or `None` if the update can still reach a node that lacks it.
+/// Returns what blocks `update`, or `None` if it can still reach a node that lacks it.
 pub(super) fn of_update(world: &dyn World, sides: &Sides, update: Update, poll: &Poll) -> Option<Outlook> {
     let is_target = |node| poll.dissents(node);
     if world.loses_everything() {
@@ -250,7 +250,7 @@ fn join_contacts(world: &dyn World, node: NodeId) -> Option<Vec<NodeId>> {
     }
 }
 
-/// Returns the action needed before `a` can hear from `b`, which is on another island.
+/// Returns the user action needed before `a` can hear from `b`, which is in another connected component.
 pub(super) fn between(world: &dyn World, sides: &Sides, a: NodeId, b: NodeId) -> Outlook {
     let joins = |sides: &Sides, acts: &dyn Fn(NodeId) -> bool| {
         let islands = Islands::among(world, sides, acts);

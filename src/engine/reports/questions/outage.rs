@@ -1,4 +1,4 @@
-//! Remembers the fault that began an outage, for later actions whose questions are about the same outage.
+//! Remembers the fault that began an outage, so that later actions during the same outage can refer to it.
 
 use super::raise::{Raised, is_about_network};
 use super::sides::Sides;
@@ -25,7 +25,7 @@ pub struct OutageCause {
     pub series: Vec<SeriesCommand>,
 }
 
-/// An ongoing outage that a question is tracking, captured just before a command.
+/// The state of an ongoing outage, captured just before a command.
 #[derive(Clone)]
 pub(super) struct OpenOutage {
     cause: OutageCause,
@@ -48,7 +48,7 @@ impl Raised {
         matches!(self.topic, Topic::Service(_) | Topic::Leader)
     }
 
-    /// Returns the fault that began this question's outage, which may be the question's own action.
+    /// Returns the fault that began the outage, which may be this action itself.
     pub fn first_fault(&self) -> Option<OutageCause> {
         let Self { action, subjects, start, series, .. } = self;
         let is_fault =
@@ -63,7 +63,7 @@ impl Raised {
         })
     }
 
-    /// Inherits the cause of an ongoing outage, unless this question's own action should be timed as the cause instead.
+    /// Attributes the outage to the earlier fault in `outage`, unless this action should be timed as the cause instead.
     pub fn continue_outage(&mut self, outage: &OpenOutage) {
         let OpenOutage { cause, serving } = outage;
         let is_partition = is_about_network(cause.action);

@@ -1,7 +1,7 @@
-//! Determines what an overdue question is waiting for when links are cut but the cluster is not partitioned.
+//! Determines why the cluster is slow to converge when links are cut but there is no partition.
 //!
-//! By the time a question is overdue, everything that needs only one direction of a link has arrived. The rest needs
-//! replies, and so both directions.
+//! This runs only after the normal detection time has passed. By then, everything that needs only one direction of a
+//! link has arrived. The rest needs replies, and so both directions.
 
 use super::sides::Sides;
 use super::topic::{Poll, Topic};
@@ -10,7 +10,8 @@ use crate::engine::reports::world::World;
 use crate::protocol::NodeId;
 use crate::report::Detector;
 
-/// Returns `Heal` if there is no way around the cut, `usual` if none is needed, and otherwise `Detour`.
+/// Returns what the cluster is waiting for: `Heal` if there is no way around the cut, `usual` if the cut does not
+/// matter, and otherwise `Detour`.
 pub(super) fn waiting(topic: &Topic, world: &dyn World, sides: &Sides, poll: &Poll, usual: Waiting) -> Waiting {
     let running = |is_wanted: &dyn Fn(NodeId) -> bool| {
         sides.representatives(world, &|node| world.is_running(node) && is_wanted(node))

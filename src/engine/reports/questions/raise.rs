@@ -18,7 +18,7 @@ use crate::sim::command::{Command, Own, Selection};
 use crate::sim::operation::Operation;
 use crate::time::Instant;
 
-/// A question as raised by a command: its action, subjects and topic.
+/// What to track after a command: the action, the nodes that it affected, and the condition to wait for.
 #[derive(Clone)]
 pub(super) struct Raised {
     /// How many commands had run, including the one that raised the question.
@@ -27,7 +27,7 @@ pub(super) struct Raised {
     pub action: Action,
     pub subjects: Vec<NodeId>,
     pub topic: Topic,
-    /// The question cannot be answered before this time.
+    /// The earliest time at which the action can count as complete, such as the end of a rolling restart.
     pub earliest_end: Instant,
     pub link: Option<QuestionLink>,
     pub newcomer: Option<Newcomer>,
@@ -36,7 +36,7 @@ pub(super) struct Raised {
     pub interrupts: bool,
     /// See [`Before::was_disturbed`].
     pub was_disturbed: bool,
-    /// Whether this question's own action would be the cause of an outage.
+    /// Whether an outage, if one follows, is attributed to this action.
     pub begins_outage: bool,
     /// See [`ActionQuestion::outage_cause`].
     pub outage_cause: Option<OutageCause>,
@@ -52,22 +52,23 @@ pub(super) struct Before {
     was_disturbed: bool,
     /// The paused nodes that a displayed question expects to write an update.
     held_writers: Vec<NodeId>,
-    /// The latest request without an answer.
+    /// The index of the latest client request that has no reply yet.
     waiting: Option<usize>,
-    /// The latest question, if another kill or restart would be merged into it.
+    /// The latest tracked action, if another kill or restart would be merged into it.
     extensible: Option<Raised>,
-    /// Whether the question that would stay displayed after a kill is about an update that is still spreading.
+    /// Whether an update that is still spreading would stay on display after a kill.
     was_spreading: bool,
     outage: Option<OpenOutage>,
 }
 
-/// What a command does to the questions.
+/// How a command changes which actions are tracked.
 pub(super) enum Effect {
     None,
-    /// The command raises a question. Includes the index of the command's client request, or of one that is still
-    /// pending.
+    /// The command starts a new [question](super). The index identifies the command's client request, or one that is
+    /// still pending.
     Raise(Raised, Option<usize>),
-    /// The command is a read, with this request index. It reopens the question about its key, or else raises this one.
+    /// The command is a read, with this request index. Tracking of its key resumes, or else starts with this
+    /// [`Raised`].
     Read(Raised, usize),
 }
 
@@ -135,7 +136,7 @@ impl Before {
     }
 }
 
-/// Returns the question that exists before any action, if the protocol computes an average from the start.
+/// Returns what to track before any action: the convergence of the average, if the protocol computes one.
 pub(super) fn opening(world: &dyn World) -> Option<Raised> {
     world.estimate(NodeId::new(1))?;
     Some(Raised { acted: 0, start: Instant::ZERO, ..raised(world, Action::Start, Vec::new(), Topic::Average) })
@@ -348,7 +349,7 @@ fn failover(world: &dyn World) -> Option<Topic> {
     world.nodes().any(|node| world.leadership(node).is_some()).then_some(Topic::Leader)
 }
 
-/// Returns whether a question about shards or a leader would end well while a node is still outside the cluster.
+/// Returns whether tracking only the shards or the leader would report success while a node has still failed to join.
 fn hides_failed_join(world: &dyn World, service: &Topic) -> bool {
     let sides = Sides::of(world);
     let knows_nobody = |node| world.nodes().all(|other| other == node || world.belief(node, other) == Belief::Unknown);
@@ -396,7 +397,7 @@ pub(super) fn is_about_network(action: Action) -> bool {
 /// Returns whether a new question supersedes an old one, because it asks the same or undoes the old one's action.
 pub(super) fn ends(new: &Raised, old: &Raised) -> bool {
     let has_same_nodes = old.subjects.iter().all(|node| new.subjects.binary_search(node).is_ok());
-    // The question about a spreading update must stay displayed after a second kill, so the first kill's question goes.
+    // A spreading update must stay on display after a second kill, so the second kill replaces the first.
     new.interrupts && old.action == Action::Kill
         || new.topic.replaces(&old.topic)
         || is_about_process(new.action) && is_about_process(old.action) && has_same_nodes

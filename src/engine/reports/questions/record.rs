@@ -1,4 +1,5 @@
-//! The history of a question's answers: which node changed its answer, when and why. Times are in microseconds.
+//! The history of each node's progress after an action, such as when and why it got an update. Times are in
+//! microseconds.
 
 use super::topic::Poll;
 use super::{MessageCount, NodeAnswer};
@@ -13,14 +14,16 @@ use std::borrow::Cow;
 
 /// In a larger cluster, only the counts are recorded, not each node's changes.
 const MAX_DETAILED_NODES: usize = 250;
-/// At this many changes, the older half is folded into the initial answers.
+/// The maximum number of changes to keep. At this limit, the older half is applied to [`AnswerRecord::initial`] and
+/// dropped.
 const MAX_CHANGES: usize = 4_096;
-/// At this many counts, their resolution is halved.
+/// The maximum number of entries in [`AnswerRecord::counts`]. At this limit, their time resolution is halved.
 const MAX_COUNTS: usize = 512;
 /// The finest resolution of the counts. A power of two, so that halving it keeps the count at the end of each round.
 const COUNTS_PER_ROUND: u64 = 16;
 
-/// The history of a question's answers. A later action that asks about the same update or write continues the record.
+/// The history of each node's [`NodeAnswer`], such as whether it has an update, after an action. A later action that
+/// concerns the same update or write continues the record.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 #[non_exhaustive]
@@ -31,24 +34,24 @@ pub struct AnswerRecord {
     pub round: Option<f64>,
     /// How many earlier changes are left out, because they were not requested or are no longer kept.
     pub skipped: u32,
-    /// Each node's answer before `changes`. Empty above 250 nodes.
+    /// Each node's state before the first of `changes`. Empty above 250 nodes.
     pub initial: Vec<NodeAnswer>,
     /// The changes, in the order in which they happened. Empty above 250 nodes.
     pub changes: Vec<AnswerChange>,
-    /// The question's count over time. Of counts that follow each other closely, only the last is kept.
+    /// The number of informed nodes over time. Of samples that follow each other closely, only the last is kept.
     pub counts: Vec<AnswerCount>,
 }
 
-/// A change of one node's answer.
+/// A change in one node's [`NodeAnswer`], as when it receives the tracked update or notices a crash.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 #[non_exhaustive]
 pub struct AnswerChange {
     /// The time of the change.
     pub at: f64,
-    /// The node whose answer changed.
+    /// The node that changed.
     pub node: NodeId,
-    /// The node's new answer.
+    /// The node's new state, such as `Yes` once it has the tracked update or belief.
     pub answer: NodeAnswer,
     /// The member whose status changed in the node's view, or the leader that the node now follows.
     pub subject: Option<NodeId>,
@@ -58,13 +61,13 @@ pub struct AnswerChange {
     pub trigger: Trigger,
 }
 
-/// The cause of a change in a node's answer.
+/// The cause of an [`AnswerChange`], such as a message or a timer.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS), ts(rename = "AnswerTrigger"))]
 #[serde(tag = "type", rename_all = "kebab-case")]
 #[non_exhaustive]
 pub enum Trigger {
-    /// The node handled a message. `sent` is the departure of the attempt that arrived.
+    /// The node handled a message. `sent` is the time at which the successful transmission began.
     #[non_exhaustive]
     Message { from: NodeId, kind: u8, sent: f64 },
     /// One of the node's timers fired.
@@ -80,7 +83,8 @@ pub enum Trigger {
     Elsewhere,
 }
 
-/// The counts of a question's answers from time `at` on.
+/// How many nodes have the tracked update or belief (`yes`), are partway there (`doubt`), and are asked (`total`), from
+/// time `at` on.
 #[derive(Clone, Copy, Debug, PartialEq, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 #[non_exhaustive]
@@ -126,7 +130,7 @@ pub(super) struct RecordWriter {
     record: AnswerRecord,
     /// At most [`COUNTS_PER_ROUND`] counts are kept in a period of this length.
     period: Duration,
-    /// How many times an answer has changed. Counted even in clusters too large to record each change.
+    /// The total number of per-node changes so far. Counted even in clusters too large to record each change.
     pub revision: u32,
     /// How many messages the run had sent when the record began.
     sent_before: u64,
@@ -153,7 +157,7 @@ impl RecordWriter {
         record
     }
 
-    /// Returns when the count last changed.
+    /// Returns the time of the latest entry in [`AnswerRecord::counts`].
     pub fn last_change(&self) -> f64 {
         self.record.counts.last().map_or(self.record.start, |count| count.at)
     }
@@ -177,7 +181,7 @@ impl RecordWriter {
         self.record.changes.push(describe());
     }
 
-    /// Counts a node's change to yes, and updates the number of messages sent so far.
+    /// Counts one newly informed node, and updates the number of messages sent so far.
     pub fn count_news(&mut self, world: &dyn World) {
         self.messages.sent = (world.tally().sent - self.sent_before).try_into().unwrap_or(u32::MAX);
         self.messages.news = self.messages.news.saturating_add(1);

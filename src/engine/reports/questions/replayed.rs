@@ -1,4 +1,4 @@
-//! Finds questions and triggers in a recording of real nodes, where the replaying handlers are not the true causes.
+//! Finds client writes, and the true causes of changes, when a recording of real nodes is replayed.
 
 use super::raise::{self, Raised};
 use super::record::Trigger;
@@ -10,7 +10,7 @@ use crate::protocol::{Means, NodeId, Note};
 use crate::report::Origin;
 use crate::sim::monitor::Activity;
 
-/// Returns the question about a client's write that a handler has replayed, and an id that no command has.
+/// Returns what to track for a client's write that a handler has replayed, and an id that no command has.
 pub(super) fn write(world: &dyn World, activity: &Activity<'_>) -> Option<(i32, Raised)> {
     activity.notes.iter().rev().find_map(|(node, note)| {
         let Note::Learned { update, means: Means::Own, .. } = *note else { return None };
@@ -21,7 +21,7 @@ pub(super) fn write(world: &dyn World, activity: &Activity<'_>) -> Option<(i32, 
     })
 }
 
-/// Returns the recorded cause of a replayed change in a node's answer. `member` is the node whose status changed.
+/// Returns the cause that the recording gives for a change at a node. `member` is the node whose status changed.
 pub(super) fn trigger(
     world: &dyn World,
     activity: &Activity<'_>,

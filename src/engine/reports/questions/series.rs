@@ -1,4 +1,4 @@
-//! Merges consecutive kills, or consecutive restarts, into a single question.
+//! Merges consecutive kills, or consecutive restarts, so that they are tracked as one action.
 
 use super::raise::Raised;
 use super::topic::Topic;
@@ -9,10 +9,10 @@ use crate::lab::facts::is_master;
 use crate::protocol::{Belief, NodeId, Note};
 use serde::Serialize;
 
-/// A question about more nodes than this does not record milestones per node.
+/// The maximum number of affected nodes for which events such as the first suspicion are recorded separately.
 const MAX_FOLLOWED_SUBJECTS: usize = 24;
 
-/// One of the commands that a question is about.
+/// One of several consecutive kills or restarts that are tracked as one action.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 #[non_exhaustive]
@@ -27,10 +27,10 @@ pub struct SeriesCommand {
 pub(super) struct Series {
     /// The merged commands. Empty if there is only one.
     pub commands: Vec<SeriesCommand>,
-    /// When each subject was first suspected, declared dead or seen alive, in order of time.
+    /// When each affected node was first suspected, declared dead or seen alive, in order of time.
     milestones: Vec<QuestionStep>,
-    /// The first time that a master other than the subjects was declared dead. An earlier action may have caused the
-    /// outage.
+    /// The first time that a master which these commands did not affect was declared dead. An earlier action may have
+    /// caused the outage.
     other_outage: Option<QuestionStep>,
 }
 
@@ -45,7 +45,8 @@ pub(super) fn can_extend(question: &ActionQuestion, now: f64) -> bool {
 }
 
 impl Raised {
-    /// Returns the question's subjects and series, extended by a command that has just affected `nodes`.
+    /// Returns all affected nodes and the list of merged commands, after adding a command that has just affected
+    /// `nodes`.
     pub fn extended(&self, world: &dyn World, nodes: Vec<NodeId>) -> (Vec<NodeId>, Series) {
         let (mut subjects, mut series) = ([&self.subjects[..], &nodes].concat(), self.series.clone());
         subjects.sort_unstable();
@@ -57,7 +58,7 @@ impl Raised {
         (subjects, series)
     }
 
-    /// Stops asking about subjects whose death or return a command has undone, unless that leaves none.
+    /// Stops tracking the nodes whose death or return a command has undone, unless that leaves none.
     pub fn drop_undone_subjects(&mut self, world: &dyn World) {
         let is_return = matches!(self.topic, Topic::Back(_));
         let (Topic::Dead(nodes) | Topic::Back(nodes)) = &mut self.topic else { return };
@@ -68,7 +69,7 @@ impl Raised {
         }
     }
 
-    /// Records the milestones among a handler's notes.
+    /// Records the first suspicion, declaration of death or sighting of each affected node that appears in `notes`.
     pub fn note_milestones(&mut self, world: &dyn World, notes: &[(NodeId, Note)]) {
         if self.subjects.len() > MAX_FOLLOWED_SUBJECTS {
             return;

@@ -5,14 +5,14 @@ use crate::engine::reports::world::World;
 use crate::protocol::NodeId;
 use crate::sim::network::Cuts;
 
-/// Each node's side, numbered in the order of their lowest nodes.
+/// Assigns each node to a side of the network partition. Sides are numbered in the order of their lowest nodes.
 #[derive(Clone, Default)]
 pub(super) struct Sides {
-    /// Each node's side. Empty unless the network is partitioned.
+    /// The index of each node's side. Empty unless the network is partitioned.
     column: Vec<u16>,
-    /// The number of sides after the first.
+    /// The number of sides minus one, so zero if there is no partition.
     others: usize,
-    /// Each node's class, within which every cut treats all nodes alike. Empty without cuts.
+    /// A class number for each node. Every cut treats the nodes of one class alike. Empty without cuts.
     classes: Vec<usize>,
 }
 
@@ -21,7 +21,7 @@ impl Sides {
         Self::joined_by(world, |there, back| there || back)
     }
 
-    /// Returns the groups within which requests can get their replies.
+    /// Groups the nodes using only links that are open in both directions, so that requests can get their replies.
     pub fn two_way(world: &dyn World) -> Self {
         Self::joined_by(world, |there, back| there && back)
     }
@@ -49,7 +49,7 @@ impl Sides {
         Self { column: column.iter().filter(|_| others > 0).map(|side| *side as u16).collect(), others, classes }
     }
 
-    /// Returns whether a message can pass directly. The default value ignores all cuts.
+    /// Returns whether no cut blocks messages from `from` to `to`. Always true for `Sides::default()`.
     pub fn is_open(&self, world: &dyn World, from: NodeId, to: NodeId) -> bool {
         self.classes.is_empty() || world.cuts().is_none_or(|cuts| !cuts.closes(from, to))
     }
@@ -93,7 +93,7 @@ impl Sides {
         &self.column
     }
 
-    /// Fills in the nodes of each side.
+    /// Fills in the ranges of node numbers that belong to each of `sides`.
     pub fn label(&self, mut sides: Vec<QuestionSide>) -> Vec<QuestionSide> {
         let mut first = 0;
         for run in self.column.chunk_by(|a, b| a == b) {

@@ -16,7 +16,8 @@ pub(super) struct FrozenTransfers {
 }
 
 impl FrozenTransfers {
-    /// Finds the transfers that the question's staged join is stalling. Returns `None` if a commit is on its way.
+    /// Finds the ring transfers that are stalled because the action staged a join. Returns `None` if a commit is on its
+    /// way.
     pub fn find(world: &dyn World, raised: &Raised) -> Option<Self> {
         if raised.action != QuestionAction::Join {
             return None;

@@ -10,7 +10,7 @@ use crate::protocol::{Belief, NodeId};
 use crate::report::{CommandPhase, Intent, Reason};
 use crate::sim::command::Command;
 
-/// Returns what a committed leave waits for while some node still lists a subject as a member.
+/// Returns what a committed leave waits for while some node still lists a leaving node as a member.
 pub(super) fn committed_outlook(world: &dyn World, sides: &Sides, subjects: &[NodeId], poll: &Poll) -> Outlook {
     let mut needed = None;
     for node in poll.dissenters().filter(|node| world.is_running(*node)) {
@@ -26,7 +26,7 @@ pub(super) fn committed_outlook(world: &dyn World, sides: &Sides, subjects: &[No
     Outlook::Waiting(if world.is_arriving(&is_late) { Waiting::Departure } else { needed.unwrap_or(Waiting::Resume) })
 }
 
-/// Returns whether a node with this belief no longer lists its subject, not even as down.
+/// Returns whether `belief` means that a member is no longer listed at all, not even as down.
 pub(super) fn is_removed(belief: Belief) -> bool {
     matches!(belief, Belief::Left | Belief::Unknown)
 }
@@ -53,7 +53,7 @@ pub(super) fn obstacle(world: &dyn World, sides: &Sides, node: NodeId, peer: Nod
     }
 }
 
-/// Returns the outlook of a staged leave that has not begun, or `None` once it has.
+/// Returns what a staged leave needs before it can begin, or `None` once it has begun.
 pub(super) fn staging_outlook(world: &dyn World, subject: NodeId) -> Option<Outlook> {
     let phases = world.nodes().filter_map(|node| world.command_phase(node, Intent::StageLeave, subject));
     let (needed, without) = match phases.max() {

@@ -1,4 +1,4 @@
-//! Picks the events on the way to an answer from the nodes' notes.
+//! Picks the milestones after an action, such as the first suspicion, from the notes that nodes emit.
 
 use super::raise::Raised;
 use super::{QuestionKind, QuestionStep, StepId};
@@ -6,7 +6,7 @@ use crate::engine::reports::micros;
 use crate::engine::reports::world::World;
 use crate::protocol::{Belief, NodeId, Note};
 
-/// Adds a step for `note` if it is relevant to the question and is the first of its kind.
+/// Adds a step for `note` if it is relevant to the action `raised`, and is the first of its kind.
 pub(super) fn add(steps: &mut Vec<QuestionStep>, raised: &Raised, world: &dyn World, node: NodeId, note: &Note) {
     use QuestionKind::{Back, Dead, Leader, Left, Members, Service, Split};
     let (id, peer, votes) = match (*note, raised.topic.kind()) {

@@ -1,15 +1,16 @@
-//! Times a question from its action to its answer, allowing for answers that are lost again soon afterward.
+//! Times how long the cluster takes to converge after an action, allowing for convergence that is lost again soon
+//! afterward.
 
 use super::Relapse;
 use crate::engine::reports::micros;
 use crate::time::Instant;
 
-/// Only the latest relapses are kept.
+/// The maximum number of relapses (periods in which convergence was lost again) to keep. The oldest are dropped.
 const MAX_RELAPSES: usize = 8;
 
 #[derive(Clone, Default)]
 pub(super) struct Stopwatch {
-    /// If the answer is lost again by this time, it is discarded and the stopwatch keeps running.
+    /// Until this time, a loss of convergence that no command caused makes the stopwatch resume.
     pub aftermath_end: Instant,
     /// When the stopwatch stopped.
     end: Option<Instant>,
@@ -24,18 +25,18 @@ impl Stopwatch {
         Self { aftermath_end, ..Self::default() }
     }
 
-    /// Returns when the stopwatch stopped, even if the answer has been lost again since.
+    /// Returns when the stopwatch stopped, even if the cluster has diverged again since.
     pub fn end(&self) -> Option<Instant> {
         self.end
     }
 
-    /// Resumes timing as if the question had never been answered.
+    /// Resumes timing as if the cluster had never converged.
     pub fn discard_answer(&mut self) {
         (self.end, self.is_answered) = (None, false);
     }
 
-    /// Records whether the question is answered at `now`. States of zero duration are ignored. If a later command
-    /// undoes the answer (`is_commanded`), that is recorded as a relapse and the stopwatch stays stopped.
+    /// Records whether the cluster has converged at `now`. States of zero duration are ignored. If a later command
+    /// undoes the convergence (`is_commanded`), that is recorded as a relapse and the stopwatch stays stopped.
     pub fn set(&mut self, now: Instant, is_answered: bool, is_commanded: bool) {
         if std::mem::replace(&mut self.is_answered, is_answered) == is_answered {
             return;

@@ -1,7 +1,7 @@
-//! Tracks each node's view of a set of subjects, at a constant amortized cost per change.
+//! Tracks each node's view of a set of members (the *subjects*), at a constant amortized cost per change.
 //!
-//! A node's answer depends only on whether some subject exists for each of two kinds of [`Evidence`], so one example of
-//! each is enough. The subjects are searched again only when a node changes its view of its example.
+//! A node's [`NodeAnswer`] depends only on whether some subject shows each of the two kinds of [`Evidence`], so one
+//! example of each is enough. The subjects are searched again only when a node changes its view of its example.
 
 use super::NodeAnswer;
 use super::sides::Sides;
@@ -11,11 +11,12 @@ use crate::engine::reports::world::World;
 use crate::lab::facts::is_member;
 use crate::protocol::{Belief, NodeId};
 
-/// Above this size, a new survey assumes that the other sides have declared a subject dead if exactly as many nodes
-/// list it as a member as its own side has. Checking every pair would delay the command.
+/// The largest cluster in which every pair of nodes is checked after a partition. In a larger one, that would delay the
+/// command. There, the other sides are assumed to have declared a node dead if the number of nodes that list it equals
+/// the size of its own side.
 const MAX_PAIRWISE_NODES: u32 = 2_000;
 
-/// What a node should believe about a subject.
+/// The status that a node should hold for each of the surveyed members.
 #[derive(Clone, Copy, PartialEq)]
 pub(super) enum Expected {
     Alive,
@@ -25,17 +26,17 @@ pub(super) enum Expected {
     Removed,
 }
 
-/// Who is asked about which subjects. No node is asked about itself, or about one that it does not monitor.
+/// Which nodes' views are checked. A node's view of itself, or of a member that it does not monitor, never is.
 #[derive(Clone, Copy, PartialEq)]
 pub(super) enum Audience {
-    /// The nodes that are not subjects.
+    /// All nodes except the surveyed members themselves.
     Others,
     Everyone,
-    /// Every node, about the subjects on other sides of the partition.
+    /// Every node, but only for the members on other sides of the partition.
     OtherSides,
 }
 
-/// The property that an example subject demonstrates about a node's view.
+/// A property of a node's view, which one surveyed member (the *subject*) is enough to demonstrate.
 #[derive(Clone, Copy)]
 enum Evidence {
     /// The node does not hold the expected status for the subject.
@@ -53,7 +54,7 @@ pub(super) struct Survey {
     /// The nodes that the survey is about, in ascending order.
     pub subjects: Vec<NodeId>,
     is_subject: Vec<bool>,
-    /// For each node that is asked, a subject for each kind of [`Evidence`].
+    /// For each node whose view is checked, one member that demonstrates each kind of [`Evidence`], if any does.
     examples: Vec<Option<[Option<NodeId>; 2]>>,
 }
 
@@ -82,7 +83,8 @@ impl Survey {
         survey
     }
 
-    /// Returns, for each side, the subjects that could be examples, judging by the cluster-wide status counts.
+    /// Returns, for each side of a partition, the members that could demonstrate `evidence`, judging by the
+    /// cluster-wide status counts.
     fn candidates(&self, world: &dyn World, sides: &Sides, evidence: Evidence) -> Vec<Vec<NodeId>> {
         let (census, is_split) = (world.census().unwrap_or_default(), self.audience == Audience::OtherSides);
         let mut companions = vec![0; sides.count()];
@@ -127,7 +129,7 @@ impl Survey {
         self.shows(world, sides, Evidence::Wrong, node, subject)
     }
 
-    /// Returns one of the subjects about which a node is wrong.
+    /// Returns one surveyed member for which `node` holds the wrong status.
     pub fn mistake(&self, node: NodeId) -> Option<NodeId> {
         self.examples[node.index()]?[Evidence::Wrong as usize]
     }
@@ -141,7 +143,7 @@ impl Survey {
         }
     }
 
-    /// Reads a node's belief about one subject again. Returns whether that changed its answer.
+    /// Rereads the status that `node` holds for `subject`. Returns whether that changed the node's [`NodeAnswer`].
     pub fn update(&mut self, world: &dyn World, sides: &Sides, node: NodeId, subject: NodeId) -> bool {
         let is_subject = self.is_subject.get(subject.index()) == Some(&true);
         let Some(mut examples) = self.examples[node.index()].filter(|_| is_subject) else { return false };

@@ -1,4 +1,4 @@
-//! What a question is about, and the result of asking every node.
+//! The conditions that are tracked after an action, and the result of checking one at every node.
 
 use super::sides::Sides;
 use super::{
@@ -10,7 +10,7 @@ use crate::engine::reports::world::World;
 use crate::protocol::{NodeId, Update};
 use crate::report::Reason;
 
-/// What a question is about. Lists of nodes are sorted.
+/// The condition to check at each node after an action, such as having an update. Lists of nodes are sorted.
 #[derive(Clone, PartialEq)]
 pub(super) enum Topic {
     /// Who has these updates? The list is empty if nothing has been written.
@@ -37,7 +37,7 @@ pub(super) enum Topic {
     Write(store::Write),
 }
 
-/// Whether a question has its answer, and if not, why.
+/// Whether the cluster has reached the tracked condition, and if not, what it waits for or why it never will.
 #[derive(Clone, Copy, PartialEq)]
 pub(super) enum Outlook {
     Answered,
@@ -45,7 +45,7 @@ pub(super) enum Outlook {
     Never(Reason),
 }
 
-/// The nodes' answers at one moment.
+/// The result of checking a [`Topic`] at every node at one moment, such as which nodes have an update.
 #[derive(Clone)]
 pub(super) struct Poll {
     pub answers: Vec<NodeAnswer>,
@@ -53,7 +53,7 @@ pub(super) struct Poll {
     pub doubt: u32,
     pub total: u32,
     pub noun: &'static str,
-    /// The counts for each side. Has one entry unless the network is partitioned.
+    /// The node counts for each side of a partition. Has one entry if there is no partition.
     pub sides: Vec<QuestionSide>,
     pub value: Option<String>,
     pub is_removal: bool,
@@ -84,7 +84,7 @@ impl Topic {
         if let Self::Write(write) = self { Some(&write.key) } else { None }
     }
 
-    /// Returns whether a question about this makes an older one about `other` redundant.
+    /// Returns whether tracking this topic makes it redundant to keep tracking `other`.
     pub fn replaces(&self, other: &Self) -> bool {
         match (self, other) {
             (Self::Write(_), Self::Write(_)) => self.key() == other.key(),
@@ -118,7 +118,7 @@ impl QuestionKind {
 }
 
 impl Outlook {
-    /// Returns the outlook of a question whose nodes are not running.
+    /// Returns what the cluster is waiting for when none of the relevant nodes is running.
     pub fn without_nodes(world: &dyn World) -> Self {
         match world.tally().up {
             0 => Self::Never(Reason::NoLiveNodes),
@@ -158,7 +158,8 @@ impl Poll {
         }
     }
 
-    /// Asks every node that is up, and counts the answers. The caller sets the outlook of an unanswered question.
+    /// Calls `ask` for every node that has not crashed, and counts the results. Unless all are `Yes`, the caller must
+    /// set the `outlook`.
     pub fn new(world: &dyn World, sides: &Sides, ask: &mut dyn FnMut(NodeId) -> NodeAnswer) -> Self {
         let answers = vec![NodeAnswer::Down; world.settings().nodes as usize];
         let mut poll = Self { answers, sides: vec![QuestionSide::default(); sides.count()], ..Self::empty() };
@@ -168,7 +169,7 @@ impl Poll {
         poll.unanimous(world)
     }
 
-    /// Changes a node's answer, and the counts with it.
+    /// Sets the result for `node`, and updates the counts.
     pub fn set(&mut self, sides: &Sides, node: NodeId, new: NodeAnswer) {
         let old = std::mem::replace(&mut self.answers[node.index()], new);
         let shift = |count: &mut u32, counts: fn(NodeAnswer) -> bool| {
@@ -182,7 +183,7 @@ impl Poll {
         shift(&mut self.doubt, |answer| answer == NodeAnswer::Doubt);
     }
 
-    /// Marks the question as answered, unless there was nobody to ask.
+    /// Marks the tracked condition as reached, unless there was no node to check.
     pub fn unanimous(self, world: &dyn World) -> Self {
         Self { outlook: if self.total == 0 { Outlook::without_nodes(world) } else { Outlook::Answered }, ..self }
     }
@@ -191,7 +192,7 @@ impl Poll {
         Self { outlook, ..self }
     }
 
-    /// Returns a report with these answers. The caller fills in the action and the times.
+    /// Converts the poll to a report. The caller fills in the action and the times.
     pub fn into_report(self, sides: &Sides) -> ActionQuestion {
         ActionQuestion {
             id: 0,
@@ -241,7 +242,7 @@ impl Poll {
         matches!(self.answers[node.index()], NodeAnswer::No | NodeAnswer::Doubt)
     }
 
-    /// Returns the nodes that were asked and have not said yes.
+    /// Returns the nodes that should have the tracked update or belief, but do not yet.
     pub fn dissenters(&self) -> impl DoubleEndedIterator<Item = NodeId> + Clone + '_ {
         (0..self.answers.len()).map(NodeId::at).filter(|node| self.dissents(*node))
     }

@@ -8,7 +8,7 @@ use crate::engine::reports::{Reports, instant, micros};
 use crate::protocol::Belief;
 use crate::report::Detector;
 
-/// The replay stops after this many events, and later arrows have no claim.
+/// The replay stops after this many events. Messages sent later get no `claim`.
 const MAX_EVENTS: u64 = 20_000;
 /// How many events run before their captured messages are freed.
 const BATCH_EVENTS: u64 = 500;
@@ -32,7 +32,7 @@ impl Reports<'_> {
                 let name = (sent.from, sent.to, sent.wire.kind, micros(sent.at));
                 for arrow in accusing.iter_mut().filter(|one| (one.from, one.to, one.kind, one.sent) == name) {
                     for row in card().rows {
-                        // Of several claims in one packet, the one that the receiver adopted matters.
+                        // If a packet has several statuses for the same member, keep the one that the receiver adopted.
                         if Some(row.node) == arrow.subject && arrow.claim != arrow.belief {
                             arrow.claim = row.belief.or(arrow.claim);
                         }

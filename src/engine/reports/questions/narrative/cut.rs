@@ -28,7 +28,8 @@ fn blocked<'a>(arrow: NarrativeArrow) -> Draft<'a> {
 }
 
 impl Case<'_> {
-    /// Returns the steps that show how the failure detector reacts to the question's cut link, if there is one.
+    /// Returns the narrative steps that show how the failure detector reacts to a cut link. Empty unless the action was
+    /// about a single link.
     pub(super) fn link_failure(&self) -> Vec<Option<Draft<'_>>> {
         let is_new_cut = |link: &QuestionLink| self.question.action == QuestionAction::Cut && link.unused.is_none();
         let Some(link) = self.question.link.filter(is_new_cut) else { return Vec::new() };
@@ -58,7 +59,8 @@ impl Case<'_> {
             .map(blocked)
     }
 
-    /// Returns the steps of the probe that begins with `ping`, if the cut made its sender ask helpers.
+    /// Returns the steps of the probe that begins with `ping`, if the cut made the prober ask other nodes for indirect
+    /// probes.
     fn indirect_probe(&self, link: QuestionLink, ping: &Rc<Event>) -> Option<Vec<Option<Draft<'_>>>> {
         let target = ping.receiver().filter(|target| link.joins(ping.node, *target))?;
         let acks = self.traced().filter(|send| ancestor(send, 2) == Some(ping.id));

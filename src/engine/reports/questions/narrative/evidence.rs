@@ -1,4 +1,4 @@
-//! Finds in a trace the messages that led up to an incident.
+//! Searches a trace for the messages that led up to an [`Incident`], such as a node's first suspicion.
 
 use super::incident::{Incident, What};
 use super::{ArrowRole, Case, NarrativeArrow, Witness, client_of};
@@ -77,7 +77,8 @@ impl Case<'_> {
         if let Kind::Send { kind, .. } = send.kind { Some(self.kinds[usize::from(kind)].shape) } else { None }
     }
 
-    /// Returns an arrow for the latest attempt to send a message by time `before`, unless it ended before the action.
+    /// Returns an arrow for the latest attempt, up to time `before`, to transmit the message `send`. Returns `None` if
+    /// that attempt ended before the user's action.
     pub(super) fn lead_up(&self, send: &Event, before: f64) -> Option<NarrativeArrow> {
         let Kind::Send { to, kind, ref attempts, .. } = send.kind else { return None };
         let attempt = attempts.borrow().iter().map(|attempt| attempt.sent).rfind(|sent| *sent <= before);
@@ -86,7 +87,7 @@ impl Case<'_> {
         (to != send.node).then(|| NarrativeArrow::new(send.node, to, kind, [sent, micros(flight.arrives)], flight.fate))
     }
 
-    /// Returns the request that an incident's node sent, if the incident was triggered by the reply.
+    /// Returns the request that `incident.node` sent, if the reply to that request triggered `incident`.
     pub(super) fn request_behind(&self, incident: &Incident) -> Option<NarrativeArrow> {
         // Failure reports and confirmations are piggybacked on other messages, so no request asked for them.
         let was_requested = match &incident.what {
@@ -100,7 +101,7 @@ impl Case<'_> {
         self.lead_up(request, incident.at).filter(|_| self.shape(request) != Some(Shape::Reply))
     }
 
-    /// Returns the probes or other messages whose failure made a node accuse its subject, one for each link.
+    /// Returns the probes or other messages whose failure made a node accuse a peer, one for each link.
     pub(super) fn failed_attempts(&self, finding: &Incident) -> Vec<NarrativeArrow> {
         let (Some(evidence), Some(trigger), Some(subject)) = (&self.evidence, &finding.handler, finding.subject) else {
             return Vec::new();
@@ -114,7 +115,7 @@ impl Case<'_> {
         arrows
     }
 
-    /// Returns the traced sends that the question's command caused, in order.
+    /// Returns the traced sends that were caused by the command being explained, in order.
     pub(super) fn commanded_sends(&self) -> impl Iterator<Item = &Rc<Event>> {
         self.traced().filter(|event| event.receiver().is_some() && self.is_commanded(event))
     }
@@ -134,7 +135,7 @@ impl Case<'_> {
             && own.any(|send| is_request(send) && self.has_command_as_root(send))
     }
 
-    /// Returns whether an incident was caused by a command that preceded the question's own, such as an earlier write.
+    /// Returns whether `incident` was caused by a command older than the one being explained, such as an earlier write.
     pub(super) fn follows_other_order(&self, incident: &Incident) -> bool {
         incident.lineage().any(|event| {
             matches!(event.kind, Kind::Order(_)) && micros(event.at) <= self.start && !self.has_command_as_root(event)
@@ -153,7 +154,7 @@ impl Case<'_> {
         self.evidence.iter().flat_map(|evidence| &evidence.tracer.events)
     }
 
-    /// Returns a test of whether an event belongs to a request that was already waiting at the action.
+    /// Returns a predicate for the events of a client request that was already pending when the user acted.
     pub(super) fn waiting_request(&self, client: &StoreClient) -> impl Fn(&Rc<Event>) -> bool {
         let is_at_client = |event: &Rc<Event>| matches!(event.kind, Kind::Order(_)) && event.node == client.node;
         let follows =
@@ -177,8 +178,7 @@ impl Case<'_> {
         event.lineage().last().is_some_and(|root| micros(root.at) == self.start && is_command(root))
     }
 
-    /// Returns the text of the question's command if it is protocol-specific, such as a client request, and not built
-    /// in.
+    /// Returns the text of the command being explained, if it is protocol-specific, such as a client request.
     pub(super) fn own_command(&self) -> Option<&str> {
         let timed = self.world.commands().get(usize::try_from(self.question.id).ok()?)?;
         self.is_own(timed).then(|| timed.text())

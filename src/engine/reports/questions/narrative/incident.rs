@@ -7,7 +7,7 @@ use crate::protocol::{Belief, NodeId};
 use crate::report::Count;
 use std::rc::Rc;
 
-/// Something that happened at one node.
+/// An event at one node that may become a step of a narrative, such as a first suspicion or a new vote.
 #[derive(Clone)]
 pub(super) struct Incident {
     pub at: f64,
@@ -16,7 +16,8 @@ pub(super) struct Incident {
     /// The other node that the incident is about, if any.
     pub subject: Option<NodeId>,
     pub belief: Option<Belief>,
-    /// The input that caused the incident. Unknown for a milestone that changed no answer, unless the run was traced.
+    /// The message, timer or command that caused the incident. May be unknown for a [`What::Milestone`] if the run was
+    /// not traced.
     pub trigger: Option<Trigger>,
     /// The trigger's event in the trace.
     pub handler: Option<Rc<Event>>,
@@ -24,13 +25,13 @@ pub(super) struct Incident {
 
 #[derive(Clone, PartialEq)]
 pub(super) enum What {
-    /// The node changed its answer.
+    /// The node's progress changed, as when it received the tracked update or noticed the crash. See [`NodeAnswer`].
     Answer { old: NodeAnswer, new: NodeAnswer },
-    /// The first event of its kind for the question, such as the first suspicion.
+    /// The first event of its kind since the user's action, such as the first suspicion.
     Milestone(StepId),
     /// One of the node's tallies, such as its votes or acks, changed to this value.
     Counted(Count),
-    /// The node was denied a vote. The subject is the leader that the voter follows.
+    /// The node was denied a vote. [`Incident::subject`] is the leader that the voter follows.
     VoteRefused,
     /// Confirmations from `accusers` shortened the node's suspicion to a total of `timeout` microseconds.
     Confirmed { accusers: Vec<NodeId>, timeout: f64 },

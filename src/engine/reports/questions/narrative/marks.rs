@@ -10,7 +10,7 @@ use crate::engine::reports::questions::{NodeAnswer, QuestionAction as Action, Qu
 use crate::protocol::{Belief, NodeId, Shape};
 use std::cmp::Reverse;
 
-/// Returns whether `later` supersedes `cause` as the incident to show for their node.
+/// Returns whether the event `later` should replace `cause` on screen. Only events at the same node replace each other.
 fn replaces(later: &Incident, cause: &Incident) -> bool {
     match (&later.what, &cause.what) {
         _ if later.node != cause.node || later.at == cause.at && later.trigger == cause.trigger => false,
@@ -27,10 +27,11 @@ fn replaces(later: &Incident, cause: &Incident) -> bool {
     }
 }
 
-/// Returns the answer that an incident brings or counts toward.
+/// Returns the state to show for the node of `incident`: `Yes` if the event informs it or helps to, `Doubt` if it
+/// raises a suspicion, and so on.
 fn answer_of(incident: &Incident) -> NodeAnswer {
     match &incident.what {
-        // A replica is polled only while it refuses clients, so a change to `Unasked` counts as a yes.
+        // A replica is tracked only while it refuses clients, so a change to `Unasked` means that it has recovered.
         What::Answer { new, .. } if *new != NodeAnswer::Unasked => *new,
         What::Counted(tally) if tally.subject != NodeId::NOBODY => NodeAnswer::Doubt,
         What::Confirmed { .. } | What::Hinted | What::Demoted => NodeAnswer::Doubt,
@@ -44,17 +45,18 @@ impl Case<'_> {
             let has_it = |draft: &&Draft<'_>| draft.incidents.iter().any(|own| std::ptr::eq(*own, incident));
             drafts.iter().find(has_it).map(|draft| &draft.step)
         };
-        // Only a question about an update also shows the causes from before its latest action.
+        // For a spreading update, also show the deliveries from before the latest action.
         let since = if self.question.kind == QuestionKind::Update { self.record.start } else { self.start };
         let is_shown = |one: &&Incident| one.at >= since && (one.answer().is_some() || step_of(one).is_some());
         let shown: Vec<_> = self.incidents.iter().filter(is_shown).collect();
-        // The read may have begun before the action.
+        // A client's read counts here even if it began before the user's action.
         let is_read = client_of(self.question).is_some_and(|client| !client.is_write);
         let first = shown.iter().find(|one| self.is_discovery(one)).filter(|_| !self.continues_outage());
         let mut arrows = Vec::new();
         for (index, incident) in shown.iter().enumerate() {
             let (later, step) = (&shown[index + 1..], step_of(incident));
-            // The change of answer that completes a tally does not hide the messages that the tally counted.
+            // Keep the counted messages, such as votes, on screen even when reaching the quorum changes the node's
+            // state.
             let is_counted = incident.tally().is_some() || !incident.accusers().is_empty();
             let is_counting = |later: &Incident| is_counted && step.is_some_and(|step| later.at <= step.at);
             let replaced =
@@ -96,7 +98,7 @@ impl Case<'_> {
             arrows.extend(lead_ups.iter().map(|arrow| NarrativeArrow { until, ..arrow.clone() }));
         }
         let name = |arrow: &NarrativeArrow| (arrow.from, arrow.to, arrow.kind, arrow.sent as u64);
-        // A message that belongs to two steps stays for both.
+        // If a message belongs to two steps, keep the arrow that stays visible longer.
         let end = |arrow: &NarrativeArrow| arrow.until.map_or(u64::MAX, |until| until as u64);
         arrows.sort_by_key(|arrow| (name(arrow), arrow.role, arrow.step.is_none(), Reverse(end(arrow))));
         arrows.dedup_by_key(|arrow| name(arrow));
@@ -118,19 +120,20 @@ impl Case<'_> {
         }
     }
 
-    /// Returns whether a node mistakes a leave for a crash. It then answers yes without having learned of the leave.
+    /// Returns whether a node marks a leaving node dead, mistaking the leave for a crash.
     fn mistakes_leave(&self, incident: &Incident) -> bool {
         self.question.kind == QuestionKind::Left && incident.belief == Some(Belief::Dead)
     }
 
-    /// Returns whether a node learns the fact in question. One that mistook a leave for a crash may already answer yes.
+    /// Returns whether a node learns of the tracked crash, leave or return in `incident`. Mistaking a leave for a crash
+    /// does not count, but learning of the leave afterward does.
     fn is_discovery(&self, incident: &Incident) -> bool {
         let is_yes = incident.belief.is_some() && incident.answer() == Some(NodeAnswer::Yes);
         is_yes && !self.mistakes_leave(incident)
             || self.question.kind == QuestionKind::Left && incident.belief == Some(Belief::Left)
     }
 
-    /// Returns whether the question is about an outage that nodes may have noticed before the question's action.
+    /// Returns whether the action being explained happened during an outage, which nodes may have noticed already.
     fn continues_outage(&self) -> bool {
         let is_outage = matches!(self.question.kind, QuestionKind::Service | QuestionKind::Leader);
         let is_recovery =
@@ -143,7 +146,7 @@ impl Case<'_> {
         latest.map(|change| &change.answer).or(self.record.initial.get(node.index())) == Some(&NodeAnswer::Yes)
     }
 
-    /// Returns the time at which the next step or round replaces the one that includes `at` on screen.
+    /// Returns when the step or round that includes time `at` gives way to the next one on screen.
     fn end_of_step(&self, narrative: &Narrative, at: f64) -> Option<f64> {
         if let Some(length) = narrative.round {
             let round = |at: f64| ((at - self.record.start) as u64).div_ceil((length as u64).max(1));
@@ -171,9 +174,10 @@ impl Case<'_> {
             return;
         }
         let kind = if matches!(incident.trigger, Some(Trigger::Timer { .. })) { "timer" } else { "disconnect" };
-        // A milestone usually changes an answer too.
+        // One event can yield two incidents, such as the first suspicion and that node's own change. Merge their
+        // findings.
         let milestone = findings.pop_if(|last| (last.at, last.node) == (at, node));
-        // In these questions, a node's answer can change without the node having detected a fault.
+        // For updates and shards, a node's state can change without the node having detected a fault.
         let is_about_fault =
             !matches!(self.question.kind, QuestionKind::Update | QuestionKind::Replicas | QuestionKind::Service);
         let is_earliest = is_about_fault && self.record.skipped == 0 && earlier.iter().all(|one| one.at == at);

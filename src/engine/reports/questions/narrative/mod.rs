@@ -1,8 +1,8 @@
-//! Explains how the cluster reached a question's answer, as a few steps with their messages, timers and tallies.
+//! Explains how the cluster reacted to an action, as a few steps with their messages, timers and tallies.
 //!
-//! The answer record shows which nodes changed their answer. In a small cluster, a traced replay with a [`witness`]
-//! adds the causes. The [`outline`] picks the steps from these [`incident`]s, and [`marks`] decides what is shown for
-//! how long.
+//! The [`AnswerRecord`] shows when each node made progress, such as receiving an update. In a small cluster, a traced
+//! replay with a [`witness`] adds the causes. Each such event at one node is an [`incident`]. The [`outline`] picks the
+//! steps from the incidents, and [`marks`] decides what is shown for how long.
 
 mod claims;
 mod cut;
@@ -32,20 +32,22 @@ use crate::protocol::MessageKind;
 use evidence::Evidence;
 use incident::Incident;
 
-/// A larger cluster has no room for an arrow to each node.
+/// The largest cluster in which a narrative shows arrows. A larger one has no room for an arrow to each node.
 const MAX_MARKED_NODES: u32 = 60;
-/// How long the trace goes on after the last event of a stuck question, because a hint may wait for a timeout.
+/// How long to keep tracing after the last event when the cluster is stuck, because a hint may be stored only after a
+/// timeout.
 const TRAIL_MICROS: f64 = 5e6;
 
-/// Everything that is known about one question.
+/// The input from which the narrative of one action is built.
 struct Case<'a> {
     world: &'a dyn World,
     question: &'a ActionQuestion,
     record: &'a AnswerRecord,
     kinds: &'a [MessageKind<'a>],
-    /// The time of the latest action that raised the question. A read raises the question of an earlier write again.
+    /// The time of the action being explained, in microseconds. If a read follows a write, this is the time of the
+    /// read.
     start: f64,
-    /// No step is later than this.
+    /// The end of the narrated period, in microseconds.
     end: f64,
     /// The events that may become steps, in order of time.
     incidents: Vec<Incident>,
@@ -54,7 +56,7 @@ struct Case<'a> {
 }
 
 impl Case<'_> {
-    /// Returns the incidents that can be steps.
+    /// Returns the events between `start` and `end`, which are the candidates for the narrative's steps.
     fn window(&self) -> impl DoubleEndedIterator<Item = &Incident> + Clone {
         self.incidents.iter().filter(|incident| (self.start..=self.end).contains(&incident.at))
     }
@@ -64,12 +66,13 @@ fn client_of(question: &ActionQuestion) -> Option<&StoreClient> {
     question.store.as_ref()?.client.as_ref().filter(|_| question.kind == QuestionKind::Replicas)
 }
 
-/// Returns whether answers can be traced to single messages. An estimate of the average comes from many, so it cannot.
+/// Returns whether each node's progress can be traced to a single message. That is false only for an estimate of the
+/// average, which comes from many.
 fn has_causes(question: &ActionQuestion) -> bool {
     question.kind != QuestionKind::Average
 }
 
-/// Returns the start and the end of a question's [`Case`].
+/// Returns the start and the end of the period that the narrative covers, in microseconds.
 fn span(question: &ActionQuestion, record: &AnswerRecord, now: f64) -> (f64, f64) {
     let client = client_of(question);
     let start = client.map_or(question.start, |client| client.at.max(question.start));
@@ -83,9 +86,10 @@ fn span(question: &ActionQuestion, record: &AnswerRecord, now: f64) -> (f64, f64
 }
 
 impl Reports<'_> {
-    /// Returns the narrative so far of one of the [`questions`](Self::questions), or `None` if none has this id.
+    /// Returns a step-by-step explanation of how the cluster has reacted to an action so far. `id` identifies one of
+    /// the [`questions`](Self::questions); the result is `None` if none has this id.
     ///
-    /// In a cluster of up to 24 nodes, this replays the run from the action to the answer.
+    /// In a cluster of up to 24 nodes, this replays the run from the action to the end of the reaction.
     pub fn narrative(&self, id: i32) -> Option<Narrative> {
         let world = self.present;
         let shown = Timeline::of(world).find(id)?;

@@ -1,4 +1,4 @@
-//! Picks a narrative's steps from its incidents.
+//! Picks a narrative's steps from the recorded events.
 
 use super::incident::{Incident, What};
 use super::witness::VOTES;
@@ -14,7 +14,7 @@ use crate::report::{Count, Detector, Reason};
 use std::collections::BTreeSet;
 
 const MAX_STEPS: usize = 6;
-/// In a question about several nodes, this many get a step of their own.
+/// If an action affects several nodes, at most this many of them get a step of their own.
 const MAX_SUBJECT_STEPS: usize = 3;
 /// The steps to drop, in this order, if there are too many or two happen at the same time.
 const DISPENSABLE: [Id; 10] = [
@@ -64,7 +64,7 @@ impl<'a> Draft<'a> {
         Some(draft)
     }
 
-    /// Adds the changes of a tally, the latest first.
+    /// Adds the events that a tally counted, such as votes, to this step. `changes` lists the latest first.
     pub fn counting(mut self, changes: Vec<&'a Incident>) -> Self {
         if let Some(tally) = changes.first().and_then(|latest| latest.tally()) {
             (self.step.nodes, self.step.needed) = (tally.nodes.clone(), tally.needed);
@@ -144,7 +144,7 @@ impl Case<'_> {
         self.milestones(id).next()
     }
 
-    /// Returns the milestones of kind `id`, one for each of the first few subjects to reach it.
+    /// Returns the first event of kind `id`, such as a suspicion, for each of the first few affected nodes.
     pub(super) fn milestones(&self, id: StepId) -> impl Iterator<Item = &Incident> {
         self.window().filter(move |incident| incident.what == What::Milestone(id)).take(MAX_SUBJECT_STEPS)
     }
@@ -153,12 +153,12 @@ impl Case<'_> {
         self.window().filter(move |incident| incident.answer() == Some(answer))
     }
 
-    /// Returns the incidents in which a message changed a node's answer to yes.
+    /// Returns the events in which a message gave a node the tracked update or belief.
     pub(super) fn told(&self) -> impl Iterator<Item = &Incident> {
         self.changes_to(NodeAnswer::Yes).filter(|incident| incident.message().is_some())
     }
 
-    /// Returns the first incident in which a message changed a node's answer to yes. Replies to Raft servers are
+    /// Returns the first event in which a message gave a node the tracked update or belief. Replies to Raft servers are
     /// skipped: a vote or an ack lets a leader apply a write, but does not carry it.
     pub(super) fn first_told(&self) -> Option<&Incident> {
         let is_reply = |(_, kind): (NodeId, u8)| self.kinds[usize::from(kind)].shape == Shape::Reply;
@@ -183,7 +183,7 @@ impl Case<'_> {
         (self.kinds[usize::from(request.kind)].shape != Shape::Probe).then_some(request.kind)
     }
 
-    /// Returns when a majority of the voting servers first had the question's update.
+    /// Returns when a majority of the voting servers first had the tracked update.
     pub(super) fn majority_at(&self) -> Option<f64> {
         if self.question.kind != QuestionKind::Update {
             return None;
@@ -196,7 +196,8 @@ impl Case<'_> {
         std::iter::once(self.start).chain(arrivals).find(has_majority)
     }
 
-    /// Returns how one of a node's tallies grew to what it was at an incident, the latest change first.
+    /// Returns the events that built up a node's tally, such as its votes, until the event `end`. The latest comes
+    /// first.
     pub(super) fn growth(&self, end: &Incident, is_wanted: &dyn Fn(&Count) -> bool) -> Vec<&Incident> {
         let own = self.window().rev().filter(|incident| incident.node == end.node && incident.at <= end.at);
         let sizes = own.filter_map(|one| Some((one, one.tally().filter(|tally| is_wanted(tally))?.nodes.len())));
@@ -204,7 +205,7 @@ impl Case<'_> {
         sizes.take_while(|(_, size)| *size < std::mem::replace(&mut later, *size)).map(|(one, _)| one).collect()
     }
 
-    /// Returns the last node that lacked the answer, if the question was completed only because that node stopped.
+    /// Returns the last uninformed node, if the wait for all nodes ended only because that node stopped.
     pub(super) fn dropout(&self) -> Option<NodeId> {
         let end = self.question.end.filter(|end| *end > self.start)?;
         let has_stopped = |one: &&Incident| {
@@ -272,7 +273,7 @@ impl Case<'_> {
         let verdict = verdict.filter(|first| !self.is_misread_leave(first));
         let mut confirmations = verdict.and_then(|verdict| self.confirmations(verdict));
         let mut accusation = verdict.map(|first| self.accusation(first));
-        // The last confirmation may cut the timeout to less than has already passed.
+        // The last confirmation may shorten the suspicion timeout to less than the time that has already passed.
         if let Some(accusation) = &mut accusation
             && let Some(last) = confirmations.take_if(|last| last.step.at == accusation.step.at)
         {
@@ -320,7 +321,7 @@ impl Case<'_> {
         let mut counts = self.record.counts.iter().filter(|count| count.at > first.at && count.at < until);
         let everyone = counts.clone().find(|count| count.doubt == count.total);
         let peak = everyone.or_else(|| counts.next_back().filter(|count| verdict.is_some() && count.doubt > 1))?;
-        // A count also changes when a node stops, which spreads nothing.
+        // The counts also change when a node stops, which must not be mistaken for the suspicion spreading.
         let earlier = self.record.counts.iter().rev().skip_while(|count| count.at > peak.at);
         let peak = earlier.take_while(|count| count.doubt >= peak.doubt && count.at > first.at).last()?;
         let mut draft = Draft::at(Id::SuspicionSpread, peak.at, first.node);

@@ -18,8 +18,8 @@ impl Case<'_> {
             effects.filter(|(_, one)| one.message().is_some()).min_by(|a, b| a.1.at.total_cmp(&b.1.at))?;
         let exchange = effect.lineage().take_while(|event| event.peer().is_some());
         let contact = match step {
-            // The last answer may wait for a timer and then arrive with an unrelated message, so use the first contact.
-            // A write, however, can be traced to the message that carried it.
+            // The last node may wait for a timer and then be informed by an unrelated message, so use the first
+            // contact. A write, however, can be traced to the message that carried it.
             Id::Settled if self.question.kind != QuestionKind::Replicas => contacts.values().next()?,
             _ => exchange.filter_map(|event| contacts.get(&event.id)).last()?,
         };
@@ -44,14 +44,15 @@ impl Case<'_> {
         Some(draft)
     }
 
-    /// Returns whether an incident's message was queued before the action, but transmitted after it.
+    /// Returns whether the message that triggered `incident` was queued before the user's action, but transmitted after
+    /// it.
     pub(super) fn was_held(&self, incident: &Incident) -> bool {
         incident.handler.is_some()
             && incident.exchange().next().is_none_or(|send| micros(send.at) < self.start)
             && NarrativeArrow::of(incident).is_some_and(|arrow| arrow.sent >= self.start)
     }
 
-    /// Returns whether the recovery of `node` belongs to this question, rather than to an earlier action.
+    /// Returns whether the recovery of `node` results from the action being explained, rather than from an earlier one.
     fn concerns(&self, node: NodeId) -> bool {
         let subjects = &self.question.subjects;
         match self.question.kind {

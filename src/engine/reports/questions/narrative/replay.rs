@@ -8,9 +8,9 @@ use crate::observe::tracer::{Filter, Topic};
 use crate::time::Instant;
 use std::sync::Mutex;
 
-/// Larger clusters are not traced, and use only the record.
+/// The largest cluster that is traced. In a larger one, narratives use only the recorded progress of each node.
 const MAX_TRACED_NODES: u32 = 24;
-/// The trace stops after this many events. Later steps use only the record.
+/// The trace stops after this many events. Later steps are built only from the recorded progress of each node.
 const MAX_TRACED_EVENTS: u64 = 30_000;
 /// How long before the action the trace begins, so that it includes probes that are already in progress.
 const LEAD_MICROS: f64 = 2e6;
@@ -39,7 +39,7 @@ pub(super) struct TracedReplay {
     events_left: u64,
 }
 
-/// Holds a replay between two slices.
+/// Holds an unfinished replay between calls, so that it can run a few events at a time.
 #[derive(Default)]
 pub(in crate::engine) struct PausedReplay(Mutex<Option<TracedReplay>>);
 
@@ -71,8 +71,8 @@ impl TracedReplay {
 }
 
 impl Reports<'_> {
-    /// Returns the paused replay if it matches this question, or else a new one. Returns `None` for a question about an
-    /// average, and in a cluster that is too large to trace.
+    /// Returns the traced replay for the narrative of `question`, continuing the paused one if it matches. Returns
+    /// `None` for an averaging protocol, and in a cluster that is too large to trace.
     pub(super) fn traced_replay(
         &self,
         question: &ActionQuestion,

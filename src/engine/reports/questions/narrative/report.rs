@@ -6,7 +6,7 @@ use crate::protocol::{Belief, NodeId};
 use crate::report::Count;
 use serde::Serialize;
 
-/// A step-by-step explanation of how the cluster reached a question's answer.
+/// A step-by-step explanation of how the cluster reacted to an action.
 ///
 /// Every part is timestamped, so the narrative can also be drawn as of any earlier moment.
 #[derive(Clone, Debug, Default, Serialize)]
@@ -19,25 +19,25 @@ pub struct Narrative {
     pub arrows: Vec<NarrativeArrow>,
     /// The changes that nodes made because of their own timers or lost connections. Empty above 60 nodes.
     pub findings: Vec<Finding>,
-    /// The timers that the answer waits for. Empty above 24 nodes.
+    /// The timers that the cluster's reaction has to wait for. Empty above 24 nodes.
     pub timers: Vec<NarrativeTimer>,
     /// The nodes' counts of votes, acks and the like. Empty above 24 nodes.
     pub tallies: Vec<NarrativeTally>,
     /// The length of a round, if an update or an average spreads in rounds.
     pub round: Option<f64>,
-    /// The message counts from the start of the answer record until a node last changed its answer to yes.
+    /// The message counts from the start of tracking until the last time that a node was informed.
     pub messages: MessageCount,
     /// The largest error of an estimate, at the action and after each round.
     pub errors: Vec<f64>,
-    /// The question's `informed` and `total` at the moment when it was answered.
+    /// How many nodes were informed, and how many were asked, at the moment when the cluster finished reacting.
     pub final_count: Option<[u32; 2]>,
-    /// The last node to lack the answer, if it ended the question by crashing or leaving.
+    /// The last uninformed node, if the wait for all nodes ended because that node crashed or left.
     pub dropout: Option<NodeId>,
     /// When a majority of the voting servers had the update, or the time of the action if that is later.
     pub majority_at: Option<f64>,
 }
 
-/// How many messages were sent, and how many times a node changed its answer to yes.
+/// How many messages were sent, and how many times a node gained the tracked update or belief.
 #[derive(Clone, Copy, Debug, Default, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 #[non_exhaustive]
@@ -90,7 +90,7 @@ pub enum NarrativeStepId {
     Action,
     /// The first node receives an update. If the sender's own copy was uncommitted until then, `peer` is the sender.
     FirstTold,
-    /// A node changes its view of a peer, by none of the mechanisms below.
+    /// A node changes its view of a peer, in a way that no more specific variant describes.
     Noticed,
     /// A direct probe fails, as do the indirect probes through the helpers in `nodes`.
     ProbeFailed,
@@ -139,11 +139,11 @@ pub enum NarrativeStepId {
     Forwarded,
     /// A coordinator has read the versions that its write will replace.
     ReadFirst,
-    /// The first of a coordinator's requests to `nodes` arrives or fails.
+    /// The first of a coordinator's requests to the replicas in `nodes` arrives or fails.
     Asked,
     /// Hints are kept for `nodes`, the last of them by `node`.
     Hinted,
-    /// A coordinator has counted enough answers.
+    /// A coordinator has received enough replies for a quorum.
     Quorum,
     /// The client receives its result.
     Replied,
@@ -151,7 +151,7 @@ pub enum NarrativeStepId {
     ReadRepaired,
     /// Anti-entropy brings a write or an update.
     Repaired,
-    /// The last node gets the answer or, if the question is stuck, the last node that can.
+    /// The last node is informed or, if the cluster is stuck, the last node that can be.
     Settled,
     /// A cut link stops a message of this `kind` from `node` to `peer`.
     Blocked,
@@ -171,7 +171,7 @@ pub enum NarrativeStepId {
     TookRanges,
 }
 
-/// A message that matters to the answer.
+/// A message that a [`Narrative`] draws as an arrow.
 #[derive(Clone, Debug, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 #[non_exhaustive]
@@ -180,12 +180,12 @@ pub struct NarrativeArrow {
     pub to: NodeId,
     pub kind: u8,
     pub sent: f64,
-    /// When it is handled, or would have arrived.
+    /// When the message is handled, or would have arrived.
     pub arrives: f64,
-    /// A [`Fate`](crate::observe::Fate).
+    /// The delivery outcome: a [`Fate`](crate::observe::Fate) as a number.
     pub fate: u8,
     pub role: ArrowRole,
-    /// The answer that the message gives its receiver, or counts toward.
+    /// The state that the message moves its receiver to or toward, such as `Yes` for having the tracked update.
     pub answer: Option<NodeAnswer>,
     /// The node that the message's membership update or hint is about.
     pub subject: Option<NodeId>,
@@ -195,9 +195,9 @@ pub struct NarrativeArrow {
     pub claim: Option<Belief>,
     /// The nodes whose confirmations of a suspicion the message carries.
     pub accusers: Vec<NodeId>,
-    /// Whether the receiver is the first node to learn the fact in question.
+    /// Whether the receiver is the first node to learn of the tracked event, such as a crash.
     pub is_first: bool,
-    /// Whether the message belongs to a write that is still in progress during the question's read.
+    /// Whether the message belongs to an earlier write that is still in progress during the read being explained.
     pub is_of_earlier_write: bool,
     /// The kind of step that the message completes or counts toward.
     pub step: Option<NarrativeStepId>,
@@ -213,9 +213,9 @@ pub struct NarrativeArrow {
 pub enum ArrowRole {
     /// The message counts toward a tally, such as a quorum.
     Counted,
-    /// The message changes its receiver's answer, or makes it store a hint.
+    /// The message informs its receiver or otherwise changes its [`NodeAnswer`], or makes it store a hint.
     Cause,
-    /// The message precedes a cause, as a request or a lost probe does.
+    /// The message only leads up to a change, as a request or a lost probe does.
     LeadUp,
 }
 
@@ -226,13 +226,13 @@ pub enum ArrowRole {
 pub struct Finding {
     pub node: NodeId,
     pub at: f64,
-    /// When the node changes again.
+    /// When a later change at the node replaces this one.
     pub until: Option<f64>,
     #[cfg_attr(test, ts(type = "'timer' | 'disconnect'"))]
     pub kind: &'static str,
-    /// The node's new answer, if that changed.
+    /// The node's new state with respect to the tracked event, such as `Doubt` for a suspicion, if that state changed.
     pub answer: Option<NodeAnswer>,
-    /// Whether no node found this out earlier.
+    /// Whether this node was the first to detect the fault.
     pub is_first: bool,
 }
 

@@ -8,7 +8,7 @@ use crate::observe::event::Kind;
 use crate::protocol::NodeId;
 use crate::time::Duration;
 
-/// A shorter wait for a periodic timer needs no explanation.
+/// The shortest wait for a periodic timer that a narrative shows.
 const MIN_WAIT: Duration = Duration::from_secs(1);
 /// The minimum wait to show for steps that are not about a periodic timer.
 const MIN_LONG_WAIT: Duration = Duration::from_secs(15);
@@ -51,7 +51,7 @@ impl Case<'_> {
         if self.question.kind == QuestionKind::Replicas {
             let verdict = client_of(self.question).map(|client| client.verdict);
             timers.retain(|_| matches!(verdict, Some(ClientVerdict::Waiting | ClientVerdict::Failed)));
-            // Other nodes' timeouts belong to other requests.
+            // Find the node that the client contacted, because other nodes' timeouts belong to other requests.
             let entry = client_of(self.question).map(|client| client.node);
             let has_part = |node| {
                 drafts.iter().any(|Draft { step, .. }| {
@@ -77,7 +77,7 @@ impl Case<'_> {
             timer.until = timer.until.or(end);
         }
         if matches!(self.question.kind, QuestionKind::Dead | QuestionKind::Split) {
-            // A node that already has the answer may still run a timer, such as one that removes dead members.
+            // Hide the timers of nodes that are already informed, such as a timer that removes dead members.
             timers.retain(|one| !self.says_yes(one.node, one.since));
             for one in &mut timers {
                 let own = self.record.changes.iter().filter(|change| change.node == one.node).map(|change| change.at);

@@ -1,4 +1,4 @@
-//! Watches a traced replay for what the record leaves out: timers, tallies, hints and contacts.
+//! Watches a traced replay for details that a normal run does not record: timers, tallies, hints and contacts.
 
 use super::NarrativeTimer;
 use super::incident::{Incident, What};
@@ -25,7 +25,8 @@ const ELECTION_TIMER: &str = "election-timeout";
 /// A smaller change in a timer's deadline is treated as a rounding difference.
 const ROUNDING_MICROS: f64 = 2_000.0;
 
-/// A handler that ran when its node's answer changed, or reached a milestone.
+/// A call of a node's handler that may become a narrative step, such as one that informed the node or raised a first
+/// suspicion.
 #[derive(Clone)]
 pub(super) struct Handler {
     pub trigger: Trigger,
@@ -56,7 +57,7 @@ impl Snapshot {
 pub(in crate::engine::reports) struct Witness {
     question: ActionQuestion,
     start: f64,
-    /// The sides before the action.
+    /// The sides of the network partition, as they were before the user's action.
     sides: Sides,
     /// Each node's latest snapshot. Empty until the action.
     nodes: Vec<Snapshot>,
@@ -65,7 +66,7 @@ pub(in crate::engine::reports) struct Witness {
     suspicions: BTreeMap<(NodeId, NodeId), f64>,
     /// When each timer fired, by node and name. The trace keeps a firing only as the cause of another event.
     firings: BTreeMap<(NodeId, Rc<str>), Vec<f64>>,
-    /// Every [`What::Contact`], by the id of its handler.
+    /// The messages that arrived from a returning node or across a healed partition, by the trace id of their handler.
     pub(super) contacts: BTreeMap<u64, Incident>,
     /// The hints that existed before the action, as `(holder, intended replica)` pairs.
     pub(super) earlier_hints: Vec<(NodeId, NodeId)>,
@@ -118,13 +119,14 @@ impl Witness {
         }
     }
 
-    /// Returns whether the question is about a cut link, under a detector that uses timeouts rather than random probes.
+    /// Returns whether the action is about a cut link, and the failure detector uses timeouts rather than random
+    /// probes.
     fn times_cut_link(&self) -> bool {
         self.question.action == QuestionAction::Cut
             && self.question.link.is_some_and(|link| link.probe_period.is_none())
     }
 
-    /// Returns whether the question is about an election, and `node` is a server that does not consider itself leader.
+    /// Returns whether an election is being tracked, and `node` is a server that does not consider itself leader.
     fn is_former_leader(&self, world: &dyn World, node: NodeId) -> bool {
         self.question.kind == QuestionKind::Leader && world.leadership(node).is_some_and(|own| own.leader != Some(node))
     }
@@ -173,7 +175,8 @@ impl Witness {
         }
         for node in world.nodes().filter(|node| [*node, NodeId::NOBODY].contains(&activity.node)) {
             if let Some(handlers) = self.handlers.get_mut(&(at as u64, node)) {
-                // In a recording, a handler replays notes that had other triggers.
+                // When a recording of real nodes is replayed, the true cause of a note may not be the handler that
+                // emits it.
                 let has_notes = activity.notes.iter().any(|(node, note)| world.note_origin(*node, note).is_none());
                 handlers.push(Handler { trigger: trigger.clone(), event: event.cloned(), has_notes });
             }
@@ -213,7 +216,7 @@ impl Witness {
         let old = &self.nodes[node.index()];
         let is_new = |tally: &&Count| match tally.id {
             CONFIRMATIONS => false,
-            // Removing a voter changes how many are needed, which is no further refusal.
+            // Removing a voter changes the number of votes needed, which must not count as another refused vote.
             REFUSALS => !old.tallies.iter().any(|old| old.id == REFUSALS && old.nodes == tally.nodes),
             _ => !old.tallies.contains(tally),
         };
@@ -283,7 +286,7 @@ impl Witness {
         }
     }
 
-    /// Returns whether the answer waits for one of a node's timers.
+    /// Returns whether the cluster's reaction to the action has to wait for this `timer` at `node`.
     fn awaits(&self, world: &dyn World, node: NodeId, timer: &RunningTimer) -> bool {
         let is_lost = |peer| peer != NodeId::NOBODY && is_lost(world, node, peer);
         match self.question.kind {
@@ -304,7 +307,7 @@ impl Witness {
         }
     }
 
-    /// Tracks the timer that expires first at `node`, among those that the answer waits for.
+    /// Tracks the timer that expires first at `node`, among those that the cluster's reaction has to wait for.
     fn follow_timer(&mut self, world: &dyn World, node: NodeId, waits: &[RunningTimer]) {
         let awaited = waits.iter().filter(|timer| world.is_running(node) && self.awaits(world, node, timer));
         let (next, now) = (awaited.min_by(|a, b| a.end.total_cmp(&b.end)), micros(world.now()));

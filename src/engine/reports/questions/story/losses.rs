@@ -29,7 +29,7 @@ struct Conflict {
 struct WritePair {
     first: usize,
     second: usize,
-    /// Whether the second was sent to a side that lacked the first.
+    /// Whether the second write was sent to a side of a partition that lacked the first write.
     is_concurrent: bool,
 }
 
@@ -122,8 +122,8 @@ impl Losses {
         self.requests.drain(..excess);
     }
 
-    /// Adds a line for each write that every replica has dropped in favor of a concurrent write, or of an earlier write
-    /// from a node with a fast clock.
+    /// Reports each write that every replica has dropped in favor of a concurrent write, or of an earlier write from a
+    /// node with a fast clock.
     pub fn check_stores(&mut self, scene: &Scene<'_>, lines: &mut Lines) {
         let Scene { world, sides, .. } = *scene;
         let is_overwritten = |index: usize| {
@@ -137,7 +137,7 @@ impl Losses {
                 (false, false) => return is_concurrent || world.request(second).is_waiting(),
                 (true, false) if is_concurrent => (first, second),
                 (false, true) => (second, first),
-                // The first was replaced on purpose, or a third write has replaced both.
+                // The first write was replaced on purpose, or a third write has replaced both.
                 (true, _) => return false,
             };
             // A write that no node has, as after a refusal, has replaced nothing.
@@ -162,7 +162,7 @@ fn skipped_version(world: &dyn World, update: Update, held: u32) -> Option<Confl
 }
 
 fn tell(world: &dyn World, lines: &mut Lines, value: String, winner: String, cause: LossCause) {
-    // Nothing is lost if both wrote the same.
+    // Nothing is lost if both writes had the same value.
     if value != winner {
         lines.push(world, StoryEvent::ValueLost { value, winner, cause });
     }

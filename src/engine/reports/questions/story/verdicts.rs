@@ -15,7 +15,7 @@ use std::collections::BTreeSet;
 #[derive(Clone)]
 struct Aftermath {
     until: Instant,
-    /// The nodes that were away, in ascending order. Empty after a heal, which concerns all.
+    /// The nodes that were down or paused, in ascending order. Empty for a healed partition, which concerns all nodes.
     nodes: Vec<NodeId>,
 }
 

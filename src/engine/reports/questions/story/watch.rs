@@ -1,4 +1,4 @@
-//! Ties a question to a line, and decides what later commands do to that line's result.
+//! Tracks the pending result of a line in the story (the list of actions), and decides how later commands affect it.
 
 use super::action::Acted;
 use super::lines::Lines;
@@ -14,28 +14,29 @@ use crate::time::Instant;
 /// The effect of a later command on a line that is waiting for its result.
 #[derive(Clone, Copy)]
 pub(super) enum Ruling {
-    /// The line keeps waiting for its answer.
+    /// The line keeps waiting for its result.
     Continue,
-    /// The line keeps the count from just before the command.
+    /// The line's result becomes the number of nodes that were informed just before the command.
     Freeze,
     /// The line gets no result.
     Discard,
-    /// Like `Freeze`, but the question stays watched. If an update still arrives, that gets a line of its own.
+    /// The result is fixed as with `Freeze`, but tracking continues. If the update arrives later, that gets a line of
+    /// its own.
     Defer,
 }
 
 #[derive(Clone)]
 pub(super) struct Watch {
     pub line: usize,
-    /// The [key](Raised::key) of the watched question.
+    /// The [key](Raised::key) of the action whose result is awaited.
     key: (usize, Instant),
     /// Whether the line's result is already final.
     pub is_late: bool,
-    /// The takeovers that belong to the line's result.
+    /// The failovers that are reported as part of this action's result.
     pub takeovers: Vec<Takeover>,
-    /// An answer that may still be undone, and the time until which that is possible.
+    /// A result that may still be undone, and the time until which that is possible.
     answer: Option<(StoryCount, Instant)>,
-    /// The count from just before the current command.
+    /// The action's progress, such as the number of informed nodes, just before the current command.
     pub before: Option<StoryCount>,
 }
 
@@ -52,7 +53,7 @@ impl Watch {
         scene.question(self).raised.is_about_outage()
     }
 
-    /// Returns the saved answer if there is one, or else the current count.
+    /// Returns the action's saved result if there is one, or else its current progress.
     pub fn count(&self, scene: &Scene<'_>) -> StoryCount {
         match &self.answer {
             Some((answer, _)) => answer.clone(),
@@ -60,12 +61,12 @@ impl Watch {
         }
     }
 
-    /// Returns whether there is an answer that can no longer be undone.
+    /// Returns whether the action has a saved result that can no longer be undone.
     pub fn has_lasting_answer(&self, world: &dyn World) -> bool {
         self.answer.as_ref().is_some_and(|(_, until)| world.now() > *until)
     }
 
-    /// Checks the question after a handler, and returns the answer once it is final.
+    /// Checks the action's progress after a handler has run, and returns its result once that is final.
     pub fn final_answer(&mut self, scene: &Scene<'_>) -> Option<StoryCount> {
         let world = scene.world;
         if self.has_lasting_answer(world) {
@@ -83,7 +84,8 @@ impl Watch {
         if answer.ending != StoryEnding::Answered {
             return None;
         }
-        // A timeout that was already running at the time of the latest action can still fire and undo these answers.
+        // A timeout that was already running at the time of the latest action can still fire and undo these kinds of
+        // result.
         let may_relapse = matches!(answer.kind, Kind::Back | Kind::Members | Kind::Service | Kind::Leader)
             && question.raised.acted == world.acted()
             && world.now() <= question.aftermath_end();
@@ -94,7 +96,8 @@ impl Watch {
         Some(answer)
     }
 
-    /// Makes `answer` the line's result. If the line is already final, a late update gets a new line instead.
+    /// Stores `answer` as the action's result in `lines`. If that result is already final, a late update gets a new
+    /// line instead.
     pub fn finish(&self, world: &dyn World, lines: &mut Lines, answer: StoryCount) {
         if !self.is_late {
             lines.freeze(self.line, Some(StoryResult::Count(answer)));
@@ -103,7 +106,7 @@ impl Watch {
         }
     }
 
-    /// Finalizes the line with `count`, for a question that has not been answered.
+    /// Stores `count` as the final result of an action to which the cluster has not finished reacting.
     pub fn freeze(&self, lines: &mut Lines, count: Option<StoryCount>) {
         if !self.is_late {
             lines.freeze(self.line, count.map(StoryResult::Count));
@@ -126,13 +129,13 @@ impl Watch {
             Action::Kill | Action::Pause | Action::Leave | Action::Rolling => takeover.replaced.is_some_and(is_subject),
             Action::Partition | Action::Isolate | Action::Cut => takeover.replaced.is_some_and(is_cut_off),
             Action::Failover => is_subject(takeover.node),
-            // An outage that was still open has a cause, and would have ended without the repair.
+            // After a restart, resume or heal, a takeover counts only if the outage would not have ended by itself.
             action if is_repair(action) => raised.was_disturbed && raised.outage_cause.is_none(),
             _ => false,
         }
     }
 
-    /// Returns whether the line should get no result because `node` has stopped.
+    /// Returns whether the action should be listed without a result because `node` has stopped.
     pub fn is_ended_by_stop(&self, scene: &Scene<'_>, node: NodeId) -> bool {
         let question = count::as_shown(scene.question(self));
         if self.answer.is_some() || !self.takeovers.is_empty() {
@@ -143,17 +146,18 @@ impl Watch {
             Topic::Back(nodes) if nodes.binary_search(&node).is_ok() => true,
             // Stopping this node was the purpose of the action.
             _ if matches!(action, Action::Kill | Action::Leave) && subjects.binary_search(&node).is_ok() => false,
-            // If the question is answered only because the last node to answer no has stopped, that does not count.
+            // If all nodes are informed only because the last uninformed one has stopped, that is not a result.
             _ => question.is_answered(scene.world),
         }
     }
 
-    /// Returns whether a command has raised the same question again.
+    /// Returns whether a new command waits for the same condition as the watched action.
     pub fn is_asked_again(&self, scene: &Scene<'_>, acted: &Acted<'_>) -> bool {
         acted.raised().is_some_and(|new| new.topic == scene.question(self).raised.topic)
     }
 
-    /// Decides what happens to this watch after a command. `before` is its count from just before the command.
+    /// Decides how a new command affects the watched action's result. `before` is that action's progress just before
+    /// the command.
     pub fn rule(&self, scene: &Scene<'_>, acted: &Acted<'_>, before: &StoryCount) -> Ruling {
         let question = scene.question(self);
         let old = &question.raised;
@@ -162,7 +166,7 @@ impl Watch {
         let is_stuck = after.ending == StoryEnding::Stuck;
         let is_write = before.kind.is_about_write();
 
-        // It does not count as an answer if the command merely removes the last node to answer no.
+        // If the command itself ends the wait, as by killing the last uninformed node, keep the count from before it.
         if after.ending == StoryEnding::Answered || after.reason == Some(Reason::Overwritten) {
             return Ruling::Freeze;
         }
@@ -189,7 +193,7 @@ impl Watch {
         if !was_stuck {
             return Ruling::Continue;
         }
-        // A stuck outage stays watched, or each further fault would report it again.
+        // Keep watching an outage that is stuck, or each further fault would report it again.
         if is_write || old.is_about_outage() && is_stuck { Ruling::Defer } else { Ruling::Freeze }
     }
 }
@@ -205,7 +209,8 @@ fn undoes(new: &Raised, old: &Raised) -> bool {
         || is_about_network(new.action) && is_about_network(old.action)
 }
 
-/// Returns whether a partition has interrupted a membership question. From then on, it determines the nodes' views.
+/// Returns whether a partition began while news of a crash, leave or return was spreading. From then on, the partition
+/// determines the nodes' views.
 fn hides_news(scene: &Scene<'_>, new: &Raised, old: &Raised) -> bool {
     matches!(new.action, Action::Partition | Action::Isolate | Action::Cut)
         && scene.sides.is_split()
