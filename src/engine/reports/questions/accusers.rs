@@ -40,7 +40,7 @@ impl Accusers {
             Some(paused) => paused.binary_search(&other).is_ok(),
             None => {
                 let is_across = |one| sides.side(node) != sides.side(one);
-                // // placeholder
+                // Crashed nodes count only if every node on the other sides of the partition has crashed.
                 is_across(other) && (world.is_up(other) || !world.nodes().any(|one| is_across(one) && world.is_up(one)))
             }
         }
