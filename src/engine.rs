@@ -328,7 +328,7 @@ impl<P: Protocol> Engine for Run<P> {
             lost: tally.lost as f64,
             undeliverable: tally.undeliverable as f64,
             useful: tally.useful as f64,
-            redundant: tally.redundant as f64,
+            redundant: if tally.has_untraced_updates { f64::NAN } else { tally.redundant as f64 },
             bytes: tally.bytes as f64,
             in_flight: run.in_flight(),
             anti_entropy: settings.has("anti-entropy").then(|| settings.on("anti-entropy")),
@@ -423,7 +423,14 @@ impl<P: Protocol> Engine for Run<P> {
 
     fn series(&self) -> Vec<(String, Cow<'_, [f64]>)> {
         let run = self.present();
-        run.observer().series().named(&run.protocol().messages())
+        let mut columns = run.observer().series().named(&run.protocol().messages());
+        for (name, column) in &mut columns {
+            // These were unknown in the earlier samples too, before an update gave that away.
+            if run.tally().has_untraced_updates && matches!(name.as_str(), "redundant" | "times_heard") {
+                column.to_mut().fill(f64::NAN);
+            }
+        }
+        columns
     }
 
     fn log(&self, from: u64, most: usize) -> Vec<LogLine> {

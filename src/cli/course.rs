@@ -39,14 +39,14 @@ impl Course {
         ByName(self.0)
     }
 
-    /// Writes the series as CSV, with one row per sample.
+    /// Writes the series as CSV, with one row per sample. An unknown value is left empty.
     pub fn write_csv(&self, out: &mut impl Write) -> Result<(), Failure> {
         let mut rows = csv::Writer::from_writer(out);
         rows.write_record(self.0.iter().map(|(name, _)| name))?;
         let samples = self.0.first().map_or(0, |(_, column)| column.len());
         for sample in 0..samples {
-            let row = self.0.iter().map(|(_, column)| column[sample].to_string());
-            rows.write_record(row)?;
+            let values = self.0.iter().map(|(_, column)| column[sample]);
+            rows.write_record(values.map(|value| if value.is_nan() { String::new() } else { value.to_string() }))?;
         }
         Ok(rows.flush()?)
     }

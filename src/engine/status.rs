@@ -42,7 +42,7 @@ pub struct Status {
     pub undeliverable: f64,
     /// Messages that carried an update that the receiver lacked.
     pub useful: f64,
-    /// Messages that carried only updates that the receiver already had.
+    /// Messages that carried only updates that the receiver already had. NaN if the simulator cannot tell.
     pub redundant: f64,
     /// Bytes sent so far.
     pub bytes: f64,

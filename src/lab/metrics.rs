@@ -106,21 +106,21 @@ pub const METRICS: &[Metric] = &[
         "Update messages per node",
         Unit::PerNode,
         "Messages sent that carry an update, per node (m in Demers et al.).",
-        |r| Some(r.tally.telling as f64 / f64::from(r.scale.nodes)),
+        |r| r.traced().map(|tally| tally.telling as f64 / f64::from(r.scale.nodes)),
     ),
     metric(
         "redundant",
         "Redundant messages",
         Unit::Share,
         "Fraction of delivered update messages that contained nothing new.",
-        |r| ratio(r.tally.redundant as f64, (r.tally.useful + r.tally.redundant) as f64),
+        |r| r.traced().and_then(|tally| ratio(tally.redundant as f64, (tally.useful + tally.redundant) as f64)),
     ),
     metric(
         "times_heard",
         "Update messages received per node",
         Unit::PerNode,
         "Delivered messages that carry an update, per node.",
-        |r| Some((r.tally.useful + r.tally.redundant) as f64 / f64::from(r.scale.nodes)),
+        |r| r.traced().map(|tally| (tally.useful + tally.redundant) as f64 / f64::from(r.scale.nodes)),
     ),
     metric(
         "deepest_inbox",
@@ -155,7 +155,7 @@ pub const METRICS: &[Metric] = &[
         "Mean delay, counting every useful message",
         Unit::Delay,
         "Total delay of all useful messages, per node reached (t_ave in Table 1 of Demers et al.).",
-        |r| r.mean_delay(|entry| entry.needed_sum, |entry| entry.heard),
+        |r| r.traced().and(r.mean_delay(|entry| entry.needed_sum, |entry| entry.heard)),
     ),
     metric(
         "delay_last",
@@ -315,6 +315,11 @@ pub fn measure(tally: &Tally, scale: Scale, now: Instant) -> Values {
 }
 
 impl Reading<'_> {
+    /// Returns the tally, or `None` if it cannot tell which messages carried updates.
+    fn traced(&self) -> Option<&Tally> {
+        (!self.tally.has_untraced_updates).then_some(self.tally)
+    }
+
     fn informed(&self) -> Option<f64> {
         let updates = self.tally.updates();
         let knowing: u64 = updates.iter().map(|entry| u64::from(entry.knowing)).sum();

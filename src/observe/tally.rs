@@ -50,6 +50,9 @@ pub struct Tally {
     pub pings: u64,
     /// Whether a node may hold a version that was not written in this run, from its initial state or from corruption.
     pub holds_unwritten: bool,
+    /// Whether a node has learned an update that no message visibly carried, as when a program encodes its messages.
+    /// `telling` and `redundant` are then incomplete.
+    pub(crate) has_untraced_updates: bool,
     /// The simulator limits that the run has hit, and that have affected its result.
     pub(crate) limits: Limits,
     /// All updates so far, ordered by subject and version.
@@ -136,6 +139,7 @@ impl Tally {
         let is_useful = effect.has(Effectiveness::USEFUL);
         self.useful += u64::from(is_useful);
         self.redundant += u64::from(!is_useful && effect.has(Effectiveness::REDUNDANT));
+        self.has_untraced_updates |= effect.has(Effectiveness::UNTRACED);
     }
 
     /// Records how long a message took to pass through a node's link. `None` means that the link dropped it.

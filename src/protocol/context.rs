@@ -59,6 +59,8 @@ impl Effectiveness {
     pub(crate) const WAITS: Self = Self(8);
     /// The message was lost because its connection closed. Used only in the event log.
     pub(crate) const CLOSED: Self = Self(16);
+    /// The node learned an update that the simulator cannot find in the input.
+    pub(crate) const UNTRACED: Self = Self(32);
 
     /// Returns whether the given flag is set.
     #[inline]
@@ -241,6 +243,12 @@ impl<P: Protocol> Context<'_, P> {
     #[doc(alias = "redundant")]
     pub fn knew_it(&mut self) {
         self.effect.add(Effectiveness::REDUNDANT);
+    }
+
+    /// Reports that this node has learned an update from another, but not from a message that visibly carries it. The
+    /// metrics that count update messages then have no value.
+    pub(crate) fn learned_untraced(&mut self) {
+        self.effect.add(Effectiveness::UNTRACED);
     }
 
     /// Counts the message being handled as rejected by this node.

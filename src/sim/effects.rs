@@ -408,6 +408,7 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
                     self.born(node, update, held);
                 }
                 self.tally.learned(update, held, means == Means::Own, self.now);
+                self.tally.has_untraced_updates |= effect.has(Effectiveness::UNTRACED);
                 self.recount_versions(update);
                 self.observer.learned(self.now, node, update, held, from, means);
             }

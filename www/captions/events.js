@@ -1,5 +1,5 @@
 /** A small run as the opening's table of states sees it, and what has just happened in it, as far as that is worth a sentence. */
-import { NODE } from '../engine/frame.js';
+import { countsCopies, NODE } from '../engine/frame.js';
 import { frameLoop } from '../ui/frame-loop.js';
 import { words } from '../words/words.js';
 import { declaredCaption, settingNow } from './declared.js';
@@ -56,7 +56,7 @@ export class Events {
       nodes: tables.map(({ node, up, known }) => ({ id: node, up, says: known.find(({ says }) => says !== null)?.says ?? null })),
       told: told.filter((word, i) => word !== told[i - 1]),
       telling,
-      late: this.#isLate(telling, shown.useful + shown.redundant),
+      late: this.#isLate(telling, shown.useful + (countsCopies(shown) ? shown.redundant : 0)),
       antiEntropy: shown.anti_entropy,
       rule: declaredCaption(this.#app, 'spreading'),
       replaces: ['', 'newest'].includes(settingNow(this.#app, 'merge')),

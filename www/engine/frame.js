@@ -30,6 +30,12 @@ export const wasUseful = (fate) => (fate & WAS_USEFUL) !== 0;
 /** @param {number} fate */
 export const wasRedundant = (fate) => (fate & WAS_REDUNDANT) !== 0;
 
+/**
+ * Returns whether the engine can count the copies of updates that nodes receive. It cannot if a program encodes them.
+ * @param {Pick<import('./types.js').Frame, 'redundant'>} frame
+ */
+export const countsCopies = ({ redundant }) => !Number.isNaN(redundant);
+
 /** The name of a message in a frame. @param {Frame} frame @param {number} i @returns {MessageName} */
 export const nameOf = ({ from, to, kind, sent_at: sent }, i) => ({ from: from[i], to: to[i], kind: kind[i], sent_at: sent[i] });
 

@@ -378,8 +378,17 @@ impl Program {
             // If the version went down, the old entry was reported as dropped, so the node held nothing before.
             let held = if held < update.version { held } else { 0 };
             ctx.note(Note::Learned { update: *update, held, from, means });
-            if matches!(cause, Cause::Message(..)) {
-                ctx.note(Note::Needed(*update));
+            match cause {
+                Cause::Message(_, message) => {
+                    ctx.note(Note::Needed(*update));
+                    // The program has encoded the update, for example as text.
+                    if !message.tells {
+                        ctx.learned_untraced();
+                    }
+                }
+                // The program has put a message aside, and applies it only now.
+                Cause::Tick if update.subject != ctx.me => ctx.learned_untraced(),
+                _ => {}
             }
             learned = true;
         }

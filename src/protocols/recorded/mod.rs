@@ -165,6 +165,7 @@ impl Protocol for Recorded {
 
     fn message(&self, node: &mut Node, ctx: &mut Ctx<'_>, from: NodeId, message: &Message) {
         match self.recording.borrow().effect(from, message.sent) {
+            Effect::Useful if message.tells.is_empty() => ctx.learned_untraced(),
             Effect::Useful => message.tells.iter().for_each(|update| ctx.note(Note::Needed(*update))),
             Effect::Known => ctx.knew_it(),
             Effect::Refused => ctx.refuse(),

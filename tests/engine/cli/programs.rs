@@ -102,3 +102,42 @@ fn every_starter_runs() {
         assert!(takes_writes || run["seconds"] == 60.0, "{}", challenge.name);
     }
 }
+
+const ENCODED: &str = include_str!("../../fixtures/cases/encoded-messages.py");
+const UPDATE_MESSAGE_METRICS: [&str; 4] = ["traffic", "redundant", "times_heard", "delay_needed"];
+
+#[test]
+fn update_messages_are_not_measured_if_the_simulator_cannot_trace_them() {
+    let lab = Lab::new("untraced-updates");
+    let plain = ENCODED.replace("json.loads(message)", "message").replace("json.dumps(known)", "known");
+    let deferred = plain
+        .replace("known = {}", "known = {}\ninbox = {}")
+        .replace("known.update(message)", "inbox.update(message)")
+        .replace("def on_tick():", "def on_tick():\n    known.update(inbox)");
+    let flags = "--program node.py --nodes 50 --until 60s";
+
+    lab.write("node.py", &plain);
+    let metrics = &lab.json(&format!("run {flags}"))["metrics"];
+    assert!(UPDATE_MESSAGE_METRICS.iter().all(|name| metrics[name].is_number()), "{metrics}");
+    assert!((metrics["redundant"].as_f64().unwrap() - 0.982).abs() < 0.001, "{metrics}");
+
+    for program in [ENCODED, &deferred] {
+        lab.write("node.py", program);
+        let tables = lab.text(&format!("run {flags}")) + &lab.text(&format!("sweep {flags} --runs 2"));
+        let (run, sweep) = (lab.json(&format!("run {flags}")), lab.json(&format!("sweep {flags} --runs 2")));
+        assert_eq!(run["metrics"]["informed"], 1.0);
+        for name in UPDATE_MESSAGE_METRICS {
+            assert!(!tables.contains(name), "{name}: {tables}");
+            assert!(run["metrics"].get(name).unwrap().is_null(), "{name}");
+            assert_eq!(sweep["metrics"][name]["count"], 0, "{name}");
+        }
+
+        let series = lab.text(&format!("run {flags} --series --csv"));
+        let mut series = csv::Reader::from_reader(series.as_bytes());
+        let columns = series.headers().unwrap().clone();
+        for row in series.records().map(Result::unwrap) {
+            let empty = columns.iter().zip(&row).filter(|(_, cell)| cell.is_empty());
+            assert_eq!(Vec::from_iter(empty.map(|(name, _)| name)), ["redundant", "times_heard"]);
+        }
+    }
+}

@@ -3,8 +3,11 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
 import { INVALID_STATEMENTS } from '../../../scripts/translations/engine-text.mjs';
+import { colorings } from '../../../www/overlays/looks/colorings.js';
+import { COSTS, perNode } from '../../../www/tools/workbench/costs.js';
+import { METRICS } from '../../../www/lessons/custom/metrics.js';
 import { translatorOf } from '../../../www/words/translator.js';
-import { LANGUAGES } from '../../../www/words/words.js';
+import { LANGUAGES, words } from '../../../www/words/words.js';
 import { loadEngine } from '../lessons/engine.js';
 import '../lessons/languages.js';
 
@@ -59,4 +62,24 @@ test('a sweep refuses a program that crashes, but not nodes that were killed', (
     /seed 7, the program crashed on node \d: line 8: NameError/,
   );
   assert.ok(sweep('right-push-pull-a.py', ['1s kill 2']).length > 0);
+});
+
+test('redundancy is left out if a program encodes its messages, or before any update has arrived', () => {
+  const shownAt = (program, seconds) => {
+    const engine = new glue.Workshop({ protocol: 'program', nodes: 8, seed: 1, program, commands: ['0s inject 1'] });
+    engine.seek(seconds * 1e6);
+    const [frame, series] = [engine.frame(0), engine.series()];
+    engine.free();
+    return {
+      share: COSTS.find(({ name }) => name === 'again').where(frame),
+      copies: perNode(frame, series).some(({ name }) => name === words.costs.told),
+      coloring: colorings(frame, []).some(({ name }) => name === 'times'),
+      duplicates: /\d/.test(METRICS.duplicates({ frame })),
+    };
+  };
+  const encoded = read('tests/fixtures/cases/encoded-messages.py');
+  const plain = encoded.replace('json.loads(message)', 'message').replace('json.dumps(known)', 'known');
+  assert.deepEqual(shownAt(plain, 20), { share: true, copies: true, coloring: true, duplicates: true });
+  assert.deepEqual(shownAt(encoded, 20), { share: false, copies: false, coloring: false, duplicates: false });
+  assert.equal(shownAt(plain, 0).share, false);
 });

@@ -1,5 +1,5 @@
 /** The numbers that a Markdown lesson can quote as `{name}`, read at the end of a step. */
-import { downIn } from '../../engine/frame.js';
+import { countsCopies, downIn } from '../../engine/frame.js';
 import { bytes, count, decimal, seconds } from '../../words/words.js';
 import { lasted, roundsOf, unaware } from '../reading.js';
 
@@ -15,7 +15,7 @@ export const METRICS = {
   time: ({ at }) => seconds(at),
   messages: ({ frame }) => count(frame.sent),
   lost: ({ frame }) => count(frame.lost),
-  duplicates: ({ frame }) => count(frame.redundant),
+  duplicates: ({ frame }) => (countsCopies(frame) ? count(frame.redundant) : '–'),
   bytes: ({ frame }) => bytes(frame.bytes),
   false_positives: ({ frame }) => count(frame.false_positives),
 };

@@ -1,5 +1,5 @@
 /** Colorings by a number of each node, and by the group in which its protocol puts it. */
-import { NODE } from '../../engine/frame.js';
+import { countsCopies, NODE } from '../../engine/frame.js';
 import { receivedRounds } from '../../engine/rounds.js';
 import { KNOWS, LOOKS, sorting } from '../../stage/colors.js';
 import { STEPS } from '../../stage/steps.js';
@@ -99,10 +99,11 @@ function byGroup(groups) {
 /** Made once for each protocol, so that a look stays the same. @type {WeakMap<Groups, Coloring>} */
 const grouped = new WeakMap();
 
-/** @param {Frame} _ @param {Groups} groups @returns {readonly Coloring[]} */
-export function colorings(_, groups) {
-  if (groups.length < 2) return [...BY_NUMBER, ...FOR_LESSONS];
+/** @param {Frame} frame @param {Groups} groups @returns {readonly Coloring[]} */
+export function colorings(frame, groups) {
+  const numbered = BY_NUMBER.filter(({ name }) => name !== 'times' || countsCopies(frame));
+  if (groups.length < 2) return [...numbered, ...FOR_LESSONS];
   const known = grouped.get(groups) ?? byGroup(groups);
   grouped.set(groups, known);
-  return [...BY_NUMBER, known, ...FOR_LESSONS];
+  return [...numbered, known, ...FOR_LESSONS];
 }

@@ -1,4 +1,5 @@
 /** What the run costs: as a table of numbers, each with what it means. */
+import { countsCopies } from '../../engine/frame.js';
 import { bytes, count, decimal, percent, words } from '../../words/words.js';
 
 /** @import { Frame, Series } from '../../engine/types.js' */
@@ -15,6 +16,8 @@ const MICROSECONDS = 1_000_000;
 /** Where beliefs are what there is to see, news is counted once there is some. @param {Frame} frame */
 const isNews = ({ believes, updates }) => !believes || updates > 0;
 /** @param {Frame} frame */
+const hasRedundancy = (frame) => isNews(frame) && countsCopies(frame) && frame.redundant + frame.useful > 0;
+/** @param {Frame} frame */
 const believes = (frame) => frame.believes;
 /** Counted by the round. @param {Frame} frame @param {Float64Array} column */
 const aSecond = ({ interval }, column) => (column.at(-1) ?? 0) / (interval / MICROSECONDS);
@@ -22,7 +25,7 @@ const aSecond = ({ interval }, column) => (column.at(-1) ?? 0) / (interval / MIC
 /** @type {readonly Cost[]} */
 export const COSTS = Object.freeze([
   { name: 'sends', value: (frame, series) => `${bytes(aSecond(frame, series.bytes_out_mean))}/s` },
-  { name: 'again', value: (frame) => percent(frame.redundant, frame.redundant + frame.useful), where: isNews },
+  { name: 'again', value: (frame) => percent(frame.redundant, frame.redundant + frame.useful), where: hasRedundancy },
   { name: 'lost', value: (frame) => count(frame.lost + frame.undeliverable) },
   { name: 'messages', value: (frame) => count(frame.sent) },
   { name: 'missing', value: (frame) => (frame.updates ? count(frame.up - frame.knows) : '–'), where: isNews },
@@ -49,7 +52,7 @@ export function perNode(frame, series) {
   return [
     { name: say.out, values: sent.map((column) => bytes(aSecond(frame, column))) },
     { name: say.in, values: heard.map((column) => bytes(aSecond(frame, column))) },
-    ...(frame.updates > 0 ? [{ name: say.told, values: spread(frame.times_heard).map(some) }] : []),
+    ...(frame.updates > 0 && countsCopies(frame) ? [{ name: say.told, values: spread(frame.times_heard).map(some) }] : []),
     ...(frame.deepest_ever > 0 ? [{ name: say.waiting, values: spread(frame.inbox).map(some) }] : []),
   ];
 }

@@ -220,7 +220,7 @@ export default {
     refused: (/** @type {number} */ node) => `Knoten ${node} hat sie abgewiesen`,
     useful: (/** @type {number} */ node) => `sie hat Knoten ${node} etwas Neues gesagt`,
     redundant: (/** @type {number} */ node) => `Knoten ${node} wusste es schon`,
-    empty: 'sie kam an und brachte nichts Neues',
+    empty: 'sie kam an',
   },
 
   timeline: {

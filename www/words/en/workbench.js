@@ -209,7 +209,7 @@ export default {
     refused: (/** @type {number} */ node) => `rejected by node ${node}`,
     useful: (/** @type {number} */ node) => `delivered an update to node ${node}`,
     redundant: (/** @type {number} */ node) => `node ${node} already had the update`,
-    empty: 'delivered, with no update',
+    empty: 'delivered',
   },
 
   timeline: {

@@ -213,7 +213,7 @@ export default {
     refused: (/** @type {number} */ node) => `el nodo ${node} lo ha rechazado`,
     useful: (/** @type {number} */ node) => `le ha contado algo nuevo al nodo ${node}`,
     redundant: (/** @type {number} */ node) => `el nodo ${node} ya lo sabía`,
-    empty: 'entregado, sin actualización',
+    empty: 'entregado',
   },
 
   timeline: {
