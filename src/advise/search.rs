@@ -22,9 +22,9 @@ const FIRST: usize = 20;
 const CALMS: usize = 3;
 /// The number of pause runs, which measure false positives.
 const PAUSES: usize = 20;
-/// The number of runs that screen a variant.
+/// The number of runs in the first, quick test of a candidate change.
 const TRIALS: usize = 7;
-/// The number of crash runs that measure a variant that passed screening.
+/// The number of crash runs that measure a candidate change after it has passed the quick test.
 const PROOFS: usize = 20;
 /// How many of the faster variants are measured in one batch, fastest first.
 const FINALISTS: usize = 3;

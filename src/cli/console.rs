@@ -99,7 +99,8 @@ pub fn run(setup: &Setup, plan: Plan) -> Result<(SeedResult, Option<ProgramError
     Ok((SeedResult { seed, outcome, limits: run.tally().limits.metric() }, run.observer().error.clone()))
 }
 
-/// Runs a program, shows what it prints, and follows its question at most until `horizon`.
+/// Runs a program and shows what it prints. Then follows the cluster's reaction to the last action, at most until
+/// `horizon`.
 pub fn conclude(setup: &Setup, plan: Plan, horizon: Instant) -> Result<(Conclusion, Option<ProgramError>), Problems> {
     let mut run = start::<true>(setup)?;
     let conclusion = Conclusion::of_run(&mut run, plan, horizon);

@@ -5,7 +5,7 @@ use crate::registry::{Registry, corrections::corrections_of};
 use crate::settings::Setup;
 use crate::time::{Duration, Instant};
 
-/// Longer runs are not replayed just to look for a model correction.
+/// The maximum number of events to replay just to check whether a model correction has changed a saved run.
 const MAX_EVENTS: u64 = 1_000_000;
 
 fn corrections_text(setup: &Setup) -> Option<String> {

@@ -88,14 +88,16 @@ struct Runs<'a> {
     first: Option<(Sweep, &'a Path)>,
     /// Seed and digest by run number.
     seen: BTreeMap<u64, (u32, u64)>,
-    /// The cells, keyed by run number minus seed. That is constant within a cell, and grows from one cell to the next.
+    /// The combinations of settings and their results, keyed by run number minus seed. That difference is constant
+    /// within a combination, and grows from one to the next.
     cells: BTreeMap<i64, (Cell, Outcomes)>,
     missing_metrics: BTreeSet<&'static str>,
     /// Why programs crashed, by the key in `cells` and the seed.
     errors: BTreeMap<(i64, u32), ProgramError>,
     /// How many runs were repeated because their file has no error columns.
     repeated: u64,
-    /// How many more should have been repeated, but have no known end.
+    /// How many runs needed repeating to find their errors, but could not be repeated because their end time is
+    /// unknown.
     unchecked: u64,
 }
 
@@ -109,7 +111,7 @@ impl<'a> Runs<'a> {
         let mut rows = table.rows().peekable();
         while let Some(row) = rows.next() {
             let Run { sweep, number, seed, outcome, limits } = match row.run() {
-                // A full disk leaves half a row.
+                // Tolerate a truncated last row, as left by a full disk.
                 Err(_) if partial && rows.peek().is_none() && !text.ends_with('\n') => {
                     note(format!("{}: {}", file.display(), row.error("Skipped an incomplete last row.")));
                     break;

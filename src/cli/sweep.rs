@@ -29,7 +29,7 @@ use std::sync::{Mutex, OnceLock};
 use std::thread;
 
 const MAX_COMBINATIONS: u64 = 100_000;
-/// Each combination holds a copy of the scenario, with its program. This limits their total size.
+/// The limit on the total size of a sweep's combinations, each of which holds a copy of the scenario and its program.
 const MAX_GRID_BYTES: u64 = 256 << 20;
 
 /// Runs `gossip-lab sweep`.
@@ -166,7 +166,7 @@ fn seeds(cells: &[Cell], runs: u32) -> Result<Range<u64>, Vec<Problem>> {
     Ok(first..first + u64::from(runs))
 }
 
-/// The seeds of one cell that no thread has taken yet, and the outcomes of the others.
+/// The work queue of one combination of settings: the seeds that no thread has taken yet, and the outcomes so far.
 struct Queue {
     next: AtomicU64,
     step: u64,

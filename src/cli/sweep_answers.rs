@@ -1,4 +1,5 @@
-//! `sweep --answers`: how often, and how soon, the question of the last action is answered.
+//! `sweep --answers`: how often, and how soon, the cluster finishes reacting to the last action, such as a crash or a
+//! heal.
 
 use super::answer::{Answers, conclude, horizon};
 use super::args::{PlanArgs, Sweep};
@@ -22,7 +23,8 @@ const HEADING: [&str; 8] = ["", "question", "answered", "median s", "p5–p95", 
 const CSV_COLUMNS: [&str; 8] = ["question", "answered", "no_effect", "stuck", "waiting", "p5", "p50", "p95"];
 const RUN_COLUMNS: [&str; 4] = ["seed", "question", "result", "seconds"];
 
-/// Prints a row for each combination and kind of question, and the first run's answer to show what was asked.
+/// Prints a row for each combination and kind of awaited outcome, and the first run's result as an example of what was
+/// timed.
 pub fn print(
     registry: &Registry,
     cells: &[Cell],
@@ -43,7 +45,8 @@ pub fn print(
     progress::count((seeds.end - seeds.start) * cells.len() as u64, "runs");
     let (mut rows, mut example, mut limited_runs) = (Vec::new(), None, 0);
     for cell in cells {
-        // A random victim may be a master or a replica, and times of different questions have no common median.
+        // Group the runs by what they wait for. A random victim may be a master or a replica, and those times are not
+        // comparable.
         let mut by_kind: BTreeMap<String, Counts> = BTreeMap::new();
         for seed in seeds.clone() {
             let conclusion = run(registry, &Setup { seed: seed.to_string(), ..cell.setup.clone() }, &args.plan)?;
@@ -109,10 +112,10 @@ fn run(registry: &Registry, setup: &Setup, args: &PlanArgs) -> Result<Conclusion
     }
 }
 
-/// How the question of one run ended.
+/// Whether, and how soon, the cluster finished reacting to the last action in one run.
 #[derive(Clone, Copy)]
 enum RunResult {
-    /// The question was answered after this many seconds.
+    /// The cluster finished reacting after this many seconds.
     Answered(f64),
     NoEffect,
     Stuck,
@@ -143,7 +146,7 @@ impl RunResult {
 /// How the runs of one combination ended.
 #[derive(Default)]
 struct Counts {
-    /// The time until each answer, in seconds.
+    /// The reaction time of each run that finished, in seconds.
     seconds: Vec<f64>,
     no_effect: u32,
     stuck: u32,
@@ -167,7 +170,7 @@ impl Counts {
     }
 }
 
-/// The statistics of one combination and kind of question.
+/// The statistics of one combination of settings and one kind of awaited outcome.
 #[derive(Serialize)]
 struct Row<'a> {
     #[serde(skip)]

@@ -11,7 +11,7 @@ use crate::topology::edge_list::{self, EdgeList};
 use std::collections::BTreeSet;
 use std::path::Path;
 
-/// Longer neighbor lists are left out of human-readable output. JSON and CSV have them in full.
+/// The maximum length of a topology's text in human-readable output. JSON and CSV have longer neighbor lists in full.
 const MAX_SHOWN_BYTES: usize = 120;
 
 /// Returns whether a value of `--topology` names a file. A built-in shape takes precedence over a file of the same

@@ -71,7 +71,7 @@ pub fn tell<P: Protocol>(run: &Simulation<P, Recorder>, index: u64, line: &Line)
 struct Terms<'a> {
     crashed: &'a str,
     places: &'a str,
-    /// Whether the node of the line takes part in electing a leader.
+    /// Whether the node at which the event happened takes part in electing a leader.
     elects: bool,
     messages: &'a [MessageKind<'a>],
     name: &'a dyn Fn(Update) -> String,

@@ -35,7 +35,7 @@ pub struct MessageView {
     pub kind: u8,
     /// The delivery outcome, encoded as in [`Frame::fate`](crate::observe::frame::Frame::fate).
     pub fate: u8,
-    /// Whether the message carries the watched update.
+    /// Whether the message carries the update that the page is highlighting.
     pub carries: bool,
     /// The size on the wire, in bytes.
     pub bytes: u32,

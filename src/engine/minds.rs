@@ -34,7 +34,7 @@ pub struct MindView {
 pub struct BeliefsView {
     /// How many other nodes have each status in this node's view.
     pub of_others: [u32; 5],
-    /// How many of those statuses are wrong.
+    /// How many other nodes have a wrong status in this node's view.
     pub wrong: usize,
     /// The first few wrong statuses, each with the node that it is about.
     pub mistakes: Vec<(NodeId, Belief)>,
@@ -52,7 +52,7 @@ pub struct BeliefsView {
 pub struct CaseView {
     /// The accused node.
     pub node: NodeId,
-    /// The first node whose own failure detector accused it.
+    /// The first node to accuse `node` on the evidence of its own failure detector, rather than on hearsay.
     pub accuser: NodeId,
     /// The time of the first accusation.
     pub at: f64,
@@ -96,11 +96,11 @@ pub struct CrashView {
     pub node: NodeId,
     /// The time of the crash.
     pub at: f64,
-    /// The delay until the first node declared it dead.
+    /// The delay until the first peer declared the crashed node dead.
     pub first: Option<f64>,
-    /// The delay until half of the running nodes had declared it dead.
+    /// The delay until half of the running nodes had declared the crashed node dead.
     pub median: Option<f64>,
-    /// The delay until all running nodes had declared it dead.
+    /// The delay until all running nodes had declared the crashed node dead.
     pub all: Option<f64>,
     /// Whether the node is still down.
     pub lasts: bool,

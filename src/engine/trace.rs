@@ -23,7 +23,7 @@ use std::rc::Rc;
 #[derive(Clone, Copy)]
 pub struct Past<'a>(pub(super) &'a dyn Source);
 
-/// A run's history, with the protocol erased.
+/// A run's history, independent of the protocol's type.
 pub(super) trait Source {
     /// Returns a traced copy of the last checkpoint before `from`.
     fn replay(&self, from: Instant, filter: Filter) -> Box<dyn Replay>;
@@ -39,7 +39,7 @@ pub(super) trait Source {
     fn checkpoint_before(&self, at: Instant) -> Box<dyn Followed>;
 }
 
-/// A traced copy of a run, with the protocol erased.
+/// A traced copy of a run, independent of the protocol's type.
 pub(super) trait Replay {
     /// Runs toward `until` for about `max_events` events, and returns whether it was reached.
     fn run(&mut self, until: Instant, max_events: u32) -> bool;
@@ -244,7 +244,7 @@ impl Outcomes {
 #[derive(Default)]
 pub(super) struct Selection {
     events: BTreeMap<u64, Rc<Event>>,
-    /// For each event that passes on or builds on an earlier one, that earlier event, by the later event's id.
+    /// Maps an event's id to the earlier event whose information it passes on or builds on.
     bases: BTreeMap<u64, Rc<Event>>,
 }
 

@@ -30,16 +30,16 @@ pub struct Gap {
     pub(super) error_line: Option<u32>,
 }
 
-/// The kind of failure, where a replay can find out more about its cause.
+/// The kind of failure, which tells the diagnostic replay what to look for.
 #[derive(Clone, Copy, Debug)]
 pub(super) enum Symptom {
     /// The check's message is complete, so no replay is needed.
     Explained,
     /// A graded variable does not exist, or has the wrong type.
     Undefined(&'static str),
-    /// The node lacks [`Gap::news`].
+    /// The node lacks the update in [`Gap::news`].
     Missing,
-    /// The node lacked [`Gap::news`] at this deadline.
+    /// The node still lacked the update in [`Gap::news`] at this deadline.
     Late(Instant),
     /// The node's `alive` is wrong about this member.
     Member(NodeId),

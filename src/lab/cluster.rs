@@ -11,7 +11,8 @@ use crate::sim::network::Cuts;
 use crate::time::Instant;
 use std::borrow::Cow;
 
-/// The methods of [`Simulation`] and [`Reporter`](crate::protocol::Reporter) that questions and measurements share.
+/// The methods of [`Simulation`] and [`Reporter`](crate::protocol::Reporter) that both the page's reports and the lab's
+/// measurements need.
 pub(crate) trait Cluster {
     fn now(&self) -> Instant;
     fn settings(&self) -> &Settings;

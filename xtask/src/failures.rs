@@ -1,6 +1,6 @@
 //! Finds the failed tests in the output of the test runners, so that the table of results can name them.
 
-/// More would push the rest of the table off the screen.
+/// The maximum number of failed tests to list. More would push the rest of the table off the screen.
 const MAX_LISTED: usize = 5;
 
 /// Returns the test that a line reports as failed. Understands libtest, Node's `spec` reporter and

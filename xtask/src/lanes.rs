@@ -25,7 +25,7 @@ pub enum Lane {
     Engine,
     /// Steps that use the built page. They do not run if the build failed, so that they cannot pass on an older build.
     Page,
-    /// Runs in whichever lane finishes first.
+    /// Steps that run on whichever of the two threads is free first.
     Either,
     /// Like `Either`, but needs the built page.
     AfterBuild,

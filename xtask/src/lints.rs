@@ -8,7 +8,8 @@ use crate::shell::{Result, Shell, ask, run};
 use crate::tools::{self, WASM_TARGET};
 
 const WORKSPACE: [&str; 2] = ["--workspace", "--all-features"];
-/// The release profile reuses the procedural macros that the step `build` compiled.
+/// Cargo's arguments for the wasm library. The release profile reuses the procedural macros that the step `build`
+/// compiled.
 const WASM_LIBRARY: [&str; 4] = ["--release", "--target", WASM_TARGET, "--lib"];
 
 pub fn format(shell: &Shell) -> Result<Outcome> {

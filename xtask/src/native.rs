@@ -10,7 +10,8 @@ use std::process::Command;
 /// Every test target except the libraries' unit tests and the documentation's examples.
 const INTEGRATION_TESTS: [&str; 4] = ["--bins", "--examples", "--test", "*"];
 
-/// Unit tests need their own copy of the engine. Optimizing it would take minutes and save seconds.
+/// Cargo's arguments for the unit tests. These need their own copy of the engine, and optimizing it would take minutes
+/// to save seconds.
 const UNIT_TESTS: [&str; 3] = ["--lib", "--config", "profile.test.package.gossip-workshop.opt-level=0"];
 
 const PROPTEST_SEED: &str = "PROPTEST_RNG_SEED";

@@ -22,7 +22,7 @@ struct Timing {
     seconds: f64,
 }
 
-/// Shared by the steps of both lanes.
+/// The test durations recorded so far, shared by both threads that run steps.
 static TIMINGS: Mutex<Vec<Timing>> = Mutex::new(Vec::new());
 
 /// Runs a test command, and records the durations that it prints. The error names the tests that failed.

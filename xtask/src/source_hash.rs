@@ -7,9 +7,9 @@ use std::path::Path;
 
 pub const ENGINE_SOURCES: &[&str] =
     &[".cargo", "Cargo.lock", "Cargo.toml", "python/Cargo.toml", "python/src", "src", "xtask/src/engine.rs"];
-/// Cargo and rustup use these as soon as they exist.
+/// Files that may not exist, but affect the build as soon as they do, because Cargo or rustup reads them.
 const OPTIONAL_ENGINE_SOURCES: &[&str] = &["build.rs", "python/build.rs", "rust-toolchain", "rust-toolchain.toml"];
-/// What the page needs besides its engine.
+/// The sources of the page, apart from those of its engine.
 const SOURCES: &[&str] = &[
     "index.html",
     "package-lock.json",

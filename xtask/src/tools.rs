@@ -7,7 +7,7 @@ use std::path::{Path, PathBuf};
 use std::process::Command;
 use std::sync::{Mutex, Once};
 
-/// The version the build was tested with.
+/// The version of wasm-pack that the build was tested with.
 const WASM_PACK: &str = "0.15.1";
 const SEMVER_CHECKS: &str = "0.51.0";
 /// The oldest major version of Node that the page's tools support.

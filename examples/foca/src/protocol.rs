@@ -32,7 +32,7 @@ pub struct Foca {
 
 #[derive(Clone, Default)]
 pub struct Node {
-    /// `None` while the process is down.
+    /// The running foca instance, or `None` while the process is down.
     instance: Option<Instance>,
     /// foca's pending timers. The simulator's timers must be `Copy`, so they hold only a key into this map.
     timers: BTreeMap<u64, foca::Timer<Id>>,

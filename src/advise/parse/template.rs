@@ -11,7 +11,7 @@ pub const FILE_TEXT: &str = "__unresolved__file";
 /// The environment variables that the input defines.
 pub type Variables = BTreeMap<String, String>;
 
-/// How far to look for the end of an action, in bytes.
+/// How far to look for the end of a template action such as `{{ … }}`, in bytes.
 const MAX_ACTION: usize = 1_000;
 const ACTIONS: [(&str, &str); 5] = [("{{", "}}"), ("{%", "%}"), ("{#", "#}"), ("<%", "%>"), ("%{", "}")];
 const CONTROL_WORDS: [&str; 9] = ["if", "else", "end", "range", "with", "define", "/*", "endif", "endfor"];

@@ -64,7 +64,7 @@ impl Signature {
         entries.into_iter().any(|entry| patterns.iter().any(|pattern| pattern.matches(entry)))
     }
 
-    /// Stands for the last minor version of a series that may still get more.
+    /// The placeholder for the last minor version of a release series that is still maintained.
     pub const ONGOING: u32 = u32::MAX;
 
     pub const BLANK: Self = Self {

@@ -136,7 +136,7 @@ pub fn choose_version(matcher: &mut Matcher, version: &'static str, measured: Op
     matcher.keep_version();
 }
 
-/// The rules that also hold for Valkey.
+/// Applies the rules that Redis and Valkey share.
 pub fn shared_rules(matcher: &mut Matcher) {
     check_cluster_mode(matcher);
     apply_image(matcher);

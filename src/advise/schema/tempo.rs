@@ -57,7 +57,7 @@ const INGESTERS: RingKeys = RingKeys {
     defaults_from: None,
 };
 
-/// Tempo 3 has live-stores instead of ingesters.
+/// The ring keys of Tempo 3, which has live-stores instead of ingesters.
 const LIVE_STORES: RingKeys = RingKeys {
     component: "live-store",
     store: "live_store.ring.kvstore.store",
@@ -85,7 +85,7 @@ fn rules(matcher: &mut Matcher) {
     check_target(matcher);
 }
 
-/// The default target, `all`, is a single binary that keeps its rings in memory.
+/// Checks Tempo's `target`. The default, `all`, is a single binary that keeps its rings in memory.
 fn check_target(matcher: &mut Matcher) {
     let targets = matcher.find("target -target");
     let has_target = !targets.is_empty();

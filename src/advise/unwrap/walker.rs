@@ -32,7 +32,7 @@ const SKIPPED_KEYS: [&str; 4] = ["annotations", "managedFields", "openAPIV3Schem
 /// Everything that was found in the input.
 #[derive(Debug, Default)]
 pub struct Input {
-    /// In source order.
+    /// The settings that were found, in source order.
     pub entries: Vec<Entry>,
     pub launches: Vec<Launch>,
     /// The name and first syntax error of each broken file.

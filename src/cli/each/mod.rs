@@ -58,8 +58,8 @@ impl Shard {
         ((run - 1) % u64::from(of)) as u32 + 1
     }
 
-    /// Returns this shard's first seed in a cell that is preceded by `before` runs. It takes every `of`th seed from
-    /// there.
+    /// Returns this shard's first seed for a combination of settings that is preceded by `before` runs. The shard takes
+    /// every `of`th seed from there.
     pub fn first(self, seeds: &Range<u64>, before: u64) -> u64 {
         let (of, place) = (u64::from(self.of), u64::from(self.number - 1));
         seeds.start + (place + of - before % of) % of

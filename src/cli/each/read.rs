@@ -15,7 +15,7 @@ use serde::Deserialize;
 use serde::de::value::{Error, StrDeserializer};
 use std::collections::BTreeMap;
 
-/// Metrics are optional, so that adding one does not invalidate older files.
+/// The columns that every file must have. Metrics are optional, so that adding one does not invalidate older files.
 const REQUIRED: [&str; 9] = ["seed", "ended", "delays_in", "digest", "scenario", "run", "runs", "shards", "sweep"];
 const DELIMITERS: [u8; 4] = *b",;\t|";
 /// How many rows are searched for the header.

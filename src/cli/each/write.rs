@@ -33,7 +33,7 @@ pub struct RunsFile<'a> {
 enum Target {
     /// A regular file, with symbolic links resolved.
     File { resolved: PathBuf, partial: PathBuf, journal: Mutex<File> },
-    /// A pipe or a device cannot be replaced. It gets all rows at the end.
+    /// A pipe or a device. It cannot be replaced by a rename, so it gets all rows at the end.
     Stream(File),
 }
 
@@ -80,7 +80,7 @@ impl<'a> RunsFile<'a> {
             Target::File { resolved, partial, .. } => {
                 self.replace(resolved, outcomes, crashes)
                     .map_err(|error| unwritable(self.path, &error, Some(partial)))?;
-                // A leftover copy does no harm.
+                // Ignore a failure to remove the partial file, since a leftover copy does no harm.
                 let _ = fs::remove_file(partial);
                 Ok(())
             }
@@ -171,7 +171,7 @@ fn create_beside(path: &Path, suffix: &str) -> io::Result<(PathBuf, File)> {
             Err(error) if error.kind() == ErrorKind::AlreadyExists => attempt += 1,
             Err(error) => return Err(error),
             Ok(file) => {
-                // There may be no old file, and some file systems have no permissions.
+                // Ignore errors: there may be no old file, and some file systems have no permissions.
                 let _ = path.metadata().and_then(|old| file.set_permissions(old.permissions()));
                 return Ok((name.into(), file));
             }

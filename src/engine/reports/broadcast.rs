@@ -1,4 +1,4 @@
-//! The tree along which the watched update spreads, with Plumtree's eager and lazy links.
+//! The tree along which the highlighted update spreads, with Plumtree's eager and lazy links.
 
 use super::graph::{Edge, EdgeStyle, Graph, Layout, LegendEntry, Vertex};
 use super::world::World;
@@ -104,7 +104,8 @@ fn link(
         return Some(Edge::arrow(from, to, if is_new { EdgeStyle::Lit } else { solid }));
     }
     let can_repair = !is_broken && world.knows(a, story.update) != world.knows(b, story.update);
-    // Each end has its own view of a link. If only one has the update, its view decides what is sent.
+    // Each end has its own view of whether a link is eager or lazy. If only one end has the update, that end's view
+    // decides what is sent.
     let decides = |node| if can_repair { world.knows(node, story.update) } else { world.truth(node) != Truth::Crashed };
     let links = directions.into_iter().filter(|(from, _)| decides(*from));
     let links = links.filter_map(|(from, to)| world.links(from).into_iter().find(|(peer, _)| *peer == to));
@@ -119,7 +120,7 @@ fn link(
 fn repairs(world: &dyn World, story: &Story, nodes: &[NodeId], since: Instant) -> Vec<Edge> {
     let kinds = world.kinds();
     let mut edges: Vec<Edge> = Vec::new();
-    // An answer sent at this very instant would hide the message that has just arrived.
+    // Skip a reply that is sent at this very instant, because it would hide the message that has just arrived.
     for flight in world.recorder().flights(since).filter(|flight| flight.sent < world.now()) {
         let (kind, ends) = (kinds[usize::from(flight.kind)], [flight.from, flight.to]);
         let had_update = ends.map(|end| story.heard[end.index()] <= flight.sent);

@@ -12,8 +12,8 @@ use std::collections::{BTreeMap, BTreeSet};
 const MAX_ROWS: [(Section, usize); 3] = [(Section::Data, 32), (Section::Members, 16), (Section::Details, 16)];
 const MAX_ITEMS: usize = 16;
 const MAX_CHARS: usize = 80;
-/// Up to this many nodes, a card is compared with every node. Above it, only with the selected nodes and the writer of
-/// the watched update.
+/// The largest cluster in which a node's state is compared with that of every other node. In a larger one, it is
+/// compared only with the selected nodes and the writer of the highlighted update.
 const SMALL_CLUSTER: u32 = 32;
 
 /// A table of one node's state.
@@ -79,7 +79,7 @@ pub(super) fn full_state(world: &dyn World, node: NodeId) -> Card {
     world.state(node).with(members)
 }
 
-/// Rows to compare with, by key.
+/// Rows of node state, indexed by key so that other rows can be compared with them.
 pub(super) struct Index<'a>(BTreeMap<&'a str, Vec<&'a Row>>);
 
 impl<'a> Index<'a> {
@@ -142,7 +142,7 @@ pub(super) fn mark_changes(row: &mut Row, old: &[&Row]) {
     }
 }
 
-/// Sets the status of a row and its items. A hint stays a hint.
+/// Sets the status of a row and its items. The status of a hint is never replaced.
 pub(super) fn set_status(row: &mut Row, status: Status) {
     row.items.iter_mut().for_each(|item| item.status = status);
     if row.status != Status::Hint {

@@ -73,7 +73,7 @@ pub(in crate::engine) struct Position<'a> {
     listings: &'static [Listing],
 }
 
-/// A run or its copy, with the protocol erased.
+/// A run or a replayed copy of it, independent of the protocol's type.
 pub(in crate::engine) trait Followed {
     fn position(&self) -> Position<'_>;
     /// Returns a running node's crash count and countdowns.
@@ -122,7 +122,7 @@ impl<P: Protocol> Followed for Simulation<P, Recorder> {
 }
 
 impl Position<'_> {
-    /// Returns whether playing on from here leads to `goal`.
+    /// Returns whether running forward from this position reaches `goal`.
     fn leads_to(&self, goal: &Self) -> bool {
         self.now <= goal.now
             && self.events <= goal.events
@@ -143,7 +143,7 @@ impl Position<'_> {
 pub struct CodeTrace {
     node: NodeId,
     replay: Option<Box<dyn Followed>>,
-    /// The time from which the replay is complete.
+    /// The simulated time from which the replay has recorded every line that ran.
     horizon: Instant,
 }
 

@@ -49,11 +49,11 @@ pub struct NamedKnown {
 pub struct NodeDetails {
     /// The state table.
     pub known: Vec<NamedKnown>,
-    /// One entry for each of the view's `facts`.
+    /// The typed form of each entry in [`NodeView::facts`].
     pub details: Vec<Fact>,
     /// The items of the node's value under a merge rule; empty without one.
     pub holds: Vec<String>,
-    /// Whether that value includes a tombstone.
+    /// Whether the value in `holds` includes a tombstone.
     pub deleted: bool,
 }
 
@@ -126,7 +126,7 @@ pub enum EventId {
     Useful,
     /// A message delivered only known updates.
     Redundant,
-    /// Any other message arrived.
+    /// A message arrived that counts as neither `Useful` nor `Redundant`.
     Arrived,
     /// A message was lost.
     Lost,
@@ -172,14 +172,15 @@ pub struct LogDetails {
 #[cfg_attr(test, derive(ts_rs::TS))]
 #[non_exhaustive]
 pub struct FrameUpdates {
-    /// The name of the watched update.
+    /// The name of the update that the page is highlighting.
     pub watched_name: Option<String>,
     /// The distinct updates that `tells` indexes into.
     pub told: Vec<NamedUpdate>,
-    /// The newest update that the message carries, as an index into `told` plus 1, or 0 for none.
+    /// For each message, the newest update that it carries, as an index into `told` plus 1, or 0 for none.
     #[serde(skip)]
     pub tells: Vec<u32>,
-    /// 1 if the message delivered something new or, while it is in flight, if its receiver lacks that update.
+    /// For each message, 1 if it delivered something new or, while it is in flight, if its receiver lacks the update in
+    /// `tells`.
     #[serde(skip)]
     pub news: Vec<u8>,
     /// If TCP is resending the message, the microseconds since the protocol sent it; otherwise 0.
@@ -196,7 +197,7 @@ pub struct FrameUpdates {
 const MAX_WAITING: usize = 256;
 
 /// The messages that are held up on one TCP connection. All fields but `count` describe a single message: the oldest
-/// that carries the watched update, or else the oldest overall.
+/// that carries the highlighted update, or else the oldest overall.
 #[derive(Clone, Debug, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 #[non_exhaustive]
@@ -211,7 +212,7 @@ pub struct WaitingMessages {
     pub kind: u8,
     /// When the protocol sent the message, in microseconds.
     pub since: f64,
-    /// Whether the message carries the watched update.
+    /// Whether the message carries the update that the page is highlighting.
     pub carries: bool,
     /// The newest update that the message carries.
     pub update: Option<NamedUpdate>,

@@ -9,7 +9,7 @@ use crate::time::{Duration, Instant};
 use serde::Serialize;
 
 const DEFAULT_ROUNDS: u64 = 60;
-/// A gauge that spans more rounds than this is sampled less often than once a round.
+/// The longest period, in rounds, for which a chart is sampled once a round. A longer one is sampled less often.
 const MAX_ROUNDS: u64 = 256;
 
 /// A chart of one quantity over time. Times are in microseconds.
@@ -41,7 +41,7 @@ pub struct Gauge {
     pub threshold: Option<Threshold>,
     /// When new heartbeats arrived.
     pub ticks: Vec<f64>,
-    /// The periods in which the subject was actually running, paused or crashed.
+    /// The periods in which the monitored node was actually running, paused or crashed.
     pub truth: Vec<Period>,
     /// Status changes and other events to mark on the chart.
     pub marks: Vec<Mark>,
@@ -96,15 +96,15 @@ pub struct Mark {
 #[serde(rename_all = "kebab-case")]
 #[non_exhaustive]
 pub enum MarkKind {
-    /// The subject became a suspect.
+    /// The monitored node became suspected.
     Suspect,
     /// A crashed node was declared dead.
     Dead,
-    /// The subject is considered alive again.
+    /// The monitored node is considered alive again.
     Alive,
     /// A live node was declared dead.
     FalsePositive,
-    /// The highest reading during an outage that ended before the subject was accused.
+    /// The highest reading during an outage that ended before the monitored node was accused.
     Peak,
 }
 

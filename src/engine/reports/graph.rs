@@ -67,7 +67,7 @@ pub struct Vertex {
     pub label: String,
     /// The node that the vertex represents or belongs to, or 0.
     pub node: NodeId,
-    /// Whether that node is running.
+    /// Whether the vertex's node is running, paused or crashed.
     pub truth: Truth,
     /// Whether the vertex's data is up to date.
     pub status: Status,
@@ -204,7 +204,7 @@ impl Vertex {
         }
     }
 
-    /// Returns a vertex for `node`, whose status shows whether it has the watched update.
+    /// Returns a vertex for `node`, whose status shows whether the node has the highlighted update.
     pub(super) fn informed(world: &dyn World, node: NodeId, since: Option<Instant>) -> Self {
         let status = match world.recorder().watched_story() {
             Some(story) if !world.knows(node, story.update) => Status::Stale,

@@ -16,7 +16,7 @@ use crate::time::Instant;
 const ROOT: Cell = (0, 0);
 /// The maximum number of cells drawn on one level of one tree.
 const MAX_WIDTH: usize = 8;
-/// Up to this many entries, each gets its own segment in the bar of a full exchange.
+/// The maximum number of entries that get a segment of their own in the bar that shows the size of a full exchange.
 const MAX_SEGMENTS: usize = 40;
 
 struct Comparison<'a> {
@@ -191,7 +191,7 @@ impl Comparison<'_> {
         }
     }
 
-    /// Returns whether a side has an entry below `cell` that the other side needs.
+    /// Returns whether the replica with index `side` has an entry below `cell` that the other replica needs.
     fn is_ahead(&self, side: usize, cell: Cell) -> bool {
         let theirs = rows_below(&self.trees[1 - side], cell);
         let theirs = Index::new(&theirs);

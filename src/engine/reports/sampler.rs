@@ -41,13 +41,13 @@ pub(super) struct Sampler {
     /// The time between regular samples.
     period: Duration,
     world: Box<dyn World>,
-    /// Samples are complete from this time on.
+    /// The simulated time from which the samples are complete.
     since: Instant,
     samples: Vec<Sample>,
     /// Accumulates the gauge's `ticks`, `marks` and `truth`.
     gauge: Gauge,
     last: Option<Observation>,
-    /// Whether the subject has been paused or crashed since its last heartbeat.
+    /// Whether the monitored node has been paused or crashed since its last heartbeat.
     had_outage: bool,
     /// Bytes sent in the current period.
     bytes: u64,
@@ -223,7 +223,7 @@ impl Sampler {
         self.last = Some(next);
     }
 
-    /// Extends the record of the subject's true state, and returns its current period.
+    /// Records whether `subject` is now running, paused or crashed, and returns the period for which that has held.
     fn observe_truth(&mut self, subject: NodeId) -> Period {
         let (now, state) = (micros(self.world.now()), self.world.truth(subject));
         if let Some(period) = self.gauge.truth.last_mut() {

@@ -22,7 +22,8 @@ pub(in crate::engine) struct Chain<'a> {
     pub tracer: &'a Tracer,
     pub kinds: &'a [MessageKind<'a>],
     followed: Vec<NodeId>,
-    /// Whether the claim is about a row that nodes copy from each other. Other rows are equal only by chance.
+    /// Whether the belief being explained is a row of state that nodes copy from each other. Other rows are equal on
+    /// two nodes only by chance.
     is_replicated: bool,
     pub outcomes: Outcomes,
     pub selection: Selection,
@@ -142,7 +143,8 @@ impl<'a> Chain<'a> {
         }
     }
 
-    /// Adds the message that brought `change`, through any nodes that only forwarded it, and returns its basis.
+    /// Adds the message that brought `change`, through any nodes that only forwarded it. Returns the earlier change
+    /// that gave the sender the same belief.
     fn cross_message(&mut self, change: Link<'a>, arrival: Link<'a>) -> Option<Link<'a>> {
         self.add_own_suspicion(change);
         let sends = || arrival.lineage().take(MAX_EXCHANGE).filter(|event| event.receiver().is_some());
@@ -198,7 +200,7 @@ impl<'a> Chain<'a> {
             Kind::Learn { own: false, update, .. } => last(&|kind| learns(kind, *update)),
             Kind::State(value) if self.is_replicated => last(&|kind| matches!(kind, Kind::State(_)))
                 .filter(|held| matches!(&held.kind, Kind::State(held) if includes(value, held))),
-            // A refutation answers an accusation.
+            // If a node raised its own counter to refute an accusation, continue with that accusation.
             Kind::Counter { subject, .. } if *subject == change.node => accusation(),
             // The subject's own counter may be ahead of the value that its peer holds.
             Kind::Verdict { belief: Belief::Alive, counter: Some(_), subject, .. } if *subject == send.node => {

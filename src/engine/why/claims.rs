@@ -7,7 +7,8 @@ use crate::observe::state_row::StateRow;
 use crate::protocol::{Belief, Known, NodeId, Update};
 use serde::Serialize;
 
-/// The maximum number of claims to list at each rank. Unlisted claims can still be explained.
+/// The maximum number of beliefs to list in each priority class (see [`Claim::rank`]). Unlisted ones can still be
+/// explained.
 const MAX_PER_RANK: usize = 120;
 
 /// What a belief is about.
@@ -18,7 +19,7 @@ const MAX_PER_RANK: usize = 120;
 pub enum About {
     /// Whether this node is alive.
     Node(NodeId),
-    /// The value that this node writes; 0 for the value that all share.
+    /// The value that the given node writes. Node 0 stands for the value that all nodes share.
     Value(NodeId),
     /// The row of the node's state with this key.
     State(String),
@@ -122,7 +123,7 @@ fn all_claims(engine: &dyn Engine, node: NodeId) -> Result<Vec<Claim>, Problem> 
     }
     if view.up {
         for StateRow { key, label, value, is_data, update } in state.rows(node) {
-            // An update is already listed as a value.
+            // Skip a state row that only repeats an update which is already listed.
             if update.is_some_and(|update| claims.iter().any(|claim| claim.update == update)) {
                 continue;
             }

@@ -20,7 +20,8 @@ use serde::Serialize;
 
 /// How far before a belief formed the first replay begins.
 const LEAD: Duration = Duration::from_secs(8);
-/// For this long after an accusation, “alive” is explained by the refutation; later, by the latest sign of life.
+/// How long after an accusation the status “alive” is explained by the refutation. Later, it is explained by the latest
+/// sign of life.
 const RECENT: Duration = Duration::from_secs(60);
 /// The maximum number of events kept in one replay, which take about 50 MB.
 const CAPACITY: usize = 250_000;

@@ -11,7 +11,8 @@ pub struct Suspect {
     function: String,
     variable: String,
     pub line: u32,
-    /// Whether this is the graded variable. Any other suspect is never read, while a global of the same name is.
+    /// Whether the local variable has the name of the graded global. If not, it is suspect because it is never read,
+    /// while a global of the same name is.
     is_graded: bool,
     /// Whether the variable is in a helper function that reads it, which suggests that it is local on purpose.
     is_used_by_helper: bool,

@@ -1,7 +1,7 @@
 //! Follows a missing update through the run, from its write to the node that lacks it.
 //!
-//! The probe can show that a message contained an update, but never that it did not. An explanation may therefore say
-//! that no message was sent or received, but never that the update was not.
+//! Inspecting a message's payload can show that it contained an update, but never that it did not. An explanation may
+//! therefore say that no message was sent or received, but never that the update was not.
 
 use super::{Cause, deciding, last_tick, query, sending};
 use crate::grade::gap::{time, versioned};
@@ -29,7 +29,7 @@ pub fn cause(run: &Run, node: NodeId, update: Update) -> (Cause, bool) {
         (cause, true)
     } else {
         // If nodes only ever stored their own writes, assume that `on_message` stores nothing. This is the only
-        // evidence when the probe cannot read the message format.
+        // evidence when the grader cannot recognize updates in the program's messages.
         let is_own_write = |change: &Change| matches!(monitor.call(change.call).trigger, Trigger::Write(_));
         (missing.not_repaired(), monitor.changes.iter().all(is_own_write))
     }

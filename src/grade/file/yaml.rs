@@ -5,7 +5,7 @@ use crate::protocols::program::one_line;
 use saphyr_parser::{Event, Parser};
 use std::ops::RangeInclusive;
 
-/// Deeper than any valid challenge file.
+/// The maximum nesting depth, which is more than any valid challenge file needs.
 const MAX_DEPTH: usize = 10;
 
 pub struct Yaml {

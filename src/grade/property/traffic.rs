@@ -97,8 +97,8 @@ pub fn unrequested_update(run: &Run) -> Option<Gap> {
     None
 }
 
-/// Finds a node that learned an update before any of its requests was delivered. This catches a push in a format that
-/// the probe cannot read.
+/// Finds a node that learned an update before any of its requests was delivered. This catches a push in a message
+/// format that the grader cannot read.
 pub fn learned_without_asking(run: &Run) -> Option<Gap> {
     let first_request = earliest(run, run.monitor().delivered().map(|(at, sent)| (sent.from, at)));
     let Change { at, node, entry, call, .. } = learned_before(run, &first_request)?;
@@ -112,7 +112,7 @@ pub fn stale_rumor(run: &Run, times: u64) -> Option<Gap> {
     let monitor = run.monitor();
     let informed = earliest(run, monitor.changes.iter().map(|change| (change.node, change.at)));
     let recognized = monitor.delivered().filter(|(_, sent)| sent.has_update).map(|(at, sent)| (sent.to, at));
-    // If the rumor spreads in messages that the probe cannot read, every message of an informed node counts.
+    // If the rumor spreads in messages that the grader cannot read, every message of an informed node counts.
     let is_opaque = learned_before(run, &earliest(run, recognized)).is_some();
     let counts = |sent: &Sent| sent.has_update || (is_opaque && sent.at >= informed[sent.from.index()]);
     let mut heard = vec![0; informed.len()];

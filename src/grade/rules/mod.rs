@@ -53,7 +53,7 @@ pub struct TestDescription<'a> {
     pub budgets: Vec<String>,
 }
 
-/// One plan of a test, with its commands parsed and sorted.
+/// One generated run of a test, with its commands parsed and sorted.
 struct Sample {
     plan: Plan,
     commands: Vec<Timed>,

@@ -46,7 +46,7 @@ struct Drawn<'a> {
 
 /// A time in a run, formatted for a sentence.
 enum Moment {
-    /// The same in every run.
+    /// A time that is the same in every run.
     Fixed(String),
     /// At least this long after the previous write or fault.
     AfterEvent(String),

@@ -149,7 +149,7 @@ fn choose(possible: &[Promise], name: Option<&str>, protocol: &str) -> Result<Pr
     Err(Problem::new("promise", message))
 }
 
-/// A schedule that violates the promise. Of several, the one that sorts first is shrunk.
+/// A schedule of faults that violates the property being checked. Of several, the one that sorts first is shrunk.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 #[non_exhaustive]
@@ -228,7 +228,7 @@ pub struct Violation {
     pub at: u64,
     /// The nodes that lack the update, the node that is declared dead, or the node that answers the stale read.
     pub nodes: Vec<u32>,
-    /// A node that wrongly considers the victim dead.
+    /// A node that wrongly considers the node in `nodes` dead.
     pub accuser: Option<u32>,
     /// The index of the step whose write the read missed.
     pub missed_write: Option<usize>,

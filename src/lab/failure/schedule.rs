@@ -19,7 +19,7 @@ const MAX_REQUESTS: u32 = 3;
 /// The maximum ordinary wait between events, in ticks. Waits that let the nodes detect a fault are longer.
 const MAX_SHORT_WAIT: u32 = 3;
 
-/// A fault on some nodes. Its `id` pairs its beginning with its end.
+/// A fault on some nodes. The `id` links the event that begins the fault to the event that ends it.
 #[derive(Clone, PartialEq)]
 struct Episode {
     id: u32,
@@ -63,7 +63,7 @@ struct Draft {
     noticed: u32,
     events: Vec<(u64, Event)>,
     active: Vec<Episode>,
-    /// The nodes of the latest fault to begin or end.
+    /// The nodes affected by the fault that most recently began or ended.
     victims: Vec<u32>,
     /// The extra wait before the next event.
     delay: u64,
@@ -91,7 +91,7 @@ impl Draft {
     }
 
     fn begin(&mut self, id: u32, kind: FaultKind) {
-        // One command ends all partitions, or all loss, so two faults of a kind do not overlap.
+        // One command ends all partitions, or all packet loss, so two such faults of the same kind must not overlap.
         while !self.active.is_empty()
             && (self.room() == 0 || self.active.iter().any(|one| one.kind == kind) || self.dice.chance(0.5))
         {
@@ -281,7 +281,7 @@ fn fault_of(kind: FaultKind, model: &Model) -> (Fault, Option<u32>) {
         FaultKind::Pause => (Fault::Pause, None),
         FaultKind::Clock => (Fault::Clock(CLOCK_JUMP_SECONDS), Some(CLOCK_JUMP_SECONDS)),
         FaultKind::Loss => {
-            // A fault must not improve a network that is worse already.
+            // Injected loss must never be lower than the loss that the network already has.
             let percent = LOSS_PERCENT.max((100.0 * model.settings.share("loss")).round() as u32);
             (Fault::Loss(percent), Some(percent))
         }

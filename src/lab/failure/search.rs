@@ -100,8 +100,8 @@ impl Searcher {
         self.model.settings.seed.wrapping_add(number)
     }
 
-    /// Counts the consecutive seeds, from the schedule's own, under which it fails. A stale read must be the same one
-    /// each time, or a schedule would keep one failure for each placement of the key.
+    /// Counts the consecutive seeds, starting with the schedule's own, under which the schedule fails. The same read
+    /// must be stale under each seed, or shrinking would keep one failure for each placement of the key.
     fn failing_seeds(&self, schedule: &Schedule, number: u32, limit: u32) -> Result<u32, Problem> {
         let mut first = None;
         for count in 0..limit {

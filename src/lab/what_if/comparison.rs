@@ -15,7 +15,7 @@ const RANK_SIGNIFICANCE: f64 = 0.013;
 /// Medians that differ by less than this fraction of the larger one count as the same, however significant the
 /// difference.
 const MIN_DIFFERENCE: f64 = 0.05;
-/// Means that differ by this fraction count as different, even if the medians are close.
+/// The relative difference at which two means count as different, even if the medians are close.
 const NOTABLE_DIFFERENCE: f64 = 0.15;
 /// If medians or means differ by this fraction, an insignificant result is reported as unclear rather than the same.
 const LARGE_DIFFERENCE: f64 = 0.2;
@@ -33,7 +33,7 @@ pub struct Comparison {
     pub before: Measured,
     /// The median of the second set.
     pub after: Measured,
-    /// The number of seeds with a result on both sides.
+    /// The number of seeds that have a result in both sets of runs.
     pub pairs: usize,
     /// The two-sided p-value of the test of finished runs if that decided, and otherwise of the signed-rank test.
     pub p: f64,

@@ -1,4 +1,4 @@
-//! How each measure is read from a run.
+//! The callbacks (meters) that take each measurement from a running simulation.
 
 use super::model::{Model, Trial};
 use super::{Measured, outages, requests};
@@ -16,7 +16,7 @@ const BELIEF_SAMPLES: u64 = 300;
 /// again.
 pub type Meter = Box<dyn FnMut(&dyn Trial, &Counters) -> Next>;
 
-/// When to call a meter again, or its result.
+/// What a measuring callback ([`Meter`]) returns: when to call it again, or its result.
 #[derive(Clone, Copy)]
 pub enum Next {
     /// Call the meter again at this time.
@@ -28,7 +28,7 @@ pub enum Next {
     Done(Measured),
 }
 
-/// The part of a run that a meter covers.
+/// The period of a run over which a measurement is taken.
 #[derive(Clone, Copy)]
 pub struct Span {
     pub from: Instant,
@@ -39,7 +39,8 @@ pub struct Span {
     pub deadline: Instant,
 }
 
-/// The totals from which rates are computed. Meters receive their values from just before the window.
+/// The run's cumulative counts, from which rates are computed. Each [`Meter`] receives them as they were just before
+/// the measurement window.
 #[derive(Clone, Copy, Default)]
 pub struct Counters {
     pub sent: u64,
@@ -65,7 +66,7 @@ impl Span {
     }
 }
 
-/// Returns the meter of a measure.
+/// Returns the callback that measures `measure` in a run.
 pub fn new(measure: Measure, span: Span, model: &Model) -> Meter {
     match measure {
         Measure::SpreadTime | Measure::LastDelivery | Measure::Missed => {
@@ -93,8 +94,8 @@ pub fn new(measure: Measure, span: Span, model: &Model) -> Meter {
     }
 }
 
-/// Measures the spread of updates. The result counts only after the last command, which may restart a node that lacks
-/// one.
+/// Measures the spread of updates. The result counts only after the last command, because a command may restart a node
+/// that lacks an update.
 fn spread(measure: Measure, span: Span, why_none_missed: Option<Reason>, run: &dyn Trial) -> Next {
     if run.awaits_commands() && run.now() < span.last_command {
         return Next::At(span.last_command);
@@ -222,7 +223,7 @@ fn rate(measure: Measure, span: Span, is_lossless: bool, run: &dyn Trial, before
     if measure == Measure::FalseAlarms && run.census().is_none() {
         return Next::Done(Measured::none(Reason::Unsupported));
     }
-    // The window includes its first microsecond and not its last, or it would hold one synchronous round too many.
+    // The window excludes its last microsecond. Otherwise it would contain one synchronous round too many.
     let end = span.from + span.window - Duration::from_micros(1);
     if run.now() < end {
         return Next::At(end);

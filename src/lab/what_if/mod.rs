@@ -65,7 +65,7 @@ pub struct Fitted {
     pub skipped: Vec<String>,
 }
 
-/// What to measure, and for how long. Use the same scope for both sides of a comparison.
+/// What to measure, and for how long. Use the same scope for both setups of a comparison.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 #[non_exhaustive]

@@ -1,4 +1,4 @@
-//! A scenario and its runs with the protocol's type erased, so that the meters are compiled only once.
+//! A scenario and its runs with the protocol's type erased, so that the measuring code is compiled only once.
 
 use super::schedules::Offered;
 use crate::knob::Problem;
@@ -27,7 +27,7 @@ pub struct Model {
     silence: Silence,
     pub(super) detection: DetectionTime,
     pub(super) horizon: Duration,
-    /// The generated schedule at the end of `commands`, if there is one for this seed.
+    /// The generated experiment that `commands` ends with, if it ends with one.
     pub(super) offered: Option<Offered>,
     start: Start,
 }
@@ -85,7 +85,7 @@ impl Model {
         (self.start)(settings, commands)
     }
 
-    /// Returns whether any setting is measured by the spread of an update.
+    /// Returns whether the protocol measures the effect of any of its settings by how an update spreads.
     pub(crate) fn spreads_updates(&self) -> bool {
         self.trade_offs.iter().any(|trade_off| trade_off.action() == Some(Action::Inject))
     }
@@ -187,7 +187,7 @@ impl Model {
     }
 }
 
-/// A run that a measurement drives.
+/// A running simulation that a measurement advances and inspects, independent of the protocol's type.
 pub(crate) trait Trial: Cluster {
     fn advance(&mut self, until: Instant, max_events: u64) -> u64;
     fn happen(&mut self, until: Instant) -> bool;

@@ -14,10 +14,10 @@ use serde::Serialize;
 
 /// The delay between a run's last command, or its start, and the offered schedule.
 const DELAY: Duration = Duration::from_secs(3);
-/// The maximum size of a store in an experiment. In a larger one, too few of the schedule's keys would be on its
-/// victim.
+/// The maximum number of nodes in an experiment on a key-value store. In a larger cluster, too few of the experiment's
+/// keys would be stored on the node that fails.
 const MAX_STORE_NODES: u32 = 20;
-/// The maximum size of a store if a key's replicas must include several victims.
+/// The maximum number of nodes in an experiment on a key-value store, if several of a key's replicas must fail.
 const MAX_STORE_NODES_FOR_SEVERAL: u32 = 8;
 /// The minimum cluster size for a series of crashes.
 const MIN_SERIES_NODES: u32 = 12;
@@ -29,7 +29,7 @@ const MIN_SERIES_NODES: u32 = 12;
 pub struct Offer {
     /// The action that the experiment performs.
     pub id: Action,
-    /// The experiment's commands for the runs as they are, without `settings` applied.
+    /// The experiment's commands, generated for the runs without the changes in `settings`.
     pub commands: Vec<OfferedCommand>,
     /// The schedule that the commands are generated from.
     pub schedule: Schedule,
@@ -91,10 +91,11 @@ impl Offer {
     }
 }
 
-/// An offer, and how to apply it.
+/// An experiment to suggest to the user, and how to apply it.
 pub struct Plan {
     pub offer: Offer,
-    /// Whether the run has nothing to measure without the offer. If not, the offer replaces the run's commands.
+    /// Whether the run has nothing to measure without the experiment. If false, the experiment replaces the run's
+    /// commands.
     pub is_required: bool,
 }
 
@@ -106,10 +107,10 @@ pub fn plan(before: &Model, after: &Model, setting: &str) -> Option<Plan> {
     let trade_off = declaration(before, after, setting).copied().unwrap_or(TradeOff::new("", &[]));
     let values = models.map(|model| magnitude(model, setting).unwrap_or(1.0) as u32);
     let (smaller, larger) = (values[0].min(values[1]), values[0].max(values[1]));
-    // The user's own faults are measured as they are.
+    // If the user's run has faults of its own, measure those rather than add another.
     let adds_fault = !(is_required && has_own_faults(after));
     let schedule = match trade_off.schedule.filter(|schedule| adds_fault && adds_loss_if_any(*schedule, after)) {
-        // One crash is enough to show what the first replica is for.
+        // When one of the two runs has no replicas, a single crash is enough to show the difference.
         Some(Schedule::CrashSeries) if smaller == 0 => Schedule::CrashMaster,
         Some(schedule) => schedule,
         None => plain(action, trade_off.schedule, &measures),
@@ -128,9 +129,9 @@ pub fn plan(before: &Model, after: &Model, setting: &str) -> Option<Plan> {
         _ if action == Action::Requests => {
             let needs_several = schedule == Schedule::WriteCrashRead && victims > 1;
             let limit = if needs_several { MAX_STORE_NODES_FOR_SEVERAL } else { MAX_STORE_NODES };
-            // The user's commands may name any node.
+            // If the user's commands are kept, do not shrink the cluster, because they may name any node.
             let keeps_commands = is_required && !after.own_commands().is_empty();
-            // The nodes that are left must be able to hold every replica.
+            // The surviving nodes must be able to hold every replica.
             let needed = larger + if schedule == Schedule::WriteCrashRead { victims } else { 0 };
             (if keeps_commands { current } else { current.min(limit) }).max(2 * victims + 1).max(needed)
         }

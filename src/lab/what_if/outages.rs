@@ -54,7 +54,7 @@ pub fn silence_detection(span: Span) -> Meter {
     })
 }
 
-/// Returns a meter for the total length of all outages, each measured to within 1%.
+/// Returns a callback that measures the total length of all outages, each to within 1%.
 pub fn outage(span: Span, model: &Model) -> Meter {
     let commands = model.times_when(|_| true);
     let (mut total, mut down_since) = (Duration::ZERO, None);

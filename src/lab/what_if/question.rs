@@ -14,7 +14,8 @@ const MAX_MEASURES: usize = 3;
 const MIN_REQUESTS: usize = 8;
 /// At or above this loss rate, nodes stay marked dead for so long that false alarms decrease as detection gets worse.
 const HEAVY_LOSS: f64 = 0.5;
-/// Windows and horizons are rounded up to these seconds, so that they read well and seldom change with a setting.
+/// The lengths, in seconds, to which measurement periods are rounded up, so that they read well and seldom change with
+/// a setting.
 const ROUND_LENGTHS: [u64; 9] = [10, 30, 60, 120, 180, 300, 600, 1_800, 3_600];
 
 /// What to measure for a change.
@@ -24,7 +25,7 @@ const ROUND_LENGTHS: [u64; 9] = [10, 30, 60, 120, 180, 300, 600, 1_800, 3_600];
 pub struct Question {
     /// Two or three measures. The first is the setting's main effect.
     pub measures: Vec<Asked>,
-    /// The same measures, with the window and horizon for both sides.
+    /// The ids of `measures`, with the measurement periods to use for both the old and the new value.
     pub scope: Scope,
     /// The action to add first, if the run lacks the one that the measures need.
     pub offer: Option<Offer>,
@@ -40,7 +41,7 @@ pub struct Question {
 pub struct Asked {
     /// What is measured.
     pub id: Measure,
-    /// The measure's side of the trade-off.
+    /// Whether the measure is a gain or a cost in the setting's trade-off.
     pub role: Role,
     /// The unit of the measure's values.
     pub unit: Unit,
@@ -63,7 +64,7 @@ pub enum Direction {
     Less,
 }
 
-/// Returns the question for a change of `setting` from one scenario to another.
+/// Returns what to measure for a change of `setting` from the scenario `before` to the scenario `after`.
 pub fn question(before: &Model, after: &Model, setting: &str) -> Question {
     let measures = measures(before, after, setting);
     let scope = scope(measures.iter().map(|asked| asked.id).collect(), [before, after]);
@@ -159,7 +160,7 @@ fn adapt(measures: &mut Vec<Asked>, models: [&Model; 2]) {
     }
     if models.iter().any(|model| model.can_die_out() || leaves_links_blocked(&model.commands)) {
         let missed = position(measures, Measure::Missed).map(|index| measures.remove(index));
-        // A rumor that dies out early would look fast, so the nodes that it missed come first.
+        // A rumor that dies out early would look fast, so list the number of nodes that it missed first.
         measures.insert(usize::from(!has_stop_rule), missed.unwrap_or(asked(Measure::Missed, role)));
         measures.truncate(MAX_MEASURES);
     }

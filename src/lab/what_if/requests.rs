@@ -10,7 +10,7 @@ use crate::report::{Action, Holding, Measure, Reason, RequestLog, RequestStatus,
 use crate::sim::command::{Command, Rolling};
 use crate::sim::operation::Operation;
 
-/// Returns a meter for the fraction of stale or failed requests, or for their median latency.
+/// Returns a callback that measures the fraction of stale or failed requests, or their median latency.
 pub fn meter(measure: Measure, model: &Model) -> Meter {
     let end = model.times_of(Action::Requests).last().copied().unwrap_or_default() + CLIENT_TIMEOUT;
     let why_fresh = why_fresh(model);

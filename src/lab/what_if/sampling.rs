@@ -11,8 +11,8 @@ use crate::time::{Duration, Instant};
 
 /// A run is aborted after this many events, so that it cannot delay the next comparison for minutes.
 const MAX_EVENTS: u64 = 4_000_000;
-/// A run is also aborted after this many consecutive meter calls at the same instant, so that no meter can loop
-/// forever.
+/// The maximum number of consecutive calls of the measuring callbacks at one simulated instant. Beyond that, the run is
+/// aborted, so that no callback can loop forever.
 const MAX_IDLE_LOOKS: u32 = 10_000;
 /// The number of seeds to run between two significance tests.
 pub const SEED_BATCH: u32 = 20;
@@ -21,10 +21,10 @@ pub const SEED_BATCH: u32 = 20;
 const EVENTS_PER_NODE: u64 = 55_000;
 /// The lower and upper bounds of the event budget for the whole cluster.
 const EVENT_BUDGET: (u64, u64) = (1_100_000, 3_000_000);
-/// If even the minimum number of seeds would take more events than this, each side is run only once.
+/// The event count above which each setup is run only once, if even the minimum number of seeds would exceed it.
 const EVENT_LIMIT: u64 = 14_000_000;
 
-/// Returns how many of the `wanted` seeds to run, given that one seed takes `events` events on both sides together.
+/// Returns how many of the `wanted` seeds to run, given that one seed takes `events` events for both setups together.
 pub fn seed_count(events: u64, nodes: u32, wanted: u32) -> u32 {
     if events.saturating_mul(MIN_PAIRS as u64) > EVENT_LIMIT {
         return 1;
@@ -33,15 +33,15 @@ pub fn seed_count(events: u64, nodes: u32, wanted: u32) -> u32 {
     wanted.min((budget / events.max(1)) as u32).clamp(MIN_PAIRS as u32, MAX_PAIRS as u32)
 }
 
-/// A meter that is still waiting for its result.
+/// A measurement that is still waiting for its result.
 struct Pending {
     position: usize,
     meter: Meter,
     from: Instant,
-    /// The latest time at which to call the meter again.
+    /// The latest time at which to call the measuring callback again.
     due: Instant,
     watches_events: bool,
-    /// Whether the meter has a result, which it updates only while an update's spread is still being measured.
+    /// Whether the measurement has a result, which it updates only while an update's spread is still being measured.
     is_provisional: bool,
 }
 
@@ -95,7 +95,8 @@ pub fn sample(model: &Model, scope: &Scope, seed: u32) -> Result<Sample, Problem
     Ok(Sample { seed, events: run.events, messages, results, limits: run.run.tally().limits.iter().collect() })
 }
 
-/// Returns a placeholder result for every measure, and a meter for each measure whose action the scenario contains.
+/// Returns a placeholder result for every measure, and a measuring callback for each measure whose action the scenario
+/// contains.
 fn set_up(model: &Model, scope: &Scope) -> Result<(Vec<Measured>, Vec<Pending>), Problem> {
     let length = |name: &str, micros: u64| match Duration::from_micros(micros) {
         length if micros > 0 && length <= Duration::LONGEST => Ok(length),

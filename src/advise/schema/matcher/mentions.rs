@@ -20,7 +20,8 @@ const COMMANDS: &str = "ansible augtool awk crudini echo ed ex gawk grep gsed jq
 const NAMED_VALUES: [&str; 7] = ["lan", "wan", "local", "memberlist", "inmemory", "consul", "etcd"];
 /// Key names that are too generic alone. A path that ends in one is searched for by its last two names.
 const VAGUE_NAMES: [&str; 2] = ["enabled", "store"];
-/// These dependencies are summaries of the input, and their names are ordinary words.
+/// The entries of the dependency list that are not searched for, because they summarize the input and their names are
+/// ordinary words.
 const NOT_KEYS: [&str; 5] = ["version", "chart", "protocol", "replicas", "target"];
 
 /// A setting's name, prepared for searching in text.

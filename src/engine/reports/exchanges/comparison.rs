@@ -16,9 +16,9 @@ pub struct StateComparison {
     pub sender: Held,
     /// The same part of the receiver's state, before merging.
     pub receiver: Held,
-    /// How the two relate.
+    /// How the sender's state relates to the receiver's.
     pub result: ComparisonResult,
-    /// The number of further differences.
+    /// The number of differences besides the one shown in `sender` and `receiver`.
     pub more: usize,
 }
 
@@ -61,8 +61,9 @@ pub(super) fn written_at(world: &dyn World, update: Update) -> Option<Instant> {
     Some(world.tally().of(update)?.born)
 }
 
-/// Of several differences, picks the latest write that the exchange can repair.
-/// Returns `None` if nothing was compared, or if only a part of the state was, and that is equal.
+/// Summarizes a comparison of two nodes' states. Of several differences, it shows the latest write that the exchange
+/// can repair. Returns `None` if nothing was compared, or if only a part of the state was compared and that part is
+/// equal.
 pub(super) fn summarize(world: &dyn World, step: &ExchangeStep) -> Option<StateComparison> {
     let (differences, is_complete, merged) = match step.comparison.as_ref()? {
         Comparison::Entries { differences, is_complete, merged } => (differences, *is_complete, merged),

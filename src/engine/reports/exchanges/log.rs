@@ -13,12 +13,12 @@ use std::collections::BTreeMap;
 use std::rc::Rc;
 use std::sync::Mutex;
 
-/// The trace is taken after this many events, which bounds its memory.
+/// The number of events to replay before the trace is drained, which bounds its memory.
 const SLICE_EVENTS: u64 = 512;
-/// How many exchanges are kept besides the repairs.
+/// How many anti-entropy exchanges are kept, in addition to those that repaired a node.
 const KEPT: usize = 4 * MAX_RECENT;
 
-/// The log that a run keeps between queries.
+/// The log of anti-entropy exchanges that a run keeps between queries.
 #[derive(Default)]
 pub(in crate::engine) struct KeptLog(
     // Not a `RefCell`, which would keep `Run` from being `UnwindSafe`.
@@ -37,9 +37,9 @@ impl KeptLog {
 
 pub(super) struct Log {
     world: Box<dyn World>,
-    /// The log has the exchanges that had not ended before this time.
+    /// The start of the period covered: the log has every exchange that had not ended before this time.
     start: Instant,
-    /// By the trace id of the first send.
+    /// The exchanges, keyed by the trace id of their first send.
     exchanges: BTreeMap<u64, Entry>,
 }
 
@@ -107,7 +107,7 @@ impl Log {
             let exchange = ExchangeView { caller, peer, messages: Vec::new(), outcome, ended_at: None };
             self.exchanges.insert(first_send, Entry { exchange, sends: Vec::new() });
         }
-        // Rumors have no entry, nor has an exchange that began before the replay.
+        // Skip messages that belong to no logged exchange: rumors, and exchanges that began before the replay.
         let Some(Entry { exchange, sends }) = self.exchanges.get_mut(&first_send) else { return };
         if let Some(mut message) = sent {
             if exchange.messages.first().is_some_and(|first| first.content == ExchangeContent::Request) {

@@ -16,14 +16,14 @@ use crate::time::Instant;
 use log::Log;
 use serde::Serialize;
 
-/// The page draws no messages among more nodes.
+/// The largest cluster for which exchanges are reported. The page draws no messages in a larger one.
 const MAX_NODES: u32 = 120;
 /// A report lists at most this many recent exchanges, and this many earlier ones that repaired a node.
 const MAX_RECENT: usize = 256;
 const MAX_REPAIRS: usize = 128;
-/// A replay goes back at most this far.
+/// The maximum number of rounds that a replay goes back.
 const MAX_ROUNDS: u64 = 200;
-/// The messages of the longest exchange: five levels of hashes, a digest, a request and the entries.
+/// The number of messages in the longest exchange: five levels of hashes, a digest, a request and the entries.
 const MAX_MESSAGES: u64 = 8;
 
 /// One anti-entropy exchange between two nodes. Times are in microseconds.
@@ -33,13 +33,13 @@ const MAX_MESSAGES: u64 = 8;
 pub struct ExchangeView {
     /// The node that started the exchange.
     pub caller: NodeId,
-    /// The node that it chose.
+    /// The node that `caller` chose to compare state with.
     pub peer: NodeId,
     /// The messages sent so far, in order.
     pub messages: Vec<ExchangeMessage>,
     /// What has come of the exchange so far.
     pub outcome: ExchangeOutcome,
-    /// When its last message ended; `None` while one is undelivered.
+    /// When the exchange's last message arrived or failed; `None` while a message is undelivered.
     pub ended_at: Option<f64>,
 }
 
@@ -52,23 +52,23 @@ pub struct ExchangeMessage {
     pub from: NodeId,
     /// The receiver.
     pub to: NodeId,
-    /// The index of its kind among the protocol's messages.
+    /// The index of the message's kind among the protocol's messages.
     pub kind: u8,
-    /// When it was sent.
+    /// When the message was sent.
     pub sent_at: f64,
-    /// When it arrives, or would have arrived.
+    /// When the message arrives, or would have arrived.
     pub arrives_at: f64,
-    /// Its [`Fate`] as a number, as far as that is known.
+    /// The delivery outcome so far: a [`Fate`] as a number.
     pub fate: u8,
-    /// When the receiver handled it, or when a failed message would have arrived; `None` until then.
+    /// When the receiver handled the message, or when a failed message would have arrived; `None` until then.
     pub ended_at: Option<f64>,
-    /// What it carries.
+    /// What the message carries.
     pub content: ExchangeContent,
-    /// The name of the latest update whose value it carries.
+    /// The name of the latest update whose value the message carries.
     pub update: Option<String>,
     /// What the receiver found, if it compared the message with its own state.
     pub comparison: Option<StateComparison>,
-    /// Whether it brought the receiver a newer entry.
+    /// Whether the message brought the receiver a newer entry.
     pub repairs: bool,
 }
 
@@ -131,7 +131,7 @@ impl Reports<'_> {
         exchanges
     }
 
-    /// Returns when anti-entropy first delivered the watched update, or `NEVER`.
+    /// Returns when anti-entropy first delivered the highlighted update, or `NEVER`.
     fn first_repair(&self) -> Instant {
         let Some(story) = self.present.recorder().watched_story() else { return Instant::NEVER };
         let repairs = story.heard.iter().zip(&story.repaired).filter(|(_, is_repaired)| **is_repaired);
