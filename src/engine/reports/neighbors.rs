@@ -6,7 +6,7 @@ use crate::protocol::NodeId;
 use crate::time::Instant;
 use crate::topology::{Shape, Topology};
 
-/// The maximum node count at which a graph is drawn whole, provided that it is also within the next limit.
+/// A graph is drawn whole if it has at most this many nodes, and at most `MAX_WHOLE_LINKS` links.
 const MAX_WHOLE_NODES: u32 = 300;
 const MAX_WHOLE_LINKS: u32 = 1_500;
 const MAX_VERTICES: usize = 100;

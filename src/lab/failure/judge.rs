@@ -63,7 +63,7 @@ fn step_of(run: &dyn Trial, steps: &[Step], request: usize) -> Option<usize> {
 }
 
 /// Returns the earlier write whose value a read returned, if that write beat the `missed` write under last-writer-wins.
-/// `items` is the value that was read, encoded as in a request's `written`.
+/// `items` is the bit set of the items that were read.
 fn overwrite(run: &dyn Trial, steps: &[Step], missed: usize, items: u32) -> Option<Overwrite> {
     let winner = (0..missed).rfind(|index| run.request(*index).written == Some(items))?;
     let (key, versions) = (run.request(missed).key, run.request_versions(missed));
