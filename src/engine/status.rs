@@ -8,7 +8,7 @@ use serde::Serialize;
 pub struct Status {
     /// The current simulated time, in microseconds.
     pub now: f64,
-    /// `now` in rounds.
+    /// The current simulated time, in rounds.
     pub round: f64,
     /// Length of a round, in microseconds.
     pub interval: f64,
@@ -18,17 +18,19 @@ pub struct Status {
     pub nodes: u32,
     /// The number of nodes that are up.
     pub up: u32,
-    /// The number of nodes that are up and have the watched update.
+    /// The number of nodes that are up and have the watched update, which is the one that the page highlights.
     pub knows: u32,
     /// The number of `(node, update)` pairs in which the node is spreading the update.
     pub spreading: f64,
     /// The number of updates written so far.
     pub updates: usize,
-    /// The writer of the watched update. It is 0 for the value that all nodes share, and if no update is watched.
+    /// The node that wrote the highlighted update. It is 0 for the value that all nodes share, and if no update is
+    /// highlighted.
     pub watched_origin: u32,
-    /// Version of the watched update; 0 if there is none.
+    /// The version of the highlighted update; 0 if there is none.
     pub watched_version: u32,
-    /// The injected text of the watched update, if it has any and is the value that all nodes share (no merge rule).
+    /// The injected text of the highlighted update, if it has any and is the value that all nodes share (no merge
+    /// rule).
     pub watched_says: Option<String>,
     /// The number of timer firings and message arrivals so far.
     pub events: f64,
