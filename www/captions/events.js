@@ -14,8 +14,6 @@ const MOST_NODES = 12;
 const LATE_MS = 3500;
 /** The least that an event stays. */
 const SHOWN_MS = 2000;
-/** A repair is what everybody waited for: comparisons that find nothing do not talk over it so soon. */
-const REPAIR_MS = 4000;
 
 export class Events {
   #app;
@@ -25,7 +23,6 @@ export class Events {
   /** Who came back while the others were still telling; 0 = nobody. */
   #returned = 0;
   #event = { text: '', until: 0 };
-  #repairedAt = -Infinity;
   /** Whether somebody was telling when this was last asked. */
   #telling = false;
 
@@ -79,7 +76,6 @@ export class Events {
     if (last < this.#read) this.#forget(); // time was turned back
     else for (const line of lines) if (line.index > this.#read) this.#note(line, state);
     this.#read = last;
-    if (!this.#app.run.playing) this.#repairedAt = -Infinity; // it has been read
     this.#telling = state.telling;
     return performance.now() < this.#event.until ? this.#event.text : '';
   }
@@ -89,14 +85,14 @@ export class Events {
     this.#returned = 0;
   }
 
-  /** @param {string} text @param {number} [ms] */
-  #happened(text, ms = SHOWN_MS) {
-    this.#event = { text, until: performance.now() + ms };
-    frameLoop.wakeAfter(ms);
+  /** @param {string} text */
+  #happened(text) {
+    this.#event = { text, until: performance.now() + SHOWN_MS };
+    frameLoop.wakeAfter(SHOWN_MS);
   }
 
   /** @param {LogLine} line @param {State} state */
-  #note({ kind, node, peer, update, message_kind: messageKind }, { nodes, told, telling, antiEntropy, replaces }) {
+  #note({ kind, node }, { told, telling, replaces }) {
     const say = words.story;
     switch (kind) {
       case 'command':
@@ -110,20 +106,6 @@ export class Events {
       case 'learned':
         if (node === this.#returned) this.#happened(say.toldAfterAll(node));
         return undefined;
-      case 'repaired':
-        if (antiEntropy === null) return undefined; // comparing is how this protocol spreads everything
-        if (replaces && update?.name !== told.at(-1)) return undefined; // the node is still stale
-        this.#repairedAt = performance.now();
-        return this.#happened(say.repaired(node, peer), Infinity);
-      case 'redundant':
-      case 'message': {
-        const compares = messageKind !== null && this.#app.protocol.messages[messageKind]?.shape === 'repair';
-        // Who differs has not compared to the end yet.
-        const isSame = nodes[node - 1]?.says === nodes[peer - 1]?.says;
-        const isRepaired = this.#event.until === Infinity && performance.now() - this.#repairedAt < REPAIR_MS;
-        if (compares && isSame && antiEntropy !== null && !telling && !isRepaired) this.#happened(say.noDifference(Math.min(node, peer), Math.max(node, peer)));
-        return undefined;
-      }
       default:
         return undefined;
     }

@@ -3,6 +3,7 @@ import { byId, say } from '../ui/dom.js';
 import { frameLoop } from '../ui/frame-loop.js';
 import { crashCaption } from './crash.js';
 import { Events } from './events.js';
+import { exchangeCaption } from './exchange.js';
 import { gestureHint } from './gesture-hint.js';
 import { FADE_IN_MS } from './passages.js';
 import { wantsStillness } from '../ui/look.js';
@@ -43,6 +44,8 @@ export class Sentence {
   /** The questions and answers that were announced in this run. @type {Set<string>} */
   #topics = new Set();
   #events;
+  /** The caption of the exchange that was drawn at the last update, or ''. */
+  #compared = '';
   /** What the opening's table, or else the question on the stage, says now. @type {import('./story.js').Scene | null} */
   scene = null;
   /** The view's `earlierThan` at the last update. @type {number | null} */
@@ -176,7 +179,11 @@ export class Sentence {
     this.tempo = state?.telling && scene.spread && !app.told ? HURRY : undefined;
     const passing = performance.now() < this.#passing.until ? this.#passing.text : '';
     const event = state ? this.#events.latest(state) : '';
-    const text = passing || app.told || crashCaption(app) || event || (app.view.asks && heldCommandCaption(app)) || scene.text;
+    // Where comparing is how the protocol spreads everything, a single exchange is not worth a caption.
+    const compared = state && state.antiEntropy !== null ? exchangeCaption(app.stage.scene?.exchanges ?? [], state.telling) : '';
+    const followsStage = Boolean(compared || this.#compared);
+    this.#compared = compared;
+    const text = passing || app.told || crashCaption(app) || compared || event || (app.view.asks && heldCommandCaption(app)) || scene.text;
     say(byId('status'), this.#status());
     const before = this.#host.textContent ?? '';
     const isNewReply = text !== before && text === scene.text && currentReply(app) !== undefined;
@@ -184,7 +191,7 @@ export class Sentence {
     if (performance.now() < this.#replyDueAt) return frameLoop.wake();
     // A number that counts must not flicker, nor a sentence that what has just happened will replace.
     const isAnother = before.replace(NUMBERS, '') !== text.replace(NUMBERS, '');
-    this.#due = isAnother && !app.told && !scene.topic && performance.now() > this.#passing.until ? this.#due + 1 : 0;
+    this.#due = isAnother && !followsStage && !app.told && !scene.topic && performance.now() > this.#passing.until ? this.#due + 1 : 0;
     if (this.#due > 0 && this.#due < SETTLED) return frameLoop.wake();
     const room = `${innerWidth} ${innerHeight} ${text.replace(/\d/g, '0')}`;
     if (before !== text) this.#show(text, isAnother, text === scene.text ? scene.topic : undefined);

@@ -26,6 +26,8 @@ import { traceApi } from './tracing.js';
 const SLICE_MS = 25;
 /** Above a dozen nodes their tables are not printed, so they need not be sent. */
 const PRINTED_TABLES = 12;
+/** Among that few nodes, an exchange stays on the stage for up to this many times as long as a message. */
+const EXCHANGE_TAILS = 3;
 /** Reading the story takes longer with more lines and more nodes. While playing, a frame pays for only this many. */
 const STORY_BUDGET = { lines: 20, nodes: 2000 };
 
@@ -169,6 +171,16 @@ class Played {
     this.#lookAhead?.free();
   }
 
+  /**
+   * @param {import('./types.js').Frame} frame
+   * @param {number} from When the frame's messages begin, unless it has a lesson's trail.
+   */
+  #exchanges({ now, nodes }, from) {
+    const tail = (now - from) * (nodes <= PRINTED_TABLES ? EXCHANGE_TAILS : 1);
+    const trail = this.#query?.trail ? this.#query.since : null;
+    return this.engine.exchanges(Math.max(0, Math.min(now - tail, trail ?? now)));
+  }
+
   /** @param {number} from Messages that ended before this time are left out. */
   frame(from) {
     const { engine, regarded, tracked } = this;
@@ -176,6 +188,7 @@ class Played {
     const everybody = () => new Uint32Array(frame.nodes).map((_, index) => index + 1);
     return Object.assign(frame, regarded, {
       ...this.#network.read(frame.nodes),
+      exchanges: this.#exchanges(frame, from),
       sight: regarded.eyes ? engine.beliefs(Uint32Array.of(regarded.eyes), everybody()) : new Uint8Array(),
       held: regarded.subject ? engine.beliefs(everybody(), Uint32Array.of(regarded.subject)) : new Uint8Array(),
       tracked: tracked && engine.message(tracked.from, tracked.to, tracked.kind, tracked.sent_at),

@@ -72,6 +72,8 @@ export interface Frame extends Status, Rust.FrameColumns, Rust.FrameUpdates, Rus
   held: Uint8Array;
   /** The followed message; null while none is, or as long as this run knows of no such message. */
   tracked: Message | null;
+  /** The recent anti-entropy exchanges, and earlier ones that repaired a node. Only the page's frames have them. */
+  exchanges?: Rust.ExchangeView[];
   /** The cards, timers and tallies that the stage asked for. */
   attached?: import('./attached.js').Attached;
   /** What the latest two actions ask. Previews have none. */
@@ -193,6 +195,8 @@ export interface Workshop extends CallApi, Tracing, ReportApi {
   inspect(node: number): NodeView;
   mind(node: number): Mind;
   progress(node: number): Rust.NodeProgress;
+  /** The anti-entropy exchanges that had not ended before `sinceUs`, and earlier ones that repaired a node. */
+  exchanges(sinceUs: number): Rust.ExchangeView[];
   /** Observer by observer. */
   beliefs(observers: Uint32Array, subjects: Uint32Array): Uint8Array;
   detection(): Detection;

@@ -33,6 +33,8 @@ export class Session {
    * @type {{ setup: import('../engine/types.js').Setup, gestures: ReturnType<UndoStack['save']> } | null}
    */
   previousRun = null;
+  /** Whether the opening's setup is free play now. A run from the address, such as a link, is the exercise again. */
+  hasLeftExercise = false;
   #playback = new Playback();
   #listener;
   #activity = FREE_PLAY;

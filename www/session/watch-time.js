@@ -1,7 +1,7 @@
 /** Remembers when the latest moments of a run were on screen, so that arrows age evenly while the tempo changes. */
 
-/** Longer than any arrow lingers. */
-const KEPT_MS = 2000;
+/** Longer than any arrow or exchange lingers. */
+const KEPT_MS = 5000;
 
 export class WatchTime {
   /** The clock in microseconds, and the wall time played until then. Neither ever decreases. */

@@ -42,7 +42,7 @@ function causing(sight) {
 }
 
 /** @param {Pick<Sight, 'view' | 'clock'>} sight */
-const isSettled = ({ view, clock }) => clock === view.step?.until;
+export const isSettled = ({ view, clock }) => clock === view.step?.until;
 
 /**
  * Returns the messages to draw, with the opacity of each.
@@ -151,7 +151,7 @@ export const endingsOf = (rate) => MAX_LINGER_MS * 1000 * rate;
  * @param {Sight & { run: { rate: number, watched?: { since: (us: number) => number } } }} sight
  * @param {number} at
  */
-function ageOf({ clock, run, view }, at) {
+export function ageOf({ clock, run, view }, at) {
   return run.watched && !view.step && at <= clock ? run.watched.since(at) : (clock - at) / (1000 * run.rate);
 }
 

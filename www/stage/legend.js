@@ -2,7 +2,7 @@
 import { words } from '../words/words.js';
 import { LOOKS } from './colors.js';
 import { labelOf } from './staged.js';
-import { ARROWHEAD, ARROWS, BADGE, GLOW, LOST_BAR, TIMER } from './visual-language.js';
+import { ARROWHEAD, ARROWS, BADGE, BAND, GLOW, LOST_BAR, TIMER } from './visual-language.js';
 
 /** @import { Look } from './colors.js' */
 /** @import { Color } from './palette.js' */
@@ -61,6 +61,10 @@ const MARKS = /** @satisfies {Record<string, Shape[]>} */ ({
   news: arrow('news'),
   routine: arrow('routine'),
   lost: [...arrow('lost', 30), { path: 'M34 5v16', stroke: LOST_BAR.color, width: 3 }],
+  exchange: [
+    { path: 'M1 5h34v16H1z', fill: BAND.fill },
+    { path: 'M1 5h34M1 21h34', stroke: BAND.edge },
+  ],
   suspect: badge('M14.5 9.5c0-4.5 7-4.5 7 0c0 2.5-3.5 2.5-3.5 5'),
   dead: badge('M18 7v7.5'),
   timer: [

@@ -1,5 +1,6 @@
 /** Paints a scene on the stage's two canvases. It needs no DOM, so tests see the real layout. */
 import { Deaths } from './deaths.js';
+import { hasExchangesAhead } from './exchanges.js';
 import { variantsAhead } from './flights.js';
 import { Glows } from './glows.js';
 import { blockNameBox, countBox, shownTagBoxes } from './layout/boxes.js';
@@ -147,6 +148,7 @@ export class Painter {
       tags: layout.tagWidth ? tagsOf(frame, groups, view) : [],
       attached: attachmentsOf({ view, frame, clock, layout, question }),
       arrows: [],
+      exchanges: [],
       walls: this.#repertoire.tools.walls?.(run, layout, size) ?? [],
       deaths: this.#deaths,
       glows: this.#glows,
@@ -248,6 +250,7 @@ export class Painter {
       );
     } else eachMoment((moment) => explain(plan, moment));
     for (const variant of preview?.flights ? variantsAhead(scene) : []) plan.marks.add(variant);
+    if (hasExchangesAhead(scene)) plan.marks.add('exchange');
     const glows = new Glows();
     for (const one of frames) glows.note(one, now, Infinity);
     if (glows.isAnyLit(now) && scene.layout.style !== 'dots') plan.marks.add('glow');
@@ -275,6 +278,7 @@ function momentOf(scene, frame) {
     attached: attachmentsOf({ view, frame, clock, layout, question: null }),
     space: new Space(layout, size, now, undefined, plan),
     arrows: [],
+    exchanges: [],
     labels: [],
     drawn: new Set(),
   };

@@ -5,6 +5,7 @@ import { place } from './layout/layout.js';
 import { drawOwnFindings } from './marks/findings.js';
 import { drawOwnCauses } from './marks/causes.js';
 import { drawClient } from './marks/client.js';
+import { drawComparisons } from './marks/exchange-band.js';
 import { drawMessages } from './marks/messages.js';
 import { drawFocus } from './marks/pointer.js';
 import { drawSampleTags } from './marks/tags.js';
@@ -59,7 +60,7 @@ export class Repertoire {
   /** @type {Arrangement[]} */
   arrangements = [{ name: 'usual', place: ({ nodes }, size, zones) => place(nodes, size, zones) }];
   /** @type {Record<'below' | 'behind' | 'above', Mark[]>} */
-  marks = { below: [], behind: [drawMessages], above: [drawFocus, drawOwnFindings, drawValues, drawClient, drawSampleTags, drawOwnCauses] };
+  marks = { below: [], behind: [drawMessages], above: [drawFocus, drawOwnFindings, drawValues, drawClient, drawSampleTags, drawOwnCauses, drawComparisons] };
   /** @type {Partial<Pick<Additions, 'kin' | 'camera' | 'messageAt' | 'linkAt' | 'dots' | 'walls'>>} */
   tools = {};
   /** @type {Additions['colorings'][]} */

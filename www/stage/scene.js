@@ -1,6 +1,6 @@
 /**
  * All that a mark may look at while it draws. Marks are functions `(context, scene) => void`: they read, and ask for nothing.
- * They write only to `space`, `arrows`, `labels` and `drawn`.
+ * They write only to `space`, `arrows`, `exchanges`, `labels` and `drawn`.
  * The repertoire says which there are, and in which order they are painted.
  */
 
@@ -41,6 +41,7 @@
  * @property {string[]} tags  Of each node; none if the layout has no room for them.
  * @property {import('./marks/attached.js').Attachments} attached  Cards, tallies and timers.
  * @property {(import('./marks/arrow.js').Arrow & { message: import('../engine/types.js').MessageName })[]} arrows  The messages drawn so far.
+ * @property {import('./exchanges.js').Exchange[]} exchanges  The anti-entropy exchanges drawn so far.
  * @property {readonly number[][]} walls  The lines of a partition, each as x1, y1, x2, y2.
  * @property {import('./space.js').Space} space  What is still free for text.
  * @property {import('./marks/labels.js').Label[]} labels  Of the arrows drawn so far.

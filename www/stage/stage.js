@@ -10,6 +10,7 @@
  * | `painter.js`, `space.js` | one frame, and where its text goes |
  * | `step-plan.js` | where text stays during a lesson's step |
  * | `staging.d.ts`, `staged.js` | how a lesson sets the stage |
+ * | `flights.js`, `exchanges.js` | which messages and anti-entropy exchanges are drawn |
  * | `colors.js` | what the fill of a node tells |
  * | `question.js`, `answer-coloring.js` | the question that free play answers |
  * | `gestures.js`, `picking.js`, `handles.js`, `more-button.js`, `blocks.js` | hands and keys |
@@ -22,6 +23,7 @@ import { Gestures } from './gestures.js';
 import { Handles, nodeOf } from './handles.js';
 import { NodeMap } from './layout/map.js';
 import { describeAttachments } from './marks/attached.js';
+import { describeComparison } from './marks/comparison-card.js';
 import { MIN_RADIUS_FOR_VALUE } from './marks/nodes.js';
 import { forgetTextWidths } from './marks/text.js';
 import { valueSources } from './marks/values.js';
@@ -230,17 +232,19 @@ export class Stage {
       this.#stale = true;
     }
     this.#more.place(layout, view.picking || this.#hand.trace ? 0 : this.#hand.hovered || this.focused);
-    const drawnArrows = this.scene?.arrows ?? [];
+    const { arrows = [], exchanges = [] } = this.scene ?? {};
     const given = { run, view, layout, motion, now, kin, size: this.#size, palette: this.#palette, hand: this.#hand };
     this.scene = this.#painter.sceneOf(given, this.protocol);
     this.#painter.paint(this.scene, this.#stale, isQuiet && view.timers.length === 0);
     // A quiet frame leaves the arrows on the canvas, where they can still be clicked.
-    if (isQuiet && this.scene.arrows.length === 0) this.scene.arrows = drawnArrows;
+    if (isQuiet && this.scene.arrows.length === 0) Object.assign(this.scene, { arrows, exchanges });
+    // An exchange fades for longer than its messages stay in the frames.
+    if (run.playing && this.scene.exchanges.some(({ isFresh, age }) => isFresh && age > 0)) frameLoop.wake();
     const mayRename = layout.count <= MAX_PROMPTLY_NAMED || now - this.#named.at > NAMES_MS;
     if (this.#stale || (run.version !== this.#named.version && mayRename)) {
       this.#named = { version: run.version, at: now };
       const { scene } = this;
-      this.#handles.name(run, (node) => [...describeAnswer(scene, node), ...describeAttachments(scene.attached, node)]);
+      this.#handles.name(run, (node) => [...describeAnswer(scene, node), ...describeAttachments(scene.attached, node), ...describeComparison(scene, node)]);
     }
     this.#stale = false;
   }

@@ -11,6 +11,7 @@
  * | card | rows of a node's state |
  * | tally | what a node has counted, against what it needs |
  * | arrow | a message |
+ * | band | an anti-entropy exchange, with a card of what both nodes had |
  *
  * Colors are names of properties in `style/colors.css`. Sizes are pixels beside text of `MIN_TEXT_PX`.
  */
@@ -32,6 +33,9 @@ export const GLOW = /** @type {const} */ ({ color: 'glow', pointer: 'fresh', wid
 
 /** The opacity of what does not matter at the moment. */
 export const DIMMED = 0.3;
+
+/** An arrow that brought news in an earlier round. It keeps a contrast of 3:1, and a width that a projector shows. */
+export const EARLIER_NEWS = /** @type {const} */ ({ opacity: 0.8, minWidthPx: 2 });
 
 export const TAG = /** @type {const} */ ({ color: 'soft', weight: 600 });
 
@@ -56,6 +60,15 @@ export const ARROWS = /** @type {const} */ ({
 });
 
 /** @typedef {keyof typeof ARROWS} ArrowVariant */
+
+/** The band of an exchange. It is as wide as its arrows need, and each direction keeps `lane` from the middle. */
+export const BAND = /** @type {const} */ ({
+  fill: 'band',
+  edge: 'repaired',
+  edgeWidth: 2.5,
+  widths: { routine: 27, news: 46, twoWay: 64 },
+  lane: 14,
+});
 
 /** A solid head of length 1 that points along the x axis, with its tip at the origin. */
 export const ARROWHEAD = /** @type {const} */ ([

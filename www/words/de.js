@@ -180,8 +180,13 @@ export default {
     newer: (/** @type {string} */ value, /** @type {string} */ old) => `${quote(value)} ist neuer als ${quote(old)} und gilt.`,
     backAmongTellers: (/** @type {number} */ node) => `Knoten ${node} ist zurück, und die anderen erzählen noch.`,
     toldAfterAll: (/** @type {number} */ node) => `Knoten ${node} hat es doch noch gehört.`,
-    repaired: (/** @type {number} */ node, /** @type {number} */ other) => `Repariert: Knoten ${node} hat sich mit Knoten ${other} abgeglichen.`,
-    noDifference: (/** @type {number} */ node, /** @type {number} */ other) => `Knoten ${node} und ${other} haben sich abgeglichen: kein Unterschied.`,
+    hasNewer: (/** @type {number} */ node, /** @type {number} */ other) => `Knoten ${node} zeigt Knoten ${other}, was er hat. Knoten ${other} hat etwas Neueres.`,
+    differ: (/** @type {readonly number[]} */ pair) => `${upper(named(pair))} gleichen sich ab und finden einen Unterschied.`,
+    repaired: (/** @type {readonly number[]} */ pair, /** @type {number} */ node) => `${upper(named(pair))} haben sich abgeglichen. Knoten ${node} übernimmt den neueren Wert.`,
+    merged: (/** @type {readonly number[]} */ pair, /** @type {number} */ node) => `${upper(named(pair))} haben sich abgeglichen. Knoten ${node} vereint beide Werte.`,
+    bothRepaired: (/** @type {readonly number[]} */ pair) => `${upper(named(pair))} haben sich abgeglichen. Jeder übernimmt, was ihm fehlte.`,
+    noDifference: (/** @type {readonly number[]} */ pair) => `${upper(named(pair))} haben sich abgeglichen: kein Unterschied.`,
+    nothingNew: (/** @type {readonly number[]} */ pair) => `${upper(named(pair))} haben sich abgeglichen: nichts Neues übertragen.`,
   },
 
   cluster: {

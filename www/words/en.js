@@ -186,8 +186,13 @@ export default {
     newer: (/** @type {string} */ value, /** @type {string} */ old) => `${upper(quote(value))} is newer than ${quote(old)}, so it wins.`,
     backAmongTellers: (/** @type {number} */ node) => `Node ${node} is back, and the others are still talking.`,
     toldAfterAll: (/** @type {number} */ node) => `Node ${node} was told after all.`,
-    repaired: (/** @type {number} */ node, /** @type {number} */ other) => `Repaired: node ${node} compared notes with node ${other}.`,
-    noDifference: (/** @type {number} */ node, /** @type {number} */ other) => `Nodes ${node} and ${other} compared notes: no difference.`,
+    hasNewer: (/** @type {number} */ node, /** @type {number} */ other) => `Node ${node} shows node ${other} what it has. Node ${other} has something newer.`,
+    differ: (/** @type {readonly number[]} */ pair) => `${upper(named(pair))} are comparing notes, and they differ.`,
+    repaired: (/** @type {readonly number[]} */ pair, /** @type {number} */ node) => `${upper(named(pair))} compared notes. Node ${node} took the newer value.`,
+    merged: (/** @type {readonly number[]} */ pair, /** @type {number} */ node) => `${upper(named(pair))} compared notes. Node ${node} merged both values.`,
+    bothRepaired: (/** @type {readonly number[]} */ pair) => `${upper(named(pair))} compared notes. Each took what it lacked.`,
+    noDifference: (/** @type {readonly number[]} */ pair) => `${upper(named(pair))} compared notes: no difference.`,
+    nothingNew: (/** @type {readonly number[]} */ pair) => `${upper(named(pair))} compared notes: nothing new was sent.`,
   },
 
   /** What to try in a run in which nothing has been done yet. */

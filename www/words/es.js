@@ -182,8 +182,13 @@ export default {
     newer: (/** @type {string} */ value, /** @type {string} */ old) => `${upper(quote(value))} es más nuevo que ${quote(old)}, así que gana.`,
     backAmongTellers: (/** @type {number} */ node) => `El nodo ${node} ha vuelto, y los demás aún lo cuentan.`,
     toldAfterAll: (/** @type {number} */ node) => `Al final se lo han contado al nodo ${node}.`,
-    repaired: (/** @type {number} */ node, /** @type {number} */ other) => `Reparado: el nodo ${node} ha comparado con el nodo ${other}.`,
-    noDifference: (/** @type {number} */ node, /** @type {number} */ other) => `Los nodos ${node} y ${other} han comparado: ninguna diferencia.`,
+    hasNewer: (/** @type {number} */ node, /** @type {number} */ other) => `El nodo ${node} muestra al nodo ${other} lo que tiene. El nodo ${other} tiene algo más reciente.`,
+    differ: (/** @type {readonly number[]} */ pair) => `${upper(named(pair))} comparan sus datos, y difieren.`,
+    repaired: (/** @type {readonly number[]} */ pair, /** @type {number} */ node) => `${upper(named(pair))} han comparado. El nodo ${node} toma el valor más reciente.`,
+    merged: (/** @type {readonly number[]} */ pair, /** @type {number} */ node) => `${upper(named(pair))} han comparado. El nodo ${node} fusiona ambos valores.`,
+    bothRepaired: (/** @type {readonly number[]} */ pair) => `${upper(named(pair))} han comparado. Cada uno toma lo que le faltaba.`,
+    noDifference: (/** @type {readonly number[]} */ pair) => `${upper(named(pair))} han comparado: ninguna diferencia.`,
+    nothingNew: (/** @type {readonly number[]} */ pair) => `${upper(named(pair))} han comparado: no se envió nada nuevo.`,
   },
 
   cluster: {

@@ -40,12 +40,12 @@ test('the exercise: news spreads, node 3 misses some, and anti-entropy repairs i
   });
   await test.step('anti-entropy repairs it, and there are ways on', async () => {
     await press(page, 'Anti-entropy');
-    await expectCaption(page, new RegExp([1, 2, 4].map((peer) => `^${patternOf(words.story.repaired(3, peer)).source}$`).join('|')));
+    await expectCaption(page, new RegExp([1, 2, 4].map((peer) => `^${patternOf(words.story.repaired([3, peer].sort(), 3)).source}$`).join('|')));
     await expect(status(page)).toContainText(`${words.status.know(4, 4)}, ${words.status.down(0)}`);
     await expect(page.getByRole('navigation', { name: words.landmarks.onward }).getByRole('button')).toHaveCount(3);
     await press(page, 'Play');
     await expect(button(page, 'Anti-entropy')).toHaveAttribute('aria-pressed', 'true');
-    await expectCaption(page, patternOf(words.story.noDifference(ANY, ANY)));
+    await expectCaption(page, patternOf(words.story.noDifference([ANY, ANY])));
   });
 });
 

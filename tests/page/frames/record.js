@@ -1,6 +1,6 @@
 // The engine's own record of the run on screen, from a second simulation, and what a picture may not contradict.
 import { faceOf, nodesInSight } from '../../../www/stage/marks/nodes.js';
-import { decimal } from '../../../www/words/words.js';
+import { decimal, words } from '../../../www/words/words.js';
 import { glue } from '../views/render.js';
 
 /** An arrow may stay this long on the wall after its message has ended, in microseconds. */
@@ -8,6 +8,8 @@ const MAX_LINGER_US = 1_000_000;
 /** Each message costs a replay, so a crowded frame is sampled. */
 const MAX_ARROWS = 12;
 const MAX_NODES = 32;
+/** What an arrow inside a band may say instead of a value, by its kind of message. */
+const EXCHANGE_LABELS = { state: ['state'], ask: ['request'], digest: ['versions'], hashes: ['hashes'] };
 const RESENT = / \(resent after .*\)$/;
 
 const textsOf = (rows) => rows.flatMap(({ items }) => items.map(({ text }) => text));
@@ -70,12 +72,15 @@ export class Record {
     const oldest = Math.min(clock - lingerUs, view.trail ? view.since : Infinity);
     // What changed a node in this step stays, and so does the request that it answers.
     const isKept = view.step && arrows.some((one) => one.variant === 'news' && [from, to].includes(one.message.to));
-    const isCause = isLasting || isKept || (view.step && view.paths);
+    // An exchange keeps its earlier messages while it is drawn.
+    const isInBand = scene.exchanges.some((exchange) => exchange.arrows.some((one) => one.message === message));
+    const isCause = isLasting || isKept || isInBand || (view.step && view.paths);
     if (cards.length === 1 && sent.arrives_at < oldest && !isCause) return `${name} has outlived its message`;
     const spec = view.messages?.[kinds[kind].name];
     const said = variant === 'lost' ? label?.replace(/ \((lost|blocked)\)$/, '') : label?.replace(RESENT, '');
     // A lesson's own label says what a kind of message is for.
     if (!said || said === kinds[kind].label || spec?.label) return '';
+    if (isInBand && EXCHANGE_LABELS[kinds[kind].name].some((id) => said === words.marks.exchange.contents[id])) return '';
     // Some rows stand for an update without naming it: a Consul registration, or a program's key and version.
     const standsFor = ({ origin, version }, { key, node, items, ...row }) =>
       key === `name:${origin ? `x${origin}` : 'lunch'}`

@@ -5,8 +5,6 @@ import { allows } from '../../session/allowed.js';
 import { openingAt } from '../../session/opening.js';
 import { el } from '../../ui/dom.js';
 import { button, keepFocus } from '../../ui/ui.js';
-import { pathBetween } from '../../stage/layout/paths.js';
-import { drawArrow } from '../../stage/marks/arrow.js';
 import { html, render } from '../../vendor/lit-html-3.3.3.js';
 import { words } from '../../words/words.js';
 import { carry } from './carry.js';
@@ -43,20 +41,6 @@ function goForward(app) {
 }
 
 /**
- * Replaces all messages with the one that repaired a node.
- * @param {CanvasRenderingContext2D} context
- * @param {import('../../stage/scene.js').Scene} scene
- * @param {import('../../engine/types.js').LogLine} repair
- */
-function drawRepair(context, scene, { peer, node, update }) {
-  context.clearRect(0, 0, scene.size.width, scene.size.height);
-  scene.labels.length = 0;
-  scene.drawn.clear();
-  const path = pathBetween(scene.layout, peer - 1, node - 1);
-  drawArrow(context, scene, { path, share: 1, variant: 'news', key: 'repair', label: update?.name ?? '' });
-}
-
-/**
  * Returns whether every live node has the newest value, and anti-entropy brought it to at least one.
  * @param {App} app
  */
@@ -83,28 +67,19 @@ export default (app) => {
   host.addEventListener('mousedown', keepFocus);
   /** In this run: not yet, when it was repaired (endless once time stands still), or already gone on from there. @type {number | 'not yet' | 'done'} */
   let repaired = 'not yet';
-  /** Where time stood still after the repair. @type {{ clock: number, acts: unknown } | null} */
-  let stoppedAt = null;
   const isShown = () => typeof repaired === 'number';
-  /** @param {boolean} shown */
-  const show = (shown) => {
-    host.hidden = !shown;
-    stoppedAt = null;
+  /** The exercise keeps the offers' room from its first screen on, so that the nodes do not move when they appear. */
+  const draw = () => {
+    host.hidden = !app.isOpening || (!isShown() && app.run.shown.nodes !== Number(app.setup.nodes));
+    host.classList.toggle('reserved', !isShown());
+    if (!host.hidden) render(ways(app), host);
   };
   const leave = () => {
     repaired = 'done';
-    show(false);
-  };
-
-  /** While time stands still after the repair, one sees between whom it was, and nothing else on its way. @type {import('../../stage/scene.js').Mark} */
-  const drawPair = (context, scene) => {
-    const isThere = scene.run === app.run && scene.clock === stoppedAt?.clock && app.run.acts === stoppedAt.acts;
-    const last = isThere && !app.run.playing && app.journal.lines.findLast(({ kind }) => kind === 'repaired');
-    if (last) drawRepair(context, scene, last);
+    draw();
   };
 
   return {
-    stage: { above: [drawPair] },
     overrides: {
       free: {
         inject: { act: (one, nodes, word) => (nodes ? inject.act(one, nodes, word) : carry(one).then(() => inject.act(one))) },
@@ -118,29 +93,31 @@ export default (app) => {
     },
     opened() {
       repaired = 'not yet';
-      show(false);
+      draw();
     },
     async command() {
-      if (repaired !== Infinity) return;
+      if (repaired === 'not yet') return;
+      if (repaired === Infinity) app.session.play();
+      app.session.hasLeftExercise = true;
       leave();
-      app.session.play();
     },
-    remember: () => ({ isOnwardDone: repaired === 'done' }),
-    recall: ({ isOnwardDone }) => isOnwardDone && leave(),
+    remember: () => ({ isOnwardDone: repaired === 'done', hasLeftExercise: app.session.hasLeftExercise }),
+    recall({ isOnwardDone, hasLeftExercise }) {
+      app.session.hasLeftExercise = Boolean(hasLeftExercise);
+      if (isOnwardDone) leave();
+    },
     paint() {
       const { scene, run } = app;
       const isRepaired = app.isOpening && scene !== null && isClusterRepaired(app);
       if (!isRepaired && isShown()) repaired = 'not yet';
       if (isRepaired && repaired === 'not yet') repaired = performance.now();
-      if (isShown() !== !host.hidden) show(isShown());
+      draw();
       if (typeof repaired !== 'number') return;
       if (run.playing && repaired === Infinity) return leave();
       if (performance.now() - repaired > SEEN_MS) {
         app.session.pause();
         repaired = Infinity;
-        stoppedAt ??= { clock: run.clock, acts: run.acts };
       }
-      render(ways(app), host);
     },
   };
 };

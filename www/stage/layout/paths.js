@@ -34,7 +34,7 @@ export function pathBetween(layout, from, to, both = false) {
 }
 
 /** The same way, back. @param {Path} path */
-const turned = (path) => path.map((_, at) => path[path.length - 2 - at + 2 * (at % 2)]);
+export const turned = (path) => path.map((_, at) => path[path.length - 2 - at + 2 * (at % 2)]);
 
 /** @param {Layout} layout @param {number} from @param {number} to @param {number} aside  How far from the straight line: 1 = as messages, 0 = not at all. @returns {Path} */
 function makePath(layout, from, to, aside) {

@@ -10,7 +10,10 @@ import { headAt, offset, strokePart } from './arrow.js';
 import { drawBackdrop, measure, textScale, write } from './text.js';
 
 /** @import { Scene } from '../scene.js' */
-/** @typedef {import('./arrow.js').Arrow & { label: string, head: import('./arrow.js').Head }} Label */
+/**
+ * `margin` is how far the arrow's band reaches beside it, in pixels.
+ * @typedef {import('./arrow.js').Arrow & { label: string, head: import('./arrow.js').Head, margin?: number }} Label
+ */
 /** @typedef {{ width: number, height: number }} Extent */
 
 /** More labels cannot be read at once. With more arrows than this, each text is written only once. */
@@ -119,12 +122,13 @@ const halfAcross = ({ sin, cos }, { width, height }) => (Math.abs(sin) * width +
  * @param {Label} arrow
  * @param {Extent} extent
  */
-function placeBesideHead({ space, layout, letters }, { key, head, isUrgent, isResent, isWaiting }, extent) {
+function placeBesideHead({ space, layout, letters }, { key, head, isUrgent, isResent, isWaiting, margin = 0 }, extent) {
   const along = (Math.abs(head.cos) * (extent.width - extent.height)) / 2;
   const spots = isUrgent || isResent || isWaiting || layout.isPlaced ? SPOTS.length : NEAR_SPOTS;
   return space.place(key, 2 * spots, (index) => {
     const [behind, beyond] = SPOTS[index >> 1];
-    const aside = (halfAcross(head, extent) + 0.75 * head.length + 4 + beyond * letters) * (index % 2 === 0 ? -1 : 1);
+    const gap = Math.max(margin, 0.75 * head.length) + 4 + beyond * letters;
+    const aside = (halfAcross(head, extent) + gap) * (index % 2 === 0 ? -1 : 1);
     const [x, y] = offset(
       head,
       -behind * letters - (isWaiting ? along + letters : behind > 0 ? 0.7 * along : 0),
@@ -141,12 +145,13 @@ function placeBesideHead({ space, layout, letters }, { key, head, isUrgent, isRe
  * @param {Label} arrow
  * @param {Extent} extent
  */
-function placeBesideWay(context, { space, letters, palette, size }, { key, path, share, end = share }, extent) {
+function placeBesideWay(context, { space, letters, palette, size }, arrow, extent) {
+  const { key, path, share, end = share, margin = 0 } = arrow;
   const candidateAt = (/** @type {number} */ index) => {
     const [ring, spot] = [Math.floor(index / (2 * STEP_SHARES.length)), index % (2 * STEP_SHARES.length)];
     const at = end * STEP_SHARES[spot >> 1];
     const way = headAt(path, at, 2);
-    const aside = halfAcross(way, extent) + (0.45 + STEP_GAPS[ring]) * letters;
+    const aside = halfAcross(way, extent) + margin + (0.45 + STEP_GAPS[ring]) * letters;
     const [x, y] = offset(way, 0, spot % 2 === 0 ? -aside : aside);
     const inside = Math.max(extent.width / 2, Math.min(x, size.width - extent.width / 2));
     return {

@@ -10,6 +10,7 @@ import { labelOf, rowText } from '../staged.js';
 import { DIMMED } from '../visual-language.js';
 import { drawnQueues, isAwaited, isForClient, isHeld } from '../waiting.js';
 import { drawArrow, strokePart } from './arrow.js';
+import { drawBands } from './exchange-band.js';
 import { failureLabel } from './failure-label.js';
 import { narratedArrows } from './narrated-arrows.js';
 import { reachOf } from './reach.js';
@@ -57,6 +58,7 @@ export function drawMessages(context, scene) {
     arrows.push(Object.assign(arrow, { message }));
   }
   arrows.push(...causes);
+  drawBands(context, scene, isQuiet);
   if (motion === 'paused' && !isQuiet && layout.count <= MAX_LABELED_NODES) {
     // An arrow that stands still needs the rest of its way to show whom it is for.
     for (const { path, share, variant } of arrows) {

@@ -88,3 +88,19 @@ export function drawBackdrop(context, { x, y, width, height }, color) {
   context.roundRect(x - width / 2, y - height / 2, width, height, Math.min(height / 3, Math.max(10, width / 24)));
   context.fill();
 }
+
+/**
+ * Draws a filled box with an outline.
+ * @param {Context} context
+ * @param {import('../layout/boxes.js').Box} box
+ * @param {{ radius: number, fill: string, edge: string, edgeWidth: number }} style
+ */
+export function drawOutlined(context, { x, y, width, height }, { radius, fill, edge, edgeWidth }) {
+  context.fillStyle = fill;
+  context.strokeStyle = edge;
+  context.lineWidth = edgeWidth;
+  context.beginPath();
+  context.roundRect(x - width / 2, y - height / 2, width, height, radius);
+  context.fill();
+  context.stroke();
+}

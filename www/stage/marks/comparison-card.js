@@ -1,0 +1,178 @@
+/** The card of an anti-entropy exchange: what both nodes had, beside the node that compared them. */
+import { words } from '../../words/words.js';
+import { distanceTo } from '../layout/boxes.js';
+import { BAND, FILLS } from '../visual-language.js';
+import { strokePart } from './arrow.js';
+import { spotsBeside } from './beside.js';
+import { drawOutlined, measure, write, writeFitting } from './text.js';
+
+/** @import { Held } from '../../engine/generated.js' */
+/** @import { Exchange } from '../exchanges.js' */
+/** @import { Box } from '../layout/boxes.js' */
+/** @import { Scene } from '../scene.js' */
+/** @typedef {CanvasRenderingContext2D} Context */
+/**
+ * @typedef {object} Card
+ * @property {number} node The node that compared.
+ * @property {{ holder: string, value: string, isNewer: boolean }[]} rows The sender's side, then that node's.
+ * @property {string} verdict It stands beside the newer row, or else between the two.
+ * @property {string} more Counts the other differences; '' if there are none.
+ */
+/** @typedef {Card & { box: Box, em: number, columns: number[], isNarrow: boolean }} PlacedCard */
+
+/** In ems. */
+const PADDING = 0.6;
+const GAP = 0.5;
+const ROW = 1.85;
+const FOOT = 1.25;
+const CHIP = { height: 1.5, padding: 0.6, minWidth: 2.6, maxWidth: 9 };
+const DISTANCES = [0.9, 1.8, 3, 4.6, 7];
+/** The card's sizes in order of preference. A narrow one has its verdict below the rows. */
+const FORMS = [
+  { scale: 1.15, isNarrow: false, cost: 0 },
+  { scale: 1, isNarrow: false, cost: 5 },
+  { scale: 1, isNarrow: true, cost: 14 },
+  { scale: 0.85, isNarrow: true, cost: 40 },
+];
+
+/** @param {Held} held */
+function textOf(held) {
+  const { version, hash } = words.marks.exchange;
+  if (held.type === 'nothing') return '–';
+  if (held.type === 'version') return version(held.text);
+  return held.type === 'hash' ? hash(held.text) : held.text;
+}
+
+/**
+ * @param {Exchange} exchange
+ * @returns {Card | undefined}
+ */
+function cardOf({ compared, outcome }) {
+  if (!compared?.comparison) return undefined;
+  const say = words.marks.exchange;
+  const { sender, receiver, result, more } = compared.comparison;
+  const holder = outcome === 'pending' ? say.has : say.had;
+  const rows = [
+    { holder: holder(compared.from), value: textOf(sender), isNewer: result === 'sender-newer' },
+    { holder: holder(compared.to), value: textOf(receiver), isNewer: result === 'receiver-newer' },
+  ];
+  let verdict = result === 'merges' && outcome === 'repaired' ? say.merged : say.differ;
+  if (rows.some(({ isNewer }) => isNewer)) {
+    verdict = [sender, receiver].some(({ type }) => type === 'nothing') ? say.new : say.newer;
+  }
+  return { node: compared.to, rows, verdict, more: more > 0 ? say.more(more) : '' };
+}
+
+/**
+ * Returns what a screen reader says of a node's part in the exchange that has the card.
+ * @param {Scene} scene
+ * @param {number} node
+ */
+export function describeComparison({ exchanges }, node) {
+  const { caller, peer, card } = exchanges.find((exchange) => exchange.card) ?? {};
+  if (!card || !caller || !peer || (node !== caller && node !== peer)) return [];
+  const rows = card.rows.map(({ holder, value, isNewer }) => {
+    const held = value === '–' ? words.marks.exchange.nothing : value;
+    return isNewer ? `${holder} ${held} (${card.verdict})` : `${holder} ${held}`;
+  });
+  const verdict = card.rows.some(({ isNewer }) => isNewer) ? '' : card.verdict;
+  return [words.marks.exchange.with(node === caller ? peer : caller), ...rows, verdict, card.more].filter(Boolean);
+}
+
+/**
+ * Returns the lines below a card's rows.
+ * @param {Card} card
+ * @param {boolean} isNarrow
+ */
+function footOf({ rows, verdict, more }, isNarrow) {
+  const newer = rows.find(({ isNewer }) => isNewer);
+  const below = newer ? words.marks.exchange.verdictOn(newer.value, verdict) : verdict;
+  return [isNarrow ? below : '', more].filter(Boolean);
+}
+
+/**
+ * Finds room for an exchange's card, and reserves it. Moving arrows do not count, so the card stands still.
+ * @param {Context} context
+ * @param {Scene} scene
+ * @param {Exchange} exchange
+ * @returns {PlacedCard | undefined} Undefined if every place would cover a node or the count.
+ */
+export function placeCard(context, scene, exchange) {
+  const card = cardOf(exchange);
+  if (!card) return undefined;
+  const widest = (/** @type {string[]} */ texts) => Math.max(0, ...texts.map((text) => measure(context, text, 700, 1)));
+  const chip = widest(card.rows.map(({ value }) => value)) + 2 * CHIP.padding;
+  const columns = [widest(card.rows.map(({ holder }) => holder)), Math.max(CHIP.minWidth, Math.min(CHIP.maxWidth, chip))];
+  const forms = FORMS.map(({ scale, isNarrow, cost }) => {
+    const foot = footOf(card, isNarrow);
+    const row = columns[0] + GAP + columns[1] + (isNarrow ? 0 : GAP + widest([card.verdict]));
+    const em = scale * scene.letters;
+    const width = (row + 2 * PADDING) * em;
+    return { em, isNarrow, cost, width, height: (2 * ROW + foot.length * FOOT + PADDING) * em };
+  });
+  const spots = spotsBeside(scene, card.node - 1, DISTANCES);
+  const candidateAt = (/** @type {number} */ index) => {
+    const { em, isNarrow, cost, ...extent } = forms[Math.floor(index / spots.count)];
+    const spot = spots.at(index % spots.count, extent);
+    return { box: spot.box, cost: spot.cost + cost, em, isNarrow };
+  };
+  const index = scene.space.choose({ count: forms.length * spots.count, candidateAt });
+  if (index < 0) return undefined;
+  const { box, em, isNarrow } = candidateAt(index);
+  scene.space.reserve(box);
+  return { ...card, box, em, isNarrow, columns };
+}
+
+/**
+ * @param {Context} context
+ * @param {Scene} scene
+ * @param {PlacedCard} card
+ */
+export function drawCard(context, scene, card) {
+  const { palette } = scene;
+  const { box, em, columns, rows, verdict, isNarrow } = card;
+  const green = palette[BAND.edge];
+  drawTie(context, scene, card);
+  drawOutlined(context, box, { radius: 0.7 * em, fill: palette.paper, edge: green, edgeWidth: em / 8 });
+  const left = box.x - box.width / 2 + PADDING * em;
+  const chipLeft = left + (columns[0] + GAP) * em;
+  const top = box.y - box.height / 2 + (PADDING * em) / 2;
+  const middleOf = (/** @type {number} */ row) => top + (row + 0.5) * ROW * em;
+  for (const [row, { holder, value, isNewer }] of rows.entries()) {
+    const { fill, ink } = isNewer ? FILLS.latest : FILLS.hollow;
+    const width = columns[1] * em;
+    const chip = { x: chipLeft + width / 2, y: middleOf(row), width, height: CHIP.height * em };
+    const edge = palette[isNewer ? fill : FILLS.hollow.edge];
+    drawOutlined(context, chip, { radius: chip.height / 2, fill: palette[fill], edge, edgeWidth: em / 12 });
+    context.fillStyle = palette[ink];
+    context.textAlign = 'center';
+    writeFitting(context, value, chip.x, chip.y, { weight: 700, size: em, least: em, room: width - CHIP.padding * em });
+    context.fillStyle = palette.ink;
+    context.textAlign = 'left';
+    write(context, holder, left, chip.y, 600, em);
+  }
+  context.fillStyle = green;
+  const newer = rows.findIndex(({ isNewer }) => isNewer);
+  if (!isNarrow) write(context, verdict, chipLeft + (columns[1] + GAP) * em, middleOf(newer < 0 ? 0.5 : newer), 700, em);
+  context.textAlign = 'center';
+  const style = { weight: 700, size: em, least: 0.8 * em, room: box.width - PADDING * em };
+  for (const [line, text] of footOf(card, isNarrow).entries()) {
+    writeFitting(context, text, box.x, top + (2 * ROW + (line + 0.45) * FOOT) * em, style);
+  }
+}
+
+/**
+ * Draws a line from a card to the rim of its node.
+ * @param {Context} context
+ * @param {Scene} scene
+ * @param {PlacedCard} card
+ */
+function drawTie(context, { layout, palette }, { node, box, em }) {
+  const [x, y] = [layout.x[node - 1], layout.y[node - 1]];
+  // The line ends inside the card, clear of its round corners.
+  const inner = { ...box, width: box.width - 2 * em, height: box.height - 2 * em };
+  const endX = Math.max(inner.x - inner.width / 2, Math.min(inner.x + inner.width / 2, x));
+  const endY = Math.max(inner.y - inner.height / 2, Math.min(inner.y + inner.height / 2, y));
+  const rim = layout.radius / distanceTo(inner, x, y);
+  strokePart(context, Float32Array.of(x, y, endX, endY), rim, 1, palette[BAND.edge], em / 8);
+}

@@ -1,0 +1,257 @@
+/** An anti-entropy exchange as a band between two nodes, inside which its messages travel. */
+import { FATE } from '../../engine/frame.js';
+import { words } from '../../words/words.js';
+import { drawnExchanges, keyOf, MAX_CARD_NODES, stopTime } from '../exchanges.js';
+import { lengthOf, pathBetween, pointAt, turned } from '../layout/paths.js';
+import { BAND, DIMMED } from '../visual-language.js';
+import { arrowScale, strokePart } from './arrow.js';
+import { drawCard, placeCard } from './comparison-card.js';
+import { failureLabel } from './failure-label.js';
+import { disc, radiusOf } from './nodes.js';
+import { reachOf } from './reach.js';
+import { drawOutlined, measure, write } from './text.js';
+
+/** @import { ExchangeMessage } from '../../engine/generated.js' */
+/** @import { Exchange } from '../exchanges.js' */
+/** @import { Path } from '../layout/paths.js' */
+/** @import { Scene } from '../scene.js' */
+/** @typedef {CanvasRenderingContext2D} Context */
+/**
+ * @typedef {object} Band
+ * @property {Path} path From the caller to its peer.
+ * @property {number} width
+ * @property {number} lane How far each direction's arrows keep from the middle.
+ */
+
+/** The two directions of a link count as parallel within this many ems. */
+const MAX_LANE_DISTANCE = 2;
+/** Among more nodes, only news and the featured exchange have labels. */
+const MAX_LABELED_NODES = 4;
+const MAX_TAGS = 3;
+/** Where along its band a tag may stand, in order of preference. */
+const TAG_SHARES = [0.5, 0.35, 0.65, 0.22, 0.78];
+/** In ems. */
+const TAG = { height: 1.6, padding: 0.65 };
+
+/**
+ * Moves a path to its left, where messages travel.
+ * @param {Path} path
+ * @param {number} distance
+ */
+function shifted(path, distance) {
+  return path.map((value, at) => {
+    const point = at - (at % 2);
+    const [before, after] = [Math.max(0, point - 2), Math.min(path.length - 2, point + 2)];
+    const angle = Math.atan2(path[after + 1] - path[before + 1], path[after] - path[before]);
+    return value + distance * (at % 2 === 0 ? Math.sin(angle) : -Math.cos(angle));
+  });
+}
+
+/**
+ * @param {Scene} scene
+ * @param {Exchange} exchange
+ * @returns {Band}
+ */
+function bandOf(scene, { caller, peer, arrows }) {
+  const { layout, letters } = scene;
+  const there = pathBetween(layout, caller - 1, peer - 1);
+  const back = turned(pathBetween(layout, peer - 1, caller - 1));
+  const isParallel = there.every((value, at) => Math.abs(value - back[at]) < MAX_LANE_DISTANCE * letters);
+  const path = isParallel ? there.map((value, at) => (value + back[at]) / 2) : there;
+  const isTwoWay = new Set(arrows.map(({ message }) => message.from)).size > 1;
+  const hasNews = arrows.some(({ variant }) => variant === 'news');
+  const scale = arrowScale(scene);
+  const width = BAND.widths[isTwoWay ? 'twoWay' : hasNews ? 'news' : 'routine'];
+  return { path, width: width * scale, lane: isTwoWay ? BAND.lane * scale : 0 };
+}
+
+/**
+ * Returns the arrows of an exchange, without their paths: while it is fresh or featured, the latest in each direction.
+ * @param {Scene} scene
+ * @param {Exchange} exchange
+ * @returns {Scene['arrows']}
+ */
+function arrowsOf(scene, exchange) {
+  const { clock, layout, run } = scene;
+  const { messages, isFeatured, isFresh, opacity } = exchange;
+  const isWhole = isFeatured || (isFresh && layout.count <= MAX_CARD_NODES);
+  return messages.flatMap((message, index) => {
+    const key = keyOf(message);
+    const given = exchange.arrows.find((arrow) => keyOf(arrow.message) === key);
+    const isNews = given?.variant === 'news' || (message.repairs && !scene.preview?.causes);
+    const isLatest = index >= messages.length - 2;
+    // The followed message has a mark of its own.
+    if (!(given || isWhole) || !(isLatest || isNews) || (run.tracked && keyOf(run.tracked) === key)) return [];
+    const { from, to, kind, sent_at: sentAt, fate } = message;
+    const isLost = fate !== FATE.ARRIVES && stopTime(message) <= clock;
+    const text = contentOf(message, isNews);
+    const failed = fate === FATE.ARRIVES ? text : failureLabel(text, fate);
+    const isFew = layout.count <= MAX_LABELED_NODES;
+    const isLabeled = isFeatured || (isNews ? given?.label !== undefined : isFew);
+    return {
+      path: pathBetween(layout, from - 1, to - 1),
+      share: 0,
+      key,
+      message: { from, to, kind, sent_at: sentAt },
+      variant: isLost ? 'lost' : isNews ? 'news' : 'routine',
+      ...(given?.isDouble && { color: given.color, isDouble: true }),
+      opacity,
+      label: isLabeled ? (isLost ? failed : text) : undefined,
+      longestLabel: failed,
+      labelRank: isFeatured ? undefined : given?.labelRank,
+      isCause: given?.isCause,
+      isFaint: !isNews && opacity < 1 && !isFew,
+    };
+  });
+}
+
+/**
+ * @param {ExchangeMessage} message
+ * @param {boolean} isNews
+ */
+function contentOf({ content, update }, isNews) {
+  const isValue = isNews || content === 'updates';
+  return (isValue && update) || words.marks.exchange.contents[content];
+}
+
+/**
+ * Moves an arrow into its band.
+ * @param {Scene} scene
+ * @param {Exchange} exchange
+ * @param {Band} band
+ * @param {Scene['arrows'][number]} arrow
+ */
+function putInBand(scene, { caller, messages }, band, arrow) {
+  const message = /** @type {ExchangeMessage} */ (messages.find((one) => keyOf(one) === arrow.key));
+  const path = shifted(message.from === caller ? band.path : turned(band.path), band.lane);
+  const duration = stopTime(message) - message.sent_at;
+  const done = duration > 0 ? Math.min(1, (scene.clock - message.sent_at) / duration) : 1;
+  Object.assign(arrow, reachOf(scene, path, message.fate, done), { margin: band.width / 2 - band.lane });
+}
+
+/**
+ * Draws the bands, and replaces the scene's arrows of each exchange with those inside its band.
+ * @param {Context} context
+ * @param {Scene} scene
+ * @param {boolean} isQuiet Whether routine traffic is faint.
+ */
+export function drawBands(context, scene, isQuiet) {
+  const { exchanges, arrows, space } = scene;
+  exchanges.push(...drawnExchanges(scene, isQuiet));
+  if (exchanges.length === 0) return;
+  const replaced = new Set(exchanges.flatMap((exchange) => exchange.arrows));
+  const others = arrows.splice(0).filter((arrow) => !replaced.has(arrow));
+  for (const exchange of exchanges) {
+    exchange.arrows = arrowsOf(scene, exchange);
+    const band = bandOf(scene, exchange);
+    exchange.band = band;
+    for (const arrow of exchange.arrows) putInBand(scene, exchange, band, arrow);
+    drawBand(context, scene, exchange, band);
+  }
+  uncoverNodes(context, scene);
+  arrows.push(...others, ...exchanges.flatMap((exchange) => exchange.arrows));
+  scene.drawn.add('exchange');
+  const featured = exchanges.find(({ isFeatured }) => isFeatured);
+  if (featured?.band) {
+    const { path, width } = featured.band;
+    for (const side of [-0.5, 0, 0.5]) space.avoid(shifted(path, side * width));
+    featured.card = placeCard(context, scene, featured);
+  }
+  const tagged = exchanges.filter((exchange) => tagText(exchange) && exchange.opacity > DIMMED);
+  for (const exchange of tagged.slice(-MAX_TAGS)) placeTag(context, scene, exchange);
+}
+
+/**
+ * @param {Context} context
+ * @param {Scene} scene
+ * @param {Exchange} exchange
+ * @param {Band} band
+ */
+function drawBand(context, scene, { caller, peer, messages, arrows, opacity }, { path, width }) {
+  const { palette, layout, letters } = scene;
+  const isCutShort = messages[0].fate !== FATE.ARRIVES;
+  const end = isCutShort ? (arrows[0]?.end ?? 0) : 1;
+  // A path stops short of its nodes. The band goes on beneath them, unless a node's tag is in the way.
+  const overhang = (/** @type {number} */ node, /** @type {number} */ share) => {
+    const { x, y } = pointAt(path, share);
+    const distance = Math.hypot(x - layout.x[node - 1], y - layout.y[node - 1]);
+    return distance < 1.3 * layout.radius + letters ? distance - 0.4 * layout.radius : 0;
+  };
+  const whole = extended(path, overhang(caller, 0), isCutShort ? 0 : overhang(peer, 1));
+  const edge = BAND.edgeWidth * arrowScale(scene);
+  context.globalAlpha = opacity;
+  strokePart(context, whole, 0, end, palette[BAND.fill], width);
+  for (const side of [-0.5, 0.5]) strokePart(context, shifted(whole, side * width), 0, end, palette[BAND.edge], edge);
+  context.globalAlpha = 1;
+}
+
+/**
+ * Returns a path whose first and last points lie farther out, by some pixels.
+ * @param {Path} path
+ * @param {number} before
+ * @param {number} after
+ */
+function extended(path, before, after) {
+  const step = lengthOf(path) / (path.length / 2 - 1);
+  const last = path.length - 2;
+  return path.map((value, at) => {
+    if (at < 2) return value + ((value - path[at + 2]) * before) / step;
+    return at >= last ? value + ((value - path[at - 2]) * after) / step : value;
+  });
+}
+
+/**
+ * Erases the bands where nodes are.
+ * @param {Context} context
+ * @param {Scene} scene
+ */
+function uncoverNodes(context, scene) {
+  const { x, y } = scene.layout;
+  context.globalCompositeOperation = 'destination-out';
+  for (const i of x.keys()) if (!Number.isNaN(x[i])) disc(context, x[i], y[i], radiusOf(scene, i), '#000');
+  context.globalCompositeOperation = 'source-over';
+}
+
+/**
+ * Returns what the band of an exchange says that has found nothing to repair, or else ''.
+ * @param {Exchange} exchange
+ */
+function tagText({ outcome }) {
+  const { same, nothingNew } = words.marks.exchange;
+  return outcome === 'same' ? same : outcome === 'nothing-new' ? nothingNew : '';
+}
+
+/**
+ * @param {Context} context
+ * @param {Scene} scene
+ * @param {Exchange} exchange
+ */
+function placeTag(context, { space, letters }, exchange) {
+  const { path } = /** @type {Band} */ (exchange.band);
+  const width = measure(context, tagText(exchange), 700, letters) + 2 * TAG.padding * letters;
+  const boxes = TAG_SHARES.map((share) => ({ ...pointAt(path, share), width, height: TAG.height * letters }));
+  exchange.tag = boxes.find((box) => space.isFree(box));
+  if (exchange.tag) space.reserve(exchange.tag);
+}
+
+/**
+ * Draws what the exchanges have found, above all arrows: their tags, and the card.
+ * @param {Context} context
+ * @param {Scene} scene
+ */
+export function drawComparisons(context, scene) {
+  const { palette, letters } = scene;
+  for (const exchange of scene.exchanges) {
+    const { tag, card, opacity } = exchange;
+    // Text stays readable on a quiet band, and fades only with the last of it.
+    context.globalAlpha = Math.min(1, 2 * opacity);
+    if (card) drawCard(context, scene, card);
+    if (!tag) continue;
+    const edge = palette[BAND.edge];
+    drawOutlined(context, tag, { radius: tag.height / 2, fill: palette.paper, edge, edgeWidth: letters / 10 });
+    context.fillStyle = edge;
+    context.textAlign = 'center';
+    write(context, tagText(exchange), tag.x, tag.y, 700, letters);
+  }
+  context.globalAlpha = 1;
+}
