@@ -1,10 +1,10 @@
 /** What can be done to the cluster. Each is a command of the engine: it is recorded, rewound and shared with the run. */
 import { allows } from '../session/allowed.js';
-import { BELIEF, downIn, firstLiving } from '../engine/frame.js';
+import { BELIEF, downIn } from '../engine/frame.js';
 import { namesOf } from '../engine/acts.js';
 import { Refusal } from '../engine/client.js';
 import { words } from '../words/words.js';
-import { everybody, fitting, isAbsent, isDown, isPaused, isRunning, isUp, lastStopped, targets, victims } from './targets.js';
+import { available, everybody, fitting, isAbsent, isDown, isPaused, isRunning, isUp, lastStopped, targets, victims, writers } from './targets.js';
 
 /** @import { App } from '../app.js' */
 /** @import { Action } from './gate.js' */
@@ -50,8 +50,8 @@ function addNode(app, contacts = fitting(app, app.view.chosen, isRunning)) {
 function join(app, nodes = targets(app, (state) => !isUp(state))) {
   const deed = app.protocol.deeds.find(({ needs }) => needs === 'newcomers');
   if (!deed || nodes.length === 0) return allows('addNode') ? app.gate.now('addNode') : app.say(words.refused.restricted);
-  const seed = firstLiving(app.run.shown);
-  if (seed === 0) return app.say(words.refused.nobodyToJoin);
+  const [seed] = available(app);
+  if (!seed) return app.say(words.refused.nobodyToJoin);
   return app.command(`${deed.name} ${namesOf(nodes)} via ${seed}`, words.did.joined(nodes, seed));
 }
 
@@ -61,7 +61,7 @@ function join(app, nodes = targets(app, (state) => !isUp(state))) {
  */
 async function rejoin(app) {
   const { shown } = app.run;
-  const seed = firstLiving(shown);
+  const [seed] = available(app);
   const others = everybody(app).filter((node) => node !== seed && isUp(shown.state[node - 1]));
   const beliefs = await app.client.ask('beliefs', Uint32Array.of(seed), Uint32Array.from(others));
   const lost = others.filter((_, i) => beliefs[i] !== BELIEF.ALIVE);
@@ -105,8 +105,8 @@ export const CLUSTER = {
     // In a store, Inject gossips only metadata, so the store's own write and read take its place.
     place: (app) => (deedOf(app, 'get') && allows('get') ? 'more' : 'deck'),
     can: ({ run }) => run.shown.up > 0,
-    async act(app, /** @type {number[]} */ chosen = fitting(app, app.view.chosen, isUp), ownWord = '') {
-      const nodes = chosen.length > 0 ? chosen : [firstLiving(app.run.shown)];
+    async act(app, /** @type {number[]} */ chosen = [], ownWord = '') {
+      const nodes = chosen.length > 0 ? chosen : writers(app);
       const tell = (/** @type {string} */ word) =>
         app.command(`inject ${namesOf(nodes)} ${/\P{L}/u.test(word) ? `"${word}"` : word}`.trim(), words.did.injected(nodes, word));
       if (ownWord) return tell(ownWord);

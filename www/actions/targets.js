@@ -28,6 +28,22 @@ export const fitting = ({ run: { shown } }, nodes, fits) =>
   nodes.filter((node) => node <= shown.nodes && fits(shown.state[node - 1]));
 
 /**
+ * Returns the nodes that can take a request: those that are running or, if there are none, those that are paused.
+ * @param {App} app
+ */
+export const available = (app) => fitting(app, everybody(app), app.run.shown.state.some(isRunning) ? isRunning : isUp);
+
+/**
+ * Returns the nodes for Inject: the selected ones that are available, or else the first that is.
+ * @param {App} app
+ */
+export function writers(app) {
+  const nodes = available(app);
+  const chosen = app.view.chosen.filter((node) => nodes.includes(node));
+  return chosen.length > 0 ? chosen : nodes.slice(0, 1);
+}
+
+/**
  * Returns the selected nodes that fit. Without any, returns a random one, from the first list that has one.
  * @param {App} app
  * @param {StateTest} fits

@@ -1,15 +1,16 @@
 /** The word goes visibly from the Inject button to the node that hears it first. */
 import { byId, el } from '../../ui/dom.js';
-import { firstLiving } from '../../engine/frame.js';
+import { writers } from '../../actions/targets.js';
 import { wantsStillness } from '../../ui/look.js';
 
 const FLIES_MS = 420;
 
 /** @param {import('../../app.js').App} app */
-export async function carry({ stage, run, view, nextWord }) {
+export async function carry(app) {
+  const { stage, nextWord } = app;
   const button = document.querySelector('.deck .proposed[data-action=inject]')?.getBoundingClientRect();
   if (!button || !stage.scene || wantsStillness()) return;
-  const node = (view.chosen[0] ?? firstLiving(run.shown)) - 1;
+  const node = writers(app)[0] - 1;
   const { layout } = stage.scene;
   const { left, top } = byId('stage').getBoundingClientRect();
   const [x, y] = [button.x + button.width / 2, button.y + button.height / 2];

@@ -1,6 +1,6 @@
 /** What can be done to the cluster from within the workbench alone, and the protocol's own commands. */
 import { deedOf } from '../../actions/cluster.js';
-import { everybody } from '../../actions/targets.js';
+import { available } from '../../actions/targets.js';
 import { namesOf, numberedNodes } from '../../engine/acts.js';
 import { isLocked } from '../../session/allowed.js';
 import { isUp } from '../../engine/frame.js';
@@ -64,8 +64,8 @@ function someone(app, name) {
   const latest = acts.findLast(({ at }) => at <= shown.now)?.command;
   const isPlainRead = latest?.kind === 'own' && latest.name === 'get' && latest.words.length === 0;
   const readers = isPlainRead ? numberedNodes(latest.nodes) : [];
-  if (name === 'put' && readers.length === 1 && isUp(shown, readers[0] - 1)) return readers;
-  const all = running(everybody(app));
+  const all = available(app);
+  if (name === 'put' && readers.length === 1 && all.includes(readers[0])) return readers;
   const group = protocol.groups.findIndex((one) => one.name === TAKEN_BY[name]);
   const fit = all.filter((node) => shown.group[node - 1] === group);
   const some = fit.length > 0 ? fit : all;

@@ -1,0 +1,38 @@
+// Which nodes a button acts on, if it names none.
+import '../views/document.js';
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { CLUSTER } from '../../../www/actions/cluster.js';
+import { ownDeeds } from '../../../www/tools/workbench/deeds.js';
+import { play } from '../views/render.js';
+
+/** Returns a page two seconds into a scenario, which collects the commands that it is given. */
+function pageAt(scenario, chosen = []) {
+  const { run } = play(scenario, 2);
+  const commands = [];
+  const command = async (text) => commands.push(text);
+  const gate = { actions: {}, now: (_, deed, nodes) => command(`${deed.name} ${nodes}`) };
+  return { run, protocol: run.protocol, view: { chosen }, nextWord: '', gate, command, commands };
+}
+
+test('Inject chooses a paused node only if no other is running', async () => {
+  for (const [faults, chosen, expected] of [
+    ['at 1s freeze 1', [], 'inject 2'],
+    ['at 1s freeze 1', [1], 'inject 2'],
+    ['at 1s freeze 1', [1, 4], 'inject 4'],
+    ['at 1s kill 1; at 1s freeze 2-6', [], 'inject 2'],
+  ]) {
+    const page = pageAt(`protocol consul; nodes 6; ${faults}`, chosen);
+    await CLUSTER.inject.act(page);
+    assert.deepEqual(page.commands, [expected], `${faults}, with ${chosen} selected`);
+  }
+});
+
+test('a store’s write and a join avoid paused nodes too', async () => {
+  const store = pageAt('protocol dynamo; nodes 6; at 1s freeze 1-5; at 1.5s get 1');
+  await ownDeeds(store).put.act(store);
+  assert.deepEqual(store.commands, ['put 6']);
+  const cluster = pageAt('protocol swim; nodes 6; at 1s freeze 1; at 1s kill 6');
+  await CLUSTER.join.act(cluster, [6]);
+  assert.deepEqual(cluster.commands, ['join 6 via 2']);
+});
