@@ -33,7 +33,7 @@ const SIGNATURES = [
   ['program', (text, name) => /^def \w+\s*\(/m.test(text) || /\.py$/i.test(name)],
   ['challenge', (_, name) => /\.ya?ml$/i.test(name)],
   ['scenario', (_, name) => /\.gossip$/i.test(name)],
-  ['graph', (_, name) => /\.(csv|tsv|edges|edgelist|mtx|graphml|gml|gexf)$/i.test(name)],
+  ['graph', (_, name) => /\.(csv|tsv|edges|edgelist|ncol|mtx|graphml|gml|gexf|lgl|dot|gv|net)$/i.test(name)],
 ];
 
 /** Two fields, then perhaps numbers or attributes; a row of a table; or a pair of tuples. */
@@ -79,6 +79,23 @@ function closeDialogs() {
   for (const dialog of document.querySelectorAll('dialog')) dialog.close();
 }
 
+/** @param {OpenedFile[]} files */
+function namesOf(files) {
+  const paths = files.slice(0, MAX_NAMED_FILES).map(({ path }) => path);
+  return paths.join(', ') + (files.length > MAX_NAMED_FILES ? ', …' : '');
+}
+
+/**
+ * Returns whether the page can open a file by itself, unlike a deck's theme, settings or video.
+ * @param {OpenedFile} opened
+ */
+async function opensAlone({ file, path }) {
+  const text = file.size > MAX_RECORDING_BYTES ? '' : await readText(file).catch(() => '');
+  // A deck's settings are YAML too, so only the content can tell a challenge.
+  const name = path.replace(/\.ya?ml$/i, '');
+  return kindOfFile(text, name) !== undefined || (/\.txt$/i.test(name) && resemblesEdgeList(text));
+}
+
 /**
  * Returns the file to open among several: the one that was chosen by itself rather than with a folder, or else the only
  * lesson. Returns nothing if all are images, and throws if there is a choice.
@@ -89,13 +106,15 @@ export async function documentAmong(files) {
   const loose = documents.filter(({ path }) => !path.includes('/'));
   if (loose.length === 1) return loose[0];
   const markdown = (loose.length > 0 ? loose : documents).filter(({ path }) => MARKDOWN.test(path));
-  if (markdown.length === 0) return loose.at(0);
+  const others = loose.filter((file) => !markdown.includes(file));
+  const hasRival = markdown.length === 0 || (await Promise.all(others.map(opensAlone))).includes(true);
+  if (others.length > 0 && hasRival) throw new Error(words.share.severalFiles(namesOf(loose)));
+  if (markdown.length === 0) return undefined;
   const texts = await Promise.all(markdown.map(({ file }) => readText(file).catch(() => '')));
   const lessons = markdown.filter((_, index) => GOSSIP_BLOCK.test(texts[index]));
   const choices = lessons.length > 0 ? lessons : markdown;
   if (choices.length === 1) return choices[0];
-  const names = choices.slice(0, MAX_NAMED_FILES).map(({ path }) => path);
-  throw new Error(words.myLessons.severalLessons(names.join(', ')));
+  throw new Error(words.myLessons.severalLessons(namesOf(choices)));
 }
 
 export class FileOpener {

@@ -3,6 +3,7 @@ import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
 import { documentAmong, kindOfFile, scenarioInSavedPage } from '../../../www/session/file-opener.js';
 import { pack } from '../../../www/session/link.js';
+import { words } from '../../../www/words/words.js';
 
 const released = (name) => readFileSync(new URL(`../../fixtures/${name}`, import.meta.url), 'utf8');
 
@@ -48,4 +49,24 @@ test('among several files, the one lesson is opened, and a choice is never guess
   assert.equal(await chosen({ 'a.png': '' }), undefined);
   await assert.rejects(chosen({ ...folder, 'talk/b.md': lesson }), /talk\/a\.md, talk\/b\.md/);
   assert.equal(await chosen({ ...folder, 'talk/b.md': lesson, 'b.md': lesson }), 'b.md');
+});
+
+test('a second file in one drop is refused, unless it only accompanies a lesson', async () => {
+  const chosen = async (files) =>
+    (await documentAmong(Object.entries(files).map(([path, text]) => ({ path, file: new Blob([text]) })))).path;
+  const lesson = released('released/210a2ea/lesson.md');
+  for (const files of [
+    { 'a.gossip': 'gossip 4\n', 'b.gossip': 'gossip 4\n' },
+    { 'nodes.csv': 'id\n1\n2\n', 'edges.csv': '1,2\n' },
+    { 'README.md': '# About', 'edges.txt': '1 2\n2 3\n' },
+    { 'a.md': lesson, run: 'gossip 4\n' },
+    { 'a.md': lesson, 'b.yaml': released('released/2bcfa64/challenge.yaml') },
+  ]) {
+    await assert.rejects(chosen(files), { message: words.share.severalFiles(Object.keys(files).join(', ')) });
+  }
+  assert.equal(await chosen({ 'a.md': lesson, '_quarto.yml': 'project:\n', 'notes.txt': 'Remember.' }), 'a.md');
+});
+
+test('a graph in another format goes to the edge list reader, which names the format', () => {
+  for (const name of ['a.lgl', 'a.gml', 'a.dot', 'a.gv', 'a.net']) assert.equal(kindOfFile('', name), 'graph', name);
 });

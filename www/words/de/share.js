@@ -29,6 +29,8 @@ export default {
     noImages: 'Ein Link kann die Bilder dieser Lektion nicht enthalten. Speichere sie dafür als Datei.',
     noCode: 'Der Link ist zu lang für einen QR-Code.',
     openDirectly: 'Das ist eine Kopie der Seite. Öffne die Datei direkt mit einem Doppelklick.',
+    severalFiles: (/** @type {string} */ names) =>
+      `Es lässt sich nur eine Datei auf einmal öffnen. Wähle eine davon: ${names}.`,
     longFile: (/** @type {string} */ name) => `„${name}“ ist zu groß für einen Lauf.`,
     shape: 'Bedienung einschränken',
     show: 'Öffnen als',

@@ -29,6 +29,8 @@ export default {
     noImages: 'A link cannot hold this lesson’s images. To include them, save it as a file.',
     noCode: 'The link is too long for a QR code.',
     openDirectly: 'This is a copy of the page. Double-click the file to open it directly.',
+    severalFiles: (/** @type {string} */ names) =>
+      `Only one file can be opened at a time. Choose one of these: ${names}.`,
     longFile: (/** @type {string} */ name) => `“${name}” is too large to open as a run.`,
     shape: 'Restrict controls',
     show: 'Open as',

@@ -29,6 +29,8 @@ export default {
     noImages: 'Un enlace no puede llevar las imágenes de esta lección. Para incluirlas, guárdala como archivo.',
     noCode: 'El enlace es demasiado largo para un código QR.',
     openDirectly: 'Es una copia de la página. Haz doble clic en el archivo para abrirlo directamente.',
+    severalFiles: (/** @type {string} */ names) =>
+      `Solo se puede abrir un archivo a la vez. Elige uno de estos: ${names}.`,
     longFile: (/** @type {string} */ name) => `«${name}» es demasiado grande para una ejecución.`,
     shape: 'Limitar los controles',
     show: 'Abrir como',
