@@ -221,7 +221,12 @@ export class App {
 
   /** Whether this run is a detour from another. */
   get canGoBack() {
-    return this.#navigation.hasOrigin;
+    return Boolean(this.origin);
+  }
+
+  /** The saved run that `goBack` returns to, if there is one. */
+  get origin() {
+    return this.#navigation.origin;
   }
 
   /** Returns to the run from which the latest detour started. Resolves to false if there is none. */
@@ -264,10 +269,13 @@ export class App {
     this.say('');
   }
 
-  /** Starts a setup from its beginning, without its commands. @param {Setup} setup */
-  fresh(setup) {
+  /**
+   * Starts a setup from its beginning, without its commands.
+   * @param {Setup} setup
+   * @param {boolean} [isDetour]  Whether Back returns to the run on screen.
+   */
+  fresh(setup, isDetour = true) {
     this.notice.clear();
-    const isDetour = !this.session.isIn('free') || this.run.acts.length > 0 || setup.protocol !== this.setup.protocol;
     return this.open({ ...setup, commands: [], branches: [] }, { isDetour });
   }
 

@@ -340,7 +340,7 @@ export class Lessons {
     const { track } = this;
     if (!track) return;
     if (this.turn.isOn) return this.#moveOn();
-    if (track.strayed) return this.#go(() => track.skip());
+    if (track.strayed || track.holdsQuestion) return this.#go(() => track.skip());
     if (track.asks && track.guess === null && !this.urged) return this.#urge();
     if (track.answers && performance.now() - this.#answered < READ_MS) return;
     return track.over ? this.#moveOn() : this.#go(() => track.next());
@@ -465,6 +465,8 @@ export class Lessons {
       if (signal?.aborted) return track.pause();
       this.urged = this.offersBack = this.showsSummary = false;
       const { session } = this.#app;
+      // The script is about to replace the user's own actions.
+      if (!signal && session.isIn('lesson') && session.gestures.nextUndo) this.#app.startDetour();
       session.start(this.#activity, signal);
       session.restoreSpeed();
       const done = move();

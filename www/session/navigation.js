@@ -103,9 +103,9 @@ export class Navigation {
     return this.#controller.signal;
   }
 
-  /** Whether there is a run to return to. */
-  get hasOrigin() {
-    return Boolean(this.#departures.get(this.#entry.origin));
+  /** The run to return to, if there is one. */
+  get origin() {
+    return this.#departures.get(this.#entry.origin);
   }
 
   /**

@@ -19,6 +19,27 @@ test('Back returns to what was done in a lesson after another one was opened', a
   await expect(node(page, 3)).toHaveText(/down/);
 });
 
+test('Back returns to what was done in a lesson after the lesson has gone on', async ({ page }) => {
+  await page.goto('index.html#lesson=four-nodes&step=1');
+  await expect(page.locator('.lesson[data-step="four-nodes/1"]')).toBeVisible();
+  await node(page, 3).click();
+  await press(page, words.lesson.return);
+  await expect(node(page, 3)).not.toHaveText(/down/);
+  await page.goBack();
+  await expect(page.getByText(words.lesson.strayed)).toBeVisible();
+  await expect(node(page, 3)).toHaveText(/down/);
+});
+
+test('Back returns to what was done in the editor after a failed test has taken the stage', async ({ page }) => {
+  await page.goto('index.html#write');
+  await node(page, 3).click();
+  await expect(node(page, 3)).toHaveText(/down/);
+  await press(page, words.program.run);
+  await expect(status(page)).toContainText('of 2 ');
+  await page.goBack();
+  await expect(node(page, 3)).toHaveText(/down/);
+});
+
 test('Back and a reload return to both runs of a comparison', async ({ page }) => {
   const right = page.locator('.versus.right');
   await openRun(page, 'protocol rumor\nnodes 9\nseed 1\nat 0s inject 1 pizza');

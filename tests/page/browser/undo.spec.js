@@ -1,6 +1,6 @@
 // Undo and redo, long rewinds, New run's seed, Replay and the playback speed.
 import words from '../../../www/words/en.js';
-import { expect, expectAccessible, expectCaption, openRun, press, status, test } from './fixtures.js';
+import { dropFile, expect, expectAccessible, expectCaption, openRun, press, status, test } from './fixtures.js';
 
 const node = (scope, number) => scope.getByRole('button', { name: new RegExp(`^Node ${number},`) });
 const undo = (page) => page.locator('#top > [data-action=undo]');
@@ -120,7 +120,7 @@ test('New run draws a seed, while both replays keep the seed and the actions', a
   const { seed, commands } = await saved(page);
   expect(seed).toBe(1);
   await press(page, words.actions.newRun[0]);
-  await expect(undo(page)).toHaveCount(0);
+  await expect(undo(page)).toHaveText('Undo: new run');
   await expectCaption(page, words.story.nothingYet());
   expect((await saved(page)).seed).not.toBe(1);
   await choose(page, words.actions.sameAsBefore[0]);
@@ -152,6 +152,60 @@ test('a seed stays if it is in the address, locked or typed, or if a setting cha
   }
   await page.reload();
   await expectKept(7);
+});
+
+for (const key of ['Enter', 'Tab']) {
+  test(`${key} under All settings keeps the run, and Undo takes back New run`, async ({ page }) => {
+    const enter = async (name, value) => {
+      await page.locator(`#set-${name}`).fill(value);
+      await page.keyboard.press(key);
+    };
+    await openRun(page, 'protocol swim\nnodes 12');
+    await kill(page, 3);
+    await page.keyboard.press('s');
+    await press(page, words.workbench.allSettings);
+    await enter('loss', '30%');
+    await expect(undo(page)).toHaveText('Undo: set loss 30%');
+    await enter('nodes', '8');
+    await expectCaption(page, words.settings.waits);
+    const before = { nodes: 12, commands: [expect.stringMatching(/kill 3$/), expect.stringMatching(/loss 30%$/)] };
+    await expectSaved(page, before);
+    await press(page, words.actions.newRun[0]);
+    await expectSaved(page, { nodes: 8, commands: [] });
+    await press(page, 'Undo: new run');
+    await expectSaved(page, before);
+    await expect(undo(page)).toHaveText('Undo: set loss 30%');
+  });
+
+  test(`${key} starts the size that was typed in the title’s menu`, async ({ page }) => {
+    await openRun(page, 'protocol swim\nnodes 6');
+    await page.keyboard.press(';');
+    await page.getByLabel(words.title.otherSizeLabel).fill('9');
+    await page.keyboard.press(key);
+    await expectSaved(page, { nodes: 9 });
+  });
+}
+
+test('a run without actions is not lost either, and the steps of one setting are one detour', async ({ page }) => {
+  await openRun(page, 'nodes 4');
+  await dropFile(page, 'friends.csv', 'source,target\nAnn,Bob\nCy,Bob\n');
+  await expect(node(page, 2)).toHaveText(/Bob/);
+  const { seed } = await saved(page);
+  await page.keyboard.press('s');
+  await page.locator('#set-topology').selectOption('ring');
+  await expect(node(page, 2)).not.toHaveText(/Bob/);
+  for (const nodes of [4, 5, 6]) {
+    await page.locator('#set-nodes + button').click();
+    await expect(page.locator('#title')).toContainText(`${nodes} nodes`);
+  }
+  await choose(page, words.actions.goBack[0]);
+  await expectSaved(page, { nodes: 3 });
+  await choose(page, words.actions.goBack[0]);
+  await expect(node(page, 2)).toHaveText(/Bob/);
+  await press(page, words.actions.newRun[0]);
+  await expect.poll(async () => (await saved(page)).seed).not.toBe(seed);
+  await choose(page, words.actions.goBack[0]);
+  await expectSaved(page, { nodes: 3, seed });
 });
 
 test('Slower and Faster state the speed and its limit, and Esc closes More', async ({ page }) => {

@@ -90,6 +90,21 @@ test('stepping down to the value with which a run began does not bring back a la
   assert.deepEqual(opened, [{}]);
 });
 
+test('an offer that is accepted before any change leaves a way back', async () => {
+  const done = setupOf('protocol swim; nodes 6');
+  const detours = [];
+  const app = {
+    done,
+    run: { shown: { now: 0 }, acts: [], history: { branches: [] } },
+    client: { ask: async (name, ...args) => requests[name](...args) },
+    currentNavigation: () => new AbortController().signal,
+    open: async (_, { isDetour }) => void detours.push(isDetour),
+    session: {},
+  };
+  await new Experiment(app).accept({ settings: [] });
+  assert.deepEqual(detours, [true]);
+});
+
 test('a change updates a run from an old format, so that both values use the same model', () => {
   const old = setupOf('protocol redis; nodes 6; at 1s kill 1');
   const { after: setup, before, is_updated: isUpdated } = requests.prepareChange(old, 'loss', '30%');

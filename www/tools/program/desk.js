@@ -213,6 +213,8 @@ export class Desk {
   /** Shows a run of the program, else of one that surely runs. @param {Omit<import('../../engine/types.js').Setup, 'protocol'>} setup @param {string} [otherwise] */
   async #stage(setup, otherwise) {
     const owner = this.#activity;
+    // Back returns to the user's own actions, unless an edit has outdated their run.
+    if (this.#app.session.gestures.nextUndo && this.#app.setup.program === this.#editor.text) this.#app.startDetour();
     try {
       return await this.#app.open({ protocol: 'program', program: this.#editor.text, ...setup }, { owner });
     } catch (error) {

@@ -44,6 +44,28 @@ function undoAction(name, place, keys) {
 }
 
 /**
+ * Returns whether Undo goes back to the previous run: this one has no action left to undo, and lacks some of that one's.
+ * @param {App} app
+ */
+function undoesNewRun({ session, origin, run }) {
+  if (session.gestures.nextUndo || !session.isIn('free') || origin?.activity !== 'free') return false;
+  const kept = new Set(run.history.commands);
+  return origin.setup.commands.some((command) => !kept.has(command));
+}
+
+const UNDO_GESTURE = undoAction('undo', 'top', ['Ctrl+Z']);
+const canUndo = (/** @type {App} */ app) => undoesNewRun(app) || app.session.gestures.nextUndo !== undefined;
+
+/** @type {Action} */
+const UNDO = {
+  ...UNDO_GESTURE,
+  place: (app) => (canUndo(app) ? 'top' : undefined),
+  can: canUndo,
+  name: (app) => (undoesNewRun(app) ? words.replay.undo(words.replay.newRun) : (UNDO_GESTURE.name?.(app) ?? 'undo')),
+  act: (app) => (undoesNewRun(app) ? app.goBack() : UNDO_GESTURE.act(app)),
+};
+
+/**
  * @param {number} step
  * @param {string} key
  * @returns {Action}
@@ -76,7 +98,7 @@ async function replay(app) {
 
 /** @type {Actions} */
 const ACTIONS = {
-  undo: undoAction('undo', 'top', ['Ctrl+Z']),
+  undo: UNDO,
   redo: undoAction('redo', 'more', ['Ctrl+Shift+Z']),
   replay: { place: 'more', can: ({ run }) => run.shown.seen > 0, act: replay },
   sameAsBefore: {

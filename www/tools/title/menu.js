@@ -3,6 +3,7 @@ import { shapeOf } from '../../engine/network.js';
 import { allows, isLocked } from '../../session/allowed.js';
 import { changeSetup, commandedSettings } from '../../session/setup.js';
 import { el } from '../../ui/dom.js';
+import { sidewaysPageKey } from '../../ui/keys.js';
 import { html, nothing, render } from '../../vendor/lit-html-3.3.3.js';
 import { count, shortLabel, translated, words } from '../../words/words.js';
 import { candidatesFor, typedSize } from './choices.js';
@@ -134,7 +135,8 @@ export class Menu {
   /** @param {KeyboardEvent} event */
   #onKey(event) {
     const target = /** @type {HTMLElement} */ (event.target);
-    const key = (this.#isByRemote && REMOTE_KEYS[event.key]) || event.key;
+    const remoteKey = REMOTE_KEYS[event.key] ?? sidewaysPageKey(this.#app.session.modes, event);
+    const key = (this.#isByRemote && remoteKey) || event.key;
     const movesCaret = target instanceof HTMLInputElement && (key === 'ArrowLeft' || key === 'ArrowRight');
     if (event.ctrlKey || event.metaKey || event.altKey || movesCaret) return;
     if (event.repeat && key.startsWith('Page')) return event.preventDefault();
@@ -162,10 +164,12 @@ export class Menu {
     const say = words.title;
     const { nodes } = this.#app.run.shown;
     const onKey = (/** @type {KeyboardEvent} */ event) => {
-      const size = typedSize(/** @type {HTMLInputElement} */ (event.target).value);
-      if (event.key !== 'Enter' || !size) return;
-      // The focus may return to the title at once, and this key would press it.
-      event.preventDefault();
+      const { value, defaultValue } = /** @type {HTMLInputElement} */ (event.target);
+      const size = typedSize(value);
+      const isEntered = event.key === 'Enter' || (event.key === 'Tab' && value !== defaultValue);
+      if (!isEntered || !size) return;
+      // The focus may return to the title at once, and Enter would press it.
+      if (event.key === 'Enter') event.preventDefault();
       this.#choose({ nodes: size });
     };
     const presets = SIZES.map((size) => this.#option(count(size), { nodes: String(size) }));

@@ -4,7 +4,7 @@
  */
 import { shapeOf } from '../../engine/network.js';
 import { changeSetup } from '../../session/setup.js';
-import { translated, words } from '../../words/words.js';
+import { shortLabel, translated, words } from '../../words/words.js';
 import { lastSet } from './marks.js';
 
 /** @import { App } from '../../app.js' */
@@ -40,6 +40,8 @@ export class Settings {
   #wanted = new Map();
   /** @type {readonly Problem[]} */
   #problems = [];
+  /** The names of the settings whose change started the run on screen; '' if something else started it. */
+  #startedBy = '';
 
   /** @param {App} app */
   constructor(app) {
@@ -49,6 +51,7 @@ export class Settings {
   /** Another run is on screen, and the settings are those of it. */
   forget() {
     this.#wanted.clear();
+    this.#startedBy = '';
     this.#problems = [];
   }
 
@@ -87,7 +90,7 @@ export class Settings {
     const { knobs } = this.#next;
     return [
       { ...own('nodes', setup.nodes, say.nodes(least, most)), kind: 'int', range: [least, most] },
-      own('protocol', setup.protocol, this.#protocol.help, catalog.protocols),
+      own('protocol', setup.protocol, this.#protocol.help, catalog.protocols.map((one) => ({ name: one.name, label: shortLabel(one) }))),
       own('topology', setup.topology || catalog.topologies[0].name, say.topology, catalog.topologies),
       own('seed', setup.seed, say.seed),
       ...this.#protocol.knobs.filter(({ name }) => name !== ELSEWHERE).map((knob) => this.#field({
@@ -197,7 +200,17 @@ export class Settings {
   async submit(changes) {
     const next = { ...this.#next, ...changes };
     if (!(await this.#check(next))) return true;
-    if (this.#problems.length === 0) await this.#app.fresh(next);
-    return this.#problems.length === 0;
+    if (this.#problems.length > 0) return false;
+    const changed = [...this.#wanted.keys()].join();
+    // Stepping through a setting's values is one detour, or it would push earlier runs out of the history.
+    const isNextStep = changed !== '' && changed === this.#startedBy && !this.#hasHistory;
+    if (await this.#app.fresh(next, !isNextStep)) this.#startedBy = changed;
+    return true;
+  }
+
+  /** Whether the run has any commands, even undone ones or on another branch. */
+  get #hasHistory() {
+    const { run, session } = this.#app;
+    return run.acts.length > 0 || run.history.branches.length > 0 || session.gestures.nextRedo !== undefined;
   }
 }

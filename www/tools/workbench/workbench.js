@@ -255,14 +255,9 @@ export class Workbench {
 
   #allSettings() {
     const settings = this.#settings;
-    const submit = (/** @type {Event} */ event) => {
-      event.preventDefault();
-      this.#app.press('applySettings');
-    };
     return html`<button type="button" class="button small back" @click=${() => this.#showSettings(false)}>${words.workbench.mainSettings}</button>
-      <form novalidate @submit=${submit}><h2>${words.workbench.settings}</h2><p class="error">${settings.problem}</p>
-      ${formOf(settings.fields, (name, value) => settings.change(name, value), () => settings.roll())}
-      <button type="submit" hidden></button></form>`; // for the Enter key: the deck has the one that is seen
+      <div><h2>${words.workbench.settings}</h2><p class="error">${settings.problem}</p>
+      ${formOf(settings.fields, (name, value) => settings.change(name, value), () => settings.roll())}</div>`;
   }
 
   /** Whatever would do something now and has no button elsewhere: first what changes the cluster. */

@@ -34,6 +34,7 @@ export const replay = {
   },
   restore: 'Verbinden von',
   switchBranch: 'Zweigwechsel',
+  newRun: 'neuer Lauf',
   speed: (factor) => `Abspieltempo: ${factor}×.`,
   seeking: 'Der Lauf wird bis dorthin nachgespielt…',
   stop: 'Hier anhalten',

@@ -32,6 +32,7 @@ export const replay = {
   }),
   restore: 'restore',
   switchBranch: 'switch branch',
+  newRun: 'new run',
   speed: (/** @type {string} */ factor) => `Playback speed: ${factor}×.`,
   seeking: 'Replaying to that moment…',
   stop: 'Stop here',

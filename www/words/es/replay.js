@@ -34,6 +34,7 @@ export const replay = {
   },
   restore: 'restablecer',
   switchBranch: 'cambiar de rama',
+  newRun: 'nueva ejecución',
   speed: (factor) => `Velocidad de reproducción: ${factor}×.`,
   seeking: 'Repitiendo hasta ese momento…',
   stop: 'Parar aquí',

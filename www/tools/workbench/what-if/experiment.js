@@ -183,8 +183,8 @@ export class Experiment {
     );
     if (navigation.aborted) return;
     const next = change && { ...change, before, skipped: [], script: null, follows: false, isSeen: false };
-    // What the new run lacks must stay within reach.
-    const isDetour = run.history.branches.length > 0 || dropped.length > 0 || offer.settings.length > 0;
+    // After a change, there is a way back already, but what the new run lacks must stay within reach.
+    const isDetour = !change || run.history.branches.length > 0 || dropped.length > 0 || offer.settings.length > 0;
     await this.#replay({ ...after, changed: done.changed }, next, { isDetour, from: start, offer });
   }
 
