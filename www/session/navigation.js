@@ -123,6 +123,7 @@ export class Navigation {
     const commit = signal && this.#prepareChange(isDetour);
     await session.replaceRun(setup, owner, signal, () => {
       commit?.();
+      if (keepAddress) session.hasLeftExercise = false;
       onReplaced();
     });
     if (signal?.aborted || owner !== session.activity) return false;

@@ -87,7 +87,7 @@ export class Menu {
     if (!accepted) return this.#render();
     this.close();
     app.notice.clear();
-    await app.open(accepted);
+    if (await app.open(accepted)) app.session.hasLeftExercise = true;
   }
 
   /** The setup with the settings and the size that commands have given it so far. */
@@ -111,6 +111,8 @@ export class Menu {
     // A cluster that has grown to a size still has the preset of the size that it began with.
     const isOtherSize = 'nodes' in choice && Number(choice.nodes) !== Number(this.#app.setup.nodes);
     const isRunning = this.#isCurrent(choice) && !isOtherSize;
+    // Choosing the opening's own size turns the exercise into free play.
+    if (isRunning && 'nodes' in choice) this.#app.session.hasLeftExercise = true;
     if ('topology' in choice && shapeOf(choice.topology) === 'lists') this.#closeAndPress('customTopology');
     else if (isRunning || !this.isOpen) this.close();
     else this.#app.press('startChosen', choice);
