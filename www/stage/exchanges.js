@@ -21,26 +21,28 @@ import { DIMMED } from './visual-language.js';
  * @property {boolean} isFeatured Whether it has the card.
  * @property {number} opacity
  * @property {Scene['arrows']} arrows
+ * @property {Exchange[]} overlaid The less important exchanges between the same two nodes, which share its band.
  * @property {import('./marks/exchange-band.js').Band} [band]
  * @property {import('./layout/boxes.js').Box} [tag] Where its band says that it found nothing.
  * @property {import('./marks/comparison-card.js').PlacedCard} [card]
  */
 
-/** Among more nodes there are no cards, and only repairs have a band. */
+/** Among more nodes there are no cards, and only this many of the latest repairs have a band. */
 export const MAX_CARD_NODES = 16;
+const MAX_CROWD_BANDS = 8;
 /** Wall milliseconds for which an ended exchange stays, where a caption may name it. */
 const CAPTIONED_MS = { repaired: 4000, other: 2200 };
 const FADE_MS = 450;
 /** For this long, no later comparison takes the card from a repair. */
 const REPAIR_HOLD_MS = 1500;
 /** The opacity of an exchange that has repaired nothing, beside the causes of an answer. */
-const QUIET = 0.55;
+const QUIET = 0.75;
 
 /** @param {MessageName} message */
 export const keyOf = ({ from, to, kind, sent_at: sent }) => `${from} ${to} ${kind} ${sent}`;
 
-/** @type {(one: number, other: number) => string} */
-const pairOf = (one, other) => `${Math.min(one, other)} ${Math.max(one, other)}`;
+/** @param {Exchange} exchange */
+const pairOf = ({ caller, peer }) => `${Math.min(caller, peer)} ${Math.max(caller, peer)}`;
 
 /**
  * Returns when a message's arrow stops moving.
@@ -81,6 +83,7 @@ function atClock(scene, report) {
     isFeatured: false,
     opacity: 0,
     arrows: [],
+    overlaid: [],
   };
 }
 
@@ -149,14 +152,20 @@ export function drawnExchanges(scene, isQuiet) {
     const own = ownOpacity(scene, exchange) * (isAside ? DIMMED : isQuiet && !isRepair ? QUIET : 1);
     exchange.isFresh = own > 0;
     exchange.opacity = Math.max(own, ...exchange.arrows.map(({ opacity = 1 }) => opacity));
-    const hasBand = layout.count <= MAX_CARD_NODES || (isRepair && exchange.arrows.length > 0);
+    const hasBand = layout.count <= MAX_CARD_NODES || news.some(({ opacity = 1 }) => opacity === 1);
     if (hasBand && exchange.opacity > 0) visible.push(exchange);
   }
   visible.sort((a, b) => rankOf(a) - rankOf(b) || a.changedAt - b.changedAt);
-  const byPair = new Map(visible.map((exchange) => [pairOf(exchange.caller, exchange.peer), exchange]));
-  const drawn = visible.filter((exchange) => byPair.get(pairOf(exchange.caller, exchange.peer)) === exchange);
+  const byPair = new Map(visible.map((exchange) => [pairOf(exchange), exchange]));
+  const drawn = [];
+  for (const exchange of visible) {
+    const owner = byPair.get(pairOf(exchange));
+    if (owner === exchange) drawn.push(exchange);
+    else owner?.overlaid.push(exchange);
+  }
+  if (layout.count > MAX_CARD_NODES) return drawn.sort((a, b) => a.changedAt - b.changedAt).slice(-MAX_CROWD_BANDS);
   const featured = drawn.findLast((exchange) => rankOf(exchange) > 0 && exchange.opacity > DIMMED);
-  if (!featured || layout.count > MAX_CARD_NODES) return drawn;
+  if (!featured) return drawn;
   featured.isFeatured = true;
   if (isCaptioned(scene)) {
     for (const other of drawn) if (other !== featured) other.opacity = Math.min(other.opacity, DIMMED);

@@ -80,7 +80,8 @@ export class Record {
     const said = variant === 'lost' ? label?.replace(/ \((lost|blocked)\)$/, '') : label?.replace(RESENT, '');
     // A lesson's own label says what a kind of message is for.
     if (!said || said === kinds[kind].label || spec?.label) return '';
-    if (isInBand && EXCHANGE_LABELS[kinds[kind].name].some((id) => said === words.marks.exchange.contents[id])) return '';
+    if (isInBand && EXCHANGE_LABELS[kinds[kind].name].some((id) => said === words.marks.exchange.contents[id]))
+      return '';
     // Some rows stand for an update without naming it: a Consul registration, or a program's key and version.
     const standsFor = ({ origin, version }, { key, node, items, ...row }) =>
       key === `name:${origin ? `x${origin}` : 'lunch'}`

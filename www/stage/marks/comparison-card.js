@@ -102,7 +102,10 @@ export function placeCard(context, scene, exchange) {
   if (!card) return undefined;
   const widest = (/** @type {string[]} */ texts) => Math.max(0, ...texts.map((text) => measure(context, text, 700, 1)));
   const chip = widest(card.rows.map(({ value }) => value)) + 2 * CHIP.padding;
-  const columns = [widest(card.rows.map(({ holder }) => holder)), Math.max(CHIP.minWidth, Math.min(CHIP.maxWidth, chip))];
+  const columns = [
+    widest(card.rows.map(({ holder }) => holder)),
+    Math.max(CHIP.minWidth, Math.min(CHIP.maxWidth, chip)),
+  ];
   const forms = FORMS.map(({ scale, isNarrow, cost }) => {
     const foot = footOf(card, isNarrow);
     const row = columns[0] + GAP + columns[1] + (isNarrow ? 0 : GAP + widest([card.verdict]));
@@ -153,7 +156,8 @@ export function drawCard(context, scene, card) {
   }
   context.fillStyle = green;
   const newer = rows.findIndex(({ isNewer }) => isNewer);
-  if (!isNarrow) write(context, verdict, chipLeft + (columns[1] + GAP) * em, middleOf(newer < 0 ? 0.5 : newer), 700, em);
+  if (!isNarrow)
+    write(context, verdict, chipLeft + (columns[1] + GAP) * em, middleOf(newer < 0 ? 0.5 : newer), 700, em);
   context.textAlign = 'center';
   const style = { weight: 700, size: em, least: 0.8 * em, room: box.width - PADDING * em };
   for (const [line, text] of footOf(card, isNarrow).entries()) {

@@ -2,7 +2,7 @@
 import { FATE } from '../../engine/frame.js';
 import { words } from '../../words/words.js';
 import { drawnExchanges, keyOf, MAX_CARD_NODES, stopTime } from '../exchanges.js';
-import { lengthOf, pathBetween, pointAt, turned } from '../layout/paths.js';
+import { distanceToPath, lengthOf, pathBetween, pointAt, turned } from '../layout/paths.js';
 import { BAND, DIMMED } from '../visual-language.js';
 import { arrowScale, strokePart } from './arrow.js';
 import { drawCard, placeCard } from './comparison-card.js';
@@ -25,8 +25,8 @@ import { drawOutlined, measure, write } from './text.js';
 
 /** The two directions of a link count as parallel within this many ems. */
 const MAX_LANE_DISTANCE = 2;
-/** Among more nodes, only news and the featured exchange have labels. */
-const MAX_LABELED_NODES = 4;
+/** Up to this many nodes, all arrows in bands have labels; then only news and the featured exchange; then none. */
+const MAX_LABELED_NODES = { all: 4, some: 8 };
 const MAX_TAGS = 3;
 /** Where along its band a tag may stand, in order of preference. */
 const TAG_SHARES = [0.5, 0.35, 0.65, 0.22, 0.78];
@@ -66,7 +66,7 @@ function bandOf(scene, { caller, peer, arrows }) {
 }
 
 /**
- * Returns the arrows of an exchange, without their paths: while it is fresh or featured, the latest in each direction.
+ * Returns the arrows of an exchange, without their paths: the latest in each direction, or later only its news.
  * @param {Scene} scene
  * @param {Exchange} exchange
  * @returns {Scene['arrows']}
@@ -74,20 +74,24 @@ function bandOf(scene, { caller, peer, arrows }) {
 function arrowsOf(scene, exchange) {
   const { clock, layout, run } = scene;
   const { messages, isFeatured, isFresh, opacity } = exchange;
-  const isWhole = isFeatured || (isFresh && layout.count <= MAX_CARD_NODES);
+  const hasNews = exchange.arrows.some(({ variant }) => variant === 'news');
+  const isWhole = isFeatured || !hasNews || (isFresh && layout.count <= MAX_CARD_NODES);
   return messages.flatMap((message, index) => {
     const key = keyOf(message);
     const given = exchange.arrows.find((arrow) => keyOf(arrow.message) === key);
-    const isNews = given?.variant === 'news' || (message.repairs && !scene.preview?.causes);
+    // In a lesson's step, the preview decides what is news.
+    const isNews = given?.variant === 'news' || (isWhole && message.repairs && !scene.preview?.causes);
     const isLatest = index >= messages.length - 2;
     // The followed message has a mark of its own.
-    if (!(given || isWhole) || !(isLatest || isNews) || (run.tracked && keyOf(run.tracked) === key)) return [];
+    if (run.tracked && keyOf(run.tracked) === key) return [];
+    if (!isNews && !(isWhole && isLatest)) return [];
     const { from, to, kind, sent_at: sentAt, fate } = message;
     const isLost = fate !== FATE.ARRIVES && stopTime(message) <= clock;
     const text = contentOf(message, isNews);
     const failed = fate === FATE.ARRIVES ? text : failureLabel(text, fate);
-    const isFew = layout.count <= MAX_LABELED_NODES;
-    const isLabeled = isFeatured || (isNews ? given?.label !== undefined : isFew);
+    const isFew = layout.count <= MAX_LABELED_NODES.all;
+    const isWorthLabel = isFeatured || (isNews ? given?.label !== undefined : isFew);
+    const isLabeled = isWorthLabel && layout.count <= MAX_LABELED_NODES.some;
     return {
       path: pathBetween(layout, from - 1, to - 1),
       share: 0,
@@ -106,6 +110,23 @@ function arrowsOf(scene, exchange) {
 }
 
 /**
+ * Adds the arrows of other exchanges between the same nodes: their news, and other messages while a lane is free.
+ * @param {Scene} scene
+ * @param {Exchange} exchange
+ * @param {Scene['arrows']} own
+ */
+function withOverlaid(scene, { overlaid, isFeatured }, own) {
+  const arrows = [...own];
+  for (const arrow of overlaid.toReversed().flatMap((other) => arrowsOf(scene, other))) {
+    // The card is about one exchange, so its band shows no routine message of another.
+    const hasLane = !isFeatured && arrows.every(({ message }) => message.from !== arrow.message.from);
+    const isRepeated = arrows.some(({ key, variant }) => key === arrow.key && variant === 'news');
+    if (hasLane || (arrow.variant === 'news' && !isRepeated)) arrows.push(arrow);
+  }
+  return arrows;
+}
+
+/**
  * @param {ExchangeMessage} message
  * @param {boolean} isNews
  */
@@ -121,12 +142,14 @@ function contentOf({ content, update }, isNews) {
  * @param {Band} band
  * @param {Scene['arrows'][number]} arrow
  */
-function putInBand(scene, { caller, messages }, band, arrow) {
+function putInBand(scene, { caller, messages: own, overlaid }, band, arrow) {
+  const messages = [...own, ...overlaid.flatMap((other) => other.messages)];
   const message = /** @type {ExchangeMessage} */ (messages.find((one) => keyOf(one) === arrow.key));
   const path = shifted(message.from === caller ? band.path : turned(band.path), band.lane);
   const duration = stopTime(message) - message.sent_at;
   const done = duration > 0 ? Math.min(1, (scene.clock - message.sent_at) / duration) : 1;
-  Object.assign(arrow, reachOf(scene, path, message.fate, done), { margin: band.width / 2 - band.lane });
+  const place = { margin: band.width / 2 - band.lane, hasOncoming: band.lane > 0 };
+  Object.assign(arrow, reachOf(scene, path, message.fate, done), place);
 }
 
 /**
@@ -139,10 +162,10 @@ export function drawBands(context, scene, isQuiet) {
   const { exchanges, arrows, space } = scene;
   exchanges.push(...drawnExchanges(scene, isQuiet));
   if (exchanges.length === 0) return;
-  const replaced = new Set(exchanges.flatMap((exchange) => exchange.arrows));
+  const replaced = new Set(exchanges.flatMap((one) => [one, ...one.overlaid]).flatMap((one) => one.arrows));
   const others = arrows.splice(0).filter((arrow) => !replaced.has(arrow));
   for (const exchange of exchanges) {
-    exchange.arrows = arrowsOf(scene, exchange);
+    exchange.arrows = withOverlaid(scene, exchange, arrowsOf(scene, exchange));
     const band = bandOf(scene, exchange);
     exchange.band = band;
     for (const arrow of exchange.arrows) putInBand(scene, exchange, band, arrow);
@@ -155,6 +178,7 @@ export function drawBands(context, scene, isQuiet) {
   if (featured?.band) {
     const { path, width } = featured.band;
     for (const side of [-0.5, 0, 0.5]) space.avoid(shifted(path, side * width));
+    for (const { outcome, band } of exchanges) if (outcome === 'repaired' && band) space.avoid(band.path);
     featured.card = placeCard(context, scene, featured);
   }
   const tagged = exchanges.filter((exchange) => tagText(exchange) && exchange.opacity > DIMMED);
@@ -167,7 +191,8 @@ export function drawBands(context, scene, isQuiet) {
  * @param {Exchange} exchange
  * @param {Band} band
  */
-function drawBand(context, scene, { caller, peer, messages, arrows, opacity }, { path, width }) {
+function drawBand(context, scene, exchange, { path, width }) {
+  const { caller, peer, messages, arrows, opacity, isFresh, isFeatured } = exchange;
   const { palette, layout, letters } = scene;
   const isCutShort = messages[0].fate !== FATE.ARRIVES;
   const end = isCutShort ? (arrows[0]?.end ?? 0) : 1;
@@ -179,7 +204,9 @@ function drawBand(context, scene, { caller, peer, messages, arrows, opacity }, {
   };
   const whole = extended(path, overhang(caller, 0), isCutShort ? 0 : overhang(peer, 1));
   const edge = BAND.edgeWidth * arrowScale(scene);
-  context.globalAlpha = opacity;
+  const isPast = !isFresh && !isFeatured && layout.count <= MAX_CARD_NODES;
+  // Earlier repairs keep their arrows, but their bands must not hide the present one.
+  context.globalAlpha = isPast ? Math.min(opacity, DIMMED) : opacity;
   strokePart(context, whole, 0, end, palette[BAND.fill], width);
   for (const side of [-0.5, 0.5]) strokePart(context, shifted(whole, side * width), 0, end, palette[BAND.edge], edge);
   context.globalAlpha = 1;
@@ -226,11 +253,16 @@ function tagText({ outcome }) {
  * @param {Scene} scene
  * @param {Exchange} exchange
  */
-function placeTag(context, { space, letters }, exchange) {
+function placeTag(context, { space, letters, exchanges }, exchange) {
   const { path } = /** @type {Band} */ (exchange.band);
   const width = measure(context, tagText(exchange), 700, letters) + 2 * TAG.padding * letters;
   const boxes = TAG_SHARES.map((share) => ({ ...pointAt(path, share), width, height: TAG.height * letters }));
-  exchange.tag = boxes.find((box) => space.isFree(box));
+  const others = exchanges.flatMap((other) => (other !== exchange && other.band) || []);
+  // Where two bands cross, a tag could belong to either.
+  const isClear = (/** @type {import('../layout/boxes.js').Box} */ box) =>
+    others.every((band) => distanceToPath(box, band.path) > (band.width + box.height) / 2);
+  const free = boxes.filter((box) => space.isFree(box));
+  exchange.tag = free.find(isClear) ?? free[0];
   if (exchange.tag) space.reserve(exchange.tag);
 }
 

@@ -11,9 +11,11 @@ import { drawBackdrop, measure, textScale, write } from './text.js';
 
 /** @import { Scene } from '../scene.js' */
 /**
- * `margin` is how far the arrow's band reaches beside it, in pixels.
- * @typedef {import('./arrow.js').Arrow & { label: string, head: import('./arrow.js').Head, margin?: number }} Label
+ * @typedef {object} InBand
+ * @property {number} [margin] How far the arrow's band reaches beside it, in pixels.
+ * @property {boolean} [hasOncoming] Whether the band's other lane is on its right, where a label would mislead.
  */
+/** @typedef {import('./arrow.js').Arrow & InBand & { label: string, head: import('./arrow.js').Head }} Label */
 /** @typedef {{ width: number, height: number }} Extent */
 
 /** More labels cannot be read at once. With more arrows than this, each text is written only once. */
@@ -122,10 +124,11 @@ const halfAcross = ({ sin, cos }, { width, height }) => (Math.abs(sin) * width +
  * @param {Label} arrow
  * @param {Extent} extent
  */
-function placeBesideHead({ space, layout, letters }, { key, head, isUrgent, isResent, isWaiting, margin = 0 }, extent) {
+function placeBesideHead({ space, layout, letters }, arrow, extent) {
+  const { key, head, isUrgent, isResent, isWaiting, margin = 0, hasOncoming } = arrow;
   const along = (Math.abs(head.cos) * (extent.width - extent.height)) / 2;
   const spots = isUrgent || isResent || isWaiting || layout.isPlaced ? SPOTS.length : NEAR_SPOTS;
-  return space.place(key, 2 * spots, (index) => {
+  const candidateAt = (/** @type {number} */ index) => {
     const [behind, beyond] = SPOTS[index >> 1];
     const gap = Math.max(margin, 0.75 * head.length) + 4 + beyond * letters;
     const aside = (halfAcross(head, extent) + gap) * (index % 2 === 0 ? -1 : 1);
@@ -134,8 +137,10 @@ function placeBesideHead({ space, layout, letters }, { key, head, isUrgent, isRe
       -behind * letters - (isWaiting ? along + letters : behind > 0 ? 0.7 * along : 0),
       aside,
     );
-    return { box: { x, y, ...extent }, cost: index };
-  })?.box;
+    return { box: { x, y, ...extent }, cost: hasOncoming && aside > 0 ? Infinity : index };
+  };
+  // A band's label stands so far from its arrow that it would be read as that of any other that it crosses.
+  return space.place(key, 2 * spots, candidateAt, { sparesLines: margin > 0 })?.box;
 }
 
 /**
@@ -146,7 +151,7 @@ function placeBesideHead({ space, layout, letters }, { key, head, isUrgent, isRe
  * @param {Extent} extent
  */
 function placeBesideWay(context, { space, letters, palette, size }, arrow, extent) {
-  const { key, path, share, end = share, margin = 0 } = arrow;
+  const { key, path, share, end = share, margin = 0, hasOncoming } = arrow;
   const candidateAt = (/** @type {number} */ index) => {
     const [ring, spot] = [Math.floor(index / (2 * STEP_SHARES.length)), index % (2 * STEP_SHARES.length)];
     const at = end * STEP_SHARES[spot >> 1];
@@ -156,7 +161,7 @@ function placeBesideWay(context, { space, letters, palette, size }, arrow, exten
     const inside = Math.max(extent.width / 2, Math.min(x, size.width - extent.width / 2));
     return {
       box: { x: inside, y, ...extent },
-      cost: spot / 2 + ring * GAP_COST + Math.abs(inside - x),
+      cost: hasOncoming && spot % 2 === 1 ? Infinity : spot / 2 + ring * GAP_COST + Math.abs(inside - x),
       at,
       isFar: ring > 0,
     };
