@@ -11,7 +11,7 @@ import { declaredCaption } from './declared.js';
 import { gestureHint } from './gesture-hint.js';
 import { arrivalText, bottleneckText, contactText, gapText, latecomerText, linkText, ringText } from './network.js';
 import { currentPassage, MAX_SMALL_NODES, ruleText } from './passages.js';
-import { actionText, remedyText } from './steps.js';
+import { ownActionText, remedyText } from './steps.js';
 import { stopRuleText } from './stop-rule.js';
 
 /** @import { ActionQuestion, Frame, QuestionSide } from '../engine/types.js' */
@@ -299,7 +299,7 @@ function waitingCaption(app, question) {
   const [read, passage] = [readOf(question), currentPassage(app, question)];
   const isSending = !passage || passage.id === 'asked';
   const mayHang = isSending && sides[sideOf[(store?.client?.node ?? 0) - 1]]?.may_hang ? say.client.mayHang : '';
-  const text = passage?.text ?? (read ? say.client.reads.waiting(read) : actionText(question));
+  const text = passage?.text ?? (read ? say.client.reads.waiting(read) : ownActionText(app, question));
   return [passage?.id ?? 'waiting', [text, app.view.isOverdue ? say.waiting.client : mayHang]];
 }
 
@@ -319,7 +319,7 @@ function answerCaption(app, question) {
   const isEvident = EVIDENT_ACTIONS[kind]?.includes(action) && end !== start && !statedBelief(question);
   const cause =
     remedyText(question, shown) ||
-    (isEvident || hasEarlierCause(question) ? '' : actionText(interruptionOf(question, shown) ?? question));
+    (isEvident || hasEarlierCause(question) ? '' : ownActionText(app, interruptionOf(question, shown) ?? question));
   const stopRule = stopRuleText(app, question);
   const remarks = [
     stopRule,
@@ -340,7 +340,8 @@ function openCaption(app, question) {
   const say = words.question;
   const { state, kind, yes, answers, relapses } = question;
   const { shown } = app.run;
-  const [did, waitsFor, passage] = [actionText(question), waitingText(app, question), currentPassage(app, question)];
+  const did = ownActionText(app, question);
+  const [waitsFor, passage] = [waitingText(app, question), currentPassage(app, question)];
   const masters = kind === 'service' ? answers.filter((answer) => answer === ANSWER.YES).length : 0;
   if (masters > yes) return ['two masters', [say.twoMasters]];
   if (relapses.at(-1)?.end === null) return ['relapse', [did, say.relapsing]];
@@ -348,8 +349,10 @@ function openCaption(app, question) {
   const asks = kind === 'replicas' ? say.kinds.replicas.asks : say.stillSpreads;
   // After “You killed node 1”, the value must be named: “it” would be the node.
   const action = question.action === 'write' ? 'kill' : question.action;
-  if (kill)
-    return [`kill ${kill.id}`, [actionText(kill), (app.view.isOverdue && waitsFor) || asks({ ...question, action })]];
+  if (kill) {
+    const outlook = (app.view.isOverdue && waitsFor) || asks({ ...question, action });
+    return [`kill ${kill.id}`, [ownActionText(app, kill), outlook]];
+  }
   const bottleneck = bottleneckText(app, question);
   if (bottleneck) return ['bottleneck', [did, bottleneck]];
   if (app.view.isOverdue && waitsFor && (!passage || ['update', 'average', 'replicas'].includes(kind)))
@@ -374,7 +377,7 @@ function sentencesOf(app, question) {
   const { shown } = app.run;
   if (kind === 'replicas' && store?.client?.verdict === 'waiting') return waitingCaption(app, question);
   const [read, shortfall] = [readOf(question), shortfallText(question)];
-  const did = actionText(interruptionOf(question, shown) ?? question);
+  const did = ownActionText(app, interruptionOf(question, shown) ?? question);
   if (read) {
     const versions = versionCount(question);
     const siblings = read.values.length > 1 && versions > 1 ? say.client.siblings(versions) : '';

@@ -23,6 +23,21 @@ export function actionText(question) {
 }
 
 /**
+ * Says what the user did, without what a lesson did before it handed over the run. May return ''.
+ * @param {Pick<import('../app.js').App, 'run' | 'view'>} app
+ * @param {ActionQuestion} question
+ */
+export function ownActionText({ run, view }, question) {
+  if (!view.lessonActs) return actionText(question);
+  const scripted = run.acts.slice(0, view.lessonActs);
+  if (scripted.some(({ at, text }) => at === question.start && text === question.command)) return '';
+  // One question can cover the lesson's kill and the user's next one.
+  const inherited = question.series.slice(0, -1).filter(({ at }) => scripted.some((act) => act.at === at));
+  const subjects = question.subjects.filter((node) => !inherited.some(({ nodes }) => nodes.includes(node)));
+  return actionText({ ...question, subjects });
+}
+
+/**
  * Returns a step's words. The question's own words tell the action and the answer.
  * @param {NarrativeStep} step
  * @param {ActionQuestion} question

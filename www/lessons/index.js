@@ -63,6 +63,7 @@ export default (app) => {
     routes: { lesson: route('openLessonAddress'), plan: route('openPlanAddress') },
     files: { lesson: async (...file) => (await course.load()).teaching.openFile(...file) },
     headline: () => course.value?.lessons.coming ?? '',
+    sentence: () => course.value?.lessons.turn.caption ?? '',
     key: (event) => course.value?.key(event) ?? false,
     paint: () => course.value?.paint(),
     frame: () => course.value?.frame(),

@@ -60,7 +60,8 @@ export function mountLessons(app, host) {
     const result = track && !isExploring && track.result;
     const markedResult = result ? marked(result, lessons.termsToMark('result')) : nothing;
     const task = isExploring && lessons.turn.task;
-    render(html`${task ? html`<p class="lesson-task" dir="auto">${task}</p>` : nothing}
+    const taskLook = task === app.told ? 'in-caption' : '';
+    render(html`${task ? html`<p class="lesson-task ${taskLook}" dir="auto">${task}</p>` : nothing}
       <div class="lesson-bar"><p class="lesson-result" dir="auto" aria-live="polite">${markedResult}</p>
       <div class="strip" aria-live="polite">${content(isExploring)}</div></div>
       <div class="lesson-line">${track ? stepMarks(track, (place) => lessons.goTo(place)) : nothing}

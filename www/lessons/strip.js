@@ -16,7 +16,7 @@ export const coming = (name) => html`<p class="where"><b>${name}</b> ${words.les
  * @param {Lessons} lessons
  * @param {Track} track
  */
-export const strip = (lessons, track) => (track.asks ? question(lessons, track) : tale(lessons, track));
+export const strip = (lessons, track) => (track.asks || track.holdsQuestion ? question : tale)(lessons, track);
 
 /**
  * The line above the ordinary buttons, while the user explores within the lesson.
@@ -40,7 +40,7 @@ function question(lessons, track) {
   const { asks = [] } = track.step;
   const counts = asks.every((name) => COUNT.test(track.option(name)));
   const isChosen = track.guess !== null;
-  return html`<fieldset class="question" style="--options: ${asks.length}">
+  return html`<fieldset class="question ${track.holdsQuestion ? 'held' : ''}" style="--options: ${asks.length}">
     <legend dir="auto" class=${asked.length > TWO_LINES ? 'long' : ''}>${marked(asked, lessons.termsToMark('question'))}</legend>
     ${asks.map((name, place) => html`<div class="option">
       <label><input type="radio" name="guess" .checked=${track.guess === name} @change=${() => lessons.choose(name)}>

@@ -122,7 +122,12 @@ export class Track {
 
   /** Whether a prediction is open: nothing may move until it is locked. */
   get asks() {
-    return this.step.asks !== undefined && !this.locked;
+    return this.step.asks !== undefined && !this.locked && !this.holdsQuestion;
+  }
+
+  /** Whether the step has a question, but is still showing and saying what the answer needs. */
+  get holdsQuestion() {
+    return this.step.asks !== undefined && this.runs && this.moment.at > this.moment.from;
   }
 
   /** Whether the run is still on its way to where the step ends. */
@@ -251,6 +256,16 @@ export class Track {
     return (this.variation?.scripts[cast] ?? this.#scripts[cast]).setup;
   }
 
+  /**
+   * Returns the run at the end of a step, as the lesson is written.
+   * @param {string} name
+   */
+  runAfter(name) {
+    const cast = shownOn(this.lesson.steps.find((step) => step.name === name) ?? this.step);
+    const { commands, at } = this.#takes[cast][name];
+    return { setup: { ...this.#scripts[cast].setup, commands }, at };
+  }
+
   /** @param {string | null} guess */
   choose(guess) {
     if (this.asks) this.guess = guess;
@@ -258,12 +273,10 @@ export class Track {
 
   /** On to the next step, at the pace of the page; a run still under way is brought to its end first. */
   async next() {
-    const early = this.runs;
     if (this.asks) this.locked = true;
-    else if (early) return this.skip();
+    else if (this.runs) return this.skip();
     if (this.isLast) return;
     await this.#move(async () => {
-      if (early) await this.#stand(this.moment.commands, this.moment.at);
       const cast = shownOn(this.step);
       this.place += 1;
       if (this.step.asks) [this.guess, this.locked] = [null, false];

@@ -1,19 +1,28 @@
 /** “Your turn”: a finished lesson hands over the controls, and keeps its task and the next lesson on screen. */
+import { showViews } from '../views/stage-views.js';
 import { words } from '../words/words.js';
-import { wordsOf } from './takes.js';
+import { filled, wordsOf } from './takes.js';
+import { kindsOf, resolveSpec } from './view-specs.js';
+
+/** @import { Track } from './track.js' */
 
 export class Turn {
   #app;
   #lessons;
   /**
    * The lesson that has handed over.
-   * @type {import('./track.js').Track | null}
+   * @type {Track | null}
    */
   #track = null;
   /** Whether the slider is yet to take the focus. A phone shows it only once the summary has closed. */
   #awaitsSlider = false;
   /** The system that the task is about. */
   #protocol = '';
+  /**
+   * The commands of the run on screen that a lesson gave.
+   * @type {string[]}
+   */
+  #lessonCommands = [];
 
   /**
    * @param {import('../app.js').App} app
@@ -33,6 +42,12 @@ export class Turn {
     return this.#track && this.isOn ? taskOf(this.#track) : '';
   }
 
+  /** The task, until the user has acted on the run. The run's own caption would suggest something else. */
+  get caption() {
+    const { run, view } = this.#app;
+    return view.turnStart !== null && run.acts.length === view.lessonActs ? this.task : '';
+  }
+
   /** Opens the place where the task can be done. */
   async begin() {
     const app = this.#app;
@@ -43,25 +58,67 @@ export class Turn {
     if (lessons.showsSummary) lessons.toggleSummary();
     // The editor states its own task.
     if (nextIn === 'program' && nextIn in app.gate.actions) return app.press(nextIn);
+    if (nextIn !== 'slider') return this.#handOver(track);
     // What if would hide the slider.
-    if (nextIn === 'slider' && this.#showsWhatIf) await app.press('closeWhatIf');
+    if (this.#showsWhatIf) await app.press('closeWhatIf');
     this.#track = track;
-    this.#protocol = app.setup.protocol;
+    this.#awaitsSlider = true;
     app.refresh();
-    this.#awaitsSlider = nextIn === 'slider';
-    if (this.#awaitsSlider) return;
-    if (taskOf(track) || lessons.neighbor(1)) app.session.end(app.session.activity);
-    else lessons.close();
-    app.session.play();
-    if (nextIn === 'whatIf' && nextIn in app.gate.actions && !this.#showsWhatIf) await app.press(nextIn);
   }
 
-  /** Ends the turn once the task can no longer be done on screen. */
+  /**
+   * Starts free play in the run that the task is about.
+   * @param {Track} track
+   */
+  async #handOver(track) {
+    const app = this.#app;
+    const { nextFrom } = track.lesson;
+    const hasTask = taskOf(track) !== '';
+    if (!hasTask && !this.#lessons.neighbor(1)) {
+      this.#lessons.close();
+      return app.session.play();
+    }
+    const { setup, at } = track.runAfter(nextFrom ?? track.step.name);
+    // The slider may have replaced the run that the task was written for.
+    const needsOwnRun = hasTask && Boolean(nextFrom || track.variation);
+    if (!needsOwnRun) app.session.end(app.session.activity);
+    else if (!(await app.open(setup, { paused: true, isDetour: false }))) return;
+    this.#track = track;
+    this.#protocol = app.setup.protocol;
+    if (needsOwnRun) this.#lessonCommands = app.run.history.commands;
+    app.view.turnStart = needsOwnRun ? at : app.run.shown.now;
+    app.refresh();
+    if (needsOwnRun) await app.run.seek(at);
+    if (this.isOn) app.session.play();
+  }
+
+  /** Follows the run, and ends the turn once the task can no longer be done on screen. */
   update() {
+    this.#countLessonActs();
     const track = this.#track;
     if (!track) return;
     if (!this.isOn || !track.isLast || this.#hasLeftTask(track)) this.#track = null;
     else if (this.#awaitsSlider) this.#focusSlider();
+    this.#showViews();
+  }
+
+  /** The count outlasts the lesson, for as long as the run begins with its commands. */
+  #countLessonActs() {
+    const { run, view } = this.#app;
+    const { track } = this.#lessons;
+    const scripted = track?.strayed === false ? track.moment.commands : this.#lessonCommands;
+    const firstOther = scripted.findIndex((command, i) => command !== run.history.commands[i]);
+    this.#lessonCommands = firstOther < 0 ? scripted : scripted.slice(0, firstOther);
+    view.lessonActs = this.#lessonCommands.length;
+  }
+
+  /** Tools that change the settings need the stage, and the task's views may not suit their runs. */
+  #showViews() {
+    const track = this.#track;
+    const { view, session } = this.#app;
+    const isWanted = track && view.turnStart !== null && !session.modes.has('what-if', 'workbench', 'compare');
+    const views = isWanted && track.lesson.nextShow?.map((spec) => resolveSpec(spec, track));
+    showViews(this.#app, 'turn', views ? { views, kinds: kindsOf(track.lesson) } : null);
   }
 
   get #showsWhatIf() {
@@ -70,7 +127,7 @@ export class Turn {
 
   /**
    * A slider's task is done within the lesson. Any other is done in free play, on the lesson's system.
-   * @param {import('./track.js').Track} track
+   * @param {Track} track
    */
   #hasLeftTask(track) {
     if (track.lesson.nextIn === 'slider') return track.strayed || this.#showsWhatIf;
@@ -86,10 +143,20 @@ export class Turn {
 }
 
 /**
+ * Returns a lesson's task with the gestures of the device in use, or '' if it sets none.
+ * @param {Track} track
+ */
+export function taskWords(track) {
+  const device = Number(globalThis.matchMedia?.('(pointer: coarse)').matches ?? false);
+  const { click, openCard } = words.lesson.gestures;
+  return track.words(filled(wordsOf(track.lesson).next, { click: click[device], openCard: openCard[device] }));
+}
+
+/**
  * Returns “Your turn: …”, or '' if the lesson sets no task.
- * @param {import('./track.js').Track} track
+ * @param {Track} track
  */
 export function taskOf(track) {
-  const { next } = wordsOf(track.lesson);
-  return next && words.lesson.tryNext(track.words(next));
+  const task = taskWords(track);
+  return task && words.lesson.tryNext(task);
 }

@@ -231,7 +231,7 @@ export interface Words {
   teacher: string;
   /** `result` replaces the last step's caption once the slider has moved, and must be true at every `{value}`. */
   slider?: { label: string; result: string };
-  /** One thing to try when the lesson is over: the task of “Your turn”. */
+  /** The task of “Your turn”. A sentence can begin with `{click}` or `{openCard}`, which suit the device in use. */
   next: string;
 }
 
@@ -265,8 +265,12 @@ export interface Lesson {
   /** Drawings that only this lesson uses, by the `kind` of its specs. They live in `course/<lesson>/`. */
   views?: Record<string, import('../views/types.js').ViewKind<any, any>>;
   slider?: Slider;
-  /** Where the task in `words.next` is done. Default: the last step's run, in free play. */
-  nextIn?: 'slider' | 'whatIf' | 'program';
+  /** Where the task in `words.next` is done. Default: in free play. */
+  nextIn?: 'slider' | 'program';
+  /** The step at whose end a task in free play starts. Default: the last. */
+  nextFrom?: string;
+  /** Replaces the stage during a task in free play, if the stage cannot show its result. */
+  nextShow?: ViewSpec[];
   /** For the author of a Markdown lesson; never projected. */
   warnings?: { line: number; text: string }[];
   /** Beside `main`, which is the scenario as it stands. */

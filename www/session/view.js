@@ -72,6 +72,10 @@ export class View extends Staged {
   picked = null;
   /** When the stage last went from one question to the other by itself. @type {number | null} */
   handedOverAt = null;
+  /** How many of the run's first actions were a lesson's, and not the user's. */
+  lessonActs = 0;
+  /** When a lesson handed this run over. Arrows that had arrived by then are left out. @type {number | null} */
+  turnStart = null;
   /** Whether the count stands above the event list. */
   countsAside = false;
   /** Whether the stage leaves room below the count's strip, for the legend and the current step. */
@@ -133,7 +137,7 @@ export class View extends Staged {
     this.select(0);
     this.eyes = this.followed = 0;
     this.proposed = [];
-    this.at = this.earlierThan = this.handedOverAt = null;
+    this.at = this.earlierThan = this.handedOverAt = this.turnStart = null;
     if (this.since !== null) return; // A lesson's staging outlasts its runs.
     this.stage({ color: this.color, arrange: this.arrange, counts: this.counts });
   }

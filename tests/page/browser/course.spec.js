@@ -33,13 +33,9 @@ async function play(page, { id, steps, terms, words: { takeaway } }) {
   for (const [place, step] of steps.entries()) {
     const strip = `.lesson[data-step="${id}/${place + 1}"]`;
     await until(page, strip);
-    if (step.asks) {
-      await page.keyboard.press('PageUp');
-      await until(page, '.lesson-board:not(:has([aria-busy=true]))');
-    } else {
-      await skipAnimation(page);
-      await until(page, `body:not(:has([aria-busy=true])) ${strip}`);
-    }
+    await skipAnimation(page);
+    await until(page, `body:not(:has([aria-busy=true])) ${strip}`);
+    if (step.asks) await page.keyboard.press('PageUp');
     expect(await page.evaluate(faults), `${id}, step ${place + 1}`).toEqual([]);
     if (step.reveals) {
       await expect(page.locator(strip)).toContainText(VERDICT);

@@ -177,7 +177,7 @@ for (const [tool, { current, build }] of Object.entries(SLIDE_TOOLS)) {
 
 for (const [id, key, slide] of [
   ['kill-node-3', 'PageUp', 'First'],
-  ['ask-any-node', 'PageDown', 'Last'],
+  ['split-and-heal', 'PageDown', 'Last'],
 ]) {
   test(`after “Your turn” in ${id}, ${key} leaves the slide`, async ({ context }, info) => {
     const last = stepOf(id, 'last');
@@ -187,7 +187,7 @@ for (const [id, key, slide] of [
     const lesson = embedIn(deck);
     await settled(lesson, last.key);
     await press(lesson, words.lesson.playOn);
-    await expect(lesson.locator('.lesson-task')).toBeVisible();
+    await expect(lesson.locator('#sentence')).toContainText(words.lesson.playOn);
     await deck.keyboard.press(key);
     await expect(deck.locator(SLIDE_TOOLS.reveal.current)).toContainText(slide);
     expect(errors).toEqual([]);

@@ -1,10 +1,30 @@
 // What a learner needs when no teacher is there: explained terms, a second look at a step, and a task to try.
 import words from '../../../www/words/en.js';
+import { afterCaption, resumeClock, stepUntil } from './clock.js';
 import { expect, expectAccessible, expectCaption, press, status, test } from './fixtures.js';
 import { finishStep, lessonOf, settled, stepOf } from './lesson.js';
 
+const [MOUSE, TOUCH] = [0, 1];
+
+function taskOf(id, device = MOUSE) {
+  const task = lessonOf(id).words.next.replace(/\{(\w+)\}/g, (_, name) => words.lesson.gestures[name][device]);
+  return words.lesson.tryNext(task);
+}
+
+async function openLastStep(page, id) {
+  const last = stepOf(id, 'last');
+  await page.goto(`index.html${last.hash}`);
+  await settled(page, last.key);
+}
+
 test.describe('on a phone', () => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true });
+
+  test('a task names the gesture for a touch screen', async ({ page }) => {
+    await openLastStep(page, 'swim');
+    await press(page, words.lesson.playOn);
+    await expect(page.locator('#sentence')).toHaveText(taskOf('swim', TOUCH));
+  });
 
   test('a new term explains itself by tap, hover and keyboard, except in Present', async ({ page }) => {
     const step = stepOf('dynamo', ({ name }) => name === 'write');
@@ -40,7 +60,7 @@ test('Page Up plays the previous step again, with both of its sentences', async 
 
 test('“Your turn” continues the run with the task on screen, one press before the next lesson', async ({ page }) => {
   const last = stepOf('kill-node-3', 'last');
-  const task = words.lesson.tryNext(lessonOf('kill-node-3').words.next);
+  const task = taskOf('kill-node-3');
   await page.goto(`index.html${last.hash}`);
   await settled(page, last.key);
   await press(page, words.lesson.summary);
@@ -52,31 +72,58 @@ test('“Your turn” continues the run with the task on screen, one press befor
   await press(page, task);
   await page.getByRole('button', { name: /^Node 2,/ }).click();
   await expect(status(page)).toContainText(words.status.down(2));
-  await expect(page.getByText(task)).toBeVisible();
+  await expect(page.locator('.lesson-task')).toHaveText(task);
+  await expect(page.locator('.lesson-task')).toBeVisible();
   await page.keyboard.press('PageDown');
   await page.locator('.lesson[data-step="restart-node-3/1"]').waitFor();
 });
 
-test('a task that changes a setting opens What if', async ({ page }) => {
-  const last = stepOf('ask-any-node', 'last');
-  await page.goto(`index.html${last.hash}`);
-  await settled(page, last.key);
+test('a task starts in its own run, wherever the slider was', async ({ page }) => {
+  await openLastStep(page, 'lost');
+  await page.locator('#lesson-slider').fill('0');
+  await expect(page).toHaveURL(/value=0/);
   await press(page, words.lesson.playOn);
-  await expect(page.locator('html')).toHaveAttribute('data-what-if');
-  await expect(page.getByText(lessonOf('ask-any-node').words.next)).toBeVisible();
+  await expect(page.locator('#sentence')).toHaveText(taskOf('lost'));
+  await expect(status(page)).toContainText(words.status.know(13, 16));
+  await expect(page.locator('#deck [data-action=antiEntropy]')).toHaveAttribute('aria-pressed', 'false');
 });
 
-test('“Your turn” leaves What if open', async ({ page }) => {
-  const last = stepOf('ask-any-node', 'last');
-  const task = words.lesson.tryNext(lessonOf('ask-any-node').words.next);
-  await page.goto(`index.html${last.hash}`);
-  await settled(page, last.key);
-  await press(page, words.lesson.summary);
-  await page.keyboard.press(',');
-  await expect(page.locator('html')).toHaveAttribute('data-what-if');
-  await press(page, task);
-  await expect(page.locator('.lesson-task')).toHaveText(task);
-  await expect(page.locator('html')).toHaveAttribute('data-what-if');
+test('a caption says “You” only about what the user did', async ({ page }) => {
+  await openLastStep(page, 'split-and-heal');
+  await press(page, words.lesson.playOn);
+  // This raises no question, so the one about the lesson's last action stays on the stage.
+  await press(page, words.actions.antiEntropy[0]);
+  await expectCaption(page, words.did.antiEntropy(false));
+  await afterCaption(page, (options) => expect(page.locator('#sentence')).toContainText(words.values.sushi, options));
+  await expect(page.locator('#sentence')).not.toContainText('You');
+  await page.getByRole('button', { name: /^Node 2,/ }).click();
+  await expect(page.locator('#sentence')).toContainText(words.did.killed([2]));
+});
+
+test('a task keeps the view that shows its result, until the lesson is left', async ({ page }) => {
+  await openLastStep(page, 'merkle');
+  await press(page, words.lesson.playOn);
+  await expect(page.locator('#views [data-view=topology]')).toBeVisible();
+  await press(page, words.lesson.leave);
+  await expect(page.locator('#stage')).toBeVisible();
+});
+
+test('a question waits until its step has played', async ({ page }) => {
+  const question = stepOf('replica-takes-over', 'question');
+  const before = stepOf('replica-takes-over', (_, place) => place === question.place - 1);
+  await page.goto(`index.html${before.hash}`);
+  await settled(page, before.key);
+  const watch = lessonOf('replica-takes-over').words.steps[question.name][0];
+  await stepUntil(
+    page,
+    () => page.keyboard.press('PageDown'),
+    async () => expect(await page.locator('#sentence').textContent()).toBe(watch),
+  );
+  await expect(page.getByRole('radio')).toHaveCount(0);
+  await page.keyboard.press('PageDown');
+  await resumeClock(page);
+  await expect(page.getByRole('radio')).toHaveCount(question.asks.length);
+  await expect(page.locator('#sentence')).toHaveText(question.caption);
 });
 
 test('a slider’s turn ends when the slider goes, and the lesson offers the way back', async ({ page }) => {
@@ -98,11 +145,11 @@ test('another system ends the turn, and Page Down returns to the lesson', async 
   await page.goto(`index.html${last.hash}`);
   await settled(page, last.key);
   await press(page, words.lesson.playOn);
-  await expect(page.locator('.lesson-task')).toBeVisible();
+  await expect(page.locator('#sentence')).toHaveText(taskOf('kill-node-3'));
   await page.locator('#title button').click();
   await page.getByRole('dialog').getByRole('button', { name: 'Redis Cluster', exact: true }).click();
   await expect(page.locator('#title')).toContainText('Redis Cluster');
-  await expect(page.locator('.lesson-task')).toBeHidden();
+  await expect(page.getByText(taskOf('kill-node-3'))).toHaveCount(0);
   await page.keyboard.press('PageDown');
   await expect(page.locator('html')).toHaveAttribute('data-lesson');
   await settled(page, last.key);

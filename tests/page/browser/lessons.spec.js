@@ -19,14 +19,13 @@ test('a remote alone answers, locks, reveals, explains, and goes on to the next 
   await page.goto(`index.html?present#lesson=${id}`);
   for (const { name } of lesson.steps) {
     const step = stepOf(id, (each) => each.name === name);
+    await finishStep(page, step.key);
     if (step.asks) {
       await expect(page.getByRole('radio')).toHaveCount(step.asks.length);
       await page.keyboard.press('PageDown'); // Nobody has answered yet.
       await expect(page.locator('.lesson.urged')).toHaveAttribute('data-step', step.key);
       for (const _ of step.asks.slice(0, step.asks.indexOf('yes') + 1)) await page.keyboard.press('PageUp');
       await expect(page.getByRole('radio', { name: lesson.words.options.yes, exact: true })).toBeChecked();
-    } else {
-      await finishStep(page, step.key);
     }
     await expect(sentence(page)).toHaveText(step.caption);
     if (step.place === 0) await expect(page.getByRole('list', { name: words.lesson.legend }).getByRole('listitem')).not.toHaveCount(0);

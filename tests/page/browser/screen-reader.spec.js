@@ -29,6 +29,7 @@ test('a question is announced and takes the focus, and locking an answer does no
   await settled(page, first.key);
   await page.evaluate(recordAnnouncements);
   await page.getByRole('button', { name: words.lesson.next, exact: true }).press('Enter');
+  await settled(page, question.key);
   await expect(page.locator('fieldset.question')).toBeFocused();
   const asked = await page.locator('fieldset.question legend').textContent();
   expect((await page.evaluate(() => window.announced)).filter((text) => text.includes(asked))).toHaveLength(1);

@@ -56,14 +56,14 @@ function stepMistakes(glue, { scenario, steps, words, casts = {} }) {
 }
 
 /** Names in `show` and `terms` that refer to nothing. */
-function panelMistakes({ steps, show = [], words, plots = {}, terms = [] }) {
+function panelMistakes({ steps, show = [], nextShow = [], nextFrom, words, plots = {}, terms = [] }) {
   const names = Object.fromEntries(steps.map((step) => [step.name, step]));
   const { labels = {} } = words;
   const known = {
-    since: names, until: names,
+    since: names, until: names, nextFrom: names,
     title: labels, merge: labels, paragraph: labels, plot: plots, term: glossary.terms,
   };
-  const specs = [...show, ...steps.flatMap((step) => step.show ?? [])];
+  const specs = [...show, ...nextShow, { nextFrom }, ...steps.flatMap((step) => step.show ?? [])];
   return [...specs, ...terms.map((term) => ({ term }))].flatMap(Object.entries)
     .filter(([field, name]) => field in known && name && typeof name === 'string' && !(name in known[field]))
     .map(([field, name]) => ({ about: `'${name}'`, message: `unknown ${field} “${name}”` }));
@@ -107,7 +107,8 @@ function wordMistakes(lesson, takes) {
   // The stage fills these two in a label from the row that it shows.
   const labels = Object.values(words.labels ?? {}).map((label) => label.replace(/\{(value|version)\}/g, ''));
   const sentences = Object.values(words.steps).flat();
-  const texts = [...WORDS.map((name) => words[name]), words.result, words.so, ...labels, ...sentences, ...Object.values(words.options)];
+  const task = words.next?.replace(/\{(click|openCard)\}/g, '');
+  const texts = [...WORDS.map((name) => (name === 'next' ? task : words[name])), words.result, words.so, ...labels, ...sentences, ...Object.values(words.options)];
   const unknown = texts.flatMap((text) => [...(text ?? '').matchAll(/\{(\w+)\}/g)]).filter(([, name]) => !(name in facts));
   const early = Object.values(words.steps).filter(Array.isArray)
     .flatMap(([watch]) => [...watch.matchAll(/\{(\w+)\}/g)]).filter(([, name]) => name in lesson.facts(takes));

@@ -28,7 +28,7 @@ export default {
   id: 'a-third-dies',
   minutes: 4,
   terms: ['failureDomain'],
-  nextIn: 'whatIf',
+  nextShow: [{ ...PICTURE, zones: APART }],
   words: {
     name: 'Redis: failure domains',
     goal: 'Compare independent and correlated failures, and decide where replicas should run.',
@@ -65,7 +65,7 @@ export default {
       'whole shard recovered in 3.6 to 5.5 seconds. Valkey targets 2,000 nodes with a 15-second timeout. ' +
       'Simulated at that size, a zone outage takes two and a half minutes to repair: 333 replicas request ' +
       'votes at once, and each loser waits a minute.',
-    next: 'Try 45 nodes with two replicas per master.',
+    next: 'Press Restart to give zone 1 power again. Which role do its former masters get?',
   },
   scenario: 'gossip 6; protocol redis; nodes 30; seed 5; set node-timeout 2s',
   views: { shards: shardsView },

@@ -14,7 +14,7 @@ export default {
   id: 'ask-any-node',
   minutes: 3,
   terms: ['eventualConsistency', 'staleRead'],
-  nextIn: 'whatIf',
+  nextIn: 'slider',
   words: {
     name: 'Eventual consistency',
     goal: 'Say what a client can and cannot assume when it reads from any node.',
@@ -61,7 +61,7 @@ export default {
       label: 'Time between rounds',
       result: 'One second after the move, {stale} of 8 nodes are typically stale. Rounds per second: {rate}.',
     },
-    next: 'Raise the fanout. How long do reads stay stale?',
+    next: 'Drag the slider to shorten the rounds. When is no node stale after one second?',
   },
   scenario: 'gossip 6; protocol rumor; nodes 8; seed 7; set mode push-pull; set clock rounds',
   view: ASKING,

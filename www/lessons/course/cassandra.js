@@ -43,7 +43,7 @@ export default {
   id: 'cassandra',
   minutes: 3,
   terms: ['phiAccrual'],
-  nextIn: 'whatIf',
+  nextIn: 'slider',
   words: {
     name: 'Cassandra: phi accrual',
     goal: 'Explain how a phi accrual detector turns silence into a verdict, and predict how it handles pauses.',
@@ -92,7 +92,7 @@ export default {
       label: 'Threshold for φ',
       result: 'False positives here: {mistakes}. With steady heartbeats, detecting a crash takes {detection}.',
     },
-    next: 'Raise the packet loss to 50%. TCP resends what is lost, so is any node declared dead?',
+    next: 'Drag the slider until the false positives stop. How long does detection take then?',
   },
   // Without uptime, the mean comes from the gaps on screen.
   scenario: [

@@ -80,11 +80,12 @@ const lesson = {
         'All nodes ping each other. Node 2 gets no ack, so it gossips a suspicion and starts a timer.',
       ],
       dead: [
-        'A live node would refute this. As others confirm it, the timer gets shorter.',
-        'No refutation comes, and more failed pings shorten the timer. “8 dead” spreads to the leader.',
+        'The timer starts long, because node 2 alone may be wrong. A live node would refute this.',
+        'Others’ pings fail too, so a mistake is unlikely: the timer drops from 24 s to 4 s, and ends.',
       ],
-      copy: 'The leader marks “web” on 8 as critical (unhealthy), and Raft copies that to the other servers.',
+      copy: 'Told “8 dead”, the leader marks its “web” critical (unhealthy). Raft copies that to all servers.',
       gone: ['Node 6 asks once more.', 'The next answer names only node 4.'],
+      end: 'It took {probe} for a ping to fail, and then the shortest timeout: {delay} of stale answers.',
     },
     question: 'Which nodes will the answer name?',
     options: {
@@ -124,7 +125,7 @@ const lesson = {
       label: 'Shortest timeout (s)',
       result: 'With {value} s, answers are stale for {delay}. A node that only pauses for 6 s {fate}.',
     },
-    next: 'Crash two of the three servers. Do lookups still work? Do registrations?',
+    next: 'Press Kill to crash the leader. Which server takes over, and how soon?',
   },
   scenario:
     'gossip 6; protocol consul; nodes 8; seed 14048; set services 4; set suspicion-mult 4; set latency 20ms..30ms',
@@ -205,7 +206,10 @@ const lesson = {
       fate: wordsOf(lesson).labels?.[falseDeaths > 0 ? 'dropped' : 'survives'] ?? '',
     }),
   },
-  facts: ({ main }) => ({ delay: `${decimal(delayOf(main), 1)} s` }),
+  facts: ({ main }) => ({
+    delay: `${decimal(delayOf(main), 1)} s`,
+    probe: `${decimal((main.suspect.at - main.guess.from) / 1e6, 1)} s`,
+  }),
   answer: ({ main }) => (namedIn(main.stale) === BOTH ? 'both' : namedIn(main.stale) ? 'survivor' : 'none'),
   holds: ({ main }) =>
     namedIn(main.lookup) === BOTH &&

@@ -68,7 +68,7 @@ export default {
   id: 'disease',
   minutes: 5,
   terms: ['epidemic'],
-  nextIn: 'whatIf',
+  nextIn: 'slider',
   words: {
     name: 'Epidemic protocols',
     goal: 'Model a rumor as an epidemic, and relate its reach to the rule for stopping.',
@@ -124,7 +124,7 @@ export default {
       label: 'Duplicates before a node stops, on average:',
       result: 'With a 1 in {value} chance of stopping, {sent} messages miss {missing} of {nodes} nodes.',
     },
-    next: 'Raise the fanout. How many nodes are still missed?',
+    next: 'Drag the slider to 3, so that nodes stop later. How many are still missed?',
   },
   scenario: `gossip 6; protocol rumor; nodes ${NODES}; seed 10; set mode push; set clock rounds; set stop coin; set k ${K}`,
   view: { color: 'spreading' },

@@ -140,7 +140,7 @@ export default {
       'like nodes 6 and 8, but only the preference list is drawn there, in order but not to scale. Real nodes have ' +
       'many tokens each. Gossip spreads only ring membership, which a crash does not change. DynamoDB is a different ' +
       'system: it elects leaders and does not gossip.',
-    next: 'Kill nodes 2, 3 and 4. Which nodes take a write?',
+    next: '{click} nodes 2, 3 and 4 to kill them, then press “Add to cart”. Who takes the write?',
   },
   scenario: `${CART_SCENARIO}; set retry-interval 1s; set latency 40ms..60ms`,
   view: {

@@ -60,7 +60,7 @@ export default {
       'No node tracks which peers have the update. Ask how node 1 learns that the cluster has converged: it ' +
       'never does. Right-click a node to inspect its state. Have a student play a node, using only that ' +
       'node’s state.',
-    next: 'Kill a node, then inject another update.',
+    next: 'Press Kill, then Inject. Do the three other nodes still converge?',
   },
   scenario: 'gossip 6; protocol rumor; nodes 4; seed 5617; set mode push; set clock rounds',
   steps: [

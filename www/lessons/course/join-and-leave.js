@@ -103,7 +103,7 @@ export default {
       'nodes exchange their full member lists. Any live member can be the contact, and real deployments configure ' +
       'several. A probe here has two helpers, no TCP fallback and a fixed suspicion timeout. In {missed} of runs, ' +
       'gossip misses a node, and the departure takes seconds too.',
-    next: 'Restart node 5. How do the others learn that it is back?',
+    next: 'Press Restart to bring node 5 back. How long until everyone knows?',
   },
   terms: ['membership'],
   scenario:

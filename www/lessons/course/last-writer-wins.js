@@ -13,6 +13,7 @@ export default {
   id: 'last-writer-wins',
   minutes: 3,
   terms: ['lastWriterWins'],
+  nextIn: 'slider',
   words: {
     name: 'Last writer wins',
     goal: 'Predict which of two conflicting writes survives when replicas compare timestamps.',
@@ -52,7 +53,7 @@ export default {
       label: 'Clock 1 is ahead by',
       result: 'B was written 2 s after A. With clock 1 ahead by {value}, both nodes keep {kept}.',
     },
-    next: 'Keep writing to node 2. When do its writes stick?',
+    next: 'Drag the slider to find how far ahead clock 1 can be without losing B.',
   },
   scenario: 'gossip 6; protocol anti-entropy; nodes 2; seed 1; set merge last-writer; set mode push; set latency 600ms',
   show: [HISTORY],

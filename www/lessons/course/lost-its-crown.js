@@ -35,6 +35,7 @@ const acceptsWrites = ({ tables }) => numberOf(tables[MASTER - 1], 'accepts-clie
 const lesson = {
   id: 'lost-its-crown',
   minutes: 3,
+  nextIn: 'slider',
   words: {
     name: 'Redis: a brief partition',
     goal: 'Predict how a failure detector’s timers interact with a partition that heals quickly.',
@@ -90,7 +91,7 @@ const lesson = {
       label: 'Timeout',
       result: '{value}: node 1 typically {fate}. A real crash takes {detection} to detect.',
     },
-    next: 'Cut a master off for one second, then for ten. What changes?',
+    next: 'Drag the slider to the shortest timeout at which node 1 keeps its role.',
   },
   terms: ['partition', 'failover'],
   scenario: 'gossip 6; protocol redis; nodes 6; seed 127; set node-timeout 2s',

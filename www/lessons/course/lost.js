@@ -54,6 +54,7 @@ export default {
   id: 'lost',
   minutes: 4,
   terms: ['antiEntropy'],
+  nextFrom: 'spread',
   words: {
     name: 'Loss and anti-entropy',
     goal: 'Predict what message loss does to an update that nodes forward only a few times.',
@@ -105,7 +106,7 @@ export default {
       label: 'Message loss',
       result: 'At {value} loss, the rumor typically misses {left} of {nodes} nodes. Anti-entropy reaches them all.',
     },
-    next: 'Turn off anti-entropy and inject another update.',
+    next: 'Loss is still 50%. Press Inject: how many nodes get the rumor? Then turn on Anti-entropy.',
   },
   scenario:
     `gossip 6; protocol rumor; nodes ${NODES}; seed 109; set mode push; set stop sends; set k 4; set loss 50%; ` +

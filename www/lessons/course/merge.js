@@ -15,6 +15,7 @@ export default {
   id: 'merge',
   minutes: 4,
   terms: ['crdt'],
+  nextShow: counts('counter', 'counts'),
   words: {
     name: 'Merging state: CRDTs',
     goal: 'Merge two replicas of a set or a counter so that no write is lost or counted twice.',
@@ -55,7 +56,7 @@ export default {
       'set; removing items requires tombstones. The counter keeps the highest count from each node, so the same ' +
       'writes add up to {total}. Unlike the game of Telephone, gossip copies values exactly. Dynamo takes ' +
       'another approach: it keeps conflicting versions for the client to merge.',
-    next: 'Partition the nodes, write to both, and heal.',
+    next: 'Press Partition, Inject twice, then Heal. What do the two counters read now?',
   },
   scenario: 'gossip 6; protocol anti-entropy; nodes 2; seed 1; set merge union; set mode push; set latency 600ms',
   steps: [

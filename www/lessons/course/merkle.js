@@ -28,6 +28,7 @@ export default {
   id: 'merkle',
   minutes: 4,
   terms: ['merkleTree'],
+  nextShow: [{ ...TREES, since: undefined }],
   words: {
     name: 'Merkle trees',
     goal: 'Use a Merkle tree to locate a differing entry, and count the comparisons that it takes.',
@@ -63,7 +64,7 @@ export default {
       'digest would be cheaper too. Dynamo, Riak and Cassandra’s repair use Merkle trees because they compare ' +
       'millions of keys that any node may write. The hash of an entry’s key picks its bucket, so both nodes use ' +
       'the same one. An empty bucket hashes to 000.',
-    next: 'Inject several updates. How many subtrees still match?',
+    next: 'Press Partition, then Inject twice. How many of node 1’s eight leaves change?',
   },
   scenario:
     'gossip 6; protocol anti-entropy; nodes 2; seed 1; topology lists 1:2; set compare merkle; set merkle-fanout 2; ' +

@@ -44,7 +44,7 @@ export default {
     teacher:
       'Messages that end at a bar were sent to the crashed node. The other nodes do not know that it is ' +
       'down and keep gossiping. Ask what would happen if every update had to pass through node 3.',
-    next: 'Kill node 2 as well, then inject an update.',
+    next: '{click} node 2 to kill it too, then press Inject. Does node 4 still get the update?',
   },
   scenario: 'gossip 6; protocol rumor; nodes 4; seed 590; set mode push; set clock rounds',
   view: { counts: false, traffic: { kinds: [] } },

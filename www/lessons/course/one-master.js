@@ -62,6 +62,7 @@ export default {
   id: 'one-master',
   minutes: 4,
   terms: ['singlePointOfFailure'],
+  nextFrom: 'dead',
   words: {
     name: 'Central server vs. gossip',
     goal: 'Compare gossip with a central server in speed, load and fault tolerance.',
@@ -114,7 +115,7 @@ export default {
       'and many systems do this successfully. Its load still grows in proportion to the cluster. With gossip, ' +
       'the load per node stays nearly constant. On average, a node gets one request per second, and one ' +
       'reply to its own.',
-    next: 'Kill a tenth of the nodes, then inject an update.',
+    next: 'The server is down. Press Restart: does node 3’s update get through now?',
   },
   scenario: `gossip 6; protocol central; nodes ${NODES}; seed 1; set latency 100ms..200ms`,
   steps: [

@@ -39,6 +39,7 @@ export default {
   id: 'one-way',
   minutes: 3,
   terms: ['falsePositive', 'incarnation'],
+  nextFrom: 'end',
   words: {
     name: 'One-way network failures',
     goal: 'Predict how SWIM behaves when a link fails in only one direction.',
@@ -88,7 +89,7 @@ export default {
       'half-connected agent made healthy ones fail. To keep the picture small, a probe here has one helper and no ' +
       'TCP fallback. The timeout is a fixed 4 s: in a few runs, one node misses a refutation and declares a healthy ' +
       'peer dead. Lifeguard, which Consul uses, guards against that by waiting longer on an unconfirmed suspicion.',
-    next: 'Cut node 4’s other links, one by one. When is it suspected?',
+    next: 'Node 4 is blocked and declared dead. Press Heal: is that enough to bring it back?',
   },
   scenario:
     'gossip 6; protocol swim; nodes 5; seed 137; set latency 5ms..20ms; set indirect-checks 1; ' +

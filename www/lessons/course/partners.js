@@ -53,7 +53,7 @@ export default {
       label: 'Crashed nodes',
       result: 'With four partners each and {value} down, the update reaches {reached} of {live} live nodes.',
     },
-    next: 'Which two extra crashes would split this cluster?',
+    next: '{click} two more nodes to kill them and split the ring. Then press Inject to check.',
   },
   scenario: `gossip 6; protocol rumor; nodes ${NODES}; seed 7; topology ring; set mode push-pull`,
   show: [{ kind: 'topology', title: '', layout: 'ring', route: true }],

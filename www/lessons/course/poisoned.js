@@ -78,7 +78,7 @@ export default {
       'data had checksums; this internal state did not. Amazon had to stop the servers, clear their state, and ' +
       'restart them. The corrupted version number is our illustration, not a detail from that incident. A receiver ' +
       'discards a datagram with a bad checksum, so it is drawn like a lost message. Later gossip makes up for it.',
-    next: 'Kill and restart every node. Does {sushi} survive?',
+    next: 'Press Kill three times, then Restart three times. Does a restart clear {sushi}?',
   },
   scenario: 'gossip 6; protocol rumor; nodes 3; seed 1; set mode push-pull; set stop never; set checksum off',
   view: {

@@ -12,6 +12,8 @@ const INFORMED = [1, 3, 4, 5, 6, 8, 9, 10, 11];
 const LARGE = ['push', 'pull', 'both'];
 const NODES = 500;
 const MANY = { nodes: NODES, dice: -5 };
+/** High enough for the slider's largest update. */
+const AXIS_KILOBYTES = 1000;
 /** A log axis has no zero, so “none” gets the place of this value. */
 const NONE = 0.3;
 /** @type {Partial<import('../types.js').Step>} */
@@ -66,7 +68,8 @@ function trafficPlot(takes, label) {
     const x = [...series.at.keys(), series.at.length];
     return { label: label(cast), x, y: [...series.bytes, frame.bytes].map((total) => total / 1000), color, dots: true };
   });
-  return { title: '', x: { label: label('rounds'), max: 20 }, y: { label: label('traffic'), suffix: ' kB' }, lines };
+  const y = { label: label('traffic'), suffix: ' kB', max: AXIS_KILOBYTES };
+  return { title: '', x: { label: label('rounds'), max: 20 }, y, lines };
 }
 
 /** @type {import('../types.js').Lesson} */
@@ -74,7 +77,7 @@ export default {
   id: 'push-pull',
   minutes: 4,
   terms: ['push', 'pull', 'pushPull'],
-  nextIn: 'whatIf',
+  nextIn: 'slider',
   words: {
     name: 'Push, pull, and push-pull',
     goal: 'Compare push and pull at the start and at the end of an update’s spread.',
@@ -110,9 +113,9 @@ export default {
       ],
       swap: [
         'Back to the last three of 12 nodes, now with push-pull.',
-        'Push-pull is one exchange: a node sends what it has, and the reply brings what it lacks.',
+        'Push-pull is one exchange: a node sends what it has, and the peer returns anything newer.',
       ],
-      cost: 'Pull keeps asking with no news, but its requests are small. In all: push {pushBytes}, pull {pullBytes}.',
+      cost: 'Pull sends more per round, but ends sooner, with fewer copies: {pullBytes} against push’s {pushBytes}.',
     },
     question: 'Push or pull: which reaches the last few nodes faster?',
     options: {
@@ -137,7 +140,11 @@ export default {
       '(Demers et al. 1987, section 1.3). Early on, neither is clearly ahead: push reached half the nodes ' +
       'first in {start} of {runs} runs. Pull sends requests even when there are no updates. Total traffic was ' +
       '{pushBytes} for push, {pullBytes} for pull, and {bothBytes} for push-pull.',
-    next: 'Compare push and pull with 30% message loss.',
+    slider: {
+      label: 'Update size in bytes',
+      result: 'For a {value}-byte update, push sends {pushBytes} and pull {pullBytes}. Pull’s requests stay the same size.',
+    },
+    next: 'Drag the slider to make the update tiny. Does pull still send less than push?',
   },
   scenario: 'gossip 6; protocol rumor; nodes 12; seed 6; set mode push; set clock rounds',
   steps: [
@@ -172,6 +179,14 @@ export default {
     push: MANY,
     pull: { ...MANY, knobs: { mode: 'pull' } },
     both: { ...MANY, knobs: { mode: 'push-pull' } },
+  },
+  slider: {
+    setting: 'value-bytes',
+    values: ['1', '25', '50', '100', '200'],
+    initial: '100',
+    casts: ['push'],
+    measure: (_, { push, pull }) => ({ share: pull.pull.frame.bytes / push.push.frame.bytes }),
+    claim: { share: (shares) => shares[0] > 1 && shares.slice(1).every((share, i) => share < shares[i]) },
   },
   plots: { waiting: waitingPlot, traffic: trafficPlot },
   facts(takes) {

@@ -57,7 +57,7 @@ export default {
       'At the same incarnation, “suspect” overrides “alive”, so node 3’s late acks end no suspicion. Messages to a ' +
       'paused node wait in its inbox. As in the SWIM paper, claims here only piggyback on pings and acks. ' +
       'memberlist also sends separate gossip messages, which spread them faster.',
-    next: 'Pause a node. How long can it pause before it is declared dead?',
+    next: '{openCard} node 2 and choose Pause. How long until the others declare it dead?',
   },
   terms: ['incarnation'],
   scenario:

@@ -91,7 +91,7 @@ const lesson = {
       label: 'Timeout',
       result: '{value}: failover typically takes {outage}. A master that pauses for 5 s {fate}.',
     },
-    next: 'Kill two of the three masters at once. Who takes over now?',
+    next: 'Press Restart to bring node 1 back. Does it become a master again?',
   },
   terms: ['failover', 'pfail'],
   scenario: 'gossip 6; protocol redis; nodes 6; seed 16; set node-timeout 2s',

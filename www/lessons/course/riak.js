@@ -64,7 +64,7 @@ export default {
       'overtake an update and cause a needless GRAFT. Each node also starts with one random lazy link; with this ' +
       'seed, they coincide with the links of the flood. Key ownership is gossiped separately, and stored values ' +
       'are compared with Merkle trees.',
-    next: 'Kill node 2 and inject another update.',
+    next: 'Press Restart to bring node 3 back. Does it get the update that it missed?',
   },
   scenario: `gossip 6; protocol riak; nodes ${NODES}; seed 1139; set latency 50ms`,
   view: {

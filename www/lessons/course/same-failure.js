@@ -68,6 +68,7 @@ export default {
   id: 'same-failure',
   minutes: 4,
   terms: ['failureDetector', 'falsePositive'],
+  nextFrom: 'patient',
   words: {
     name: 'Failure detectors compared',
     goal: 'Compare how five real systems detect failures, and weigh speed against false positives.',
@@ -126,7 +127,7 @@ export default {
       'three minutes. If only the processes had crashed, Riak would notice immediately, because their connections ' +
       'would close. Redis waits for its next ping, the timeout, and a majority: {redis} in all. Riak checks every 15 ' +
       's, and gives up after four checks without a message: {riak}.',
-    next: 'Pause a node for 5 s. Is it declared dead?',
+    next: 'This is Cassandra. {openCard} node 1 and choose Pause. When do all declare it dead?',
   },
   scenario:
     `gossip 6; protocol consul; nodes ${NODES}; seed 13; ` +

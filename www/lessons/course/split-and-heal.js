@@ -62,7 +62,7 @@ export default {
     teacher:
       'This is why Cassandra, Consul, and Riak all have an anti-entropy mechanism. If nodes never stopped ' +
       'forwarding, {never} of 8 would say {sushi} after ten rounds, at the cost of endless duplicates.',
-    next: 'Partition the cluster again. Can anti-entropy cross it?',
+    next: 'Anti-entropy is on. Press Partition, then Inject. How many nodes get the update?',
   },
   scenario:
     'gossip 6; protocol rumor; nodes 8; seed 1597; set mode push; set stop sends; set k 4; set repair-interval 2s; ' +

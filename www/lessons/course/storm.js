@@ -107,18 +107,18 @@ export default {
     steps: {
       basics: [
         'First, the basics: nodes check on each other with pings, and expect an ack in reply.',
-        'A ping gets no ack, so node 2 suspects node 1. Then a refutation clears the suspicion.',
+        'With no ack, node 2 suspects node 1, which refutes that by raising its version, or incarnation.',
       ],
       roll: [
-        'A rollout begins. Server 1 is not a leader, just the address through which nodes rejoin.',
-        'Ten nodes restart per second. Each gets a member list from server 1: a seed node, not a leader.',
+        'A rollout installs new software, so nodes restart. They rejoin through server 1, a seed node.',
+        'A software update, or rollout, restarts ten nodes a second. Server 1 sends each a member list.',
       ],
       late: 'Server 1’s ack to a ping queues behind the member lists, far past the 1 s deadline.',
       suspect: 'With no ack in time, other nodes suspect a healthy server.',
       guess: 'Server 1 queues its refutation. The suspicion timeout is about 6 s.',
       dead: [
-        'The refutation crawls through the queue. Suspicions spread, about other busy nodes too.',
-        'The suspicion times out with the refutation still queued. Other busy nodes are suspected too.',
+        'The refutation crawls through the queue. Every node has such a queue, but only one is drawn.',
+        'The refutation is too late. Restarted nodes are suspected too, as gossip fills their own queues.',
       ],
       loop: [
         'The refutation gets out at last, while gossip about suspicions fills the queue behind it.',
@@ -126,8 +126,8 @@ export default {
       ],
       compare: 'Without probes, there is no loop. But that is no cure: a real crash would go unnoticed.',
       end: [
-        'With probes, the loop keeps the queue full for longer.',
-        'The loop keeps the queue full for longer, and {victims} healthy nodes (marked) were declared dead.',
+        'With probes, the loop makes the queue drain much later.',
+        'The loop made the queue drain much later, and {victims} healthy nodes (marked) were declared dead.',
       ],
       cure: [
         'The cure: keep the probes, and restart only one node per second.',
@@ -178,9 +178,10 @@ export default {
       'emptied caches, and cache misses overloaded the database. This run is not a reconstruction of it.',
     slider: {
       label: 'Restarts per second',
-      result: 'At {value} per second, the server’s delay peaks at {wait}. Healthy nodes declared dead: {victims}.',
+      result:
+        'At {value} per second, a refutation can queue for {wait}, and must then spread. Declared dead: {victims}.',
     },
-    next: 'Find the highest restart rate that causes no false positive.',
+    next: 'Drag the slider to two restarts per second. Is any healthy node declared dead?',
   },
   scenario:
     'gossip 6; protocol swim; nodes 40; seed 4; set latency 0.5ms..2ms; set contacts 1; set metadata-bytes 0; ' +

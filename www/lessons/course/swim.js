@@ -89,7 +89,7 @@ export default {
       'messages are memberlist’s addition. By default, memberlist also asks three helpers, tries TCP, and adds ' +
       'Lifeguard, whose timeout shrinks as other nodes confirm the suspicion. The diagram shows only the events ' +
       'behind node 1’s verdict; the other nodes probe too. The seed was chosen so that node 1 is first.',
-    next: 'Open the menu of node 5 and ask why it believes node 3 is dead.',
+    next: '{openCard} node 5 and choose “Why?” to see how it decided that node 3 is dead.',
   },
   terms: ['indirectProbe'],
   scenario:

@@ -68,7 +68,7 @@ export default {
       'The planned tree is the same protocol, with each node linked only to its two children. The count stops when ' +
       'the last node has the update; the nodes cannot tell when that is. Plumtree, in the Riak lesson, combines ' +
       'the two: it sends along a tree, and repairs the tree by gossip.',
-    next: 'Inject another update and sketch its tree.',
+    next: 'Press Kill three times, then Inject. Does gossip still reach every running node?',
   },
   scenario: `gossip 6; protocol rumor; nodes ${NODES}; seed 1; set clock rounds; set mode push; set fanout 2`,
   view: { places: PLACES, counts: false, paths: 'plain' },

@@ -83,7 +83,7 @@ export default {
       'log₄ N + (ln N)/3 = {doubling} + {ending} rounds (Pittel 1987). In this run, {wasted} of the messages ' +
       'were duplicates. Nearly all runs with 1,000 nodes take {expected}.',
     slider: { label: 'Nodes', result: 'The update typically reaches all {value} nodes in {typical}.' },
-    next: 'Try 100 nodes. How many rounds does that save?',
+    next: 'Drag the slider to 100 nodes. How many rounds do they need?',
   },
   scenario: `gossip 6; protocol rumor; nodes ${NODES}; seed 1; set mode push; set fanout ${FANOUT}; set clock rounds`,
   show: ['stage', { kind: 'plot', plot: 'growth' }],

@@ -18,6 +18,7 @@ export default {
   id: 'tombstones',
   minutes: 3,
   terms: ['tombstone'],
+  nextIn: 'slider',
   words: {
     name: 'Deletes and tombstones',
     goal: 'Explain how replicas record a delete, and decide how long they must keep that record.',
@@ -56,7 +57,7 @@ export default {
       label: 'Keep tombstones for',
       result: 'Node 4 is down for 30 s. With tombstones kept for {value}, {pizza} ends up on {holders} of 4 nodes.',
     },
-    next: 'Let these tombstones expire. Does {pizza} come back?',
+    next: 'Drag the slider to the shortest time that keeps {pizza} deleted.',
   },
   scenario:
     'gossip 6; protocol anti-entropy; nodes 4; seed 12160; set merge tombstones; set grace 20s; set interval 2s',

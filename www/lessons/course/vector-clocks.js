@@ -9,6 +9,7 @@ export default {
   id: 'vector-clocks',
   minutes: 4,
   terms: ['vectorClock'],
+  nextShow: [{ ...VERSIONS, clocks: true }],
   words: {
     name: 'Dynamo: vector clocks',
     goal: 'Compare two vector clocks, and decide whether one version replaces the other.',
@@ -40,7 +41,7 @@ export default {
       'item, but a removed item can come back (DeCandia et al. 2007, section 4.4). The simulation stores the ' +
       'clocks as dotted version vectors, and ' +
       'runs the application’s read, union and write as one request on node 2.',
-    next: 'Remove an item during a partition. Does it return?',
+    next: 'Press “Add to cart”. Does the new version replace the merged cart, or become a sibling?',
   },
   // With R = 1, a replica writes without waiting for a read, so the first step has a version to draw at once.
   scenario: `${CART_SCENARIO}; set r 1`,

@@ -36,7 +36,7 @@ export default {
   id: 'what-buys-speed',
   minutes: 3,
   terms: ['fanout'],
-  nextIn: 'whatIf',
+  nextIn: 'slider',
   words: {
     name: 'Fanout: speed and traffic',
     goal: 'Describe how fanout affects spreading time and traffic.',
@@ -84,7 +84,7 @@ export default {
       label: 'Fanout',
       result: 'Fanout {value} typically takes {typical}, and sends {load} messages per round.',
     },
-    next: 'Raise the packet loss to 50%. How many rounds does that add?',
+    next: 'Fanout 6 took {doubleRounds}. Drag the slider to 12: does that halve the time?',
   },
   scenario: 'gossip 6; protocol rumor; nodes 1000; seed 3; set mode push; set fanout 3; set clock rounds',
   show: ['stage', { kind: 'plot', plot: 'fanouts' }],

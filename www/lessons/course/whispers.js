@@ -62,7 +62,7 @@ export default {
       label: 'Whispers per child',
       result: 'When each child tells {value}, the rumor reaches {reached} of the 15 children.',
     },
-    next: 'Inject another secret. Do the same children miss it?',
+    next: 'Press Inject to start another rumor. How many of the 15 does it reach this time?',
   },
   scenario: 'gossip 6; protocol rumor; nodes 15; seed 89; set clock rounds; set mode push; set fanout 2; set stop sends; set k 2',
   views: { tree: treeView },

@@ -23,7 +23,7 @@ const outcome = (/** @type {Take} */ take) => ({
 export default {
   id: 'who-is-alive',
   minutes: 4,
-  nextIn: 'whatIf',
+  nextIn: 'slider',
   words: {
     name: 'Heartbeats and false positives',
     goal: 'Explain how a timeout detects crashes, and what to weigh when you choose one.',
@@ -64,7 +64,7 @@ export default {
       label: 'Timeout',
       result: 'With a {value} timeout, false positives: {mistakes}. Time to detect the crash: {delay}.',
     },
-    next: 'Raise the timeout until the false positives stop. Then crash a node.',
+    next: 'Drag the slider until the false positives stop. How soon is the crash detected then?',
   },
   terms: ['failureDetector', 'falsePositive'],
   scenario: 'gossip 6; protocol heartbeat; nodes 4; seed 1810; set timeout 2s; set loss 20%',

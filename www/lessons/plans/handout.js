@@ -4,6 +4,7 @@ import { html, nothing, render } from '../../vendor/lit-html-3.3.3.js';
 import { words } from '../../words/words.js';
 import { stepNumber } from '../address.js';
 import { wordsOf } from '../takes.js';
+import { taskWords } from '../turn.js';
 
 /** @import { Chapter } from './handout-data.js' */
 
@@ -100,7 +101,7 @@ function worksheet(chapter) {
 /** @param {Chapter} chapter */
 function answerKey(chapter) {
   const { track } = chapter;
-  const { why, takeaway, teacher, next, result = '', so = '' } = wordsOf(track.lesson);
+  const { why, takeaway, teacher, result = '', so = '' } = wordsOf(track.lesson);
   const steps = track.lesson.steps.map(
     ({ reveals, asks, note = '' }, place) => html`<li><p>${captionAt(chapter, place)}</p>
       ${questionAt(chapter, place, true)}
@@ -115,7 +116,7 @@ function answerKey(chapter) {
     labeled(words.lesson.why, track.words(why)),
     termsOf(chapter).map(({ term, definition }) => labeled(term, definition)),
     labeled(words.speaker.notes, track.words(teacher)),
-    labeled(words.handout.next, track.words(next)),
+    labeled(words.handout.next, taskWords(track)),
   ];
 }
 

@@ -6,7 +6,7 @@ import { endOf } from '../flights.js';
 import { pathBetween, shareAtCrossing } from '../layout/paths.js';
 import { withClearTail } from '../layout/tails.js';
 import { arrowsAt, narrativeOf } from '../narrative.js';
-import { ARROWS, DIMMED } from '../visual-language.js';
+import { ARROWS, DIMMED, EARLIER_NEWS } from '../visual-language.js';
 import { isForClient } from '../waiting.js';
 import { arrowScale } from './arrow.js';
 import { failureLabel } from './failure-label.js';
@@ -101,7 +101,8 @@ function visibleArrows(scene) {
   const narrative = narrativeOf(scene);
   // These arrangements draw the update's path themselves.
   if (!narrative || layout.style === 'dots' || view.paths || view.arrange === 'tree') return [];
-  const all = arrowsAt(narrative, clock);
+  const turnStart = view.turnStart ?? Infinity;
+  const all = arrowsAt(narrative, clock).filter(({ arrives }) => clock < turnStart || arrives > turnStart);
   const rankOf = (/** @type {NarrativeArrow} */ one) => (!isCause(one) ? 0 : one.arrives > clock ? 1 : 2);
   const ranked = all.toSorted((a, b) => rankOf(a) - rankOf(b));
   const kept = new Set(new Map(ranked.map((arrow) => [`${arrow.from} ${arrow.to}`, arrow])).values());
@@ -153,7 +154,8 @@ export function narratedArrows(scene) {
   const isOld = (/** @type {NarrativeArrow} */ { arrives }) =>
     layout.count > MAX_BOLD_NODES && arrives <= (newest?.arrives ?? 0) - round;
   const isAside = (/** @type {NarrativeArrow} */ { from, to }) => kin !== null && !(kin.of[from - 1] && kin.of[to - 1]);
-  const pale = new Set([...ofEarlierSteps(scene, all), ...all.filter((arrow) => isOld(arrow) || isAside(arrow))]);
+  const irrelevant = new Set([...ofEarlierSteps(scene, all), ...all.filter(isAside)]);
+  const pale = new Set([...irrelevant, ...all.filter(isOld)]);
   const past = narrativeOf(scene)?.steps.filter(({ at }) => at <= clock) ?? [];
   // The label of an earlier step would contradict the caption.
   const labeledFrom = (isOnePicture(question) ? past[0] : past.at(-2))?.at ?? -1;
@@ -165,11 +167,13 @@ export function narratedArrows(scene) {
     const done = arrives > sent ? Math.min(1, (clock - sent) / (arrives - sent) / endOf(fate)) : 1;
     const isLost = fate !== FATE.ARRIVES && done === 1;
     const isLabeled = arrow.role !== 'cause' || arrives > labeledFrom;
+    const isEarlierNews = isOld(arrow) && isCause(arrow) && fate === FATE.ARRIVES && !irrelevant.has(arrow);
     return {
       ...reachOf(scene, path, fate, done),
       variant: isLost ? 'lost' : isCause(arrow) && !isOld(arrow) ? 'news' : 'routine',
       color: (arrow.answer && COLORS[arrow.answer]) ?? 'ink',
       opacity: pale.has(arrow) ? DIMMED : 1,
+      ...(isEarlierNews && EARLIER_NEWS),
       key: `${from} ${to} ${kind} ${sent}`,
       label: isLabeled ? labelOf(scene, arrow, isLost, passesWall(arrow) && sent <= cutAt()) : undefined,
       isCause: isCause(arrow),

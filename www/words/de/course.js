@@ -52,6 +52,7 @@ export default {
     takeaway: 'Merksatz',
     legend: 'Legende',
     terms: (/** @type {number} */ terms) => plural(terms, { one: 'Fachbegriff', other: 'Fachbegriffe' }),
+    gestures: { click: ['Klicke auf', 'Tippe auf'], openCard: ['Klicke mit rechts auf', 'Drücke lange auf'] },
     tryNext: (/** @type {string} */ next) => `Jetzt du: ${next}`,
     round: (/** @type {number} */ round) => `Runde ${count(round)}`,
     between: (/** @type {number} */ from, /** @type {number} */ to) =>

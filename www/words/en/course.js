@@ -51,6 +51,8 @@ export default {
     takeaway: 'Takeaway',
     legend: 'Legend',
     terms: (/** @type {number} */ terms) => plural(terms, { one: 'Standard term', other: 'Standard terms' }),
+    /** For a mouse, and for a touch screen. */
+    gestures: { click: ['Click', 'Tap'], openCard: ['Right-click', 'Press and hold'] },
     tryNext: (/** @type {string} */ next) => `Your turn: ${next}`,
     round: (/** @type {number} */ round) => `Round ${count(round)}`,
     between: (/** @type {number} */ from, /** @type {number} */ to) =>

@@ -52,6 +52,7 @@ export default {
     takeaway: 'Idea clave',
     legend: 'Leyenda',
     terms: (/** @type {number} */ terms) => plural(terms, { one: 'Término técnico', other: 'Términos técnicos' }),
+    gestures: { click: ['Haz clic en', 'Toca'], openCard: ['Haz clic derecho en', 'Mantén pulsado'] },
     tryNext: (/** @type {string} */ next) => `Ahora tú: ${next}`,
     round: (/** @type {number} */ round) => `Ronda ${count(round)}`,
     between: (/** @type {number} */ from, /** @type {number} */ to) =>

@@ -40,5 +40,5 @@ export default {
     'aber keinen ganzen Shard verloren, erholten sich in 3,6 bis 5,5 Sekunden. Valkey strebt 2.000 Knoten bei ' +
     '15 Sekunden Timeout an. So groß simuliert, dauert die Erholung zweieinhalb Minuten: 333 Repliken bitten ' +
     'zugleich um Stimmen, und jeder Verlierer wartet eine Minute.',
-  next: 'Nimm 45 Knoten mit zwei Repliken pro Master.',
+  next: 'Gib Zone 1 mit Neustart wieder Strom. Welche Rolle erhalten ihre früheren Master?',
 };

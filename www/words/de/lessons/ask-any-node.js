@@ -48,5 +48,5 @@ export default {
     label: 'Zeit zwischen Runden',
     result: 'Eine Sekunde nach dem Umzug sind typisch {stale} von 8 Knoten veraltet. Runden pro Sekunde: {rate}.',
   },
-  next: 'Erhöhe den Fanout. Wie lange bleiben Antworten alt?',
+  next: 'Verkürze die Runden mit dem Regler. Wann ist nach einer Sekunde kein Knoten mehr veraltet?',
 };

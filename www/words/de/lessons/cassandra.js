@@ -47,5 +47,5 @@ export default {
     label: 'Schwelle für φ',
     result: 'Fehlalarme hier: {mistakes}. Ohne Pausen fällt ein Absturz nach {detection} auf.',
   },
-  next: 'Erhöhe den Paketverlust auf 50 %. TCP sendet Verlorenes erneut. Wird trotzdem ein Knoten für tot erklärt?',
+  next: 'Zieh den Regler, bis die Fehlalarme aufhören. Wie lange dauert die Erkennung dann?',
 };

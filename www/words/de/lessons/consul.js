@@ -17,11 +17,12 @@ export default {
       'Alle pingen einander. Knoten 2 erhält kein Ack, verbreitet den Verdacht und startet einen Timer.',
     ],
     dead: [
-      'Ein lebender Knoten würde widersprechen. Jede Bestätigung verkürzt den Timer.',
-      'Kein Widerspruch, und weitere erfolglose Pings kürzen den Timer. „8 tot“ erreicht den Leader.',
+      'Der Timer beginnt lang, denn Knoten 2 allein kann irren. Ein lebender Knoten widerspräche.',
+      'Auch andere Pings scheitern, ein Irrtum ist also unwahrscheinlich: Statt 24 s genügen 4 s.',
     ],
-    copy: 'Der Leader markiert „web“ auf 8 als „critical“ (gestört). Raft kopiert das an alle Server.',
+    copy: 'Der Leader hört „8 tot“ und markiert dessen „web“ als „critical“ (gestört). Raft kopiert das.',
     gone: ['Knoten 6 fragt ein drittes Mal.', 'Die nächste Antwort nennt nur noch Knoten 4.'],
+    end: 'Nach {probe} scheiterte ein Ping, dann lief der kürzeste Timeout: {delay} veraltete Antworten.',
   },
   question: 'Welche Knoten nennt die Antwort?',
   options: {
@@ -61,5 +62,5 @@ export default {
     label: 'Kürzester Timeout (s)',
     result: 'Mit {value} s sind Antworten {delay} lang veraltet. Ein Knoten mit 6 s Pause {fate}.',
   },
-  next: 'Schalte zwei der drei Server aus. Funktioniert die Suche noch? Und das Registrieren?',
+  next: 'Lass den Leader mit Ausschalten abstürzen. Welcher Server übernimmt, und wie schnell?',
 };

@@ -38,5 +38,5 @@ export default {
     'Der geplante Baum ist dasselbe Protokoll, nur ist jeder Knoten allein mit seinen zwei Kindern verbunden. ' +
     'Gezählt wird, bis der letzte Knoten das Update hat; die Knoten selbst wissen nicht, wann das ist. Plumtree, ' +
     'in der Lektion über Riak, verbindet beides: Es sendet entlang eines Baums und repariert ihn per Gossip.',
-  next: 'Speise ein Update ein und zeichne seinen Baum.',
+  next: 'Drück dreimal auf Ausschalten, dann auf Eingeben. Erreicht Gossip noch alle übrigen?',
 };

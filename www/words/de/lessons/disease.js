@@ -51,5 +51,5 @@ export default {
     label: 'Duplikate bis zum Stopp, im Mittel:',
     result: 'Stoppt 1 von {value} Duplikaten den Sender, verfehlen {sent} Nachrichten {missing} von {nodes} Knoten.',
   },
-  next: 'Erhöhe den Fanout. Wie viele Knoten fehlen dann noch?',
+  next: 'Zieh den Regler auf 3, damit Knoten später aufhören. Wie viele fehlen dann noch?',
 };

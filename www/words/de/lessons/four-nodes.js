@@ -38,5 +38,5 @@ export default {
   teacher:
     'Kein Knoten weiß, wer das Update schon hat. Frag, wie Knoten 1 von der Konvergenz erfährt: gar nicht. Per ' +
     'Rechtsklick lässt sich ein Knoten untersuchen. Lass jemanden einen Knoten spielen, nur mit dessen Zustand.',
-  next: 'Schalte einen Knoten aus und speise ein Update ein.',
+  next: 'Drück auf Ausschalten, dann auf Eingeben. Einigen sich die drei anderen Knoten trotzdem?',
 };

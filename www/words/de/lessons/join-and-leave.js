@@ -49,5 +49,5 @@ export default {
     'Beide Knoten tauschen ihre ganze Mitgliederliste aus. Jedes laufende Mitglied eignet sich als Kontakt; in der ' +
     'Praxis trägt man mehrere ein. Eine Probe hat hier zwei Helfer, kein TCP und einen festen Verdachts-Timeout. ' +
     'In {missed} der Läufe verfehlt der Gossip einen Knoten, und auch der Austritt dauert Sekunden.',
-  next: 'Starte Knoten 5 neu. Wie erfahren die anderen, dass er zurück ist?',
+  next: 'Hol Knoten 5 mit Neustart zurück. Wie lange dauert es, bis alle davon wissen?',
 };

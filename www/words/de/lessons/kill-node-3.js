@@ -33,5 +33,5 @@ export default {
   teacher:
     'Nachrichten, die an einem Balken enden, gingen an den abgestürzten Knoten. Die anderen wissen nichts vom ' +
     'Absturz und machen weiter. Frag, was passiert, wenn jedes Update über Knoten 3 laufen muss.',
-  next: 'Schalte auch Knoten 2 aus und speise ein Update ein.',
+  next: '{click} Knoten 2, um ihn auszuschalten, dann auf Eingeben. Erreicht das Knoten 4?',
 };

@@ -54,5 +54,5 @@ export default {
     label: 'Timeout',
     result: '{value}: Knoten 1 {fate}. Ein echter Absturz fällt nach {detection} auf.',
   },
-  next: 'Trenne einen Master eine Sekunde lang ab, dann zehn. Was ändert sich?',
+  next: 'Zieh den Regler auf den kürzesten Timeout, bei dem Knoten 1 seine Rolle behält.',
 };

@@ -49,5 +49,5 @@ export default {
     label: 'Paketverlust',
     result: 'Bei {value} Verlust verfehlt das Gerücht typisch {left} von {nodes} Knoten. Anti-Entropie erreicht alle.',
   },
-  next: 'Schalte Anti-Entropie aus und speise ein Update ein.',
+  next: 'Weiter 50 % Verlust. Drück auf Eingeben: Wie viele erreicht das? Schalte dann Anti-Entropie ein.',
 };

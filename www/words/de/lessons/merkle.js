@@ -33,5 +33,5 @@ export default {
     'Bei dieser Größe wäre auch ein Digest günstiger. Dynamo, Riak und Cassandras Repair nutzen Merkle-Bäume, weil ' +
     'sie Millionen Schlüssel vergleichen, die jeder Knoten schreiben darf. Der Hash des Schlüssels bestimmt den ' +
     'Bucket, auf beiden Knoten denselben. Ein leerer Bucket hat den Hash 000.',
-  next: 'Sende mehrere Updates. Welche Teilbäume bleiben gleich?',
+  next: 'Drück auf Trennen, dann zweimal auf Eingeben. Wie viele Blätter von Knoten 1 ändern sich?',
 };

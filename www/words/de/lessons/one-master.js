@@ -50,5 +50,5 @@ export default {
     'seltener fragen, und viele Systeme tun das mit Erfolg. Seine Last wächst trotzdem mit dem Cluster; bei Gossip ' +
     'bleibt sie fast konstant. Im Mittel erhält ein Knoten pro Sekunde eine Anfrage und eine Antwort auf die ' +
     'eigene.',
-  next: 'Schalte ein Zehntel aus und speise ein Update ein.',
+  next: 'Der Server ist ausgefallen. Drück auf Neustart: Kommt das Update von Knoten 3 nun durch?',
 };

@@ -47,5 +47,5 @@ export default {
     'ließ ein halb verbundener Agent gesunde ausfallen. Der Übersicht halber hat eine Probe hier nur einen ' +
     'Helfer und kein TCP. Der Timeout beträgt fest 4 s: In wenigen Läufen verpasst ein Knoten eine Widerlegung und ' +
     'erklärt einen gesunden für tot. Lifeguard, das Consul nutzt, wartet deshalb bei unbestätigtem Verdacht länger.',
-  next: 'Trenne nach und nach die übrigen Verbindungen von Knoten 4. Wann wird er verdächtigt?',
+  next: 'Knoten 4 ist blockiert und gilt als tot. Drück auf Verbinden: Bringt ihn das zurück?',
 };

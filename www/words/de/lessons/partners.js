@@ -36,5 +36,5 @@ export default {
     label: 'Abstürze',
     result: 'Mit je vier Partnern erreicht das Update {reached} von {live} laufenden Knoten (Abstürze: {value}).',
   },
-  next: 'Welche zwei weiteren Abstürze teilen den Cluster?',
+  next: '{click} zwei weitere Knoten, deren Ausfall den Ring teilt. Prüfe es mit Eingeben.',
 };

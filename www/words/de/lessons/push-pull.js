@@ -33,9 +33,9 @@ export default {
     ],
     swap: [
       'Zurück zu den letzten drei von 12 Knoten, nun mit Push-Pull.',
-      'Push-Pull ist ein Austausch: Ein Knoten sendet, was er hat, und die Antwort bringt, was fehlt.',
+      'Push-Pull ist ein Austausch: Ein Knoten sendet, was er hat, und erhält nur Neueres zurück.',
     ],
-    cost: 'Pull fragt auch ohne Neues, doch Anfragen sind klein. Insgesamt: Push {pushBytes}, Pull {pullBytes}.',
+    cost: 'Pull sendet pro Runde mehr, endet aber früher, mit weniger Kopien: {pullBytes} statt {pushBytes}.',
   },
   question: 'Push oder Pull: Was erreicht die letzten Knoten schneller?',
   options: {
@@ -60,5 +60,10 @@ export default {
     '1987, Abschnitt 1.3). Anfangs liegt keins klar vorn: Push erreichte die Hälfte in {start} von {runs} Läufen ' +
     'zuerst. Pull fragt auch, wenn es keine Updates gibt. Gesendet wurden {pushBytes} bei Push, {pullBytes} bei ' +
     'Pull und {bothBytes} bei Push-Pull.',
-  next: 'Vergleiche Push und Pull bei 30 % Verlust.',
+  slider: {
+    label: 'Größe des Updates in Bytes',
+    result:
+      'Bei Größe {value} sendet Push {pushBytes} und Pull {pullBytes}. Die Anfragen von Pull bleiben gleich groß.',
+  },
+  next: 'Zieh den Regler auf ein winziges Update. Sendet Pull noch weniger als Push?',
 };

@@ -64,5 +64,5 @@ export default {
     label: 'Timeout',
     result: '{value}: Ein Failover dauert meist {outage}. Ein Master mit 5 s Pause {fate}.',
   },
-  next: 'Schalte zwei der drei Master zugleich aus. Wer übernimmt jetzt?',
+  next: 'Hol Knoten 1 mit Neustart zurück. Wird er wieder Master?',
 };

@@ -47,5 +47,5 @@ export default {
     'Update überholen und ein unnötiges GRAFT auslösen. Jeder Knoten beginnt zudem mit einer zufälligen ' +
     'Lazy-Verbindung; bei diesem Seed fallen sie mit denen des Flutens zusammen. Die Zuordnung der Schlüssel wird ' +
     'getrennt verbreitet, und gespeicherte Werte werden mit Merkle-Bäumen verglichen.',
-  next: 'Beende Knoten 2 und sende ein weiteres Update.',
+  next: 'Hol Knoten 3 mit Neustart zurück. Erhält er das verpasste Update?',
 };

@@ -54,5 +54,5 @@ export default {
     'Wären nur die Prozesse abgestürzt, merkte Riak es sofort an den geschlossenen Verbindungen. Redis wartet auf ' +
     'den nächsten Ping, den Timeout und die Mehrheit: zusammen {redis}. Riak prüft alle 15 s und gibt nach vier ' +
     'Prüfungen ohne Nachricht auf: {riak}.',
-  next: 'Pausiere einen Knoten 5 s. Wird er für tot erklärt?',
+  next: 'Das ist Cassandra. {openCard} Knoten 1 und wähle Anhalten. Wann gilt er als tot?',
 };

@@ -37,5 +37,5 @@ export default {
   teacher:
     'Deshalb haben Cassandra, Consul und Riak alle Anti-Entropie. Würden die Knoten nie aufhören zu senden, ' +
     'sagten nach zehn Runden {never} von 8 {sushi}, um den Preis endloser Duplikate.',
-  next: 'Teile den Cluster erneut. Kommt Anti-Entropie durch?',
+  next: 'Anti-Entropie ist an. Drück auf Trennen, dann Eingeben. Wie viele erhalten das Update?',
 };

@@ -8,18 +8,18 @@ export default {
   steps: {
     basics: [
       'Zuerst die Grundlagen: Knoten prüfen einander mit Pings und erwarten ein Ack als Antwort.',
-      'Ein Ping bleibt ohne Ack, also verdächtigt Knoten 2 den Knoten 1. Ein Widerspruch hebt das auf.',
+      'Ohne Ack verdächtigt Knoten 2 den Knoten 1. Der widerspricht mit höherer Version (Inkarnation).',
     ],
     roll: [
-      'Ein Rollout beginnt. Server 1 ist kein Leader, nur die Adresse, über die Knoten beitreten.',
-      'Zehn Neustarts pro Sekunde. Jeder holt die Mitgliederliste von Server 1, dem Seed-Knoten.',
+      'Ein Rollout spielt neue Software ein. Knoten starten neu und treten über Server 1 wieder bei.',
+      'Ein Software-Rollout startet zehn Knoten pro Sekunde neu. Server 1 sendet die Mitgliederliste.',
     ],
     late: 'Das Ack auf einen Ping wartet hinter den Mitgliederlisten, weit über die Frist von 1 s hinaus.',
     suspect: 'Ohne rechtzeitiges Ack verdächtigen andere Knoten einen gesunden Server.',
     guess: 'Server 1 reiht seinen Widerspruch ein. Der Verdachts-Timeout beträgt etwa 6 s.',
     dead: [
-      'Der Widerspruch kriecht durch die Schlange. Verdacht trifft auch andere ausgelastete Knoten.',
-      'Der Timer läuft ab, der Widerspruch wartet noch. Verdacht trifft auch andere belastete Knoten.',
+      'Der Widerspruch kriecht durch die Schlange. Jeder Knoten hat eine; gezeigt wird nur diese.',
+      'Der Widerspruch kommt zu spät. Verdacht trifft auch Neugestartete: Gossip füllt ihre Schlangen.',
     ],
     loop: [
       'Endlich geht der Widerspruch hinaus, doch dahinter füllt Gossip über Verdacht die Schlange.',
@@ -27,8 +27,8 @@ export default {
     ],
     compare: 'Ohne Proben fehlt die Rückkopplung. Eine Lösung ist das nicht: Echte Abstürze blieben unbemerkt.',
     end: [
-      'Mit Proben hält die Rückkopplung die Schlange länger voll.',
-      'Die Rückkopplung hält die Schlange voll. {victims} gesunde Knoten (markiert) wurden für tot erklärt.',
+      'Mit Proben leert sich die Schlange wegen der Rückkopplung viel später.',
+      'Die Schlange leerte sich viel später, und {victims} gesunde Knoten (markiert) wurden für tot erklärt.',
     ],
     cure: [
       'Die Lösung: Die Proben bleiben, und nur ein Knoten pro Sekunde startet neu.',
@@ -83,7 +83,7 @@ export default {
   slider: {
     label: 'Neustarts pro Sekunde',
     result:
-      'Bei {value} pro Sekunde erreicht die Wartezeit des Servers {wait}. Für tot erklärte gesunde Knoten: {victims}.',
+      'Bei {value}/s wartet ein Widerspruch bis zu {wait} und muss sich dann verbreiten. Für tot erklärt: {victims}.',
   },
-  next: 'Finde die höchste Neustartrate ohne Fehlalarm.',
+  next: 'Zieh den Regler auf zwei Neustarts pro Sekunde. Wird ein gesunder Knoten für tot erklärt?',
 };

@@ -47,5 +47,5 @@ export default {
     'Helfer, versucht TCP und nutzt Lifeguard, dessen Timeout mit jeder Bestätigung schrumpft. Das Diagramm zeigt ' +
     'nur die Ereignisse hinter dem Urteil von Knoten 1; auch die anderen prüfen. Der Seed ist so gewählt, dass ' +
     'Knoten 1 der erste ist.',
-  next: 'Öffne das Menü von Knoten 5 und frage, warum er Knoten 3 für tot hält.',
+  next: '{openCard} Knoten 5 und wähle „Warum?“. Wieso hält er Knoten 3 für tot?',
 };

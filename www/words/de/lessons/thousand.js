@@ -46,5 +46,5 @@ export default {
     label: 'Knoten',
     result: 'Das Update erreicht alle {value} Knoten typischerweise in {typical}.',
   },
-  next: 'Nimm 100 Knoten. Wie viele Runden spart das?',
+  next: 'Zieh den Regler auf 100 Knoten. Wie viele Runden brauchen sie?',
 };

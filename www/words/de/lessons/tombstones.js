@@ -36,5 +36,5 @@ export default {
     label: 'Tombstones behalten für',
     result: 'Knoten 4 fehlt 30 s. Bleiben Tombstones {value}, haben am Ende {holders} von 4 Knoten {pizza}.',
   },
-  next: 'Lass diese Tombstones ablaufen. Kommt {pizza} zurück?',
+  next: 'Zieh den Regler auf die kürzeste Zeit, bei der {pizza} gelöscht bleibt.',
 };

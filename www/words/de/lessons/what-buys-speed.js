@@ -45,5 +45,5 @@ export default {
     label: 'Fanout',
     result: 'Fanout {value} braucht typisch {typical} und sendet {load} Nachrichten pro Runde.',
   },
-  next: 'Erhöhe den Paketverlust auf 50 %. Wie viele Runden kostet das?',
+  next: 'Fanout 6 brauchte {doubleRounds}. Zieh den Regler auf 12: Halbiert das die Zeit?',
 };

@@ -43,5 +43,5 @@ export default {
     label: 'Nachrichten pro Kind',
     result: 'Sagt jedes Kind es {value}-mal weiter, erreicht das Gerücht {reached} der 15 Kinder.',
   },
-  next: 'Speise noch ein Geheimnis ein. Wer verpasst es jetzt?',
+  next: 'Starte mit Eingeben ein neues Gerücht. Wie viele der 15 erreicht es diesmal?',
 };

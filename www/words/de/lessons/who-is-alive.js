@@ -45,5 +45,5 @@ export default {
     label: 'Timeout',
     result: 'Fehlalarme bei {value} Timeout: {mistakes}. Absturz erkannt nach {delay}.',
   },
-  next: 'Erhöhe den Timeout, bis die Fehlalarme aufhören. Lass dann einen Knoten abstürzen.',
+  next: 'Zieh den Regler, bis die Fehlalarme aufhören. Wann wird der Absturz dann erkannt?',
 };

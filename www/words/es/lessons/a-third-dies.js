@@ -37,5 +37,5 @@ export default {
     'diez, pero ningún shard entero, se recuperaron en 3,6 a 5,5 segundos. Valkey aspira a 2000 nodos con un ' +
     'plazo de 15 segundos. Simulado a ese tamaño, recuperarse lleva dos minutos y medio: 333 réplicas piden ' +
     'votos a la vez, y cada perdedora espera un minuto.',
-  next: 'Prueba 45 nodos con dos réplicas por maestro.',
+  next: 'Pulsa Encender para devolver la luz a la zona 1. ¿Qué papel reciben sus antiguos maestros?',
 };

@@ -48,5 +48,5 @@ export default {
     label: 'Tiempo entre rondas',
     result: 'Un segundo tras la mudanza, suele haber {stale} de 8 nodos obsoletos. Rondas por segundo: {rate}.',
   },
-  next: 'Sube el fanout. ¿Cuánto duran los valores viejos?',
+  next: 'Acorta las rondas con el deslizador. ¿Cuándo están todos al día tras un segundo?',
 };

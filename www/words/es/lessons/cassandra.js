@@ -49,5 +49,5 @@ export default {
     label: 'Umbral de φ',
     result: 'Falsos positivos aquí: {mistakes}. Sin pausas, detectar una caída tarda {detection}.',
   },
-  next: 'Sube la pérdida de paquetes al 50 %. TCP reenvía lo perdido. ¿Se declara muerto algún nodo aun así?',
+  next: 'Mueve el deslizador hasta que no haya falsos positivos. ¿Cuánto tarda la detección?',
 };

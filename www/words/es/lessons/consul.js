@@ -17,11 +17,12 @@ export default {
       'Todos se hacen ping. El nodo 2 no recibe ack, así que difunde una sospecha e inicia un plazo.',
     ],
     dead: [
-      'Un nodo vivo lo refutaría. Cuando otros lo confirman, el plazo se acorta.',
-      'Nadie refuta, y más pings fallidos acortan el plazo. «8 muerto» se difunde y llega al líder.',
+      'El plazo empieza largo, porque el nodo 2 solo podría equivocarse. Un nodo vivo lo refutaría.',
+      'Fallan más pings, así que un error es improbable: el plazo baja de 24 s a 4 s, y vence.',
     ],
-    copy: 'El líder marca «web» en el 8 como «critical» (falla), y Raft lo copia a los demás servidores.',
+    copy: 'El líder oye «8 muerto» y marca su «web» como «critical» (falla). Raft lo copia a los demás.',
     gone: ['El nodo 6 pregunta una vez más.', 'La siguiente respuesta solo nombra al nodo 4.'],
+    end: 'Un ping tardó {probe} en fallar, y luego corrió el plazo mínimo: {delay} de respuestas viejas.',
   },
   question: '¿Qué nodos nombrará la respuesta?',
   options: {
@@ -61,5 +62,5 @@ export default {
     label: 'Plazo mínimo (s)',
     result: 'Con {value} s hay {delay} de respuestas viejas. Un nodo que se pausa 6 s {fate}.',
   },
-  next: 'Apaga dos de los tres servidores. ¿Siguen funcionando las búsquedas? ¿Y los registros?',
+  next: 'Pulsa Apagar para tumbar al líder. ¿Qué servidor lo releva, y cuánto tarda?',
 };

@@ -38,5 +38,5 @@ export default {
     'El árbol planificado es el mismo protocolo, con cada nodo enlazado solo a sus dos hijos. La cuenta termina ' +
     'cuando el último nodo tiene el valor; los nodos no saben cuándo ocurre. Plumtree, en la lección de Riak, ' +
     'combina ambos: envía por un árbol y lo repara mediante gossip.',
-  next: 'Inyecta otro valor y dibuja su árbol.',
+  next: 'Pulsa Apagar tres veces y luego Contar. ¿Llega el gossip a todos los nodos activos?',
 };

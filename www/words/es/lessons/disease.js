@@ -51,5 +51,5 @@ export default {
     label: 'Duplicados hasta parar, de media:',
     result: 'Si se para 1 vez de cada {value}, {sent} mensajes omiten {missing} de {nodes} nodos.',
   },
-  next: 'Sube el fanout. ¿Cuántos nodos siguen faltando?',
+  next: 'Lleva el deslizador a 3 para que los nodos paren más tarde. ¿Cuántos siguen faltando?',
 };

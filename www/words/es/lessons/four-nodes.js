@@ -39,5 +39,5 @@ export default {
     'Ningún nodo registra quién tiene la actualización. Pregunta cómo sabe el nodo 1 que el clúster ha convergido: ' +
     'nunca lo sabe. Haz clic derecho en un nodo para ver su estado. Pide a alguien que haga de nodo usando solo ' +
     'ese estado.',
-  next: 'Apaga un nodo e inyecta otra actualización.',
+  next: 'Pulsa Apagar y luego Contar. ¿Siguen convergiendo los otros tres nodos?',
 };

@@ -49,5 +49,5 @@ export default {
     'nodos intercambian toda su lista de miembros. Cualquier miembro vivo sirve de contacto; en la práctica se ' +
     'configuran varios. Aquí un sondeo tiene dos ayudantes, no usa TCP y el plazo de sospecha es fijo. En el ' +
     '{missed} de las ejecuciones, el gossip no llega a un nodo y la baja también tarda segundos.',
-  next: 'Reinicia el nodo 5. ¿Cómo se enteran los demás de que ha vuelto?',
+  next: 'Pulsa Encender para recuperar el nodo 5. ¿Cuánto tardan todos en saberlo?',
 };

@@ -33,5 +33,5 @@ export default {
   teacher:
     'Los mensajes que acaban en una barra iban al nodo caído. Los demás no saben que ha caído y siguen adelante. ' +
     'Pregunta qué ocurriría si todo tuviera que pasar por el nodo 3.',
-  next: 'Apaga también el nodo 2 e inyecta otro valor.',
+  next: '{click} el nodo 2 para apagarlo y pulsa Contar. ¿Le llega el valor al nodo 4?',
 };

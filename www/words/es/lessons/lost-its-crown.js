@@ -53,5 +53,5 @@ export default {
     label: 'Tiempo de espera',
     result: '{value}: el nodo 1 {fate}. Una caída real se detecta en {detection}.',
   },
-  next: 'Aísla un maestro un segundo, y luego diez. ¿Qué cambia?',
+  next: 'Lleva el deslizador al menor plazo con el que el nodo 1 conserva su papel.',
 };

@@ -49,5 +49,5 @@ export default {
     label: 'Pérdidas',
     result: 'Con {value} de pérdidas, el rumor suele omitir {left} de {nodes} nodos. La antientropía llega a todos.',
   },
-  next: 'Desactiva la antientropía e inyecta otro valor.',
+  next: 'Sigue el 50 % de pérdida. Pulsa Contar: ¿a cuántos nodos llega? Luego activa Antientropía.',
 };

@@ -33,5 +33,5 @@ export default {
     'Con este tamaño, un resumen también lo sería. Dynamo, Riak y la reparación de Cassandra usan árboles de ' +
     'Merkle porque comparan millones de claves que cualquier nodo puede escribir. El hash de la clave decide el ' +
     'grupo de cada entrada, el mismo en ambos nodos. Un grupo vacío tiene el hash 000.',
-  next: 'Inyecta varios valores. ¿Qué subárboles coinciden?',
+  next: 'Pulsa Dividir y luego Contar dos veces. ¿Cuántas hojas del nodo 1 cambian?',
 };

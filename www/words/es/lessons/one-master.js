@@ -49,5 +49,5 @@ export default {
     'El nodo más cargado marca el límite. Un servidor se puede ampliar, replicar o consultar menos, y muchos ' +
     'sistemas lo hacen con éxito. Aun así, su carga crece con el clúster; con gossip es casi constante. De media, ' +
     'un nodo recibe por segundo una petición y una respuesta a la suya.',
-  next: 'Apaga el 10 % de los nodos e inyecta un valor.',
+  next: 'El servidor está caído. Pulsa Encender: ¿llega ahora el valor del nodo 3?',
 };

@@ -47,5 +47,5 @@ export default {
     'conectado a medias hizo fallar a otros sanos. Para simplificar, aquí un sondeo tiene un solo ayudante y no usa ' +
     'TCP. El plazo es fijo, de 4 s: en unas pocas ejecuciones, un nodo se pierde una refutación y declara muerto a ' +
     'uno sano. Por eso Lifeguard, que Consul usa, espera más ante una sospecha sin confirmar.',
-  next: 'Corta uno a uno los demás enlaces del nodo 4. ¿Cuándo sospechan de él?',
+  next: 'El nodo 4 está bloqueado y lo dan por muerto. Pulsa Reconectar: ¿basta para que vuelva?',
 };

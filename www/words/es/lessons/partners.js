@@ -35,5 +35,5 @@ export default {
     label: 'Nodos caídos',
     result: 'Con cuatro vecinos, el valor llega a {reached} de {live} nodos vivos (caídas: {value}).',
   },
-  next: '¿Qué otras dos caídas partirían este clúster?',
+  next: '{click} otros dos nodos para apagarlos y partir el anillo. Compruébalo con Contar.',
 };

@@ -33,9 +33,9 @@ export default {
     ],
     swap: [
       'Volvemos a los tres últimos de 12 nodos, ahora con push-pull.',
-      'Push-pull es un intercambio: un nodo envía lo que tiene, y la respuesta trae lo que le falta.',
+      'Push-pull es un intercambio: un nodo envía lo que tiene, y solo recibe lo que sea más nuevo.',
     ],
-    cost: 'Pull pregunta aun sin novedad, pero pide con pocos bytes. Total: push {pushBytes}, pull {pullBytes}.',
+    cost: 'Pull envía más por ronda, pero acaba antes y con menos copias: {pullBytes} frente a {pushBytes}.',
   },
   question: '¿Push o pull: cuál llega antes a los últimos nodos?',
   options: {
@@ -60,5 +60,9 @@ export default {
     '1.3). Al principio ninguno destaca: push llegó antes a la mitad en el {start} de {runs} ejecuciones. Pull ' +
     'pregunta aunque no haya novedades. El tráfico fue de {pushBytes} con push, {pullBytes} con pull y {bothBytes} ' +
     'con push-pull.',
-  next: 'Compara push y pull con un 30 % de pérdidas.',
+  slider: {
+    label: 'Tamaño del valor en bytes',
+    result: 'Con tamaño {value}, push envía {pushBytes} y pull {pullBytes}. Las peticiones de pull no crecen.',
+  },
+  next: 'Reduce al mínimo el tamaño con el deslizador. ¿Sigue pull enviando menos que push?',
 };

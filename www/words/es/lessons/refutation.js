@@ -48,5 +48,5 @@ export default {
     'sospecha. Los mensajes a un nodo pausado esperan en su cola. Como en el artículo de SWIM, aquí las ' +
     'afirmaciones solo viajan adjuntas a pings y acks. memberlist envía además mensajes de gossip aparte, que las ' +
     'difunden más rápido.',
-  next: 'Pausa un nodo. ¿Cuánto aguanta antes de que lo declaren muerto?',
+  next: '{openCard} el nodo 2 y elige Pausar. ¿Cuándo lo dan todos por muerto?',
 };

@@ -62,5 +62,5 @@ export default {
     label: 'Tiempo de espera',
     result: '{value}: el relevo suele llevar {outage}. Un maestro que se pausa 5 s {fate}.',
   },
-  next: 'Apaga a la vez dos de los tres maestros. ¿Quién toma el relevo ahora?',
+  next: 'Pulsa Encender para recuperar el nodo 1. ¿Vuelve a ser maestro?',
 };

@@ -47,5 +47,5 @@ export default {
     'IHAVE puede adelantarla y causar un GRAFT innecesario. Cada nodo empieza además con un enlace diferido al ' +
     'azar; con esta semilla coinciden con los de la inundación. El reparto de las claves se propaga aparte y los ' +
     'valores se comparan con árboles de Merkle.',
-  next: 'Mata el nodo 2 e inyecta otra actualización.',
+  next: 'Pulsa Encender para recuperar el nodo 3. ¿Recibe la actualización que se perdió?',
 };

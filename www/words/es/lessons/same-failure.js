@@ -53,5 +53,5 @@ export default {
     'recibe una petición por segundo; sin clientes, el último nodo tarda dos o tres minutos. Si solo cayeran los ' +
     'procesos, Riak lo notaría al instante por el cierre de las conexiones. Redis espera el siguiente ping, el plazo ' +
     'y la mayoría: {redis} en total. Riak revisa cada 15 s y desiste tras cuatro revisiones sin mensajes: {riak}.',
-  next: 'Pausa un nodo 5 s. ¿Lo declaran muerto?',
+  next: 'Esto es Cassandra. {openCard} el nodo 1 y elige Pausar. ¿Cuándo lo dan por muerto?',
 };

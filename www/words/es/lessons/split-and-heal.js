@@ -37,5 +37,5 @@ export default {
   teacher:
     'Por eso Cassandra, Consul y Riak tienen antientropía. Si los nodos nunca dejaran de reenviar, {never} ' +
     'de 8 dirían {sushi} tras diez rondas, a costa de duplicados sin fin.',
-  next: 'Divide otra vez el clúster. ¿Cruza la antientropía?',
+  next: 'La antientropía está activa. Pulsa Dividir y luego Contar. ¿A cuántos nodos llega?',
 };

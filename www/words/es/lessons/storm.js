@@ -8,18 +8,18 @@ export default {
   steps: {
     basics: [
       'Primero, lo básico: los nodos se comprueban con pings y esperan un ack como respuesta.',
-      'Un ping no recibe ack, así que el nodo 2 sospecha del 1. Su refutación anula la sospecha.',
+      'Sin ack, el nodo 2 sospecha del 1, que lo refuta subiendo su versión, o encarnación.',
     ],
     roll: [
-      'Empieza un despliegue. El servidor 1 no es líder: solo es la dirección por la que se reingresa.',
-      'Diez reinicios por segundo. Cada nodo pide la lista de miembros al servidor 1, el nodo semilla.',
+      'Un despliegue instala software nuevo: los nodos se reinician y reingresan por el servidor 1.',
+      'Desplegar software reinicia diez nodos por segundo. El servidor 1 les da la lista de miembros.',
     ],
     late: 'El ack a un ping hace cola tras las listas de miembros, mucho más que el plazo de 1 s.',
     suspect: 'Sin un ack a tiempo, otros nodos sospechan de un servidor sano.',
     guess: 'El servidor 1 pone en cola su refutación. El plazo de sospecha es de unos 6 s.',
     dead: [
-      'La refutación avanza despacio por la cola. Se sospecha también de otros nodos ocupados.',
-      'El plazo vence con la refutación aún en la cola. Se sospecha también de otros nodos ocupados.',
+      'La refutación avanza despacio por la cola. Cada nodo tiene una, pero solo se dibuja esta.',
+      'La refutación llega tarde. También se sospecha de los reiniciados: el gossip llena sus colas.',
     ],
     loop: [
       'La refutación sale por fin, mientras el gossip de sospechas llena la cola tras ella.',
@@ -27,8 +27,8 @@ export default {
     ],
     compare: 'Sin sondeos no hay realimentación. Pero no es la solución: nadie detectaría una caída real.',
     end: [
-      'Con sondeos, la realimentación mantiene la cola llena más tiempo.',
-      'La realimentación mantiene la cola llena. {victims} nodos sanos (marcados) fueron declarados muertos.',
+      'Con sondeos, la realimentación hace que la cola se vacíe mucho más tarde.',
+      'La cola se vació mucho más tarde, y {victims} nodos sanos (marcados) fueron declarados muertos.',
     ],
     cure: [
       'La solución: mantener los sondeos y reiniciar solo un nodo por segundo.',
@@ -80,8 +80,7 @@ export default {
     'ejecución no la reconstruye.',
   slider: {
     label: 'Reinicios por segundo',
-    result:
-      'Con {value} por segundo, la espera del servidor llega a {wait}. Nodos sanos declarados muertos: {victims}.',
+    result: 'Con {value}/s, una refutación espera hasta {wait} y aún debe difundirse. Declarados muertos: {victims}.',
   },
-  next: 'Busca el mayor ritmo de reinicios sin falsos positivos.',
+  next: 'Lleva el deslizador a dos reinicios por segundo. ¿Se declara muerto algún nodo sano?',
 };

@@ -43,5 +43,5 @@ export default {
     'pregunta a tres ayudantes, prueba TCP y añade Lifeguard, cuya espera se acorta con cada confirmación. El ' +
     'diagrama solo muestra los eventos que llevan al veredicto del nodo 1; los demás también sondean. La semilla ' +
     'se eligió para que el nodo 1 sea el primero.',
-  next: 'Abre el menú del nodo 5 y pregunta por qué cree que el nodo 3 está muerto.',
+  next: '{openCard} el nodo 5 y elige «¿Por qué?». ¿Cómo decidió que el 3 murió?',
 };

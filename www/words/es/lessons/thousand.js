@@ -46,5 +46,5 @@ export default {
     label: 'Nodos',
     result: 'La actualización suele llegar a los {value} nodos en {typical}.',
   },
-  next: 'Prueba con 100 nodos. ¿Cuántas rondas se ahorran?',
+  next: 'Lleva el deslizador a 100 nodos. ¿Cuántas rondas necesitan?',
 };

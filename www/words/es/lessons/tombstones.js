@@ -36,5 +36,5 @@ export default {
     label: 'Conservar las lápidas',
     result: 'El nodo 4 falta 30 s. Si las lápidas duran {value}, {pizza} acaba en {holders} de 4 nodos.',
   },
-  next: 'Deja que caduquen estas lápidas. ¿Vuelve {pizza}?',
+  next: 'Lleva el deslizador al menor tiempo con el que {pizza} no reaparece.',
 };

@@ -40,5 +40,5 @@ export default {
     label: 'Susurros por niño',
     result: 'Si cada niño se lo cuenta a {value}, el rumor llega a {reached} de los 15 niños.',
   },
-  next: 'Inyecta otro secreto. ¿Se lo pierden los mismos?',
+  next: 'Pulsa Contar para lanzar otro rumor. ¿A cuántos de los 15 llega esta vez?',
 };

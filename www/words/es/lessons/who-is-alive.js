@@ -45,5 +45,5 @@ export default {
     label: 'Tiempo de espera',
     result: 'Falsos positivos con una espera de {value}: {mistakes}. Caída detectada en {delay}.',
   },
-  next: 'Sube el tiempo de espera hasta que cesen los falsos positivos. Luego apaga un nodo.',
+  next: 'Mueve el deslizador hasta que no haya falsos positivos. ¿Cuándo se detecta la caída?',
 };
