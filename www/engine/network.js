@@ -9,7 +9,7 @@
  * @property {boolean} [isTooLarge] Whether it has too many nodes or links for a frame to list its links.
  */
 
-/** A larger network is drawn without its links. */
+/** A larger network is drawn without its links. The Topology view has the same limits, in neighbors.rs. */
 const MAX_LINKED_NODES = 300;
 const MAX_EDGES = 1500;
 

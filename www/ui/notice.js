@@ -5,6 +5,8 @@ import { words } from '../words/words.js';
 export class Notice {
   /** The sentence on screen; '' if there is none. */
   sentence = '';
+  /** The id by which a part recognizes its own note; '' if the one on screen has none. */
+  id = '';
   #host;
 
   /** @param {HTMLElement} host  An alert. */
@@ -18,6 +20,7 @@ export class Notice {
       html`<button type="button" class="button" @click=${() => (this.clear(), act())}>${label}</button>`;
     render(html`<p>${sentence}</p><div class="group">${[...ways, { label: words.notice.close, act: () => {} }].map(button)}</div>`, this.#host);
     this.sentence = sentence;
+    this.id = '';
     this.#host.classList.remove('docked');
     this.#host.hidden = false;
   }
@@ -25,14 +28,17 @@ export class Notice {
   /**
    * Shows a note about what is on the stage, which makes room for it.
    * @param {string} sentence
+   * @param {string} [id]
    */
-  dock(sentence) {
+  dock(sentence, id = '') {
     this.show(sentence, []);
+    this.id = id;
     this.#host.classList.add('docked');
   }
 
   clear() {
     this.sentence = '';
+    this.id = '';
     this.#host.hidden = true;
   }
 }

@@ -73,6 +73,18 @@ test('a graph of 100,000 links is shared as a file, and reopens as the same run'
   await expect(notice(page)).toContainText(words.customGraph.undrawn);
 });
 
+test('the note that a graph is not drawn goes with that graph, and takes no other notice along', async ({ page }) => {
+  const star = Array.from({ length: 300 }, (_, i) => `0 ${i + 1}\n`).join('');
+  await openRun(page, 'nodes 4');
+  await dropFile(page, 'star.txt', star);
+  await expect(notice(page)).toContainText(words.customGraph.undrawn);
+  await page.goBack();
+  await expect(notice(page)).toBeHidden();
+  await dropFile(page, `${words.customGraph.undrawn}.txt`, EDGES);
+  await expect(status(page)).toContainText('of 5 ');
+  await expect(notice(page)).toBeVisible();
+});
+
 test('the note about a file leaves the stage free, on a desktop and on a phone', async ({ page }) => {
   await openRun(page, 'nodes 4');
   await dropFile(page, 'friends.csv', 'source,target\nAnn,Bob\nCy,Bob\n');

@@ -127,6 +127,22 @@ test('one more node or link is too large to draw', () => {
   }
 });
 
+test('the stage and the Topology view draw graphs up to the same size', () => {
+  for (const scenario of [circulant(300, 1500), circulant(301, 301), circulant(300, 1501)]) {
+    const { engine, run } = play(scenario, 0);
+    const { network } = new NetworkReader(engine).read(run.shown.nodes);
+    assert.equal(engine.graph({ name: 'neighbors' }).omitted > 0, network.isTooLarge);
+  }
+});
+
+test('asking for a layout again does not sort its edges again', (t) => {
+  const path = () => [1, 2, 3].map((node) => [node, node + 1]);
+  const points = advanceForce(4, path(), Infinity);
+  const sort = t.mock.method(Uint32Array.prototype, 'sort');
+  assert.deepEqual([advanceForce(4, path()), isForcePending(4, path()), sort.mock.callCount()], [points, false, 0]);
+  assert.equal(advanceForce(4, path().reverse()), points, 'the order of the edges does not matter');
+});
+
 test('the stage does not wait for a layout in progress, and slices give the same points', (t) => {
   const scenario = circulant(40, 80);
   const engine = new glue.Workshop(glue.parse_scenario(`gossip 7; ${scenario}`));

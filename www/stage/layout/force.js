@@ -28,7 +28,8 @@ const MAX_CACHED = 8;
 
 /**
  * The layouts of recent graphs, finished or not. The simulation is too slow to repeat for every drawing.
- * @type {Map<string, { steps: Generator<void, Point[]>, points?: Point[] }>}
+ * `edges` is the list with which each was last asked for.
+ * @type {Map<string, { count: number, edges: number[][], steps: Generator<void, Point[]>, points?: Point[] }>}
  */
 const layouts = new Map();
 
@@ -133,6 +134,11 @@ function* leastTangled(count, edges) {
  * @param {number[][]} edges
  */
 function keyOf(count, edges) {
+  // Every frame asks again, with a copy of the same list, and comparing costs far less than sorting.
+  for (const [key, known] of layouts) {
+    if (known.count !== count || known.edges.length !== edges.length) continue;
+    if (known.edges.every(([a, b], i) => a === edges[i][0] && b === edges[i][1])) return key;
+  }
   const codes = Uint32Array.from(edges, ([a, b]) => Math.min(a, b) * count + Math.max(a, b));
   return `${count} ${codes.sort()}`;
 }
@@ -148,8 +154,9 @@ export function advanceForce(count, edges, ms = SLICE_MS) {
   let layout = layouts.get(key);
   if (!layout) {
     const sorted = edges.map((ends) => ends.toSorted((a, b) => a - b)).sort((a, b) => a[0] - b[0] || a[1] - b[1]);
-    layout = { steps: leastTangled(count, sorted) };
+    layout = { count, edges, steps: leastTangled(count, sorted) };
   }
+  layout.edges = edges;
   // A map keeps the order of insertion, so the least recently used layout goes first.
   layouts.delete(key);
   layouts.set(key, layout);
@@ -160,6 +167,15 @@ export function advanceForce(count, edges, ms = SLICE_MS) {
     if (step.done) layout.points = step.value;
   }
   return layout.points;
+}
+
+/**
+ * Finishes a graph's layout in slices, so that it does not block the page.
+ * @param {number} count
+ * @param {number[][]} edges
+ */
+export async function finishForce(count, edges) {
+  while (!advanceForce(count, edges)) await new Promise((resolve) => setTimeout(resolve));
 }
 
 /**

@@ -3,7 +3,7 @@ import { distanceTo, LINE_HEIGHT, overlaps } from './boxes.js';
 
 /** @import { Box } from './boxes.js' */
 /** @import { Point } from './paths.js' */
-/** @typedef {Point & { name: string, neighbors: Point[] }} NamedNode `name` is '' for a node that has none. */
+/** @typedef {Point & { name: string }} NamedNode `name` is '' for a node that has none. */
 /** @typedef {Box & { text: string }} NameBox */
 /**
  * @typedef {object} Room
@@ -43,10 +43,11 @@ function shortened(name, { fontSize, widthOf }) {
 /**
  * Returns the places around a node, those that are clear of its links first.
  * @param {NamedNode} node
+ * @param {Point[]} neighbors
  * @param {Room} room
  * @returns {NameBox[]}
  */
-function placesAround({ x, y, name, neighbors }, room) {
+function placesAround({ x, y, name }, neighbors, room) {
   const text = shortened(name, room);
   const width = room.widthOf(text);
   const height = LINE_HEIGHT * room.fontSize;
@@ -69,9 +70,10 @@ function placesAround({ x, y, name, neighbors }, room) {
 /**
  * Returns the names that fit. Nodes with more links choose first.
  * @param {NamedNode[]} nodes
+ * @param {Point[][]} edges Each has two ends: the objects in `nodes`, or points that are out of sight.
  * @param {Room} room
  */
-export function placeNames(nodes, room) {
+export function placeNames(nodes, edges, room) {
   const { width, height, radius, fontSize, taken = [] } = room;
   const clearance = CLEARANCE * fontSize;
   // A name that is as close to another node would seem to be that node's.
@@ -85,11 +87,14 @@ export function placeNames(nodes, room) {
     if (others.some(({ x, y }) => distanceTo(box, x, y) <= leastDistance)) return false;
     return ![...taken, ...placed].some((other) => overlaps(box, other, clearance));
   };
-  const named = nodes.filter(({ name }) => name).sort((a, b) => b.neighbors.length - a.neighbors.length);
+  const arcs = edges.flatMap((ends) => [ends, ends.toReversed()]);
+  const arcsFrom = Map.groupBy(arcs, ([from]) => from);
+  const neighborsOf = (/** @type {Point} */ node) => (arcsFrom.get(node) ?? []).map(([, to]) => to);
+  const named = nodes.filter(({ name }) => name).sort((a, b) => neighborsOf(b).length - neighborsOf(a).length);
   for (const node of named) {
     const nearby = nodes.filter((other) => Math.abs(other.y - node.y) < 2 * leastDistance + LINE_HEIGHT * fontSize);
     const others = nearby.filter((other) => other !== node);
-    const box = placesAround(node, room).find((place) => isFree(place, others));
+    const box = placesAround(node, neighborsOf(node), room).find((place) => isFree(place, others));
     if (box) placed.push(box);
   }
   return placed;

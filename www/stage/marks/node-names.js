@@ -23,16 +23,11 @@ const fontSizeOf = ({ layout, letters }) => Math.max(letters, SIZE_IN_RADII * la
  */
 function findBoxes(context, scene) {
   const { layout, frame, run, size } = scene;
-  const pointOf = (/** @type {number} */ node) => ({ x: layout.x[node - 1], y: layout.y[node - 1] });
-  const arcs = (frame.edges ?? []).flatMap((ends) => [ends, ends.toReversed()]);
-  const arcsFrom = Map.groupBy(arcs, ([from]) => from);
-  const nodes = nodesInSight(scene).map((i) => ({
-    ...pointOf(i + 1),
-    name: run.names[i] ?? '',
-    neighbors: (arcsFrom.get(i + 1) ?? []).map(([, to]) => pointOf(to)),
-  }));
+  const nodes = Array.from(layout.x, (x, i) => ({ x, y: layout.y[i], name: run.names[i] ?? '' }));
+  const inSight = nodesInSight(scene).map((i) => nodes[i]);
+  const edges = (frame.edges ?? []).map((ends) => ends.map((node) => nodes[node - 1]));
   const fontSize = fontSizeOf(scene);
-  return placeNames(nodes, {
+  return placeNames(inSight, edges, {
     width: size.width,
     height: size.height,
     radius: layout.radius,

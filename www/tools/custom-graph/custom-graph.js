@@ -71,5 +71,6 @@ export async function openEdgeList(app, text, name) {
   const note = printable(summary).replace(/“([^”]*)”/g, (_, quoted) => `“${isolated(quoted)}”`);
   // It comes first, because a phone shows only the start of a long note.
   const undrawn = app.run.shown.network?.isTooLarge ? say.undrawn : '';
-  app.notice.dock([undrawn, `${name}: ${translated(note)}`, switched].filter(Boolean).join(' '));
+  const sentences = [undrawn, `${name}: ${translated(note)}`, switched].filter(Boolean);
+  app.notice.dock(sentences.join(' '), undrawn && 'undrawn');
 }

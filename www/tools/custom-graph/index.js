@@ -13,14 +13,14 @@ function undrawnNotice(app) {
   return () => {
     const { notice, run, setup } = app;
     const isUndrawn = run.shown.network?.shape === 'lists' && run.shown.network.isTooLarge;
-    const isShown = notice.sentence.startsWith(words.customGraph.undrawn);
+    const isShown = notice.id === 'undrawn';
     if (!isUndrawn) {
       if (isShown) notice.clear();
       announcedTopology = '';
     } else if (isShown) {
       announcedTopology = setup.topology;
     } else if (announcedTopology !== setup.topology && !notice.sentence) {
-      notice.dock(words.customGraph.undrawn);
+      notice.dock(words.customGraph.undrawn, 'undrawn');
       announcedTopology = setup.topology;
     }
   };

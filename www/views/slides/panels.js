@@ -68,7 +68,7 @@ export const stagePanel = (app, settings) => ({
     // A figure must not show the circle in which a large graph waits for its layout.
     if (needsForceLayout(run.shown)) {
       const force = await forceLayout.load();
-      while (!force.advanceForce(...foundingGraph(run.shown))) await new Promise((resolve) => setTimeout(resolve));
+      await force.finishForce(...foundingGraph(run.shown));
     }
     const height = Math.min(box.width, box.height - LEGEND_HEIGHT);
     const top = box.y + Math.floor((box.height - LEGEND_HEIGHT - height) / 2);

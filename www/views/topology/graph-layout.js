@@ -1,5 +1,5 @@
 /** Positions a graph's vertices by its shape. The same graph always gets the same positions. */
-import { advanceForce, forcePoints } from '../../stage/layout/force.js';
+import { finishForce, forcePoints } from '../../stage/layout/force.js';
 import { edgesUpTo, networkPoints, placementsOf } from '../../stage/layout/shapes.js';
 import { hierarchy, tree } from '../../vendor/d3-hierarchy-3.1.3.js';
 
@@ -51,8 +51,7 @@ export async function prepareLayout(graph) {
   if (graph.layout !== 'force') return;
   const { network, links } = asNetwork(graph);
   if (placementsOf(network)) return;
-  const edges = edgesUpTo(network.founders, links);
-  while (!advanceForce(network.founders, edges)) await new Promise((resolve) => setTimeout(resolve));
+  await finishForce(network.founders, edgesUpTo(network.founders, links));
 }
 
 /**

@@ -98,14 +98,9 @@ function messageLegend({ layout, edges }, { centers, radius, width }) {
 function drawNames({ vertices, edges, names = [] }, { centers, ...room }) {
   if (names.length === 0) return nothing;
   const centerOf = (/** @type {string} */ id) => centers.get(id) ?? { x: 0, y: 0 };
-  const nodes = vertices.map(({ id, node }) => ({
-    ...centerOf(id),
-    name: names[node - 1] ?? '',
-    neighbors: edges
-      .filter(({ from, to }) => from === id || to === id)
-      .map(({ from, to }) => centerOf(from === id ? to : from)),
-  }));
-  const boxes = placeNames(nodes, { ...room, fontSize: FONT, widthOf: textWidth });
+  const nodes = new Map(vertices.map(({ id, node }) => [id, { ...centerOf(id), name: names[node - 1] ?? '' }]));
+  const links = edges.map(({ from, to }) => [from, to].map((id) => nodes.get(id) ?? centerOf(id)));
+  const boxes = placeNames([...nodes.values()], links, { ...room, fontSize: FONT, widthOf: textWidth });
   return boxes.map(({ x, y, text }) => label(x, y, text, { weight: 600, anchor: 'middle', halo: true }));
 }
 
