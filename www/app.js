@@ -24,6 +24,7 @@ import { Repertoire } from './stage/repertoire.js';
 import { Stage } from './stage/stage.js';
 import { Top } from './actions/top.js';
 import { View } from './session/view.js';
+import { Watchdog } from './session/watchdog.js';
 import { callCrashed, translated, words } from './words/words.js';
 
 /** @import { EngineClient } from './engine/client.js' */
@@ -71,8 +72,6 @@ import { callCrashed, translated, words } from './words/words.js';
 /** Numbers that change faster than this cannot be read; curve and log cost more than numbers. */
 const PAINT_MS = 100;
 const READ_MS = 250;
-/** No honest request takes so long. */
-const BUSY_MS = 5000;
 
 export class App {
   view = new View();
@@ -108,8 +107,7 @@ export class App {
   #parts = [];
   #painted = 0;
   #read = { at: 0, version: -1, busy: false };
-  /** Whether the visitor was told that the engine does not answer. */
-  #warned = false;
+  #watchdog = new Watchdog(this, this.#navigation.keeper);
   /** What the nodes looked like in the last frame. */
   #outline = '';
 
@@ -130,7 +128,7 @@ export class App {
       switched: () => this.say(''),
     });
     this.run = this.session.run;
-    client.revived = (snapshot) => this.#stand(snapshot);
+    client.revived = (snapshot) => this.#watchdog.revived(snapshot);
     this.journal = new Journal(client);
     for (const part of parts) this.#add(part(this));
     this.stage = this.stageIn(byId('stage'));
@@ -425,7 +423,7 @@ export class App {
   /** Returns whether another frame is needed. @param {number} now @param {number} elapsed */
   #frame(now, elapsed) {
     const { run, session } = this;
-    this.#watch();
+    this.#watchdog.check();
     if (!run.shown) return this.#awaitsEngine;
     if (session.isTicking || !run.playing) run.tick(elapsed);
     for (const { frame } of this.#parts) frame?.(elapsed);
@@ -460,26 +458,6 @@ export class App {
   /** How messages are drawn. */
   get motion() {
     return wantsStillness() ? 'none' : this.run.playing ? 'flight' : 'paused';
-  }
-
-  /** A run may be too much for the machine, or, from a hostile link, for any. The page lives on, and offers a way out. */
-  #watch() {
-    const { broken, busyMs } = this.client;
-    const stuck = broken || busyMs > BUSY_MS || this.run.stalledMs > BUSY_MS;
-    if (stuck === this.#warned) return;
-    this.#warned = stuck;
-    const back = { label: words.notice.back, act: () => this.client.revive() };
-    const fresh = { label: words.notice.fresh, act: () => this.#navigation.keeper.discardAndReload() };
-    if (stuck) this.notice.show(broken ? words.notice.broken : words.notice.busy, broken ? [fresh] : [back, fresh]);
-    else this.notice.clear();
-  }
-
-  /** The engine had to be replaced, and has made the run once more. @param {import('./engine/types.js').Snapshot} snapshot */
-  #stand(snapshot) {
-    this.#warned = false;
-    this.run.stand(snapshot);
-    this.journal.rewind(-1);
-    this.notice.show(words.notice.revived, []);
   }
 
   /** @param {number} now */

@@ -1,0 +1,16 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { Watchdog } from '../../../www/session/watchdog.js';
+import { words } from '../../../www/words/words.js';
+
+test('a stuck engine is announced once, and the notice goes when it answers', () => {
+  const client = { broken: false, busyMs: 0 };
+  const events = [];
+  const notice = { show: (sentence) => events.push(sentence), clear: () => events.push('cleared') };
+  const watchdog = new Watchdog({ client, notice, run: { stalledMs: 0 } }, {});
+  for (const state of [{}, { busyMs: 6000 }, { busyMs: 7000 }, { busyMs: 0 }, { broken: true }]) {
+    Object.assign(client, state);
+    watchdog.check();
+  }
+  assert.deepEqual(events, [words.notice.busy, 'cleared', words.notice.broken]);
+});

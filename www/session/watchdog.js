@@ -1,0 +1,45 @@
+/** Offers a way out when the engine has crashed or does not answer, as with a run that is too much for the machine. */
+import { words } from '../words/words.js';
+
+/** A request that takes longer than this counts as stuck. */
+const BUSY_MS = 5000;
+
+export class Watchdog {
+  #app;
+  #keeper;
+  #hasWarned = false;
+
+  /**
+   * @param {import('../app.js').App} app
+   * @param {import('./reload.js').RunKeeper} keeper
+   */
+  constructor(app, keeper) {
+    this.#app = app;
+    this.#keeper = keeper;
+  }
+
+  /** Shows or clears the notice, if the engine's state has changed. */
+  check() {
+    const { client, run, notice } = this.#app;
+    const { broken, busyMs } = client;
+    const isStuck = broken || busyMs > BUSY_MS || run.stalledMs > BUSY_MS;
+    if (isStuck === this.#hasWarned) return;
+    this.#hasWarned = isStuck;
+    if (!isStuck) return notice.clear();
+    const back = { label: words.notice.back, act: () => client.revive() };
+    const fresh = { label: words.notice.fresh, act: () => this.#keeper.discardAndReload() };
+    notice.show(broken ? words.notice.broken : words.notice.busy, broken ? [fresh] : [back, fresh]);
+  }
+
+  /**
+   * Shows the run that a replacement engine has rebuilt.
+   * @param {import('../engine/types.js').Snapshot} snapshot
+   */
+  revived(snapshot) {
+    const { run, journal, notice } = this.#app;
+    this.#hasWarned = false;
+    run.stand(snapshot);
+    journal.rewind(-1);
+    notice.show(words.notice.revived, []);
+  }
+}
