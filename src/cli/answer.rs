@@ -147,6 +147,10 @@ fn claim(question: &ActionQuestion) -> String {
     let [is, has] = if counted.len() == 1 { ["is", "has"] } else { ["are", "have"] };
     let value = question.value.as_ref().map(|value| format!("“{value}”"));
     match question.kind {
+        QuestionKind::Update if question.is_removal => match value {
+            Some(value) => format!("have deleted {value}"),
+            None => "have applied the removal".into(),
+        },
         QuestionKind::Update => format!("have {}", value.as_deref().unwrap_or("what was written")),
         QuestionKind::Average => format!("are within 1% of the average, {:.2}", question.average.unwrap_or_default()),
         QuestionKind::Dead | QuestionKind::Left if question.informed < question.yes || question.outcome.is_some() => {
@@ -295,7 +299,9 @@ fn outcome(question: &ActionQuestion) -> String {
         let is_fault = matches!(gap.kind, GapKind::DeadNode | GapKind::CutLink);
         let also =
             if is_fault && question.reason == Some(Reason::SpreadStopped) { " Gossip has stopped, too." } else { "" };
-        return format!("Waiting cannot help: {}.{also}", missing_path(question, gap));
+        let lacking = (1..).zip(&question.answers).filter(|(_, answer)| **answer == NodeAnswer::No);
+        let lacking = lacking.filter(|_| question.kind == QuestionKind::Update).map(|(node, _)| NodeId::new(node));
+        return format!("Waiting cannot help: {}.{also}", missing_path(gap, &Vec::from_iter(lacking)));
     }
     let verdict = match question.kind {
         QuestionKind::Service => "The cluster never recovered".into(),
@@ -323,11 +329,9 @@ fn outcome(question: &ActionQuestion) -> String {
     }
 }
 
-fn missing_path(question: &ActionQuestion, gap: Gap) -> String {
-    let lacking = (1..).zip(&question.answers).filter(|(_, answer)| **answer == NodeAnswer::No);
-    let lacking: Vec<_> = lacking.map(|(node, _)| NodeId::new(node)).collect();
-    let is_named = question.kind == QuestionKind::Update && (1..=MAX_NAMED_NODES).contains(&lacking.len());
-    let others = if is_named { nodes(&lacking) } else { "the others".into() };
+/// Says why an update cannot reach the nodes that are `lacking` it.
+pub fn missing_path(gap: Gap, lacking: &[NodeId]) -> String {
+    let others = if (1..=MAX_NAMED_NODES).contains(&lacking.len()) { nodes(lacking) } else { "the others".into() };
     match (gap.kind, gap.node) {
         (GapKind::NoLink, _) => format!("no link leads to {others}"),
         (GapKind::OneWay, _) => format!("the links are one-way, and none leads to {others}"),
@@ -363,6 +367,7 @@ pub fn because(reason: Reason) -> &'static str {
         Reason::NoMajority => "too few voters are left for a quorum",
         Reason::TooFewMasters => "a failover needs at least three masters",
         Reason::MassLost => "part of the sum was lost, so the estimates stay wrong",
+        Reason::TombstonesExpired => "the tombstones expired while a node still had the value",
         Reason::NoAnswers => "the request failed, and no node has the write",
         _ => "nothing more will happen",
     }

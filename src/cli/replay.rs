@@ -5,7 +5,7 @@ use super::answer::{Answers, conclude, horizon};
 use super::args::{PlanArgs, Replay};
 use super::console;
 use super::output::diagnostic;
-use super::report::{Described, checked_reason, digest, ending, ending_of, impasse};
+use super::report::{Described, checked_reason, digest, ending, why_ended};
 use super::saved::Saved;
 use super::source::Source;
 use crate::engine::Engine;
@@ -87,7 +87,7 @@ fn find_end(registry: &Registry, setup: &Setup, args: &PlanArgs, saved: Option<S
         (None, Some((at, reason)), _) => exactly(at, reason),
         _ => {
             let found = conclude(registry, setup, plan, horizon(registry, setup, args)?)?;
-            let reason = impasse(&found).unwrap_or(ending_of(&found.outcome));
+            let reason = why_ended(&found);
             Ends { end: found.outcome.at, reason, answered: found.at, told_until: found.story_end }
         }
     })

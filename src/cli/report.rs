@@ -34,6 +34,14 @@ pub fn impasse(conclusion: &Conclusion) -> Option<&'static str> {
     reason.filter(|_| conclusion.outcome.ending == Ending::Cap)
 }
 
+/// Returns why a run ended, in words.
+pub fn why_ended(conclusion: &Conclusion) -> &'static str {
+    if conclusion.has_revived_value && conclusion.outcome.ending == Ending::All {
+        return "a deleted value was back, because its tombstones had expired";
+    }
+    impasse(conclusion).unwrap_or(ending_of(&conclusion.outcome))
+}
+
 /// A validated setup, in the form that JSON reports use.
 #[derive(Serialize)]
 pub struct Described<'a> {

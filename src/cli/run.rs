@@ -8,7 +8,7 @@ use super::course::Course;
 use super::output::{diagnostic, note, write_json};
 use super::relevant::{Selection, amount, unit};
 use super::report::{
-    ByName, CAP_FOOTNOTE, Described, checked_reason, counted, delays_in, digest, ending_of, impasse, marked,
+    ByName, CAP_FOOTNOTE, Described, checked_reason, counted, delays_in, digest, impasse, marked, why_ended,
 };
 use super::table;
 use crate::engine::reports::Estimates;
@@ -38,11 +38,10 @@ pub fn run(registry: &Registry, args: &Run, out: &mut impl Write) -> Result<(), 
             counted(conclusion.failed_additions, "node")
         ));
     }
-    let impasse = impasse(&conclusion);
-    let cannot_finish = impasse.is_some();
+    let cannot_finish = impasse(&conclusion).is_some();
+    let ending = checked_reason(registry, &setup, plan.until, why_ended(&conclusion));
     let Conclusion { outcome, questions, story, limits, estimates, at, replies, .. } = conclusion;
     let answers = Answers::new(if error.is_none() { questions } else { Vec::new() });
-    let ending = checked_reason(registry, &setup, plan.until, impasse.unwrap_or(ending_of(&outcome)));
     if outcome.ending == Ending::Cap {
         note(ending);
     }

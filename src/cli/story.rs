@@ -1,21 +1,24 @@
 //! Formats a run's story (its actions and their results) as text and as JSON.
 
-use super::answer::{because, writes};
+use super::answer::{because, missing_path, writes};
+use crate::engine::CommandView as Command;
 use crate::engine::reports::questions::{
     ClientVerdict, LossCause, NodeRole, NodeSet, QuestionAction as Action, QuestionKind as Kind, QuestionOutcome,
-    StoreClient, Story, StoryAction, StoryCount, StoryEnding, StoryEvent, StoryLine, StoryResult, Takeover, Waiting,
+    RefusalCause, StoreClient, Story, StoryAction, StoryCount, StoryEnding, StoryEvent, StoryLine, StoryResult,
+    Takeover, Waiting,
 };
+use crate::protocol::NodeId;
 use crate::report::Reason;
 use serde_json::Value;
 
 /// The fields of a line that hold a time, at any depth.
-const TIME_FIELDS: [&str; 4] = ["at", "since", "answered_at", "probe_period"];
+const TIME_FIELDS: [&str; 6] = ["at", "since", "answered_at", "probe_period", "duration", "moved"];
 
 /// Formats the story as a paragraph that starts with an empty line. Returns an empty string if it has no lines.
 pub fn text(story: &Story) -> String {
     let mut text = String::from(if story.lines.is_empty() { "" } else { "\nStory\n" });
     for line in &story.lines {
-        let mark = if line.action().is_some() { "" } else { "! " };
+        let mark = if line.is_warning { "! " } else { "" };
         text += &format!("{:>9.3} s  {mark}{}\n", line.at / 1e6, sentence(line));
     }
     text
@@ -71,12 +74,17 @@ fn sentence(line: &StoryLine) -> String {
         StoryEvent::JoinStalled { node, source } => {
             return format!("Node {node} cannot finish joining until it reaches node {source}");
         }
+        StoryEvent::RingBlocked { member } => {
+            return format!("The ring cannot change until node {member} can be reached");
+        }
+        StoryEvent::Joined { nodes } => return format!("Joined the ring: {}", named(nodes)),
+        StoryEvent::ValueReturned { value } => return format!("“{value}” was deleted, but is back"),
         StoryEvent::Stopped { nodes, error } => {
             let error = error.as_ref().map(|error| format!(": {}", first_line(error)));
             return format!("Stopped without being told to, {}{}", named(nodes), error.unwrap_or_default());
         }
     };
-    let mut text = describe(action);
+    let mut text = describe(action, matches!(line.result, Some(StoryResult::Refused { .. })));
     if let Some(count) = &action.during {
         text += &format!(" while {}", tally(count));
     }
@@ -85,16 +93,28 @@ fn sentence(line: &StoryLine) -> String {
         Some(StoryResult::Requests { clients }) => {
             format!("{text}: {}", Vec::from_iter(clients.iter().map(verdict)).join("; "))
         }
-        Some(StoryResult::Reply { node, text: reply, .. }) => {
-            format!("{text}: node {node} replied “{}”", first_line(reply))
+        Some(StoryResult::Reply { node, text: reply, is_refusal, is_redirected, .. }) => {
+            let redirect = if *is_redirected { "after a redirect, " } else { "" };
+            let verb = if *is_refusal { "refused with" } else { "replied" };
+            format!("{text}: {redirect}node {node} {verb} “{}”", first_line(reply))
         }
+        Some(StoryResult::Refused { cause }) => format!("{text}: refused, {}", why_refused(*cause)),
+        Some(StoryResult::NoFalseDeath { duration, has_false_suspicion }) => {
+            let claim = if *has_false_suspicion { "no live node was marked dead" } else { "no false alarm" };
+            format!("{text}: {claim} in {:.3} s", duration / 1e6)
+        }
+        Some(StoryResult::ClockStopped { moved }) => format!(
+            "{text}: it moved back only {:.3} s, because a clock stops at zero; set the other clocks ahead instead",
+            moved / 1e6
+        ),
         None if line.is_open => format!("{text}: no result yet"),
         None => text,
     }
 }
 
 /// Describes an action, such as "Killed node 3".
-fn describe(done: &StoryAction) -> String {
+fn describe(done: &StoryAction, is_refused: bool) -> String {
+    let command = done.decoded.as_deref();
     let nodes = named(&done.nodes);
     let role = match (done.role, done.nodes.count) {
         (Some(NodeRole::Leader), 1) => " (the leader)",
@@ -108,11 +128,9 @@ fn describe(done: &StoryAction) -> String {
         let [from, to] = link.ends;
         if link.is_one_way { format!("the link from {from} to {to}") } else { format!("link {from}-{to}") }
     });
-    match (done.action, link, &done.setting) {
-        (_, _, Some([name, value])) => format!("Set {name} to {value}"),
-        (Some(Action::Cut), Some(link), _) => format!("Cut {link}"),
-        (Some(Action::Heal), Some(link), _) => format!("Restored {link}"),
-        (Some(Action::Heal), ..) if done.command == "heal" => "Healed the network".into(),
+    match (done.action, link) {
+        (Some(Action::Cut), Some(link)) => format!("Cut {link}"),
+        (Some(Action::Heal), Some(link)) => format!("Restored {link}"),
         (Some(Action::Partition), ..) if done.sides.len() == 2 => {
             format!("Split {} from {}", named(&done.sides[0]), named(&done.sides[1]))
         }
@@ -124,11 +142,63 @@ fn describe(done: &StoryAction) -> String {
         (Some(Action::Restart), ..) => format!("Restarted {nodes}"),
         (Some(Action::Resume), ..) => format!("Resumed {nodes}"),
         (Some(Action::Isolate), ..) => format!("Isolated {nodes}"),
-        (Some(Action::Join), ..) if done.command.starts_with("add-node") => format!("Added {nodes}"),
+        (Some(Action::Join), ..) if matches!(command, Some(Command::AddNode { .. })) => format!("Added {nodes}"),
         (Some(Action::Join), ..) => format!("Told {nodes} to join"),
         (Some(Action::Leave), ..) => format!("Told {nodes} to leave"),
         (Some(Action::Rolling), ..) => format!("Began a rolling restart of {nodes}"),
-        _ => format!("Ran “{}”", done.command),
+        (Some(Action::Failover), ..) => format!("Told {nodes} to take over"),
+        _ => command.map(|command| describe_command(command, done, is_refused)).unwrap_or_default(),
+    }
+}
+
+/// Describes a command that has no matching [`Action`], or that did not have its usual effect.
+fn describe_command(command: &Command, done: &StoryAction, is_refused: bool) -> String {
+    let nodes = if done.nodes.count == 0 { "a node".into() } else { named(&done.nodes) };
+    let peers = named(&done.peers);
+    let value = done.value.as_deref().unwrap_or_default();
+    let ends = |is_one_way: bool| match is_one_way {
+        true => format!("from {nodes} to {peers}"),
+        false => format!("between {nodes} and {peers}"),
+    };
+    match command {
+        Command::Own { name, .. } => format!("Ordered “{}” for {nodes}", done.label.as_ref().unwrap_or(name)),
+        Command::Heal => "Healed the network".into(),
+        Command::Partition { .. } if done.sides.is_empty() => "Put all nodes on one side of a partition".into(),
+        Command::Partition { .. } => format!("Split the cluster into {} groups", done.sides.len()),
+        Command::Cut { one_way, .. } => format!("Cut the links {}", ends(*one_way)),
+        Command::Restore { one_way, .. } => format!("Restored the links {}", ends(*one_way)),
+        Command::BlockUdp { one_way, .. } => format!("Blocked UDP {}", ends(*one_way)),
+        Command::Delay { .. } => format!("Set the latency {} to {value}", ends(true)),
+        Command::Drop { .. } if is_refused => format!("Tried to drop a message {}", ends(true)),
+        Command::Drop { .. } => format!("Dropped the {} {}", done.value.as_deref().unwrap_or("message"), ends(true)),
+        Command::Slow { .. } if !is_refused => format!("Set {nodes} to take {value} per message"),
+        Command::Clock { .. } if !is_refused => format!("Clock change of {value} at {nodes}"),
+        Command::Drift { .. } if !is_refused => format!("Clock drift of {value} at {nodes}"),
+        Command::Corrupt { .. } if !is_refused => format!("Corrupted the next update from {nodes}"),
+        Command::Slow { .. } => format!("Tried to slow down {nodes}"),
+        Command::Clock { .. } | Command::Drift { .. } => format!("Tried to change the clock of {nodes}"),
+        Command::Corrupt { .. } => format!("Tried to corrupt an update from {nodes}"),
+        Command::Inject { .. } => format!("Tried to write at {nodes}"),
+        Command::Remove { .. } => format!("Tried to remove a value at {nodes}"),
+        Command::Kill { .. } => format!("Tried to kill {nodes}"),
+        Command::Restart { .. } | Command::Rolling { .. } => format!("Tried to restart {nodes}"),
+        Command::Freeze { .. } => format!("Tried to pause {nodes}"),
+        Command::Thaw { .. } => format!("Tried to resume {nodes}"),
+        Command::Isolate { .. } => format!("Tried to isolate {nodes}"),
+        Command::AddNode { .. } => "Tried to add a node".into(),
+        Command::Set { knob, value } => format!("Set {knob} to {value}"),
+    }
+}
+
+fn why_refused(cause: RefusalCause) -> &'static str {
+    match cause {
+        RefusalCause::NoNode => "no such node",
+        RefusalCause::Down => "not running",
+        RefusalCause::Paused => "already paused",
+        RefusalCause::NotPaused => "not paused",
+        RefusalCause::NotDown => "not down",
+        RefusalCause::NoContact => "its contact is down",
+        RefusalCause::NoMessage => "no such message is in flight",
     }
 }
 
@@ -136,6 +206,9 @@ fn result(count: &StoryCount) -> String {
     let mut parts = Vec::new();
     for one in &count.takeovers {
         parts.push(format!("{} {}", takeover(one), duration(count.since, one.at)));
+    }
+    if count.repaired.count > 0 {
+        parts.push(format!("{} caught up", named(&count.repaired)));
     }
     let tally = tally(count);
     parts.push(match (count.outcome, count.ending) {
@@ -145,6 +218,7 @@ fn result(count: &StoryCount) -> String {
         (Some(QuestionOutcome::Unaffected), _) => "no change".into(),
         (None, StoryEnding::Answered) => format!("{tally} {}", duration(count.since, count.at)),
         (None, StoryEnding::Stuck) if count.is_majority => format!("{tally}, a majority"),
+        (None, StoryEnding::Stuck) if count.down.count > 0 => format!("{tally}; still down: {}", named(&count.down)),
         (None, StoryEnding::Stuck) => format!("{tally}; stuck, {}", obstacle(count)),
         (None, StoryEnding::Interrupted) => format!("{tally} by {:.3} s", count.at / 1e6),
     });
@@ -159,9 +233,14 @@ fn tally(count: &StoryCount) -> String {
     let claim = match count.kind {
         Kind::Replicas if !count.writes.is_empty() => format!("had {}", writes(&count.writes)),
         Kind::Replicas if count.is_removal => format!("had the removal of {}", value.as_deref().unwrap_or("the item")),
+        Kind::Update if count.is_removal => match value {
+            Some(value) => format!("had deleted {value}"),
+            None => "had applied the removal".into(),
+        },
         Kind::Update | Kind::Replicas => format!("had {}", value.as_deref().unwrap_or("the update")),
         Kind::Average => "were within 1% of the average".into(),
         Kind::Dead => format!("considered {subjects} dead"),
+        Kind::Left if count.has_left => format!("knew of the leave of {subjects}"),
         Kind::Left => format!("considered {subjects} gone"),
         Kind::Back => format!("considered {subjects} alive"),
         Kind::Split => "considered the nodes across the partition dead".into(),
@@ -172,8 +251,12 @@ fn tally(count: &StoryCount) -> String {
     format!("{yes} of {total} {noun} {claim}")
 }
 
-fn obstacle(count: &StoryCount) -> &'static str {
-    match (count.reason, count.waiting) {
+fn obstacle(count: &StoryCount) -> String {
+    if let Some(gap) = count.gap {
+        let lacking = count.lacking.ranges.iter().flat_map(|[first, last]| first.number()..=last.number());
+        return missing_path(gap, &Vec::from_iter(lacking.map(NodeId::new)));
+    }
+    let text = match (count.reason, count.waiting) {
         (Some(Reason::Unwatched), _) => "no live node watches it",
         (Some(reason), _) => because(reason),
         (_, Some(Waiting::Heal)) => "needs a heal",
@@ -183,7 +266,8 @@ fn obstacle(count: &StoryCount) -> &'static str {
         (_, Some(Waiting::Commit)) => "needs a commit",
         (_, Some(Waiting::Loss)) => "the network loses every packet",
         _ => "needs another action",
-    }
+    };
+    text.into()
 }
 
 fn verdict(client: &StoreClient) -> String {

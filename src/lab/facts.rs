@@ -5,6 +5,7 @@
 
 use super::cluster::Cluster;
 use crate::observe::shards::Shards;
+use crate::observe::tally::UpdateTally;
 use crate::protocol::{Belief, NodeId, Update};
 use crate::report::{Reason, Service};
 use crate::time::Duration;
@@ -32,6 +33,22 @@ pub(crate) fn uninformed(cluster: &dyn Cluster, update: Update) -> Vec<NodeId> {
 pub(crate) fn is_incomplete(cluster: &dyn Cluster, update: Update) -> bool {
     let tally = cluster.tally();
     tally.of(update).is_some_and(|entry| tally.is_incomplete(entry))
+}
+
+/// Returns the deleted values that a live node still has, although their tombstones have expired.
+pub(crate) fn revived_values(cluster: &dyn Cluster) -> impl Iterator<Item = &UpdateTally> {
+    let pairs = cluster.tally().updates().windows(2);
+    // An update's count includes the nodes that have a newer version, such as the tombstone.
+    pairs.filter(|pair| pair[1].forgotten && is_held_beyond(&pair[0], &pair[1])).map(|pair| &pair[0])
+}
+
+fn is_held_beyond(older: &UpdateTally, newer: &UpdateTally) -> bool {
+    older.update.subject == newer.update.subject && older.knowing > newer.knowing
+}
+
+/// Returns whether a deleted value is on its way back to the nodes that had deleted it.
+pub(crate) fn is_reviving(cluster: &dyn Cluster) -> bool {
+    revived_values(cluster).any(|value| value.knowing < cluster.tally().up) && !cluster.has_spread_ended()
 }
 
 /// Returns why an update will reach no further node without another command, if that is certain.

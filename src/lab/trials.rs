@@ -1,6 +1,7 @@
 //! Runs a scenario once per seed, using the protocol's fast path if it has one.
 
 use super::ending::{ending, has_reached_neighbors, may_miss_nodes};
+use super::facts::is_reviving;
 use super::metrics::{self, Scale};
 use super::{Digest, Ending, Outcome, Plan, Until};
 use crate::fingerprint::Fingerprint;
@@ -89,6 +90,8 @@ pub fn drive<P: Protocol, O: Observer>(run: &mut Simulation<P, O>, plan: Plan) -
         if !run.awaits_commands()
             && let Some(ending) = ending(run, until).or_else(local_ending)
             && (!watches || run.tally().detection.all_noticed())
+            // No end condition waits for a deleted value, but by default a run must not hide its return.
+            && !(plan.until.is_none() && ending == Ending::All && is_reviving(&*run))
         {
             run.advance(run.now(), u64::MAX);
             // The last detection may have been retracted in the same microsecond.

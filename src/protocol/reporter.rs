@@ -4,8 +4,8 @@ use super::{NodeId, Note, Protocol, Update};
 use crate::report::listing::{Listing, Variable};
 use crate::report::{Caption, Card, Clocks, Detector, Estimate, Fact, Merkle, Placement, Progress, Reading, Row};
 use crate::report::{
-    ClientRequest, Clients, CommandPhase, Holding, Intent, Leadership, PendingLeave, Quorums, Service, TradeOff,
-    Version, common,
+    ClientRequest, Clients, CommandPhase, Holding, Intent, Leadership, PendingLeave, Quorums, ReplyKind, Service,
+    TradeOff, Version, common,
 };
 use crate::report::{Direction, ExchangeStep, Origin};
 use crate::settings::Settings;
@@ -224,6 +224,16 @@ pub trait Reporter<P: Protocol> {
     /// Returns the purpose of a protocol-specific command. Joins, reads and writes need none.
     fn intent(&self, command: &str) -> Option<Intent> {
         Intent::from_name(command)
+    }
+
+    /// Returns what a node's `reply` to the protocol-specific `command` means.
+    fn reply_kind(&self, command: &str, reply: &str) -> ReplyKind {
+        ReplyKind::Answer
+    }
+
+    /// Returns whether `node` still considers `member` to be joining, if that keeps other nodes from joining.
+    fn lists_as_joining(&self, node: &P::Node, commons: &P::Commons, member: NodeId) -> bool {
+        false
     }
 
     /// Returns what a node knows of a staged leave or a manual failover of `subject`, if the protocol reports that.

@@ -18,8 +18,8 @@ use crate::protocols::{anti_entropy, cassandra, central, dynamo, heartbeats, mai
 use crate::report::listing::{Listing, Variable};
 use crate::report::{Caption, Card, Clocks, Detector, Estimate, ExchangeStep, Fact, Merkle, Placement, Progress};
 use crate::report::{
-    ClientRequest, Clients, CommandPhase, Holding, Intent, Leadership, Origin, PendingLeave, Quorums, Reading, Row,
-    Service, TradeOff, Version,
+    ClientRequest, Clients, CommandPhase, Holding, Intent, Leadership, Origin, PendingLeave, Quorums, Reading,
+    ReplyKind, Row, Service, TradeOff, Version,
 };
 use crate::settings::Settings;
 use crate::time::Duration;

@@ -39,6 +39,18 @@ pub enum Intent {
     Repair,
 }
 
+/// What a node's reply to a command means.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum ReplyKind {
+    /// The reply is the command's result.
+    Answer,
+    /// The node did not carry out the command.
+    Refusal,
+    /// The command was passed on to this node, which will reply next.
+    Redirect(NodeId),
+}
+
 impl Intent {
     /// Returns the intent of a command with one of the usual names.
     pub fn from_name(command: &str) -> Option<Self> {

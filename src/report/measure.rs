@@ -205,4 +205,6 @@ pub enum Reason {
     ReplicaTooOld,
     /// Never recovers: a shard's replicas have its data, but automatic failover is turned off.
     FailoverDisabled,
+    /// Never completes: a node still had a deleted value when its tombstones expired.
+    TombstonesExpired,
 }

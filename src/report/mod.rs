@@ -22,7 +22,7 @@ mod version;
 pub use caption::{Caption, Phase};
 pub use card::{Card, Causality, Counter, Item, Row, Section, Status};
 pub(crate) use cluster::FAILOVER_TIMED_OUT;
-pub use cluster::{Category, CommandPhase, Intent, Leadership, PendingLeave, Quorums};
+pub use cluster::{Category, CommandPhase, Intent, Leadership, PendingLeave, Quorums, ReplyKind};
 pub use direction::Direction;
 pub(crate) use exchange::{Comparison, Difference};
 pub use exchange::{ExchangeContent, ExchangeStep};

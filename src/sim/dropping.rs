@@ -34,7 +34,7 @@ const SENT_BY_COMMAND: &str = "With synchronous rounds, a message that an action
 pub(crate) struct Target<'a> {
     pub from: NodeId,
     pub to: NodeId,
-    name: Option<&'a str>,
+    pub name: Option<&'a str>,
     due: Option<Instant>,
 }
 
@@ -120,6 +120,11 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
     fn next_round_at(&self) -> Option<Instant> {
         let period = self.clock.period()?.micros();
         Some(Instant::from_micros((self.now.micros() / period + 1) * period))
+    }
+
+    /// Returns whether a drop may match a message. Under a round clock, that message has yet to be sent.
+    pub(crate) fn may_drop(&self, target: &Target<'_>) -> bool {
+        self.next_round_at().is_some() || self.find_in_flight(target).is_some()
     }
 
     /// Returns an error if the drop would match no message. Under a round-based clock, this simulates the next round on

@@ -273,6 +273,11 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
         self.words.get(news)
     }
 
+    /// Returns whether `remove` wrote an update.
+    pub(crate) fn is_removal(&self, update: Update) -> bool {
+        self.words.removals.contains(&update)
+    }
+
     /// Returns a short name for an update: its injected text, the protocol's name for it, or else a letter (A to Z,
     /// then A2, B2 and so on) by its position among all writes. Returns `None` if it has no name and was not written in
     /// this run.

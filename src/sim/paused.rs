@@ -98,7 +98,11 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
             }
             (Instruction::Own(_), _) => unreachable!("only a protocol's own command gives this instruction"),
         };
+        let written = self.tally.order().len();
         self.serve(node, command, order);
+        if order == Order::Remove {
+            self.words.removals.extend(&self.tally.order()[written..]);
+        }
     }
 
     /// Releases the held inputs that are next in line, now that `node` has processed `handled` more messages and

@@ -12,6 +12,8 @@ pub(super) struct Words {
     shared: Vec<Rc<str>>,
     /// The values of writes that a merge rule combines, by update.
     merged: BTreeMap<Update, Rc<str>>,
+    /// The updates that `remove` has written. They have no value of their own.
+    pub removals: Vec<Update>,
 }
 
 impl Words {

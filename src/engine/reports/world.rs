@@ -13,9 +13,10 @@ use crate::observe::{Flight, Observer, Tally};
 use crate::protocol::{Alarm, Deed, Knowledge, MessageKind, NodeId, Note, Protocol, Ring, Update, View, Wire};
 use crate::report::listing::Listing;
 use crate::report::{Caption, Card, Detector, Fact, Merkle, Progress, Reading, Row};
-use crate::report::{CommandPhase, Direction, Intent, Leadership, Origin, PendingLeave};
+use crate::report::{CommandPhase, Direction, Intent, Leadership, Origin, PendingLeave, ReplyKind};
 use crate::sim::Simulation;
 use crate::sim::command::{Selection, Timed};
+use crate::sim::dropping::Target;
 use crate::sim::exchanges::ExchangeSteps;
 use crate::time::{Duration, Instant};
 use crate::topology::Topology;
@@ -88,6 +89,10 @@ pub(super) trait World: Cluster {
     fn command_phase(&self, node: NodeId, intent: Intent, subject: NodeId) -> Option<CommandPhase>;
     fn pending_leave(&self, node: NodeId, subject: NodeId) -> Option<PendingLeave>;
     fn missing_source(&self, node: NodeId) -> Option<NodeId>;
+    fn lists_as_joining(&self, node: NodeId, member: NodeId) -> bool;
+    fn reply_kind(&self, command: &str, reply: &str) -> ReplyKind;
+    fn may_drop(&self, target: &Target<'_>) -> bool;
+    fn is_removal(&self, update: Update) -> bool;
     fn transfer_blockers(&self, node: NodeId) -> Vec<NodeId>;
     fn forwarded_command(&self, intent: Intent) -> Option<(NodeId, NodeId)>;
     fn has_held_input(&self, node: NodeId) -> bool;
@@ -341,6 +346,22 @@ impl<P: Protocol, O: Observer> World for Simulation<P, O> {
 
     fn missing_source(&self, node: NodeId) -> Option<NodeId> {
         self.protocol().reporter().missing_source(self.node(node))
+    }
+
+    fn lists_as_joining(&self, node: NodeId, member: NodeId) -> bool {
+        self.protocol().reporter().lists_as_joining(self.node(node), self.commons(), member)
+    }
+
+    fn reply_kind(&self, command: &str, reply: &str) -> ReplyKind {
+        self.protocol().reporter().reply_kind(command, reply)
+    }
+
+    fn may_drop(&self, target: &Target<'_>) -> bool {
+        self.may_drop(target)
+    }
+
+    fn is_removal(&self, update: Update) -> bool {
+        self.is_removal(update)
     }
 
     fn transfer_blockers(&self, node: NodeId) -> Vec<NodeId> {

@@ -15,7 +15,7 @@ use crate::report::Trend::{Falls, Rises, Varies};
 use crate::report::listing::Listing;
 use crate::report::{
     Cap, Card, ClientRequest, Clients, Clocks, Detector, Fact, Holding, Impact, Item, Merkle, Placement, Progress,
-    Quorums, Reading, Reason, Row, Schedule, TradeOff, Version, Victims, Wait, common,
+    Quorums, Reading, Reason, ReplyKind, Row, Schedule, TradeOff, Version, Victims, Wait, common,
 };
 use crate::settings::Settings;
 use crate::time::Duration;
@@ -106,6 +106,19 @@ impl Reporter<Self> for Cassandra {
 
     fn can_restart(&self, node: &Node) -> bool {
         !self.is_decommissioned(node)
+    }
+
+    /// The commands that change the ring reply only if they fail.
+    fn reply_kind(&self, command: &str, _: &str) -> ReplyKind {
+        match command {
+            "decommission" | "drain" | "removenode" | "assassinate" | "repair" => ReplyKind::Refusal,
+            _ => ReplyKind::Answer,
+        }
+    }
+
+    fn lists_as_joining(&self, node: &Node, commons: &Commons, member: NodeId) -> bool {
+        let peer = node.peers.get(member.index());
+        peer.is_some_and(|peer| commons.pool.get(peer.values).status == super::state::Status::Boot)
     }
 
     fn missing_source(&self, node: &Node) -> Option<NodeId> {

@@ -9,8 +9,8 @@ use crate::report::Measure::{BelievedDead, DetectionTime, FalseAlarms, Messages,
 use crate::report::Trend::{Falls, Rises, Varies};
 use crate::report::listing::Listing;
 use crate::report::{
-    Cap, Card, Clocks, CommandPhase, Detector, Fact, Impact, Intent, Item, Progress, Reading, Reason, Row, Schedule,
-    Service, TradeOff, common,
+    Cap, Card, Clocks, CommandPhase, Detector, Fact, Impact, Intent, Item, Progress, Reading, Reason, ReplyKind, Row,
+    Schedule, Service, TradeOff, common,
 };
 use crate::time::Duration;
 
@@ -116,6 +116,15 @@ impl Reporter<Self> for Redis {
         };
         let is_meeting = node.has_handshake(sender.me) || sender.has_handshake(node.me);
         Some(knows(node, sender) || is_meeting || self.config.repeats_meet() && knows(sender, node))
+    }
+
+    /// As in Redis's own protocol, the first word of an error is its code.
+    fn reply_kind(&self, _: &str, reply: &str) -> ReplyKind {
+        match reply.split(' ').collect::<Vec<_>>()[..] {
+            ["MOVED", .., owner] => owner.parse().map_or(ReplyKind::Answer, |id| ReplyKind::Redirect(NodeId::new(id))),
+            ["ERR" | "CLUSTERDOWN", ..] => ReplyKind::Refusal,
+            _ => ReplyKind::Answer,
+        }
     }
 
     fn command_phase(&self, node: &Node, intent: Intent, subject: NodeId) -> Option<CommandPhase> {

@@ -15,7 +15,7 @@ use crate::kit::versioned;
 use crate::kit::views::Views;
 use crate::protocol::{NodeId, Reporter};
 use crate::report::listing::Listing;
-use crate::report::{Cap, CommandPhase, Impact, Measure, PendingLeave, Trend, Victims};
+use crate::report::{Cap, CommandPhase, Impact, Measure, PendingLeave, ReplyKind, Trend, Victims};
 use crate::report::{
     Card, ClientRequest, Clients, Clocks, Fact, Holding, Intent, Item, Merkle, Placement, Progress, Quorums, Row,
     Schedule, Section, TradeOff, Version, common, short_hash,
@@ -141,6 +141,12 @@ impl Reporter<Self> for Riak {
 
     fn intent(&self, command: &str) -> Option<Intent> {
         Intent::from_name(command).map(|intent| if intent == Intent::Leave { Intent::StageLeave } else { intent })
+    }
+
+    /// The claimant confirms a staged change or a commit. Any other reply to an admin command is an error.
+    fn reply_kind(&self, command: &str, reply: &str) -> ReplyKind {
+        let is_confirmation = reply.starts_with("Staged:") || reply.starts_with("Plan committed:");
+        if is_confirmation || matches!(command, "put" | "get") { ReplyKind::Answer } else { ReplyKind::Refusal }
     }
 
     fn command_phase(&self, node: &Node, intent: Intent, subject: NodeId) -> Option<CommandPhase> {

@@ -199,6 +199,18 @@ macro_rules! forward_reporter {
                 match self { $(Self::$name(one) => one.reporter().pending_leave(own!(Node::$name, node), of),)* }
             }
 
+            fn reply_kind(&self, command: &str, reply: &str) -> ReplyKind {
+                match self { $(Self::$name(one) => one.reporter().reply_kind(command, reply),)* }
+            }
+
+            fn lists_as_joining(&self, node: &Node, commons: &Commons, member: NodeId) -> bool {
+                match self {
+                    $(Self::$name(one) => {
+                        one.reporter().lists_as_joining(own!(Node::$name, node), &commons.$name, member)
+                    })*
+                }
+            }
+
             fn missing_source(&self, node: &Node) -> Option<NodeId> {
                 match self { $(Self::$name(one) => one.reporter().missing_source(own!(Node::$name, node)),)* }
             }

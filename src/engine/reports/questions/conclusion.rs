@@ -11,7 +11,7 @@ use crate::lab::facts;
 use crate::lab::metrics::Scale;
 use crate::lab::{self, Ending, Outcome, Plan, Until};
 use crate::observe::{Bare, Observer, Tally};
-use crate::protocol::{Limits, NodeId, Protocol};
+use crate::protocol::{Limits, NodeId, Protocol, Update};
 use crate::settings::{MAX_NODES_ON_PAGE, Settings};
 use crate::sim::Simulation;
 use crate::sim::command::Timed;
@@ -27,6 +27,8 @@ pub(crate) struct Conclusion {
     pub is_hopeless: bool,
     /// Whether the plan waits for all nodes to stop spreading, and one of them never will.
     pub is_endless: bool,
+    /// Whether a live node had a deleted value at the plan's end, after its tombstones had expired.
+    pub has_revived_value: bool,
     /// How many `add-node` commands have added no node.
     pub failed_additions: usize,
     /// The simulated time up to which the questions were tracked.
@@ -64,6 +66,7 @@ impl Conclusion {
                     outcome,
                     is_hopeless: false,
                     is_endless: false,
+                    has_revived_value: false,
                     failed_additions: 0,
                     at: outcome.at,
                     questions,
@@ -94,11 +97,13 @@ impl Conclusion {
         let awaits_silence = outcome.ending == Ending::Cap && matches!(plan.until, None | Some(Until::Quiet));
         let spreads = |node| run.protocol().spreading(run.node(node)) > 0;
         let is_endless = is_asked && awaits_silence && has_endless_spreader(&*run, &spreads);
+        let has_revived_value = facts::revived_values(&*run).next().is_some();
         let questions = if is_asked { follow(run, horizon) } else { Vec::new() };
         Self {
             outcome,
             is_hopeless,
             is_endless,
+            has_revived_value,
             failed_additions: failed_additions(&*run),
             at: run.now(),
             questions,
@@ -170,7 +175,8 @@ fn next_look(world: &dyn World, question: &ActionQuestion) -> Option<Instant> {
 fn is_hopeless(world: &dyn World, until: Option<Until>) -> bool {
     let mut topics = Vec::new();
     if matches!(until, None | Some(Until::All)) {
-        let updates = world.tally().order().iter().filter(|update| facts::is_incomplete(world, **update));
+        let is_awaited = |update: &&Update| facts::is_incomplete(world, **update) || world.is_removal(**update);
+        let updates = world.tally().order().iter().filter(is_awaited);
         topics.extend(updates.map(|update| Topic::Updates(vec![*update])));
     }
     if matches!(until, None | Some(Until::Detected)) && world.census().is_some() {

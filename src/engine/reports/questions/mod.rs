@@ -63,8 +63,8 @@ pub use report::{
 pub use series::SeriesCommand;
 pub use store::StoreWrite;
 pub use story::{
-    LossCause, NodeRole, NodeSet, Story, StoryAction, StoryCount, StoryEnding, StoryEvent, StoryLine, StoryResult,
-    Takeover,
+    LossCause, NodeRole, NodeSet, RefusalCause, Story, StoryAction, StoryCount, StoryEnding, StoryEvent, StoryLine,
+    StoryResult, Takeover,
 };
 pub(crate) use timeline::Timeline;
 

@@ -44,9 +44,7 @@ impl Newcomer {
         if !activity.replies.is_empty() {
             self.replied_at = Some(micros(world.now()));
         }
-        // A node may place itself on the ring before anyone knows of it.
-        let is_known = || world.nodes().any(|other| other != node && world.belief(other, node) == Belief::Alive);
-        if is_known() && ring_share(world, node) > Some(0.0) {
+        if is_on_ring(world, node) {
             (self.awaits_ring, self.ring_since) = (false, Some(micros(world.now())));
         }
     }
@@ -54,15 +52,26 @@ impl Newcomer {
     /// Returns a copy with `ring_share`, `awaits_ring` and `blocker` set from the current state.
     pub(super) fn describe(self, world: &dyn World, side_of: &[u16]) -> Self {
         let awaits_ring = self.awaits_ring && world.is_running(self.node);
-        let is_away = |member: &NodeId| {
-            !world.is_running(*member) || side_of.get(member.index()) != side_of.get(self.node.index())
-        };
-        // A join needs the agreement of the same members as a leave.
-        let change = awaits_ring.then(|| world.pending_leave(self.contact, self.node)).flatten();
-        let blocker = change.and_then(|change| change.members.into_iter().find(is_away));
+        let blocker = awaits_ring.then(|| ring_blocker(world, self.node, side_of)).flatten();
         let ring_share = if self.awaits_ring { Some(0.0) } else { ring_share(world, self.node) };
         Self { ring_share, awaits_ring, blocker, ..self }
     }
+}
+
+/// Returns whether a joining node serves a part of the ring.
+pub(super) fn is_on_ring(world: &dyn World, node: NodeId) -> bool {
+    // A node may place itself on the ring before anyone knows of it.
+    let is_known = world.nodes().any(|other| other != node && world.belief(other, node) == Belief::Alive);
+    is_known && ring_share(world, node) > Some(0.0)
+}
+
+/// Returns a member that must agree before the added `node` can join the ring, but is down, paused or cut off.
+pub(super) fn ring_blocker(world: &dyn World, node: NodeId, side_of: &[u16]) -> Option<NodeId> {
+    // A join needs the agreement of the same members as a leave.
+    let members = world.pending_leave(world.contact_of(node)?, node)?.members;
+    let is_away =
+        |member: &NodeId| !world.is_running(*member) || side_of.get(member.index()) != side_of.get(node.index());
+    members.into_iter().find(is_away)
 }
 
 fn ring_share(world: &dyn World, node: NodeId) -> Option<f64> {

@@ -127,7 +127,17 @@ impl Question {
     }
 
     pub fn is_answered(&self, world: &dyn World) -> bool {
-        self.poll.outlook == Outlook::Answered && !self.is_action_under_way(world)
+        self.poll.outlook == Outlook::Answered
+            && !self.is_action_under_way(world)
+            && self.failed_restarts(world).is_empty()
+    }
+
+    /// Returns the nodes that a rolling restart has left down, because they stopped with an error.
+    fn failed_restarts(&self, world: &dyn World) -> Vec<NodeId> {
+        let Raised { action: QuestionAction::Rolling, topic: Topic::Members, subjects, .. } = &self.raised else {
+            return Vec::new();
+        };
+        subjects.iter().copied().filter(|node| !world.is_up(*node) && world.fault(*node).is_some()).collect()
     }
 
     /// Returns the question's outage, unless it is over or cannot end without another action.
@@ -279,6 +289,10 @@ impl Question {
             poll.value =
                 world.estimate(*node).filter(|_| world.is_running(*node)).map(|estimate| estimate.input.to_string());
         }
+        let failed_restarts = self.failed_restarts(world);
+        if !failed_restarts.is_empty() {
+            store::count_crashed(world, sides, &failed_restarts, &mut poll);
+        }
         let is_spreading = topic.kind() == QuestionKind::Replicas;
         let is_overdue = poll.outlook.state() == QuestionState::Open && world.now() > self.stopwatch.aftermath_end;
         let is_meeting_contact = topic.kind() == QuestionKind::Back
@@ -290,6 +304,7 @@ impl Question {
         let waiting = match poll.outlook {
             _ if self.is_action_under_way(world) && *action == QuestionAction::Rolling => Waiting::Rolling,
             _ if self.is_action_under_way(world) => Waiting::FalseAlarm,
+            Outlook::Answered if !failed_restarts.is_empty() => Waiting::Restart,
             Outlook::Answered if self.expects_news(world) => Waiting::Gossip,
             Outlook::Answered => match FrozenTransfers::find(world, &self.raised) {
                 Some(transfers) => transfers.needed_action(world, sides),

@@ -100,7 +100,7 @@ pub struct ActionQuestion {
     pub sides: Vec<QuestionSide>,
     /// The name of the update, the item that was written or removed, or the number that a node was given.
     pub value: Option<String>,
-    /// Whether `value` is an item that was removed, so that a replica says yes if it has the removal.
+    /// Whether the question is about a removal, so that a node says yes if it has removed `value`.
     pub is_removal: bool,
     /// The true average.
     pub average: Option<f64>,

@@ -14,7 +14,8 @@ pub(super) fn updates(world: &dyn World, sides: &Sides, updates: &[Update]) -> P
     let Some(&last) = updates.last() else {
         return Poll::new(world, sides, &mut |_| NodeAnswer::Unasked).pending(Outlook::Never(Reason::NoUpdate));
     };
-    let incomplete: Vec<_> = updates.iter().copied().filter(|update| is_incomplete(world, *update)).collect();
+    let may_be_missing = |update: &Update| is_incomplete(world, *update) || is_purged(world, *update);
+    let incomplete: Vec<_> = updates.iter().copied().filter(may_be_missing).collect();
     let audience: Option<Vec<Vec<NodeId>>> = updates.iter().map(|update| recipients(world, *update)).collect();
     let mut poll = Poll::new(world, sides, &mut |node| {
         if audience.as_ref().is_some_and(|lists| !lists.iter().any(|list| list.contains(&node))) {
@@ -22,7 +23,12 @@ pub(super) fn updates(world: &dyn World, sides: &Sides, updates: &[Update]) -> P
         }
         NodeAnswer::of(has_updates(world, node, &incomplete))
     });
-    poll.value = (updates.len() == 1).then(|| world.update_name(last));
+    poll.is_removal = world.is_removal(last);
+    poll.value = match updates {
+        [_] if poll.is_removal => deleted_value(world, last),
+        [_] => Some(world.update_name(last)),
+        _ => None,
+    };
     if audience.is_some() {
         poll.noun = world.noun();
     }
@@ -32,7 +38,20 @@ pub(super) fn updates(world: &dyn World, sides: &Sides, updates: &[Update]) -> P
 /// Returns whether a node has those of `updates` that are meant for it.
 pub(super) fn has_updates(world: &dyn World, node: NodeId, updates: &[Update]) -> bool {
     let is_meant = |update| recipients(world, update).is_none_or(|list| list.contains(&node));
-    updates.iter().all(|update| world.knows(node, *update) || !is_meant(*update))
+    // Once a tombstone has expired, the delete holds at each node that has none of the versions that it replaced.
+    let is_applied = |tombstone: Update| {
+        let mut all = world.tally().updates().iter().map(|entry| entry.update);
+        is_purged(world, tombstone) && !all.any(|older| tombstone.covers(older) && world.knows(node, older))
+    };
+    updates.iter().all(|update| world.knows(node, *update) || !is_meant(*update) || is_applied(*update))
+}
+
+/// Returns the name of the value that a removal deletes. Only a tombstone deletes one particular value: its writer's.
+fn deleted_value(world: &dyn World, removal: Update) -> Option<String> {
+    if world.settings().text("merge")? != "tombstones" {
+        return None;
+    }
+    world.short_name(Update { version: removal.version - 1, ..removal })
 }
 
 /// Sets the outlook of a poll that has the nodes' answers.
@@ -43,6 +62,9 @@ pub(super) fn judge_updates(world: &dyn World, sides: &Sides, updates: &[Update]
             poll.set(sides, server, NodeAnswer::Doubt);
             incomplete = Some(update);
         }
+    }
+    if incomplete.is_none() && poll.yes < poll.total && count_purged(world, updates) > 0 {
+        return poll.pending(Outlook::Never(Reason::TombstonesExpired));
     }
     let Some(update) = incomplete else { return poll.unanimous(world) };
     let outlook = update_outlook(world, sides, update, &poll);
@@ -78,14 +100,22 @@ fn update_at(world: &dyn World, position: Option<usize>) -> Option<Update> {
     world.tally().order().get(position?).copied()
 }
 
-/// Returns the updates of a topic that have been written, and not purged.
-pub(super) fn written(topic: &Topic, world: &dyn World) -> Vec<Update> {
-    let all = match topic {
+/// Returns the updates of a topic that have been written.
+pub(super) fn updates_of(topic: &Topic, world: &dyn World) -> Vec<Update> {
+    match topic {
         Topic::Updates(updates) => updates.clone(),
         Topic::Held { position, .. } => Vec::from_iter(update_at(world, *position)),
         _ => Vec::new(),
-    };
-    all.into_iter().filter(|update| !is_purged(world, *update)).collect()
+    }
+}
+
+/// Returns the updates of a topic that have been written, and not purged.
+pub(super) fn written(topic: &Topic, world: &dyn World) -> Vec<Update> {
+    updates_of(topic, world).into_iter().filter(|update| !is_purged(world, *update)).collect()
+}
+
+pub(super) fn count_purged(world: &dyn World, updates: &[Update]) -> usize {
+    updates.iter().filter(|update| is_purged(world, **update)).count()
 }
 
 /// If the topic's value was written at several nodes at once, returns a topic for the first write, which the others
@@ -101,7 +131,7 @@ pub(super) fn shared_word(topic: &Topic, world: &dyn World) -> Option<Topic> {
     Some(Topic::Updates(vec![first]))
 }
 
-pub(super) fn is_purged(world: &dyn World, update: Update) -> bool {
+fn is_purged(world: &dyn World, update: Update) -> bool {
     world.tally().of(update).is_none_or(|entry| entry.forgotten)
 }
 

@@ -202,6 +202,13 @@ pub(super) fn is_refused(world: &dyn World, write: &Write) -> bool {
         .is_some_and(|one| one.holders(world).is_empty() && !one.may_be_forwarded(world))
 }
 
+/// Returns the item of the removal with this index, if merging siblings has brought it back at some node.
+pub(super) fn resurrected_item(world: &dyn World, removal: usize) -> Option<String> {
+    let change = Change::of(world, removal);
+    let is_undone = world.nodes().any(|node| change.is_undone_at(world, &copy(world, node, &change.request.key)));
+    change.item().filter(|_| is_undone)
+}
+
 fn items(set: u32) -> Vec<String> {
     (0..).zip(ITEMS).filter(|(bit, _)| set >> bit & 1 == 1).map(|(_, name)| name.into()).collect()
 }
@@ -284,7 +291,7 @@ pub(super) fn client(world: &dyn World, index: usize) -> StoreClient {
     }
 }
 
-/// Adds the crashed replicas to the poll's totals, because the write is not complete without them.
+/// Adds those of `replicas` that have crashed to the poll's totals, because the answer is not complete without them.
 pub(super) fn count_crashed(world: &dyn World, sides: &Sides, replicas: &[NodeId], poll: &mut Poll) {
     for node in world.nodes().filter(|node| world.truth(*node) == Truth::Crashed && replicas.contains(node)) {
         poll.total += 1;

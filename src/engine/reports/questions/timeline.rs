@@ -202,11 +202,12 @@ impl Timeline {
             if let Some((id, raised)) = replayed::write(world, activity) {
                 self.show(world, self.begin(world, raised), None);
                 self.questions[0].0 = id;
+                self.write_story(world, StoryWriter::record_replayed_write);
             }
             self.write_story(world, |story, scene| story.observe(scene, activity));
         }
         self.drop_overwritten(world);
-        self.followed().any(Question::needs_every_handler)
+        self.story.needs_every_handler(world) || self.followed().any(Question::needs_every_handler)
     }
 
     /// Drops the earlier question once a resumed node has written an update that replaces it.

@@ -16,8 +16,8 @@ const MAX_EXACT_OUTAGE_NODES: u32 = 24;
 /// The state needed to update a question's answers incrementally between two full polls.
 #[derive(Clone)]
 pub(super) enum Tracker {
-    /// The tracked updates. Empty until the update has been written.
-    Updates(Vec<Update>),
+    /// The tracked updates, and how many of them are expired tombstones. Empty until the update has been written.
+    Updates(Vec<Update>, usize),
     Average(f64),
     Beliefs(Survey),
     /// The nodes that take part in elections, in order. Their answers depend on one another.
@@ -49,7 +49,11 @@ impl Tracker {
         let servers = || Vec::from_iter(world.nodes().filter_map(|node| Some((node, world.leadership(node)?))));
         let tracker = match topic {
             Topic::Updates(_) | Topic::Held { .. } => match servers() {
-                servers if servers.is_empty() => Self::Updates(spread::written(topic, world)),
+                servers if servers.is_empty() => {
+                    let updates = spread::updates_of(topic, world);
+                    let purged = spread::count_purged(world, &updates);
+                    Self::Updates(updates, purged)
+                }
                 servers => Self::Servers(servers),
             },
             Topic::Leader => Self::Servers(servers()),
@@ -69,12 +73,12 @@ impl Tracker {
 
     /// Returns whether an answer can change in a handler that writes no note.
     pub fn needs_every_handler(&self) -> bool {
-        !matches!(self, Self::Updates(_) | Self::Beliefs(_) | Self::Idle)
+        !matches!(self, Self::Updates(..) | Self::Beliefs(_) | Self::Idle)
     }
 
     /// Returns whether the tracked updates are unaffected, because `notes` only concern updates from other writers.
     pub fn ignores(&self, notes: &[(NodeId, Note)]) -> bool {
-        let Self::Updates(updates) = self else { return false };
+        let Self::Updates(updates, _) = self else { return false };
         let is_unrelated = |note: &Note| match note {
             Note::Learned { update, .. } => updates.iter().all(|own| own.subject != update.subject),
             Note::Needed(_) | Note::Spreading(_) => true,
@@ -97,18 +101,17 @@ impl Tracker {
         let poll_if = |has_changed| if has_changed { Finding::PollAgain } else { Finding::Nothing };
         let answer = |is_yes| Finding::Answer(NodeAnswer::of(is_yes), None);
         match self {
-            Self::Updates(updates) if updates.is_empty() => {
+            Self::Updates(updates, _) if updates.is_empty() => {
                 poll_if(has(&|note| matches!(note, Note::Learned { means: Means::Own, .. })))
             }
-            Self::Updates(_) if old == NodeAnswer::Unasked || !has(&is_about_update) => Finding::Nothing,
-            // Once a node has purged an update, nobody waits for it.
-            Self::Updates(updates)
-                if has(&|note| matches!(note, Note::Forgot(_)))
-                    && updates.iter().any(|update| spread::is_purged(world, *update)) =>
+            Self::Updates(..) if old == NodeAnswer::Unasked || !has(&is_about_update) => Finding::Nothing,
+            // Once a node has purged a tombstone, nobody waits for it.
+            Self::Updates(updates, purged)
+                if has(&|note| matches!(note, Note::Forgot(_))) && spread::count_purged(world, updates) > *purged =>
             {
                 Finding::PollAgain
             }
-            Self::Updates(updates) => answer(spread::has_updates(world, node, updates)),
+            Self::Updates(updates, _) => answer(spread::has_updates(world, node, updates)),
             Self::Average(average) => answer(spread::has_average(world, node, *average)),
             Self::Beliefs(survey) => {
                 let mut cause = None;
@@ -138,7 +141,9 @@ impl Tracker {
     /// Returns `poll` with an up-to-date outlook, which also depends on messages in flight and the like.
     pub fn judge(&self, topic: &Topic, world: &dyn World, sides: &Sides, poll: &Poll) -> Poll {
         match self {
-            Self::Updates(updates) if !updates.is_empty() => spread::judge_updates(world, sides, updates, poll.clone()),
+            Self::Updates(updates, _) if !updates.is_empty() => {
+                spread::judge_updates(world, sides, updates, poll.clone())
+            }
             Self::Average(_) => spread::judge_average(world, sides, poll.clone()),
             Self::Beliefs(survey) => membership::judge(topic, world, sides, survey, poll.clone()),
             Self::Shards(_, Some(_)) => poll.clone(),

@@ -1,6 +1,6 @@
 //! Describes the command that has just run.
 
-use super::{NodeRole, NodeSet, Scene, StoryAction, StoryCount, count};
+use super::{NodeRole, NodeSet, RefusalCause, Scene, StoryAction, StoryCount, StoryResult, count, refusal};
 use crate::engine::reports::questions::question::Question;
 use crate::engine::reports::questions::raise::{Raised, is_about_network};
 use crate::engine::reports::questions::{QuestionAction, QuestionOutcome, StoreWrite};
@@ -8,6 +8,7 @@ use crate::engine::reports::world::World;
 use crate::lab::facts::is_master;
 use crate::protocol::NodeId;
 use crate::report::Reason;
+use crate::sim::monitor::Activity;
 use crate::sim::operation::Operation;
 use crate::time::Instant;
 use std::collections::BTreeMap;
@@ -19,13 +20,22 @@ pub(super) struct Before {
     requests: usize,
     /// The nodes with a special role. Recorded only before a kill or a pause.
     roles: BTreeMap<NodeId, NodeRole>,
+    /// Each node's wall clock. Recorded only before a clock is set.
+    clocks: Vec<Instant>,
+    refusal: Option<RefusalCause>,
 }
 
 impl Before {
     pub fn of(world: &dyn World) -> Self {
-        let mut before = Self { requests: world.request_count(), roles: BTreeMap::new() };
-        if matches!(world.commands()[world.acted()].command.decode(), Operation::Kill(_) | Operation::Freeze(_)) {
-            before.roles.extend(world.nodes().filter_map(|node| Some((node, role(world, node)?))));
+        let command = &world.commands()[world.acted()].command;
+        let refusal = refusal::cause(world, command);
+        let mut before = Self { requests: world.request_count(), refusal, ..Self::default() };
+        match command.decode() {
+            Operation::Kill(_) | Operation::Freeze(_) => {
+                before.roles.extend(world.nodes().filter_map(|node| Some((node, role(world, node)?))));
+            }
+            Operation::Clock(..) => before.clocks.extend(world.nodes().map(|node| world.wall_clock(node))),
+            _ => {}
         }
         before
     }
@@ -54,18 +64,23 @@ pub(super) struct Acted<'a> {
     pub requests: Range<usize>,
     /// The nodes that the command affected, in ascending order.
     pub nodes: Vec<NodeId>,
-    /// The question that the command raised or reopened.
+    /// The question that the command raised or reopened, unless its node refused it.
     question: Option<&'a Question>,
     /// The question's current count. `None` for a client request, whose result comes from the client instead.
     count: Option<StoryCount>,
 }
 
 impl<'a> Acted<'a> {
-    pub fn new(scene: &Scene<'a>, before: &Before) -> Self {
+    pub fn new(scene: &Scene<'a>, before: &Before, activity: &Activity<'_>) -> Self {
         let world = scene.world;
         let index = world.acted() - 1;
         let question = scene.staged.first().filter(|(id, _)| *id == index as i32).map(|(_, question)| question);
         let requests = before.requests..world.request_count();
+        // Of several nodes, some may have obeyed.
+        let is_refused = |question: &&Question| {
+            question.raised.subjects.len() == 1 && requests.is_empty() && refusal::is_in(world, index, activity)
+        };
+        let question = question.filter(|question| !is_refused(question));
         let own = question.filter(|_| requests.is_empty());
         let nodes = match own.map(|question| &question.raised) {
             // The subjects of a series include those of its earlier commands.
@@ -96,6 +111,43 @@ impl<'a> Acted<'a> {
         !held_already && !is_unwritten && !is_endless
     }
 
+    /// Returns the result of a command that the simulator could not carry out, or only in part.
+    pub fn shortfall(&self, world: &dyn World, before: &Before) -> Option<StoryResult> {
+        if let Some(cause) = before.refusal {
+            return Some(StoryResult::Refused { cause });
+        }
+        let Operation::Clock(nodes, offset) = self.operation else { return None };
+        let moved_back = |node: NodeId| before.clocks[node.index()].since(world.wall_clock(node)).micros();
+        let least = world.selected(nodes, true).into_iter().map(moved_back).min()?;
+        let is_short = offset.micros() < 0 && least < offset.micros().unsigned_abs();
+        is_short.then_some(StoryResult::ClockStopped { moved: least as f64 })
+    }
+
+    /// Returns [`StoryAction::nodes`] and [`StoryAction::peers`].
+    fn named_nodes(&self, world: &dyn World, before: &Before) -> [NodeSet; 2] {
+        let ends = match self.operation {
+            Operation::Cut(links) | Operation::Restore(links) | Operation::BlockUdp(links) => {
+                [links.from, links.to].map(|end| world.selected(end, false))
+            }
+            Operation::Delay(from, to, _) => [from, to].map(|end| world.selected(end, false)),
+            Operation::Drop(target) => [vec![target.from], vec![target.to]],
+            Operation::Partition(_) | Operation::AddNode(_) => [self.nodes.clone(), Vec::new()],
+            _ if !self.nodes.is_empty() => [self.nodes.clone(), Vec::new()],
+            operation => {
+                // These commands skip the nodes that are down.
+                let skips_down = matches!(
+                    operation,
+                    Operation::Slow(..) | Operation::Clock(..) | Operation::Drift(..) | Operation::Corrupt(_)
+                );
+                let selections = world.commands()[world.acted() - 1].command.selections();
+                let named =
+                    selections.first().map(|nodes| world.selected(nodes, skips_down && before.refusal.is_none()));
+                [named.unwrap_or_default(), Vec::new()]
+            }
+        };
+        ends.map(NodeSet::of)
+    }
+
     pub fn describe(&self, scene: &Scene<'_>, before: &Before) -> StoryAction {
         let world = scene.world;
         let index = world.acted() - 1;
@@ -105,12 +157,23 @@ impl<'a> Acted<'a> {
             _ => None,
         };
         let is_split = action.is_some_and(is_about_network) && scene.sides.is_split();
+        let label = match self.operation {
+            Operation::Own(own) => {
+                world.deeds().iter().find(|deed| deed.name == own.deed).map(|deed| deed.label.into())
+            }
+            _ => None,
+        };
+        let [nodes, peers] = self.named_nodes(world, before);
+        let timed = &world.commands()[index];
         StoryAction {
             commands: vec![index as u32],
-            command: world.commands()[index].text().into(),
+            command: timed.text().into(),
+            decoded: Some(Box::new((&timed.command).into())),
+            label,
             action,
             question: self.question.map(|_| index as i32),
-            nodes: NodeSet::of(self.nodes.iter().copied()),
+            nodes,
+            peers,
             role: before.shared_role(&self.nodes),
             value: self.value(world),
             setting,
@@ -130,14 +193,43 @@ impl<'a> Acted<'a> {
     }
 
     fn value(&self, world: &dyn World) -> Option<String> {
-        if let Operation::Inject(_, Some(word)) = self.operation {
-            return Some(word.to_string());
+        match self.operation {
+            Operation::Inject(_, Some(word)) => return Some(word.to_string()),
+            Operation::Drop(target) => return target.name.map(String::from),
+            Operation::Delay(.., latency) => return Some(latency.to_string()),
+            Operation::Slow(_, handling) => return Some(handling.to_string()),
+            // The amount keeps the unit in which it was given.
+            Operation::Clock(..) | Operation::Drift(..) => {
+                return world.commands()[world.acted() - 1].text().rsplit(' ').next().map(String::from);
+            }
+            _ => {}
         }
         if self.requests.len() == 1 {
             return StoreWrite::of(&world.request(self.requests.start)).value;
         }
         let is_write = matches!(self.raised()?.action, QuestionAction::Inject | QuestionAction::Remove);
         self.count.as_ref().filter(|_| is_write)?.value.clone()
+    }
+}
+
+/// Describes the write of a real node, which has just raised the latest question.
+pub(super) fn replayed_write(scene: &Scene<'_>) -> StoryAction {
+    let (id, question) = &scene.staged[0];
+    StoryAction {
+        commands: Vec::new(),
+        command: String::new(),
+        decoded: None,
+        label: None,
+        action: Some(QuestionAction::Inject),
+        question: Some(*id),
+        nodes: NodeSet::of(question.raised.subjects.iter().copied()),
+        peers: NodeSet::default(),
+        role: None,
+        value: count::of(scene, question).value,
+        setting: None,
+        link: None,
+        sides: Vec::new(),
+        during: None,
     }
 }
 

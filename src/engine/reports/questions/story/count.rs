@@ -3,10 +3,12 @@
 use super::{NodeSet, Scene, StoryCount, StoryEnding};
 use crate::engine::reports::micros;
 use crate::engine::reports::questions::question::Question;
-use crate::engine::reports::questions::topic::{Outlook, Topic};
-use crate::engine::reports::questions::{NodeAnswer, QuestionKind, QuestionState, failover};
+use crate::engine::reports::questions::raise::Raised;
+use crate::engine::reports::questions::topic::{Outlook, Poll, Topic};
+use crate::engine::reports::questions::{Gap, NodeAnswer, QuestionAction, QuestionKind, QuestionState, failover};
 use crate::engine::reports::world::World;
-use crate::protocol::NodeId;
+use crate::lab::facts::replicas;
+use crate::protocol::{Belief, NodeId};
 
 /// Returns the question as the page displays it. A value written at several nodes at once is shown as one rumor.
 pub(super) fn as_shown(question: &Question) -> &Question {
@@ -24,7 +26,7 @@ pub(super) fn of(scene: &Scene<'_>, question: &Question) -> StoryCount {
     let Scene { world, sides, .. } = *scene;
     let question = as_shown(question);
     let poll = question.current(world, sides);
-    let kind = question.raised.topic.kind();
+    let (kind, has_left) = kind_of(world, &question.raised.topic);
     let since = micros(question.raised.start);
     let (ending, at) = match poll.outlook.state() {
         QuestionState::Answered => {
@@ -47,6 +49,10 @@ pub(super) fn of(scene: &Scene<'_>, question: &Question) -> StoryCount {
     };
     let is_update = kind == QuestionKind::Update;
     let round = world.gossip_interval().filter(|_| is_update);
+    let is_stuck = ending == StoryEnding::Stuck;
+    let gap = is_stuck.then(|| Gap::of(&question.raised.topic, world, sides, &poll)).flatten();
+    let lacking = NodeSet::of(poll.dissenters().filter(|_| is_update && gap.is_some()));
+    let [down, repaired] = if is_stuck { stuck_replicas(world, &question.raised, &poll) } else { Default::default() };
     StoryCount {
         kind,
         ending,
@@ -59,13 +65,42 @@ pub(super) fn of(scene: &Scene<'_>, question: &Question) -> StoryCount {
         subjects,
         outcome: poll.outcome.or_else(|| question.outcome(world)),
         is_majority: is_update && has_majority(world, &poll.answers),
-        value: poll.value.filter(|_| merge_rule(world).is_none()),
+        value: poll.value.filter(|_| poll.is_removal || merge_rule(world).is_none()),
         is_removal: poll.is_removal,
         writes: poll.writes,
         reason,
         waiting,
+        gap,
+        lacking,
+        down,
+        repaired,
+        has_left,
         takeovers: Vec::new(),
     }
+}
+
+/// Returns what a topic's count is about, and [`StoryCount::has_left`]. A node that is killed while it leaves is not
+/// marked dead by the nodes that learn of its leave.
+fn kind_of(world: &dyn World, topic: &Topic) -> (QuestionKind, bool) {
+    let Topic::Dead(nodes) = topic else { return (topic.kind(), false) };
+    let census = world.census().unwrap_or_default();
+    let opinions = || nodes.iter().filter_map(|node| census.opinions().get(node.index()));
+    if opinions().all(|opinion| opinion.of(Belief::Left) == 0) {
+        return (QuestionKind::Dead, false);
+    }
+    (QuestionKind::Left, opinions().all(|opinion| opinion.of(Belief::Left) > 0 && opinion.of(Belief::Dead) == 0))
+}
+
+/// Returns [`StoryCount::down`] and [`StoryCount::repaired`] for a stuck question.
+fn stuck_replicas(world: &dyn World, raised: &Raised, poll: &Poll) -> [NodeSet; 2] {
+    let Topic::Write(write) = &raised.topic else { return Default::default() };
+    let is_only_obstacle = poll.yes > 0 && poll.dissenters().next().is_none();
+    let all = Vec::from_iter(write.parts(world).iter().flat_map(|part| replicas(world, &part.key)));
+    let down = world.nodes().filter(|node| is_only_obstacle && !world.is_up(*node) && all.contains(node));
+
+    let is_return = matches!(raised.action, QuestionAction::Restart | QuestionAction::Resume);
+    let is_repaired = |node: &NodeId| is_return && poll.answers[node.index()] == NodeAnswer::Yes;
+    [NodeSet::of(down), NodeSet::of(raised.subjects.iter().copied().filter(is_repaired))]
 }
 
 /// Returns whether a majority of the voting servers have an update.

@@ -25,6 +25,7 @@ pub(super) struct Lines {
     acted_on: BTreeSet<NodeId>,
     false_deaths: Option<Fold>,
     stops: Option<Fold>,
+    joins: Option<Fold>,
     takeovers: Option<usize>,
 }
 
@@ -45,7 +46,9 @@ impl Lines {
     /// Adds a line, and returns its index. An action's line is not final until [`freeze`](Self::freeze) is called.
     pub fn push(&mut self, world: &dyn World, event: StoryEvent) -> usize {
         let is_final = !matches!(event, StoryEvent::Action(_));
-        self.all.push(Rc::new(StoryLine { at: micros(world.now()), event, result: None, is_open: false, is_final }));
+        let is_warning = is_final && !matches!(event, StoryEvent::LateUpdate(_) | StoryEvent::Joined { .. });
+        let at = micros(world.now());
+        self.all.push(Rc::new(StoryLine { at, event, result: None, is_open: false, is_final, is_warning }));
         self.all.len() - 1
     }
 
@@ -56,10 +59,11 @@ impl Lines {
         line.is_final = true;
     }
 
-    /// Ends the merging of stops and takeovers. Must be called before an action on `nodes` gets a line of its own.
+    /// Ends the merging of stops, joins and takeovers. Must be called before an action on `nodes` gets its own line.
     pub fn begin_action(&mut self, nodes: &[NodeId]) {
         self.acted_on = nodes.iter().copied().collect();
         self.stops = None;
+        self.joins = None;
         self.takeovers = None;
     }
 
@@ -96,6 +100,12 @@ impl Lines {
         self.stops = Some(self.add_node(fold, node));
     }
 
+    pub fn add_join(&mut self, world: &dyn World, node: NodeId) {
+        let empty = StoryEvent::Joined { nodes: NodeSet::default() };
+        let fold = self.joins.take().unwrap_or_else(|| self.begin_fold(world, empty));
+        self.joins = Some(self.add_node(fold, node));
+    }
+
     pub fn add_takeover(&mut self, world: &dyn World, takeover: Takeover) {
         let empty = StoryEvent::Takeover { takeovers: Vec::new(), count: 0 };
         let line = self.takeovers.unwrap_or_else(|| self.push(world, empty));
@@ -115,7 +125,7 @@ impl Lines {
 
     fn add_node(&mut self, mut fold: Fold, node: NodeId) -> Fold {
         if fold.nodes.insert(node)
-            && let StoryEvent::FalseDeath { nodes } | StoryEvent::Stopped { nodes, .. } =
+            && let StoryEvent::FalseDeath { nodes } | StoryEvent::Stopped { nodes, .. } | StoryEvent::Joined { nodes } =
                 &mut Rc::make_mut(&mut self.all[fold.line]).event
         {
             *nodes = NodeSet::of(fold.nodes.iter().copied());

@@ -1,35 +1,44 @@
 //! Keeps a summary of the whole run: one line for each action and its result, and one for each notable consequence.
 //!
 //! The [`Timeline`](super::Timeline) tracks the questions. A [`watch`] ties one of them to a line, until an answer or a
-//! later command makes the line's result final. [`verdicts`] and [`losses`] find consequences in the events that nodes
-//! report.
+//! later command makes the line's result final. Lines without a question get their results from [`replies`],
+//! [`refusal`] and [`quiet`]. [`verdicts`], [`losses`], [`revivals`] and [`joins`] find consequences in the events that
+//! nodes report.
 
 mod action;
 mod count;
+mod joins;
 mod lines;
 mod losses;
+mod quiet;
+mod refusal;
+mod replies;
 mod report;
+mod revivals;
 mod verdicts;
 mod watch;
 
 pub use report::{
-    LossCause, NodeRole, NodeSet, Story, StoryAction, StoryCount, StoryEnding, StoryEvent, StoryLine, StoryResult,
-    Takeover,
+    LossCause, NodeRole, NodeSet, RefusalCause, Story, StoryAction, StoryCount, StoryEnding, StoryEvent, StoryLine,
+    StoryResult, Takeover,
 };
 
 use super::question::Question;
-use super::raise::Raised;
+use super::raise::{Raised, is_about_network};
 use super::sides::Sides;
 use super::{QuestionAction, QuestionKind, store};
 use crate::engine::reports::micros;
 use crate::engine::reports::world::World;
-use crate::lab::facts::is_master;
 use crate::protocol::{NodeId, Note};
 use crate::sim::monitor::Activity;
 use crate::sim::operation::Operation;
 use action::{Acted, Before};
+use joins::Joins;
 use lines::Lines;
 use losses::Losses;
+use quiet::QuietPeriod;
+use replies::Replies;
+use revivals::Revivals;
 use std::ops::Range;
 use verdicts::Verdicts;
 use watch::{Ruling, Watch};
@@ -65,14 +74,14 @@ pub(super) struct StoryWriter {
     watches: Vec<Watch>,
     /// The lines whose clients are still waiting, with the indices of their requests.
     requests: Vec<(usize, Range<usize>)>,
-    /// The latest line, if a reply can be its result, and the nodes that its command addressed.
-    awaits_reply: Option<(usize, Vec<NodeId>)>,
+    replies: Replies,
+    quiet: Option<QuietPeriod>,
     /// How many of the run's crashes have been looked at.
     crashes_seen: usize,
-    /// The `(joining node, data source)` pairs whose stalled join has already been reported.
-    stalled_joins: Vec<(NodeId, NodeId)>,
+    joins: Joins,
     verdicts: Verdicts,
     losses: Losses,
+    revivals: Revivals,
     /// The state from just before the current command.
     before: Before,
 }
@@ -90,6 +99,11 @@ impl StoryWriter {
         }
     }
 
+    /// Returns whether the story can change in a handler that writes no note.
+    pub fn needs_every_handler(&self, world: &dyn World) -> bool {
+        self.joins.pending(world).next().is_some()
+    }
+
     /// Returns roughly how many bytes a copy takes. Copies share their lines.
     pub fn size(&self) -> usize {
         self.lines.len() * size_of::<usize>() + self.watches.len() * size_of::<Watch>()
@@ -98,8 +112,9 @@ impl StoryWriter {
     /// Saves the current counts. Must be called before each command, because the command may change them.
     pub fn prepare(&mut self, scene: &Scene<'_>) {
         self.before = Before::of(scene.world);
-        if let Some((line, _)) = self.awaits_reply.take() {
-            self.lines.freeze(line, None);
+        self.replies.close(scene.world, &mut self.lines);
+        if let Some(quiet) = &mut self.quiet {
+            quiet.before_command = quiet.result(scene.world);
         }
         self.watches.retain_mut(|watch| {
             let count = watch.count(scene);
@@ -114,10 +129,17 @@ impl StoryWriter {
 
     /// Adds a line for the command that has just run. Must be called after the timeline has raised its question.
     pub fn record_command(&mut self, scene: &Scene<'_>, activity: &Activity<'_>) {
-        let acted = Acted::new(scene, &self.before);
+        let acted = Acted::new(scene, &self.before, activity);
         let mut action = acted.describe(scene, &self.before);
         self.verdicts.record_command(scene.world, &action, acted.raised(), &mut self.lines);
         self.losses.record_requests(scene, acted.requests.clone());
+        self.revivals.record_requests(scene.world, acted.requests.clone());
+        if let Some(raised) = acted.raised() {
+            self.joins.record_question(scene.world, raised);
+        }
+        if action.action.is_some_and(is_about_network) || matches!(acted.operation, Operation::Set("loss", _)) {
+            self.end_quiet_period();
+        }
 
         let mut has_own_result = acted.has_result();
         if self.joins_last_line(&acted, &action) {
@@ -147,15 +169,50 @@ impl StoryWriter {
         }
 
         let line = self.lines.push(scene.world, StoryEvent::Action(action));
-        match (acted.raised(), acted.operation) {
-            (Some(raised), _) if has_own_result => self.watch(scene, Watch::new(line, raised)),
+        match acted.raised() {
+            Some(raised) if has_own_result => self.watch(scene, Watch::new(line, raised)),
             _ if !acted.requests.is_empty() => self.requests.push((line, acted.requests.clone())),
-            // A protocol-specific command may get its reply later. Any other command is refused at once or not at all.
-            (None, Operation::Own(own)) => self.awaits_reply = Some((line, scene.world.selected(&own.nodes, true))),
-            (None, _) if !activity.replies.is_empty() => self.awaits_reply = Some((line, Vec::new())),
-            _ => self.lines.freeze(line, None),
+            _ => self.find_other_result(scene, &acted, line, activity),
         }
         self.observe(scene, activity);
+    }
+
+    /// Gives the line of a command without a question or a request its result, or begins to wait for one.
+    fn find_other_result(&mut self, scene: &Scene<'_>, acted: &Acted<'_>, line: usize, activity: &Activity<'_>) {
+        let world = scene.world;
+        if let Some(result) = acted.shortfall(world, &self.before) {
+            return self.lines.freeze(line, Some(result));
+        }
+        if let Some(period) = QuietPeriod::begin(scene, acted, line) {
+            self.quiet = Some(period);
+            return;
+        }
+        match (acted.raised(), acted.operation) {
+            // A protocol-specific command may get its reply later. Any other command is refused at once or not at all.
+            (None, Operation::Own(own)) => self.replies.expect(world, line, world.selected(&own.nodes, true)),
+            (None, _) if !activity.replies.is_empty() => self.replies.expect(world, line, Vec::new()),
+            _ => self.lines.freeze(line, None),
+        }
+    }
+
+    fn end_quiet_period(&mut self) {
+        if let Some(period) = self.quiet.take() {
+            self.lines.freeze(period.line, period.before_command);
+        }
+    }
+
+    /// Adds a line for a real node's write, which is no command. Must be called after the timeline has raised its
+    /// question.
+    pub fn record_replayed_write(&mut self, scene: &Scene<'_>) {
+        let raised = &scene.staged[0].1.raised;
+        for watch in self.watches.extract_if(.., |watch| raised.topic.replaces(&scene.question(watch).raised.topic)) {
+            // As after a command, an overwritten value keeps its count only if it was stuck.
+            let count = Some(watch.count(scene)).filter(|count| count.ending == StoryEnding::Stuck);
+            watch.freeze(&mut self.lines, count);
+        }
+        self.lines.begin_action(&raised.subjects);
+        let line = self.lines.push(scene.world, StoryEvent::Action(action::replayed_write(scene)));
+        self.watch(scene, Watch::new(line, raised));
     }
 
     /// Returns whether to merge `action` into the last line. Consecutive kills, or restarts, share a line if they form
@@ -188,7 +245,10 @@ impl StoryWriter {
         for &(node, note) in activity.notes {
             match note {
                 Note::Believes { .. } => self.verdicts.observe(scene, activity, (node, note), &mut self.lines),
-                Note::Learned { .. } => self.losses.observe(scene.world, (node, note), &mut self.lines),
+                Note::Learned { update, .. } => {
+                    self.losses.observe(scene.world, (node, note), &mut self.lines);
+                    self.revivals.observe(scene.world, update, &mut self.lines);
+                }
                 Note::TookOver { from, .. } => self.record_takeover(scene, node, from),
                 _ => {}
             }
@@ -196,14 +256,18 @@ impl StoryWriter {
         if !activity.is_local {
             self.find_stops(scene, activity.node);
         }
-        self.record_reply(scene.world, activity);
-        self.find_stalled_joins(scene.world, activity);
+        if self.quiet.as_mut().is_some_and(|period| period.observe(scene.world, activity.notes)) {
+            self.end_quiet_period();
+        }
+        self.replies.observe(scene.world, activity, !self.requests.is_empty(), &mut self.lines);
+        self.joins.observe(scene, activity, &mut self.lines);
         let has_request_ended = self.collect_requests(scene.world);
         let has_answer = self.collect_answers(scene);
         // Polling every replica after each handler is too slow, so check only when the replicas are likely to have
         // converged.
         if has_request_ended || has_answer {
             self.losses.check_stores(scene, &mut self.lines);
+            self.revivals.check_store(scene.world, &mut self.lines);
         }
     }
 
@@ -247,31 +311,6 @@ impl StoryWriter {
         }
     }
 
-    fn record_reply(&mut self, world: &dyn World, activity: &Activity<'_>) {
-        let Some(((line, addressed), (node, text))) = self.awaits_reply.as_ref().zip(activity.replies.first()) else {
-            return;
-        };
-        let is_immediate = activity.node == NodeId::NOBODY;
-        // While a store's client is waiting, a handler's reply may be for that client.
-        if is_immediate || addressed.contains(node) && self.requests.is_empty() {
-            let reply = StoryResult::Reply { at: micros(world.now()), node: *node, text: text.to_string() };
-            self.lines.freeze(*line, Some(reply));
-            self.awaits_reply = None;
-        }
-    }
-
-    /// Adds a line for each newly stalled join. A stalled node replies to its operator, so only nodes that replied are
-    /// checked.
-    fn find_stalled_joins(&mut self, world: &dyn World, activity: &Activity<'_>) {
-        for &(node, _) in activity.replies {
-            let Some(source) = world.missing_source(node) else { continue };
-            if !self.stalled_joins.contains(&(node, source)) {
-                self.stalled_joins.push((node, source));
-                self.lines.push(world, StoryEvent::JoinStalled { node, source });
-            }
-        }
-    }
-
     /// Finalizes the lines whose requests have all ended. Returns whether there were any.
     fn collect_requests(&mut self, world: &dyn World) -> bool {
         let open = self.requests.len();
@@ -299,7 +338,11 @@ impl StoryWriter {
     pub fn report(&self, scene: &Scene<'_>) -> Story {
         let world = scene.world;
         let mut lines = self.lines.to_vec();
-        let mut is_open = has_joining_node(world);
+        self.replies.report(&mut lines);
+        if let Some(period) = &self.quiet {
+            lines[period.line].result = period.result(world);
+        }
+        let mut is_open = self.joins.is_open(world);
         for watch in &self.watches {
             let count = watch.count(scene);
             let is_waiting = count.ending == StoryEnding::Interrupted;
@@ -332,10 +375,4 @@ fn outcomes(world: &dyn World, requests: Range<usize>) -> Option<StoryResult> {
     let ended = requests.filter(|index| !world.request(*index).is_waiting());
     let clients = Vec::from_iter(ended.map(|index| store::client(world, index)));
     (!clients.is_empty()).then_some(StoryResult::Requests { clients })
-}
-
-/// Returns whether a node that was added to a store has yet to get its part of the ring. It may still fail to.
-fn has_joining_node(world: &dyn World) -> bool {
-    let mut added = world.nodes().skip(world.settings().founders() as usize);
-    world.clients().is_some() && added.any(|node| world.is_running(node) && !is_master(world, node))
 }

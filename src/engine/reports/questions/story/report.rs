@@ -1,7 +1,8 @@
 //! The types of the [`Story`] report. Times are in microseconds.
 
+use crate::engine::CommandView;
 use crate::engine::reports::questions::{
-    QuestionAction, QuestionKind, QuestionLink, QuestionOutcome, StoreClient, StoreWrite, Waiting,
+    Gap, QuestionAction, QuestionKind, QuestionLink, QuestionOutcome, StoreClient, StoreWrite, Waiting,
 };
 use crate::protocol::NodeId;
 use crate::report::Reason;
@@ -37,6 +38,8 @@ pub struct StoryLine {
     /// Whether `result` can no longer change. A result that is stuck, or may relapse, becomes final at the next
     /// command.
     pub is_final: bool,
+    /// Whether the line is a consequence other than good news.
+    pub is_warning: bool,
 }
 
 /// The content of a [`StoryLine`]. Every variant but the first is a consequence.
@@ -45,7 +48,7 @@ pub struct StoryLine {
 #[serde(tag = "type", rename_all = "kebab-case")]
 #[non_exhaustive]
 pub enum StoryEvent {
-    /// A command, or several kills or restarts in a row.
+    /// A command, several kills or restarts in a row, or a write in a recording of real nodes.
     Action(StoryAction),
     /// Running nodes were marked dead. More are added until the network or a setting changes.
     #[non_exhaustive]
@@ -64,6 +67,15 @@ pub enum StoryEvent {
     /// A joining node has asked `source` for its data without success.
     #[non_exhaustive]
     JoinStalled { node: NodeId, source: NodeId },
+    /// An added node cannot get its part of the ring, because `member` must agree but is down, paused or cut off.
+    #[non_exhaustive]
+    RingBlocked { member: NodeId },
+    /// Nodes have joined a store's ring, and no longer hold up another join. More are added until the next command.
+    #[non_exhaustive]
+    Joined { nodes: NodeSet },
+    /// A deleted value is back, because its tombstones had expired or because siblings were merged.
+    #[non_exhaustive]
+    ValueReturned { value: String },
 }
 
 /// An action in the story: one command, or several consecutive kills or restarts.
@@ -71,19 +83,26 @@ pub enum StoryEvent {
 #[cfg_attr(test, derive(ts_rs::TS))]
 #[non_exhaustive]
 pub struct StoryAction {
-    /// The indices of the action's commands among the run's commands.
+    /// The indices of the action's commands among the run's commands. Empty for a real node's write.
     pub commands: Vec<u32>,
     /// The text of the last of those commands.
     pub command: String,
+    /// That command as typed data.
+    pub decoded: Option<Box<CommandView>>,
+    /// The label of a protocol-specific command.
+    pub label: Option<String>,
     /// The kind of action. `None` if the command has no matching kind, or affected no node.
     pub action: Option<QuestionAction>,
     /// The id of the question that the action raised or reopened.
     pub question: Option<i32>,
-    /// The nodes that the action affected.
+    /// The nodes that the action affected, or else those that it named.
     pub nodes: NodeSet,
+    /// For a command about links or a message, the nodes at the other end.
+    pub peers: NodeSet,
     /// For a kill or a pause, the role that all affected nodes had just before.
     pub role: Option<NodeRole>,
-    /// The name of the update, the item, or the number that was written or removed.
+    /// The update, item or number that was written or removed; the amount of a `delay`, `slow`, `clock` or `drift`; or
+    /// the name of a dropped message.
     pub value: Option<String>,
     /// For `set`, the name of the setting and its new value.
     pub setting: Option<[String; 2]>,
@@ -100,15 +119,47 @@ pub struct StoryAction {
 #[cfg_attr(test, derive(ts_rs::TS))]
 #[serde(tag = "type", rename_all = "kebab-case")]
 #[non_exhaustive]
+#[allow(clippy::large_enum_variant, reason = "`Count` is released without a box, and is the usual result")]
 pub enum StoryResult {
     /// How the action's question ended.
     Count(StoryCount),
     /// The action's completed requests to a store, usually one.
     #[non_exhaustive]
     Requests { clients: Vec<StoreClient> },
-    /// The first reply to a command that raised no question.
+    /// The first reply to a command that raised no question or was refused, or the last one after redirects.
     #[non_exhaustive]
-    Reply { at: f64, node: NodeId, text: String },
+    Reply { at: f64, node: NodeId, text: String, is_refusal: bool, is_redirected: bool },
+    /// The command reached no node or message that it could act on.
+    #[non_exhaustive]
+    Refused { cause: RefusalCause },
+    /// After a cut or under packet loss, no live node was marked dead for this long.
+    #[non_exhaustive]
+    NoFalseDeath { duration: f64, has_false_suspicion: bool },
+    /// A clock that was set back has stopped at zero, and so has moved only this far. Of several, the least is given.
+    #[non_exhaustive]
+    ClockStopped { moved: f64 },
+}
+
+/// Why a command could not act.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+#[serde(rename_all = "kebab-case")]
+#[non_exhaustive]
+pub enum RefusalCause {
+    /// The nodes do not exist, because they could not be added.
+    NoNode,
+    /// The nodes are down.
+    Down,
+    /// The nodes to pause are paused already.
+    Paused,
+    /// The nodes to resume are not paused.
+    NotPaused,
+    /// The nodes to restart are not down.
+    NotDown,
+    /// The contact of the node to add is down.
+    NoContact,
+    /// The message to drop is not in flight.
+    NoMessage,
 }
 
 /// A question's count at one moment.
@@ -137,7 +188,7 @@ pub struct StoryCount {
     /// The update or item. `None` if there are several, and under a merge rule, where a node that has an update may
     /// still show another value.
     pub value: Option<String>,
-    /// Whether `value` is an item that was removed.
+    /// Whether the count is of the nodes that have removed `value`.
     pub is_removal: bool,
     /// The writes, if the question tracks several.
     pub writes: Vec<StoreWrite>,
@@ -145,6 +196,16 @@ pub struct StoryCount {
     pub reason: Option<Reason>,
     /// The action that would unblock a stuck question.
     pub waiting: Option<Waiting>,
+    /// The break in the topology, if the question is stuck because of one. More specific than `reason` or `waiting`.
+    pub gap: Option<Gap>,
+    /// If there is a gap, the nodes that lack the update.
+    pub lacking: NodeSet,
+    /// If a store's write is stuck only because replicas are down, those replicas.
+    pub down: NodeSet,
+    /// If a store's write is stuck, the replicas that the action brought back and that have the write now.
+    pub repaired: NodeSet,
+    /// For `left` after a kill or a pause, whether the nodes learned of a leave, and none detected a failure.
+    pub has_left: bool,
     /// The outcome of an action that has no duration to measure, such as a refused write.
     pub outcome: Option<QuestionOutcome>,
     /// Whether a majority of the servers that elect a leader have the update.

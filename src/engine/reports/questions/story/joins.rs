@@ -1,0 +1,72 @@
+//! Follows the nodes that join a store's ring. That takes much longer than becoming known, which their question asks.
+
+use super::lines::Lines;
+use super::{Scene, StoryEvent};
+use crate::engine::reports::questions::QuestionAction;
+use crate::engine::reports::questions::newcomer::{is_on_ring, ring_blocker};
+use crate::engine::reports::questions::raise::Raised;
+use crate::engine::reports::world::World;
+use crate::protocol::NodeId;
+use crate::sim::monitor::Activity;
+use std::collections::BTreeSet;
+
+#[derive(Clone, Default)]
+pub(super) struct Joins {
+    /// The nodes that have yet to get their part of the ring. A failed join goes on when its node is restarted.
+    joining: BTreeSet<NodeId>,
+    /// The nodes that have their part, but that some member may still list as joining.
+    finishing: BTreeSet<NodeId>,
+    /// The `(joining node, unreachable member)` pairs that have been reported.
+    obstacles: BTreeSet<(NodeId, NodeId)>,
+}
+
+impl Joins {
+    pub fn record_question(&mut self, world: &dyn World, raised: &Raised) {
+        if raised.action == QuestionAction::Join && world.clients().is_some() {
+            self.joining.extend(raised.subjects.iter().filter(|node| !is_on_ring(world, **node)));
+        }
+    }
+
+    /// Returns the running nodes whose join has not finished.
+    pub fn pending(&self, world: &dyn World) -> impl Iterator<Item = NodeId> {
+        self.joining.union(&self.finishing).copied().filter(move |node| world.is_running(*node))
+    }
+
+    /// Returns whether a join may finish, or fail, without another command.
+    pub fn is_open(&self, world: &dyn World) -> bool {
+        // Where joins are staged, only an added node commits its own.
+        self.pending(world).any(|node| world.contact_of(node).is_some() || world.pending_leave(node, node).is_none())
+    }
+
+    pub fn observe(&mut self, scene: &Scene<'_>, activity: &Activity<'_>, lines: &mut Lines) {
+        let Scene { world, sides, .. } = *scene;
+        // A node that cannot get its data replies to its operator.
+        for &(node, _) in activity.replies {
+            if let Some(source) = world.missing_source(node)
+                && self.obstacles.insert((node, source))
+            {
+                lines.push(world, StoryEvent::JoinStalled { node, source });
+            }
+        }
+        let node = activity.node;
+        if self.joining.contains(&node) && world.is_running(node) {
+            if is_on_ring(world, node) {
+                self.joining.remove(&node);
+                self.finishing.insert(node);
+            } else if let Some(member) = ring_blocker(world, node, sides.column())
+                && self.obstacles.insert((node, member))
+            {
+                lines.push(world, StoryEvent::RingBlocked { member });
+            }
+        }
+        // The next join is refused if it asks a member that still lists this node as joining.
+        let is_finished = |node: &NodeId| {
+            let is_near = |member: &NodeId| world.is_running(*member) && sides.side(*member) == sides.side(*node);
+            world.is_running(*node)
+                && !world.nodes().filter(is_near).any(|member| world.lists_as_joining(member, *node))
+        };
+        for node in self.finishing.extract_if(.., is_finished) {
+            lines.add_join(world, node);
+        }
+    }
+}

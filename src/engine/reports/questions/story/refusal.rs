@@ -1,0 +1,69 @@
+//! Finds out whether a command is refused, by the simulator or by a node.
+
+use super::RefusalCause;
+use crate::engine::reports::world::World;
+use crate::protocol::{Needs, NodeId};
+use crate::report::ReplyKind;
+use crate::sim::command::{Command, Selection};
+use crate::sim::monitor::Activity;
+use crate::sim::operation::Operation;
+
+/// Returns why a command will find nothing to act on. Must be called before the command runs.
+pub(super) fn cause(world: &dyn World, command: &Command) -> Option<RefusalCause> {
+    let operation = command.decode();
+    let selection = match operation {
+        Operation::AddNode(contact) => {
+            let can_be_contact = |node| world.is_up(node) && contact.is_none_or(|named| named == node);
+            return (!world.nodes().any(can_be_contact)).then_some(RefusalCause::NoContact);
+        }
+        Operation::Drop(target) => return (!world.may_drop(&target)).then_some(RefusalCause::NoMessage),
+        Operation::Own(own) => {
+            let deeds = world.deeds();
+            deeds.iter().find(|deed| deed.name == own.deed && deed.needs == Needs::Running)?;
+            &own.nodes
+        }
+        Operation::Rolling(rolling) => &rolling.nodes,
+        Operation::Inject(nodes, _)
+        | Operation::Remove(nodes)
+        | Operation::Kill(nodes)
+        | Operation::Restart(nodes, _)
+        | Operation::Freeze(nodes)
+        | Operation::Thaw(nodes)
+        | Operation::Slow(nodes, _)
+        | Operation::Clock(nodes, _)
+        | Operation::Drift(nodes, _)
+        | Operation::Corrupt(nodes) => nodes,
+        // The network and the settings can always be changed.
+        _ => return None,
+    };
+    // A random selection draws other nodes when the command runs, so any node may be meant.
+    let named = match selection {
+        Selection::Random | Selection::Percent(_) => world.nodes().collect(),
+        _ => world.selected(selection, false),
+    };
+    let up = Vec::from_iter(named.iter().copied().filter(|node| world.is_up(*node)));
+    let is_paused = |node: &NodeId| world.is_frozen(*node);
+    match operation {
+        _ if named.is_empty() => Some(RefusalCause::NoNode),
+        Operation::Restart(..) => (up == named).then_some(RefusalCause::NotDown),
+        _ if up.is_empty() => Some(RefusalCause::Down),
+        Operation::Freeze(_) => up.iter().all(is_paused).then_some(RefusalCause::Paused),
+        Operation::Thaw(_) => (!up.iter().any(is_paused)).then_some(RefusalCause::NotPaused),
+        _ => None,
+    }
+}
+
+/// Returns what a node's reply to the command with this index means.
+pub(super) fn reply_kind(world: &dyn World, command: usize, reply: &str) -> ReplyKind {
+    match world.commands()[command].command.decode() {
+        Operation::Own(own) => world.reply_kind(&own.deed, reply),
+        // A node replies to `remove` only if it has nothing to delete.
+        Operation::Remove(_) => ReplyKind::Refusal,
+        _ => ReplyKind::Answer,
+    }
+}
+
+/// Returns whether the first reply in `activity` refuses the command with this index.
+pub(super) fn is_in(world: &dyn World, command: usize, activity: &Activity<'_>) -> bool {
+    activity.replies.first().is_some_and(|(_, reply)| reply_kind(world, command, reply) == ReplyKind::Refusal)
+}

@@ -1,0 +1,50 @@
+//! Finds deleted values that come back.
+
+use super::StoryEvent;
+use super::lines::Lines;
+use crate::engine::reports::questions::store;
+use crate::engine::reports::world::World;
+use crate::protocol::Update;
+use std::ops::Range;
+
+#[derive(Clone, Default)]
+pub(super) struct Revivals {
+    /// The updates whose return has been reported since the latest delete.
+    reported: Vec<Update>,
+    /// The index of a store's latest removal, until its item is back or is added again.
+    removal: Option<usize>,
+}
+
+impl Revivals {
+    /// Records that a node has learned `update`. It is a deleted value if a tombstone that replaced it has expired.
+    pub fn observe(&mut self, world: &dyn World, update: Update, lines: &mut Lines) {
+        let Some(entry) = world.tally().of(update) else { return };
+        if world.is_removal(update) {
+            // After a new delete, the same value can return again.
+            self.reported.retain(|value| entry.forgotten || !update.covers(*value));
+        } else if entry.forgotten && !self.reported.contains(&update) {
+            self.reported.push(update);
+            lines.push(world, StoryEvent::ValueReturned { value: world.update_name(update) });
+        }
+    }
+
+    pub fn record_requests(&mut self, world: &dyn World, requests: Range<usize>) {
+        self.removal = requests.rev().find(|index| world.request(*index).is_removal).or(self.removal);
+    }
+
+    /// Adds a line if a store has undone its latest removal by merging siblings.
+    pub fn check_store(&mut self, world: &dyn World, lines: &mut Lines) {
+        let Some(index) = self.removal else { return };
+        let removal = world.request(index);
+        let mut later = (index + 1..world.request_count()).map(|index| world.request(index));
+        let is_added_again = later.any(|request| {
+            request.written.is_some() && request.key == removal.key && request.changed() == removal.changed()
+        });
+        if is_added_again {
+            self.removal = None;
+        } else if let Some(value) = store::resurrected_item(world, index) {
+            self.removal = None;
+            lines.push(world, StoryEvent::ValueReturned { value });
+        }
+    }
+}
