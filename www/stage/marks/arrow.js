@@ -17,6 +17,7 @@ import { ARROWHEAD, ARROWS, GLOW, LOST_BAR, MIN_TEXT_PX } from '../visual-langua
  * @property {string} [label]
  * @property {string} [longestLabel] Of all that it has on its way.
  * @property {number} [opacity]
+ * @property {number} [minWidthPx] Of its shaft.
  * @property {number} [glow] From 0 to 1.
  * @property {boolean} [endsAtWall] Whether a partition stops it, so that it needs no bar of its own.
  * @property {boolean} [isResent] Whether TCP is sending it again. Its label then ranks with news.
@@ -66,7 +67,8 @@ export function drawArrow(context, scene, arrow) {
   }
   context.globalAlpha = opacity;
   if (variant === 'lost') context.setLineDash(style.dashes.map((dash) => dash * scale));
-  strokePart(context, path, 0, share - (0.7 * head.length) / length, color, style.width * scale);
+  const width = Math.max(style.width * scale, arrow.minWidthPx ?? 0);
+  strokePart(context, path, 0, share - (0.7 * head.length) / length, color, width);
   if (variant === 'lost') context.setLineDash([]);
   if (arrow.isDouble)
     strokePart(context, path, 0, share - head.length / length, palette.paper, 0.35 * style.width * scale);
