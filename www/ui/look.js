@@ -33,7 +33,7 @@ export function changeText(direction) {
 
 export const wantsStillness = () => reducedMotion.matches;
 
-const textScale = () => Number(root.style.getPropertyValue('--text-scale')) || 1;
+export const textScale = () => Number(root.style.getPropertyValue('--text-scale')) || 1;
 
 /** @param {number} wanted */
 function scaleText(wanted) {

@@ -3,6 +3,7 @@ import '../views/document.js';
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { questionScene } from '../../../www/captions/question.js';
+import { placeLabels } from '../../../www/overlays/events/bar-labels.js';
 import { barsOf, barText, errorBarsOf } from '../../../www/overlays/events/bars.js';
 import { colorCounts } from '../../../www/overlays/events/color-legend.js';
 import { PreviousRun } from '../../../www/overlays/events/previous-run.js';
@@ -61,6 +62,22 @@ test('a spread of 2,000 rounds has few bars, evenly spaced', () => {
   );
 });
 
+test('a label moves aside for a taller bar or the edge, and is left out between two', () => {
+  const placed = (heights, wanted, textScale = 1) => [
+    ...placeLabels(heights.map(String), wanted, { slots: heights.length, textScale, heights }),
+  ];
+  const rising = [1, 2, 4, 8, 16, 32, 61, 117, 216, 372, 560, 743, 881, 955, 988, 996, 998, 999, 999];
+  assert.deepEqual(placed(rising, [1, 8, 18]), [
+    [1, 'center'],
+    [8, 'end'],
+    [18, 'end'],
+  ]);
+  assert.deepEqual(placed(rising.toReversed(), [10]), [[10, 'start']]);
+  assert.deepEqual(placed(rising.with(7, 300), [8]), []);
+  assert.deepEqual(placed(rising, [8, 9]), [[8, 'end']]);
+  assert.deepEqual(placed(rising, [2], 2), [[2, 'end']]);
+});
+
 test('the previous result is recalled only after a change of size, shape or seed alone', () => {
   const [first, larger] = [openingAt(50), openingAt(1000)];
   const { knobs } = play('protocol rumor', 0).run.protocol;
@@ -96,6 +113,7 @@ test('colors are named and counted where nodes carry no word', () => {
   assert.deepEqual(legendAt('swim; nodes 50; at 1s partition 1-25 | 26-50', 15), ['noticing: 50']);
   assert.deepEqual(legendAt('rumor; nodes 1000; at 1s inject 1 pizza', 1), ['say pizza: 1', 'not yet: 999']);
   assert.deepEqual(legendAt('swim; nodes 6; at 1s kill 3', 2), []);
+  assert.deepEqual(legendAt('anti-entropy; nodes 1000; at 1s inject 1 pizza', 60), [], 'the count says it all');
 });
 
 test('eight Consul nodes carry their words on a phone', () => {

@@ -1,6 +1,7 @@
 /** How many nodes have an update after each round, or how far their estimates are off. */
 import { html, nothing } from '../../vendor/lit-html-3.3.3.js';
 import { count, decimal, words } from '../../words/words.js';
+import { placeLabels } from './bar-labels.js';
 
 /**
  * @typedef {object} Bar
@@ -18,8 +19,6 @@ const MAX_IDLE_ROUNDS = 2;
 const MAX_IDLE_SHARE = 0.25;
 const SLOTS = { min: 8, max: 40 };
 const MAX_TICKS = 11;
-/** About how many digits fit side by side in the column. */
-const DIGITS_PER_ROW = 28;
 
 /**
  * Keeps every 2nd, 5th, 10th… round of a long spread, with the first and the last.
@@ -97,50 +96,30 @@ export function barText(bar) {
 }
 
 /**
- * Returns the indexes of the texts that fit in one row.
- * @param {string[]} texts
- * @param {number} slots
- * @param {number[]} wanted Indexes, the most important first.
- */
-function fitting(texts, slots, wanted) {
-  const shown = wanted.slice(0, 1);
-  /** @type {(a: number, b: number) => boolean} */
-  const areApart = (a, b) =>
-    (Math.abs(a - b) * DIGITS_PER_ROW) / slots >= (texts[a].length + texts[b].length) / 2 + 0.45;
-  for (const i of wanted) if (shown.every((other) => areApart(i, other))) shown.push(i);
-  return shown;
-}
-
-/**
  * @param {Bar[]} bars
- * @param {{ total: number, current: number, visit: (index: number) => void }} state
+ * @param {{ total: number, current: number, textScale: number, visit: (index: number) => void }} state
  */
-export function barChart(bars, { total, current, visit }) {
+export function barChart(bars, { total, current, textScale, visit }) {
   const slots = Math.max(SLOTS.min, bars.length);
   const hasErrors = bars[0].yes === undefined;
   const top = Math.max(total, ...bars.map(heightOf)) || 1;
   const indexes = [...bars.keys()];
-  /** @type {(texts: string[], wanted: number[]) => string[]} */
-  const labels = (texts, wanted) => {
-    const shown = fitting(texts, slots, [current, ...wanted]);
-    return texts.map((text, i) => (shown.includes(i) ? text : ''));
-  };
-  const values = labels(
-    bars.map((bar) => (bar.isPending ? '' : valueText(bar))),
-    [bars[current]?.isPending ? current - 1 : current, ...indexes],
-  );
+  const row = { slots, textScale };
+  // A full bar's value is the total, which the count above gives.
+  const valueTexts = bars.map((bar) => (bar.isPending || bar.yes === total ? '' : valueText(bar)));
+  const wanted = [current, bars[current]?.isPending ? current - 1 : current, ...indexes];
+  const values = placeLabels(valueTexts, wanted, { ...row, heights: bars.map(heightOf) });
   const step = Math.ceil(slots / MAX_TICKS);
-  const ticks = [...indexes.filter((i) => bars[i].followsGap), ...indexes.filter((i) => i % step === 0)];
-  const rounds = labels(
-    bars.map(({ round }) => count(round)),
-    ticks,
-  );
+  const ticks = [current, ...indexes.filter((i) => bars[i].followsGap), ...indexes.filter((i) => i % step === 0)];
+  const roundTexts = bars.map(({ round }) => count(round));
+  const rounds = placeLabels(roundTexts, ticks, row);
   const items = bars.map((bar, i) => {
     const share = heightOf(bar) / top;
     return html`<li ?data-later=${i > current} ?data-gap=${bar.followsGap} ?data-low=${share < 0.5}
       ?data-pending=${bar.isPending} data-action-mark=${markText(bar) || nothing}>
       <button type="button" aria-label=${barText(bar)} aria-current=${i === current} style=${`--share:${share}`}
-        @click=${() => visit(i)}><b>${values[i]}</b><i></i><span>${rounds[i]}</span></button>
+        @click=${() => visit(i)}><b data-align=${values.get(i) ?? nothing}>${values.has(i) ? valueTexts[i] : ''}</b><i></i>
+        <span data-align=${rounds.get(i) ?? nothing}>${rounds.has(i) ? roundTexts[i] : ''}</span></button>
     </li>`;
   });
   return html`<figure class="round-bars" ?data-errors=${hasErrors}>

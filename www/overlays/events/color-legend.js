@@ -1,4 +1,5 @@
 /** Names and counts the nodes' colors, where the nodes are too small to carry a word. */
+import { ANSWER } from '../../engine/questions.js';
 import { isHidden } from '../../session/allowed.js';
 import { legendOf } from '../../stage/legend.js';
 import { MIN_ANSWER_SIZE, MIN_RADIUS_FOR_VALUE } from '../../stage/marks/nodes.js';
@@ -14,7 +15,7 @@ import { count, words } from '../../words/words.js';
 const WORD_ROOM = 1.75;
 
 /**
- * Returns nothing if the nodes say what their colors mean.
+ * Returns nothing if the nodes say what their colors mean, or if the count does.
  * @param {Scene} scene
  */
 export function colorCounts({ question, layout, letters, coloring, frame, clock }) {
@@ -26,6 +27,8 @@ export function colorCounts({ question, layout, letters, coloring, frame, clock 
   // The count above has the full wording. It counts shards, though, where the nodes serve them.
   const yes = question.kind === 'service' ? faces[2] : labels[labels.length - 1];
   const entries = legendOf({ coloring, frame, clock, layout, drawn: new Set() });
+  // A single color only repeats the count, unless it is that of doubt, which the count leaves out.
+  if (entries.length === 1 && !question.answers.includes(ANSWER.DOUBT)) return [];
   return entries.map((entry) => ({ ...entry, label: entry.label.replace(labels[0], () => yes) }));
 }
 

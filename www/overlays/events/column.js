@@ -2,7 +2,7 @@
 import { lineWords } from '../../captions/story-lines.js';
 import { isSettled, timedFrom } from '../../engine/questions.js';
 import { isHidden } from '../../session/allowed.js';
-import { durationText, hasCount, questionOf, roundsTaken } from '../../stage/question.js';
+import { currentReply, durationText, hasCount, questionOf, roundsTaken } from '../../stage/question.js';
 import { html, nothing } from '../../vendor/lit-html-3.3.3.js';
 import { stepList } from '../../views/step-list.js';
 import { words } from '../../words/words.js';
@@ -10,7 +10,7 @@ import { barChart, barsOf, barText, errorBarsOf } from './bars.js';
 import { Furthest } from './furthest.js';
 import { PreviousRun } from './previous-run.js';
 import { questionEvents } from './question-events.js';
-import { resultTime, Story, tellsOf } from './story.js';
+import { repeatsCount, resultTime, Story, tellsOf } from './story.js';
 import { storyList } from './story-list.js';
 
 /** @import { Milestone } from '../../views/milestones.js' */
@@ -157,6 +157,15 @@ export class Column {
     return lineWords(this.#app, this.story.lines[index]);
   }
 
+  /** Whether the count above the story already shows the current line's result. */
+  get isResultAbove() {
+    const { question } = this.#subject;
+    const line = this.story.lines[this.story.current];
+    if (!question || !line || !this.#app.view.countsAside) return false;
+    // A reply takes the stopwatch's place.
+    return hasCount(question) && !currentReply(this.#app) && repeatsCount(question, line);
+  }
+
   /** @param {() => void} [onVisit] Called when the user picks a line or a step. */
   renderStory(onVisit) {
     const { story } = this;
@@ -175,10 +184,12 @@ export class Column {
       visit: (/** @type {number} */ i) => visit(story.current, steps[i].at),
     };
     const unfolded = steps.length > 0 ? stepList(steps, state) : nothing;
-    return storyList(story, { wordsOf: (index) => this.wordsOf(index), steps: unfolded, visit });
+    const { isResultAbove } = this;
+    return storyList(story, { wordsOf: (index) => this.wordsOf(index), steps: unfolded, isResultAbove, visit });
   }
 
-  #renderBars() {
+  /** @param {number} textScale */
+  #renderBars(textScale) {
     const { question } = this.#subject;
     const bars = this.stops.filter((stop) => 'round' in stop);
     if (!question || bars.length === 0) return nothing;
@@ -188,12 +199,13 @@ export class Column {
     // An error that is within the goal of 1% must look small, even beside no larger one.
     const total = question.average === null ? question.total : Math.abs(question.average) / 10;
     const visit = (/** @type {number} */ index) => this.#app.press('seek', bars[index].at);
-    return html`${barChart(bars, { total, current: Math.max(0, this.#current), visit })}
+    return html`${barChart(bars, { total, current: Math.max(0, this.#current), textScale, visit })}
       <p class="note">${this.#messagesText}</p>`;
   }
 
-  render() {
+  /** @param {number} textScale The user's text size, where 1 is the usual one. */
+  render(textScale) {
     const previous = this.#previousText && html`<p class="note">${this.#previousText}</p>`;
-    return html`${this.#renderBars()}${this.renderStory()}${previous}`;
+    return html`${this.#renderBars(textScale)}${this.renderStory()}${previous}`;
   }
 }

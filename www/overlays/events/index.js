@@ -8,6 +8,7 @@ import { isServedAs } from '../../session/address.js';
 import { allows, isHidden } from '../../session/allowed.js';
 import { questionOf, showsQuestions } from '../../stage/question.js';
 import { el } from '../../ui/dom.js';
+import { textScale } from '../../ui/look.js';
 import { button, keepFocus } from '../../ui/ui.js';
 import { html, nothing, render } from '../../vendor/lit-html-3.3.3.js';
 import { eventList } from '../../views/event-list.js';
@@ -135,6 +136,8 @@ function roomIn({ run: { shown, acts }, view, session, beside, protocol, stage, 
     hasList,
     hasFooter: asks && isFree && view.number && !hasList && !lendsColumn && shownViews() === undefined,
     hasLinks: asks && !modes.has('what-if', 'writing', 'stepping') && shownViews() === undefined,
+    // Above the workbench's own count, the story's line needs room that no strip gives it.
+    needsLineRoom: shown.believes || (hasWorkbench && !view.number),
     hasColumn: lendsColumn || (hasList && (wantsColumn || isKept || (asks && hasShards))),
   };
 }
@@ -162,7 +165,7 @@ export default (app) => {
   }
 
   function paint() {
-    const { isFree, isKept, hasList, hasLinks, hasColumn, hasFooter } = roomIn(app);
+    const { isFree, isKept, hasList, hasLinks, hasColumn, hasFooter, needsLineRoom } = roomIn(app);
     const asks = showsQuestions(app.view);
     column.update();
     // Of two runs side by side, one line would tell only the first.
@@ -175,12 +178,12 @@ export default (app) => {
     host.classList.toggle('below-strip', hasFooter);
     host.style.setProperty('--letters', `${app.stage.scene?.letters ?? 0}px`);
     modes.set('events', hasList && !hasColumn);
-    modes.set('links', hasLinks && !hasList && !hasFooter && !isKept && app.run.shown.believes);
+    modes.set('links', hasLinks && !hasList && !hasFooter && !isKept && needsLineRoom);
     const links = hasLinks
       ? html`<div class="links">${hasLine ? currentLine() : nothing}${offers(app)}</div>`
       : nothing;
     if (hasList) {
-      const list = asks ? column.render() : eventList(app, innerWidth < innerHeight ? 3 : 7);
+      const list = asks ? column.render(textScale()) : eventList(app, innerWidth < innerHeight ? 3 : 7);
       render(html`${colorLegend(app.stage.scene)}${list}${links}`, host);
     } else {
       const lines = hasLinks && offerOf(app) ? 0 : hasLine ? 1 : 2;

@@ -14,9 +14,15 @@ const SHEET_ID = 'story-sheet';
 /** Keeps a short unit, such as “s”, from wrapping onto a line of its own. */
 const withUnitAttached = (/** @type {string} */ text) => text.replace(/(\d) (\p{L}{1,3})$/u, '$1\u00a0$2');
 
-/** @param {LineWords} line */
-const lineContent = ({ what, result, tone }) =>
-  html`${withUnitAttached(what)}${result && html`: <b data-tone=${tone}>${withUnitAttached(result)}</b>`}`;
+/**
+ * @param {LineWords} line
+ * @param {boolean} [hidesResult] Screen readers still get it, since they cannot read the count on the canvas.
+ */
+function lineContent({ what, result, tone }, hidesResult) {
+  const ending = html`<span class=${hidesResult ? 'unseen' : nothing}>: <b
+    data-tone=${tone}>${withUnitAttached(result)}</b></span>`;
+  return html`${withUnitAttached(what)}${result && ending}`;
+}
 
 /**
  * Marks the ends of a list at which more lines are out of view.
@@ -33,18 +39,20 @@ function markOverflow(list) {
  * @param {object} parts
  * @param {(index: number) => LineWords} parts.wordsOf
  * @param {unknown} parts.steps They unfold below the current line.
+ * @param {boolean} parts.isResultAbove Whether the count shows the current line's result.
  * @param {(index: number) => void} parts.visit
  */
-export function storyList({ lines, current, happened, isPicked }, { wordsOf, steps, visit }) {
+export function storyList({ lines, current, happened, isPicked }, { wordsOf, steps, isResultAbove, visit }) {
   if (lines.length === 0) return nothing;
   const first = Math.max(0, current - MAX_NEIGHBORS);
-  const items = lines.slice(first, current + MAX_NEIGHBORS + 1).map(({ event }, offset) => {
+  const items = lines.slice(first, current + MAX_NEIGHBORS + 1).map((line, offset) => {
     const index = first + offset;
     const isCurrent = index === current;
     const isLater = isPicked ? index > current : index >= happened;
-    return html`<li ?data-consequence=${event.type !== 'action'} ?data-later=${isLater} ?data-current=${isCurrent}>
+    const content = lineContent(wordsOf(index), isCurrent && isResultAbove);
+    return html`<li ?data-consequence=${line.is_warning} ?data-later=${isLater} ?data-current=${isCurrent}>
       <button type="button" aria-current=${isCurrent ? 'step' : nothing}
-        @click=${() => visit(index)}>${lineContent(wordsOf(index))}</button>${isCurrent ? steps : nothing}</li>`;
+        @click=${() => visit(index)}>${content}</button>${isCurrent ? steps : nothing}</li>`;
   });
   const onScroll = (/** @type {Event} */ event) => markOverflow(/** @type {HTMLElement} */ (event.target));
   return html`<div class="story"><ol aria-label=${words.storyLines.title} @scroll=${onScroll}>${items}</ol></div>`;

@@ -7,11 +7,11 @@ import { Furthest } from './furthest.js';
 /** @import { ActionQuestion } from '../../engine/types.js' */
 
 /**
- * Returns when a line got its result, or undefined if it has none.
+ * Returns when a line got its result, or undefined if it has none or that has no moment of its own.
  * @param {StoryLine} line
  */
 export function resultTime({ result, at }) {
-  if (result?.type !== 'requests') return result?.at;
+  if (result?.type !== 'requests') return result && 'at' in result ? result.at : undefined;
   return Math.max(...result.clients.map((client) => client.answered_at ?? at));
 }
 
@@ -36,6 +36,18 @@ export function tellsOf(question, line) {
   const hasSameAnswer = result?.type === 'count' && result.kind === question.kind && result.at === question.end;
   const hasSameOutage = question.outage_cause !== null && timedFrom(question) === line.at;
   return isRaisedBy(question, line) || hasSameAnswer || hasSameOutage;
+}
+
+/**
+ * Returns whether a line's result says no more than a question's count and stopwatch do.
+ * @param {ActionQuestion} question
+ * @param {StoryLine} line
+ */
+export function repeatsCount(question, { result }) {
+  if (result?.type !== 'count' || result.ending !== 'answered') return false;
+  if (result.outcome || result.takeovers.length > 0) return false;
+  const isSameCount = result.kind === question.kind && result.yes === question.yes && result.total === question.total;
+  return isSameCount && result.since === timedFrom(question) && result.at === question.end;
 }
 
 export class Story {

@@ -46,13 +46,13 @@ export function boxAmid(layout, network) {
 }
 
 /**
- * Returns the column beside the cluster, and the count's part of it.
+ * Returns the column beside the cluster, and the count's part at its top. `--count-height` in events.css matches that.
  * @param {Size} size
  */
 export function columnIn({ width, height, letters = MIN_TEXT_PX }) {
   const aside = { x: width * (1 - ASIDE / 2), y: height / 2, width: width * ASIDE, height };
   const tall = Math.min(HEIGHT.aside * letters, height / 3);
-  return { aside, countRoom: { x: aside.x, y: height / 3 - tall / 2, width: aside.width - 3 * letters, height: tall } };
+  return { aside, countRoom: { x: aside.x, y: tall / 2, width: aside.width - 3 * letters, height: tall } };
 }
 
 /**
