@@ -74,7 +74,7 @@ export class View extends Staged {
   handedOverAt = null;
   /** How many of the run's first actions were a lesson's, and not the user's. */
   lessonActs = 0;
-  /** When a lesson handed this run over. Arrows that had arrived by then are left out. @type {number | null} */
+  /** When a lesson handed this run over. The arrows of earlier messages are left out. @type {number | null} */
   turnStart = null;
   /** Whether the count stands above the event list. */
   countsAside = false;

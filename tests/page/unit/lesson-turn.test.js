@@ -18,7 +18,7 @@ test('a caption says “You” only about the actions that follow the lesson’s
   assert.match(page.caption, /^You killed node 5\./);
 });
 
-test('arrows that had arrived before the handover are left out', () => {
+test('the arrows of messages from before the handover are left out', () => {
   const { engine } = play('protocol rumor; nodes 8; seed 1; at 0s inject 1 pizza', 30);
   const causesAfter = (turnStart) =>
     stageOf(engine, STAGES.lesson, { asks: true, turnStart })().scene.arrows.filter(({ isCause }) => isCause);
@@ -26,6 +26,6 @@ test('arrows that had arrived before the handover are left out', () => {
   assert.equal(all.length, 7);
   assert.deepEqual(causesAfter(30e6), []);
   const lastSent = Math.max(...all.map(({ message }) => message.sent_at));
-  const later = causesAfter(lastSent).length;
+  const later = causesAfter(lastSent - 1).length;
   assert.ok(later > 0 && later < all.length, `${later} arrows`);
 });

@@ -102,7 +102,7 @@ function visibleArrows(scene) {
   // These arrangements draw the update's path themselves.
   if (!narrative || layout.style === 'dots' || view.paths || view.arrange === 'tree') return [];
   const turnStart = view.turnStart ?? Infinity;
-  const all = arrowsAt(narrative, clock).filter(({ arrives }) => clock < turnStart || arrives > turnStart);
+  const all = arrowsAt(narrative, clock).filter(({ sent }) => clock < turnStart || sent > turnStart);
   const rankOf = (/** @type {NarrativeArrow} */ one) => (!isCause(one) ? 0 : one.arrives > clock ? 1 : 2);
   const ranked = all.toSorted((a, b) => rankOf(a) - rankOf(b));
   const kept = new Set(new Map(ranked.map((arrow) => [`${arrow.from} ${arrow.to}`, arrow])).values());
