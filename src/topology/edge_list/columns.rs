@@ -1,7 +1,7 @@
 //! Finds an edge list's header and its two node columns, and rejects ambiguous tables.
 
-use super::at_line;
 use super::rows::{Row, Table};
+use super::{at_line, quoted};
 use crate::knob::Problem;
 use std::collections::BTreeSet;
 
@@ -74,7 +74,10 @@ impl Columns {
         let mut nodes = others.flat_map(|row| self.ends.map(|column| row.field(column)));
         let Some(name) = nodes.find(|node| headings.contains(node)) else { return Ok(self) };
         let advice = "Start the file with a header whose names no node has, such as “from” and “to”.";
-        Err(at_line(header.line, &format!("This could be a header or a link: “{name:.40}” is also a node. {advice}")))
+        Err(at_line(
+            header.line,
+            &format!("This could be a header or a link: {} is also a node. {advice}", quoted(name)),
+        ))
     }
 }
 
@@ -116,7 +119,7 @@ fn has_header(rows: &[Row<'_>]) -> Result<bool, Problem> {
         return Ok(true);
     }
     let advice = format!("Start a header with #; above a link, {ADD_HEADER}.");
-    Err(at_line(first.line, &format!("“{a:.40}” and “{b:.40}” could be a header or a link. {advice}")))
+    Err(at_line(first.line, &format!("{} and {} could be a header or a link. {advice}", quoted(a), quoted(b))))
 }
 
 /// Recognizes a matrix with or without labels on its rows and columns.
@@ -196,7 +199,10 @@ fn check_without_header(rows: &[Row<'_>], delimiter: char) -> Result<(), Problem
     for row in rows.iter().take_while(|row| row.fields.len() > 1) {
         let has_third_name = row.field(2).starts_with(char::is_alphabetic) && !has_numbers(row);
         let is_arrow = row.field(1).chars().all(|character| "<->=→".contains(character));
-        let cause = if delimiter == ' ' && (has_third_name || is_arrow || row.field(0).ends_with(':')) {
+        // networkx writes its attributes right after the two nodes, so a name must have spaces.
+        let has_late_attributes = row.fields.iter().skip(3).any(|field| is_attributes(field));
+        let has_more_words = has_third_name || has_late_attributes;
+        let cause = if delimiter == ' ' && (has_more_words || is_arrow || row.field(0).ends_with(':')) {
             "It is unclear which words are the two nodes. Write only those, with a comma between them.".into()
         } else if row.fields.len() != first.fields.len() && !has_only_links {
             let (found, line, expected) = (row.fields.len(), first.line, first.fields.len());

@@ -1,6 +1,7 @@
 //! Reads a graph from an edge list, as networkx, SNAP and spreadsheets write it.
 
 mod columns;
+mod other_formats;
 mod rows;
 
 use super::{Shape, node_names};
@@ -67,7 +68,8 @@ pub fn read(text: &str) -> Result<EdgeList, Problem> {
     let order = graph.order();
     let mut summary = format!("{} nodes and {}", order.len(), counted(graph.links.len(), "two-way link"));
     if let Some(heading) = heading.filter(|heading| heading.fields.len() > 2) {
-        summary += &format!(", from the columns “{:.40}” and “{:.40}”", heading.field(ends[0]), heading.field(ends[1]));
+        let [from, to] = ends.map(|column| quoted(heading.field(column)));
+        summary += &format!(", from the columns {from} and {to}");
     }
     summary += &format!(". {}", describe_numbering(&order));
     if !ignored.is_empty() {
@@ -81,8 +83,7 @@ pub fn read(text: &str) -> Result<EdgeList, Problem> {
     let topology = graph.shape(&order).to_string();
     let mut named_topology = topology.clone();
     if order.iter().any(Id::is_name) {
-        // CSV doubles the quotation marks within a field.
-        let named = node_names::append(&topology, graph.spellings.iter().map(|name| name.replace("\"\"", "\"")));
+        let named = node_names::append(&topology, graph.spellings.iter().map(|name| unescaped(name)));
         if named.len() <= MAX_NAMED_BYTES {
             named_topology = named;
         } else {
@@ -96,8 +97,22 @@ fn at_line(line: usize, cause: &str) -> Problem {
     Problem::new("topology", format!("Line {line}: {cause}"))
 }
 
+/// Returns a field's text. CSV doubles the quotation marks within a field.
+fn unescaped(field: &str) -> String {
+    field.replace("\"\"", "\"")
+}
+
+/// Returns a field as a message quotes it.
+fn quoted(field: &str) -> String {
+    format!("“{:.40}”", unescaped(field))
+}
+
 fn counted(count: usize, noun: &str) -> String {
     format!("{count} {noun}{}", if count == 1 { "" } else { "s" })
+}
+
+fn has_only_digits_and(field: &str, others: &str) -> bool {
+    field.chars().all(|character| character.is_ascii_digit() || others.contains(character))
 }
 
 /// A node's ID as written in the file.
@@ -119,14 +134,14 @@ impl<'a> Id<'a> {
         }
         // Treat a field as a decimal only if it has a point or a sign: 12e3 is more likely a hash.
         let decimal = field.split_once(['.', '+', '-']).zip(field.parse::<f64>().ok());
-        let is_several = field.chars().all(|character| character.is_ascii_digit() || ",; \t".contains(character));
+        let is_several = has_only_digits_and(field, ",; \t") && field.contains([',', ';', '\t']);
         match decimal {
             // Accept pandas' 1.0 and R's 1e+05. Reject 1.000, which may mean 1000, and Excel's rounded 1.2E+11.
             Some(((_, decimals), value)) if decimals.len() != 3 && value.fract() == 0.0 && value.abs() < 1e9 => {
                 Ok(Self::Number(value as i128))
             }
             None if !is_several && !rows::starts_with_error(field) => Ok(Self::Name(field)),
-            _ => Err(format!("“{field:.40}” is not a node. Use a name, or a whole number without separators.")),
+            _ => Err(format!("{} is not a node. Use a name, or a whole number without separators.", quoted(field))),
         }
     }
 
@@ -139,7 +154,7 @@ impl fmt::Display for Id<'_> {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Self::Number(number) | Self::SecondSet(number) => write!(f, "id {number}"),
-            Self::Name(name) => write!(f, "“{name:.40}”"),
+            Self::Name(name) => f.write_str(&quoted(name)),
         }
     }
 }
@@ -158,6 +173,7 @@ struct Graph<'a> {
 impl<'a> Graph<'a> {
     fn of(rows: &[&Row<'a>], ends: [usize; 2], is_bipartite: bool) -> Result<Self, Problem> {
         let (mut graph, mut names) = (Self::default(), Vec::new());
+        let has_words = rows.iter().any(|row| ends.iter().any(|&end| row.field(end).contains(char::is_alphabetic)));
         for row in rows {
             if !row.has_delimiter {
                 let cause =
@@ -169,6 +185,17 @@ impl<'a> Graph<'a> {
                 [first, Id::Number(second)] if is_bipartite => [first, Id::SecondSet(second)],
                 ids => ids,
             };
+            for id in ids {
+                // Among numbers, “2 3” is more likely a list of neighbors or a wrong separator than a name.
+                if let Id::Name(name) = id
+                    && !has_words
+                    && has_only_digits_and(name, " ")
+                    && !row.is_quoted(name)
+                {
+                    let cause = format!("{id} could be a name or several numbers. Put a name in double quotes.");
+                    return Err(at_line(row.line, &cause));
+                }
+            }
             names.extend(ids.into_iter().find(Id::is_name).map(|name| (row.line, name)));
             let [a, b] = [0, 1].map(|end| graph.index_of(ids[end], row.field(ends[end])));
             graph.loops += usize::from(a == b);
@@ -219,14 +246,15 @@ fn spelling_warning(ids: &[Id<'_>]) -> Option<String> {
     let narrow = |letter: char| if ('！'..='～').contains(&letter) { (letter as u8 + 0x20) as char } else { letter };
     let mut spellings = BTreeMap::new();
     for name in names() {
-        let letters = name.trim_end_matches('.').chars().filter(|letter| *letter > ' ' && *letter != '"').map(narrow);
+        let is_significant = |letter: &char| *letter > ' ' && !letter.is_whitespace() && *letter != '"';
+        let letters = name.trim_end_matches('.').chars().filter(is_significant).map(narrow);
         if let Some(other) = spellings.insert(String::from_iter(letters.flat_map(char::to_lowercase)), name) {
-            return Some(format!(" Warning: “{other:.40}” and “{name:.40}” are different nodes."));
+            return Some(format!(" Warning: {} and {} are different nodes.", quoted(other), quoted(name)));
         }
     }
     let with_any = |first, last| names().find(|name| name.chars().any(|letter| (first..=last).contains(&letter)));
     let (decomposed, _) = with_any('\u{300}', '\u{36f}').zip(with_any('À', 'ž'))?;
-    Some(format!(" Warning: accents are encoded in two ways, so “{decomposed:.40}” may appear as two nodes."))
+    Some(format!(" Warning: accents are encoded in two ways, so {} may appear as two nodes.", quoted(decomposed)))
 }
 
 fn describe_numbering(order: &[Id<'_>]) -> String {

@@ -1,7 +1,7 @@
 //! Splits an edge list into rows and fields. A CSV parser would not do: networkx separates fields by spaces, and
 //! writes tuples and dictionaries without quotes.
 
-use super::at_line;
+use super::{at_line, other_formats};
 use crate::knob::Problem;
 
 /// The maximum number of rows. Repeated links do not count toward the link limit, so rows need their own.
@@ -10,26 +10,24 @@ const MAX_COLUMNS: usize = 1_000;
 const MAX_LINE_BYTES: usize = 1 << 20;
 /// The number of rows that decide the delimiter.
 const SAMPLE_ROWS: usize = 100;
-/// Other graph formats, each with the lowercase prefixes that identify its files.
-const OTHER_FORMATS: [(&str, &[&str]); 5] = [
-    ("a Matrix Market matrix", &["%%matrixmarket"]),
-    ("a Pajek file", &["*vertices", "*network"]),
-    ("a GML or DOT file", &["graph [", "graph {", "digraph ", "strict "]),
-    ("XML", &["<?xml", "<graphml", "<gexf"]),
-    ("JSON", &["{", "[[", "[{", "[\n"]),
-];
 
 pub struct Row<'a> {
     pub line: usize,
     /// The row's fields, unquoted and without trailing empty ones.
     pub fields: Vec<&'a str>,
     pub has_delimiter: bool,
+    text: &'a str,
 }
 
 impl<'a> Row<'a> {
     /// Returns a field, which is empty if the row ends before it.
     pub fn field(&self, column: usize) -> &'a str {
         self.fields.get(column).copied().unwrap_or("")
+    }
+
+    /// Returns whether the file has one of this row's fields in double quotes.
+    pub fn is_quoted(&self, field: &str) -> bool {
+        self.text.contains(&format!("\"{field}\""))
     }
 }
 
@@ -63,25 +61,33 @@ impl SplitError {
 
 impl<'a> Table<'a> {
     pub fn read(text: &'a str) -> Result<Self, Problem> {
-        let start = text.trim_start().chars().take(20).collect::<String>().to_lowercase();
-        if let Some((format, _)) = OTHER_FORMATS.iter().find(|(_, all)| all.iter().any(|one| start.starts_with(one))) {
-            return Err(at_line(1, &format!("This is {format}. Save it as an edge list, with one link per line.")));
-        }
+        other_formats::check_start(text)?;
         if let Some(index) = text.lines().position(|line| line.len() > MAX_LINE_BYTES) {
             let cause = format!("This line is longer than {} MiB. List one link per line.", MAX_LINE_BYTES >> 20);
             return Err(at_line(index + 1, &cause));
         }
         let lines = (1..).zip(text.lines()).filter(|(_, line)| !line.trim().is_empty() && !is_comment(line));
-        let delimiter = delimiter_of(&Vec::from_iter(lines.clone().take(SAMPLE_ROWS).map(|(_, line)| line)));
+        let sample = Vec::from_iter(lines.clone().take(SAMPLE_ROWS).map(|(_, line)| line));
+        let delimiter = delimiter_of(&sample);
+        let width = sample.iter().flat_map(|line| split(line, delimiter)).map(|fields| fields.len()).max().unwrap_or(0);
         let mut rows: Vec<Row<'a>> = Vec::new();
         for (line, text) in lines {
             let mut fields = split(text, delimiter).map_err(|error| at_line(line, &error.message()))?;
+            // The row would fit the others if its brackets were parts of names, which networkx's attributes never are.
+            let is_short = fields.len() < width && !text.contains("{'");
+            if is_short && split_outside(text, delimiter, &[]).is_ok_and(|plain| plain.len() == width) {
+                let cause = "Brackets enclose a separator, so the columns are unclear. Put each name in double quotes.";
+                return Err(at_line(line, cause));
+            }
             let has_delimiter = fields.len() > 1;
             while fields.pop_if(|field| field.is_empty()).is_some() {}
-            rows.extend((!fields.is_empty()).then_some(Row { line, fields, has_delimiter }));
+            rows.extend((!fields.is_empty()).then_some(Row { line, fields, has_delimiter, text }));
             if rows.len() > MAX_ROWS {
                 return Err(at_line(line, &format!("An edge list can have at most {MAX_ROWS} rows.")));
             }
+        }
+        if delimiter == ' ' {
+            other_formats::check_lgl(text, &rows)?;
         }
         // A spreadsheet's table need not start in its first column.
         let margin = rows.iter().filter_map(|row| row.fields.iter().position(|field| !field.is_empty())).min();
@@ -130,6 +136,7 @@ fn split(line: &str, delimiter: char) -> Result<Vec<&str>, SplitError> {
 /// Like [`split`], but only the characters in `brackets` open a bracket.
 fn split_outside<'a>(line: &'a str, delimiter: char, brackets: &[char]) -> Result<Vec<&'a str>, SplitError> {
     let is_delimiter = |character: char| character == delimiter || delimiter == ' ' && character.is_whitespace();
+    let ends_field = |rest: &str| rest.starts_with(is_delimiter) || rest.trim_start().starts_with(delimiter);
     let (mut fields, mut start, mut end) = (Vec::new(), 0, line.len());
     let (mut first, mut is_quoted, mut depth) = (None, false, 0u32);
     for (index, character) in line.char_indices() {
@@ -137,6 +144,8 @@ fn split_outside<'a>(line: &'a str, delimiter: char, brackets: &[char]) -> Resul
         match character {
             '"' if first == Some('"') => is_quoted = !is_quoted,
             _ if is_quoted => {}
+            // A bracket at the end of a name, as in “Ann :(”, opens nothing.
+            '(' | '{' | '[' if depth == 0 && first != Some(character) && ends_field(&line[index + 1..]) => {}
             _ if brackets.contains(&character) => depth += 1,
             ')' | '}' | ']' => depth = depth.saturating_sub(1),
             _ if depth > 0 => {}
@@ -158,7 +167,7 @@ fn split_outside<'a>(line: &'a str, delimiter: char, brackets: &[char]) -> Resul
     // An open bracket does no harm if it hides no delimiter, or is in one of networkx's attributes.
     if depth > 0 && last.trim_end().contains(is_delimiter) && !last.trim_start().starts_with("{'") {
         let is_in_first_two = fields.len() < 2;
-        // With a delimiter other than space, the bracket is part of a name such as “Ann :(”, unless it starts a tuple.
+        // With a delimiter other than space, the bracket is part of a name such as “Al [cut”, unless it starts a tuple.
         let starts_tuple = is_in_first_two && last.trim_start().starts_with(brackets);
         if delimiter != ' ' && !starts_tuple {
             return split_outside(line, delimiter, &[]);

@@ -46,6 +46,7 @@ fn the_summary_tells_the_numbering_and_what_was_ignored() {
     for text in ["Al,Bo\nBo,AL", "Al,Bo\nBo,Al.", "Al,Bo\nBo,Ａｌ", "Zoë,Bo\nBo,Zoe\u{308}"] {
         assert!(summary(text).contains("Warning"), "{text}");
     }
+    assert!(summary("Al Li,Bo\nBo,Al\u{a0}Li").contains("Warning"));
     assert_eq!(summary("2 1"), "2 nodes and 1 two-way link. Nodes keep their numbers.");
     assert!(summary("100 9\n9 20").ends_with("ascending order: 1 is id 9, 2 is id 20, 3 is id 100."));
     assert_eq!(
@@ -96,6 +97,11 @@ fn ambiguous_input_is_refused_with_its_line_and_cause() {
         ("id,friend,weight\n1,2,5\n1,3,7", 1, "which columns"),
         ("src,a\na,dst\nsrc,dst\nb,dst", 3, "a header or a link"),
         ("1,2\n#N/A,3\n2,3", 2, "“#N/A” is not a node"),
+        ("1,2 3\n2,1 3\n3,1 2\n4,1", 1, "“2 3” could be a name or several numbers"),
+        ("source,target,weight\nAl [cut,Bo cut],3", 2, "Brackets enclose a separator"),
+        ("(: Ann,Bob :),3\nBob :),Cy,1", 1, "Brackets enclose a separator"),
+        ("1984 11 1984 12 {'weight': 1}\n1984 11 1985 1 {'weight': 2}", 1, "which words"),
+        ("Ann Bo Li {'weight': 1}\nBo Li Cy Wu {'weight': 2}", 1, "which words"),
         ("u,v", 1, "a header or a link"),
         ("0.5 0.25", 1, "“0.5” is not a node"),
         ("a,b\nb,c\nb,\"d", 3, "quotation mark"),
@@ -105,6 +111,27 @@ fn ambiguous_input_is_refused_with_its_line_and_cause() {
     }
     for text in ["", "# nothing", "source,target", "1 1"] {
         assert!(read(text).unwrap_err().message.contains("no links"));
+    }
+}
+
+#[test]
+fn the_other_formats_of_igraph_are_refused_by_name() {
+    // How the files of igraph 1.0.0 begin.
+    for (text, format) in [
+        ("# 0\n1 3\n2 3\n3 3\n4 3\n", "LGL"),
+        ("# 0\n1\n2\n3\n4\n", "LGL"),
+        ("# Napoleon\nMyriel 1\n# Myriel\nMlleBaptistine 8\n", "LGL"),
+        ("Creator \"igraph version 1.0.0\"\nVersion 1\ngraph\n[\n  directed 0\n", "GML"),
+        ("/* Created by igraph 1.0.0 */\ngraph {\n  0 [\n    name=0\n  ];\n", "DOT"),
+        ("/* Created by igraph 1.0.0 */\ndigraph {\n  0 [\n", "DOT"),
+        ("LEDA.GRAPH\nstring\ndouble\n-2\n# Vertices\n5\n", "LEDA"),
+        ("c created by igraph\np max 5 4\nn 1 s\nn 2 t\na 1 2 1\n", "DIMACS"),
+    ] {
+        let message = read(text).expect_err(text).message;
+        assert!(message.contains(format), "{text}\n{message}");
+    }
+    for text in ["# friends\n1 2\n# work\n2 3", "# Class of 2019\n1 2\n2 3", "# 2019\n1,2\n2,3", "a b {}\ngraph a {}"] {
+        assert_eq!(size(text), (3, 2), "{text}");
     }
 }
 
@@ -156,6 +183,32 @@ fn an_open_bracket_within_a_name_is_text() {
     assert_eq!(graph.named_topology, "lists 1:2 2:1,3 3:2 names Ann%20%3A%28 Bob Cy");
     assert_eq!(size("Source,Target,Weight\nAl [cut,\"Bo, B\",1\nAl [cut,Cy [whole],2"), (3, 2));
     assert_eq!(size("source,target\nBob,Ann :(\n\"Ann :(\",Cy"), (3, 2));
+}
+
+#[test]
+fn brackets_in_two_names_do_not_join_them() {
+    let names = "lists 1:2 2:1,3 3:2 names Ann%20%3A%28 Bob%20%3A%29 Cy";
+    for text in ["source,target,weight\nAnn :(,Bob :),3\nBob :),Cy,1", "Ann :( ; Bob :)\nBob :);Cy"] {
+        assert_eq!(read(text).unwrap().named_topology, names, "{text}");
+    }
+    assert_eq!(size("Ann:[ Bob:] 3\nBob:] Cy 1"), (3, 2));
+    assert_eq!(size("source,target\nParis (Texas, US),Rome\nRome,Oslo"), (3, 2));
+}
+
+#[test]
+fn a_name_may_consist_of_digits_and_spaces() {
+    // networkx reads five nodes and four links.
+    assert_eq!(size("Source,Target\nAda,Comet 3\nBen,Comet 3\nBen,1984 12\nCleo,1984 12"), (5, 4));
+    assert_eq!(size("\"1984 11\",\"1984 12\"\n\"1984 12\",\"1985 1\""), (3, 2));
+}
+
+#[test]
+fn messages_do_not_double_the_quotes_in_a_name() {
+    let name = r#""Robert ""Bob"" Lee""#;
+    let summary = read(&format!("source,target\n{name},Ann\n{},Ann", name.to_uppercase())).unwrap().summary;
+    assert!(summary.contains(r#"1 is “Robert "Bob" Lee”"#) && summary.contains("Warning"), "{summary}");
+    assert!(!summary.contains(r#""""#), "{summary}");
+    assert!(read(&format!("{name},Ann")).unwrap_err().message.contains(r#"“Robert "Bob" Lee” and “Ann”"#));
 }
 
 #[test]

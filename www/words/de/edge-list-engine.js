@@ -9,6 +9,8 @@ export default {
   'This is #. Save it as an edge list, with one link per line.':
     'Das ist #. Speichere den Graphen als Kantenliste, mit einer Verbindung pro Zeile.',
   'a Matrix Market matrix': 'eine Matrix-Market-Matrix',
+  'a LEDA file': 'eine LEDA-Datei',
+  'a DIMACS file': 'eine DIMACS-Datei',
   'a Pajek file': 'eine Pajek-Datei',
   'a GML or DOT file': 'eine GML- oder DOT-Datei',
   'A quotation mark is not closed.': 'Ein schließendes Anführungszeichen fehlt.',
@@ -34,6 +36,12 @@ export default {
     'Ein Knoten fehlt, denn seine Spalte ist leer. Trag ihn ein oder lösch die Zeile.',
   'A bracket is not closed. Close it, or put its field in double quotes.':
     'Eine schließende Klammer fehlt. Ergänze sie, oder setz das Feld in doppelte Anführungszeichen.',
+  'Brackets enclose a separator, so the columns are unclear. Put each name in double quotes.':
+    'Klammern umschließen ein Trennzeichen, daher sind die Spalten unklar. Setz jeden Namen in doppelte Anführungszeichen.',
+  "This looks like an LGL file, which lists each node's neighbors under its name. Save it as an edge list, or delete its comments if it is one.":
+    'Das sieht nach einer LGL-Datei aus, in der unter jedem Knoten seine Nachbarn stehen. Speichere sie als Kantenliste, oder lösch die Kommentare, falls sie schon eine ist.',
+  '“#” could be a name or several numbers. Put a name in double quotes.':
+    '„#“ kann ein Name oder mehrere Zahlen sein. Setz einen Namen in doppelte Anführungszeichen.',
   'An edge list can have at most # columns.': 'Eine Kantenliste darf höchstens # Spalten haben.',
   'This line is longer than # MiB. List one link per line.':
     'Diese Zeile ist länger als # MiB. Schreib eine Verbindung pro Zeile.',

@@ -9,6 +9,8 @@ export default {
   'This is #. Save it as an edge list, with one link per line.':
     'Esto es #. Guárdalo como lista de aristas, con un enlace por línea.',
   'a Matrix Market matrix': 'una matriz de Matrix Market',
+  'a LEDA file': 'un archivo LEDA',
+  'a DIMACS file': 'un archivo DIMACS',
   'a Pajek file': 'un archivo de Pajek',
   'a GML or DOT file': 'un archivo GML o DOT',
   'A quotation mark is not closed.': 'Hay unas comillas sin cerrar.',
@@ -34,6 +36,12 @@ export default {
     'Falta un nodo, porque su columna está vacía. Rellénala o borra la fila.',
   'A bracket is not closed. Close it, or put its field in double quotes.':
     'Hay un paréntesis sin cerrar. Ciérralo o pon su campo entre comillas dobles.',
+  'Brackets enclose a separator, so the columns are unclear. Put each name in double quotes.':
+    'Hay un separador entre paréntesis, así que las columnas no están claras. Pon cada nombre entre comillas dobles.',
+  "This looks like an LGL file, which lists each node's neighbors under its name. Save it as an edge list, or delete its comments if it is one.":
+    'Esto parece un archivo LGL, que lista los vecinos de cada nodo bajo su nombre. Guárdalo como lista de aristas o, si ya lo es, borra sus comentarios.',
+  '“#” could be a name or several numbers. Put a name in double quotes.':
+    '«#» puede ser un nombre o varios números. Si es un nombre, ponlo entre comillas dobles.',
   'An edge list can have at most # columns.': 'Una lista de aristas puede tener como máximo # columnas.',
   'This line is longer than # MiB. List one link per line.':
     'Esta línea ocupa más de # MiB. Escribe un enlace por línea.',
