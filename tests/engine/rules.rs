@@ -76,3 +76,11 @@ fn the_redis_replica_with_more_data_is_elected_first() {
         }
     }
 }
+
+#[test]
+fn a_connection_limit_holds_for_more_than_65535_contacts_in_a_round() {
+    let star = "nodes 70000; topology star; set mode pull; set clock rounds; set limit 1; at 0s inject 1";
+    let (small, large) = (run(&star.replace("70000", "100"), 2).status(), run(star, 2).status());
+    assert!(small.knows > 1);
+    assert_eq!(large.knows, small.knows);
+}

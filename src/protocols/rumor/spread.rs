@@ -81,7 +81,7 @@ impl<V: Payload> RumorOf<V> {
         if self.limit == 0 {
             return true;
         }
-        node.taken += 1;
+        node.taken = node.taken.saturating_add(1);
         u32::from(node.taken) <= self.limit
     }
 
