@@ -107,3 +107,11 @@ def on_tick():
     let (status, frame) = (run.status(), run.frame(Instant::ZERO));
     assert!(status.knows <= 9 && status.up == 9 && frame.state.len() == 9);
 }
+
+#[test]
+fn a_version_that_a_program_makes_up_is_named_by_its_key() {
+    let program = "known = {}\ndef on_write(key, value):\n    known[key] = value + 6\n    send(2, known)\n\
+                   def on_message(sender, message):\n    known.update(message)\n";
+    let log = after(2, program, 2, &["1s inject 1 pizza"]).log(0, usize::MAX);
+    assert!(log.iter().any(|line| line.text.contains("lunch = 7")), "{log:?}");
+}

@@ -1,6 +1,6 @@
 //! Describes a student's program for display: its global variables, and the values that it sends.
 
-use super::{Message, Node, Program};
+use super::{Message, Node, Program, key};
 use crate::protocol::Update;
 use crate::protocol::{NodeId, Reporter};
 use crate::report::{Card, Fact, Item, Row};
@@ -18,7 +18,7 @@ impl Reporter<Self> for Program {
     }
 
     fn update_name(&self, update: Update) -> Option<String> {
-        Some(format!("x{} = {}", update.subject, update.version))
+        Some(format!("{} = {}", key(update.subject), update.version))
     }
 
     fn state(&self, node: &Node) -> Option<Card> {
