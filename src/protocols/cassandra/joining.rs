@@ -321,7 +321,7 @@ impl Cassandra {
         let was_removing = node.values_of(ctx, subject).status == Status::Removing;
         if !was_removing && held.generation != digest.generation {
             node.removals.swap_remove(place);
-            return ctx.say(format!("Node {subject} is still alive: its heartbeat changed during the removal."));
+            return ctx.say(format!("Node {subject} is still alive: its generation changed during the removal."));
         }
         let status = match (assassinates, was_removing) {
             (true, _) => Status::Left,

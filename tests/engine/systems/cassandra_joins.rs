@@ -129,3 +129,10 @@ fn a_node_that_crashes_during_its_decommission_bootstraps_again_only_if_it_had_l
         assert_eq!(has_logged(&run, "ask-share"), bootstraps, "{crash}");
     }
 }
+
+/// `Gossiper.advertiseRemoving` compares only generations.
+#[test]
+fn a_restart_during_removenode_aborts_it_because_the_generation_changed() {
+    let replies = said(&run("nodes 5; at 1s kill 5; at 40s removenode 5; at 45s restart 5", 75));
+    assert_eq!(replies, ["Node 5 is still alive: its generation changed during the removal."]);
+}
