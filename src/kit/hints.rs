@@ -55,6 +55,11 @@ impl<T: Merge> Hints<T> {
         self.0.iter().map(|((owner, key), value)| (*owner, key, value))
     }
 
+    /// Returns the owners that have a hint for `key`.
+    pub(crate) fn owners(&self, key: &str) -> Vec<NodeId> {
+        self.0.keys().filter(|(_, other)| **other == *key).map(|(owner, _)| *owner).collect()
+    }
+
     /// Returns `true` if there are no hints.
     pub fn is_empty(&self) -> bool {
         self.0.is_empty()

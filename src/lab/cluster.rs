@@ -36,6 +36,7 @@ pub(crate) trait Cluster {
     fn quorums(&self) -> Option<Quorums>;
     fn placement(&self, node: NodeId, key: &str) -> Option<Placement>;
     fn copies(&self, node: NodeId, key: &str) -> Vec<Row>;
+    fn hint_owners(&self, node: NodeId, key: &str) -> Vec<NodeId>;
     fn holding(&self, node: NodeId, key: &str, hint_for: Option<NodeId>, write: &[Version]) -> Option<Holding>;
     fn request_count(&self) -> usize;
     fn request(&self, index: usize) -> ClientRequest;
@@ -151,6 +152,10 @@ impl<P: Protocol, O: Observer> Cluster for Simulation<P, O> {
 
     fn copies(&self, node: NodeId, key: &str) -> Vec<Row> {
         self.protocol().reporter().copies(self.node(node), key)
+    }
+
+    fn hint_owners(&self, node: NodeId, key: &str) -> Vec<NodeId> {
+        self.protocol().reporter().hint_owners(self.node(node), key)
     }
 
     fn holding(&self, node: NodeId, key: &str, hint_for: Option<NodeId>, write: &[Version]) -> Option<Holding> {

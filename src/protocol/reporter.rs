@@ -7,7 +7,7 @@ use crate::report::{
     ClientRequest, Clients, CommandPhase, Holding, Intent, Leadership, PendingLeave, Quorums, ReplyKind, Service,
     TradeOff, Version, common,
 };
-use crate::report::{Direction, ExchangeStep, Origin};
+use crate::report::{Direction, ExchangeStep, Origin, Status};
 use crate::settings::Settings;
 use crate::time::Duration;
 use crate::topology::Topology;
@@ -94,6 +94,12 @@ pub trait Reporter<P: Protocol> {
     /// Returns a node's copies of a key, including siblings and hints.
     fn copies(&self, node: &P::Node, key: &str) -> Vec<Row> {
         Vec::new()
+    }
+
+    /// Returns the replicas for which a node holds a hint of `key`. The default is slow if there are many siblings.
+    fn hint_owners(&self, node: &P::Node, key: &str) -> Vec<NodeId> {
+        let hints = self.copies(node, key).into_iter().filter(|row| row.status == Status::Hint);
+        hints.map(|row| row.node).collect()
     }
 
     /// Returns the replicas of `key` according to node `me`'s view of the ring.

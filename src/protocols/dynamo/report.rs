@@ -82,6 +82,10 @@ impl Reporter<Self> for Dynamo {
         cards::stored(&node.carts, &node.hints, Some(key))
     }
 
+    fn hint_owners(&self, node: &Node, key: &str) -> Vec<NodeId> {
+        node.hints.owners(key)
+    }
+
     fn placement(&self, me: NodeId, _: &Node, commons: &Views<Standing>, key: &str) -> Option<Placement> {
         let members = self.config.ring.from(place(key)).filter(|node| is_member(commons.get(me, *node)));
         Some(Placement::new(members, self.config.copies))

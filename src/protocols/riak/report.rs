@@ -112,6 +112,10 @@ impl Reporter<Self> for Riak {
         cards::stored(&node.data, &node.hints, Some(key))
     }
 
+    fn hint_owners(&self, node: &Node, key: &str) -> Vec<NodeId> {
+        node.hints.owners(key)
+    }
+
     fn placement(&self, _: NodeId, node: &Node, _: &Views<Verdict>, key: &str) -> Option<Placement> {
         let hosts = node.ring.owners.tokens().iter().map(|(_, owner)| *owner);
         let vnode_hosts = (!self.config.is_legacy).then(|| hosts.collect());

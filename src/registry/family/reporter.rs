@@ -65,6 +65,10 @@ macro_rules! forward_reporter {
                 match self { $(Self::$name(one) => one.reporter().copies(own!(Node::$name, node), key),)* }
             }
 
+            fn hint_owners(&self, node: &Node, key: &str) -> Vec<NodeId> {
+                match self { $(Self::$name(one) => one.reporter().hint_owners(own!(Node::$name, node), key),)* }
+            }
+
             fn placement(&self, me: NodeId, node: &Node, commons: &Commons, key: &str) -> Option<Placement> {
                 match self {
                     $(Self::$name(one) => {

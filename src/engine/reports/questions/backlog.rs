@@ -7,6 +7,7 @@ use super::{NodeAnswer, QuestionState};
 use crate::engine::reports::world::World;
 use crate::lab::facts::replicas;
 use crate::protocol::NodeId;
+use std::collections::BTreeMap;
 
 /// The maximum number of missed writes that are tracked together. The latest ones are kept.
 const MAX_WRITES: usize = 64;
@@ -17,14 +18,26 @@ const MAX_WRITES: usize = 64;
 pub(super) fn missed(world: &dyn World, nodes: &[NodeId]) -> Option<Write> {
     let (latest, sides) = (world.latest_write(None)?, Sides::of(world));
     let mut found: Vec<(usize, Change)> = Vec::new();
+    let mut candidates = BTreeMap::new();
+    let is_selected = |node: &NodeId| nodes.is_empty() || nodes.binary_search(node).is_ok();
     for index in (0..world.request_count()).rev() {
         let request = world.request(index);
         if found.len() == MAX_WRITES || request.written.is_none() || request.answer.is_none() && index != latest {
             continue;
         }
-        let (poll, change) = (store::poll(world, &sides, &Write::of_request(world, index)), Change::of(world, index));
-        let lacks_it =
-            |node| (nodes.is_empty() || nodes.binary_search(&node).is_ok()) && !change.is_overwritten_at(world, node);
+        let selected = candidates
+            .entry(request.key.clone())
+            .or_insert_with(|| Vec::from_iter(replicas(world, &request.key).into_iter().filter(is_selected)));
+        if selected.is_empty() {
+            continue;
+        }
+        // Most writes of a long run have arrived everywhere, and a full poll of each would be slow.
+        let change = Change::of(world, index);
+        if selected.iter().all(|node| !world.is_up(*node) || change.is_at(world, *node, None)) {
+            continue;
+        }
+        let poll = store::poll(world, &sides, &Write::of_request(world, index));
+        let lacks_it = |node| is_selected(&node) && !change.is_overwritten_at(world, node);
         if matches!(poll.outlook, Outlook::Waiting(_))
             && poll.dissenters().any(lacks_it)
             && !found.iter().any(|(_, later)| later.replaces(world, &change))

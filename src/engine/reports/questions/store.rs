@@ -85,7 +85,7 @@ impl Change {
     }
 
     /// Returns whether the write is in the node's own copy or, if `hint_for` is set, in its hint for that replica.
-    fn is_at(&self, world: &dyn World, node: NodeId, hint_for: Option<NodeId>) -> bool {
+    pub fn is_at(&self, world: &dyn World, node: NodeId, hint_for: Option<NodeId>) -> bool {
         if let Some(holding) = world.holding(node, &self.request.key, hint_for, &self.versions) {
             return holding == Holding::Has;
         }
@@ -127,8 +127,8 @@ impl Change {
     /// Returns each node that has the write. If the node holds it as a hint, the intended replica is included.
     fn holders(&self, world: &dyn World) -> Vec<(NodeId, Option<NodeId>)> {
         let places = world.nodes().flat_map(|node| {
-            let hints = world.copies(node, &self.request.key).into_iter().filter(|row| row.status == Status::Hint);
-            hints.map(move |row| (node, Some(row.node))).chain([(node, None)])
+            let owners = world.hint_owners(node, &self.request.key).into_iter();
+            owners.map(move |owner| (node, Some(owner))).chain([(node, None)])
         });
         places.filter(|(node, hint_for)| self.is_at(world, *node, *hint_for)).collect()
     }
