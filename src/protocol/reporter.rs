@@ -211,11 +211,6 @@ pub trait Reporter<P: Protocol> {
         true
     }
 
-    /// Returns whether a stopped node can start again from its disk. If not, it has to join as a new node.
-    fn can_restart(&self, node: &P::Node) -> bool {
-        true
-    }
-
     /// Returns whether `node` accepts gossip from `sender`, now or after an automatic handshake. Returns `None` if the
     /// protocol accepts gossip from unknown nodes.
     fn trusts_gossip(&self, node: &P::Node, sender: &P::Node, commons: &P::Commons) -> Option<bool> {

@@ -106,7 +106,6 @@ pub(super) trait World: Cluster {
     fn is_silence_final(&self) -> bool;
     fn reconnects(&self, node: NodeId) -> bool;
     fn dials(&self, node: NodeId, peer: NodeId) -> bool;
-    fn can_restart(&self, node: NodeId) -> bool;
     fn trusts_gossip(&self, node: NodeId, sender: NodeId) -> Option<bool>;
     #[cfg(feature = "cli")]
     fn has_pending_query(&self, node: NodeId) -> bool;
@@ -427,10 +426,6 @@ impl<P: Protocol, O: Observer> World for Simulation<P, O> {
 
     fn dials(&self, node: NodeId, peer: NodeId) -> bool {
         self.protocol().reporter().dials(node, self.node(node), self.commons(), peer)
-    }
-
-    fn can_restart(&self, node: NodeId) -> bool {
-        self.protocol().reporter().can_restart(self.node(node))
     }
 
     fn trusts_gossip(&self, node: NodeId, sender: NodeId) -> Option<bool> {

@@ -102,18 +102,14 @@ impl Cassandra {
         }
     }
 
-    /// Returns whether `node` refuses to start from its disk (`prepareToJoin`, CASSANDRA-8801).
-    pub(super) fn is_decommissioned(&self, node: &Node) -> bool {
-        self.config.checks_decommission && node.departure == Departure::Complete
-    }
-
     /// Starts a process with a new generation. It begins with a shadow round, unless it knows no other node.
     pub fn boot(&self, node: &mut Node, ctx: &mut Ctx<'_>, how: Start) {
         if let Start::Joining(door) = how {
             node.door = door;
             node.has_joined = false;
             node.saved.clear();
-        } else if self.is_decommissioned(node) {
+        } else if self.config.checks_decommission && node.departure == Departure::Complete {
+            // `prepareToJoin`, since CASSANDRA-8801.
             return ctx.fail(
                 "This node was decommissioned and will not rejoin the ring. Use “join” or “restart … empty” to \
                  bootstrap it again. Real Cassandra also offers cassandra.override_decommission",

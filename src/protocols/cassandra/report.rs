@@ -104,10 +104,6 @@ impl Reporter<Self> for Cassandra {
         Some(if member == me { node.generation } else { node.digests.get(member.index())?.generation })
     }
 
-    fn can_restart(&self, node: &Node) -> bool {
-        !self.is_decommissioned(node)
-    }
-
     /// The commands that change the ring reply only if they fail.
     fn reply_kind(&self, command: &str, _: &str) -> ReplyKind {
         match command {

@@ -178,10 +178,6 @@ macro_rules! forward_reporter {
                 }
             }
 
-            fn can_restart(&self, node: &Node) -> bool {
-                match self { $(Self::$name(one) => one.reporter().can_restart(own!(Node::$name, node)),)* }
-            }
-
             fn trusts_gossip(&self, node: &Node, sender: &Node, commons: &Commons) -> Option<bool> {
                 match self {
                     $(Self::$name(one) => {

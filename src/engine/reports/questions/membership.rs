@@ -55,11 +55,7 @@ pub(super) fn poll(topic: &Topic, world: &dyn World, sides: &Sides) -> Poll {
     }
     let (Topic::Left { nodes, .. } | Topic::Back(nodes)) = topic else { unreachable!("the others have a survey") };
     let mut ask = |node| if nodes.binary_search(&node).is_ok() { NodeAnswer::Unasked } else { NodeAnswer::No };
-    let outlook = match Outlook::without_nodes(world) {
-        Outlook::Waiting(_) if !nodes.iter().any(|node| world.can_restart(*node)) => Outlook::Waiting(Waiting::Join),
-        outlook => outlook,
-    };
-    Poll::new(world, sides, &mut ask).pending(outlook)
+    Poll::new(world, sides, &mut ask).pending(Outlook::without_nodes(world))
 }
 
 pub(super) fn ask(topic: &Topic, world: &dyn World, sides: &Sides, survey: &Survey) -> Poll {
