@@ -117,6 +117,13 @@ impl Reporter<Self> for Consul {
         self.lans[datacenter].liveness_counter(me, &node.lan, commons.lans.get(datacenter)?, member)
     }
 
+    /// An agent's view of its own datacenter depends on the LAN pool. Other datacenters are assumed to stay in reach.
+    fn dials(&self, me: NodeId, node: &Node, commons: &Commons, peer: NodeId) -> bool {
+        let Some(peer) = self.local(Pool::Lan, me, peer) else { return true };
+        let datacenter = self.centres.of(me);
+        self.lans[datacenter].dials(self.centres.local(me), &node.lan, &commons.lans[datacenter], peer)
+    }
+
     fn detector(&self) -> Option<Detector> {
         Some(Detector::Suspicion)
     }

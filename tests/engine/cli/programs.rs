@@ -117,7 +117,7 @@ fn update_messages_are_not_measured_if_the_simulator_cannot_trace_them() {
     let flags = "--program node.py --nodes 50 --until 60s";
 
     lab.write("node.py", &plain);
-    let metrics = &lab.json(&format!("run {flags}"))["metrics"];
+    let metrics = lab.json(&format!("run {flags}"));
     assert!(UPDATE_MESSAGE_METRICS.iter().all(|name| metrics[name].is_number()), "{metrics}");
     assert!((metrics["redundant"].as_f64().unwrap() - 0.982).abs() < 0.001, "{metrics}");
 
@@ -125,14 +125,14 @@ fn update_messages_are_not_measured_if_the_simulator_cannot_trace_them() {
         lab.write("node.py", program);
         let tables = lab.text(&format!("run {flags}")) + &lab.text(&format!("sweep {flags} --runs 2"));
         let (run, sweep) = (lab.json(&format!("run {flags}")), lab.json(&format!("sweep {flags} --runs 2")));
-        assert_eq!(run["metrics"]["informed"], 1.0);
+        assert_eq!(run["informed"], 1.0);
         for name in UPDATE_MESSAGE_METRICS {
             assert!(!tables.contains(name), "{name}: {tables}");
-            assert!(run["metrics"].get(name).unwrap().is_null(), "{name}");
-            assert_eq!(sweep["metrics"][name]["count"], 0, "{name}");
+            assert!(run.get(name).unwrap().is_null(), "{name}");
+            assert!(sweep.get(name).unwrap().is_null(), "{name}");
         }
 
-        let series = lab.text(&format!("run {flags} --series --csv"));
+        let series = lab.text(&format!("run {flags} --series"));
         let mut series = csv::Reader::from_reader(series.as_bytes());
         let columns = series.headers().unwrap().clone();
         for row in series.records().map(Result::unwrap) {

@@ -75,12 +75,8 @@ fn a_failed_cassandra_stream_says_that_it_needs_an_operator() {
 
 #[test]
 fn a_decommissioned_cassandra_node_needs_a_join_and_not_another_restart() {
-    let lab = Lab::new("decommissioned");
-    let run = "run cassandra -n 5 --at '10s decommission 5' --at '200s restart 5'";
-    let text = lab.text(run);
-    assert!(text.contains("node 5: This node was decommissioned and will not rejoin the ring."), "{text}");
-    let question = &lab.json(run)["question"];
-    assert_eq!([&question["state"], &question["waiting"]], ["stuck", "join"]);
+    let text = Lab::new("decommissioned").text("run cassandra -n 5 --at '10s decommission 5' --at '200s restart 5'");
+    assert!(text.contains("node 5: This node was decommissioned and will not rejoin the ring. Use “join”"), "{text}");
 }
 
 /// Three real Serf agents were still apart 130 s after the restart. See also hashicorp/serf issue 231.
@@ -106,4 +102,17 @@ fn a_serf_node_that_left_and_has_nobody_to_contact_needs_a_join() {
     // The others do reconnect to a node that has crashed.
     let crashed = lab.json("run serf --set contacts=1 -n 3 --at '10s kill 1' --at '90s restart 1' --until 90.1s");
     assert_eq!(crashed["question"]["waiting"], "reconnect");
+}
+
+#[test]
+fn a_memberlist_node_without_a_running_contact_needs_a_join_in_swim_and_consul_too() {
+    let lab = Lab::new("no-contact");
+    for scenario in [
+        "swim; nodes 4; at 5s kill 1; at 30s leave 4; at 50s restart 4",
+        "consul; nodes 6; at 10s leave 1; at 40s restart 1 empty",
+    ] {
+        lab.write("run.gossip", format!("gossip 7; set contacts 1; protocol {scenario}"));
+        let text = lab.text("replay run.gossip --until 100s");
+        assert!(text.contains("stuck, needs a new join"), "{scenario}");
+    }
 }

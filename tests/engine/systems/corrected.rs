@@ -143,3 +143,17 @@ fn a_restarted_cassandra_node_pulls_the_schema_that_it_missed_except_in_old_form
         assert_eq!(log.contains("Node 6 received “exam”"), pulls, "{log}");
     }
 }
+
+/// The digests are those of release 0.2.5.
+#[test]
+fn format_5_keeps_restarts_after_a_decommission_and_reads_of_a_failed_master() {
+    let redis = "redis; nodes 6; set require-full-coverage false";
+    for (text, digest) in [
+        ("cassandra; nodes 5; at 10s decommission 5; at 100s restart 5", "2aa26b449d57e4b9"),
+        ("cassandra; nodes 5; at 10s decommission 5; at 60s kill 5; at 100s restart 5", "4bbde023a30a19d5"),
+        (&format!("{redis}; at 10s kill 1,4; at 35s restart 1; at 45s get 2 key b"), "55e7711b186760a6"),
+    ] {
+        let saved = format!("gossip 5; protocol {text}\n# stands at 130000000 us, digest {digest}\n");
+        assert!(!replay("format-5-restarts", &saved).contains("has changed"), "{text}");
+    }
+}
