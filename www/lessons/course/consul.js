@@ -22,6 +22,7 @@ const CATALOG = [
     ],
   },
 ];
+const TAGS = { [LEADER]: 'leader', [SURVIVOR]: 'runsWeb', [VICTIM]: 'runsWeb' };
 const RAFT = { row: 'catalog', about: VICTIM, label: 'raft', only: true, distinctAs: 'Raft' };
 const VERDICT = {
   row: 'member',
@@ -83,7 +84,7 @@ const lesson = {
         'The timer starts long, because node 2 alone may be wrong. A live node would refute this.',
         'Others’ pings fail too, so a mistake is unlikely: the timer drops from 24 s to 4 s, and ends.',
       ],
-      copy: 'Told “8 dead”, the leader marks its “web” critical (unhealthy). Raft copies that to all servers.',
+      copy: 'Told “8 dead”, the leader marks “web” on 8 critical (unhealthy). Raft tells the other servers.',
       gone: ['Node 6 asks once more.', 'The next answer names only node 4.'],
       end: 'It took {probe} for a ping to fail, and then the shortest timeout: {delay} of stale answers.',
     },
@@ -131,8 +132,8 @@ const lesson = {
     'gossip 6; protocol consul; nodes 8; seed 14048; set services 4; set suspicion-mult 4; set latency 20ms..30ms',
   view: {
     places: { 1: [54, 10], 2: [31, 27], 3: [77, 27], 8: [17, 74], 6: [36, 84], 5: [54, 84], 7: [72, 84], 4: [89, 74] },
-    upright: { 1: [42, 6], 2: [68, 38], 3: [88, 6], 8: [14, 68], 6: [36, 90], 5: [62, 90], 7: [88, 90], 4: [86, 60] },
-    tags: { [LEADER]: 'leader', [SURVIVOR]: 'runsWeb', [VICTIM]: 'runsWeb' },
+    upright: { 1: [42, 6], 2: [68, 38], 3: [88, 6], 8: [14, 68], 6: [36, 93], 5: [62, 93], 7: [88, 93], 4: [87, 56] },
+    tags: TAGS,
     cards: CATALOG,
     timers: [{ node: SERVER, id: 'suspicion', subject: VICTIM, label: 'suspicion', side: ['above', 'right'] }],
     messages: {
@@ -177,6 +178,8 @@ const lesson = {
       duration: 3,
       view: {
         dim: [4, 5, 6, 7],
+        // The clients' roles would crowd the notes on their timers.
+        tags: { ...TAGS, 5: '', 6: '', 7: '' },
         // The gossip that told the leader stays on screen, where its label would be taken for Raft's.
         messages: { gossip: { label: '' }, replicate: RAFT },
         traffic: { kinds: ['replicate'] },

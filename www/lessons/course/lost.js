@@ -7,6 +7,8 @@ const NODES = 16;
 const AXIS_ROUNDS = 30;
 /** @type {import('../types.js').Shown[]} */
 const WITH_PLOT = ['stage', { kind: 'plot', plot: 'coverage' }];
+/** With this seed, only these pass the update on before the question. An arrow would cross the others' tags. */
+const EARLY_SENDERS = [11, 15];
 /** @type {import('../types.js').StageView} */
 const FIRST_SENDER = {
   traffic: { senders: [1] },
@@ -14,9 +16,8 @@ const FIRST_SENDER = {
   since: 'meet',
   // A phone has no room for tags, and node 1's arrows would cross its own.
   cards: [{ node: 1, rows: [{ row: 'stop-counter', label: 'sends' }], optional: true }],
-  tags: Object.fromEntries(Array.from({ length: NODES - 1 }, (_, i) => [i + 2, { row: 'stop-counter', label: 'sent' }])),
+  tags: Object.fromEntries(EARLY_SENDERS.map((node) => [node, { row: 'stop-counter', label: 'sent' }])),
 };
-/** @type {import('../types.js').StageView} */
 
 /** @param {import('../types.js').Take} take */
 const roundsToAll = ({ repair: { frame } }) =>
@@ -141,5 +142,6 @@ export default {
   holds: ({ main }) => main.spread.came && main.spread.frame.spreading === 0 && allLivingKnow(main.repair),
   picked: ({ main }) =>
     [main.meet, main.guess].every(({ deliveries }, i) => deliveries.filter(({ from }) => from === 1).length === i + 1) &&
+    main.guess.deliveries.every(({ from }) => from === 1 || EARLY_SENDERS.includes(from)) &&
     unaware(main.spread) === 3 && roundsToAll(main) < 20,
 };

@@ -85,7 +85,7 @@ export default {
       'Higher latency makes collisions more likely; here it is 5 to 15 ms, and the timeout is 2 seconds. The ' +
       'replicas of masters 3 to 5 do not vote and are not drawn. Rejecting all requests is the default ' +
       '(cluster-require-full-coverage).',
-    next: 'Press Pause, Kill three times, then Play. Can two of five masters elect a replica?',
+    next: 'Pause the run, press Kill three times, then resume. Can two of five masters elect anyone?',
   },
   terms: ['epoch'],
   scenario:

@@ -43,7 +43,7 @@ export default {
       ],
       patient: [
         'The same minute and the same losses, with a 4 s timeout.',
-        'Same minute, same losses. But it takes four in a row to fool a 4 s timeout, and that is rare.',
+        'It takes four losses in a row to fool a 4 s timeout. That happens just once, from node 4 to 1.',
       ],
       kill: ['Now node 3 really crashes.', 'The price: when node 3 really crashes, node 1 takes {delay} to notice.'],
       end: 'With a 4 s timeout, false positives: {mistakes}. Time to detect the crash: {delay}.',
@@ -104,6 +104,7 @@ export default {
   holds: ({ main, patient }) => patient.kill.came && falsePositives(main) > 2 * falsePositives(patient),
   picked: ({ main, patient }) =>
     Math.abs(main.minute.at - patient.patient.at) < 1e6 &&
+    falsePositives(patient) === 1 &&
     main.listen.frame.false_positives === 0 &&
     main.wrong.frame.false_positives === 1 &&
     mournedBy(main.wrong, 1).includes(3),

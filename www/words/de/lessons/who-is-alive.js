@@ -17,7 +17,7 @@ export default {
     ],
     patient: [
       'Dieselbe Minute und dieselben Verluste, mit 4 s Timeout.',
-      'Dieselben Verluste. Doch ein Timeout von 4 s irrt erst nach vieren in Folge, und das ist selten.',
+      'Ein Timeout von 4 s irrt erst nach vier Verlusten in Folge. Das passiert nur einmal, von 4 zu 1.',
     ],
     kill: [
       'Jetzt stürzt Knoten 3 wirklich ab.',

@@ -49,5 +49,5 @@ export default {
     'el mismo motivo. Más latencia causa más colisiones; aquí es de 5 a 15 ms, y el plazo, de 2 segundos. Las ' +
     'réplicas de los maestros 3 a 5 no votan y no se dibujan. Rechazar todas las peticiones es lo ' +
     'predeterminado (cluster-require-full-coverage).',
-  next: 'Pulsa Pausa, Apagar tres veces y Seguir. ¿Pueden dos de cinco maestros elegir réplica?',
+  next: 'Pausa, pulsa Apagar tres veces y sigue. ¿Pueden dos de cinco maestros elegir a alguien?',
 };

@@ -17,7 +17,7 @@ export default {
     ],
     patient: [
       'El mismo minuto y las mismas pérdidas, con una espera de 4 s.',
-      'Las mismas pérdidas. Pero engañar a una espera de 4 s exige cuatro seguidas, y eso es raro.',
+      'Engañar a una espera de 4 s exige cuatro pérdidas seguidas. Solo pasa una vez, del nodo 4 al 1.',
     ],
     kill: [
       'Ahora el nodo 3 se cae de verdad.',
