@@ -12,6 +12,7 @@ import { DIMMED } from './visual-language.js';
  * @property {number} caller
  * @property {number} peer
  * @property {ExchangeMessage[]} messages Those sent so far.
+ * @property {boolean} hasReply Whether the peer has replied or, in a lesson's step, will reply.
  * @property {ExchangeOutcome} outcome
  * @property {ExchangeMessage | undefined} compared The latest message that its receiver compared with its own state.
  * @property {number[]} repaired The nodes that have taken something.
@@ -37,6 +38,8 @@ const FADE_MS = 450;
 const REPAIR_HOLD_MS = 1500;
 /** The opacity of an exchange that has repaired nothing, beside the causes of an answer. */
 const QUIET = 0.75;
+/** Among more nodes, only a few such exchanges stand out, and the rest are faint. */
+const BUSY = { nodes: 8, shown: 2, opacity: 0.2 };
 
 /** @param {MessageName} message */
 export const keyOf = ({ from, to, kind, sent_at: sent }) => `${from} ${to} ${kind} ${sent}`;
@@ -74,6 +77,7 @@ function atClock(scene, report) {
     caller: report.caller,
     peer: report.peer,
     messages,
+    hasReply: report.messages.length > 1,
     outcome: repaired.length > 0 ? 'repaired' : isLost ? 'lost' : isOver ? report.outcome : 'pending',
     compared: ended.findLast(({ comparison }) => comparison),
     repaired,
@@ -131,6 +135,16 @@ function rankOf({ outcome, compared, age }) {
 }
 
 /**
+ * Makes the exchanges without news faint, except for the latest that found equal states.
+ * @param {Exchange[]} exchanges
+ */
+function fadeRoutine(exchanges) {
+  const routine = exchanges.filter((one) => rankOf(one) === 0 && one.arrows.every(({ variant }) => variant !== 'news'));
+  const shown = routine.filter(({ outcome }) => outcome === 'same').slice(-BUSY.shown);
+  for (const exchange of routine) if (!shown.includes(exchange)) exchange.opacity *= BUSY.opacity;
+}
+
+/**
  * Returns the exchanges to draw, at most one for each pair of nodes, and the most important last.
  * @param {Scene} scene Its `arrows` are those that it would have without exchanges.
  * @param {boolean} isQuiet Whether routine traffic is faint.
@@ -164,6 +178,7 @@ export function drawnExchanges(scene, isQuiet) {
     else owner?.overlaid.push(exchange);
   }
   if (layout.count > MAX_CARD_NODES) return drawn.sort((a, b) => a.changedAt - b.changedAt).slice(-MAX_CROWD_BANDS);
+  if (layout.count > BUSY.nodes) fadeRoutine(drawn);
   const featured = drawn.findLast((exchange) => rankOf(exchange) > 0 && exchange.opacity > DIMMED);
   if (!featured) return drawn;
   featured.isFeatured = true;

@@ -19,6 +19,9 @@ const OPENING_RUN = [
   ...Object.entries(OPENING.knobs).map(([name, value]) => `set ${name} ${value}`),
 ].join('; ');
 const SLOW_RUMOR = 'protocol rumor; set latency 800ms';
+const MISSED_UPDATE =
+  'at 0s inject 1 pizza; at 4s kill 3; at 4s inject 1 sushi; at 15s restart 3; at 15s anti-entropy on';
+const ANTI_ENTROPY = 'protocol anti-entropy; nodes 6; set latency 300ms';
 const KILL = 'protocol swim; nodes 6; set latency 100ms; at 1s kill 3';
 const PARTITION = `${SLOW_RUMOR}; nodes 6; at 0s partition 1-3 | 4-6; at 0s inject 1 pizza`;
 const FAILOVER = 'protocol redis; nodes 6; set node-timeout 2s; at 1s kill 1';
@@ -29,6 +32,8 @@ const FREE_PLAY = { asks: true };
 /** Each scene is its scenario at the time `seconds`, with seed 1. */
 const SCENES = {
   opening: { scenario: `${OPENING_RUN}; at 0s inject 1 pizza`, seconds: 1.2 },
+  repair: { scenario: `${OPENING_RUN}; ${MISSED_UPDATE}`, seconds: 17 },
+  comparing: { scenario: `${ANTI_ENTROPY}; at 0s inject 1 pizza`, seconds: 2.5, view: FREE_PLAY, theme: 'dark' },
   spreading: { scenario: `${SLOW_RUMOR}; nodes 8; at 0s inject 1 pizza`, seconds: 2.5, view: FREE_PLAY },
   'kill-suspected': { scenario: KILL, seconds: 4, view: FREE_PLAY },
   'kill-detected': { scenario: KILL, seconds: 12, view: FREE_PLAY },

@@ -92,7 +92,6 @@ export default {
     labels: {
       sent: 'sent {value} of 4',
       sends: 'Times sent',
-      state: 'data',
       informed: 'Nodes that have the update',
       rounds: 'Rounds',
       rumor: 'rumor',
@@ -112,7 +111,7 @@ export default {
   scenario:
     `gossip 6; protocol rumor; nodes ${NODES}; seed 109; set mode push; set stop sends; set k 4; set loss 50%; ` +
     'set repair-interval 2s; set clock rounds',
-  view: { color: 'spreading', counts: false, messages: { state: { label: 'state' } } },
+  view: { color: 'spreading', counts: false },
   steps: [
     { name: 'meet', does: ['inject 1 {pizza}'], until: '2 rounds', duration: 3, view: FIRST_SENDER },
     { name: 'guess', until: '2 rounds', duration: 3, asks: ['none', 'some', 'most'], view: FIRST_SENDER },

@@ -52,13 +52,14 @@ function shifted(path, distance) {
  * @param {Exchange} exchange
  * @returns {Band}
  */
-function bandOf(scene, { caller, peer, arrows }) {
-  const { layout, letters } = scene;
+function bandOf(scene, { caller, peer, arrows, hasReply }) {
+  const { layout, letters, plan } = scene;
   const there = pathBetween(layout, caller - 1, peer - 1);
   const back = turned(pathBetween(layout, peer - 1, caller - 1));
   const isParallel = there.every((value, at) => Math.abs(value - back[at]) < MAX_LANE_DISTANCE * letters);
   const path = isParallel ? there.map((value, at) => (value + back[at]) / 2) : there;
-  const isTwoWay = new Set(arrows.map(({ message }) => message.from)).size > 1;
+  // In a lesson's step, labels stay in place, so a band keeps its shape.
+  const isTwoWay = plan ? hasReply : new Set(arrows.map(({ message }) => message.from)).size > 1;
   const hasNews = arrows.some(({ variant }) => variant === 'news');
   const scale = arrowScale(scene);
   const width = BAND.widths[isTwoWay ? 'twoWay' : hasNews ? 'news' : 'routine'];
@@ -115,13 +116,14 @@ function arrowsOf(scene, exchange) {
  * @param {Exchange} exchange
  * @param {Scene['arrows']} own
  */
-function withOverlaid(scene, { overlaid, isFeatured }, own) {
+function withOverlaid(scene, { overlaid, isFeatured, opacity }, own) {
   const arrows = [...own];
   for (const arrow of overlaid.toReversed().flatMap((other) => arrowsOf(scene, other))) {
-    // The card is about one exchange, so its band shows no routine message of another.
-    const hasLane = !isFeatured && arrows.every(({ message }) => message.from !== arrow.message.from);
+    // The card is about one exchange, so its band shows no routine message of another. Nor does a step's band widen.
+    const hasLane = !isFeatured && !scene.plan && arrows.every(({ message }) => message.from !== arrow.message.from);
     const isRepeated = arrows.some(({ key, variant }) => key === arrow.key && variant === 'news');
-    if (hasLane || (arrow.variant === 'news' && !isRepeated)) arrows.push(arrow);
+    if (arrow.variant === 'news' && !isRepeated) arrows.push({ ...arrow, label: undefined });
+    else if (hasLane) arrows.push({ ...arrow, label: undefined, opacity: Math.min(opacity, arrow.opacity ?? 1) });
   }
   return arrows;
 }

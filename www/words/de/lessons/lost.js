@@ -34,7 +34,6 @@ export default {
   labels: {
     sent: '{value} von 4 gesendet',
     sends: 'Gesendet',
-    state: 'Daten',
     informed: 'Knoten mit dem Update',
     rounds: 'Runden',
     rumor: 'Gerücht',

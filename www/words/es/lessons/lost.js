@@ -34,7 +34,6 @@ export default {
   labels: {
     sent: 'envió {value} de 4',
     sends: 'Envíos',
-    state: 'datos',
     informed: 'Nodos con la actualización',
     rounds: 'Rondas',
     rumor: 'rumor',
