@@ -1,6 +1,9 @@
-//! A run's story, the summary of its actions and their results. `snapshots` has examples, `oracle` checks stories
-//! against the log, and `stage` checks which action a question is timed from.
+//! A run's story, the summary of its actions and their results. `snapshots` has examples, `cases` has stories that
+//! were once misleading, `oracle` checks stories against the log, and `stage` checks which action a question is timed
+//! from.
 
+#[cfg(feature = "cli")]
+mod cases;
 mod oracle;
 #[cfg(feature = "cli")]
 mod snapshots;

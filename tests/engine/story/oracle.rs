@@ -184,6 +184,11 @@ fn check_line(played: &Played, line: &StoryLine) {
         Some(StoryResult::Reply { at, node, .. }) => {
             assert!(played.has_event(*at, &["said"], |event| event.node == *node), "{line:?}");
         }
+        Some(StoryResult::NoFalseDeath { duration, .. }) => {
+            let (_, story) = played.stories.last().unwrap();
+            let mut within = story.lines.iter().filter(|other| line.at < other.at && other.at < line.at + duration);
+            assert!(!within.any(|other| matches!(other.event, StoryEvent::FalseDeath { .. })), "{line:?}");
+        }
         Some(StoryResult::Requests { clients, .. }) => {
             for client in clients {
                 assert_ne!(client.verdict, ClientVerdict::Waiting);

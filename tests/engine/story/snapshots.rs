@@ -3,7 +3,7 @@
 use std::path::Path;
 use std::process::Command;
 
-fn gossip_lab(arguments: &[&str], scenario: &str, file: &str) -> String {
+pub(super) fn gossip_lab(arguments: &[&str], scenario: &str, file: &str) -> String {
     let path = Path::new(env!("CARGO_TARGET_TMPDIR")).join(file);
     std::fs::write(&path, scenario).unwrap();
     let output = Command::new(env!("CARGO_BIN_EXE_gossip-lab")).args(arguments).arg(path).output().unwrap();
@@ -12,7 +12,7 @@ fn gossip_lab(arguments: &[&str], scenario: &str, file: &str) -> String {
 }
 
 /// Returns the lines under the heading "Story".
-fn story_of(output: &str) -> String {
+pub(super) fn story_of(output: &str) -> String {
     let lines = output.lines().skip_while(|line| *line != "Story").skip(1);
     lines.take_while(|line| !line.is_empty()).map(|line| format!("{line}\n")).collect()
 }

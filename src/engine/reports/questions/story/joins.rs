@@ -8,7 +8,11 @@ use crate::engine::reports::questions::raise::Raised;
 use crate::engine::reports::world::World;
 use crate::protocol::NodeId;
 use crate::sim::monitor::Activity;
-use std::collections::BTreeSet;
+use crate::time::{Duration, Instant};
+use std::collections::{BTreeMap, BTreeSet};
+
+/// A member may have agreed to a join just before it went away. The new ring then arrives within this time.
+const COMMIT_TIME: Duration = Duration::from_secs(2);
 
 #[derive(Clone, Default)]
 pub(super) struct Joins {
@@ -16,6 +20,8 @@ pub(super) struct Joins {
     joining: BTreeSet<NodeId>,
     /// The nodes that have their part, but that some member may still list as joining.
     finishing: BTreeSet<NodeId>,
+    /// Since when each joining node has lacked a member that must agree.
+    blocked_since: BTreeMap<NodeId, Instant>,
     /// The `(joining node, unreachable member)` pairs that have been reported.
     obstacles: BTreeSet<(NodeId, NodeId)>,
 }
@@ -53,10 +59,13 @@ impl Joins {
             if is_on_ring(world, node) {
                 self.joining.remove(&node);
                 self.finishing.insert(node);
-            } else if let Some(member) = ring_blocker(world, node, sides.column())
-                && self.obstacles.insert((node, member))
-            {
-                lines.push(world, StoryEvent::RingBlocked { member });
+            } else if let Some(member) = ring_blocker(world, node, sides.column()) {
+                let since = *self.blocked_since.entry(node).or_insert(world.now());
+                if world.now() >= since + COMMIT_TIME && self.obstacles.insert((node, member)) {
+                    lines.push(world, StoryEvent::RingBlocked { member });
+                }
+            } else {
+                self.blocked_since.remove(&node);
             }
         }
         // The next join is refused if it asks a member that still lists this node as joining.

@@ -305,6 +305,8 @@ impl StoryWriter {
         let has_left = self.verdicts.end_leave(node);
         if error.is_some() || !has_left && !is_commanded {
             self.lines.add_stop(scene.world, node, error);
+            // The fault may be why the node has stopped, so it must not read as harmless.
+            self.end_quiet_period();
         }
         for watch in self.watches.extract_if(.., |watch| watch.is_ended_by_stop(scene, node)) {
             watch.freeze(&mut self.lines, None);
