@@ -15,7 +15,7 @@ export default {
   id: 'merge',
   minutes: 4,
   terms: ['crdt'],
-  nextShow: [{ ...PAIR, keys: ['value', 'update:1:0', 'update:2:0'], messages: 0 }],
+  nextShow: [{ ...PAIR, messages: 0 }],
   words: {
     name: 'Merging state: CRDTs',
     goal: 'Merge two replicas of a set or a counter so that no write is lost or counted twice.',
