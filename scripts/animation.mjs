@@ -43,7 +43,7 @@ const ANIMATIONS = {
     { buttons: [/^Node 3,/], until: /Node 3 is dead/ },
     { buttons: [/^Inject/], until: /Now click node 3 to restart it/ },
     { buttons: [/^Node 3,/], until: /Node 3 still says pizza/ },
-    { buttons: [/^Anti-entropy/], until: /Repaired/ },
+    { buttons: [/^Anti-entropy/], until: /took the newer value/ },
   ],
   'free-play': [
     { buttons: [TITLE, /^Grid/, TITLE, /^1,000/], until: /1,000 of 1,000 know/ },
