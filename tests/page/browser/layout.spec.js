@@ -1,7 +1,9 @@
 // Nothing overlaps, nothing is cut off, and the stage keeps its room: whatever is open, at any text size, in any window.
 import words from '../../../www/words/en.js';
 import { expect, linkTo, press, status, test } from './fixtures.js';
+import { projectorFaults } from './projector-faults.js';
 import { variant } from './sampling.js';
+import { textFaults } from './text-boxes.js';
 
 const SIZES = [[1024, 768], [1366, 768], [1920, 1080]];
 
@@ -114,4 +116,58 @@ test('long words in large letters leave all buttons in the window', async ({ pag
   await page.goto(linkTo('gossip 2\nprotocol rumor\nnodes 50\nseed 1\n', '?lang=de&text=1.5'));
   await expect(page.getByRole('button', { name: 'Anti-Entropie', exact: true })).toBeVisible();
   await expect.poll(() => page.evaluate(faults)).toEqual([]);
+});
+
+const PROJECTOR_RUNS = {
+  'a spread among 1,000 nodes': 'nodes 1000\nset stop never\nat 0s inject 1 pizza',
+  'a failure in SWIM': 'protocol swim\nnodes 12\nset loss 10%\nat 0s inject 1 pizza\nat 2s kill 3',
+};
+
+/** Opens a run, paused at a moment when its story has the results. */
+async function openAtResult(page, lines, query = '') {
+  await page.goto(linkTo(`gossip 7\nseed 1\n${lines}\n# stands at 30000000 us, digest 0123456789abcdef\n`, query));
+  // The digest is made up, and a notice says so.
+  await page.locator('#notice').getByRole('button').last().click();
+  await expect(page.locator('.story [data-current] [data-tone=good]')).toBeAttached();
+}
+
+for (const [name, run] of Object.entries(PROJECTOR_RUNS)) {
+  for (const lang of ['en', 'de', 'es']) {
+    const isInSample = lang === (name.includes('SWIM') ? 'de' : 'en');
+    test(`a projector shows whole words, large and clear of the edges: ${name}, in ${lang}`, variant(isInSample), async ({ page }) => {
+      await page.addInitScript(() => Object.defineProperty(document, 'fullscreenEnabled', { value: false }));
+      await openAtResult(page, run, `?lang=${lang}`);
+      const overlapsIn = (region) => page.locator(region).evaluate(textFaults);
+      const allFaults = async () => (await Promise.all([page.evaluate(projectorFaults), ...['#over', '#foot'].map(overlapsIn)])).flat();
+      const views = [
+        ['free play', [], '.story'],
+        ['the workbench', ['s'], '.details'],
+        ['Present', ['s', 'p'], 'html[data-presenter] .story'],
+        ['What if', [','], '#what-if-panel dd'],
+      ];
+      for (const [view, keys, landmark] of views) {
+        for (const key of keys) await page.keyboard.press(key);
+        await expect(page.locator(landmark).first()).toBeVisible();
+        for (const [width, height] of SIZES.slice(0, 2)) {
+          await page.setViewportSize({ width, height });
+          await expect.poll(allFaults, `${view} at ${width}×${height}`).toEqual([]);
+        }
+      }
+    });
+  }
+}
+
+test('at the end of a spread, only the count gives the total, until the next action', async ({ page }) => {
+  await page.setViewportSize({ width: 1024, height: 768 });
+  await openAtResult(page, PROJECTOR_RUNS['a spread among 1,000 nodes']);
+  const shownText = () =>
+    page.locator('.stage-events').evaluate((column) => {
+      const copy = column.cloneNode(true);
+      for (const unseen of copy.querySelectorAll('.unseen')) unseen.remove();
+      return copy.textContent;
+    });
+  await expect.poll(shownText).not.toMatch(/1,000|rounds/);
+  await expect(page.getByRole('button', { name: /^Injected pizza at 1 ?: all 1,000 in \d+ rounds$/ })).toBeVisible();
+  await press(page, 'Inject');
+  await expect.poll(shownText).toMatch(/all 1,000 in \d+ rounds/);
 });
