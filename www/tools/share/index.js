@@ -30,8 +30,17 @@ async function openText(app, text, options, hasLines = true) {
   const { digest, correction } = await app.client.ask('share');
   if (digest === standing.digest) app.say(words.share.same);
   else if (commentLine) app.notice.show(`${words.share.corrected} ${words.share.commented(commentLine)}`, []);
-  else if (correction) app.notice.show([words.share.corrected, ...correction.split('\n').map(translated)].join(' '), []);
+  else if (correction) app.notice.show(explainMismatch(correction), []);
   else app.notice.show(words.share.differs(digest, standing.digest), []);
+}
+
+/**
+ * Explains a digest that differs. Nothing in a file shows whether it was edited or predates the corrections.
+ * @param {string} corrections One per line.
+ */
+function explainMismatch(corrections) {
+  const { corrected, editedOrOlder } = words.share;
+  return [corrected, editedOrOlder, ...corrections.split('\n').map(translated)].join(' ');
 }
 
 /** @type {import('../../app.js').Part} */

@@ -74,8 +74,9 @@ export default {
     commented: (/** @type {number} */ line) =>
       `Zeile ${line}: Die Anweisung nach „;“ gehört zum Kommentar und wird nicht ausgeführt. Setze sie dafür in eine eigene Zeile.`,
     corrected: 'Das Ergebnis dieses Laufs hat sich seit dem Speichern geändert.',
+    editedOrOlder: 'Er wurde entweder bearbeitet oder vor diesen Korrekturen gespeichert:',
     differs: (/** @type {string} */ here, /** @type {string} */ there) =>
-      `Die Wiederholung (${here}) weicht vom geteilten Lauf (${there}) ab. Vielleicht stammt er aus einer anderen Version.`,
+      `Die Wiederholung (${here}) weicht vom geteilten Lauf (${there}) ab. Er wurde bearbeitet oder stammt aus einer anderen Version.`,
     figures: 'Exportieren',
     figure: 'Abbildung für Folien',
     step: 'Dieser Schritt',

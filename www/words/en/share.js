@@ -70,8 +70,9 @@ export default {
     commented: (/** @type {number} */ line) =>
       `Line ${line}: the statement after “;” is part of a comment and does not run. To run it, put it on its own line.`,
     corrected: 'This run’s result has changed since it was saved.',
+    editedOrOlder: 'It was either edited, or saved before these corrections:',
     differs: (/** @type {string} */ here, /** @type {string} */ there) =>
-      `This replay (${here}) differs from the shared run (${there}). It may come from another version of the page.`,
+      `This replay (${here}) differs from the shared run (${there}). It was edited, or comes from another version.`,
     figures: 'Export',
     figure: 'Figure for slides',
     step: 'This step',

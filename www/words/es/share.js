@@ -73,8 +73,9 @@ export default {
     commented: (/** @type {number} */ line) =>
       `Línea ${line}: la instrucción tras «;» es parte de un comentario y no se ejecuta. Para ejecutarla, ponla en su propia línea.`,
     corrected: 'El resultado de esta ejecución ha cambiado desde que se guardó.',
+    editedOrOlder: 'Se editó, o se guardó antes de estas correcciones:',
     differs: (/** @type {string} */ here, /** @type {string} */ there) =>
-      `Esta repetición (${here}) difiere de la ejecución compartida (${there}). Puede venir de otra versión.`,
+      `Esta repetición (${here}) difiere de la ejecución compartida (${there}). Se editó, o viene de otra versión.`,
     figures: 'Exportar',
     figure: 'Figura para diapositivas',
     step: 'Este paso',
