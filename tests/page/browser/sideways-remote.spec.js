@@ -23,7 +23,7 @@ test('Right presses the highlighted button, even after a click on a node or with
   await expect(page.locator('#card'), 'a field keeps the key').toBeVisible();
   await page.locator('#card').getByRole('button').first().press('ArrowRight');
   await expect(page.locator('#card')).toBeHidden();
-  await expect(status(page)).toContainText(words.status.up(4, 4));
+  await expect(status(page)).toContainText(words.status.down(0));
 });
 
 test('at a question, Left picks an answer and Right locks it in; Shift+Left leaves the step', async ({ page }) => {
