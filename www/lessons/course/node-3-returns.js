@@ -11,6 +11,7 @@ export default {
   id: 'restart-node-3',
   minutes: 4,
   terms: ['pull', 'push'],
+  nextFrom: 'miss',
   words: {
     name: 'Crash recovery',
     goal: 'Compare two ways for a restarted node to catch up.',
@@ -48,7 +49,7 @@ export default {
       'The seed was chosen so that the first round of push misses, as it did in {missed} of {runs} runs. Pull ' +
       'needs no recovery code, and it works with an empty disk too. If nodes stop forwarding old updates, node 3 ' +
       'may never be told. That is the reason for anti-entropy, the subject of the next lesson.',
-    next: 'Press Kill, then Inject, then Restart. How soon does the restarted node catch up?',
+    next: 'Back to push, with node 3 down. Press Restart: how many rounds until it has {sushi}?',
   },
   scenario: 'gossip 6; protocol rumor; nodes 4; seed 114; set mode push; set clock rounds',
   view: { counts: false },
