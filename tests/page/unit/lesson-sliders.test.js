@@ -101,7 +101,7 @@ test("a Markdown lesson's slider updates the metrics in its caption", async () =
   assert.equal(lesson.slider.initial, '0%');
   const script = variedScript(lesson, glue.parse_scenario(lesson.scenario), 1);
   const varied = variedTakes(lesson, takes, rehearse(glue, script));
-  assert.equal(variedCaption(lesson, { index: 1, takes: varied }), 'It reached 1 nodes. (One run.)');
+  assert.equal(variedCaption(lesson, { index: 1, takes: varied }), 'It reached 1 nodes. (One\u00a0run.)');
 });
 
 test("an exported slide's title follows the slider", async () => {
@@ -111,7 +111,7 @@ test("an exported slide's title follows the slider", async () => {
   track.place = lesson.steps.length - 1;
   track.variation = await runVariation(lesson, { setup, takes, index: 1 }, (script) => rehearse(glue, script));
   const run = { shown: track.moment.frame };
-  assert.equal(stepFigure({ track, app: {} }).title({ run }), 'It reached 1 nodes. (One run.)');
+  assert.equal(stepFigure({ track, app: {} }).title({ run }), 'It reached 1 nodes. (One\u00a0run.)');
 });
 
 test('a mistake in a slider is refused with its line and cause', async () => {

@@ -53,7 +53,7 @@ export default {
       label: 'Clock 1 is ahead by',
       result: 'B was written 2 s after A. With clock 1 ahead by {value}, both nodes keep {kept}.',
     },
-    next: 'Drag the slider to find how far ahead clock 1 can be without losing B.',
+    next: 'Drag the slider down until B survives. How far ahead is clock 1 then?',
   },
   scenario: 'gossip 6; protocol anti-entropy; nodes 2; seed 1; set merge last-writer; set mode push; set latency 600ms',
   show: [HISTORY],

@@ -41,7 +41,7 @@ export default {
       'item, but a removed item can come back (DeCandia et al. 2007, section 4.4). The simulation stores the ' +
       'clocks as dotted version vectors, and ' +
       'runs the application’s read, union and write as one request on node 2.',
-    next: 'Press “Add to cart”. Does the new version replace the merged cart, or become a sibling?',
+    next: 'Press “Add to cart”. Which counter goes up, and is the merged version replaced?',
   },
   // With R = 1, a replica writes without waiting for a read, so the first step has a version to draw at once.
   scenario: `${CART_SCENARIO}; set r 1`,

@@ -84,7 +84,7 @@ export default {
       label: 'Fanout',
       result: 'Fanout {value} typically takes {typical}, and sends {load} messages per round.',
     },
-    next: 'Fanout 6 took {doubleRounds}. Drag the slider to 12: does that halve the time?',
+    next: 'Drag the slider to 12, four times fanout 3. Is it four times as fast?',
   },
   scenario: 'gossip 6; protocol rumor; nodes 1000; seed 3; set mode push; set fanout 3; set clock rounds',
   show: ['stage', { kind: 'plot', plot: 'fanouts' }],

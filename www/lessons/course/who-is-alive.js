@@ -62,7 +62,7 @@ export default {
       'other, which the next lesson avoids.',
     slider: {
       label: 'Timeout',
-      result: 'With a {value} timeout, false positives: {mistakes}. Time to detect the crash: {delay}.',
+      result: 'False positives: {mistakes}. Time to detect the crash: {delay}.',
     },
     next: 'Drag the slider until the false positives stop. How soon is the crash detected then?',
   },

@@ -28,7 +28,7 @@ export default {
 
   lesson: {
     step: (/** @type {number} */ step, /** @type {number} */ steps) => `Schritt ${count(step)} von ${count(steps)}`,
-    oneRun: '(Ein Lauf.)',
+    oneRun: '(Ein\u00a0Lauf.)',
     medians: (/** @type {number} */ runs) => `(Median aus ${runs} Läufen; einer ist zu sehen.)`,
     preparing: 'Einen Moment …',
     previous: 'Zurück',

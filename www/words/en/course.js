@@ -28,7 +28,7 @@ export default {
   lesson: {
     step: (/** @type {number} */ step, /** @type {number} */ steps) => `Step ${count(step)} of ${count(steps)}`,
     preparing: 'One moment …',
-    oneRun: '(One run.)',
+    oneRun: '(One\u00a0run.)',
     medians: (/** @type {number} */ runs) => `(Median of ${runs} runs; one is shown.)`,
     previous: 'Previous',
     next: 'Next',

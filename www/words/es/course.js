@@ -28,7 +28,7 @@ export default {
 
   lesson: {
     step: (/** @type {number} */ step, /** @type {number} */ steps) => `Paso ${count(step)} de ${count(steps)}`,
-    oneRun: '(Una ejecución.)',
+    oneRun: '(Una\u00a0ejecución.)',
     medians: (/** @type {number} */ runs) => `(Mediana de ${runs} ejecuciones; se ve una.)`,
     preparing: 'Un momento …',
     previous: 'Anterior',

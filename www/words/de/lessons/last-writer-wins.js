@@ -36,5 +36,5 @@ export default {
     label: 'Uhr 1 geht vor um',
     result: 'B wurde 2 s nach A geschrieben. Geht Uhr 1 um {value} vor, behalten beide {kept}.',
   },
-  next: 'Finde mit dem Regler heraus, wie weit Uhr 1 vorgehen darf, ohne dass B verloren geht.',
+  next: 'Zieh den Regler zurück, bis B erhalten bleibt. Wie weit geht Uhr 1 dann vor?',
 };

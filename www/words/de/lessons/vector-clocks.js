@@ -29,5 +29,5 @@ export default {
     'nie einen hinzugefügten Artikel, aber ein entfernter kann zurückkehren (DeCandia et al. 2007, Abschnitt ' +
     '4.4). Die Simulation speichert die Uhren als Dotted Version Vectors und führt Lesen, Vereinigen und ' +
     'Schreiben der Anwendung als eine Anfrage auf Knoten 2 aus.',
-  next: 'Drück auf „In den Warenkorb“. Ersetzt die neue Version die alte, oder bleiben beide?',
+  next: 'Drück auf „In den Warenkorb“. Welcher Zähler steigt, und wird die alte Version ersetzt?',
 };

@@ -45,5 +45,5 @@ export default {
     label: 'Fanout',
     result: 'Fanout {value} braucht typisch {typical} und sendet {load} Nachrichten pro Runde.',
   },
-  next: 'Fanout 6 brauchte {doubleRounds}. Zieh den Regler auf 12: Halbiert das die Zeit?',
+  next: 'Zieh den Regler auf 12, das Vierfache von Fanout 3. Geht es viermal so schnell?',
 };

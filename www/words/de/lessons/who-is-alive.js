@@ -43,7 +43,7 @@ export default {
     'öfter. Jeder sendet an jeden; die nächste Lektion vermeidet das.',
   slider: {
     label: 'Timeout',
-    result: 'Fehlalarme bei {value} Timeout: {mistakes}. Absturz erkannt nach {delay}.',
+    result: 'Fehlalarme: {mistakes}. Absturz erkannt nach {delay}.',
   },
   next: 'Zieh den Regler, bis die Fehlalarme aufhören. Wann wird der Absturz dann erkannt?',
 };

@@ -37,5 +37,5 @@ export default {
     label: 'Adelanto del reloj 1',
     result: 'B se escribió 2 s después de A. Con el reloj 1 adelantado {value}, ambos guardan {kept}.',
   },
-  next: 'Busca con el deslizador cuánto puede adelantarse el reloj 1 sin que se pierda B.',
+  next: 'Baja el deslizador hasta que B sobreviva. ¿Cuánto se adelanta entonces el reloj 1?',
 };

@@ -29,5 +29,5 @@ export default {
     'artículo añadido, pero uno eliminado puede reaparecer (DeCandia et al. 2007, sección 4.4). La simulación ' +
     'guarda los relojes como dotted version vectors y ejecuta la lectura, la unión y la escritura de la ' +
     'aplicación como una sola petición en el nodo 2.',
-  next: 'Pulsa «Añadir al carrito». ¿La nueva versión sustituye a la anterior, o quedan las dos?',
+  next: 'Pulsa «Añadir al carrito». ¿Qué contador sube, y se sustituye la versión anterior?',
 };

@@ -45,5 +45,5 @@ export default {
     label: 'Fanout',
     result: 'El fanout {value} suele tardar {typical} y envía {load} mensajes por ronda.',
   },
-  next: 'Con fanout 6 fueron {doubleRounds}. Lleva el deslizador a 12: ¿baja el tiempo a la mitad?',
+  next: 'Lleva el deslizador a 12, el cuádruple del fanout 3. ¿Es cuatro veces más rápido?',
 };

@@ -43,7 +43,7 @@ export default {
     'pausas engañan más al detector. Cada nodo envía a todos los demás; la próxima lección lo evita.',
   slider: {
     label: 'Tiempo de espera',
-    result: 'Falsos positivos con una espera de {value}: {mistakes}. Caída detectada en {delay}.',
+    result: 'Falsos positivos: {mistakes}. Caída detectada en {delay}.',
   },
   next: 'Mueve el deslizador hasta que no haya falsos positivos. ¿Cuándo se detecta la caída?',
 };
