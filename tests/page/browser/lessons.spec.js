@@ -148,6 +148,7 @@ test('the speaker’s window shows the same run, and leads it @disk-only', async
   await press(speaker, words.lesson.next);
   await expect(sentence(page)).toHaveText(question.caption);
   await expect(speaker.locator('.now')).toHaveText(question.caption);
+  await settled(page, question.key);
   await speaker.keyboard.press(String(question.asks.indexOf('yes') + 1));
   await expect(page.getByRole('radio', { name: yes, exact: true })).toBeChecked();
 });
