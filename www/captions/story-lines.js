@@ -9,6 +9,7 @@ import { count, list, translated, words } from '../words/words.js';
 /**
  * @typedef {object} ActionFacts
  * @property {Nodes} nodes
+ * @property {Nodes} peers The other end of a link or a message.
  * @property {NodeRole | null} role
  * @property {string} value
  * @property {Nodes[]} sides
@@ -29,6 +30,7 @@ import { count, list, translated, words } from '../words/words.js';
  * @property {number} writes
  * @property {boolean} hasSeveralKeys Whether each replica needs only some of the writes.
  * @property {boolean} isRemoval
+ * @property {boolean} hasLeft Whether the subjects were gone because they had left, and not because they were killed.
  * @property {Nodes} subjects
  * @property {boolean} namesSubjects Whether they differ from the nodes that the action names.
  */
@@ -77,6 +79,7 @@ function factsOf(tally, named) {
     writes: writes.length,
     hasSeveralKeys: writes.some(({ key }) => key !== writes[0].key),
     isRemoval: tally.is_removal,
+    hasLeft: tally.has_left,
     subjects: asList(subjects),
     namesSubjects: JSON.stringify(subjects) !== JSON.stringify(named),
   };
@@ -92,24 +95,29 @@ const timeTaken = ({ rounds, since, at }) => (rounds ? words.rounds(rounds) : du
  * Names a command that raised no question.
  * @param {Context} app
  * @param {StoryAction} action
+ * @param {ActionFacts} facts
+ * @param {boolean} isRefused
  */
-function commandText({ run, protocol }, action) {
+function commandText({ protocol }, { decoded, label }, facts, isRefused) {
   const say = words.storyLines;
-  const command = run.acts[action.commands[0]]?.command;
-  const deed = command?.kind === 'own' && protocol.deeds.find(({ name }) => name === command.name);
-  if (!deed || command.nodes.kind !== 'numbers') return say.command(action.command);
-  const size = numberedNodes(command.nodes).length;
-  return say.ownCommand(deed.label, asList({ ranges: command.nodes.ranges, count: size }));
+  if (decoded?.kind === 'own') {
+    // The protocol's entry has the label in the page's language.
+    const deed = protocol.deeds.find(({ name }) => name === decoded.name);
+    return say.ownCommand(deed?.label ?? label ?? decoded.name, facts.nodes);
+  }
+  const kind = decoded?.kind ?? '';
+  const describe = isRefused ? undefined : say.commands[kind];
+  return describe ? describe(facts) : say.tried(kind, facts.nodes);
 }
 
 /**
  * @param {Context} app
  * @param {StoryAction} action
- * @param {boolean} hasResult
+ * @param {StoryLine['result']} result
  */
-function actionText(app, action, hasResult) {
+function actionText(app, action, result) {
   const say = words.storyLines;
-  const { action: verb, link, setting } = action;
+  const { action: verb, link, setting, decoded } = action;
   if (setting) {
     const [name, value] = setting;
     const label = app.protocol.knobs.find((knob) => knob.name === name)?.label ?? name;
@@ -119,19 +127,22 @@ function actionText(app, action, hasResult) {
     const ends = link.ends.join(link.is_one_way ? '→' : '–');
     return verb === 'heal' ? say.restoredLink(ends) : say.cutLink(ends);
   }
-  if (verb === null || verb === 'start' || verb === 'set') return commandText(app, action);
   const commands = action.commands.map((index) => app.run.acts[index]?.command);
-  return say.actions[verb === 'isolate' || verb === 'cut' ? 'partition' : verb]({
+  const facts = {
     nodes: asList(action.nodes),
+    peers: asList(action.peers),
     role: action.role,
     value: action.value ?? '',
     sides: action.sides.map(asRanges),
-    hasResult,
+    hasResult: Boolean(result ?? action.during),
     isItem: app.protocol.deeds.some(({ name }) => name === 'take'),
     isEmpty: commands.every((command) => command?.kind === 'restart' && command.empty),
-    isNew: commands[0]?.kind === 'add-node',
-    isPartial: commands[0]?.kind === 'restore',
-  });
+    isNew: decoded?.kind === 'add-node',
+    isPartial: decoded?.kind === 'restore',
+  };
+  if (verb === null || verb === 'start' || verb === 'set')
+    return commandText(app, action, facts, result?.type === 'refused');
+  return say.actions[verb === 'isolate' || verb === 'cut' ? 'partition' : verb](facts);
 }
 
 /**
@@ -139,17 +150,22 @@ function actionText(app, action, hasResult) {
  * @param {CountFacts} facts
  * @returns {ResultWords}
  */
-function stuckResult({ kind, reason, waiting, total, is_majority: isMajority }, facts) {
+function stuckResult(tally, facts) {
   const say = words.storyLines;
+  const { kind, reason, waiting, gap, total, down, repaired, is_majority: isMajority } = tally;
   const state = say.states[kind](facts);
   // A write needs no more than a majority.
   if (isMajority) return { result: state, tone: 'good' };
-  const obstacle = say.obstacles[reason ?? waiting ?? ''];
+  const caughtUp = repaired.count > 0 ? say.caughtUp(asList(repaired)) : '';
+  // Every replica that is up has the write, so the action has done all that it can.
+  if (down.count > 0) return { result: `${caughtUp || state}, ${say.stillDown(asList(down))}`, tone: 'good' };
+  const obstacle = say.obstacles[gap?.kind ?? reason ?? waiting ?? ''];
   const isAboutBeliefs = ['dead', 'left', 'back', 'split', 'members'].includes(kind);
   let progress = isAboutBeliefs ? say.stuck(state) : say.stuckAt(say.who(facts));
   // “Stuck at all 3” would read as an answer, and without a majority no count matters.
   if (obstacle && (facts.yes === total || reason === 'no-majority')) progress = '';
-  return { result: progress ? [progress, obstacle].filter(Boolean).join(', ') : say.stuck(obstacle), tone: 'worrying' };
+  const stuck = progress ? [progress, obstacle].filter(Boolean).join(', ') : say.stuck(obstacle);
+  return { result: caughtUp ? `${caughtUp}; ${stuck}` : stuck, tone: 'worrying' };
 }
 
 /**
@@ -210,9 +226,26 @@ function requestsResult(clients) {
  */
 function resultOf(result, action) {
   if (!result) return NO_RESULT;
-  if (result.type === 'count') return countResult(result, action);
-  if (result.type === 'requests') return requestsResult(result.clients);
-  return { result: translated(result.text).replace(/\.$/, ''), tone: 'plain' };
+  const say = words.storyLines;
+  switch (result.type) {
+    case 'count':
+      return countResult(result, action);
+    case 'requests':
+      return requestsResult(result.clients);
+    case 'refused':
+      return { result: say.refused(say.refusalCauses[result.cause]), tone: 'worrying' };
+    case 'no-false-death': {
+      const claim = result.has_false_suspicion ? say.noFalseDeath : say.noFalseAlarm;
+      return { result: claim(durationText(result.duration)), tone: 'good' };
+    }
+    case 'clock-stopped':
+      return { result: say.clockStopped(durationText(result.moved)), tone: 'worrying' };
+    case 'reply': {
+      const text = translated(result.text).replace(/\.$/, '');
+      if (result.is_refusal) return { result: say.refusedWith(text), tone: 'worrying' };
+      return { result: result.is_redirected ? say.redirected(result.node, text) : text, tone: 'plain' };
+    }
+  }
 }
 
 /** @param {Exclude<StoryLine['event'], { type: 'action' }>} event */
@@ -233,6 +266,12 @@ function consequenceText(event) {
     }
     case 'join-stalled':
       return say.joinStalled(event.node, event.source);
+    case 'ring-blocked':
+      return say.ringBlocked(event.member);
+    case 'joined':
+      return say.joined(asList(event.nodes));
+    case 'value-returned':
+      return say.valueReturned(event.value);
     case 'stopped': {
       const stopped = say.stopped(asList(event.nodes));
       return event.error ? `${stopped}: ${translated(event.error).replace(/\.$/, '')}` : stopped;
@@ -249,7 +288,7 @@ export function lineWords(app, { event, result }) {
   if (event.type !== 'action') return { what: capitalized(consequenceText(event)), ...NO_RESULT };
   const say = words.storyLines;
   const { during } = event;
-  const what = actionText(app, event, Boolean(result ?? during));
+  const what = actionText(app, event, result);
   return {
     what: during ? say.during(what, say.states[during.kind](factsOf(during))) : what,
     ...resultOf(result, event),

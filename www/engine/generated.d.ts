@@ -14,36 +14,42 @@ export type AcceptedOffer = {
   /** The user's commands that the schedule replaces. */
   dropped: Array<string>, };
 
-/** A question that an action raised, and how far the cluster has got with it. */
+/** A question that an action raised, such as "who has the update?", and the cluster's progress toward the answer. */
 export type ActionQuestion = {
-  /** The index of the command that last brought it up, or -1 if it stood from the start. Less for a real write. */
+  /**
+   * The index of the command that last raised the question. It is -1 for a question that exists from the start, and
+   * lower for a write in a recording of real nodes.
+   */
   id: number,
-  /** What is asked. */
+  /** What the question asks each node. */
   kind: QuestionKind,
-  /** What raised it. */
+  /** The kind of action that raised the question. */
   action: QuestionAction,
-  /** The text of that command. */
+  /** The text of the command that raised the question. */
   command: string,
-  /** The nodes that it, or its `series`, acted on. One that a later command has restarted or killed may be left out. */
+  /** The nodes that the action, or its `series`, affected. A node that was later restarted or killed may be left out. */
   subjects: Array<NodeId>,
-  /** When it acted. */
+  /** The time of the action. */
   start: number,
   /**
-   * When the answer came, or came back after a relapse that began by `aftermath_end`. Set exactly if `state` is
-   * `answered`.
+   * When the question was answered, or answered again after a relapse that began by `aftermath_end`. Set if and only
+   * if `state` is `answered`.
    */
   end: number | null,
-  /** The protocol's detection time after the action. */
+  /** The time of the action plus the protocol's failure detection time. Until then, an answer can still be undone. */
   aftermath_end: number,
-  /** The latest relapses that did not move `end`, because they began later or with another command. */
+  /**
+   * The latest periods in which the answer was lost without moving `end`, because they began after `aftermath_end`
+   * or with another command.
+   */
   relapses: Array<Relapse>,
-  /** What happened instead, if there is nothing to time. */
+  /** The outcome of an action that has no duration to measure, such as a refused write. */
   outcome: QuestionOutcome | null,
   /** How many times a node has changed its answer in the question's [`AnswerRecord`](super::AnswerRecord). */
   revision: number,
-  /** The subjects that no live node watches. */
+  /** The subjects that no live node monitors. */
   unwatched: Array<NodeId>,
-  /** Whether waiting helps. */
+  /** Whether the question is open, answered or stuck. */
   state: QuestionState,
   /** Why no answer will come. Unless the question is answered, either this or `waiting` is set. */
   reason: Reason | null,
@@ -51,32 +57,38 @@ export type ActionQuestion = {
   waiting: Waiting | null,
   /** Each node's answer. */
   answers: Uint8Array,
-  /** How many nodes say yes; for `service`, how many shards they serve. */
+  /** How many nodes answer yes; for `service`, how many shards they serve. */
   yes: number,
-  /** `yes`, without the nodes that have not heard of this very crash, leave or return. */
+  /** Like `yes`, but without the nodes that have not learned of this particular crash, leave or return. */
   informed: number,
-  /** For each node, what it has heard of that event if its answer alone would mislead. Empty if none would. */
+  /**
+   * For each node whose answer alone would be misleading, what it knows of the event. Empty if there is no such
+   * node.
+   */
   awareness: Array<Awareness | null>,
   /**
-   * For `members`, how many running nodes each node takes for alive, and how many it should. Both include itself.
-   * Empty above 60 nodes.
+   * For `members`, how many running nodes each node considers alive, and how many it should. Both counts include the
+   * node itself. Empty above 60 nodes.
    */
   sees: Array<[number, number]>,
-  /** If `reason` is `no-majority` and there are several datacenters, those that cannot elect a leader, from 1. */
+  /**
+   * If `reason` is `no-majority` and there are several datacenters, those that cannot elect a leader, numbered from
+   * 1.
+   */
   leaderless: Array<number>,
   /** How many nodes are in doubt. */
   doubt: number,
-  /** How many could say yes. */
+  /** The value of `yes` at which the count is complete. */
   total: number,
-  /** What is counted, in the plural. */
+  /** The plural noun for what is counted, such as "nodes" or "shards". */
   noun: string,
-  /** Each node's index in `sides`. Empty while the network is whole. */
+  /** Each node's index in `sides`. Empty unless the network is partitioned. */
   side_of: Uint16Array,
-  /** The groups of nodes that cannot reach each other, ordered by their lowest node. Empty while there is one. */
+  /** The sides of the partition, ordered by their lowest node. Empty unless the network is partitioned. */
   sides: Array<QuestionSide>,
   /** The name of the update, the item that was written or removed, or the number that a node was given. */
   value: string | null,
-  /** Whether `value` is an item that was removed, so that a replica says yes if it has the removal. */
+  /** Whether the question is about a removal, so that a node says yes if it has removed `value`. */
   is_removal: boolean,
   /** The true average. */
   average: number | null,
@@ -84,50 +96,59 @@ export type ActionQuestion = {
   steps: Array<QuestionStep>,
   /** In a store, the data under the current key. */
   store: StoreView | null,
-  /** If it is stuck because no path leads to the other nodes, why. That is more exact than `reason` or `waiting`. */
+  /** The break in the topology, if the question is stuck because of one. More specific than `reason` or `waiting`. */
   gap: QuestionGap | null,
   /** The link that was cut or restored, if the command named just one. */
   link: QuestionLink | null,
   /** The node that was added. */
   newcomer: Newcomer | null,
   /**
-   * If one word was written at several nodes at once, those writes compete, and this question is about the winner.
-   * `rumor` then asks who has the word from any of them. Its `id` is not a command's index.
+   * If the same value was written at several nodes at once, the outer question is about the winning write, and this
+   * one asks who has the value from any of the writes. Its `id` is not a command's index.
    */
   rumor: ActionQuestion | null,
-  /** If kills, or restarts, followed one another before the answer, each of them in order. Otherwise empty. */
+  /** If the question covers several consecutive kills or restarts, each of them in order. Otherwise empty. */
   series: Array<SeriesCommand>,
   /** Whether this kill came while the earlier question's update was still spreading, and caused no outage. */
   interrupts: boolean,
-  /** If it follows several writes, each of them in order. `value` is then unset, and a replica needs those to its keys. */
+  /**
+   * If the question tracks several writes, each of them in order. `value` is then unset, and a replica needs only
+   * the writes to its own keys.
+   */
   writes: Array<StoreWrite>,
   /** For `service` and `leader`, the earlier fault whose outage was still open at `start`. */
   outage_cause: OutageCause | null,
   /** Whether a node was told to write the update while it was paused, and has not done so. */
   is_unwritten: boolean, };
 
-/** A change of one node's answer. */
+/** A change in one node's [`NodeAnswer`], as when it receives the tracked update or notices a crash. */
 export type AnswerChange = {
-  /** When. */
+  /** The time of the change. */
   at: number,
-  /** Whose. */
+  /** The node that changed. */
   node: NodeId,
-  /** Its new answer. */
+  /** The node's new state, such as `Yes` once it has the tracked update or belief. */
   answer: AnswerName,
-  /** The member about which it changed its mind, or the leader that it now follows. */
+  /** The member whose status changed in the node's view, or the leader that the node now follows. */
   subject: NodeId | null,
-  /** What it now believes about that member. */
+  /** The status that the node now holds for that member. */
   belief: Belief | null,
-  /** Why. */
+  /** The cause of the change. */
   trigger: AnswerTrigger, };
 
-/** A question's count from some moment on. */
+/**
+ * How many nodes have the tracked update or belief (`yes`), are partway there (`doubt`), and are asked (`total`), from
+ * time `at` on.
+ */
 export type AnswerCount = { at: number, yes: number, doubt: number, total: number, };
 
 /** One node's answer. */
 export type AnswerName = "unasked" | "no" | "doubt" | "yes" | "down";
 
-/** The past of a question's answers. An action that asks about the same update or write continues its record. */
+/**
+ * The history of each node's [`NodeAnswer`], such as whether it has an update, after an action. A later action that
+ * concerns the same update or write continues the record.
+ */
 export type AnswerRecord = {
   /** When the record begins. */
   start: number,
@@ -135,14 +156,14 @@ export type AnswerRecord = {
   round: number | null,
   /** How many earlier changes are left out, because they were not requested or are no longer kept. */
   skipped: number,
-  /** Each node's answer before `changes`. Empty above 250 nodes. */
+  /** Each node's state before the first of `changes`. Empty above 250 nodes. */
   initial: Array<AnswerName>,
-  /** In the order in which they happened. Empty above 250 nodes. */
+  /** The changes, in the order in which they happened. Empty above 250 nodes. */
   changes: Array<AnswerChange>,
-  /** The question's count over time. Of counts that follow each other closely, only the last is kept. */
+  /** The number of informed nodes over time. Of samples that follow each other closely, only the last is kept. */
   counts: Array<AnswerCount>, };
 
-/** What changed an answer. */
+/** The cause of an [`AnswerChange`], such as a message or a timer. */
 export type AnswerTrigger = { "type": "message", from: NodeId, kind: number, sent: number, } | { "type": "timer", id: string, } | { "type": "disconnect", peer: NodeId, } | { "type": "command", index: number, } | { "type": "elsewhere" };
 
 /** Why a message matters, from the most important reason to the least. */
@@ -152,18 +173,18 @@ export type ArrowRole = "counted" | "cause" | "lead-up";
 export type Asked = {
   /** What is measured. */
   id: Measure,
-  /** Its side of the trade-off. */
+  /** Whether the measure is a gain or a cost in the setting's trade-off. */
   role: MeasureRole,
-  /** The unit of its values. */
+  /** The unit of the measure's values. */
   unit: MeasureUnit,
   /** The direction that the protocol declares for this change, if any. */
   expected: ExpectedDirection | null,
-  /** The explanation, should it turn out about the same. */
+  /** The explanation to show if the measure turns out about the same. */
   reason: Reason | null,
-  /** Whether nodes are cut off or paused, so that it counts only the largest connected group. */
+  /** Whether nodes are cut off or paused, so that only the largest connected group is measured. */
   is_largest_group: boolean, };
 
-/** What a node has heard of the event in question, where its answer alone would mislead. */
+/** What a node knows about a crash, leave or return, in cases where its [`NodeAnswer`] alone would be misleading. */
 export type Awareness = "unaware" | "presumes" | "partial" | "verifying";
 
 /** A stacked bar of byte counts. */
@@ -172,75 +193,78 @@ export type Bar = { label: string, parts: Array<BarPart>, };
 /** One segment of a [`Bar`]. */
 export type BarPart = { label: string, bytes: number, status: RowStatus, };
 
-/** What an answer rests on. */
+/** The evidence and assumptions behind a prediction for a cluster. */
 export type Basis = {
   /** The version that is modeled. */
   version: string,
-  /** What identified the product. Empty if only the user did. */
+  /** The evidence in the input that identified the product. Empty if there is none and the user chose the product. */
   evidence: Array<string>,
   /** Whether this model was compared with a real cluster of the product. */
   validated: boolean,
-  /** The same as a sentence. */
+  /** A sentence for the user that says whether and how the model was validated. */
   validation: string,
-  /** What the answer assumes or leaves out, a sentence each. */
+  /** Notes on the answer's assumptions and omissions, one sentence each. */
   notes: Array<string>,
   /** Other products that the same input can be read as. */
   alternatives: Array<string>,
-  /** Assignments that give the same answer when read as this product. They hold no names, addresses or secrets. */
+  /** `key=value` lines that reproduce this answer for this product. They hold no names, addresses or secrets. */
   settings: Array<string>,
   /** Every setting that the answer depends on: those from the input, then the assumed ones. */
   depends_on: Array<Dependency>,
   /** The deployment tool that the input is written for. With one, the input is not the final configuration. */
   tool: Tool | null, };
 
-/** What one node believes of another. */
+/** A member's status, as seen by one observing node. */
 export type Belief = "unknown" | "alive" | "suspect" | "dead" | "left";
 
-/** What a node believes of the others, and they of it. Counts are of `[unknown, alive, suspect, dead, left]`. */
+/**
+ * A node's view of the other nodes, and their view of it. Counts are indexed as `[unknown, alive, suspect, dead,
+ * left]`.
+ */
 export type BeliefsView = {
-  /** How many others it believes what of. */
+  /** How many other nodes have each status in this node's view. */
   of_others: [number, number, number, number, number],
-  /** How many of these beliefs are wrong. */
+  /** How many other nodes have a wrong status in this node's view. */
   wrong: number,
-  /** Those, the first few: of whom, and what. */
+  /** The first few wrong statuses, each with the node that it is about. */
   mistakes: Array<[NodeId, Belief]>,
-  /** How many other running nodes believe what of it. */
+  /** How many other running nodes hold each status for this node. */
   of_it: [number, number, number, number, number],
-  /** Whom it suspects, and until when in microseconds. */
+  /** The nodes that this node suspects, each with the deadline of the suspicion in microseconds. */
   suspicions: Array<[NodeId, number]>,
-  /** The latest case against it. */
+  /** The latest episode in which this node was suspected or declared dead. */
   case: CaseView | null, };
 
-/** A future that was left. */
+/** An inactive branch of a run, as the page shows it. */
 export type BranchView = {
-  /** When it parts from the present future, in microseconds. */
+  /** The time at which the branch forks from the current one, in microseconds. */
   parted: number,
-  /** How far it had been seen, in microseconds. */
+  /** The furthest time that was reached on the branch, in microseconds. */
   seen: number,
-  /** What was done there from then on. */
+  /** The branch's commands from the fork onward. */
   commands: Array<string>, };
 
 /** One handler call. */
 export type Call = {
-  /** The node that ran it. */
+  /** The node that ran the handler. */
   node: NodeId,
-  /** When it ran. */
+  /** When the handler ran, in microseconds. */
   at: number,
-  /** How many calls that node had already run at the same time. */
+  /** The number of handler calls that the node had already run in the same microsecond. */
   index: number,
   /** The handler's name; `None` for the program's top level, which runs when the node starts. */
   handler: string | null,
   /** The handler's arguments, as Python text. */
   arguments: Array<string>,
-  /** The program. */
+  /** The program's source code. */
   source: string,
-  /** The line of every step. The last step, at line 0, is the end of the call. */
+  /** The source line number of each execution step. The last step has line 0, and marks the end of the call. */
   lines: Array<number>,
-  /** The step to open the call at. */
+  /** The index of the step to show first. */
   step: number,
-  /** Some consecutive steps that include `step`. */
+  /** The details of a window of consecutive steps, which includes the step at index `step`. */
   steps: Array<Step>,
-  /** The number of the first of `steps`. */
+  /** The index of `steps[0]` among all steps of the call. */
   first_step: number,
   /** Why the node crashed in this call, if it did. */
   error: string | null,
@@ -249,7 +273,7 @@ export type Call = {
 
 /** Selects a handler call. */
 export type CallQuery = {
-  /** The node that runs it; 0 for any. */
+  /** The node that runs the call, or 0 for any node. */
   node: NodeId,
   /** The time to search from. */
   at: number,
@@ -257,64 +281,64 @@ export type CallQuery = {
   index: number | null,
   /** Which way to search. */
   direction: Direction,
-  /** The kind of call. If there is none of this kind, any call will do. */
+  /** The kind of call to find. If there is none of this kind, the search accepts any call. */
   focus: Focus,
-  /** The step to open the call at. By default, that of its error, or else the one that `focus` selects. */
+  /** The step to show first. Defaults to the step that raised an error, or else the one that `focus` selects. */
   step: number | null, };
 
-/** One English sentence of at most 64 characters. Of those whose conditions hold, the page shows the first. */
+/** A caption of one English sentence, up to 64 characters. The page shows the first caption whose conditions hold. */
 export type Caption = {
-  /** When it is shown. */
+  /** The phase of the run in which the caption is shown. */
   phase: Phase,
-  /** The settings for which it is true, as pairs of name and value. */
+  /** The settings that the caption requires, as pairs of name and value. */
   when: Array<[string, string]>,
   /** The sentence. */
   text: string, };
 
-/** The contents of a node or a message. */
+/** A node's state or a message's contents, as a titled list of rows for display. */
 export type Card = {
   /** A one-line summary; may be empty. */
   title: string,
-  /** The contents. */
+  /** The rows of labeled values. */
   rows: Array<Row>,
-  /** How many rows the engine left out. */
+  /** The number of rows that the engine left out of `rows`. */
   omitted: number, };
 
-/** A case against a node; times are in microseconds. */
+/** An episode in which a node was suspected or declared dead. Times are in microseconds. */
 export type CaseView = {
-  /** Against whom. */
+  /** The accused node. */
   node: NodeId,
-  /** Who began. */
+  /** The first node to accuse `node` on the evidence of its own failure detector, rather than on hearsay. */
   accuser: NodeId,
-  /** When. */
+  /** The time of the first accusation. */
   at: number,
-  /** Of being silent, or dead at once. */
+  /** The status that the accuser assigned: `Suspect`, or `Dead` if it skipped suspicion. */
   verdict: Belief,
-  /** Whether the accused was running then. */
+  /** Whether the accused node was running at the time of the first accusation. */
   falsely: boolean,
-  /** Who first took it for dead by its own finding. */
+  /** The first node whose own failure detector declared the accused node dead, or 0 if none has. */
   condemned_by: NodeId,
-  /** When. */
+  /** When the accused node was first declared dead. */
   condemned_at: number | null,
-  /** When the first took it for alive again. */
+  /** When a node first marked the accused node alive again. */
   closed: number | null, };
 
-/** What there is. */
+/** The metadata of all protocols, topologies, commands and metrics. */
 export type Catalog = {
-  /** The least and the most of what is no knob. */
+  /** The allowed ranges of the cluster size and the seed. */
   limits: Limits,
-  /** Shapes of neighbour lists. */
+  /** The available topologies. */
   topologies: Array<Named>,
-  /** Protocols, each with all its knobs. */
+  /** The protocols, each with all of its settings. */
   protocols: Array<ProtocolEntry>,
-  /** What may be done to a run. */
+  /** The commands that a run accepts. */
   commands: Array<Named>,
-  /** What is measured of a run without a screen. */
+  /** The metrics that headless runs report. */
   metrics: Array<MetricEntry>, };
 
 /** One combination of the values of a sweep. */
 export type Cell = { setup: Setup,
-  /** The name and value on each axis. */
+  /** The name of each swept setting, with its value in this combination. */
   chosen: Array<[string, string]>, };
 
 /** A challenge with all of its rules. Serializes to a superset of [`Assignment`]. */
@@ -334,86 +358,86 @@ export type Challenge = {
 
 /** One thing that a node believes. */
 export type Claim = {
-  /** Who believes it. */
+  /** The node that holds the belief. */
   node: NodeId,
-  /** What it is about. */
+  /** The subject of the belief. */
   about: About,
-  /** The verdict, if it is about a node. */
+  /** The member status, if the claim is about a node. */
   belief: Belief | null,
-  /** The row's label, if it is about a row. */
+  /** The row's label, if the claim is about a state row. */
   label: string,
-  /** The row's value, or the name of the update that the node holds or, if it is stale, lacks. */
+  /** The row's value, or the name of the update that the node holds (or lacks, if `stale` is set). */
   value: string,
-  /** Whether the node lacks the newest update, or its verdict contradicts the truth. */
+  /** Whether the node lacks the newest update, or holds the wrong status for a member. */
   stale: boolean, };
 
-/** How a client's request went. */
+/** The status of a client's request. */
 export type ClientVerdict = "waiting" | "acknowledged" | "fresh" | "stale" | "failed";
 
-/** A change, and what it would bring. */
+/** A recommended change and its predicted results. */
 export type ClusterAdvice = {
-  /** Its place among the variants. */
+  /** The change's variant number, as in [`Stage::variants`]. */
   variant: number,
-  /** Whether it is for those who only pause, rather than for finding the dead sooner. */
+  /** Whether the change aims to reduce false positives during pauses, rather than to detect crashes sooner. */
   spares: boolean,
-  /** As the configuration writes it, else as the product does. */
+  /** The key as the input spells it, or else as the product does. */
   key: string,
-  /** The lab's name. */
+  /** The simulator setting that the key maps to. */
   knob: string,
-  /** The other value, as the lab reads it. */
+  /** The new value, in the simulator's syntax. */
   value: string,
-  /** The same as the product's file has it. */
+  /** The new value, in the syntax of the product's configuration. */
   written: string,
-  /** Whether its users can't set it: the product's code does. */
+  /** Whether the product hard-codes this value, so that users cannot change it. */
   fixed: boolean,
-  /** Another knob that has to follow, and its value. */
+  /** A second setting that must change along with this one, and its value. */
   also: [string, string] | null,
-  /** Seconds from a crash until all know. */
+  /** Seconds from a crash until all members have detected it. */
   detect_all: Summary | null,
-  /** While nothing happens. */
+  /** Bytes sent per node per second, in idle runs. */
   bytes_rate: Summary | null,
-  /** Of the member that pauses. */
+  /** The number of false failure verdicts in runs where a member pauses. */
   false_verdicts: Summary | null,
-  /** The share of pauses in which somebody took it for dead. */
+  /** The false positive rate: the share of pause runs in which a live member was declared dead. */
   buried: number | null,
-  /** Seconds until the last member has an update: before each crash one is sent, which travels as a goodbye does. */
+  /** Seconds until an update reaches the last member. Each crash run sends one, as a proxy for a leave message. */
   delay_last: Summary | null, };
 
-/** What a configuration comes to, by the lab's names. */
+/** Summary statistics for one configuration, named after the lab's metrics. */
 export type ClusterAnswer = {
-  /** Seconds from a crash until all know. */
+  /** Seconds from a crash until all members have detected it. */
   detect_all: Summary | null,
-  /** While nothing happens. */
+  /** Bytes sent per node per second, in idle runs. */
   bytes_rate: Summary | null,
-  /** Of the member that pauses. */
+  /** The number of false failure verdicts in runs where a member pauses. */
   false_verdicts: Summary | null,
-  /** The share of pauses in which somebody took it for dead. */
+  /** The false positive rate: the share of pause runs in which a live member was declared dead. */
   buried: number | null,
-  /** Seconds until the last member has an update: before each crash one is sent, which travels as a goodbye does. */
+  /** Seconds until an update reaches the last member. Each crash run sends one, as a proxy for a leave message. */
   delay_last: Summary | null, };
 
-/** What happens in a run. */
+/** The scenario that a run simulates. */
 export type ClusterEvent = "crash" | "trial" | "calm" | "pause";
 
-/** A key, and what became of it. */
+/** A key in the input, and how it was handled. */
 export type ClusterLine = {
-  /** As it was written. */
+  /** The key as the input spells it, shortened if it might hold a secret. */
   key: string,
-  /** Its value, where it counts: nothing else is shown. */
+  /** The key's value, or `None` if it is irrelevant or might be a secret. */
   value: string | null, } & ({ "fate": "used",
   /**
-   * The lab's name, or `heartbeat-timeout` or `heartbeat-period` of a ring, which is not simulated.
-   * `gossip` if the key turns gossip on.
+   * The name of the simulator setting. For a ring, which is not simulated, this is `heartbeat-timeout` or
+   * `heartbeat-period`. It is `gossip` if the key turns gossip on.
    */
   knob: string, } | { "fate": "ignored",
-  /** Why. */
+  /** The reason, for the user. */
   why: string, } | { "fate": "unknown",
-  /** The nearest that there is. */
+  /** The most similar known key, if any. */
   near: string | null, });
 
 /** When the hash ring of Mimir, Loki or Tempo marks a crashed instance unhealthy. Times are in seconds. */
 export type ClusterRing = {
-  /** What the ring's members are called. */
+  /** The component that forms the ring, such as `ingester`. */
   component: string,
   /** The key that sets the timeout. */
   key: string,
@@ -421,196 +445,204 @@ export type ClusterRing = {
   heartbeat_timeout: number,
   /** The time between two heartbeats. */
   heartbeat_period: number,
-  /** The shortest time: the timeout runs from the last heartbeat, up to one period before the crash. */
+  /**
+   * The shortest time from a crash until the instance is unhealthy. The timeout runs from the last heartbeat, which
+   * may be up to one period before the crash.
+   */
   earliest: number, };
 
-/** Runs to make: the same for each variant, with as many seeds. */
+/** A batch of runs, with the same scenario and seeds for each variant. */
 export type ClusterStage = {
-  /** What happens in them. */
+  /** The scenario to simulate. */
   event: ClusterEvent,
-  /** Of what: 0 is the configuration as it is, others are its changes, counted from 1. */
+  /** The variants to run. 0 is the unchanged configuration, and the changes are numbered from 1. */
   variants: Array<number>,
-  /** The set-up of each variant. */
+  /** The setup of each variant. */
   setups: Array<Setup>,
-  /** When they end, in the grammar of [`Until`](crate::lab::Until). */
+  /** When each run ends, in the syntax of [`Until`](crate::lab::Until). */
   until: string,
   /** The first seed. */
   first: number,
-  /** How many seeds. */
+  /** The number of runs per variant, with consecutive seeds. */
   runs: number, };
 
-/** What a command does, and to which nodes. Durations and amounts are only in its text. */
+/** A command's kind and target nodes. Durations and amounts are available only in the command's text. */
 export type CommandView = { "kind": "inject", nodes: SelectionView, word: string | null, } | { "kind": "remove", nodes: SelectionView, } | { "kind": "kill", nodes: SelectionView, } | { "kind": "restart", nodes: SelectionView, empty: boolean, } | { "kind": "set", knob: string, value: string, } | { "kind": "partition", groups: Array<SelectionView>, } | { "kind": "cut", from: SelectionView, to: SelectionView, one_way: boolean, } | { "kind": "restore", from: SelectionView, to: SelectionView, one_way: boolean, } | { "kind": "block-udp", from: SelectionView, to: SelectionView, one_way: boolean, } | { "kind": "isolate", nodes: SelectionView, } | { "kind": "heal" } | { "kind": "delay", from: SelectionView, to: SelectionView, } | { "kind": "drop", from: NodeId, to: NodeId, } | { "kind": "add-node", via: NodeId | null, } | { "kind": "freeze", nodes: SelectionView, } | { "kind": "thaw", nodes: SelectionView, } | { "kind": "slow", nodes: SelectionView, } | { "kind": "clock", nodes: SelectionView, } | { "kind": "drift", nodes: SelectionView, } | { "kind": "corrupt", nodes: SelectionView, } | { "kind": "rolling", nodes: SelectionView, } | { "kind": "own", name: string, nodes: SelectionView, words: Array<string>, };
 
 /** How one measure differs between two sets of runs with the same seeds. */
 export type Comparison = {
-  /** The second set against the first. */
+  /** How the second set compares with the first. */
   verdict: ComparisonVerdict,
   /** The median of the first set. */
   before: Measured,
   /** The median of the second set. */
   after: Measured,
-  /** The number of seeds with a result on both sides. */
+  /** The number of seeds that have a result in both sets of runs. */
   pairs: number,
   /** The two-sided p-value of the test of finished runs if that decided, and otherwise of the signed-rank test. */
   p: number,
   /** Whether the results differ, but these seeds are too few to rule out chance. */
   needs_more: boolean,
-  /** Why all results are zero or never came, or why there is nothing to compare. */
+  /** Why all results are zero or unfinished, or why there is nothing to compare. */
   reason: Reason | null,
-  /** The figures that show a difference. */
+  /** The statistic on which the verdict rests. */
   basis: ComparisonBasis,
-  /** In how many of the pairs the outcome did not come, before and after. */
+  /** The number of runs in which the measured outcome did not occur, before and after. */
   unfinished: [number, number],
   /** The means of the runs that finished, before and after; zero if none did. */
   means: [number, number],
-  /** Whether the verdict is `Same` only because the runs vary too much: the two sets are far apart. */
+  /** Whether the two sets are far apart, and the verdict is `Same` only because the runs vary too much. */
   is_unclear: boolean, };
 
-/** The figures on which a verdict rests. */
+/** The statistic on which a verdict rests. */
 export type ComparisonBasis = "median" | "mean" | "finished";
 
-/** What the runs support. */
+/** How the two sides of a comparison relate. */
+export type ComparisonResult = "same" | "sender-newer" | "receiver-newer" | "merges" | "differs";
+
+/** The conclusion of a comparison. */
 export type ComparisonVerdict = "more" | "less" | "same" | "unknown";
 
-/** Answers that a node has counted, against the number that it needs. */
+/** The replies or votes that a node has collected, and the number that it needs. */
 export type Count = {
-  /** What is counted, in kebab case. */
+  /** The ID of what is counted, in kebab case, such as `acks`. */
   id: string,
-  /** Its name. */
+  /** The display name. */
   label: string,
-  /** The node that it is about, or 0. */
+  /** The node that the count is about, or 0 for none. */
   subject: NodeId,
-  /** The nodes that were counted. */
+  /** The nodes whose replies or votes have been received. */
   nodes: Array<NodeId>,
-  /** How many are needed. */
+  /** The number of replies or votes required. */
   needed: number, };
 
 /** One entry of a vector clock. */
 export type Counter = {
   /** The node that coordinated the writes. */
   node: NodeId,
-  /** How many there were. */
+  /** The number of writes that the node has coordinated. */
   counter: number,
-  /** Whether it has just advanced. */
+  /** Whether the counter has just advanced. */
   changed: boolean, };
 
 /** A shrunk run that breaks a promise. */
 export type Counterexample = {
-  /** The run. */
+  /** The setup that reproduces the violation. */
   setup: Setup,
-  /** What each of its commands does. */
+  /** A description of each of the setup's commands. */
   steps: Array<FailureStep>,
-  /** How it breaks the promise. */
+  /** How the run breaks the promise. */
   violation: Violation,
-  /** The schedule that it was shrunk from. */
+  /** The original schedule, before shrinking. */
   schedule: FailingSchedule,
   /** The limits of the simulator that have changed the run. */
   limits: Array<Limit>, };
 
-/** One crash; delays are in microseconds, and missing while they last. */
+/** One crash and its detection delays. Delays are in microseconds, and `None` until that stage is reached. */
 export type CrashView = {
-  /** Who crashed. */
+  /** The node that crashed. */
   node: NodeId,
-  /** When. */
+  /** The time of the crash. */
   at: number,
-  /** After how long the first took it for dead. */
+  /** The delay until the first peer declared the crashed node dead. */
   first: number | null,
-  /** After how long half of the running nodes did. */
+  /** The delay until half of the running nodes had declared the crashed node dead. */
   median: number | null,
-  /** After how long all did. */
+  /** The delay until all running nodes had declared the crashed node dead. */
   all: number | null,
-  /** Whether it is still down. */
+  /** Whether the node is still down. */
   lasts: boolean, };
 
-/** Which roads are closed. */
+/** The blocked links of a network: a partition, and any number of one-way cuts. */
 export type Cuts = {
-  /** Each node's side of a partition; different sides do not talk. Empty without a partition. */
+  /** Each node's side of the partition, or empty if there is none. Traffic between different sides is blocked. */
   sides: Array<number>,
-  /** Closed one-way roads: from any node of the first list to any of the second. Both are sorted. */
+  /** One-way cuts. Each blocks traffic from any node in its first list to any in its second. Both lists are sorted. */
   one_way: Array<[Array<NodeId>, Array<NodeId>]>, };
 
-/** A command of the protocol's own. It is given as `NAME NODES`, and may go on as its usage says. */
+/** The declaration of a protocol-specific command, such as `leave`. Users write it as `NAME NODES [ARGUMENTS]`. */
 export type Deed = {
-  /** The word that it begins with. */
+  /** The command's first word. */
   name: string,
-  /** A button's. */
+  /** The text of the command's button. */
   label: string,
   /**
-   * How all of it is written: `force-leave NODES [at NODE] [prune]`. After `at` or `via` stands the other node; without, it is the
-   * first that runs. Other words in capitals stand for what the protocol reads by itself, those in small letters for themselves.
+   * The command's syntax, such as `force-leave NODES [at NODE] [prune]`.
+   *
+   * `at` or `via` names a second node, which defaults to the first running one. Other uppercase words are
+   * placeholders that the protocol parses, and lowercase words are keywords.
    */
   usage: string,
-  /** What it does. */
+  /** The command's help text. */
   help: string,
-  /** Which nodes it is for. */
+  /** The kind of node that the command applies to. */
   needs: Needs, };
 
-/** What became of a message. */
+/** The delivery status of a traced message. */
 export type Delivery = "pending" | "delivered" | "lost" | "down" | "cut" | "full" | "dropped" | "closed";
 
 /** A setting that the answer depends on. */
 export type Dependency = {
-  /** Its name in the product's own configuration. */
+  /** The setting's name in the product's own configuration. */
   setting: string,
   /** The value that the answer is for. Never a name, address or secret. */
   value: string,
   /** Where that value comes from. */
   source: Source,
-  /** More about its origin. `None` if it is written just so, or is the product's default. */
+  /** A note on the value's origin. `None` if the input sets it directly, or if it is the product's default. */
   why: string | null,
-  /** Whether the leading figure rests mainly on it. */
+  /** Whether the answer's main figure depends mostly on this setting. */
   decisive: boolean, };
 
-/** How crashes were found out, and who was wrongly suspected. */
+/** Statistics on failure detection: how quickly crashes were detected, and which nodes were wrongly accused. */
 export type DetectionView = {
-  /** All crashes. */
+  /** The total number of crashes. */
   crashed: number,
-  /** The last few, in order of time. */
+  /** The last few crashes, in order of time. */
   crashes: Array<CrashView>,
-  /** How often a running node came to suspect a running one. */
+  /** How many times a running node began to suspect another running node. */
   false_suspicions: number,
-  /** How often a running node came to take a running one for dead. */
+  /** How many times a running node declared another running node dead. */
   false_positives: number,
-  /** Nodes that were ever taken for dead while they ran. */
+  /** The number of nodes that were ever declared dead while running. */
   accused: number,
-  /** The latest cases, the newest first. */
+  /** The latest episodes in which a node was suspected or declared dead, the newest first. */
   cases: Array<CaseView>,
-  /** What the crashes have left of the shards, where there are any. */
+  /** The state of the shards after the crashes, if the protocol has shards. */
   shards: Shards | null, };
 
-/** Where a call lies relative to the query's time and index. */
+/** The direction in which to search for a call, starting from the query's position (its time and index). */
 export type Direction = "latest" | "previous" | "next";
 
 /** A link between two vertices. */
 export type Edge = {
-  /** The ID of its first vertex. */
+  /** The id of the first vertex. */
   from: string,
-  /** The ID of its second vertex. */
+  /** The id of the second vertex. */
   to: string,
-  /** How to draw it. */
+  /** The line style. */
   style: EdgeStyle,
-  /** Whether it is an arrow. */
+  /** Whether to draw the edge as an arrow. */
   directed: boolean,
-  /** Its text; may be empty. */
+  /** The text to show; may be empty. */
   label: string,
-  /** Whether a crowded picture can do without it. */
+  /** Whether the edge may be omitted from a crowded picture. */
   minor: boolean, };
 
 /** How to draw an edge. */
 export type EdgeStyle = "solid" | "dotted" | "lit" | "broken" | "compare" | "message";
 
-/** The equations of a disease for a set-up, as columns over time in intervals. */
+/** The solution of the epidemic (SIR) equations for a setup. */
 export type Epidemic = {
-  /** Empty where the equations do not apply. */
+  /** The time of each point, in gossip intervals. Empty if the equations do not apply. */
   at: Array<number>,
-  /** Share that knows. */
+  /** The fraction of nodes that have the update. */
   informed: Array<number>,
-  /** Share that spreads. */
+  /** The fraction of nodes that are spreading the update. */
   infective: Array<number>,
-  /** Share that never hears. */
+  /** The fraction of nodes that never get the update. */
   residue: number | null,
-  /** What the curve is, or why there is none. */
+  /** A description of the curve, or the reason why there is none. */
   sentence: string, };
 
 /** Every node's estimate of the average. It is empty unless the protocol computes one. */
@@ -623,13 +655,57 @@ export type Estimates = {
 /** What a log line reports. */
 export type EventId = "command" | "killed" | "failed" | "left" | "joined" | "restarted" | "wiped" | "purged" | "replied" | "accepting" | "rejecting" | "takeover" | "asked" | "forgot" | "marked-alive" | "suspected" | "declared-dead" | "marked-left" | "wrote" | "learned" | "repaired" | "useful" | "redundant" | "arrived" | "lost" | "receiver-down" | "partitioned" | "rejected" | "command-waits" | "command-lost" | "message-waits" | "connection-closed" | "failover-timed-out" | "command-refused";
 
-/** What a measure comes to, or a sentence in its place. */
+/** What a message of an exchange carries. */
+export type ExchangeContent = "state" | "request" | "versions" | "hashes" | "updates";
+
+/** One message of an exchange. */
+export type ExchangeMessage = {
+  /** The sender. */
+  from: NodeId,
+  /** The receiver. */
+  to: NodeId,
+  /** The index of the message's kind among the protocol's messages. */
+  kind: number,
+  /** When the message was sent. */
+  sent_at: number,
+  /** When the message arrives, or would have arrived. */
+  arrives_at: number,
+  /** The delivery outcome so far: a [`Fate`] as a number. */
+  fate: number,
+  /** When the receiver handled the message, or when a failed message would have arrived; `None` until then. */
+  ended_at: number | null,
+  /** What the message carries. */
+  content: ExchangeContent,
+  /** The name of the latest update whose value the message carries. */
+  update: string | null,
+  /** What the receiver found, if it compared the message with its own state. */
+  comparison: StateComparison | null,
+  /** Whether the message brought the receiver a newer entry. */
+  repairs: boolean, };
+
+/** What has come of an exchange. */
+export type ExchangeOutcome = "pending" | "repaired" | "same" | "nothing-new" | "lost";
+
+/** One anti-entropy exchange between two nodes. Times are in microseconds. */
+export type ExchangeView = {
+  /** The node that started the exchange. */
+  caller: NodeId,
+  /** The node that `caller` chose to compare state with. */
+  peer: NodeId,
+  /** The messages sent so far, in order. */
+  messages: Array<ExchangeMessage>,
+  /** What has come of the exchange so far. */
+  outcome: ExchangeOutcome,
+  /** When the exchange's last message arrived or failed; `None` while a message is undelivered. */
+  ended_at: number | null, };
+
+/** The predicted value of a metric, or the reason why there is no prediction. */
 export type Expected = {
-  /** The mean over many runs, in the measure's own unit. */
+  /** The mean over many runs, in the metric's unit. */
   value: number | null,
-  /** The leading terms of the published formula, where there is one. */
+  /** The value of only the leading terms of the published formula, if the metric has such a formula. */
   leading: number | null,
-  /** Where it comes from, or why there is none. */
+  /** The source of the prediction, or the reason why there is none. */
   sentence: string, };
 
 /** The direction of a change. */
@@ -639,24 +715,27 @@ export type ExpectedDirection = "more" | "less";
 export type Explanation = {
   /** The belief that is explained. */
   claim: Claim,
-  /** The chain, in order. Empty if the node has believed this since the run began. */
+  /** The chain of events, in order. Empty if the node has believed this since the run began. */
   events: Array<TraceEvent>,
   /** For a stale belief, how many messages could have corrected it and did not. Only the first few are listed. */
   attempts: number,
   /** Whether the chain's beginning is missing because the trace was too long to keep. */
   truncated: boolean, };
 
-/** One line of the inspector. Programs select it by `id` and read the typed fields; `label` and `text` may be reworded. */
+/**
+ * One labeled line of a node's state in the inspector panel. Code should select a line by `id` and read its typed
+ * fields, because `label` and `text` may be reworded.
+ */
 export type Fact = {
-  /** What kind of fact it is, in kebab case. Several facts of a node may share it. */
+  /** A stable ID for this kind of line, in kebab case. Several lines of one node may have the same ID. */
   id: import('./ids.js').FactId,
-  /** Its English name. */
+  /** The line's English label. */
   label: string,
-  /** Its value in English. */
+  /** The line's value, as English text. */
   text: string,
-  /** The stored key or the variable that it is about. */
+  /** The stored key or variable that this line describes, if any. */
   key: string | null,
-  /** The node that it is about; 0 for none. */
+  /** The node that this line describes, or 0 for none. */
   node: NodeId,
   /** The numbers in `text`, unrounded. */
   numbers: Array<number>,
@@ -665,24 +744,24 @@ export type Fact = {
   /** The stored values that `text` lists, one for each sibling. */
   texts: Array<string>, };
 
-/** A schedule that fails. The least of several is the one to shrink. */
+/** A schedule of faults that violates the property being checked. Of several, the one that sorts first is shrunk. */
 export type FailingSchedule = {
-  /** Whether it fails under its own seed, but not under all the next ones. */
+  /** Whether the schedule fails under its own seed, but not under all of the confirming seeds. */
   is_rare: boolean,
-  /** Its number. */
+  /** The schedule's number. */
   number: number, };
 
-/** The smallest run that failed. */
+/** A failing run, shrunk to the smallest cluster that was found to fail in the same way. */
 export type Failure = {
-  /** How many nodes it has. */
+  /** The number of nodes in the run. */
   nodes: number,
-  /** What is missing, and how that came. */
+  /** The explanation of the failure and its cause. */
   says: string,
-  /** The moment to look at, in microseconds. */
+  /** The simulated time to show in the replay, in microseconds. */
   at: number,
-  /** The node to look at; 0 if it is about all. */
+  /** The node to show in the replay, or 0 if the failure concerns the whole cluster. */
   node: number,
-  /** The whole run, as a scenario. */
+  /** The text of a scenario that reproduces the run. */
   scenario: string, };
 
 /** The result of trying a range of schedules. */
@@ -692,20 +771,20 @@ export type FailureScan = { failing: FailingSchedule | null,
 
 /** What to search for. */
 export type FailureSearch = {
-  /** The promise to break. */
+  /** The property to violate. */
   promise: PromiseId,
   /** The kinds of fault to try. Their order does not matter. */
   faults: Array<FaultKind>, };
 
 /** One command of a counterexample. */
 export type FailureStep = {
-  /** Its time, in microseconds. No two steps have the same. */
+  /** The time of the step, in microseconds. No two steps have the same time. */
   at: number,
-  /** What it does. */
+  /** What the step does. */
   action: StepAction,
   /** The fault that begins or ends. */
   fault: FaultKind | null,
-  /** The nodes that it acts on. */
+  /** The nodes that the step affects. */
   nodes: Array<number>,
   /** The percentage of packets lost, or the seconds that a clock jumps. */
   amount: number | null,
@@ -715,7 +794,7 @@ export type FailureStep = {
 /** A kind of fault that a search may use. */
 export type FaultKind = "crash" | "partition" | "loss" | "pause" | "clock";
 
-/** An [`Answer`] or [`Advice`], with what follows from detection. */
+/** An [`Answer`] or [`Advice`], extended with failover and ring figures. */
 export type Figures<T> = {
   /** The number of simulated crashes. */
   crashes: number,
@@ -723,28 +802,28 @@ export type Figures<T> = {
   takeover: Summary | null,
   /** Why no replica takes over, for a product with replicas. */
   no_takeover: string | null,
-  /** Whether the failover rests on a replica that the input does not show. */
+  /** Whether the failover time assumes a replica that the input does not show. */
   assumes_replica: boolean,
   /** When the ring marks a crashed instance unhealthy. */
   ring: ClusterRing | null, } & T;
 
-/** What the runs so far show. */
+/** The results of a [`Study`] so far. */
 export type Findings = {
-  /** For the configuration as it is. */
+  /** The figures for the unchanged configuration. */
   answer: Figures<ClusterAnswer>,
-  /** For the one setting worth changing. */
+  /** The figures with the one setting worth changing. */
   advice: Figures<ClusterAdvice> | null,
-  /** For a constant in the product's code that would help if it could be set. Not a recommendation. */
+  /** The figures with a change that would help, but whose value the product hard-codes. Not a recommendation. */
   fixed: Figures<ClusterAdvice> | null, };
 
-/** A run with the commands of another. */
+/** A setup that has taken over the commands of another run, as far as they are valid in it. */
 export type Fitted = {
-  /** The run. */
+  /** The resulting setup. */
   setup: Setup,
-  /** The commands that are invalid in it, and were left out. */
+  /** The commands that were left out because they are invalid in `setup`. */
   skipped: Array<string>, };
 
-/** Which kind of call to look for, and at which step to open it. */
+/** Selects which handler call the debugger looks for, and at which step it opens the call. */
 export type Focus = { "kind": "any" } | { "kind": "handler",
   /** The handler's name, such as `on_write`. */
   name: string, } | { "kind": "send",
@@ -754,93 +833,113 @@ export type Focus = { "kind": "any" } | { "kind": "handler",
   variable: string,
   /** If the variable is a dict, the key of the entry that must change. */
   key: string | null, } | { "kind": "condition",
-  /** Prefers the first condition that fails while a local variable holds this key of `known`. */
+  /**
+   * A key of `known`. If set, the debugger prefers the first condition that fails while a local variable holds
+   * this key.
+   */
   key: string | null, };
 
-/** A curve, or a sentence in its place. */
+/** The predicted spread of an update over time, or the reason why there is no prediction. */
 export type Forecast = {
-  /** In rounds, from the writing of the update; empty where no theory applies. */
+  /** The time of each point, in rounds since the update was written. Empty if no theory applies. */
   at: Array<number>,
-  /** Share of nodes that know, on average over many runs. */
+  /** The fraction of nodes that have the update, averaged over runs. */
   mean: Array<number>,
-  /** One run in twenty has less. */
+  /** The 5th percentile of that fraction. */
   low: Array<number>,
-  /** One run in twenty has more. */
+  /** The 95th percentile of that fraction. */
   high: Array<number>,
-  /** What the curve is, or why there is none. */
+  /** A description of the curve, or the reason why there is none. */
   sentence: string, };
 
 /**
- * Columns: one entry per node, and one per message on its way or just ended. Nodes are numbers from 1, 0 is nobody; times
- * are in microseconds.
+ * A snapshot of a run as parallel arrays, most with one entry per node or per recent message.
+ *
+ * Nodes are numbered from 1, and 0 means no node. Times are in microseconds.
  */
 export type FrameColumns = {
-  /** [`bits`] per node. */
+  /** Each node's state, as a set of [`bits`]. */
   state: Uint8Array,
-  /** Round of first hearing of the watched update, plus 1; 0 for never. */
+  /**
+   * The round in which each node first learned the displayed (watched) update, plus 1. It is 0 if the node has not
+   * learned the update.
+   */
   heard_round: Uint16Array,
-  /** When it first heard the watched update; not a number for never. */
+  /** When each node first learned the displayed (watched) update, or NaN if it has not. */
   heard_at: Float64Array,
-  /** How often the watched update was told to it. */
+  /** How many times each node has received the displayed (watched) update. */
   times_heard: Uint16Array,
-  /** Who told it first. */
+  /** The node from which each node first learned the displayed (watched) update. */
   parent: Uint32Array,
-  /** Which of its protocol's groups it belongs to. */
+  /** The protocol-defined group of each node. */
   group: Uint8Array,
-  /** How many messages wait at it. */
+  /** The number of messages waiting at each node. */
   inbox: Uint16Array,
   /**
-   * How many other running nodes take each for running; empty, like the next three, if the protocol does not tell the
-   * living from the dead.
+   * For each node, how many other running nodes consider it alive. Like `suspect`, `dead` and `left`, this is empty
+   * if the protocol does not track membership.
    */
   alive: Uint16Array,
-  /** How many wait for a sign of life. */
+  /** For each node, how many other running nodes suspect it. */
   suspect: Uint16Array,
-  /** How many take it for crashed. */
+  /** For each node, how many other running nodes consider it dead. */
   dead: Uint16Array,
-  /** How many know that it left. */
+  /** For each node, how many other running nodes know that it left. */
   left: Uint16Array,
-  /** Who is suspected, of each suspicion that runs out: every one in a small cluster, else the earliest of each suspect. */
+  /**
+   * The suspected node of each pending suspicion timeout. Lists all timeouts up to 12 nodes, only each suspect's
+   * earliest up to 120 nodes, and none beyond that.
+   */
   suspected: Uint32Array,
-  /** By whom. */
+  /** The node that holds each suspicion. */
   suspecting: Uint32Array,
-  /** When the suspect is given up. */
+  /** When each suspicion times out and the suspect is declared dead. */
   suspicion_ends: Float64Array,
-  /** How long such a suspicion lasts at most, in microseconds. */
+  /** The maximum duration of each suspicion, in microseconds. */
   suspicion_longest: Float64Array,
-  /** When each takes its next turn: 0 for who takes none. Empty, like the next, in all but a small cluster. */
+  /**
+   * When each node takes its next gossip turn, or 0 if it has none. Like `turn_every`, this is empty beyond 12
+   * nodes.
+   */
   turn_at: Float64Array,
-  /** How far apart its turns are. */
+  /** The interval between each node's gossip turns. */
   turn_every: Float64Array,
   /**
-   * The parts of the protocol's ring: who has each, its first and its last place, and 1 if that node answers for it, not only keeps
-   * a copy. Empty beyond 120 nodes.
+   * The node that holds each range of the key ring. Empty beyond 120 nodes.
+   *
+   * `range_first` and `range_last` are the range's first and last positions. `range_answers` is 1 if the node serves
+   * the range, and 0 if it only keeps a replica.
    */
   range_node: Uint32Array, range_first: Float64Array, range_last: Float64Array, range_answers: Uint8Array,
-  /** Who passes news on, to whom, and 1 if that is at once, not only if asked. Empty beyond 120 nodes. */
+  /**
+   * The sender on each link of a broadcast tree. Empty beyond 120 nodes.
+   *
+   * `link_to` is the receiver. `link_eager` is 1 if updates are pushed at once, and 0 if they are sent only on
+   * request.
+   */
   link_from: Uint32Array, link_to: Uint32Array, link_eager: Uint8Array,
-  /** Sender of each message. */
+  /** The sender of each message. */
   from: Uint32Array,
-  /** Target of each message. */
+  /** The receiver of each message. */
   to: Uint32Array,
-  /** Position in the protocol's list of message kinds. */
+  /** Each message's index in the protocol's list of message kinds. */
   kind: Uint8Array,
-  /** [`Fate`](super::Fate), with [`ended`] once it has arrived. */
+  /** Each message's [`Fate`](super::Fate), combined with the [`ended`] flags once it has been handled. */
   fate: Uint8Array,
-  /** 1 if it tells the watched update. */
+  /** For each message, 1 if it carries the displayed (watched) update, and otherwise 0. */
   carries: Uint8Array,
-  /** When it was sent. */
+  /** When each message was sent. */
   sent_at: Float64Array,
-  /** When it arrives, or would have. */
+  /** When each message arrives, or would have arrived. */
   arrives_at: Float64Array,
-  /** How many messages there are to draw, drawn or not. */
+  /** The total number of messages, including those omitted because the frame is full. */
   flights_total: number, };
 
 /** The updates that the messages of a frame carry. Each column has one entry for each message. */
 export type FrameUpdates = {
-  /** The name of the watched update. */
+  /** The name of the update that the page is highlighting. */
   watched_name: string | null,
-  /** The updates that `tells` refers to. */
+  /** The distinct updates that `tells` indexes into. */
   told: Array<NamedUpdate>,
   /**
    * The TCP connections whose messages a partition or a cut has held up, until a resend gets through or the
@@ -850,21 +949,21 @@ export type FrameUpdates = {
   /** The limits of the simulator that have changed the run so far. */
   limits: Array<Limit>, };
 
-/** A quantity over time. */
+/** A chart of one quantity over time. Times are in microseconds. */
 export type Gauge = {
-  /** Its name in the catalog. */
+  /** The gauge's name in the catalog. */
   name: string,
-  /** What it measures. */
+  /** A description of what the gauge measures. */
   title: string,
-  /** The unit of its values. */
+  /** The unit of the values. */
   unit: string,
-  /** The node whose detector it shows, or 0. */
+  /** The node whose failure detector is shown, or 0. */
   observer: NodeId,
   /** The monitored node, or 0. */
   subject: NodeId,
   /** The start of the period. */
   since: number,
-  /** The present. */
+  /** The end of the period, which is the current time. */
   until: number,
   /** The times of the samples. A jump is two samples at the same time. */
   at: Array<number>,
@@ -872,28 +971,28 @@ export type Gauge = {
   values: Array<number | null>,
   /** Whether each value holds until the next sample. */
   stepped: boolean,
-  /** The level that the values are judged against. */
+  /** The threshold that the values are compared with. */
   threshold: Threshold | null,
   /** When new heartbeats arrived. */
   ticks: Array<number>,
-  /** What the subject was really doing. */
+  /** The periods in which the monitored node was actually running, paused or crashed. */
   truth: Array<Period>,
-  /** Verdicts and other events. */
+  /** Status changes and other events to mark on the chart. */
   marks: Array<Mark>, };
 
-/** A structure to draw. */
+/** A graph to draw, with layout hints and annotations. */
 export type Graph = {
-  /** Its name in the catalog. */
+  /** The graph's name in the catalog. */
   name: string,
-  /** What it shows. */
+  /** A description of what the graph shows. */
   title: string,
   /** How to arrange the vertices. */
   layout: Layout,
-  /** The width of a grid. */
+  /** The number of columns in a grid layout. */
   columns: number,
   /** The vertices, in drawing order. */
   vertices: Array<Vertex>,
-  /** The edges between them. */
+  /** The edges between the vertices. */
   edges: Array<Edge>,
   /** How many nodes, versions or subtrees are left out. */
   omitted: number,
@@ -904,62 +1003,65 @@ export type Graph = {
   /** Byte counts to compare. */
   bars: Array<Bar>, };
 
-/** Nodes of one role, shard or place. */
+/** A set of nodes with the same role, shard or location. */
 export type Group = {
-  /** One word. */
+  /** A one-word identifier. */
   name: string,
-  /** What they are, in a few words. */
+  /** A short description for display. */
   label: string, };
 
-/** One chip in a row. */
+/** One side of a comparison. */
+export type Held = { "type": "nothing" } | { "type": "value", "text": string } | { "type": "version", "text": number } | { "type": "hash", "text": string };
+
+/** One value in a row, drawn as a small label (a chip). */
 export type Item = {
-  /** What it shows. */
+  /** The text to display. */
   text: string,
-  /** Its value, if it is a number. */
+  /** The numeric value, if the text is a number. */
   number: number | null,
-  /** Whether it is a tombstone. */
+  /** Whether the item is a tombstone, which marks a deleted value. */
   deleted: boolean,
-  /** Whether the text is the user's, which is not translated. */
+  /** Whether `text` is user input, which must not be translated. */
   literal: boolean,
-  /** How it compares with other nodes and with the past. */
+  /** Whether the item is current, new, stale, missing or a hint. */
   status: RowStatus, };
 
-/** One knob. */
+/** The description of a setting. */
 export type KnobEntry = {
-  /** Its name in scenarios. */
+  /** The name in scenarios. */
   name: string,
-  /** Its name on the page. */
+  /** The display name. */
   label: string,
-  /** What it does. */
+  /** The help text. */
   help: string,
-  /** Where its default comes from. */
+  /** The source of the default value, such as a paper or a product. */
   source: string,
-  /** Its default, as it is written. */
+  /** The default value, as written in a scenario. */
   default: string,
   /** `choice`, `int`, `number`, `share`, `duration`, `latency` or `switch`. */
   kind: 'choice' | 'int' | 'number' | 'share' | 'duration' | 'latency' | 'switch',
-  /** The words of a choice. */
+  /** The allowed values, if `kind` is `choice`. */
   choices: Array<string>,
-  /** Least and most: whole numbers, shares, or microseconds. */
+  /** The minimum and maximum of a numeric setting. Durations are in microseconds. */
   range: [number, number] | null,
-  /** The allowed values in words. */
+  /** An English description of the allowed values. */
   allowed: string,
-  /** Whether it may be turned while a run goes on. */
+  /** Whether the setting can be changed during a run. */
   live: boolean,
-  /** The heading under which it is shown. */
+  /** The heading under which the page shows the setting. */
   group: string, };
 
-/** One row of a node's state table. */
+/** The latest version that a node has of one key, for display. */
 export type Known = {
-  /** What it is about: see [`Update::subject`]. */
+  /** The update's subject: the node that wrote it, or 0 for the cluster-wide value. */
   origin: NodeId,
   /** The newest version that the node has. */
   version: number,
-  /** Whether the node is spreading it. */
+  /** Whether the node is spreading the update. */
   hot: boolean,
-  /** What it says, if anybody can read that. Where the protocol leaves it out, the run fills in the words that were injected. */
+  /** The update's value as text. If the protocol omits it, the engine fills in the text of the `inject` command. */
   says: string | null,
-  /** How many more times the node will tell it, where the protocol counts that. */
+  /** The number of remaining retransmissions, if the protocol counts them. */
   left: number | null, };
 
 /** How to arrange a graph. */
@@ -971,19 +1073,19 @@ export type LegendEntry = { style: EdgeStyle, label: string, };
 /** A limit that the real system does not have. */
 export type Limit = "tcp-queue" | "join-contacts" | "lost-peers" | "incarnation" | "suspicion-timeout" | "clock";
 
-/** The least and the most of what is no knob. */
+/** The allowed ranges of the cluster size and the seed, each as minimum and maximum. */
 export type Limits = {
-  /** Of nodes. */
+  /** The range of the cluster size. */
   nodes: [number, number],
-  /** Of nodes, on the page. */
+  /** The range of the cluster size in the browser. */
   nodes_on_page: [number, number],
-  /** Of seeds. */
+  /** The range of the seed. */
   seed: [number, number], };
 
-/** The value beside a line, for the caller to put into words. */
+/** The run-time value shown beside a line of a pseudocode listing. The caller formats it as text. */
 export type LineValue = {
   /**
-   * What it means:
+   * The type of the value, which determines what the other fields hold:
    *
    * | kind | `nodes` | `texts` | `numbers` |
    * | --- | --- | --- | --- |
@@ -1000,31 +1102,37 @@ export type LineValue = {
    * | `timer` | the subject, if any | | its start and end, in microseconds |
    */
   kind: string,
-  /** Node numbers. */
+  /** The nodes that the value refers to. */
   nodes: Array<NodeId>,
-  /** Names. Those of updates are users' text. */
+  /** Update names and other text. Update names can be user input. */
   texts: Array<string>,
-  /** Numbers. */
+  /** The numeric parts of the value, as listed under `kind`. */
   numbers: Array<number>, };
 
 /** One line of a [`ListingView`]. */
 export type LineView = {
-  /** Its position in [`Listing::lines`]. */
+  /** The line's index in [`Listing::lines`]. */
   index: number,
-  /** The id of its block; empty if the listing names none. */
+  /** The id of the line's block; empty if the listing names none. */
   block: string,
-  /** Its text, with the values of settings inserted. */
+  /** The line's text, with the values of settings inserted. */
   text: string,
-  /** Whether the node's latest call in this listing ran it. The last such line is the current one. */
+  /**
+   * Whether the line is highlighted, because the node's latest call in this listing ran it. The last such line is
+   * the current one.
+   */
   lit: boolean,
-  /** The outcome of its condition in that call, if the handler marked it. */
+  /** The outcome of the line's condition in the latest call, if the handler recorded it. */
   holds: boolean | null,
-  /** Its value in that call or earlier in the same pass through its block, or the timer that it waits for. */
+  /**
+   * The line's value in the latest call or earlier in the same pass through its block, or the timer that it waits
+   * for.
+   */
   value: LineValue | null,
-  /** The label and value of the setting that turns it off. */
+  /** The label and value of the setting that disables the line, if any. */
   off: [string, string] | null, };
 
-/** A listing under the present settings, and one node's position in it. */
+/** A pseudocode listing under the current settings, and one node's position in it. */
 export type ListingView = {
   /** See [`Listing::id`]. */
   id: string,
@@ -1032,18 +1140,18 @@ export type ListingView = {
   title: string,
   /** The lines that are not hidden. */
   lines: Array<LineView>,
-  /** When the lit lines ran, in microseconds. */
+  /** When the highlighted lines ran, in microseconds. */
   at: number | null,
   /** The source of a Python node that follows the same rule; empty if there is none. */
   program: string, };
 
-/** The typed half of a [`LogLine`]. */
+/** The typed values that accompany a [`LogLine`]. */
 export type LogDetails = {
   /** What happened. */
   id: EventId,
-  /** The node's new verdict on the peer. */
+  /** The status that the node now holds for the peer. */
   belief: Belief | null,
-  /** The node that reported the verdict, or that a new node joins through; otherwise 0. */
+  /** The node that reported the status, or that a new node joins through; otherwise 0. */
   source: NodeId,
   /** The update that was written, received or purged. */
   update: NamedUpdate | null,
@@ -1052,21 +1160,24 @@ export type LogDetails = {
 
 /** A line of the log. */
 export type LogLine = {
-  /** Its number, from 0. */
+  /** The line's index in the log, from 0. */
   index: number,
-  /** When, in microseconds. */
+  /** The time of the event, in microseconds. */
   at_us: number,
-  /** `command`, `waiting`, `belief`, `accused`, `learned`, `repaired`, `wrote`, `down`, `up`, `forgot`, `asked`, `said`, `serves`, `takeover`, `useful`, `redundant`, `lost`, `refused` or `message`. */
+  /**
+   * The category of the line: `command`, `waiting`, `belief`, `accused`, `learned`, `repaired`, `wrote`, `down`,
+   * `up`, `forgot`, `asked`, `said`, `serves`, `takeover`, `useful`, `redundant`, `lost`, `refused` or `message`.
+   */
   kind: 'command' | 'waiting' | 'belief' | 'accused' | 'learned' | 'repaired' | 'wrote' | 'down' | 'up' | 'forgot' | 'asked' | 'said' | 'serves' | 'takeover' | 'useful' | 'redundant' | 'lost' | 'refused' | 'message',
-  /** To whom; 0 for nobody. */
+  /** The node at which the event happened, or 0 if there is none. */
   node: NodeId,
-  /** By whom; 0 for nobody. */
+  /** The other node involved, such as a message's sender or the subject of a status change, or 0 if there is none. */
   peer: NodeId,
-  /** In words. */
+  /** The event as an English sentence. */
   text: string,
-  /** Which part of the ring it is about, from its first place to its last, if any. */
+  /** The first and last position of the ring range that the event is about, if any. */
   range: [number, number] | null,
-  /** By how many votes of how many it was decided, if it was. */
+  /** For a takeover, the number of votes won and the number of voters. */
   votes: [number, number] | null, };
 
 /** Why one value won over another. */
@@ -1074,15 +1185,15 @@ export type LossCause = "version" | "timestamp" | "tie";
 
 /** An event on a gauge. */
 export type Mark = {
-  /** When it happened. */
+  /** The time of the event. */
   at: number,
-  /** The gauge's value then. */
+  /** The gauge's value at that time. */
   value: number,
-  /** What happened. */
+  /** The kind of event. */
   kind: MarkKind,
-  /** The same in words. */
+  /** A short description of the event. */
   label: string,
-  /** The node that it is about. */
+  /** The node that the event is about. */
   node: NodeId, };
 
 /** The kinds of [`Mark`]. */
@@ -1091,7 +1202,7 @@ export type MarkKind = "suspect" | "dead" | "alive" | "false-positive" | "peak";
 /** A quantity that “What if” compares. Less is better in all of them. */
 export type Measure = "spread-time" | "last-delivery" | "missed" | "estimate-time" | "estimate-error" | "detection-time" | "false-alarms" | "believed-dead" | "outage-time" | "standby-nodes" | "stale-reads" | "failed-requests" | "request-latency" | "messages" | "bytes" | "out-of-date-time";
 
-/** The side of a trade-off that a measure is on. */
+/** Whether a measure is a setting's benefit or its cost. */
 export type MeasureRole = "gain" | "cost";
 
 /** The unit of a [`Measure`]. */
@@ -1116,197 +1227,201 @@ export type MeasuredAction = "inject" | "crash" | "requests" | "average";
 /** The kind of a result. */
 export type MeasuredKind = "value" | "not-within" | "never" | "none";
 
-/** What one message carries. */
+/** One message and its contents. */
 export type MessageCard = {
   /** The sender. */
   from: NodeId,
   /** The receiver. */
   to: NodeId,
-  /** The index of its kind. */
+  /** The index of the message's kind among the protocol's messages. */
   kind: number,
-  /** When it was sent. */
+  /** When the message was sent, in microseconds. */
   sent_at: number,
-  /** Its size on the wire. */
+  /** The size on the wire, in bytes. */
   bytes: number,
-  /** What has become of it so far. */
+  /** The delivery status so far. */
   outcome: Outcome,
   /** A one-line summary; may be empty. */
   title: string,
-  /** The contents. */
+  /** The rows of labeled values. */
   rows: Array<Row>,
-  /** How many rows the engine left out. */
+  /** The number of rows that the engine left out of `rows`. */
   omitted: number, };
 
-/** How many messages were sent, and how many of them brought news. */
+/** How many messages were sent, and how many times a node gained the tracked update or belief. */
 export type MessageCount = { sent: number, news: number, };
 
 /** One kind of message. */
 export type MessageKind = {
-  /** One word. What is called `ping` has a rate of its own in the lab. */
+  /** A one-word identifier. Messages named `ping` are also counted in a metric of their own. */
   name: string,
-  /** What it says, in a few words. */
+  /** A short description for display. */
   label: string,
-  /** How it is drawn. */
+  /** The style of the message's arrow. */
   shape: Shape, };
 
-/** A message; times are in microseconds. */
+/** A message and its outcome so far. Times are in microseconds. */
 export type MessageView = {
-  /** Who sent it. */
+  /** The sender's node number. */
   from: number,
-  /** To whom. */
+  /** The receiver's node number. */
   to: number,
   /** Position in the protocol's list of message kinds. */
   kind: number,
-  /** As in [`Frame::fate`](crate::observe::frame::Frame::fate). */
+  /** The delivery outcome, encoded as in [`Frame::fate`](crate::observe::frame::Frame::fate). */
   fate: number,
-  /** Whether it tells the watched update. */
+  /** Whether the message carries the update that the page is highlighting. */
   carries: boolean,
-  /** Size on the wire. */
+  /** The size on the wire, in bytes. */
   bytes: number,
-  /** When it was sent. */
+  /** When the message was sent. */
   sent_at: number,
-  /** When it arrives, or would have. */
+  /** When the message arrives, or would have arrived. */
   arrives_at: number,
-  /** When its target was done with it, or it failed; nothing while it is on its way or waits. */
+  /** When the receiver finished handling the message, or delivery failed. `None` while it is in flight or queued. */
   ended_at: number | null,
-  /** What changed at its target because of it, in the words of the log. Only of small clusters is so much remembered. */
+  /** The log lines for the changes that the message caused at its receiver. Recorded only in small clusters. */
   caused: Array<LogLine>, };
 
-/** Something that is measured. */
+/** The description of a metric. */
 export type MetricEntry = {
-  /** Its name in JSON and in tables. */
+  /** The metric's name in JSON and in tables. */
   name: string,
-  /** In a few words, for a menu or an axis. */
+  /** A short label for a menu or an axis. */
   label: string,
-  /** What it says. */
+  /** The help text. */
   help: string,
-  /** What it is counted in. */
+  /** The unit of the metric's values. */
   unit: string, };
 
-/** The typed half of a [`MindView`]. */
+/** The typed values that accompany a [`MindView`]. */
 export type MindDetails = {
   /** The id of each of the view's `timers`. */
   timer_ids: import('./ids.js').TimerId[], };
 
-/** What a node has in mind. */
+/** The inspector's view of a node: its inbox, timers and membership view. */
 export type MindView = {
-  /** Whether its process is frozen. */
+  /** Whether the node's process is paused. */
   frozen: boolean,
-  /** How many messages wait at it. */
+  /** The number of messages in the node's inbox. */
   inbox: number,
-  /** What it will do next by itself: what, when in microseconds, and whether only if something has not come by then. The first few. */
+  /** The node's next few timers, as `(label, deadline in microseconds, whether it is a timeout)`. */
   timers: Array<[string, number, boolean]>,
-  /** What it believes and what is believed of it; `None` if the protocol does not tell the living from the dead. */
+  /** The node's view of the others, and their view of it. `None` if the protocol has no failure detector. */
   beliefs: BeliefsView | null, };
 
-/** Something with a name and a help text. */
+/** A topology or a command, with its help text. */
 export type Named = {
-  /** What is written. */
+  /** The name in scenarios. */
   name: string,
-  /** What is read: a label or a usage. */
+  /** A topology's display name, or a command's syntax. */
   label: string,
-  /** What it means. */
+  /** The help text. */
   help: string, };
 
 /** A row of a node's state table, with the name of its update. */
 export type NamedKnown = {
   /** See [`NamedUpdate::name`]. */
   name: string,
-  /** What it is about: see [`Update::subject`]. */
+  /** The update's subject: the node that wrote it, or 0 for the cluster-wide value. */
   origin: NodeId,
   /** The newest version that the node has. */
   version: number,
-  /** Whether the node is spreading it. */
+  /** Whether the node is spreading the update. */
   hot: boolean,
-  /** What it says, if anybody can read that. Where the protocol leaves it out, the run fills in the words that were injected. */
+  /** The update's value as text. If the protocol omits it, the engine fills in the text of the `inject` command. */
   says: string | null,
-  /** How many more times the node will tell it, where the protocol counts that. */
+  /** The number of remaining retransmissions, if the protocol counts them. */
   left: number | null, };
 
 /** An update and its name. */
 export type NamedUpdate = {
-  /** Its writer, or 0 for the value that all nodes share. */
+  /** The node that wrote the update, or 0 for the value that all nodes share. */
   origin: NodeId,
-  /** Its version. */
+  /** The update's version. */
   version: number,
-  /** Its injected text, or else A, B, C … in the order of writing. */
+  /** The update's injected text, or else A, B, C … in the order of writing. */
   name: string, };
 
-/** How a question came to its answer. Each part has its times, so it can also be drawn at any earlier moment. */
+/**
+ * A step-by-step explanation of how the cluster reacted to an action.
+ *
+ * Every part is timestamped, so the narrative can also be drawn as of any earlier moment.
+ */
 export type Narrative = {
-  /** At most six, in order of time. The first is the action. */
+  /** At most six steps, in order of time. The first is the action. */
   steps: Array<NarrativeStep>,
-  /** In order of arrival. Empty above 60 nodes. */
+  /** The relevant messages, in order of arrival. Empty above 60 nodes. */
   arrows: Array<NarrativeArrow>,
-  /** What nodes found out for themselves. Empty above 60 nodes. */
+  /** The changes that nodes made because of their own timers or lost connections. Empty above 60 nodes. */
   findings: Array<OwnFinding>,
-  /** The timers that the answer waits for. Empty above 24 nodes. */
+  /** The timers that the cluster's reaction has to wait for. Empty above 24 nodes. */
   timers: Array<NarrativeTimer>,
-  /** What the steps count. Empty above 24 nodes. */
+  /** The nodes' counts of votes, acks and the like. Empty above 24 nodes. */
   tallies: Array<NarrativeTally>,
   /** The length of a round, if an update or an average spreads in rounds. */
   round: number | null,
-  /** The messages from the start of the record to the latest node's yes. */
+  /** The message counts from the start of tracking until the last time that a node was informed. */
   messages: MessageCount,
   /** The largest error of an estimate, at the action and after each round. */
   errors: Array<number>,
-  /** The question's `informed` and `total` at the moment when it was answered. */
+  /** How many nodes were informed, and how many were asked, at the moment when the cluster finished reacting. */
   final_count: [number, number] | null,
-  /** The last node to lack the answer, if it ended the question by crashing or leaving. */
+  /** The last uninformed node, if the wait for all nodes ended because that node crashed or left. */
   dropout: NodeId | null,
-  /** When a majority of the voting servers had the update, or the action if that came later. */
+  /** When a majority of the voting servers had the update, or the time of the action if that is later. */
   majority_at: number | null, };
 
-/** A message that matters to the answer. */
+/** A message that a [`Narrative`] draws as an arrow. */
 export type NarrativeArrow = { from: NodeId, to: NodeId, kind: number, sent: number,
-  /** When it is handled, or would have arrived. */
+  /** When the message is handled, or would have arrived. */
   arrives: number,
-  /** A [`Fate`](crate::observe::Fate). */
+  /** The delivery outcome: a [`Fate`](crate::observe::Fate) as a number. */
   fate: number, role: ArrowRole,
-  /** The answer that it brings, or counts toward. */
+  /** The state that the message moves its receiver to or toward, such as `Yes` for having the tracked update. */
   answer: AnswerName | null,
-  /** The node that its news or hint is about. */
+  /** The node that the message's membership update or hint is about. */
   subject: NodeId | null,
-  /** What its receiver then believes about that node. */
+  /** What the receiver then believes about `subject`. */
   belief: Belief | null,
-  /** What the message itself says of that node. Known only where `belief` is suspect or dead. */
+  /** The status that the message itself gives for `subject`. Known only if `belief` is suspect or dead. */
   claim: Belief | null,
-  /** Whose confirmations of a suspicion it brings. */
+  /** The nodes whose confirmations of a suspicion the message carries. */
   accusers: Array<NodeId>,
-  /** Whether its receiver is the first node to believe what the question asks. */
+  /** Whether the receiver is the first node to learn of the tracked event, such as a crash. */
   is_first: boolean,
-  /** Whether it belongs to a write that is still under way during the question's read. */
+  /** Whether the message belongs to an earlier write that is still in progress during the read being explained. */
   is_of_earlier_write: boolean,
-  /** The kind of step that it completes or counts in. */
+  /** The kind of step that the message completes or counts toward. */
   step: NarrativeStepId | null,
-  /** When it stops mattering. */
+  /** When to stop showing the message. */
   until: number | null, };
 
-/** A stage on the way to the answer. */
+/** One step of a [`Narrative`]. */
 export type NarrativeStep = { id: NarrativeStepId,
-  /** When its first message leaves. */
+  /** When the step's first message is sent. */
   since: number,
-  /** When it is complete. */
+  /** When the step is complete. */
   at: number,
-  /** Where it happens. */
+  /** The node at which the step happens. */
   node: NodeId,
-  /** The node that it is about, or 0. */
+  /** The node that the step is about, or 0. */
   peer: NodeId,
-  /** The sender of the message that completes it, or 0. */
+  /** The sender of the message that completes the step, or 0. */
   from: NodeId,
-  /** That message's kind. */
+  /** The kind of the message that completes the step. */
   kind: number | null,
   /** What `node` then believes about `peer`. */
   belief: Belief | null,
-  /** The others that take part, such as helpers or voters. */
+  /** The other nodes that take part, such as helpers or voters. */
   nodes: Array<NodeId>,
-  /** How many events it stands for. */
+  /** How many events the step summarizes. */
   count: number,
-  /** How many its tally needs. */
+  /** The count that the step's tally must reach, such as a quorum. */
   needed: number,
-  /** The label of the sender's timer that began it, or that ran out. */
+  /** The label of the timer that expired, or that made the sender begin the step. */
   timer: string | null,
-  /** The length of the timeout that it is about. */
+  /** The length of the timeout that the step is about. */
   timeout: number | null,
   /** If `node` pulled an update from `from`, the kind of its request. Unset above 24 nodes. */
   request: number | null, };
@@ -1314,181 +1429,184 @@ export type NarrativeStep = { id: NarrativeStepId,
 /** What happens in a [`NarrativeStep`]. */
 export type NarrativeStepId = "action" | "first-told" | "noticed" | "probe-failed" | "unanswered" | "silence" | "phi" | "connection-closed" | "connection-refused" | "suspicion-spread" | "confirmed" | "suspicion-expired" | "reported" | "verdict-spread" | "stepped-down" | "demoted" | "rejoined" | "election-timeout" | "vote-refused" | "elected" | "first-message" | "crossed" | "resent" | "refuted" | "verified" | "answered" | "followed" | "forwarded" | "read-first" | "asked" | "hinted" | "quorum" | "replied" | "handed-off" | "read-repaired" | "repaired" | "settled" | "blocked" | "helpers-asked" | "ack-relayed" | "tolerated" | "admitted" | "introduced" | "committed" | "took-ranges";
 
-/** A node's tally, for as long as it stays the same. */
+/** A node's tally, such as its votes or acks, during a period in which it does not change. */
 export type NarrativeTally = { node: NodeId, since: number, until: number | null, tally: Count, };
 
-/** A node's timer, for as long as its end stays the same. */
+/** A node's timer, during a period in which its deadline does not change. */
 export type NarrativeTimer = { node: NodeId, since: number, until: number | null, timer: RunningTimer, };
 
-/** Which nodes a command is for. */
+/** The kind of node that a command applies to, which decides where the command is delivered. */
 export type Needs = "running" | "down" | "newcomers";
 
 /** A node that `add-node` has added. */
 export type Newcomer = {
   /** The new node. */
   node: NodeId,
-  /** The member through which it joins. */
+  /** The member through which the new node joins. */
   contact: NodeId,
-  /** The fraction of the cluster's ring that it serves, in its own view. `None` if the protocol has no ring. */
+  /** The fraction of the ring that the new node serves, in its own view. `None` if the protocol has no ring. */
   ring_share: number | null,
-  /** When it first served a part of a store's ring, in microseconds. */
+  /** When the new node first served a part of a store's ring, in microseconds. */
   ring_since: number | null,
-  /** When it last replied to the operator before that. Where a join is staged, that reply reports the commit. */
+  /**
+   * When the new node last replied to the operator before `ring_since`. In a staged join, that reply reports the
+   * commit.
+   */
   replied_at: number | null,
-  /** Whether it is running, and still waits for its part. */
+  /** Whether the new node is running and still waiting for its part of the ring. */
   awaits_ring: boolean,
   /** A member that must agree to the new ring, but is down, paused or cut off. */
   blocker: NodeId | null, };
 
-/** What one node holds. */
+/** A table of one node's state. */
 export type NodeCard = {
   /** The node. */
   node: NodeId,
-  /** Whether it is running. */
+  /** Whether the node is running, paused or crashed. */
   truth: Truth,
-  /** Its rows at the query's `since`. */
+  /** The node's rows at the query's `since` time. */
   before: Array<Row>,
   /** A one-line summary; may be empty. */
   title: string,
-  /** The contents. */
+  /** The rows of labeled values. */
   rows: Array<Row>,
-  /** How many rows the engine left out. */
+  /** The number of rows that the engine left out of `rows`. */
   omitted: number, };
 
-/** The typed half of a [`NodeView`]. */
+/** The typed values that accompany a [`NodeView`]. */
 export type NodeDetails = {
   /** The state table. */
   known: Array<NamedKnown>,
-  /** One entry for each of the view's `facts`. */
+  /** The typed form of each entry in [`NodeView::facts`]. */
   details: Array<Fact>,
   /** The items of the node's value under a merge rule; empty without one. */
   holds: Array<string>,
-  /** Whether that value includes a tombstone. */
+  /** Whether the value in `holds` includes a tombstone. */
   deleted: boolean, };
 
-/** A node's number. Nodes count from 1; 0 is nobody. */
+/** A node's number. Nodes are numbered from 1, and 0 means no node. */
 export type NodeId = number;
 
 /** What a node is waiting for. A crashed node waits for nothing. */
 export type NodeProgress = {
-  /** Its running timers, in the order in which they expire. */
+  /** The node's running timers, in the order in which they expire. */
   timers: Array<RunningTimer>,
-  /** What it counts. */
+  /** The node's counts of votes, acks and the like. */
   tallies: Array<Count>,
-  /** The incarnation number with which it refutes suspicions, if its protocol has one. */
+  /** The incarnation number with which the node refutes suspicions, if its protocol has one. */
   incarnation?: number,
-  /** Its present φ for each node that it monitors, by node index, if it has an accrual detector. */
+  /** The current φ for each monitored peer, by node index, if the node has an accrual failure detector. */
   phi?: Array<number | null>,
-  /** The φ above which it marks a node dead. */
+  /** The φ above which the node marks a peer dead. */
   phi_threshold?: number, };
 
-/** What sets a node apart from the others. */
+/** A node's special role in the cluster. */
 export type NodeRole = "leader" | "master" | "hub";
 
-/** Some nodes. */
+/** A compact description of a set of nodes. */
 export type NodeSet = {
-  /** How many. */
+  /** The number of nodes. */
   count: number,
-  /** Ascending ranges that include both ends. Empty if it would take more than eight. */
+  /** The nodes as ascending, inclusive ranges. Empty if that would take more than eight ranges. */
   ranges: Array<[NodeId, NodeId]>, };
 
-/** One node, for the inspector. */
+/** One node's state, for the inspector. */
 export type NodeView = {
-  /** Its number. */
+  /** The node's number. */
   node: NodeId,
-  /** Whether it is up. */
+  /** Whether the node's process is running. */
   up: boolean,
-  /** How often it has crashed. */
+  /** How many times the node's process has stopped. */
   life: number,
-  /** Its zone. */
+  /** The node's zone, counted from 1. */
   zone: number,
-  /** The state table `{writer: version}`. */
+  /** The latest version that the node has from each writer. */
   known: Array<Known>,
-  /** The truth to hold it against: the newest version of each writer, the first hundred and twenty. */
+  /** The latest version that each writer has written, to compare with `known`. Limited to 120 writers. */
   truth: Array<[NodeId, number]>,
-  /** Label and value of anything else worth reading. */
+  /** Other details to display, as pairs of label and value. */
   facts: Array<[string, string]>,
-  /** Why it crashed by itself, if it did and has not started again. */
+  /** The error with which the node crashed itself, until it restarts. */
   fault: string | null,
-  /** Its neighbours, the first 300. */
+  /** The node's first 300 neighbors. */
   neighbours: Array<NodeId>,
-  /** How many neighbours it has. */
+  /** The total number of neighbors. */
   degree: number,
-  /** Who told it the watched update first; nobody if it does not know, or wrote it. */
+  /** The node from which this one first received the watched update. 0 if it wrote the update or lacks it. */
   parent: NodeId,
-  /** How often messages have told it the watched update. */
+  /** How many times the node has received the watched update. */
   times_heard: number,
-  /** When it heard the watched update, in microseconds. */
+  /** When the node first got the watched update, in microseconds. */
   heard_at: number | null, };
 
 /** A labeled value that sums up a graph. */
 export type Note = { label: string, text: string, status: RowStatus, };
 
-/** An experiment for a change. */
+/** An experiment that is offered to the user to show the effect of a change. */
 export type Offer = {
-  /** The action that it performs. */
+  /** The action that the experiment performs. */
   id: MeasuredAction,
-  /** Its commands for the runs as they are, without `settings`. */
+  /** The experiment's commands, generated for the runs without the changes in `settings`. */
   commands: Array<OfferedCommand>,
-  /** What it does. */
+  /** The schedule that the commands are generated from. */
   schedule: Schedule,
-  /** How many nodes it crashes, pauses or cuts off in one step, or in a series. */
+  /** How many nodes the experiment crashes, pauses or cuts off, at once or in a series. */
   victims: number,
-  /** The share of packets that it loses. */
+  /** The fraction of packets that the experiment drops, if any. */
   loss: number | null,
-  /** The length of its pause, in microseconds. */
+  /** The length of the experiment's pause, in microseconds. */
   pause: number | null,
-  /** The other settings that it changes for both values. One may be `nodes`. */
+  /** The other settings that the experiment changes in both runs. One of them may be `nodes`. */
   settings: Array<OfferedSetting>,
-  /** The measure that it is meant to move. */
+  /** The measure that the experiment is meant to affect. */
   shows: Measure,
   /** Whether the run has too few crashes to test the setting, whatever its results are. */
   lacks_fault: boolean, };
 
 /** One command of an [`Offer`]. */
 export type OfferedCommand = {
-  /** Its time from the start of the action, in microseconds. */
+  /** The command's time from the start of the experiment, in microseconds. */
   after: number,
   /** The command without a time. */
   text: string, };
 
 /** A setting that an [`Offer`] changes. */
 export type OfferedSetting = {
-  /** The name of a knob, or `nodes`. */
+  /** The name of a setting, or `nodes`. */
   name: string,
-  /** Its new value. */
+  /** The setting's new value. */
   value: string, };
 
 /** The action that left a shard without a master, or a server without a leader. */
 export type OutageCause = {
-  /** What it was. */
+  /** The kind of action. */
   action: QuestionAction,
-  /** The nodes that it, or its `series`, acted on. */
+  /** The nodes that the action, or its `series`, affected. */
   subjects: Array<NodeId>,
-  /** When it acted, in microseconds. */
+  /** The time of the action, in microseconds. */
   start: number,
-  /** The kills in a row of which it was the last, if there were several. */
+  /** The consecutive kills that ended with this one, if there were several. */
   series: Array<SeriesCommand>, };
 
-/** What has become of a message. */
+/** The delivery status of a message. */
 export type Outcome = "in-flight" | "delivered" | "lost" | "unknown";
 
 /** A write that wins over a later one because of its timestamp. */
 export type Overwrite = {
-  /** The position of its step. */
+  /** The index of the winning write's step. */
   step: number,
-  /** Its timestamp, in microseconds. */
+  /** The winning write's timestamp, in microseconds. */
   timestamp: number,
   /** The timestamp of the write that was missed. */
   missed_timestamp: number, };
 
-/** A change that no message brought. */
+/** A change at a node that was caused by its own timer or a lost connection, rather than by a message. */
 export type OwnFinding = { node: NodeId, at: number,
-  /** When the node changes again. */
+  /** When a later change at the node replaces this one. */
   until: number | null, kind: 'timer' | 'disconnect',
-  /** Its new answer, if that changed. */
+  /** The node's new state with respect to the tracked event, such as `Doubt` for a suspicion, if that state changed. */
   answer: AnswerName | null,
-  /** Whether no node found this out earlier. */
+  /** Whether this node was the first to detect the fault. */
   is_first: boolean, };
 
 /** A period in which a node's true state did not change. */
@@ -1497,84 +1615,87 @@ export type Period = { since: number, until: number, state: Truth, };
 /** The part of a run that a [`Caption`] describes. */
 export type Phase = "opening" | "spreading" | "neighbors";
 
-/** What is wrong with an input, for the field that holds it. */
+/** A validation error, with the input field that it concerns. */
 export type Problem = {
   /** The field: `nodes`, `seed`, `protocol`, `topology`, a knob's name, `command` or `scenario`. */
   field: string,
   /** A sentence that says what is wrong and what is allowed. */
   message: string, };
 
-/** What a protocol should never violate. */
+/** A correctness property that the search tries to violate. */
 export type PromiseId = "fresh-reads" | "no-false-death" | "delivery";
 
-/** What a protocol is for. The page's menu groups protocols by it. */
+/** A protocol's main purpose, by which the page's menu groups protocols. */
 export type ProtocolCategory = "spread" | "detect" | "failover" | "store" | "other";
 
-/** What JavaScript's catalog adds to a [`ProtocolEntry`], where a new field would break Rust callers. */
+/** Extra fields of a [`ProtocolEntry`] in JavaScript's catalog. Adding them to that struct would break Rust callers. */
 export type ProtocolDetails = {
   /** A cluster size that is large enough to show the protocol's mechanism. */
   default_nodes: number,
-  /** The names of its own commands. */
+  /** The names of the commands that only this protocol defines, such as `leave`. */
   commands: Array<string>,
-  /** The settings that “What if…” offers: names of knobs, `nodes` and `topology`. */
+  /** The names of the settings that the “What if…” dialog offers to change. They can include `nodes` and `topology`. */
   main_settings: Array<string>,
-  /** Its group in the menu. */
+  /** The protocol's group in the menu. */
   category: ProtocolCategory,
-  /** What it does with a topology other than the mesh. */
+  /** How the protocol treats a topology other than the full mesh. */
   topology: "used" | "ignored" | "refused",
-  /** Whether it accepts `add-node`. */
+  /** Whether the protocol supports `add-node`. */
   can_add_nodes: boolean,
-  /** The values that its commands accept for `ITEM`; empty if none takes one. */
+  /**
+   * The item names, such as `pizza`, that can replace the `ITEM` placeholder in the protocol's commands. Empty if no
+   * command has that placeholder.
+   */
   items: Array<string>, };
 
-/** One protocol. */
+/** The description of a protocol. */
 export type ProtocolEntry = {
-  /** Its name in scenarios. */
+  /** The name in scenarios. */
   name: string,
-  /** Its name on the page. */
+  /** The display name. */
   label: string,
-  /** What it is. */
+  /** A short description of the protocol. */
   help: string,
-  /** All its knobs. */
+  /** All of the protocol's settings, including the shared ones. */
   knobs: Array<KnobEntry>,
-  /** What it calls a node that it takes for crashed. */
+  /** The protocol's term for a crashed node, such as “dead” or “failed”. */
   crashed: string,
-  /** Whether who takes a node for crashed tells the others. */
+  /** Whether a node that detects a crash notifies the others. */
   tells_crashes: boolean,
-  /** Its kinds of message; a message's kind is a position here. */
+  /** The message kinds. A message's `kind` is an index into this list. */
   messages: Array<MessageKind>,
-  /** Its own commands. */
+  /** The protocol-specific commands. */
   deeds: Array<Deed>,
-  /** The groups that its nodes fall into; a node's group is a position here. */
+  /** The node groups. A node's `group` is an index into this list. */
   groups: Array<Group>,
-  /** The ring that its nodes share, where there is one; unknown before it runs. */
+  /** The hash ring, if the protocol has one. Known only for a run, not in the static catalog. */
   ring: Ring | null, };
 
 /** What to measure for a change. */
 export type Question = {
-  /** Two or three measures. The first is what the setting is about. */
+  /** Two or three measures. The first is the setting's main effect. */
   measures: Array<Asked>,
-  /** The same measures, with the window and horizon for both sides. */
+  /** The ids of `measures`, with the measurement periods to use for both the old and the new value. */
   scope: Scope,
   /** The action to add first, if the run lacks the one that the measures need. */
   offer: Offer | null,
   /**
-   * The experiment that the setting exists for, if the run can be measured but is another one. It is worth showing
-   * if [`Offer::is_needed`] says so.
+   * An experiment that shows the setting's purpose, if the run is measurable but tests something else. It is worth
+   * showing if [`Offer::is_needed`] returns `true`.
    */
   suggestion: Offer | null, };
 
-/** What raised a question. */
+/** The kind of action that raised a question. */
 export type QuestionAction = "start" | "inject" | "remove" | "write" | "read" | "kill" | "restart" | "pause" | "resume" | "partition" | "isolate" | "cut" | "heal" | "join" | "leave" | "rolling" | "failover" | "repair" | "set";
 
-/** Why no path leads to the remaining nodes. */
+/** A gap in the topology that keeps an update from reaching the remaining nodes. */
 export type QuestionGap = {
-  /** What is in the way. */
+  /** The cause of the gap. */
   kind: QuestionGapKind,
   /** The dead node that every path goes through, if there is just one. */
   node: NodeId | null, };
 
-/** What is in the way at a [`Gap`]. */
+/** The cause of a [`Gap`] in the topology. */
 export type QuestionGapKind = "no-link" | "one-way" | "dead-node" | "cut-link";
 
 /** What a question asks each node. */
@@ -1582,33 +1703,33 @@ export type QuestionKind = "update" | "average" | "dead" | "left" | "back" | "sp
 
 /** A link that was cut or restored, as it stood at that moment. */
 export type QuestionLink = {
-  /** Its two nodes. */
+  /** The nodes at the two ends of the link. */
   ends: [NodeId, NodeId],
   /** Whether only the direction from the first to the second is affected. */
   is_one_way: boolean,
-  /** Why it would deliver nothing even without a cut. */
+  /** Why the link would deliver nothing even without a cut, if that is the case. */
   unused: UnusedLink | null,
-  /** The mean time between two direct probes across it, in microseconds, if each node probes one member per round. */
+  /** The mean time between direct probes across the link, in microseconds, if each node probes one member per round. */
   probe_period: number | null, };
 
-/** Why an action left nothing to time. */
+/** The outcome of an action that has no duration to measure. */
 export type QuestionOutcome = "refused" | "unnoticed" | "timed-out" | "unaffected";
 
 /** One side of a partition. */
 export type QuestionSide = {
-  /** Its nodes, as ranges that include both ends. */
+  /** The side's nodes, as inclusive ranges. */
   nodes: Array<[NodeId, NodeId]>,
-  /** The question's count on this side. */
+  /** The question's `yes` count on this side. */
   yes: number,
-  /** See `yes`. */
+  /** The question's `total` count on this side. */
   total: number,
-  /** Why it cannot serve, or elect a leader. */
+  /** Why the side cannot serve clients or elect a leader. */
   reason: Reason | null,
-  /** In a store, whether a read of the current key succeeds at its running nodes. Unset if that depends on the node. */
+  /** In a store, whether a read of the current key succeeds on this side. Unset if that depends on the node. */
   can_read: boolean | null,
-  /** The same for a write. */
+  /** In a store, whether a write to the current key succeeds on this side. Unset if that depends on the node. */
   can_write: boolean | null,
-  /** Whether requests may hang, and then fail, until its nodes have noticed whom they cannot reach. */
+  /** Whether requests may hang, and then fail, until the side's nodes have noticed which peers are unreachable. */
   may_hang: boolean, };
 
 /** Whether a question has its answer. */
@@ -1616,15 +1737,15 @@ export type QuestionState = "open" | "answered" | "stuck";
 
 /** An event on the way to an answer. */
 export type QuestionStep = {
-  /** What happened. */
+  /** The kind of event. */
   id: QuestionStepId,
-  /** When. */
+  /** The time of the event. */
   at: number,
-  /** Who did it. */
+  /** The node at which the event happened. */
   node: NodeId,
-  /** Whom it is about, or whom the node replaced. */
+  /** The node that the event is about, or that `node` replaced. */
   peer: NodeId,
-  /** The votes that it won, and the number of voters. */
+  /** The number of votes that `node` won, and the number of voters. */
   votes: [number, number] | null, };
 
 /** What happened in a [`QuestionStep`]. */
@@ -1632,23 +1753,27 @@ export type QuestionStepId = "suspected" | "declared-dead" | "seen-leaving" | "s
 
 /** The questions that the latest actions raised. */
 export type Questions = {
-  /** At most two, the newest first. */
+  /** At most two questions, the newest first. */
   questions: Array<ActionQuestion>,
-  /** What nodes said to the latest command, if that is one of the protocol's own and not a store's request. */
+  /** The nodes' replies to the latest command, if it is protocol-specific and not a request to a store. */
   replies: Array<Reply>,
-  /** The running nodes that take themselves for the leader. */
+  /** The running nodes that consider themselves leader. */
   leaders: Array<NodeId>,
-  /** Each running node that takes another for the leader, and that other node. */
+  /** A `[follower, leader]` pair for each running node that considers another node the leader. */
   followers: Array<[NodeId, NodeId]>, };
 
-/** Why a measure has no value, is zero, or does not depend on a setting. */
-export type Reason = "no-update" | "no-crash" | "no-requests" | "no-answers" | "restarted" | "no-live-nodes" | "unsupported" | "too-large" | "spread-stopped" | "update-lost" | "no-replica" | "no-majority" | "too-few-masters" | "mass-lost" | "no-loss" | "loss-tolerated" | "only-suspected" | "nothing-lost" | "keeps-trying" | "repeated" | "no-outage" | "quorums-overlap" | "enough-replicas" | "timers-dominate" | "same-schedule" | "same-exchanges" | "capped" | "stand-ins" | "direct" | "fault-ended" | "sloppy-quorum" | "disk-not-modeled" | "cpu-not-modeled" | "unwatched" | "master-replaced" | "not-staged" | "overwritten" | "already-overlap" | "replica-too-old" | "failover-disabled";
+/**
+ * Why a measure has no value, is zero, or does not depend on a setting.
+ *
+ * "Never" below means that the awaited event, such as full delivery or the end of an outage, does not happen.
+ */
+export type Reason = "no-update" | "no-crash" | "no-requests" | "no-answers" | "restarted" | "no-live-nodes" | "unsupported" | "too-large" | "spread-stopped" | "update-lost" | "no-replica" | "no-majority" | "too-few-masters" | "mass-lost" | "no-loss" | "loss-tolerated" | "only-suspected" | "nothing-lost" | "keeps-trying" | "repeated" | "no-outage" | "quorums-overlap" | "enough-replicas" | "timers-dominate" | "same-schedule" | "same-exchanges" | "capped" | "stand-ins" | "direct" | "fault-ended" | "sloppy-quorum" | "disk-not-modeled" | "cpu-not-modeled" | "unwatched" | "master-replaced" | "not-staged" | "overwritten" | "already-overlap" | "replica-too-old" | "failover-disabled" | "tombstones-expired";
 
-/** Why there is no answer. */
+/** An error that explains why the input cannot be analyzed. */
 export type Refusal = {
   /** The products that the user can choose from to get an answer. */
   candidates: Array<string>,
-  /** Whether gossip is turned off, so that the candidate's answer would be hypothetical. */
+  /** Whether the input turns gossip off, so that choosing the candidate gives only a hypothetical answer. */
   off: boolean,
   /** The warnings that the explanation ends with. */
   remarks: Array<string>,
@@ -1657,19 +1782,22 @@ export type Refusal = {
   /** A sentence that says what is wrong and what is allowed. */
   message: string, };
 
+/** Why a command could not act. */
+export type RefusalCause = "no-node" | "down" | "paused" | "not-paused" | "not-down" | "no-contact" | "no-message";
+
 /** A period in which an answer no longer held. */
 export type Relapse = { start: number,
-  /** `None` while it lasts. */
+  /** When the answer held again. `None` while the relapse lasts. */
   end: number | null, };
 
-/** What a node said to a command. */
+/** A node's reply to a command. */
 export type Reply = { at: number, node: NodeId, text: string, };
 
-/** The gauges and graphs of a run, the most specific first. */
+/** The gauges and graphs that are available for a run, the most protocol-specific first. */
 export type ReportCatalog = {
-  /** What [`Reports::gauge`] accepts. */
+  /** The gauges that [`Reports::gauge`] accepts. */
   gauges: Array<ReportInfo>,
-  /** What [`Reports::graph`] accepts. */
+  /** The graphs that [`Reports::graph`] accepts. */
   graphs: Array<ReportInfo>,
   /** The Code view's listings. */
   listings: Array<ReportInfo>,
@@ -1678,70 +1806,73 @@ export type ReportCatalog = {
 
 /** An entry of the [`Catalog`]. */
 export type ReportInfo = {
-  /** Its name in a query. */
+  /** The name to use in a query. */
   name: string,
-  /** Its name in a menu. */
+  /** The title to show in a menu. */
   title: string,
-  /** The query fields that it reads. */
+  /** The query fields that the report reads. */
   parameters: ('observer' | 'subject' | 'nodes' | 'key')[], };
 
-/** The ring of all keys, which a protocol shares out among its nodes: hash slots, tokens. */
+/** The key space that a protocol divides among its nodes, such as Redis's hash slots or Cassandra's tokens. */
 export type Ring = {
-  /** What its places are called, several of them: “slots”. */
+  /** The plural noun for positions on the ring, such as “slots”. */
   label: string,
-  /** How many there are, counted from 0. */
+  /** The number of positions on the ring. They are numbered from 0. */
   places: number,
-  /** Whether one node answers for each part, and those with a copy only once they have taken over. */
+  /** Whether a single primary serves each range, and its replicas do so only after a failover. */
   has_shards: boolean, };
 
-/** One value on a card. */
+/** One labeled row of a [`Card`], such as a stored value or a member's status. */
 export type Row = {
-  /** What kind of row it is, in kebab case: `update`, `member`, `key`, `hint`, or the protocol's own. */
+  /** The row's type, in kebab case: `update`, `member`, `key`, `hint`, or a protocol-specific one. */
   id: import('./ids.js').RowId,
-  /** The node that it is about: a member, an update's writer or a hint's owner; otherwise 0. */
+  /** The node that the row is about: a member, an update's writer or a hint's owner. 0 for none. */
   node: NodeId,
-  /** The verdict on that node, in a row about a member. */
+  /** The membership status of `node`, if the row describes a member. */
   belief: Belief | null,
-  /** Identifies the row across nodes, messages and time. Siblings share a key. */
+  /**
+   * An identifier that matches this row with its counterparts on other nodes, in messages and at other times.
+   * Concurrent versions (siblings) have the same key.
+   */
   key: string,
-  /** The part of the card that it belongs to. */
+  /** The section of the card that the row belongs to. */
   section: Section,
-  /** Its name; may be empty. */
+  /** The row's name. May be empty. */
   label: string,
   /** Whether the label is the user's text, which is not translated. */
   literal: boolean,
-  /** Its value. */
+  /** The row's value, as a list of items. Each is drawn as a small label. */
   items: Array<Item>,
-  /** Its version, if it has one. */
+  /** The value's version, if it has one. */
   version: number | null,
-  /** Its vector clock; empty if it has none. */
+  /** The value's vector clock. Empty if it has none. */
   clock: Array<Counter>,
-  /** How it compares with other nodes and with the past. */
+  /** Whether the row is current, new, stale, missing or a hint. */
   status: RowStatus,
-  /** Whether it is a fact of this node or message alone, such as a role, rather than a copy of replicated data. */
+  /** Whether the row describes only this node or message, such as its role, rather than replicated data. */
   local: boolean, };
 
-/** How a value compares with other nodes and with the past. */
+/** How a displayed value compares with the copies on other nodes, and with its own earlier state. */
 export type RowStatus = "current" | "new" | "stale" | "missing" | "hint";
 
 /** A timer that has not expired, or whose expiry the node has yet to notice. */
 export type RunningTimer = {
-  /** What kind of timer it is, in kebab case. */
+  /** The kind of timer, in kebab case. */
   id: string,
-  /** Its name. */
+  /** The timer's display name. */
   label: string,
-  /** The node that it is about, or 0. */
+  /** The node that the timer is about, or 0. */
   subject: NodeId,
-  /** Its full length in microseconds, if that is known. */
+  /** The timer's full length in microseconds, if that is known. */
   length: number | null,
-  /** When it expires. */
+  /** When the timer expires, in microseconds. */
   end: number, };
 
 /** The results of one run. */
 export type Sample = {
   /** The run's seed. */
   seed: number,
-  /** The work that the run took, in events. */
+  /** The number of events that the run processed. */
   events: number,
   /** The messages sent between the start of the first measure and its result. */
   messages: number,
@@ -1753,18 +1884,21 @@ export type Sample = {
 /** An experiment that “What if” can offer. `docs/what-if.md` describes each. */
 export type Schedule = "update" | "loss-update" | "crash" | "crash-master" | "crash-servers" | "crash-series" | "loss-crash" | "pause-crash" | "requests" | "write-crash-read" | "isolate-write-heal-read" | "partition-write-read" | "crash-write-restart" | "crash-write-restart-read" | "brief-partition";
 
-/** What to measure, and for how long. Use the same scope for both sides of a comparison. */
+/** What to measure, and for how long. Use the same scope for both setups of a comparison. */
 export type Scope = {
   /** The measures, in the order of their results. */
   measures: Array<Measure>,
-  /** The length of time that rates and shares of time cover, in microseconds. */
+  /** The period over which rates and fractions of time are measured, in microseconds. */
   window: number,
   /** How long to wait for an outcome after the last command, in microseconds. */
   horizon: number, };
 
-/** The cluster that is searched for a setup, and what it can be searched for. */
+/** The cluster that a search would use for a setup, and the searches that are possible on it. */
 export type SearchPlan = {
-  /** The setup on the current models, with its final settings, without commands, and perhaps with fewer nodes. */
+  /**
+   * The setup to search: it uses the current protocol models and the final settings, has no commands, and may have
+   * fewer nodes.
+   */
   setup: Setup,
   /** Each promise with the kinds of fault that matter to it. The first is the protocol's main promise. */
   searches: Array<FailureSearch>, };
@@ -1775,29 +1909,29 @@ export type Section = "data" | "members" | "details";
 /** The nodes that a command names. */
 export type SelectionView = { "kind": "all" } | { "kind": "random" } | { "kind": "percent", percent: number, } | { "kind": "zone", zone: number, } | { "kind": "numbers", ranges: Array<[number, number]>, };
 
-/** One of the commands that a question is about. */
+/** One of several consecutive kills or restarts that are tracked as one action. */
 export type SeriesCommand = {
-  /** When it acted, in microseconds. */
+  /** When the command ran, in microseconds. */
   at: number,
-  /** The nodes that it acted on. */
+  /** The nodes that the command affected. */
   nodes: Array<NodeId>, };
 
-/** Both runs of a change of one setting. */
+/** The two setups to compare for a change of one setting. */
 export type SettingChange = {
-  /** The original run, on the current models. */
+  /** The original setup, updated to the current protocol models. */
   before: Setup,
-  /** The run with the new value. */
+  /** The setup with the new value. */
   after: Setup,
-  /** The commands that `after` lacks because they set the setting. */
+  /** The commands that were dropped from `after` because they would override the setting. */
   overridden: Array<string>,
-  /** The commands that `after` lacks because they are invalid now, as when their node is gone. */
+  /** The commands that were dropped from `after` because they are now invalid, as when their node no longer exists. */
   skipped: Array<string>,
   /** Whether the original run used the models of an earlier release. */
   is_updated: boolean,
-  /** What is wrong with the new value. */
+  /** The validation errors for the new value. */
   problems: Array<Problem>, };
 
-/** A run as somebody wrote it down; nothing in it has been checked. */
+/** The unvalidated description of a run, with every value as text. */
 export type Setup = {
   /** Name of a registered protocol. */
   protocol: string,
@@ -1805,104 +1939,121 @@ export type Setup = {
   nodes: string,
   /** The run's seed. */
   seed: string,
-  /** The neighbour lists, as [`Shape::parse`] reads them; empty is `mesh`. */
+  /** The topology, in the syntax of [`Shape::parse`]. Empty means `mesh`. */
   topology: string,
-  /** Knobs that differ from their defaults. */
+  /** The settings that override their defaults, by name. */
   knobs: { [key in string]: string },
   /** Timed commands, such as `10s kill 3`. */
   commands: Array<string>,
-  /** Other futures, which were left by acting in their past. */
+  /** The run's other branches. A command given in the past starts a new branch. */
   branches: Array<SetupBranch>,
-  /** The text of a program, for the protocol that runs one. */
+  /** The Python source for the `program` protocol, or the text of a recording. */
   program: string, };
 
-/** Another future as somebody wrote it down: up to where it parts, it has the commands of the run itself. */
+/** A saved branch of a run. Before it forks, it has the same commands as the run itself. */
 export type SetupBranch = {
-  /** When it parts from the run, such as `8s`. */
+  /** When the branch forks from the run, such as `8s`. */
   parted: string,
-  /** How far it was seen. */
+  /** The latest time that the branch has reached. */
   seen: string,
-  /** Its timed commands from there on. */
+  /** The branch's timed commands from the fork onward. */
   commands: Array<string>, };
 
-/** How a message is drawn, so that kinds differ by shape before colour. */
+/** The style of a message's arrow, so that message kinds can be told apart without color. */
 export type Shape = "push" | "request" | "reply" | "exchange" | "probe" | "repair";
 
-/** How the parts of the ring stand, each counted with the node that answers for it or did so last. */
+/** Shard availability. A shard is the part of the ring that one node serves, or served last. */
 export type Shards = {
-  /** How many there are. */
+  /** The total number of shards. */
   all: number,
-  /** For how many no running node answers. */
+  /** The number of shards that no running node serves. */
   orphaned: number,
-  /** Of how many of these none has a copy, either. */
+  /** The number of shards that no running node serves, and that include keys of which no running node has a replica. */
   lost: number, };
 
 /** Where the value of a setting comes from. */
 export type Source = "file" | "assumed";
 
+/** What a node found when it compared a message with its own state. */
+export type StateComparison = {
+  /** What the message showed of its sender's state. Under the round clock, that is its state at the round's start. */
+  sender: Held,
+  /** The same part of the receiver's state, before merging. */
+  receiver: Held,
+  /** How the sender's state relates to the receiver's. */
+  result: ComparisonResult,
+  /** The number of differences besides the one shown in `sender` and `receiver`. */
+  more: number, };
+
 /** The counters of a run. */
 export type Status = {
-  /** In microseconds. */
+  /** The current simulated time, in microseconds. */
   now: number,
-  /** `now` in rounds. */
+  /** The current simulated time, in rounds. */
   round: number,
   /** Length of a round, in microseconds. */
   interval: number,
-  /** How far this future has been seen, in microseconds. */
+  /** The furthest time that was reached on the current branch, in microseconds. */
   seen: number,
-  /** All nodes. */
+  /** The number of nodes. */
   nodes: number,
-  /** Those that are up. */
+  /** The number of nodes that are up. */
   up: number,
-  /** Those that are up and know the watched update. */
+  /** The number of nodes that are up and have the watched update, which is the one that the page highlights. */
   knows: number,
-  /** Pairs of node and update where the node is spreading the update. */
+  /** The number of `(node, update)` pairs in which the node is spreading the update. */
   spreading: number,
-  /** Updates so far. */
+  /** The number of updates written so far. */
   updates: number,
-  /** What the watched update is about: a writer, or 0 for what all share and if there is none. */
+  /**
+   * The node that wrote the highlighted update. It is 0 for the value that all nodes share, and if no update is
+   * highlighted.
+   */
   watched_origin: number,
-  /** Version of the watched update; 0 if there is none. */
+  /** The version of the highlighted update; 0 if there is none. */
   watched_version: number,
-  /** Its words, if it has any and is the one value that all nodes share: not under a merge rule. */
+  /**
+   * The injected text of the highlighted update, if it has any and is the value that all nodes share (no merge
+   * rule).
+   */
   watched_says: string | null,
-  /** Timers and arrivals so far. */
+  /** The number of timer firings and message arrivals so far. */
   events: number,
   /** Messages sent so far. */
   sent: number,
   /** Messages that reached a running node. */
   delivered: number,
-  /** Messages lost on the way. */
+  /** Messages lost in transit. */
   lost: number,
-  /** Messages that found the target down or no road open. */
+  /** Messages whose receiver was down or unreachable. */
   undeliverable: number,
-  /** Messages that told something needed. */
+  /** Messages that carried an update that the receiver lacked. */
   useful: number,
-  /** Messages that told only what was known. */
+  /** Messages that carried only updates that the receiver already had. NaN if the simulator cannot tell. */
   redundant: number,
   /** Bytes sent so far. */
   bytes: number,
-  /** Messages on their way. */
+  /** Messages currently in flight. */
   in_flight: number,
-  /** Whether anti-entropy is on, where the protocol has it. */
+  /** Whether anti-entropy is on. `None` if the protocol has no such setting. */
   anti_entropy: boolean | null,
-  /** Whether a road is closed. */
+  /** Whether any link is blocked by a partition or a cut. */
   cut: boolean,
-  /** Messages that wait at the node where most do. */
+  /** The current length of the longest inbox. */
   deepest_inbox: number,
-  /** The most that ever waited at one. */
+  /** The greatest length that any inbox has reached so far. */
   deepest_ever: number,
   /** The longest that a message took through one node's link so far, in microseconds. */
   slowest_link: number,
-  /** Whether the protocol tells the living from the dead. */
+  /** Whether the protocol has a failure detector. */
   believes: boolean,
-  /** Running nodes that refuse their clients. */
+  /** The number of running nodes that reject client requests. */
   refusing: number,
-  /** How often a running node came to suspect a running one. */
+  /** How many times a running node began to suspect another running node. */
   false_suspicions: number,
-  /** How often a running node came to take a running one for dead. */
+  /** How many times a running node declared another running node dead. */
   false_positives: number,
-  /** How many nodes were ever taken for dead like that. */
+  /** The number of nodes that were ever declared dead while running. */
   falsely_accused: number, };
 
 /** A line that is about to run. The fields are those of [`small_python::Step`], with messages as text. */
@@ -1913,19 +2064,19 @@ export type Step = { function: string, locals: Array<[string, string]>, globals:
 /** What a step does. */
 export type StepAction = "begin" | "end" | "inject" | "write" | "read";
 
-/** A client's request, and what came of it. */
+/** A client's request and its result. */
 export type StoreClient = {
-  /** The node that it was sent to. */
+  /** The node that the request was sent to. */
   node: NodeId,
-  /** When it was sent. */
+  /** When the request was sent. */
   at: number,
-  /** Whether it is a write or a removal. */
+  /** Whether the request is a write or a removal, rather than a read. */
   is_write: boolean,
-  /** How it went. */
+  /** The status of the request. */
   verdict: ClientVerdict,
-  /** If it failed because its node reaches too few replicas: how many it reaches, and how many it needs. */
+  /** The `[reachable, needed]` replica counts, if the request failed because its node reaches too few replicas. */
   shortfall: [number, number] | null,
-  /** When it succeeded or failed. */
+  /** When the request succeeded or failed. */
   answered_at: number | null,
   /** The items that a read returned, or that a write adds. */
   values: Array<string>,
@@ -1933,20 +2084,20 @@ export type StoreClient = {
   missing: Array<string>,
   /** The items that a stale read holds, although they were removed. */
   removed: Array<string>,
-  /** The writes to its key that were under way during a read. A fresh read may or may not return them. */
+  /** For a read, the writes to the same key that overlapped it. A fresh read may or may not return them. */
   overlapping: Array<StoreWrite>,
-  /** Whether the read found their removal, but they came back when siblings were merged. */
+  /** Whether the read saw the removal of the `removed` items, but they came back when siblings were merged. */
   is_resurrected: boolean, };
 
 /** What one node holds under a key. */
 export type StoreCopy = {
   /** The node. */
   node: NodeId,
-  /** The items in all of its versions. */
+  /** The items in all of the node's versions. */
   values: Array<string>,
-  /** How many versions it has. More than one are siblings. */
+  /** How many versions the node has. If there are several, they are siblings. */
   versions: number,
-  /** What it keeps for others. */
+  /** The hints that the node holds for other replicas. */
   hints: Array<StoreHint>, };
 
 /** Items that a node keeps for a replica that it could not reach. */
@@ -1956,11 +2107,11 @@ export type StoreHint = { owner: NodeId, values: Array<string>, };
 export type StoreView = {
   /** The key. */
   key: string,
-  /** The nodes that are meant to store it. */
+  /** The nodes that are meant to store the key. */
   replicas: Array<NodeId>,
   /** Each replica, and every other node that holds a copy or a hint. */
   copies: Array<StoreCopy>,
-  /** The request that brought the question up, or that was still waiting then. */
+  /** The request that raised the question, or that was still pending at that time. */
   client: StoreClient | null,
   /** Whether the key's latest write is a removal, whose item came back when siblings were merged. */
   is_resurrected: boolean, };
@@ -1974,143 +2125,173 @@ export type StoreWrite = {
   /** Whether the item was removed. */
   is_removal: boolean, };
 
-/** What was done to a run, in order, and what came of it. */
+/** A summary of a run: its actions in order, with their results and consequences. */
 export type Story = {
-  /** In order of time. */
+  /** The actions and consequences, in order of time. */
   lines: Array<StoryLine>,
-  /** Set while a result or a late update is on its way: the time after which it is no longer worth waiting for. */
+  /** The time at which to stop waiting for pending results and late updates. `None` if nothing is pending. */
   open_until: number | null, };
 
-/** What was done. */
+/** An action in the story: one command, or several consecutive kills or restarts. */
 export type StoryAction = {
-  /** The indices of its commands among the run's commands. */
+  /** The indices of the action's commands among the run's commands. Empty for a real node's write. */
   commands: Array<number>,
-  /** The text of the last of them. */
+  /** The text of the last of those commands. */
   command: string,
-  /** `None` for a command that only its text describes, or that affected no node. */
+  /** That command as typed data. */
+  decoded: CommandView | null,
+  /** The label of a protocol-specific command. */
+  label: string | null,
+  /** The kind of action. `None` if the command has no matching kind, or affected no node. */
   action: QuestionAction | null,
-  /** The id of the question that it brought up. */
+  /** The id of the question that the action raised or reopened. */
   question: number | null,
-  /** The nodes that it acted on. */
+  /** The nodes that the action affected, or else those that it named. */
   nodes: NodeSet,
-  /** What all of them were just before a kill or a pause. */
+  /** For a command about links or a message, the nodes at the other end. */
+  peers: NodeSet,
+  /** For a kill or a pause, the role that all affected nodes had just before. */
   role: NodeRole | null,
-  /** The name of the update, the item, or the number that was written or removed. */
+  /**
+   * The update, item or number that was written or removed; the amount of a `delay`, `slow`, `clock` or `drift`; or
+   * the name of a dropped message.
+   */
   value: string | null,
   /** For `set`, the name of the setting and its new value. */
   setting: [string, string] | null,
   /** The link that was cut or restored, if the command named just one. */
   link: QuestionLink | null,
-  /** After a change of the network that leaves it split, its sides. */
+  /** The sides of the partition, if the action changed the network and left it partitioned. */
   sides: Array<NodeSet>,
-  /** How far an update had spread just before, if an earlier line is waiting for it. */
+  /** How far an update had spread just before the action, if an earlier line is waiting for that update. */
   during: StoryCount | null, };
 
 /** A question's count at one moment. */
 export type StoryCount = {
-  /** What was asked. */
+  /** What the question asked. */
   kind: QuestionKind,
-  /** How it ended. */
+  /** How the question ended. */
   ending: StoryEnding,
-  /** When the line's action came. */
+  /** The time of the line's action. */
   since: number,
-  /** When the answer came, when a stuck count last changed, or when a command interrupted it. */
+  /** When the question was answered, when a stuck count last changed, or when a command interrupted the question. */
   at: number,
   /** For an update that spreads in rounds, the round of `at`, counted from `since`. */
   rounds: number | null,
   /** How many nodes said yes; for `service`, how many shards they served. */
   yes: number,
-  /** How many could have. */
+  /** The value of `yes` at which the count is complete. */
   total: number,
-  /** What is counted, in the plural. */
+  /** The plural noun for what is counted, such as "nodes" or "shards". */
   noun: string,
-  /** For `dead`, `left` and `back`, the nodes that the count is about. A later command may have taken some out. */
+  /** For `dead`, `left` and `back`, the nodes that the count is about. A later command may have removed some. */
   subjects: NodeSet,
-  /** The update or item. `None` for several, and under a merge rule, where having an update is not showing it. */
+  /**
+   * The update or item. `None` if there are several, and under a merge rule, where a node that has an update may
+   * still show another value.
+   */
   value: string | null,
-  /** Whether `value` is an item that was removed. */
+  /** Whether the count is of the nodes that have removed `value`. */
   is_removal: boolean,
-  /** The writes, if it follows several. */
+  /** The writes, if the question tracks several. */
   writes: Array<StoreWrite>,
-  /** If it is stuck, either why no answer will come, or `waiting`. */
+  /** Why no answer will come. A stuck question has either this or `waiting`. */
   reason: Reason | null,
-  /** If it is stuck, the action that would help. */
+  /** The action that would unblock a stuck question. */
   waiting: Waiting | null,
-  /** What happened instead, if there was nothing to time. */
+  /** The break in the topology, if the question is stuck because of one. More specific than `reason` or `waiting`. */
+  gap: QuestionGap | null,
+  /** If there is a gap, the nodes that lack the update. */
+  lacking: NodeSet,
+  /** If a store's write is stuck only because replicas are down, those replicas. */
+  down: NodeSet,
+  /** If a store's write is stuck, the replicas that the action brought back and that have the write now. */
+  repaired: NodeSet,
+  /** For `left` after a kill or a pause, whether the nodes learned of a leave, and none detected a failure. */
+  has_left: boolean,
+  /** The outcome of an action that has no duration to measure, such as a refused write. */
   outcome: QuestionOutcome | null,
   /** Whether a majority of the servers that elect a leader have the update. */
   is_majority: boolean,
-  /** The takeovers from nodes that the action stopped or cut off, or that followed its repair of a stuck outage. */
+  /** The takeovers from nodes that the action stopped or cut off, or that followed when it unblocked a stuck outage. */
   takeovers: Array<Takeover>, };
 
 /** How a question ended. */
 export type StoryEnding = "answered" | "stuck" | "interrupted";
 
-/** What a [`StoryLine`] tells. Every variant but the first is a consequence. */
-export type StoryEvent = { "type": "action" } & StoryAction | { "type": "false-death", nodes: NodeSet, } | { "type": "takeover", takeovers: Array<Takeover>, count: number, } | { "type": "value-lost", value: string, winner: string, cause: LossCause, } | { "type": "late-update" } & StoryCount | { "type": "stopped", nodes: NodeSet, error: string | null, } | { "type": "join-stalled", node: NodeId, source: NodeId, };
+/** The content of a [`StoryLine`]. Every variant but the first is a consequence. */
+export type StoryEvent = { "type": "action" } & StoryAction | { "type": "false-death", nodes: NodeSet, } | { "type": "takeover", takeovers: Array<Takeover>, count: number, } | { "type": "value-lost", value: string, winner: string, cause: LossCause, } | { "type": "late-update" } & StoryCount | { "type": "stopped", nodes: NodeSet, error: string | null, } | { "type": "join-stalled", node: NodeId, source: NodeId, } | { "type": "ring-blocked", member: NodeId, } | { "type": "joined", nodes: NodeSet, } | { "type": "value-returned", value: string, };
 
-/** An action with its result, or a consequence. It claims order, never cause. */
+/** An action with its result, or a consequence. The order of lines does not imply that one caused the next. */
 export type StoryLine = {
-  /** When its last command acted, or when the consequence first occurred. */
+  /** When the line's last command ran, or when the consequence first occurred. */
   at: number,
   /** What happened. */
   event: StoryEvent,
-  /** What came of an action. Many actions have none. */
+  /** The result of an action. Many actions have none. */
   result: StoryResult | null,
   /** Whether a result is on its way. */
   is_open: boolean,
-  /** Whether `result` can no longer change. One that is stuck, or may relapse, is final at the next command. */
-  is_final: boolean, };
+  /**
+   * Whether `result` can no longer change. A result that is stuck, or may relapse, becomes final at the next
+   * command.
+   */
+  is_final: boolean,
+  /** Whether the line is a consequence other than good news. */
+  is_warning: boolean, };
 
-/** What came of an action. */
-export type StoryResult = { "type": "count" } & StoryCount | { "type": "requests", clients: Array<StoreClient>, } | { "type": "reply", at: number, node: NodeId, text: string, };
+/** The result of an action. */
+export type StoryResult = { "type": "count" } & StoryCount | { "type": "requests", clients: Array<StoreClient>, } | { "type": "reply", at: number, node: NodeId, text: string, is_refusal: boolean, is_redirected: boolean, } | { "type": "refused", cause: RefusalCause, } | { "type": "no-false-death", duration: number, has_false_suspicion: boolean, } | { "type": "clock-stopped", moved: number, };
 
 /** Statistics of the runs in which a metric had a value. */
 export type Summary = {
   /** How many runs had a value. */
   count: number,
-  /** Their mean. */
+  /** The arithmetic mean. */
   mean: number,
-  /** The sample standard deviation (divisor n − 1); nothing for a single run. */
+  /** The sample standard deviation (divisor n − 1), or `None` for a single run. */
   sd: number | null,
-  /** The 5th percentile. Percentiles lie on the line between the two nearest values (Hyndman and Fan 1996, type 7). */
+  /**
+   * The 5th percentile. Percentiles interpolate linearly between the two nearest values (Hyndman and Fan 1996, type
+   * 7).
+   */
   p5: number,
   /** The median. */
   p50: number,
   /** The 95th percentile. */
   p95: number,
-  /** The least. */
+  /** The minimum. */
   min: number,
-  /** The most. */
+  /** The maximum. */
   max: number, };
 
 /** A node has become leader or master. */
 export type Takeover = {
-  /** When. */
+  /** The time of the takeover. */
   at: number,
-  /** Who. */
+  /** The new leader or master. */
   node: NodeId,
-  /** Its predecessor, if it knew one. That is the node itself if it was re-elected. */
+  /** The node's predecessor, if it knew one. That is the node itself if it was re-elected. */
   replaced: NodeId | null,
-  /** What it has become. */
+  /** The node's new role. */
   role: NodeRole, };
 
 /** A test with its rules. */
 export type TestDescription = {
   /** The cluster, the network, the writes and the faults. */
   conditions: Array<string>,
-  /** What must hold, and when. */
+  /** The conditions that a run must meet, and their deadlines. */
   requirements: Array<string>,
-  /** What a node may use. */
+  /** The limits on each node's messages, bytes, steps and memory. */
   budgets: Array<string>,
   /** The identifier in reports. */
   name: string,
-  /** What happens, in a few words. */
+  /** A short description of the scenario. */
   label: string,
-  /** What a program earns by passing every run. */
+  /** The points that a program earns by passing every run. */
   points: number, nodes: number, smallest: number, };
 
-/** How a program did in one test. Serializes to a superset of [`Verdict`](super::Verdict). */
+/** A program's result in one test. Serializes to a superset of [`Verdict`](super::Verdict). */
 export type TestResult = {
   /** The test's name. */
   name: string,
@@ -2120,7 +2301,7 @@ export type TestResult = {
   passed: number,
   /** How many runs were requested. */
   of: number,
-  /** How many runs, the last ones, were not made. A test stops at the first run that exceeds a budget. */
+  /** How many of the requested runs were skipped. A test stops at the first run that exceeds a budget. */
   skipped: number,
   /** Whether each run passed. */
   runs: Array<boolean>,
@@ -2130,49 +2311,50 @@ export type TestResult = {
   max_score: number,
   /** The seed of the run in `failure`. */
   seed: number | null,
-  /** When that run's traffic began to grow, in microseconds, if it exceeded the message budget. */
+  /** When the failing run's traffic began to grow, in microseconds, if it exceeded a traffic budget. */
   onset: number | null,
   /** The last lines that the failing node printed. */
   printed: Array<string>,
-  /** Finds the handler call to blame in the run in `failure`; see [`find_call`](crate::stepper::find_call). */
+  /** A query for the handler call to blame in the failing run; see [`find_call`](crate::stepper::find_call). */
   call: CallQuery | null,
-  /** The line of the error that crashed a node in that run. */
+  /** The line of the Python error that crashed a node in the failing run. */
   error_line: number | null, };
 
-/** The level that a gauge is judged against. */
+/** The threshold that a gauge's values are compared with. */
 export type Threshold = {
-  /** Its name. */
+  /** The threshold's name. */
   label: string,
-  /** Its latest value. */
+  /** The threshold's latest value. */
   value: number,
-  /** Its value at each sample; empty if it is constant. */
+  /** The threshold's value at each sample; empty if it is constant. */
   values: Array<number | null>,
-  /** The name of the area above it; may be empty. */
+  /** The label for the area above the threshold; may be empty. */
   excess: string, };
 
-/** A deployment tool. An earlier one may drive a later one, as Terraform drives Helm. */
+/** A deployment tool. An earlier variant may invoke a later one, as Terraform invokes Helm. */
 export type Tool = "terraform" | "ansible" | "helm" | "kustomize" | "operator";
 
-/** One attempt of TCP to get a message across. Times are in microseconds. */
+/** One attempt by TCP to transmit a message. Times are in microseconds. */
 export type TraceAttempt = {
-  /** When it left. */
+  /** When the attempt left the sender. */
   sent: number,
-  /** When it arrives, or would have. */
+  /** When the attempt arrives, or would have arrived. */
   due: number,
-  /** Whether the receiver still lacks a segment afterward. */
+  /** Whether the attempt failed: the receiver still lacks at least one segment of the message afterward. */
   lost: boolean,
-  /** Whether a partition or a cut stopped it. TCP's further attempts at the same obstacle are not listed. */
+  /** Whether a partition or a cut link blocked the attempt. Further retries on the blocked link are not listed. */
   blocked: boolean, };
 
 /** An event as callers see it. Times are in microseconds. */
 export type TraceEvent = {
-  /** When it happened. */
+  /** The time of the event. */
   at: number,
-  /** Where it happened; 0 for a command. */
+  /** The node at which the event happened; 0 for a command. */
   node: NodeId,
   /**
-   * `command`, `order`, `timer`, `timeout`, `send`, `receive`, `disconnect`, `verdict`, `counter`, `write`, `learn`,
-   * `state`, `takeover`, `crash`, `leave`, `join`, `restart`, `wipe`, `pause` or `resume`.
+   * The kind of event: `command`, `order`, `timer`, `timeout`, `send`, `receive`, `disconnect`, `verdict`,
+   * `counter`, `write`, `learn`, `state`, `takeover`, `crash`, `leave`, `join`, `restart`, `wipe`, `pause` or
+   * `resume`.
    */
   kind: 'command' | 'order' | 'timer' | 'timeout' | 'send' | 'receive' | 'disconnect' | 'verdict' | 'counter' | 'write' | 'learn' | 'state' | 'takeover' | 'crash' | 'leave' | 'join' | 'restart' | 'wipe' | 'pause' | 'resume',
   /** The command's text, the name of the timer, message or update, or the new value of a state row. */
@@ -2183,13 +2365,13 @@ export type TraceEvent = {
   cause: number | null,
   /** In an explanation, the index of the earlier event that this one passes on or builds on. */
   basis: number | null,
-  /** The new verdict. */
+  /** For a `verdict` event, the status that the node now holds for `peer`. */
   belief: Belief | null,
   /** The name and value of the subject's incarnation number or heartbeat count. */
   counter: [string, number] | null,
-  /** Whether a verdict was adopted from another node, rather than the node's own finding. */
+  /** Whether a status was adopted from another node, rather than detected by this node. */
   adopted: boolean,
-  /** φ and its threshold, for a verdict of an accrual failure detector. */
+  /** φ and its threshold, if an accrual failure detector changed the status. */
   phi: [number, number] | null,
   /** The message that a `send` sends. */
   message: TraceMessage | null, };
@@ -2198,29 +2380,32 @@ export type TraceEvent = {
 export type TraceMessage = {
   /** Position in the protocol's list of message kinds. */
   kind: number,
-  /** How it is drawn. */
+  /** The shape in which the message is drawn. */
   shape: Shape,
-  /** What has become of it. */
+  /** The delivery status. */
   delivery: Delivery,
-  /** When it arrives, or would have, in microseconds. */
+  /** When the message arrives, or would have arrived, in microseconds. */
   due: number,
-  /** Whether it holds the latest update, or the one being explained. */
+  /** Whether the message carries the latest update, or the one being explained. */
   carries: boolean,
-  /** TCP's attempts to get it across. Empty if it left at once and nothing could be lost, or if none was made yet. */
+  /**
+   * TCP's transmission attempts. Empty if the message was sent at once and could not be lost, or if none was made
+   * yet.
+   */
   attempts: Array<TraceAttempt>, };
 
-/** What a node is really doing, whatever others believe. */
+/** A node's actual process state, regardless of what other nodes believe. */
 export type Truth = "running" | "paused" | "crashed";
 
-/** A configuration that has been read, and what its runs have shown so far. */
+/** A parsed product configuration, with the findings of its simulations so far. */
 export type Understood = { product: string, label: string, basis: Basis, lines: Array<ClusterLine>,
-  /** How many other things the input sets. */
+  /** The number of other settings in the configuration, which are not listed in `lines`. */
   others: number, remarks: Array<string>,
-  /** The settings that the product hard-codes, by the lab's names. */
+  /** The settings that the product hard-codes, keyed by their names in the simulator. */
   own: { [key in string]: string },
-  /** A crash to watch. */
+  /** A run with a crash, for the user to watch. */
   run: Setup, told: Findings,
-  /** The runs to make next, if any. */
+  /** The simulations to run next, if any. */
   next: ClusterStage | null,
   /** The metrics to read from each run. */
   measures: [string, string, string, string, string], };
@@ -2228,27 +2413,27 @@ export type Understood = { product: string, label: string, basis: Basis, lines: 
 /** Why cutting a link changes nothing. */
 export type UnusedLink = "not-neighbors" | "not-hub" | "node-down" | "partitioned";
 
-/** A node, a hash, a version or a key. */
+/** A vertex of a graph, which represents a node, a hash, a version or a key. */
 export type Vertex = {
-  /** Unique in the graph, and stable over time. */
+  /** An identifier that is unique in the graph, and stable over time. */
   id: string,
-  /** How to draw it. */
+  /** The shape to draw. */
   shape: VertexShape,
-  /** Its text, which is not translated. */
+  /** The text to show, which is not translated. */
   label: string,
-  /** The node that it is or belongs to, or 0. */
+  /** The node that the vertex represents or belongs to, or 0. */
   node: NodeId,
-  /** Whether that node is running. */
+  /** Whether the vertex's node is running, paused or crashed. */
   truth: Truth,
-  /** Whether it is up to date. */
+  /** Whether the vertex's data is up to date. */
   status: RowStatus,
-  /** The vertex above it in a tree. */
+  /** The id of the parent vertex in a tree. */
   parent: string | null,
-  /** Its position on a hash ring, clockwise from 0 to 1. */
+  /** The position on a hash ring, clockwise from 0 to 1. */
   position: number | null,
-  /** Its layer, from the top. */
+  /** The layer in a layered layout, counted from the top. */
   layer: number | null,
-  /** What it holds. */
+  /** The data to show with the vertex. */
   card: Card | null,
   /** A remark; may be empty. */
   note: string, };
@@ -2258,40 +2443,40 @@ export type VertexShape = "disc" | "chip" | "card" | "point";
 
 /** The moment at which a promise is broken. */
 export type Violation = {
-  /** Its time, in microseconds. */
+  /** The time of the violation, in microseconds. */
   at: number,
   /** The nodes that lack the update, the node that is declared dead, or the node that answers the stale read. */
   nodes: Array<number>,
-  /** A node that believes the false death. */
+  /** A node that wrongly considers the node in `nodes` dead. */
   accuser: number | null,
-  /** The position of the step whose write the read missed. */
+  /** The index of the step whose write the read missed. */
   missed_write: number | null,
   /** Whether the search stopped waiting for an update that the nodes may still deliver. */
   is_timeout: boolean,
   /** The earlier write that the read returned instead, if it has the later timestamp. */
   overwrite: Overwrite | null, };
 
-/** What a cluster is waiting for. The first six are actions, so the question is stuck. */
+/** What a cluster is waiting for. The first six variants need an action from the user, so the question is stuck. */
 export type Waiting = "heal" | "resume" | "restart" | "join" | "commit" | "loss" | "gossip" | "detection" | "suspicion" | "reconnect" | "election" | "failover" | "rejoin" | "step-down" | "client" | "handoff" | "repair" | "departure" | "rolling" | "false-alarm" | "detour";
 
 /**
- * The messages that wait on one connection. All but `count` describe the oldest that carries the watched update, or
- * else the oldest.
+ * The messages that are held up on one TCP connection. All fields but `count` describe a single message: the oldest
+ * that carries the highlighted update, or else the oldest overall.
  */
 export type WaitingMessages = {
   /** The sender. */
   from: NodeId,
   /** The receiver. */
   to: NodeId,
-  /** How many wait. */
+  /** The number of waiting messages. */
   count: number,
-  /** The index of its kind among the protocol's messages. */
+  /** The index of the message's kind among the protocol's messages. */
   kind: number,
-  /** When the protocol sent it, in microseconds. */
+  /** When the protocol sent the message, in microseconds. */
   since: number,
-  /** Whether it carries the watched update. */
+  /** Whether the message carries the update that the page is highlighting. */
   carries: boolean,
-  /** The newest update that it carries. */
+  /** The newest update that the message carries. */
   update: NamedUpdate | null, };
 
 export type SeriesColumn =

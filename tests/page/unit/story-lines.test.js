@@ -1,22 +1,26 @@
 // The story's lines in words, and the captions that they take.
 import '../views/document.js';
 import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
 import { lineCaption } from '../../../www/captions/story-lines.js';
 import { actsOf } from '../../../www/engine/acts.js';
 import { News } from '../../../www/overlays/events/news.js';
 import { OpenResults } from '../../../www/overlays/handover/open-results.js';
-import { stopwatchOf } from '../../../www/stage/question.js';
+import { countLabels, stopwatchOf } from '../../../www/stage/question.js';
 import { loadLanguage, speak } from '../../../www/words/words.js';
 import { FreePlay } from '../frames/free-play.js';
 import { at } from '../frames/moment.js';
 import { moments, PROTOCOLS } from '../questions/play.js';
+import { glue } from '../views/render.js';
 
 const EXERCISE = `rumor; nodes 6; seed 1; set stop sends; set k 8; set latency 700ms..900ms; set clock rounds;
   at 1.490885s inject 1 pizza; at 4.472252s kill 3; at 6.072213s inject 1 sushi; at 24.896351s restart 3;
   at 111.053558s anti-entropy on`;
 const CONFLICT = `anti-entropy; nodes 6; seed 1; at 0.311685s partition 1-3 | 4-6; at 0.861652s inject 5 pizza;
   at 1.82652s inject 2 sushi; at 5.704252s heal`;
+const ZOMBIE = `anti-entropy; nodes 4; set merge tombstones; set grace 30s; at 0s inject 1 pizza; at 10s kill 3;
+  at 12s remove 1; at 100s restart 3`;
 
 /** Each scenario with its lines. The figures were read from the log that `gossip-lab replay` prints. */
 const STORIES = [
@@ -43,7 +47,7 @@ const STORIES = [
   ],
   [
     'swim; nodes 4; seed 1; at 0.359855s cut 1 | 2; at 4.001857s kill 3; at 9.989571s kill 4',
-    'Cut link 1–2',
+    'Cut link 1–2: no false alarm in 9.6 s',
     'Killed 3: all 3 marked it dead in 5.3 s',
     'Killed 4: both marked it dead in 27.6 s',
     'Live nodes 1 and 2 were marked dead',
@@ -67,6 +71,34 @@ const STORIES = [
     'Wrote tea at 1: failed after 2.0 s',
     'Wrote rice at 5: accepted',
   ],
+  [
+    'swim; nodes 6; at 1s leave 4; at 1.2s kill 4',
+    'Told 4 to leave: 3 of 5 had marked it gone after 0.20 s',
+    'Killed 4: all 5 learned of the leave in 0.16 s',
+  ],
+  [
+    'rumor; nodes 5; topology lists 1:2,3 2:1,3 3:1,2 4:5 5:4; at 0s inject 1 pizza',
+    'Injected pizza at 1: stuck at 3 of 5, no link leads further',
+  ],
+  [
+    'dynamo; nodes 6; at 1s kill 1,5; at 2s put 6 item tea; at 12s restart 1',
+    'Killed 1 and 5: all 4 detected the failure in 7.5 s',
+    'Added tea at 6: accepted',
+    'Restarted 1: node 1 caught up, node 5 is still down',
+  ],
+  [
+    'redis; nodes 6; at 1s get 1; at 2s failover 1; at 3s cut 4 | 5; at 8s heal',
+    'Get a key at node 1: redirected to node 2, “OK, slot 8058 is served here”',
+    'Fail over at node 1: refused with “ERR You should send CLUSTER FAILOVER to a replica (this node is a master)”',
+    'Cut link 4–5: no false alarm in 5.0 s',
+    'Healed the network',
+  ],
+  [
+    'cassandra; nodes 4; at 10s clock 2 -1h; at 11s add-node',
+    'Clock change of -1h at node 2: stopped at zero, only 10.0 s back; set the others ahead instead',
+    'Added node 5: all 4 marked it alive in 3.9 s',
+    'Node 5 has joined the ring',
+  ],
 ];
 
 for (const [scenario, ...lines] of STORIES) {
@@ -74,6 +106,52 @@ for (const [scenario, ...lines] of STORIES) {
     assert.deepEqual((await at(150, scenario)).lines, lines);
   });
 }
+
+test('a deleted value that returns is a consequence, and no caption says that nodes have the delete', async () => {
+  const { page, lines } = await at(150, ZOMBIE);
+  assert.match(lines[2], /^Removed pizza at 1: all 3 dropped pizza in /);
+  assert.deepEqual(lines.slice(3), ['Restarted 3: stuck at 0 of 4, tombstones expired', 'Deleted pizza is back']);
+  assert.equal(page.caption, 'You restarted node 3. The tombstones expired while a node still had the value.');
+  assert.deepEqual(countLabels(page.question), ['have deleted it']);
+});
+
+test('every kind of command has words in every language, and a refused one says so', async (context) => {
+  context.after(() => speak('en'));
+  await Promise.all(['de', 'es'].map(loadLanguage));
+  // Each is given to node 1, and to node 2, which is down.
+  const usages = [
+    ...['inject #', 'remove #', 'freeze #', 'thaw #', 'slow # 20ms', 'clock # +1s', 'drift # +5%', 'corrupt #'],
+    ...['add-node via #', 'rolling # 1 2s 1s'],
+  ];
+  const others = [
+    ...['set loss 1%', 'partition 1 | 3', 'cut 1 > 3,4', 'heal 1 > 3,4', 'block-udp 1', 'isolate 1', 'heal'],
+    ...['delay 1 > 3 20ms', 'drop 2 > 1', 'restart 3', 'kill 2'],
+  ];
+  const commands = [...usages.flatMap((usage) => [2, 1].map((node) => usage.replace('#', node))), ...others];
+  const script = commands.map((command) => `at 2s ${command}`).join('; ');
+  const { page } = await at(2, `mail; nodes 4; set merge tombstones; at 1s kill 2; ${script}`);
+  for (const language of ['de', 'es', 'en']) {
+    speak(language);
+    for (const [index, line] of page.lines.slice(1).entries()) {
+      assert.ok(!line.includes(commands[index]) || commands[index] === 'heal', line);
+      assert.doesNotMatch(line, /undefined|NaN|null|\b0 (nod|Knoten)| {2}/);
+    }
+  }
+  const refused = commands.filter((_, index) => /^Tried to .*: refused, /.test(page.lines[index + 1]));
+  assert.deepEqual(refused, [...usages.map((usage) => usage.replace('#', 2)), 'drop 2 > 1', 'restart 3', 'kill 2']);
+});
+
+test('a dropped message is named', async () => {
+  const { lines } = await at(9, 'central; nodes 4; at 1s inject 3; at 1s drop 3 > 1 write');
+  assert.equal(lines[1], 'Dropped the write from 3 to 1');
+});
+
+test('a real node’s write has its line', async () => {
+  const file = new URL('../../fixtures/released/b83e716/recorded.gossip', import.meta.url);
+  const page = await FreePlay.start(glue.parse_scenario(readFileSync(file, 'utf8')));
+  await page.run.seek(5e6);
+  assert.match(page.lines.join('\n'), /^Injected 1:1 at 1: all 4 in [^\n]+$/);
+});
 
 test('the caption and the stopwatch name the setting that freed a stuck update', async () => {
   const { page, question, frame } = await at(150, EXERCISE);

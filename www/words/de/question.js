@@ -258,6 +258,7 @@ export const question = {
     'failover-disabled': 'Ein Shard bleibt weg: Automatisches Failover ist aus.',
     overwritten: 'Ein anderer Schreibzugriff hat sich gegen diesen durchgesetzt.',
     'not-staged': 'Der Austritt steht nicht im Plan: Es gibt nichts zu bestätigen.',
+    'tombstones-expired': 'Die Tombstones liefen ab, als ein Knoten den Wert noch hatte.',
     'master-replaced': 'Ein Master kam leer zurück, bevor er als tot galt: Es beginnt kein Failover.',
     'no-majority': 'Ohne Mehrheit kann niemand gewählt werden.',
     'too-few-masters': 'Für ein Failover sind zu wenige Master übrig.',

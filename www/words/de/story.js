@@ -13,6 +13,18 @@ const NOUNS = {
   shards: { only: 'der einzige Shard', plural: 'Shards', dative: 'Shards' },
   replicas: { only: 'die einzige Replik', plural: 'Repliken', dative: 'Repliken' },
 };
+/** @type {Record<string, string>} */
+const ATTEMPTS = {
+  inject: 'Einspeisen',
+  remove: 'Löschen',
+  kill: 'Ausschalten',
+  restart: 'Neustart',
+  rolling: 'Neustart',
+  freeze: 'Anhalten',
+  thaw: 'Fortsetzen',
+  'add-node': 'Hinzufügen',
+  drop: 'Verwerfen einer Nachricht',
+};
 
 /** @type {(number: number, one: string, several: string) => string} */
 const by = (number, one, several) => (number === 1 ? one : several);
@@ -84,7 +96,30 @@ export const storyLines = {
   switched: (label, isOn) => `${label} ${isOn ? 'an' : 'aus'}`,
   set: (label, value) => `${label} auf ${value} gesetzt`,
   ownCommand: (label, nodes) => `${label} an ${named(nodes)}`,
-  command: (text) => `„${text}“ ausgeführt`,
+  commands: {
+    drop: (a) => `${a.value ? `„${a.value}“` : 'Nachricht'} von ${a.nodes.ids} an ${a.peers.ids} verworfen`,
+    delay: (a) => `Latenz von ${named(a.nodes)} zu ${named(a.peers)} auf ${a.value} gesetzt`,
+    slow: (a) => `${named(a.nodes)} auf ${a.value} pro Nachricht gesetzt`,
+    clock: (a) => `Uhrzeitänderung um ${a.value} an ${named(a.nodes)}`,
+    drift: (a) => `Uhrendrift von ${a.value} an ${named(a.nodes)}`,
+    corrupt: (a) => `Nächstes Update von ${named(a.nodes)} verfälscht`,
+  },
+  tried: (kind, nodes) => `${ATTEMPTS[kind] ?? 'Änderung'} versucht${nodes.size ? ` (${named(nodes)})` : ''}`,
+  refused: (cause) => `abgelehnt, ${cause}`,
+  refusalCauses: {
+    'no-node': 'Knoten existiert nicht',
+    down: 'nicht in Betrieb',
+    paused: 'schon angehalten',
+    'not-paused': 'nicht angehalten',
+    'not-down': 'nicht ausgeschaltet',
+    'no-contact': 'der Kontaktknoten ist aus',
+    'no-message': 'nicht unterwegs',
+  },
+  refusedWith: (reply) => `abgelehnt mit „${reply}“`,
+  redirected: (node, reply) => `an Knoten ${node} umgeleitet, „${reply}“`,
+  noFalseAlarm: (time) => `kein Fehlalarm in ${time}`,
+  noFalseDeath: (time) => `kein laufender Knoten für tot erklärt in ${time}`,
+  clockStopped: (time) => `bei null gestoppt, nur ${time} zurück; stell stattdessen die anderen vor`,
   during: (action, state) => `${action} (${state})`,
 
   states: {
@@ -92,7 +127,7 @@ export const storyLines = {
     replicas: held,
     average: (c) => `${who(c)} ${were(c)}auf 1 % genau`,
     dead: (c) => (c.subjects.size > 1 ? detected(c) : marked('tot')(c)),
-    left: marked('ausgeschieden'),
+    left: (c) => (c.hasLeft ? `${who(c)} ${have(c)} vom Austritt erfahren` : marked('ausgeschieden')(c)),
     back: marked('lebendig'),
     split: (c) => `${who(c)} ${consider(c)} die andere Seite für tot`,
     members: (c) =>
@@ -104,6 +139,8 @@ export const storyLines = {
   within: (state, time) => `${state} nach ${time}`,
   stuckAt: (tally) => `stockt bei ${tally}`,
   stuck: (state) => `stockt, ${state}`,
+  caughtUp: (nodes) => `${named(nodes)} ${by(nodes.size, 'hat', 'haben')} aufgeholt`,
+  stillDown: (nodes) => `${named(nodes)} ${by(nodes.size, 'ist', 'sind')} noch aus`,
   obstacles: {
     'no-live-nodes': 'kein Knoten läuft',
     'update-lost': 'kein laufender Knoten hat es',
@@ -114,6 +151,12 @@ export const storyLines = {
     'failover-disabled': 'Failover ist aus',
     'mass-lost': 'Gewicht ging verloren',
     overwritten: 'überschrieben',
+    'not-staged': 'nicht im Plan',
+    'tombstones-expired': 'Tombstones abgelaufen',
+    'no-link': 'keine Verbindung führt weiter',
+    'one-way': 'die Verbindungen sind einseitig',
+    'dead-node': 'ein toter Knoten versperrt den Weg',
+    'cut-link': 'eine getrennte Verbindung versperrt den Weg',
     join: 'neuer Beitritt nötig',
     commit: 'Commit nötig',
   },
@@ -156,5 +199,8 @@ export const storyLines = {
   },
   after: (state, time) => `${state} nach ${time}`,
   joinStalled: (node, source) => `Knoten ${node} kann erst fertig beitreten, wenn er Knoten ${source} erreicht`,
+  ringBlocked: (member) => `Der Ring kann sich erst ändern, wenn Knoten ${member} zurück ist`,
+  joined: (nodes) => `${named(nodes)} ${by(nodes.size, 'ist', 'sind')} dem Ring beigetreten`,
+  valueReturned: (value) => `Gelöscht, aber wieder da: ${value}`,
   stopped: (nodes) => `${named(nodes)} ${by(nodes.size, 'hat', 'haben')} sich beendet`,
 };

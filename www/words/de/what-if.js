@@ -284,6 +284,7 @@ export const whatIf = {
     'no-replica': 'Die Daten eines Shards hat kein laufender Knoten.',
     overwritten: 'Ein anderer Schreibzugriff hat sich gegen diesen durchgesetzt.',
     'not-staged': 'Der Austritt steht nicht im Plan des Claimants: Es gibt nichts zu bestätigen.',
+    'tombstones-expired': 'Die Tombstones liefen ab, als ein Knoten den Wert noch hatte.',
     'master-replaced': 'Ein Master kam leer zurück, bevor er als tot galt: Es beginnt kein Failover.',
     'no-majority': 'Für eine Wahl sind zu wenige Stimmberechtigte übrig.',
     'too-few-masters': 'Diese Knoten bilden weniger als drei Master, und ein Failover braucht drei.',

@@ -268,6 +268,7 @@ export const question = {
     'failover-disabled': 'A shard stays down: automatic failover is turned off.',
     overwritten: 'Another write has won over this one.',
     'not-staged': 'The leave is not in the plan, so there is nothing to commit.',
+    'tombstones-expired': 'The tombstones expired while a node still had the value.',
     'master-replaced': 'A master came back empty before it was declared dead, so no failover begins.',
     'no-majority': 'Without a majority, nobody can be elected.',
     'too-few-masters': 'Too few masters are left for a failover.',

@@ -2,11 +2,23 @@
 import { numbersIn } from '../numbers.js';
 
 /** @import { ActionFacts, CountFacts, Nodes } from '../../captions/story-lines.js' */
-/** @import { LossCause, QuestionAction, QuestionKind, Takeover } from '../../engine/generated.js' */
+/** @import { LossCause, QuestionAction, QuestionKind, RefusalCause, Takeover } from '../../engine/generated.js' */
 
 const { count } = numbersIn('en-US');
 
 const ROLES = { leader: 'leader', master: 'master', hub: 'server' };
+/** @type {Record<string, string>} By the kind of command. The others change a node's machine. */
+const ATTEMPTS = {
+  inject: 'inject at',
+  remove: 'remove the value at',
+  kill: 'kill',
+  restart: 'restart',
+  rolling: 'restart',
+  freeze: 'pause',
+  thaw: 'resume',
+  'add-node': 'add',
+  drop: 'drop a message from',
+};
 
 /** @type {(number: number, one: string, several: string) => string} */
 const by = (number, one, several) => (number === 1 ? one : several);
@@ -92,7 +104,34 @@ export const storyLines = {
   set: (label, value) => `${label} set to ${value}`,
   /** @type {(label: string, nodes: Nodes) => string} */
   ownCommand: (label, nodes) => `${label} at ${named(nodes)}`,
-  command: (/** @type {string} */ text) => `Ran “${text}”`,
+  /** @type {Record<string, (action: ActionFacts) => string>} By the kind of command. These raise no question. */
+  commands: {
+    drop: (a) => `Dropped the ${a.value || 'message'} from ${a.nodes.ids} to ${a.peers.ids}`,
+    delay: (a) => `Latency from ${named(a.nodes)} to ${named(a.peers)} set to ${a.value}`,
+    slow: (a) => `Set ${named(a.nodes)} to take ${a.value} per message`,
+    clock: (a) => `Clock change of ${a.value} at ${named(a.nodes)}`,
+    drift: (a) => `Clock drift of ${a.value} at ${named(a.nodes)}`,
+    corrupt: (a) => `Corrupted the next update from ${named(a.nodes)}`,
+  },
+  /** @type {(kind: string, nodes: Nodes) => string} */
+  tried: (kind, nodes) => `Tried to ${ATTEMPTS[kind] ?? 'change'} ${nodes.size ? named(nodes) : 'a node'}`,
+  refused: (/** @type {string} */ cause) => `refused, ${cause}`,
+  /** @type {Record<RefusalCause, string>} */
+  refusalCauses: {
+    'no-node': 'no such node',
+    down: 'not running',
+    paused: 'already paused',
+    'not-paused': 'not paused',
+    'not-down': 'not down',
+    'no-contact': 'its contact is down',
+    'no-message': 'not in flight',
+  },
+  refusedWith: (/** @type {string} */ reply) => `refused with “${reply}”`,
+  /** @type {(node: number, reply: string) => string} */
+  redirected: (node, reply) => `redirected to node ${node}, “${reply}”`,
+  noFalseAlarm: (/** @type {string} */ time) => `no false alarm in ${time}`,
+  noFalseDeath: (/** @type {string} */ time) => `no live node marked dead in ${time}`,
+  clockStopped: (/** @type {string} */ time) => `stopped at zero, only ${time} back; set the others ahead instead`,
   /** @type {(action: string, state: string) => string} */
   during: (action, state) => `${action} while ${state}`,
 
@@ -102,7 +141,7 @@ export const storyLines = {
     replicas: held,
     average: (c) => `${who(c)} ${c.isPast ? `${by(c.yes, 'was', 'were')} ` : ''}within 1%`,
     dead: (c) => (c.subjects.size > 1 ? detected(c) : marked('dead')(c)),
-    left: marked('gone'),
+    left: (c) => (c.hasLeft ? `${who(c)} ${had(c)}learned of the leave` : marked('gone')(c)),
     back: marked('alive'),
     split: (c) => `${who(c)} ${had(c)}marked the other side dead`,
     members: (c) => `${who(c)} ${c.isPast ? 'saw' : by(c.yes, 'sees', 'see')} every running node`,
@@ -114,7 +153,9 @@ export const storyLines = {
   within: (state, time) => `${state} in ${time}`,
   stuckAt: (/** @type {string} */ tally) => `stuck at ${tally}`,
   stuck: (/** @type {string} */ state) => `stuck, ${state}`,
-  /** By the reason, or by the action that would help. Other obstacles are evident from the lines above. */
+  caughtUp: (/** @type {Nodes} */ nodes) => `${named(nodes)} caught up`,
+  stillDown: (/** @type {Nodes} */ nodes) => `${named(nodes)} ${by(nodes.size, 'is', 'are')} still down`,
+  /** By the gap, the reason, or the action that would help. Other obstacles are evident from the lines above. */
   obstacles: /** @type {Record<string, string>} */ ({
     'no-live-nodes': 'no live nodes',
     'update-lost': 'no live node has it',
@@ -125,6 +166,12 @@ export const storyLines = {
     'failover-disabled': 'failover is off',
     'mass-lost': 'weight was lost',
     overwritten: 'overwritten',
+    'not-staged': 'not in the plan',
+    'tombstones-expired': 'tombstones expired',
+    'no-link': 'no link leads further',
+    'one-way': 'the links are one-way',
+    'dead-node': 'a dead node blocks the way',
+    'cut-link': 'a cut link blocks the way',
     join: 'needs a new join',
     commit: 'needs a commit',
   }),
@@ -165,5 +212,8 @@ export const storyLines = {
   after: (state, time) => `${state} after ${time}`,
   /** @type {(node: number, source: number) => string} */
   joinStalled: (node, source) => `node ${node} cannot finish joining until it reaches node ${source}`,
+  ringBlocked: (/** @type {number} */ member) => `the ring cannot change until node ${member} is back`,
+  joined: (/** @type {Nodes} */ nodes) => `${named(nodes)} ${by(nodes.size, 'has', 'have')} joined the ring`,
+  valueReturned: (/** @type {string} */ value) => `deleted ${value} is back`,
   stopped: (/** @type {Nodes} */ nodes) => `${named(nodes)} stopped`,
 };

@@ -308,6 +308,7 @@ export const whatIf = {
     'no-replica': 'No running node has the data of one shard.',
     overwritten: 'Another write has won over this one.',
     'not-staged': 'The leave is not in the claimant’s plan, so there is nothing to commit.',
+    'tombstones-expired': 'The tombstones expired while a node still had the value.',
     'master-replaced': 'A master came back empty before it was declared dead, so no failover begins.',
     'no-majority': 'Too few voters are left for an election.',
     'too-few-masters': 'These nodes form fewer than three masters, and a failover needs three.',

@@ -269,6 +269,7 @@ export const question = {
     'failover-disabled': 'Un shard sigue caído: el failover automático está desactivado.',
     overwritten: 'Otra escritura se impuso a esta.',
     'not-staged': 'La salida no está en el plan: no hay nada que confirmar.',
+    'tombstones-expired': 'Las lápidas caducaron cuando un nodo aún tenía el valor.',
     'master-replaced': 'Un maestro volvió vacío antes de ser declarado muerto: no habrá failover.',
     'no-majority': 'Sin mayoría no se puede elegir a nadie.',
     'too-few-masters': 'No quedan maestros suficientes para un failover.',

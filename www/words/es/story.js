@@ -14,6 +14,18 @@ const NOUNS = {
   shards: { only: 'el único shard', article: 'los', plural: 'shards' },
   replicas: { only: 'la única réplica', article: 'las', plural: 'réplicas' },
 };
+/** @type {Record<string, string>} */
+const ATTEMPTS = {
+  inject: 'inyectar en',
+  remove: 'borrar el valor en',
+  kill: 'apagar',
+  restart: 'reiniciar',
+  rolling: 'reiniciar',
+  freeze: 'pausar',
+  thaw: 'reanudar',
+  'add-node': 'añadir',
+  drop: 'descartar un mensaje desde',
+};
 
 /** @type {(number: number, one: string, several: string) => string} */
 const by = (number, one, several) => (number === 1 ? one : several);
@@ -98,7 +110,30 @@ export const storyLines = {
   switched: (label, isOn) => `Se ${isOn ? 'activó' : 'desactivó'} «${label}»`,
   set: (label, value) => `«${label}» pasa a ${value}`,
   ownCommand: (label, nodes) => `${label} en ${withArticle(nodes)}`,
-  command: (text) => `Se ejecutó «${text}»`,
+  commands: {
+    drop: (a) => `Se descartó ${a.value ? `«${a.value}»` : 'el mensaje'} de ${a.nodes.ids} a ${a.peers.ids}`,
+    delay: (a) => `La latencia desde ${withArticle(a.nodes)} hasta ${withArticle(a.peers)} pasa a ${a.value}`,
+    slow: (a) => `Demora de ${a.value} por mensaje en ${withArticle(a.nodes)}`,
+    clock: (a) => `Cambio de reloj de ${a.value} en ${withArticle(a.nodes)}`,
+    drift: (a) => `Deriva de reloj de ${a.value} en ${withArticle(a.nodes)}`,
+    corrupt: (a) => `Se corrompió la próxima actualización desde ${withArticle(a.nodes)}`,
+  },
+  tried: (kind, nodes) => `Se intentó ${ATTEMPTS[kind] ?? 'modificar'} ${nodes.size ? withArticle(nodes) : 'un nodo'}`,
+  refused: (cause) => `rechazado, ${cause}`,
+  refusalCauses: {
+    'no-node': 'el nodo no existe',
+    down: 'fuera de servicio',
+    paused: 'ya en pausa',
+    'not-paused': 'no había pausa',
+    'not-down': 'no había caída',
+    'no-contact': 'su contacto está apagado',
+    'no-message': 'no está en camino',
+  },
+  refusedWith: (reply) => `rechazado con «${reply}»`,
+  redirected: (node, reply) => `redirigido al nodo ${node}, «${reply}»`,
+  noFalseAlarm: (time) => `ningún falso positivo en ${time}`,
+  noFalseDeath: (time) => `ningún nodo vivo dado por muerto en ${time}`,
+  clockStopped: (time) => `se detuvo en cero, solo ${time} atrás; adelanta los demás`,
   during: (action, state) => `${action} cuando ${state}`,
 
   states: {
@@ -106,7 +141,7 @@ export const storyLines = {
     replicas: held,
     average: (c) => `${who(c)} ${are(c)} a menos del 1 %`,
     dead: (c) => (c.subjects.size > 1 ? detected(c) : marked('muerto')(c)),
-    left: marked('retirado'),
+    left: (c) => (c.hasLeft ? `${who(c)} ${verb('sabe', 'sabía')(c)} de la salida` : marked('retirado')(c)),
     back: marked('vivo'),
     split: (c) => `${who(c)} ${consider(c)} por muerto al otro lado`,
     members: (c) => `${who(c)} ${verb('ve', 'veía')(c)} todos los nodos en marcha`,
@@ -117,6 +152,8 @@ export const storyLines = {
   within: (state, time) => `${state} en ${time}`,
   stuckAt: (tally) => `se queda en ${tally}`,
   stuck: (state) => `sin avance, ${state}`,
+  caughtUp: (nodes) => `${withArticle(nodes)} se ${by(nodes.size, 'puso', 'pusieron')} al día`,
+  stillDown: (nodes) => `${withArticle(nodes)} ${by(nodes.size, 'sigue apagado', 'siguen apagados')}`,
   obstacles: {
     'no-live-nodes': 'no hay nodos vivos',
     'update-lost': 'ningún nodo vivo la tiene',
@@ -127,6 +164,12 @@ export const storyLines = {
     'failover-disabled': 'relevo desactivado',
     'mass-lost': 'se perdió peso',
     overwritten: 'sobrescrito',
+    'not-staged': 'no está en el plan',
+    'tombstones-expired': 'las lápidas caducaron',
+    'no-link': 'ningún enlace lleva más allá',
+    'one-way': 'los enlaces son de un solo sentido',
+    'dead-node': 'un nodo muerto bloquea el paso',
+    'cut-link': 'un enlace cortado bloquea el paso',
     join: 'debe unirse de nuevo',
     commit: 'falta confirmar el plan',
   },
@@ -170,5 +213,8 @@ export const storyLines = {
   },
   after: (state, time) => `${state} tras ${time}`,
   joinStalled: (node, source) => `el nodo ${node} no puede terminar de unirse hasta que alcance al nodo ${source}`,
+  ringBlocked: (member) => `el anillo no puede cambiar hasta que vuelva el nodo ${member}`,
+  joined: (nodes) => `${withArticle(nodes)} se ${by(nodes.size, 'unió', 'unieron')} al anillo`,
+  valueReturned: (value) => `Reaparece ${value}, que se había borrado`,
   stopped: (nodes) => `${withArticle(nodes)} se ${by(nodes.size, 'detuvo', 'detuvieron')}`,
 };

@@ -287,6 +287,7 @@ export const whatIf = {
     'no-replica': 'Ningún nodo activo tiene los datos de uno de los shards.',
     overwritten: 'Otra escritura se impuso a esta.',
     'not-staged': 'La salida no está en el plan del claimant: no hay nada que confirmar.',
+    'tombstones-expired': 'Las lápidas caducaron cuando un nodo aún tenía el valor.',
     'master-replaced': 'Un maestro volvió vacío antes de ser declarado muerto: no habrá failover.',
     'no-majority': 'No quedan votantes suficientes para una elección.',
     'too-few-masters': 'Estos nodos forman menos de tres maestros, y un failover necesita tres.',
