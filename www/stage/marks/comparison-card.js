@@ -142,10 +142,12 @@ export function drawCard(context, scene, card) {
   const top = box.y - box.height / 2 + (PADDING * em) / 2;
   const middleOf = (/** @type {number} */ row) => top + (row + 0.5) * ROW * em;
   for (const [row, { holder, value, isNewer }] of rows.entries()) {
-    const { fill, ink } = isNewer ? FILLS.latest : FILLS.hollow;
+    // A value has the color of the nodes that hold it.
+    const look = value === scene.rival ? FILLS.rival : isNewer ? FILLS.latest : FILLS.hollow;
+    const { fill, ink } = look;
     const width = columns[1] * em;
     const chip = { x: chipLeft + width / 2, y: middleOf(row), width, height: CHIP.height * em };
-    const edge = palette[isNewer ? fill : FILLS.hollow.edge];
+    const edge = palette[look === FILLS.hollow ? look.edge : fill];
     drawOutlined(context, chip, { radius: chip.height / 2, fill: palette[fill], edge, edgeWidth: em / 12 });
     context.fillStyle = palette[ink];
     context.textAlign = 'center';
