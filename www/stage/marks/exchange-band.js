@@ -155,6 +155,14 @@ function putInBand(scene, { caller, messages: own, overlaid }, band, arrow) {
 }
 
 /**
+ * The narrative looks ahead, so it may have a message of an exchange one frame before the report does.
+ * @param {Scene} scene
+ * @param {import('../../engine/types.js').MessageName} message
+ */
+const isUnreported = ({ flights: { now, exchanges = [] } }, { kind, sent_at: sentAt }) =>
+  sentAt > now && exchanges.some(({ messages }) => messages.some((message) => message.kind === kind));
+
+/**
  * Draws the bands, and replaces the scene's arrows of each exchange with those inside its band.
  * @param {Context} context
  * @param {Scene} scene
@@ -162,6 +170,7 @@ function putInBand(scene, { caller, messages: own, overlaid }, band, arrow) {
  */
 export function drawBands(context, scene, isQuiet) {
   const { exchanges, arrows, space } = scene;
+  arrows.push(...arrows.splice(0).filter(({ message }) => !isUnreported(scene, message)));
   exchanges.push(...drawnExchanges(scene, isQuiet));
   if (exchanges.length === 0) return;
   const replaced = new Set(exchanges.flatMap((one) => [one, ...one.overlaid]).flatMap((one) => one.arrows));
