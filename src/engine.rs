@@ -44,7 +44,7 @@ pub trait Engine {
     /// Executes a command in scenario syntax, such as `kill 3`, at the current time. An invalid command returns an
     /// error and changes nothing.
     fn command(&mut self, text: &str) -> Result<(), Problem>;
-    /// Appends commands and events to a recording that is still in progress.
+    /// Appends commands and events to a recording of real nodes that is still in progress.
     ///
     /// The run does not change up to [`seen`](Self::seen). Anything that was due earlier happens just after that time.
     fn append(&mut self, more: &Setup) -> Result<(), Problem>;
@@ -111,7 +111,7 @@ pub trait Engine {
     fn past(&self) -> Option<trace::Past<'_>> {
         None
     }
-    /// Returns the run's state cards, gauges and graphs.
+    /// Returns the interface for querying the run's display data: node states, time series and graphs.
     fn reports(&self) -> Option<reports::Reports<'_>> {
         None
     }
@@ -142,7 +142,7 @@ pub struct NodeView {
     pub node: NodeId,
     /// Whether the node's process is running.
     pub up: bool,
-    /// How many times the node's process has stopped.
+    /// The number of times that the node's process has stopped.
     pub life: u16,
     /// The node's zone, counted from 1.
     pub zone: u32,
@@ -158,11 +158,12 @@ pub struct NodeView {
     pub neighbours: Vec<NodeId>,
     /// The total number of neighbors.
     pub degree: u32,
-    /// The node from which this one first received the watched update. 0 if it wrote the update or lacks it.
+    /// The node from which this node first received the [watched](Engine::watch) update. 0 if this node wrote the
+    /// update or lacks it.
     pub parent: NodeId,
-    /// How many times the node has received the watched update.
+    /// How many times the node has received the [watched](Engine::watch) update.
     pub times_heard: u16,
-    /// When the node first got the watched update, in microseconds.
+    /// When the node first got the [watched](Engine::watch) update, in microseconds.
     pub heard_at: Option<f64>,
 }
 
@@ -425,7 +426,8 @@ impl<P: Protocol> Engine for Run<P> {
         let run = self.present();
         let mut columns = run.observer().series().named(&run.protocol().messages());
         for (name, column) in &mut columns {
-            // These were unknown in the earlier samples too, before an update gave that away.
+            // If the protocol hides its updates inside messages, redundancy cannot be counted. Blank these columns
+            // entirely, including the samples taken before that was discovered.
             if run.tally().has_untraced_updates && matches!(name.as_str(), "redundant" | "times_heard") {
                 column.to_mut().fill(f64::NAN);
             }

@@ -50,8 +50,8 @@ pub struct Tally {
     pub pings: u64,
     /// Whether a node may hold a version that was not written in this run, from its initial state or from corruption.
     pub holds_unwritten: bool,
-    /// Whether a node has learned an update that no message visibly carried, as when a program encodes its messages.
-    /// `telling` and `redundant` are then incomplete.
+    /// Whether a node has learned an update that the simulator could not find in any message, as when a program encodes
+    /// its messages. The counters `telling` and `redundant` are then incomplete.
     pub(crate) has_untraced_updates: bool,
     /// The simulator limits that the run has hit, and that have affected its result.
     pub(crate) limits: Limits,
@@ -176,8 +176,8 @@ impl Tally {
     pub fn born(&mut self, update: Update, at: Instant, knowing: u32) {
         self.order.push(update);
         if self.of(update).is_some() {
-            // A node that lost its disk reuses version numbers, and the other nodes treat the write as one they already
-            // have.
+            // This version was written before: a node that lost its disk reuses version numbers. Keep the existing
+            // counters, since the other nodes treat the write as one that they already have.
             return;
         }
         let place = self.updates.partition_point(|entry| entry.update < update);
@@ -304,7 +304,7 @@ impl Tally {
         !self.updates.iter().any(|entry| self.is_incomplete(entry))
     }
 
-    /// Returns whether a live recipient lacks an update that has not been forgotten.
+    /// Returns whether some running node should get this update but lacks it. Always `false` for a discarded tombstone.
     #[inline]
     pub(crate) fn is_incomplete(&self, entry: &UpdateTally) -> bool {
         !entry.forgotten && self.lacking(entry) > 0

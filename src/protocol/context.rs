@@ -59,7 +59,8 @@ impl Effectiveness {
     pub(crate) const WAITS: Self = Self(8);
     /// The message was lost because its connection closed. Used only in the event log.
     pub(crate) const CLOSED: Self = Self(16);
-    /// The node learned an update that the simulator cannot find in the input.
+    /// The node learned an update that the simulator cannot find in the message, as when a program encodes its
+    /// messages.
     pub(crate) const UNTRACED: Self = Self(32);
 
     /// Returns whether the given flag is set.
@@ -114,9 +115,10 @@ pub enum Note {
     Learned { update: Update, held: u32, from: NodeId, means: Means },
     /// The message being handled was useful: by the protocol's own rule, the node needed this update.
     Needed(Update),
-    /// The node has purged this update, a tombstone, and now has no version of its subject.
+    /// The node has purged this update, which is a tombstone, and now has no version of the update's key.
     Forgot(Update),
-    /// The node has lost this update. Unlike with `Forgot`, every node is still expected to get it.
+    /// The node no longer has this update. Unlike a purged tombstone (`Forgot`), the update is still expected to reach
+    /// every node.
     Dropped(Update),
     /// The node starts (true) or stops (false) spreading one update.
     Spreading(bool),
@@ -217,7 +219,7 @@ impl<P: Protocol> Context<'_, P> {
         }
     }
 
-    /// Returns false on a real node, which knows only its own neighbors.
+    /// Returns `true` in the simulator, and `false` on a real node, which knows only its own neighbors.
     pub(crate) fn is_simulated(&self) -> bool {
         self.limits.is_some()
     }
@@ -245,8 +247,8 @@ impl<P: Protocol> Context<'_, P> {
         self.effect.add(Effectiveness::REDUNDANT);
     }
 
-    /// Reports that this node has learned an update from another, but not from a message that visibly carries it. The
-    /// metrics that count update messages then have no value.
+    /// Reports that this node has learned an update from a peer, although the simulator cannot find the update in any
+    /// message. The metrics that count update messages then have no value.
     pub(crate) fn learned_untraced(&mut self) {
         self.effect.add(Effectiveness::UNTRACED);
     }

@@ -21,13 +21,14 @@ pub trait Reporter<P: Protocol> {
         None
     }
 
-    /// Returns the facts of the node's [`view`](Protocol::view) with their ids and typed values, in the same order.
-    /// A fact that is missing here gets the [`default_id`](crate::report::default_id) of its label.
+    /// Returns the inspector rows of the node's [`view`](Protocol::view), in the same order, each with a stable ID and
+    /// typed values. A row that is missing here gets the [`default_id`](crate::report::default_id) of its label.
     fn facts(&self, node: &P::Node) -> Vec<Fact> {
         Vec::new()
     }
 
-    /// Returns the name of an update that has no injected text. `None` names updates A, B, C and so on.
+    /// Returns the display name of an update that was written without a text value. With `None`, updates are named A,
+    /// B, C and so on.
     fn update_name(&self, update: Update) -> Option<String> {
         None
     }
@@ -81,7 +82,8 @@ pub trait Reporter<P: Protocol> {
         Progress::default()
     }
 
-    /// Returns what caused a note of the node's latest handler, if the protocol replays events that happened elsewhere.
+    /// Returns the original cause of `note`, an event that the node's latest handler reported. Only a protocol that
+    /// replays a recording needs this.
     fn note_origin(&self, node: &P::Node, note: &Note) -> Option<Origin> {
         None
     }
@@ -112,7 +114,8 @@ pub trait Reporter<P: Protocol> {
         None
     }
 
-    /// Returns whether the run may have sent a message that [`exchange_step`](Self::exchange_step) describes.
+    /// Returns whether any anti-entropy message may have been sent in this run. See
+    /// [`exchange_step`](Self::exchange_step).
     fn has_exchanges(&self) -> bool {
         false
     }
@@ -133,8 +136,8 @@ pub trait Reporter<P: Protocol> {
         &[]
     }
 
-    /// Returns the variables of a running node that [`Evidence`](crate::report::listing::Evidence) refers to. Listings
-    /// that use marks need none.
+    /// Returns the variables of a running node that its pseudocode listings refer to through
+    /// [`Evidence`](crate::report::listing::Evidence). A protocol whose handlers call `Context::mark` needs none.
     fn variables(&self, me: NodeId, node: &P::Node, commons: &P::Commons) -> Vec<Variable> {
         Vec::new()
     }
@@ -165,7 +168,8 @@ pub trait Reporter<P: Protocol> {
         None
     }
 
-    /// Returns the plural noun for the [`recipients`](Protocol::recipients) of an update, and for those who vote.
+    /// Returns the plural noun, such as “servers”, that the page uses for an update's
+    /// [`recipients`](Protocol::recipients) and for the voters in an election.
     fn noun(&self) -> &'static str {
         "nodes"
     }
@@ -217,12 +221,14 @@ pub trait Reporter<P: Protocol> {
         None
     }
 
-    /// Returns whether a client at this node awaits a reply, other than to one of a store's [`requests`](Self::requests).
+    /// Returns whether a client is waiting for this node to answer a query. Reads and writes listed in
+    /// [`requests`](Self::requests) do not count.
     fn has_pending_query(&self, node: &P::Node) -> bool {
         false
     }
 
-    /// Returns the purpose of a protocol-specific command. Joins, reads and writes need none.
+    /// Returns the purpose of the protocol-specific command with this name, such as a leave or a failover. Joins, reads
+    /// and writes can return `None`.
     fn intent(&self, command: &str) -> Option<Intent> {
         Intent::from_name(command)
     }
@@ -237,27 +243,30 @@ pub trait Reporter<P: Protocol> {
         false
     }
 
-    /// Returns what a node knows of a staged leave or a manual failover of `subject`, if the protocol reports that.
+    /// Returns how far a staged leave or a manual failover of `subject` has progressed, as `node` sees it. Returns
+    /// `None` if the protocol does not report that.
     fn command_phase(&self, node: &P::Node, intent: Intent, subject: NodeId) -> Option<CommandPhase> {
         None
     }
 
-    /// Returns what a staged leave of `subject` needs after its commit, if the protocol's members must agree on one.
+    /// Returns what the committed leave of `subject` is still waiting for, as `node` sees it. Only for protocols in
+    /// which the members must agree to a leave.
     fn pending_leave(&self, node: &P::Node, subject: NodeId) -> Option<PendingLeave> {
         None
     }
 
-    /// Returns the member whose data a joining node needs, and has requested without success.
+    /// If `node` is joining and is stuck, returns the member from which it has requested data without success.
     fn missing_source(&self, node: &P::Node) -> Option<NodeId> {
         None
     }
 
-    /// Returns the nodes whose staged joins block committed transfers, if `node` is the one that plans ring changes.
+    /// Returns the nodes whose joins are staged but not committed, and so hold up data transfers. Only the node that
+    /// plans ring changes reports any.
     fn transfer_blockers(&self, node: &P::Node) -> Vec<NodeId> {
         Vec::new()
     }
 
-    /// Returns the intent of the operator's command that a message passes on, if it does.
+    /// If `message` forwards an operator's command to another node, returns the purpose of that command.
     fn forwards(&self, message: &P::Message) -> Option<Intent> {
         None
     }

@@ -343,7 +343,7 @@ mod tests {
             let (_, rest) = source.split_once(start).expect(start);
             named(rest.split_once(end).expect("the closing brace").0)
         };
-        // These are not forwarded: no member has a fast path, or replays a growing recording.
+        // `Family` does not forward these methods: none of its protocols has a fast path or replays a recording.
         let without = ["sprint", "read_on", "written"];
         let traits =
             [("Protocol", include_str!("../protocol/mod.rs")), ("Reporter", include_str!("../protocol/reporter.rs"))];

@@ -27,13 +27,13 @@ pub enum Category {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum Intent {
-    /// The nodes leave the cluster.
+    /// The selected nodes leave the cluster.
     Leave,
-    /// The nodes leave after the next [`Commit`](Self::Commit).
+    /// The selected nodes are scheduled to leave the cluster after the next [`Commit`](Self::Commit).
     StageLeave,
     /// Staged changes take effect.
     Commit,
-    /// The nodes replace their masters.
+    /// The selected replicas take over from their masters.
     Failover,
     /// Replicas exchange what they have missed.
     Repair,
@@ -52,7 +52,7 @@ pub enum ReplyKind {
 }
 
 impl Intent {
-    /// Returns the intent of a command with one of the usual names.
+    /// Returns the purpose of a command with a well-known name, such as `leave` or `failover`, or else `None`.
     pub fn from_name(command: &str) -> Option<Self> {
         match command {
             "leave" | "decommission" | "drain" => Some(Self::Leave),
@@ -72,7 +72,8 @@ pub struct Leadership {
     pub leader: Option<NodeId>,
     /// The voting servers, of which a leader needs a majority. Empty until this server has joined.
     pub voters: Vec<NodeId>,
-    /// The term and index of the server's log. It votes only for a candidate whose log is at least as recent.
+    /// The term and index of the last entry in the server's log. The server votes only for a candidate whose log is at
+    /// least as recent.
     pub log: (u32, u32),
 }
 
@@ -108,7 +109,7 @@ pub enum CommandPhase {
     Active,
 }
 
-/// What a committed leave still needs, as one node sees it.
+/// What a node's departure is still waiting for after it has been committed, as one node sees it.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct PendingLeave {
@@ -120,7 +121,8 @@ pub struct PendingLeave {
     pub needs_commit: bool,
 }
 
-/// The reply of a replica or master that abandons a manual failover. The event log recognizes it and gives it an ID.
+/// The text with which a node replies when it abandons a manual failover. It is a constant so that the event log can
+/// recognize it.
 pub(crate) const FAILOVER_TIMED_OUT: &str = "Manual failover timed out.";
 
 /// How many replicas must answer a store's requests.

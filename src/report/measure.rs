@@ -78,7 +78,7 @@ pub enum Action {
 }
 
 impl Measure {
-    /// Returns the unit of its values.
+    /// Returns the unit of the measure's values.
     pub fn unit(self) -> Unit {
         match self {
             Self::SpreadTime
@@ -163,7 +163,7 @@ pub enum Reason {
     NothingLost,
     /// No node is missed: the nodes keep trying.
     KeepsTrying,
-    /// No node is missed: the update is repeated often enough.
+    /// No node is missed: the update is retransmitted often enough to reach all.
     Repeated,
     /// No outage: clients did not depend on the node that crashed.
     NoOutage,
@@ -175,17 +175,17 @@ pub enum Reason {
     TimersDominate,
     /// No difference: the nodes send on the same schedule.
     SameSchedule,
-    /// No difference: the same updates are exchanged either way.
+    /// No difference: the same updates are exchanged with both values of the setting.
     SameExchanges,
-    /// No difference: both values are at or above the highest that the cluster can use.
+    /// No difference: both values of the setting are at or above the highest that the cluster can use.
     Capped,
     /// No difference: other nodes stand in for the replicas that cannot be reached.
     StandIns,
-    /// No difference: every node is told directly.
+    /// No difference: the update is sent directly to every node.
     Direct,
     /// No value: the partition or pause ended before all other nodes had noticed it.
     FaultEnded,
-    /// No stale reads in these runs, although the quorums are sloppy, and so do not rule them out.
+    /// No stale reads occurred in these runs, but they are possible, because the quorums are sloppy.
     SloppyQuorum,
     /// No difference: the real cost is disk space and disk load, which the model leaves out.
     DiskNotModeled,
@@ -199,7 +199,8 @@ pub enum Reason {
     NotStaged,
     /// Never completes: another write to the same key has won.
     Overwritten,
-    /// No difference: the sloppy quorums overlap with both values, as long as no other node stands in for a replica.
+    /// No difference: with both values of the setting, the sloppy read and write quorums overlap, unless a fallback
+    /// node replaces a replica.
     AlreadyOverlap,
     /// Never recovers: a shard's replicas have its data, but lost their master too long ago to take over automatically.
     ReplicaTooOld,

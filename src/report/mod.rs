@@ -46,9 +46,9 @@ use std::collections::BTreeMap;
 #[derive(Clone, Copy, Debug, PartialEq)]
 #[non_exhaustive]
 pub enum Detector {
-    /// φ exceeds this threshold.
+    /// A peer is declared failed when its φ (phi accrual suspicion level) exceeds this threshold.
     Phi(f64),
-    /// The node is silent for longer than this.
+    /// A peer is declared failed when it has been silent for longer than this.
     Timeout(Duration),
     /// A suspicion is not refuted in time: see [`countdowns`](crate::protocol::Protocol::countdowns).
     Suspicion,
@@ -86,14 +86,15 @@ pub struct Clocks {
 
 /// The state of one node's failure detector for one peer.
 pub struct Reading {
-    /// Changes whenever a new heartbeat arrives.
+    /// A value that identifies the peer's latest heartbeat. It changes whenever a new heartbeat arrives.
     pub heartbeat: u64,
-    /// Returns φ, or the silence in seconds, after this much more time without a heartbeat.
+    /// A function that predicts the detector's value (φ, or the silence in seconds) if the given extra time passes
+    /// without a heartbeat.
     pub value_after: Box<dyn Fn(Duration) -> f64>,
 }
 
 impl Reading {
-    /// Returns the reading of a plain timeout.
+    /// Creates the state of a plain timeout detector whose peer has been silent for `silence`.
     pub fn silence(heartbeat: u64, silence: Duration) -> Self {
         Self { heartbeat, value_after: Box::new(move |more| (silence + more).seconds()) }
     }
@@ -104,14 +105,15 @@ impl Reading {
 pub struct Placement {
     pub(crate) clockwise: Vec<NodeId>,
     pub(crate) replicas: usize,
-    /// Where quorums count vnodes: the host of each vnode that could serve the key, so a node can appear many times.
+    /// The physical node of each virtual node (vnode) that could serve the key, so a node can appear many times. Set
+    /// only if quorums count vnodes.
     pub(crate) vnode_hosts: Option<Vec<NodeId>>,
-    /// Whether the ring has a member for each replica.
+    /// Whether the ring has at least as many members as the replication factor.
     pub(crate) is_full: bool,
 }
 
 impl Placement {
-    /// How many nodes after the replicas to keep for drawing.
+    /// The number of nodes that follow the replicas on the ring and are kept for drawing.
     const SUCCESSORS: usize = 7;
 
     /// Creates a placement from the ring's distinct members, clockwise from the key. The first `replicas` store the
@@ -138,11 +140,11 @@ pub type Cell = (u32, u32);
 pub struct Merkle {
     /// Identifies the key range that the tree covers.
     pub range: u64,
-    /// Children per cell.
+    /// The number of children of each inner tree node.
     pub fanout: u32,
     /// Levels below the root.
     pub depth: u32,
-    /// The hash of every cell that has entries below it.
+    /// The hash of every tree node that has entries below it, by position.
     pub hashes: BTreeMap<Cell, u64>,
     /// The entries that were hashed.
     pub entries: Vec<MerkleEntry>,
@@ -164,7 +166,7 @@ pub struct MerkleEntry {
 pub struct MerkleStep {
     /// See [`Merkle::range`].
     pub range: u64,
-    /// The cells whose hashes the message carries. Empty once the comparison has reached the entries.
+    /// The positions of the tree nodes whose hashes the message carries. Empty if the message carries entries instead.
     pub cells: Vec<Cell>,
 }
 

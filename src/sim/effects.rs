@@ -11,13 +11,14 @@ use crate::time::{Duration, Instant};
 use slab::Slab;
 use std::slice::IterMut;
 
-/// The largest cluster in which a message that lacks the latest update is searched for an earlier one, to label it.
+/// The largest cluster in which each message is searched for older updates, so that the page can label it with the one
+/// that it carries.
 const MAX_LABELED_NODES: u32 = 120;
 /// The number of recent writes to search for in a message when labeling it.
 const MAX_SEARCHED_WRITES: usize = 32;
 
-/// The payload size, in bytes, from which a message counts as one extra event per KiB, both when sent and when
-/// delivered. Handling a whole membership table takes milliseconds of CPU time.
+/// The payload size, in bytes, from which a message counts toward the event limit of `advance`: one extra event per
+/// KiB, both when sent and when delivered. Handling a whole membership table takes milliseconds of CPU time.
 const HEAVY: u32 = 1 << 17;
 
 /// A type-erased handler, for infrequent events.
@@ -103,7 +104,8 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
             [] => {}
             // Fast path: most periodic handlers have nothing to do but set their timer again.
             [Effect::Timer(after, timer)] => {
-                // This effect owns no memory. Dropping it would copy it and check its variant again.
+                // Remove the timer effect without dropping it. It owns no memory, and a drop would copy it and check
+                // its variant again.
                 std::mem::forget(self.effects.pop());
                 self.set_timer(node, after, timer);
             }
@@ -206,7 +208,8 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
         Label { from, wire, bytes: wire.bytes(), marks, spared_before }
     }
 
-    /// Returns flags that say whether a message carries the watched update, and which is the newest update in it.
+    /// Returns flags that say whether a message carries `watched`, the update that the page displays, and which is the
+    /// newest update in the message.
     #[inline(always)]
     fn marks(&self, message: &P::Message, watched: Update) -> Marks {
         let carries = self.protocol.carries(message, watched);

@@ -158,13 +158,14 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
         self.letters.iter().any(|(_, letter)| self.protocol.wire(&letter.message).tells)
     }
 
-    /// Like [`is_arriving`](Self::is_arriving), but includes messages that wait in a connection or an inbox. The third
-    /// argument of `counts` is whether the message carries an update.
+    /// Returns whether any undelivered message satisfies `counts(sender, receiver, carries_update)`. Unlike
+    /// [`is_arriving`](Self::is_arriving), this includes messages that wait in a TCP connection or an inbox.
     pub(crate) fn is_undelivered(&self, counts: &dyn Fn(NodeId, NodeId, bool) -> bool) -> bool {
         self.letters.iter().any(|(_, letter)| counts(letter.from, letter.to, self.protocol.wire(&letter.message).tells))
     }
 
-    /// Returns the sender and receiver of an undelivered message that passes on an operator's command.
+    /// Returns the sender and receiver of an undelivered message that forwards an operator's command with this purpose,
+    /// if there is one.
     pub(crate) fn forwarded_command(&self, intent: crate::report::Intent) -> Option<(NodeId, NodeId)> {
         let mut letters = self.letters.iter().map(|(_, letter)| letter);
         let letter = letters.find(|letter| self.protocol.reporter().forwards(&letter.message) == Some(intent))?;
@@ -286,7 +287,8 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
         given.or_else(|| update.letter_among(self.tally.order(), &self.pending_writes()))
     }
 
-    /// Returns the writes of the handler that just ran. A trace needs them before the tally has counted them.
+    /// Returns the updates that the handler that just ran has written. Its effects have not been applied yet, so
+    /// `tally` does not list them.
     pub(super) fn pending_writes(&self) -> Vec<Update> {
         let mut writes = Vec::new();
         for effect in &self.effects {

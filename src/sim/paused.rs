@@ -10,7 +10,7 @@ use crate::protocol::{NodeId, Order, Protocol, Request, Update};
 use std::collections::{BTreeMap, VecDeque};
 use std::rc::Rc;
 
-/// The inputs held for each node, oldest first. Empty queues are removed.
+/// The commands and connection events that wait for each paused node, oldest first. Empty queues are removed.
 pub(super) type HeldInputs = BTreeMap<NodeId, VecDeque<Held>>;
 
 /// A command as it applies to one node.
@@ -105,8 +105,8 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
         }
     }
 
-    /// Releases the held inputs that are next in line, now that `node` has processed `handled` more messages and
-    /// timers.
+    /// Runs the commands and connection events that waited while `node` was paused and are now next in line. `handled`
+    /// is the number of messages and timers that the node has processed since the last call.
     #[inline]
     pub(super) fn release_held(&mut self, node: NodeId, handled: usize) {
         if self.held.is_empty() || self.is_frozen(node) {
@@ -147,7 +147,8 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
         }
     }
 
-    /// Discards the held inputs of a node that has just stopped, and reports its commands as lost.
+    /// Discards the commands and connection events that were waiting for a node that has just stopped, and reports the
+    /// commands as lost.
     pub(super) fn discard_held(&mut self, node: NodeId) {
         for held in self.held.remove(&node).unwrap_or_default() {
             if let Input::Command { command, .. } = held.input {
@@ -167,7 +168,7 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
         })
     }
 
-    /// Returns whether any node has resumed and still has a held command.
+    /// Returns whether any node is no longer paused, but has yet to run a command that arrived during its pause.
     #[inline]
     pub(super) fn has_commands_due(&self) -> bool {
         !self.held.is_empty() && self.held_commands().any(|(node, _)| !self.is_frozen(node))

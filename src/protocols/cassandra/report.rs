@@ -25,7 +25,7 @@ const TRADE_OFFS: &[TradeOff] = &[
     common::DETECTION_LOSS,
     common::DETECTION_LATENCY,
     TradeOff::new("phi-convict-threshold", common::TIMEOUT).under(Schedule::PauseCrash),
-    // Quorums grow with the number of replicas, so two replicas fare worse than one.
+    // Two replicas fail more requests than one, because a quorum of two needs both.
     TradeOff::new("replication-factor", &[Impact::gain(FailedRequests, Varies), Impact::cost(Messages, Rises)])
         .capped_at(Cap::Setting("nodes"))
         .under(Schedule::WriteCrashRead)
@@ -104,7 +104,7 @@ impl Reporter<Self> for Cassandra {
         Some(if member == me { node.generation } else { node.digests.get(member.index())?.generation })
     }
 
-    /// The commands that change the ring reply only if they fail.
+    /// Classifies the reply to a command. Replies to ring changes and repairs are always errors.
     fn reply_kind(&self, command: &str, _: &str) -> ReplyKind {
         match command {
             "decommission" | "drain" | "removenode" | "assassinate" | "repair" => ReplyKind::Refusal,

@@ -66,9 +66,10 @@ pub struct Program {
     interval: Option<Duration>,
     nodes: u32,
     ids: Ids,
-    /// Present only while the program is being graded. Grading catches no panics, so unwind safety does not matter.
+    /// Records the run and enforces its budgets. Present only while the program is being graded. Grading catches no
+    /// panics, so unwind safety does not matter.
     monitor: Option<Rc<AssertUnwindSafe<RefCell<Monitor>>>>,
-    /// Present only in a replay for the line-by-line debugger.
+    /// Records handler calls for the line-by-line debugger. Present only in the debugger's replay.
     tap: Option<Rc<AssertUnwindSafe<RefCell<Tap>>>>,
 }
 
@@ -133,7 +134,8 @@ impl Protocol for Program {
         Ok(Self { code: code.into(), interval, nodes: settings.nodes, ids: Ids::new(settings), monitor, tap: None })
     }
 
-    /// None of the program's own settings can change during a run.
+    /// Returns the protocol unchanged after a settings change, because none of its own settings can change during a
+    /// run.
     fn turned(&self, _: &Settings) -> Result<Self, Problem> {
         Ok(self.clone())
     }
@@ -318,7 +320,8 @@ impl Program {
             monitor.watch.iter_mut().for_each(|watch| watch.after_call(self, node, call));
             monitor.error_line = error_line;
             match crash {
-                // An infinite loop that sends is reported at its line, not as the traffic that it caused.
+                // A limit overrides any earlier reason to halt, so that an infinite loop that sends messages is
+                // reported as a loop, not as too much traffic.
                 Some(reason @ Reason::Limit(_)) => monitor.halt = Some(Halt { at: ctx.steady, node: ctx.me, reason }),
                 Some(reason) => monitor.stop(ctx, reason),
                 None => monitor.finish_call(ctx, usage.steps, node.memory.cells()),
@@ -381,12 +384,13 @@ impl Program {
             match cause {
                 Cause::Message(_, message) => {
                     ctx.note(Note::Needed(*update));
-                    // The program has encoded the update, for example as text.
+                    // The message has no readable key and version, so the program must have encoded the update, for
+                    // example as text.
                     if !message.tells {
                         ctx.learned_untraced();
                     }
                 }
-                // The program has put a message aside, and applies it only now.
+                // Another node's update appeared during `on_tick`, so the program must have saved a message for later.
                 Cause::Tick if update.subject != ctx.me => ctx.learned_untraced(),
                 _ => {}
             }

@@ -131,7 +131,8 @@ impl Protocol for Recorded {
     }
 
     fn read_on(&self, text: &str, played: Instant) -> Result<(), Problem> {
-        // Nodes poll up to `LOOK` ahead. Schedule new lines after that, so that a later replay behaves the same.
+        // Nodes may already have looked up to `LOOK` ahead for events. Schedule the new lines after that, so that
+        // replaying the recording later gives the same run.
         self.recording.borrow_mut().read(text, played + LOOK)
     }
 
@@ -338,6 +339,6 @@ const KNOBS: &[Knob] = &[
         group: "network",
         live: false,
     },
-    // In a class, phones join one at a time, so some nodes are absent at the start.
+    // In a classroom, phones join one at a time, so some nodes are absent at the start.
     ABSENT,
 ];

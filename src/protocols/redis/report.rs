@@ -80,7 +80,7 @@ impl Reporter<Self> for Redis {
         Some(Detector::Timeout(Duration::from_millis(self.config.timeout.into())))
     }
 
-    /// Redis counts silence only while a ping is unanswered.
+    /// Returns how long `subject` has been silent, for display. Redis counts silence only while a ping is unanswered.
     fn reading(&self, node: &Node, subject: NodeId, clocks: Clocks) -> Option<Reading> {
         let heartbeat = node.peers.pong(subject).into();
         let Some(since) = node.peers.silent_since(subject) else {
@@ -102,13 +102,13 @@ impl Reporter<Self> for Redis {
         TRADE_OFFS
     }
 
-    /// A node that knows no peers cannot reconnect by itself. It needs a `CLUSTER MEET`.
+    /// Returns whether `node` can reconnect by itself. A node that knows no peers needs a `CLUSTER MEET`.
     fn reconnects(&self, node: &Node) -> bool {
         node.known > 1
     }
 
-    /// Gossip counts only from known nodes. A handshake in progress counts too, because it will introduce both nodes
-    /// unless it times out.
+    /// Returns whether `node` accepts gossip from `sender`, which it must know. A handshake in progress counts too,
+    /// because it will introduce both nodes unless it times out.
     fn trusts_gossip(&self, node: &Node, sender: &Node, commons: &Commons) -> Option<bool> {
         let knows = |node: &Node, other: &Node| {
             let standing = commons.standings.views().get(node.me, other.me);
@@ -118,7 +118,7 @@ impl Reporter<Self> for Redis {
         Some(knows(node, sender) || is_meeting || self.config.repeats_meet() && knows(sender, node))
     }
 
-    /// As in Redis's own protocol, the first word of an error is its code.
+    /// Classifies the reply to a command. As in Redis's own protocol, the first word of an error is its code.
     fn reply_kind(&self, _: &str, reply: &str) -> ReplyKind {
         match reply.split(' ').collect::<Vec<_>>()[..] {
             ["MOVED", .., owner] => owner.parse().map_or(ReplyKind::Answer, |id| ReplyKind::Redirect(NodeId::new(id))),
@@ -136,7 +136,8 @@ impl Reporter<Self> for Redis {
         node.state.accepts
     }
 
-    /// A replica needs the votes of a majority of the masters, including those that are down.
+    /// Returns whether the cluster can serve clients. A failover needs the votes of a majority of all masters,
+    /// including those that are down.
     fn service(&self, running: &[&Node]) -> Option<Service> {
         let masters = running.iter().map(|node| node.slots.masters().count()).max().unwrap_or_default();
         let voters = running.iter().filter(|node| node.slots.serves(node.me)).count();

@@ -147,7 +147,8 @@ impl Reporter<Self> for Riak {
         Intent::from_name(command).map(|intent| if intent == Intent::Leave { Intent::StageLeave } else { intent })
     }
 
-    /// The claimant confirms a staged change or a commit. Any other reply to an admin command is an error.
+    /// Classifies the reply to a command. A reply to an admin command is an error unless it confirms a staged change or
+    /// a commit.
     fn reply_kind(&self, command: &str, reply: &str) -> ReplyKind {
         let is_confirmation = reply.starts_with("Staged:") || reply.starts_with("Plan committed:");
         if is_confirmation || matches!(command, "put" | "get") { ReplyKind::Answer } else { ReplyKind::Refusal }

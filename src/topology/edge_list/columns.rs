@@ -151,11 +151,11 @@ fn check_first_columns(rows: &[Row<'_>], line: usize) -> Result<bool, Problem> {
         return Ok(false);
     }
     let ids = [0, 1, 2].map(|column| BTreeSet::from_iter(rows.iter().map(|row| row.field(column))));
-    // A star's first column may hold only its center.
+    // The first column has only one ID, as in a star graph, so the overlap of the columns says nothing.
     if ids[0].len() < 2 {
         return Ok(false);
     }
-    // The Jaccard index, in percent.
+    // The percentage of IDs that two columns share (their Jaccard index).
     let overlap = |a: usize, b: usize| 100 * ids[a].intersection(&ids[b]).count() / ids[a].union(&ids[b]).count();
     let assumed = overlap(0, 1);
     let is_ascending = rows.iter().map(|row| (number(row.field(0)), row.field(0))).is_sorted();

@@ -44,7 +44,7 @@ pub struct Table<'a> {
 #[derive(PartialEq)]
 enum SplitError {
     OpenQuote,
-    /// A bracket that is never closed hides a delimiter.
+    /// A bracket is never closed, and a delimiter follows it.
     OpenBracket,
     TooManyColumns,
 }
@@ -117,7 +117,7 @@ pub fn starts_with_error(text: &str) -> bool {
 fn delimiter_of(lines: &[&str]) -> char {
     let splits = |line: &str, delimiter| match split(line.trim(), delimiter) {
         Ok(fields) => fields.len() > 1,
-        // The other errors arise only in a line that has this delimiter.
+        // Any error but an unclosed quote shows that the line contains this delimiter.
         Err(error) => error != SplitError::OpenQuote,
     };
     let count = |delimiter: &char| lines.iter().filter(|line| splits(line, *delimiter)).count();
