@@ -1,4 +1,6 @@
-//! Formats a run's latest question and its answer, as text and as JSON.
+//! Formats, as text and as JSON, how the cluster reacted to a run's latest action.
+//!
+//! See [`questions`](crate::engine::reports::questions) for the terms *question*, *subject* and *answer*.
 
 use super::args::PlanArgs;
 use crate::engine::reports::questions::{
@@ -16,33 +18,33 @@ use serde::Serialize;
 /// The maximum number of nodes to list by number. Longer lists are shown as a count.
 const MAX_NAMED_NODES: usize = 5;
 
-/// The questions to report for a run.
+/// The cluster's progress after a run's latest actions, ready to be printed.
 pub struct Answers {
     /// The latest question, followed by the previous one if that is still unanswered.
     questions: Vec<ActionQuestion>,
 }
 
-/// The `question` of `run --json`. Times are in seconds.
+/// The `question` field of `run --json`: the cluster's progress after the latest action. Times are in seconds.
 #[derive(Serialize)]
 pub struct QuestionJson<'a> {
     kind: QuestionKind,
     command: &'a str,
-    /// Includes the nodes of earlier kills or restarts that are part of the question.
+    /// The nodes that the action affected, including those of earlier kills or restarts that are tracked with it.
     subjects: &'a [NodeId],
     start: f64,
     state: QuestionState,
     seconds: Option<f64>,
     reason: Option<Reason>,
     waiting: Option<Waiting>,
-    /// The break in the topology, if that is why the question is stuck.
+    /// The gap in the topology that keeps the update from the remaining nodes, if there is one.
     #[serde(skip_serializing_if = "Option::is_none")]
     gap: Option<Gap>,
     outcome: Option<QuestionOutcome>,
-    /// The start and end of each period in which the answer was lost again.
+    /// The start and end of each period in which the cluster, having converged, lost that state again.
     relapses: Vec<(f64, Option<f64>)>,
     unwatched: &'a [NodeId],
     yes: u32,
-    /// Like `yes`, but without the nodes that have not learned of this particular event.
+    /// The count in `yes`, minus the nodes that have not learned of this particular crash, leave or return.
     informed: u32,
     total: u32,
     #[serde(skip_serializing_if = "<[_]>::is_empty")]
@@ -52,7 +54,8 @@ pub struct QuestionJson<'a> {
     text: String,
 }
 
-/// Returns the time up to which a run's question may be tracked. With `--until`, tracking stops when the run ends.
+/// Returns the time up to which the cluster's reaction to the latest action may be tracked. With `--until`, tracking
+/// stops when the run ends.
 pub fn horizon(registry: &Registry, setup: &Setup, args: &PlanArgs) -> Result<Instant, SetupError> {
     if args.until.is_some() {
         return Ok(Instant::ZERO);
@@ -60,7 +63,7 @@ pub fn horizon(registry: &Registry, setup: &Setup, args: &PlanArgs) -> Result<In
     Ok(registry.model(setup)?.deadline().min(args.cap.map_or(Instant::NEVER, |cap| Instant::ZERO + cap)))
 }
 
-/// Runs a setup once, with its own seed, and tracks its question at most until `horizon`.
+/// Runs a setup once, with its own seed, and tracks the reaction to its latest action at most until `horizon`.
 pub fn conclude(registry: &Registry, setup: &Setup, plan: Plan, horizon: Instant) -> Result<Conclusion, SetupError> {
     Ok((registry.find(&setup.protocol)?.conclude)(setup, plan, horizon)?)
 }
@@ -73,7 +76,7 @@ impl Answers {
         Self { questions }
     }
 
-    /// Returns the latest question in its JSON form.
+    /// Returns the cluster's progress after the latest action, in its JSON form.
     pub fn json(&self) -> Option<QuestionJson<'_>> {
         let question = self.questions.first()?;
         let ActionQuestion { kind, state, reason, waiting, yes, total, .. } = *question;
@@ -100,7 +103,7 @@ impl Answers {
         })
     }
 
-    /// Returns a paragraph for each question, each after an empty line.
+    /// Returns a paragraph on the cluster's reaction to each reported action. An empty line precedes each paragraph.
     pub fn text(&self) -> String {
         let paragraphs =
             self.questions.iter().rev().map(|question| format!("\n{}\n", sentences(question).join("\n  ")));
@@ -139,7 +142,7 @@ fn sentences(question: &ActionQuestion) -> Vec<String> {
     lines
 }
 
-/// Returns the predicate for the sentence about a question's count, such as "have a leader".
+/// Returns the words that complete a sentence such as "3 of 4 nodes …", for example "have a leader".
 fn claim(question: &ActionQuestion) -> String {
     let is_counted = |node: &NodeId| question.total == 0 || question.unwatched.binary_search(node).is_err();
     let counted: Vec<_> = question.subjects.iter().copied().filter(is_counted).collect();
@@ -191,7 +194,8 @@ fn claim(question: &ActionQuestion) -> String {
     }
 }
 
-/// Returns a sentence on which nodes learned of the event itself, if some of those that answered yes did not.
+/// Returns a sentence on how many nodes actually learned of the event, such as a crash. Returns `None` unless the main
+/// count also includes nodes that did not.
 fn awareness(question: &ActionQuestion) -> Option<String> {
     let ActionQuestion { informed, total, .. } = *question;
     if informed == question.yes || question.outcome == Some(QuestionOutcome::Unnoticed) {
@@ -265,8 +269,8 @@ fn side(side: &QuestionSide) -> String {
     format!("Side {}: {} of {}{remark}.", ranges.join(","), side.yes, side.total)
 }
 
-/// Returns a sentence on a takeover during a partition, where the reported time runs on until the other side stops
-/// serving.
+/// Returns a sentence on when a node took over during a partition, if the reported time is later than that. The
+/// reported time includes the wait for the other side to stop serving.
 fn takeover(question: &ActionQuestion) -> Option<String> {
     let step = question.steps.iter().find(|step| step.id == StepId::TookOver && !question.sides.is_empty())?;
     let (node, seconds) = (step.node, (step.at - question.start) / 1e6);
@@ -341,7 +345,8 @@ pub fn missing_path(gap: Gap, lacking: &[NodeId]) -> String {
     }
 }
 
-/// Explains the figures for one value that was written at several nodes. `rumor` counts that value from any writer.
+/// Returns a note on the figures for one value that was written at several nodes. `rumor` counts the nodes that have
+/// that value from any writer.
 fn competing_writes(rumor: &ActionQuestion) -> String {
     let time = rumor.end.map(|end| format!(" after {:.3} s", (end - rumor.start) / 1e6)).unwrap_or_default();
     format!(

@@ -1,4 +1,5 @@
-//! `gossip-lab replay`: prints a scenario's event log and story. Unlike `run`, it adds no default update.
+//! `gossip-lab replay`: prints a scenario's event log, and a summary of its actions and their results (the *story*).
+//! Unlike `run`, it adds no default update.
 
 use super::Failure;
 use super::answer::{Answers, conclude, horizon};
@@ -15,9 +16,10 @@ use crate::settings::Setup;
 use crate::time::{Duration, Instant};
 use std::io::{BufWriter, Write};
 
-/// The number of events between two reads of the bounded log, small enough that it drops no lines in between.
+/// The number of events to simulate between two reads of the log. The log is bounded, so this must be small enough that
+/// no lines are dropped in between.
 const STRIDE: u64 = 1_000;
-/// Replayed messages take longer than real ones, so a replay runs this far past the end of its recording.
+/// How far a replay runs past the end of its recording, because replayed messages take longer than real ones.
 const RECORDING_LAG: Duration = Duration::from_secs(1);
 
 /// Runs `gossip-lab replay`.
@@ -66,13 +68,13 @@ pub fn replay(registry: &Registry, args: &Replay, out: &mut impl Write) -> Resul
     Err(Failure::Failed)
 }
 
-/// When a run ends and why, and how much further it is followed.
+/// When a run ends and why, and how much longer it is simulated to get the results of its actions.
 struct Ends {
     end: Instant,
     reason: &'static str,
-    /// The time up to which the latest question is tracked.
+    /// The time up to which the cluster's reaction to the latest action is tracked.
     answered: Instant,
-    /// The time up to which the story is tracked.
+    /// The time up to which the results of all actions are tracked.
     told_until: Instant,
 }
 
@@ -93,8 +95,8 @@ fn find_end(registry: &Registry, setup: &Setup, args: &PlanArgs, saved: Option<S
     })
 }
 
-/// Returns when to stop replaying a recording. Its event lines start with a timestamp in microseconds, and its `since`
-/// line gives time zero.
+/// Returns when to stop replaying a recording. A recording's event lines start with a timestamp in microseconds, and
+/// its `since` line gives the timestamp of time zero.
 fn recording_end(setup: &Setup) -> Option<Instant> {
     let lines = (setup.protocol == "recorded").then(|| setup.program.lines())?;
     let since = lines.clone().find_map(|line| line.strip_prefix("since ")?.parse().ok()).unwrap_or(0);

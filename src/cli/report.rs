@@ -23,7 +23,8 @@ const RUNNING_TOTALS: [&str; 9] =
     ["traffic", "times_heard", "redundant", "messages", "bytes", "lost", "undeliverable", "events", "seconds"];
 pub const CAP_FOOTNOTE: &str = "* Counted until the time limit, so this measures the limit, not the protocol.\n";
 
-/// Returns a metric's name, with a reference to [`CAP_FOOTNOTE`] if that applies to it.
+/// Returns a metric's name, marked with an asterisk for [`CAP_FOOTNOTE`] if the run cannot finish and the metric keeps
+/// growing until the time limit.
 pub fn marked(metric: &str, cannot_finish: bool) -> String {
     format!("{metric}{}", if cannot_finish && RUNNING_TOTALS.contains(&metric) { " *" } else { "" })
 }
@@ -89,7 +90,7 @@ pub fn digest(digest: u64) -> String {
     format!("{digest:016x}")
 }
 
-/// Like [`ending`], but does not present a cluster without live nodes as a success.
+/// Describes why a run ended. Unlike [`ending`], this does not present a cluster without live nodes as a success.
 pub fn ending_of(outcome: &Outcome) -> &'static str {
     match outcome.ending {
         Ending::All | Ending::Quiet | Ending::Detected if outcome.metric("up") == Some(0.0) => "every node was down",
@@ -104,7 +105,8 @@ pub fn ending_of(outcome: &Outcome) -> &'static str {
     }
 }
 
-/// Returns `reason`, unless it advises a higher time limit to a protocol that can never detect a crash.
+/// Returns the text for why a run ended. That is normally `reason`, but a run that waited in vain for crash detection
+/// in a protocol without a failure detector gets a text that says so.
 pub fn checked_reason(registry: &Registry, setup: &Setup, until: Option<Until>, reason: &'static str) -> &'static str {
     if reason == ending(Ending::Cap)
         && until == Some(Until::Detected)
@@ -115,7 +117,8 @@ pub fn checked_reason(registry: &Registry, setup: &Setup, until: Option<Until>, 
     scoped_to_injects(setup, reason)
 }
 
-/// Rewords `reason` so that it does not seem to cover a store's `put` or `take`, which no end condition waits for.
+/// Rewords `reason`, the text for why a run ended, to mention only injected updates if the setup has a `put` or `take`.
+/// No end condition waits for those writes to a store.
 pub fn scoped_to_injects(setup: &Setup, reason: &'static str) -> &'static str {
     let is_write = |timed: Timed| matches!(timed.command, Command::Own(own) if own.deed == "put" || own.deed == "take");
     match reason {
@@ -127,7 +130,7 @@ pub fn scoped_to_injects(setup: &Setup, reason: &'static str) -> &'static str {
     }
 }
 
-/// Returns "1 run" or "2 runs".
+/// Formats a count with its noun in the singular or plural, such as "1 run" or "2 runs".
 pub fn counted(count: usize, noun: &str) -> String {
     format!("{count} {noun}{}", if count == 1 { "" } else { "s" })
 }

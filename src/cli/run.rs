@@ -92,7 +92,7 @@ struct RunReport<'a> {
     story: Option<Vec<Value>>,
     #[serde(skip_serializing_if = "Vec::is_empty")]
     replies: Vec<Value>,
-    /// The largest relative error of an estimate of the average, at the time when tracking of the question ended.
+    /// In an averaging protocol, the largest relative error of any node's estimate when tracking ended.
     #[serde(skip_serializing_if = "Option::is_none")]
     estimate_error: Option<f64>,
     digest: String,

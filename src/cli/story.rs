@@ -11,10 +11,11 @@ use crate::protocol::NodeId;
 use crate::report::Reason;
 use serde_json::Value;
 
-/// The fields of a line that hold a time, at any depth.
+/// The names of the JSON fields that hold a time, at any depth within a line of the story.
 const TIME_FIELDS: [&str; 6] = ["at", "since", "answered_at", "probe_period", "duration", "moved"];
 
-/// Formats the story as a paragraph that starts with an empty line. Returns an empty string if it has no lines.
+/// Formats a run's actions and their results as a paragraph that starts with an empty line. Returns an empty string if
+/// the story has no lines.
 pub fn text(story: &Story) -> String {
     let mut text = String::from(if story.lines.is_empty() { "" } else { "\nStory\n" });
     for line in &story.lines {
@@ -24,7 +25,8 @@ pub fn text(story: &Story) -> String {
     text
 }
 
-/// Returns the `story` of `run --json`: each line with its `text`. Times are in seconds.
+/// Returns the `story` field of `run --json`: one object per action or consequence, with its sentence in `text`. Times
+/// are in seconds.
 pub fn json(story: &Story) -> Vec<Value> {
     let line = |line: &StoryLine| {
         let mut value = serde_json::to_value(line).expect("a line is plain data");
@@ -151,7 +153,7 @@ fn describe(done: &StoryAction, is_refused: bool) -> String {
     }
 }
 
-/// Describes a command that has no matching [`Action`], or that did not have its usual effect.
+/// Describes a command that matches no kind of [`Action`], or that did not have its usual effect.
 fn describe_command(command: &Command, done: &StoryAction, is_refused: bool) -> String {
     let nodes = if done.nodes.count == 0 { "a node".into() } else { named(&done.nodes) };
     let peers = named(&done.peers);
@@ -225,7 +227,7 @@ fn result(count: &StoryCount) -> String {
     parts.join("; ")
 }
 
-/// Formats a count with its predicate, such as "3 of 4 nodes had a leader".
+/// Formats a count as a clause, such as "3 of 4 nodes had a leader".
 fn tally(count: &StoryCount) -> String {
     let StoryCount { yes, total, noun, .. } = count;
     let subjects = named(&count.subjects);

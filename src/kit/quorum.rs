@@ -38,10 +38,11 @@ impl Quorum {
         Self { needed: needed as usize, keepers: Few::new(), answered: Few::new() }
     }
 
-    /// Assigns a live node to each replica that lacks one, and returns the nodes to ask now. No node is asked twice.
+    /// Chooses a live node to ask for each replica that has none yet, and returns the newly chosen nodes. No node is
+    /// asked twice.
     ///
-    /// `around` yields the nodes in ring order, and its first `copies` are the replicas. A replica that is down gets
-    /// the next unused live node as its fallback.
+    /// `around` yields the nodes in ring order, and the first `copies` of them are the replicas. A live replica is
+    /// asked itself. For one that is down, the next unused live node is asked as a fallback.
     pub fn fill(
         &mut self,
         mut around: impl Iterator<Item = NodeId>,

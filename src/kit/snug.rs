@@ -3,6 +3,7 @@
 //! A vector that doubles is a third empty on average. With one per node at 10,000 nodes, that can waste 100 MB.
 
 /// The shrink threshold: a nonempty list keeps its memory unless its capacity is more than twice this many entries.
+/// Moving a smaller list is not worth the memory saved.
 const STEP: usize = 27;
 
 /// The capacity up to which a full list doubles. Doubling saves most of the copying, and at this size wastes only a few

@@ -1,4 +1,5 @@
-//! Shared definitions of facts about a run, so that the questions, “What if” and the failure search all agree.
+//! Predicates on a run's state, such as whether an update has reached every node. They are shared so that the progress
+//! reports, the “What if” comparisons and the failure search all agree.
 //!
 //! The lab's metrics read the same running counts, in the [`Tally`](crate::observe::Tally). Whether a read is fresh is
 //! decided by [`RequestLog::status`](crate::report::RequestLog::status).
@@ -17,7 +18,8 @@ fn nodes(cluster: &dyn Cluster) -> impl Iterator<Item = NodeId> + use<> {
     (1..=cluster.settings().nodes).map(NodeId::new)
 }
 
-/// Returns the nodes that should receive an update. `None` means all nodes, which also applies if none of them is up.
+/// Returns the nodes that should receive an update, or `None` if all nodes should. Also returns `None` if all of the
+/// intended recipients are down.
 pub(crate) fn recipients(cluster: &dyn Cluster, update: Update) -> Option<Vec<NodeId>> {
     cluster.recipients(update).filter(|list| list.iter().any(|node| cluster.is_up(*node)))
 }
@@ -38,7 +40,7 @@ pub(crate) fn is_incomplete(cluster: &dyn Cluster, update: Update) -> bool {
 /// Returns the deleted values that a live node still has, although their tombstones have expired.
 pub(crate) fn revived_values(cluster: &dyn Cluster) -> impl Iterator<Item = &UpdateTally> {
     let pairs = cluster.tally().updates().windows(2);
-    // An update's count includes the nodes that have a newer version, such as the tombstone.
+    // An update's count of nodes includes those that have a newer version, such as the tombstone.
     pairs.filter(|pair| pair[1].forgotten && is_held_beyond(&pair[0], &pair[1])).map(|pair| &pair[0])
 }
 
@@ -59,7 +61,7 @@ pub(crate) fn why_spread_ended(cluster: &dyn Cluster, update: Update) -> Option<
     cluster.has_spread_ended().then_some(Reason::SpreadStopped)
 }
 
-/// Returns whether a node with this belief still counts its subject as a member.
+/// Returns whether a node that holds this belief about a peer still counts the peer as a member.
 pub(crate) fn is_member(belief: Belief) -> bool {
     Belief::MEMBER.contains(&belief)
 }
@@ -74,14 +76,14 @@ pub(crate) fn is_master(cluster: &dyn Cluster, node: NodeId) -> bool {
     cluster.ranges(node).iter().any(|(_, serves)| *serves)
 }
 
-/// Returns the shards as if only the nodes that `counts` accepts were running.
+/// Returns the state of the shards, treating only the nodes for which `counts` returns true as running.
 pub(crate) fn shards(cluster: &dyn Cluster, counts: &dyn Fn(NodeId) -> bool) -> Shards {
     let Some(ring) = cluster.sharded_ring() else { return Shards::default() };
     Shards::on_ring(ring, &mut nodes(cluster).map(|node| (counts(node), cluster.ranges(node))))
 }
 
-/// Returns whether a sorted group of running nodes serves every shard or has a leader, or `None` if the protocol has no
-/// failover.
+/// Returns whether the running nodes in `group` serve every shard or have a leader, or `None` if the protocol has no
+/// failover. `group` must be sorted.
 pub(crate) fn service(cluster: &dyn Cluster, group: &[NodeId]) -> Option<Service> {
     let service = cluster.service(group)?;
     let shards = shards(cluster, &|node| group.binary_search(&node).is_ok());

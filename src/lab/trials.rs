@@ -8,7 +8,8 @@ use crate::fingerprint::Fingerprint;
 use crate::knob::Problem;
 #[cfg(not(target_arch = "wasm32"))]
 pub(super) use crate::observe::Bare as Watcher;
-// The browser build includes the recorder anyway, and a second simulator per protocol is not worth its code size.
+// The browser build reuses the recorder as its observer. Another observer type would compile a second simulator for
+// each protocol, which is not worth the code size.
 #[cfg(target_arch = "wasm32")]
 pub(super) use crate::observe::recorder::Recorder as Watcher;
 use crate::observe::{Observer, Tally};
@@ -22,7 +23,8 @@ use crate::time::Instant;
 ///
 /// # Errors
 ///
-/// Returns an error before the first run if the protocol or the commands are invalid for these settings.
+/// Returns an error before the first run if the simulator rejects the settings or the commands. The fast path does not
+/// validate commands, so check them first with [`prepare`](crate::registry::prepare).
 pub fn trials<P: Protocol>(
     settings: &Settings,
     commands: &[Timed],
@@ -81,7 +83,8 @@ pub fn finish<P: Protocol, O: Observer>(run: &mut Simulation<P, O>, plan: Plan, 
 pub fn drive<P: Protocol, O: Observer>(run: &mut Simulation<P, O>, plan: Plan) -> Ending {
     let until = plan.until.unwrap_or(if run.protocol().silence().comes { Until::Quiet } else { Until::All });
     let latest = plan.latest(until, run.interval());
-    // Without an explicit end condition, a protocol with a failure detector must also detect every crash.
+    // Without an explicit end condition, a run of a protocol with a failure detector also waits until every crash is
+    // detected.
     let watches = plan.until.is_none() && run.census().is_some();
     let detects = watches || until == Until::Detected;
     let stays_local = plan.until.is_none() && may_miss_nodes(run);
@@ -90,11 +93,11 @@ pub fn drive<P: Protocol, O: Observer>(run: &mut Simulation<P, O>, plan: Plan) -
         if !run.awaits_commands()
             && let Some(ending) = ending(run, until).or_else(local_ending)
             && (!watches || run.tally().detection.all_noticed())
-            // No end condition waits for a deleted value, but by default a run must not hide its return.
+            // By default, keep running while a deleted value is spreading again, so that the results show its return.
             && !(plan.until.is_none() && ending == Ending::All && is_reviving(&*run))
         {
             run.advance(run.now(), u64::MAX);
-            // The last detection may have been retracted in the same microsecond.
+            // Check again, because the last detection may have been retracted in the same microsecond.
             if !detects || run.tally().detection.all_noticed() {
                 return ending;
             }

@@ -90,7 +90,8 @@ type Heard = (NodeId, u32, bool);
 pub struct Line {
     /// The time of the event.
     pub at: Instant,
-    /// The node at which the event happened. For a message, this is the receiver.
+    /// The node at which the event happened. For a message, this is the receiver. For most commands, it is
+    /// [`NodeId::NOBODY`].
     pub node: NodeId,
     /// The other node involved, such as a message's sender, or [`NodeId::NOBODY`].
     pub peer: NodeId,

@@ -99,7 +99,8 @@ pub fn discards_at_partitions(setup: &Setup) -> bool {
     has_streams(setup) && has_old_tcp(setup) && commands(setup).any(closes_links)
 }
 
-/// Returns whether the run has packet loss at any time, and uses the `ideal` TCP model, which ignores loss.
+/// Returns whether the run's protocol sends over TCP streams, has packet loss at any time, and uses the `ideal` TCP
+/// model, which ignores loss.
 pub fn ignores_loss(setup: &Setup) -> bool {
     let loss = KNOBS.iter().find(|knob| knob.name == "loss").expect("the network has this knob");
     let is_lossy =

@@ -3,7 +3,8 @@
 //! The modules are never executed. Their definitions are linked into one immutable table, so an import costs a node
 //! neither steps nor memory. That limits how they are written:
 //!
-//! * Module and class bodies hold only `def`, `class`, and assignments of constants or earlier names. So do defaults.
+//! * Module and class bodies hold only `def`, `class`, and assignments of constants or earlier names.
+//! * A parameter's default value must be a constant or an earlier name.
 //! * The only decorators are `property`, `classmethod` and `staticmethod`.
 //! * Every module sees all other modules, and the builtins that start with `_`, without an import.
 //! * Mutable state lives in the dict that `_state()` returns, which belongs to the node.

@@ -78,7 +78,8 @@ pub struct Matcher<'a> {
     /// Warnings about the lines that mention a setting but were not understood.
     pub unread: Vec<String>,
     input: &'a Input,
-    /// This product's entries, by index in the input, with their aliases added to their keys.
+    /// The input entries that belong to this product, by their index in the input. Each entry's `keys` also lists its
+    /// other spellings, such as the config file key that a flag stands for.
     entries: BTreeMap<usize, Entry>,
     /// The outcome for each gossip-related entry, by its index in the input.
     lines: BTreeMap<usize, Line>,

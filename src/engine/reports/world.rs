@@ -127,7 +127,7 @@ impl dyn World + '_ {
         (1..=self.settings().nodes).map(NodeId::new)
     }
 
-    /// Returns whether this copy of a run lies in the past of `present`, on the same branch.
+    /// Returns whether this copy of a run is an earlier state of `present`, on the same branch of its history.
     pub fn leads_to(&self, present: &dyn World) -> bool {
         let (reached, acted) = (self.now(), self.acted());
         reached <= present.now()
@@ -159,7 +159,7 @@ impl dyn World + '_ {
         self.nodes().find(|node| self.truth(*node) == Truth::Running).unwrap_or(NodeId::new(1))
     }
 
-    /// Returns the first node to have the watched update.
+    /// Returns the first node that had the watched update, which is the one that the page displays.
     pub fn origin(&self) -> Option<NodeId> {
         let story = self.recorder().watched_story()?;
         self.nodes().min_by_key(|node| (story.heard[node.index()], story.parent[node.index()]))
@@ -488,7 +488,7 @@ fn default_state(view: View) -> Card {
     Card::new(updates).with(view.facts.iter().map(|(label, value)| Row::detail(label, value)))
 }
 
-/// Returns the latest update of each writer that a message carries.
+/// Returns a card that lists, for each writer, the latest update that a message carries.
 fn default_contents(tally: &Tally, carries: &dyn Fn(Update) -> bool) -> Card {
     let writers = tally.updates().chunk_by(|a, b| a.update.subject == b.update.subject);
     let latest = writers.filter_map(|entries| entries.iter().rfind(|entry| carries(entry.update)));

@@ -18,7 +18,8 @@ const LONG_SILENCE: Duration = Duration::from_secs(10);
 
 /// Explains why `node` lacks `update`. Also returns whether a node failed to store the update.
 ///
-/// The run must be at the failed check, with a probe that targets the update.
+/// The run must be stopped at the failed check. It must have been replayed with `Probe::targeting`, which records what
+/// the program does with the update.
 pub fn cause(run: &Run, node: NodeId, update: Update) -> (Cause, bool) {
     let monitor = &*run.monitor();
     let write = monitor.calls.iter().find(|call| call.trigger == Trigger::Write(update));

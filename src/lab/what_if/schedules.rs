@@ -1,8 +1,8 @@
 //! The steps of each [`Schedule`], and the commands that they generate for one seed.
 //!
 //! A run holds the commands for its own seed as ordinary text, so it can be saved and shared. [`Offered::find`]
-//! recognizes them by generating them again, so that the other seeds of a measurement can get their own keys and
-//! victims.
+//! recognizes a run's schedule by generating the commands again and comparing them. The other seeds of a measurement
+//! can then draw their own keys and their own nodes to fail.
 
 use super::faults::{self, Fault};
 use super::model::Model;

@@ -118,7 +118,8 @@ pub struct Node {
     hints: Hints<Siblings>,
     /// When each busy fallback vnode last served a request, by partition.
     fallback_used: BTreeMap<usize, Instant>,
-    /// Counts anti-entropy exchanges, from a random start. It selects the next partition and replica to compare.
+    /// Counts this node's anti-entropy turns from a random start, including those skipped because the peer seemed down.
+    /// It selects the next partition and replica to compare.
     comparisons: u32,
     /// The counter from which this node creates new actor IDs for version vectors (key epochs).
     epochs: u32,

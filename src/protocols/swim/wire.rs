@@ -109,8 +109,10 @@ impl Format {
         self.label_bytes + u32::from(self.encryption) * ENCRYPTION
     }
 
-    /// Returns a message's kind, size and transport. memberlist never reuses a connection, and the simulated network
-    /// counts only data segments, so the payload includes TCP's handshakes and ACKs.
+    /// Returns a message's kind, size and transport.
+    ///
+    /// The size of a TCP message includes handshakes and ACKs, because memberlist never reuses a connection and the
+    /// simulated network counts only data segments. The legacy `early` model leaves them out.
     #[inline]
     pub fn wire(&self, message: &Message) -> Wire {
         let stream = self.tcp_only || message.is_stream();

@@ -12,9 +12,10 @@ use serde::Serialize;
 #[cfg_attr(test, derive(ts_rs::TS))]
 #[non_exhaustive]
 pub struct StateComparison {
-    /// What the message showed of its sender's state. Under the round clock, that is its state at the round's start.
+    /// The sender's state, as far as the message shows it. With synchronous rounds, this is the state at the start of
+    /// the round.
     pub sender: Held,
-    /// The same part of the receiver's state, before merging.
+    /// The receiver's state for the part that `sender` shows, before the message was merged.
     pub receiver: Held,
     /// How the sender's state relates to the receiver's.
     pub result: ComparisonResult,
@@ -22,7 +23,7 @@ pub struct StateComparison {
     pub more: usize,
 }
 
-/// One side of a comparison.
+/// What one of the two nodes in a comparison holds.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 #[serde(tag = "type", content = "text", rename_all = "lowercase")]
@@ -32,13 +33,13 @@ pub enum Held {
     Nothing,
     /// The name of an update, or the node's whole value under a merge rule.
     Value(String),
-    /// The version of an entry, where a digest was compared.
+    /// The version of an entry. Used when the nodes compared digests.
     Version(u32),
     /// The first digits of a Merkle tree's root hash.
     Hash(String),
 }
 
-/// How the two sides of a comparison relate.
+/// How the sender's state relates to the receiver's.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 #[serde(rename_all = "kebab-case")]

@@ -1,4 +1,5 @@
-//! Groups the messages of a traced copy of the run into exchanges, by following each one's causes to a timer.
+//! Groups messages into anti-entropy exchanges. In a traced replay of the run, each message's chain of causes leads
+//! back to the timer that began its exchange.
 
 use super::comparison::{self, written_at};
 use super::{ExchangeMessage, ExchangeOutcome, ExchangeView, MAX_RECENT, MAX_REPAIRS};
@@ -55,7 +56,7 @@ impl Log {
         Self { world, start, exchanges: BTreeMap::new() }
     }
 
-    /// Returns whether the log covers `start`, and can go on to the present.
+    /// Returns whether the log covers the time `start`, and its replay can be advanced to the state `present`.
     pub fn can_continue(&self, start: Instant, present: &dyn World) -> bool {
         (self.start..=self.world.now()).contains(&start) && self.world.leads_to(present)
     }
@@ -78,13 +79,13 @@ impl Log {
         }
     }
 
-    /// Returns the latest repairs, and the latest exchanges that had not ended before `since`.
+    /// Returns the latest exchanges that repaired a node, and the latest exchanges that had not ended before `since`.
     pub fn select(&self, since: f64) -> Vec<ExchangeView> {
         let ids = self.latest(MAX_RECENT, &|exchange| exchange.ended_at.is_none_or(|at| at >= since));
         ids.iter().map(|id| self.exchanges[id].exchange.clone()).collect()
     }
 
-    /// Returns the sorted ids of the latest repairs, and of the latest `count` exchanges that pass `test`.
+    /// Returns the sorted ids of the latest exchanges that repaired a node, and of the latest `count` that pass `test`.
     fn latest(&self, count: usize, test: &dyn Fn(&ExchangeView) -> bool) -> Vec<u64> {
         let newest_first = || self.exchanges.iter().rev();
         let repairs = newest_first().filter(|(_, entry)| entry.exchange.outcome == ExchangeOutcome::Repaired);
@@ -155,7 +156,8 @@ fn note_effect(world: &dyn World, message: &mut ExchangeMessage, event: &Event, 
     match &event.kind {
         Kind::Receive(_) => {
             message.ended_at = Some(micros(event.at));
-            // The entries that a node was found to lack say nothing about the rest of the sender's state.
+            // Skip the comparison for a message that only delivers missing entries, as it does not show the rest of the
+            // sender's state.
             if message.content != ExchangeContent::Updates {
                 message.comparison = received.and_then(|step| comparison::summarize(world, step));
             }

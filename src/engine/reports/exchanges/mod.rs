@@ -37,7 +37,7 @@ pub struct ExchangeView {
     pub peer: NodeId,
     /// The messages sent so far, in order.
     pub messages: Vec<ExchangeMessage>,
-    /// What has come of the exchange so far.
+    /// The result of the exchange so far.
     pub outcome: ExchangeOutcome,
     /// When the exchange's last message arrived or failed; `None` while a message is undelivered.
     pub ended_at: Option<f64>,
@@ -72,7 +72,7 @@ pub struct ExchangeMessage {
     pub repairs: bool,
 }
 
-/// What has come of an exchange.
+/// The result of an anti-entropy exchange.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 #[serde(rename_all = "kebab-case")]
@@ -138,7 +138,8 @@ impl Reports<'_> {
         repairs.map(|(at, _)| *at).min().unwrap_or(Instant::NEVER)
     }
 
-    /// Returns a time before the start of every exchange that is under way `at`, unless a paused node held it up.
+    /// Returns a time early enough to precede the start of every exchange that is in progress at time `at`. An exchange
+    /// that a paused node held up may have begun earlier.
     fn lead_in(&self, at: Instant) -> Instant {
         let flights = self.present.recorder().flights(Instant::ZERO);
         let slowest = flights.map(|flight| flight.arrives.since(flight.sent)).max().unwrap_or_default();

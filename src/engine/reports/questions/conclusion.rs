@@ -1,4 +1,4 @@
-//! Measures a run and answers its question in a single simulation, for the command line.
+//! Computes a run's metrics and the cluster's reaction to its actions in a single simulation, for the command line.
 
 use super::sides::Sides;
 use super::timeline::Timeline;
@@ -19,7 +19,7 @@ use crate::sim::growth::is_add_node;
 use crate::sim::monitor::LoggedReply;
 use crate::time::Instant;
 
-/// The results of a run: its metrics, questions and story.
+/// The results of a run: its metrics, and how the cluster reacted to its actions.
 pub(crate) struct Conclusion {
     /// The metrics and the digest, at the plan's end.
     pub outcome: Outcome,
@@ -31,25 +31,26 @@ pub(crate) struct Conclusion {
     pub has_revived_value: bool,
     /// How many `add-node` commands have added no node.
     pub failed_additions: usize,
-    /// The simulated time up to which the questions were tracked.
+    /// The simulated time up to which the cluster's reaction to the latest actions was tracked.
     pub at: Instant,
-    /// The questions, latest first. Empty in a cluster that is too large for the page.
+    /// The cluster's progress after the latest actions, newest first. Empty in a cluster that is too large for the
+    /// page.
     pub questions: Vec<ActionQuestion>,
     /// The list of actions and their results. `None` if the run does not track questions.
     pub story: Option<Story>,
-    /// The simulated time up to which the story was tracked. An earlier action's result may come after the latest
-    /// one's.
+    /// The simulated time up to which `story` was tracked. It can be later than `at`, because an earlier action's
+    /// result may come after that of the latest action.
     pub story_end: Instant,
     /// The simulator limits that the run had hit by time `at`.
     pub limits: Limits,
     /// The nodes' estimates of the average at time `at`, if they compute one.
     pub estimates: Estimates,
-    /// The nodes' replies to commands up to time `at`. Empty if there are too many nodes for questions.
+    /// The nodes' replies to commands up to time `at`. Empty in a cluster that is too large for the page.
     pub replies: Vec<LoggedReply>,
 }
 
 impl Conclusion {
-    /// Runs to the plan's end, and then follows the latest question, at most until `horizon`.
+    /// Runs to the plan's end, and then tracks the cluster's reaction to the latest action, at most until `horizon`.
     pub fn of<P: Protocol>(
         settings: Settings,
         commands: Vec<Timed>,
@@ -115,7 +116,8 @@ impl Conclusion {
         }
     }
 
-    /// Adds the story, running on until it is complete or until `horizon`. The other fields keep their earlier values.
+    /// Fills in `story`, continuing the run until every action has its result or until `horizon`. The other fields keep
+    /// their earlier values.
     pub fn with_story<P: Protocol, O: Observer>(self, run: &mut Simulation<P, O>, horizon: Instant) -> Self {
         let story = run.monitor().is_some().then(|| follow_story(run, horizon));
         Self { story, story_end: run.now(), ..self }
@@ -127,7 +129,8 @@ fn failed_additions(world: &dyn World) -> usize {
     attempts.saturating_sub((world.settings().nodes - world.settings().founders()) as usize)
 }
 
-/// Runs on until the latest question is answered or stuck and no client is waiting, and returns the questions.
+/// Continues the run until the cluster has converged after the latest action, or cannot, and no client is waiting.
+/// Returns the progress after the latest actions.
 fn follow(world: &mut dyn World, horizon: Instant) -> Vec<ActionQuestion> {
     let is_answered =
         |world: &dyn World| Timeline::of(world).shown().first().is_some_and(|(_, latest)| latest.is_answered(world));
@@ -156,14 +159,14 @@ fn follow_story(world: &mut dyn World, horizon: Instant) -> Story {
     }
 }
 
-/// Returns when to check a question again, or `None` if it is settled.
+/// Returns when to check the progress of `question` again, or `None` if there is nothing more to wait for.
 fn next_look(world: &dyn World, question: &ActionQuestion) -> Option<Instant> {
     let mut requests = (0..world.latest_waiting().map_or(0, |last| last + 1)).rev().map(|index| world.request(index));
     let is_waiting = requests.any(|request| request.is_waiting() && world.is_running(request.node));
     if is_waiting || question.state == QuestionState::Open {
         return Some(world.now() + world.interval());
     }
-    // A timeout that was already running at the time of the action can still fire and undo these answers.
+    // A timeout that was already running at the time of the action can still fire and undo these kinds of convergence.
     let can_relapse = matches!(
         question.kind,
         QuestionKind::Back | QuestionKind::Members | QuestionKind::Service | QuestionKind::Leader
@@ -199,7 +202,8 @@ fn has_endless_spreader(world: &dyn World, spreads: &dyn Fn(NodeId) -> bool) -> 
     let (sides, topology) = (Sides::of(world), world.topology());
     let lacks_update = |node| world.tally().order().iter().any(|update| !world.knows(node, *update));
     let running = || world.nodes().filter(|node| world.is_running(*node));
-    // Every node gives feedback, but only one that spreads, now or later, repeats the rumor.
+    // Find the nodes whose messages the stop rule counts. Any node gives feedback, but only a node that spreads the
+    // rumor, now or later, sends duplicates of it.
     let senders: Vec<_> = running().filter(|node| counts_feedback || spreads(*node) || lacks_update(*node)).collect();
     let reaches =
         |from, to| (topology.has_link(from, to) || topology.has_link(to, from)) && sides.is_open(world, from, to);
@@ -207,8 +211,8 @@ fn has_endless_spreader(world: &dyn World, spreads: &dyn Fn(NodeId) -> bool) -> 
     world.acted() == world.commands().len() && running().any(|node| spreads(node) && !may_hear(node))
 }
 
-/// Builds the question for a fast-path run (one update, no faults, no stop rule). It has counts, but no per-node
-/// answers.
+/// Builds the progress report for a fast-path run (one update, no faults, no stop rule). It counts the informed nodes,
+/// but does not list them.
 fn plain_spread(tally: &Tally, command: &Timed) -> ActionQuestion {
     let entry = &tally.updates()[0];
     let poll = Poll {

@@ -1,11 +1,18 @@
 //! Tracks how the cluster reacts to each action.
 //!
-//! Each action raises one question, such as "who knows that node 3 is dead?". The nodes that it is about are its
-//! *subjects*. The report gives each node's answer, and the time at which the whole cluster had the answer.
+//! - A *question* is the condition that is tracked after an action, such as "who knows that node 3 is dead?". An action
+//!   raises at most one.
+//! - Its *subjects* are the nodes that it is about, here node 3.
+//! - A node's *answer* says whether the condition holds at that node. The answer is "yes" if the node has the tracked
+//!   update or belief. The question is *answered* once the whole cluster has converged, and *stuck* if that takes
+//!   another action.
+//! - An *incident* is an event at one node, such as a first suspicion, that may become a step of a [`Narrative`].
+//! - A *side* is a group of nodes that a partition separates from the rest. Without a partition, all nodes are on one
+//!   side.
 //!
-//! `raise` chooses a command's `Topic`, which polls every node once. From then on, the `timeline`
-//! is notified after each handler, a `tracker` checks only that handler's node, and any change goes into the
-//! `record`. The `story` lists every action with its question's result.
+//! `raise` chooses a command's `Topic`, the condition to check, and checks it once at every node (a *poll*). From then
+//! on, the `timeline` is notified after each handler, a `tracker` checks only that handler's node, and any change goes
+//! into the `record`. The `story` lists every action with its question's result.
 
 mod access;
 mod accusers;
@@ -71,7 +78,7 @@ pub(crate) use timeline::Timeline;
 use super::Reports;
 
 impl Reports<'_> {
-    /// Returns the questions that the latest two actions raised.
+    /// Returns the cluster's progress after each of the latest two actions, such as which nodes have an update.
     ///
     /// The result depends only on the run and the moment, not on when or how often it is asked for.
     pub fn questions(&self) -> Questions {

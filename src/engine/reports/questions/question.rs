@@ -1,4 +1,5 @@
-//! The state of one tracked question: its current answers, their history, and its stopwatch.
+//! The state of one [question](super): each node's current answer, the history of those answers, and the time to
+//! convergence.
 
 use super::accusers::Accusers;
 use super::awareness::{self, Awareness, Hearers};
@@ -28,35 +29,38 @@ use crate::time::{Duration, Instant};
 const JOIN_TIMEOUT: Duration = Duration::from_secs(10);
 /// About how many bytes the answers and the tracker take per node.
 const BYTES_PER_NODE: usize = 32;
-/// Added to a question's id to form the id of its [`ActionQuestion::rumor`].
+/// The offset from a question's id to the id of its nested question, [`ActionQuestion::rumor`].
 pub(super) const RUMOR_ID_OFFSET: i32 = 1 << 30;
 
 #[derive(Clone)]
 pub(super) struct Question {
     pub raised: Raised,
-    /// The current answers. Their `outlook` is reliable only as to whether the question is answered.
+    /// Each node's current answer. `poll.outlook` reliably says whether the cluster has converged, but the rest of it
+    /// may be stale.
     poll: Poll,
     tracker: Tracker,
     pub record: RecordWriter,
     pub errors: Option<RoundErrors>,
     stopwatch: Stopwatch,
-    /// When the stopwatch stopped, with the `[informed, total]` counts at that time. Later actions can change both
+    /// When the cluster converged, with the `[informed, total]` node counts at that time. Later actions can change both
     /// counts.
     final_count: Option<(Instant, [u32; 2])>,
     steps: Vec<QuestionStep>,
     hearers: Option<Hearers>,
     accusers: Option<Accusers>,
-    /// Whether the answer held before the action. A resumed node handles its inbox in no time, so `end` cannot tell.
+    /// Whether the tracked condition already held before the action. The end time cannot tell, because a resumed node
+    /// handles its inbox in zero simulated time.
     held_before: bool,
-    /// When a manual failover gave up.
+    /// When a manual failover timed out, if one did.
     timed_out: Option<Instant>,
-    /// See [`ActionQuestion::rumor`].
+    /// For a value that was written at several nodes at once, tracks who has it from any writer. See
+    /// [`ActionQuestion::rumor`].
     pub rumor: Option<Box<Question>>,
 }
 
 impl Question {
-    /// Starts tracking from the answers right after the action. `record` continues an earlier question on the same
-    /// topic.
+    /// Starts tracking the cluster's reaction, from the nodes' state right after the action. `record` continues the
+    /// history of an earlier action that tracked the same condition.
     pub fn new(
         raised: Raised,
         world: &dyn World,
@@ -95,24 +99,25 @@ impl Question {
         question
     }
 
-    /// Continues an earlier question that this one was merged with.
+    /// Carries over the state of `earlier`, the question of a previous action that was merged into this one.
     pub fn inherit(&mut self, earlier: &Self) {
         match self.hearers.as_mut().zip(earlier.hearers.as_ref()) {
             Some((hearers, earlier)) => {
                 hearers.inherit(earlier);
-                // The earlier question may have been open only for a node that is now a subject itself.
+                // The earlier question may have been waiting only for a node that this action has now affected too.
                 self.held_before &= hearers.is_empty();
             }
             None => self.held_before &= earlier.held_before,
         }
     }
 
-    /// Returns when the stopwatch stopped.
+    /// Returns when the cluster converged, or `None` if it has not.
     pub fn end(&self) -> Option<Instant> {
         self.stopwatch.end()
     }
 
-    /// See [`ActionQuestion::aftermath_end`].
+    /// Returns the time until which timeouts from the action can still undo convergence. See
+    /// [`ActionQuestion::aftermath_end`].
     pub fn aftermath_end(&self) -> Instant {
         self.stopwatch.aftermath_end
     }
@@ -140,7 +145,7 @@ impl Question {
         subjects.iter().copied().filter(|node| !world.is_up(*node) && world.fault(*node).is_some()).collect()
     }
 
-    /// Returns the question's outage, unless it is over or cannot end without another action.
+    /// Returns the service outage that is being tracked, unless it is over or cannot end without another action.
     pub fn open_outage(&self, world: &dyn World, sides: &Sides) -> Option<OpenOutage> {
         let cause = self.raised.first_fault().filter(|_| self.stopwatch.end().is_none())?;
         let poll = self.current(world, sides);
@@ -154,7 +159,7 @@ impl Question {
             || world.now() == *earliest_end && *action == QuestionAction::Rolling && subjects.iter().any(is_down)
     }
 
-    /// Brings the answers up to date after a handler or a command.
+    /// Updates which nodes meet the tracked condition, after a handler or a command has run.
     pub fn observe(&mut self, world: &dyn World, sides: &Sides, activity: &Activity<'_>) {
         if let Some(rumor) = &mut self.rumor {
             rumor.observe(world, sides, activity);
@@ -217,7 +222,8 @@ impl Question {
         self.record.count(world.now(), &self.poll);
         let is_commanded =
             !activity.is_local && matches!((activity.input)(), Input::Command(index) if index >= self.raised.acted);
-        // If a whole side crashes before any node has declared it dead, its restart is not a relapse.
+        // If one side of a partition crashes entirely before any node has declared it dead, the condition holds only
+        // vacuously. The restart of that side then does not count as lost convergence.
         let was_vacuous = self.raised.topic == Topic::Split && matches!(self.final_count(), Some([0, _]));
         if was_vacuous && !self.is_answered(world) {
             self.stopwatch.discard_answer();
@@ -238,7 +244,7 @@ impl Question {
         }
     }
 
-    /// Returns how many were informed, and how many were asked, when the stopwatch stopped.
+    /// Returns the `[informed, total]` node counts at the time when the cluster converged.
     pub fn final_count(&self) -> Option<[u32; 2]> {
         self.final_count.filter(|(at, _)| self.stopwatch.end() == Some(*at)).map(|(_, count)| count)
     }
@@ -276,7 +282,7 @@ impl Question {
         });
     }
 
-    /// Returns the current answers, with an up-to-date outlook.
+    /// Returns which nodes meet the tracked condition now, and what the cluster is still waiting for.
     pub fn current(&self, world: &dyn World, sides: &Sides) -> Poll {
         let Raised { topic, action, subjects, .. } = &self.raised;
         let mut poll = match self.poll.outlook {
@@ -323,7 +329,7 @@ impl Question {
         poll.pending(Outlook::Waiting(waiting))
     }
 
-    /// Returns whether the answer is about to be undone, because some node has yet to learn of a recent restart.
+    /// Returns whether convergence is about to be lost again, because some node has yet to learn of a recent restart.
     pub fn expects_news(&self, world: &dyn World) -> bool {
         world.now() < self.stopwatch.aftermath_end && self.hearers.as_ref().is_some_and(|all| all.expects_news(world))
     }
@@ -395,7 +401,7 @@ impl Question {
     }
 }
 
-/// Returns whether a recent join may still be connecting, whichever question it raised.
+/// Returns whether a node that was recently told to join may still be connecting.
 fn is_joining(world: &dyn World) -> bool {
     let is_join = |name: &str| world.deeds().iter().any(|deed| deed.name == name && deed.needs == Needs::Newcomers);
     let acted = world.commands()[..world.acted()].iter().rev();

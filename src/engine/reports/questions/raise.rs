@@ -356,7 +356,8 @@ fn hides_failed_join(world: &dyn World, service: &Topic) -> bool {
     let needs_join = obstacles::needs_join(world, &sides);
     match service.poll(world, &sides).outlook.state() {
         QuestionState::Answered => needs_join || Topic::Members.poll(world, &sides).dissenters().any(knows_nobody),
-        // An outage matters more than a join that is retried without an operator.
+        // During an outage, a failed join takes priority only if it needs an operator. One that is retried
+        // automatically does not.
         QuestionState::Open => needs_join,
         QuestionState::Stuck => false,
     }

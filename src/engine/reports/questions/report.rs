@@ -5,12 +5,12 @@ use crate::protocol::NodeId;
 use crate::report::Reason;
 use serde::Serialize;
 
-/// The questions that the latest actions raised.
+/// The cluster's progress after the latest actions. See the [module documentation](super) for the terms.
 #[derive(Clone, Debug, Default, PartialEq, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 #[non_exhaustive]
 pub struct Questions {
-    /// At most two questions, the newest first.
+    /// The progress after each of at most two actions, the newest first.
     pub questions: Vec<ActionQuestion>,
     /// The nodes' replies to the latest command, if it is protocol-specific and not a request to a store.
     pub replies: Vec<Reply>,
@@ -31,7 +31,7 @@ pub struct Reply {
     pub text: String,
 }
 
-/// A question that an action raised, such as "who has the update?", and the cluster's progress toward the answer.
+/// A condition that is tracked after an action, such as "who has the update?", and the cluster's progress toward it.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 #[non_exhaustive]
@@ -39,56 +39,59 @@ pub struct ActionQuestion {
     /// The index of the command that last raised the question. It is -1 for a question that exists from the start, and
     /// lower for a write in a recording of real nodes.
     pub id: i32,
-    /// What the question asks each node.
+    /// The condition that is checked at each node.
     pub kind: QuestionKind,
     /// The kind of action that raised the question.
     pub action: QuestionAction,
     /// The text of the command that raised the question.
     pub command: String,
-    /// The nodes that the action, or its `series`, affected. A node that was later restarted or killed may be left out.
+    /// The nodes that the action affected, including those of the commands in `series`. A node that was later restarted
+    /// or killed may be left out.
     pub subjects: Vec<NodeId>,
     /// The time of the action.
     pub start: f64,
-    /// When the question was answered, or answered again after a relapse that began by `aftermath_end`. Set if and only
-    /// if `state` is `answered`.
+    /// When the cluster converged. If convergence was lost by `aftermath_end`, this is when it was regained. Set if and
+    /// only if `state` is `answered`.
     pub end: Option<f64>,
-    /// The time of the action plus the protocol's failure detection time. Until then, an answer can still be undone.
+    /// The time of the action plus the protocol's failure detection time. Until then, a timeout can still undo
+    /// convergence.
     pub aftermath_end: f64,
-    /// The latest periods in which the answer was lost without moving `end`, because they began after `aftermath_end`
-    /// or with another command.
+    /// The latest periods in which convergence was lost again, but which did not move `end`, because they began after
+    /// `aftermath_end` or with another command.
     pub relapses: Vec<Relapse>,
     /// The outcome of an action that has no duration to measure, such as a refused write.
     pub outcome: Option<QuestionOutcome>,
-    /// How many times a node has changed its answer in the question's [`AnswerRecord`](super::AnswerRecord).
+    /// The number of per-node changes so far in the question's history, the [`AnswerRecord`](super::AnswerRecord).
     pub revision: u32,
-    /// The subjects that no live node monitors.
+    /// The nodes in `subjects` that no live node monitors.
     pub unwatched: Vec<NodeId>,
-    /// Whether the question is open, answered or stuck.
+    /// Whether the cluster is still converging, has converged, or is stuck.
     pub state: QuestionState,
-    /// Why no answer will come. Unless the question is answered, either this or `waiting` is set.
+    /// Why the cluster will never converge. Until it has converged, either this or `waiting` is set.
     pub reason: Option<Reason>,
     /// What the cluster is waiting for.
     pub waiting: Option<Waiting>,
-    /// Each node's answer.
+    /// For each node, whether the tracked condition holds there.
     #[serde(skip_serializing)]
     #[cfg_attr(test, ts(type = "Uint8Array"))]
     pub answers: Vec<NodeAnswer>,
-    /// How many nodes answer yes; for `service`, how many shards they serve.
+    /// The number of nodes at which the tracked condition holds, such as those that have the update. If `kind` is
+    /// `service`, the number of shards that are served.
     pub yes: u32,
-    /// Like `yes`, but without the nodes that have not learned of this particular crash, leave or return.
+    /// The count in `yes`, minus the nodes that have not learned of this particular crash, leave or return.
     pub informed: u32,
-    /// For each node whose answer alone would be misleading, what it knows of the event. Empty if there is no such
-    /// node.
+    /// What each node knows of the crash, leave or return. Set only for nodes whose entry in `answers` would mislead on
+    /// its own, and empty if there are none.
     pub awareness: Vec<Option<Awareness>>,
-    /// For `members`, how many running nodes each node considers alive, and how many it should. Both counts include the
-    /// node itself. Empty above 60 nodes.
+    /// If `kind` is `members`, two counts per node: the running nodes that it considers alive, and those that it
+    /// should. Both counts include the node itself. Empty above 60 nodes.
     pub sees: Vec<[u32; 2]>,
     /// If `reason` is `no-majority` and there are several datacenters, those that cannot elect a leader, numbered from
     /// 1.
     pub leaderless: Vec<u32>,
-    /// How many nodes are in doubt.
+    /// The number of nodes that are only partway there, for example with a suspicion. See [`NodeAnswer::Doubt`].
     pub doubt: u32,
-    /// The value of `yes` at which the count is complete.
+    /// The value that the count `yes` must reach, such as the number of nodes that should get the update.
     pub total: u32,
     /// The plural noun for what is counted, such as "nodes" or "shards".
     pub noun: &'static str,
@@ -100,43 +103,45 @@ pub struct ActionQuestion {
     pub sides: Vec<QuestionSide>,
     /// The name of the update, the item that was written or removed, or the number that a node was given.
     pub value: Option<String>,
-    /// Whether the question is about a removal, so that a node says yes if it has removed `value`.
+    /// Whether the action removed `value`, so that `yes` counts the nodes that have applied the removal.
     pub is_removal: bool,
-    /// The true average.
+    /// In an averaging protocol, the true average of the nodes' inputs.
     pub average: Option<f64>,
-    /// The first event of each kind on the way to the answer, in order of time.
+    /// The milestones on the way to convergence: the first event of each kind, in order of time.
     pub steps: Vec<QuestionStep>,
     /// In a store, the data under the current key.
     pub store: Option<StoreView>,
-    /// The break in the topology, if the question is stuck because of one. More specific than `reason` or `waiting`.
+    /// The gap in the topology that keeps the update from the remaining nodes, if any. More specific than `reason` or
+    /// `waiting`.
     pub gap: Option<Gap>,
     /// The link that was cut or restored, if the command named just one.
     pub link: Option<QuestionLink>,
     /// The node that was added.
     pub newcomer: Option<Newcomer>,
-    /// If the same value was written at several nodes at once, the outer question is about the winning write, and this
-    /// one asks who has the value from any of the writes. Its `id` is not a command's index.
+    /// If the same value was written at several nodes at once, the spread of that value from any of the writers. The
+    /// outer question then tracks only the winning write. The nested `id` is not a command's index.
     pub rumor: Option<Box<ActionQuestion>>,
     /// If the question covers several consecutive kills or restarts, each of them in order. Otherwise empty.
     pub series: Vec<super::SeriesCommand>,
-    /// Whether this kill came while the earlier question's update was still spreading, and caused no outage.
+    /// Whether the action is a kill that caused no outage, and came while the previous action's update was still
+    /// spreading.
     pub interrupts: bool,
     /// If the question tracks several writes, each of them in order. `value` is then unset, and a replica needs only
     /// the writes to its own keys.
     pub writes: Vec<super::StoreWrite>,
-    /// For `service` and `leader`, the earlier fault whose outage was still open at `start`.
+    /// If `kind` is `service` or `leader`, the earlier fault whose outage was still going on at `start`.
     pub outage_cause: Option<super::OutageCause>,
     /// Whether a node was told to write the update while it was paused, and has not done so.
     pub is_unwritten: bool,
 }
 
-/// A period in which an answer no longer held.
+/// A period in which the cluster, having converged, lost that state again.
 #[derive(Clone, Copy, Debug, PartialEq, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 #[non_exhaustive]
 pub struct Relapse {
     pub start: f64,
-    /// When the answer held again. `None` while the relapse lasts.
+    /// When the cluster converged again. `None` while the relapse lasts.
     pub end: Option<f64>,
 }
 
@@ -152,11 +157,11 @@ pub enum QuestionOutcome {
     Unnoticed,
     /// A manual failover timed out.
     TimedOut,
-    /// The answer already held before the action.
+    /// The tracked condition already held before the action.
     Unaffected,
 }
 
-/// What a question asks each node.
+/// The condition that is checked at each node after an action. The *subjects* are the nodes that the action affected.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 #[serde(rename_all = "kebab-case")]
@@ -166,11 +171,11 @@ pub enum QuestionKind {
     Update,
     /// Is the node's estimate within 1% of the average?
     Average,
-    /// Has the node declared the crashed or paused subjects dead?
+    /// Has the node declared the crashed or paused nodes dead?
     Dead,
-    /// Has the node stopped treating the subjects, which were told to leave, as members?
+    /// Has the node stopped treating the nodes that were told to leave as members?
     Left,
-    /// Does the node consider the subjects alive?
+    /// Does the node consider the nodes that the action affected alive?
     Back,
     /// Has the node declared the other sides of the partition dead?
     Split,
@@ -184,7 +189,7 @@ pub enum QuestionKind {
     Replicas,
 }
 
-/// The kind of action that raised a question.
+/// The kind of action whose effect is tracked.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 #[serde(rename_all = "kebab-case")]
@@ -209,39 +214,39 @@ pub enum QuestionAction {
     Rolling,
     Failover,
     Repair,
-    /// A setting was changed. That raises a question only if it frees a stuck update.
+    /// A setting was changed. That is tracked only if it lets a stuck update spread again.
     Set,
 }
 
-/// Whether a question has its answer.
+/// Whether the cluster has converged after an action.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 #[serde(rename_all = "kebab-case")]
 #[non_exhaustive]
 pub enum QuestionState {
-    /// The question is not answered at the moment, but waiting may help.
+    /// The cluster has not converged yet, but waiting may help.
     Open,
-    /// The question is answered.
+    /// The cluster has converged.
     Answered,
-    /// The question cannot be answered without another action.
+    /// The cluster cannot converge without another action.
     Stuck,
 }
 
-/// One node's answer.
+/// Whether the tracked condition, such as having an update, holds at one node.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS), ts(rename = "AnswerName"))]
 #[serde(rename_all = "lowercase")]
 #[repr(u8)]
 #[non_exhaustive]
 pub enum NodeAnswer {
-    /// The question is not for this node.
+    /// The condition does not apply to this node.
     Unasked = 0,
-    /// No.
+    /// The condition does not hold at this node.
     No = 1,
-    /// The node only suspects the subjects, knows about only some of them, knows that it has no leader, or has a write
-    /// that no leader has accepted.
+    /// The node is partway there: it only suspects the affected nodes, knows about only some of them, knows that it has
+    /// no leader, or has a write that no leader has accepted.
     Doubt = 2,
-    /// Yes.
+    /// The condition holds at this node.
     Yes = 3,
     /// The node is not running.
     Down = 4,
@@ -293,8 +298,8 @@ pub enum Waiting {
     Rolling,
     /// Waiting to see whether a cut that does not partition the cluster causes false suspicions.
     FalseAlarm,
-    /// Waiting for messages to get around a cut that does not partition the cluster. The answer is overdue, and may not
-    /// come without a heal.
+    /// Waiting for messages to get around a cut that does not partition the cluster. Convergence is overdue, and may
+    /// not come without a heal.
     Detour,
 }
 
@@ -305,9 +310,10 @@ pub enum Waiting {
 pub struct QuestionSide {
     /// The side's nodes, as inclusive ranges.
     pub nodes: Vec<[NodeId; 2]>,
-    /// The question's `yes` count on this side.
+    /// The number of nodes on this side of the partition that have the tracked update or belief, or the number of
+    /// shards that they serve.
     pub yes: u32,
-    /// The question's `total` count on this side.
+    /// The value that the count `yes` must reach on this side of the partition.
     pub total: u32,
     /// Why the side cannot serve clients or elect a leader.
     pub reason: Option<Reason>,
@@ -319,7 +325,7 @@ pub struct QuestionSide {
     pub may_hang: bool,
 }
 
-/// An event on the way to an answer.
+/// A milestone on the cluster's way to convergence, such as the first suspicion.
 #[derive(Clone, Copy, Debug, PartialEq, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 #[non_exhaustive]
@@ -363,7 +369,7 @@ pub struct StoreView {
     pub replicas: Vec<NodeId>,
     /// Each replica, and every other node that holds a copy or a hint.
     pub copies: Vec<StoreCopy>,
-    /// The request that raised the question, or that was still pending at that time.
+    /// The client request that is being tracked, or one that was still pending when tracking began.
     pub client: Option<StoreClient>,
     /// Whether the key's latest write is a removal, whose item came back when siblings were merged.
     pub is_resurrected: bool,
@@ -413,7 +419,7 @@ pub struct StoreClient {
     pub answered_at: Option<f64>,
     /// The items that a read returned, or that a write adds.
     pub values: Vec<String>,
-    /// The items that a stale read lacks.
+    /// The items that a stale read should have returned, but did not.
     pub missing: Vec<String>,
     /// The items that a stale read holds, although they were removed.
     pub removed: Vec<String>,

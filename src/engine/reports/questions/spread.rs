@@ -54,7 +54,8 @@ fn deleted_value(world: &dyn World, removal: Update) -> Option<String> {
     world.short_name(Update { version: removal.version - 1, ..removal })
 }
 
-/// Sets the outlook of a poll that has the nodes' answers.
+/// Sets `poll.outlook`: whether `updates` have reached every node, and if not, what they wait for or why they never
+/// will. `poll` must already say which nodes have them.
 pub(super) fn judge_updates(world: &dyn World, sides: &Sides, updates: &[Update], mut poll: Poll) -> Poll {
     let mut incomplete = updates.iter().copied().rfind(|update| is_incomplete(world, *update));
     for &update in updates {
@@ -71,7 +72,7 @@ pub(super) fn judge_updates(world: &dyn World, sides: &Sides, updates: &[Update]
     poll.pending(outlook)
 }
 
-/// Asks about the update that `writer` was told to write while it was paused.
+/// Checks which nodes have the update that `writer` was told to write while it was paused. It may not be written yet.
 pub(super) fn held(world: &dyn World, sides: &Sides, writer: NodeId, position: Option<usize>) -> Poll {
     if let Some(update) = update_at(world, position) {
         return updates(world, sides, &[update]);
@@ -100,7 +101,7 @@ fn update_at(world: &dyn World, position: Option<usize>) -> Option<Update> {
     world.tally().order().get(position?).copied()
 }
 
-/// Returns the updates of a topic that have been written.
+/// Returns the updates that `topic` tracks, as far as they have been written.
 pub(super) fn updates_of(topic: &Topic, world: &dyn World) -> Vec<Update> {
     match topic {
         Topic::Updates(updates) => updates.clone(),
@@ -109,7 +110,7 @@ pub(super) fn updates_of(topic: &Topic, world: &dyn World) -> Vec<Update> {
     }
 }
 
-/// Returns the updates of a topic that have been written, and not purged.
+/// Returns the updates that `topic` tracks, as far as they have been written and not purged.
 pub(super) fn written(topic: &Topic, world: &dyn World) -> Vec<Update> {
     updates_of(topic, world).into_iter().filter(|update| !is_purged(world, *update)).collect()
 }
@@ -118,8 +119,8 @@ pub(super) fn count_purged(world: &dyn World, updates: &[Update]) -> usize {
     updates.iter().filter(|update| is_purged(world, **update)).count()
 }
 
-/// If the topic's value was written at several nodes at once, returns a topic for the first write, which the others
-/// supersede.
+/// If the tracked value was written at several nodes at once, returns a topic that tracks the first of those writes,
+/// which the others supersede.
 pub(super) fn shared_word(topic: &Topic, world: &dyn World) -> Option<Topic> {
     let Topic::Updates(updates) = topic else { return None };
     // Under a merge rule, each write has its own writer and value.
@@ -148,7 +149,7 @@ fn update_outlook(world: &dyn World, sides: &Sides, update: Update, poll: &Poll)
         return outlook;
     }
     if let Some(outlook) = obstacles::of_update(world, sides, update, poll) {
-        // `why_spread_ended` cannot tell while another update is in flight.
+        // Check here for a lost update, because `why_spread_ended` cannot detect one while another update is in flight.
         let is_lost = outlook == Outlook::Waiting(Waiting::Restart)
             && !world.is_undelivered(&|_, to, tells| tells && world.is_frozen(to))
             && world.tally().of(update).is_none_or(|entry| entry.knowing == 0);
@@ -190,7 +191,7 @@ pub(super) fn has_average(world: &dyn World, node: NodeId, average: f64) -> bool
     world.estimate(node).is_some_and(|estimate| Estimate::error(estimate.value, average) <= Estimate::ACCURACY)
 }
 
-/// Returns whether the running nodes of some island still have different estimates.
+/// Returns whether running nodes that can reach each other still have different estimates of the average.
 fn is_mixing(world: &dyn World, sides: &Sides) -> bool {
     let differ = |low: f64, high: f64| high - low > Estimate::AGREEMENT * high.abs();
     let is_mixing_pair = |(a, b): (NodeId, NodeId)| {
@@ -210,7 +211,8 @@ fn is_mixing(world: &dyn World, sides: &Sides) -> bool {
     })
 }
 
-/// Sets the outlook of a poll that has the nodes' answers.
+/// Sets `poll.outlook`: whether all estimates have converged, and if not, what they wait for or why they never will.
+/// `poll` must already say which nodes have converged.
 pub(super) fn judge_average(world: &dyn World, sides: &Sides, poll: Poll) -> Poll {
     if poll.yes == poll.total {
         return poll.unanimous(world);
@@ -220,7 +222,7 @@ pub(super) fn judge_average(world: &dyn World, sides: &Sides, poll: Poll) -> Pol
     } else if is_mixing(world, sides) {
         Outlook::Waiting(Waiting::Gossip)
     } else if sides.is_split() {
-        // What was sent across the partition does not come back when it heals.
+        // The part of the sum that was sent into the partition is lost, and a heal does not bring it back.
         if world.tally().undeliverable > 0 { Outlook::Never(Reason::MassLost) } else { Outlook::Waiting(Waiting::Heal) }
     } else if world.nodes().any(|node| world.truth(node) == Truth::Paused) {
         Outlook::Waiting(Waiting::Resume)

@@ -1,4 +1,4 @@
-//! The question about a store's write: which replicas have it, and what the client received.
+//! Tracks a write to a key-value store: which replicas have it, and what the client received.
 
 use super::sides::Sides;
 use super::topic::{Outlook, Poll};
@@ -42,7 +42,7 @@ pub(super) struct Write {
     pub key: String,
     /// The write's index among the run's requests. `None` if the key has never been written.
     pub request: Option<usize>,
-    /// Further writes that the same question follows, to any key.
+    /// The request indices of further writes, to any key, that are tracked together with this one.
     pub others: Vec<usize>,
 }
 
@@ -141,13 +141,13 @@ impl Change {
     }
 }
 
-/// What a poll of a write depends on, so that one node's handler can be checked without asking the others.
+/// The state on which a write's progress depends, cached so that only one node needs checking after each handler.
 #[derive(Clone)]
 pub(super) struct Watch {
     write: Write,
     change: Option<Change>,
     answers: Vec<NodeAnswer>,
-    /// The key's replicas according to each of the nodes that decide who is asked.
+    /// The nodes whose views of the ring determine the key's replicas, each with its list of replicas.
     rings: Vec<(NodeId, Vec<NodeId>)>,
 }
 
@@ -158,7 +158,7 @@ impl Watch {
         Self { write: write.clone(), change, answers, rings: replica_lists(world, &write.key) }
     }
 
-    /// Returns whether a node's handler has changed the poll.
+    /// Returns whether the handler that just ran at `node` has changed the write's progress.
     pub fn has_changed(&self, world: &dyn World, node: NodeId) -> bool {
         let Some((change, index)) = self.change.as_ref().zip(self.write.request) else { return false };
         let has_new_answer = match self.answers[node.index()] {
@@ -291,7 +291,7 @@ pub(super) fn client(world: &dyn World, index: usize) -> StoreClient {
     }
 }
 
-/// Adds those of `replicas` that have crashed to the poll's totals, because the answer is not complete without them.
+/// Adds those of `replicas` that have crashed to the poll's totals, because the write is not complete without them.
 pub(super) fn count_crashed(world: &dyn World, sides: &Sides, replicas: &[NodeId], poll: &mut Poll) {
     for node in world.nodes().filter(|node| world.truth(*node) == Truth::Crashed && replicas.contains(node)) {
         poll.total += 1;
@@ -299,7 +299,7 @@ pub(super) fn count_crashed(world: &dyn World, sides: &Sides, replicas: &[NodeId
     }
 }
 
-/// Polls the replicas about a single write, ignoring `write.others`.
+/// Checks which replicas have a single write, ignoring `write.others`.
 pub(super) fn poll(world: &dyn World, sides: &Sides, write: &Write) -> Poll {
     let replicas = write.request.map(|_| replicas(world, &write.key)).unwrap_or_default();
     let change = write.request.map(|index| Change::of(world, index));
@@ -343,7 +343,8 @@ fn outlook(world: &dyn World, sides: &Sides, poll: &Poll, holders: &[(NodeId, Op
     let sources = |node| running().filter(move |(holder, _)| sides.side(*holder) == sides.side(node));
     let is_owed = |node| sources(node).any(|(_, hint_for)| *hint_for == Some(node));
     let mut reachable = poll.dissenters().filter(|node| world.is_running(*node) && sources(*node).next().is_some());
-    // A paused holder matters only if no other is running, and a replica is up to receive the write.
+    // A paused node with the write is worth waiting for only if no running node has the write, and a replica is up to
+    // receive it.
     let needs_holder = running().next().is_none() && poll.dissenters().next().is_some();
     let mut needed = poll.dissenters().chain(holders.iter().filter(|_| needs_holder).map(|(holder, _)| *holder));
     Outlook::Waiting(match reachable.clone().next() {

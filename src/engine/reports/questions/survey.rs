@@ -83,8 +83,8 @@ impl Survey {
         survey
     }
 
-    /// Returns, for each side of a partition, the members that could demonstrate `evidence`, judging by the
-    /// cluster-wide status counts.
+    /// Returns, for each side of a partition, the subjects that its nodes should check for `evidence`, judging by the
+    /// cluster-wide status counts. Without a partition, there is one side.
     fn candidates(&self, world: &dyn World, sides: &Sides, evidence: Evidence) -> Vec<Vec<NodeId>> {
         let (census, is_split) = (world.census().unwrap_or_default(), self.audience == Audience::OtherSides);
         let mut companions = vec![0; sides.count()];

@@ -1,6 +1,6 @@
-//! Tracks the questions that a run's commands have raised.
+//! Tracks the [questions](super) that a run's commands have raised.
 //!
-//! The [`Timeline`] is the run's [`Monitor`], so it sees every change of an answer, and rewinds and branches with the
+//! The [`Timeline`] is the run's [`Monitor`], so it sees every change at every node, and rewinds and branches with the
 //! run.
 
 use super::question::{Question, RUMOR_ID_OFFSET};
@@ -30,7 +30,7 @@ pub(crate) struct Timeline {
     questions: Vec<(i32, Question)>,
     /// How many of `questions` are displayed.
     shown: usize,
-    /// The latest question's request, or one that was still waiting, as an index into the run's requests.
+    /// The index, among the run's client requests, of the latest action's request or of one that was still pending.
     request: Option<usize>,
     /// The nodes' replies since the latest command.
     replies: Vec<Reply>,
@@ -42,7 +42,8 @@ pub(crate) struct Timeline {
     before: Option<Before>,
     /// The update that was stuck before the current command. Set only if the command changes a setting.
     stuck_update: Option<Topic>,
-    /// The questions that are no longer displayed, but whose results the story still needs. The latest is first.
+    /// The questions that are no longer displayed, but still tracked to give earlier actions their results. The latest
+    /// is first.
     background: Vec<Question>,
     story: StoryWriter,
 }
@@ -86,8 +87,9 @@ impl Timeline {
         })
     }
 
-    /// Describes a displayed question for a narrative. Unlike in [`report`](Self::report), `steps` has entries for each
-    /// subject, `store` is set only for a write, and the sides' `can_read` and `can_write` are unset.
+    /// Returns the report on the displayed question with this id, for building a step-by-step explanation. Unlike in
+    /// [`report`](Self::report), `steps` has entries for each affected node, `store` is set only for a write, and
+    /// `can_read` and `can_write` are unset in `sides`.
     pub(super) fn question(&self, world: &dyn World, id: i32) -> Option<ActionQuestion> {
         let shown = self.find(id)?;
         let request = self.request_of(id, shown);
@@ -97,8 +99,8 @@ impl Timeline {
         Some(question)
     }
 
-    /// Returns the index of a displayed question's request. The earlier question keeps its request if a kill
-    /// interrupted it.
+    /// Returns the index of the client request that belongs to a displayed question. The earlier question keeps its
+    /// request if a kill interrupted it.
     fn request_of(&self, id: i32, question: &Question) -> Option<usize> {
         let (latest_id, latest) = &self.questions[0];
         let is_own = matches!(&question.raised.topic, Topic::Write(write) if write.request == self.request);
@@ -114,7 +116,8 @@ impl Timeline {
             question.series.clone_from(&shown.raised.series.commands);
             question.interrupts = shown.raised.interrupts && questions.is_empty();
             let key = shown.raised.topic.key().or(key.as_deref());
-            // Both questions are usually about the same key, so reuse the result, which takes a poll of every node.
+            // Both questions are usually about the same key, so reuse the store's view. Computing it means checking
+            // every node.
             let latest = questions.first().and_then(|latest| Some((latest.store.as_ref()?, &latest.sides)));
             if let Some((store, judged)) = latest.filter(|(store, _)| Some(store.key.as_str()) == key) {
                 question.store = Some(StoreView { client: request.and(store.client.clone()), ..store.clone() });
@@ -158,7 +161,7 @@ impl Timeline {
         self.questions.iter().map(|(_, question)| question).chain(&self.background)
     }
 
-    /// Returns the topic of the latest question about an update, if that is in this state.
+    /// Returns the topic of the latest question about an update, provided that this question is in `state`.
     fn latest_update(&self, world: &dyn World, state: QuestionState) -> Option<&Topic> {
         let question = self.followed().find(|question| question.raised.topic.kind().is_about_write())?;
         (question.current(world, &self.sides).outlook.state() == state).then_some(&question.raised.topic)
@@ -186,7 +189,8 @@ impl Timeline {
         if self.before.is_some() {
             self.survey_cluster(world);
         }
-        // With several updates on their way, most handlers concern only one of them.
+        // Skip the questions that this handler cannot affect. With several updates spreading, most handlers concern
+        // only one.
         let background = self.background.iter_mut().filter(|question| !question.ignores(activity));
         for question in self.questions.iter_mut().map(|(_, question)| question).chain(background) {
             if self.before.is_some() {
@@ -244,7 +248,7 @@ impl Timeline {
         self.show(world, question, request);
     }
 
-    /// Returns the update that was stuck before a setting was changed, if it can now go on.
+    /// Returns the update that was stuck before a setting was changed, if it can now spread again.
     fn freed_update(&mut self, world: &dyn World) -> Option<Topic> {
         let topic = self.stuck_update.take()?;
         self.latest_update(world, QuestionState::Open).is_some().then_some(topic)

@@ -1,4 +1,4 @@
-//! Finds out what one handler has done to a question's answers, without asking the other nodes.
+//! Updates a [question](super) incrementally: after each handler, it checks only the node that ran the handler.
 
 use super::sides::Sides;
 use super::store::Watch;
@@ -10,10 +10,11 @@ use crate::protocol::{Means, NodeId, Note, Update};
 use crate::report::Leadership;
 use crate::time::Instant;
 
-/// In a larger cluster, an outage's outlook is recomputed once per round instead of in every report. Counts stay exact.
+/// The largest cluster in which every report recomputes what an outage is waiting for. A larger cluster does so once
+/// per round. Node counts are always exact.
 const MAX_EXACT_OUTAGE_NODES: u32 = 24;
 
-/// The state needed to update a question's answers incrementally between two full polls.
+/// The state needed to update incrementally which nodes meet the tracked condition, between two checks of all nodes.
 #[derive(Clone)]
 pub(super) enum Tracker {
     /// The tracked updates, and how many of them are expired tombstones. Empty until the update has been written.
@@ -22,24 +23,25 @@ pub(super) enum Tracker {
     Beliefs(Survey),
     /// The nodes that take part in elections, in order. Their answers depend on one another.
     Servers(Vec<(NodeId, Leadership)>),
-    /// Each node's group, and whether it accepts clients; and when to poll again even if none of that changes.
+    /// Each node's group and whether the node accepts clients, followed by the time at which to check all nodes again
+    /// even if none of that changes.
     Shards(Vec<(usize, bool)>, Option<Instant>),
     Replicas(Vec<Watch>),
-    /// Only a command can change an answer.
+    /// No handler can affect the tracked condition. Only a command can.
     Idle,
 }
 
-/// The effect of a handler on a question's answers.
+/// How a handler has changed which nodes meet the tracked condition.
 pub(super) enum Finding {
     Nothing,
     /// The handler's node now has this answer. Includes the peer whose status change caused it, if any.
     Answer(NodeAnswer, Option<NodeId>),
-    /// Any answer may have changed.
+    /// Any node may be affected, so all must be checked again.
     PollAgain,
 }
 
 impl Tracker {
-    /// Polls every node, and returns the result together with a tracker that keeps it up to date.
+    /// Checks `topic` at every node, and returns the result together with a tracker that keeps it up to date.
     pub fn start(topic: &Topic, world: &dyn World, sides: &Sides) -> (Self, Poll) {
         if let Some(survey) = membership::survey(topic, world, sides) {
             let poll = membership::ask(topic, world, sides, &survey);
@@ -71,7 +73,7 @@ impl Tracker {
         (tracker, poll)
     }
 
-    /// Returns whether an answer can change in a handler that writes no note.
+    /// Returns whether the tracked condition can change even in a handler that reports no [`Note`].
     pub fn needs_every_handler(&self) -> bool {
         !matches!(self, Self::Updates(..) | Self::Beliefs(_) | Self::Idle)
     }
@@ -87,7 +89,8 @@ impl Tracker {
         !updates.is_empty() && notes.iter().all(|(_, note)| is_unrelated(note))
     }
 
-    /// Checks how a handler that reported `notes` has changed the answer of `node`. `old` is the previous answer.
+    /// Checks whether a handler that reported `notes` has changed the tracked condition at `node`. `old` is the node's
+    /// previous answer.
     pub fn check(
         &mut self,
         world: &dyn World,
@@ -138,7 +141,8 @@ impl Tracker {
         }
     }
 
-    /// Returns `poll` with an up-to-date outlook, which also depends on messages in flight and the like.
+    /// Returns `poll` with its `outlook` (what the cluster is waiting for) recomputed. The outlook depends on more than
+    /// the nodes' answers, such as messages in flight.
     pub fn judge(&self, topic: &Topic, world: &dyn World, sides: &Sides, poll: &Poll) -> Poll {
         match self {
             Self::Updates(updates, _) if !updates.is_empty() => {

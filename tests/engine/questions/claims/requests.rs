@@ -1,4 +1,5 @@
-//! Checks the claims that a side of a partition can or cannot read, write or serve, by sending that request in a fork.
+//! Checks the claims that a side of a partition can or cannot read, write or serve, or has a leader, by sending a
+//! matching request in a fork of the run.
 
 use super::actions::pick;
 use super::clients::Clients;

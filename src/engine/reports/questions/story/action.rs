@@ -64,9 +64,11 @@ pub(super) struct Acted<'a> {
     pub requests: Range<usize>,
     /// The nodes that the command affected, in ascending order.
     pub nodes: Vec<NodeId>,
-    /// The question that the command raised or reopened, unless its node refused it.
+    /// The condition that is tracked because of the command. `None` if there is none, or if the node refused the
+    /// command.
     question: Option<&'a Question>,
-    /// The question's current count. `None` for a client request, whose result comes from the client instead.
+    /// The cluster's current progress after the command. `None` for a client request, whose result comes from the
+    /// client instead.
     count: Option<StoryCount>,
 }
 
@@ -76,14 +78,15 @@ impl<'a> Acted<'a> {
         let index = world.acted() - 1;
         let question = scene.staged.first().filter(|(id, _)| *id == index as i32).map(|(_, question)| question);
         let requests = before.requests..world.request_count();
-        // Of several nodes, some may have obeyed.
+        // A refusal counts only if the command went to a single node. Of several nodes, some may have obeyed.
         let is_refused = |question: &&Question| {
             question.raised.subjects.len() == 1 && requests.is_empty() && refusal::is_in(world, index, activity)
         };
         let question = question.filter(|question| !is_refused(question));
         let own = question.filter(|_| requests.is_empty());
         let nodes = match own.map(|question| &question.raised) {
-            // The subjects of a series include those of its earlier commands.
+            // In a series of kills or restarts, take only the last command's nodes, because `subjects` includes the
+            // earlier ones.
             Some(raised) => raised.series.commands.last().map_or(&raised.subjects, |last| &last.nodes).clone(),
             None => requests.clone().map(|index| world.request(index).node).collect(),
         };
@@ -96,17 +99,17 @@ impl<'a> Acted<'a> {
         self.question.filter(|_| self.requests.is_empty()).map(|question| &question.raised)
     }
 
-    /// Returns whether the command was merged into the question of the preceding kills or restarts.
+    /// Returns whether the command is tracked together with the preceding kills or restarts.
     pub fn is_series(&self) -> bool {
         self.raised().is_some_and(|raised| !raised.series.commands.is_empty())
     }
 
-    /// Returns whether the command's question can produce a result that is worth reporting.
+    /// Returns whether tracking the cluster's reaction to the command can produce a result that is worth reporting.
     pub fn has_result(&self) -> bool {
         let Some((raised, count)) = self.raised().zip(self.count.as_ref()) else { return false };
         let held_already = count.outcome == Some(QuestionOutcome::Unaffected);
         let is_unwritten = count.reason == Some(Reason::NoUpdate);
-        // The question about a cut that does not partition the cluster stays open forever.
+        // After a cut that does not partition the cluster, tracking never ends.
         let is_endless = raised.earliest_end == Instant::NEVER;
         !held_already && !is_unwritten && !is_endless
     }
@@ -185,7 +188,7 @@ impl<'a> Acted<'a> {
 
     fn action(&self, world: &dyn World) -> Option<QuestionAction> {
         match self.requests.clone().next() {
-            // A read reopens the question of an earlier action.
+            // A read resumes the tracking of an earlier write, so do not report that write's kind of action.
             Some(index) if world.request(index).written.is_none() => Some(QuestionAction::Read),
             _ if matches!(self.operation, Operation::Set(..)) => Some(QuestionAction::Set),
             _ => self.question.map(|question| question.raised.action),

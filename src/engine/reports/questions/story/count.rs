@@ -1,4 +1,4 @@
-//! Reads a question's count for the story.
+//! Summarizes the progress after an action, such as "3 of 4 nodes have the update", as a [`StoryCount`].
 
 use super::{NodeSet, Scene, StoryCount, StoryEnding};
 use crate::engine::reports::micros;
@@ -21,7 +21,8 @@ pub(super) fn merge_rule(world: &dyn World) -> Option<&'static str> {
     settings.has("merge").then(|| settings.choice("merge")).filter(|rule| *rule != "newest")
 }
 
-/// Returns a question's count now. An open question counts as interrupted at this moment.
+/// Returns the current progress of `question`. If the cluster is still converging, the result is marked as interrupted
+/// now.
 pub(super) fn of(scene: &Scene<'_>, question: &Question) -> StoryCount {
     let Scene { world, sides, .. } = *scene;
     let question = as_shown(question);
@@ -30,11 +31,12 @@ pub(super) fn of(scene: &Scene<'_>, question: &Question) -> StoryCount {
     let since = micros(question.raised.start);
     let (ending, at) = match poll.outlook.state() {
         QuestionState::Answered => {
-            // No handler stops the stopwatch if the answer waited only for a rolling restart to end.
+            // There is no recorded end time if the cluster was only waiting for a rolling restart to finish.
             let end = question.end().unwrap_or(question.raised.earliest_end.max(question.raised.start));
             (StoryEnding::Answered, micros(end))
         }
-        // The record may go back to an earlier action that asked the same.
+        // The last change may predate this action, because the history is shared with earlier actions on the same
+        // topic.
         QuestionState::Stuck => (StoryEnding::Stuck, question.record.last_change().max(since)),
         QuestionState::Open => (StoryEnding::Interrupted, micros(world.now())),
     };
@@ -79,8 +81,8 @@ pub(super) fn of(scene: &Scene<'_>, question: &Question) -> StoryCount {
     }
 }
 
-/// Returns what a topic's count is about, and [`StoryCount::has_left`]. A node that is killed while it leaves is not
-/// marked dead by the nodes that learn of its leave.
+/// Returns the values of [`StoryCount::kind`] and [`StoryCount::has_left`] for `topic`. A node that is killed while it
+/// leaves is not marked dead by the nodes that learn of its leave.
 fn kind_of(world: &dyn World, topic: &Topic) -> (QuestionKind, bool) {
     let Topic::Dead(nodes) = topic else { return (topic.kind(), false) };
     let census = world.census().unwrap_or_default();
@@ -91,7 +93,8 @@ fn kind_of(world: &dyn World, topic: &Topic) -> (QuestionKind, bool) {
     (QuestionKind::Left, opinions().all(|opinion| opinion.of(Belief::Left) > 0 && opinion.of(Belief::Dead) == 0))
 }
 
-/// Returns [`StoryCount::down`] and [`StoryCount::repaired`] for a stuck question.
+/// For a write that is stuck, returns the replicas that are down and those that were repaired. See [`StoryCount::down`]
+/// and [`StoryCount::repaired`].
 fn stuck_replicas(world: &dyn World, raised: &Raised, poll: &Poll) -> [NodeSet; 2] {
     let Topic::Write(write) = &raised.topic else { return Default::default() };
     let is_only_obstacle = poll.yes > 0 && poll.dissenters().next().is_none();

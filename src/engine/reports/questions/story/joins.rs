@@ -1,4 +1,5 @@
-//! Follows the nodes that join a store's ring. That takes much longer than becoming known, which their question asks.
+//! Tracks the nodes that join a store's ring. Getting a part of the ring takes much longer than becoming known to the
+//! members, which is tracked separately.
 
 use super::lines::Lines;
 use super::{Scene, StoryEvent};
@@ -11,16 +12,17 @@ use crate::sim::monitor::Activity;
 use crate::time::{Duration, Instant};
 use std::collections::{BTreeMap, BTreeSet};
 
-/// A member may have agreed to a join just before it went away. The new ring then arrives within this time.
+/// How long to wait before a join counts as blocked by an unreachable member. The member may have agreed just before it
+/// went away, and the new ring then arrives within this time.
 const COMMIT_TIME: Duration = Duration::from_secs(2);
 
 #[derive(Clone, Default)]
 pub(super) struct Joins {
     /// The nodes that have yet to get their part of the ring. A failed join goes on when its node is restarted.
     joining: BTreeSet<NodeId>,
-    /// The nodes that have their part, but that some member may still list as joining.
+    /// The nodes that have their part of the ring, but that some member may still list as joining.
     finishing: BTreeSet<NodeId>,
-    /// Since when each joining node has lacked a member that must agree.
+    /// For each joining node, the time since which a member that must agree to the join has been unreachable.
     blocked_since: BTreeMap<NodeId, Instant>,
     /// The `(joining node, unreachable member)` pairs that have been reported.
     obstacles: BTreeSet<(NodeId, NodeId)>,
@@ -40,13 +42,13 @@ impl Joins {
 
     /// Returns whether a join may finish, or fail, without another command.
     pub fn is_open(&self, world: &dyn World) -> bool {
-        // Where joins are staged, only an added node commits its own.
+        // If joins are staged, only a node from `add-node` commits its own join. Any other waits for the operator.
         self.pending(world).any(|node| world.contact_of(node).is_some() || world.pending_leave(node, node).is_none())
     }
 
     pub fn observe(&mut self, scene: &Scene<'_>, activity: &Activity<'_>, lines: &mut Lines) {
         let Scene { world, sides, .. } = *scene;
-        // A node that cannot get its data replies to its operator.
+        // A reply to the operator may mean that a joining node cannot get its data.
         for &(node, _) in activity.replies {
             if let Some(source) = world.missing_source(node)
                 && self.obstacles.insert((node, source))

@@ -1,4 +1,4 @@
-//! The story's lines, and how similar ones are folded into one.
+//! Stores the lines of a run's summary (the *story*), and merges similar lines into one.
 
 use super::{NodeSet, StoryAction, StoryEvent, StoryLine, StoryResult, Takeover};
 use crate::engine::reports::micros;
@@ -7,7 +7,7 @@ use crate::protocol::NodeId;
 use std::collections::BTreeSet;
 use std::rc::Rc;
 
-/// A line lists only this many of its takeovers, the latest.
+/// The maximum number of takeovers that a line lists. The latest are kept.
 const MAX_TAKEOVERS: usize = 8;
 
 /// A line that more nodes can be added to. The full set is kept here, because the line's [`NodeSet`] may omit them.
@@ -19,9 +19,9 @@ struct Fold {
 
 #[derive(Clone, Default)]
 pub(super) struct Lines {
-    /// Checkpoints share the lines that have not changed between them.
+    /// All lines so far. They are reference-counted, so that checkpoints share the unchanged ones.
     all: Vec<Rc<StoryLine>>,
-    /// The nodes of the latest action's line.
+    /// The nodes that the latest action's line is about.
     acted_on: BTreeSet<NodeId>,
     false_deaths: Option<Fold>,
     stops: Option<Fold>,
@@ -59,7 +59,8 @@ impl Lines {
         line.is_final = true;
     }
 
-    /// Ends the merging of stops, joins and takeovers. Must be called before an action on `nodes` gets its own line.
+    /// Stops adding to the current lines about stops, joins and takeovers. Must be called before an action on `nodes`
+    /// gets its own line.
     pub fn begin_action(&mut self, nodes: &[NodeId]) {
         self.acted_on = nodes.iter().copied().collect();
         self.stops = None;
@@ -78,7 +79,8 @@ impl Lines {
         self.all.len()
     }
 
-    /// Starts a new line the next time that a running node is declared dead.
+    /// Stops adding to the current line about false positives. The next running node to be declared dead starts a new
+    /// line.
     pub fn close_false_deaths(&mut self) {
         self.false_deaths = None;
     }

@@ -62,7 +62,8 @@ impl Losses {
             if means == Means::Own {
                 return false;
             }
-            // An update's count includes the nodes that have a newer version.
+            // Each count includes the nodes that have a newer version, so equal counts mean that no node still holds
+            // the loser.
             let knowing = |update| world.tally().of(update).map_or(0, |entry| entry.knowing);
             let is_gone = knowing(loser) == knowing(winner);
             if is_gone {
@@ -88,7 +89,8 @@ impl Losses {
         }
     }
 
-    /// The later timestamp wins, and then the higher node, as in [`LastWriter`](crate::kit::last_writer::LastWriter).
+    /// Returns the conflict, if any, between `update` and the write with the latest timestamp so far. The later
+    /// timestamp wins, and then the higher node, as in [`LastWriter`](crate::kit::last_writer::LastWriter).
     fn compare_timestamps(&mut self, world: &dyn World, node: NodeId, update: Update) -> Option<Conflict> {
         let timestamp = world.wall_clock(node);
         let (leader, leading) = *self.last_writer.get_or_insert((update, timestamp));

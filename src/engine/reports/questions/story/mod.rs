@@ -43,13 +43,14 @@ use std::ops::Range;
 use verdicts::Verdicts;
 use watch::{Ruling, Watch};
 
-/// Each watched question takes time after every handler, and memory in every checkpoint.
+/// The maximum number of actions that wait for their results at once. Each takes time after every handler, and memory
+/// in every checkpoint.
 const MAX_WATCHES: usize = 4;
-/// Some results never come, such as a repair that needs a read. This many detection times after the last command, the
-/// story stops waiting.
+/// How long after the last command to stop waiting for results, in multiples of the failure detection time. Some
+/// results never come, such as a repair that needs a read.
 const MAX_WAIT_IN_DETECTION_TIMES: u64 = 5;
 
-/// The parts of the run that the story reads.
+/// The parts of the run's state that are needed to write its summary.
 pub(super) struct Scene<'a> {
     pub world: &'a dyn World,
     pub sides: &'a Sides,
@@ -76,7 +77,7 @@ pub(super) struct StoryWriter {
     requests: Vec<(usize, Range<usize>)>,
     replies: Replies,
     quiet: Option<QuietPeriod>,
-    /// How many of the run's crashes have been looked at.
+    /// How many of the run's crashes have been processed.
     crashes_seen: usize,
     joins: Joins,
     verdicts: Verdicts,
@@ -87,19 +88,19 @@ pub(super) struct StoryWriter {
 }
 
 impl StoryWriter {
-    /// Returns whether the timeline must keep following a question.
+    /// Returns whether some line is still waiting for the result of the action `raised`, so that it must stay tracked.
     pub fn watches(&self, raised: &Raised) -> bool {
         self.watches.iter().any(|watch| watch.follows(raised))
     }
 
-    /// Stops watching a question whose update was overwritten without a command.
+    /// Stops waiting for the result of the action `raised`, because its update was overwritten without a command.
     pub fn discard(&mut self, raised: &Raised) {
         for watch in self.watches.extract_if(.., |watch| watch.follows(raised)) {
             watch.freeze(&mut self.lines, None);
         }
     }
 
-    /// Returns whether the story can change in a handler that writes no note.
+    /// Returns whether the story can change even in a handler that reports no `Note`.
     pub fn needs_every_handler(&self, world: &dyn World) -> bool {
         self.joins.pending(world).next().is_some()
     }
@@ -109,7 +110,8 @@ impl StoryWriter {
         self.lines.len() * size_of::<usize>() + self.watches.len() * size_of::<Watch>()
     }
 
-    /// Saves the current counts. Must be called before each command, because the command may change them.
+    /// Saves the progress of each action that awaits its result. Must be called before each command, because the
+    /// command may change that progress.
     pub fn prepare(&mut self, scene: &Scene<'_>) {
         self.before = Before::of(scene.world);
         self.replies.close(scene.world, &mut self.lines);
@@ -177,7 +179,8 @@ impl StoryWriter {
         self.observe(scene, activity);
     }
 
-    /// Gives the line of a command without a question or a request its result, or begins to wait for one.
+    /// Sets the result of a command that is neither tracked to convergence nor a client request, or begins to wait for
+    /// that result.
     fn find_other_result(&mut self, scene: &Scene<'_>, acted: &Acted<'_>, line: usize, activity: &Activity<'_>) {
         let world = scene.world;
         if let Some(result) = acted.shortfall(world, &self.before) {
@@ -206,7 +209,8 @@ impl StoryWriter {
     pub fn record_replayed_write(&mut self, scene: &Scene<'_>) {
         let raised = &scene.staged[0].1.raised;
         for watch in self.watches.extract_if(.., |watch| raised.topic.replaces(&scene.question(watch).raised.topic)) {
-            // As after a command, an overwritten value keeps its count only if it was stuck.
+            // As after a command, the line of an overwritten value gets a result only if the value had stopped
+            // spreading.
             let count = Some(watch.count(scene)).filter(|count| count.ending == StoryEnding::Stuck);
             watch.freeze(&mut self.lines, count);
         }
@@ -215,8 +219,8 @@ impl StoryWriter {
         self.watch(scene, Watch::new(line, raised));
     }
 
-    /// Returns whether to merge `action` into the last line. Consecutive kills, or restarts, share a line if they form
-    /// one question or if none of them has a result.
+    /// Returns whether to merge `action` into the last line. Consecutive kills, or restarts, share a line if they are
+    /// tracked together or if none of them has a result.
     fn joins_last_line(&self, acted: &Acted<'_>, action: &StoryAction) -> bool {
         let Some((index, last)) = self.lines.last() else { return false };
         let is_repeated = matches!(action.action, Some(QuestionAction::Kill | QuestionAction::Restart))
@@ -232,7 +236,8 @@ impl StoryWriter {
 
     fn watch(&mut self, scene: &Scene<'_>, new: Watch) {
         if self.watches.len() == MAX_WATCHES {
-            // Evict the watch of an open outage last, because later actions are timed from its start.
+            // When too many actions await results, drop an ongoing outage last, because later actions are timed from
+            // its start.
             let worth = |watch: &Watch| (!watch.is_late, watch.is_about_outage(scene));
             let index = (0..MAX_WATCHES).min_by_key(|index| worth(&self.watches[*index])).unwrap_or_default();
             self.watches.remove(index).freeze(&mut self.lines, None);
@@ -284,8 +289,8 @@ impl StoryWriter {
         }
     }
 
-    /// Records nodes that have stopped: `node` in its own handler or, for `NOBODY`, any node in a command or rolling
-    /// restart.
+    /// Records nodes that have stopped. After a handler, `node` is the handler's node. After a command or a step of a
+    /// rolling restart, `node` is `NOBODY`, and any node may have stopped.
     fn find_stops(&mut self, scene: &Scene<'_>, node: NodeId) {
         let world = scene.world;
         let crashes = world.tally().detection.crashes();
@@ -305,7 +310,7 @@ impl StoryWriter {
         let has_left = self.verdicts.end_leave(node);
         if error.is_some() || !has_left && !is_commanded {
             self.lines.add_stop(scene.world, node, error);
-            // The fault may be why the node has stopped, so it must not read as harmless.
+            // An earlier cut or packet loss may be why the node has stopped, so stop counting that fault as harmless.
             self.end_quiet_period();
         }
         for watch in self.watches.extract_if(.., |watch| watch.is_ended_by_stop(scene, node)) {
@@ -326,7 +331,7 @@ impl StoryWriter {
         self.requests.len() < open
     }
 
-    /// Finalizes the lines whose questions are answered. Returns whether there were any.
+    /// Finalizes the lines of the actions after which the cluster has converged. Returns whether there were any.
     fn collect_answers(&mut self, scene: &Scene<'_>) -> bool {
         let open = self.watches.len();
         self.watches.retain_mut(|watch| {

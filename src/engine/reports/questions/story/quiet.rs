@@ -1,4 +1,4 @@
-//! Measures for how long a cut link or packet loss leads to no false alarm.
+//! Measures how long the cluster goes without a false positive after a link is cut or packet loss begins.
 
 use super::action::Acted;
 use super::{Scene, StoryResult};
@@ -7,13 +7,14 @@ use crate::protocol::{Belief, NodeId, Note};
 use crate::sim::operation::Operation;
 use crate::time::Instant;
 
-/// The time since a fault, in which no live node has been marked dead.
+/// A period that begins with a network fault, and lasts as long as no live node is marked dead.
 #[derive(Clone)]
 pub(super) struct QuietPeriod {
     pub line: usize,
     start: Instant,
     has_false_suspicion: bool,
-    /// The result just before the latest command. It stands if a live node is marked dead after that command.
+    /// The period's result just before the latest command. It becomes final if a live node is marked dead after that
+    /// command.
     pub before_command: Option<StoryResult>,
 }
 
@@ -29,14 +30,15 @@ impl QuietPeriod {
         if !is_fault || scene.sides.is_split() {
             return None;
         }
-        // A false alarm from before the fault would go unmentioned.
+        // Begin no period if a live node is already marked dead, because the result would hide that false positive.
         let census = world.census()?;
         let mut opinions = world.nodes().zip(census.opinions());
         let is_quiet = opinions.all(|(node, opinion)| !world.is_up(node) || opinion.of(Belief::Dead) == 0);
         is_quiet.then_some(Self { line, start: world.now(), has_false_suspicion: false, before_command: None })
     }
 
-    /// Returns the result so far. There is none within the first round, in which nothing can have timed out.
+    /// Returns how long the period has lasted, as a result. Returns `None` within the first round, in which nothing can
+    /// have timed out.
     pub fn result(&self, world: &dyn World) -> Option<StoryResult> {
         let duration = world.now().since(self.start);
         (duration >= world.interval()).then_some(StoryResult::NoFalseDeath {

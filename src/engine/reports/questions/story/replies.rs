@@ -12,17 +12,18 @@ use crate::sim::monitor::{Activity, Input};
 #[derive(Clone)]
 struct Awaited {
     line: usize,
-    /// The index of the command.
+    /// The command's index among the run's commands.
     command: usize,
     /// The nodes that may reply after the command itself has run.
     nodes: Vec<NodeId>,
-    /// The node that redirected the command, and its reply. That is the result unless another one follows.
+    /// The node that redirected the command, and its reply. That reply is the command's result unless another reply
+    /// follows.
     redirect: Option<(NodeId, StoryResult)>,
 }
 
 #[derive(Clone, Default)]
 pub(super) struct Replies {
-    /// Oldest first. All but the latest command's have been redirected.
+    /// The commands that await a reply, oldest first. All but the latest command have been redirected.
     awaited: Vec<Awaited>,
 }
 
@@ -43,7 +44,8 @@ impl Replies {
         }
     }
 
-    /// Records a handler's reply. While a store's client is waiting, such a reply may be for that client instead.
+    /// Records a handler's reply as the result of a waiting command. If `is_client_waiting`, the reply may be meant for
+    /// a store's client instead.
     pub fn observe(&mut self, world: &dyn World, activity: &Activity<'_>, is_client_waiting: bool, lines: &mut Lines) {
         let Some((node, text)) = activity.replies.first() else { return };
         let is_meant = |awaited: &Awaited| match awaited.redirect {

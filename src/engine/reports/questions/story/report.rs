@@ -50,7 +50,7 @@ pub struct StoryLine {
 pub enum StoryEvent {
     /// A command, several kills or restarts in a row, or a write in a recording of real nodes.
     Action(StoryAction),
-    /// Running nodes were marked dead. More are added until the network or a setting changes.
+    /// Running nodes were marked dead. Further ones are added to this line until the network or a setting changes.
     #[non_exhaustive]
     FalseDeath { nodes: NodeSet },
     /// Nodes became leader or master, `count` times before the next command. The latest few are listed.
@@ -59,9 +59,11 @@ pub enum StoryEvent {
     /// A value was replaced by one whose writer had not seen it, or was outranked by an earlier write's timestamp.
     #[non_exhaustive]
     ValueLost { value: String, winner: String, cause: LossCause },
-    /// An update arrived after its line's result had become final. `since` is the time of that line.
+    /// An update finished spreading after the result of its action had become final. The count's `since` is the time of
+    /// that action.
     LateUpdate(StoryCount),
-    /// Nodes stopped without being told to. More with the same error are added until the next command.
+    /// Nodes stopped without being told to. Further nodes with the same error are added to this line until the next
+    /// command.
     #[non_exhaustive]
     Stopped { nodes: NodeSet, error: Option<String> },
     /// A joining node has asked `source` for its data without success.
@@ -70,7 +72,8 @@ pub enum StoryEvent {
     /// An added node cannot get its part of the ring, because `member` must agree but is down, paused or cut off.
     #[non_exhaustive]
     RingBlocked { member: NodeId },
-    /// Nodes have joined a store's ring, and no longer hold up another join. More are added until the next command.
+    /// Nodes have joined a store's ring, and no longer hold up another join. Further ones are added to this line until
+    /// the next command.
     #[non_exhaustive]
     Joined { nodes: NodeSet },
     /// A deleted value is back, because its tombstones had expired or because siblings were merged.
@@ -87,13 +90,14 @@ pub struct StoryAction {
     pub commands: Vec<u32>,
     /// The text of the last of those commands.
     pub command: String,
-    /// That command as typed data.
+    /// The last command in parsed form.
     pub decoded: Option<Box<CommandView>>,
     /// The label of a protocol-specific command.
     pub label: Option<String>,
     /// The kind of action. `None` if the command has no matching kind, or affected no node.
     pub action: Option<QuestionAction>,
-    /// The id of the question that the action raised or reopened.
+    /// The id of the [`ActionQuestion`](crate::engine::reports::questions::ActionQuestion) that tracks the action's
+    /// effect.
     pub question: Option<i32>,
     /// The nodes that the action affected, or else those that it named.
     pub nodes: NodeSet,
@@ -121,12 +125,13 @@ pub struct StoryAction {
 #[non_exhaustive]
 #[allow(clippy::large_enum_variant, reason = "`Count` is released without a box, and is the usual result")]
 pub enum StoryResult {
-    /// How the action's question ended.
+    /// How far the cluster converged after the action, such as how many nodes got an update.
     Count(StoryCount),
     /// The action's completed requests to a store, usually one.
     #[non_exhaustive]
     Requests { clients: Vec<StoreClient> },
-    /// The first reply to a command that raised no question or was refused, or the last one after redirects.
+    /// A node's first reply to a command that was refused or whose effect is not tracked. After redirects, the last
+    /// reply.
     #[non_exhaustive]
     Reply { at: f64, node: NodeId, text: String, is_refusal: bool, is_redirected: bool },
     /// The command reached no node or message that it could act on.
@@ -135,7 +140,8 @@ pub enum StoryResult {
     /// After a cut or under packet loss, no live node was marked dead for this long.
     #[non_exhaustive]
     NoFalseDeath { duration: f64, has_false_suspicion: bool },
-    /// A clock that was set back has stopped at zero, and so has moved only this far. Of several, the least is given.
+    /// A clock that was set back has stopped at zero, and so has moved by only `moved`. For several clocks, this is the
+    /// smallest amount.
     #[non_exhaustive]
     ClockStopped { moved: f64 },
 }
@@ -162,41 +168,44 @@ pub enum RefusalCause {
     NoMessage,
 }
 
-/// A question's count at one moment.
+/// The cluster's progress after an action, at one moment, such as "3 of 4 nodes have the update".
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 #[non_exhaustive]
 pub struct StoryCount {
-    /// What the question asked.
+    /// The condition that was checked at each node.
     pub kind: QuestionKind,
-    /// How the question ended.
+    /// Whether the cluster converged, got stuck or was interrupted.
     pub ending: StoryEnding,
     /// The time of the line's action.
     pub since: f64,
-    /// When the question was answered, when a stuck count last changed, or when a command interrupted the question.
+    /// When the cluster converged, when a stuck count last changed, or when another command interrupted the tracking.
     pub at: f64,
     /// For an update that spreads in rounds, the round of `at`, counted from `since`.
     pub rounds: Option<u32>,
-    /// How many nodes said yes; for `service`, how many shards they served.
+    /// The number of nodes at which the tracked condition held. If `kind` is `service`, the number of shards that were
+    /// served.
     pub yes: u32,
-    /// The value of `yes` at which the count is complete.
+    /// The value that the count `yes` must reach, such as the number of nodes that should get the update.
     pub total: u32,
     /// The plural noun for what is counted, such as "nodes" or "shards".
     pub noun: &'static str,
-    /// For `dead`, `left` and `back`, the nodes that the count is about. A later command may have removed some.
+    /// If `kind` is `dead`, `left` or `back`, the nodes that died, left or came back. A later command may have removed
+    /// some from this set.
     pub subjects: NodeSet,
     /// The update or item. `None` if there are several, and under a merge rule, where a node that has an update may
     /// still show another value.
     pub value: Option<String>,
     /// Whether the count is of the nodes that have removed `value`.
     pub is_removal: bool,
-    /// The writes, if the question tracks several.
+    /// The writes, if several are tracked together.
     pub writes: Vec<StoreWrite>,
-    /// Why no answer will come. A stuck question has either this or `waiting`.
+    /// Why the cluster will never converge. If `ending` is `stuck`, either this or `waiting` is set.
     pub reason: Option<Reason>,
-    /// The action that would unblock a stuck question.
+    /// The action that a stuck cluster needs in order to converge.
     pub waiting: Option<Waiting>,
-    /// The break in the topology, if the question is stuck because of one. More specific than `reason` or `waiting`.
+    /// The gap in the topology that keeps the update from the remaining nodes, if any. More specific than `reason` or
+    /// `waiting`.
     pub gap: Option<Gap>,
     /// If there is a gap, the nodes that lack the update.
     pub lacking: NodeSet,
@@ -204,7 +213,8 @@ pub struct StoryCount {
     pub down: NodeSet,
     /// If a store's write is stuck, the replicas that the action brought back and that have the write now.
     pub repaired: NodeSet,
-    /// For `left` after a kill or a pause, whether the nodes learned of a leave, and none detected a failure.
+    /// Whether the other nodes learned that a killed or paused node had left, and none detected a failure. Only set if
+    /// `kind` is `left`.
     pub has_left: bool,
     /// The outcome of an action that has no duration to measure, such as a refused write.
     pub outcome: Option<QuestionOutcome>,
@@ -214,17 +224,17 @@ pub struct StoryCount {
     pub takeovers: Vec<Takeover>,
 }
 
-/// How a question ended.
+/// How the tracking of an action's effect ended.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 #[serde(rename_all = "kebab-case")]
 #[non_exhaustive]
 pub enum StoryEnding {
-    /// The question was answered.
+    /// The cluster converged.
     Answered,
-    /// The question could not be answered without another action.
+    /// The cluster could not converge without another action.
     Stuck,
-    /// A later command came first. The count is from just before that.
+    /// Another command came before the cluster converged. The count is from just before that command.
     Interrupted,
 }
 
@@ -283,7 +293,7 @@ pub struct NodeSet {
 }
 
 impl NodeSet {
-    /// `nodes` must be in ascending order.
+    /// Creates a set from `nodes`, which must be in ascending order.
     pub(super) fn of(nodes: impl IntoIterator<Item = NodeId>) -> Self {
         let mut set = Self::default();
         for node in nodes {

@@ -16,7 +16,8 @@ pub(super) struct Revivals {
 }
 
 impl Revivals {
-    /// Records that a node has learned `update`. It is a deleted value if a tombstone that replaced it has expired.
+    /// Handles a node's learning of `update`, and reports the update if it is a deleted value whose tombstone has
+    /// expired.
     pub fn observe(&mut self, world: &dyn World, update: Update, lines: &mut Lines) {
         let Some(entry) = world.tally().of(update) else { return };
         if world.is_removal(update) {

@@ -1,4 +1,5 @@
-//! Finds false positives: running nodes that are declared dead although no fault explains it.
+//! Finds false positives: running nodes that are declared dead. Only a partition, a leave, or a recent restart, resume
+//! or heal excuses such a verdict. Other faults, such as packet loss, do not.
 
 use super::lines::Lines;
 use super::watch::is_repair;

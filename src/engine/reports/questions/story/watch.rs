@@ -185,7 +185,8 @@ impl Watch {
             if is_same && is_turning_point && acted.has_result() {
                 return Ruling::Freeze;
             }
-            // An update does not stop spreading because the action that asked about it is undone.
+            // Freeze the result if the new action undoes the old one or hides its news. An update that is still tracked
+            // is exempt from undoing, because it goes on spreading.
             if undoes(new, old) && !(is_write && is_same) || hides_news(scene, new, old) {
                 return Ruling::Freeze;
             }
