@@ -1,6 +1,7 @@
 //! The primitive operations from which commands are built.
 //!
-//! Only these are compiled once per protocol. [`obey`](super::obey) calls them through a trait object.
+//! Only these are compiled once per protocol. [`apply_command`](super::apply_command) calls them through a trait
+//! object.
 
 use super::dropping::Target;
 use super::machine::{self, Machines, Waiting};

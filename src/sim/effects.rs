@@ -35,7 +35,7 @@ pub(super) struct Label {
     pub bytes: u32,
     marks: Marks,
     /// Delivery can be skipped if the message arrives before this time at a node that has every update. See
-    /// [`old_news`](super::old_news).
+    /// [`redundant`](super::redundant).
     spared_before: Instant,
 }
 
@@ -349,7 +349,7 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
         };
         let arrives = self.now + delay;
         let flight = label.flight(to, self.now, arrives, fate);
-        if fate == Fate::Arrives && arrives < label.spared_before && self.old_news.is_sated(to) {
+        if fate == Fate::Arrives && arrives < label.spared_before && self.redundant.is_sated(to) {
             self.count_old_news(flight);
             return None;
         }

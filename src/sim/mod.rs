@@ -21,8 +21,8 @@
 //! | 2. `depart` | `effects.rs` | Reports the message to the observer. A lost or blocked message ends here. |
 //! | 3. `post` | `effects.rs` | Stores the message, and schedules its arrival in the event [`queue`]. |
 //! | 4. `next_event` | `mod.rs` | Pops the arrival once it is the earliest event, and advances the time. |
-//! | 5. `arrive` | `arrive.rs` | Routes the message through the receiver's link and inbox, if those are modeled. |
-//! | 6. `deliver` | `arrive.rs` | Checks that the receiver is up, and counts the delivery. |
+//! | 5. `arrive` | `delivery.rs` | Routes the message through the receiver's link and inbox, if those are modeled. |
+//! | 6. `deliver` | `delivery.rs` | Checks that the receiver is up, and counts the delivery. |
 //! | 7. `handle` | `effects.rs` | Runs [`Protocol::message`] on the receiver's state, and collects its effects. |
 //! | 8. `apply` | `effects.rs` | Applies those effects in order. Each new message starts at step 1. |
 //!
@@ -36,11 +36,11 @@
 //! | --- | --- |
 //! | `mod.rs` | The state of a run, and the event loop |
 //! | `effects.rs` | Running a handler, and sending its messages |
-//! | `arrive.rs` | Delivering messages, and firing timers |
+//! | `delivery.rs` | Delivering messages, and firing timers |
 //! | `network.rs` | Latency, loss, duplication and partitions |
 //! | `clock.rs` | When each node gossips |
 //! | `queue.rs`, `slot.rs` | The event queue |
-//! | `look.rs` | Read-only queries about a run |
+//! | `queries.rs` | Read-only queries about a run |
 //!
 //! # Commands
 //!
@@ -50,7 +50,7 @@
 //! | --- | --- |
 //! | `command.rs`, `selection.rs`, `aliases.rs` | Parsing |
 //! | `operation.rs` | The complete list of commands |
-//! | `obey.rs`, `control.rs` | Validating and executing a command; starting and stopping nodes |
+//! | `apply_command.rs`, `control.rs` | Validating and executing a command; starting and stopping nodes |
 //! | `blocked_udp.rs`, `dropping.rs`, `growth.rs`, `link_commands.rs` | `block-udp`, `drop`, `add-node`, link cuts |
 //!
 //! # Optional features
@@ -61,44 +61,45 @@
 //! | --- | --- |
 //! | Slow or paused nodes, inboxes, bandwidth, clock skew | `machine.rs`, `paused.rs` |
 //! | TCP, which takes over stream messages in step 1 | `streams.rs`, `resending.rs`, `tcp/` |
-//! | Synchronous rounds, whose messages bypass the event queue | `take_turns` in `arrive.rs` |
-//! | Rare events, such as a refused connection | `errands.rs` |
+//! | Synchronous rounds, whose messages bypass the event queue | `take_turns` in `delivery.rs` |
+//! | Rare events, such as a refused connection | `rare_events.rs` |
 //! | Rewinding and branching | `history.rs` |
 //! | The scenario format and its legacy models | `scenario.rs`, `legacy.rs`, `legacy_streams.rs` |
-//! | Bookkeeping for metrics and reports | `beliefs.rs`, `recipients.rs`, `requests.rs`, `words.rs` |
+//! | Bookkeeping for metrics and reports | `beliefs.rs`, `recipients.rs`, `requests.rs`, `injected_text.rs` |
 //! | Tracing and checking a run | `tracing.rs`, `following.rs`, `exchanges.rs`, `monitor.rs`, `audit.rs` |
-//! | Optimizations that do not change the result | `old_news.rs`, `prefetch.rs`, `wasm_heap.rs` |
+//! | Optimizations that do not change the result | `redundant.rs`, `prefetch.rs`, `wasm_heap.rs` |
 
 pub(crate) mod aliases;
-mod arrive;
+mod apply_command;
 mod audit;
 mod beliefs;
 mod blocked_udp;
 pub mod clock;
 pub mod command;
 mod control;
+mod delivery;
 pub(crate) mod dropping;
 mod effects;
-mod errands;
 pub(crate) mod exchanges;
 mod following;
 pub(crate) mod growth;
 pub mod history;
+mod injected_text;
 mod knobs;
 pub mod legacy;
 mod legacy_streams;
 pub(crate) mod link_commands;
-mod look;
 pub mod machine;
 pub(crate) mod monitor;
 pub mod network;
-mod obey;
-mod old_news;
 pub(crate) mod operation;
 mod paused;
 mod prefetch;
+mod queries;
 pub mod queue;
+mod rare_events;
 mod recipients;
+mod redundant;
 mod requests;
 mod resending;
 pub mod scenario;
@@ -109,7 +110,6 @@ mod tcp;
 mod tracing;
 #[cfg(target_arch = "wasm32")]
 mod wasm_heap;
-mod words;
 
 #[allow(deprecated)]
 pub use crate::compat::letters;
@@ -122,21 +122,21 @@ use crate::protocol::{Connection, Effect, NodeId, Protocol, Start};
 use crate::settings::{self, Settings};
 use crate::time::{Duration, Instant};
 use crate::topology::Topology;
+pub use apply_command::{check, check_clock};
 use clock::{Clock, Turn};
 use command::Timed;
 use control::Control;
-use errands::Errand;
+use injected_text::InjectedText;
 pub use knobs::KNOBS;
 use machine::Machines;
 use network::Network;
-pub use obey::{check, check_clock};
-use old_news::OldNews;
 use queue::Queue;
+use rare_events::Errand;
+use redundant::OldNews;
 use slab::Slab;
 use std::collections::{BTreeMap, VecDeque};
 use std::rc::Rc;
 use tcp::Tcp;
-use words::Words;
 
 /// The total size of nodes, in bytes, that fits in a core's L1 cache and so needs no prefetching.
 const FITS_IN_NEAR_CACHE: usize = 48 << 10;
@@ -151,9 +151,9 @@ pub struct Simulation<P: Protocol, O: Observer> {
     topology: Rc<Topology>,
     now: Instant,
     queue: Queue<Happening<P::Timer>>,
-    errands: Slab<Errand>,
+    rare_events: Slab<Errand>,
     letters: Slab<Letter<P::Message>>,
-    old_news: OldNews,
+    redundant: OldNews,
     nodes: Vec<Host<P::Node>>,
     /// For each node created by `add-node`, the node through which it joined.
     contacts: Vec<NodeId>,
@@ -189,7 +189,7 @@ pub struct Simulation<P: Protocol, O: Observer> {
     corrupting: Vec<NodeId>,
     commands: Vec<Timed>,
     next_command: usize,
-    words: Words,
+    injected_text: InjectedText,
     held: paused::HeldInputs,
     requests: requests::Requests,
     /// The error message of each node that is down because it crashed itself.
@@ -286,7 +286,7 @@ enum Happening<T> {
         node: NodeId,
         life: u16,
     },
-    /// The rare event in this slot of the `errands` slab is due.
+    /// The rare event in this slot of the `rare_events` slab is due.
     Errand(u32),
     #[default]
     Round,
@@ -330,9 +330,9 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
             topology: Rc::new(Topology::new(&settings.shape, settings.nodes, seed)),
             now: Instant::ZERO,
             queue: Queue::default(),
-            errands: Slab::new(),
+            rare_events: Slab::new(),
             letters: Slab::new(),
-            old_news: OldNews::default(),
+            redundant: OldNews::default(),
             nodes: (0..settings.nodes as usize).map(NodeId::at).map(host).collect(),
             contacts: Vec::new(),
             commons: P::Commons::default(),
@@ -353,7 +353,7 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
             corrupting: Vec::new(),
             commands,
             next_command: 0,
-            words: Words::default(),
+            injected_text: InjectedText::default(),
             held: BTreeMap::new(),
             requests: requests::Requests::default(),
             faults: BTreeMap::new(),
@@ -457,9 +457,9 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
         self.next_command += 1;
         self.observer.commanded(self.now, timed.text().to_string());
         self.trace(|tracer, now| tracer.command(now, timed.text(), matches!(timed.command, command::Command::Own(_))));
-        self.old_news.forget();
+        self.redundant.forget();
         let operation = timed.command.decode();
-        <dyn Control>::obey(self, operation);
+        <dyn Control>::apply_command(self, operation);
         self.update_connections(operation);
         self.after_command(self.next_command - 1);
         self.settle();

@@ -91,7 +91,7 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
             (Instruction::Remove, _) => Order::Remove,
             (Instruction::Write(word), _) => {
                 let merged = self.protocol.next_merged_write(node, self.node(node));
-                self.words.add(&word, merged)
+                self.injected_text.add(&word, merged)
             }
             (Instruction::Own(other), Command::Own(own)) => {
                 Order::Do(Request { deed: &own.deed, other, words: &own.words })
@@ -101,7 +101,7 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
         let written = self.tally.order().len();
         self.serve(node, command, order);
         if order == Order::Remove {
-            self.words.removals.extend(&self.tally.order()[written..]);
+            self.injected_text.removals.extend(&self.tally.order()[written..]);
         }
     }
 

@@ -271,12 +271,12 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
     /// Returns the text value that `inject` wrote in an update, if any. A corrupted version has the same text.
     #[doc(alias = "value")]
     pub fn word(&self, news: Update) -> Option<&str> {
-        self.words.get(news)
+        self.injected_text.get(news)
     }
 
     /// Returns whether `remove` wrote an update.
     pub(crate) fn is_removal(&self, update: Update) -> bool {
-        self.words.removals.contains(&update)
+        self.injected_text.removals.contains(&update)
     }
 
     /// Returns a short name for an update: its injected text, the protocol's name for it, or else a letter (A to Z,
@@ -353,7 +353,7 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
             self.protocol.fingerprint(state, &mut print);
         }
         self.protocol.fingerprint_commons(&self.commons, &mut print);
-        self.words.fingerprint(&mut print);
+        self.injected_text.fingerprint(&mut print);
         print.value()
     }
 }

@@ -41,17 +41,17 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
     ///
     /// Skipping also stays off with the machine model, a round-based clock, or pending rare events or corruption.
     pub(super) fn unwatched_until(&mut self, deadline: Option<Instant>) {
-        let is_calm = self.machines.is_none() && self.errands.is_empty() && self.corrupting.is_empty();
-        self.old_news.until = deadline.filter(|_| !cfg!(no_shortcuts) && is_calm && self.clock.period().is_none());
+        let is_calm = self.machines.is_none() && self.rare_events.is_empty() && self.corrupting.is_empty();
+        self.redundant.until = deadline.filter(|_| !cfg!(no_shortcuts) && is_calm && self.clock.period().is_none());
     }
 
     /// Adds `node` to the set of up-to-date nodes if it now has every update. Call this after delivering a message to
     /// it.
     #[inline(always)]
     pub(super) fn note_sated(&mut self, node: NodeId) {
-        if self.old_news.until.is_some() && !self.old_news.is_sated(node) && self.knows_all(node) {
-            self.old_news.sated.resize(self.nodes.len().div_ceil(64), 0);
-            self.old_news.sated[node.index() / 64] |= 1 << (node.index() % 64);
+        if self.redundant.until.is_some() && !self.redundant.is_sated(node) && self.knows_all(node) {
+            self.redundant.sated.resize(self.nodes.len().div_ceil(64), 0);
+            self.redundant.sated[node.index() / 64] |= 1 << (node.index() % 64);
         }
     }
 
@@ -62,7 +62,7 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
     /// Returns the time before which `message` must arrive at an up-to-date node to be skipped. Time zero means never.
     #[inline(always)]
     pub(super) fn spared_before(&self, message: &P::Message) -> Instant {
-        let until = self.old_news.until.filter(|_| self.protocol.merely_tells(message) && !self.tally.holds_unwritten);
+        let until = self.redundant.until.filter(|_| self.protocol.merely_tells(message) && !self.tally.holds_unwritten);
         until.map_or(Instant::ZERO, |until| until.min(self.observer.foresight()))
     }
 

@@ -15,7 +15,7 @@ use crate::protocol::{Deed, MessageKind, Needs, NodeId, Order, Protocol, Request
 use crate::settings::Settings;
 
 impl dyn Control + '_ {
-    pub(super) fn obey(&mut self, operation: Operation<'_>) {
+    pub(super) fn apply_command(&mut self, operation: Operation<'_>) {
         match operation {
             Operation::Inject(selection, None) => {
                 self.each_running(selection, &|run, node| run.order(node, Order::Inject))

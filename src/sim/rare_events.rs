@@ -35,7 +35,7 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
     #[cold]
     pub(super) fn run_errand(&mut self, place: u32) {
         self.trace(|tracer, _| tracer.enter(None));
-        match self.errands.remove(place as usize) {
+        match self.rare_events.remove(place as usize) {
             errand @ (Errand::Refused { node, .. } | Errand::TimedOut { node, .. }) if self.is_frozen(node) => {
                 self.hold_errand(node, errand);
             }
@@ -58,7 +58,7 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
     /// Schedules a rare event for time `at`.
     #[inline(never)]
     pub(super) fn send_on_errand(&mut self, at: Instant, errand: Errand) {
-        let place = self.errands.insert(errand) as u32;
+        let place = self.rare_events.insert(errand) as u32;
         self.queue.push(at, Happening::Errand(place));
     }
 }

@@ -7,7 +7,7 @@ use std::rc::Rc;
 
 /// Every value written by `inject NODES WORD`.
 #[derive(Clone, Default)]
-pub(super) struct Words {
+pub(super) struct InjectedText {
     /// The values of the register that all nodes share, by version.
     shared: Vec<Rc<str>>,
     /// The values of writes that a merge rule combines, by update.
@@ -16,7 +16,7 @@ pub(super) struct Words {
     pub removals: Vec<Update>,
 }
 
-impl Words {
+impl InjectedText {
     /// Stores a value, and returns the command that makes a node write it.
     ///
     /// Under a merge rule, the value only labels the ordinary write `merged`. Otherwise it gets the next version of the
