@@ -29,7 +29,7 @@ impl dyn Control + '_ {
                 let how = if empty { Start::Wiped } else { Start::Recovered };
                 self.select(selection, &|up| !up).into_iter().for_each(|node| self.start(node, how));
             }
-            Operation::Own(own) => self.obey_own(own),
+            Operation::Own(own) => self.apply_own_command(own),
             Operation::AddNode(contact) => self.add_node(contact),
             Operation::Drop(target) => self.drop_in_flight(&target),
             Operation::Rolling(rolling) => self.roll(rolling),
@@ -48,7 +48,9 @@ impl dyn Control + '_ {
             | Operation::Thaw(selection)
             | Operation::Slow(selection, _)
             | Operation::Clock(selection, _)
-            | Operation::Drift(selection, _) => self.each_running(selection, &|run, node| run.tamper(node, operation)),
+            | Operation::Drift(selection, _) => {
+                self.each_running(selection, &|run, node| run.apply_to_machine(node, operation))
+            }
             Operation::Corrupt(selection) => self.corrupt_next(self.select(selection, &|up| up)),
         }
     }
@@ -58,7 +60,7 @@ impl dyn Control + '_ {
     }
 
     /// Applies a protocol-specific command that has passed [`check`].
-    fn obey_own(&mut self, own: &Own) {
+    fn apply_own_command(&mut self, own: &Own) {
         let Some(needs) = self.deeds().iter().find(|deed| deed.name == own.deed).map(|deed| deed.needs) else {
             return;
         };
@@ -78,13 +80,13 @@ impl dyn Control + '_ {
             match needs {
                 Needs::Running => order(self, node, others.next()),
                 Needs::Newcomers => match others.next() {
-                    Some(door) if self.is_up(node) => order(self, node, Some(door)),
-                    Some(door) => self.start(node, Start::Joining(door)),
+                    Some(contact) if self.is_up(node) => order(self, node, Some(contact)),
+                    Some(contact) => self.start(node, Start::Joining(contact)),
                     None => {}
                 },
                 Needs::Down => {
-                    let most = if own.others.is_some() { usize::MAX } else { 1 };
-                    let running: Vec<_> = others.filter(|other| self.is_up(*other)).take(most).collect();
+                    let limit = if own.others.is_some() { usize::MAX } else { 1 };
+                    let running: Vec<_> = others.filter(|other| self.is_up(*other)).take(limit).collect();
                     running.into_iter().for_each(|other| order(self, other, Some(node)));
                 }
             }
@@ -207,7 +209,7 @@ fn check_command(protocol: &Vocabulary<'_>, settings: &Settings, command: &Comma
         Operation::Drop(target) => target.check(protocol.messages),
         Operation::Own(own) => check_own(protocol, own),
         Operation::Delay(..) | Operation::Slow(..) if Clock::new(settings).period().is_some() => {
-            Err(timeless("command"))
+            Err(round_clock_error("command"))
         }
         Operation::Delay(.., latency) => check_as(settings, "latency", &latency.to_string()),
         Operation::Slow(_, handling) => check_as(settings, "handling", &handling.to_string()),
@@ -230,12 +232,12 @@ fn check_as(settings: &Settings, knob: &str, value: &str) -> Result<(), Problem>
 pub fn check_clock(settings: &Settings) -> Result<(), Problem> {
     if Clock::new(settings).period().is_some() && machine::wanted(settings) {
         let field = if settings.whole("capacity") > 0 { "capacity" } else { "handling" };
-        return Err(timeless(field));
+        return Err(round_clock_error(field));
     }
     Ok(())
 }
 
-fn timeless(field: &str) -> Problem {
+fn round_clock_error(field: &str) -> Problem {
     let message =
         "Messages take no time with a round-based clock. To use this, start a new run with the clock “timers”.";
     Problem::new(field, message)
@@ -258,8 +260,8 @@ fn check_own(protocol: &Vocabulary<'_>, own: &Own) -> Result<(), Problem> {
         }
         return Err(unknown(&own.deed, &deeds.iter().map(|deed| deed.name).collect::<Vec<_>>()));
     };
-    let has_door = own.others.as_ref().is_none_or(|(door, _)| deed.usage.contains(door));
-    if !has_door || !deed.takes(&own.words) {
+    let has_preposition = own.others.as_ref().is_none_or(|(preposition, _)| deed.usage.contains(preposition));
+    if !has_preposition || !deed.takes(&own.words) {
         return Err(Problem::new(
             "command",
             format!("Invalid arguments for “{}”. Usage: “{}”.", deed.name, deed.usage),

@@ -1,12 +1,12 @@
 //! Checks invariants that must hold at every moment of every run.
 
-use super::{Happening, Simulation};
+use super::{QueuedEvent, Simulation};
 use crate::belief::Belief;
 use crate::observe::Observer;
 use crate::protocol::{Knowledge, NodeId, Protocol};
 
 /// The largest cluster in which the audit recounts membership statuses, which takes one lookup per pair of nodes.
-const FEW: u32 = 64;
+const MAX_CENSUS_NODES: u32 = 64;
 
 impl<P: Protocol, O: Observer> Simulation<P, O> {
     /// Recomputes the simulator's running totals from scratch. Meant for tests, since it visits every event and node.
@@ -15,7 +15,7 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
     ///
     /// Returns a description of the first total that differs from its recount.
     pub fn audit(&self) -> Result<(), String> {
-        self.audit_letters()?;
+        self.audit_messages()?;
         let up = || self.ids().filter(|node| self.is_up(*node));
         same("nodes up", u64::from(self.tally.up), up().count() as u64)?;
         let spreading = up().map(|node| u64::from(self.protocol.spreading(self.node(node)))).sum();
@@ -24,17 +24,17 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
             let knowing = up().filter(|node| self.knowledge(*node, entry.update) != Knowledge::Susceptible).count();
             same(&format!("nodes that know {:?}", entry.update), u64::from(entry.knowing), knowing as u64)?;
         }
-        if self.settings.nodes <= FEW { self.audit_census() } else { Ok(()) }
+        if self.settings.nodes <= MAX_CENSUS_NODES { self.audit_census() } else { Ok(()) }
     }
 
     /// Checks that the number of stored messages equals the number waiting in the queue, in inboxes and in TCP.
-    fn audit_letters(&self) -> Result<(), String> {
-        let mut awaited = self.instant.len() + self.tcp.letters();
+    fn audit_messages(&self) -> Result<(), String> {
+        let mut awaited = self.immediate.len() + self.tcp.message_count();
         awaited += self.machines.as_ref().map_or(0, |machines| machines.letters());
-        self.queue.each(&mut |_, happening| {
-            awaited += usize::from(matches!(happening, Happening::Arrival(_) | Happening::Landed(_)));
+        self.queue.each(&mut |_, queued| {
+            awaited += usize::from(matches!(queued, QueuedEvent::Arrival(_) | QueuedEvent::Landed(_)));
         });
-        same("messages in flight", self.letters.len() as u64, awaited as u64)
+        same("messages in flight", self.messages.len() as u64, awaited as u64)
     }
 
     fn audit_census(&self) -> Result<(), String> {

@@ -283,8 +283,8 @@ impl Command {
             "heal" if rest.is_empty() => Some(Self::Heal),
             "heal" => link_commands::parse(name, rest),
             "delay" => {
-                let (roads, latency) = rest.rsplit_once(char::is_whitespace)?;
-                let (from, to) = arrow(roads)?;
+                let (link, latency) = rest.rsplit_once(char::is_whitespace)?;
+                let (from, to) = arrow(link)?;
                 Some(Self::Delay(from, to, parse_latency(latency)?))
             }
             "freeze" => nodes().map(Self::Freeze),
@@ -354,10 +354,14 @@ impl Command {
 impl Own {
     fn parse(name: &str, rest: &str) -> Option<Self> {
         let (nodes, rest) = first_selection(rest)?;
-        let doors = ["at", "via"].into_iter();
-        let door = doors.filter_map(|door| Some((door, rest.strip_prefix(door)?.strip_prefix(' ')?))).next();
-        let (others, rest) = match door {
-            Some((door, rest)) => first_selection(rest).map(|(others, rest)| (Some((door, others)), rest))?,
+        let prepositions = ["at", "via"].into_iter();
+        let preposition = prepositions
+            .filter_map(|preposition| Some((preposition, rest.strip_prefix(preposition)?.strip_prefix(' ')?)))
+            .next();
+        let (others, rest) = match preposition {
+            Some((preposition, rest)) => {
+                first_selection(rest).map(|(others, rest)| (Some((preposition, others)), rest))?
+            }
             None => (None, rest),
         };
         Some(Self { deed: name.into(), nodes, others, words: rest.split_whitespace().map(String::from).collect() })

@@ -8,7 +8,7 @@ use super::machine::{self, Machines, Waiting};
 use super::network::Network;
 use super::operation::Operation;
 use super::paused::Instruction;
-use super::{Cause, Errand, Piece, Simulation};
+use super::{Cause, Piece, RareEvent, Simulation};
 use crate::observe::event::Process;
 use crate::observe::{Observer, Occasion};
 use crate::protocol::{Deed, Knowledge, NodeId, Order, Protocol, Start};
@@ -35,7 +35,7 @@ pub(super) trait Control {
     /// Makes a running node write the value `word`.
     fn write(&mut self, node: NodeId, word: &Rc<str>);
     /// Applies a command to a node's machine: pause, resume, processing time, clock offset or clock drift.
-    fn tamper(&mut self, node: NodeId, operation: Operation<'_>);
+    fn apply_to_machine(&mut self, node: NodeId, operation: Operation<'_>);
     /// Flips a bit in the next update that each of these nodes sends.
     fn corrupt_next(&mut self, nodes: Vec<NodeId>);
     fn drop_in_flight(&mut self, target: &Target<'_>);
@@ -81,8 +81,10 @@ impl<P: Protocol, O: Observer> Control for Simulation<P, O> {
 
     fn schedule_restart(&mut self, node: NodeId, stop_at: Instant, start_at: Instant, how: Start) {
         let command = self.next_command - 1;
-        for (at, errand) in [(stop_at, Errand::Stop(node, command)), (start_at, Errand::Start(node, how, command))] {
-            self.send_on_errand(at, errand);
+        for (at, rare_event) in
+            [(stop_at, RareEvent::Stop(node, command)), (start_at, RareEvent::Start(node, how, command))]
+        {
+            self.schedule_rare_event(at, rare_event);
         }
         self.starts_due += 1;
     }
@@ -95,10 +97,12 @@ impl<P: Protocol, O: Observer> Control for Simulation<P, O> {
         self.instruct(node, Instruction::Write(word.clone()));
     }
 
-    fn tamper(&mut self, node: NodeId, operation: Operation<'_>) {
+    fn apply_to_machine(&mut self, node: NodeId, operation: Operation<'_>) {
         match operation {
             Operation::Drift(..) => self.copy_outcomes(node),
-            Operation::Thaw(_) if self.held.contains_key(&node) => self.send_on_errand(self.now, Errand::Resume(node)),
+            Operation::Thaw(_) if self.held.contains_key(&node) => {
+                self.schedule_rare_event(self.now, RareEvent::Resume(node))
+            }
             _ => {}
         }
         let now = self.now;
@@ -116,7 +120,7 @@ impl<P: Protocol, O: Observer> Control for Simulation<P, O> {
             Operation::Thaw(_) => self.trace(|tracer, now| tracer.process(now, node, Process::Resume)),
             _ => {}
         }
-        self.resume(node);
+        self.schedule_next_item(node);
     }
 
     fn corrupt_next(&mut self, nodes: Vec<NodeId>) {
@@ -141,7 +145,7 @@ impl<P: Protocol, O: Observer> Control for Simulation<P, O> {
         }
         for node in self.ids() {
             if self.is_up(node) {
-                self.prompt(node, Cause::Start, &|protocol, state, ctx| protocol.adapt(&before, state, ctx));
+                self.run_handler(node, Cause::Start, &|protocol, state, ctx| protocol.adapt(&before, state, ctx));
             }
         }
     }
@@ -159,13 +163,13 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
     /// Stops a node's process, by a crash or a graceful leave. Does nothing if the node is already down.
     #[inline(never)]
     pub(super) fn stop(&mut self, node: NodeId, occasion: Occasion) {
-        let body = &mut self.nodes[node.index()].body;
-        if !body.up {
+        let meta = &mut self.nodes[node.index()].meta;
+        if !meta.up {
             return;
         }
-        body.up = false;
-        body.life = body.life.wrapping_add(1);
-        self.count(node, false);
+        meta.up = false;
+        meta.life = meta.life.wrapping_add(1);
+        self.update_tally(node, false);
         self.trace(|tracer, now| tracer.process(now, node, Process::of(&occasion)));
         let waiting = self.machines.as_mut().map(|machines| machines.crash(node)).unwrap_or_default();
         for waiting in waiting {
@@ -198,7 +202,7 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
         if self.is_up(node) {
             return;
         }
-        self.nodes[node.index()].body.up = true;
+        self.nodes[node.index()].meta.up = true;
         self.faults.remove(&node);
         let occasion = match how {
             Start::Wiped => Occasion::Wiped,
@@ -208,16 +212,16 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
         if how == Start::Wiped {
             self.nodes[node.index()].state = self.protocol.wiped(node);
         }
-        self.count(node, true);
+        self.update_tally(node, true);
         self.tally.returned(node);
         self.trace(|tracer, now| tracer.process(now, node, Process::of(&occasion)));
         self.observer.befell(self.now, node, occasion);
-        self.prompt(node, Cause::Start, &|protocol, state, ctx| protocol.start(state, ctx, how));
+        self.run_handler(node, Cause::Start, &|protocol, state, ctx| protocol.start(state, ctx, how));
         self.recount_crashes(node);
     }
 
     /// Updates the tally for a node that is about to start (`up`) or has just stopped.
-    fn count(&mut self, node: NodeId, up: bool) {
+    fn update_tally(&mut self, node: NodeId, up: bool) {
         let (protocol, state) = (&self.protocol, &self.nodes[node.index()].state);
         let hot = u64::from(protocol.spreading(state));
         self.tally.came_or_went(up, self.now, |update| protocol.knowledge(state, update) != Knowledge::Susceptible);

@@ -13,7 +13,7 @@
 
 use super::command::{Command, Own, Selection};
 use super::operation::{Links, Operation};
-use super::{Gate, Happening, Simulation};
+use super::{Gate, QueuedEvent, Simulation};
 use crate::knob::{Problem, parse_duration};
 use crate::observe::Observer;
 use crate::observe::event::Delivery;
@@ -155,11 +155,11 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
     fn find_in_flight(&self, target: &Target<'_>) -> Option<(Instant, u32)> {
         let kinds = self.protocol.messages();
         let mut first: Option<(Instant, u32)> = None;
-        self.queue.each(&mut |due, happening| {
-            let Happening::Arrival(slot) = *happening else { return };
-            let letter = &self.letters[slot as usize];
-            let is_named = |name| kinds[usize::from(self.protocol.wire(&letter.message).kind)].name == name;
-            if (letter.from, letter.to, letter.gate == Gate::Dropped) == (target.from, target.to, false)
+        self.queue.each(&mut |due, queued| {
+            let QueuedEvent::Arrival(slot) = *queued else { return };
+            let in_flight = &self.messages[slot as usize];
+            let is_named = |name| kinds[usize::from(self.protocol.wire(&in_flight.message).kind)].name == name;
+            if (in_flight.from, in_flight.to, in_flight.gate == Gate::Dropped) == (target.from, target.to, false)
                 && target.due.is_none_or(|wanted| wanted == due)
                 && target.name.is_none_or(is_named)
                 && first.is_none_or(|(earliest, _)| due < earliest)
@@ -180,9 +180,9 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
             return self.network.round_drops.0.push(drop);
         }
         let Some((due, slot)) = self.find_in_flight(target) else { return };
-        let letter = &mut self.letters[slot as usize];
-        letter.gate = Gate::Dropped;
-        self.observer.dropped(letter.flight, self.now);
+        let in_flight = &mut self.messages[slot as usize];
+        in_flight.gate = Gate::Dropped;
+        self.observer.dropped(in_flight.flight, self.now);
         if !self.resend_dropped(slot, due) {
             self.trace(|tracer, now| tracer.failed(now, slot, Delivery::Dropped));
         }

@@ -2,7 +2,7 @@
 
 use super::clock::{Clock, Turn};
 use super::network::{Model, Verdict};
-use super::{Cause, Gate, Happening, Letter, Simulation};
+use super::{Cause, Gate, InFlightMessage, QueuedEvent, Simulation};
 use crate::dice::Dice;
 use crate::observe::flights::Marks;
 use crate::observe::{Effectiveness, Fate, Flight, Observer, Occasion};
@@ -19,7 +19,7 @@ const MAX_SEARCHED_WRITES: usize = 32;
 
 /// The payload size, in bytes, from which a message counts toward the event limit of `advance`: one extra event per
 /// KiB, both when sent and when delivered. Handling a whole membership table takes milliseconds of CPU time.
-const HEAVY: u32 = 1 << 17;
+const LARGE_PAYLOAD_BYTES: u32 = 1 << 17;
 
 /// A type-erased handler, for infrequent events.
 type Handler<'h, P> = dyn Fn(&P, &mut <P as Protocol>::Node, &mut Context<'_, P>) + 'h;
@@ -36,7 +36,7 @@ pub(super) struct Label {
     marks: Marks,
     /// Delivery can be skipped if the message arrives before this time at a node that has every update. See
     /// [`redundant`](super::redundant).
-    spared_before: Instant,
+    skip_before: Instant,
 }
 
 impl Label {
@@ -51,7 +51,7 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
     /// A non-inlined [`handle`](Self::handle) for infrequent events, so that their call sites share one copy of the
     /// code.
     #[inline(never)]
-    pub(super) fn prompt(&mut self, node: NodeId, cause: Cause, handler: &Handler<P>) -> Effectiveness {
+    pub(super) fn run_handler(&mut self, node: NodeId, cause: Cause, handler: &Handler<P>) -> Effectiveness {
         self.handle(node, cause, |protocol, state, ctx, _| handler(protocol, state, ctx))
     }
 
@@ -64,7 +64,7 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
         &mut self,
         node: NodeId,
         cause: Cause,
-        handler: impl FnOnce(&P, &mut P::Node, &mut Context<'_, P>, &Slab<Letter<P::Message>>),
+        handler: impl FnOnce(&P, &mut P::Node, &mut Context<'_, P>, &Slab<InFlightMessage<P::Message>>),
     ) -> Effectiveness {
         let (now, steady) = match &self.machines {
             Some(machines) => (machines.local(node, self.now), machines.steady(node, self.now)),
@@ -80,7 +80,7 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
                 Clock::Rounds(period) => Some((self.now.micros() / period.micros()) as u32),
                 _ => None,
             },
-            dice: &mut host.body.dice,
+            dice: &mut host.meta.dice,
             topology: &self.topology,
             commons: &mut self.commons,
             effect: Effectiveness::default(),
@@ -92,7 +92,7 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
                 _ => None,
             },
         };
-        handler(&self.protocol, &mut host.state, &mut ctx, &self.letters);
+        handler(&self.protocol, &mut host.state, &mut ctx, &self.messages);
         let mut effectiveness = ctx.effect;
         if self.is_traced() {
             self.trace_handler(node);
@@ -150,7 +150,7 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
     /// Schedules `timer` to fire once the duration `after` has passed on the node's own clock.
     #[inline]
     pub(super) fn set_timer(&mut self, node: NodeId, after: Duration, timer: P::Timer) {
-        let life = self.nodes[node.index()].body.life;
+        let life = self.nodes[node.index()].meta.life;
         let after = match &self.machines {
             Some(machines) => machines.real(node, after),
             None => after,
@@ -158,14 +158,14 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
         if self.is_traced() {
             self.trace_timer(node, timer, Some(self.now + after));
         }
-        self.queue.push(self.now + after, Happening::Timer { node, life, timer });
+        self.queue.push(self.now + after, QueuedEvent::Timer { node, life, timer });
     }
 
     /// Schedules a node's next gossip turn, as the `clock` setting dictates.
     #[inline]
     pub(super) fn tick(&mut self, node: NodeId, cause: Cause, position: u64, every: Duration, timer: P::Timer) {
         if let Some(period) = self.clock.period() {
-            let life = self.nodes[node.index()].body.life;
+            let life = self.nodes[node.index()].meta.life;
             let round = Clock::next_round(period, every, self.now);
             self.turns.push(Turn { round, node, life, timer });
             self.queue_round(period);
@@ -204,8 +204,8 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
     pub(super) fn label(&self, from: NodeId, message: &P::Message) -> Label {
         let wire = self.protocol.wire(message);
         let marks = self.observer.watched().map_or(Marks::leaving(false), |watched| self.marks(message, watched));
-        let spared_before = self.spared_before(message);
-        Label { from, wire, bytes: wire.bytes(), marks, spared_before }
+        let skip_before = self.skip_before(message);
+        Label { from, wire, bytes: wire.bytes(), marks, skip_before }
     }
 
     /// Returns flags that say whether a message carries `watched`, the update that the page displays, and which is the
@@ -243,7 +243,7 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
         if self.uses_tcp(wire) {
             return self.send_on_stream(label, to, message);
         }
-        let mut dice = self.road_dice(from);
+        let mut dice = self.network_dice(from);
         let verdict = match self.clock.period() {
             _ if !wire.stream && self.network.blocks_udp(from, to) => Verdict::Cut,
             Some(_) => match self.network.contact(from, to, wire.opens, &mut dice) {
@@ -257,7 +257,7 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
         if let Verdict::Arrives(_) = verdict
             && self.network.duplicates()
         {
-            self.double(from, to, message, dice);
+            self.duplicate(from, to, message, dice);
         }
         self.depart(label, to, verdict)
     }
@@ -275,7 +275,7 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
 
     /// Sends a duplicate of a datagram, with the probability given by the `duplication` setting.
     #[inline(never)]
-    fn double(&mut self, from: NodeId, to: NodeId, message: &P::Message, mut dice: Dice) {
+    fn duplicate(&mut self, from: NodeId, to: NodeId, message: &P::Message, mut dice: Dice) {
         let mut label = self.label(from, message);
         // Only the original counted toward `Tally::telling`, so a refused duplicate must not be subtracted from it.
         label.wire.tells = false;
@@ -290,10 +290,10 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
 
     /// Returns the network RNG for the next message from `from`, and advances that node's stream.
     #[inline(always)]
-    pub(super) fn road_dice(&mut self, from: NodeId) -> Dice {
-        let body = &mut self.nodes[from.index()].body;
-        body.sent = body.sent.wrapping_add(1);
-        Dice::at(self.keys.network, u64::from(from.number()) << 32 | u64::from(body.sent))
+    pub(super) fn network_dice(&mut self, from: NodeId) -> Dice {
+        let meta = &mut self.nodes[from.index()].meta;
+        meta.sent = meta.sent.wrapping_add(1);
+        Dice::at(self.keys.network, u64::from(from.number()) << 32 | u64::from(meta.sent))
     }
 
     /// Corrupts the first message in `effects` that carries an update, if a `corrupt` command is pending for `from`.
@@ -324,7 +324,7 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
 
     /// Sends a datagram that will fail its checksum, and counts it as lost.
     fn send_rejected(&mut self, from: NodeId, to: NodeId, message: &P::Message) {
-        let (label, mut dice) = (self.label(from, message), self.road_dice(from));
+        let (label, mut dice) = (self.label(from, message), self.network_dice(from));
         if self.is_traced() {
             self.capture(from, to, message);
         }
@@ -349,8 +349,8 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
         };
         let arrives = self.now + delay;
         let flight = label.flight(to, self.now, arrives, fate);
-        if fate == Fate::Arrives && arrives < label.spared_before && self.redundant.is_sated(to) {
-            self.count_old_news(flight);
+        if fate == Fate::Arrives && arrives < label.skip_before && self.redundant.is_up_to_date(to) {
+            self.count_skipped(flight);
             return None;
         }
         self.trace(|tracer, _| tracer.sent(flight));
@@ -366,28 +366,28 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
     /// Stores a message and schedules its arrival. Under a round-based clock, it arrives at the current instant.
     #[inline(always)]
     fn post(&mut self, label: Label, to: NodeId, (arrives, flight): Departure, message: P::Message) {
-        let place = self.store_letter(label, to, flight, message);
+        let place = self.store_message(label, to, flight, message);
         match self.clock.period() {
-            Some(_) => self.instant.push_back(place),
-            None => self.queue.push(arrives, Happening::Arrival(place)),
+            Some(_) => self.immediate.push_back(place),
+            None => self.queue.push(arrives, QueuedEvent::Arrival(place)),
         }
     }
 
     /// Stores a message until it is delivered, and returns its slot.
     #[inline(always)]
-    pub(super) fn store_letter(&mut self, label: Label, to: NodeId, flight: u32, message: P::Message) -> u32 {
+    pub(super) fn store_message(&mut self, label: Label, to: NodeId, flight: u32, message: P::Message) -> u32 {
         let Label { from, wire: Wire { payload, tells, stream, .. }, .. } = label;
-        let weight = if payload < HEAVY { 0 } else { (payload >> 10).try_into().unwrap_or(u16::MAX) };
-        self.weigh(weight);
+        let weight = if payload < LARGE_PAYLOAD_BYTES { 0 } else { (payload >> 10).try_into().unwrap_or(u16::MAX) };
+        self.charge_events(weight);
         let gate = if stream && self.tcp.model == Model::Full { Gate::Connection } else { Gate::Open };
-        let place = self.letters.insert(Letter { from, to, flight, tells, gate, weight, message }) as u32;
+        let place = self.messages.insert(InFlightMessage { from, to, flight, tells, gate, weight, message }) as u32;
         self.trace(|tracer, _| tracer.posted(place));
         place
     }
 
     #[cold]
     #[inline(never)]
-    fn born(&mut self, writer: NodeId, update: Update, held: u32) {
+    fn record_write(&mut self, writer: NodeId, update: Update, held: u32) {
         let mut knowing = 0;
         if self.tally.holds_unwritten {
             for node in self.ids() {
@@ -408,7 +408,7 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
         match *note {
             Note::Learned { update, held, from, means } => {
                 if means == Means::Own {
-                    self.born(node, update, held);
+                    self.record_write(node, update, held);
                 }
                 self.tally.learned(update, held, means == Means::Own, self.now);
                 self.tally.has_untraced_updates |= effect.has(Effectiveness::UNTRACED);

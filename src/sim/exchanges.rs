@@ -56,11 +56,11 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
     #[cold]
     #[inline(never)]
     pub(super) fn trace_exchange_arrival(&mut self, slot: u32) {
-        let letter = &self.letters[slot as usize];
-        let receiver = &self.nodes[letter.to.index()].state;
+        let in_flight = &self.messages[slot as usize];
+        let receiver = &self.nodes[in_flight.to.index()].state;
         if let Some(handler) = self.handler_event()
             && let Some(steps) = &mut self.exchange_steps
-            && let Some(step) = self.protocol.reporter().exchange_step(&letter.message, Some(receiver))
+            && let Some(step) = self.protocol.reporter().exchange_step(&in_flight.message, Some(receiver))
         {
             steps.received.insert(handler, step);
         }

@@ -33,7 +33,7 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
         let input = follower
             .next_input
             .take()
-            .unwrap_or_else(|| tracer.input(&|slot, from| self.envelope(from, &self.letters[slot as usize].message)));
+            .unwrap_or_else(|| tracer.input(&|slot, from| self.envelope(from, &self.messages[slot as usize].message)));
         let marks = std::mem::take(&mut follower.marks);
         let mut call = Call { input, marks, after: self.variables(node), ..Call::default() };
         for effect in &self.effects {

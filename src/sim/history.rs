@@ -14,11 +14,11 @@ use crate::time::{Duration, Instant};
 const BUDGET: usize = 64 << 20;
 /// The minimum number of checkpoints that must fit in the memory budget. If the run is too large for that, older
 /// checkpoints are not discarded to make room for a new one.
-const FEWEST: usize = 4;
+const MIN_CHECKPOINTS: usize = 4;
 /// The number of rounds after which `step` gives up. Timers keep firing forever, even after a rumor has died out.
-const PATIENCE: u64 = 10;
+const MAX_STEP_ROUNDS: u64 = 10;
 /// The number of events after which `step` gives up. A limit in rounds is not enough if timers are much shorter.
-const MOST_UNSEEN: u32 = 100_000;
+const MAX_STEP_EVENTS: u32 = 100_000;
 
 /// A run that can be rewound, together with its alternative branches.
 pub struct History<P: Protocol> {
@@ -60,15 +60,15 @@ impl Branch {
 }
 
 /// Returns the length of the common prefix of two command lists.
-fn alike(one: &[Timed], other: &[Timed]) -> usize {
+fn common_prefix_len(one: &[Timed], other: &[Timed]) -> usize {
     one.iter().zip(other).take_while(|(one, other)| one == other).count()
 }
 
 /// Recomputes when each branch forks from the current one, whose commands are `present`. A branch with identical
 /// commands keeps its fork time.
-fn part(branches: &mut [Branch], present: &[Timed]) {
+fn update_fork_times(branches: &mut [Branch], present: &[Timed]) {
     for branch in branches {
-        let common = alike(&branch.commands, present);
+        let common = common_prefix_len(&branch.commands, present);
         let next = [branch.commands.get(common), present.get(common)];
         branch.parted = next.into_iter().flatten().map(|timed| timed.at).min().unwrap_or(branch.parted);
     }
@@ -79,7 +79,7 @@ impl<P: Protocol> History<P> {
     pub fn new(simulation: Simulation<P, Recorder>, mut branches: Vec<Branch>) -> Self {
         let spacing = simulation.interval();
         // Recompute the fork times, because a handwritten scenario may state a later one than its commands imply.
-        part(&mut branches, simulation.commands());
+        update_fork_times(&mut branches, simulation.commands());
         Self {
             spacing,
             due: Instant::ZERO + spacing,
@@ -129,18 +129,18 @@ impl<P: Protocol> History<P> {
     ///
     /// Each checkpoint counts as one event per node, because checkpoints dominate the cost when rounds are short and
     /// quiet.
-    pub fn advance(&mut self, until: Instant, most: u64) -> u64 {
+    pub fn advance(&mut self, until: Instant, max_events: u64) -> u64 {
         let mut events = 0;
         loop {
             // Pass `u64::MAX` through unchanged, since it enables the simulator's fast path.
-            let left = if most == u64::MAX { most } else { most - events };
+            let left = if max_events == u64::MAX { max_events } else { max_events - events };
             events += self.simulation.advance(until.min(self.due), left);
-            if events >= most || self.simulation.now() < self.due || until <= self.due {
+            if events >= max_events || self.simulation.now() < self.due || until <= self.due {
                 break;
             }
-            self.keep();
+            self.take_checkpoint();
             events = events.saturating_add(u64::from(self.simulation.settings().nodes));
-            if events >= most {
+            if events >= max_events {
                 break;
             }
         }
@@ -156,9 +156,9 @@ impl<P: Protocol> History<P> {
         let look =
             |s: &Simulation<P, Recorder>| (s.tally().sent, s.tally().delivered + s.tally().undeliverable, s.acted());
         let before = look(&self.simulation);
-        let deadline = self.simulation.now() + self.simulation.interval() * PATIENCE;
+        let deadline = self.simulation.now() + self.simulation.interval() * MAX_STEP_ROUNDS;
         let mut unseen = 0;
-        while look(&self.simulation) == before && unseen < MOST_UNSEEN {
+        while look(&self.simulation) == before && unseen < MAX_STEP_EVENTS {
             unseen += 1;
             if !self.simulation.happen(deadline) {
                 // The queue has already moved toward the deadline. Advance the clock to match first, or a checkpoint
@@ -223,7 +223,7 @@ impl<P: Protocol> History<P> {
             self.seen = now;
         }
         self.simulation.command(text)?;
-        part(&mut self.branches, self.simulation.commands());
+        update_fork_times(&mut self.branches, self.simulation.commands());
         Ok(())
     }
 
@@ -249,7 +249,7 @@ impl<P: Protocol> History<P> {
 
     /// Replaces all commands and branches. If that changes the past, restores the last checkpoint that is still valid.
     pub(crate) fn restore(&mut self, commands: Vec<Timed>, branches: Vec<Branch>, seen: Instant) {
-        let common = alike(self.simulation.commands(), &commands);
+        let common = common_prefix_len(self.simulation.commands(), &commands);
         // Keep no checkpoint after `seen`: a new command invalidates later checkpoints only if it runs before `seen`.
         let valid_until = commands.get(common).map_or(seen, |timed| timed.at.min(seen));
         self.checkpoints.retain(|checkpoint| checkpoint.run.acted() <= common);
@@ -261,7 +261,7 @@ impl<P: Protocol> History<P> {
             self.go_to(self.checkpoints.len() - 1, commands);
         }
         (self.branches, self.seen) = (branches, seen);
-        part(&mut self.branches, self.simulation.commands());
+        update_fork_times(&mut self.branches, self.simulation.commands());
     }
 
     /// Restores the checkpoint with the given index, and replaces its commands with `commands`.
@@ -280,9 +280,10 @@ impl<P: Protocol> History<P> {
     /// Takes a checkpoint. If the budget is full, discards every other checkpoint and doubles their spacing.
     ///
     /// If the run is too large for that to help, takes no checkpoint. Seeking then starts from an earlier one.
-    fn keep(&mut self) {
+    fn take_checkpoint(&mut self) {
         let size = size(&self.simulation);
-        while self.kept() + size > BUDGET && size <= BUDGET / FEWEST && self.checkpoints.len() > 1 {
+        while self.checkpoint_bytes() + size > BUDGET && size <= BUDGET / MIN_CHECKPOINTS && self.checkpoints.len() > 1
+        {
             let mut number = 0;
             self.checkpoints.retain(|_| {
                 number += 1;
@@ -290,14 +291,14 @@ impl<P: Protocol> History<P> {
             });
             self.spacing = self.spacing * 2;
         }
-        if self.kept() + size <= BUDGET {
+        if self.checkpoint_bytes() + size <= BUDGET {
             self.checkpoints.push(Checkpoint { run: self.simulation.clone(), size });
         }
         self.due = self.simulation.now() + self.spacing;
     }
 
     /// Returns the approximate total size of the checkpoints, in bytes.
-    fn kept(&self) -> usize {
+    fn checkpoint_bytes(&self) -> usize {
         self.checkpoints.iter().map(|checkpoint| checkpoint.size).sum()
     }
 }

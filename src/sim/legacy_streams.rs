@@ -4,7 +4,7 @@
 use super::effects::{Departure, Label};
 use super::network::Verdict;
 use super::tcp::Loss;
-use super::{Errand, Simulation};
+use super::{RareEvent, Simulation};
 use crate::observe::Observer;
 use crate::observe::event::Delivery;
 use crate::protocol::{Lifetime, NodeId, Protocol};
@@ -18,7 +18,7 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
         let id = self.tcp.stream_id(from, to, &connection);
         let [is_persistent, is_bare] =
             [Lifetime::Persistent, Lifetime::ControlSegment].map(|it| connection.lifetime == it);
-        let mut dice = self.road_dice(from);
+        let mut dice = self.network_dice(from);
         let mut verdict = self.network.verdict(from, to, !is_bare, &mut dice);
         if let Verdict::Arrives(delay) = verdict {
             let leaves = self.pass_link(label);
@@ -57,9 +57,9 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
     /// notification, but a blocked link does. Also used under round-based clocks.
     #[cold]
     pub(super) fn refuse(&mut self, node: NodeId, by: NodeId) {
-        let mut dice = self.road_dice(by);
+        let mut dice = self.network_dice(by);
         if let Verdict::Arrives(delay) = self.network.verdict(by, node, true, &mut dice) {
-            self.send_on_errand(self.now + delay, Errand::Refused { node, life: self.life(node), by });
+            self.schedule_rare_event(self.now + delay, RareEvent::Refused { node, life: self.life(node), by });
         }
     }
 }

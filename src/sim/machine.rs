@@ -199,8 +199,8 @@ impl<T: Copy, M: Clone> Machines<T, M> {
         }
         let mut dropped = None;
         if machine.waiting.len() - machine.timers >= inbox {
-            let is_letter = |waiting: &Waiting<T, M>| matches!(waiting, Waiting::Letter(_));
-            let oldest = if drop_oldest { machine.waiting.iter().position(is_letter) } else { None };
+            let is_message = |waiting: &Waiting<T, M>| matches!(waiting, Waiting::Letter(_));
+            let oldest = if drop_oldest { machine.waiting.iter().position(is_message) } else { None };
             match oldest.and_then(|index| machine.waiting.remove(index)) {
                 Some(Waiting::Letter(oldest)) => dropped = Some(oldest),
                 _ => return Admission::Drops(place),
@@ -236,11 +236,11 @@ impl<T: Copy, M: Clone> Machines<T, M> {
     #[doc(alias = "defer")]
     pub fn put_aside(&mut self, node: NodeId, urgency: Urgency, from: NodeId, piece: M) -> bool {
         let heap = &mut self.machines[node.index()].aside[urgency as usize];
-        let has_room = heap.len() < self.inbox;
-        if has_room {
+        let has_capacity = heap.len() < self.inbox;
+        if has_capacity {
             heap.push((from, piece));
         }
-        has_room
+        has_capacity
     }
 
     /// Removes and returns the next item for `node` to handle, and marks the node as idle. Returns `None` if the node

@@ -131,8 +131,8 @@ pub use knobs::KNOBS;
 use machine::Machines;
 use network::Network;
 use queue::Queue;
-use rare_events::Errand;
-use redundant::OldNews;
+use rare_events::RareEvent;
+use redundant::RedundantSkipping;
 use slab::Slab;
 use std::collections::{BTreeMap, VecDeque};
 use std::rc::Rc;
@@ -150,10 +150,10 @@ pub struct Simulation<P: Protocol, O: Observer> {
     protocol: P,
     topology: Rc<Topology>,
     now: Instant,
-    queue: Queue<Happening<P::Timer>>,
-    rare_events: Slab<Errand>,
-    letters: Slab<Letter<P::Message>>,
-    redundant: OldNews,
+    queue: Queue<QueuedEvent<P::Timer>>,
+    rare_events: Slab<RareEvent>,
+    messages: Slab<InFlightMessage<P::Message>>,
+    redundant: RedundantSkipping,
     nodes: Vec<Host<P::Node>>,
     /// For each node created by `add-node`, the node through which it joined.
     contacts: Vec<NodeId>,
@@ -173,18 +173,18 @@ pub struct Simulation<P: Protocol, O: Observer> {
     /// The turns of the current round that have not been taken yet.
     due: VecDeque<Turn<P::Timer>>,
     /// Whether a round has started and not finished.
-    is_amid_round: bool,
+    is_round_in_progress: bool,
     /// The value of `tally.events` at which the current call to `advance` stops.
-    last_event: u64,
+    event_limit: u64,
     /// The extra work done so far for large messages and TCP, as an equivalent number of events. It counts toward the
     /// event limit of `advance`.
     weight: u64,
-    /// The number of the event queue's time slot whose data [`warm`](Self::warm) last prefetched.
-    warmed: u64,
+    /// The number of the event queue's time slot whose data [`prefetch_slot`](Self::prefetch_slot) last prefetched.
+    prefetched_slot: u64,
     /// The number of upcoming events that [`prefetch`](Self::prefetch) has already covered.
     prefetched: usize,
-    /// The messages to deliver at the current instant, as indices into `letters`. Used only under a round-based clock.
-    instant: VecDeque<u32>,
+    /// The messages to deliver at the current instant, as indices into `messages`. Used only under a round-based clock.
+    immediate: VecDeque<u32>,
     /// The nodes whose next outgoing update will have a bit flipped.
     corrupting: Vec<NodeId>,
     commands: Vec<Timed>,
@@ -213,24 +213,25 @@ pub struct Simulation<P: Protocol, O: Observer> {
 
 /// One node: the simulator's bookkeeping, followed by the protocol's state.
 ///
-/// The two are adjacent so that a delivery touches one region of memory. [`Simulation::warm`] relies on their order.
+/// The two are adjacent so that a delivery touches one region of memory. [`Simulation::prefetch_slot`] relies on their
+/// order.
 #[derive(Clone)]
 #[repr(C)]
 struct Host<N> {
-    body: Body,
+    meta: NodeMeta,
     state: N,
 }
 
 impl<N> Host<N> {
     fn new(node: NodeId, seed: u64, up: bool, state: N) -> Self {
         let dice = Dice::new(seed, Purpose::Protocol, u64::from(node.number()));
-        Self { body: Body { dice, sent: 0, life: 0, up }, state }
+        Self { meta: NodeMeta { dice, sent: 0, life: 0, up }, state }
     }
 }
 
 /// The simulator's own state for one node, which is the same for every protocol.
 #[derive(Clone, Copy, Debug)]
-struct Body {
+struct NodeMeta {
     dice: Dice,
     /// The node's position in its network RNG stream. Each message that it sends advances this.
     sent: u32,
@@ -241,7 +242,7 @@ struct Body {
 
 /// A message in flight. It is stored outside the event queue, so that queue entries stay small.
 #[derive(Clone, Debug)]
-struct Letter<M> {
+struct InFlightMessage<M> {
     from: NodeId,
     to: NodeId,
     /// The ID that the observer assigned to this message.
@@ -271,15 +272,15 @@ enum Gate {
 
 /// An entry of the event queue. `T` is the protocol's timer type.
 #[derive(Clone, Copy, Debug, Default)]
-enum Happening<T> {
+enum QueuedEvent<T> {
     Timer {
         node: NodeId,
         life: u16,
         timer: T,
     },
-    /// The message with this index in `letters` has crossed the network and reached the receiver's link.
+    /// The message with this index in `messages` has crossed the network and reached the receiver's link.
     Arrival(u32),
-    /// The message with this index in `letters` has passed through the receiver's link, and can enter its inbox.
+    /// The message with this index in `messages` has passed through the receiver's link, and can enter its inbox.
     Landed(u32),
     /// The node's processing time for its next waiting item has elapsed, so the handler runs now.
     Handled {
@@ -287,7 +288,7 @@ enum Happening<T> {
         life: u16,
     },
     /// The rare event in this slot of the `rare_events` slab is due.
-    Errand(u32),
+    RareEvent(u32),
     #[default]
     Round,
 }
@@ -331,8 +332,8 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
             now: Instant::ZERO,
             queue: Queue::default(),
             rare_events: Slab::new(),
-            letters: Slab::new(),
-            redundant: OldNews::default(),
+            messages: Slab::new(),
+            redundant: RedundantSkipping::default(),
             nodes: (0..settings.nodes as usize).map(NodeId::at).map(host).collect(),
             contacts: Vec::new(),
             commons: P::Commons::default(),
@@ -344,12 +345,12 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
             turns: Vec::new(),
             round_queued: false,
             due: VecDeque::new(),
-            is_amid_round: false,
-            last_event: u64::MAX,
+            is_round_in_progress: false,
+            event_limit: u64::MAX,
             weight: 0,
-            warmed: u64::MAX,
+            prefetched_slot: u64::MAX,
             prefetched: 0,
-            instant: VecDeque::new(),
+            immediate: VecDeque::new(),
             corrupting: Vec::new(),
             commands,
             next_command: 0,
@@ -373,72 +374,73 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
         let first = simulation.nodes.first().map(|host| simulation.protocol.view(&host.state));
         simulation.tally.holds_unwritten = first.is_some_and(|view| !view.known.is_empty());
         for node in (0..simulation.nodes.len().min(present as usize)).map(NodeId::at) {
-            simulation.prompt(node, Cause::Start, &|protocol, state, ctx| protocol.start(state, ctx, Start::First));
+            simulation
+                .run_handler(node, Cause::Start, &|protocol, state, ctx| protocol.start(state, ctx, Start::First));
         }
         Ok(simulation)
     }
 
-    /// Runs all events and commands due by `until`, stopping early after about `most` events. Returns the number of
-    /// events processed.
+    /// Runs all events and commands due by `until`, stopping early after about `max_events` events. Returns the number
+    /// of events processed.
     ///
     /// A command counts as one event per node, since it may touch every node, and a large message counts as many
     /// events. Afterward, [`now`](Self::now) is `until`, unless the limit was reached, the run was already later, or
     /// `until` is [`Instant::NEVER`].
     ///
-    /// If `most` is `u64::MAX`, a fast path may count redundant messages without delivering them. The result is the
-    /// same.
-    pub fn advance(&mut self, until: Instant, most: u64) -> u64 {
-        let start = self.happened();
-        while self.happened() - start < most {
+    /// If `max_events` is `u64::MAX`, a fast path may count redundant messages without delivering them. The result is
+    /// the same.
+    pub fn advance(&mut self, until: Instant, max_events: u64) -> u64 {
+        let start = self.work_done();
+        while self.work_done() - start < max_events {
             let command = self.next_command_by(until);
             let deadline = command.unwrap_or(until);
-            self.last_event = self.tally.events.saturating_add(most - (self.happened() - start));
-            if self.is_amid_round {
-                self.go_on_with_round();
+            self.event_limit = self.tally.events.saturating_add(max_events - (self.work_done() - start));
+            if self.is_round_in_progress {
+                self.continue_round();
             }
-            self.unwatched_until((most == u64::MAX && deadline != Instant::NEVER).then_some(deadline));
-            while self.tally.events < self.last_event && self.next_event(deadline) {}
-            self.unwatched_until(None);
-            if self.tally.events >= self.last_event {
+            self.allow_skipping_until((max_events == u64::MAX && deadline != Instant::NEVER).then_some(deadline));
+            while self.tally.events < self.event_limit && self.next_event(deadline) {}
+            self.allow_skipping_until(None);
+            if self.tally.events >= self.event_limit {
                 break;
             }
             if command.is_none() {
                 if self.now < until && until != Instant::NEVER {
-                    self.pass(until);
+                    self.advance_time(until);
                 }
                 break;
             }
-            self.act(deadline);
+            self.run_next_command(deadline);
         }
-        self.happened() - start
+        self.work_done() - start
     }
 
     /// Returns the total work so far, in events. Includes the extra weight of large messages, and counts each command
     /// as one event per initial node.
-    fn happened(&self) -> u64 {
+    fn work_done(&self) -> u64 {
         self.tally.events + self.weight + self.next_command as u64 * u64::from(self.settings.founders())
     }
 
     /// Counts `weight` extra events toward the limit of the current call to `advance`.
     #[inline(always)]
-    fn weigh(&mut self, weight: u16) {
+    fn charge_events(&mut self, weight: u16) {
         if weight > 0 {
             self.weight += u64::from(weight);
-            self.last_event = self.last_event.saturating_sub(u64::from(weight));
+            self.event_limit = self.event_limit.saturating_sub(u64::from(weight));
         }
     }
 
     /// Runs the next event or command if it is due by `until`. Returns `false` if there is none.
     #[doc(alias = "step")]
     pub fn happen(&mut self, until: Instant) -> bool {
-        self.last_event = u64::MAX;
-        if self.is_amid_round {
-            self.go_on_with_round();
+        self.event_limit = u64::MAX;
+        if self.is_round_in_progress {
+            self.continue_round();
             return true;
         }
         let Some(deadline) = self.next_command_by(until) else { return self.next_event(until) };
         if !self.next_event(deadline) {
-            self.act(deadline);
+            self.run_next_command(deadline);
         }
         true
     }
@@ -450,8 +452,8 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
 
     /// Advances the time to `at` and runs the next command.
     #[inline(never)]
-    fn act(&mut self, at: Instant) {
-        self.pass(at);
+    fn run_next_command(&mut self, at: Instant) {
+        self.advance_time(at);
         let timed = self.commands[self.next_command].clone();
         self.before_command();
         self.next_command += 1;
@@ -462,26 +464,26 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
         <dyn Control>::apply_command(self, operation);
         self.update_connections(operation);
         self.after_command(self.next_command - 1);
-        self.settle();
+        self.deliver_immediate();
     }
 
     /// Pops the earliest event and dispatches it. Returns `false` if no event is due by `until`.
     #[inline(always)]
     fn next_event(&mut self, until: Instant) -> bool {
-        let Some((at, happening)) = self.queue.pop(until) else { return false };
-        self.pass(at);
+        let Some((at, queued)) = self.queue.pop(until) else { return false };
+        self.advance_time(at);
         if self.has_large_tables() {
             self.prefetch();
-        } else if self.queue.slot() != self.warmed {
-            self.warm();
+        } else if self.queue.slot() != self.prefetched_slot {
+            self.prefetch_slot();
         }
-        match happening {
-            Happening::Timer { node, life, timer } => self.ring(node, life, timer),
-            Happening::Arrival(place) => self.arrive(place),
-            Happening::Landed(place) => self.admit(place),
-            Happening::Handled { node, life } => self.handle_next(node, life),
-            Happening::Errand(place) => self.run_errand(place),
-            Happening::Round => self.take_turns(),
+        match queued {
+            QueuedEvent::Timer { node, life, timer } => self.fire_timer(node, life, timer),
+            QueuedEvent::Arrival(place) => self.arrive(place),
+            QueuedEvent::Landed(place) => self.admit(place),
+            QueuedEvent::Handled { node, life } => self.handle_next(node, life),
+            QueuedEvent::RareEvent(place) => self.run_rare_event(place),
+            QueuedEvent::Round => self.take_turns(),
         }
         true
     }
@@ -489,24 +491,24 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
     /// Prefetches every message and node that the events in the queue's current slot will touch.
     ///
     /// In a large cluster, this makes their cache misses overlap. It has no effect on the run's result.
-    fn warm(&mut self) {
-        self.warmed = self.queue.slot();
+    fn prefetch_slot(&mut self) {
+        self.prefetched_slot = self.queue.slot();
         if size_of_val(&*self.nodes) < FITS_IN_NEAR_CACHE {
             return;
         }
         let is_far = self.nodes.len() > FITS_IN_CACHE;
         let look = |node: NodeId, flight| {
-            // Load the node's state into the CPU cache by reading on both sides of it: this node's `Body`, and the next
-            // node's.
-            let next = self.nodes.get(node.index() + 1).map_or(0, |next| next.body.dice.state());
-            let sent = (self.nodes[node.index()].body.dice.state() ^ next) as u32;
+            // Load the node's state into the CPU cache by reading on both sides of it: this node's `NodeMeta`, and the
+            // next node's.
+            let next = self.nodes.get(node.index() + 1).map_or(0, |next| next.meta.dice.state());
+            let sent = (self.nodes[node.index()].meta.dice.state() ^ next) as u32;
             if is_far { sent ^ self.observer.look(node, flight) } else { sent }
         };
-        let touched = self.queue.upcoming().map(|happening| match happening {
-            Happening::Timer { node, .. } => look(*node, None),
-            Happening::Arrival(place) => {
-                let letter = &self.letters[*place as usize];
-                look(letter.to, Some(letter.flight))
+        let touched = self.queue.upcoming().map(|queued| match queued {
+            QueuedEvent::Timer { node, .. } => look(*node, None),
+            QueuedEvent::Arrival(place) => {
+                let in_flight = &self.messages[*place as usize];
+                look(in_flight.to, Some(in_flight.flight))
             }
             _ => 0,
         });
@@ -515,7 +517,7 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
 
     /// Advances the simulated time to `at`, and notifies the observer.
     #[inline]
-    fn pass(&mut self, at: Instant) {
+    fn advance_time(&mut self, at: Instant) {
         self.now = at;
         self.observer.clock(at, &self.tally, || self.machines.as_ref().map_or(0, |machines| machines.deepest()));
     }

@@ -60,7 +60,7 @@ pub(crate) struct Envelope {
 #[derive(Clone, Copy)]
 pub(super) enum Received {
     /// A whole message, identified by its index among the messages in flight.
-    Letter(u32),
+    InFlight(u32),
     /// A part of a message, which a busy node had deferred.
     Piece(Envelope),
 }
@@ -167,7 +167,7 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
         let Monitoring { monitor, notes, replies, has_node_stopped, wants_every_handler, .. } = &mut *monitoring;
         let run = &*self;
         let input = || match input {
-            Input::Message(Received::Letter(slot)) => Input::Message(run.envelope_of(slot)),
+            Input::Message(Received::InFlight(slot)) => Input::Message(run.envelope_of(slot)),
             Input::Message(Received::Piece(envelope)) => Input::Message(envelope),
             Input::Timer(timer) => Input::Timer(run.protocol.alarm(timer).says),
             Input::Disconnect(peer) => Input::Disconnect(peer),
@@ -181,8 +181,8 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
     }
 
     pub(super) fn envelope_of(&self, slot: u32) -> Envelope {
-        let letter = &self.letters[slot as usize];
-        let sent = self.observer.departure(letter.flight).unwrap_or_default();
-        Envelope { from: letter.from, kind: self.protocol.wire(&letter.message).kind, sent }
+        let in_flight = &self.messages[slot as usize];
+        let sent = self.observer.departure(in_flight.flight).unwrap_or_default();
+        Envelope { from: in_flight.from, kind: self.protocol.wire(&in_flight.message).kind, sent }
     }
 }

@@ -121,7 +121,7 @@ pub struct Network {
     /// The number of zones and the number of nodes.
     zones: (u32, u32),
     /// Whether all links have the same latency distribution.
-    even: bool,
+    has_uniform_latency: bool,
     /// The loss probability, scaled by 2^32 for comparison with 32 random bits.
     loss: u64,
     duplication: f64,
@@ -190,7 +190,7 @@ impl Network {
             latency: Latency::Constant(Duration::ZERO),
             zone_latency: Latency::Constant(Duration::ZERO),
             zones: (settings.int("zones"), settings.nodes),
-            even: true,
+            has_uniform_latency: true,
             loss: 0,
             duplication: 0.0,
             cuts: None,
@@ -206,15 +206,15 @@ impl Network {
     pub fn configure(&mut self, settings: &Settings) {
         self.latency = settings.latency("latency");
         self.zone_latency = settings.latency("zone-latency");
-        self.level();
+        self.update_uniform_latency();
         self.loss = (settings.share("loss") * 4_294_967_296.0) as u64;
         self.duplication = settings.share("duplication");
     }
 
     /// Recomputes whether all links have the same latency distribution.
-    fn level(&mut self) {
+    fn update_uniform_latency(&mut self) {
         let far = self.zones.0 > 1 && self.zone_latency != Latency::Constant(Duration::ZERO);
-        self.even = self.routes.is_empty() && !far;
+        self.has_uniform_latency = self.routes.is_empty() && !far;
     }
 
     /// Draws the delay from `from` to `to`, taking latency overrides and zones into account.
@@ -236,7 +236,7 @@ impl Network {
     /// Draws the delay of one packet.
     pub(super) fn delay(&self, from: NodeId, to: NodeId, dice: &mut Dice) -> Duration {
         let bits = dice.bits() >> 32;
-        if self.even { delay(self.latency, bits, dice) } else { self.travel(from, to, bits, dice) }
+        if self.has_uniform_latency { delay(self.latency, bits, dice) } else { self.travel(from, to, bits, dice) }
     }
 
     /// Draws whether one packet is lost.
@@ -259,7 +259,7 @@ impl Network {
     #[inline(always)]
     pub fn verdict(&self, from: NodeId, to: NodeId, stream: bool, dice: &mut Dice) -> Verdict {
         let word = dice.bits();
-        let delay = match self.even {
+        let delay = match self.has_uniform_latency {
             true => delay(self.latency, word >> 32, dice),
             false => self.travel(from, to, word >> 32, dice),
         };
@@ -334,7 +334,7 @@ impl Network {
         senders.sort_unstable();
         targets.sort_unstable();
         self.routes.push(Route { senders, targets, latency });
-        self.level();
+        self.update_uniform_latency();
     }
 
     /// Blocks datagrams from each of `senders` to each of `targets`.

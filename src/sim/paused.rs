@@ -3,7 +3,7 @@
 //! They wait as they would in a socket, in arrival order with the node's messages and timers. A crash discards them.
 
 use super::command::Command;
-use super::{Errand, Simulation};
+use super::{RareEvent, Simulation};
 use crate::observe::Observer;
 use crate::observe::event::Event;
 use crate::protocol::{NodeId, Order, Protocol, Request, Update};
@@ -40,7 +40,7 @@ enum Input {
         instruction: Instruction,
         cause: Option<Rc<Event>>,
     },
-    Errand(Errand),
+    RareEvent(RareEvent),
 }
 
 impl From<Order<'_>> for Instruction {
@@ -74,8 +74,8 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
     }
 
     /// Holds a connection event for a paused node.
-    pub(super) fn hold_errand(&mut self, node: NodeId, errand: Errand) {
-        self.hold(node, Input::Errand(errand));
+    pub(super) fn hold_rare_event(&mut self, node: NodeId, rare_event: RareEvent) {
+        self.hold(node, Input::RareEvent(rare_event));
     }
 
     fn hold(&mut self, node: NodeId, input: Input) {
@@ -134,7 +134,7 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
     #[cold]
     fn release(&mut self, node: NodeId, input: Input) {
         match input {
-            Input::Errand(errand) => self.send_on_errand(self.now, errand),
+            Input::RareEvent(rare_event) => self.schedule_rare_event(self.now, rare_event),
             Input::Command { command, instruction, cause } => {
                 if let Some(tracer) = &mut self.tracer {
                     let timed = &self.commands[command];
@@ -142,7 +142,7 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
                 }
                 self.execute(node, command, instruction);
                 self.after_command(command);
-                self.settle();
+                self.deliver_immediate();
             }
         }
     }
@@ -163,7 +163,7 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
         self.held.iter().flat_map(|(node, queue)| {
             queue.iter().filter_map(|held| match held.input {
                 Input::Command { command, .. } => Some((*node, command)),
-                Input::Errand(_) => None,
+                Input::RareEvent(_) => None,
             })
         })
     }

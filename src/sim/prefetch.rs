@@ -1,9 +1,9 @@
 //! Prefetches the nodes and messages of the next few events, for protocols whose handlers read a lot of memory.
 //!
-//! [`Simulation::warm`] prefetches a whole slot of the queue at once. With large membership tables, earlier handlers
-//! would evict most of that data from the cache before it was used.
+//! [`Simulation::prefetch_slot`] prefetches a whole slot of the queue at once. With large membership tables, earlier
+//! handlers would evict most of that data from the cache before it was used.
 
-use super::{Happening, Simulation};
+use super::{QueuedEvent, Simulation};
 use crate::observe::Observer;
 use crate::protocol::{NodeId, Protocol};
 
@@ -35,7 +35,7 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
     #[inline(never)]
     fn prefetch_batch(&self) -> usize {
         // One short loop for each level of indirection, so that its cache misses overlap.
-        let (mut events, mut count) = ([Happening::Round; BATCH], 0);
+        let (mut events, mut count) = ([QueuedEvent::Round; BATCH], 0);
         self.queue.visit_next(BATCH, |event| {
             events[count] = *event;
             count += 1;
@@ -43,21 +43,21 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
         let (mut targets, mut found) = ([(NodeId::NOBODY, None); BATCH], 0);
         for event in &events[..count] {
             targets[found] = match event {
-                Happening::Timer { node, .. } => (*node, None),
-                Happening::Arrival(place) => {
-                    let letter = &self.letters[*place as usize];
-                    (letter.to, Some(letter.flight))
+                QueuedEvent::Timer { node, .. } => (*node, None),
+                QueuedEvent::Arrival(place) => {
+                    let in_flight = &self.messages[*place as usize];
+                    (in_flight.to, Some(in_flight.flight))
                 }
                 _ => continue,
             };
             found += 1;
         }
-        // Load each node's state into the CPU cache by reading on both sides of it: its own `Body`, and the next
+        // Load each node's state into the CPU cache by reading on both sides of it: its own `NodeMeta`, and the next
         // node's.
-        let body = |index: usize| self.nodes.get(index).map_or(0, |host| host.body.sent);
+        let meta = |index: usize| self.nodes.get(index).map_or(0, |host| host.meta.sent);
         let mut touched = 0;
         for (node, _) in &targets[..found] {
-            touched ^= body(node.index()) ^ body(node.index() + 1);
+            touched ^= meta(node.index()) ^ meta(node.index() + 1);
         }
         for (node, flight) in &targets[..found] {
             touched ^= self.observer.look(*node, *flight);

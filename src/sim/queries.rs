@@ -1,8 +1,8 @@
 //! Read-only queries about a run.
 
-use super::Happening;
+use super::QueuedEvent;
 use super::command::Timed;
-use super::{Gate, Host, Letter, Simulation, interval};
+use super::{Gate, Host, InFlightMessage, Simulation, interval};
 use crate::belief::{Census, Countdown};
 use crate::fingerprint::Fingerprint;
 use crate::observe::shards::Shards;
@@ -68,7 +68,7 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
 
     /// Returns whether `node` is up. A paused node counts as up.
     pub fn is_up(&self, node: NodeId) -> bool {
-        self.nodes[node.index()].body.up
+        self.nodes[node.index()].meta.up
     }
 
     /// Returns the error message of `node`, if it is down because it crashed itself.
@@ -79,7 +79,7 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
     /// Returns the process generation of `node`: the number of times that it has crashed or left.
     #[doc(alias = "process generation")]
     pub fn life(&self, node: NodeId) -> u16 {
-        self.nodes[node.index()].body.life
+        self.nodes[node.index()].meta.life
     }
 
     /// Returns the zone of `node`. Zones are numbered from 1.
@@ -142,44 +142,48 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
     pub fn size(&self) -> usize {
         let node = size_of::<Host<P::Node>>() + size_of::<Turn<P::Timer>>();
         let heap = self.protocol.heap(self.nodes.iter().map(|host| &host.state), &self.commons);
-        let letters = self.letters.len() * size_of::<Letter<P::Message>>();
+        let messages = self.messages.len() * size_of::<InFlightMessage<P::Message>>();
         let monitor = self.monitor().map_or(0, |monitor| monitor.size());
-        self.nodes.len() * node + heap + monitor + self.queue.size() + letters + self.tcp.size()
+        self.nodes.len() * node + heap + monitor + self.queue.size() + messages + self.tcp.size()
     }
 
     /// Returns the number of messages in flight, including those waiting in an inbox or a TCP stream.
     pub fn in_flight(&self) -> usize {
-        self.letters.len()
+        self.messages.len()
     }
 
     /// Returns whether any message in flight carries an update.
     #[doc(alias = "has_update_in_flight")]
     pub fn telling_in_flight(&self) -> bool {
-        self.letters.iter().any(|(_, letter)| self.protocol.wire(&letter.message).tells)
+        self.messages.iter().any(|(_, in_flight)| self.protocol.wire(&in_flight.message).tells)
     }
 
     /// Returns whether any undelivered message satisfies `counts(sender, receiver, carries_update)`. Unlike
     /// [`is_arriving`](Self::is_arriving), this includes messages that wait in a TCP connection or an inbox.
     pub(crate) fn is_undelivered(&self, counts: &dyn Fn(NodeId, NodeId, bool) -> bool) -> bool {
-        self.letters.iter().any(|(_, letter)| counts(letter.from, letter.to, self.protocol.wire(&letter.message).tells))
+        self.messages
+            .iter()
+            .any(|(_, in_flight)| counts(in_flight.from, in_flight.to, self.protocol.wire(&in_flight.message).tells))
     }
 
     /// Returns the sender and receiver of an undelivered message that forwards an operator's command with this purpose,
     /// if there is one.
     pub(crate) fn forwarded_command(&self, intent: crate::report::Intent) -> Option<(NodeId, NodeId)> {
-        let mut letters = self.letters.iter().map(|(_, letter)| letter);
-        let letter = letters.find(|letter| self.protocol.reporter().forwards(&letter.message) == Some(intent))?;
-        Some((letter.from, letter.to))
+        let mut messages = self.messages.iter().map(|(_, in_flight)| in_flight);
+        let in_flight =
+            messages.find(|in_flight| self.protocol.reporter().forwards(&in_flight.message) == Some(intent))?;
+        Some((in_flight.from, in_flight.to))
     }
 
     /// Returns whether a message is scheduled to arrive for which `counts(sender, receiver)` is true.
     pub(crate) fn is_arriving(&self, counts: &dyn Fn(NodeId, NodeId) -> bool) -> bool {
-        let is_wanted = |letter: &Letter<_>| letter.gate != Gate::Dropped && counts(letter.from, letter.to);
+        let is_wanted =
+            |in_flight: &InFlightMessage<_>| in_flight.gate != Gate::Dropped && counts(in_flight.from, in_flight.to);
         let mut found = false;
-        if self.letters.iter().any(|(_, letter)| is_wanted(letter)) {
-            self.queue.each(&mut |_, happening| {
-                if let Happening::Arrival(slot) | Happening::Landed(slot) = *happening {
-                    found = found || is_wanted(&self.letters[slot as usize]);
+        if self.messages.iter().any(|(_, in_flight)| is_wanted(in_flight)) {
+            self.queue.each(&mut |_, queued| {
+                if let QueuedEvent::Arrival(slot) | QueuedEvent::Landed(slot) = *queued {
+                    found = found || is_wanted(&self.messages[slot as usize]);
                 }
             });
         }
@@ -228,8 +232,8 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
     pub fn timers(&self, node: NodeId) -> Vec<(Instant, Alarm<'_>)> {
         let here = self.life(node);
         let mut timers = Vec::new();
-        self.queue.each(&mut |at, happening| match happening {
-            Happening::Timer { node: whose, life, timer } if *whose == node && *life == here => {
+        self.queue.each(&mut |at, queued| match queued {
+            QueuedEvent::Timer { node: whose, life, timer } if *whose == node && *life == here => {
                 timers.push((at, self.protocol.alarm(*timer)));
             }
             _ => {}
@@ -248,15 +252,15 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
     pub fn next_turns(&self) -> Vec<Option<(Instant, Duration)>> {
         let mut next: Vec<Option<(Instant, Duration)>> = vec![None; self.nodes.len()];
         let mut note = |at: Instant, node: NodeId, life: u16, timer: P::Timer| {
-            let body = &self.nodes[node.index()].body;
-            let Some(every) = self.protocol.alarm(timer).every.filter(|_| body.up && body.life == life) else { return };
+            let meta = &self.nodes[node.index()].meta;
+            let Some(every) = self.protocol.alarm(timer).every.filter(|_| meta.up && meta.life == life) else { return };
             let first = &mut next[node.index()];
             if first.is_none_or(|(earliest, _)| at < earliest) {
                 *first = Some((at, every));
             }
         };
-        self.queue.each(&mut |at, happening| {
-            if let Happening::Timer { node, life, timer } = happening {
+        self.queue.each(&mut |at, queued| {
+            if let QueuedEvent::Timer { node, life, timer } = queued {
                 note(at, *node, *life, *timer);
             }
         });
@@ -347,9 +351,9 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
         let mut print = Fingerprint::default();
         print.add(self.now.micros());
         self.tally.fingerprint(&mut print);
-        for Host { body, state } in &self.nodes {
-            print.add(u64::from(body.up) << 63 | u64::from(body.life));
-            print.add(body.dice.state());
+        for Host { meta, state } in &self.nodes {
+            print.add(u64::from(meta.up) << 63 | u64::from(meta.life));
+            print.add(meta.dice.state());
             self.protocol.fingerprint(state, &mut print);
         }
         self.protocol.fingerprint_commons(&self.commons, &mut print);

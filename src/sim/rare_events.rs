@@ -1,14 +1,14 @@
 //! Rare events: connection failures, TCP timers, the steps of a rolling restart, and resumed nodes.
 
 use super::streams::TcpEvent;
-use super::{Happening, Simulation};
+use super::{QueuedEvent, Simulation};
 use crate::observe::{Observer, Occasion};
 use crate::protocol::{NodeId, Protocol, Start};
 use crate::time::Instant;
 
 /// A rare event. It is stored outside the event queue, so that queue entries stay small and cheap to move.
 #[derive(Clone, Copy, Debug)]
-pub(super) enum Errand {
+pub(super) enum RareEvent {
     /// `node` learns that its connection to `by` was refused or closed. Ignored if `node` has stopped since.
     Refused {
         node: NodeId,
@@ -33,32 +33,34 @@ pub(super) enum Errand {
 
 impl<P: Protocol, O: Observer> Simulation<P, O> {
     #[cold]
-    pub(super) fn run_errand(&mut self, place: u32) {
+    pub(super) fn run_rare_event(&mut self, place: u32) {
         self.trace(|tracer, _| tracer.enter(None));
         match self.rare_events.remove(place as usize) {
-            errand @ (Errand::Refused { node, .. } | Errand::TimedOut { node, .. }) if self.is_frozen(node) => {
-                self.hold_errand(node, errand);
+            rare_event @ (RareEvent::Refused { node, .. } | RareEvent::TimedOut { node, .. })
+                if self.is_frozen(node) =>
+            {
+                self.hold_rare_event(node, rare_event);
             }
-            Errand::Resume(node) => self.release_held(node, 0),
-            Errand::Refused { node, life, by } => self.hear_refusal(node, life, by),
-            Errand::Stop(node, command) => {
+            RareEvent::Resume(node) => self.release_held(node, 0),
+            RareEvent::Refused { node, life, by } => self.report_refusal(node, life, by),
+            RareEvent::Stop(node, command) => {
                 self.stop(node, Occasion::Killed);
                 self.after_command(command);
             }
-            Errand::Start(node, how, command) => {
+            RareEvent::Start(node, how, command) => {
                 self.starts_due -= 1;
                 self.start(node, how);
                 self.after_command(command);
             }
-            Errand::Tcp(event) => self.run_tcp_event(event),
-            Errand::TimedOut { node, life, peer } => self.report_timeout(node, life, peer),
+            RareEvent::Tcp(event) => self.run_tcp_event(event),
+            RareEvent::TimedOut { node, life, peer } => self.report_timeout(node, life, peer),
         }
     }
 
     /// Schedules a rare event for time `at`.
     #[inline(never)]
-    pub(super) fn send_on_errand(&mut self, at: Instant, errand: Errand) {
-        let place = self.rare_events.insert(errand) as u32;
-        self.queue.push(at, Happening::Errand(place));
+    pub(super) fn schedule_rare_event(&mut self, at: Instant, rare_event: RareEvent) {
+        let place = self.rare_events.insert(rare_event) as u32;
+        self.queue.push(at, QueuedEvent::RareEvent(place));
     }
 }

@@ -17,21 +17,21 @@ use crate::time::Instant;
 /// The state of the optimization that skips the delivery of redundant messages: until when it applies, and to which
 /// receivers.
 #[derive(Clone, Default)]
-pub(super) struct OldNews {
+pub(super) struct RedundantSkipping {
     until: Option<Instant>,
     /// A bit set of the nodes known to be up and to have every update. Each command clears it.
-    sated: Vec<u64>,
+    up_to_date: Vec<u64>,
 }
 
-impl OldNews {
+impl RedundantSkipping {
     /// Forgets which nodes have every update. Call this for each command, since a command can change that.
     pub(super) fn forget(&mut self) {
-        self.sated.clear();
+        self.up_to_date.clear();
     }
 
     #[inline(always)]
-    pub(super) fn is_sated(&self, node: NodeId) -> bool {
-        self.sated.get(node.index() / 64).is_some_and(|bits| bits >> (node.index() % 64) & 1 == 1)
+    pub(super) fn is_up_to_date(&self, node: NodeId) -> bool {
+        self.up_to_date.get(node.index() / 64).is_some_and(|bits| bits >> (node.index() % 64) & 1 == 1)
     }
 }
 
@@ -40,7 +40,7 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
     /// skipping.
     ///
     /// Skipping also stays off with the machine model, a round-based clock, or pending rare events or corruption.
-    pub(super) fn unwatched_until(&mut self, deadline: Option<Instant>) {
+    pub(super) fn allow_skipping_until(&mut self, deadline: Option<Instant>) {
         let is_calm = self.machines.is_none() && self.rare_events.is_empty() && self.corrupting.is_empty();
         self.redundant.until = deadline.filter(|_| !cfg!(no_shortcuts) && is_calm && self.clock.period().is_none());
     }
@@ -48,10 +48,10 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
     /// Adds `node` to the set of up-to-date nodes if it now has every update. Call this after delivering a message to
     /// it.
     #[inline(always)]
-    pub(super) fn note_sated(&mut self, node: NodeId) {
-        if self.redundant.until.is_some() && !self.redundant.is_sated(node) && self.knows_all(node) {
-            self.redundant.sated.resize(self.nodes.len().div_ceil(64), 0);
-            self.redundant.sated[node.index() / 64] |= 1 << (node.index() % 64);
+    pub(super) fn mark_if_up_to_date(&mut self, node: NodeId) {
+        if self.redundant.until.is_some() && !self.redundant.is_up_to_date(node) && self.knows_all(node) {
+            self.redundant.up_to_date.resize(self.nodes.len().div_ceil(64), 0);
+            self.redundant.up_to_date[node.index() / 64] |= 1 << (node.index() % 64);
         }
     }
 
@@ -61,14 +61,14 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
 
     /// Returns the time before which `message` must arrive at an up-to-date node to be skipped. Time zero means never.
     #[inline(always)]
-    pub(super) fn spared_before(&self, message: &P::Message) -> Instant {
+    pub(super) fn skip_before(&self, message: &P::Message) -> Instant {
         let until = self.redundant.until.filter(|_| self.protocol.merely_tells(message) && !self.tally.holds_unwritten);
         until.map_or(Instant::ZERO, |until| until.min(self.observer.foresight()))
     }
 
     /// Counts a skipped message as if it had been delivered and found redundant.
     #[inline(always)]
-    pub(super) fn count_old_news(&mut self, flight: Flight) {
+    pub(super) fn count_skipped(&mut self, flight: Flight) {
         self.tally.events += 1;
         self.tally.delivered += 1;
         self.tally.told(Effectiveness::REDUNDANT);

@@ -93,7 +93,7 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
     /// Runs a node's handler for a command, and records it if it is a client's request.
     pub(super) fn serve(&mut self, node: NodeId, command: usize, order: Order<'_>) {
         let position = self.own_log(node).len();
-        self.prompt(node, Cause::Other, &|protocol, state, ctx| protocol.order(state, ctx, order));
+        self.run_handler(node, Cause::Other, &|protocol, state, ctx| protocol.order(state, ctx, order));
         let Some(logged) = self.own_log(node).get(position).filter(|_| self.is_up(node)) else {
             return self.record_unserved(node, command);
         };

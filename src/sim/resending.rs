@@ -4,7 +4,7 @@
 use super::network::Model;
 use super::streams::TcpEvent;
 use super::tcp::{Closed, MAX_RTO, MIN_RTO};
-use super::{Errand, Gate, Happening, Letter, Simulation};
+use super::{Gate, InFlightMessage, QueuedEvent, RareEvent, Simulation};
 use crate::observe::{Attempt, Fate, Observer};
 use crate::protocol::{Connection, Lifetime, Protocol};
 use crate::time::{Duration, Instant};
@@ -24,7 +24,7 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
     /// resend this message, so that it is lost.
     #[cold]
     pub(super) fn resend_dropped(&mut self, slot: u32, due: Instant) -> bool {
-        let Letter { from, flight, ref message, .. } = self.letters[slot as usize];
+        let InFlightMessage { from, flight, ref message, .. } = self.messages[slot as usize];
         let is_bare = self.connection(from, message).lifetime == Lifetime::ControlSegment;
         if is_bare || !self.uses_tcp(self.protocol.wire(message)) {
             return false;
@@ -38,8 +38,8 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
     /// Schedules the attempt that follows `failed`, and delays the later messages on the connection until it arrives.
     fn postpone(&mut self, failed: Resend) {
         let Resend { slot, arrives: due, attempt, .. } = failed;
-        let Letter { from, to, ref message, .. } = self.letters[slot as usize];
-        let (connection, mut dice) = (self.connection(from, message), self.road_dice(from));
+        let InFlightMessage { from, to, ref message, .. } = self.messages[slot as usize];
+        let (connection, mut dice) = (self.connection(from, message), self.network_dice(from));
         let delay = self.network.delay(from, to, &mut dice);
         // The first retransmission is a tail loss probe, which does not double the timeout.
         let resent = due + delay + (MIN_RTO * (1 << attempt.resends.saturating_sub(1).min(10))).min(MAX_RTO);
@@ -50,52 +50,55 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
             let id = self.tcp.stream_id(from, to, &connection);
             self.tcp.in_order(id, self.tcp.socket_of(slot), self.now, arrives + Duration::from_micros(1));
         }
-        for other in self.letters_behind(slot, due, arrives) {
-            self.letters[other as usize].gate = Gate::Dropped;
+        for other in self.messages_behind(slot, due, arrives) {
+            self.messages[other as usize].gate = Gate::Dropped;
             self.tcp.postponed.entry(other).or_default().push(arrives);
             self.trace(|tracer, _| tracer.rescheduled(other, arrives));
         }
         let next = Resend { arrives, attempt: Attempt { resends: attempt.resends + 1, ..attempt }, ..failed };
-        self.send_on_errand(resent, Errand::Tcp(TcpEvent::Resend(next)));
+        self.schedule_rare_event(resent, RareEvent::Tcp(TcpEvent::Resend(next)));
     }
 
     /// Returns the slots of the messages due in `since..=until` that share a connection with the one in `slot`,
     /// including that one.
-    fn letters_behind(&self, slot: u32, since: Instant, until: Instant) -> Vec<u32> {
+    fn messages_behind(&self, slot: u32, since: Instant, until: Instant) -> Vec<u32> {
         let stream = |slot: u32| {
-            let Letter { from, to, ref message, .. } = self.letters[slot as usize];
+            let InFlightMessage { from, to, ref message, .. } = self.messages[slot as usize];
             let connection = self.connection(from, message);
             let is_ordered = connection.lifetime == Lifetime::Persistent && self.protocol.wire(message).stream;
             is_ordered.then(|| self.tcp.stream_id(from, to, &connection))
         };
-        let (mut letters, id) = (Vec::new(), stream(slot));
-        self.queue.each(&mut |at, happening| {
-            let Happening::Arrival(other) = *happening else { return };
+        let (mut slots, id) = (Vec::new(), stream(slot));
+        self.queue.each(&mut |at, queued| {
+            let QueuedEvent::Arrival(other) = *queued else { return };
             let at = self.tcp.postponed.get(&other).and_then(|arrivals| arrivals.last().copied()).unwrap_or(at);
             let is_behind = || id.is_some() && stream(other) == id && self.tcp.share_connection([slot, other]);
             if (since..=until).contains(&at) && (other == slot || is_behind()) {
-                letters.push(other);
+                slots.push(other);
             }
         });
-        letters
+        slots
     }
 
     #[cold]
     pub(super) fn resend(&mut self, resend: Resend) {
         let Resend { slot, attempt, arrives, was_held } = resend;
-        let Letter { from, to, ref message, .. } = self.letters[slot as usize];
+        let InFlightMessage { from, to, ref message, .. } = self.messages[slot as usize];
         let (label, connection) = (self.label(from, message), self.connection(from, message));
         if self.tcp.model != Model::Full {
             return self.transmit(slot, label.flight(to, self.now, arrives, Fate::Arrives), attempt);
         }
         let limit = connection.user_timeout.into_iter().chain(connection.deadline).min();
-        let mut dice = self.road_dice(from);
+        let mut dice = self.network_dice(from);
         let (tcp, path) = self.tcp_on(from, to);
-        let ticket = tcp.ticket(slot);
-        let deadline = ticket.deadline().min(attempt.written + limit.unwrap_or(Connection::LINUX_TIMEOUT));
-        if arrives >= deadline || !tcp.is_sending(&ticket, &path) {
-            tcp.abort(&ticket, &path, Closed::TimedOut);
-            return self.letters_behind(slot, arrives, Instant::NEVER).into_iter().for_each(|it| self.tcp.revoke(it));
+        let handle = tcp.handle_of(slot);
+        let deadline = handle.deadline().min(attempt.written + limit.unwrap_or(Connection::LINUX_TIMEOUT));
+        if arrives >= deadline || !tcp.is_sending(&handle, &path) {
+            tcp.abort(&handle, &path, Closed::TimedOut);
+            return self
+                .messages_behind(slot, arrives, Instant::NEVER)
+                .into_iter()
+                .for_each(|it| self.tcp.invalidate_handle(it));
         }
         let fate = match (path.is_closed(), path.passes(&mut dice)) {
             (true, _) => Fate::Cut,

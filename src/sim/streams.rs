@@ -4,8 +4,8 @@ use super::effects::{Departure, Label};
 use super::network::{Model, Verdict};
 use super::operation::Operation;
 use super::resending::Resend;
-use super::tcp::{Closed, Loss, MIN_RTO, Output, Path, Process, StreamId, Tcp, Ticket, Write};
-use super::{Cause, Errand, Happening, Letter, Simulation};
+use super::tcp::{Closed, ConnectionHandle, Loss, MIN_RTO, Output, Path, Process, StreamId, Tcp, Write};
+use super::{Cause, InFlightMessage, QueuedEvent, RareEvent, Simulation};
 use crate::observe::event::Delivery;
 use crate::observe::{Attempt, Effectiveness, Fate, Flight, Observer, Stall};
 use crate::protocol::{Connection, Lifetime, Limit, NodeId, Protocol, Wire};
@@ -23,7 +23,7 @@ pub(super) enum TcpEvent {
     Reset {
         from: NodeId,
         to: NodeId,
-        ticket: Ticket,
+        handle: ConnectionHandle,
     },
     SendFin(Fin),
     ReceiveFin(Fin),
@@ -55,9 +55,9 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
     #[inline]
     pub(super) fn tcp_on(&mut self, from: NodeId, to: NodeId) -> (&mut Tcp, Path<'_>) {
         let [sender, receiver] = [from, to].map(|node| {
-            let body = &self.nodes[node.index()].body;
+            let meta = &self.nodes[node.index()].meta;
             let is_paused = self.machines.as_ref().is_some_and(|machines| machines.is_frozen(node));
-            Process { life: body.life, is_up: body.up, is_paused }
+            Process { life: meta.life, is_up: meta.up, is_paused }
         });
         (&mut self.tcp, Path { network: &self.network, now: self.now, from, to, sender, receiver })
     }
@@ -80,15 +80,15 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
         if self.tcp.model == Model::Resend {
             return self.send_format_5(label, to, message);
         }
-        let (connection, mut dice) = (self.connection(label.from, message), self.road_dice(label.from));
+        let (connection, mut dice) = (self.connection(label.from, message), self.network_dice(label.from));
         // Find when the message leaves the sender's link, and the index under which the caller will store it if it
         // takes the fast path.
-        let (leaves, slot) = (self.pass_link(label), self.letters.vacant_key() as u32);
+        let (leaves, slot) = (self.pass_link(label), self.messages.vacant_key() as u32);
         let (tcp, path) = self.tcp_on(label.from, to);
         let mut route = tcp.route(&connection, &path, leaves, &mut dice);
         let leaves = if connection.uses_nagle { tcp.coalesce(&route, &path, leaves, &mut dice) } else { leaves };
         let verdict = tcp.shortcut(&mut route, (&connection, label.wire), &path, leaves, &mut dice);
-        tcp.issue(slot, route.ticket);
+        tcp.set_handle(slot, route.handle);
         if let Some(verdict) = verdict {
             if route.overflows {
                 self.tally.limits.insert(Limit::TcpQueue);
@@ -138,27 +138,27 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
     ) -> Write {
         let flight = label.flight(to, self.now, arrives, Fate::Arrives);
         self.trace(|tracer, _| tracer.sent(flight));
-        let letter = self.store_letter(label, to, 0, message.clone());
-        Write { letter, flight, payload: label.wire.payload, leaves, connection }
+        let slot = self.store_message(label, to, 0, message.clone());
+        Write { slot, flight, payload: label.wire.payload, leaves, connection }
     }
 
     /// Returns `true` if the receiver still has the message's connection, and lets its handler reply on it. Otherwise
     /// discards the message and sends a reset back.
     #[inline(never)]
     pub(super) fn enter_connection(&mut self, slot: u32) -> bool {
-        let Letter { from, to, flight, .. } = self.letters[slot as usize];
+        let InFlightMessage { from, to, flight, .. } = self.messages[slot as usize];
         let (tcp, path) = self.tcp_on(from, to);
-        let ticket = tcp.ticket(slot);
-        if tcp.is_received(&ticket, &path) {
-            tcp.begin_request(ticket, &path);
+        let handle = tcp.handle_of(slot);
+        if tcp.is_received(&handle, &path) {
+            tcp.begin_request(handle, &path);
             return true;
         }
-        let mut dice = self.road_dice(to);
+        let mut dice = self.network_dice(to);
         if let Some(arrives) = self.tcp_on(to, from).1.send(&mut dice) {
-            self.send_on_errand(arrives, Errand::Tcp(TcpEvent::Reset { from, to, ticket }));
+            self.schedule_rare_event(arrives, RareEvent::Tcp(TcpEvent::Reset { from, to, handle }));
         }
         if self.is_up(to) {
-            self.letters.remove(slot as usize);
+            self.messages.remove(slot as usize);
             self.tally.lost += 1;
             self.trace(|tracer, now| tracer.failed(now, slot, Delivery::Closed));
             self.observer.ended(flight, self.now, to, Fate::Lost, Effectiveness::CLOSED);
@@ -210,14 +210,14 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
         if !self.is_up(fin.to) || self.life(fin.to) != fin.to_life {
             return;
         }
-        let mut dice = self.road_dice(fin.from);
+        let mut dice = self.network_dice(fin.from);
         let (_, path) = self.tcp_on(fin.from, fin.to);
         if let Some(arrives) = path.send(&mut dice) {
-            self.send_on_errand(arrives, Errand::Tcp(TcpEvent::ReceiveFin(fin)));
+            self.schedule_rare_event(arrives, RareEvent::Tcp(TcpEvent::ReceiveFin(fin)));
         } else if fin.resends < FIN_RESENDS {
             let timeout = path.delay(&mut dice) + path.reversed().delay(&mut dice) + MIN_RTO;
             let again = TcpEvent::SendFin(Fin { resends: fin.resends + 1, ..fin });
-            self.send_on_errand(self.now + timeout * (1 << fin.resends), Errand::Tcp(again));
+            self.schedule_rare_event(self.now + timeout * (1 << fin.resends), RareEvent::Tcp(again));
         }
     }
 
@@ -233,15 +233,15 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
     }
 
     pub(super) fn run_tcp_event(&mut self, event: TcpEvent) {
-        self.weigh(1);
+        self.charge_events(1);
         match event {
             TcpEvent::Wake(id) => {
                 let (tcp, path) = self.tcp_on(id.from, id.to);
                 tcp.wake(id, &path);
             }
-            TcpEvent::Reset { from, to, ticket } => {
+            TcpEvent::Reset { from, to, handle } => {
                 let (tcp, path) = self.tcp_on(from, to);
-                tcp.abort(&ticket, &path, Closed::Reset);
+                tcp.abort(&handle, &path, Closed::Reset);
             }
             TcpEvent::SendFin(fin) => self.send_fin(fin),
             TcpEvent::ReceiveFin(fin) => {
@@ -261,39 +261,39 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
         let mut outputs = std::mem::take(&mut self.tcp.outputs);
         for output in outputs.drain(..) {
             match output {
-                Output::Transmit(letter, flight, attempt) => self.transmit(letter, flight, attempt),
+                Output::Transmit(slot, flight, attempt) => self.transmit(slot, flight, attempt),
                 Output::Overhead(node, bytes) => {
                     self.tally.bytes += u64::from(bytes);
                     self.observer.overhead(node, bytes);
                 }
-                Output::Deliver(letter, at) => {
-                    self.trace(|tracer, _| tracer.rescheduled(letter, at));
-                    self.queue.push(at, Happening::Arrival(letter));
+                Output::Deliver(slot, at) => {
+                    self.trace(|tracer, _| tracer.rescheduled(slot, at));
+                    self.queue.push(at, QueuedEvent::Arrival(slot));
                 }
-                Output::Discard(letter, loss) => self.discard(letter, loss),
-                Output::Wake(id, at) => self.send_on_errand(at, Errand::Tcp(TcpEvent::Wake(id))),
+                Output::Discard(slot, loss) => self.discard(slot, loss),
+                Output::Wake(id, at) => self.schedule_rare_event(at, RareEvent::Tcp(TcpEvent::Wake(id))),
                 // Schedule these as events, because this code may run while another handler's effects are being
                 // applied.
                 Output::TimedOut(node, peer) => {
-                    self.send_on_errand(self.now, Errand::TimedOut { node, life: self.life(node), peer });
+                    self.schedule_rare_event(self.now, RareEvent::TimedOut { node, life: self.life(node), peer });
                 }
                 Output::Refused(node, by) => {
-                    self.send_on_errand(self.now, Errand::Refused { node, life: self.life(node), by });
+                    self.schedule_rare_event(self.now, RareEvent::Refused { node, life: self.life(node), by });
                 }
             }
         }
         self.tcp.outputs = outputs;
     }
 
-    pub(super) fn transmit(&mut self, letter: u32, flight: Flight, attempt: Attempt) {
+    pub(super) fn transmit(&mut self, slot: u32, flight: Flight, attempt: Attempt) {
         self.tally.bytes += u64::from(flight.bytes);
-        self.letters[letter as usize].flight = self.observer.attempted(&flight, attempt);
-        self.trace(|tracer, _| tracer.attempted(letter, &flight));
+        self.messages[slot as usize].flight = self.observer.attempted(&flight, attempt);
+        self.trace(|tracer, _| tracer.attempted(slot, &flight));
     }
 
     /// Discards a message whose connection has closed, and records the outcome.
     fn discard(&mut self, slot: u32, loss: Loss) {
-        let Letter { from, to, flight, message, .. } = self.letters.remove(slot as usize);
+        let InFlightMessage { from, to, flight, message, .. } = self.messages.remove(slot as usize);
         if self.tcp.model != Model::Full {
             return self.discard_format_5(slot, flight, loss);
         }
@@ -318,7 +318,7 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
     pub(super) fn report_timeout(&mut self, node: NodeId, life: u16, peer: NodeId) {
         if self.is_up(node) && self.life(node) == life {
             self.trace(|tracer, now| tracer.disconnected(now, node, peer));
-            self.prompt(node, Cause::Other, &|protocol, state, ctx| protocol.timed_out(state, ctx, peer));
+            self.run_handler(node, Cause::Other, &|protocol, state, ctx| protocol.timed_out(state, ctx, peer));
             self.after_handler(node, super::monitor::Input::Disconnect(peer));
         }
     }

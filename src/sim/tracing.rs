@@ -3,7 +3,7 @@
 //! Traced and untraced runs share one compiled loop. In an untraced run, each hook costs one null check. If the
 //! observer is not [`Observer::TRACEABLE`], the hooks are compiled out.
 
-use super::{Happening, Simulation};
+use super::{QueuedEvent, Simulation};
 use crate::observe::Observer;
 use crate::observe::event::{Counter, Phi};
 use crate::observe::state_row::{self, StateRow};
@@ -20,8 +20,8 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
     /// delivery of redundant messages.
     pub(crate) fn start_trace(&mut self, filter: Filter) {
         let mut tracer = Tracer::new(filter, self.settings.nodes, self);
-        self.queue.each(&mut |due, happening| {
-            if let Happening::Timer { node, life, timer } = *happening
+        self.queue.each(&mut |due, queued| {
+            if let QueuedEvent::Timer { node, life, timer } = *queued
                 && life == self.life(node)
             {
                 tracer.timer_set(node, due, &self.protocol.alarm(timer));

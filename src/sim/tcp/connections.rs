@@ -16,7 +16,7 @@ const MAX_QUEUED_BYTES: u64 = 128 << 20;
 
 /// Identifies the connection that a message travels on, including the process generation at each end.
 #[derive(Clone, Copy, Debug)]
-pub(in crate::sim) struct Ticket {
+pub(in crate::sim) struct ConnectionHandle {
     lifetime: Lifetime,
     channel: u8,
     /// The direction of the message's stream, as in [`StreamId::is_reply`]. On a connection that both nodes share, this
@@ -32,7 +32,7 @@ pub(in crate::sim) struct Ticket {
     pub(super) deadline: Instant,
 }
 
-impl Ticket {
+impl ConnectionHandle {
     pub(super) fn new(id: StreamId, connection: &Connection, path: &Path<'_>) -> Self {
         let Connection { lifetime, channel, is_reply, is_shared, .. } = *connection;
         let (from_life, to_life, side) = (path.sender.life, path.receiver.life, id.is_reply);
@@ -57,7 +57,7 @@ impl Ticket {
 /// The connection chosen for an outgoing message, and its state.
 pub(in crate::sim) struct Route {
     id: StreamId,
-    pub ticket: Ticket,
+    pub handle: ConnectionHandle,
     state: State,
     /// Whether [`Tcp::shortcut`] dropped the message because of [`MAX_QUEUED_BYTES`].
     pub overflows: bool,
@@ -80,11 +80,11 @@ impl Tcp {
     #[inline]
     pub fn route(&mut self, connection: &Connection, path: &Path<'_>, leaves: Instant, dice: &mut Dice) -> Route {
         let id = self.stream_id(path.from, path.to, connection);
-        let mut ticket = Ticket::new(id, connection, path);
+        let mut handle = ConnectionHandle::new(id, connection, path);
         let request = self.request.filter(|(from, request)| *from == path.to && request.is_answered_on(connection));
         let state = match (request, connection.lifetime) {
             (Some((_, request)), lifetime) => {
-                (ticket.socket, ticket.to_life, ticket.deadline) =
+                (handle.socket, handle.to_life, handle.deadline) =
                     (request.socket, request.from_life, request.deadline);
                 let is_replaced = lifetime == Lifetime::Persistent && !self.holds(id, path.sender, request.socket);
                 if is_replaced { State::Replaced } else { State::Open }
@@ -93,9 +93,9 @@ impl Tcp {
             (None, Lifetime::SingleUse) => State::Closed,
             (None, lifetime) => {
                 let Socket { number, peer, .. } = self.socket(id, path, dice);
-                ticket.socket = number;
+                handle.socket = number;
                 if lifetime == Lifetime::Persistent {
-                    ticket.to_life = peer.unwrap_or(ticket.to_life);
+                    handle.to_life = peer.unwrap_or(handle.to_life);
                 }
                 if peer.is_some() { State::Open } else { State::Closed }
             }
@@ -103,9 +103,9 @@ impl Tcp {
         if let (Lifetime::SingleUse, Some(limit), false) =
             (connection.lifetime, connection.deadline, connection.deadline_excludes_opening)
         {
-            ticket.deadline = ticket.deadline.min(leaves + limit);
+            handle.deadline = handle.deadline.min(leaves + limit);
         }
-        Route { id, ticket, state, overflows: false }
+        Route { id, handle, state, overflows: false }
     }
 
     /// Returns the sender's socket, which is closed if the peer's process has exited and its FIN has arrived.
@@ -156,7 +156,7 @@ impl Tcp {
         if route.state != State::Open || self.is_busy(route.id) {
             return ready;
         }
-        let (acknowledged, round_trip) = self.unacknowledged.of(route.id, route.ticket.socket, path.now);
+        let (acknowledged, round_trip) = self.unacknowledged.of(route.id, route.handle.socket, path.now);
         let is_waiting = *acknowledged > ready;
         let last_left = Instant::from_micros(acknowledged.micros().saturating_sub((*round_trip).into()));
         if is_waiting && last_left >= ready {
@@ -204,84 +204,84 @@ impl Tcp {
         let limit = if is_open { connection.user_timeout } else { Some(connection.dial_limits().0) };
         if limit.is_some_and(|limit| delay + path.reversed().delay(dice) >= limit)
             || connection.deadline.is_some_and(|limit| delay >= limit)
-            || leaves + delay >= route.ticket.deadline
+            || leaves + delay >= route.handle.deadline
         {
             return None;
         }
         if !is_open {
             // The connection is closed and the receiver is down, so send the message itself in place of a SYN. Address
             // it to an earlier process generation, so that it is refused even if the receiver restarts meanwhile.
-            route.ticket.to_life = path.receiver.life.wrapping_sub(1);
+            route.handle.to_life = path.receiver.life.wrapping_sub(1);
         }
         let earliest = leaves + delay;
         let arrives =
-            if is_persistent { self.in_order(route.id, route.ticket.socket, now, earliest) } else { earliest };
+            if is_persistent { self.in_order(route.id, route.handle.socket, now, earliest) } else { earliest };
         Some(Verdict::Arrives(arrives.since(now)))
     }
 
     /// Appends a message to its stream, creating the stream if necessary.
     pub fn write(&mut self, route: &Route, write: &Write, path: &Path<'_>, dice: Dice) {
         let id = self.with_serial(route.id, &write.connection);
-        let open = || Stream::new(write.connection, route.ticket, route.state == State::Open, path.now, dice);
+        let open = || Stream::new(write.connection, route.handle, route.state == State::Open, path.now, dice);
         self.enqueue(id, write, path, open);
     }
 
     /// Records the connection of the in-flight message in the given slot.
     #[inline]
-    pub fn issue(&mut self, letter: u32, ticket: Ticket) {
-        if self.tickets.len() <= letter as usize {
-            self.tickets.resize(letter as usize + 1, ticket);
+    pub fn set_handle(&mut self, slot: u32, handle: ConnectionHandle) {
+        if self.handles.len() <= slot as usize {
+            self.handles.resize(slot as usize + 1, handle);
         }
-        self.tickets[letter as usize] = ticket;
+        self.handles[slot as usize] = handle;
     }
 
-    pub fn ticket(&self, letter: u32) -> Ticket {
-        self.tickets[letter as usize]
+    pub fn handle_of(&self, slot: u32) -> ConnectionHandle {
+        self.handles[slot as usize]
     }
 
     /// Returns the socket number of an in-flight message. It is always 0 under the legacy models.
-    pub fn socket_of(&self, letter: u32) -> u32 {
-        if self.model == Model::Full { self.ticket(letter).socket } else { 0 }
+    pub fn socket_of(&self, slot: u32) -> u32 {
+        if self.model == Model::Full { self.handle_of(slot).socket } else { 0 }
     }
 
     /// Returns whether two messages of one stream were sent by the same process, on the same connection.
-    pub fn share_connection(&self, letters: [u32; 2]) -> bool {
+    pub fn share_connection(&self, slots: [u32; 2]) -> bool {
         self.model != Model::Full || {
-            let [one, other] = letters.map(|letter| self.ticket(letter));
+            let [one, other] = slots.map(|slot| self.handle_of(slot));
             (one.socket, one.from_life) == (other.socket, other.from_life)
         }
     }
 
     /// Invalidates the connection of an in-flight message, so that its receiver will reject it.
-    pub fn revoke(&mut self, letter: u32) {
-        let ticket = &mut self.tickets[letter as usize];
-        ticket.to_life = ticket.to_life.wrapping_sub(1);
+    pub fn invalidate_handle(&mut self, slot: u32) {
+        let handle = &mut self.handles[slot as usize];
+        handle.to_life = handle.to_life.wrapping_sub(1);
     }
 
-    /// Returns whether the receiver still has the connection that `ticket` identifies.
+    /// Returns whether the receiver still has the connection that `handle` identifies.
     #[inline]
-    pub fn is_received(&self, ticket: &Ticket, path: &Path<'_>) -> bool {
-        let socket = || self.sockets.get(ticket.stream(path.from, path.to).opposite(), path.receiver.life);
-        path.receiver.is(ticket.to_life)
-            && match ticket.lifetime {
+    pub fn is_received(&self, handle: &ConnectionHandle, path: &Path<'_>) -> bool {
+        let socket = || self.sockets.get(handle.stream(path.from, path.to).opposite(), path.receiver.life);
+        path.receiver.is(handle.to_life)
+            && match handle.lifetime {
                 Lifetime::SingleUse => true,
-                Lifetime::ControlSegment if !ticket.is_reply => true,
+                Lifetime::ControlSegment if !handle.is_reply => true,
                 // A request on a connection that the sender opened. Do not compare socket numbers: a new connection
                 // does not close those that the receiver accepted earlier.
-                Lifetime::Persistent if !ticket.is_reply && !ticket.is_shared => {
+                Lifetime::Persistent if !handle.is_reply && !handle.is_shared => {
                     socket().is_some_and(|socket| socket.is_readable)
                 }
-                _ => socket().is_some_and(|socket| socket.number == ticket.socket),
+                _ => socket().is_some_and(|socket| socket.number == handle.socket),
             }
     }
 
     /// Makes replies from the receiver's handler use the incoming message's connection, until [`Tcp::end_request`].
     #[inline]
-    pub fn begin_request(&mut self, ticket: Ticket, path: &Path<'_>) {
-        self.request = Some((path.from, ticket));
-        if ticket.lifetime == Lifetime::ControlSegment && ticket.is_reply {
-            let id = ticket.stream(path.from, path.to).opposite();
-            self.open(id, ticket.socket, ticket.from_life, &path.reversed());
+    pub fn begin_request(&mut self, handle: ConnectionHandle, path: &Path<'_>) {
+        self.request = Some((path.from, handle));
+        if handle.lifetime == Lifetime::ControlSegment && handle.is_reply {
+            let id = handle.stream(path.from, path.to).opposite();
+            self.open(id, handle.socket, handle.from_life, &path.reversed());
         }
     }
 
@@ -303,11 +303,11 @@ impl Tcp {
         let Some(position) = self.streams.find(id) else { return };
         let Entry { stream: Some(stream), wake, .. } = &mut self.streams[position] else { return };
         if stream.is_dialing() {
-            stream.ticket.socket = socket.number;
+            stream.handle.socket = socket.number;
             stream.open(socket.peer.unwrap_or_default(), now);
             *wake = now;
             self.outputs.push(Output::Wake(id, now));
-        } else if stream.ticket.socket != socket.number {
+        } else if stream.handle.socket != socket.number {
             self.discard_at(position, Closed::Reset);
         }
     }
@@ -326,12 +326,12 @@ impl Tcp {
         self.close(self.stream_id(node, peer, connection), Closed::Locally);
     }
 
-    /// Closes the sender's end of the connection that `ticket` identifies, and reports a timeout or a reset to the
+    /// Closes the sender's end of the connection that `handle` identifies, and reports a timeout or a reset to the
     /// protocol where appropriate. Does nothing if that end is already closed.
-    pub fn abort(&mut self, ticket: &Ticket, path: &Path<'_>, reason: Closed) {
-        let id = ticket.stream(path.from, path.to);
-        let is_single_use = ticket.lifetime == Lifetime::SingleUse;
-        if !self.is_sending(ticket, path) {
+    pub fn abort(&mut self, handle: &ConnectionHandle, path: &Path<'_>, reason: Closed) {
+        let id = handle.stream(path.from, path.to);
+        let is_single_use = handle.lifetime == Lifetime::SingleUse;
+        if !self.is_sending(handle, path) {
             return;
         }
         if !is_single_use && !self.is_evidently_closed(id, path) {
@@ -341,18 +341,18 @@ impl Tcp {
             Closed::TimedOut if !is_single_use => self.outputs.push(Output::TimedOut(id.from, id.to)),
             // A reset in response to a reply only means that the initiator closed its connection, so report it only if
             // the initiator is down.
-            Closed::Reset if !ticket.is_reply || !path.receiver.is_up => {
+            Closed::Reset if !handle.is_reply || !path.receiver.is_up => {
                 self.outputs.push(Output::Refused(id.from, id.to));
             }
             _ => {}
         }
     }
 
-    /// Returns whether the sender still has the connection that `ticket` identifies.
-    pub fn is_sending(&self, ticket: &Ticket, path: &Path<'_>) -> bool {
-        let id = ticket.stream(path.from, path.to);
-        path.sender.is(ticket.from_life)
-            && (ticket.lifetime == Lifetime::SingleUse || self.holds(id, path.sender, ticket.socket))
+    /// Returns whether the sender still has the connection that `handle` identifies.
+    pub fn is_sending(&self, handle: &ConnectionHandle, path: &Path<'_>) -> bool {
+        let id = handle.stream(path.from, path.to);
+        path.sender.is(handle.from_life)
+            && (handle.lifetime == Lifetime::SingleUse || self.holds(id, path.sender, handle.socket))
     }
 
     /// Closes the sockets of a stopped process, and discards their unsent data. Peers learn of that only through

@@ -5,7 +5,7 @@
 
 use super::handshake::{Dial, Progress};
 use super::stream::{MAX_RTO, Stream};
-use super::{Closed, Output, Path, StreamId, Tcp, Ticket, Write};
+use super::{Closed, ConnectionHandle, Output, Path, StreamId, Tcp, Write};
 use crate::dice::Dice;
 use crate::observe::Fate;
 use crate::protocol::{Connection, NodeId};
@@ -45,7 +45,7 @@ impl Tcp {
         let is_open = connection.is_reply
             || connection.connect_timeout.is_none()
             || id.serial == 0 && self.streams.find(id).is_none();
-        let open = || Stream::new(connection, Ticket::new(id, &connection, path), is_open, path.now, dice);
+        let open = || Stream::new(connection, ConnectionHandle::new(id, &connection, path), is_open, path.now, dice);
         self.enqueue(id, write, path, open);
     }
 

@@ -2,8 +2,8 @@
 //!
 //! Every packet of a connection goes through a [`Path`], and so is subject to the network's loss and partitions. If
 //! neither applies, a message takes a fast path: it arrives after one network delay, and only its order and its
-//! [`Ticket`] are stored. Otherwise it joins the [`Stream`] of its connection, which is freed once it is idle and its
-//! retransmission timeout is back to normal.
+//! [`ConnectionHandle`] are stored. Otherwise it joins the [`Stream`] of its connection, which is freed once it is idle
+//! and its retransmission timeout is back to normal.
 //!
 //! Memory use thus depends on the messages in flight, recent stalls and closed connections. `docs/tcp.md` lists what
 //! the model omits.
@@ -24,8 +24,8 @@ use super::network::{Model, Network};
 use crate::observe::{Attempt, Flight, Stall};
 use crate::protocol::{Connection, Lifetime, NodeId, Wire};
 use crate::time::Instant;
+pub(super) use connections::ConnectionHandle;
 use connections::Exit;
-pub(super) use connections::Ticket;
 pub(super) use path::{Path, Process};
 use pool::StreamPool;
 use sockets::Sockets;
@@ -108,7 +108,7 @@ pub(super) struct Loss {
 
 /// A message for [`Tcp::write`].
 pub(super) struct Write {
-    pub letter: u32,
+    pub slot: u32,
     pub flight: Flight,
     pub payload: u32,
     /// When the message clears the sender's link.
@@ -132,9 +132,9 @@ pub(super) struct Tcp {
     queued: u64,
     sockets: Sockets,
     /// The connection of each message in flight, indexed by the message's slot.
-    tickets: Vec<Ticket>,
+    handles: Vec<ConnectionHandle>,
     /// The sender and the connection of the message that is being handled.
-    request: Option<(NodeId, Ticket)>,
+    request: Option<(NodeId, ConnectionHandle)>,
     /// The time and the network state at which each stopped process exited, by node and process generation.
     exits: BTreeMap<(NodeId, u16), Exit>,
     /// A snapshot of the network, shared by all process exits until the next command.
@@ -219,12 +219,12 @@ impl Tcp {
         self.queued -= stream.queued();
         let next = self.advance(id, &mut stream, path);
         self.queued += stream.queued();
-        let (connection, ticket) = (stream.connection, stream.ticket);
+        let (connection, handle) = (stream.connection, stream.handle);
         for index in first..self.outputs.len() {
-            if let Output::Deliver(letter, at) = self.outputs[index] {
-                let at = if id.serial == 0 { self.in_order(id, ticket.socket, now, at) } else { at };
-                self.outputs[index] = Output::Deliver(letter, at);
-                self.issue(letter, ticket);
+            if let Output::Deliver(slot, at) = self.outputs[index] {
+                let at = if id.serial == 0 { self.in_order(id, handle.socket, now, at) } else { at };
+                self.outputs[index] = Output::Deliver(slot, at);
+                self.set_handle(slot, handle);
             }
         }
         let Entry { stream: place, wake, .. } = &mut self.streams[position];
@@ -240,7 +240,7 @@ impl Tcp {
             Err(_) if self.model != Model::Full => self.time_out_format_5(id, &connection, now),
             Err(reason) => {
                 self.discard_at(position, reason);
-                self.abort(&ticket, path, reason);
+                self.abort(&handle, path, reason);
             }
         }
     }
@@ -252,11 +252,11 @@ impl Tcp {
             return Ok(Some(retry));
         }
         if is_full && was_dialing && id.serial == 0 {
-            stream.ticket.socket = self.sockets.next_number();
-            self.open(id, stream.ticket.socket, stream.ticket.to_life, path);
+            stream.handle.socket = self.sockets.next_number();
+            self.open(id, stream.handle.socket, stream.handle.to_life, path);
         }
         let peer = match is_full {
-            true if self.is_received(&stream.ticket, path) => Peer::Listens,
+            true if self.is_received(&stream.handle, path) => Peer::Listens,
             true => Peer::Resets,
             false => Peer::Format5,
         };
@@ -297,14 +297,14 @@ impl Tcp {
     ///
     /// If a fast-path message finds its connection closed, the older messages are discarded only at the next TCP event.
     /// Digests depend on that timing.
-    pub fn letters(&self) -> usize {
+    pub fn message_count(&self) -> usize {
         let discarded = self.outputs.iter().filter(|output| matches!(output, Output::Discard(..))).count();
         discarded + self.open_streams().map(|stream| stream.flights().len()).sum::<usize>()
     }
 
     /// Returns the approximate size of a clone, in bytes.
     pub fn size(&self) -> usize {
-        let tables = self.order.size() + self.unacknowledged.size() + self.sockets.size() + size_of_val(&*self.tickets);
+        let tables = self.order.size() + self.unacknowledged.size() + self.sockets.size() + size_of_val(&*self.handles);
         tables + self.streams.size() + self.open_streams().map(Stream::size).sum::<usize>()
     }
 }

@@ -5,7 +5,7 @@
 //! selective (RFC 2018), and so reveals all earlier losses (RFC 8985).
 
 use super::handshake::{Dial, Progress};
-use super::{Closed, HEADER_BYTES, Loss, Output, Path, Ticket, Write};
+use super::{Closed, ConnectionHandle, HEADER_BYTES, Loss, Output, Path, Write};
 use crate::dice::Dice;
 use crate::observe::{Attempt, Fate, Flight, Stall};
 use crate::protocol::{Connection, Lifetime};
@@ -26,7 +26,7 @@ const MESSAGE_BYTES: u64 = 1_024;
 /// A message that has not been delivered to the receiving process yet.
 #[derive(Clone)]
 struct Message {
-    letter: u32,
+    slot: u32,
     /// The message's record from when the protocol sent it.
     flight: Flight,
     /// When the message clears the sender's link. Its deadline is measured from then.
@@ -71,7 +71,7 @@ pub(super) enum Peer {
 #[derive(Clone)]
 pub(super) struct Stream {
     pub connection: Connection,
-    pub ticket: Ticket,
+    pub handle: ConnectionHandle,
     dice: Dice,
     dial: Option<Dial>,
     /// When a reset from the receiver arrives, or `Instant::NEVER` if none is in flight.
@@ -110,10 +110,10 @@ pub(super) struct Stream {
 
 impl Stream {
     /// Creates a stream. It starts with a handshake unless `is_open` is set.
-    pub fn new(connection: Connection, ticket: Ticket, is_open: bool, now: Instant, dice: Dice) -> Self {
+    pub fn new(connection: Connection, handle: ConnectionHandle, is_open: bool, now: Instant, dice: Dice) -> Self {
         Self {
             connection,
-            ticket,
+            handle,
             dice,
             dial: (!is_open).then_some(Dial::new(now)),
             reset: Instant::NEVER,
@@ -152,12 +152,12 @@ impl Stream {
     }
 
     /// Queues a message.
-    pub fn write(&mut self, &Write { letter, flight, payload, leaves, .. }: &Write) {
+    pub fn write(&mut self, &Write { slot, flight, payload, leaves, .. }: &Write) {
         let (missing_segments, attempts, is_held) = (payload.div_ceil(SEGMENT_BYTES).max(1), 0, false);
         if self.messages.capacity() == 0 {
             self.messages.reserve_exact(1);
         }
-        self.messages.push_back(Message { letter, flight, leaves, payload, missing_segments, attempts, is_held });
+        self.messages.push_back(Message { slot, flight, leaves, payload, missing_segments, attempts, is_held });
         self.queued += MESSAGE_BYTES + u64::from(payload);
         self.link_free = self.link_free.max(leaves);
         // Split into segments only once connected: during a partition, most connections never open.
@@ -222,10 +222,10 @@ impl Stream {
 
     /// Completes the handshake, which the receiver accepted in process generation `life`.
     pub fn open(&mut self, life: u16, now: Instant) {
-        (self.dial, self.ticket.to_life) = (None, life);
+        (self.dial, self.handle.to_life) = (None, life);
         (0..self.messages.len()).for_each(|position| self.queue_segments(position));
         if let (true, Some(limit)) = (self.connection.deadline_excludes_opening, self.connection.deadline) {
-            self.ticket.deadline = now.max(self.link_free) + limit;
+            self.handle.deadline = now.max(self.link_free) + limit;
         }
     }
 
@@ -242,7 +242,7 @@ impl Stream {
             return Err(Closed::TimedOut);
         }
         if has_expired {
-            self.restart();
+            self.handle_timeout();
         }
         self.transmit(path, peer, out);
         if is_full && path.is_blocked() {
@@ -272,9 +272,9 @@ impl Stream {
         match (self.messages.front(), self.connection.deadline) {
             (None, _) => Instant::NEVER,
             (Some(message), Some(limit)) if !self.connection.deadline_excludes_opening => {
-                self.ticket.deadline.min(message.leaves + limit)
+                self.handle.deadline.min(message.leaves + limit)
             }
-            _ => self.ticket.deadline,
+            _ => self.handle.deadline,
         }
     }
 
@@ -307,7 +307,7 @@ impl Stream {
     }
 
     /// Handles a retransmission timeout: requeues all segments in flight, and shrinks the window to one segment.
-    fn restart(&mut self) {
+    fn handle_timeout(&mut self) {
         if self.timeouts == 0 {
             self.threshold = halved(self.in_flight.len());
         }
@@ -389,7 +389,7 @@ impl Stream {
         {
             self.delivered += 1;
             self.queued -= MESSAGE_BYTES + u64::from(message.payload);
-            out.push(Output::Deliver(message.letter, self.last_arrival));
+            out.push(Output::Deliver(message.slot, self.last_arrival));
         }
     }
 
@@ -413,7 +413,7 @@ impl Stream {
         }
         let (sent, arrives) = if fate == Fate::Cut { (times.0, times.0) } else { times };
         let attempt = Attempt { written: message.flight.sent, resends: message.attempts };
-        out.push(Output::Transmit(message.letter, Flight { sent, arrives, bytes, fate, ..message.flight }, attempt));
+        out.push(Output::Transmit(message.slot, Flight { sent, arrives, bytes, fate, ..message.flight }, attempt));
         message.attempts = message.attempts.saturating_add(1);
     }
 
@@ -431,7 +431,7 @@ impl Stream {
     pub fn discard(&self, reason: Closed, out: &mut Vec<Output>) {
         out.extend(self.messages.iter().map(|message| {
             let (was_complete, was_attempted) = (message.missing_segments == 0, message.attempts > 0);
-            Output::Discard(message.letter, Loss { reason, was_complete, was_held: message.is_held, was_attempted })
+            Output::Discard(message.slot, Loss { reason, was_complete, was_held: message.is_held, was_attempted })
         }));
     }
 
