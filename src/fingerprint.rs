@@ -34,9 +34,9 @@ mod tests {
     #[test]
     fn order_matters() {
         let of = |numbers: &[u64]| {
-            let mut print = Fingerprint::default();
-            numbers.iter().for_each(|&n| print.add(n));
-            print.value()
+            let mut hasher = Fingerprint::default();
+            numbers.iter().for_each(|&n| hasher.add(n));
+            hasher.value()
         };
         assert_ne!(of(&[1, 2]), of(&[2, 1]));
         assert_ne!(of(&[0]), of(&[0, 0]));

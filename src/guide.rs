@@ -87,10 +87,10 @@
 //!     }
 //!
 //!     // 4. Hash the state for the run's digest, and estimate its size for checkpoints.
-//!     fn fingerprint(&self, node: &Versions, print: &mut Fingerprint) {
+//!     fn fingerprint(&self, node: &Versions, hasher: &mut Fingerprint) {
 //!         for (subject, &version) in node {
-//!             print.add(subject.number().into());
-//!             print.add(version.into());
+//!             hasher.add(subject.number().into());
+//!             hasher.add(version.into());
 //!         }
 //!     }
 //!     fn heap<'a>(&self, nodes: impl Iterator<Item = &'a Versions>, (): &()) -> usize {

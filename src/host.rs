@@ -50,8 +50,8 @@ pub struct Host<P: Protocol> {
 }
 
 impl<P: Protocol> Host<P> {
-    /// Creates a node that has not started yet. `luck` is the RNG seed, which must differ for each process.
-    pub fn new(settings: &Settings, me: NodeId, luck: u64) -> Result<Self, Problem> {
+    /// Creates a node that has not started yet. `rng_seed` must differ for each process.
+    pub fn new(settings: &Settings, me: NodeId, rng_seed: u64) -> Result<Self, Problem> {
         let clock = Clock::new(settings);
         if clock.period().is_some() {
             return Err(Problem::new(
@@ -66,10 +66,10 @@ impl<P: Protocol> Host<P> {
             me,
             state: protocol.node(me),
             commons: P::Commons::default(),
-            dice: Dice::new(luck, Purpose::Protocol, u64::from(me.number())),
+            dice: Dice::new(rng_seed, Purpose::Protocol, u64::from(me.number())),
             timers: BTreeMap::new(),
             timers_set: 0,
-            clock_key: dice::key(luck, Purpose::Clock),
+            clock_key: dice::key(rng_seed, Purpose::Clock),
             wishes: Vec::new(),
             protocol,
         })

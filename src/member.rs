@@ -28,8 +28,8 @@ impl Entry {
         self.info.knobs.iter().any(|knob| knob.name == ABSENT.name)
     }
 
-    pub fn open(&self, setup: &Setup, me: NodeId, luck: u64) -> Opened {
-        (self.open)(setup, me, luck)
+    pub fn open(&self, setup: &Setup, me: NodeId, rng_seed: u64) -> Opened {
+        (self.open)(setup, me, rng_seed)
     }
 }
 
@@ -92,13 +92,13 @@ struct Real<P: Portable> {
     nodes: u32,
 }
 
-fn open<P: Portable>(setup: &Setup, me: NodeId, luck: u64) -> Opened {
+fn open<P: Portable>(setup: &Setup, me: NodeId, rng_seed: u64) -> Opened {
     let (settings, _) = prepare::<P>(setup)?;
     if settings.has("merge") && settings.choice("merge") != "newest" {
         let message = "Real nodes support only merge=newest. Use the simulation for other merge rules.";
         return Err(vec![Problem::new("merge", message)]);
     }
-    let host = Host::<P>::new(&settings, me, luck).map_err(|problem| vec![problem])?;
+    let host = Host::<P>::new(&settings, me, rng_seed).map_err(|problem| vec![problem])?;
     let nodes = settings.nodes;
     Ok((settings, Box::new(Real { host, me, nodes })))
 }

@@ -44,9 +44,9 @@ pub struct Relayed {
 }
 
 impl Relayed {
-    /// Creates a node that has not started yet. `luck` is the RNG seed, which must differ for each process.
-    pub fn new(setup: &Setup, me: u32, luck: u64) -> Result<Self, Problems> {
-        let (settings, node) = protocol(setup).open(setup, NodeId::new(me), luck)?;
+    /// Creates a node that has not started yet. `rng_seed` must differ for each process.
+    pub fn new(setup: &Setup, me: u32, rng_seed: u64) -> Result<Self, Problems> {
+        let (settings, node) = protocol(setup).open(setup, NodeId::new(me), rng_seed)?;
         Ok(Self { node, nodes: settings.nodes, said: String::new() })
     }
 

@@ -17,11 +17,11 @@ impl Phone {
     /// Starts node `me`, which joins through the seed node `door`. Throws a list of problems.
     #[wasm_bindgen(constructor)]
     pub fn new(setup: JsValue, me: u32, door: u32, wall_us: f64, steady_us: f64) -> Result<Phone, JsValue> {
-        let no_luck = |error| {
+        let rng_error = |error| {
             refusal(&Problem::new("seed", format!("The browser could not generate a random number ({error}).")))
         };
-        let luck = getrandom::u64().map_err(no_luck)?;
-        let mut node = Relayed::new(&from_js(setup)?, me, luck).map_err(|problems| to_js(&problems))?;
+        let rng_seed = getrandom::u64().map_err(rng_error)?;
+        let mut node = Relayed::new(&from_js(setup)?, me, rng_seed).map_err(|problems| to_js(&problems))?;
         node.start(times(wall_us, steady_us), door);
         Ok(Self { node })
     }

@@ -294,10 +294,10 @@ impl<'a> Report<'a> {
         let summary = |(index, metric): (usize, &Metric)| (metric.name, Summary::of(values(index)));
         let limits = (LIMITS_REACHED.name, Summary::of(outcomes.iter().filter_map(|run| run.limits).collect()));
         let mut ended = BTreeMap::new();
-        let mut print = Fingerprint::default();
+        let mut hasher = Fingerprint::default();
         for SeedResult { outcome, .. } in outcomes {
             *ended.entry(outcome.ending).or_default() += 1;
-            print.add(outcome.digest);
+            hasher.add(outcome.digest);
         }
         Self {
             described: Described::new(&cell.setup),
@@ -306,7 +306,7 @@ impl<'a> Report<'a> {
             error: None,
             delays_in: delays_in(outcomes.iter().any(|run| run.outcome.in_rounds)),
             metrics: ByName(METRICS.iter().enumerate().map(summary).chain([limits]).collect()),
-            digest: digest(print.value()),
+            digest: digest(hasher.value()),
             cell,
             outcomes,
             cap_reason: report::ending(Ending::Cap),

@@ -109,7 +109,7 @@ pub trait Payload: Clone + PartialEq + fmt::Debug + 'static {
     fn deleted_at(&self) -> Option<Instant>;
 
     /// Adds this payload to the run's digest.
-    fn fingerprint(&self, print: &mut Fingerprint);
+    fn fingerprint(&self, hasher: &mut Fingerprint);
 }
 
 /// The empty payload: an update is only a version, and has no timestamp.
@@ -203,10 +203,10 @@ impl Payload for Content {
         }
     }
 
-    fn fingerprint(&self, print: &mut Fingerprint) {
-        print.add(self.written.micros());
+    fn fingerprint(&self, hasher: &mut Fingerprint) {
+        hasher.add(self.written.micros());
         if let Some(merged) = self.merged() {
-            merged.to_string().bytes().for_each(|byte| print.add(u64::from(byte)));
+            merged.to_string().bytes().for_each(|byte| hasher.add(u64::from(byte)));
         }
     }
 }

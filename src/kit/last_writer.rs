@@ -51,12 +51,12 @@ impl Merge for LastWriter {
 
 impl Stored for LastWriter {
     fn digest(&self) -> u64 {
-        let mut print = Fingerprint::default();
+        let mut hasher = Fingerprint::default();
         if let Some(write) = self.0 {
-            print.add(write.at.micros());
-            print.add(u64::from(write.by) << 32 | u64::from(write.value));
+            hasher.add(write.at.micros());
+            hasher.add(u64::from(write.by) << 32 | u64::from(write.value));
         }
-        print.value()
+        hasher.value()
     }
 }
 

@@ -139,8 +139,8 @@ impl Rhythm {
     }
 
     /// Adds the time of the last heartbeat and the mean interval to the run's digest.
-    pub fn fingerprint(&self, print: &mut Fingerprint) {
-        print.add(u64::from(self.last) << 32 | u64::from(self.mean.to_bits()));
+    pub fn fingerprint(&self, hasher: &mut Fingerprint) {
+        hasher.add(u64::from(self.last) << 32 | u64::from(self.mean.to_bits()));
     }
 }
 

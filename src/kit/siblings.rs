@@ -98,11 +98,11 @@ impl Siblings {
         self.0.iter().map(|(&node, writes)| (node, writes.settled()))
     }
 
-    /// Adds this register's state to the hasher `print`.
-    pub fn fingerprint(&self, print: &mut Fingerprint) {
+    /// Adds this register's state to `hasher`.
+    pub fn fingerprint(&self, hasher: &mut Fingerprint) {
         for (node, writes) in &self.0 {
-            print.add(u64::from(*node) << 32 | u64::from(writes.count));
-            writes.values.iter().for_each(|value| print.add(1 << 32 | u64::from(*value)));
+            hasher.add(u64::from(*node) << 32 | u64::from(writes.count));
+            writes.values.iter().for_each(|value| hasher.add(1 << 32 | u64::from(*value)));
         }
     }
 }
@@ -132,9 +132,9 @@ impl Merge for Siblings {
 
 impl Stored for Siblings {
     fn digest(&self) -> u64 {
-        let mut print = Fingerprint::default();
-        self.fingerprint(&mut print);
-        print.value()
+        let mut hasher = Fingerprint::default();
+        self.fingerprint(&mut hasher);
+        hasher.value()
     }
 }
 

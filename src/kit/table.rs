@@ -230,11 +230,11 @@ impl<T: Copy, V: Payload> Table<T, V> {
     }
 
     /// Adds the rows to the run's digest. `mark` converts a row's protocol-specific state to a number.
-    pub fn fingerprint(&self, print: &mut Fingerprint, mark: impl Fn(&T) -> u64) {
+    pub fn fingerprint(&self, hasher: &mut Fingerprint, mark: impl Fn(&T) -> u64) {
         for row in &self.rows {
-            print.add(u64::from(row.update.subject.number()) << 32 | u64::from(row.update.version));
-            print.add(mark(&row.mark));
-            row.says.fingerprint(print);
+            hasher.add(u64::from(row.update.subject.number()) << 32 | u64::from(row.update.version));
+            hasher.add(mark(&row.mark));
+            row.says.fingerprint(hasher);
         }
     }
 

@@ -254,9 +254,9 @@ impl<T: Copy + Eq + Default + Into<u32> + Into<Belief>> Views<T> {
     }
 
     /// Adds all views to the run's digest.
-    pub fn fingerprint(&self, print: &mut Fingerprint) {
+    pub fn fingerprint(&self, hasher: &mut Fingerprint) {
         let mut add =
-            |beliefs: &[T]| beliefs.iter().for_each(|belief| print.add(u64::from(Into::<u32>::into(*belief))));
+            |beliefs: &[T]| beliefs.iter().for_each(|belief| hasher.add(u64::from(Into::<u32>::into(*belief))));
         add(&self.baseline);
         self.rows.iter().for_each(|row| add(&row.cells));
         self.apart.iter().flatten().for_each(|own| add(own));

@@ -110,9 +110,9 @@ pub fn drive<P: Protocol, O: Observer>(run: &mut Simulation<P, O>, plan: Plan) -
 }
 
 fn fingerprint(tally: &Tally) -> Fingerprint {
-    let mut print = Fingerprint::default();
-    tally.fingerprint(&mut print);
-    print
+    let mut hasher = Fingerprint::default();
+    tally.fingerprint(&mut hasher);
+    hasher
 }
 
 /// Runs a protocol's fast path, which applies if the only command injects one update at time zero.
@@ -160,11 +160,11 @@ impl Shortcut {
 
     /// Computes the same digest as [`Simulation::digest`].
     fn whole_digest(&self, at: Instant) -> u64 {
-        let mut print = Fingerprint::default();
-        print.add(at.micros());
-        self.tally.fingerprint(&mut print);
-        self.sprint.fingerprint(&mut print);
-        print.value()
+        let mut hasher = Fingerprint::default();
+        hasher.add(at.micros());
+        self.tally.fingerprint(&mut hasher);
+        self.sprint.fingerprint(&mut hasher);
+        hasher.value()
     }
 }
 

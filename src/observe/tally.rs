@@ -312,13 +312,13 @@ impl Tally {
 
     /// Hashes the message counters and the spread of each update into a run's digest.
     #[doc(alias = "hash")]
-    pub fn fingerprint(&self, print: &mut Fingerprint) {
+    pub fn fingerprint(&self, hasher: &mut Fingerprint) {
         let counts = [self.events, self.sent, self.delivered, self.lost, self.undeliverable, self.bytes];
-        counts.iter().for_each(|count| print.add(*count));
+        counts.iter().for_each(|count| hasher.add(*count));
         for entry in &self.updates {
-            print.add(u64::from(entry.update.subject.number()) << 32 | u64::from(entry.update.version));
-            print.add(u64::from(entry.knowing) << 32 | entry.heard);
-            print.add(entry.delay_sum);
+            hasher.add(u64::from(entry.update.subject.number()) << 32 | u64::from(entry.update.version));
+            hasher.add(u64::from(entry.knowing) << 32 | entry.heard);
+            hasher.add(entry.delay_sum);
         }
     }
 }

@@ -131,7 +131,7 @@ pub trait Protocol: Clone + Sized + 'static {
 
     /// Hashes the node's state into the run's digest. Include everything that can affect later behavior.
     #[doc(alias = "hash")]
-    fn fingerprint(&self, node: &Self::Node, print: &mut Fingerprint);
+    fn fingerprint(&self, node: &Self::Node, hasher: &mut Fingerprint);
 
     /// Estimates the heap memory of `nodes` and the shared storage, in bytes, to keep checkpoints within their budget.
     fn heap<'a>(&self, nodes: impl Iterator<Item = &'a Self::Node>, commons: &Self::Commons) -> usize;
@@ -373,7 +373,7 @@ pub trait Protocol: Clone + Sized + 'static {
 
     /// Hashes the shared storage into the run's digest.
     #[doc(alias = "hash shared storage")]
-    fn fingerprint_commons(&self, commons: &Self::Commons, print: &mut Fingerprint) {}
+    fn fingerprint_commons(&self, commons: &Self::Commons, hasher: &mut Fingerprint) {}
 
     /// Returns whether the simulator may count `message` as redundant, without running the handler, if the receiver
     /// already has every update. This is an optimization.

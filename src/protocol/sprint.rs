@@ -11,7 +11,7 @@ pub trait Sprint {
     fn run(&mut self, seed: u32, writer: NodeId, course: Course) -> Sprinted;
 
     /// Hashes every node of the last run into a digest, exactly as the general simulator would.
-    fn fingerprint(&self, print: &mut Fingerprint);
+    fn fingerprint(&self, hasher: &mut Fingerprint);
 }
 
 /// The stop conditions of a fast-path run.

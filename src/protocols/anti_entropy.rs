@@ -172,8 +172,8 @@ impl Protocol for AntiEntropy {
         node.view(true)
     }
 
-    fn fingerprint(&self, node: &Replica, print: &mut Fingerprint) {
-        node.fingerprint(print);
+    fn fingerprint(&self, node: &Replica, hasher: &mut Fingerprint) {
+        node.fingerprint(hasher);
     }
 
     fn heap<'a>(&self, nodes: impl Iterator<Item = &'a Self::Node>, (): &()) -> usize {

@@ -200,8 +200,8 @@ impl Protocol for Central {
         View { known: node.table.rows().iter().map(known).collect(), facts: Vec::new() }
     }
 
-    fn fingerprint(&self, node: &Node, print: &mut Fingerprint) {
-        node.table.fingerprint(print, |mark| u64::from(*mark));
+    fn fingerprint(&self, node: &Node, hasher: &mut Fingerprint) {
+        node.table.fingerprint(hasher, |mark| u64::from(*mark));
     }
 
     fn heap<'a>(&self, nodes: impl Iterator<Item = &'a Self::Node>, (): &()) -> usize {

@@ -234,15 +234,15 @@ impl Protocol for Heartbeat {
         View { known: others.chain(own).collect(), ..View::default() }
     }
 
-    fn fingerprint(&self, node: &Node, print: &mut Fingerprint) {
-        print.add(u64::from(node.written));
+    fn fingerprint(&self, node: &Node, hasher: &mut Fingerprint) {
+        hasher.add(u64::from(node.written));
         for heard in &node.heard {
-            print.add(heard.at.micros() ^ u64::from(heard.written) << 48);
+            hasher.add(heard.at.micros() ^ u64::from(heard.written) << 48);
         }
     }
 
-    fn fingerprint_commons(&self, commons: &Views<Verdict>, print: &mut Fingerprint) {
-        commons.fingerprint(print);
+    fn fingerprint_commons(&self, commons: &Views<Verdict>, hasher: &mut Fingerprint) {
+        commons.fingerprint(hasher);
     }
 
     fn heap<'a>(&self, nodes: impl Iterator<Item = &'a Node>, commons: &Views<Verdict>) -> usize {

@@ -279,19 +279,19 @@ impl Protocol for Heartbeats {
         View { known, facts: crate::report::Fact::pairs(self.facts(node)) }
     }
 
-    fn fingerprint(&self, node: &Node, print: &mut Fingerprint) {
-        let add = |print: &mut Fingerprint, count: Count| {
-            print.add(u64::from(count.beats) << 32 | u64::from(count.written));
+    fn fingerprint(&self, node: &Node, hasher: &mut Fingerprint) {
+        let add = |hasher: &mut Fingerprint, count: Count| {
+            hasher.add(u64::from(count.beats) << 32 | u64::from(count.written));
         };
-        add(print, node.own);
+        add(hasher, node.own);
         for member in &node.members {
-            add(print, member.heard);
-            member.rhythm.fingerprint(print);
+            add(hasher, member.heard);
+            member.rhythm.fingerprint(hasher);
         }
     }
 
-    fn fingerprint_commons(&self, commons: &Views<Verdict>, print: &mut Fingerprint) {
-        commons.fingerprint(print);
+    fn fingerprint_commons(&self, commons: &Views<Verdict>, hasher: &mut Fingerprint) {
+        commons.fingerprint(hasher);
     }
 
     fn heap<'a>(&self, nodes: impl Iterator<Item = &'a Node>, commons: &Views<Verdict>) -> usize {

@@ -214,8 +214,8 @@ impl Protocol for Mail {
         Silence { comes: false, is_final: !self.repairing }
     }
 
-    fn fingerprint(&self, node: &Replica, print: &mut Fingerprint) {
-        node.fingerprint(print);
+    fn fingerprint(&self, node: &Replica, hasher: &mut Fingerprint) {
+        node.fingerprint(hasher);
     }
 
     fn heap<'a>(&self, nodes: impl Iterator<Item = &'a Self::Node>, (): &()) -> usize {

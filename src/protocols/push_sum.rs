@@ -194,9 +194,9 @@ impl Protocol for PushSum {
         View { known: known.into_iter().collect(), facts: crate::report::Fact::pairs(self.facts(node)) }
     }
 
-    fn fingerprint(&self, node: &Node, print: &mut Fingerprint) {
-        [node.reading, node.sum, node.weight].iter().for_each(|number| print.add(number.to_bits()));
-        [node.still, node.heard, node.found].iter().for_each(|count| print.add(u64::from(*count)));
+    fn fingerprint(&self, node: &Node, hasher: &mut Fingerprint) {
+        [node.reading, node.sum, node.weight].iter().for_each(|number| hasher.add(number.to_bits()));
+        [node.still, node.heard, node.found].iter().for_each(|count| hasher.add(u64::from(*count)));
     }
 
     fn heap<'a>(&self, _: impl Iterator<Item = &'a Node>, (): &()) -> usize {

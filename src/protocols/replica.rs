@@ -195,8 +195,8 @@ impl Replica {
     }
 
     /// Adds the replica's state to the run's digest.
-    pub fn fingerprint(&self, print: &mut Fingerprint) {
-        print.add(u64::from(self.writes));
-        self.table.fingerprint(print, |mark| u64::from(*mark));
+    pub fn fingerprint(&self, hasher: &mut Fingerprint) {
+        hasher.add(u64::from(self.writes));
+        self.table.fingerprint(hasher, |mark| u64::from(*mark));
     }
 }

@@ -279,12 +279,12 @@ macro_rules! family {
                 match self { $(Self::$name(protocol) => protocol.answer(own!(Node::$name, node)),)* }
             }
 
-            fn fingerprint(&self, node: &Node, print: &mut Fingerprint) {
-                match self { $(Self::$name(protocol) => protocol.fingerprint(own!(Node::$name, node), print),)* }
+            fn fingerprint(&self, node: &Node, hasher: &mut Fingerprint) {
+                match self { $(Self::$name(protocol) => protocol.fingerprint(own!(Node::$name, node), hasher),)* }
             }
 
-            fn fingerprint_commons(&self, commons: &Commons, print: &mut Fingerprint) {
-                match self { $(Self::$name(protocol) => protocol.fingerprint_commons(&commons.$name, print),)* }
+            fn fingerprint_commons(&self, commons: &Commons, hasher: &mut Fingerprint) {
+                match self { $(Self::$name(protocol) => protocol.fingerprint_commons(&commons.$name, hasher),)* }
             }
 
             fn heap<'a>(&self, nodes: impl Iterator<Item = &'a Node>, commons: &Commons) -> usize {

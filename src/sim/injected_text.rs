@@ -43,8 +43,8 @@ impl InjectedText {
         word.map(|word| &**word)
     }
 
-    pub fn fingerprint(&self, print: &mut Fingerprint) {
+    pub fn fingerprint(&self, hasher: &mut Fingerprint) {
         let words = self.shared.iter().chain(self.merged.values());
-        words.flat_map(|word| word.bytes()).for_each(|byte| print.add(u64::from(byte)));
+        words.flat_map(|word| word.bytes()).for_each(|byte| hasher.add(u64::from(byte)));
     }
 }

@@ -348,16 +348,16 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
 
     /// Returns a hash of the time, the counters and every node's state, for checking that two runs are identical.
     pub fn digest(&self) -> u64 {
-        let mut print = Fingerprint::default();
-        print.add(self.now.micros());
-        self.tally.fingerprint(&mut print);
+        let mut hasher = Fingerprint::default();
+        hasher.add(self.now.micros());
+        self.tally.fingerprint(&mut hasher);
         for Host { meta, state } in &self.nodes {
-            print.add(u64::from(meta.up) << 63 | u64::from(meta.life));
-            print.add(meta.dice.state());
-            self.protocol.fingerprint(state, &mut print);
+            hasher.add(u64::from(meta.up) << 63 | u64::from(meta.life));
+            hasher.add(meta.dice.state());
+            self.protocol.fingerprint(state, &mut hasher);
         }
-        self.protocol.fingerprint_commons(&self.commons, &mut print);
-        self.injected_text.fingerprint(&mut print);
-        print.value()
+        self.protocol.fingerprint_commons(&self.commons, &mut hasher);
+        self.injected_text.fingerprint(&mut hasher);
+        hasher.value()
     }
 }

@@ -73,14 +73,14 @@ pub struct Sweep {
     pub runs: u64,
     pub shards: u32,
     /// A hash of all setups, the seeds and the plan.
-    print: u64,
+    hash: u64,
 }
 
 impl Sweep {
     pub fn new(cells: &[Cell], seeds: &Range<u64>, plan: Plan, shard: Shard) -> Self {
-        let mut print = Fingerprint::default();
+        let mut hasher = Fingerprint::default();
         let texts = cells.iter().map(|cell| scenario::write(&cell.setup)).chain([format!("{seeds:?} {plan:?}")]);
-        texts.for_each(|text| text.bytes().for_each(|byte| print.add(byte.into())));
-        Self { runs: (seeds.end - seeds.start) * cells.len() as u64, shards: shard.of, print: print.value() }
+        texts.for_each(|text| text.bytes().for_each(|byte| hasher.add(byte.into())));
+        Self { runs: (seeds.end - seeds.start) * cells.len() as u64, shards: shard.of, hash: hasher.value() }
     }
 }

@@ -118,7 +118,7 @@ impl Row<'_> {
         let runs = self.integer("runs", 1, 1 << f64::MANTISSA_DIGITS)?;
         let shards = self.integer("shards", 1, u32::MAX.into())? as u32;
         Ok(Run {
-            sweep: Sweep { runs, shards, print: self.digest("sweep")? },
+            sweep: Sweep { runs, shards, hash: self.digest("sweep")? },
             number: self.integer("run", 1, runs)?,
             seed: self.integer("seed", 0, u32::MAX.into())? as u32,
             outcome: self.outcome()?,

@@ -146,7 +146,7 @@ impl<'a> RunsFile<'a> {
         rows.serialize((
             (&setup.protocol, &setup.nodes, &values, seed, outcome.ending, &measured[..], error),
             (delays_in(outcome.in_rounds), digest(outcome.digest), in_a_line(&setup)),
-            (run, sweep.runs, sweep.shards, digest(sweep.print), limits.map(|count| count.to_string())),
+            (run, sweep.runs, sweep.shards, digest(sweep.hash), limits.map(|count| count.to_string())),
         ))
     }
 }

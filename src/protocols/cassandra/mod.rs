@@ -442,21 +442,21 @@ impl Protocol for Cassandra {
         View { known: known.collect(), facts: node.facts() }
     }
 
-    fn fingerprint(&self, node: &Node, print: &mut Fingerprint) {
-        print.add(u64::from(node.generation) << 32 | u64::from(node.version));
+    fn fingerprint(&self, node: &Node, hasher: &mut Fingerprint) {
+        hasher.add(u64::from(node.generation) << 32 | u64::from(node.version));
         for (digest, peer) in node.digests.iter().zip(&node.peers) {
-            print.add(u64::from(digest.generation) << 32 | u64::from(digest.version));
-            print.add(u64::from(peer.heartbeat) << 32 | u64::from(peer.values.0));
-            peer.rhythm.fingerprint(print);
+            hasher.add(u64::from(digest.generation) << 32 | u64::from(digest.version));
+            hasher.add(u64::from(peer.heartbeat) << 32 | u64::from(peer.values.0));
+            peer.rhythm.fingerprint(hasher);
         }
         for (subject, version) in &node.heard {
-            print.add(u64::from(subject.number()) << 32 | u64::from(*version));
+            hasher.add(u64::from(subject.number()) << 32 | u64::from(*version));
         }
-        node.storage.fingerprint(print);
+        node.storage.fingerprint(hasher);
     }
 
-    fn fingerprint_commons(&self, commons: &Commons, print: &mut Fingerprint) {
-        commons.views.fingerprint(print);
+    fn fingerprint_commons(&self, commons: &Commons, hasher: &mut Fingerprint) {
+        commons.views.fingerprint(hasher);
     }
 
     fn heap<'a>(&self, nodes: impl Iterator<Item = &'a Node>, commons: &Commons) -> usize {

@@ -82,11 +82,11 @@ impl Storage {
     }
 
     /// Adds the data and hints to the run's state hash.
-    pub fn fingerprint(&self, print: &mut Fingerprint) {
-        self.data.iter().for_each(|(_, value)| print.add(value.digest()));
+    pub fn fingerprint(&self, hasher: &mut Fingerprint) {
+        self.data.iter().for_each(|(_, value)| hasher.add(value.digest()));
         for (owner, _, value) in self.hints.iter() {
-            print.add(u64::from(owner.number()));
-            print.add(value.digest());
+            hasher.add(u64::from(owner.number()));
+            hasher.add(value.digest());
         }
     }
 

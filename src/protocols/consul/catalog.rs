@@ -76,11 +76,11 @@ impl Server {
     }
 
     /// Adds the catalog and the Raft state to the run's state hash.
-    pub fn fingerprint(&self, print: &mut Fingerprint) {
-        print.add(u64::from(self.index));
-        self.raft.fingerprint(print);
+    pub fn fingerprint(&self, hasher: &mut Fingerprint) {
+        hasher.add(u64::from(self.index));
+        self.raft.fingerprint(hasher);
         for (agent, entry) in &self.catalog {
-            print.add(u64::from(agent.number()) << 32 | u64::from(entry.version) << 2 | entry.health as u64);
+            hasher.add(u64::from(agent.number()) << 32 | u64::from(entry.version) << 2 | entry.health as u64);
         }
     }
 

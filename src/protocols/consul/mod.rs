@@ -446,19 +446,19 @@ impl Protocol for Consul {
         Some(Answer { right: all.collect(), at: found.at })
     }
 
-    fn fingerprint(&self, node: &Node, print: &mut Fingerprint) {
-        self.wan.fingerprint(&node.lan, print);
-        node.wan.iter().for_each(|wan| self.wan.fingerprint(wan, print));
-        print.add(u64::from(node.version) << 2 | u64::from(node.registered) << 1 | u64::from(node.left));
-        node.heard.fingerprint(print, |()| 0);
-        node.server.iter().for_each(|server| server.fingerprint(print));
-        node.calls.fingerprint(print);
-        node.found.iter().for_each(|found| print.add(found.at.micros()));
+    fn fingerprint(&self, node: &Node, hasher: &mut Fingerprint) {
+        self.wan.fingerprint(&node.lan, hasher);
+        node.wan.iter().for_each(|wan| self.wan.fingerprint(wan, hasher));
+        hasher.add(u64::from(node.version) << 2 | u64::from(node.registered) << 1 | u64::from(node.left));
+        node.heard.fingerprint(hasher, |()| 0);
+        node.server.iter().for_each(|server| server.fingerprint(hasher));
+        node.calls.fingerprint(hasher);
+        node.found.iter().for_each(|found| hasher.add(found.at.micros()));
     }
 
-    fn fingerprint_commons(&self, commons: &Commons, print: &mut Fingerprint) {
-        self.lans.iter().zip(&commons.lans).for_each(|(lan, commons)| lan.fingerprint_commons(commons, print));
-        self.wan.fingerprint_commons(&commons.wan, print);
+    fn fingerprint_commons(&self, commons: &Commons, hasher: &mut Fingerprint) {
+        self.lans.iter().zip(&commons.lans).for_each(|(lan, commons)| lan.fingerprint_commons(commons, hasher));
+        self.wan.fingerprint_commons(&commons.wan, hasher);
     }
 
     fn heap<'a>(&self, nodes: impl Iterator<Item = &'a Node>, commons: &Commons) -> usize {

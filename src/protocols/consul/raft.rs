@@ -146,10 +146,10 @@ impl Raft {
     }
 
     /// Adds the election state to the run's state hash.
-    pub fn fingerprint(&self, print: &mut Fingerprint) {
-        print.add(u64::from(self.term) << 32 | u64::from(self.leader.map_or(0, NodeId::number)));
-        print.add(self.deadline.micros());
-        self.voters.iter().chain(&self.voted_for).for_each(|server| print.add(server.number().into()));
+    pub fn fingerprint(&self, hasher: &mut Fingerprint) {
+        hasher.add(u64::from(self.term) << 32 | u64::from(self.leader.map_or(0, NodeId::number)));
+        hasher.add(self.deadline.micros());
+        self.voters.iter().chain(&self.voted_for).for_each(|server| hasher.add(server.number().into()));
     }
 }
 

@@ -90,9 +90,9 @@ impl Calls {
     }
 
     /// Adds the pending calls and the sync schedule to the run's state hash.
-    pub fn fingerprint(&self, print: &mut Fingerprint) {
-        print.add(self.next_sync.micros());
-        self.open.iter().for_each(|call| print.add(call.retry_at.unwrap_or(call.expires).micros()));
+    pub fn fingerprint(&self, hasher: &mut Fingerprint) {
+        hasher.add(self.next_sync.micros());
+        self.open.iter().for_each(|call| hasher.add(call.retry_at.unwrap_or(call.expires).micros()));
     }
 }
 

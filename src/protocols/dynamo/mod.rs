@@ -345,20 +345,20 @@ impl Protocol for Dynamo {
         View { known: known.collect(), facts: Fact::pairs(node.facts()) }
     }
 
-    fn fingerprint(&self, node: &Node, print: &mut Fingerprint) {
-        node.notes.fingerprint(print, |()| 0);
-        node.carts.iter().for_each(|(_, versions)| versions.fingerprint(print));
+    fn fingerprint(&self, node: &Node, hasher: &mut Fingerprint) {
+        node.notes.fingerprint(hasher, |()| 0);
+        node.carts.iter().for_each(|(_, versions)| versions.fingerprint(hasher));
         for (owner, _, versions) in node.hints.iter() {
-            print.add(u64::from(owner.number()));
-            versions.fingerprint(print);
+            hasher.add(u64::from(owner.number()));
+            versions.fingerprint(hasher);
         }
-        print.add(node.digest);
-        print.add(u64::from(node.asked) << 32 | u64::from(node.name));
-        node.silent.iter().for_each(|silent| print.add(u64::from(silent.number())));
+        hasher.add(node.digest);
+        hasher.add(u64::from(node.asked) << 32 | u64::from(node.name));
+        node.silent.iter().for_each(|silent| hasher.add(u64::from(silent.number())));
     }
 
-    fn fingerprint_commons(&self, commons: &Views<Standing>, print: &mut Fingerprint) {
-        commons.fingerprint(print);
+    fn fingerprint_commons(&self, commons: &Views<Standing>, hasher: &mut Fingerprint) {
+        commons.fingerprint(hasher);
     }
 
     fn heap<'a>(&self, nodes: impl Iterator<Item = &'a Node>, commons: &Views<Standing>) -> usize {

@@ -230,10 +230,10 @@ impl Protocol for Program {
         View { known, facts: crate::report::Fact::pairs(self.facts(node)) }
     }
 
-    fn fingerprint(&self, node: &Node, print: &mut Fingerprint) {
-        print.add(u64::from(node.written));
-        node.memory.fingerprint(&mut |word| print.add(word));
-        node.printed.iter().for_each(|line| print.add(line.len() as u64));
+    fn fingerprint(&self, node: &Node, hasher: &mut Fingerprint) {
+        hasher.add(u64::from(node.written));
+        node.memory.fingerprint(&mut |word| hasher.add(word));
+        node.printed.iter().for_each(|line| hasher.add(line.len() as u64));
     }
 
     fn heap<'a>(&self, nodes: impl Iterator<Item = &'a Node>, (): &()) -> usize {

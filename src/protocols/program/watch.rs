@@ -63,7 +63,7 @@ impl Watch {
 }
 
 fn hash(memory: &Memory) -> u64 {
-    let mut print = Fingerprint::default();
-    memory.fingerprint(&mut |word| print.add(word));
-    print.value()
+    let mut hasher = Fingerprint::default();
+    memory.fingerprint(&mut |word| hasher.add(word));
+    hasher.value()
 }

@@ -227,15 +227,15 @@ impl Protocol for Recorded {
         View { known: known.collect(), facts: Vec::new() }
     }
 
-    fn fingerprint(&self, node: &Node, print: &mut Fingerprint) {
-        print.add(u64::from(node.hot) << 32 | node.done as u64);
+    fn fingerprint(&self, node: &Node, hasher: &mut Fingerprint) {
+        hasher.add(u64::from(node.hot) << 32 | node.done as u64);
         for update in &node.known {
-            print.add(u64::from(update.subject.number()) << 32 | u64::from(update.version));
+            hasher.add(u64::from(update.subject.number()) << 32 | u64::from(update.version));
         }
     }
 
-    fn fingerprint_commons(&self, commons: &Commons, print: &mut Fingerprint) {
-        commons.views.fingerprint(print);
+    fn fingerprint_commons(&self, commons: &Commons, hasher: &mut Fingerprint) {
+        commons.views.fingerprint(hasher);
     }
 
     fn heap<'a>(&self, nodes: impl Iterator<Item = &'a Node>, commons: &Commons) -> usize {

@@ -419,23 +419,23 @@ impl Protocol for Redis {
         View { known: known.collect(), facts: node.facts() }
     }
 
-    fn fingerprint(&self, node: &Node, print: &mut Fingerprint) {
-        print.add(u64::from(node.epoch) << 32 | u64::from(node.voted));
-        print.add(u64::from(node.offset) << 32 | u64::from(node.turns));
+    fn fingerprint(&self, node: &Node, hasher: &mut Fingerprint) {
+        hasher.add(u64::from(node.epoch) << 32 | u64::from(node.voted));
+        hasher.add(u64::from(node.offset) << 32 | u64::from(node.turns));
         for (first, _, owner) in node.slots.ranges() {
-            print.add(u64::from(first) << 32 | u64::from(owner.number()));
+            hasher.add(u64::from(first) << 32 | u64::from(owner.number()));
         }
-        node.peers.fingerprint(print);
+        node.peers.fingerprint(hasher);
         for (master, since) in &node.survey.orphans {
-            print.add(u64::from(master.number()) << 32 | u64::from(*since));
+            hasher.add(u64::from(master.number()) << 32 | u64::from(*since));
         }
         for (writer, version) in &node.heard {
-            print.add(u64::from(writer.number()) << 32 | u64::from(*version));
+            hasher.add(u64::from(writer.number()) << 32 | u64::from(*version));
         }
     }
 
-    fn fingerprint_commons(&self, commons: &Commons, print: &mut Fingerprint) {
-        commons.standings.views().fingerprint(print);
+    fn fingerprint_commons(&self, commons: &Commons, hasher: &mut Fingerprint) {
+        commons.standings.views().fingerprint(hasher);
     }
 
     fn heap<'a>(&self, nodes: impl Iterator<Item = &'a Node>, commons: &Commons) -> usize {

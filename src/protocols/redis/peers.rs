@@ -201,11 +201,11 @@ impl Peers {
     }
 
     /// Adds the ping and pong times to the run's digest.
-    pub fn fingerprint(&self, print: &mut Fingerprint) {
+    pub fn fingerprint(&self, hasher: &mut Fingerprint) {
         let mut pings = self.awaited.iter().zip(self.pings.iter().flatten()).peekable();
         for (place, pong) in self.pongs.iter().enumerate() {
             let sent = pings.next_if(|(to, _)| to.index() == place).map_or(0, |(_, ping)| ping.sent);
-            print.add(u64::from(*pong) << 32 | u64::from(sent));
+            hasher.add(u64::from(*pong) << 32 | u64::from(sent));
         }
     }
 

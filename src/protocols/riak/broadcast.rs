@@ -231,8 +231,8 @@ impl Node {
     }
 
     fn digest(&self) -> u64 {
-        let mut print = Fingerprint::default();
-        self.metadata.fingerprint(&mut print, |()| 0);
-        print.value()
+        let mut hasher = Fingerprint::default();
+        self.metadata.fingerprint(&mut hasher, |()| 0);
+        hasher.value()
     }
 }

@@ -426,20 +426,20 @@ impl Protocol for Riak {
         View { known: known.collect(), facts: Fact::pairs(node.facts()) }
     }
 
-    fn fingerprint(&self, node: &Node, print: &mut Fingerprint) {
-        node.ring.fingerprint(print);
-        node.metadata.fingerprint(print, |()| 0);
-        node.data.iter().for_each(|(_, versions)| versions.fingerprint(print));
+    fn fingerprint(&self, node: &Node, hasher: &mut Fingerprint) {
+        node.ring.fingerprint(hasher);
+        node.metadata.fingerprint(hasher, |()| 0);
+        node.data.iter().for_each(|(_, versions)| versions.fingerprint(hasher));
         for (owner, _, versions) in node.hints.iter() {
-            print.add(u64::from(owner.number()));
-            versions.fingerprint(print);
+            hasher.add(u64::from(owner.number()));
+            versions.fingerprint(hasher);
         }
-        print.add(u64::from(node.tokens) << 32 | u64::from(node.reports));
-        print.add(u64::from(node.asked) << 32 | u64::from(node.epochs));
+        hasher.add(u64::from(node.tokens) << 32 | u64::from(node.reports));
+        hasher.add(u64::from(node.asked) << 32 | u64::from(node.epochs));
     }
 
-    fn fingerprint_commons(&self, commons: &Views<Verdict>, print: &mut Fingerprint) {
-        commons.fingerprint(print);
+    fn fingerprint_commons(&self, commons: &Views<Verdict>, hasher: &mut Fingerprint) {
+        commons.fingerprint(hasher);
     }
 
     fn heap<'a>(&self, nodes: impl Iterator<Item = &'a Node>, commons: &Views<Verdict>) -> usize {

@@ -244,16 +244,16 @@ impl Document {
     }
 
     /// Adds the ring to the run's digest.
-    pub fn fingerprint(&self, print: &mut Fingerprint) {
+    pub fn fingerprint(&self, hasher: &mut Fingerprint) {
         let mut add =
-            |clock: &Clock| clock.iter().for_each(|(node, count)| print.add(u64::from(node) << 32 | u64::from(count)));
+            |clock: &Clock| clock.iter().for_each(|(node, count)| hasher.add(u64::from(node) << 32 | u64::from(count)));
         add(&self.clock);
         add(&self.claims);
         self.seen.iter().for_each(&mut add);
-        self.members.iter().for_each(|member| print.add(member.status as u64));
-        self.owners.tokens().iter().for_each(|(_, owner)| print.add(u64::from(owner.number())));
+        self.members.iter().for_each(|member| hasher.add(member.status as u64));
+        self.owners.tokens().iter().for_each(|(_, owner)| hasher.add(u64::from(owner.number())));
         let transfers = self.transfers.iter();
-        transfers.for_each(|transfer| print.add((transfer.partition as u64) << 1 | u64::from(transfer.is_done)));
+        transfers.for_each(|transfer| hasher.add((transfer.partition as u64) << 1 | u64::from(transfer.is_done)));
     }
 
     /// Returns the approximate size in bytes, excluding data shared with other copies.

@@ -397,8 +397,8 @@ impl<V: Payload> Protocol for RumorOf<V> {
         if size_of::<V>() == 0 { sprint::of(Rumor::new(settings).ok()?, settings) } else { None }
     }
 
-    fn fingerprint(&self, node: &Node<V>, print: &mut Fingerprint) {
-        node.table.fingerprint(print, |Heat { hot, count, feedback }| {
+    fn fingerprint(&self, node: &Node<V>, hasher: &mut Fingerprint) {
+        node.table.fingerprint(hasher, |Heat { hot, count, feedback }| {
             let [low, high] = count.to_le_bytes().map(u64::from);
             low | u64::from(*hot) << 8 | u64::from(*feedback) << 9 | high << 11
         });

@@ -376,19 +376,19 @@ impl Protocol for Serf {
         View { known: known.collect(), facts: crate::report::Fact::pairs(self.facts(node)) }
     }
 
-    fn fingerprint(&self, node: &Node, print: &mut Fingerprint) {
-        self.swim.fingerprint(&node.member, print);
-        print.add(u64::from(node.clock.time()) << 32 | u64::from(node.event_clock.time()));
-        print.add((node.phase as u64) << 48 | u64::from(node.joining) << 40 | u64::from(node.known));
-        print.add((node.intents.len() as u64) << 32 | node.events.len() as u64);
-        node.gone.iter().for_each(|gone| print.add(gone.fingerprint()));
-        node.heard_intents.iter().for_each(|heard| print.add(heard.fingerprint()));
-        node.heard.fingerprint(print, |()| 0);
+    fn fingerprint(&self, node: &Node, hasher: &mut Fingerprint) {
+        self.swim.fingerprint(&node.member, hasher);
+        hasher.add(u64::from(node.clock.time()) << 32 | u64::from(node.event_clock.time()));
+        hasher.add((node.phase as u64) << 48 | u64::from(node.joining) << 40 | u64::from(node.known));
+        hasher.add((node.intents.len() as u64) << 32 | node.events.len() as u64);
+        node.gone.iter().for_each(|gone| hasher.add(gone.fingerprint()));
+        node.heard_intents.iter().for_each(|heard| hasher.add(heard.fingerprint()));
+        node.heard.fingerprint(hasher, |()| 0);
     }
 
-    fn fingerprint_commons(&self, commons: &Commons, print: &mut Fingerprint) {
-        commons.standings.fingerprint(print);
-        commons.records.fingerprint(print);
+    fn fingerprint_commons(&self, commons: &Commons, hasher: &mut Fingerprint) {
+        commons.standings.fingerprint(hasher);
+        commons.records.fingerprint(hasher);
     }
 
     fn heap<'a>(&self, nodes: impl Iterator<Item = &'a Node>, commons: &Commons) -> usize {

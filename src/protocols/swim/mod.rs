@@ -398,22 +398,22 @@ impl Protocol for Swim {
         View { known: known.collect(), facts: crate::report::Fact::pairs(self.facts(node)) }
     }
 
-    fn fingerprint(&self, node: &Node, print: &mut Fingerprint) {
+    fn fingerprint(&self, node: &Node, hasher: &mut Fingerprint) {
         let (key, drawn) = node.order.state();
-        print.add(key ^ u64::from(drawn));
-        print.add(u64::from(node.members) << 32 | u64::from(node.incarnation) << 8 | u64::from(node.health.score()));
-        print.add(
+        hasher.add(key ^ u64::from(drawn));
+        hasher.add(u64::from(node.members) << 32 | u64::from(node.incarnation) << 8 | u64::from(node.health.score()));
+        hasher.add(
             u64::from(node.sequence) << 32 | node.probe.as_ref().map_or(0, |probe| u64::from(probe.target.number())),
         );
-        print.add((node.facts.len() as u64) << 32 | node.broadcasts.len() as u64);
-        node.suspicions.iter().for_each(|suspicion| print.add(suspicion.deadline().micros()));
+        hasher.add((node.facts.len() as u64) << 32 | node.broadcasts.len() as u64);
+        node.suspicions.iter().for_each(|suspicion| hasher.add(suspicion.deadline().micros()));
         for row in node.heard.rows() {
-            print.add(u64::from(row.update.subject.number()) << 32 | u64::from(row.update.version));
+            hasher.add(u64::from(row.update.subject.number()) << 32 | u64::from(row.update.version));
         }
     }
 
-    fn fingerprint_commons(&self, commons: &Views<Standing>, print: &mut Fingerprint) {
-        commons.fingerprint(print);
+    fn fingerprint_commons(&self, commons: &Views<Standing>, hasher: &mut Fingerprint) {
+        commons.fingerprint(hasher);
     }
 
     fn heap<'a>(&self, nodes: impl Iterator<Item = &'a Node>, commons: &Views<Standing>) -> usize {

@@ -209,7 +209,7 @@ impl Sprint for Rounds {
         total
     }
 
-    fn fingerprint(&self, print: &mut Fingerprint) {
+    fn fingerprint(&self, hasher: &mut Fingerprint) {
         let pushes = self.rumor.mode == Direction::Push;
         let mut drawn = vec![if pushes { 0 } else { self.rounds }; self.nodes as usize];
         for (learned, ends) in self.begins.windows(2).enumerate() {
@@ -221,9 +221,9 @@ impl Sprint for Rounds {
         for index in 0..self.nodes {
             let knows = self.words[index as usize / 32] >> (index % 32) & 1 == 1;
             let dice = self.start_of(index).wrapping_add(drawn[index as usize].wrapping_mul(GAMMA));
-            print.add(1 << 63);
-            print.add(dice);
-            self.rumor.fingerprint(if knows { &knowing } else { &ignorant }, print);
+            hasher.add(1 << 63);
+            hasher.add(dice);
+            self.rumor.fingerprint(if knows { &knowing } else { &ignorant }, hasher);
         }
     }
 }

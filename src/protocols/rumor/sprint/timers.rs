@@ -298,7 +298,7 @@ impl Sprint for Timers {
         }
     }
 
-    fn fingerprint(&self, print: &mut Fingerprint) {
+    fn fingerprint(&self, hasher: &mut Fingerprint) {
         let mut dice = vec![0; self.nodes as usize];
         for (turn, own) in self.turns.iter().zip(&self.dice) {
             dice[node_of(*turn) as usize] = own.state();
@@ -306,9 +306,9 @@ impl Sprint for Timers {
         let (ignorant, knowing) = self.rumor.plain_nodes(self.writer);
         for (index, dice) in dice.into_iter().enumerate() {
             let knows = self.knows[index >> 6] >> (index & 63) & 1 == 1;
-            print.add(1 << 63);
-            print.add(dice);
-            self.rumor.fingerprint(if knows { &knowing } else { &ignorant }, print);
+            hasher.add(1 << 63);
+            hasher.add(dice);
+            self.rumor.fingerprint(if knows { &knowing } else { &ignorant }, hasher);
         }
     }
 }
