@@ -33,8 +33,8 @@ use std::borrow::Cow;
 
 /// A simulation run that can be advanced, inspected, rewound and branched, whatever its protocol.
 pub trait Engine {
-    /// Advances to `until`, stopping early after about `most` events. Returns the number of events processed.
-    fn advance(&mut self, until: Instant, most: u64) -> u64;
+    /// Advances to `until`, stopping early after about `max_events` events. Returns the number of events processed.
+    fn advance(&mut self, until: Instant, max_events: u64) -> u64;
     /// Runs until a message is sent, is delivered or proves undeliverable, or a command runs.
     ///
     /// Returns `false` if none of these happens within 10 gossip intervals or 100,000 events.
@@ -101,8 +101,8 @@ pub trait Engine {
     /// Returns the time series sampled so far, as named columns of equal length: those of
     /// [`Series`](crate::observe::series::Series), then the cumulative count of each message kind.
     fn series(&self) -> Vec<(String, Cow<'_, [f64]>)>;
-    /// Returns up to `most` log lines, starting at line `from`.
-    fn log(&self, from: u64, most: usize) -> Vec<LogLine>;
+    /// Returns up to `limit` log lines, starting at line `from`.
+    fn log(&self, from: u64, limit: usize) -> Vec<LogLine>;
     /// Returns a hash of the run's state. Identical runs have the same digest.
     fn digest(&self) -> u64;
     /// Returns a setup that reproduces the run: its initial settings and all commands.
@@ -180,7 +180,7 @@ pub struct Run<P: Protocol> {
 /// How many neighbors the inspector lists. The page draws the links of up to 300 nodes from these.
 const LISTED_NEIGHBORS: usize = 300;
 /// How many writers the inspector lists.
-const LISTED: usize = 120;
+const MAX_LISTED: usize = 120;
 
 impl<P: Protocol> Run<P> {
     /// Creates a run from a simulation at time zero and any saved branches.
@@ -214,8 +214,8 @@ impl<P: Protocol> Run<P> {
 }
 
 impl<P: Protocol> Engine for Run<P> {
-    fn advance(&mut self, until: Instant, most: u64) -> u64 {
-        let events = self.history.advance(until, most);
+    fn advance(&mut self, until: Instant, max_events: u64) -> u64 {
+        let events = self.history.advance(until, max_events);
         self.watch_again();
         events
     }
@@ -435,11 +435,11 @@ impl<P: Protocol> Engine for Run<P> {
         columns
     }
 
-    fn log(&self, from: u64, most: usize) -> Vec<LogLine> {
+    fn log(&self, from: u64, limit: usize) -> Vec<LogLine> {
         let run = self.present();
         let (first, lines) = run.observer().log(from);
         let told = |(offset, line)| log::tell(run, first + offset as u64, line);
-        lines.take(most).enumerate().map(told).collect()
+        lines.take(limit).enumerate().map(told).collect()
     }
 
     fn past(&self) -> Option<trace::Past<'_>> {
@@ -476,7 +476,7 @@ fn exists(node: NodeId, nodes: u32) -> Result<(), Problem> {
 fn newest(tally: &Tally) -> Vec<(NodeId, u32)> {
     let writers = tally.updates().chunk_by(|one, next| one.update.subject == next.update.subject);
     let last = writers.filter_map(|of_one| of_one.last());
-    last.map(|entry| (entry.update.subject, entry.update.version)).take(LISTED).collect()
+    last.map(|entry| (entry.update.subject, entry.update.version)).take(MAX_LISTED).collect()
 }
 
 fn no_such_update(tally: &Tally, number: usize) -> Problem {

@@ -62,7 +62,7 @@ pub(crate) fn canonical_name(text: &str) -> &str {
 }
 
 /// The maximum total number of links in a random topology. Building that many takes about 50 MB.
-const MOST_PICKS: u32 = 2_000_000;
+const MAX_RANDOM_LINKS: u32 = 2_000_000;
 
 impl Shape {
     /// Parses a topology in scenario syntax. Node names, which may follow `lists`, are validated and discarded.
@@ -94,9 +94,10 @@ impl Shape {
     /// Checks that the topology is valid for a cluster of `nodes`.
     pub fn check(&self, nodes: u32) -> Result<(), Problem> {
         match self {
-            Shape::Random(picks) if *picks == 0 || *picks >= nodes || *picks > MOST_PICKS / nodes => {
-                let most = nodes.saturating_sub(1).min(MOST_PICKS / nodes).max(1);
-                let message = format!("Random neighbors must be from 1 to {most} for {nodes} nodes, not {picks}.");
+            Shape::Random(picks) if *picks == 0 || *picks >= nodes || *picks > MAX_RANDOM_LINKS / nodes => {
+                let max_degree = nodes.saturating_sub(1).min(MAX_RANDOM_LINKS / nodes).max(1);
+                let message =
+                    format!("Random neighbors must be from 1 to {max_degree} for {nodes} nodes, not {picks}.");
                 Err(Problem::new("topology", message))
             }
             Shape::Lists(lists) => check_lists(lists, nodes),

@@ -20,8 +20,8 @@ pub fn find(name: &str) -> Result<&'static Product, Problem> {
 /// Clamps the number in `text` to the range of an integer or share setting. Returns any other text unchanged.
 pub fn within(kind: Kind, text: &str) -> String {
     match (kind, text.parse::<f64>()) {
-        (Kind::Int(least, most), Ok(number)) => (number.round() as u64).clamp(least, most).to_string(),
-        (Kind::Share(least, most), Ok(number)) => number.clamp(least, most).to_string(),
+        (Kind::Int(min, max), Ok(number)) => (number.round() as u64).clamp(min, max).to_string(),
+        (Kind::Share(min, max), Ok(number)) => number.clamp(min, max).to_string(),
         _ => text.to_string(),
     }
 }

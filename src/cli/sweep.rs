@@ -157,9 +157,9 @@ fn impasse(registry: &Registry, setup: &Setup, run: &SeedResult, until: Option<U
 /// Returns the range of seeds that every cell runs.
 fn seeds(cells: &[Cell], runs: u32) -> Result<Range<u64>, Vec<Problem>> {
     let first: u32 = cells[0].setup.seed.trim().parse().expect("a checked seed is a number");
-    let most = u32::MAX - (runs - 1);
-    if first > most {
-        let message = format!("With {runs} runs, the first seed must be from 0 to {most}, not {first}.");
+    let max_first = u32::MAX - (runs - 1);
+    if first > max_first {
+        let message = format!("With {runs} runs, the first seed must be from 0 to {max_first}, not {first}.");
         return Err(vec![Problem::new("seed", message)]);
     }
     let first = u64::from(first);

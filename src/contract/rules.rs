@@ -194,16 +194,16 @@ pub fn the_census_matches_the_beliefs(registry: &Registry) {
 fn ends(knob: &Knob) -> Vec<String> {
     let values = match knob.kind {
         Kind::Choice(words) => (0..words.len()).map(Value::Choice).collect(),
-        Kind::Int(least, most) => vec![Value::Int(least), Value::Int(most)],
-        Kind::Share(least, most) => vec![Value::Share(least), Value::Share(most)],
-        Kind::Time(least, most) => vec![Value::Time(least), Value::Time(most)],
+        Kind::Int(min, max) => vec![Value::Int(min), Value::Int(max)],
+        Kind::Share(min, max) => vec![Value::Share(min), Value::Share(max)],
+        Kind::Time(min, max) => vec![Value::Time(min), Value::Time(max)],
         Kind::Switch => vec![Value::Switch(false), Value::Switch(true)],
-        Kind::Latency(most) => [
+        Kind::Latency(max) => [
             Latency::Constant(Duration::ZERO),
-            Latency::Constant(most),
-            Latency::Uniform(Duration::ZERO, most),
-            Latency::Exponential(most),
-            Latency::LogNormal(most, 4.0),
+            Latency::Constant(max),
+            Latency::Uniform(Duration::ZERO, max),
+            Latency::Exponential(max),
+            Latency::LogNormal(max, 4.0),
         ]
         .map(Value::Latency)
         .to_vec(),

@@ -9,7 +9,7 @@ use crate::time::{Duration, Instant};
 use serde::Serialize;
 
 /// The maximum length of the lists in these views. Longer lists are truncated.
-const LISTED: usize = 24;
+const MAX_LISTED: usize = 24;
 
 /// The inspector's view of a node: its inbox, timers and membership view.
 #[derive(Clone, Debug, Serialize)]
@@ -121,7 +121,7 @@ pub struct Others<'a> {
 /// Returns the first few of a node's timers in order of time, in the format of [`MindView::timers`].
 pub fn timers(mut timers: Vec<(Instant, Alarm<'_>)>) -> Vec<(String, f64, bool)> {
     timers.sort_by_key(|(at, _)| *at);
-    timers.into_iter().take(LISTED).map(|(at, alarm)| (alarm.says.into_owned(), micros(at), alarm.awaits)).collect()
+    timers.into_iter().take(MAX_LISTED).map(|(at, alarm)| (alarm.says.into_owned(), micros(at), alarm.awaits)).collect()
 }
 
 /// Summarizes the view that `node` has of the other nodes, and their view of it.
@@ -140,7 +140,7 @@ pub fn beliefs(
         of_others[belief as usize] += 1;
         if (others.is_up)(node) && is_mistaken(belief, (others.is_up)(other)) {
             wrong += 1;
-            if mistakes.len() < LISTED {
+            if mistakes.len() < MAX_LISTED {
                 mistakes.push((other, belief));
             }
         }
@@ -155,7 +155,7 @@ pub fn beliefs(
         wrong,
         mistakes,
         of_it,
-        suspicions: countdowns.into_iter().take(LISTED).map(|one| (one.subject, micros(one.ends))).collect(),
+        suspicions: countdowns.into_iter().take(MAX_LISTED).map(|one| (one.subject, micros(one.ends))).collect(),
         case: case.map(|case| case_view(node, case)),
     }
 }
@@ -184,11 +184,11 @@ pub fn detection(detection: &Detection, accusations: &Accusations, shards: Optio
     DetectionView {
         shards,
         crashed: crashes.len(),
-        crashes: crashes[crashes.len().saturating_sub(LISTED)..].iter().map(crash_view).collect(),
+        crashes: crashes[crashes.len().saturating_sub(MAX_LISTED)..].iter().map(crash_view).collect(),
         false_suspicions: detection.false_suspicions as f64,
         false_positives: detection.false_positives as f64,
         accused: detection.falsely_accused(),
-        cases: cases.into_iter().take(LISTED).map(|(node, case)| case_view(*node, case)).collect(),
+        cases: cases.into_iter().take(MAX_LISTED).map(|(node, case)| case_view(*node, case)).collect(),
     }
 }
 

@@ -201,10 +201,10 @@ impl<M: News> BroadcastQueue<M> {
         prefetch::item(self.0.as_ref().and_then(|backlog| backlog.pieces.last()), M::bytes);
     }
 
-    /// Drops the most-sent broadcasts until the queue is no longer than `most` (Serf's `MaxQueueDepth`).
-    pub fn prune(&mut self, most: usize) {
+    /// Drops the most-sent broadcasts until the queue is no longer than `max_len` (Serf's `MaxQueueDepth`).
+    pub fn prune(&mut self, max_len: usize) {
         self.flush();
-        self.0.iter_mut().for_each(|backlog| backlog.prune(most));
+        self.0.iter_mut().for_each(|backlog| backlog.prune(max_len));
         self.0.take_if(|backlog| backlog.waiting == 0);
     }
 
@@ -346,11 +346,11 @@ impl<M: News> Backlog<M> {
     }
 
     #[inline(never)]
-    fn take_some(&mut self, room: &mut u32, overhead: u32, limit: u32) -> Few<M> {
+    fn take_some(&mut self, bytes_left: &mut u32, overhead: u32, limit: u32) -> Few<M> {
         self.packet = None;
-        let (mut next, mut budget) = (self.bundles.len(), *room);
-        let (any, most) = (self.pieces[self.pieces.len() - 1], budget / (overhead + self.shortest));
-        let mut packet: Rc<[M]> = std::iter::repeat_n(any, most as usize).collect();
+        let (mut next, mut budget) = (self.bundles.len(), *bytes_left);
+        let (any, max_pieces) = (self.pieces[self.pieces.len() - 1], budget / (overhead + self.shortest));
+        let mut packet: Rc<[M]> = std::iter::repeat_n(any, max_pieces as usize).collect();
         let (taken, mut count) = (Rc::get_mut(&mut packet).expect("nobody else has it yet"), 0);
         while next > 0 && budget >= overhead + self.shortest {
             next -= 1;
@@ -378,7 +378,7 @@ impl<M: News> Backlog<M> {
             }
         }
         self.put_back(next);
-        *room = budget;
+        *bytes_left = budget;
         Few::Many(count as u32, packet)
     }
 
@@ -423,10 +423,10 @@ impl<M: News> Backlog<M> {
             self.bundles = moved;
         }
         let len = self.pieces.len();
-        let room = spare_capacity(len).max(if len == 0 { 0 } else { SPAN });
+        let spare = spare_capacity(len).max(if len == 0 { 0 } else { SPAN });
         // Reallocate only if that gains more than a few entries.
-        if self.pieces.capacity() - len < room.div_ceil(2) {
-            self.pieces.reserve_exact(room);
+        if self.pieces.capacity() - len < spare.div_ceil(2) {
+            self.pieces.reserve_exact(spare);
         }
     }
 
@@ -447,12 +447,12 @@ impl<M: News> Backlog<M> {
         new_places
     }
 
-    fn prune(&mut self, most: usize) {
+    fn prune(&mut self, max_len: usize) {
         for bundle in &mut self.bundles {
-            if self.waiting as usize <= most {
+            if self.waiting as usize <= max_len {
                 break;
             }
-            while bundle.members > 0 && self.waiting as usize > most {
+            while bundle.members > 0 && self.waiting as usize > max_len {
                 bundle.members -= 1 << bundle.members.ilog2();
                 self.bytes -= u64::from(bundle.bytes());
                 self.waiting -= 1;
@@ -555,17 +555,17 @@ mod tests {
         fn packets_are_those_of_a_list_that_is_sorted_each_time(
             steps in prop::collection::vec((0u8..20, 0usize..300, 1u32..4), 1..800),
             // The second set of parameters has large budgets and few pushes, to test the reuse of the cached packet.
-            (room, takes, kept) in prop_oneof![Just((1, 4, 100)), Just((3, 12, 0))],
+            (unit_bytes, takes, kept) in prop_oneof![Just((1, 4, 100)), Just((3, 12, 0))],
             limit in 1u32..6,
         ) {
             let (mut queue, mut list) = (BroadcastQueue::default(), Vec::<(u32, usize, Note)>::new());
             for (age, (what, number, length)) in steps.into_iter().enumerate() {
                 list.sort_by_key(|(sent, age, note)| (*sent, !note.2, !age));
-                let (most, budget) = (kept + number % (kept + 6), room * number as u32);
+                let (max_len, budget) = (kept + number % (kept + 6), unit_bytes * number as u32);
                 match what {
                     0 => {
-                        queue.prune(most);
-                        list.truncate(most);
+                        queue.prune(max_len);
+                        list.truncate(max_len);
                     }
                     _ if what < takes => {
                         let (mut left, mut packet) = (budget, Vec::new());

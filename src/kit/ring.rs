@@ -160,7 +160,7 @@ mod tests {
 
     #[test]
     fn more_tokens_share_the_keys_more_evenly() {
-        let most = |tokens| {
+        let max_share = |tokens| {
             let ring = Ring::random(1, 10, tokens);
             let mut keys = [0u32; 10];
             (0..10_000)
@@ -169,6 +169,6 @@ mod tests {
         };
         // The mean is 1,000 keys per node. The relative standard deviation is 1/√tokens from token placement and
         // 1/√1000 from key hashing. Three times their combination is 21%.
-        assert!(most(256) < 1_210 && most(1) > 1_500, "{} and {}", most(256), most(1));
+        assert!(max_share(256) < 1_210 && max_share(1) > 1_500, "{} and {}", max_share(256), max_share(1));
     }
 }

@@ -6,7 +6,7 @@ use crate::time::Instant;
 use std::collections::BTreeMap;
 
 /// The capacity of the ring buffer of message records.
-const FLIGHTS: usize = 1 << 16;
+const CAPACITY: usize = 1 << 16;
 
 /// The record of one message transmission, in flight or finished.
 ///
@@ -141,10 +141,10 @@ impl Flights {
     #[inline(always)]
     pub fn push(&mut self, flight: Flight) -> u32 {
         let number = self.count;
-        if self.ring.get(number as usize % FLIGHTS).is_none_or(|old| !old.has_ended() && old.fate == Fate::Arrives) {
+        if self.ring.get(number as usize % CAPACITY).is_none_or(|old| !old.has_ended() && old.fate == Fate::Arrives) {
             self.make_room();
         }
-        self.ring[number as usize % FLIGHTS] = flight;
+        self.ring[number as usize % CAPACITY] = flight;
         self.count = number.wrapping_add(1);
         number
     }
@@ -167,8 +167,8 @@ impl Flights {
     /// because the caller would then have to build it in memory and copy it.
     #[cold]
     fn make_room(&mut self) {
-        if let Some(old) = self.ring.get(self.count as usize % FLIGHTS) {
-            self.ousted.insert(self.count.wrapping_sub(FLIGHTS as u32), *old);
+        if let Some(old) = self.ring.get(self.count as usize % CAPACITY) {
+            self.ousted.insert(self.count.wrapping_sub(CAPACITY as u32), *old);
             return;
         }
         let (at, node, marks) = (Instant::ZERO, NodeId::NOBODY, Marks(ENDED));
@@ -189,21 +189,21 @@ impl Flights {
     #[inline(always)]
     pub fn end(&mut self, number: u32, fate: Fate, effect: Effectiveness) -> Option<(NodeId, u32, u8, bool)> {
         let about = |flight: &Flight| (flight.from, flight.bytes, flight.kind, flight.carries());
-        if self.count.wrapping_sub(number) > FLIGHTS as u32 {
+        if self.count.wrapping_sub(number) > CAPACITY as u32 {
             std::hint::cold_path();
             return self.ousted.remove(&number).as_ref().map(about);
         }
-        let flight = self.ring.get_mut(number as usize % FLIGHTS)?;
+        let flight = self.ring.get_mut(number as usize % CAPACITY)?;
         flight.end(fate, effect);
         Some(about(flight))
     }
 
     /// Marks the message with this number as lost, and returns it.
     pub(super) fn lose(&mut self, number: u32) -> Option<Flight> {
-        if self.count.wrapping_sub(number) > FLIGHTS as u32 {
+        if self.count.wrapping_sub(number) > CAPACITY as u32 {
             return self.ousted.remove(&number);
         }
-        let flight = self.ring.get_mut(number as usize % FLIGHTS)?;
+        let flight = self.ring.get_mut(number as usize % CAPACITY)?;
         flight.fate = Fate::Lost;
         Some(*flight)
     }
@@ -211,8 +211,8 @@ impl Flights {
     /// Returns the message with this number, unless a newer one has replaced it.
     #[deprecated(since = "0.2.0", note = "use `look` or `end`")]
     pub fn get_mut(&mut self, number: u32) -> Option<&mut Flight> {
-        let is_kept = self.count.wrapping_sub(number) <= FLIGHTS as u32;
-        self.ring.get_mut(number as usize % FLIGHTS).filter(|_| is_kept)
+        let is_kept = self.count.wrapping_sub(number) <= CAPACITY as u32;
+        self.ring.get_mut(number as usize % CAPACITY).filter(|_| is_kept)
     }
 
     /// Returns the message with this number, which must not have ended.
@@ -223,7 +223,7 @@ impl Flights {
     /// Returns the ring entry for message `number`. A newer message may have replaced that message.
     #[inline(always)]
     pub fn look(&self, number: u32) -> Option<&Flight> {
-        self.ring.get(number as usize % FLIGHTS)
+        self.ring.get(number as usize % CAPACITY)
     }
 
     /// Returns the approximate size of a clone, in bytes.
@@ -233,7 +233,7 @@ impl Flights {
 
     /// Iterates over the messages in the buffer, in the order sent.
     pub fn iter(&self) -> impl Iterator<Item = &Flight> {
-        let oldest = if self.ring.len() < FLIGHTS { 0 } else { self.count as usize % FLIGHTS };
+        let oldest = if self.ring.len() < CAPACITY { 0 } else { self.count as usize % CAPACITY };
         self.ring[oldest..].iter().chain(&self.ring[..oldest])
     }
 }
@@ -255,10 +255,10 @@ mod tests {
             Flight { sent: at, arrives: at, from: node, to: node, kind: 0, bytes, fate: Fate::Arrives, marks }
         };
         let mut flights = Flights::default();
-        let numbers: Vec<u32> = (0..FLIGHTS as u32 + 2).map(|n| flights.push(flight(n))).collect();
+        let numbers: Vec<u32> = (0..CAPACITY as u32 + 2).map(|n| flights.push(flight(n))).collect();
         let mut end = |n: usize| flights.end(numbers[n], Fate::Arrives, Effectiveness::default()).map(|about| about.1);
         assert_eq!([end(1), end(1), end(2)], [Some(1), None, Some(2)]);
         let order: Vec<u32> = flights.iter().map(|flight| flight.bytes).collect();
-        assert!(order.is_sorted() && order.len() == FLIGHTS);
+        assert!(order.is_sorted() && order.len() == CAPACITY);
     }
 }

@@ -35,20 +35,20 @@ pub mod ended {
 }
 
 /// The largest cluster for which a frame lists every suspicion timeout.
-const EACH_COUNTDOWN: usize = 12;
+const MAX_NODES_FOR_ALL_COUNTDOWNS: usize = 12;
 /// The largest cluster for which a frame lists each suspect's earliest timeout. More would be unreadable on screen.
-const EARLIEST_COUNTDOWN: usize = 120;
+const MAX_NODES_FOR_EARLIEST_COUNTDOWN: usize = 120;
 
 /// The largest cluster for which a frame lists ring ranges and broadcast tree links. More would be unreadable on
 /// screen.
-const RANGES: usize = 120;
+const MAX_NODES_FOR_RANGES: usize = 120;
 
 /// The largest cluster for which a frame lists each node's next gossip turn. Larger ones have no room to show it, and
 /// finding it scans the whole event queue.
-const TURNS: u32 = 12;
+const MAX_NODES_FOR_TURNS: u32 = 12;
 
 /// The maximum number of messages in one frame. More would be unreadable on screen.
-const MOST_FLIGHTS: usize = 20_000;
+const MAX_FLIGHTS: usize = 20_000;
 
 /// A snapshot of a run as parallel arrays, most with one entry per node or per recent message.
 ///
@@ -168,18 +168,18 @@ impl Frame {
     pub fn new<P: Protocol>(simulation: &Simulation<P, Recorder>, since: Instant) -> Self {
         let mut frame = Self::default();
         frame.add_nodes(simulation);
-        if frame.state.len() <= RANGES {
+        if frame.state.len() <= MAX_NODES_FOR_RANGES {
             for node in (0..frame.state.len()).map(NodeId::at) {
                 frame.add_ranges(node, &simulation.ranges(node));
                 frame.add_links(node, &simulation.links(node));
             }
         }
-        if simulation.settings().nodes <= TURNS {
+        if simulation.settings().nodes <= MAX_NODES_FOR_TURNS {
             frame.add_turns(&simulation.next_turns());
         }
         if let Some(census) = simulation.census() {
             frame.add_beliefs(&census, &|node| simulation.belief(node, node));
-            if census.opinions().len() <= EARLIEST_COUNTDOWN {
+            if census.opinions().len() <= MAX_NODES_FOR_EARLIEST_COUNTDOWN {
                 let nodes = (0..census.opinions().len()).map(NodeId::at);
                 let of = |node| simulation.countdowns(node).into_iter().map(move |countdown| (countdown, node));
                 frame.add_countdowns(nodes.flat_map(of).collect());
@@ -272,7 +272,7 @@ impl Frame {
 
     fn add_countdowns(&mut self, mut all: Vec<(Countdown, NodeId)>) {
         all.sort_unstable_by_key(|(countdown, observer)| (countdown.subject, countdown.ends, *observer));
-        if self.alive.len() > EACH_COUNTDOWN {
+        if self.alive.len() > MAX_NODES_FOR_ALL_COUNTDOWNS {
             all.dedup_by_key(|(countdown, _)| countdown.subject);
         }
         for (countdown, observer) in all {
@@ -298,7 +298,7 @@ impl Frame {
 pub(crate) fn drawn_flights(recorder: &Recorder, since: Instant) -> (Vec<&Flight>, usize) {
     let mut flights: Vec<&Flight> = recorder.flights(since).collect();
     let total = flights.len();
-    flights.drain(..total.saturating_sub(MOST_FLIGHTS));
+    flights.drain(..total.saturating_sub(MAX_FLIGHTS));
     (flights, total)
 }
 

@@ -9,13 +9,13 @@ use crate::time::{Duration, Instant};
 use std::collections::{BTreeSet, VecDeque};
 
 /// The number of recent updates whose spread is recorded per node.
-const STORIES: usize = 8;
+const MAX_STORIES: usize = 8;
 /// The maximum number of lines kept in the log.
-const LINES: usize = 1 << 13;
+const MAX_LOG_LINES: usize = 1 << 13;
 /// The largest cluster in which every message gets a line in the log.
-const CHATTY: u32 = 120;
+const MAX_FULL_LOG_NODES: u32 = 120;
 /// In a large cluster, the log lists only this many of the nodes that independently detect the same status change.
-const FINDERS: u8 = 3;
+const MAX_LOGGED_DETECTORS: u8 = 3;
 
 /// Records a run for the page.
 #[derive(Clone, Debug)]
@@ -227,12 +227,12 @@ impl Recorder {
     }
 
     /// Counts one more node that has itself detected `belief` about `subject`. Returns whether it is among the first
-    /// `FINDERS` in a row to do so.
+    /// `MAX_LOGGED_DETECTORS` in a row to do so.
     fn is_among_first(&mut self, subject: NodeId, belief: Belief) -> bool {
         self.findings.resize(self.nodes as usize, Default::default());
         let (found, finders) = &mut self.findings[subject.index()];
         (*found, *finders) = (belief, if *found == belief { finders.saturating_add(1) } else { 1 });
-        *finders <= FINDERS
+        *finders <= MAX_LOGGED_DETECTORS
     }
 
     /// Adds `bytes` to the traffic of `from`. Also counts one message of this `kind` if `is_new` is set.
@@ -247,7 +247,7 @@ impl Recorder {
     }
 
     fn note(&mut self, at: Instant, node: NodeId, peer: NodeId, event: Event) {
-        if self.log.len() == LINES {
+        if self.log.len() == MAX_LOG_LINES {
             self.log.pop_front();
         }
         self.log.push_back(Line { at, node, peer, event });
@@ -329,7 +329,7 @@ impl Observer for Recorder {
     fn sent(&mut self, flight: &Flight) -> u32 {
         self.count_sent(flight.from, flight.kind, flight.bytes, true);
         // A message that will not arrive has no later event, so log it when it is sent.
-        if flight.fate != Fate::Arrives && self.nodes <= CHATTY {
+        if flight.fate != Fate::Arrives && self.nodes <= MAX_FULL_LOG_NODES {
             let event = Event::Message(flight.kind, flight.fate, Effectiveness::default());
             self.note(flight.sent, flight.to, flight.from, event);
         }
@@ -339,7 +339,7 @@ impl Observer for Recorder {
     fn attempted(&mut self, flight: &Flight, attempt: Attempt) -> u32 {
         self.count_sent(flight.from, flight.kind, flight.bytes, attempt.resends == 0);
         // `Fate::Down` is logged later, when the sender learns that the receiver is down.
-        if matches!(flight.fate, Fate::Lost | Fate::Cut) && self.nodes <= CHATTY {
+        if matches!(flight.fate, Fate::Lost | Fate::Cut) && self.nodes <= MAX_FULL_LOG_NODES {
             let effect = if flight.fate == Fate::Cut { Effectiveness::WAITS } else { Effectiveness::default() };
             self.note(flight.sent, flight.to, flight.from, Event::Message(flight.kind, flight.fate, effect));
         }
@@ -350,7 +350,7 @@ impl Observer for Recorder {
 
     fn abandoned(&mut self, end: &Flight, was_attempted: bool) {
         self.count_sent(end.from, end.kind, 0, !was_attempted);
-        if self.nodes <= CHATTY {
+        if self.nodes <= MAX_FULL_LOG_NODES {
             self.note(end.sent, end.to, end.from, Event::Message(end.kind, end.fate, Effectiveness::CLOSED));
         }
     }
@@ -378,7 +378,7 @@ impl Observer for Recorder {
         if fate == Fate::Arrives {
             self.hear(&[(to, bytes, carries)]);
         }
-        if self.nodes <= CHATTY {
+        if self.nodes <= MAX_FULL_LOG_NODES {
             self.note(at, to, from, Event::Message(kind, fate, effect));
             self.move_before_effects(number);
         }
@@ -407,12 +407,12 @@ impl Observer for Recorder {
     /// message, and the log must stay in order.
     #[inline(always)]
     fn foresight(&self) -> Instant {
-        if self.nodes > CHATTY { self.next_sample + self.period } else { Instant::ZERO }
+        if self.nodes > MAX_FULL_LOG_NODES { self.next_sample + self.period } else { Instant::ZERO }
     }
 
     fn learned(&mut self, at: Instant, node: NodeId, update: Update, held: u32, from: NodeId, means: Means) {
         if means == Means::Own {
-            if self.stories.len() == STORIES {
+            if self.stories.len() == MAX_STORIES {
                 self.stories.pop_front();
             }
             self.stories.push_back(Story::new(update, self.nodes));
@@ -429,7 +429,7 @@ impl Observer for Recorder {
                 story.repaired[node.index()] = means == Means::Repair;
             }
         }
-        if means == Means::Own || self.nodes <= CHATTY {
+        if means == Means::Own || self.nodes <= MAX_FULL_LOG_NODES {
             self.note(at, node, from, Event::Learned(update, means));
         }
     }
@@ -441,7 +441,7 @@ impl Observer for Recorder {
         self.last_verdicts[subject.index()] = at;
         if self.accusations.believed(at, node, subject, belief, source) {
             self.note(at, node, subject, Event::Accused(belief));
-        } else if self.nodes <= CHATTY || source == NodeId::NOBODY && self.is_among_first(subject, belief) {
+        } else if self.nodes <= MAX_FULL_LOG_NODES || source == NodeId::NOBODY && self.is_among_first(subject, belief) {
             // A large cluster logs only the first few nodes to detect a change, since the rest would flood the log.
             self.note(at, node, subject, Event::Believed(belief, source));
         }
@@ -537,10 +537,10 @@ mod tests {
     fn what_goes_in_and_what_goes_out_are_counted_apart_at_each_node() {
         let Recorder { series, .. } = chatter(4);
         assert_eq!(series.at, [0.0, 1.0, 2.0, 3.0]);
-        for (mean, most) in
+        for (mean, max) in
             [(&series.bytes_out_mean, &series.bytes_out_max), (&series.bytes_in_mean, &series.bytes_in_max)]
         {
-            assert_eq!((&mean[1..], &most[1..]), (&[70.0 / 3.0; 3][..], &[70.0; 3][..]));
+            assert_eq!((&mean[1..], &max[1..]), (&[70.0 / 3.0; 3][..], &[70.0; 3][..]));
         }
         assert_eq!(series.busiest, [0.0, 1.0, 1.0, 1.0]);
     }
@@ -594,10 +594,10 @@ mod tests {
     #[test]
     fn the_log_forgets_its_oldest_lines_and_keeps_their_numbers() {
         let mut recorder = Recorder::new(1, Duration::from_secs(1));
-        for _ in 0..LINES + 10 {
+        for _ in 0..MAX_LOG_LINES + 10 {
             recorder.befell(Instant::ZERO, NodeId::new(1), Occasion::Killed);
         }
         assert_eq!(recorder.log(0).0, 10);
-        assert_eq!(recorder.log(LINES as u64).1.count(), 10);
+        assert_eq!(recorder.log(MAX_LOG_LINES as u64).1.count(), 10);
     }
 }

@@ -7,7 +7,7 @@ use crate::time::{Duration, Instant};
 use std::borrow::Cow;
 
 /// The maximum number of samples. On reaching it, every other sample is dropped and the sampling period doubles.
-const MOST: usize = 2_048;
+const MAX_SAMPLES: usize = 2_048;
 
 /// Defines the row type [`Sample`] and the column store [`Series`] from one list of fields.
 macro_rules! columns {
@@ -109,7 +109,7 @@ impl Series {
             column.resize(before, 0.0);
             column.push(*total as f64);
         }
-        let full = self.at.len() == MOST;
+        let full = self.at.len() == MAX_SAMPLES;
         if full {
             self.columns_mut().for_each(thin);
         }

@@ -41,7 +41,7 @@ pub enum Timer {
 }
 
 /// The maximum number of preloaded rows across all replicas, which take about 300 MB.
-const MOST_PRELOADED: u64 = 8_000_000;
+const MAX_PRELOADED: u64 = 8_000_000;
 
 impl Protocol for AntiEntropy {
     const INFO: Info = Info {
@@ -67,7 +67,7 @@ impl Protocol for AntiEntropy {
         let keys = Keys(settings.int("keys"));
         let preloaded = if settings.on("preload") { settings.founders() } else { 0 };
         let rows = u64::from(preloaded) * u64::from(settings.nodes) * u64::from(keys.0);
-        if rows > MOST_PRELOADED {
+        if rows > MAX_PRELOADED {
             let message = format!(
                 "Cannot preload {preloaded} replicas with {} entries each. Use fewer nodes or keys.",
                 rows / u64::from(preloaded)

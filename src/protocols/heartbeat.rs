@@ -85,7 +85,7 @@ impl From<Verdict> for u32 {
 /// Bytes of a heartbeat on the wire: the sender's ID and its update count.
 const BYTES: u32 = 8;
 /// The maximum cluster size. At this size, all-to-all heartbeats already take millions of messages per interval.
-const MOST_NODES: u32 = 2_000;
+const MAX_NODES: u32 = 2_000;
 
 type Ctx<'a> = Context<'a, Heartbeat>;
 
@@ -109,8 +109,8 @@ impl Protocol for Heartbeat {
     type Commons = Views<Verdict>;
 
     fn new(settings: &Settings) -> Result<Self, Problem> {
-        if settings.nodes > MOST_NODES {
-            let message = format!("All-to-all heartbeats support up to {MOST_NODES} nodes, not {}.", settings.nodes);
+        if settings.nodes > MAX_NODES {
+            let message = format!("All-to-all heartbeats support up to {MAX_NODES} nodes, not {}.", settings.nodes);
             return Err(Problem::new("nodes", message));
         }
         let (interval, timeout) = (settings.time("interval"), settings.time("timeout"));

@@ -104,7 +104,7 @@ const ENTRY: u32 = 8;
 /// Extra bytes for the update count of a member that has written.
 const WRITTEN: u32 = 4;
 /// The maximum cluster size. Every message and every node's state grow with the number of members.
-const MOST_NODES: u32 = 2_000;
+const MAX_NODES: u32 = 2_000;
 
 type Ctx<'a> = Context<'a, Heartbeats>;
 
@@ -128,8 +128,8 @@ impl Protocol for Heartbeats {
     type Commons = Views<Verdict>;
 
     fn new(settings: &Settings) -> Result<Self, Problem> {
-        if settings.nodes > MOST_NODES {
-            let message = format!("Gossiped heartbeats support up to {MOST_NODES} nodes, not {}.", settings.nodes);
+        if settings.nodes > MAX_NODES {
+            let message = format!("Gossiped heartbeats support up to {MAX_NODES} nodes, not {}.", settings.nodes);
             return Err(Problem::new("nodes", message));
         }
         let threshold = f64::from(settings.int("phi-threshold"));

@@ -32,9 +32,9 @@ pub struct Stage {
 /// The integration step, in contacts per node.
 const STEP: f64 = 0.05;
 /// The largest supported stop counter `k`. Each count needs its own equation.
-const MOST_STAGES: u32 = 64;
+const MAX_STAGES: u32 = 64;
 /// The maximum number of points in a curve.
-const MOST_POINTS: usize = 20_000;
+const MAX_POINTS: usize = 20_000;
 
 /// Integrates the equations until fewer than 0.01 nodes are expected to be susceptible, or to be infective.
 pub fn course(setting: &Setting) -> Result<Course, NoTheory> {
@@ -43,7 +43,7 @@ pub fn course(setting: &Setting) -> Result<Course, NoTheory> {
     let still = 0.01 / f64::from(setting.nodes);
     let mut state = equations.start();
     let mut points = vec![stage(0.0, &state)];
-    while points.len() < MOST_POINTS && !equations.is_over(&state, still) {
+    while points.len() < MAX_POINTS && !equations.is_over(&state, still) {
         state = equations.later(&state, step);
         points.push(stage(step * points.len() as f64, &state));
     }
@@ -153,5 +153,5 @@ fn removal(setting: &Setting) -> Result<Removal, NoTheory> {
     if feedback {
         judged_one_by_one(setting)?;
     }
-    if k > MOST_STAGES { Err(NoTheory::StopRule) } else { Ok(Removal { stages: k as usize, chance, feedback }) }
+    if k > MAX_STAGES { Err(NoTheory::StopRule) } else { Ok(Removal { stages: k as usize, chance, feedback }) }
 }

@@ -15,14 +15,14 @@ const POINTS: f64 = 10.0;
 
 /// The maximum number of curve points. This is enough for fanout 30 and a million nodes, where most of the chart is the
 /// wait for the first node's first turn.
-const MOST_POINTS: usize = 5_000;
+const MAX_POINTS: usize = 5_000;
 
 pub(super) fn forecast(contacts: &Contacts) -> Forecast {
     let runs = Population::start(contacts);
     let births = Births::new(contacts, runs.counted_to());
     let step = 1.0 / (POINTS * contacts.pace());
     Forecast {
-        points: follow(runs, step, MOST_POINTS, |runs| births.step(runs, step)),
+        points: follow(runs, step, MAX_POINTS, |runs| births.step(runs, step)),
         basis: "The mean and the range covering 90% of runs, from the birth process for Poisson clocks without \
                 latency.",
     }

@@ -8,13 +8,13 @@ use super::population::{Population, TINY, follow};
 use super::{Contacts, Forecast};
 
 /// The maximum number of rounds to compute. Spreading is this slow at about 99% loss with a thousand nodes.
-const MOST_ROUNDS: usize = 2_000;
+const MAX_ROUNDS: usize = 2_000;
 
 pub(super) fn forecast(contacts: &Contacts) -> Forecast {
     let mut chain = Chain::new(contacts);
     let runs = Population::start(contacts);
     Forecast {
-        points: follow(runs, 1.0, MOST_ROUNDS, |runs| chain.step(runs)),
+        points: follow(runs, 1.0, MAX_ROUNDS, |runs| chain.step(runs)),
         basis: "The mean and the range covering 90% of runs, from the Markov chain of synchronous rounds.",
     }
 }
@@ -25,7 +25,7 @@ pub(super) fn completion(contacts: &Contacts) -> Vec<f64> {
     let mut runs = Population::counting(contacts, contacts.nodes);
     let mut odds = vec![0.0];
     let mut complete = 0.0;
-    while complete < 1.0 - 1e-13 && odds.len() < MOST_ROUNDS {
+    while complete < 1.0 - 1e-13 && odds.len() < MAX_ROUNDS {
         chain.step(&mut runs);
         odds.push(runs.complete() - complete);
         complete = runs.complete();
@@ -41,7 +41,7 @@ pub(super) fn mean_completion(contacts: &Contacts) -> f64 {
     let mut mean = 0.0;
     let mut rounds = 0;
     let mut missing = 1.0;
-    while missing > 1e-9 && rounds < MOST_ROUNDS {
+    while missing > 1e-9 && rounds < MAX_ROUNDS {
         mean += missing;
         rounds += 1;
         chain.step(&mut runs);

@@ -3,7 +3,7 @@
 use super::tree::MAX_DEPTH;
 
 /// The maximum number of invalid lines to drop while trying to make a file parse.
-const MOST_MISTAKES: usize = 20;
+const MAX_INVALID_LINES: usize = 20;
 
 /// Tries to make `text` parse: first by closing open braces, and otherwise by dropping invalid lines and cutting off
 /// the rest. `wrong` returns the line of the first syntax error.
@@ -21,7 +21,7 @@ pub fn readable(text: &str, wrong: impl Fn(&str) -> Option<usize>) -> String {
 fn without_mistakes(text: &str, wrong: impl Fn(&str) -> Option<usize>) -> (String, Option<usize>) {
     let mut lines: Vec<&str> = text.lines().collect();
     let mut noticed = wrong(text);
-    for _ in 0..MOST_MISTAKES {
+    for _ in 0..MAX_INVALID_LINES {
         let Some(line) = noticed else { break };
         let without = |left_out: usize| {
             let mut rest = lines.clone();

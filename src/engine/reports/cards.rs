@@ -165,11 +165,11 @@ pub(super) fn finish(world: &dyn World, mut card: Card) -> Card {
     for (section, limit) in MAX_ROWS {
         let section = rows.iter().filter(|row| row.section == section);
         let notable = section.clone().filter(|row| is_notable(row)).count().min(limit);
-        let mut room = [limit - notable, notable];
+        let mut remaining = [limit - notable, notable];
         for row in section {
-            let room = &mut room[usize::from(is_notable(row))];
-            if *room > 0 {
-                *room -= 1;
+            let remaining = &mut remaining[usize::from(is_notable(row))];
+            if *remaining > 0 {
+                *remaining -= 1;
                 card.rows.push(with_text(world, row.clone()));
             }
         }

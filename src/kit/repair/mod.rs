@@ -123,7 +123,7 @@ impl Exchange {
             order: order(settings),
             budget: match settings.int(BUDGET.name) {
                 0 => usize::MAX,
-                most => most as usize,
+                limit => limit as usize,
             },
             keys,
             fanout,

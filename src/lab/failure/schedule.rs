@@ -86,21 +86,21 @@ impl Draft {
     }
 
     /// Returns how many more nodes can be affected by faults while the affected nodes remain a minority.
-    fn room(&self) -> u32 {
+    fn fault_capacity(&self) -> u32 {
         (self.nodes - 1) / 2 - self.active.iter().map(|episode| episode.nodes.len() as u32).sum::<u32>()
     }
 
     fn begin(&mut self, id: u32, kind: FaultKind) {
         // One command ends all partitions, or all packet loss, so two such faults of the same kind must not overlap.
         while !self.active.is_empty()
-            && (self.room() == 0 || self.active.iter().any(|one| one.kind == kind) || self.dice.chance(0.5))
+            && (self.fault_capacity() == 0 || self.active.iter().any(|one| one.kind == kind) || self.dice.chance(0.5))
         {
             self.end();
         }
         let mut nodes = Vec::new();
         if kind != FaultKind::Loss {
-            let (mut spared, room) = (self.spared(FaultKind::ALL), self.room());
-            for _ in 0..=self.dice.below(room) {
+            let (mut spared, capacity) = (self.spared(FaultKind::ALL), self.fault_capacity());
+            for _ in 0..=self.dice.below(capacity) {
                 nodes.push(spared.swap_remove(self.dice.below(spared.len() as u32) as usize));
             }
             nodes.sort_unstable();

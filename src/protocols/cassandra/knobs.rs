@@ -58,13 +58,13 @@ const VERSIONS: [&str; 5] = ["5.0.9", "5.0.6", "5.0.2", "4.1.10", "4.1.7"];
 const DEFAULT_MAX_INTERVAL: Duration = Duration::from_secs(2);
 
 /// The maximum cluster size. Every SYN lists all nodes, and every node stores a record for every other.
-const MOST_NODES: u32 = 2_000;
+const MAX_NODES: u32 = 2_000;
 
 impl Config {
     /// Reads the settings. Returns an error if the cluster is too large.
     pub fn new(settings: &Settings) -> Result<Self, Problem> {
-        if settings.nodes > MOST_NODES {
-            let message = format!("The Cassandra model supports up to {MOST_NODES} nodes, not {}.", settings.nodes);
+        if settings.nodes > MAX_NODES {
+            let message = format!("The Cassandra model supports up to {MAX_NODES} nodes, not {}.", settings.nodes);
             return Err(Problem::new("nodes", message));
         }
         let (present, tokens) = (settings::present(settings), settings.int("num-tokens"));

@@ -28,13 +28,13 @@ pub struct Config {
 }
 
 /// The maximum cluster size. Every node tracks every other, which the paper says works for a few hundred nodes.
-const MOST_NODES: u32 = 10_000;
+const MAX_NODES: u32 = 10_000;
 
 impl Config {
     /// Reads the settings, capping R and W at N. Returns an error if there are too many nodes.
     pub fn new(settings: &Settings) -> Result<Self, Problem> {
-        if settings.nodes > MOST_NODES {
-            let message = format!("The Dynamo model supports up to {MOST_NODES} nodes, not {}.", settings.nodes);
+        if settings.nodes > MAX_NODES {
+            let message = format!("The Dynamo model supports up to {MAX_NODES} nodes, not {}.", settings.nodes);
             return Err(Problem::new("nodes", message));
         }
         let copies = settings.int("n");

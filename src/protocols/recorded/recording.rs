@@ -70,14 +70,14 @@ pub enum Word {
     Believes(NodeId, Belief, NodeId),
 }
 
-/// The maximum number of nodes in a recording. `MOST_BYTES` limits its text, and allows for a few hours of 50 nodes.
-const MOST_NODES: usize = 10_000;
-const MOST_BYTES: usize = 256 << 20;
+/// The maximum number of nodes in a recording. `MAX_BYTES` limits its text, and allows for a few hours of 50 nodes.
+const MAX_NODES: usize = 10_000;
+const MAX_BYTES: usize = 256 << 20;
 
 impl Recording {
     /// Parses and appends lines. An event with a time before `soonest` is moved to `soonest`.
     pub fn read(&mut self, text: &str, soonest: Instant) -> Result<(), Problem> {
-        if self.text.len() + text.len() > MOST_BYTES {
+        if self.text.len() + text.len() > MAX_BYTES {
             return Err(Problem::new("program", "The recording has reached its limit of 256 MiB."));
         }
         for line in text.lines().filter(|line| !line.trim().is_empty()) {
@@ -142,7 +142,7 @@ impl Recording {
 
     fn read_deed(&mut self, told_at: u64, rest: &str, soonest: Instant) -> Option<()> {
         let mut words = rest.split(' ');
-        let node = number(words.next()?).filter(|node| node.index() < MOST_NODES)?;
+        let node = number(words.next()?).filter(|node| node.index() < MAX_NODES)?;
         let deed = match words.next()? {
             "sends" => {
                 let (to, kind) = (number(words.next()?)?, words.next()?.parse().ok()?);

@@ -72,7 +72,7 @@ const LUNCH: &str = "lunch";
 /// The number of slots that `move-slots` moves by default.
 const SHARE: u16 = 100;
 /// The maximum number of MOVED redirections that a client follows.
-const MOST_MOVES: u8 = 5;
+const MAX_REDIRECTS: u8 = 5;
 
 /// Parses a slot range such as `0-99`, or a single slot, into its first and last slot.
 fn read_slots(word: &str) -> Option<(u16, u16)> {
@@ -166,7 +166,7 @@ impl Redis {
             ctx.say(format!("MOVED {slot} to node {owner}"));
             // In scenario formats 1 to 5, a client never tries a failed master.
             let gives_up = self.config.is_legacy && held(ctx, owner).belief == Belief::Dead;
-            if moves < MOST_MOVES && node.links.state(owner) != State::Lost && !gives_up {
+            if moves < MAX_REDIRECTS && node.links.state(owner) != State::Lost && !gives_up {
                 ctx.send(owner, Message::Query(slot, moves + 1));
             }
         }

@@ -81,7 +81,7 @@ impl Redis {
     fn fail_if_most_agree(&self, node: &mut Node, ctx: &mut Ctx<'_>, by: NodeId, missed: &Names) {
         node.reports.add(by, missed, self.clock(ctx));
         let needed = node.state.masters / 2 + 1 - u32::from(held(ctx, ctx.me).is_master());
-        if node.reports.most() < needed {
+        if node.reports.max_count() < needed {
             return mark_reports(node, ctx, missed, &[]);
         }
         let is_agreed = |of: &NodeId| node.reports.count(*of) >= needed && flags(ctx).suspected.contains(*of);

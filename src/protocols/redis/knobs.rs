@@ -1,7 +1,7 @@
 //! The settings, named as in Redis without the `cluster-` prefix, and the values derived from them.
 
 use super::slots::Slots;
-use super::{MOST_NODES, Millis, Standing};
+use super::{MAX_NODES, Millis, Standing};
 use crate::dice::{Dice, Purpose};
 use crate::knob::{Kind, Knob, Problem};
 use crate::protocol::NodeId;
@@ -97,8 +97,8 @@ impl Config {
 
     /// Parses the settings. Returns an error if the cluster has too many nodes.
     pub fn new(settings: &Settings) -> Result<Self, Problem> {
-        if settings.nodes > MOST_NODES {
-            let message = format!("The Redis Cluster model supports up to {MOST_NODES} nodes, not {}.", settings.nodes);
+        if settings.nodes > MAX_NODES {
+            let message = format!("The Redis Cluster model supports up to {MAX_NODES} nodes, not {}.", settings.nodes);
             return Err(Problem::new("nodes", message));
         }
         let present = settings::present(settings);

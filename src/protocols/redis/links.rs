@@ -51,7 +51,7 @@ impl Link {
 ///
 /// Redis retries all of them every time, which is too slow to simulate when a third of a large cluster is down. Above
 /// this limit, links take turns. A node that comes back connects to its peers, which then retry it at once.
-const MOST_ASKED: u32 = 20;
+const MAX_RETRIES_PER_CRON: u32 = 20;
 
 /// All links of one node. A link that has been up for a long time is the default, and has no entry.
 #[derive(Clone, Debug, Default)]
@@ -161,7 +161,7 @@ impl Links {
 
     /// Returns whether so many connections were refused that [`reopen`](Self::reopen) tries only some of them.
     pub(super) fn reopens_in_turns(&self) -> bool {
-        self.refused.count() > MOST_ASKED
+        self.refused.count() > MAX_RETRIES_PER_CRON
     }
 
     /// Reopens missing links and retransmits unanswered SYNs. Calls `ask` for each SYN to send.
@@ -171,7 +171,7 @@ impl Links {
             self.young.shrink_to_fit();
             return;
         }
-        let turns = self.refused.count().div_ceil(MOST_ASKED).max(1);
+        let turns = self.refused.count().div_ceil(MAX_RETRIES_PER_CRON).max(1);
         let in_turn = self.refused.iter().skip((turns - 1 - turn % turns) as usize).step_by(turns as usize);
         let mut asked =
             (self.missing - self.refused - self.lost) | (in_turn.collect::<NodeSet>() - self.throttle.skipped);

@@ -52,11 +52,11 @@ impl Redis {
             let place = last.orphans.binary_search_by_key(&master, |(orphan, _)| *orphan);
             place.map_or((master, now), |place| last.orphans[place])
         };
-        let most = copies.iter().copied().max().unwrap_or(0);
+        let max_copies = copies.iter().copied().max().unwrap_or(0);
         Survey {
             after: flags(ctx).changes,
             orphans: self.everybody().filter(is_orphan).map(since).collect(),
-            spare: if self.is_first(ctx, &copies, most) { most } else { 0 },
+            spare: if self.is_first(ctx, &copies, max_copies) { max_copies } else { 0 },
         }
     }
 
@@ -72,11 +72,14 @@ impl Redis {
         copies
     }
 
-    /// Returns whether this node has the smallest ID among the replicas of masters that have `most` working replicas.
-    fn is_first(&self, ctx: &Ctx<'_>, copies: &[u32], most: u32) -> bool {
+    /// Returns whether this node has the smallest ID among the replicas of masters that have `max_copies` working
+    /// replicas.
+    fn is_first(&self, ctx: &Ctx<'_>, copies: &[u32], max_copies: u32) -> bool {
         let is_rival = |other: &NodeId| {
             let standing = held(ctx, *other);
-            standing.belief != Belief::Unknown && !standing.is_master() && copies[standing.master().index()] == most
+            standing.belief != Belief::Unknown
+                && !standing.is_master()
+                && copies[standing.master().index()] == max_copies
         };
         self.everybody().find(is_rival) == Some(ctx.me)
     }

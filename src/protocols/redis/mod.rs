@@ -87,7 +87,7 @@ use std::rc::Rc;
 pub type Millis = u32;
 
 /// The maximum cluster size. Every node connects to every other, and Redis recommends at most 1,000.
-const MOST_NODES: u32 = 2_000;
+const MAX_NODES: u32 = 2_000;
 
 const FOUNDED: Millis = 10 * 86_400_000;
 

@@ -1,10 +1,10 @@
 //! A bit set of nodes. Lookups must be fast, because each ping makes hundreds.
 
-use super::MOST_NODES;
+use super::MAX_NODES;
 use crate::protocol::NodeId;
 use std::ops::{BitAnd, BitOr, Sub};
 
-const WORDS: usize = MOST_NODES as usize / 64 + 1;
+const WORDS: usize = MAX_NODES as usize / 64 + 1;
 
 /// A set of nodes. It can also hold `NodeId::NOBODY`.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]

@@ -72,7 +72,7 @@ impl Reports {
     }
 
     /// Returns an upper bound on [`count`](Self::count) for any node.
-    pub fn most(&self) -> u32 {
+    pub fn max_count(&self) -> u32 {
         self.all.len() as u32
     }
 
@@ -183,7 +183,7 @@ mod tests {
                     let count = pairs.keys().filter(|(of, _)| *of == node).count() as u32;
                     prop_assert_eq!(reports.count(NodeId::new(node)), count);
                     prop_assert_eq!(reports.named().contains(NodeId::new(node)), count > 0);
-                    prop_assert!(count <= reports.most());
+                    prop_assert!(count <= reports.max_count());
                 }
             }
         }

@@ -36,13 +36,13 @@ pub struct Config {
 }
 
 /// The maximum cluster size. Every pair of nodes is connected, and each node's ring holds a vector clock per node.
-const MOST_NODES: u32 = 2_000;
+const MAX_NODES: u32 = 2_000;
 
 impl Config {
     /// Parses the settings. Returns an error if the cluster has too many nodes.
     pub fn new(settings: &Settings) -> Result<Self, Problem> {
-        if settings.nodes > MOST_NODES {
-            let message = format!("The Riak model supports up to {MOST_NODES} nodes, not {}.", settings.nodes);
+        if settings.nodes > MAX_NODES {
+            let message = format!("The Riak model supports up to {MAX_NODES} nodes, not {}.", settings.nodes);
             return Err(Problem::new("nodes", message));
         }
         let partitions = settings.choice("ring-size").parse().unwrap_or(64);

@@ -183,9 +183,9 @@ impl<V: Payload> Protocol for RumorOf<V> {
 
     fn new(settings: &Settings) -> Result<Self, Problem> {
         let fanout = settings.int("fanout");
-        let most = settings.nodes - 1;
-        if fanout > most.max(1) {
-            let message = format!("Fanout must be from 1 to {most} with {} nodes, not {fanout}.", settings.nodes);
+        let max_fanout = settings.nodes - 1;
+        if fanout > max_fanout.max(1) {
+            let message = format!("Fanout must be from 1 to {max_fanout} with {} nodes, not {fanout}.", settings.nodes);
             return Err(Problem::new("fanout", message));
         }
         Ok(Self {
@@ -378,8 +378,8 @@ impl<V: Payload> Protocol for RumorOf<V> {
         let known = |row: &Row<Heat, V>| {
             let left = match self.stop {
                 Stop::Sends(_) | Stop::Counter(_) | Stop::Heard(_) if !row.mark.hot => Some(0),
-                Stop::Sends(most) | Stop::Counter(most) | Stop::Heard(most) => {
-                    Some(most.saturating_sub(u32::from(row.mark.count)))
+                Stop::Sends(limit) | Stop::Counter(limit) | Stop::Heard(limit) => {
+                    Some(limit.saturating_sub(u32::from(row.mark.count)))
                 }
                 Stop::Never | Stop::Coin(_) => None,
             };

@@ -224,7 +224,7 @@ impl<V: Payload> RumorOf<V> {
         row.mark.count += u16::from(u32::from(row.mark.count) < ceiling);
         let stops = match self.stop {
             Stop::Never => false,
-            Stop::Counter(most) | Stop::Sends(most) | Stop::Heard(most) => u32::from(row.mark.count) >= most,
+            Stop::Counter(limit) | Stop::Sends(limit) | Stop::Heard(limit) => u32::from(row.mark.count) >= limit,
             Stop::Coin(k) => ctx.dice.below(k) == 0,
         };
         if stops {

@@ -126,12 +126,12 @@ impl Serf {
             return;
         }
         let limit = self.swim.retransmits(&node.member);
-        let (room, framing) = self.swim.room(&packet.below, packet.extra);
-        let mut left = room;
+        let (capacity, framing) = self.swim.room(&packet.below, packet.extra);
+        let mut left = capacity;
         let intents = node.intents.take(&mut left, COMPOUND + self.swim.format().name_bytes, limit);
         let events = self.count_spread(node, ctx, |node| node.events.take(&mut left, COMPOUND, limit));
-        if left < room {
-            packet.extra += room - left + framing;
+        if left < capacity {
+            packet.extra += capacity - left + framing;
             packet.above = Above::News(Box::new(News { intents, events }));
         }
     }

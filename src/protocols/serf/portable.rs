@@ -23,7 +23,7 @@ impl Portable for Serf {
             }
         };
         let is_event =
-            |event: &Event| event.ltime < LATEST && event.bytes <= MOST_BYTES && event.update.is_plausible(nodes);
+            |event: &Event| event.ltime < LATEST && event.bytes <= MAX_BYTES && event.update.is_plausible(nodes);
         above && packet.events().all(is_event) && self.swim.is_plausible(&packet.below, to, nodes)
     }
 
@@ -33,4 +33,4 @@ impl Portable for Serf {
 }
 
 /// The maximum size of an event in bytes. It must fit in a UDP datagram.
-const MOST_BYTES: u32 = 65_507;
+const MAX_BYTES: u32 = 65_507;

@@ -203,8 +203,8 @@ const fn time(name: &'static str, label: &'static str, help: &'static str, sourc
     Knob { name, label, help, source, default: "0ms", kind, group: "timing", live: true }
 }
 
-const fn number(name: &'static str, label: &'static str, help: &'static str, source: &'static str, most: u64) -> Knob {
-    Knob { name, label, help, source, default: "0", kind: Kind::Int(0, most), group: "timing", live: true }
+const fn number(name: &'static str, label: &'static str, help: &'static str, source: &'static str, max: u64) -> Knob {
+    Knob { name, label, help, source, default: "0", kind: Kind::Int(0, max), group: "timing", live: true }
 }
 
 const fn switch(name: &'static str, label: &'static str, help: &'static str, source: &'static str) -> Knob {

@@ -35,7 +35,7 @@ pub struct Standing {
 /// The number of low bits in the code that hold the [`State`].
 const STATE_BITS: u32 = 3;
 /// The largest incarnation that fits in the code: 8,191.
-const MOST: u32 = (1 << (16 - STATE_BITS)) - 1;
+const MAX_INCARNATION: u32 = (1 << (16 - STATE_BITS)) - 1;
 
 impl Standing {
     /// The state of a member that was never seen, or has been erased.
@@ -45,7 +45,7 @@ impl Standing {
     #[inline]
     pub fn new(state: State, incarnation: u32) -> Self {
         debug_assert!(incarnation > 0, "incarnations count from 1");
-        Self { code: (incarnation.min(MOST) << STATE_BITS) as u16 | state as u16, place: 0 }
+        Self { code: (incarnation.min(MAX_INCARNATION) << STATE_BITS) as u16 | state as u16, place: 0 }
     }
 
     /// Returns the alive state at `incarnation`.
@@ -176,7 +176,9 @@ mod tests {
     #[test]
     fn the_quick_look_misses_no_news() {
         let each = |states: &'static [State]| {
-            [1, 2, 3, MOST].into_iter().flat_map(|number| states.iter().map(move |state| Standing::new(*state, number)))
+            [1, 2, 3, MAX_INCARNATION]
+                .into_iter()
+                .flat_map(|number| states.iter().map(move |state| Standing::new(*state, number)))
         };
         let held = each(&[State::Alive, State::Suspect, State::Condemned, State::Dead, State::Left]);
         for held in held.chain([Standing::UNKNOWN]) {
@@ -223,7 +225,7 @@ mod tests {
     #[test]
     fn two_bytes_hold_every_state_and_incarnation() {
         for state in [State::Alive, State::Suspect, State::Condemned, State::Dead, State::Left] {
-            for incarnation in [1, 2, MOST] {
+            for incarnation in [1, 2, MAX_INCARNATION] {
                 let standing = Standing::new(state, incarnation);
                 assert_eq!((standing.state(), standing.incarnation()), (Some(state), incarnation));
             }

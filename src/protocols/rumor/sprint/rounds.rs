@@ -192,10 +192,10 @@ impl Sprint for Rounds {
     fn run(&mut self, seed: u32, writer: NodeId, course: Course) -> Sprinted {
         self.begin(seed, writer);
         let mut total = Sprinted { update: Update { subject: writer, version: 1 }, knowing: 1, ..Sprinted::default() };
-        let most = course.latest.micros() / self.rumor.interval.micros();
+        let max_rounds = course.latest.micros() / self.rumor.interval.micros();
         let nodes = u64::from(self.nodes);
         let goes_on = |knowing| knowing < nodes || !course.ends_when_all_know;
-        while goes_on(total.knowing) && self.rounds < most {
+        while goes_on(total.knowing) && self.rounds < max_rounds {
             self.rounds += 1;
             let count = match self.rumor.mode {
                 Direction::Push => self.push(),
