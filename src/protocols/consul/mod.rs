@@ -19,7 +19,7 @@
 //! | `datacentres` | `agent/consul/config.go: SerfLANConfig, SerfWANConfig` | datacenters and pools |
 //! | `pools` | `agent/consul/server_serf.go`, `client_serf.go` | an agent's Serf instances |
 //! | `catalog` | `agent/ae`, `agent/consul/leader.go: reconcile`, `catalog_endpoint.go` | the service catalog |
-//! | `answers` | `rpc.go: ForwardRPC`, `health_endpoint.go` | service lookups and their staleness |
+//! | `lookups` | `rpc.go: ForwardRPC`, `health_endpoint.go` | service lookups and their staleness |
 //! | `rpc` | `client.go: RPC`, `agent/ae` | retries and the sync schedule |
 //! | `raft`, `autopilot` | hashicorp/raft, `agent/consul/autopilot` | leader election and the set of voters |
 //!
@@ -32,12 +32,12 @@
 //!
 //! Not modeled: Raft's log, sessions, the key-value store, intentions, health checks other than Serf's, and ACLs.
 
-mod answers;
 mod autopilot;
 mod catalog;
 mod datacentres;
 mod knobs;
 mod listing;
+mod lookups;
 mod pools;
 mod raft;
 mod report;
@@ -56,9 +56,9 @@ use crate::protocol::{
 };
 use crate::settings::Settings;
 use crate::time::Duration;
-use answers::{ASK, Asked, Found};
 use catalog::{Entry, Server};
 use datacentres::{Datacentres, Pool};
+use lookups::{ASK, Asked, Found};
 use rpc::{Calls, Request};
 use std::borrow::Cow;
 

@@ -6,8 +6,8 @@
 //!
 //! There is no log: a leader that is in contact with a quorum applies a write immediately and then replicates it.
 
-use super::answers::Asked;
 use super::datacentres::Pool;
+use super::lookups::Asked;
 use super::rpc::jitter;
 use super::{Consul, Ctx, Message, Node, Timer};
 use crate::fingerprint::Fingerprint;

@@ -1,8 +1,8 @@
 //! Reports Consul's state and messages for display.
 
-use super::answers::Asked;
 use super::catalog::{Entry, Health};
 use super::datacentres::Pool;
+use super::lookups::Asked;
 use super::raft::RaftMessage;
 use super::{Commons, Consul, Message, Node, listing};
 use crate::protocol::Protocol;

@@ -4,8 +4,8 @@
 //! holds a write (`rpc.go: forward`), each for up to seven seconds. A registration that still fails waits for the
 //! agent's next full sync (`agent/ae/ae.go`).
 
-use super::answers::Asked;
 use super::knobs::{RETRY_FAIL, SYNC_INTERVAL};
+use super::lookups::Asked;
 use super::{Consul, Ctx, Message, Node, Timer};
 use crate::fingerprint::Fingerprint;
 use crate::protocol::{NodeId, Start};

@@ -8,8 +8,8 @@
 //!       Rest          ───▶          the entries that B lacked
 //! ```
 
+use super::failure_detection::{About, is_member};
 use super::message::{History, Message};
-use super::silence::{About, is_member};
 use super::{Ctx, Dynamo, Node, Standing, held, hold};
 use crate::dice::mix;
 use crate::kit::table::{Keys, Row, Told};

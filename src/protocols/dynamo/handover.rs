@@ -1,8 +1,8 @@
 //! Moves carts to their replicas: by hinted handoff (section 4.6), after ring changes (4.9), and by Merkle tree
 //! anti-entropy (4.7).
 
+use super::failure_detection::{About, is_member, is_up};
 use super::message::Message;
-use super::silence::{About, is_member, is_up};
 use super::{Ctx, Dynamo, Node};
 use crate::kit::ring::place;
 use crate::kit::store::{Comparison, Shape};

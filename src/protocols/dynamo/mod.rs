@@ -12,7 +12,7 @@
 //! | Module | Sections | Topic |
 //! | --- | --- | --- |
 //! | `gossip` | 4.8.1, 4.8.2 | ring membership, changed by operators and spread by gossip |
-//! | `silence` | 4.8.3 | local failure detection |
+//! | `failure_detection` | 4.8.3 | local failure detection |
 //! | `requests` | 4.5, 4.6 | sloppy quorum reads and writes, and read repair |
 //! | `handover` | 4.6, 4.7, 4.9 | hinted handoff, key transfer and Merkle trees |
 //! | `cart` | 4.4 | client operations and siblings |
@@ -21,6 +21,7 @@
 
 mod cart;
 mod changes;
+mod failure_detection;
 mod gossip;
 mod handover;
 mod knobs;
@@ -28,7 +29,6 @@ mod listing;
 mod message;
 mod report;
 mod requests;
-mod silence;
 
 use crate::belief::Census;
 use crate::fingerprint::Fingerprint;
@@ -48,10 +48,10 @@ use crate::protocol::{
 use crate::report::{Fact, RequestLog};
 use crate::settings::Settings;
 use crate::time::Duration;
+use failure_detection::Awaited;
 use knobs::Config;
 use message::Message;
 use requests::{Errand, Job};
-use silence::Awaited;
 use std::borrow::Cow;
 use std::rc::Rc;
 
@@ -261,7 +261,7 @@ impl Protocol for Dynamo {
     /// Returns the connection for a message. It times out after the longest request timeout, because the paper
     /// specifies no connection timeouts.
     fn connection(&self, _: &Node, _: &Message) -> Connection {
-        let timeout = self.config.patience * silence::ERRAND;
+        let timeout = self.config.patience * failure_detection::ERRAND;
         Connection::PERSISTENT.connect_timeout(timeout).user_timeout(timeout)
     }
 

@@ -5,8 +5,8 @@
 //! fallback node stores a hint for each replica that is down. After a plain read, stale replicas are repaired.
 
 use super::cart::{Answer, Task, Wish};
+use super::failure_detection::{About, is_up};
 use super::message::Message;
-use super::silence::{About, is_up};
 use super::{Ctx, Dynamo, Node};
 use crate::kit::quorum::Quorum;
 use crate::kit::ring::place;

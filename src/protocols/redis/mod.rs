@@ -16,7 +16,7 @@
 //! | `links`, `send_buffer` | `createClusterLink`, `clusterLinkConnectHandler`, `clusterSendMessage` | connections |
 //! | `gossip`, `entries` | `clusterSendPing`, `clusterProcessPacket`, `clusterProcessGossipSection` | pings and pongs |
 //! | `failure` | `markNodeAsFailingIfNeeded`, `clearNodeFailureIfNeeded` | setting and clearing PFAIL and FAIL |
-//! | `reports` | `clusterNodeAddFailureReport` | failure reports from masters |
+//! | `fail_reports` | `clusterNodeAddFailureReport` | failure reports from masters |
 //! | `failover` | `clusterHandleSlaveFailover`, `clusterSendFailoverAuthIfNeeded` | elections, manual failover |
 //! | `migration` | `clusterHandleSlaveMigration` | moving a replica to a master that has none |
 //! | `claims` | `clusterUpdateSlotsConfigWith`, `clusterHandleConfigEpochCollision`, `clusterSendUpdate` | slot claims |
@@ -37,6 +37,7 @@ mod claims;
 mod client;
 mod cron;
 mod entries;
+mod fail_reports;
 mod failover;
 mod failure;
 mod gossip;
@@ -51,7 +52,6 @@ mod node_set;
 mod peers;
 mod progress;
 mod report;
-mod reports;
 mod send_buffer;
 mod slots;
 mod standings;
@@ -68,6 +68,7 @@ use crate::protocol::{
 };
 use crate::settings::Settings;
 use crate::time::Duration;
+use fail_reports::Reports;
 use failover::{Election, Handover};
 use joining::{Banned, Handshake};
 use knobs::Config;
@@ -76,7 +77,6 @@ use meet_retries::MeetRetries;
 use message::{Message, Names};
 use migration::Survey;
 use peers::Peers;
-use reports::Reports;
 use slots::{Common, Slots};
 use standings::{Flags, Standing, Standings};
 use std::borrow::Cow;

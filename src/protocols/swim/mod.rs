@@ -32,7 +32,7 @@
 //! | `wire`, `compression` | `net.go: rawSendMsgPacket, rawSendMsgStream` | message sizes |
 //! | `sync` | `state.go: pushPull, mergeState` | push-pull |
 //! | `join`, `membership` | `memberlist.go: Join, Leave` | joining and leaving |
-//! | `above` | `delegate.go` | the interface for an upper layer |
+//! | `delegate` | `delegate.go` | the interface for an upper layer |
 //!
 //! Sources: hashicorp/memberlist at 1b4c746c; Das, Gupta, Motivala 2002 (SWIM); Dadgar, Phillips, Currey 2018
 //! (Lifeguard). Turning off `confirmations`, `health` and `buddy` removes Lifeguard, and turning off `suspicion` too
@@ -40,10 +40,10 @@
 //!
 //! Not modeled: protocol versions, address conflicts, and the limit of 128 concurrent push-pulls.
 
-mod above;
 mod compression;
 mod config;
 mod connections;
+mod delegate;
 mod gossip;
 mod join;
 pub(crate) mod listing;
