@@ -151,7 +151,7 @@ impl Protocol for Heartbeat {
         }
         for heard in &node.heard {
             let silence = ctx.steady.since(heard.at);
-            if silence > self.timeout && judge(ctx, heard.from, Belief::Dead) {
+            if silence > self.timeout && set_belief(ctx, heard.from, Belief::Dead) {
                 ctx.mark("silent").about(heard.from).durations(silence, self.timeout);
             }
         }
@@ -176,7 +176,7 @@ impl Protocol for Heartbeat {
         } else if beat.written > 0 {
             ctx.knew_it();
         }
-        if judge(ctx, from, Belief::Alive) {
+        if set_belief(ctx, from, Belief::Alive) {
             ctx.mark("revive").about(from);
         }
     }
@@ -267,7 +267,7 @@ impl Node {
 }
 
 /// Sets this node's status for `subject`. If the status changed, reports the change and returns `true`.
-fn judge(ctx: &mut Ctx<'_>, subject: NodeId, belief: Belief) -> bool {
+fn set_belief(ctx: &mut Ctx<'_>, subject: NodeId, belief: Belief) -> bool {
     let changes = ctx.commons.get(ctx.me, subject).0 != belief;
     if changes {
         ctx.commons.set(ctx.me, subject, Verdict(belief));

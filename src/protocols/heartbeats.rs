@@ -72,7 +72,7 @@ struct Member {
     heard: Count,
     rhythm: Rhythm,
     /// How long the member had been silent when it was declared dead.
-    patience: Duration,
+    silence_at_death: Duration,
 }
 
 /// A gossip message: the counters of all members, by node index. Omitted members have zero heartbeats.
@@ -178,7 +178,7 @@ impl Protocol for Heartbeats {
     fn timer(&self, node: &mut Node, ctx: &mut Ctx<'_>, _: Turn) {
         ctx.mark("beat").change(node.own.beats, node.own.beats + 1);
         node.own.beats += 1;
-        self.look_who_is_silent(node, ctx);
+        self.check_timeouts(node, ctx);
         if let Some(peer) = ctx.choose(1).first() {
             let view = ctx.commons.seen_by(ctx.me);
             let told = node.members.iter().enumerate().map(|(place, member)| match NodeId::at(place) {
@@ -218,7 +218,7 @@ impl Protocol for Heartbeats {
             if is_higher {
                 member.heard.beats = told.beats;
                 member.rhythm.beat(ctx.steady, Duration::LONGEST);
-                if judge(ctx, subject, Belief::Alive) {
+                if set_belief(ctx, subject, Belief::Alive) {
                     ctx.mark("revive").about(subject);
                 }
             }
@@ -301,7 +301,7 @@ impl Protocol for Heartbeats {
 
 impl Heartbeats {
     /// Declares members dead whose counters have stalled, and forgets dead members after the cleanup wait.
-    fn look_who_is_silent(&self, node: &mut Node, ctx: &mut Ctx<'_>) {
+    fn check_timeouts(&self, node: &mut Node, ctx: &mut Ctx<'_>) {
         for (place, member) in node.members.iter_mut().enumerate() {
             let subject = NodeId::at(place);
             let silence = member.rhythm.silence(ctx.steady);
@@ -315,13 +315,13 @@ impl Heartbeats {
                         Detector::Normal(threshold) => mark.numbers(member.rhythm.normal(now), threshold),
                         Detector::Exponential(threshold) => mark.numbers(member.rhythm.exponential(now), threshold),
                     };
-                    member.patience = silence;
-                    judge(ctx, subject, Belief::Dead);
+                    member.silence_at_death = silence;
+                    set_belief(ctx, subject, Belief::Dead);
                 }
                 Belief::Dead if silence > self.forget_after(member) => {
                     ctx.mark("forget").about(subject).durations(silence, self.forget_after(member));
                     member.heard.beats = 0;
-                    judge(ctx, subject, Belief::Unknown);
+                    set_belief(ctx, subject, Belief::Unknown);
                 }
                 _ => {}
             }
@@ -330,7 +330,7 @@ impl Heartbeats {
 
     /// Returns the silence after which a dead member is forgotten: the paper's T_cleanup.
     fn forget_after(&self, member: &Member) -> Duration {
-        member.patience + Duration::from_micros((member.patience.micros() as f64 * self.cleanup) as u64)
+        member.silence_at_death + Duration::from_micros((member.silence_at_death.micros() as f64 * self.cleanup) as u64)
     }
 
     fn is_too_long(&self, member: &Member, ctx: &Ctx<'_>) -> bool {
@@ -354,7 +354,7 @@ impl Node {
 }
 
 /// Sets this node's status for `subject`. If the status changed, reports the change and returns `true`.
-fn judge(ctx: &mut Ctx<'_>, subject: NodeId, belief: Belief) -> bool {
+fn set_belief(ctx: &mut Ctx<'_>, subject: NodeId, belief: Belief) -> bool {
     let changes = ctx.commons.get(ctx.me, subject).0 != belief;
     if changes {
         ctx.commons.set(ctx.me, subject, Verdict(belief));

@@ -122,7 +122,7 @@ impl Replicas {
     /// Sets the purge timers of all tombstones again, because a crash cancels timers.
     pub fn rearm<P: Protocol>(&self, replica: &Replica, ctx: &mut Context<'_, P>, purge: P::Timer) {
         let deleted = replica.table.rows().iter().filter_map(|row| row.says.deleted_at());
-        deleted.for_each(|at| self.remember(ctx, at, purge));
+        deleted.for_each(|at| self.schedule_purge(ctx, at, purge));
     }
 
     /// Stores an update if it is newer than the local version. Returns `true` if it was stored.
@@ -151,13 +151,13 @@ impl Replicas {
         }
         ctx.note(Note::Learned { update: told.update, held, from, means });
         if let Some(at) = told.says.deleted_at() {
-            self.remember(ctx, at, purge);
+            self.schedule_purge(ctx, at, purge);
         }
         true
     }
 
     /// Schedules a purge for just after the tombstone's grace period ends.
-    fn remember<P: Protocol>(&self, ctx: &mut Context<'_, P>, deleted_at: Instant, purge: P::Timer) {
+    fn schedule_purge<P: Protocol>(&self, ctx: &mut Context<'_, P>, deleted_at: Instant, purge: P::Timer) {
         let left = (deleted_at + self.grace).since(ctx.now);
         ctx.set_timer(left + Duration::from_micros(1), purge);
     }

@@ -108,7 +108,7 @@ impl Cassandra {
     pub fn serve(&self, node: &mut Node, ctx: &mut Ctx<'_>, request: Request<'_>) {
         let other = request.other;
         if request.deed == JOIN.name {
-            node.door = other;
+            node.seed_node = other;
             return;
         }
         if node.phase != Phase::Gossips {

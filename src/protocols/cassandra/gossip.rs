@@ -19,7 +19,7 @@ impl Cassandra {
         let version = node.next_version();
         let old = std::mem::replace(&mut node.peers[ctx.me.index()].heartbeat, version);
         ctx.mark("beat").change(old, version);
-        self.call(node, ctx);
+        self.send_syns(node, ctx);
         self.resume_stage(node, ctx);
         self.receive_earlier_heartbeats(node, ctx);
         // `doStatusCheck` convicts no peer while the gossip stage has a backlog.
@@ -36,7 +36,7 @@ impl Cassandra {
     /// - An unreachable peer, with a probability that grows with their number.
     /// - Sometimes a seed node, if the first peer was not one or there are fewer live peers than seed nodes. Without
     ///   this, two groups with different seed nodes would never meet (CASSANDRA-150).
-    fn call(&self, node: &mut Node, ctx: &mut Ctx<'_>) {
+    fn send_syns(&self, node: &mut Node, ctx: &mut Ctx<'_>) {
         let known = node.digests.iter().filter(|digest| digest.is_known()).count() as u32;
         let syn = Message::Syn(node.digests.as_slice().into(), known);
         let (live, lost) = (node.live.len() as f64, node.unreachable.len() as f64);
@@ -71,7 +71,7 @@ impl Cassandra {
             (Phase::Asks(_), []) => {}
             (Phase::Asks(_), _) => return,
             (Phase::Gossips, []) => {
-                (0..node.digests.len()).for_each(|place| self.tell(node, ctx, &mut answer, place, 0));
+                (0..node.digests.len()).for_each(|place| self.add_delta(node, ctx, &mut answer, place, 0));
             }
             (Phase::Gossips, _) => {
                 // Count the requests and the states to send first, which is cheaper than growing both lists.
@@ -87,9 +87,9 @@ impl Cassandra {
                     let mut ask = |version| answer.requests.push((NodeId::at(place), Digest { version, ..*theirs }));
                     match theirs.generation.cmp(&ours.generation) {
                         std::cmp::Ordering::Greater => ask(0),
-                        std::cmp::Ordering::Less => self.tell(node, ctx, &mut answer, place, 0),
+                        std::cmp::Ordering::Less => self.add_delta(node, ctx, &mut answer, place, 0),
                         std::cmp::Ordering::Equal if theirs.version > ours.version => ask(ours.version),
-                        std::cmp::Ordering::Equal => self.tell(node, ctx, &mut answer, place, theirs.version),
+                        std::cmp::Ordering::Equal => self.add_delta(node, ctx, &mut answer, place, theirs.version),
                     }
                 }
             }
@@ -107,7 +107,7 @@ impl Cassandra {
         self.take(node, ctx, from, ack);
         let mut answer = Answer { deltas: Vec::with_capacity(ack.requests.len()), ..Answer::default() };
         for (subject, digest) in &ack.requests {
-            self.tell(node, ctx, &mut answer, subject.index(), digest.version);
+            self.add_delta(node, ctx, &mut answer, subject.index(), digest.version);
         }
         ctx.mark("ack2");
         ctx.send(from, Message::Ack2(Rc::new(answer)));
@@ -115,7 +115,7 @@ impl Cassandra {
 
     /// Adds the state of the node at index `place` to `answer`, if it is newer than `version` (`examineGossiper`,
     /// `GossipDigestAckVerbHandler`). `sends_whole_state` affects only the message size.
-    fn tell(&self, node: &Node, ctx: &Ctx<'_>, answer: &mut Answer, place: usize, version: u32) {
+    fn add_delta(&self, node: &Node, ctx: &Ctx<'_>, answer: &mut Answer, place: usize, version: u32) {
         let (digest, peer) = (node.digests[place], node.peers[place]);
         if digest.version <= version {
             return;

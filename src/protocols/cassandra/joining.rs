@@ -16,7 +16,7 @@ use crate::protocol::{Belief, NodeId, Start};
 use crate::time::Duration;
 
 /// The generation of the initial nodes: their start time in wall-clock seconds, one hour before the run begins.
-const FOUNDED: u32 = 10;
+const INITIAL_GENERATION: u32 = 10;
 const HOUR: u32 = 3_600;
 /// How often a node publishes its load (`LoadBroadcaster.BROADCAST_INTERVAL`).
 pub const LOAD_INTERVAL: Duration = Duration::from_secs(60);
@@ -28,7 +28,7 @@ const SETTLE_TIME: Duration = Duration::from_secs(8);
 /// The state of the shadow round, in which a starting node fetches the cluster state to check for conflicts before it
 /// announces itself.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Asking {
+pub struct ShadowRound {
     /// Seconds spent waiting for a reply.
     waited: u64,
     answered: bool,
@@ -63,7 +63,7 @@ pub struct Removal {
 impl Cassandra {
     /// Returns the node's wall-clock time in seconds, from which generations are taken.
     pub fn wall_clock(&self, ctx: &Ctx<'_>) -> u32 {
-        FOUNDED + HOUR + (ctx.now.micros() / 1_000_000) as u32
+        INITIAL_GENERATION + HOUR + (ctx.now.micros() / 1_000_000) as u32
     }
 
     /// Initializes a node as a member of a cluster that was already up when the run began.
@@ -76,11 +76,11 @@ impl Cassandra {
         let History { mean_gap, gaps, transit } = self.config.history;
         let rhythm = Rhythm::new(ctx.steady, mean_gap, Duration::ZERO).settled(gaps);
         let peer = Peer { rhythm, heartbeat: HOUR, values: ctx.commons.pool.keep(values) };
-        (node.generation, node.version, node.phase) = (FOUNDED, HOUR, Phase::Gossips);
+        (node.generation, node.version, node.phase) = (INITIAL_GENERATION, HOUR, Phase::Gossips);
         node.has_joined = true;
         node.warm_until = ctx.steady + transit;
         node.peers[..present].fill(peer);
-        node.digests[..present].fill(Digest { generation: FOUNDED, version: HOUR });
+        node.digests[..present].fill(Digest { generation: INITIAL_GENERATION, version: HOUR });
         node.live = (0..present).map(NodeId::at).filter(|other| *other != ctx.me).collect();
         // Stagger the timers, because the processes started at different times.
         for (period, timer) in [(INTERVAL, Timer::Gossip), (LOAD_INTERVAL, Timer::Load)] {
@@ -96,7 +96,7 @@ impl Cassandra {
             return;
         }
         for subject in &node.live {
-            if node.digests[subject.index()] == (Digest { generation: FOUNDED, version: HOUR }) {
+            if node.digests[subject.index()] == (Digest { generation: INITIAL_GENERATION, version: HOUR }) {
                 node.peers[subject.index()].rhythm.end_silence(ctx.steady);
             }
         }
@@ -104,8 +104,8 @@ impl Cassandra {
 
     /// Starts a process with a new generation. It begins with a shadow round, unless it knows no other node.
     pub fn boot(&self, node: &mut Node, ctx: &mut Ctx<'_>, how: Start) {
-        if let Start::Joining(door) = how {
-            node.door = door;
+        if let Start::Joining(seed_node) = how {
+            node.seed_node = seed_node;
             node.has_joined = false;
             node.saved.clear();
         } else if self.config.checks_decommission && node.departure == Departure::Complete {
@@ -121,7 +121,7 @@ impl Cassandra {
         node.generation = self.wall_clock(ctx).max(node.generation + 1);
         node.began = Some(ctx.steady);
         node.storage.asked = node.generation << 10;
-        node.phase = Phase::Asks(Asking::default());
+        node.phase = Phase::Asks(ShadowRound::default());
         if self.seeds_of(node).is_empty() && node.saved.is_empty() {
             return self.begin(node, ctx, Status::None);
         }
@@ -142,19 +142,19 @@ impl Cassandra {
     /// replied that they are starting too.
     pub fn hear_first(&self, node: &mut Node, ctx: &Ctx<'_>, from: NodeId, ack: &Answer) {
         let seeds = self.seeds_of(node);
-        let Phase::Asks(asking) = &mut node.phase else { return };
+        let Phase::Asks(shadow_round) = &mut node.phase else { return };
         if !ack.deltas.is_empty() {
             let own = ack.deltas.iter().find(|delta| delta.subject == ctx.me);
-            asking.answered = true;
-            asking.predecessor = own.map_or(Status::None, |own| ctx.commons.pool.get(own.values).status);
+            shadow_round.answered = true;
+            shadow_round.predecessor = own.map_or(Status::None, |own| ctx.commons.pool.get(own.values).status);
             let others = ack.deltas.iter().filter(|delta| delta.subject != ctx.me);
             let mut statuses = others.clone().map(|delta| (delta.subject, ctx.commons.pool.get(delta.values).status));
-            asking.conflict = statuses.find(|(_, status)| matches!(status, Status::Boot | Status::Leaving));
+            shadow_round.conflict = statuses.find(|(_, status)| matches!(status, Status::Boot | Status::Leaving));
             let members = others.filter(|delta| ctx.commons.pool.get(delta.values).status.has_tokens());
-            asking.members = members.map(|delta| delta.subject).collect();
-        } else if !asking.alike.contains(&from) {
-            asking.alike.push(from);
-            asking.answered |= seeds.iter().all(|seed| asking.alike.contains(seed));
+            shadow_round.members = members.map(|delta| delta.subject).collect();
+        } else if !shadow_round.alike.contains(&from) {
+            shadow_round.alike.push(from);
+            shadow_round.answered |= seeds.iter().all(|seed| shadow_round.alike.contains(seed));
         }
     }
 
@@ -162,14 +162,14 @@ impl Cassandra {
     /// after one ring delay (30 s by default), and any other node exits after two.
     pub fn look_for_answers(&self, node: &mut Node, ctx: &mut Ctx<'_>) {
         let is_seed = self.config.seeds().any(|seed| seed == ctx.me);
-        let Phase::Asks(asking) = &mut node.phase else { return };
-        if asking.answered {
-            let predecessor = asking.predecessor;
+        let Phase::Asks(shadow_round) = &mut node.phase else { return };
+        if shadow_round.answered {
+            let predecessor = shadow_round.predecessor;
             return self.begin(node, ctx, predecessor);
         }
-        asking.waited += 1;
-        let (waited, patience) = (asking.waited, self.config.ring_delay * if is_seed { 1 } else { 2 });
-        if Duration::from_secs(waited) > patience {
+        shadow_round.waited += 1;
+        let (waited, timeout) = (shadow_round.waited, self.config.ring_delay * if is_seed { 1 } else { 2 });
+        if Duration::from_secs(waited) > timeout {
             return match is_seed {
                 true => self.begin(node, ctx, Status::None),
                 false => ctx.fail("Unable to gossip with any peers"),
@@ -195,13 +195,15 @@ impl Cassandra {
         // replaces itself skips this check.
         if self.config.checks_join
             && status == Status::Boot
-            && let Phase::Asks(Asking { conflict: Some(conflict), .. }) = node.phase
+            && let Phase::Asks(ShadowRound { conflict: Some(conflict), .. }) = node.phase
         {
             return refuse_bootstrap(ctx, conflict);
         }
         // Peers do not gossip to a hibernating node, so it takes the ring members from the shadow round's reply.
-        if let (Phase::Asks(asking), Status::Hibernate) = (std::mem::replace(&mut node.phase, Phase::Gossips), status) {
-            node.saved = asking.members;
+        if let (Phase::Asks(shadow_round), Status::Hibernate) =
+            (std::mem::replace(&mut node.phase, Phase::Gossips), status)
+        {
+            node.saved = shadow_round.members;
         }
         node.checked = ctx.steady;
         node.has_joined = status == Status::Normal;

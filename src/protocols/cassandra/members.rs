@@ -11,7 +11,7 @@ use crate::protocol::{Belief, Means, NodeId, Note, Update};
 use crate::time::{Duration, Instant};
 
 /// A generation more than this many seconds in the future is ignored (`Gossiper.MAX_GENERATION_DIFFERENCE`).
-const FARTHEST: u32 = 365 * 86_400;
+const MAX_GENERATION_DIFFERENCE: u32 = 365 * 86_400;
 /// How long peers remember that a node has left (`cassandra.very_long_time_ms`).
 const VERY_LONG: Duration = Duration::from_secs(3 * 86_400);
 /// The version given to a node that has shut down, so that no heartbeat of the same generation can override it
@@ -61,7 +61,7 @@ impl Cassandra {
     fn apply(&self, node: &mut Node, ctx: &mut Ctx<'_>, from: NodeId, delta: &Delta) {
         let (subject, told) = (delta.subject, delta.digest);
         let held = node.digests[subject.index()];
-        let is_absurd = held.is_known() && told.generation > self.wall_clock(ctx) + FARTHEST;
+        let is_absurd = held.is_known() && told.generation > self.wall_clock(ctx) + MAX_GENERATION_DIFFERENCE;
         if node.ignores(subject) || is_absurd || told.generation < held.generation {
             return;
         }
@@ -94,7 +94,7 @@ impl Cassandra {
                     ctx.mark("restarted").about(subject);
                     self.mark_down(node, ctx, subject, Belief::Dead, from);
                 }
-                self.ask_for_life(node, ctx, subject, restarted);
+                self.send_echo(node, ctx, subject, restarted);
             }
             _ => {}
         }
@@ -118,7 +118,7 @@ impl Cassandra {
 
     /// Sends an echo, which `subject` must answer before it is marked up. Since 5.0.7, only one echo per generation of
     /// a peer is in flight (`Gossiper.inflightEcho`).
-    fn ask_for_life(&self, node: &mut Node, ctx: &mut Ctx<'_>, subject: NodeId, restarted: bool) {
+    fn send_echo(&self, node: &mut Node, ctx: &mut Ctx<'_>, subject: NodeId, restarted: bool) {
         match node.asked.iter_mut().find(|(other, _)| *other == subject) {
             Some((_, sent)) if self.config.single_echo && !restarted && !self.has_expired(ctx, *sent) => return,
             Some((_, sent)) => *sent = ctx.steady,
@@ -139,9 +139,9 @@ impl Cassandra {
         node.asked.retain(|(other, _)| *other != subject);
         if node.asked.len() < asked {
             node.unreachable.retain(|other| *other != subject);
-            node.graves.retain(|(other, _)| *other != subject);
+            node.expire_times.retain(|(other, _)| *other != subject);
             ctx.mark("up").about(subject);
-            judge(node, ctx, subject, Belief::Alive, NodeId::NOBODY);
+            set_belief(node, ctx, subject, Belief::Alive, NodeId::NOBODY);
         }
     }
 
@@ -152,7 +152,7 @@ impl Cassandra {
         }
         node.asked.retain(|(other, _)| *other != subject);
         self.config.connections.interrupt(ctx, subject);
-        judge(node, ctx, subject, belief, from);
+        set_belief(node, ctx, subject, belief, from);
     }
 
     /// Marks `subject` as shut down. Called when it announces a shutdown, or when gossip has shown that status.
@@ -176,8 +176,8 @@ impl Cassandra {
         node.asked.retain(|(other, _)| *other != subject);
         node.storage.hints.take(|owner| owner == subject);
         self.quarantine(node, ctx, subject);
-        node.graves.push((subject, ctx.steady + VERY_LONG));
-        judge(node, ctx, subject, Belief::Left, from);
+        node.expire_times.push((subject, ctx.steady + VERY_LONG));
+        set_belief(node, ctx, subject, Belief::Left, from);
     }
 
     fn quarantine(&self, node: &mut Node, ctx: &Ctx<'_>, subject: NodeId) {
@@ -189,7 +189,7 @@ impl Cassandra {
     pub fn check_all(&self, node: &mut Node, ctx: &mut Ctx<'_>) {
         let now = ctx.steady;
         node.quarantined.retain(|(_, until)| *until > now);
-        let gone = |node: &Node| node.graves.iter().find(|(_, until)| *until <= now).map(|(subject, _)| *subject);
+        let gone = |node: &Node| node.expire_times.iter().find(|(_, until)| *until <= now).map(|(subject, _)| *subject);
         while let Some(subject) = gone(node) {
             self.evict(node, ctx, subject);
         }
@@ -206,7 +206,7 @@ impl Cassandra {
                 _ => self.mark_down(node, ctx, subject, Belief::Dead, NodeId::NOBODY),
             }
         }
-        self.forget_strangers(node, ctx);
+        self.evict_fat_clients(node, ctx);
     }
 
     /// Records a failure detector check, and returns `true` if this node was itself paused within the last
@@ -221,8 +221,8 @@ impl Cassandra {
     }
 
     /// Evicts peers that own no tokens and have been silent for too long. Cassandra calls them "fat clients".
-    fn forget_strangers(&self, node: &mut Node, ctx: &mut Ctx<'_>) {
-        let is_stranger = |subject: &&NodeId| {
+    fn evict_fat_clients(&self, node: &mut Node, ctx: &mut Ctx<'_>) {
+        let is_silent_fat_client = |subject: &&NodeId| {
             let peer = &node.peers[subject.index()];
             let timeout = match ctx.commons.pool.get(peer.values).status {
                 Status::None => self.config.ring_delay,
@@ -231,19 +231,20 @@ impl Cassandra {
             };
             peer.rhythm.silence(ctx.steady) > timeout && node.digests[subject.index()] != Digest::SAVED
         };
-        let strangers: Vec<_> = node.live.iter().chain(&node.unreachable).filter(is_stranger).copied().collect();
-        strangers.into_iter().for_each(|subject| self.evict(node, ctx, subject));
+        let fat_clients: Vec<_> =
+            node.live.iter().chain(&node.unreachable).filter(is_silent_fat_client).copied().collect();
+        fat_clients.into_iter().for_each(|subject| self.evict(node, ctx, subject));
     }
 
     /// Deletes all state about `subject`, and quarantines it.
     fn evict(&self, node: &mut Node, ctx: &mut Ctx<'_>, subject: NodeId) {
         node.unreachable.retain(|other| *other != subject);
         node.asked.retain(|(other, _)| *other != subject);
-        node.graves.retain(|(other, _)| *other != subject);
+        node.expire_times.retain(|(other, _)| *other != subject);
         node.digests[subject.index()] = Digest::default();
         node.peers[subject.index()] = Peer::default();
         self.quarantine(node, ctx, subject);
-        judge(node, ctx, subject, Belief::Unknown, NodeId::NOBODY);
+        set_belief(node, ctx, subject, Belief::Unknown, NodeId::NOBODY);
     }
 }
 
@@ -252,7 +253,7 @@ fn is_up(ctx: &Ctx<'_>, subject: NodeId) -> bool {
 }
 
 /// Sets this node's belief about `subject`, updates the list of live peers, and reports the change.
-fn judge(node: &mut Node, ctx: &mut Ctx<'_>, subject: NodeId, belief: Belief, source: NodeId) {
+fn set_belief(node: &mut Node, ctx: &mut Ctx<'_>, subject: NodeId, belief: Belief, source: NodeId) {
     let Verdict(before) = ctx.commons.views.get(ctx.me, subject);
     if before == belief {
         return;

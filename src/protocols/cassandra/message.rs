@@ -1,7 +1,7 @@
 //! The messages and their sizes, based on the serializers of Cassandra 4.0 with IPv4 (`gms/GossipDigest.java`,
 //! `HeartBeatState.java`, `EndpointState.java`, `locator/InetAddressAndPort.java`).
 
-use super::state::{Digest, Place};
+use super::state::{Digest, ValuesId};
 use crate::kit::last_writer::LastWriter;
 use crate::kit::store::{self, Comparison, entry_bytes};
 use crate::protocol::{MessageKind, NodeId, Shape, Update, Wire};
@@ -18,7 +18,7 @@ pub struct Delta {
     /// The generation and highest version of this state.
     pub digest: Digest,
     pub heartbeat: u32,
-    pub values: Place,
+    pub values: ValuesId,
 }
 
 /// An ACK or ACK2.

@@ -61,10 +61,10 @@ use crate::protocol::{
 use crate::settings::Settings;
 use crate::time::{Duration, Instant};
 use gossip::INTERVAL;
-use joining::{Asking, Departure, LOAD_INTERVAL, Removal};
+use joining::{Departure, LOAD_INTERVAL, Removal, ShadowRound};
 use knobs::Config;
 use message::{Header, Message};
-use state::{Digest, Key, Place, Pool};
+use state::{Digest, Key, Pool, ValuesId};
 use std::borrow::Cow;
 use std::rc::Rc;
 use storage::Storage;
@@ -120,7 +120,7 @@ pub struct Node {
     /// The nodes about which gossip is ignored, and until when.
     quarantined: Vec<(NodeId, Instant)>,
     /// The nodes that have left, and when their state will be deleted.
-    graves: Vec<(NodeId, Instant)>,
+    expire_times: Vec<(NodeId, Instant)>,
     /// When the failure detector last ran.
     checked: Instant,
     /// When this node last detected that it had been paused.
@@ -138,7 +138,7 @@ pub struct Node {
     /// Whether the node is waiting for gossip to settle before it bootstraps.
     is_settling: bool,
     /// The seed node given by a `join` command, which replaces the configured ones, or `NodeId::NOBODY`.
-    door: NodeId,
+    seed_node: NodeId,
     /// The latest known update version of each writer. The schema version is stored under `NodeId::NOBODY`.
     heard: Vec<(NodeId, u32)>,
     /// The peers saved on disk. Used only while the process is down or in its shadow round.
@@ -149,7 +149,7 @@ pub struct Node {
 /// Whether a process is still fetching the cluster state at startup (the shadow round), or has started gossiping.
 #[derive(Clone, Debug, PartialEq, Eq)]
 enum Phase {
-    Asks(Asking),
+    Asks(ShadowRound),
     Gossips,
 }
 
@@ -158,7 +158,7 @@ enum Phase {
 struct Peer {
     rhythm: Rhythm,
     heartbeat: u32,
-    values: Place,
+    values: ValuesId,
 }
 
 /// A node's timers.
@@ -243,7 +243,7 @@ impl Protocol for Cassandra {
     fn node(&self, me: NodeId) -> Node {
         Node {
             me,
-            phase: Phase::Asks(Asking::default()),
+            phase: Phase::Asks(ShadowRound::default()),
             generation: 0,
             version: 0,
             digests: Vec::new(),
@@ -252,7 +252,7 @@ impl Protocol for Cassandra {
             unreachable: Vec::new(),
             asked: Vec::new(),
             quarantined: Vec::new(),
-            graves: Vec::new(),
+            expire_times: Vec::new(),
             checked: Instant::ZERO,
             paused: None,
             removals: Vec::new(),
@@ -262,7 +262,7 @@ impl Protocol for Cassandra {
             has_joined: false,
             departure: Departure::None,
             is_settling: false,
-            door: NodeId::NOBODY,
+            seed_node: NodeId::NOBODY,
             heard: Vec::new(),
             saved: Vec::new(),
             storage: Storage::default(),
@@ -288,9 +288,9 @@ impl Protocol for Cassandra {
         let known = known.map(|(place, _)| NodeId::at(place)).filter(|other| *other != me);
         let saved = if node.phase == Phase::Gossips { known.collect() } else { std::mem::take(&mut node.saved) };
         let heard = node.heard.iter().copied().filter(|(subject, _)| [me, NodeId::NOBODY].contains(subject)).collect();
-        let Node { generation, has_joined, departure, door, .. } = *node;
+        let Node { generation, has_joined, departure, seed_node, .. } = *node;
         let storage = node.storage.saved();
-        *node = Node { generation, has_joined, departure, door, heard, saved, storage, ..self.node(me) };
+        *node = Node { generation, has_joined, departure, seed_node, heard, saved, storage, ..self.node(me) };
         commons.views.forget(me);
     }
 
@@ -468,9 +468,9 @@ impl Cassandra {
     /// Returns the seed nodes that `node` contacts: the one from a `join` command, or else the configured ones other
     /// than itself.
     fn seeds_of(&self, node: &Node) -> Vec<NodeId> {
-        match node.door {
+        match node.seed_node {
             NodeId::NOBODY => self.config.seeds().filter(|seed| *seed != node.me).collect(),
-            door => vec![door],
+            seed_node => vec![seed_node],
         }
     }
 }

@@ -143,7 +143,7 @@ impl Values {
 
 /// The index of a [`Values`] snapshot in the [`Pool`].
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct Place(pub u32);
+pub struct ValuesId(pub u32);
 
 /// Every snapshot of values that any node has had, shared by all nodes.
 #[derive(Clone, Debug)]
@@ -159,20 +159,20 @@ impl Default for Pool {
 impl Pool {
     /// Returns the snapshot at the given index.
     #[inline]
-    pub fn get(&self, Place(place): Place) -> &Values {
+    pub fn get(&self, ValuesId(place): ValuesId) -> &Values {
         &self.0[place as usize]
     }
 
     /// Stores `values` and returns their index. Reuses an equal recent entry, because many nodes may create the same
     /// snapshot at once, as when a peer announces its shutdown.
-    pub fn keep(&mut self, values: Values) -> Place {
+    pub fn keep(&mut self, values: Values) -> ValuesId {
         const RECENT: usize = 8;
         let same = self.0.iter().rev().take(RECENT).position(|kept| *kept == values);
         let place = same.map_or(self.0.len(), |back| self.0.len() - 1 - back);
         if place == self.0.len() {
             self.0.push(values);
         }
-        Place(place as u32)
+        ValuesId(place as u32)
     }
 
     /// Returns the pool's approximate size in bytes.

@@ -206,12 +206,12 @@ impl Cassandra {
                 (false, false) => ctx.send(replica.node, Message::Read(header, entry.0.clone())),
             }
         }
-        self.go_on(node, ctx, job);
+        self.advance_request(node, ctx, job);
     }
 
     /// Replies to the client once the quorum is met. A read that found stale replicas repairs them first, if read
     /// repair is on.
-    fn go_on(&self, node: &mut Node, ctx: &mut Ctx<'_>, mut job: Job) {
+    fn advance_request(&self, node: &mut Node, ctx: &mut Ctx<'_>, mut job: Job) {
         if job.number == node.storage.asked {
             let last = if job.writes { &mut node.storage.last_write } else { &mut node.storage.last_read };
             *last = Some(Box::new(job.quorum.clone()));
@@ -240,7 +240,7 @@ impl Cassandra {
             if !job.writes {
                 job.read_from(from, &entry.1);
             }
-            self.go_on(node, ctx, job);
+            self.advance_request(node, ctx, job);
         }
     }
 
@@ -249,7 +249,7 @@ impl Cassandra {
         node.storage.hints.deliver(from, &entry.0, |hint| *hint == entry.1);
         if let Some(mut job) = node.storage.take_job(number) {
             job.quorum.answer(from);
-            self.go_on(node, ctx, job);
+            self.advance_request(node, ctx, job);
         }
     }
 

@@ -43,7 +43,7 @@ impl Consul {
         if self.cleanup_dead_servers && 2 * failed.len() < raft.voters.len() {
             for other in failed {
                 let order = Order::Do(Request { deed: FORCE_LEAVE.name, other: self.centres.local(other), words: &[] });
-                self.ask_pool(node, ctx, Pool::Lan, |serf, member, ctx| serf.order(member, ctx, order));
+                self.with_pool(node, ctx, Pool::Lan, |serf, member, ctx| serf.order(member, ctx, order));
             }
         }
     }

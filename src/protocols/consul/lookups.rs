@@ -153,7 +153,7 @@ impl Consul {
     fn hand_on(&self, node: &mut Node, ctx: &mut Ctx<'_>, found: Found) {
         let Asked { asker, via, .. } = found.asked;
         if asker == ctx.me {
-            self.found(node, ctx, ctx.me, Box::new(found));
+            self.handle_result(node, ctx, ctx.me, Box::new(found));
         } else {
             let to = if via == NodeId::NOBODY || via == ctx.me { asker } else { via };
             ctx.send(to, Message::Found(Box::new(found)));
@@ -161,7 +161,7 @@ impl Consul {
     }
 
     /// Handles a lookup result: records it if this agent started the lookup, and forwards it otherwise.
-    pub(super) fn found(&self, node: &mut Node, ctx: &mut Ctx<'_>, from: NodeId, mut found: Box<Found>) {
+    pub(super) fn handle_result(&self, node: &mut Node, ctx: &mut Ctx<'_>, from: NodeId, mut found: Box<Found>) {
         let via = if found.asked.via == ctx.me { ctx.me } else { NodeId::NOBODY };
         node.calls.finish(Request::Lookup(Asked { via, ..found.asked }));
         if found.asked.asker != ctx.me {

@@ -219,14 +219,14 @@ impl Protocol for Consul {
 
     fn start(&self, node: &mut Node, ctx: &mut Ctx<'_>, how: Start) {
         if ctx.commons.lans.is_empty() {
-            self.make_room(ctx.commons);
+            self.init_pools(ctx.commons);
         }
         for pool in [Pool::Lan, Pool::Wan] {
             let how = match how {
                 Start::Joining(seed) => self.local(pool, ctx.me, seed).map_or(Start::Recovered, Start::Joining),
                 how => how,
             };
-            self.ask_pool(node, ctx, pool, |serf, member, ctx| {
+            self.with_pool(node, ctx, pool, |serf, member, ctx| {
                 if how == Start::Recovered {
                     member.read_snapshot();
                 }
@@ -259,10 +259,10 @@ impl Protocol for Consul {
     fn timer(&self, node: &mut Node, ctx: &mut Ctx<'_>, timer: Timer) {
         match timer {
             Timer::Lan(timer) => {
-                self.ask_pool(node, ctx, Pool::Lan, |serf, member, ctx| serf.timer(member, ctx, timer))
+                self.with_pool(node, ctx, Pool::Lan, |serf, member, ctx| serf.timer(member, ctx, timer))
             }
             Timer::Wan(timer) => {
-                self.ask_pool(node, ctx, Pool::Wan, |serf, member, ctx| serf.timer(member, ctx, timer))
+                self.with_pool(node, ctx, Pool::Wan, |serf, member, ctx| serf.timer(member, ctx, timer))
             }
             Timer::Sync => self.sync(node, ctx),
             Timer::Lead => self.raft_tick(node, ctx),
@@ -296,7 +296,7 @@ impl Protocol for Consul {
                 Some((term, message)) => self.raft_message(node, ctx, from, *term, message),
                 None => self.answer(node, ctx, *asked),
             },
-            Message::Found(found) => self.found(node, ctx, from, found.clone()),
+            Message::Found(found) => self.handle_result(node, ctx, from, found.clone()),
         }
     }
 
@@ -316,7 +316,7 @@ impl Protocol for Consul {
         node.server.iter_mut().for_each(|server| server.raft.followers.retain(|(follower, _)| *follower != to));
         for pool in [Pool::Lan, Pool::Wan] {
             if let Some(to) = self.local(pool, ctx.me, to) {
-                self.ask_pool(node, ctx, pool, |serf, member, ctx| serf.refused(member, ctx, to));
+                self.with_pool(node, ctx, pool, |serf, member, ctx| serf.refused(member, ctx, to));
             }
         }
     }
@@ -349,7 +349,7 @@ impl Protocol for Consul {
             Order::Do(request) if request.deed == LEAVE.name => {
                 self.resign(node, ctx);
                 for pool in [Pool::Wan, Pool::Lan] {
-                    self.ask_pool(node, ctx, pool, |serf, member, ctx| serf.order(member, ctx, order));
+                    self.with_pool(node, ctx, pool, |serf, member, ctx| serf.order(member, ctx, order));
                 }
             }
             Order::Do(request) => self.order_about(node, ctx, request),

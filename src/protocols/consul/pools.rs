@@ -8,7 +8,7 @@ use crate::protocols::serf::{self, Serf};
 impl Consul {
     /// Initializes the member lists of all pools. A Serf cluster always starts with its first member up, so that member
     /// is crashed again if its whole datacenter is absent at the start.
-    pub(super) fn make_room(&self, commons: &mut Commons) {
+    pub(super) fn init_pools(&self, commons: &mut Commons) {
         commons.lans.resize_with(self.lans.len(), serf::Commons::default);
         for (centre, (lan, commons)) in self.lans.iter().zip(&mut commons.lans).enumerate() {
             lan.found(commons);
@@ -22,7 +22,7 @@ impl Consul {
 
     /// Runs `act` on this agent's Serf instance in `pool`, and handles its effects. Does nothing if the agent is not in
     /// that pool.
-    pub(super) fn ask_pool(
+    pub(super) fn with_pool(
         &self,
         node: &mut Node,
         ctx: &mut Ctx<'_>,
@@ -93,7 +93,7 @@ impl Consul {
 
     pub(super) fn receive(&self, node: &mut Node, ctx: &mut Ctx<'_>, pool: Pool, from: NodeId, packet: &serf::Packet) {
         if let Some(from) = self.local(pool, ctx.me, from) {
-            self.ask_pool(node, ctx, pool, |serf, member, ctx| serf.message(member, ctx, from, packet));
+            self.with_pool(node, ctx, pool, |serf, member, ctx| serf.message(member, ctx, from, packet));
         }
     }
 
@@ -102,7 +102,7 @@ impl Consul {
         for pool in [Pool::Lan, Pool::Wan] {
             if let Some(other) = self.local(pool, ctx.me, request.other).filter(|_| request.other != ctx.me) {
                 let order = Order::Do(Request { other, ..request });
-                self.ask_pool(node, ctx, pool, |serf, member, ctx| serf.order(member, ctx, order));
+                self.with_pool(node, ctx, pool, |serf, member, ctx| serf.order(member, ctx, order));
             }
         }
     }

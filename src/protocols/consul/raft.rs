@@ -232,7 +232,7 @@ impl Consul {
         server.autopilot = super::autopilot::Autopilot::new(ctx.steady);
         // The `consul:new-leader` user event makes every agent sync its services.
         let event = Order::Tell(Update { subject: NodeId::NOBODY, version: raft.term });
-        self.ask_pool(node, ctx, Pool::Lan, |serf, member, ctx| serf.order(member, ctx, event));
+        self.with_pool(node, ctx, Pool::Lan, |serf, member, ctx| serf.order(member, ctx, event));
         self.send_heartbeats(node, ctx);
         self.reconcile(node, ctx);
     }

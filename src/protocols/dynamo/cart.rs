@@ -110,7 +110,7 @@ impl Dynamo {
     }
 
     /// Generates a background request that reads, or adds an item to, one of 1,000 carts.
-    pub(super) fn receive_anybody(&self, node: &mut Node, ctx: &mut Ctx<'_>) {
+    pub(super) fn generate_request(&self, node: &mut Node, ctx: &mut Ctx<'_>) {
         let cart = format!("cart {}", ctx.dice.below(1_000)).into();
         let wish = match ctx.dice.below(2 * ITEMS.len() as u32) {
             item if item < ITEMS.len() as u32 => Wish::Put(1 << item),

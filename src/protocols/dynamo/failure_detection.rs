@@ -1,7 +1,7 @@
 //! Local failure detection (section 4.8.3). A node marks a peer unreachable when a request to it fails, and does not
 //! gossip this, because other nodes may still reach that peer.
 
-use super::{Ctx, Dynamo, Message, Node, Standing, Timer, held, hold};
+use super::{Ctx, Dynamo, Message, Node, Standing, Timer, member_state, set_member_state};
 use crate::protocol::{Belief, NodeId};
 
 /// An outstanding request to a peer.
@@ -19,7 +19,7 @@ pub enum About {
     /// Membership gossip.
     Ring,
     /// A client request that was forwarded to a coordinator.
-    Errand(u32),
+    Forwarded(u32),
     /// A read or write for the coordinated request with this ID.
     Job(u32),
     /// The handoff of a hint.
@@ -27,7 +27,7 @@ pub enum About {
 }
 
 /// The timeout multiplier for a forwarded request, whose coordinator may wait for several timeouts in a row.
-pub const ERRAND: u64 = 4;
+pub const FORWARD_TIMEOUT_FACTOR: u64 = 4;
 
 impl Dynamo {
     /// Sends a request to the peer `of`, and starts its timeout.
@@ -35,8 +35,8 @@ impl Dynamo {
         node.asked = node.asked.wrapping_add(1);
         node.awaited.push(Awaited { question: node.asked, of, about });
         ctx.send(of, message);
-        let times = if matches!(about, About::Errand(_)) { ERRAND } else { 1 };
-        ctx.set_timer(self.config.patience * times, Timer::Patience(node.asked));
+        let times = if matches!(about, About::Forwarded(_)) { FORWARD_TIMEOUT_FACTOR } else { 1 };
+        ctx.set_timer(self.config.timeout * times, Timer::Patience(node.asked));
     }
 
     /// Records a reply from `from`. If that peer was unreachable, marks it reachable and sends it its hints.
@@ -46,10 +46,10 @@ impl Dynamo {
         node.awaited.retain(|awaited| awaited.of != from || awaited.about != about);
         if let Some(place) = node.silent.iter().position(|silent| *silent == from) {
             node.silent.remove(place);
-            let standing = held(ctx, from);
+            let standing = member_state(ctx, from);
             if standing.belief == Belief::Dead {
                 ctx.mark("up").about(from);
-                hold(ctx, from, Standing { belief: Belief::Alive, ..standing }, NodeId::NOBODY);
+                set_member_state(ctx, from, Standing { belief: Belief::Alive, ..standing }, NodeId::NOBODY);
             }
             if ctx.is_followed() && node.hints.iter().any(|(owner, ..)| owner == from) {
                 ctx.mark("hand over").about(from);
@@ -59,19 +59,19 @@ impl Dynamo {
     }
 
     /// Fails the outstanding requests that match the predicate, marks their peers unreachable, and tries other nodes.
-    pub(super) fn give_up(&self, node: &mut Node, ctx: &mut Ctx<'_>, is_vain: impl Fn(&Awaited) -> bool) {
-        let vain: Vec<_> = node.awaited.extract_if(.., |awaited| is_vain(awaited)).collect();
-        for awaited in &vain {
-            let standing = held(ctx, awaited.of);
+    pub(super) fn give_up(&self, node: &mut Node, ctx: &mut Ctx<'_>, has_failed: impl Fn(&Awaited) -> bool) {
+        let failed: Vec<_> = node.awaited.extract_if(.., |awaited| has_failed(awaited)).collect();
+        for awaited in &failed {
+            let standing = member_state(ctx, awaited.of);
             if standing.belief == Belief::Alive {
                 ctx.mark("down").about(awaited.of);
-                hold(ctx, awaited.of, Standing { belief: Belief::Dead, ..standing }, NodeId::NOBODY);
+                set_member_state(ctx, awaited.of, Standing { belief: Belief::Dead, ..standing }, NodeId::NOBODY);
                 node.silent.push(awaited.of);
             }
         }
-        for awaited in vain {
+        for awaited in failed {
             match awaited.about {
-                About::Errand(errand) => self.send_errand(node, ctx, errand),
+                About::Forwarded(request_id) => self.route_request(node, ctx, request_id),
                 About::Job(job) => self.go_on_without(node, ctx, job),
                 About::Ring | About::Handover => {}
             }
@@ -89,10 +89,10 @@ impl Dynamo {
 
 /// Returns `true` if `peer` is a ring member in this node's view, whether or not it is reachable.
 pub fn is_member(ctx: &Ctx<'_>, peer: NodeId) -> bool {
-    matches!(held(ctx, peer).belief, Belief::Alive | Belief::Dead)
+    matches!(member_state(ctx, peer).belief, Belief::Alive | Belief::Dead)
 }
 
 /// Returns `true` if `peer` is a reachable member in this node's view, or is this node itself.
 pub fn is_up(ctx: &Ctx<'_>, peer: NodeId) -> bool {
-    peer == ctx.me || held(ctx, peer).belief == Belief::Alive
+    peer == ctx.me || member_state(ctx, peer).belief == Belief::Alive
 }

@@ -10,7 +10,7 @@
 
 use super::failure_detection::{About, is_member};
 use super::message::{History, Message};
-use super::{Ctx, Dynamo, Node, Standing, held, hold};
+use super::{Ctx, Dynamo, Node, Standing, member_state, set_member_state};
 use crate::dice::mix;
 use crate::kit::table::{Keys, Row, Told};
 use crate::protocol::{Belief, Deed, Means, Needs, NodeId, Note, Start, Update};
@@ -71,18 +71,18 @@ impl Dynamo {
 
     /// Sets this node's record of `subject`, and updates the membership digest.
     fn change(&self, node: &mut Node, ctx: &mut Ctx<'_>, subject: NodeId, standing: Standing, source: NodeId) {
-        node.digest ^= self.digest(subject, held(ctx, subject)) ^ self.digest(subject, standing);
+        node.digest ^= self.digest(subject, member_state(ctx, subject)) ^ self.digest(subject, standing);
         node.changes.set(subject, self.digest(subject, standing) != 0);
         if standing.belief == Belief::Left {
             node.silent.retain(|silent| *silent != subject);
         }
-        hold(ctx, subject, standing, source);
+        set_member_state(ctx, subject, standing, source);
     }
 
     /// Records a membership change made at this node, with a timestamp later than the previous change's.
     fn decide(&self, node: &mut Node, ctx: &mut Ctx<'_>, subject: NodeId, belief: Belief) {
         let now = (ctx.now.micros() / 1_000) as u32;
-        let at = now.max(held(ctx, subject).at + 1);
+        let at = now.max(member_state(ctx, subject).at + 1);
         self.change(node, ctx, subject, Standing { at, belief }, NodeId::NOBODY);
     }
 
@@ -98,7 +98,7 @@ impl Dynamo {
             Some(saved) => {
                 for (place, standing) in saved.iter().enumerate() {
                     let belief = if standing.belief == Belief::Dead { Belief::Alive } else { standing.belief };
-                    hold(ctx, NodeId::at(place), Standing { belief, ..*standing }, NodeId::NOBODY);
+                    set_member_state(ctx, NodeId::at(place), Standing { belief, ..*standing }, NodeId::NOBODY);
                 }
             }
             None => {
@@ -106,29 +106,29 @@ impl Dynamo {
                 node.digest ^= all.fold(0, |sum, other| sum ^ self.digest(other, Standing::default()));
                 (1..=self.config.present).for_each(|founder| node.changes.set(NodeId::new(founder), true));
                 // Pick a random writer ID, so that new writes are not mistaken for those made before the disk was lost.
-                node.name = ctx.dice.below(super::requests::NAMES);
+                node.epoch = ctx.dice.below(super::requests::EPOCHS);
             }
         }
         if !is_member(ctx, ctx.me) {
             self.decide(node, ctx, ctx.me, Belief::Alive);
         }
         ctx.commons.gather(ctx.me);
-        if let Start::Joining(door) = how {
-            self.join(node, ctx, door);
+        if let Start::Joining(contact) = how {
+            self.join(node, ctx, contact);
         }
     }
 
     /// Adds this node to the ring, and starts gossip with the given contact node, if there is one.
-    pub(super) fn join(&self, node: &mut Node, ctx: &mut Ctx<'_>, door: NodeId) {
+    pub(super) fn join(&self, node: &mut Node, ctx: &mut Ctx<'_>, contact: NodeId) {
         node.joins = true;
         if !is_member(ctx, ctx.me) {
             self.decide(node, ctx, ctx.me, Belief::Alive);
         }
-        if door != NodeId::NOBODY {
-            if held(ctx, door).belief == Belief::Unknown {
-                self.change(node, ctx, door, Standing { at: 0, belief: Belief::Alive }, NodeId::NOBODY);
+        if contact != NodeId::NOBODY {
+            if member_state(ctx, contact).belief == Belief::Unknown {
+                self.change(node, ctx, contact, Standing { at: 0, belief: Belief::Alive }, NodeId::NOBODY);
             }
-            self.ask(node, ctx, door, Message::Offer(node.digest), About::Ring);
+            self.ask(node, ctx, contact, Message::Offer(node.digest), About::Ring);
         }
     }
 
@@ -145,7 +145,7 @@ impl Dynamo {
 
     /// Runs one gossip round. A node that has left keeps running until a peer knows that, and its carts are handed off.
     pub(super) fn gossip(&self, node: &mut Node, ctx: &mut Ctx<'_>) {
-        if held(ctx, ctx.me).belief == Belief::Left {
+        if member_state(ctx, ctx.me).belief == Belief::Left {
             let is_alone = self.around(ctx, 0).next().is_none();
             if is_alone || node.is_heard && node.hints.is_empty() && node.carts.is_empty() {
                 return ctx.quit();
@@ -154,14 +154,14 @@ impl Dynamo {
                 self.hand_on(node, ctx);
             }
         }
-        if let Some(other) = self.somebody(ctx) {
+        if let Some(other) = self.pick_peer(ctx) {
             ctx.mark("offer");
             self.ask(node, ctx, other, Message::Offer(node.digest), About::Ring);
         }
     }
 
     /// Picks a random gossip peer from the other members and the seed nodes.
-    fn somebody(&self, ctx: &mut Ctx<'_>) -> Option<NodeId> {
+    fn pick_peer(&self, ctx: &mut Ctx<'_>) -> Option<NodeId> {
         let nodes = self.config.nodes;
         if nodes < 2 {
             return None;
@@ -191,14 +191,14 @@ impl Dynamo {
 
     /// Returns this node's full history: its membership records and its updates.
     fn history(&self, node: &Node, ctx: &Ctx<'_>) -> Rc<History> {
-        let members = node.changes.union(&[]).map(|subject| (subject, held(ctx, subject))).collect();
+        let members = node.changes.union(&[]).map(|subject| (subject, member_state(ctx, subject))).collect();
         let notes = node.notes.rows().iter().map(Row::told).collect();
         Rc::new(History { founders: self.config.present, members, notes })
     }
 
     /// Returns what is missing from another node's full history.
     fn missing_from(&self, node: &Node, ctx: &Ctx<'_>, theirs: &History) -> Rc<History> {
-        let known = node.changes.union(&theirs.members).map(|subject| (subject, held(ctx, subject)));
+        let known = node.changes.union(&theirs.members).map(|subject| (subject, member_state(ctx, subject)));
         let members = known.filter(|(subject, standing)| standing.rank() > theirs.standing(*subject).rank());
         let lacks = |row: &&Row<()>| !theirs.notes.iter().any(|told| told.update.covers(row.update));
         let notes = node.notes.rows().iter().filter(lacks).map(Row::told);
@@ -220,7 +220,7 @@ impl Dynamo {
     /// so that the peer may still be behind.
     pub(super) fn agreed(&self, node: &mut Node, ctx: &mut Ctx<'_>, from: NodeId, is_all: bool) {
         node.joins = false;
-        node.is_heard |= is_all && held(ctx, ctx.me).belief == Belief::Left;
+        node.is_heard |= is_all && member_state(ctx, ctx.me).belief == Belief::Left;
         self.answered(node, ctx, from, About::Ring);
     }
 
@@ -228,7 +228,7 @@ impl Dynamo {
     pub(super) fn hear(&self, node: &mut Node, ctx: &mut Ctx<'_>, from: NodeId, theirs: &History) {
         ctx.mark("merge");
         for subject in node.changes.union(&theirs.members) {
-            let (mine, told) = (held(ctx, subject), theirs.standing(subject));
+            let (mine, told) = (member_state(ctx, subject), theirs.standing(subject));
             if told.rank() <= mine.rank() {
                 continue;
             }

@@ -27,7 +27,7 @@ impl Dynamo {
     ///
     /// Hints for nodes that have left are first reassigned to the current owners.
     pub(super) fn hand_on(&self, node: &mut Node, ctx: &mut Ctx<'_>) {
-        let stale = node.hints.take(|owner| super::held(ctx, owner).belief == Belief::Left || owner == ctx.me);
+        let stale = node.hints.take(|owner| super::member_state(ctx, owner).belief == Belief::Left || owner == ctx.me);
         stale.iter().for_each(|(cart, versions)| node.keep(ctx.me, ctx.me, cart, versions));
         node.carts.sort(ctx.me, &mut node.hints, |cart| self.owners(ctx, place(cart)));
         let mut owners: Vec<_> = node.hints.iter().map(|(owner, ..)| owner).collect();
@@ -58,7 +58,7 @@ impl Dynamo {
         others.retain(|other| *other != ctx.me && is_up(ctx, *other));
         if !others.is_empty() {
             let other = others[ctx.dice.below(others.len() as u32) as usize];
-            let comparison = node.carts.open(SHAPE, self.lies_before(token));
+            let comparison = node.carts.open(SHAPE, self.in_range_of(token));
             ctx.send(other, Message::Compare(token, Rc::new(comparison)));
         }
     }
@@ -72,13 +72,13 @@ impl Dynamo {
         token: u64,
         comparison: &Comparison,
     ) {
-        if let Some(answer) = node.carts.answer(SHAPE, self.lies_before(token), comparison) {
+        if let Some(answer) = node.carts.answer(SHAPE, self.in_range_of(token), comparison) {
             ctx.send(from, Message::Compare(token, Rc::new(answer)));
         }
     }
 
     /// Returns a predicate that selects the carts in the key range that ends at `token`.
-    pub(super) fn lies_before(&self, token: u64) -> impl Fn(&str) -> bool {
+    pub(super) fn in_range_of(&self, token: u64) -> impl Fn(&str) -> bool {
         move |cart| self.config.ring.token(place(cart)) == token
     }
 }

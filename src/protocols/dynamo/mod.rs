@@ -51,7 +51,7 @@ use crate::time::Duration;
 use failure_detection::Awaited;
 use knobs::Config;
 use message::Message;
-use requests::{Errand, Job};
+use requests::{Job, PendingRequest};
 use std::borrow::Cow;
 use std::rc::Rc;
 
@@ -91,7 +91,7 @@ pub struct Node {
     carts: Store,
     hints: Hints<Siblings>,
     /// The epoch in this node's writer ID. It changes whenever the node may have lost a write counter.
-    name: u32,
+    epoch: u32,
     /// The number of `put` commands at this node, used to vary the default item.
     customers: u32,
     /// The membership view as persisted on disk, while the process is down.
@@ -108,7 +108,7 @@ pub struct Node {
     awaited: Vec<Awaited>,
     /// The peers that this node has marked unreachable.
     silent: Vec<NodeId>,
-    errands: Vec<Errand>,
+    pending: Vec<PendingRequest>,
     jobs: Vec<Job>,
     /// For display only: the quorums of the latest read, and of the write that followed it.
     last_read: Option<Quorum>,
@@ -134,13 +134,13 @@ pub enum Timer {
 type Ctx<'a> = Context<'a, Dynamo>;
 
 /// Returns the member state of `subject` as seen by this node.
-fn held(ctx: &Ctx<'_>, subject: NodeId) -> Standing {
+fn member_state(ctx: &Ctx<'_>, subject: NodeId) -> Standing {
     ctx.commons.get(ctx.me, subject)
 }
 
 /// Sets the member state of `subject` as seen by this node, and reports any change in a peer's status.
-fn hold(ctx: &mut Ctx<'_>, subject: NodeId, standing: Standing, source: NodeId) {
-    let before = held(ctx, subject);
+fn set_member_state(ctx: &mut Ctx<'_>, subject: NodeId, standing: Standing, source: NodeId) {
+    let before = member_state(ctx, subject);
     if before != standing {
         ctx.commons.set(ctx.me, subject, standing);
     }
@@ -209,7 +209,7 @@ impl Protocol for Dynamo {
         (node.joins, node.is_heard) = (false, false);
         node.awaited.clear();
         node.silent.clear();
-        node.errands.clear();
+        node.pending.clear();
         node.jobs.clear();
         (node.last_read, node.last_write) = (None, None);
     }
@@ -219,7 +219,7 @@ impl Protocol for Dynamo {
             Timer::Gossip => self.gossip(node, ctx),
             Timer::Retry => self.retry(node, ctx),
             Timer::Compare => self.compare(node, ctx),
-            Timer::Customer => self.receive_anybody(node, ctx),
+            Timer::Customer => self.generate_request(node, ctx),
             Timer::Patience(question) => self.give_up(node, ctx, |awaited| awaited.question == question),
         }
         if let Some(every) = self.every(timer) {
@@ -244,8 +244,8 @@ impl Protocol for Dynamo {
             Message::Same(digest) => self.agreed(node, ctx, from, *digest == node.digest),
             Message::History(history) => self.reconciled(node, ctx, from, history),
             Message::Rest(history) => self.hear(node, ctx, from, history),
-            Message::Order(errand, task) => self.take_on(node, ctx, from, *errand, task),
-            Message::Answer(errand, answer) => self.finish(node, ctx, from, *errand, answer),
+            Message::Order(request_id, task) => self.coordinate(node, ctx, from, *request_id, task),
+            Message::Answer(request_id, answer) => self.finish(node, ctx, from, *request_id, answer),
             Message::Read(job, cart) => ctx.send(from, Message::Found(*job, Rc::new(node.versions(cart)))),
             Message::Found(job, versions) => self.found(node, ctx, from, *job, versions),
             Message::Write(job, owner, cart) => self.store(node, ctx, from, *job, *owner, cart),
@@ -261,7 +261,7 @@ impl Protocol for Dynamo {
     /// Returns the connection for a message. It times out after the longest request timeout, because the paper
     /// specifies no connection timeouts.
     fn connection(&self, _: &Node, _: &Message) -> Connection {
-        let timeout = self.config.patience * failure_detection::ERRAND;
+        let timeout = self.config.timeout * failure_detection::FORWARD_TIMEOUT_FACTOR;
         Connection::PERSISTENT.connect_timeout(timeout).user_timeout(timeout)
     }
 
@@ -353,7 +353,7 @@ impl Protocol for Dynamo {
             versions.fingerprint(hasher);
         }
         hasher.add(node.digest);
-        hasher.add(u64::from(node.asked) << 32 | u64::from(node.name));
+        hasher.add(u64::from(node.asked) << 32 | u64::from(node.epoch));
         node.silent.iter().for_each(|silent| hasher.add(u64::from(silent.number())));
     }
 

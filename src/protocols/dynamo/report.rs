@@ -93,7 +93,7 @@ impl Reporter<Self> for Dynamo {
 
     fn merkle(&self, node: &Node, _: &Views<Standing>, _: NodeId, key: &str) -> Option<Merkle> {
         let token = self.config.ring.token(place(key));
-        Some(node.carts.report(SHAPE, token, &self.lies_before(token)))
+        Some(node.carts.report(SHAPE, token, &self.in_range_of(token)))
     }
 
     fn gossip_interval(&self, settings: &Settings) -> Option<Duration> {

@@ -18,7 +18,7 @@ use std::rc::Rc;
 
 /// A client request that this node accepted and has not answered yet.
 #[derive(Clone, Debug)]
-pub struct Errand {
+pub struct PendingRequest {
     number: u32,
     task: Rc<Task>,
 }
@@ -28,7 +28,7 @@ pub struct Errand {
 pub struct Job {
     number: u32,
     client: NodeId,
-    errand: u32,
+    request_id: u32,
     task: Rc<Task>,
     quorum: Quorum,
     /// The merge of all versions read. `seen` has the hash of each node's reply, for read repair.
@@ -40,7 +40,7 @@ pub struct Job {
 }
 
 /// The number of writer IDs per node. An ID has an epoch in its high bits and the node number in its low bits.
-pub const NAMES: u32 = 1 << 18;
+pub const EPOCHS: u32 = 1 << 18;
 const NODE_BITS: u32 = 14;
 
 impl Node {
@@ -49,7 +49,7 @@ impl Node {
     /// The ID changes when the node hands off its only record of a write counter. Otherwise that counter would restart
     /// at 1, and a new write would be mistaken for an old one.
     fn writer(&self, me: NodeId) -> u32 {
-        (self.name % NAMES) << NODE_BITS | me.number()
+        (self.epoch % EPOCHS) << NODE_BITS | me.number()
     }
 
     fn take_job(&mut self, number: u32) -> Option<Job> {
@@ -86,23 +86,23 @@ impl Dynamo {
             let written = (task.wish != Wish::Look).then(|| task.wish.change(0));
             node.requests.begin(number, &task.cart, written, ctx.steady);
         }
-        node.errands.push(Errand { number, task: Rc::new(task) });
-        self.send_errand(node, ctx, number);
+        node.pending.push(PendingRequest { number, task: Rc::new(task) });
+        self.route_request(node, ctx, number);
     }
 
     /// Coordinates a client request here if this node serves the cart. Otherwise forwards the request to the first node
     /// that serves it.
-    pub(super) fn send_errand(&self, node: &mut Node, ctx: &mut Ctx<'_>, number: u32) {
-        let Some(errand) = node.errands.iter().find(|errand| errand.number == number) else { return };
-        let task = errand.task.clone();
+    pub(super) fn route_request(&self, node: &mut Node, ctx: &mut Ctx<'_>, number: u32) {
+        let Some(request) = node.pending.iter().find(|request| request.number == number) else { return };
+        let task = request.task.clone();
         ctx.mark("request");
         match self.keepers(ctx, &task.cart) {
             keepers if keepers.is_empty() || keepers.contains(&ctx.me) => {
-                self.take_on(node, ctx, ctx.me, number, &task);
+                self.coordinate(node, ctx, ctx.me, number, &task);
             }
             keepers => {
                 ctx.mark("forward");
-                self.ask(node, ctx, keepers[0], Message::Order(number, task), About::Errand(number));
+                self.ask(node, ctx, keepers[0], Message::Order(number, task), About::Forwarded(number));
             }
         }
     }
@@ -120,13 +120,20 @@ impl Dynamo {
     }
 
     /// Starts coordinating a request, beginning with its read phase.
-    pub(super) fn take_on(&self, node: &mut Node, ctx: &mut Ctx<'_>, client: NodeId, errand: u32, task: &Rc<Task>) {
+    pub(super) fn coordinate(
+        &self,
+        node: &mut Node,
+        ctx: &mut Ctx<'_>,
+        client: NodeId,
+        request_id: u32,
+        task: &Rc<Task>,
+    ) {
         ctx.mark("request");
         node.asked = node.asked.wrapping_add(1);
         let job = Job {
             number: node.asked,
             client,
-            errand,
+            request_id,
             task: task.clone(),
             quorum: Quorum::new(self.config.reads),
             read: Siblings::default(),
@@ -144,9 +151,9 @@ impl Dynamo {
     fn ask_keepers(&self, node: &mut Node, ctx: &mut Ctx<'_>, mut job: Job) {
         let (me, cart) = (ctx.me, job.task.cart.clone());
         let keepers = self.keepers(ctx, &cart);
-        let stranger = (!keepers.contains(&me) && (self.config.hinted_handoff || !keepers.is_empty())).then_some(me);
-        let others = self.candidates(ctx, &cart).filter(|peer| Some(*peer) != stranger);
-        let around = stranger.into_iter().chain(others);
+        let fallback = (!keepers.contains(&me) && (self.config.hinted_handoff || !keepers.is_empty())).then_some(me);
+        let others = self.candidates(ctx, &cart).filter(|peer| Some(*peer) != fallback);
+        let around = fallback.into_iter().chain(others);
         let keepers = job.quorum.fill(around, self.config.copies, |peer| is_up(ctx, peer));
         for keeper in keepers {
             ctx.mark(if job.written.is_some() { "write" } else { "read" }).about(keeper.node);
@@ -166,11 +173,11 @@ impl Dynamo {
                 }
             }
         }
-        self.go_on(node, ctx, job);
+        self.advance_job(node, ctx, job);
     }
 
     /// Advances a request if it has its quorum, or if no more replies can arrive.
-    fn go_on(&self, node: &mut Node, ctx: &mut Ctx<'_>, mut job: Job) {
+    fn advance_job(&self, node: &mut Node, ctx: &mut Ctx<'_>, mut job: Job) {
         match job.written {
             Some(_) => node.last_write = Some(job.quorum.clone()),
             None => (node.last_read, node.last_write) = (Some(job.quorum.clone()), None),
@@ -201,7 +208,7 @@ impl Dynamo {
         versions.merge(&job.read);
         versions.write(node.writer(ctx.me), &job.read.context(), job.task.wish.change(job.held()));
         if job.task.is_commanded {
-            node.requests.add_version(job.client, job.errand, versions.version(node.writer(ctx.me), ctx.true_time));
+            node.requests.add_version(job.client, job.request_id, versions.version(node.writer(ctx.me), ctx.true_time));
         }
         node.asked = node.asked.wrapping_add(1);
         job.number = node.asked;
@@ -222,15 +229,15 @@ impl Dynamo {
         };
         if job.task.is_commanded && job.written.is_none() && answer.holds != 0 {
             for (writer, _) in job.read.superseded() {
-                node.requests.add_version(job.client, job.errand, job.read.version(writer, ctx.true_time));
+                node.requests.add_version(job.client, job.request_id, job.read.version(writer, ctx.true_time));
             }
         }
         job.mark(ctx, "quorum", answer.is_done);
         ctx.mark("fail").holds(!answer.is_done);
         if job.client == ctx.me {
-            node.dismiss(ctx, job.errand, &answer);
+            node.complete_request(ctx, job.request_id, &answer);
         } else {
-            ctx.send(job.client, Message::Answer(job.errand, Rc::new(answer)));
+            ctx.send(job.client, Message::Answer(job.request_id, Rc::new(answer)));
         }
     }
 
@@ -250,9 +257,9 @@ impl Dynamo {
     }
 
     /// Handles the coordinator's result for a request that this node forwarded.
-    pub(super) fn finish(&self, node: &mut Node, ctx: &mut Ctx<'_>, from: NodeId, errand: u32, answer: &Answer) {
-        self.answered(node, ctx, from, About::Errand(errand));
-        node.dismiss(ctx, errand, answer);
+    pub(super) fn finish(&self, node: &mut Node, ctx: &mut Ctx<'_>, from: NodeId, request_id: u32, answer: &Answer) {
+        self.answered(node, ctx, from, About::Forwarded(request_id));
+        node.complete_request(ctx, request_id, answer);
     }
 
     /// Handles a `Write`: stores the cart, as a hint if `owner` is another node, and acknowledges it.
@@ -281,7 +288,7 @@ impl Dynamo {
         self.answered(node, ctx, from, About::Job(number));
         if let Some(mut job) = node.take_job(number) {
             job.read_from(from, versions);
-            self.go_on(node, ctx, job);
+            self.advance_job(node, ctx, job);
         }
     }
 
@@ -299,11 +306,11 @@ impl Dynamo {
         if let Some(given) = node.hints.deliver(from, cart, |hint| hint.digest() == had) {
             let writer = node.writer(ctx.me);
             let remembers = node.versions(cart).context().get(writer) >= given.context().get(writer);
-            node.name += u32::from(!remembers);
+            node.epoch += u32::from(!remembers);
         }
         if let Some(mut job) = node.take_job(number) {
             job.quorum.answer(from);
-            self.go_on(node, ctx, job);
+            self.advance_job(node, ctx, job);
         }
     }
 
@@ -311,7 +318,7 @@ impl Dynamo {
     /// read.
     pub(super) fn go_on_without(&self, node: &mut Node, ctx: &mut Ctx<'_>, number: u32) {
         match node.take_job(number) {
-            Some(job) if job.is_done && job.written.is_none() => self.go_on(node, ctx, job),
+            Some(job) if job.is_done && job.written.is_none() => self.advance_job(node, ctx, job),
             Some(job) => self.ask_keepers(node, ctx, job),
             None => {}
         }
@@ -335,16 +342,16 @@ fn mark_merge(ctx: &mut Ctx<'_>, merged: Merged, versions: &Siblings) {
 
 impl Node {
     /// Completes a client request, and reports the result if a user's command made it.
-    fn dismiss(&mut self, ctx: &mut Ctx<'_>, number: u32, answer: &Answer) {
-        if let Some(place) = self.errands.iter().position(|errand| errand.number == number) {
-            let errand = self.errands.swap_remove(place);
-            if errand.task.is_commanded {
+    fn complete_request(&mut self, ctx: &mut Ctx<'_>, number: u32, answer: &Answer) {
+        if let Some(place) = self.pending.iter().position(|request| request.number == number) {
+            let request = self.pending.swap_remove(place);
+            if request.task.is_commanded {
                 if answer.is_done {
                     self.requests.succeed(number, answer.held, ctx.steady);
                 } else {
                     self.requests.fail(number, ctx.steady);
                 }
-                ctx.say(answer.sentence(&errand.task));
+                ctx.say(answer.sentence(&request.task));
             }
         }
     }

@@ -50,7 +50,7 @@ pub const STARTER: &str = include_str!("starter.py");
 /// The names of the functions that the simulator calls.
 const HANDLERS: [&str; 3] = ["on_write", "on_message", "on_tick"];
 /// The maximum edit distance at which a function name counts as a misspelled handler.
-const SLIPS: usize = 2;
+const MAX_TYPO_DISTANCE: usize = 2;
 
 /// The number of printed lines that a node keeps.
 const PRINTED: usize = 20;
@@ -301,7 +301,7 @@ impl Program {
             None => self.code.begin(&mut port).map(|memory| node.memory = memory),
         };
         let (usage, completed) = (port.usage, result.is_ok());
-        let learned = self.look(node, ctx, cause);
+        let learned = self.report_known_changes(node, ctx, cause);
 
         let multiplied = if depth > 0 && !learned { usage.sent_after_first } else { 0 };
         node.storm_guard.advance(ctx.steady, self.interval.map_or(SECOND, |interval| interval.min(SECOND)));
@@ -338,7 +338,7 @@ impl Program {
 
     /// Reads the program's `known` dict and reports its changes to observers. Returns whether an entry was added or
     /// changed.
-    fn look(&self, node: &mut Node, ctx: &mut Ctx<'_>, cause: Cause<'_>) -> bool {
+    fn report_known_changes(&self, node: &mut Node, ctx: &mut Ctx<'_>, cause: Cause<'_>) -> bool {
         let mut known = Vec::with_capacity(node.known.len() + 1);
         let exists = |update: &Update| update.subject.number() <= self.nodes;
         self.code.numbers(&node.memory, "known", &mut |key, number| known.extend(news(key, number).filter(exists)));
@@ -470,7 +470,8 @@ pub fn error_line(text: &str) -> Option<u32> {
 fn compile(text: &str) -> Result<Code, (String, Option<u32>)> {
     let code = Code::new(&text::normalize(text)).map_err(|fault| (one_line(&fault.to_string()), line_of(&fault)))?;
     for handler in HANDLERS.into_iter().filter(|handler| code.defines(handler).is_none()) {
-        let is_slip = |name: &str| !HANDLERS.contains(&name) && edits(&name.to_lowercase(), handler) <= SLIPS;
+        let is_slip =
+            |name: &str| !HANDLERS.contains(&name) && edits(&name.to_lowercase(), handler) <= MAX_TYPO_DISTANCE;
         if let Some((name, line)) = code.functions().find(|(name, _)| is_slip(name)) {
             let message = format!("line {line}: the workshop calls {handler}(), not {name}().");
             return Err((message, Some(line)));

@@ -21,16 +21,16 @@ use crate::report::Origin;
 use crate::settings::{ABSENT, Settings};
 use crate::time::{Duration, Instant};
 use origins::Departures;
-use recording::{Deed, Effect, Head, Recording, Word};
+use recording::{Effect, Head, RecordedEvent, Recording, StateChange};
 use std::borrow::Cow;
 use std::cell::RefCell;
 use std::collections::BTreeSet;
 use std::rc::Rc;
 
 /// How far a replayed node may fall behind the recording while it waits for a message.
-const PATIENCE: Duration = Duration::from_millis(600);
+const MAX_LAG: Duration = Duration::from_millis(600);
 /// How often a node polls the recording, which may still be growing, for its next event.
-const LOOK: Duration = Duration::from_millis(50);
+const POLL_INTERVAL: Duration = Duration::from_millis(50);
 
 /// The protocol that replays a recording of real nodes.
 #[derive(Clone, Debug)]
@@ -131,9 +131,9 @@ impl Protocol for Recorded {
     }
 
     fn read_on(&self, text: &str, played: Instant) -> Result<(), Problem> {
-        // Nodes may already have looked up to `LOOK` ahead for events. Schedule the new lines after that, so that
-        // replaying the recording later gives the same run.
-        self.recording.borrow_mut().read(text, played + LOOK)
+        // Nodes may already have looked up to `POLL_INTERVAL` ahead for events. Schedule the new lines after that, so
+        // that replaying the recording later gives the same run.
+        self.recording.borrow_mut().read(text, played + POLL_INTERVAL)
     }
 
     fn written(&self) -> Option<String> {
@@ -156,8 +156,8 @@ impl Protocol for Recorded {
     }
 
     fn timer(&self, node: &mut Node, ctx: &mut Ctx<'_>, _: Next) {
-        let next = self.go_on(node, ctx).unwrap_or(LOOK);
-        ctx.set_timer(next.min(LOOK), Next);
+        let next = self.replay_due(node, ctx).unwrap_or(POLL_INTERVAL);
+        ctx.set_timer(next.min(POLL_INTERVAL), Next);
     }
 
     fn alarm(&self, _: Next) -> Alarm<'_> {
@@ -173,7 +173,7 @@ impl Protocol for Recorded {
             Effect::Nothing => {}
         }
         node.arrived.insert((from, message.sent));
-        self.go_on(node, ctx);
+        self.replay_due(node, ctx);
     }
 
     fn check(&self, _: Order<'_>) -> Result<(), Problem> {
@@ -247,55 +247,57 @@ impl Protocol for Recorded {
 impl Recorded {
     /// Replays the node's lines that are due. Returns the time until its next line, or `None` if it has no more or is
     /// waiting for a message.
-    fn go_on(&self, node: &mut Node, ctx: &mut Ctx<'_>) -> Option<Duration> {
+    fn replay_due(&self, node: &mut Node, ctx: &mut Ctx<'_>) -> Option<Duration> {
         let recording = self.recording.borrow();
         node.origins.clear();
         while let Some(line) = recording.line(ctx.me, node.done) {
             if line.at > ctx.now {
                 return Some(line.at.since(ctx.now));
             }
-            match &line.deed {
-                Deed::Hears { from, sent, notes } => {
-                    if !node.arrived.remove(&(*from, *sent)) && ctx.now.since(line.at) < PATIENCE {
+            match &line.event {
+                RecordedEvent::Hears { from, sent, notes } => {
+                    if !node.arrived.remove(&(*from, *sent)) && ctx.now.since(line.at) < MAX_LAG {
                         return None;
                     }
                     let origin = match !notes.is_empty() && from.number() <= self.nodes && *from != ctx.me {
                         true => ctx.commons.departures.origin((*from, ctx.me, *sent), &recording, ctx.now),
                         false => Origin::Unknown,
                     };
-                    self.take_in(node, ctx, *from, notes, origin);
+                    self.apply_changes(node, ctx, *from, notes, origin);
                 }
-                Deed::Does(notes) => self.take_in(node, ctx, NodeId::NOBODY, notes, origins::of_own_event(notes)),
-                Deed::Sends { to, sent, kind, bytes, tells } => {
+                RecordedEvent::Does(notes) => {
+                    self.apply_changes(node, ctx, NodeId::NOBODY, notes, origins::of_own_event(notes))
+                }
+                RecordedEvent::Sends { to, sent, kind, bytes, tells } => {
                     let is_kind = usize::from(*kind) < self.head.messages.len();
                     if is_kind && to.number() <= self.nodes && *to != ctx.me {
                         ctx.commons.departures.add((ctx.me, *to, *sent), *kind, ctx.now);
                         ctx.send(*to, Message { sent: *sent, kind: *kind, bytes: *bytes, tells: tells.clone() });
                     }
                 }
-                Deed::Leaves => ctx.quit(),
+                RecordedEvent::Leaves => ctx.quit(),
             }
             node.done += 1;
         }
         None
     }
 
-    fn take_in(&self, node: &mut Node, ctx: &mut Ctx<'_>, from: NodeId, words: &[Word], origin: Origin) {
+    fn apply_changes(&self, node: &mut Node, ctx: &mut Ctx<'_>, from: NodeId, words: &[StateChange], origin: Origin) {
         for word in words {
             match *word {
-                Word::Learned(update, means) if update.subject.number() <= self.nodes => {
+                StateChange::Learned(update, means) if update.subject.number() <= self.nodes => {
                     let means = if ctx.commons.written.insert(update) { Means::Own } else { means };
                     node.learn(ctx, update, from, means, origin);
                 }
-                Word::Spreads(true) => {
+                StateChange::Spreads(true) => {
                     node.hot += 1;
                     ctx.note(Note::Spreading(true));
                 }
-                Word::Spreads(false) if node.hot > 0 => {
+                StateChange::Spreads(false) if node.hot > 0 => {
                     node.hot -= 1;
                     ctx.note(Note::Spreading(false));
                 }
-                Word::Believes(subject, belief, source)
+                StateChange::Believes(subject, belief, source)
                     if subject.number() <= self.nodes && ctx.commons.views.get(ctx.me, subject) != Opinion(belief) =>
                 {
                     ctx.commons.views.set(ctx.me, subject, Opinion(belief));

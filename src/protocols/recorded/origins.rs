@@ -1,6 +1,6 @@
 //! Determines the cause of each replayed event.
 
-use super::recording::{Recording, Word};
+use super::recording::{Recording, StateChange};
 use super::{Node, Recorded};
 use crate::protocol::{Belief, Means, NodeId, Note, Reporter, Update};
 use crate::report::Origin;
@@ -34,10 +34,13 @@ impl Departures {
 
 /// Returns the likely cause of a recorded event that no message triggered (a `does` line). The cause is unknown if the
 /// line may only list what the node already knew when its event stream opened.
-pub fn of_own_event(words: &[Word]) -> Origin {
-    if words.iter().any(|word| matches!(word, Word::Learned(_, Means::Own))) {
+pub fn of_own_event(words: &[StateChange]) -> Origin {
+    if words.iter().any(|word| matches!(word, StateChange::Learned(_, Means::Own))) {
         Origin::Client
-    } else if words.iter().any(|word| matches!(word, Word::Learned(..) | Word::Believes(_, Belief::Alive, _))) {
+    } else if words
+        .iter()
+        .any(|word| matches!(word, StateChange::Learned(..) | StateChange::Believes(_, Belief::Alive, _)))
+    {
         Origin::Unknown
     } else {
         Origin::Timer

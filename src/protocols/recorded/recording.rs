@@ -42,14 +42,14 @@ pub struct Head {
 #[derive(Clone, Debug)]
 pub struct Line {
     pub at: Instant,
-    pub deed: Deed,
+    pub event: RecordedEvent,
 }
 
 #[derive(Clone, Debug)]
-pub enum Deed {
+pub enum RecordedEvent {
     Sends { to: NodeId, sent: u64, kind: u8, bytes: u32, tells: Rc<[Update]> },
-    Hears { from: NodeId, sent: u64, notes: Rc<[Word]> },
-    Does(Rc<[Word]>),
+    Hears { from: NodeId, sent: u64, notes: Rc<[StateChange]> },
+    Does(Rc<[StateChange]>),
     Leaves,
 }
 
@@ -64,7 +64,7 @@ pub enum Effect {
 
 /// A change in a node's state, written as one word of a `hears` or `does` line.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Word {
+pub enum StateChange {
     Learned(Update, Means),
     Spreads(bool),
     Believes(NodeId, Belief, NodeId),
@@ -117,8 +117,8 @@ impl Recording {
     pub(super) fn departure(&self, (sender, receiver, timestamp): MessageId) -> Option<(u8, Instant)> {
         let at = Instant::from_micros(timestamp.saturating_sub(self.head.since));
         let lines = &self.nodes.get(sender.index())?[self.before(sender, at)..];
-        let kind = lines.iter().take_while(|line| line.at == at).find_map(|line| match line.deed {
-            Deed::Sends { to, sent, kind, .. } if (to, sent) == (receiver, timestamp) => Some(kind),
+        let kind = lines.iter().take_while(|line| line.at == at).find_map(|line| match line.event {
+            RecordedEvent::Sends { to, sent, kind, .. } if (to, sent) == (receiver, timestamp) => Some(kind),
             _ => None,
         })?;
         (usize::from(kind) < self.head.messages.len()).then_some((kind, at))
@@ -134,21 +134,21 @@ impl Recording {
                 let (shape, name) = (shape(words.next()?)?, words.next()?.to_string());
                 self.head.messages.push((shape, name, words.next().unwrap_or("").to_string()));
             }
-            _ => return self.read_deed(first.parse().ok()?, rest, soonest),
+            _ => return self.read_event(first.parse().ok()?, rest, soonest),
         }
         self.text += &format!("{line}\n");
         Some(())
     }
 
-    fn read_deed(&mut self, told_at: u64, rest: &str, soonest: Instant) -> Option<()> {
+    fn read_event(&mut self, told_at: u64, rest: &str, soonest: Instant) -> Option<()> {
         let mut words = rest.split(' ');
         let node = number(words.next()?).filter(|node| node.index() < MAX_NODES)?;
-        let deed = match words.next()? {
+        let event = match words.next()? {
             "sends" => {
                 let (to, kind) = (number(words.next()?)?, words.next()?.parse().ok()?);
                 let bytes = words.next()?.parse().ok()?;
                 let tells = words.map(update).collect::<Option<_>>()?;
-                Deed::Sends { to, sent: told_at, kind, bytes, tells }
+                RecordedEvent::Sends { to, sent: told_at, kind, bytes, tells }
             }
             "hears" => {
                 let (from, sent) = (number(words.next()?)?, words.next()?.parse().ok()?);
@@ -159,10 +159,10 @@ impl Recording {
                     _ => Effect::Nothing,
                 };
                 self.heard.insert((from, sent), effect);
-                Deed::Hears { from, sent, notes: words.map(word).collect::<Option<_>>()? }
+                RecordedEvent::Hears { from, sent, notes: words.map(word).collect::<Option<_>>()? }
             }
-            "does" => Deed::Does(words.map(word).collect::<Option<_>>()?),
-            "leaves" => Deed::Leaves,
+            "does" => RecordedEvent::Does(words.map(word).collect::<Option<_>>()?),
+            "leaves" => RecordedEvent::Leaves,
             _ => return None,
         };
         if self.nodes.len() <= node.index() {
@@ -171,7 +171,7 @@ impl Recording {
         let lines = &mut self.nodes[node.index()];
         let soonest = soonest.micros().max(lines.last().map_or(0, |line| line.at.micros()));
         let at = told_at.saturating_sub(self.head.since).max(soonest);
-        lines.push(Line { at: Instant::from_micros(at), deed });
+        lines.push(Line { at: Instant::from_micros(at), event });
         // Store a late event with its replay time, so that it replays the same way again. A send keeps its original
         // time, which identifies the message.
         let is_late = told_at.saturating_sub(self.head.since) < at && !rest.contains(" sends ");
@@ -202,14 +202,14 @@ fn shape(word: &str) -> Option<Shape> {
     })
 }
 
-fn word(text: &str) -> Option<Word> {
+fn word(text: &str) -> Option<StateChange> {
     let (first, rest) = text.split_once(':').unwrap_or((text, ""));
     let belief = match first {
-        "wrote" => return Some(Word::Learned(update(rest)?, Means::Own)),
-        "learned" => return Some(Word::Learned(update(rest)?, Means::Rumor)),
-        "repaired" => return Some(Word::Learned(update(rest)?, Means::Repair)),
-        "spreads" => return Some(Word::Spreads(true)),
-        "rests" => return Some(Word::Spreads(false)),
+        "wrote" => return Some(StateChange::Learned(update(rest)?, Means::Own)),
+        "learned" => return Some(StateChange::Learned(update(rest)?, Means::Rumor)),
+        "repaired" => return Some(StateChange::Learned(update(rest)?, Means::Repair)),
+        "spreads" => return Some(StateChange::Spreads(true)),
+        "rests" => return Some(StateChange::Spreads(false)),
         "unknown" => Belief::Unknown,
         "alive" => Belief::Alive,
         "suspect" => Belief::Suspect,
@@ -218,5 +218,5 @@ fn word(text: &str) -> Option<Word> {
         _ => return None,
     };
     let (subject, source) = rest.split_once(':').unwrap_or((rest, "0"));
-    Some(Word::Believes(number(subject)?, belief, NodeId::new(source.parse().ok()?)))
+    Some(StateChange::Believes(number(subject)?, belief, NodeId::new(source.parse().ok()?)))
 }

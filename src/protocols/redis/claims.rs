@@ -4,17 +4,17 @@
 use super::knobs::Version;
 use super::message::{Header, Message};
 use super::slots::{Change, Claim};
-use super::{Ctx, Node, Redis, held, hold};
+use super::{Ctx, Node, Redis, set_table_entry, table_entry};
 use crate::protocol::NodeId;
 
 impl Redis {
     /// Records the role that `from` reports in its header: a master, or a replica of some master.
     pub fn take_role(&self, node: &mut Node, ctx: &mut Ctx<'_>, from: NodeId, header: &Header) {
-        let standing = held(ctx, from);
+        let standing = table_entry(ctx, from);
         if standing.master() == header.master {
             return;
         }
-        hold(ctx, from, standing.under(header.master), from);
+        set_table_entry(ctx, from, standing.under(header.master), from);
         if standing.is_master() && node.slots.serves(from) {
             // A demoted master loses its slots. They stay unassigned until the new owner's claim arrives.
             self.reassign(node, ctx, Change::HandOver(from, NodeId::NOBODY));
@@ -32,12 +32,12 @@ impl Redis {
         }
         let newer = || newer_owners(node, ctx, header).find(|owner| *owner != from);
         if is_new && let Some(owner) = newer() {
-            let epoch = held(ctx, owner).epoch;
+            let epoch = table_entry(ctx, owner).epoch;
             let header = Header { slots: node.slots.claim(owner), ..self.header(node, ctx) };
             let is_sent = self.send_on_link(node, ctx, from, Message::Update(header, owner, epoch));
             ctx.mark("update").holds(is_sent);
         }
-        self.part_epochs(node, ctx, from, header);
+        self.resolve_epoch_collision(node, ctx, from, header);
     }
 
     /// Assigns the claimed slots to `owner`, except those held under an epoch of at least `epoch`
@@ -48,9 +48,9 @@ impl Redis {
         if owner == ctx.me {
             return;
         }
-        let own = held(ctx, ctx.me);
+        let own = table_entry(ctx, ctx.me);
         let master = if own.is_master() { ctx.me } else { own.master() };
-        let is_older = |other: NodeId| other == NodeId::NOBODY || held(ctx, other).epoch < epoch;
+        let is_older = |other: NodeId| other == NodeId::NOBODY || table_entry(ctx, other).epoch < epoch;
         let mut lost = false;
         let mut gained = Vec::new();
         for &(first, last) in claim {
@@ -73,10 +73,10 @@ impl Redis {
 
     /// Makes this node a replica of `master` (`clusterSetMaster`).
     pub fn follow(&self, node: &mut Node, ctx: &mut Ctx<'_>, master: NodeId) {
-        let own = held(ctx, ctx.me);
-        hold(ctx, ctx.me, own.under(master), master);
+        let own = table_entry(ctx, ctx.me);
+        set_table_entry(ctx, ctx.me, own.under(master), master);
         node.master = master;
-        node.handover = None;
+        node.manual_failover = None;
         // Valkey resets the election (pull request 782). Redis keeps it, including its votes and its retry time.
         if self.config.version >= Version::Valkey81 && !self.config.is_legacy {
             node.election.at = 0;
@@ -90,8 +90,8 @@ impl Redis {
     }
 
     /// Resolves a config epoch collision between two masters: the one with the smaller ID takes a new epoch.
-    fn part_epochs(&self, node: &mut Node, ctx: &mut Ctx<'_>, from: NodeId, header: &Header) {
-        let own = held(ctx, ctx.me);
+    fn resolve_epoch_collision(&self, node: &mut Node, ctx: &mut Ctx<'_>, from: NodeId, header: &Header) {
+        let own = table_entry(ctx, ctx.me);
         let both_lead = own.is_master() && header.master == NodeId::NOBODY;
         if both_lead && own.epoch == header.claimed && ctx.me < from {
             self.take_new_epoch(node, ctx);
@@ -101,13 +101,14 @@ impl Redis {
     /// Increments the current epoch, without an election, and makes it this node's config epoch.
     pub fn take_new_epoch(&self, node: &mut Node, ctx: &mut Ctx<'_>) {
         node.epoch += 1;
-        let own = held(ctx, ctx.me);
-        hold(ctx, ctx.me, super::Standing { epoch: node.epoch, ..own }, NodeId::NOBODY);
+        let own = table_entry(ctx, ctx.me);
+        set_table_entry(ctx, ctx.me, super::Standing { epoch: node.epoch, ..own }, NodeId::NOBODY);
     }
 }
 
 /// Returns the nodes that own any of the slots in `header` under a higher config epoch than the header's.
 pub fn newer_owners(node: &Node, ctx: &Ctx<'_>, header: &Header) -> impl Iterator<Item = NodeId> {
     let met = header.slots.iter().flat_map(|&(first, last)| node.slots.touching(first, last));
-    met.map(|(.., owner)| owner).filter(|owner| *owner != NodeId::NOBODY && held(ctx, *owner).epoch > header.claimed)
+    met.map(|(.., owner)| owner)
+        .filter(|owner| *owner != NodeId::NOBODY && table_entry(ctx, *owner).epoch > header.claimed)
 }

@@ -3,7 +3,7 @@
 use super::links::State;
 use super::message::Message;
 use super::slots::{Change, SLOTS};
-use super::{Ctx, Node, Redis, held};
+use super::{Ctx, Node, Redis, table_entry};
 use crate::knob::Problem;
 use crate::protocol::{Belief, Deed, Needs, NodeId, Note, Request};
 
@@ -165,7 +165,7 @@ impl Redis {
         } else {
             ctx.say(format!("MOVED {slot} to node {owner}"));
             // In scenario formats 1 to 5, a client never tries a failed master.
-            let gives_up = self.config.is_legacy && held(ctx, owner).belief == Belief::Dead;
+            let gives_up = self.config.is_legacy && table_entry(ctx, owner).belief == Belief::Dead;
             if moves < MAX_REDIRECTS && node.links.state(owner) != State::Lost && !gives_up {
                 ctx.send(owner, Message::Query(slot, moves + 1));
             }

@@ -38,7 +38,7 @@ impl Redis {
         if node.turns.is_multiple_of(10) {
             self.ping_one_of_five(node, ctx, now);
         }
-        self.look_round(node, ctx, now);
+        self.check_timeouts(node, ctx, now);
         self.copy(node, ctx, now);
         self.stream(node, ctx, now);
         self.tend_handover(node, ctx, now);
@@ -51,7 +51,7 @@ impl Redis {
 
     /// Samples five random nodes and pings the one with the oldest pong. Called once a second.
     fn ping_one_of_five(&self, node: &mut Node, ctx: &mut Ctx<'_>, now: Millis) {
-        let draws: [NodeId; 5] = std::array::from_fn(|_| self.anybody(node, ctx));
+        let draws: [NodeId; 5] = std::array::from_fn(|_| self.random_known_node(node, ctx));
         let fits =
             |other: &NodeId| *other != ctx.me && !node.peers.awaited().contains(*other) && node.links.can_ping(*other);
         let oldest = draws.into_iter().filter(fits).min_by_key(|other| node.peers.pong(*other));
@@ -61,7 +61,7 @@ impl Redis {
     }
 
     /// Returns a random node among those that this node knows, including itself.
-    fn anybody(&self, node: &Node, ctx: &mut Ctx<'_>) -> NodeId {
+    fn random_known_node(&self, node: &Node, ctx: &mut Ctx<'_>) -> NodeId {
         loop {
             let pick = NodeId::at(ctx.dice.below(self.config.nodes) as usize);
             if pick == node.me || node.knows(ctx, pick) {
@@ -74,7 +74,7 @@ impl Redis {
     ///
     /// Pings a peer whose last pong is older than the ping interval. If a pinged peer stays silent, drops its link
     /// after half the node timeout, and marks it PFAIL after the full timeout.
-    fn look_round(&self, node: &mut Node, ctx: &mut Ctx<'_>, now: Millis) {
+    fn check_timeouts(&self, node: &mut Node, ctx: &mut Ctx<'_>, now: Millis) {
         let [half, whole] = [self.config.timeout / 2, self.config.timeout].map(|ago| now.saturating_sub(ago));
         let stale = node.peers.stale(now.saturating_sub(self.config.ping_interval));
         let awaited = *node.peers.awaited();

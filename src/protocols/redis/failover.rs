@@ -3,7 +3,7 @@
 use super::claims::newer_owners;
 use super::knobs::Version;
 use super::message::{Header, Message};
-use super::{Ctx, Millis, Node, Redis, Timer, held, hold, slots};
+use super::{Ctx, Millis, Node, Redis, Timer, set_table_entry, slots, table_entry};
 use crate::kit::snug::make_room;
 use crate::protocol::{Belief, NodeId, Note};
 use crate::report::FAILOVER_TIMED_OUT;
@@ -43,7 +43,7 @@ pub struct Election {
 
 /// A manual failover in progress.
 #[derive(Clone, Copy, Debug)]
-pub struct Handover {
+pub struct ManualFailover {
     pub until: Millis,
     /// The other party: the replica if this node is the master, and vice versa.
     pub with: NodeId,
@@ -55,12 +55,12 @@ impl Redis {
     /// Advances this replica's election, if it may hold one (`clusterHandleSlaveFailover`). Runs in every cron and
     /// after every vote.
     pub fn stand(&self, node: &mut Node, ctx: &mut Ctx<'_>, now: Millis) {
-        let own = held(ctx, ctx.me);
-        let by_order = node.handover.is_some_and(|handover| handover.is_ready);
+        let own = table_entry(ctx, ctx.me);
+        let by_order = node.manual_failover.is_some_and(|manual_failover| manual_failover.is_ready);
         if own.is_master() {
             return;
         }
-        let has_failed = held(ctx, own.master()).belief == Belief::Dead;
+        let has_failed = table_entry(ctx, own.master()).belief == Belief::Dead;
         let may = by_order || has_failed && !self.config.abstains;
         if !may || !node.slots.serves(own.master()) || !by_order && self.is_stale(node, now) {
             return;
@@ -112,7 +112,7 @@ impl Redis {
     /// Returns whether this replica's data is too old for a failover: it has not synced yet, or its master has been
     /// silent for too long. One node timeout, the time to detect the failure, does not count.
     pub(super) fn is_stale(&self, node: &Node, now: Millis) -> bool {
-        if node.uncopied.is_some() {
+        if node.sync_pending_since.is_some() {
             return self.config.validity > 0;
         }
         let seconds = (now / 1_000).saturating_sub(node.fed / 1_000);
@@ -130,24 +130,24 @@ impl Redis {
         let election = &mut node.election;
         (election.at, election.lag, election.epoch, election.votes) = (now + delay, lag, 0, 0);
         (election.called, election.voters) = (now, Vec::new());
-        let master = held(ctx, ctx.me).master();
-        self.announce(node, ctx, |ctx, other| held(ctx, other).master() == master);
+        let master = table_entry(ctx, ctx.me).master();
+        self.announce(node, ctx, |ctx, other| table_entry(ctx, other).master() == master);
     }
 
     /// Returns the extra election delay for this replica's rank. It waits for replicas of the same master that have
     /// more data and, in Valkey, for failed shards that rank ahead of its own.
     fn lag(&self, node: &Node, ctx: &Ctx<'_>) -> Millis {
-        let master = held(ctx, ctx.me).master();
+        let master = table_entry(ctx, ctx.me).master();
         let in_turn = self.config.version >= Version::Valkey81;
         let is_ahead = |(fellow, offset): &&(NodeId, u32)| {
             let has_more = *offset > node.offset || in_turn && *offset == node.offset && *fellow < ctx.me;
-            has_more && held(ctx, *fellow).master() == master
+            has_more && table_entry(ctx, *fellow).master() == master
         };
         let fellows = node.election.fellows.iter().filter(is_ahead).count() as u32;
         let is_before = |(failed, since): &&(NodeId, Millis)| {
             let is_old =
                 self.clock(ctx).saturating_sub(*since) > self.config.timeout.saturating_mul(self.config.validity);
-            let counts = *failed < master && held(ctx, *failed).is_master() && node.slots.serves(*failed);
+            let counts = *failed < master && table_entry(ctx, *failed).is_master() && node.slots.serves(*failed);
             counts && self.config.had_replicas(*failed) && (self.config.validity == 0 || !is_old)
         };
         let shards = if in_turn { node.failed.iter().filter(is_before).count() as u32 } else { 0 };
@@ -157,10 +157,10 @@ impl Redis {
     /// Promotes this replica to master of its shard, with a config epoch of at least `epoch`
     /// (`clusterFailoverReplaceYourMaster`).
     fn take_over(&self, node: &mut Node, ctx: &mut Ctx<'_>, epoch: u32, votes: u32) {
-        let own = held(ctx, ctx.me);
+        let own = table_entry(ctx, ctx.me);
         let master = own.master();
         let promoted = super::Standing { epoch: own.epoch.max(epoch), ..own };
-        hold(ctx, ctx.me, promoted.under(NodeId::NOBODY), NodeId::NOBODY);
+        set_table_entry(ctx, ctx.me, promoted.under(NodeId::NOBODY), NodeId::NOBODY);
         let mut runs = node.slots.of(master);
         let range = runs.next().filter(|_| runs.next().is_none()).map(slots::range);
         drop(runs);
@@ -168,24 +168,24 @@ impl Redis {
         node.master = NodeId::NOBODY;
         self.reassign(node, ctx, slots::Change::HandOver(master, ctx.me));
         self.judge_state(node, ctx);
-        node.handover = None;
+        node.manual_failover = None;
     }
 
     /// Handles a vote request, and grants the vote if the rules allow it (`clusterSendFailoverAuthIfNeeded`).
     pub fn vote(&self, node: &mut Node, ctx: &mut Ctx<'_>, from: NodeId, header: &Header, by_order: bool) {
-        let master = held(ctx, from).master();
+        let master = table_entry(ctx, from).master();
         // Accept the candidate's word that its master has failed. Simulated handlers take no time, so a vote request
         // can overtake the FAIL broadcast that caused it.
         if self.config.trusts_candidates() && header.master_failed {
             self.fail(node, ctx, &[header.master], from);
         }
-        let may_vote = held(ctx, ctx.me).is_master() && node.slots.serves(ctx.me);
+        let may_vote = table_entry(ctx, ctx.me).is_master() && node.slots.serves(ctx.me);
         let is_first = header.epoch >= node.epoch && node.voted != node.epoch;
         if !may_vote || !is_first || master == NodeId::NOBODY {
             return;
         }
         let now = self.clock(ctx);
-        let is_due = by_order || held(ctx, master).belief == Belief::Dead;
+        let is_due = by_order || table_entry(ctx, master).belief == Belief::Dead;
         let lately = |(of, at): &(NodeId, Millis)| *of == master && now.saturating_sub(*at) < 2 * self.config.timeout;
         // Redis votes for one master's replicas at most once in two node timeouts. Valkey dropped this limit in pull
         // requests 1305 and 1356.
@@ -203,7 +203,7 @@ impl Redis {
 
     /// Counts a vote for this replica, if it comes from a master with slots and is not for an earlier election.
     pub fn count_vote(&self, node: &mut Node, ctx: &mut Ctx<'_>, from: NodeId, header: &Header) {
-        let counts = held(ctx, from).is_master() && node.slots.serves(from);
+        let counts = table_entry(ctx, from).is_master() && node.slots.serves(from);
         if counts && node.election.epoch > 0 && header.epoch >= node.election.epoch {
             node.election.votes += 1;
             node.election.voters.push(from);
@@ -213,28 +213,28 @@ impl Redis {
 
     /// Advances the full sync after a restart. It completes once the link to the master has been up for `COPY_DELAY`.
     pub fn copy(&self, node: &mut Node, ctx: &Ctx<'_>, now: Millis) {
-        let Some(since) = node.uncopied else { return };
-        let master = held(ctx, ctx.me).master();
+        let Some(since) = node.sync_pending_since else { return };
+        let master = table_entry(ctx, ctx.me).master();
         if master == NodeId::NOBODY {
             // A master has nobody to sync from. Its data counts as complete once it accepts clients.
-            node.uncopied = Some(now).filter(|_| !node.state.accepts);
+            node.sync_pending_since = Some(now).filter(|_| !node.state.accepts);
         } else if node.links.state(master) != super::links::State::Up {
-            node.uncopied = Some(now);
+            node.sync_pending_since = Some(now);
         } else if now.saturating_sub(since) > COPY_DELAY {
-            node.uncopied = None;
+            node.sync_pending_since = None;
             node.fed = now;
         }
     }
 
     /// On a master, sends a replication ping to each replica every ten seconds.
     pub fn stream(&self, node: &mut Node, ctx: &mut Ctx<'_>, now: Millis) {
-        if !held(ctx, ctx.me).is_master() || now / STREAM_PERIOD == node.fed / STREAM_PERIOD {
+        if !table_entry(ctx, ctx.me).is_master() || now / STREAM_PERIOD == node.fed / STREAM_PERIOD {
             return;
         }
         node.fed = now;
         node.offset += 1;
         for other in self.everybody() {
-            if node.knows(ctx, other) && held(ctx, other).master() == ctx.me {
+            if node.knows(ctx, other) && table_entry(ctx, other).master() == ctx.me {
                 ctx.send(other, Message::Stream(node.offset));
             }
         }
@@ -242,7 +242,7 @@ impl Redis {
 
     /// Records the replication offset received from `from`, if that is this node's master.
     pub fn fed(&self, node: &mut Node, ctx: &mut Ctx<'_>, from: NodeId, offset: u32) {
-        if held(ctx, ctx.me).master() == from {
+        if table_entry(ctx, ctx.me).master() == from {
             node.offset = offset;
             node.fed = self.clock(ctx);
         }
@@ -250,7 +250,7 @@ impl Redis {
 
     /// On a replica, records the replication offset in a header from its master or from a sibling replica.
     pub fn compare_data(&self, node: &mut Node, ctx: &mut Ctx<'_>, from: NodeId, header: &Header) {
-        let master = held(ctx, ctx.me).master();
+        let master = table_entry(ctx, ctx.me).master();
         if master == NodeId::NOBODY {
             return;
         }
@@ -261,8 +261,8 @@ impl Redis {
             if node.offset < header.offset {
                 self.fed(node, ctx, from, header.offset);
             }
-            if let Some(handover) = node.handover.as_mut().filter(|_| header.paused) {
-                handover.is_ready |= node.offset >= header.offset;
+            if let Some(manual_failover) = node.manual_failover.as_mut().filter(|_| header.paused) {
+                manual_failover.is_ready |= node.offset >= header.offset;
             }
         } else if header.master == master {
             node.election.fellows.retain(|(fellow, _)| *fellow != from);
@@ -280,10 +280,11 @@ impl Redis {
         if master == NodeId::NOBODY {
             return Some(NOT_A_REPLICA);
         }
-        if held(ctx, master).belief == Belief::Dead && !by_force {
+        if table_entry(ctx, master).belief == Belief::Dead && !by_force {
             return Some("ERR Master is down or failed, please use CLUSTER FAILOVER FORCE");
         }
-        node.handover = Some(Handover { until: self.clock(ctx) + HANDOVER, with: master, is_ready: by_force });
+        node.manual_failover =
+            Some(ManualFailover { until: self.clock(ctx) + HANDOVER, with: master, is_ready: by_force });
         // Let the election start at once, as Valkey does (pull request 1274). Redis waits out the retry time of its
         // last election, even for a manual failover.
         if self.config.version >= Version::Valkey81 || self.config.is_legacy {
@@ -304,8 +305,8 @@ impl Redis {
             return Some(NOT_A_REPLICA);
         }
         // `clusterBumpConfigEpochWithoutConsensus` keeps an epoch that is already the greatest.
-        let greatest = self.everybody().map(|other| held(ctx, other).epoch).fold(node.epoch, u32::max);
-        let own = held(ctx, ctx.me).epoch;
+        let greatest = self.everybody().map(|other| table_entry(ctx, other).epoch).fold(node.epoch, u32::max);
+        let own = table_entry(ctx, ctx.me).epoch;
         if own == 0 || own != greatest {
             node.epoch += 1;
         }
@@ -316,21 +317,23 @@ impl Redis {
 
     /// Handles MFSTART from one of this master's replicas: pauses writes and pings the replica.
     pub fn start_handover(&self, node: &mut Node, ctx: &mut Ctx<'_>, from: NodeId) {
-        if held(ctx, from).master() == ctx.me {
+        if table_entry(ctx, from).master() == ctx.me {
             let now = self.clock(ctx);
-            node.handover = Some(Handover { until: now + HANDOVER, with: from, is_ready: false });
+            node.manual_failover = Some(ManualFailover { until: now + HANDOVER, with: from, is_ready: false });
             self.ping(node, ctx, from, now);
         }
     }
 
     /// Aborts a manual failover that has timed out. Until then, the master pings the replica in every cron run.
     pub fn tend_handover(&self, node: &mut Node, ctx: &mut Ctx<'_>, now: Millis) {
-        match node.handover {
-            Some(handover) if now > handover.until => {
-                node.handover = None;
+        match node.manual_failover {
+            Some(manual_failover) if now > manual_failover.until => {
+                node.manual_failover = None;
                 ctx.say(FAILOVER_TIMED_OUT);
             }
-            Some(handover) if held(ctx, ctx.me).is_master() => self.ping(node, ctx, handover.with, now),
+            Some(manual_failover) if table_entry(ctx, ctx.me).is_master() => {
+                self.ping(node, ctx, manual_failover.with, now)
+            }
             _ => {}
         }
     }

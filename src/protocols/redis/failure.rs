@@ -3,7 +3,7 @@
 use super::knobs::Version;
 use super::message::{Gossip, Message, Name, Names};
 use super::node_set::NodeSet;
-use super::{Ctx, Millis, Node, Redis, flags, held, hold};
+use super::{Ctx, Millis, Node, Redis, flags, set_table_entry, table_entry};
 use crate::kit::snug::{give_back, make_room};
 use crate::protocol::{Belief, Limit, NodeId};
 use crate::time::Duration;
@@ -22,7 +22,7 @@ const MANY: usize = 32;
 impl Redis {
     /// Marks `subject` PFAIL after its ping has timed out. The cluster state is updated at the end of the cron run.
     pub fn suspect(&self, node: &mut Node, ctx: &mut Ctx<'_>, subject: NodeId) {
-        let standing = held(ctx, subject);
+        let standing = table_entry(ctx, subject);
         if standing.belief == Belief::Alive {
             if ctx.is_followed()
                 && let Some(since) = node.peers.silent_since(subject)
@@ -49,38 +49,45 @@ impl Redis {
     }
 
     /// Adds and withdraws failure reports according to a gossip section. Ignores senders that are not masters, and
-    /// entries about `strangers`, the nodes that this node did not know.
-    pub fn take_reports(&self, node: &mut Node, ctx: &mut Ctx<'_>, by: NodeId, gossip: &Gossip, strangers: &NodeSet) {
+    /// entries about `unknown_nodes`, the nodes that this node did not know.
+    pub fn take_reports(
+        &self,
+        node: &mut Node,
+        ctx: &mut Ctx<'_>,
+        by: NodeId,
+        gossip: &Gossip,
+        unknown_nodes: &NodeSet,
+    ) {
         node.reports.expire(self.clock(ctx).saturating_sub(HOLDS * self.config.timeout));
-        if !held(ctx, by).is_master() {
+        if !table_entry(ctx, by).is_master() {
             return;
         }
-        node.reports.take_back(by, || gossip.rumors.healthy() - *strangers);
+        node.reports.take_back(by, || gossip.rumors.healthy() - *unknown_nodes);
 
         if node.misses_many() {
             ctx.reach(Limit::LostPeers);
         }
-        let ignored = if node.misses_many() { *strangers | flags(ctx).failed } else { *strangers };
+        let ignored = if node.misses_many() { *unknown_nodes | flags(ctx).failed } else { *unknown_nodes };
         let failed =
             gossip.rumors.listed.iter().filter(|rumor| rumor.has_failed & !ignored.contains(rumor.name.node()));
         let failed: Vec<Name> = failed.map(|rumor| rumor.name).collect();
         if !failed.is_empty() {
-            self.fail_if_most_agree(node, ctx, by, &Rc::new(failed));
+            self.fail_if_majority_agrees(node, ctx, by, &Rc::new(failed));
         }
         let mut suspects = gossip.suspects.clone();
-        if !strangers.is_empty() {
-            Rc::make_mut(&mut suspects).retain(|name| !strangers.contains(name.node()));
+        if !unknown_nodes.is_empty() {
+            Rc::make_mut(&mut suspects).retain(|name| !unknown_nodes.contains(name.node()));
         }
         if !suspects.is_empty() {
-            self.fail_if_most_agree(node, ctx, by, &suspects);
+            self.fail_if_majority_agrees(node, ctx, by, &suspects);
         }
     }
 
     /// Records master `by`'s failure reports about `missed`. Marks a node FAIL, and broadcasts that, if this node also
     /// suspects it and a majority of masters agrees. Replicas do this too.
-    fn fail_if_most_agree(&self, node: &mut Node, ctx: &mut Ctx<'_>, by: NodeId, missed: &Names) {
+    fn fail_if_majority_agrees(&self, node: &mut Node, ctx: &mut Ctx<'_>, by: NodeId, missed: &Names) {
         node.reports.add(by, missed, self.clock(ctx));
-        let needed = node.state.masters / 2 + 1 - u32::from(held(ctx, ctx.me).is_master());
+        let needed = node.state.masters / 2 + 1 - u32::from(table_entry(ctx, ctx.me).is_master());
         if node.reports.max_count() < needed {
             return mark_reports(node, ctx, missed, &[]);
         }
@@ -138,7 +145,7 @@ impl Redis {
     ///
     /// A master that still has slots stays FAIL for two node timeouts, so that its replicas can finish an election.
     pub fn answered(&self, node: &mut Node, ctx: &mut Ctx<'_>, subject: NodeId) {
-        let standing = held(ctx, subject);
+        let standing = table_entry(ctx, subject);
         ctx.mark("answered");
         let is_over = match standing.belief {
             Belief::Suspect => {
@@ -176,7 +183,8 @@ fn mark_reports(node: &Node, ctx: &mut Ctx<'_>, missed: &Names, agreed: &[NodeId
     if !ctx.is_followed() {
         return;
     }
-    let (own, failed, suspected) = (u32::from(held(ctx, ctx.me).is_master()), flags(ctx).failed, flags(ctx).suspected);
+    let (own, failed, suspected) =
+        (u32::from(table_entry(ctx, ctx.me).is_master()), flags(ctx).failed, flags(ctx).suspected);
     for subject in missed.iter().map(|name| name.node()).filter(|subject| !failed.contains(*subject)) {
         ctx.mark("report").about(subject);
         let mark = ctx.mark("majority").holds(agreed.contains(&subject)).about(subject);
@@ -187,7 +195,7 @@ fn mark_reports(node: &Node, ctx: &mut Ctx<'_>, missed: &Names, agreed: &[NodeId
 }
 
 fn judge(ctx: &mut Ctx<'_>, subject: NodeId, belief: Belief, source: NodeId) {
-    hold(ctx, subject, super::Standing { belief, ..held(ctx, subject) }, source);
+    set_table_entry(ctx, subject, super::Standing { belief, ..table_entry(ctx, subject) }, source);
 }
 
 impl Node {

@@ -6,7 +6,7 @@ use super::links::State;
 use super::message::{Gossip, Greeting, Header, Message, Name, Rumor};
 use super::node_set::NodeSet;
 use super::peers::{NEVER_DUE, Recent};
-use super::{Ctx, Node, Redis, Standing, flags, held, hold};
+use super::{Ctx, Node, Redis, Standing, flags, set_table_entry, table_entry};
 use crate::dice::Dice;
 use crate::protocol::{Belief, NodeId};
 use std::hint::select_unpredictable;
@@ -18,8 +18,8 @@ const FEWEST_RUMORS: u32 = 3;
 impl Redis {
     /// Builds the header that describes this node in every packet (`clusterBuildMessageHdr`).
     pub fn header(&self, node: &Node, ctx: &Ctx<'_>) -> Header {
-        let own = held(ctx, ctx.me);
-        let claimant = if own.is_master() { own } else { held(ctx, own.master()) };
+        let own = table_entry(ctx, ctx.me);
+        let claimant = if own.is_master() { own } else { table_entry(ctx, own.master()) };
         Header {
             birth: node.birth,
             master: own.master(),
@@ -28,7 +28,7 @@ impl Redis {
             slots: node.slots.claim(if own.is_master() { ctx.me } else { own.master() }),
             offset: node.offset,
             abstains: self.config.abstains,
-            paused: own.is_master() && node.handover.is_some(),
+            paused: own.is_master() && node.manual_failover.is_some(),
             master_failed: claimant.belief == Belief::Dead,
         }
     }
@@ -65,7 +65,7 @@ impl Redis {
 
     /// Processes the header that all packet types share. Returns `false`, and does nothing, if the sender is unknown.
     pub fn read_header(&self, node: &mut Node, ctx: &mut Ctx<'_>, from: NodeId, header: &Header) -> bool {
-        let standing = held(ctx, from);
+        let standing = table_entry(ctx, from);
         if standing.belief == Belief::Unknown || standing.birth != header.birth {
             return false;
         }
@@ -73,7 +73,7 @@ impl Redis {
         ctx.mark("epoch").change(node.epoch, node.epoch.max(header.epoch));
         node.epoch = node.epoch.max(header.epoch);
         if header.claimed > standing.epoch {
-            hold(ctx, from, Standing { epoch: header.claimed, ..standing }, from);
+            set_table_entry(ctx, from, Standing { epoch: header.claimed, ..standing }, from);
         }
         self.compare_data(node, ctx, from, header);
         true
@@ -96,16 +96,16 @@ impl Redis {
                 node.shake_hands(from, self.clock(ctx), false);
                 // Since pull request 1307, Valkey ties the link to the handshake, and so trusts the MEET's gossip.
                 if self.config.repeats_meet() {
-                    self.take_strangers(node, ctx, from, gossip);
+                    self.take_unknown_nodes(node, ctx, from, gossip);
                 }
             }
             ctx.mark("pong");
-            let is_to_stranger = !is_known && !node.has_handshake(from);
-            let gossip = Gossip { is_to_stranger, ..self.gossip(node, ctx) };
+            let is_to_unknown_node = !is_known && !node.has_handshake(from);
+            let gossip = Gossip { is_to_unknown_node, ..self.gossip(node, ctx) };
             ctx.send(from, Message::Greeting(Greeting::Pong, self.header(node, ctx), gossip));
         }
         if is_known && self.config.repeats_meet() {
-            node.meet_retries.observe(from, !gossip.is_to_stranger, self.clock(ctx));
+            node.meet_retries.observe(from, !gossip.is_to_unknown_node, self.clock(ctx));
         }
         if greeting == Greeting::Pong && !self.take_pong(node, ctx, from, header, is_known) {
             return;
@@ -144,10 +144,10 @@ impl Redis {
     /// Processes the gossip section of a packet from a known node (`clusterProcessGossipSection`).
     fn take_gossip(&self, node: &mut Node, ctx: &mut Ctx<'_>, from: NodeId, gossip: &Gossip) {
         let now = self.clock(ctx);
-        let strangers = self.take_strangers(node, ctx, from, gossip);
-        self.take_reports(node, ctx, from, gossip, &strangers);
+        let unknown_nodes = self.take_unknown_nodes(node, ctx, from, gossip);
+        self.take_reports(node, ctx, from, gossip, &unknown_nodes);
         // Ignore gossiped pong times for nodes that are new, have an outstanding ping, or have a failure report.
-        let doubted = strangers | *node.peers.awaited() | *node.reports.named();
+        let doubted = unknown_nodes | *node.peers.awaited() | *node.reports.named();
         if let Some(group) = gossip.rumors.group.as_ref().filter(|group| group.second <= now + 500) {
             node.peers.hear_of_group(Recent { second: group.second, nodes: group.nodes - doubted });
         }
@@ -159,16 +159,16 @@ impl Redis {
     }
 
     /// Adds the nodes in a gossip section that are new to this node, with their gossiped flags, and returns them.
-    fn take_strangers(&self, node: &mut Node, ctx: &mut Ctx<'_>, from: NodeId, gossip: &Gossip) -> NodeSet {
+    fn take_unknown_nodes(&self, node: &mut Node, ctx: &mut Ctx<'_>, from: NodeId, gossip: &Gossip) -> NodeSet {
         let flags = flags(ctx);
         if node.known == self.config.nodes && flags.reborn.is_empty() && !gossip.knows_reborn {
             return NodeSet::default();
         }
-        let is_strange = |name: &Name| !flags.known.contains(name.node()) || name.birth != birth(ctx, name.node());
+        let is_unknown = |name: &Name| !flags.known.contains(name.node()) || name.birth != birth(ctx, name.node());
         let rumors = gossip.rumors.iter().map(|rumor| (rumor.name, rumor.belief()));
         let suspects = gossip.suspects.iter().map(|name| (*name, Belief::Suspect));
-        let strangers: Vec<_> = rumors.chain(suspects).filter(|(name, _)| is_strange(name)).collect();
-        for &(name, belief) in &strangers {
+        let unknown_nodes: Vec<_> = rumors.chain(suspects).filter(|(name, _)| is_unknown(name)).collect();
+        for &(name, belief) in &unknown_nodes {
             if name.node() == ctx.me || node.is_banned(name.node(), self.clock(ctx)) {
                 continue;
             }
@@ -180,7 +180,7 @@ impl Redis {
                 self.add_peer(node, ctx, name, belief, from);
             }
         }
-        strangers.into_iter().map(|(name, _)| name.node()).collect()
+        unknown_nodes.into_iter().map(|(name, _)| name.node()).collect()
     }
 
     /// Builds a gossip section: a random sample of nodes, plus all that were PFAIL when the last cron run began.
@@ -200,7 +200,7 @@ impl Redis {
             true => Rc::new(node.suspects[..node.counted].to_vec()),
             false => node.suspects.clone(),
         };
-        Gossip { rumors, suspects, knows_reborn, is_to_stranger: false }
+        Gossip { rumors, suspects, knows_reborn, is_to_unknown_node: false }
     }
 
     /// Samples `ping-gossip` percent of the known nodes, without repeats. As in Redis, the number of attempts is
@@ -210,8 +210,8 @@ impl Redis {
         let mut fresh = known.saturating_sub(2);
         let wanted = (known * self.config.told / 100).max(FEWEST_RUMORS).min(fresh) as usize;
         let (flags, mut dice) = (flags(ctx), *ctx.dice);
-        let hushed = node.links.hushed(node.slots.masters()) - flags.suspected;
-        let mut fit = flags.known - flags.suspected - hushed;
+        let excluded_from_gossip = node.links.excluded_from_gossip(node.slots.masters()) - flags.suspected;
+        let mut fit = flags.known - flags.suspected - excluded_from_gossip;
         fit.remove(node.me);
         if node.known == self.config.nodes && fresh as usize > 3 * wanted {
             let mut left = fit;
@@ -229,7 +229,7 @@ impl Redis {
                 let is_taken = fit.remove(pick);
                 drawn[count].name = Name::new(pick, 0);
                 count += usize::from(is_taken);
-                fresh -= u32::from(is_taken | hushed.contains(pick));
+                fresh -= u32::from(is_taken | excluded_from_gossip.contains(pick));
                 draws -= 1;
             }
         }
@@ -257,7 +257,7 @@ fn draw_among_all(fit: &mut NodeSet, nodes: u32, wanted: usize, source: &mut Dic
 /// Returns the identity (`birth`) under which this node knows the machine `of`, or 0 for the original one.
 #[inline(always)]
 fn birth(ctx: &Ctx<'_>, of: NodeId) -> u8 {
-    if flags(ctx).reborn.contains(of) { held(ctx, of).birth } else { 0 }
+    if flags(ctx).reborn.contains(of) { table_entry(ctx, of).birth } else { 0 }
 }
 
 impl Node {

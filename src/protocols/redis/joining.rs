@@ -4,7 +4,7 @@ use super::links::State;
 use super::message::{Message, Name};
 use super::peers::{NEVER_DUE, Peers};
 use super::slots::Change;
-use super::{Ctx, FOUNDED, Millis, Node, Redis, Standing, held, hold};
+use super::{Ctx, Millis, Node, Redis, START_TIME, Standing, set_table_entry, table_entry};
 use crate::protocol::{Belief, Means, NodeId, Note, Start};
 use std::rc::Rc;
 
@@ -35,13 +35,13 @@ impl Redis {
         node.epoch = config.present;
         node.slots = config.shares.clone();
         node.master = config.founded(node.me).master();
-        node.fed = FOUNDED;
+        node.fed = START_TIME;
         node.state.accepts = true;
         node.state.masters = config.masters;
         let half = config.ping_interval.max(1);
         // Approximate the steady state: most pongs are about half a ping interval old.
         let pong = |other: NodeId| match other != node.me && other.number() <= config.present {
-            true => FOUNDED - (0..3).map(|_| ctx.dice.below(half)).sum::<u32>() / 3,
+            true => START_TIME - (0..3).map(|_| ctx.dice.below(half)).sum::<u32>() / 3,
             false => NEVER_DUE,
         };
         node.peers = Peers::new(self.everybody().map(pong).collect());
@@ -54,18 +54,18 @@ impl Redis {
         node.peers = Peers::new(vec![NEVER_DUE; self.config.nodes as usize]);
         node.state = super::state::State::began(now);
         node.fed = now;
-        node.uncopied = Some(now);
+        node.sync_pending_since = Some(now);
         node.links = Default::default();
         let saved = node.saved.take().filter(|_| how == Start::Recovered);
         if saved.is_none() {
             node.birth = 1 + ctx.dice.below(255) as u8;
             node.known = 1;
             node.master = NodeId::NOBODY;
-            hold(ctx, ctx.me, Standing::well(node.birth, 0), NodeId::NOBODY);
+            set_table_entry(ctx, ctx.me, Standing::well(node.birth, 0), NodeId::NOBODY);
         }
         for (place, standing) in saved.iter().flat_map(|saved| saved.iter().enumerate()) {
             let other = NodeId::at(place);
-            hold(ctx, other, *standing, NodeId::NOBODY);
+            set_table_entry(ctx, other, *standing, NodeId::NOBODY);
             if other != ctx.me && standing.belief != Belief::Unknown {
                 node.peers.reset(other, now);
                 node.links.drop(other);
@@ -142,7 +142,7 @@ impl Redis {
             node.known += 1;
         }
         node.acquit(peer);
-        hold(ctx, peer, Standing { belief, ..Standing::well(other.birth, 0) }, source);
+        set_table_entry(ctx, peer, Standing { belief, ..Standing::well(other.birth, 0) }, source);
         match belief {
             Belief::Suspect => Rc::make_mut(&mut node.suspects).push(other),
             // Record a failure time of 0, as `createClusterNode` does, so that the first PONG clears the FAIL flag.
@@ -173,7 +173,7 @@ impl Redis {
         node.meet_retries.forget(other);
         node.links.forget(other);
         node.peers.reset(other, NEVER_DUE);
-        hold(ctx, other, Standing::default(), NodeId::NOBODY);
+        set_table_entry(ctx, other, Standing::default(), NodeId::NOBODY);
         if node.slots.serves(other) {
             self.reassign(node, ctx, Change::HandOver(other, NodeId::NOBODY));
         }
@@ -188,10 +188,10 @@ impl Redis {
             Message::AskVote(header, by_order) => self.vote(node, ctx, from, header, *by_order),
             Message::Vote(header) => self.count_vote(node, ctx, from, header),
             Message::Update(header, owner, epoch) => {
-                let standing = held(ctx, *owner);
+                let standing = table_entry(ctx, *owner);
                 if standing.belief != Belief::Unknown && standing.epoch < *epoch {
                     let leads = Standing { epoch: *epoch, ..standing }.under(NodeId::NOBODY);
-                    hold(ctx, *owner, leads, from);
+                    set_table_entry(ctx, *owner, leads, from);
                     self.believe_claim(node, ctx, *owner, *epoch, &header.slots);
                 }
             }

@@ -118,7 +118,7 @@ impl Links {
 
     /// Returns the nodes to leave out of gossip: those without an address, and those with neither a link nor slots.
     /// `masters` are the nodes with slots.
-    pub fn hushed(&self, masters: NodeSet) -> NodeSet {
+    pub fn excluded_from_gossip(&self, masters: NodeSet) -> NodeSet {
         (self.missing - masters) | self.lost
     }
 

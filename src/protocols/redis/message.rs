@@ -73,7 +73,7 @@ pub struct Gossip {
     pub knows_reborn: bool,
     /// Whether this is a PONG from a node that opens no link to the receiver. Not on the wire: a real node sees the
     /// missing connection.
-    pub(super) is_to_stranger: bool,
+    pub(super) is_to_unknown_node: bool,
 }
 
 /// A gossip entry: the sender's view of one other node.

@@ -1,7 +1,7 @@
 //! Replica migration: a master that has lost all its replicas gets one from another master
 //! (`clusterHandleSlaveMigration`).
 
-use super::{Ctx, Millis, Node, Redis, flags, held};
+use super::{Ctx, Millis, Node, Redis, flags, table_entry};
 use crate::protocol::{Belief, NodeId};
 
 /// How long a master must be without replicas before one migrates to it (`CLUSTER_SLAVE_MIGRATION_DELAY`). After a
@@ -23,7 +23,7 @@ pub struct Survey {
 impl Redis {
     /// Moves this replica to a master without replicas, if there is one and this replica is next to migrate.
     pub fn migrate(&self, node: &mut Node, ctx: &mut Ctx<'_>, now: Millis) {
-        let own = held(ctx, ctx.me);
+        let own = table_entry(ctx, ctx.me);
         // Only a crash, or a failover after one, leaves a master without replicas.
         if own.is_master() || !node.state.accepts || node.failed.is_empty() && node.survey.orphans.is_empty() {
             return;
@@ -44,7 +44,7 @@ impl Redis {
     fn survey(&self, last: &Survey, ctx: &Ctx<'_>, now: Millis) -> Survey {
         let copies = self.copies(ctx);
         let is_orphan = |master: &NodeId| {
-            let standing = held(ctx, *master);
+            let standing = table_entry(ctx, *master);
             let is_there = !matches!(standing.belief, Belief::Unknown | Belief::Dead);
             is_there && standing.is_master() && copies[master.index()] == 0 && self.config.had_replicas(*master)
         };
@@ -64,7 +64,7 @@ impl Redis {
     fn copies(&self, ctx: &Ctx<'_>) -> Vec<u32> {
         let mut copies = vec![0; self.config.nodes as usize];
         for other in self.everybody() {
-            let standing = held(ctx, other);
+            let standing = table_entry(ctx, other);
             if !standing.is_master() && !matches!(standing.belief, Belief::Unknown | Belief::Dead) {
                 copies[standing.master().index()] += 1;
             }
@@ -76,7 +76,7 @@ impl Redis {
     /// replicas.
     fn is_first(&self, ctx: &Ctx<'_>, copies: &[u32], max_copies: u32) -> bool {
         let is_rival = |other: &NodeId| {
-            let standing = held(ctx, *other);
+            let standing = table_entry(ctx, *other);
             standing.belief != Belief::Unknown
                 && !standing.is_master()
                 && copies[standing.master().index()] == max_copies

@@ -69,7 +69,7 @@ use crate::protocol::{
 use crate::settings::Settings;
 use crate::time::Duration;
 use fail_reports::Reports;
-use failover::{Election, Handover};
+use failover::{Election, ManualFailover};
 use joining::{Banned, Handshake};
 use knobs::Config;
 use links::Links;
@@ -89,7 +89,7 @@ pub type Millis = u32;
 /// The maximum cluster size. Every node connects to every other, and Redis recommends at most 1,000.
 const MAX_NODES: u32 = 2_000;
 
-const FOUNDED: Millis = 10 * 86_400_000;
+const START_TIME: Millis = 10 * 86_400_000;
 
 /// The Redis Cluster protocol and its settings.
 #[derive(Clone, Debug)]
@@ -139,9 +139,9 @@ pub struct Node {
     offset: u32,
     fed: Millis,
     /// When this node began waiting for a full sync, or `None` once it has the data.
-    uncopied: Option<Millis>,
+    sync_pending_since: Option<Millis>,
     election: Election,
-    handover: Option<Handover>,
+    manual_failover: Option<ManualFailover>,
     survey: Survey,
     handshakes: Vec<Handshake>,
     meet_retries: MeetRetries,
@@ -164,7 +164,7 @@ pub enum Timer {
 type Ctx<'a> = Context<'a, Redis>;
 
 /// Returns this node's table entry for `subject`.
-fn held(ctx: &Ctx<'_>, subject: NodeId) -> Standing {
+fn table_entry(ctx: &Ctx<'_>, subject: NodeId) -> Standing {
     ctx.commons.standings.views().get(ctx.me, subject)
 }
 
@@ -174,8 +174,8 @@ fn flags<'a>(ctx: &'a Ctx<'_>) -> &'a Flags {
 }
 
 /// Sets this node's table entry for `subject`, and reports an event if a peer's status has changed.
-fn hold(ctx: &mut Ctx<'_>, subject: NodeId, standing: Standing, source: NodeId) {
-    let before = held(ctx, subject);
+fn set_table_entry(ctx: &mut Ctx<'_>, subject: NodeId, standing: Standing, source: NodeId) {
+    let before = table_entry(ctx, subject);
     if before != standing {
         ctx.commons.standings.set(ctx.me, subject, standing);
     }
@@ -246,9 +246,9 @@ impl Protocol for Redis {
             state: state::State::default(),
             offset: 0,
             fed: 0,
-            uncopied: None,
+            sync_pending_since: None,
             election: Election::default(),
-            handover: None,
+            manual_failover: None,
             survey: Survey::default(),
             handshakes: Vec::new(),
             meet_retries: MeetRetries::default(),
@@ -454,7 +454,7 @@ impl Redis {
     }
 
     fn unwrapped_millis(&self, wall: crate::time::Instant) -> u64 {
-        u64::from(FOUNDED) + (self.config.phase + wall.micros()) / 1_000
+        u64::from(START_TIME) + (self.config.phase + wall.micros()) / 1_000
     }
 
     /// Returns every node ID in the simulation, whether or not the node has joined the cluster.
@@ -482,7 +482,7 @@ impl Node {
         self.reports = Reports::default();
         self.ballots.clear();
         self.election = Election::default();
-        self.handover = None;
+        self.manual_failover = None;
         self.survey = Survey::default();
         self.handshakes.clear();
         self.meet_retries = MeetRetries::default();

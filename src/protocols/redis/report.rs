@@ -128,7 +128,8 @@ impl Reporter<Self> for Redis {
     }
 
     fn command_phase(&self, node: &Node, intent: Intent, subject: NodeId) -> Option<CommandPhase> {
-        let is_active = node.handover.is_some_and(|handover| [node.me, handover.with].contains(&subject));
+        let is_active =
+            node.manual_failover.is_some_and(|manual_failover| [node.me, manual_failover.with].contains(&subject));
         (intent == Intent::Failover).then_some(if is_active { CommandPhase::Active } else { CommandPhase::Absent })
     }
 
@@ -167,7 +168,7 @@ impl Redis {
         let shard = || running.iter().filter(|other| other.slots.owner(slot) == owner(other));
         if shard().any(|other| other.master == NodeId::NOBODY || may_stand(other)) {
             None
-        } else if shard().all(|replica| replica.uncopied.is_some()) {
+        } else if shard().all(|replica| replica.sync_pending_since.is_some()) {
             Some(Reason::NoReplica)
         } else {
             Some(if self.config.abstains { Reason::FailoverDisabled } else { Reason::ReplicaTooOld })

@@ -1,6 +1,6 @@
 //! The cluster state. A node rejects clients if a slot has no live master, or if it cannot reach a majority of masters.
 
-use super::{Ctx, Millis, Node, Redis, flags, held};
+use super::{Ctx, Millis, Node, Redis, flags, table_entry};
 use crate::protocol::{NodeId, Note};
 
 /// How long a master waits after starting before it accepts clients, in case its slots have been reassigned.
@@ -50,7 +50,7 @@ impl State {
 impl Redis {
     /// Recomputes whether this node accepts clients (`clusterUpdateState`).
     pub fn judge_state(&self, node: &mut Node, ctx: &mut Ctx<'_>) {
-        let (now, is_master) = (self.clock(ctx), held(ctx, ctx.me).is_master());
+        let (now, is_master) = (self.clock(ctx), table_entry(ctx, ctx.me).is_master());
         if is_master && !node.state.accepts && now.saturating_sub(node.state.began) < WRITABLE_DELAY {
             return;
         }

@@ -3,7 +3,7 @@
 use super::knobs::Version;
 use super::message::{Header, Message};
 use super::node_set::NodeSet;
-use super::{Ctx, Millis, Node, Redis, cron, flags, held};
+use super::{Ctx, Millis, Node, Redis, cron, flags, table_entry};
 use crate::protocol::NodeId;
 
 /// The number of connection attempts allowed per ping interval (`NODE_CONNECTION_RETRIES_PER_TIMEOUT`).
@@ -69,10 +69,10 @@ impl Redis {
     /// Returns whether a replica may skip the election delay: it ranks first, and its siblings' offsets are final
     /// because they all know that the master has failed (PR 2227).
     pub(super) fn is_best_replica(&self, node: &Node, ctx: &Ctx<'_>) -> bool {
-        let is_sibling = |other: &NodeId| *other != ctx.me && held(ctx, *other).master() == node.master;
+        let is_sibling = |other: &NodeId| *other != ctx.me && table_entry(ctx, *other).master() == node.master;
         self.config.version >= Version::Valkey91
             && node.election.lag == 0
-            && node.uncopied.is_none()
+            && node.sync_pending_since.is_none()
             && flags(ctx).known.iter().filter(is_sibling).all(|other| node.election.informed.contains(&other))
     }
 

@@ -1,7 +1,7 @@
 //! A node's details for the inspector, in the terms of `CLUSTER NODES` and `CLUSTER INFO`.
 
 use super::Node;
-use super::failover::Handover;
+use super::failover::ManualFailover;
 use crate::protocol::NodeId;
 use crate::report::Fact;
 use std::rc::Rc;
@@ -45,7 +45,7 @@ impl Node {
             Fact::number("masters", "Known masters", self.state.masters),
             Fact::number("replication-offset", "Replication offset", self.offset),
         ];
-        if let Some(Handover { with, .. }) = self.handover {
+        if let Some(ManualFailover { with, .. }) = self.manual_failover {
             facts.push(Fact::new("manual-failover", "Manual failover with", format!("node {with}")).about(with));
         }
         facts

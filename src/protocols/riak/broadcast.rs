@@ -60,7 +60,7 @@ impl Links {
 
 impl Trees {
     /// Resets all trees to their initial shape, as happens at startup and when a member joins (`init_peers`).
-    pub fn plant(&mut self, members: &[NodeId], me: NodeId, dice: &mut Dice) {
+    pub fn reset(&mut self, members: &[NodeId], me: NodeId, dice: &mut Dice) {
         let count = match members.len() {
             0..=4 => 1,
             5..=9 => 2,
@@ -187,9 +187,9 @@ impl Riak {
             return;
         }
         let links = node.trees.links(members[ctx.dice.below(members.len() as u32) as usize]);
-        let is_strange = |other: &NodeId| !links.eager.contains(other) && !links.lazy.contains(other);
-        let strangers: Vec<_> = others.iter().copied().filter(is_strange).collect();
-        let some = if strangers.is_empty() { others } else { strangers };
+        let is_unlinked = |other: &NodeId| !links.eager.contains(other) && !links.lazy.contains(other);
+        let unlinked: Vec<_> = others.iter().copied().filter(is_unlinked).collect();
+        let some = if unlinked.is_empty() { others } else { unlinked };
         let any = some[ctx.dice.below(some.len() as u32) as usize];
         node.tell(ctx, any, Message::Compare(node.digest()));
     }

@@ -49,7 +49,7 @@ impl Riak {
         let is_usable = |peer| is_up(ctx, peer) && !tried.contains(&peer);
         let vnodes = node.ring.preflist(&task.key, &self.config, is_usable);
         if !must_forward(ctx.me, &task, &vnodes) {
-            self.take_on(node, ctx, ctx.me, request, &task, vnodes);
+            self.coordinate(node, ctx, ctx.me, request, &task, vnodes);
         } else if !self.config.is_legacy {
             vnodes.iter().for_each(|vnode| node.tell(ctx, vnode.node, Message::CheckMailbox(request)));
             let timeout = start_timeout(ctx, &mut node.asked, MAILBOX_TIMEOUT);
@@ -109,6 +109,6 @@ impl Riak {
             }
             node.tell(ctx, origin, Message::Accepted(request));
         }
-        self.take_on(node, ctx, origin, request, task, vnodes);
+        self.coordinate(node, ctx, origin, request, task, vnodes);
     }
 }

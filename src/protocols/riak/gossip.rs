@@ -67,7 +67,7 @@ impl Riak {
                 let ring = Message::Rejoin(node.ring.clone());
                 return node.tell(ctx, from, ring);
             }
-            Status::Invalid | Status::Stranger => {
+            Status::Invalid | Status::NonMember => {
                 ctx.refuse();
                 return node.tell(ctx, from, Message::Removed);
             }
@@ -101,7 +101,7 @@ impl Riak {
                 }
             }
             if !came.is_empty() {
-                node.trees.plant(&are, ctx.me, ctx.dice);
+                node.trees.reset(&are, ctx.me, ctx.dice);
             }
             node.trees.cut_off(&went);
         }

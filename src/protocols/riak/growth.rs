@@ -3,7 +3,7 @@
 
 use super::message::Errand;
 use super::ring::{Document, Status};
-use super::watcher::{Line, is_up};
+use super::watcher::{PeerConnection, is_up};
 use super::{Ctx, Node, Riak};
 use crate::protocol::NodeId;
 use std::rc::Rc;
@@ -25,7 +25,7 @@ impl Riak {
                 _ => Rc::new(node.ring.padded(self.config.nodes).into_owned()),
             };
             previous = Some((std::mem::replace(&mut node.ring, padded.clone()), padded));
-            node.lines.resize(self.config.nodes as usize, Line::default());
+            node.connections.resize(self.config.nodes as usize, PeerConnection::default());
             if node.me.number() == self.config.nodes {
                 node.admission = Some(Admission::default());
             }

@@ -70,7 +70,7 @@ use ring::{Document, Status};
 use std::borrow::Cow;
 use std::collections::BTreeMap;
 use std::rc::Rc;
-use watcher::Line;
+use watcher::PeerConnection;
 
 /// The Riak protocol and its settings.
 #[derive(Clone, Debug)]
@@ -106,7 +106,7 @@ pub struct Node {
     plan: Vec<(NodeId, Change)>,
     /// Present on an added node until its join is committed.
     admission: Option<growth::Admission>,
-    lines: Vec<Line>,
+    connections: Vec<PeerConnection>,
     next_tick: Instant,
     /// The number of service announcements sent. It identifies the current announcement timer.
     reports: u32,
@@ -205,7 +205,7 @@ impl Protocol for Riak {
             tokens: self.config.gossip_limit,
             plan: Vec::new(),
             admission: None,
-            lines: Vec::new(),
+            connections: Vec::new(),
             next_tick: Instant::ZERO,
             reports: 0,
             metadata: Table::default(),
@@ -228,25 +228,27 @@ impl Protocol for Riak {
 
     fn start(&self, node: &mut Node, ctx: &mut Ctx<'_>, how: Start) {
         ctx.commons.found(self.config.nodes, self.config.founding.all().len() as u32, Verdict(Belief::Alive));
-        node.lines = vec![Line::default(); self.config.nodes as usize];
+        node.connections = vec![PeerConnection::default(); self.config.nodes as usize];
         (node.asked, node.comparisons) = (ctx.dice.below(1 << 30), ctx.dice.below(1 << 30));
         match how {
-            Start::First => node.ring.all().iter().for_each(|other| node.lines[other.index()] = Line::OPEN),
+            Start::First => {
+                node.ring.all().iter().for_each(|other| node.connections[other.index()] = PeerConnection::OPEN)
+            }
             Start::Wiped => node.epochs = ctx.dice.below(requests::EPOCHS),
             Start::Joining(_) => node.ring = Rc::new(self.config.alone(ctx.me)),
             Start::Recovered => {}
         }
-        node.lines[ctx.me.index()] = Line::default();
+        node.connections[ctx.me.index()] = PeerConnection::default();
         let members = node.ring.all();
-        node.trees.plant(&members, ctx.me, ctx.dice);
-        self.wind(node, ctx, how);
+        node.trees.reset(&members, ctx.me, ctx.dice);
+        self.start_timers(node, ctx, how);
         if how == Start::First {
             return;
         }
         ctx.commons.set(ctx.me, ctx.me, Verdict(Belief::Alive));
         self.report(node, ctx, &members);
-        if let Start::Joining(door) = how {
-            self.join(node, ctx, door);
+        if let Start::Joining(contact) = how {
+            self.join(node, ctx, contact);
         }
     }
 
@@ -449,7 +451,7 @@ impl Protocol for Riak {
 
 impl Riak {
     /// Starts the periodic timers. Initial members start them at random phases, as in a long-running cluster.
-    fn wind(&self, node: &mut Node, ctx: &mut Ctx<'_>, how: Start) {
+    fn start_timers(&self, node: &mut Node, ctx: &mut Ctx<'_>, how: Start) {
         let config = &self.config;
         let turns = [
             (config.gossip_period, Timer::Tokens),

@@ -159,14 +159,14 @@ impl Riak {
         self.spread_anywhere(node, ctx);
     }
 
-    /// Starts to join the cluster of the seed node `door`, by requesting its ring.
-    pub(super) fn join(&self, node: &mut Node, ctx: &mut Ctx<'_>, door: NodeId) {
+    /// Starts to join the cluster of the seed node `contact`, by requesting its ring.
+    pub(super) fn join(&self, node: &mut Node, ctx: &mut Ctx<'_>, contact: NodeId) {
         if node.ring.all().len() > 1 {
             return ctx.say("This node is already a member of a cluster.");
         }
-        if door != NodeId::NOBODY && door != ctx.me {
-            node.admission.iter_mut().for_each(|admission| admission.contact = door);
-            node.tell(ctx, door, Message::Ask);
+        if contact != NodeId::NOBODY && contact != ctx.me {
+            node.admission.iter_mut().for_each(|admission| admission.contact = contact);
+            node.tell(ctx, contact, Message::Ask);
         }
     }
 

@@ -21,9 +21,9 @@ pub(super) const TIMEOUT: Duration = Duration::from_secs(60);
 #[derive(Clone, Debug)]
 pub struct Job {
     number: u32,
-    /// The node at which the client waits. `errand` is the request's ID on that node.
+    /// The node at which the client waits. `request_id` is the request's ID on that node.
     client: NodeId,
-    errand: u32,
+    request_id: u32,
     task: Rc<Task>,
     /// The number of replies still needed for the quorum.
     needed: usize,
@@ -86,20 +86,20 @@ impl Riak {
         let task = Rc::new(Task { key, value, context: context.unwrap_or_default() });
         node.asked = node.asked.wrapping_add(1);
         node.last_quorum = None;
-        let errand = node.asked;
-        node.requests.begin(errand, &task.key, value, ctx.steady);
-        node.waiting.push((errand, task.clone()));
-        ctx.set_timer(TIMEOUT, Timer::Timeout(errand));
-        self.route(node, ctx, errand, task, Vec::new());
+        let request_id = node.asked;
+        node.requests.begin(request_id, &task.key, value, ctx.steady);
+        node.waiting.push((request_id, task.clone()));
+        ctx.set_timer(TIMEOUT, Timer::Timeout(request_id));
+        self.route(node, ctx, request_id, task, Vec::new());
     }
 
     /// Coordinates a request to the vnodes in `keepers`. If they are too few for a quorum, it fails without writing.
-    pub(super) fn take_on(
+    pub(super) fn coordinate(
         &self,
         node: &mut Node,
         ctx: &mut Ctx<'_>,
         client: NodeId,
-        errand: u32,
+        request_id: u32,
         task: &Rc<Task>,
         mut keepers: Vec<Keeper>,
     ) {
@@ -113,7 +113,7 @@ impl Riak {
         let mut job = Job {
             number: node.asked,
             client,
-            errand,
+            request_id,
             task: task.clone(),
             needed,
             pending: keepers.clone(),
@@ -127,7 +127,7 @@ impl Riak {
             entry.1 = if keeps { node.versions(&task.key) } else { Siblings::default() };
             let actor = node.actor(ctx.me, &entry.1, task);
             entry.1.write(actor, &task.context, value);
-            node.requests.add_version(client, errand, entry.1.version(actor, ctx.true_time));
+            node.requests.add_version(client, request_id, entry.1.version(actor, ctx.true_time));
         }
         let entry = Rc::new(entry);
         for keeper in keepers {
@@ -147,20 +147,20 @@ impl Riak {
         if client != ctx.me {
             ctx.set_timer(TIMEOUT, Timer::Timeout(job.number));
         }
-        self.go_on(node, ctx, job);
+        self.advance_job(node, ctx, job);
     }
 
     /// Replies to the client once the quorum is met or has become impossible. Runs read repair once all vnodes have
     /// replied.
-    fn go_on(&self, node: &mut Node, ctx: &mut Ctx<'_>, mut job: Job) {
+    fn advance_job(&self, node: &mut Node, ctx: &mut Ctx<'_>, mut job: Job) {
         let is_hopeless = job.pending.len() < job.needed;
         if !job.is_done && (job.needed == 0 || is_hopeless) {
             job.is_done = true;
             let outcome = Outcome { read: job.read.clone(), is_done: !is_hopeless };
             if job.client == ctx.me {
-                self.finish(node, ctx, job.errand, &outcome);
+                self.finish(node, ctx, job.request_id, &outcome);
             } else {
-                node.tell(ctx, job.client, Message::Outcome(job.errand, Rc::new(outcome)));
+                node.tell(ctx, job.client, Message::Outcome(job.request_id, Rc::new(outcome)));
             }
         }
         if !job.pending.is_empty() {
@@ -187,7 +187,7 @@ impl Riak {
         if let Some(mut job) = node.take_job(number) {
             node.tally_answer(&job, from);
             job.read_from(from, versions);
-            self.go_on(node, ctx, job);
+            self.advance_job(node, ctx, job);
         }
     }
 
@@ -205,19 +205,19 @@ impl Riak {
         if let Some(mut job) = node.take_job(number) {
             node.tally_answer(&job, from);
             job.count_answer(from);
-            self.go_on(node, ctx, job);
+            self.advance_job(node, ctx, job);
         }
     }
 
     /// Completes a local client's request, and reports the outcome.
-    pub(super) fn finish(&self, node: &mut Node, ctx: &mut Ctx<'_>, errand: u32, outcome: &Outcome) {
-        let Some(place) = node.waiting.iter().position(|(number, _)| *number == errand) else { return };
+    pub(super) fn finish(&self, node: &mut Node, ctx: &mut Ctx<'_>, request_id: u32, outcome: &Outcome) {
+        let Some(place) = node.waiting.iter().position(|(number, _)| *number == request_id) else { return };
         let (_, task) = node.waiting.swap_remove(place);
-        node.forwards.remove(&errand);
+        node.forwards.remove(&request_id);
         if outcome.is_done {
-            node.requests.succeed(errand, outcome.read.values().fold(0, |all, items| all | items), ctx.steady);
+            node.requests.succeed(request_id, outcome.read.values().fold(0, |all, items| all | items), ctx.steady);
         } else {
-            node.requests.fail(errand, ctx.steady);
+            node.requests.fail(request_id, ctx.steady);
         }
         if outcome.is_done && task.value.is_none() {
             node.clients.retain(|(key, _)| *key != task.key);
@@ -228,14 +228,14 @@ impl Riak {
 
     /// Ends a request after a minute. A read still repairs the vnodes that answered (`riak_kv_get_fsm: finalize`).
     pub(super) fn time_out(&self, node: &mut Node, ctx: &mut Ctx<'_>, number: u32) {
-        let is_over = |job: &mut Job| job.number == number || job.client == ctx.me && job.errand == number;
+        let is_over = |job: &mut Job| job.number == number || job.client == ctx.me && job.request_id == number;
         for job in node.jobs.extract_if(.., is_over).collect::<Vec<_>>() {
             if !self.config.is_legacy {
                 self.repair_copies(node, ctx, &job);
             }
         }
         node.forwards.remove(&number);
-        if let Some(place) = node.waiting.iter().position(|(errand, _)| *errand == number) {
+        if let Some(place) = node.waiting.iter().position(|(request_id, _)| *request_id == number) {
             let (_, task) = node.waiting.swap_remove(place);
             node.requests.fail(number, ctx.steady);
             ctx.say(format!("The request for “{}” timed out after a minute", task.key));

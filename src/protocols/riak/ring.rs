@@ -22,7 +22,7 @@ pub type Clock = Rc<VersionVector>;
 pub enum Status {
     /// Has never been a member.
     #[default]
-    Stranger,
+    NonMember,
     /// Is handing off its partitions after an operator's `leave`.
     Leaving,
     /// Has handed off all its partitions, and waits to be removed.
@@ -39,7 +39,7 @@ pub enum Status {
 impl fmt::Display for Status {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str(match self {
-            Self::Stranger => "not a member",
+            Self::NonMember => "not a member",
             Self::Leaving => "leaving",
             Self::Exiting => "exiting",
             Self::Valid => "valid",
@@ -239,7 +239,7 @@ impl Document {
     pub fn bytes(&self) -> u32 {
         const PARTITION: u32 = 29;
         const ENTRY: u32 = 22;
-        let members = self.members.iter().filter(|member| member.status != Status::Stranger).count() as u32;
+        let members = self.members.iter().filter(|member| member.status != Status::NonMember).count() as u32;
         PARTITION * self.owners.tokens().len() as u32 + ENTRY * members * (members + 4)
     }
 

@@ -28,6 +28,6 @@ impl Node {
         // Estimated bytes per key: its name, and usually one version written by one or two nodes.
         const KEY: usize = 200;
         let keys = self.data.iter().len() + self.hints.iter().count();
-        self.ring.size() + size_of_val(&*self.lines) + self.trees.size() + keys * KEY + self.metadata.heap()
+        self.ring.size() + size_of_val(&*self.connections) + self.trees.size() + keys * KEY + self.metadata.heap()
     }
 }

@@ -22,7 +22,7 @@ pub const DISTRIBUTION: Connection =
 
 /// The state of the connection to one peer.
 #[derive(Clone, Copy, Debug, Default)]
-pub struct Line {
+pub struct PeerConnection {
     is_open: bool,
     /// Whether anything was sent since the last tick. `heard` is the same for receiving, and `silence` counts
     /// consecutive ticks with nothing received.
@@ -31,7 +31,7 @@ pub struct Line {
     silence: u8,
 }
 
-impl Line {
+impl PeerConnection {
     /// An open connection on which a message has just arrived.
     pub const OPEN: Self = Self { is_open: true, said: false, heard: true, silence: 0 };
 }
@@ -39,14 +39,14 @@ impl Line {
 impl Node {
     /// Sends `message`, and records that the connection needs no keepalive at the next tick.
     pub(super) fn tell(&mut self, ctx: &mut Ctx<'_>, to: NodeId, message: Message) {
-        self.lines[to.index()].said = true;
+        self.connections[to.index()].said = true;
         ctx.send(to, message);
     }
 
     /// Records that a message has arrived from `from`, so the connection is open.
     pub(super) fn hear(&mut self, from: NodeId) {
-        let line = &mut self.lines[from.index()];
-        (line.is_open, line.heard) = (true, true);
+        let connection = &mut self.connections[from.index()];
+        (connection.is_open, connection.heard) = (true, true);
     }
 }
 
@@ -66,15 +66,15 @@ pub fn is_up(ctx: &Ctx<'_>, node: NodeId) -> bool {
 impl Riak {
     /// Sends a keepalive on each idle connection, and closes those that have been silent for `TICKS` ticks.
     pub(super) fn tick(&self, node: &mut Node, ctx: &mut Ctx<'_>) {
-        for place in 0..node.lines.len() {
-            let (other, line) = (NodeId::at(place), &mut node.lines[place]);
-            if !line.is_open {
+        for place in 0..node.connections.len() {
+            let (other, connection) = (NodeId::at(place), &mut node.connections[place]);
+            if !connection.is_open {
                 continue;
             }
-            line.silence = if line.heard { 0 } else { line.silence + 1 };
-            let is_mute = !line.said;
-            (line.said, line.heard) = (false, false);
-            if line.silence == TICKS {
+            connection.silence = if connection.heard { 0 } else { connection.silence + 1 };
+            let is_mute = !connection.said;
+            (connection.said, connection.heard) = (false, false);
+            if connection.silence == TICKS {
                 ctx.send(other, Message::Closed);
                 self.lose(node, ctx, other);
             } else if is_mute {
@@ -90,16 +90,18 @@ impl Riak {
     /// keepalive tick before the connection's last message.
     pub(super) fn tick_timeouts(&self, node: &Node, now: Instant) -> impl Iterator<Item = Wait> {
         let tick = self.config.tick();
-        (1..).map(NodeId::new).zip(&node.lines).filter(|(_, line)| line.is_open).map(move |(peer, line)| {
-            let more_ticks = if line.heard { TICKS } else { TICKS - 1 - line.silence };
-            let left = node.next_tick.since(now) + tick * u64::from(more_ticks);
-            Wait::new("tick timeout", peer, tick * u64::from(TICKS + 1), left)
-        })
+        (1..).map(NodeId::new).zip(&node.connections).filter(|(_, connection)| connection.is_open).map(
+            move |(peer, connection)| {
+                let more_ticks = if connection.heard { TICKS } else { TICKS - 1 - connection.silence };
+                let left = node.next_tick.since(now) + tick * u64::from(more_ticks);
+                Wait::new("tick timeout", peer, tick * u64::from(TICKS + 1), left)
+            },
+        )
     }
 
     /// Closes the connection to `other`, and marks that peer as unreachable.
     pub(super) fn lose(&self, node: &mut Node, ctx: &mut Ctx<'_>, other: NodeId) {
-        node.lines[other.index()] = Line::default();
+        node.connections[other.index()] = PeerConnection::default();
         ctx.disconnect(other, DISTRIBUTION);
         // Close the reverse direction too, which is a separate connection under the setting `tcp resend`.
         ctx.disconnect(other, DISTRIBUTION.reply());

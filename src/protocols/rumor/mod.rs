@@ -231,7 +231,7 @@ impl<V: Payload> Protocol for RumorOf<V> {
             }
         }
         let deleted = node.table.rows().iter().filter_map(|row| row.says.deleted_at());
-        deleted.for_each(|at| self.remember(ctx, at));
+        deleted.for_each(|at| self.schedule_purge(ctx, at));
         ctx.tick(self.interval, Timer::Turn);
         if self.repair_armed {
             ctx.tick(self.repair_interval, Timer::Repair);
@@ -282,7 +282,7 @@ impl<V: Payload> Protocol for RumorOf<V> {
                 self.hear(node, ctx, from, updates, false);
             }
             Message::Reply(updates) => self.hear(node, ctx, from, updates, true),
-            Message::Feedback { judged, asked } => self.judge(node, ctx, judged, *asked),
+            Message::Feedback { judged, asked } => self.handle_feedback(node, ctx, judged, *asked),
             Message::Busy => self.hunt(node, ctx),
             Message::Repair(message) => self.compare(node, ctx, from, message),
         }
@@ -351,7 +351,7 @@ impl<V: Payload> Protocol for RumorOf<V> {
 
     #[inline(always)]
     fn merely_tells(&self, message: &Message<V>) -> bool {
-        let counts = self.limit > 0 || self.listens() || matches!(self.stop, Stop::Heard(_));
+        let counts = self.limit > 0 || self.uses_feedback() || matches!(self.stop, Stop::Heard(_));
         // Only updates without a payload qualify. With payloads, a node can purge a tombstone and later learn the
         // update again, so even a duplicate must reach the handler.
         size_of::<V>() == 0 && !counts && matches!(message, Message::Push(_) | Message::Reply(_))

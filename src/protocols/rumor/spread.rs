@@ -50,28 +50,28 @@ impl<V: Payload> RumorOf<V> {
                 ctx.send(*peer, message);
             }
             if counts {
-                self.told(node, ctx);
+                self.count_send(node, ctx);
             }
         }
     }
 
     /// Counts one send of each hot update toward the stop rule. Used by the rules that ignore feedback.
-    pub(super) fn told(&self, node: &mut Node<V>, ctx: &mut Context<'_, Self>) {
+    pub(super) fn count_send(&self, node: &mut Node<V>, ctx: &mut Context<'_, Self>) {
         let frozen_round = ctx.frozen_round;
         for row in node.table.rows_mut().iter_mut().filter(|row| row.mark.hot && !is_fresh(row, frozen_round)) {
-            self.bored(row, ctx);
+            self.count_toward_stop(row, ctx);
         }
     }
 
     /// Returns `true` if every send counts toward the stop rule, without feedback ("blind" in Demers et al.).
     #[inline]
     pub(super) fn is_blind(&self) -> bool {
-        !matches!(self.stop, Stop::Never | Stop::Heard(_)) && !self.listens()
+        !matches!(self.stop, Stop::Never | Stop::Heard(_)) && !self.uses_feedback()
     }
 
     /// Returns `true` if the stop rule uses feedback from receivers.
     #[inline]
-    pub(super) fn listens(&self) -> bool {
+    pub(super) fn uses_feedback(&self) -> bool {
         self.feedback && matches!(self.stop, Stop::Counter(_) | Stop::Coin(_))
     }
 
@@ -98,7 +98,7 @@ impl<V: Payload> RumorOf<V> {
             ctx.mark("reply");
             ctx.send(to, Message::Reply(updates));
             if self.is_blind() {
-                self.told(node, ctx);
+                self.count_send(node, ctx);
             }
         }
     }
@@ -113,14 +113,14 @@ impl<V: Payload> RumorOf<V> {
         updates: &Updates<V>,
         asked: bool,
     ) {
-        if !self.listens() {
+        if !self.uses_feedback() {
             // A plain loop, because `for_each` is not inlined here and would cost a call per message.
             for told in updates.iter() {
-                self.weigh(node, ctx, from, told);
+                self.receive_update(node, ctx, from, told);
             }
         } else if !updates.is_empty() {
             let judged = updates.iter().map(|told| {
-                let needed = self.weigh(node, ctx, from, told);
+                let needed = self.receive_update(node, ctx, from, told);
                 Judged { update: told.update, needed }
             });
             let judged = judged.collect();
@@ -130,14 +130,20 @@ impl<V: Payload> RumorOf<V> {
 
     /// Handles one received update, and returns `true` if the node needed it.
     #[inline(always)]
-    pub(super) fn weigh(&self, node: &mut Node<V>, ctx: &mut Context<'_, Self>, from: NodeId, told: &Told<V>) -> bool {
+    pub(super) fn receive_update(
+        &self,
+        node: &mut Node<V>,
+        ctx: &mut Context<'_, Self>,
+        from: NodeId,
+        told: &Told<V>,
+    ) -> bool {
         let needed = self.learn(node, ctx, told, from, Means::Rumor) || is_news(node, ctx, told.update);
         if let Stop::Heard(_) = self.stop
             && let Some(row) = node.table.row_mut(told.update.subject)
             && row.mark.hot
             && row.update == told.update
         {
-            self.bored(row, ctx);
+            self.count_toward_stop(row, ctx);
         }
         if needed {
             ctx.note(Note::Needed(told.update));
@@ -175,7 +181,7 @@ impl<V: Payload> RumorOf<V> {
         }
         ctx.note(Note::Learned { update: told.update, held, from, means });
         if let Some(at) = told.says.deleted_at() {
-            self.remember(ctx, at);
+            self.schedule_purge(ctx, at);
         }
         true
     }
@@ -184,41 +190,47 @@ impl<V: Payload> RumorOf<V> {
     ///
     /// Feedback on a push counts at once. Feedback on replies counts once per round, however many peers asked (Demers
     /// et al. 1987, footnote to Table 3).
-    pub(super) fn judge(&self, node: &mut Node<V>, ctx: &mut Context<'_, Self>, judged: &[Judged], asked: bool) {
+    pub(super) fn handle_feedback(
+        &self,
+        node: &mut Node<V>,
+        ctx: &mut Context<'_, Self>,
+        judged: &[Judged],
+        asked: bool,
+    ) {
         for Judged { update, needed } in judged {
             let row = node.table.row_mut(update.subject);
             let Some(row) = row.filter(|row| row.update.version == update.version && row.mark.hot) else { continue };
             match (asked, needed) {
                 (true, true) => row.mark.feedback |= super::WANTED,
                 (true, false) => row.mark.feedback |= super::UNWANTED,
-                (false, true) => self.encouraged(row),
-                (false, false) => self.bored(row, ctx),
+                (false, true) => self.reset_counter(row),
+                (false, false) => self.count_toward_stop(row, ctx),
             }
         }
     }
 
     pub(super) fn settle_asked(&self, node: &mut Node<V>, ctx: &mut Context<'_, Self>) {
-        if self.mode == Direction::Push || !self.listens() {
+        if self.mode == Direction::Push || !self.uses_feedback() {
             return;
         }
         for row in node.table.rows_mut().iter_mut().filter(|row| row.mark.hot) {
             let feedback = std::mem::take(&mut row.mark.feedback);
             match (feedback & super::WANTED != 0, feedback & super::UNWANTED != 0) {
-                (true, _) => self.encouraged(row),
-                (false, true) => self.bored(row, ctx),
+                (true, _) => self.reset_counter(row),
+                (false, true) => self.count_toward_stop(row, ctx),
                 (false, false) => {}
             }
         }
     }
 
-    pub(super) fn encouraged(&self, row: &mut Row<Heat, V>) {
+    pub(super) fn reset_counter(&self, row: &mut Row<Heat, V>) {
         if self.reset {
             row.mark.count = 0;
         }
     }
 
     /// Counts one contact toward the stop rule, and stops spreading the update if the rule is met.
-    pub(super) fn bored(&self, row: &mut Row<Heat, V>, ctx: &mut Context<'_, Self>) {
+    pub(super) fn count_toward_stop(&self, row: &mut Row<Heat, V>, ctx: &mut Context<'_, Self>) {
         // The count saturates at 255 unless the send limit is higher. The state hashes of saved runs depend on this.
         let ceiling = if let Stop::Sends(limit) = self.stop { limit.max(255) } else { 255 };
         row.mark.count += u16::from(u32::from(row.mark.count) < ceiling);
@@ -261,7 +273,7 @@ impl<V: Payload> RumorOf<V> {
     }
 
     /// Schedules a purge for just after the tombstone's grace period ends.
-    pub(super) fn remember(&self, ctx: &mut Context<'_, Self>, deleted_at: Instant) {
+    pub(super) fn schedule_purge(&self, ctx: &mut Context<'_, Self>, deleted_at: Instant) {
         let left = (deleted_at + self.grace).since(ctx.now);
         ctx.set_timer(left + Duration::from_micros(1), Timer::Purge);
     }

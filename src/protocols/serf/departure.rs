@@ -40,7 +40,7 @@ impl Serf {
     pub(super) fn depart(&self, node: &mut Node, ctx: &mut Ctx<'_>) {
         if node.phase == Phase::Intends {
             node.phase = Phase::Leaves;
-            self.ask_member(node, ctx, false, |swim, member, ctx| swim.leave(member, ctx));
+            self.with_memberlist(node, ctx, false, |swim, member, ctx| swim.leave(member, ctx));
         }
     }
 

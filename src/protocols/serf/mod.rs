@@ -207,7 +207,7 @@ impl Protocol for Serf {
             node.joining = true;
             self.joined(node, ctx, ctx.me);
         }
-        self.ask_member(node, ctx, false, |swim, member, ctx| swim.start(member, ctx, how));
+        self.with_memberlist(node, ctx, false, |swim, member, ctx| swim.start(member, ctx, how));
         let age = self.swim.is_measured().then(|| self.swim.age(ctx.dice, how));
         for (period, timer) in [(self.reconnect_every, Timer::Reconnect), (REAP_INTERVAL, Timer::Reap)] {
             let anywhere = || Duration::from_micros(ctx.dice.bits() % period.micros());
@@ -227,7 +227,7 @@ impl Protocol for Serf {
             Timer::Member(timer) => {
                 node.member.carry(!node.intents.is_empty() || !node.events.is_empty());
                 let was_joining = node.joining && node.member.is_joining();
-                self.ask_member(node, ctx, false, |swim, member, ctx| swim.timer(member, ctx, timer));
+                self.with_memberlist(node, ctx, false, |swim, member, ctx| swim.timer(member, ctx, timer));
                 if was_joining && node.member.has_joined() {
                     self.finish_join(node, ctx);
                 }
@@ -255,7 +255,7 @@ impl Protocol for Serf {
     fn message(&self, node: &mut Node, ctx: &mut Ctx<'_>, from: NodeId, packet: &Packet) {
         let Packet { below, above, .. } = packet;
         let (is_ping, is_welcome) = (below.is_ping(), below.is_state_reply() && node.joining);
-        self.ask_member(node, ctx, is_ping, |swim, member, ctx| swim.message(member, ctx, from, below));
+        self.with_memberlist(node, ctx, is_ping, |swim, member, ctx| swim.message(member, ctx, from, below));
         match above {
             Above::Nothing => {}
             Above::News(news) => self.hear(node, ctx, from, news),
@@ -278,7 +278,7 @@ impl Protocol for Serf {
     fn refused(&self, node: &mut Node, ctx: &mut Ctx<'_>, to: NodeId) {
         node.end_reconnect(to, ctx.steady);
         let was_joining = node.joining && node.member.is_joining();
-        self.ask_member(node, ctx, false, |swim, member, ctx| swim.refused(member, ctx, to));
+        self.with_memberlist(node, ctx, false, |swim, member, ctx| swim.refused(member, ctx, to));
         if was_joining && node.member.has_joined() {
             self.finish_join(node, ctx);
         }
@@ -302,7 +302,7 @@ impl Protocol for Serf {
             }
             Order::Do(request) => {
                 node.joining = true;
-                self.seek(node, ctx, request.other);
+                self.push_pull_with(node, ctx, request.other);
             }
         }
     }
@@ -414,7 +414,7 @@ impl Serf {
     }
 
     /// Runs `act` on the nested memberlist node, and handles its effects. `to_ping` is set if `act` answers a ping.
-    fn ask_member(
+    fn with_memberlist(
         &self,
         node: &mut Node,
         ctx: &mut Ctx<'_>,
@@ -465,7 +465,7 @@ impl Serf {
     }
 
     /// Starts a push-pull with `seed`, which need not be a known member.
-    fn seek(&self, node: &mut Node, ctx: &mut Ctx<'_>, seed: NodeId) {
-        self.ask_member(node, ctx, false, |swim, member, ctx| swim.contact(member, ctx, seed));
+    fn push_pull_with(&self, node: &mut Node, ctx: &mut Ctx<'_>, seed: NodeId) {
+        self.with_memberlist(node, ctx, false, |swim, member, ctx| swim.contact(member, ctx, seed));
     }
 }

@@ -106,7 +106,7 @@ impl Serf {
         } else if !packet.below.is_stream() {
             if node.phase == Phase::Leaves {
                 let below = &mut packet.below;
-                self.ask_member(node, ctx, false, |swim, member, ctx| swim.catch_up(member, ctx, below));
+                self.with_memberlist(node, ctx, false, |swim, member, ctx| swim.catch_up(member, ctx, below));
             }
             packet.extra = if to_ping && packet.below.is_ack() { COORDINATE } else { 0 };
             self.fill(node, ctx, &mut packet);

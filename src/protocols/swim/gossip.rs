@@ -17,7 +17,7 @@ impl Swim {
     pub(super) fn gossip_tick(&self, node: &mut Node, ctx: &mut Ctx<'_>) {
         ctx.set_timer(self.config.gossip_interval, Timer::Gossip);
         if node.leaving {
-            self.quit_when_said(node, ctx);
+            self.quit_if_leave_sent(node, ctx);
         }
         let has_news = !node.facts.is_empty() || !node.broadcasts.is_empty() || node.carries;
         if !self.config.gossip || !has_news {
@@ -37,9 +37,10 @@ impl Swim {
     /// Chooses the gossip targets. Members that were recently declared dead are eligible too, so that they can refute.
     fn choose_listeners(&self, node: &Node, ctx: &mut Ctx<'_>) -> Chosen {
         let recent = self.config.gossip_to_the_dead;
-        let graves = &node.graves;
-        let is_fresh =
-            |ctx: &Ctx<'_>, subject| graves.iter().any(|grave| grave.is_of(subject) && grave.age(ctx.steady) <= recent);
+        let dead_members = &node.dead_members;
+        let is_fresh = |ctx: &Ctx<'_>, subject| {
+            dead_members.iter().any(|record| record.is_of(subject) && record.age(ctx.steady) <= recent)
+        };
         let listens = |ctx: &Ctx<'_>, target| match standing(ctx, target).state() {
             Some(State::Alive | State::Suspect | State::Condemned) => target != ctx.me,
             Some(State::Dead) => is_fresh(ctx, target),

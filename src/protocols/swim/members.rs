@@ -27,13 +27,13 @@ const BATCH: usize = u32::BITS as usize;
 /// A record of a dead or left member. It is compact because a run may hold millions: the time is in milliseconds, and
 /// wraps after about 50 days.
 #[derive(Clone, Copy, Debug)]
-pub struct Grave {
+pub struct DeadMember {
     since_ms: u32,
     subject: u16,
     left: bool,
 }
 
-impl Grave {
+impl DeadMember {
     fn new(fact: Fact, now: Instant) -> Self {
         let left = fact.standing().state() == Some(State::Left);
         Self { since_ms: (now.micros() / 1_000) as u32, subject: fact.subject().number() as u16, left }
@@ -52,8 +52,8 @@ impl Grave {
 impl Node {
     /// Formats the number of members in each state. This node counts as alive.
     pub(super) fn census(&self) -> String {
-        let left = self.graves.iter().filter(|grave| grave.left).count();
-        let (suspect, dead) = (self.suspicions.iter().count(), self.graves.len() - left);
+        let left = self.dead_members.iter().filter(|record| record.left).count();
+        let (suspect, dead) = (self.suspicions.iter().count(), self.dead_members.len() - left);
         let alive = self.members as usize - suspect - dead - left;
         format!("{alive} alive, {suspect} suspect, {dead} dead, {left} left")
     }
@@ -77,11 +77,11 @@ impl Swim {
                 standing.may_yield_to(told)
             });
             if prefetches && news != 0 {
-                let burials = set_bits(news).filter(|index| facts[*index].standing().is_gone()).count();
+                let deaths = set_bits(news).filter(|index| facts[*index].standing().is_gone()).count();
                 node.suspicions.prefetch(set_bits(news).map(|index| held[index].place()));
                 // Declaring a member dead moves the last suspicion into the freed index, so prefetch the states of the
                 // last suspects too.
-                node.suspicions.last_subjects(burials).for_each(|subject| _ = black_box(standing(ctx, subject)));
+                node.suspicions.last_subjects(deaths).for_each(|subject| _ = black_box(standing(ctx, subject)));
             }
             // Clear the bits of repeated accusations. The processor cannot predict which those are, so avoid branching.
             for index in set_bits(news) {
@@ -109,7 +109,7 @@ impl Swim {
             Some(State::Suspect) if held.is_suspect() => self.confirm(node, ctx, fact, held),
             Some(State::Suspect) => self.suspect(node, ctx, fact, held),
             Some(State::Alive) => self.revive(node, ctx, fact, held),
-            _ => self.bury(node, ctx, fact, held),
+            _ => self.mark_dead_or_left(node, ctx, fact, held),
         }
     }
 
@@ -118,9 +118,9 @@ impl Swim {
         if held == Standing::UNKNOWN {
             node.members += 1;
         } else if held.is_suspect() {
-            acquit(node, ctx, held);
+            remove_suspicion(node, ctx, held);
         } else if held.is_gone() {
-            node.graves.retain(|grave| !grave.is_of(fact.subject()));
+            node.dead_members.retain(|record| !record.is_of(fact.subject()));
         }
         self.believe(node, ctx, fact, held);
     }
@@ -156,12 +156,12 @@ impl Swim {
     }
 
     /// Marks a member as dead or left, and ends any suspicion of it.
-    fn bury(&self, node: &mut Node, ctx: &mut Ctx<'_>, fact: Fact, held: Standing) {
+    fn mark_dead_or_left(&self, node: &mut Node, ctx: &mut Ctx<'_>, fact: Fact, held: Standing) {
         if held.is_suspect() {
-            acquit(node, ctx, held);
+            remove_suspicion(node, ctx, held);
         }
-        make_room(&mut node.graves);
-        node.graves.push(Grave::new(fact, ctx.steady));
+        make_room(&mut node.dead_members);
+        node.dead_members.push(DeadMember::new(fact, ctx.steady));
         self.believe(node, ctx, fact, held);
     }
 
@@ -220,7 +220,12 @@ impl Swim {
             }
             let held = standing(ctx, subject);
             ctx.mark("condemn").about(subject);
-            self.bury(node, ctx, Fact::dead(subject, held.incarnation(), ctx.me, &self.config.format), held);
+            self.mark_dead_or_left(
+                node,
+                ctx,
+                Fact::dead(subject, held.incarnation(), ctx.me, &self.config.format),
+                held,
+            );
         }
         set_alarm(node, ctx, next);
     }
@@ -228,12 +233,12 @@ impl Swim {
     /// Erases the members that have been dead or left for longer than `gossip-to-the-dead`.
     pub(super) fn erase_the_dead(&self, node: &mut Node, ctx: &mut Ctx<'_>) {
         let keep = self.config.gossip_to_the_dead;
-        let erased = node.graves.partition_point(|grave| grave.age(ctx.steady) > keep);
-        for grave in node.graves.drain(..erased) {
-            ctx.commons.set(ctx.me, NodeId::new(u32::from(grave.subject)), Standing::UNKNOWN);
+        let erased = node.dead_members.partition_point(|record| record.age(ctx.steady) > keep);
+        for record in node.dead_members.drain(..erased) {
+            ctx.commons.set(ctx.me, NodeId::new(u32::from(record.subject)), Standing::UNKNOWN);
             node.members -= 1;
         }
-        give_back(&mut node.graves);
+        give_back(&mut node.dead_members);
     }
 }
 
@@ -241,10 +246,10 @@ impl Swim {
 #[inline(always)]
 fn prefetch_node(node: &Node) {
     node.facts.prefetch_header();
-    prefetch::item(node.graves.last(), |grave| grave.since_ms);
+    prefetch::item(node.dead_members.last(), |record| record.since_ms);
     // Declaring a member dead moves the last suspicion in the list, so prefetch more of the list's end once some
     // members are dead.
-    node.suspicions.prefetch_last(if node.graves.is_empty() { 1 } else { 12 });
+    node.suspicions.prefetch_last(if node.dead_members.is_empty() { 1 } else { 12 });
 }
 
 /// Returns whether the membership update `fact` repeats an accusation that was already counted. This is common during a
@@ -266,7 +271,7 @@ fn set_bits(mut bits: u32) -> impl Iterator<Item = usize> {
 }
 
 /// Removes a suspicion. If another one moves to its index, updates the index in that suspect's state.
-fn acquit(node: &mut Node, ctx: &mut Ctx<'_>, held: Standing) {
+fn remove_suspicion(node: &mut Node, ctx: &mut Ctx<'_>, held: Standing) {
     if let Some(moved) = node.suspicions.remove(held.place()) {
         let there = standing(ctx, moved).with_place(held.place());
         ctx.commons.set(ctx.me, moved, there);
@@ -289,9 +294,14 @@ mod tests {
     #[test]
     fn a_grave_is_no_older_than_it_is_after_fifty_days() {
         for days in [0, 49, 50, 400] {
-            let dug = Instant::ZERO + Duration::from_secs(86_400 * days);
-            let grave = Grave::new(Fact::dead(NodeId::new(1), 1, NodeId::new(2), &Format::with_metadata(0)), dug);
-            assert_eq!(grave.age(dug + Duration::from_micros(30_000_123)), Duration::from_micros(30_000_123), "{days}");
+            let died_at = Instant::ZERO + Duration::from_secs(86_400 * days);
+            let record =
+                DeadMember::new(Fact::dead(NodeId::new(1), 1, NodeId::new(2), &Format::with_metadata(0)), died_at);
+            assert_eq!(
+                record.age(died_at + Duration::from_micros(30_000_123)),
+                Duration::from_micros(30_000_123),
+                "{days}"
+            );
         }
     }
 }

@@ -13,7 +13,7 @@ use crate::time::Duration;
 
 /// How long a leaving node waits for its leave message to be sent (Serf's `config.go: BroadcastTimeout`; memberlist
 /// takes it from the caller).
-const GOODBYE: Duration = Duration::from_secs(5);
+const LEAVE_TIMEOUT: Duration = Duration::from_secs(5);
 
 /// The number of join attempts before a pause. Consul's `retry_join` usually lists three servers.
 const ADDRESSES: u32 = 3;
@@ -108,7 +108,7 @@ impl Swim {
         node.leaving = true;
         ctx.commons.set(ctx.me, ctx.me, Standing::new(State::Left, node.incarnation));
         node.facts.push_lazily(Fact::dead(ctx.me, node.incarnation, ctx.me, &self.config.format));
-        ctx.set_timer(GOODBYE, Timer::Quit);
+        ctx.set_timer(LEAVE_TIMEOUT, Timer::Quit);
     }
 
     /// Stops a leaving node right after the last transmission of its leave message. memberlist is notified then
@@ -116,13 +116,13 @@ impl Swim {
     #[inline]
     pub(super) fn quit_at_once(&self, node: &Node, ctx: &mut Ctx<'_>) {
         if node.leaving && self.config.measured {
-            self.quit_when_said(node, ctx);
+            self.quit_if_leave_sent(node, ctx);
         }
     }
 
     /// Stops the node if its leave message is out of the broadcast queue, or if no other member is alive.
     #[cold]
-    pub(super) fn quit_when_said(&self, node: &Node, ctx: &mut Ctx<'_>) {
+    pub(super) fn quit_if_leave_sent(&self, node: &Node, ctx: &mut Ctx<'_>) {
         let is_said = || !node.facts.iter().any(|fact| fact.subject() == ctx.me);
         let is_heard = || (1..=self.config.nodes).map(NodeId::new).any(|other| standing(ctx, other).is_alive());
         if is_said() || !is_heard() {

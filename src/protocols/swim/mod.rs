@@ -75,7 +75,7 @@ use crate::time::{Duration, Instant};
 use config::Config;
 pub use config::KNOBS;
 pub(crate) use config::{MAX_FANOUT, MAX_MULTIPLIER, MAX_TIME};
-use members::Grave;
+use members::DeadMember;
 pub use membership::{JOIN, LEAVE};
 use message::{Body, Broadcast, Fact};
 pub use message::{COMPOUND, EVENT, KINDS, Message};
@@ -143,7 +143,7 @@ pub struct Node {
     alarm: Instant,
     suspicions: Suspicions,
     /// The members that are dead or have left and are not erased yet, oldest first.
-    graves: Vec<Grave>,
+    dead_members: Vec<DeadMember>,
 }
 
 /// A member's timers.
@@ -220,7 +220,7 @@ impl Protocol for Swim {
             relays: SmallVec::new(),
             suspicions: Suspicions::default(),
             alarm: Instant::NEVER,
-            graves: Vec::new(),
+            dead_members: Vec::new(),
             facts: BroadcastQueue::default(),
             heard: Table::default(),
             broadcasts: BroadcastQueue::default(),
@@ -418,8 +418,8 @@ impl Protocol for Swim {
 
     fn heap<'a>(&self, nodes: impl Iterator<Item = &'a Node>, commons: &Views<Standing>) -> usize {
         let of = |node: &Node| {
-            let (suspicions, graves) = (node.suspicions.iter().count(), node.graves.len());
-            suspicions * size_of::<Suspicion>() + graves * size_of::<Grave>() + node.facts.size()
+            let (suspicions, dead_members) = (node.suspicions.iter().count(), node.dead_members.len());
+            suspicions * size_of::<Suspicion>() + dead_members * size_of::<DeadMember>() + node.facts.size()
         };
         commons.size() + nodes.map(of).sum::<usize>()
     }

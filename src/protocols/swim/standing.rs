@@ -217,9 +217,9 @@ mod tests {
                 assert_eq!(yields, counts, "{held:?} at 5, {news:?} at {incarnation}");
             }
         }
-        let of_a_stranger =
+        let for_unknown_member =
             [Alive, Suspect, Dead, Left].map(|news| Standing::UNKNOWN.yields_to(Standing::new(news, 1)));
-        assert_eq!(of_a_stranger, [true, false, false, false]);
+        assert_eq!(for_unknown_member, [true, false, false, false]);
     }
 
     #[test]

@@ -14,13 +14,13 @@ use crate::topology::Shape;
 
 /// The settings that a run may change and still use a fast path. All others must have their defaults: no stop rule, no
 /// anti-entropy, no limits, and an ideal network and machines.
-const TURNED: [&str; 8] = ["clock", "fanout", "interval", "latency", "loss", "mode", "value-bytes", "zones"];
+const ALLOWED_SETTINGS: [&str; 8] = ["clock", "fanout", "interval", "latency", "loss", "mode", "value-bytes", "zones"];
 
 /// Returns the fast path for these settings, or `None` if none applies.
 pub(super) fn of(rumor: Rumor, settings: &Settings) -> Option<Box<dyn Sprint>> {
     let plain = settings.shape == Shape::Mesh
         && settings.nodes > 2
-        && settings.changed().all(|(name, _)| TURNED.contains(&name));
+        && settings.changed().all(|(name, _)| ALLOWED_SETTINGS.contains(&name));
     match settings.choice("clock") {
         "rounds" if plain => rounds::Rounds::new(rumor, settings).map(boxed),
         "timers" if plain => timers::Timers::new(rumor, settings).map(boxed),

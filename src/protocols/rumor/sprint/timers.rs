@@ -29,7 +29,7 @@ const _: () = assert!(MAX_NODES <= 1 << NODE_BITS && NODE_BITS + SLOT_BITS <= u3
 pub struct Timers {
     rumor: Rumor,
     nodes: u32,
-    road: Road,
+    network: NetworkModel,
     /// The timers in firing order, each packed as `phase << NODE_BITS | node index`.
     turns: Vec<u64>,
     /// Each node's RNG, in the order of `turns`. `sent` counts each node's messages, in the same order.
@@ -48,7 +48,7 @@ pub struct Timers {
 
 /// The fanout and network parameters for sending a node's messages. Mirrors the model in `sim::network`.
 #[derive(Clone, Copy)]
-struct Road {
+struct NetworkModel {
     fanout: usize,
     others: u32,
     /// The minimum delay in microseconds. Delays are uniform in `shortest..shortest + span`.
@@ -75,7 +75,7 @@ impl Timers {
         let fits = shortest >= slot && longest < rumor.interval && longest < slot * (SLOTS as u64 - 1);
         let others = settings.nodes - 1;
         let pushes = rumor.mode == Direction::Push && rumor.fanout < others;
-        let road = Road {
+        let network = NetworkModel {
             fanout: rumor.fanout as usize,
             others,
             shortest: shortest.micros(),
@@ -95,7 +95,7 @@ impl Timers {
             writer: NodeId::NOBODY,
             nodes: settings.nodes,
             rumor,
-            road,
+            network,
         })
     }
 
@@ -113,7 +113,7 @@ impl Timers {
         self.knows.fill(0);
         self.wheel.iter_mut().for_each(Vec::clear);
         (self.on_their_way, self.next, self.round, self.writer) = (0, 0, 0, writer);
-        self.road.key = key(Purpose::Network);
+        self.network.key = key(Purpose::Network);
     }
 
     /// Marks the node at `index` as informed. Returns `true` if it was informed already.
@@ -145,14 +145,14 @@ impl Timers {
             if self.knows[node as usize >> 6] >> (node & 63) & 1 == 1 {
                 let (wheel, mut arrive) = (&mut self.wheel, 0);
                 let dice = &mut self.dice[self.next];
-                count.lost += self.road.tell(node, dice, &mut self.sent[self.next], |delay, target| {
+                count.lost += self.network.tell(node, dice, &mut self.sent[self.next], |delay, target| {
                     let due = at + delay;
                     let within = due as u32 & ((1 << SLOT_BITS) - 1);
                     wheel[(due >> SLOT_BITS) as usize % SLOTS].push(within << NODE_BITS | target);
                     arrive += 1;
                 });
                 self.on_their_way += arrive;
-                count.sent += self.road.fanout as u64;
+                count.sent += self.network.fanout as u64;
             }
             self.turn_over();
         }
@@ -207,12 +207,12 @@ impl Timers {
             let at = self.next_turn();
             let (node, dice) = (node_of(self.turns[self.next]), &mut self.dice[self.next]);
             let mut arrive = 0;
-            count.lost += self.road.tell(node, dice, &mut self.sent[self.next], |delay, _| {
+            count.lost += self.network.tell(node, dice, &mut self.sent[self.next], |delay, _| {
                 arrive += u64::from(at + delay <= end);
             });
             count.delivered += arrive;
             count.turns += 1;
-            count.sent += self.road.fanout as u64;
+            count.sent += self.network.fanout as u64;
             self.turn_over();
         }
     }
@@ -223,7 +223,7 @@ fn node_of(turn: u64) -> u32 {
     turn as u32 & NODE
 }
 
-impl Road {
+impl NetworkModel {
     /// Sends one node's messages for a round, and returns the number lost.
     ///
     /// Calls `arrives` with the delay and target of each message that is not lost.
