@@ -2,6 +2,7 @@
 
 pub(crate) mod branches;
 pub(crate) mod commands;
+mod injected_text;
 pub mod log;
 pub mod message;
 pub mod minds;
@@ -9,7 +10,6 @@ pub mod reports;
 mod status;
 pub mod trace;
 pub mod why;
-mod words;
 
 use crate::knob::Problem;
 use crate::observe::Tally;
@@ -196,14 +196,14 @@ impl<P: Protocol> Run<P> {
 
     /// Reapplies the choice of watched update after the run has moved. Each checkpoint has its own copy of the
     /// observer, and the chosen update may exist at the new time but not the old, or vice versa.
-    fn watch_again(&mut self) {
+    fn reapply_watch(&mut self) {
         let chosen = self.watched.checked_sub(1).and_then(|place| self.present().tally().order().get(place).copied());
         self.history.present_mut().observer_mut().watch(chosen);
     }
 
     /// Returns inspector rows with the correct result of the node's latest service lookup, and the lookup's age. The
     /// protocol cannot supply these, as only the simulator knows which nodes are up.
-    fn truth_about(&self, node: NodeId) -> Vec<(String, String)> {
+    fn lookup_facts(&self, node: NodeId) -> Vec<(String, String)> {
         let run = self.present();
         let Some(answer) = run.protocol().answer(run.node(node)) else { return Vec::new() };
         let up = answer.right.iter().filter(|node| run.is_up(**node)).map(NodeId::to_string).collect::<Vec<_>>();
@@ -216,13 +216,13 @@ impl<P: Protocol> Run<P> {
 impl<P: Protocol> Engine for Run<P> {
     fn advance(&mut self, until: Instant, max_events: u64) -> u64 {
         let events = self.history.advance(until, max_events);
-        self.watch_again();
+        self.reapply_watch();
         events
     }
 
     fn step(&mut self) -> bool {
         let happened = self.history.step();
-        self.watch_again();
+        self.reapply_watch();
         happened
     }
 
@@ -232,7 +232,7 @@ impl<P: Protocol> Engine for Run<P> {
 
     fn command(&mut self, text: &str) -> Result<(), Problem> {
         self.history.command(text, &branches::still_planned(self.present().commands(), &self.planned))?;
-        self.watch_again();
+        self.reapply_watch();
         Ok(())
     }
 
@@ -252,12 +252,12 @@ impl<P: Protocol> Engine for Run<P> {
 
     fn seek(&mut self, at: Instant) {
         self.history.seek(at);
-        self.watch_again();
+        self.reapply_watch();
     }
 
     fn rewind(&mut self, at: Instant) {
         self.history.rewind(at);
-        self.watch_again();
+        self.reapply_watch();
     }
 
     fn restore(&mut self, setup: &Setup, at: Instant, seen: Instant) -> Result<(), Problem> {
@@ -287,7 +287,7 @@ impl<P: Protocol> Engine for Run<P> {
             ));
         }
         self.history.enter(branch);
-        self.watch_again();
+        self.reapply_watch();
         Ok(())
     }
 
@@ -297,7 +297,7 @@ impl<P: Protocol> Engine for Run<P> {
             return Err(no_such_update(tally, number));
         }
         self.watched = number;
-        self.watch_again();
+        self.reapply_watch();
         Ok(())
     }
 
@@ -367,7 +367,7 @@ impl<P: Protocol> Engine for Run<P> {
     fn inspect(&self, node: NodeId) -> Result<NodeView, Problem> {
         let run = self.present();
         exists(node, run.settings().nodes)?;
-        let view = words::view(run, node);
+        let view = injected_text::view(run, node);
         let story = run.observer().watched_story();
         let heard = story.map(|story| story.heard[node.index()]).filter(|at| *at != Instant::NEVER);
         Ok(NodeView {
@@ -377,7 +377,7 @@ impl<P: Protocol> Engine for Run<P> {
             zone: run.zone(node),
             known: view.known,
             truth: newest(run.tally()),
-            facts: [view.facts, self.truth_about(node)].concat(),
+            facts: [view.facts, self.lookup_facts(node)].concat(),
             fault: run.fault(node).map(str::to_string),
             neighbours: run.topology().neighbours(node).take(LISTED_NEIGHBORS).collect(),
             degree: run.topology().degree(node),

@@ -14,7 +14,7 @@ use crate::dice::{self, Dice, Purpose};
 use crate::knob::Problem;
 use crate::protocol::{
     Belief, Context, Effect, Effectiveness, NodeId, Note, Order, Portable, Protocol, Request, Start, Update, View,
-    spell_out,
+    expand_repeated_sends,
 };
 use crate::settings::Settings;
 use crate::sim::clock::Clock;
@@ -175,7 +175,7 @@ impl<P: Protocol> Host<P> {
         };
         handler(&self.protocol, &mut self.state, &mut ctx);
         let mut did = ctx.effect;
-        spell_out(&mut effects);
+        expand_repeated_sends(&mut effects);
         for (position, effect) in effects.into_iter().enumerate() {
             let (after, timer) = match effect {
                 Effect::Timer(after, timer) => (after, timer),

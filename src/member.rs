@@ -86,7 +86,7 @@ pub trait Member {
 }
 
 #[derive(Clone)]
-struct Real<P: Portable> {
+struct ErasedHost<P: Portable> {
     host: Host<P>,
     me: NodeId,
     nodes: u32,
@@ -100,10 +100,10 @@ fn open<P: Portable>(setup: &Setup, me: NodeId, rng_seed: u64) -> Opened {
     }
     let host = Host::<P>::new(&settings, me, rng_seed).map_err(|problem| vec![problem])?;
     let nodes = settings.nodes;
-    Ok((settings, Box::new(Real { host, me, nodes })))
+    Ok((settings, Box::new(ErasedHost { host, me, nodes })))
 }
 
-impl<P: Portable> Member for Real<P> {
+impl<P: Portable> Member for ErasedHost<P> {
     fn copy(&self) -> Box<dyn Member> {
         Box::new(self.clone())
     }

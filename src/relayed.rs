@@ -50,10 +50,10 @@ impl Relayed {
         Ok(Self { node, nodes: settings.nodes, said: String::new() })
     }
 
-    /// Starts the node. `door` is the seed node to join through, or 0 for none.
-    pub fn start(&mut self, now: Times, door: u32) {
-        self.node.start(now, if door == 0 { Start::Recovered } else { Start::Joining(NodeId::new(door)) });
-        self.tell(report::does);
+    /// Starts the node. `contact` is the seed node to join through, or 0 for none.
+    pub fn start(&mut self, now: Times, contact: u32) {
+        self.node.start(now, if contact == 0 { Start::Recovered } else { Start::Joining(NodeId::new(contact)) });
+        self.flush_outputs(report::does);
     }
 
     /// Handles a line from the relay, ignoring it if it is invalid. Then fires the timers that are due.
@@ -63,19 +63,19 @@ impl Relayed {
             // Both protocols that phones run (SWIM and Python programs) accept writes, so the result can be ignored.
             ("write", _) => _ = self.node.order(now, Order::Inject),
             ("refused", by) => self.node.refused(now, NodeId::new(by.parse().unwrap_or(0))),
-            ("recount", _) => self.recount(),
+            ("recount", _) => self.report_state(),
             ("room", nodes) => self.node.meet(nodes.parse().unwrap_or(1)),
-            (from, letter) => _ = self.take_in(now, from, letter),
+            (from, letter) => _ = self.receive_message(now, from, letter),
         }
         self.node.wake(now);
-        self.tell(report::does);
+        self.flush_outputs(report::does);
     }
 
-    fn take_in(&mut self, now: Times, from: &str, letter: &str) -> Option<()> {
+    fn receive_message(&mut self, now: Times, from: &str, letter: &str) -> Option<()> {
         let (sent, bytes) = letter.split_once(' ')?;
         let (from, sent): (u32, u64) = (from.parse().ok()?, sent.parse().ok()?);
-        let effect = self.node.hear(now, NodeId::new(from), &bytes_of(bytes)?)?;
-        self.tell(|notes| Some(report::hears(from, sent, effect, notes)));
+        let effect = self.node.hear(now, NodeId::new(from), &from_hex(bytes)?)?;
+        self.flush_outputs(|notes| Some(report::hears(from, sent, effect, notes)));
         Some(())
     }
 
@@ -102,7 +102,7 @@ impl Relayed {
     }
 
     /// Reports all of the node's updates and membership states, so that the relay can catch up after missing lines.
-    fn recount(&mut self) {
+    fn report_state(&mut self) {
         let learned = self.node.view().known.into_iter().filter(|known| known.version > 0);
         let learned = learned.map(|known| format!(" learned:{}:{}", known.origin, known.version)).collect::<String>();
         let believed = (1..=self.nodes).map(|node| (node, self.node.belief(NodeId::new(node))));
@@ -113,15 +113,15 @@ impl Relayed {
 
     /// Appends the node's pending outputs to the text for the relay: first one line for its events, which `found`
     /// formats, then a line for each message.
-    fn tell(&mut self, found: impl Fn(&[Note]) -> Option<String>) {
+    fn flush_outputs(&mut self, found: impl Fn(&[Note]) -> Option<String>) {
         let (mut notes, mut sends) = (Vec::new(), String::new());
         for wish in self.node.wishes() {
             match wish {
                 Wish::Note(note) => notes.push(note),
                 Wish::Send { to, bytes, wire, tells } => {
                     let line = report::sends(to, (wire.kind, bytes.len() as u32), &tells);
-                    let road = if wire.stream { '=' } else { '|' };
-                    sends += &format!("{line}{road}{}\n", text_of(&bytes));
+                    let transport = if wire.stream { '=' } else { '|' };
+                    sends += &format!("{line}{transport}{}\n", to_hex(&bytes));
                 }
                 Wish::Fault(why) => sends += &format!("fails {}\n", why.replace('\n', " ")),
                 Wish::Say(_) | Wish::Quit => {}
@@ -132,11 +132,11 @@ impl Relayed {
     }
 }
 
-fn text_of(bytes: &[u8]) -> String {
+fn to_hex(bytes: &[u8]) -> String {
     bytes.iter().map(|byte| format!("{byte:02x}")).collect()
 }
 
-fn bytes_of(text: &str) -> Option<Vec<u8>> {
+fn from_hex(text: &str) -> Option<Vec<u8>> {
     let digits = text.as_bytes().chunks(2);
     digits.map(|two| u8::from_str_radix(std::str::from_utf8(two).ok()?, 16).ok()).collect()
 }

@@ -135,7 +135,7 @@ impl Settings {
         }
         let mut values: Vec<_> = knobs.iter().map(|knob| (*knob, knob.default_value())).collect();
         for (name, text) in &setup.knobs {
-            let _ = turn(&mut values, name, text).map_err(&mut keep);
+            let _ = set_value(&mut values, name, text).map_err(&mut keep);
         }
         match (nodes, seed, shape) {
             (Some(nodes), Some(seed), Some(shape)) if problems.is_empty() => {
@@ -160,7 +160,7 @@ impl Settings {
 
     /// Parses `text` as the new value of setting `name`. On error, nothing changes.
     pub fn set(&mut self, name: &str, text: &str) -> Result<(), Problem> {
-        turn(&mut self.values, name, text)
+        set_value(&mut self.values, name, text)
     }
 
     /// Returns whether a setting with this name is declared.
@@ -257,7 +257,7 @@ impl Settings {
     }
 }
 
-fn turn(values: &mut [(Knob, Value)], name: &str, text: &str) -> Result<(), Problem> {
+fn set_value(values: &mut [(Knob, Value)], name: &str, text: &str) -> Result<(), Problem> {
     match values.iter_mut().find(|(knob, _)| knob.name == name) {
         Some((knob, value)) => {
             *value = knob.parse(text)?;

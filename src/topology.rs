@@ -140,8 +140,8 @@ fn check_lists(lists: &[(u32, Vec<u32>)], nodes: u32) -> Result<(), Problem> {
     for (node, peers) in lists {
         let named_twice = !seen.insert(*node);
         let outside = std::iter::once(node).chain(peers).find(|n| !(1..=nodes).contains(*n));
-        let message = if let Some(stranger) = outside {
-            format!("The neighbor lists include node {stranger}, but nodes are numbered 1 to {nodes}.")
+        let message = if let Some(unknown_node) = outside {
+            format!("The neighbor lists include node {unknown_node}, but nodes are numbered 1 to {nodes}.")
         } else if named_twice {
             format!("Node {node} has two neighbor lists. Combine them into one.")
         } else if peers.contains(node) {

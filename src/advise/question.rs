@@ -206,9 +206,7 @@ impl Question<'_> {
         let current = now.get(knob).map_or(*usual, String::as_str);
         let known = self.reading.product.knob(knob);
         let differs = |value: &String| {
-            known
-                .parse(value)
-                .is_ok_and(|value| Ok(value) != known.parse(current) && is_more_than_none(known.kind, value))
+            known.parse(value).is_ok_and(|value| Ok(value) != known.parse(current) && is_nonzero(known.kind, value))
         };
         let scaled = [0.5, 2.0, 4.0].into_iter().filter_map(|factor| scaled(current, factor));
         let values = std::iter::once(usual.to_string()).chain(scaled).map(|value| within(known.kind, &value));
@@ -240,7 +238,7 @@ const USUAL: [(&str, &str, &str); 10] = [
 ];
 
 /// Returns whether `value` is nonzero. Zero means "use the profile's default", so it is not worth trying.
-fn is_more_than_none(kind: Kind, value: Value) -> bool {
+fn is_nonzero(kind: Kind, value: Value) -> bool {
     !matches!((kind, value), (Kind::Int(..), Value::Int(0)) | (Kind::Time(..), Value::Time(Duration::ZERO)))
 }
 

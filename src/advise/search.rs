@@ -15,7 +15,7 @@ const CRASHES: usize = 200;
 /// samples.
 const MANY_MEMBERS: usize = 300;
 /// The minimum to which a run count is reduced for a large cluster.
-const FEWEST: usize = 3;
+const MIN_RUNS: usize = 3;
 /// The number of crash runs for a first estimate.
 const FIRST: usize = 20;
 /// The number of idle runs, which measure traffic.
@@ -25,15 +25,15 @@ const PAUSES: usize = 20;
 /// The number of runs in the first, quick test of a candidate change.
 const TRIALS: usize = 7;
 /// The number of crash runs that measure a candidate change after it has passed the quick test.
-const PROOFS: usize = 20;
+const CONFIRMATION_RUNS: usize = 20;
 /// How many of the faster variants are measured in one batch, fastest first.
 const FINALISTS: usize = 3;
 /// A change is recommended for speed only if it cuts the median detection time to less than this fraction.
-const WORTH: f64 = 0.9;
+const MAX_TIME_RATIO: f64 = 0.9;
 /// If at least this share of pauses causes a false positive, reducing false positives takes priority over speed.
 const FLAPPING: f64 = 0.2;
 /// A change counts as reducing false positives if it cuts their rate to at most this fraction.
-const SPARED: f64 = 0.5;
+const MAX_FALSE_POSITIVE_RATIO: f64 = 0.5;
 
 /// The metrics to read from each run, which are the columns of [`Found`].
 pub const MEASURES: [&str; 4] = ["detect_all", "bytes_rate", "false_verdicts", "delay_last"];
@@ -166,13 +166,13 @@ impl Found {
     }
 }
 
-/// Scales down the count `runs` for a cluster larger than [`MANY_MEMBERS`]. Returns at least [`FEWEST`].
-fn fewer(runs: usize, members: u32) -> usize {
-    (runs * MANY_MEMBERS / MANY_MEMBERS.max(members as usize)).max(FEWEST)
+/// Scales down the count `runs` for a cluster larger than [`MANY_MEMBERS`]. Returns at least [`MIN_RUNS`].
+fn scaled_runs(runs: usize, members: u32) -> usize {
+    (runs * MANY_MEMBERS / MANY_MEMBERS.max(members as usize)).max(MIN_RUNS)
 }
 
 /// Returns the median detection time in seconds. A run without full detection counts as infinite.
-fn middle(rows: &[Row]) -> f64 {
+fn median_detection(rows: &[Row]) -> f64 {
     let mut times: Vec<f64> = rows.iter().map(|row| if row[0].is_nan() { f64::INFINITY } else { row[0] }).collect();
     times.sort_by(f64::total_cmp);
     times.get(times.len() / 2).copied().unwrap_or(f64::INFINITY)
@@ -194,7 +194,7 @@ impl<'a> Search<'a> {
 
     /// Returns the default number of crash runs for a cluster of `members` nodes.
     pub fn usual_crashes(members: u32) -> u32 {
-        fewer(CRASHES, members) as u32
+        scaled_runs(CRASHES, members) as u32
     }
 
     /// Records a variant's results for one stage. `rows` must be in seed order.
@@ -205,23 +205,28 @@ impl<'a> Search<'a> {
     /// Returns the next runs to execute, or `None` when the search is complete.
     pub fn next(&self) -> Option<Stage> {
         let now = &self.found[0];
-        let [first, calms, pauses] = [FIRST, CALMS, PAUSES].map(|runs| fewer(runs, self.question.members));
+        let [first, calms, pauses] = [FIRST, CALMS, PAUSES].map(|runs| scaled_runs(runs, self.question.members));
         let first = (Event::Crash, first.min(self.crashes));
         let own = [first, (Event::Calm, calms), (Event::Pause, pauses), (Event::Crash, self.crashes)];
         let own = own.into_iter().find_map(|(event, runs)| self.stage(event, vec![0], runs));
         // If the median run never detects the crash everywhere, assume a problem that tuning cannot fix.
-        if own.is_some() || middle(&now.crash) == f64::INFINITY {
+        if own.is_some() || median_detection(&now.crash) == f64::INFINITY {
             return own;
         }
-        self.sought().err()
+        self.recommendation().err()
     }
 
     /// Returns the conclusions so far.
     #[doc(alias = "conclusions")]
     pub fn told(&self) -> Told {
-        let advice = self.sought().ok().flatten().map(|variant| {
+        let advice = self.recommendation().ok().flatten().map(|variant| {
             let (change, answer) = (self.changes[variant - 1].clone(), self.found[variant].answer());
-            Advice { change, answer, variant, spares: self.flaps() && self.buried(variant) <= SPARED * self.buried(0) }
+            Advice {
+                change,
+                answer,
+                variant,
+                spares: self.flaps() && self.buried(variant) <= MAX_FALSE_POSITIVE_RATIO * self.buried(0),
+            }
         });
         let (fixed, advice) =
             if advice.as_ref().is_some_and(|advice| advice.change.fixed) { (advice, None) } else { (None, advice) };
@@ -231,9 +236,9 @@ impl<'a> Search<'a> {
     }
 
     /// Returns the variant to recommend, if any, once its traffic is measured. `Err` holds the runs still needed.
-    fn sought(&self) -> Result<Option<usize>, Stage> {
+    fn recommendation(&self) -> Result<Option<usize>, Stage> {
         let best = self.best()?;
-        self.make(Event::Calm, best.into_iter().collect(), CALMS)?;
+        self.require_runs(Event::Calm, best.into_iter().collect(), CALMS)?;
         Ok(best)
     }
 
@@ -244,26 +249,26 @@ impl<'a> Search<'a> {
         });
         if self.flaps() {
             for some in [&settable, &fixed] {
-                if let Some(best) = self.kindest(some)? {
+                if let Some(best) = self.fewest_false_positives(some)? {
                     return Ok(Some(best));
                 }
             }
         }
-        self.make(Event::Trial, (1..self.found.len()).collect(), TRIALS)?;
+        self.require_runs(Event::Trial, (1..self.found.len()).collect(), TRIALS)?;
         self.fastest(&settable)?.map_or_else(|| self.fastest(&fixed), |best| Ok(Some(best)))
     }
 
     /// Returns the variant that detects a crash soonest without raising the false positive rate.
     fn fastest(&self, variants: &[usize]) -> Result<Option<usize>, Stage> {
-        let limit = WORTH * middle(&self.found[0].crash);
-        let time = |variant: &usize| middle(&self.found[*variant].trial);
+        let limit = MAX_TIME_RATIO * median_detection(&self.found[0].crash);
+        let time = |variant: &usize| median_detection(&self.found[*variant].trial);
         let mut faster: Vec<usize> = variants.iter().copied().filter(|variant| time(variant) < limit).collect();
         faster.sort_by(|one, other| time(one).total_cmp(&time(other)));
         for some in faster.chunks(FINALISTS) {
-            self.make(Event::Crash, some.to_vec(), PROOFS)?;
-            let proved = |variant: &usize| middle(&self.found[*variant].crash);
+            self.require_runs(Event::Crash, some.to_vec(), CONFIRMATION_RUNS)?;
+            let proved = |variant: &usize| median_detection(&self.found[*variant].crash);
             let mut some: Vec<usize> = some.iter().copied().filter(|variant| proved(variant) < limit).collect();
-            self.make(Event::Pause, some.clone(), PAUSES)?;
+            self.require_runs(Event::Pause, some.clone(), PAUSES)?;
             some.retain(|variant| self.buried(*variant) <= self.buried(0));
             if let Some(best) = some.into_iter().min_by(|one, other| proved(one).total_cmp(&proved(other))) {
                 return Ok(Some(best));
@@ -275,14 +280,14 @@ impl<'a> Search<'a> {
     /// Returns the variant that least often declares a paused member dead. Ties go to the faster crash detection.
     ///
     /// Returns `None` unless some variant at least halves the current rate.
-    fn kindest(&self, variants: &[usize]) -> Result<Option<usize>, Stage> {
-        let spares = |variant: &usize| self.buried(*variant) <= SPARED * self.buried(0);
-        self.make(Event::Pause, variants.to_vec(), TRIALS)?;
+    fn fewest_false_positives(&self, variants: &[usize]) -> Result<Option<usize>, Stage> {
+        let spares = |variant: &usize| self.buried(*variant) <= MAX_FALSE_POSITIVE_RATIO * self.buried(0);
+        self.require_runs(Event::Pause, variants.to_vec(), TRIALS)?;
         let some: Vec<usize> = variants.iter().copied().filter(spares).collect();
-        self.make(Event::Pause, some.clone(), PAUSES)?;
+        self.require_runs(Event::Pause, some.clone(), PAUSES)?;
         let some: Vec<usize> = some.into_iter().filter(spares).collect();
-        self.make(Event::Crash, some.clone(), PROOFS)?;
-        let cost = |variant: &usize| (self.buried(*variant), middle(&self.found[*variant].crash));
+        self.require_runs(Event::Crash, some.clone(), CONFIRMATION_RUNS)?;
+        let cost = |variant: &usize| (self.buried(*variant), median_detection(&self.found[*variant].crash));
         Ok(some.into_iter().min_by(|one, other| cost(one).partial_cmp(&cost(other)).expect("both are numbers")))
     }
 
@@ -296,8 +301,8 @@ impl<'a> Search<'a> {
     }
 
     /// Succeeds if each variant has `runs` runs, scaled down for a large cluster. Otherwise, `Err` holds missing runs.
-    fn make(&self, event: Event, variants: Vec<usize>, runs: usize) -> Result<(), Stage> {
-        self.stage(event, variants, fewer(runs, self.question.members)).map_or(Ok(()), Err)
+    fn require_runs(&self, event: Event, variants: Vec<usize>, runs: usize) -> Result<(), Stage> {
+        self.stage(event, variants, scaled_runs(runs, self.question.members)).map_or(Ok(()), Err)
     }
 
     /// Returns the missing runs of the variants that have the fewest, or `None` if all have at least `runs`.
@@ -314,7 +319,7 @@ impl<'a> Search<'a> {
         let until = match event {
             Event::Crash => "detected".to_string(),
             Event::Trial => {
-                let limit = (1e6 * WORTH * middle(&self.found[0].crash)).min(3_600e6);
+                let limit = (1e6 * MAX_TIME_RATIO * median_detection(&self.found[0].crash)).min(3_600e6);
                 (self.question.event() + Duration::from_micros(limit as u64)).to_string()
             }
             Event::Pause => self.question.settled().to_string(),

@@ -52,7 +52,7 @@ pub fn read_edge_list(text: &str) -> Result<JsValue, JsValue> {
 pub fn trials(setup: JsValue, until: &str, first: u32, count: u32) -> Result<Float64Array, JsValue> {
     let mut setup = from_js(setup)?;
     let mut wrong = problems(&setup);
-    let until = end(until).map_err(|problem| wrong.push(problem)).unwrap_or_default();
+    let until = parse_until(until).map_err(|problem| wrong.push(problem)).unwrap_or_default();
     if !wrong.is_empty() {
         return Err(to_js(&wrong));
     }
@@ -95,7 +95,7 @@ pub fn summary(values: &[f64]) -> JsValue {
 pub fn expected(setup: JsValue, until: &str, metric: &str) -> Result<JsValue, JsValue> {
     let mut setup = from_js(setup)?;
     setup.commands = lab::with_update(setup.commands);
-    let until = end(until).map_err(|problem| refusal(&problem))?;
+    let until = parse_until(until).map_err(|problem| refusal(&problem))?;
     let expected = forecast::expected(&setup, until, metric).map_err(|problems| to_js(&problems))?;
     Ok(to_js(&expected))
 }
@@ -109,7 +109,7 @@ pub fn epidemic(setup: JsValue) -> Result<JsValue, JsValue> {
 }
 
 /// Parses a stop condition. Empty text gives `None`, which selects the protocol's default.
-fn end(text: &str) -> Result<Option<Until>, Problem> {
+fn parse_until(text: &str) -> Result<Option<Until>, Problem> {
     let text = text.trim();
     if text.is_empty() { Ok(None) } else { text.parse().map(Some) }
 }

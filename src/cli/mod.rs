@@ -6,7 +6,6 @@ mod args;
 mod comparison;
 mod completions;
 mod console;
-mod course;
 mod each;
 mod find_failure;
 mod grade;
@@ -31,6 +30,7 @@ mod summarise;
 mod sweep;
 mod sweep_answers;
 mod table;
+mod time_series;
 mod topology;
 mod what_if;
 mod wildcards;
@@ -46,7 +46,7 @@ use std::process::ExitCode;
 /// Why a subcommand did not succeed.
 enum Failure {
     /// The input is invalid.
-    Wrong(Vec<Problem>),
+    InvalidInput(Vec<Problem>),
     /// The output could not be written.
     Output(io::Error),
     /// The output is complete, and reports that a program failed or a promise was broken.
@@ -55,7 +55,7 @@ enum Failure {
 
 impl From<Vec<Problem>> for Failure {
     fn from(problems: Vec<Problem>) -> Self {
-        Self::Wrong(problems)
+        Self::InvalidInput(problems)
     }
 }
 
@@ -67,7 +67,7 @@ impl From<io::Error> for Failure {
 
 impl From<Problem> for Failure {
     fn from(problem: Problem) -> Self {
-        Self::Wrong(vec![problem])
+        Self::InvalidInput(vec![problem])
     }
 }
 
@@ -79,7 +79,7 @@ impl From<csv::Error> for Failure {
 
 impl From<SetupError> for Failure {
     fn from(error: SetupError) -> Self {
-        Self::Wrong(error.problems)
+        Self::InvalidInput(error.problems)
     }
 }
 
@@ -113,7 +113,7 @@ pub fn main(registry: &Registry) -> ExitCode {
             ExitCode::FAILURE
         }
         Err(Failure::Failed) => ExitCode::FAILURE,
-        Err(Failure::Wrong(problems)) => {
+        Err(Failure::InvalidInput(problems)) => {
             for problem in &problems {
                 diagnostic(format!("error: {}: {}", problem.field, hints::explained(&problem.message)));
             }

@@ -18,7 +18,7 @@ use std::io::{BufWriter, Write};
 
 /// The number of events to simulate between two reads of the log. The log is bounded, so this must be small enough that
 /// no lines are dropped in between.
-const STRIDE: u64 = 1_000;
+const EVENTS_PER_LOG_READ: u64 = 1_000;
 /// How far a replay runs past the end of its recording, because replayed messages take longer than real ones.
 const RECORDING_LAG: Duration = Duration::from_secs(1);
 
@@ -36,11 +36,11 @@ pub fn replay(registry: &Registry, args: &Replay, out: &mut impl Write) -> Resul
     let error = console::find_error(&setup, Until::Time(answered))?;
     let mut out = BufWriter::new(out);
     writeln!(out, "{}\n", Described::new(&setup).line())?;
-    let told = tell(run.as_mut(), 0, end, &mut out)?;
+    let told = write_log(run.as_mut(), 0, end, &mut out)?;
     let result = run.digest();
-    let told = tell(run.as_mut(), told, answered, &mut out)?;
+    let told = write_log(run.as_mut(), told, answered, &mut out)?;
     let answers = Answers::new(run.reports().map(|reports| reports.questions().questions).unwrap_or_default());
-    tell(run.as_mut(), told, told_until, &mut out)?;
+    write_log(run.as_mut(), told, told_until, &mut out)?;
     let story = run.reports().map(|reports| super::story::text(&reports.story()));
     let reason = checked_reason(registry, &setup, args.plan.until, reason);
     let reason = error.as_ref().map_or_else(|| reason.into(), ToString::to_string);
@@ -105,9 +105,9 @@ fn recording_end(setup: &Setup) -> Option<Instant> {
 }
 
 /// Runs until `end`, writing the log from line number `told` on. Returns the number of the next line.
-fn tell(run: &mut dyn Engine, mut told: u64, end: Instant, out: &mut impl Write) -> Result<u64, Failure> {
+fn write_log(run: &mut dyn Engine, mut told: u64, end: Instant, out: &mut impl Write) -> Result<u64, Failure> {
     loop {
-        let events = run.advance(end, STRIDE);
+        let events = run.advance(end, EVENTS_PER_LOG_READ);
         for line in run.log(told, usize::MAX) {
             if line.index > told as f64 {
                 writeln!(out, "{:>12}  … {} lines omitted (the log was full)", "", line.index as u64 - told)?;
@@ -115,7 +115,7 @@ fn tell(run: &mut dyn Engine, mut told: u64, end: Instant, out: &mut impl Write)
             told = line.index as u64 + 1;
             writeln!(out, "{:>12}  {}", Instant::from_micros(line.at_us as u64).to_string(), line.text)?;
         }
-        if events < STRIDE {
+        if events < EVENTS_PER_LOG_READ {
             return Ok(told);
         }
     }

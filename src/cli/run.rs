@@ -4,13 +4,13 @@ use super::Failure;
 use super::answer::{Answers, QuestionJson, conclude, horizon};
 use super::args::Run;
 use super::console::{self, ProgramError};
-use super::course::Course;
 use super::output::{diagnostic, note, write_json};
 use super::relevant::{Selection, amount, unit};
 use super::report::{
     ByName, CAP_FOOTNOTE, Described, checked_reason, counted, delays_in, digest, impasse, marked, why_ended,
 };
 use super::table;
+use super::time_series::TimeSeries;
 use crate::engine::reports::Estimates;
 use crate::engine::reports::questions::Conclusion;
 use crate::lab::metrics::{LIMITS_REACHED, METRICS, Metric, Unit};
@@ -46,17 +46,17 @@ pub fn run(registry: &Registry, args: &Run, out: &mut impl Write) -> Result<(), 
         note(ending);
     }
     super::limits::note_each(limits.iter());
-    let course = args.series.then(|| Course::of(registry, &setup, &outcome)).transpose()?;
-    match (args.json, course) {
-        (true, course) => {
+    let series = args.series.then(|| TimeSeries::of(registry, &setup, &outcome)).transpose()?;
+    match (args.json, series) {
+        (true, series) => {
             let estimate_error = estimates.error.map(|percent| percent / 100.0);
-            let report = RunReport::new(&setup, &outcome, limits, course.map(Course::by_name));
+            let report = RunReport::new(&setup, &outcome, limits, series.map(TimeSeries::by_name));
             let (error, question) = (error.as_ref(), answers.json());
             let replies = super::replies::json(&replies);
             let story = story.as_ref().map(super::story::json);
             write_json(&RunReport { error, question, story, replies, estimate_error, cannot_finish, ..report }, out)?;
         }
-        (false, Some(course)) => course.write_csv(out)?,
+        (false, Some(series)) => series.write_csv(out)?,
         (false, None) => {
             let mut answers =
                 super::replies::text(&replies) + &answers.text() + &describe_estimates(&estimates).unwrap_or_default();

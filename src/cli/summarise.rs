@@ -55,7 +55,7 @@ pub fn summarise(registry: &Registry, args: &Summarise, out: &mut impl Write) ->
         outcomes.sort_unstable_by_key(|run| run.seed);
         cell.setup.seed = outcomes[0].seed.to_string();
     }
-    sweep::tell(registry, &cells, &outcomes, &crashes, None, &args.form, out)?;
+    sweep::print_statistics(registry, &cells, &outcomes, &crashes, None, &args.form, out)?;
     crashes.report(&cells)
 }
 

@@ -72,7 +72,7 @@ pub fn sweep(registry: &Registry, args: &Sweep, out: &mut impl Write) -> Result<
     }
     // Print nothing for a shard, because its statistics could be mistaken for those of the whole sweep.
     if args.shard.is_none() {
-        tell(registry, &cells, &outcomes, &crashes, plan.until, &args.form, out)?;
+        print_statistics(registry, &cells, &outcomes, &crashes, plan.until, &args.form, out)?;
     }
     crashes.report(&cells)
 }
@@ -95,7 +95,7 @@ fn check_size(base: &Setup, variants: u64, axes: &[Axis], runs: u32, shard: Shar
 }
 
 /// Prints the statistics of all runs, in the format that `form` selects.
-pub fn tell(
+pub fn print_statistics(
     registry: &Registry,
     cells: &[Cell],
     outcomes: &[Outcomes],

@@ -191,7 +191,7 @@ pub fn the_census_matches_the_beliefs(registry: &Registry) {
 }
 
 /// Returns a setting's extreme values, or all values of a choice.
-fn ends(knob: &Knob) -> Vec<String> {
+fn extreme_values(knob: &Knob) -> Vec<String> {
     let values = match knob.kind {
         Kind::Choice(words) => (0..words.len()).map(Value::Choice).collect(),
         Kind::Int(min, max) => vec![Value::Int(min), Value::Int(max)],
@@ -228,7 +228,7 @@ pub fn every_knob_runs_at_both_ends_under_every_clock(registry: &Registry) {
     let commands = ["0s inject 1", "2s kill 2", "3s inject 3", "5s restart 2"];
     for entry in registry.entries() {
         for knob in entry.knobs() {
-            for value in ends(&knob) {
+            for value in extreme_values(&knob) {
                 let choice = (knob.name, value.as_str());
                 let alone = setup(entry, NODES, 1, &[choice], &commands);
                 exercise(registry, &alone).unwrap_or_else(|problems| panic!("{choice:?}: {problems:?}"));
@@ -248,7 +248,8 @@ pub fn every_knob_runs_at_both_ends_under_every_clock(registry: &Registry) {
 pub fn live_knobs_can_change_during_a_run(registry: &Registry) {
     for entry in registry.entries() {
         for knob in entry.knobs().into_iter().filter(|knob| knob.live) {
-            let turns: Vec<_> = ends(&knob).iter().map(|value| format!("set {} {value}", knob.name)).collect();
+            let turns: Vec<_> =
+                extreme_values(&knob).iter().map(|value| format!("set {} {value}", knob.name)).collect();
             let turns = turns.iter().enumerate().map(|(second, turn)| format!("{}s {turn}", second + 2));
             let commands: Vec<_> = ["0s inject 1".to_string()].into_iter().chain(turns).collect();
             let commands: Vec<_> = commands.iter().map(String::as_str).collect();

@@ -36,7 +36,7 @@ pub struct LogLine {
 }
 
 /// Describes a change in the status that `node` holds for `subject`. `crashed` is the protocol's word for a dead node.
-fn accuse(crashed: &str, node: NodeId, subject: NodeId, belief: Belief, source: NodeId) -> String {
+fn describe_status_change(crashed: &str, node: NodeId, subject: NodeId, belief: Belief, source: NodeId) -> String {
     let verdict = match belief {
         Belief::Unknown => format!("forgets node {subject}"),
         Belief::Alive => format!("marks node {subject} alive"),
@@ -131,9 +131,12 @@ fn describe(Terms { crashed, places, elects, messages, name }: Terms<'_>, index:
         }
         Event::Accused(belief) => (
             "accused",
-            format!("{}, the first to do so this time", accuse(crashed, *node, *peer, *belief, NodeId::NOBODY)),
+            format!(
+                "{}, the first to do so this time",
+                describe_status_change(crashed, *node, *peer, *belief, NodeId::NOBODY)
+            ),
         ),
-        Event::Believed(belief, source) => ("belief", accuse(crashed, *node, *peer, *belief, *source)),
+        Event::Believed(belief, source) => ("belief", describe_status_change(crashed, *node, *peer, *belief, *source)),
         Event::Learned(update, means) => describe_update(*node, *peer, &name(*update), *means),
         Event::Message(kind, fate, effect) => {
             let name = messages[usize::from(*kind)].name;

@@ -97,7 +97,7 @@ impl Terms {
     /// Returns the timeout after `accusers` confirmations, in a cluster of size `nodes`.
     pub fn wait(&self, accusers: u32, nodes: u32) -> Duration {
         if self.nodes.replace(Some(nodes)) != Some(nodes) {
-            self.reckon(nodes);
+            self.cache_waits(nodes);
         }
         self.waits.get(accusers as usize).map_or_else(|| self.uncached_wait(accusers, nodes), Cell::get)
     }
@@ -115,7 +115,7 @@ impl Terms {
     }
 
     #[cold]
-    fn reckon(&self, nodes: u32) {
+    fn cache_waits(&self, nodes: u32) {
         let (min, max) = self.bounds(nodes);
         for (wait, agreed) in self.waits.iter().zip(self.agreed) {
             wait.set(shortened(if self.expected(nodes) == 0 { 1.0 } else { agreed }, min, max));

@@ -164,7 +164,7 @@ pub const METRICS: &[Metric] = &[
         "Time from a write until the last node that it reaches receives it (t_last in Demers et al.).",
         |r| {
             let heard = r.tally.updates().iter().filter(|entry| entry.heard > 0);
-            heard.map(|entry| entry.last.since(entry.born)).max().map(|delay| r.beats(delay.micros()))
+            heard.map(|entry| entry.last.since(entry.born)).max().map(|delay| r.to_delay_unit(delay.micros()))
         },
     ),
     metric(
@@ -174,7 +174,10 @@ pub const METRICS: &[Metric] = &[
         "Time until every live node has every update. Empty if the cluster did not converge.",
         |r| {
             let spans = r.tally.updates().iter().map(|entry| (entry.complete, entry.complete.since(entry.born)));
-            spans.max().filter(|(complete, _)| *complete != Instant::NEVER).map(|(_, span)| r.beats(span.micros()))
+            spans
+                .max()
+                .filter(|(complete, _)| *complete != Instant::NEVER)
+                .map(|(_, span)| r.to_delay_unit(span.micros()))
         },
     ),
     metric(
@@ -329,7 +332,7 @@ impl Reading<'_> {
 
     fn mean_delay(&self, sum: fn(&UpdateTally) -> u64, count: fn(&UpdateTally) -> u64) -> Option<f64> {
         let total = |part: fn(&_) -> u64| self.tally.updates().iter().map(part).sum::<u64>();
-        ratio(self.beats(total(sum)), total(count) as f64)
+        ratio(self.to_delay_unit(total(sum)), total(count) as f64)
     }
 
     /// Returns the selected staleness statistic, or `None` if nothing was written or no node is running.
@@ -338,7 +341,7 @@ impl Reading<'_> {
         (staleness.pairs > 0).then(|| which(&staleness))
     }
 
-    fn beats(&self, micros: u64) -> f64 {
+    fn to_delay_unit(&self, micros: u64) -> f64 {
         micros as f64 / self.scale.round.unwrap_or(Duration::from_secs(1)).micros() as f64
     }
 }

@@ -7,11 +7,11 @@ use super::{Digest, Ending, Outcome, Plan, Until};
 use crate::fingerprint::Fingerprint;
 use crate::knob::Problem;
 #[cfg(not(target_arch = "wasm32"))]
-pub(super) use crate::observe::Bare as Watcher;
+pub(super) use crate::observe::Bare as TrialObserver;
 // The browser build reuses the recorder as its observer. Another observer type would compile a second simulator for
 // each protocol, which is not worth the code size.
 #[cfg(target_arch = "wasm32")]
-pub(super) use crate::observe::recorder::Recorder as Watcher;
+pub(super) use crate::observe::recorder::Recorder as TrialObserver;
 use crate::observe::{Observer, Tally};
 use crate::protocol::{Course, Limits, NodeId, Protocol, Sprint};
 use crate::settings::Settings;
@@ -46,7 +46,7 @@ pub(crate) fn trials_with_limits<P: Protocol>(
     report: &mut TrialReport<'_>,
 ) -> Result<(), Problem> {
     let plan = plan.of::<P>(settings, commands);
-    if let Some(mut shortcut) = Shortcut::new::<P>(settings, commands, plan) {
+    if let Some(mut shortcut) = FastPath::new::<P>(settings, commands, plan) {
         seeds.for_each(|seed| report(seed, shortcut.run(seed), shortcut.tally.limits));
         return Ok(());
     }
@@ -54,7 +54,7 @@ pub(crate) fn trials_with_limits<P: Protocol>(
     for seed in seeds {
         let mut settings = settings.clone();
         settings.seed = seed;
-        let mut run = Simulation::<P, Watcher>::new(settings, commands.to_vec())?;
+        let mut run = Simulation::<P, TrialObserver>::new(settings, commands.to_vec())?;
         report(seed, finish(&mut run, plan, scale), run.tally().limits);
     }
     Ok(())
@@ -63,7 +63,7 @@ pub(crate) fn trials_with_limits<P: Protocol>(
 /// Makes one run on the protocol's fast path, if it has one for these settings and commands.
 #[cfg(feature = "cli")]
 pub(crate) fn sprint<P: Protocol>(settings: &Settings, commands: &[Timed], plan: Plan) -> Option<(Outcome, Tally)> {
-    let mut shortcut = Shortcut::new::<P>(settings, commands, plan)?;
+    let mut shortcut = FastPath::new::<P>(settings, commands, plan)?;
     Some((shortcut.run(settings.seed), shortcut.tally))
 }
 
@@ -116,7 +116,7 @@ fn fingerprint(tally: &Tally) -> Fingerprint {
 }
 
 /// Runs a protocol's fast path, which applies if the only command injects one update at time zero.
-struct Shortcut {
+struct FastPath {
     sprint: Box<dyn Sprint>,
     writer: NodeId,
     course: Course,
@@ -125,7 +125,7 @@ struct Shortcut {
     tally: Tally,
 }
 
-impl Shortcut {
+impl FastPath {
     fn new<P: Protocol>(settings: &Settings, commands: &[Timed], plan: Plan) -> Option<Self> {
         let until = plan.until.unwrap_or(Until::All);
         if cfg!(no_shortcuts) || matches!(until, Until::Quiet | Until::Detected) {

@@ -51,7 +51,7 @@ struct Counts {
     unaware: u32,
     /// The number of running nodes that never knew the crashed node, such as those in other datacenters. Estimated as
     /// the lowest count so far of nodes with no record of it.
-    strangers: Option<u32>,
+    never_knew: Option<u32>,
     /// Whether any node ever knew the crashed node. A node can crash before any other learns that it joined.
     was_known: bool,
     /// Whether a live node monitors the crashed node. Also `true` if no node is live.
@@ -122,7 +122,7 @@ impl Detection {
     pub fn noticed(&self, up: u32) -> f64 {
         let (mut pairs, mut noticed) = (0, 0);
         for (crash, counts) in self.crashes.iter().zip(&self.counts).filter(|(crash, _)| crash.lasts) {
-            pairs += u64::from(up - counts.strangers.unwrap_or(0).min(up));
+            pairs += u64::from(up - counts.never_knew.unwrap_or(0).min(up));
             noticed += u64::from(crash.noticed.min(up));
         }
         if pairs == 0 { 1.0 } else { noticed as f64 / pairs as f64 }
@@ -139,7 +139,7 @@ impl Detection {
         self.lasting.resize(self.lasting.len().max(node.index() + 1), None);
         self.lasting[node.index()] = Some(self.crashes.len() as u32);
         self.crashes.push(Crash { node, at, noticed: 0, first: None, median: None, all: None, lasts: true });
-        self.counts.push(Counts { unaware: 0, strangers: None, was_known: true, is_watched: true });
+        self.counts.push(Counts { unaware: 0, never_knew: None, was_known: true, is_watched: true });
     }
 
     /// Records that `node` restarted.
@@ -176,13 +176,13 @@ impl Detection {
         let Some(index) = self.lasting_crash(node) else { return };
         let (crash, counts) = (&mut self.crashes[index], &mut self.counts[index]);
         let unknowing = up.saturating_sub(dead + unaware);
-        let was_known = counts.strangers.is_some() && counts.was_known;
+        let was_known = counts.never_knew.is_some() && counts.was_known;
         // Decide whether any node ever knew the crashed node. If none monitors it now, assume so: those that did may
         // have crashed first.
         let was_known = was_known || !counts.is_watched || dead + unaware > 0 || self.accused.contains(&node);
-        let strangers = counts.strangers.map_or(unknowing, |fewest| fewest.min(unknowing));
-        *counts = Counts { unaware, strangers: Some(strangers), was_known, ..*counts };
-        crash.noticed = dead + unknowing - strangers;
+        let never_knew = counts.never_knew.map_or(unknowing, |fewest| fewest.min(unknowing));
+        *counts = Counts { unaware, never_knew: Some(never_knew), was_known, ..*counts };
+        crash.noticed = dead + unknowing - never_knew;
 
         let after = now.since(crash.at);
         let all = was_known && counts.is_watched && unaware == 0 && up > 0;

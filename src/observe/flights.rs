@@ -130,7 +130,7 @@ pub struct Flights {
     count: u32,
     /// The messages that were evicted from the ring buffer while still in flight, by number. They are not displayed,
     /// but are needed to count their bytes on arrival.
-    ousted: BTreeMap<u32, Flight>,
+    evicted: BTreeMap<u32, Flight>,
     /// Details of the TCP transmissions that were delayed or are retries, by index in the ring buffer. Each entry
     /// includes the transmission's send time, to detect that the index has been reused.
     attempts: BTreeMap<u16, (Instant, Attempt)>,
@@ -168,7 +168,7 @@ impl Flights {
     #[cold]
     fn make_room(&mut self) {
         if let Some(old) = self.ring.get(self.count as usize % CAPACITY) {
-            self.ousted.insert(self.count.wrapping_sub(CAPACITY as u32), *old);
+            self.evicted.insert(self.count.wrapping_sub(CAPACITY as u32), *old);
             return;
         }
         let (at, node, marks) = (Instant::ZERO, NodeId::NOBODY, Marks(ENDED));
@@ -191,7 +191,7 @@ impl Flights {
         let about = |flight: &Flight| (flight.from, flight.bytes, flight.kind, flight.carries());
         if self.count.wrapping_sub(number) > CAPACITY as u32 {
             std::hint::cold_path();
-            return self.ousted.remove(&number).as_ref().map(about);
+            return self.evicted.remove(&number).as_ref().map(about);
         }
         let flight = self.ring.get_mut(number as usize % CAPACITY)?;
         flight.end(fate, effect);
@@ -201,7 +201,7 @@ impl Flights {
     /// Marks the message with this number as lost, and returns it.
     pub(super) fn lose(&mut self, number: u32) -> Option<Flight> {
         if self.count.wrapping_sub(number) > CAPACITY as u32 {
-            return self.ousted.remove(&number);
+            return self.evicted.remove(&number);
         }
         let flight = self.ring.get_mut(number as usize % CAPACITY)?;
         flight.fate = Fate::Lost;
@@ -217,7 +217,7 @@ impl Flights {
 
     /// Returns the message with this number, which must not have ended.
     pub(super) fn pending(&self, number: u32) -> Option<&Flight> {
-        self.ousted.get(&number).or_else(|| self.look(number))
+        self.evicted.get(&number).or_else(|| self.look(number))
     }
 
     /// Returns the ring entry for message `number`. A newer message may have replaced that message.
@@ -228,7 +228,7 @@ impl Flights {
 
     /// Returns the approximate size of a clone, in bytes.
     pub fn size(&self) -> usize {
-        (self.ring.len() + self.ousted.len() + self.attempts.len()) * size_of::<Flight>()
+        (self.ring.len() + self.evicted.len() + self.attempts.len()) * size_of::<Flight>()
     }
 
     /// Iterates over the messages in the buffer, in the order sent.

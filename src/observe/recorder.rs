@@ -36,8 +36,8 @@ pub struct Recorder {
     loads: Vec<Load>,
     /// Redundant messages whose delivery the simulator skipped, and that have yet to be added to their receivers'
     /// traffic. The first list arrives by the next sample, and the second after it.
-    foreseen: [Vec<Heard>; 2],
-    /// The next time at which the recorder has work to do: taking a sample, or counting a message in `foreseen`.
+    skipped: [Vec<Heard>; 2],
+    /// The next time at which the recorder has work to do: taking a sample, or counting a message in `skipped`.
     next_look: Instant,
     /// The bytes that each node has sent since the last sample. Kept apart from `loads`, because this is written when a
     /// message is sent, and `loads` when it arrives.
@@ -212,16 +212,16 @@ impl Recorder {
     #[inline(never)]
     fn catch_up(&mut self, now: Instant, tally: &Tally, waiting: &dyn Fn() -> usize) {
         loop {
-            let mut heard = std::mem::take(&mut self.foreseen[0]);
+            let mut heard = std::mem::take(&mut self.skipped[0]);
             self.hear(&heard);
             heard.clear();
-            self.foreseen[0] = heard;
+            self.skipped[0] = heard;
             if now <= self.next_sample {
                 break;
             }
             self.sample(tally, waiting());
             self.next_sample = self.next_sample + self.period;
-            self.foreseen.reverse();
+            self.skipped.reverse();
         }
         self.next_look = self.next_sample;
     }
@@ -246,7 +246,7 @@ impl Recorder {
         self.kinds[kind] += u64::from(is_new);
     }
 
-    fn note(&mut self, at: Instant, node: NodeId, peer: NodeId, event: Event) {
+    fn push_line(&mut self, at: Instant, node: NodeId, peer: NodeId, event: Event) {
         if self.log.len() == MAX_LOG_LINES {
             self.log.pop_front();
         }
@@ -264,7 +264,7 @@ impl Recorder {
 
     /// Takes one sample and resets the per-period counters. `waiting` is the current length of the longest inbox.
     fn sample(&mut self, tally: &Tally, waiting: usize) {
-        let mut sample = Sample::of(tally, self.foreseen[1].len() as u64, self.nodes, self.next_sample);
+        let mut sample = Sample::of(tally, self.skipped[1].len() as u64, self.nodes, self.next_sample);
         let rounds = self.period.micros() as f64 / self.interval.micros() as f64;
         let mut heard: Vec<u32> = self.loads.iter().map(|load| load.bytes).collect();
         [sample.bytes_in_mean, sample.bytes_in_p95, sample.bytes_in_max] = spread(&mut heard).map(|b| b / rounds);
@@ -312,7 +312,7 @@ impl Observer for Recorder {
             next_sample: Instant::ZERO,
             loads: vec![Load::default(); nodes as usize],
             sent: vec![0; nodes as usize],
-            foreseen: Default::default(),
+            skipped: Default::default(),
             next_look: Instant::ZERO,
             deepest: 0,
             log: VecDeque::new(),
@@ -331,7 +331,7 @@ impl Observer for Recorder {
         // A message that will not arrive has no later event, so log it when it is sent.
         if flight.fate != Fate::Arrives && self.nodes <= MAX_FULL_LOG_NODES {
             let event = Event::Message(flight.kind, flight.fate, Effectiveness::default());
-            self.note(flight.sent, flight.to, flight.from, event);
+            self.push_line(flight.sent, flight.to, flight.from, event);
         }
         self.flights.push(*flight)
     }
@@ -341,7 +341,7 @@ impl Observer for Recorder {
         // `Fate::Down` is logged later, when the sender learns that the receiver is down.
         if matches!(flight.fate, Fate::Lost | Fate::Cut) && self.nodes <= MAX_FULL_LOG_NODES {
             let effect = if flight.fate == Fate::Cut { Effectiveness::WAITS } else { Effectiveness::default() };
-            self.note(flight.sent, flight.to, flight.from, Event::Message(flight.kind, flight.fate, effect));
+            self.push_line(flight.sent, flight.to, flight.from, Event::Message(flight.kind, flight.fate, effect));
         }
         let number = self.flights.push(*flight);
         self.flights.note_attempt(number, flight.sent, attempt);
@@ -351,7 +351,7 @@ impl Observer for Recorder {
     fn abandoned(&mut self, end: &Flight, was_attempted: bool) {
         self.count_sent(end.from, end.kind, 0, !was_attempted);
         if self.nodes <= MAX_FULL_LOG_NODES {
-            self.note(end.sent, end.to, end.from, Event::Message(end.kind, end.fate, Effectiveness::CLOSED));
+            self.push_line(end.sent, end.to, end.from, Event::Message(end.kind, end.fate, Effectiveness::CLOSED));
         }
     }
 
@@ -379,14 +379,19 @@ impl Observer for Recorder {
             self.hear(&[(to, bytes, carries)]);
         }
         if self.nodes <= MAX_FULL_LOG_NODES {
-            self.note(at, to, from, Event::Message(kind, fate, effect));
+            self.push_line(at, to, from, Event::Message(kind, fate, effect));
             self.move_before_effects(number);
         }
     }
 
     fn dropped(&mut self, number: u32, at: Instant) {
         if let Some(flight) = self.flights.lose(number) {
-            self.note(at, flight.to, flight.from, Event::Message(flight.kind, Fate::Lost, Effectiveness::default()));
+            self.push_line(
+                at,
+                flight.to,
+                flight.from,
+                Event::Message(flight.kind, Fate::Lost, Effectiveness::default()),
+            );
         }
     }
 
@@ -396,9 +401,9 @@ impl Observer for Recorder {
         self.sent(&flight);
         let heard = (flight.to, flight.bytes, flight.carries());
         if flight.arrives > self.next_sample {
-            self.foreseen[1].push(heard);
+            self.skipped[1].push(heard);
         } else {
-            self.foreseen[0].push(heard);
+            self.skipped[0].push(heard);
             self.next_look = self.next_look.min(flight.arrives);
         }
     }
@@ -430,7 +435,7 @@ impl Observer for Recorder {
             }
         }
         if means == Means::Own || self.nodes <= MAX_FULL_LOG_NODES {
-            self.note(at, node, from, Event::Learned(update, means));
+            self.push_line(at, node, from, Event::Learned(update, means));
         }
     }
 
@@ -440,10 +445,10 @@ impl Observer for Recorder {
         }
         self.last_verdicts[subject.index()] = at;
         if self.accusations.believed(at, node, subject, belief, source) {
-            self.note(at, node, subject, Event::Accused(belief));
+            self.push_line(at, node, subject, Event::Accused(belief));
         } else if self.nodes <= MAX_FULL_LOG_NODES || source == NodeId::NOBODY && self.is_among_first(subject, belief) {
             // A large cluster logs only the first few nodes to detect a change, since the rest would flood the log.
-            self.note(at, node, subject, Event::Believed(belief, source));
+            self.push_line(at, node, subject, Event::Believed(belief, source));
         }
     }
 
@@ -454,7 +459,7 @@ impl Observer for Recorder {
             Occasion::Joined(_) | Occasion::Restarted | Occasion::Wiped => _ = self.departed.remove(&node),
             _ => {}
         }
-        self.note(at, node, NodeId::NOBODY, Event::Befell(occasion));
+        self.push_line(at, node, NodeId::NOBODY, Event::Befell(occasion));
     }
 
     fn node_added(&mut self) {
@@ -470,19 +475,19 @@ impl Observer for Recorder {
     }
 
     fn command_refused(&mut self, at: Instant, reason: &str) {
-        self.note(at, NodeId::NOBODY, NodeId::NOBODY, Event::Befell(Occasion::Said(reason.into())));
+        self.push_line(at, NodeId::NOBODY, NodeId::NOBODY, Event::Befell(Occasion::Said(reason.into())));
     }
 
     fn commanded(&mut self, at: Instant, text: String) {
-        self.note(at, NodeId::NOBODY, NodeId::NOBODY, Event::Command(text));
+        self.push_line(at, NodeId::NOBODY, NodeId::NOBODY, Event::Command(text));
     }
 
     fn command_waits(&mut self, at: Instant, node: NodeId, text: &str) {
-        self.note(at, node, NodeId::NOBODY, Event::Command(text.into()));
+        self.push_line(at, node, NodeId::NOBODY, Event::Command(text.into()));
     }
 
     fn command_lost(&mut self, at: Instant, node: NodeId, text: &str) {
-        self.note(at, node, node, Event::Command(text.into()));
+        self.push_line(at, node, node, Event::Command(text.into()));
     }
 
     #[inline(always)]

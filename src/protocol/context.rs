@@ -99,7 +99,7 @@ pub enum Effect<P: Protocol> {
 }
 
 /// Replaces each [`Effect::Again`] with an [`Effect::Send`] of a copy of the preceding message.
-pub(crate) fn spell_out<P: Protocol>(effects: &mut [Effect<P>]) {
+pub(crate) fn expand_repeated_sends<P: Protocol>(effects: &mut [Effect<P>]) {
     for place in 1..effects.len() {
         if let (Effect::Send(_, message), Effect::Again(to)) = (&effects[place - 1], &effects[place]) {
             effects[place] = Effect::Send(*to, message.clone());
@@ -295,7 +295,7 @@ impl<P: Protocol> Context<'_, P> {
         };
         handler(&mut inner);
         self.effect = inner.effect;
-        spell_out(&mut effects);
+        expand_repeated_sends(&mut effects);
         effects
     }
 

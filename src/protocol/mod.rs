@@ -48,7 +48,7 @@ use crate::settings::Settings;
 use crate::time::{Duration, Instant};
 pub use connection::Connection;
 pub(crate) use connection::Lifetime;
-pub(crate) use context::spell_out;
+pub(crate) use context::expand_repeated_sends;
 pub use context::{Context, Effect, Effectiveness, MAX_PEERS, Means, Note, Peers};
 pub use info::{Alarm, Deed, Group, Info, MessageKind, Needs, Range, Ring, Shape, TopologyUse};
 pub use limit::Limit;

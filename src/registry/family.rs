@@ -24,27 +24,27 @@ use crate::report::{
 use crate::settings::Settings;
 use crate::time::Duration;
 use crate::topology::Topology;
-use effects::lead;
+use effects::run_handler;
 use std::borrow::Cow;
 
 type Ctx<'a> = Context<'a, Family>;
 
 /// Panics because a node, message or timer belongs to another protocol than the run's.
-fn strange() -> ! {
+fn wrong_protocol() -> ! {
     unreachable!("all nodes of a run have its protocol")
 }
 
 /// Unwraps the given variant of a node, message or timer. Panics on any other variant.
 macro_rules! own {
     ($variant:path, $any:expr) => {
-        if let $variant(own) = $any { own } else { strange() }
+        if let $variant(own) = $any { own } else { wrong_protocol() }
     };
 }
 
-/// Calls [`lead`] with the shared storage and the enum variants of the named protocol.
-macro_rules! lead {
+/// Calls [`run_handler`] with the shared storage and the enum variants of the named protocol.
+macro_rules! run_handler {
     ($name:ident: $protocol:ty, $ctx:ident, $handler:expr) => {
-        lead::<$protocol>($ctx, |commons| &mut commons.$name, Message::$name, Timer::$name, |$ctx| $handler)
+        run_handler::<$protocol>($ctx, |commons| &mut commons.$name, Message::$name, Timer::$name, |$ctx| $handler)
     };
 }
 
@@ -83,7 +83,7 @@ macro_rules! family {
             fn new(settings: &Settings) -> Result<Self, Problem> {
                 match &*settings.protocol {
                     $(name if name == <$protocol>::INFO.name => <$protocol>::new(settings).map(Self::$name),)*
-                    _ => strange(),
+                    _ => wrong_protocol(),
                 }
             }
 
@@ -130,12 +130,12 @@ macro_rules! family {
             }
 
             fn start(&self, node: &mut Node, ctx: &mut Ctx<'_>, how: Start) {
-                match self { $(Self::$name(protocol) => lead!($name: $protocol, ctx, protocol.start(own!(Node::$name, node), ctx, how)),)* }
+                match self { $(Self::$name(protocol) => run_handler!($name: $protocol, ctx, protocol.start(own!(Node::$name, node), ctx, how)),)* }
             }
 
             fn timer(&self, node: &mut Node, ctx: &mut Ctx<'_>, timer: Timer) {
                 match self {
-                    $(Self::$name(protocol) => lead!($name: $protocol, ctx, protocol.timer(own!(Node::$name, node), ctx, own!(Timer::$name, timer))),)*
+                    $(Self::$name(protocol) => run_handler!($name: $protocol, ctx, protocol.timer(own!(Node::$name, node), ctx, own!(Timer::$name, timer))),)*
                 }
             }
 
@@ -145,7 +145,7 @@ macro_rules! family {
 
             fn message(&self, node: &mut Node, ctx: &mut Ctx<'_>, from: NodeId, message: &Message) {
                 match self {
-                    $(Self::$name(protocol) => lead!($name: $protocol, ctx, protocol.message(own!(Node::$name, node), ctx, from, own!(Message::$name, message))),)*
+                    $(Self::$name(protocol) => run_handler!($name: $protocol, ctx, protocol.message(own!(Node::$name, node), ctx, from, own!(Message::$name, message))),)*
                 }
             }
 
@@ -163,7 +163,7 @@ macro_rules! family {
             }
 
             fn refused(&self, node: &mut Node, ctx: &mut Ctx<'_>, to: NodeId) {
-                match self { $(Self::$name(protocol) => lead!($name: $protocol, ctx, protocol.refused(own!(Node::$name, node), ctx, to)),)* }
+                match self { $(Self::$name(protocol) => run_handler!($name: $protocol, ctx, protocol.refused(own!(Node::$name, node), ctx, to)),)* }
             }
 
             fn connection(&self, node: &Node, message: &Message) -> Connection {
@@ -178,17 +178,17 @@ macro_rules! family {
 
             fn timed_out(&self, node: &mut Node, ctx: &mut Ctx<'_>, peer: NodeId) {
                 match self {
-                    $(Self::$name(one) => lead!($name: $protocol, ctx, one.timed_out(own!(Node::$name, node), ctx, peer)),)*
+                    $(Self::$name(one) => run_handler!($name: $protocol, ctx, one.timed_out(own!(Node::$name, node), ctx, peer)),)*
                 }
             }
 
             fn order(&self, node: &mut Node, ctx: &mut Ctx<'_>, order: Order<'_>) {
-                match self { $(Self::$name(protocol) => lead!($name: $protocol, ctx, protocol.order(own!(Node::$name, node), ctx, order)),)* }
+                match self { $(Self::$name(protocol) => run_handler!($name: $protocol, ctx, protocol.order(own!(Node::$name, node), ctx, order)),)* }
             }
 
             fn adapt(&self, before: &Self, node: &mut Node, ctx: &mut Ctx<'_>) {
                 match self {
-                    $(Self::$name(protocol) => lead!($name: $protocol, ctx, protocol.adapt(own!(Self::$name, before), own!(Node::$name, node), ctx)),)*
+                    $(Self::$name(protocol) => run_handler!($name: $protocol, ctx, protocol.adapt(own!(Self::$name, before), own!(Node::$name, node), ctx)),)*
                 }
             }
 
@@ -247,7 +247,7 @@ macro_rules! family {
             fn horizon(settings: &Settings) -> Option<Duration> {
                 match &*settings.protocol {
                     $(name if name == <$protocol>::INFO.name => <$protocol>::horizon(settings),)*
-                    _ => strange(),
+                    _ => wrong_protocol(),
                 }
             }
 

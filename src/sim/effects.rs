@@ -6,7 +6,7 @@ use super::{Cause, Gate, InFlightMessage, QueuedEvent, Simulation};
 use crate::dice::Dice;
 use crate::observe::flights::Marks;
 use crate::observe::{Effectiveness, Fate, Flight, Observer, Occasion};
-use crate::protocol::{Context, Effect, Knowledge, Means, NodeId, Note, Protocol, Update, Wire, spell_out};
+use crate::protocol::{Context, Effect, Knowledge, Means, NodeId, Note, Protocol, Update, Wire, expand_repeated_sends};
 use crate::time::{Duration, Instant};
 use slab::Slab;
 use std::slice::IterMut;
@@ -302,7 +302,7 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
     /// resent at once. If `resend-corrupt` is off, a datagram that fails its checksum is lost instead.
     #[cold]
     fn corrupt(&mut self, from: NodeId, effects: &mut Vec<Effect<P>>) {
-        spell_out(effects);
+        expand_repeated_sends(effects);
         effects.retain_mut(|effect| {
             if let Effect::Send(to, message) = effect
                 && self.protocol.wire(message).tells

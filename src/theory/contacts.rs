@@ -57,8 +57,8 @@ impl Contacts {
         let mut drawn = vec![1.0];
         let mut hits = vec![0.0; self.pushes.len()];
         for (draws, arrive) in self.pushes.iter().enumerate() {
-            for (hit, odds) in hits.iter_mut().zip(&drawn) {
-                *hit += arrive * odds;
+            for (hit, probabilities) in hits.iter_mut().zip(&drawn) {
+                *hit += arrive * probabilities;
             }
             let left = others - draws as f64;
             drawn.push(0.0);
@@ -103,13 +103,13 @@ impl Contacts {
 
 /// Returns the binomial distribution for `trials` and the success probability `chance`, or `[1.0]` if that is 0.
 fn arrivals(trials: u32, chance: f64) -> Vec<f64> {
-    let mut odds = vec![1.0];
+    let mut probabilities = vec![1.0];
     for _ in 0..if chance > 0.0 { trials } else { 0 } {
-        odds.push(0.0);
-        for k in (1..odds.len()).rev() {
-            odds[k] = odds[k] * (1.0 - chance) + odds[k - 1] * chance;
+        probabilities.push(0.0);
+        for k in (1..probabilities.len()).rev() {
+            probabilities[k] = probabilities[k] * (1.0 - chance) + probabilities[k - 1] * chance;
         }
-        odds[0] *= 1.0 - chance;
+        probabilities[0] *= 1.0 - chance;
     }
-    odds
+    probabilities
 }

@@ -5,7 +5,7 @@
 //! Poisson clocks, *once many nodes are informed*. The start is random, so a single run follows the same curve up to a
 //! few intervals earlier or later.
 
-use super::{Clock, Contacts, Mode, NoTheory, Setting, Stop, judged_one_by_one, possible, residue};
+use super::{Clock, Contacts, Mode, NoTheory, Setting, Stop, possible, require_immediate_feedback, residue};
 
 /// The trajectory of an epidemic that starts with one infective node.
 #[derive(Clone, Debug, PartialEq)]
@@ -44,7 +44,7 @@ pub fn course(setting: &Setting) -> Result<Course, NoTheory> {
     let mut state = equations.start();
     let mut points = vec![stage(0.0, &state)];
     while points.len() < MAX_POINTS && !equations.is_over(&state, still) {
-        state = equations.later(&state, step);
+        state = equations.runge_kutta_step(&state, step);
         points.push(stage(step * points.len() as f64, &state));
     }
     let basis = match setting.stop {
@@ -113,7 +113,7 @@ impl Equations {
     }
 
     /// Returns the derivative of `state`, per interval.
-    fn change(&self, state: &State) -> State {
+    fn derivative(&self, state: &State) -> State {
         let infective: f64 = state[1..].iter().sum();
         let nodes = f64::from(self.contacts.nodes);
         let told = match self.removal.stages {
@@ -129,14 +129,14 @@ impl Equations {
     }
 
     /// Advances `state` by `step` intervals, with one fourth-order Runge-Kutta step.
-    fn later(&self, state: &State, step: f64) -> State {
+    fn runge_kutta_step(&self, state: &State, step: f64) -> State {
         let moved = |change: &State, share: f64| {
             state.iter().zip(change).map(|(value, change)| value + share * step * change).collect::<State>()
         };
-        let first = self.change(state);
-        let second = self.change(&moved(&first, 0.5));
-        let third = self.change(&moved(&second, 0.5));
-        let fourth = self.change(&moved(&third, 1.0));
+        let first = self.derivative(state);
+        let second = self.derivative(&moved(&first, 0.5));
+        let third = self.derivative(&moved(&second, 0.5));
+        let fourth = self.derivative(&moved(&third, 1.0));
         let mean = |i: usize| (first[i] + 2.0 * second[i] + 2.0 * third[i] + fourth[i]) / 6.0;
         state.iter().enumerate().map(|(i, value)| value + step * mean(i)).collect()
     }
@@ -151,7 +151,7 @@ fn removal(setting: &Setting) -> Result<Removal, NoTheory> {
         Stop::Sends { k } => (k, 1.0, false),
     };
     if feedback {
-        judged_one_by_one(setting)?;
+        require_immediate_feedback(setting)?;
     }
     if k > MAX_STAGES { Err(NoTheory::StopRule) } else { Ok(Removal { stages: k as usize, chance, feedback }) }
 }

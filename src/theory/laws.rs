@@ -38,15 +38,15 @@ pub fn poisson_completion(nodes: u32, rate: f64) -> Spread {
     Spread { mean, deviation: libm::sqrt(variance) }
 }
 
-/// Returns the mean and standard deviation of a distribution in which `odds[k]` is the probability of `k`.
-pub fn spread(odds: &[f64]) -> Spread {
-    let mean = moment(odds, |k| k);
-    let variance = moment(odds, |k| (k - mean) * (k - mean));
+/// Returns the mean and standard deviation of a distribution in which `probabilities[k]` is the probability of `k`.
+pub fn spread(probabilities: &[f64]) -> Spread {
+    let mean = moment(probabilities, |k| k);
+    let variance = moment(probabilities, |k| (k - mean) * (k - mean));
     Spread { mean, deviation: libm::sqrt(variance) }
 }
 
-fn moment(odds: &[f64], of: impl Fn(f64) -> f64) -> f64 {
-    odds.iter().enumerate().map(|(k, odds)| of(k as f64) * odds).sum()
+fn moment(probabilities: &[f64], of: impl Fn(f64) -> f64) -> f64 {
+    probabilities.iter().enumerate().map(|(k, probabilities)| of(k as f64) * probabilities).sum()
 }
 
 /// Returns the fraction of a large population that an epidemic reaches: the largest root of z = 1 - e^(-r z), which is

@@ -213,7 +213,7 @@ fn contacts_per_spreader(setting: &Setting) -> Result<f64, NoTheory> {
         }
         Stop::Counter { reset: true, .. } => Err(NoTheory::CounterReset),
         Stop::Counter { k, .. } | Stop::Coin { k, .. } => {
-            judged_one_by_one(setting)?;
+            require_immediate_feedback(setting)?;
             // Each node makes k redundant contacts and, on average, one useful one, because informing a node takes
             // exactly one useful contact.
             Ok(f64::from(k) + 1.0)
@@ -222,7 +222,7 @@ fn contacts_per_spreader(setting: &Setting) -> Result<f64, NoTheory> {
 }
 
 /// Checks that a node gets the feedback for each contact before its next one, as the feedback formulas assume.
-fn judged_one_by_one(setting: &Setting) -> Result<(), NoTheory> {
+fn require_immediate_feedback(setting: &Setting) -> Result<(), NoTheory> {
     if setting.clock == Clock::Rounds || setting.fanout > 1 {
         Err(NoTheory::JudgedTogether)
     } else if setting.loss > 0.0 {

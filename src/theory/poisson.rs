@@ -50,30 +50,30 @@ impl<'a> Births<'a> {
             path.0 = self.drift(path.0, time);
         }
         let slices = (self.fastest * time / 100.0) as u32 + 1;
-        let mut odds = runs.counted.clone();
-        odds.resize(odds.len() + self.contacts.fanout as usize, 0.0);
+        let mut probabilities = runs.counted.clone();
+        probabilities.resize(probabilities.len() + self.contacts.fanout as usize, 0.0);
         for _ in 0..slices {
-            odds = self.advance(odds, time / f64::from(slices));
+            probabilities = self.advance(probabilities, time / f64::from(slices));
         }
-        let joining = runs.settle(odds);
-        let share: f64 = joining.iter().map(|(_, odds)| odds).sum();
+        let joining = runs.settle(probabilities);
+        let share: f64 = joining.iter().map(|(_, probabilities)| probabilities).sum();
         if share > 0.0 {
             // Merge the outcomes that have just outgrown exact tracking into one, since their informed counts differ by
             // less than the fanout. On average, they outgrew it half a step ago.
-            let sum: f64 = joining.iter().map(|(informed, odds)| informed * odds).sum();
+            let sum: f64 = joining.iter().map(|(informed, probabilities)| informed * probabilities).sum();
             runs.crowd.push((self.drift(sum / share, time / 2.0), share));
         }
     }
 
-    fn advance(&self, mut odds: Vec<f64>, time: f64) -> Vec<f64> {
+    fn advance(&self, mut probabilities: Vec<f64>, time: f64) -> Vec<f64> {
         let jumps = self.fastest * time;
         let mut weight = exp(-jumps);
         let mut covered = 0.0;
-        let mut sum = vec![0.0; odds.len()];
+        let mut sum = vec![0.0; probabilities.len()];
         let mut step = 0.0;
         while covered < 1.0 - 1e-14 && step < 1_000.0 {
-            sum.iter_mut().zip(&odds).for_each(|(sum, odds)| *sum += weight * odds);
-            self.jump(&mut odds);
+            sum.iter_mut().zip(&probabilities).for_each(|(sum, probabilities)| *sum += weight * probabilities);
+            self.jump(&mut probabilities);
             covered += weight;
             step += 1.0;
             weight *= jumps / step;
@@ -81,13 +81,13 @@ impl<'a> Births<'a> {
         sum
     }
 
-    /// Applies one step of the uniformized chain to the distribution `odds`.
-    fn jump(&self, odds: &mut [f64]) {
+    /// Applies one step of the uniformized chain to the distribution `probabilities`.
+    fn jump(&self, probabilities: &mut [f64]) {
         for (i, rates) in self.rates.iter().enumerate().rev() {
-            let here = odds[i] / self.fastest;
+            let here = probabilities[i] / self.fastest;
             for (t, rate) in rates.iter().enumerate() {
-                odds[i] -= here * rate;
-                odds[i + t + 1] += here * rate;
+                probabilities[i] -= here * rate;
+                probabilities[i + t + 1] += here * rate;
             }
         }
     }

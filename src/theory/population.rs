@@ -52,7 +52,10 @@ impl Population {
         let first = self.counted.len();
         let beyond = next.split_off(first).into_iter().enumerate();
         self.counted = next;
-        beyond.filter(|&(_, odds)| odds > TINY).map(|(k, odds)| ((first + k) as f64, odds)).collect()
+        beyond
+            .filter(|&(_, probabilities)| probabilities > TINY)
+            .map(|(k, probabilities)| ((first + k) as f64, probabilities))
+            .collect()
     }
 
     /// Returns the probability that all nodes are informed, or 0 if the cluster is too large to track exactly to the
@@ -65,23 +68,23 @@ impl Population {
     /// the number of uninformed nodes is taken to be Poisson distributed.
     pub fn nearly_complete(&self) -> f64 {
         let nodes = f64::from(self.nodes);
-        let crowd: f64 = self.crowd.iter().map(|(informed, odds)| odds * exp(informed - nodes)).sum();
+        let crowd: f64 = self.crowd.iter().map(|(informed, probabilities)| probabilities * exp(informed - nodes)).sum();
         self.complete() + crowd
     }
 
     /// Returns the current mean and 90% band of the informed fraction, labeled with `time`.
     pub fn point(&mut self, time: f64) -> Point {
         self.crowd.sort_by(|a, b| a.0.total_cmp(&b.0));
-        let paths: f64 = self.paths().map(|(informed, odds)| informed * odds).sum();
+        let paths: f64 = self.paths().map(|(informed, probabilities)| informed * probabilities).sum();
         let nodes = f64::from(self.nodes);
         Point { time, mean: paths / nodes, low: self.quantile(0.05) / nodes, high: self.quantile(0.95) / nodes }
     }
 
     fn quantile(&self, share: f64) -> f64 {
         let mut below = 0.0;
-        let mut paths = self.paths().filter(|&(_, odds)| odds > 0.0);
-        let reached = paths.find(|&(_, odds)| {
-            below += odds;
+        let mut paths = self.paths().filter(|&(_, probabilities)| probabilities > 0.0);
+        let reached = paths.find(|&(_, probabilities)| {
+            below += probabilities;
             below >= share
         });
         reached.map_or(f64::from(self.nodes), |(informed, _)| informed)
@@ -89,7 +92,7 @@ impl Population {
 
     /// Returns each path's number of informed nodes and its probability, exact counts first.
     fn paths(&self) -> impl Iterator<Item = (f64, f64)> {
-        let counted = self.counted.iter().enumerate().map(|(i, &odds)| (i as f64, odds));
+        let counted = self.counted.iter().enumerate().map(|(i, &probabilities)| (i as f64, probabilities));
         counted.chain(self.crowd.iter().copied())
     }
 }

@@ -23,14 +23,14 @@ pub(super) fn forecast(contacts: &Contacts) -> Forecast {
 pub(super) fn completion(contacts: &Contacts) -> Vec<f64> {
     let mut chain = Chain::new(contacts);
     let mut runs = Population::counting(contacts, contacts.nodes);
-    let mut odds = vec![0.0];
+    let mut probabilities = vec![0.0];
     let mut complete = 0.0;
-    while complete < 1.0 - 1e-13 && odds.len() < MAX_ROUNDS {
+    while complete < 1.0 - 1e-13 && probabilities.len() < MAX_ROUNDS {
         chain.step(&mut runs);
-        odds.push(runs.complete() - complete);
+        probabilities.push(runs.complete() - complete);
         complete = runs.complete();
     }
-    odds
+    probabilities
 }
 
 /// Returns the mean number of rounds until all nodes are informed, to about 0.01 rounds. Used for clusters too large
@@ -61,7 +61,7 @@ struct Chain<'a> {
 /// The probabilities of `first`, `first + 1`, ... newly informed nodes.
 struct Row {
     first: usize,
-    odds: Vec<f64>,
+    probabilities: Vec<f64>,
 }
 
 impl<'a> Chain<'a> {
@@ -75,9 +75,9 @@ impl<'a> Chain<'a> {
             path.0 = self.contacts.after_round(path.0);
         }
         let mut next = vec![0.0; runs.counted.len()];
-        for (informed, &odds) in runs.counted.iter().enumerate() {
-            if odds > TINY {
-                self.row(informed).add_to(&mut next, informed, odds);
+        for (informed, &probabilities) in runs.counted.iter().enumerate() {
+            if probabilities > TINY {
+                self.row(informed).add_to(&mut next, informed, probabilities);
             }
         }
         let joining = runs.settle(next);
@@ -96,7 +96,7 @@ impl<'a> Chain<'a> {
 
     fn count(&mut self, informed: usize) -> Row {
         let missing = self.contacts.nodes as usize - informed;
-        let mut row = Row { first: 0, odds: vec![1.0] };
+        let mut row = Row { first: 0, probabilities: vec![1.0] };
         if self.contacts.pulls() {
             row = binomial(missing, 1.0 - self.contacts.pull_misses(informed as f64));
         }
@@ -111,15 +111,15 @@ impl<'a> Chain<'a> {
     /// Applies one informed node's pushes to `row`, the distribution of nodes newly informed so far in this round.
     fn push_once(&mut self, informed: usize, row: &mut Row) {
         let fanout = self.contacts.fanout as usize;
-        let before = row.odds.len();
+        let before = row.probabilities.len();
         self.tabulate(informed + row.first + before);
-        row.odds.resize(before + fanout, 0.0);
+        row.probabilities.resize(before + fanout, 0.0);
         for j in (0..before).rev() {
-            let odds = core::mem::take(&mut row.odds[j]);
+            let probabilities = core::mem::take(&mut row.probabilities[j]);
             let told = informed + row.first + j;
             let hits = &self.hits[told * (fanout + 1)..][..=fanout];
-            for (slot, hit) in row.odds[j..].iter_mut().zip(hits) {
-                *slot += odds * hit;
+            for (slot, hit) in row.probabilities[j..].iter_mut().zip(hits) {
+                *slot += probabilities * hit;
             }
         }
         row.trim();
@@ -138,11 +138,11 @@ impl<'a> Chain<'a> {
 impl Row {
     /// Drops negligible probabilities from both ends.
     fn trim(&mut self) {
-        while self.odds.last().is_some_and(|&odds| odds < TINY) {
-            self.odds.pop();
+        while self.probabilities.last().is_some_and(|&probabilities| probabilities < TINY) {
+            self.probabilities.pop();
         }
-        let low = self.odds.iter().take_while(|&&odds| odds < TINY).count();
-        self.odds.drain(..low);
+        let low = self.probabilities.iter().take_while(|&&probabilities| probabilities < TINY).count();
+        self.probabilities.drain(..low);
         self.first += low;
     }
 
@@ -150,11 +150,11 @@ impl Row {
     /// further on.
     fn add_to(&self, next: &mut Vec<f64>, informed: usize, share: f64) {
         let first = informed + self.first;
-        if next.len() < first + self.odds.len() {
-            next.resize(first + self.odds.len(), 0.0);
+        if next.len() < first + self.probabilities.len() {
+            next.resize(first + self.probabilities.len(), 0.0);
         }
-        for (slot, odds) in next[first..].iter_mut().zip(&self.odds) {
-            *slot += share * odds;
+        for (slot, probabilities) in next[first..].iter_mut().zip(&self.probabilities) {
+            *slot += share * probabilities;
         }
     }
 }
@@ -162,7 +162,7 @@ impl Row {
 /// Returns the binomial distribution. Computes it from the mode outward, to avoid underflow.
 fn binomial(trials: usize, chance: f64) -> Row {
     if chance >= 1.0 {
-        return Row { first: trials, odds: vec![1.0] };
+        return Row { first: trials, probabilities: vec![1.0] };
     }
     let ratio = chance / (1.0 - chance);
     let mode = (((trials + 1) as f64 * chance) as usize).min(trials);
@@ -174,19 +174,19 @@ fn binomial(trials: usize, chance: f64) -> Row {
             break;
         }
     }
-    let mut odds = Vec::new();
+    let mut probabilities = Vec::new();
     let mut weight = 1.0;
     for k in (0..mode).rev() {
         weight /= up(k);
-        odds.push(weight);
+        probabilities.push(weight);
         if weight < TINY {
             break;
         }
     }
-    odds.reverse();
-    let first = mode - odds.len();
-    odds.extend(above);
-    let total: f64 = odds.iter().sum();
-    odds.iter_mut().for_each(|odds| *odds /= total);
-    Row { first, odds }
+    probabilities.reverse();
+    let first = mode - probabilities.len();
+    probabilities.extend(above);
+    let total: f64 = probabilities.iter().sum();
+    probabilities.iter_mut().for_each(|probabilities| *probabilities /= total);
+    Row { first, probabilities }
 }

@@ -6,27 +6,27 @@ use super::tree::MAX_DEPTH;
 const MAX_INVALID_LINES: usize = 20;
 
 /// Tries to make `text` parse: first by closing open braces, and otherwise by dropping invalid lines and cutting off
-/// the rest. `wrong` returns the line of the first syntax error.
-pub fn readable(text: &str, wrong: impl Fn(&str) -> Option<usize>) -> String {
+/// the rest. `first_error` returns the line of the first syntax error.
+pub fn readable(text: &str, first_error: impl Fn(&str) -> Option<usize>) -> String {
     let ended = closed(text, usize::MAX);
-    if wrong(&ended).is_none() {
+    if first_error(&ended).is_none() {
         return ended;
     }
-    let (rest, line) = without_mistakes(text, wrong);
+    let (rest, line) = without_mistakes(text, first_error);
     line.map_or(rest.clone(), |line| closed(&rest, line))
 }
 
 /// Blanks invalid lines for as long as that gets the parser further. Returns the text and the line of any remaining
-/// error. `wrong` returns the line of the first syntax error, whose cause may also be the line above.
-fn without_mistakes(text: &str, wrong: impl Fn(&str) -> Option<usize>) -> (String, Option<usize>) {
+/// error. `first_error` returns the line of the first syntax error, whose cause may also be the line above.
+fn without_mistakes(text: &str, first_error: impl Fn(&str) -> Option<usize>) -> (String, Option<usize>) {
     let mut lines: Vec<&str> = text.lines().collect();
-    let mut noticed = wrong(text);
+    let mut noticed = first_error(text);
     for _ in 0..MAX_INVALID_LINES {
         let Some(line) = noticed else { break };
         let without = |left_out: usize| {
             let mut rest = lines.clone();
             *rest.get_mut(left_out.checked_sub(1)?)? = "";
-            let next = wrong(&rest.join("\n"));
+            let next = first_error(&rest.join("\n"));
             next.is_none_or(|next| next > line).then_some((rest, next))
         };
         let further = |(_, next): &(Vec<&str>, Option<usize>)| next.unwrap_or(usize::MAX);

@@ -101,9 +101,10 @@ impl Report<'_> {
             (None, Some(times)) => format!("all members would detect a crash after {} s", number(times.p50)),
             (None, None) => "a crash would go undetected".to_string(),
         };
-        let spared = spares.then(|| format!(" A paused member would be declared dead in {}.", false_positives(answer)));
-        let (key, value, spared) = (&change.key, &change.written, spared.unwrap_or_default());
-        format!("{key} matters most. At {value}, {effect}, for {:.0} B/s.{spared}", bytes(answer))
+        let pause_note =
+            spares.then(|| format!(" A paused member would be declared dead in {}.", false_positives(answer)));
+        let (key, value, pause_note) = (&change.key, &change.written, pause_note.unwrap_or_default());
+        format!("{key} matters most. At {value}, {effect}, for {:.0} B/s.{pause_note}", bytes(answer))
     }
 
     fn settings(&self) -> Vec<String> {

@@ -145,7 +145,7 @@ impl<'a> RunsFile<'a> {
         let error = if self.has_program { &error.unwrap_or_default()[..] } else { &[] };
         rows.serialize((
             (&setup.protocol, &setup.nodes, &values, seed, outcome.ending, &measured[..], error),
-            (delays_in(outcome.in_rounds), digest(outcome.digest), in_a_line(&setup)),
+            (delays_in(outcome.in_rounds), digest(outcome.digest), single_line_scenario(&setup)),
             (run, sweep.runs, sweep.shards, digest(sweep.hash), limits.map(|count| count.to_string())),
         ))
     }
@@ -156,7 +156,7 @@ fn knobs(cell: &Cell) -> impl Iterator<Item = &(String, String)> {
 }
 
 /// Formats a scenario on one line, with semicolons between statements. A scenario with a program keeps its line breaks.
-fn in_a_line(setup: &Setup) -> String {
+fn single_line_scenario(setup: &Setup) -> String {
     let text = scenario::write(setup);
     if setup.program.is_empty() { text.trim_end().replace('\n', ";") } else { text }
 }

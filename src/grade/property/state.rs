@@ -112,9 +112,9 @@ pub fn wrong_member(run: &Run, grace: Duration) -> Option<Gap> {
         let Some(alive) = look.read(node, "alive").as_ref().and_then(members) else {
             return Some(undefined(node, "alive", "a global list named alive"));
         };
-        if let Some(stranger) = alive.iter().find(|member| !ids.contains(member)) {
-            let stranger = one_line(&stranger.to_string());
-            return Some(wrong_list(format!("Node {node} lists {stranger} as alive, but there is no such node.")));
+        if let Some(unknown_node) = alive.iter().find(|member| !ids.contains(member)) {
+            let unknown_node = one_line(&unknown_node.to_string());
+            return Some(wrong_list(format!("Node {node} lists {unknown_node} as alive, but there is no such node.")));
         }
         look.nodes().zip(&ids).find_map(|(other, id)| {
             let uptime = run.uptime(other);

@@ -141,9 +141,13 @@ impl Exchange {
     ) -> Message<V> {
         let direction = self.direction;
         match (self.compare, direction) {
-            (Compare::Full, Direction::Push) => Message::State(self.some(table.all(frozen_round), dice)),
+            (Compare::Full, Direction::Push) => {
+                Message::State(self.random_within_budget(table.all(frozen_round), dice))
+            }
             (Compare::Full, Direction::Pull) => Message::Ask,
-            (Compare::Full, Direction::PushPull) => Message::Swap(self.some(table.all(frozen_round), dice)),
+            (Compare::Full, Direction::PushPull) => {
+                Message::Swap(self.random_within_budget(table.all(frozen_round), dice))
+            }
             (Compare::Versions, _) => {
                 let grain = if self.order.is_precise() { self.keys } else { Keys::ONE };
                 let versions = versions(table.all(frozen_round).map(|row| row.update), grain);
@@ -167,10 +171,10 @@ impl Exchange {
         let rows = table.all(frozen_round);
         match message {
             Message::State(_) | Message::Rest(_) => None,
-            Message::Ask => rest(self.some(rows, dice)),
+            Message::Ask => rest(self.random_within_budget(rows, dice)),
             Message::Swap(shown) => {
                 let shown = versions(shown.iter().map(|told| told.update), self.keys);
-                rest(self.some(rows.filter(|row| is_newer(row, &shown, self.keys)), dice))
+                rest(self.random_within_budget(rows.filter(|row| is_newer(row, &shown, self.keys)), dice))
             }
             Message::Digest(digest) => self.compare_versions(rows, digest, dice),
             Message::Deltas(deltas) => self.compare_versions(rows, &deltas.wants, dice),
@@ -188,14 +192,16 @@ impl Exchange {
         dice: &mut Dice,
     ) -> Option<Message<V>> {
         let (theirs, grain) = (&digest.versions, digest.grain);
-        let speaks_of = |row: &&'a Row<T, V>| match &digest.scope {
+        let in_scope = |row: &&'a Row<T, V>| match &digest.scope {
             Scope::Everything => true,
             Scope::Buckets(buckets) => buckets.binary_search(&self.bucket(row)).is_ok(),
             Scope::Listed => theirs.contains_key(&place(row.update, grain)),
         };
         let told = match digest.direction {
             Direction::Push => Updates::None,
-            _ => self.first(rows.clone().filter(speaks_of).filter(|row| is_newer(row, theirs, grain)), dice),
+            _ => {
+                self.first_within_budget(rows.clone().filter(in_scope).filter(|row| is_newer(row, theirs, grain)), dice)
+            }
         };
         let wants = match digest.direction {
             Direction::Pull => Versions::new(),
@@ -264,7 +270,7 @@ impl Exchange {
     }
 
     /// Selects as many rows as the budget allows, in the configured [`Order`].
-    fn first<'a, T: Copy + 'a, V: Payload>(
+    fn first_within_budget<'a, T: Copy + 'a, V: Payload>(
         &self,
         rows: impl Iterator<Item = &'a Row<T, V>>,
         dice: &mut Dice,
@@ -278,7 +284,7 @@ impl Exchange {
 
     /// Selects as many rows as the budget allows, at random: without a digest, the sender cannot know which are
     /// missing.
-    fn some<'a, T: Copy + 'a, V: Payload>(
+    fn random_within_budget<'a, T: Copy + 'a, V: Payload>(
         &self,
         rows: impl Iterator<Item = &'a Row<T, V>>,
         dice: &mut Dice,

@@ -80,7 +80,7 @@ impl Draft {
     }
 
     /// Returns the nodes that are not affected by an active fault of one of these kinds.
-    fn spared(&self, kinds: &[FaultKind]) -> Vec<u32> {
+    fn unaffected_nodes(&self, kinds: &[FaultKind]) -> Vec<u32> {
         let is_hit = |node: &u32| self.active.iter().any(|one| kinds.contains(&one.kind) && one.nodes.contains(node));
         (1..=self.nodes).filter(|node| !is_hit(node)).collect()
     }
@@ -99,9 +99,9 @@ impl Draft {
         }
         let mut nodes = Vec::new();
         if kind != FaultKind::Loss {
-            let (mut spared, capacity) = (self.spared(FaultKind::ALL), self.fault_capacity());
+            let (mut unaffected, capacity) = (self.unaffected_nodes(FaultKind::ALL), self.fault_capacity());
             for _ in 0..=self.dice.below(capacity) {
-                nodes.push(spared.swap_remove(self.dice.below(spared.len() as u32) as usize));
+                nodes.push(unaffected.swap_remove(self.dice.below(unaffected.len() as u32) as usize));
             }
             nodes.sort_unstable();
         }
@@ -137,7 +137,7 @@ impl Draft {
     /// Adds one request. Half of them go to the latest victims, which are the likeliest to disagree with the other
     /// nodes.
     fn request(&mut self, action: StepAction) {
-        let running = self.spared(&[FaultKind::Crash]);
+        let running = self.unaffected_nodes(&[FaultKind::Crash]);
         let victims = Vec::from_iter(running.iter().copied().filter(|node| self.victims.contains(node)));
         let choices = if !victims.is_empty() && self.dice.chance(0.5) { victims } else { running };
         let node = self.pick(&choices);
@@ -221,7 +221,7 @@ impl Schedule {
             self.0.iter().filter_map(|(_, event)| event.episode().filter(|_| matches!(event, Event::Begin(_))));
         let smaller = episodes
             .filter(|episode| episode.nodes.len() > 1)
-            .flat_map(move |episode| episode.nodes.iter().map(move |node| self.sparing(episode.id, *node)));
+            .flat_map(move |episode| episode.nodes.iter().map(move |node| self.without_node(episode.id, *node)));
         let joined = positions.clone().filter_map(|index| self.joined(index));
         let shorter = positions.filter(|index| self.0[*index].0 > 1).flat_map(move |index| {
             let wait = self.0[index].0;
@@ -260,13 +260,13 @@ impl Schedule {
         Some(Self(events))
     }
 
-    fn sparing(&self, id: u32, spared: u32) -> Self {
+    fn without_node(&self, id: u32, removed: u32) -> Self {
         let mut variant = self.clone();
         for (_, event) in &mut variant.0 {
             if let Event::Begin(episode) | Event::End(episode) = event
                 && episode.id == id
             {
-                episode.nodes.retain(|node| *node != spared);
+                episode.nodes.retain(|node| *node != removed);
             }
         }
         variant

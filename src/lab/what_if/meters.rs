@@ -183,14 +183,14 @@ fn detection(span: Span, run: &dyn Trial) -> Next {
 fn believed_dead(span: Span, is_lossless: bool) -> Meter {
     let (mut samples, mut wrong, mut pairs) = (0, 0_u64, 0_u64);
     // For each node, the lowest count so far of live nodes that do not list it, such as those in other datacenters.
-    let mut strangers = Vec::new();
+    let mut never_knew = Vec::new();
     Box::new(move |run, _| {
         let Some(census) = run.census() else { return Next::Done(Measured::none(Reason::Unsupported)) };
         let (nodes, accused) = (run.settings().nodes, run.tally().detection.accused());
-        strangers.resize(nodes as usize, u32::MAX);
+        never_knew.resize(nodes as usize, u32::MAX);
         for (node, opinion) in run.nodes().zip(census.opinions()).filter(|(node, _)| run.is_up(*node)) {
             let unaware = opinion.of(Belief::Unknown).saturating_sub(nodes - run.tally().up);
-            let fewest = &mut strangers[node.index()];
+            let fewest = &mut never_knew[node.index()];
             *fewest = unaware.min(*fewest);
             let forgot = if accused.contains(&node) { unaware - *fewest } else { 0 };
             wrong += u64::from(opinion.of(Belief::Dead) + forgot);

@@ -4,7 +4,7 @@ use super::schedules::Offered;
 use crate::knob::Problem;
 use crate::lab::DetectionTime;
 use crate::lab::cluster::Cluster;
-use crate::lab::trials::Watcher;
+use crate::lab::trials::TrialObserver;
 use crate::protocol::{NodeId, Protocol, Silence};
 use crate::report::{Action, Clients, Measure, TradeOff};
 use crate::settings::Settings;
@@ -48,7 +48,7 @@ pub fn model<P: Protocol>(settings: Settings, mut commands: Vec<Timed>) -> Resul
         detection: DetectionTime::of(reporter, &final_settings),
         offered: None,
         horizon: P::horizon(&final_settings).unwrap_or_default(),
-        start: |settings, commands| Ok(Box::new(Simulation::<P, Watcher>::new(settings, commands)?)),
+        start: |settings, commands| Ok(Box::new(Simulation::<P, TrialObserver>::new(settings, commands)?)),
         settings,
         final_settings,
         commands,
@@ -200,7 +200,7 @@ impl dyn Trial + '_ {
     }
 }
 
-impl<P: Protocol> Trial for Simulation<P, Watcher> {
+impl<P: Protocol> Trial for Simulation<P, TrialObserver> {
     fn advance(&mut self, until: Instant, max_events: u64) -> u64 {
         self.advance(until, max_events)
     }

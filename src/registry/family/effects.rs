@@ -4,7 +4,7 @@ use super::{Commons, Ctx, Message, Timer};
 use crate::protocol::{Context, Effect, Protocol};
 
 /// Runs a handler of protocol `P`, and wraps the messages and timers in its effects in `Family`'s enums.
-pub(super) fn lead<P: Protocol>(
+pub(super) fn run_handler<P: Protocol>(
     ctx: &mut Ctx<'_>,
     commons: fn(&mut Commons) -> &mut P::Commons,
     message: fn(P::Message) -> Message,
@@ -15,8 +15,8 @@ pub(super) fn lead<P: Protocol>(
     wrap(ctx, effects, message, timer);
 }
 
-/// Wraps `effects` and appends them to `ctx`. Separate from [`lead`], so that it is compiled once per protocol, not
-/// once per handler.
+/// Wraps `effects` and appends them to `ctx`. Separate from [`run_handler`], so that it is compiled once per protocol,
+/// not once per handler.
 fn wrap<P: Protocol>(
     ctx: &mut Ctx<'_>,
     effects: Vec<Effect<P>>,

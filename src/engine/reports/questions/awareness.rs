@@ -51,7 +51,7 @@ pub(super) fn takes_for_dead(world: &dyn World, node: NodeId, subject: NodeId) -
 
 /// Tracks which nodes have learned that other nodes (the *subjects*) have crashed, left or returned.
 #[derive(Clone)]
-pub(super) struct Hearers {
+pub(super) struct InformedNodes {
     kind: QuestionKind,
     /// Whether the event is the start of a new process, as in a restart or a join.
     is_start: bool,
@@ -66,39 +66,40 @@ pub(super) struct Hearers {
     heard: Vec<u64>,
     /// The nodes added during the run that have never known the returning nodes. A first meeting does not count as
     /// noticing a return.
-    strangers: Vec<NodeId>,
+    never_met: Vec<NodeId>,
 }
 
-impl Hearers {
+impl InformedNodes {
     /// Starts tracking a crash, leave or return, or returns `None` for any other event. A pause does not count, because
     /// declaring a paused node dead is a false positive.
     pub fn new(raised: &Raised, world: &dyn World, sides: &Sides) -> Option<Self> {
         let (Topic::Dead(nodes) | Topic::Left { nodes, .. } | Topic::Back(nodes)) = &raised.topic else { return None };
         let kind = raised.topic.kind();
-        let mut hearers = (raised.action != QuestionAction::Pause).then(|| Self {
+        let mut informed = (raised.action != QuestionAction::Pause).then(|| Self {
             kind,
             is_start: kind == QuestionKind::Back && raised.action != QuestionAction::Resume,
             is_return: matches!(raised.action, QuestionAction::Restart | QuestionAction::Resume),
             was_split: sides.is_split(),
             subjects: nodes[..nodes.len().min(MAX_SUBJECTS)].to_vec(),
             heard: vec![0; world.settings().nodes as usize],
-            strangers: Vec::new(),
+            never_met: Vec::new(),
         })?;
-        if hearers.is_return {
+        if informed.is_return {
             let is_listed =
                 |subject| world.nodes().any(|node| node != subject && world.belief(node, subject) == Belief::Alive);
-            let is_stranger = |node: &NodeId| {
-                hearers.subjects.iter().all(|one| world.belief(*node, *one) == Belief::Unknown && is_listed(*one))
+            let has_never_met = |node: &NodeId| {
+                informed.subjects.iter().all(|one| world.belief(*node, *one) == Belief::Unknown && is_listed(*one))
             };
-            hearers.strangers = world.nodes().skip(world.settings().founders() as usize).filter(is_stranger).collect();
+            informed.never_met =
+                world.nodes().skip(world.settings().founders() as usize).filter(has_never_met).collect();
         }
         // A node can be told to leave twice, so its peers may already know of the leave.
         for &subject in nodes.iter().take(MAX_SUBJECTS).filter(|_| kind == QuestionKind::Left) {
             for node in world.nodes().filter(|node| sides.side(*node) == sides.side(subject)) {
-                hearers.set(node, subject, world.belief(node, subject) == Belief::Left);
+                informed.set(node, subject, world.belief(node, subject) == Belief::Left);
             }
         }
-        Some(hearers)
+        Some(informed)
     }
 
     /// Copies what nodes had learned about the same crashed, departed or returning nodes after an earlier action.
@@ -124,7 +125,7 @@ impl Hearers {
 
     pub fn observe(&mut self, world: &dyn World, sides: &Sides, activity: &Activity<'_>) {
         if !activity.is_local {
-            self.strangers.extend(world.nodes().skip(self.heard.len()).filter(|_| self.is_return));
+            self.never_met.extend(world.nodes().skip(self.heard.len()).filter(|_| self.is_return));
             self.heard.resize(world.settings().nodes as usize, 0);
             world.nodes().filter(|node| !world.is_up(*node)).for_each(|node| self.heard[node.index()] = 0);
             for (bit, subject) in self.subjects.iter().enumerate() {
@@ -135,9 +136,9 @@ impl Hearers {
         }
         for &(node, note) in activity.notes {
             let Note::Believes { subject, belief, .. } = note else { continue };
-            self.strangers.retain(|one| *one != node || belief == Belief::Alive || !self.subjects.contains(&subject));
+            self.never_met.retain(|one| *one != node || belief == Belief::Alive || !self.subjects.contains(&subject));
             let is_news = match (self.kind, belief) {
-                _ if self.strangers.contains(&node) => false,
+                _ if self.never_met.contains(&node) => false,
                 (QuestionKind::Left, Belief::Left) if !self.was_split => true,
                 // This counts only on the subject's side of a partition. Elsewhere, a node would have come to the same
                 // belief anyway.

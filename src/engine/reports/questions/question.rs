@@ -2,7 +2,7 @@
 //! convergence.
 
 use super::accusers::Accusers;
-use super::awareness::{self, Awareness, Hearers};
+use super::awareness::{self, Awareness, InformedNodes};
 use super::outage::OpenOutage;
 use super::raise::Raised;
 use super::record::{AnswerChange, RecordWriter, Trigger};
@@ -46,7 +46,7 @@ pub(super) struct Question {
     /// counts.
     final_count: Option<(Instant, [u32; 2])>,
     steps: Vec<QuestionStep>,
-    hearers: Option<Hearers>,
+    informed: Option<InformedNodes>,
     accusers: Option<Accusers>,
     /// Whether the tracked condition already held before the action. The end time cannot tell, because a resumed node
     /// handles its inbox in zero simulated time.
@@ -73,7 +73,7 @@ impl Question {
         let last_act = if raised.action == QuestionAction::Rolling { raised.earliest_end } else { raised.start };
         let stopwatch = Stopwatch::new(last_act + world.detection_time());
         let errors = poll.average.map(|average| RoundErrors::new(world, average));
-        let hearers = Hearers::new(&raised, world, sides);
+        let informed = InformedNodes::new(&raised, world, sides);
         let is_restored = match raised.topic {
             Topic::Service(_) | Topic::Leader => raised.was_disturbed,
             Topic::Members => raised.action == QuestionAction::Restart,
@@ -83,7 +83,7 @@ impl Question {
         let mut question = Self {
             accusers: Accusers::new(&raised, world),
             raised,
-            hearers,
+            informed,
             held_before,
             poll,
             tracker,
@@ -101,11 +101,11 @@ impl Question {
 
     /// Carries over the state of `earlier`, the question of a previous action that was merged into this one.
     pub fn inherit(&mut self, earlier: &Self) {
-        match self.hearers.as_mut().zip(earlier.hearers.as_ref()) {
-            Some((hearers, earlier)) => {
-                hearers.inherit(earlier);
+        match self.informed.as_mut().zip(earlier.informed.as_ref()) {
+            Some((informed, earlier)) => {
+                informed.inherit(earlier);
                 // The earlier question may have been waiting only for a node that this action has now affected too.
-                self.held_before &= hearers.is_empty();
+                self.held_before &= informed.is_empty();
             }
             None => self.held_before &= earlier.held_before,
         }
@@ -167,8 +167,8 @@ impl Question {
         if let Some(newcomer) = &mut self.raised.newcomer {
             newcomer.observe(world, activity);
         }
-        if let Some(hearers) = &mut self.hearers {
-            hearers.observe(world, sides, activity);
+        if let Some(informed) = &mut self.informed {
+            informed.observe(world, sides, activity);
         }
         if let Some(accusers) = &mut self.accusers {
             accusers.observe(world, sides, activity);
@@ -237,8 +237,8 @@ impl Question {
     }
 
     fn awareness(&self, world: &dyn World, sides: &Sides, answers: &[NodeAnswer]) -> Vec<Option<Awareness>> {
-        match (&self.hearers, &self.accusers) {
-            (Some(hearers), _) => hearers.describe(world, answers),
+        match (&self.informed, &self.accusers) {
+            (Some(informed), _) => informed.describe(world, answers),
             (_, Some(accusers)) => accusers.describe(world, sides, answers),
             _ => Vec::new(),
         }
@@ -331,7 +331,7 @@ impl Question {
 
     /// Returns whether convergence is about to be lost again, because some node has yet to learn of a recent restart.
     pub fn expects_news(&self, world: &dyn World) -> bool {
-        world.now() < self.stopwatch.aftermath_end && self.hearers.as_ref().is_some_and(|all| all.expects_news(world))
+        world.now() < self.stopwatch.aftermath_end && self.informed.as_ref().is_some_and(|all| all.expects_news(world))
     }
 
     /// Returns the outcome of an action that has no duration to measure, such as a refused write.

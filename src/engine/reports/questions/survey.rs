@@ -42,10 +42,10 @@ enum Evidence {
     /// The node does not hold the expected status for the subject.
     Wrong,
     /// The node has begun to notice that the subject is gone, or no longer counts a live subject as a member.
-    Shaken,
+    Doubting,
 }
 
-const EVIDENCE: [Evidence; 2] = [Evidence::Wrong, Evidence::Shaken];
+const EVIDENCE: [Evidence; 2] = [Evidence::Wrong, Evidence::Doubting];
 
 #[derive(Clone)]
 pub(super) struct Survey {
@@ -97,7 +97,7 @@ impl Survey {
             match (self.expected, evidence) {
                 (Expected::Removed, _) => true,
                 (Expected::Gone, Evidence::Wrong) => members != companions[sides.side(*subject)],
-                (Expected::Alive, Evidence::Shaken) => members < world.tally().up,
+                (Expected::Alive, Evidence::Doubting) => members < world.tally().up,
                 _ => opinion.of(Belief::Alive) < world.tally().up,
             }
         };
@@ -114,7 +114,7 @@ impl Survey {
         match (self.expected, evidence) {
             (Expected::Removed, _) => !is_removed(belief),
             (Expected::Gone, Evidence::Wrong) => is_member(belief),
-            (Expected::Alive, Evidence::Shaken) => !is_member(belief),
+            (Expected::Alive, Evidence::Doubting) => !is_member(belief),
             _ => belief != Belief::Alive,
         }
     }

@@ -142,17 +142,23 @@ impl Timeline {
     }
 
     pub(super) fn story(&self, world: &dyn World) -> Story {
-        self.story.report(&Scene { world, sides: &self.sides, staged: &self.questions, background: &self.background })
+        self.story.report(&Scene {
+            world,
+            sides: &self.sides,
+            displayed: &self.questions,
+            background: &self.background,
+        })
     }
 
     /// Calls `write` on the story, and then drops the background questions that the story no longer needs.
     fn write_story(&mut self, world: &dyn World, write: impl FnOnce(&mut StoryWriter, &Scene<'_>)) {
-        let scene = Scene { world, sides: &self.sides, staged: &self.questions, background: &self.background };
+        let scene = Scene { world, sides: &self.sides, displayed: &self.questions, background: &self.background };
         write(&mut self.story, &scene);
         // A read reopens a copy of its question, which then replaces the original.
         self.background.retain(|question| {
-            let is_staged = self.questions.iter().any(|(_, staged)| staged.raised.key() == question.raised.key());
-            !is_staged && self.story.watches(&question.raised)
+            let is_displayed =
+                self.questions.iter().any(|(_, displayed)| displayed.raised.key() == question.raised.key());
+            !is_displayed && self.story.watches(&question.raised)
         });
     }
 

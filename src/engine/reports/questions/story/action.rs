@@ -76,7 +76,7 @@ impl<'a> Acted<'a> {
     pub fn new(scene: &Scene<'a>, before: &Before, activity: &Activity<'_>) -> Self {
         let world = scene.world;
         let index = world.acted() - 1;
-        let question = scene.staged.first().filter(|(id, _)| *id == index as i32).map(|(_, question)| question);
+        let question = scene.displayed.first().filter(|(id, _)| *id == index as i32).map(|(_, question)| question);
         let requests = before.requests..world.request_count();
         // A refusal counts only if the command went to a single node. Of several nodes, some may have obeyed.
         let is_refused = |question: &&Question| {
@@ -217,7 +217,7 @@ impl<'a> Acted<'a> {
 
 /// Describes the write of a real node, which has just raised the latest question.
 pub(super) fn replayed_write(scene: &Scene<'_>) -> StoryAction {
-    let (id, question) = &scene.staged[0];
+    let (id, question) = &scene.displayed[0];
     StoryAction {
         commands: Vec::new(),
         command: String::new(),

@@ -51,7 +51,7 @@ impl Losses {
             if loser.subject != NodeId::NOBODY {
                 let is_decided = !is_incomplete(world, winner);
                 if is_decided {
-                    tell(world, lines, world.update_name(loser), world.update_name(winner), cause);
+                    report_loss(world, lines, world.update_name(loser), world.update_name(winner), cause);
                 }
                 return !is_decided;
             }
@@ -69,7 +69,7 @@ impl Losses {
             if is_gone {
                 // The last copy may be replaced by a third value, which was written later than both.
                 let cause = if update == winner { cause } else { LossCause::Version };
-                tell(world, lines, world.update_name(loser), world.update_name(update), cause);
+                report_loss(world, lines, world.update_name(loser), world.update_name(update), cause);
             }
             !is_gone
         });
@@ -147,7 +147,7 @@ impl Losses {
                 return false;
             }
             if let Some((lost, won)) = value(loser).zip(value(winner)).filter(|_| !told.contains(&loser)) {
-                tell(world, lines, lost, won, LossCause::Timestamp);
+                report_loss(world, lines, lost, won, LossCause::Timestamp);
                 told.push(loser);
             }
             false
@@ -163,7 +163,7 @@ fn skipped_version(world: &dyn World, update: Update, held: u32) -> Option<Confl
     (world.update_name(loser) != world.update_name(update)).then_some(Conflict { loser, winner: update, cause })
 }
 
-fn tell(world: &dyn World, lines: &mut Lines, value: String, winner: String, cause: LossCause) {
+fn report_loss(world: &dyn World, lines: &mut Lines, value: String, winner: String, cause: LossCause) {
     // Nothing is lost if both writes had the same value.
     if value != winner {
         lines.push(world, StoryEvent::ValueLost { value, winner, cause });

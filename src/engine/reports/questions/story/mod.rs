@@ -41,7 +41,7 @@ use replies::Replies;
 use revivals::Revivals;
 use std::ops::Range;
 use verdicts::Verdicts;
-use watch::{Ruling, Watch};
+use watch::{CommandEffect, Watch};
 
 /// The maximum number of actions that wait for their results at once. Each takes time after every handler, and memory
 /// in every checkpoint.
@@ -55,14 +55,14 @@ pub(super) struct Scene<'a> {
     pub world: &'a dyn World,
     pub sides: &'a Sides,
     /// The questions that the timeline keeps for display, the latest first.
-    pub staged: &'a [(i32, Question)],
+    pub displayed: &'a [(i32, Question)],
     /// The questions that the timeline keeps only because the story is waiting for their results.
     pub background: &'a [Question],
 }
 
 impl Scene<'_> {
     fn question(&self, watch: &Watch) -> &Question {
-        let mut all = self.staged.iter().map(|(_, question)| question).chain(self.background);
+        let mut all = self.displayed.iter().map(|(_, question)| question).chain(self.background);
         all.find(|question| watch.follows(&question.raised)).expect("the timeline keeps every watched question")
     }
 }
@@ -152,17 +152,17 @@ impl StoryWriter {
         }
         for mut watch in std::mem::take(&mut self.watches) {
             let before = watch.before.take().expect("`prepare` has counted");
-            let ruling = watch.rule(scene, &acted, &before);
-            if matches!(ruling, Ruling::Continue | Ruling::Defer) && watch.is_asked_again(scene, &acted) {
+            let effect = watch.effect_of(scene, &acted, &before);
+            if matches!(effect, CommandEffect::Continue | CommandEffect::Defer) && watch.is_asked_again(scene, &acted) {
                 has_own_result = false;
                 let is_spreading = before.kind == QuestionKind::Update && before.ending == StoryEnding::Interrupted;
                 action.during = is_spreading.then(|| Box::new(before.clone()));
             }
-            match ruling {
-                Ruling::Continue => self.watches.push(watch),
-                Ruling::Freeze => watch.freeze(&mut self.lines, Some(before)),
-                Ruling::Discard => watch.freeze(&mut self.lines, None),
-                Ruling::Defer => {
+            match effect {
+                CommandEffect::Continue => self.watches.push(watch),
+                CommandEffect::Freeze => watch.freeze(&mut self.lines, Some(before)),
+                CommandEffect::Discard => watch.freeze(&mut self.lines, None),
+                CommandEffect::Defer => {
                     watch.freeze(&mut self.lines, Some(before));
                     watch.is_late = true;
                     self.watches.push(watch);
@@ -207,7 +207,7 @@ impl StoryWriter {
     /// Adds a line for a real node's write, which is no command. Must be called after the timeline has raised its
     /// question.
     pub fn record_replayed_write(&mut self, scene: &Scene<'_>) {
-        let raised = &scene.staged[0].1.raised;
+        let raised = &scene.displayed[0].1.raised;
         for watch in self.watches.extract_if(.., |watch| raised.topic.replaces(&scene.question(watch).raised.topic)) {
             // As after a command, the line of an overwritten value gets a result only if the value had stopped
             // spreading.

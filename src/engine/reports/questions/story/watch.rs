@@ -13,7 +13,7 @@ use crate::time::Instant;
 
 /// The effect of a later command on a line that is waiting for its result.
 #[derive(Clone, Copy)]
-pub(super) enum Ruling {
+pub(super) enum CommandEffect {
     /// The line keeps waiting for its result.
     Continue,
     /// The line's result becomes the number of nodes that were informed just before the command.
@@ -158,7 +158,7 @@ impl Watch {
 
     /// Decides how a new command affects the watched action's result. `before` is that action's progress just before
     /// the command.
-    pub fn rule(&self, scene: &Scene<'_>, acted: &Acted<'_>, before: &StoryCount) -> Ruling {
+    pub fn effect_of(&self, scene: &Scene<'_>, acted: &Acted<'_>, before: &StoryCount) -> CommandEffect {
         let question = scene.question(self);
         let old = &question.raised;
         let after = count::of(scene, question);
@@ -168,34 +168,34 @@ impl Watch {
 
         // If the command itself ends the wait, as by killing the last uninformed node, keep the count from before it.
         if after.ending == StoryEnding::Answered || after.reason == Some(Reason::Overwritten) {
-            return Ruling::Freeze;
+            return CommandEffect::Freeze;
         }
         let mut requests = acted.requests.clone().map(|index| scene.world.request(index));
         if let Some(request) = requests.rfind(|request| old.topic.key() == Some(&request.key)) {
             // A read may repair the replicas, and that result must not appear on a line above the read.
-            return if request.written.is_none() { Ruling::Defer } else { Ruling::Freeze };
+            return if request.written.is_none() { CommandEffect::Defer } else { CommandEffect::Freeze };
         }
         if let Some(new) = acted.raised() {
             if matches!(new.action, Action::Inject | Action::Remove) && new.topic.replaces(&old.topic) {
                 // An overwritten value that was on its way goes on spreading, so its count would mislead.
-                return if is_write && !was_stuck { Ruling::Discard } else { Ruling::Freeze };
+                return if is_write && !was_stuck { CommandEffect::Discard } else { CommandEffect::Freeze };
             }
             let is_same = new.topic == old.topic || was_stuck && new.topic.replaces(&old.topic);
             let is_turning_point = was_stuck != is_stuck || was_stuck && is_repair(new.action);
             if is_same && is_turning_point && acted.has_result() {
-                return Ruling::Freeze;
+                return CommandEffect::Freeze;
             }
             // Freeze the result if the new action undoes the old one or hides its news. An update that is still tracked
             // is exempt from undoing, because it goes on spreading.
             if undoes(new, old) && !(is_write && is_same) || hides_news(scene, new, old) {
-                return Ruling::Freeze;
+                return CommandEffect::Freeze;
             }
         }
         if !was_stuck {
-            return Ruling::Continue;
+            return CommandEffect::Continue;
         }
         // Keep watching an outage that is stuck, or each further fault would report it again.
-        if is_write || old.is_about_outage() && is_stuck { Ruling::Defer } else { Ruling::Freeze }
+        if is_write || old.is_about_outage() && is_stuck { CommandEffect::Defer } else { CommandEffect::Freeze }
     }
 }
 

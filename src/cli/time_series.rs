@@ -10,12 +10,12 @@ use std::borrow::Cow;
 use std::io::Write;
 
 /// A run's time series, as named columns of equal length.
-pub struct Course(Vec<(String, Vec<f64>)>);
+pub struct TimeSeries(Vec<(String, Vec<f64>)>);
 
 /// The columns that hold a delay.
 const DELAYS: [&str; 2] = ["delay_mean", "delay_last"];
 
-impl Course {
+impl TimeSeries {
     /// Repeats the run with a recorder, and returns its samples up to the end of the round in which it ended.
     pub fn of(registry: &Registry, setup: &Setup, outcome: &Outcome) -> Result<Self, Failure> {
         let mut run = registry.begin(setup)?;
