@@ -219,7 +219,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn no_two_knobs_of_a_protocol_share_a_name_and_all_defaults_read() {
+    fn knob_names_are_unique_and_defaults_parse() {
         for entry in Registry::builtin().entries() {
             let knobs = entry.knobs();
             for (index, knob) in knobs.iter().enumerate() {

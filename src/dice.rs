@@ -198,7 +198,7 @@ mod tests {
     }
 
     #[test]
-    fn other_is_uniform_and_never_oneself() {
+    fn other_is_uniform_and_excludes_the_given_node() {
         let mut dice = Dice::new(1, Purpose::Protocol, 1);
         let mut seen = [0u32; 6];
         for _ in 0..50_000 {

@@ -178,7 +178,7 @@ mod tests {
     }
 
     #[test]
-    fn a_curve_where_theory_applies_and_a_sentence_where_not() {
+    fn a_forecast_has_a_curve_or_explains_why_not() {
         let rounds = forecast(&setup(&[("clock", "rounds")])).unwrap();
         assert!(rounds.at.len() > 10 && rounds.mean.len() == rounds.at.len());
         for knobs in [[("clock", "timers")], [("clock", "sweep")], [("limit", "1")], [("anti-entropy", "true")]] {

@@ -317,7 +317,7 @@ mod tests {
     }
 
     #[test]
-    fn values_read_back_what_they_print() {
+    fn values_round_trip_through_text() {
         let latency = knob(Kind::Latency(Duration::from_secs(60)));
         for text in ["20ms", "10ms..100ms", "exp(20ms)", "lognormal(20ms,0.5)", "0ms"] {
             let value = latency.parse(text).unwrap();
@@ -328,7 +328,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_out_of_range_is_refused_with_the_range() {
+    fn an_out_of_range_error_states_the_range() {
         let problem = knob(Kind::Int(1, 16)).parse("17").unwrap_err();
         assert_eq!(problem.message, "Test must be a whole number from 1 to 16, not “17”.");
         let problem = knob(Kind::Choice(&["push", "pull"])).parse("psh").unwrap_err();

@@ -314,7 +314,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_refused_changes_nothing() {
+    fn a_rejected_value_changes_nothing() {
         let mut settings = Settings::check(&setup("4", "1"), &[FANOUT]).unwrap();
         assert!(settings.set("fanout", "0").is_err());
         assert_eq!(settings.int("fanout"), 1);

@@ -358,7 +358,7 @@ mod tests {
     }
 
     #[test]
-    fn impossible_lists_are_refused_with_a_sentence() {
+    fn impossible_lists_are_rejected_with_an_explanation() {
         let refusal = |text: &str, nodes| {
             let shape = Shape::parse(text);
             shape.and_then(|shape| shape.check(nodes)).unwrap_err().message

@@ -256,7 +256,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn what_a_product_fixes_is_marked() {
+    fn hard_coded_settings_are_marked() {
         let reading = read("memberlist:\n  gossip_nodes: 3", Some("mimir")).unwrap();
         let question = Question { reading: &reading, members: 100, place: &PLACES[0], pause: Duration::from_secs(1) };
         let changes = question.changes();

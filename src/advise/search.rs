@@ -355,7 +355,7 @@ mod tests {
     }
 
     #[test]
-    fn the_fastest_that_spares_the_living_is_the_advice() {
+    fn advises_the_fastest_change_without_more_false_positives() {
         let runs = |change: Option<&Change>| match change.map(|change| change.knob) {
             Some("probe-interval") => (2.0, 1.0),
             Some("suspicion-mult") => (5.0, 0.0),
@@ -367,7 +367,7 @@ mod tests {
     }
 
     #[test]
-    fn where_the_living_are_buried_sparing_them_comes_first() {
+    fn reducing_false_positives_comes_before_speed() {
         let runs = |change: Option<&Change>| match change.map(|change| (change.knob, change.value.as_str())) {
             Some(("suspicion-mult", "8")) => (20.0, 0.0),
             Some(("probe-interval", "2s")) => (30.0, 0.0),
@@ -378,7 +378,7 @@ mod tests {
     }
 
     #[test]
-    fn what_the_product_fixes_is_said_only_where_nothing_else_helps() {
+    fn hard_coded_values_are_a_last_resort() {
         let runs = |change: Option<&Change>| (if change.is_some_and(|change| change.fixed) { 10.0 } else { 50.0 }, 0.0);
         let advice = conclude("", "mimir", runs).unwrap();
         assert!(advice.fixed && advice.knob == "probe-interval", "{advice:?}");

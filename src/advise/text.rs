@@ -58,7 +58,7 @@ mod tests {
     }
 
     #[test]
-    fn flags_and_variables_are_read_wherever_they_stand() {
+    fn flags_and_variables_are_read_from_commands_and_manifests() {
         let interval = |name: &str| [(name.to_string(), "2s".to_string())];
         assert_eq!(pairs("alertmanager \\\n  --cluster.probe-interval=2s"), interval("--cluster.probe-interval"));
         assert_eq!(pairs("args:\n  - --cluster.probe-interval\n  - 2s"), interval("--cluster.probe-interval"));
@@ -70,7 +70,7 @@ mod tests {
     }
 
     #[test]
-    fn redis_writes_a_name_and_a_value_a_line() {
+    fn a_redis_config_has_one_name_and_value_per_line() {
         let text = "# Redis\nport 6379\nrequirepass a=b\n\ncluster-enabled yes\ncluster-node-timeout  5000\n";
         let wanted =
             [("port", "6379"), ("requirepass", "a=b"), ("cluster-enabled", "yes"), ("cluster-node-timeout", "5000")];
@@ -80,7 +80,7 @@ mod tests {
     }
 
     #[test]
-    fn tabs_are_read_as_they_are_meant() {
+    fn tab_indentation_is_read_and_reported_in_yaml() {
         assert_eq!(pairs("{\n\t\"gossip_lan\": {\n\t\t\"gossip_nodes\": 5\n\t}\n}").len(), 1);
         let Settings { found, problem } = read("memberlist:\n\tgossip_nodes: 5\n\tgossip_interval: 200ms");
         assert_eq!(found.len(), 2);
@@ -88,7 +88,7 @@ mod tests {
     }
 
     #[test]
-    fn what_stands_in_a_text_inside_of_a_file_is_read_too() {
+    fn embedded_files_and_commands_are_read() {
         let interval = |path: &str| [(path.to_string(), "2s".to_string())];
         let map = "data:\n  config.json: |\n    {\n      \"ProbeInterval\": \"2s\"\n    }";
         assert_eq!(pairs(map), interval("data.config.json.ProbeInterval"));
@@ -127,7 +127,7 @@ mod tests {
     }
 
     #[test]
-    fn half_a_file_is_read_as_far_as_it_goes() {
+    fn a_truncated_file_is_read_up_to_the_cut() {
         for text in [
             "{\"gossip_lan\": {\n  \"probe_interval\": \"5s\",\n  \"probe_timeout\": \"1",
             "{\"gossip_lan\": {\"probe_interval\": \"5s\",",

@@ -226,7 +226,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn what_counts_as_a_mistake() {
+    fn a_belief_is_mistaken_if_it_contradicts_the_nodes_state() {
         let all = [Belief::Unknown, Belief::Alive, Belief::Suspect, Belief::Dead, Belief::Left];
         assert_eq!(all.map(|belief| is_mistaken(belief, true)), [true, false, true, true, true]);
         assert_eq!(all.map(|belief| is_mistaken(belief, false)), [false, true, false, false, false]);

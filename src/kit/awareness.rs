@@ -62,7 +62,7 @@ mod tests {
     }
 
     #[test]
-    fn with_a_multiplier_of_one_nothing_stretches() {
+    fn a_multiplier_of_one_keeps_the_score_at_zero() {
         let mut health = Awareness::new(1);
         health.worsen(5);
         assert_eq!(health.score(), 0);

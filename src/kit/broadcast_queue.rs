@@ -531,7 +531,7 @@ mod tests {
     }
 
     #[test]
-    fn a_packet_holds_what_memberlist_s_does() {
+    fn packet_capacity_matches_memberlist() {
         // A packet has 1,400 bytes. The compound header takes 2, and each message has a 2-byte length prefix.
         for (bytes, want) in [(51, 26), (68, 19), (170, 8)] {
             let mut queue = BroadcastQueue::default();
@@ -552,7 +552,7 @@ mod tests {
 
     proptest! {
         #[test]
-        fn packets_are_those_of_a_list_that_is_sorted_each_time(
+        fn packets_match_a_sorted_list(
             steps in prop::collection::vec((0u8..20, 0usize..300, 1u32..4), 1..800),
             // The second set of parameters has large budgets and few pushes, to test the reuse of the cached packet.
             (unit_bytes, takes, kept) in prop_oneof![Just((1, 4, 100)), Just((3, 12, 0))],

@@ -74,7 +74,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn it_is_the_list_it_was_made_from() {
+    fn collecting_preserves_the_items() {
         for length in 0..5 {
             let list: Vec<u64> = (0..length).collect();
             assert_eq!(*list.iter().copied().collect::<Few<_>>(), *list);
@@ -82,7 +82,7 @@ mod tests {
     }
 
     #[test]
-    fn it_takes_three_words() {
+    fn the_size_is_three_words() {
         assert_eq!(size_of::<Few<[u32; 3]>>(), 24);
     }
 }

@@ -72,7 +72,7 @@ mod tests {
     use crate::kit::grow_set::GrowSet;
 
     #[test]
-    fn what_comes_while_a_hint_is_on_its_way_is_not_dropped_with_it() {
+    fn an_ack_for_an_older_hint_keeps_the_newer_one() {
         let (owner, key) = (NodeId::new(2), Rc::from("lunch"));
         let set = |values: &[u32]| {
             let mut set = GrowSet::default();

@@ -34,7 +34,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn what_is_heard_of_lies_before_what_happens_next() {
+    fn witness_advances_the_clock_past_the_remote_time() {
         // Based on Serf's `TestLamportClock` (lamport_test.go).
         let mut clock = Lamport::default();
         assert_eq!((clock.tick(), clock.time()), (1, 2));

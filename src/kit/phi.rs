@@ -159,7 +159,7 @@ mod tests {
 
     proptest! {
         #[test]
-        fn mean_and_deviation_are_those_of_all_gaps_that_count(gaps in prop::collection::vec(1u64..5_000, 1..200)) {
+        fn mean_and_deviation_ignore_overlong_gaps(gaps in prop::collection::vec(1u64..5_000, 1..200)) {
             let (guess, longest) = (Duration::from_secs(1), Duration::from_secs(2));
             let mut rhythm = Rhythm::new(Instant::ZERO, guess, Duration::ZERO);
             let mut now = Instant::ZERO;

@@ -116,7 +116,7 @@ mod tests {
     }
 
     #[test]
-    fn who_is_down_is_stood_in_for_and_two_of_three_are_enough() {
+    fn a_fallback_replaces_a_down_replica_and_two_replies_suffice() {
         let mut quorum = Quorum::new(2);
         let asked = quorum.fill(nodes(1..=5).into_iter(), 3, |node| node.number() != 2);
         let pairs: Vec<_> = asked.iter().map(|keeper| (keeper.node.number(), keeper.owner.number())).collect();
@@ -130,7 +130,10 @@ mod tests {
     proptest! {
         /// Nodes fail one after another while the request is in progress.
         #[test]
-        fn every_owner_has_a_keeper_as_long_as_somebody_is_left(copies in 1u32..5, fall in prop::collection::vec(1u32..10, 0..9)) {
+        fn every_replica_has_a_live_keeper_while_fallbacks_remain(
+            copies in 1u32..5,
+            fall in prop::collection::vec(1u32..10, 0..9),
+        ) {
             let mut quorum = Quorum::new(1);
             for fallen in 0..=fall.len() {
                 let is_up = |node: NodeId| !fall[..fallen].contains(&node.number());

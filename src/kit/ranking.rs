@@ -16,7 +16,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn it_is_a_stable_sort() {
+    fn the_sort_is_stable() {
         let list: Vec<(u64, usize)> = [3, 1, 2, 1, 3, 0].into_iter().zip(0..).collect();
         let mut sorted = list.clone();
         sorted.sort_by_key(|(key, _)| *key);

@@ -114,7 +114,7 @@ mod tests {
     use proptest::prelude::*;
 
     #[test]
-    fn fellows_are_those_who_have_any_range_together() {
+    fn fellows_are_the_nodes_that_share_a_range() {
         for seed in 0..200 {
             let (ring, node, copies) = (Ring::random(seed, 12, 1 + seed % 3), NodeId::new(1), 1 + seed as usize % 5);
             let counted: Vec<_> = (0..12).map(|other| mix(u64::from(seed) + 1) >> other & 1 == 1).collect();
@@ -125,7 +125,7 @@ mod tests {
     }
 
     #[test]
-    fn a_key_belongs_to_the_first_token_from_its_place_on() {
+    fn a_key_belongs_to_the_next_token_on_the_ring() {
         let ring: Ring =
             [(30, 3), (10, 1), (20, 2), (40, 1)].map(|(token, node)| (token, NodeId::new(node))).into_iter().collect();
         let from = |place| ring.from(place).map(NodeId::number).collect::<Vec<_>>();
@@ -137,7 +137,9 @@ mod tests {
 
     proptest! {
         #[test]
-        fn all_come_once_and_who_goes_leaves_the_others_in_order(seed: u32, nodes in 1u32..30, tokens in 1u32..20, place: u64, gone in 1u32..30) {
+        fn a_walk_visits_each_node_once_and_removal_keeps_the_order(
+            seed: u32, nodes in 1u32..30, tokens in 1u32..20, place: u64, gone in 1u32..30
+        ) {
             let walk = |ring: Ring| ring.from(place).collect::<Vec<_>>();
             let ring = Ring::random(seed, nodes, tokens);
             let all = walk(ring.clone());
@@ -150,7 +152,7 @@ mod tests {
     }
 
     #[test]
-    fn who_does_not_count_leaves_its_parts_to_the_next() {
+    fn an_excluded_nodes_ranges_go_to_its_successor() {
         let ring: Ring =
             [(30, 3), (10, 1), (20, 2), (40, 1)].map(|(token, node)| (token, NodeId::new(node))).into_iter().collect();
         let parts = |node, gone| ring.parts::<(u64, u64)>(NodeId::new(node), |other| other.number() != gone);

@@ -47,7 +47,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn words_come_in_pairs() {
+    fn arguments_are_name_value_pairs() {
         let words = |text: &str| text.split_whitespace().map(String::from).collect::<Vec<_>>();
         assert_eq!(read(&words("item soup cart party"), "cart").unwrap(), (Some(1), "party"));
         assert_eq!(read(&[], "cart").unwrap(), (None, "lunch"));

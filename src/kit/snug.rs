@@ -41,7 +41,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn little_is_wasted_on_the_way_up_and_down() {
+    fn capacity_stays_close_to_length() {
         let mut list = Vec::new();
         for entry in 0..1_000 {
             make_room(&mut list);

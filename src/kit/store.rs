@@ -170,7 +170,7 @@ mod tests {
 
     proptest! {
         #[test]
-        fn two_that_compare_have_the_same_then_and_only_of_what_is_meant(
+        fn a_comparison_syncs_only_the_selected_keys(
             ones in prop::collection::vec(0u32..100, 0..40),
             others in prop::collection::vec(0u32..100, 0..40),
         ) {

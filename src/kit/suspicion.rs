@@ -363,7 +363,7 @@ mod tests {
     const SECOND: Duration = Duration::from_secs(1);
 
     #[test]
-    fn lifeguard_s_table() {
+    fn timeouts_match_the_lifeguard_paper() {
         // 128 members, α = 5, β = 6, K = 3 and a probe interval of 1 s. The paper does not truncate the logarithm.
         let min = Duration::from_micros((5e6 * log10(128.0)) as u64);
         for (accusers, want) in [(0, "63.22"), (1, "36.88"), (2, "21.47"), (3, "10.54"), (4, "10.54")] {
@@ -373,7 +373,7 @@ mod tests {
     }
 
     #[test]
-    fn the_logarithm_is_cut_as_in_memberlist() {
+    fn the_logarithm_is_truncated_as_in_memberlist() {
         // The cases of memberlist's `TestSuspicionTimeout` (util_test.go).
         for (nodes, want) in [(5, 1000), (10, 1000), (50, 1698), (100, 2000), (500, 2698), (1000, 3000)] {
             assert_eq!(shortest(1, nodes, SECOND), Duration::from_millis(want), "{nodes}");
@@ -409,7 +409,7 @@ mod tests {
     }
 
     #[test]
-    fn only_new_accusers_count_and_only_so_many() {
+    fn only_new_accusers_count_up_to_the_limit() {
         let node = NodeId::new;
         let terms = Terms::new(4, 6, SECOND, true);
         let mut suspicion = Suspicion::new(node(9), node(1), Instant::ZERO, 100, &terms);
@@ -449,7 +449,7 @@ mod tests {
     }
 
     #[test]
-    fn who_moves_into_a_gap_is_named() {
+    fn remove_returns_the_subject_that_moved() {
         let terms = Terms::new(4, 6, SECOND, false);
         let mut suspicions = Suspicions::default();
         for (subject, second) in [(3, 5), (1, 9), (2, 1)] {

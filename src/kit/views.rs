@@ -333,7 +333,7 @@ mod tests {
     proptest! {
         /// Compares `Views` with a plain matrix of statuses.
         #[test]
-        fn the_same_as_a_square_of_cells(steps in steps()) {
+        fn views_match_a_plain_matrix(steps in steps()) {
             let mut views = Views::default();
             views.found(NODES, NODES, 1u32);
             let mut square = [[1u32; NODES as usize]; NODES as usize];
@@ -377,7 +377,7 @@ mod tests {
     }
 
     #[test]
-    fn who_is_absent_knows_nobody_and_nobody_knows_it() {
+    fn an_absent_node_is_unknown_and_knows_no_peers() {
         let mut views = Views::default();
         views.found(3, 2, 7u32);
         let node = NodeId::at;
@@ -389,7 +389,7 @@ mod tests {
     }
 
     #[test]
-    fn who_has_caught_up_stands_with_the_others_again() {
+    fn a_caught_up_observer_returns_to_shared_storage() {
         let mut views = Views::default();
         views.found(3, 3, 1u32);
         views.forget(NodeId::at(0));

@@ -61,7 +61,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_comma_inside_brackets_does_not_part_values() {
+    fn a_comma_inside_parentheses_does_not_split_values() {
         let values = |text| Axis::new("latency", text).values;
         assert_eq!(values("20ms, lognormal(20ms,0.5),exp(5ms)"), ["20ms", "lognormal(20ms,0.5)", "exp(5ms)"]);
         assert_eq!(values("1"), ["1"]);

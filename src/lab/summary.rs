@@ -64,7 +64,7 @@ mod tests {
     }
 
     #[test]
-    fn one_value_has_no_deviation_and_none_no_summary() {
+    fn one_value_has_no_deviation_and_an_empty_sample_has_no_summary() {
         let one = Summary::of(vec![3.0]).unwrap();
         assert_eq!((one.mean, one.sd, one.p5, one.p95), (3.0, None, 3.0, 3.0));
         assert_eq!(Summary::of(vec![]), None);

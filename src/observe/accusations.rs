@@ -91,7 +91,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_case_has_one_first_accuser_and_closes_when_the_accused_is_taken_for_alive() {
+    fn a_case_has_one_first_accuser_and_closes_when_the_accused_is_believed_alive() {
         let mut accusations = Accusations::default();
         let node = NodeId::new;
         let mut tell = |second: u64, by: u32, belief, source: u32| {

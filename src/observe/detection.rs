@@ -204,7 +204,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn first_half_and_last_are_told_apart() {
+    fn first_median_and_last_detection_times_are_recorded() {
         let mut detection = Detection::default();
         let second = |s: u64| Instant::from_micros(s * 1_000_000);
         let victim = NodeId::new(5);
@@ -223,7 +223,7 @@ mod tests {
     }
 
     #[test]
-    fn who_runs_and_is_taken_for_dead_is_a_false_positive() {
+    fn declaring_a_running_node_dead_is_a_false_positive() {
         let mut detection = Detection::default();
         for _ in 0..3 {
             detection.believed(NodeId::new(5), Belief::Dead, true, 4, Instant::ZERO);

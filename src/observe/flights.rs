@@ -248,7 +248,7 @@ mod tests {
     }
 
     #[test]
-    fn the_oldest_makes_room_and_is_kept_apart_until_it_ends() {
+    fn an_evicted_flight_is_kept_until_it_ends() {
         let flight = |bytes| {
             let (node, at) = (NodeId::new(1), Instant::ZERO);
             let marks = Marks::leaving(false);

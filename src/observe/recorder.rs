@@ -539,7 +539,7 @@ mod tests {
     }
 
     #[test]
-    fn what_goes_in_and_what_goes_out_are_counted_apart_at_each_node() {
+    fn inbound_and_outbound_traffic_are_counted_per_node() {
         let Recorder { series, .. } = chatter(4);
         assert_eq!(series.at, [0.0, 1.0, 2.0, 3.0]);
         for (mean, max) in
@@ -551,7 +551,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_told_counts_for_the_update_that_is_watched() {
+    fn deliveries_count_toward_the_watched_update() {
         let mut recorder = Recorder::new(2, Duration::from_secs(1));
         let (from, to) = (NodeId::new(1), NodeId::new(2));
         let written = [1, 2].map(|version| Update { subject: from, version });
@@ -566,7 +566,7 @@ mod tests {
     }
 
     #[test]
-    fn a_long_run_keeps_a_bounded_number_of_samples_and_what_is_counted_per_round_stays_so() {
+    fn downsampling_bounds_the_series_and_preserves_rates_per_round() {
         let Recorder { series, .. } = chatter(10_000);
         assert!((1_000..2_048).contains(&series.at.len()));
         assert!(series.at.windows(2).all(|pair| pair[0] < pair[1]));
@@ -574,7 +574,7 @@ mod tests {
     }
 
     #[test]
-    fn a_queue_that_only_waits_is_as_deep_as_it_was() {
+    fn an_unchanged_inbox_keeps_its_depth_in_the_next_sample() {
         let mut recorder = Recorder::new(3, Duration::from_secs(1));
         let second = |second: u64| Instant::from_micros(second * 1_000_000);
         recorder.clock(second(1), &Tally::new(3), || 0);
@@ -586,7 +586,7 @@ mod tests {
     }
 
     #[test]
-    fn of_hundreds_who_find_out_the_same_the_log_names_the_first() {
+    fn a_large_cluster_logs_only_the_first_detectors() {
         let mut recorder = Recorder::new(500, Duration::from_secs(1));
         for belief in [Belief::Suspect, Belief::Dead] {
             for finder in (2..=500).map(NodeId::new) {

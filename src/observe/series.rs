@@ -187,14 +187,14 @@ mod tests {
     use super::*;
 
     #[test]
-    fn what_nodes_have_is_spread_between_the_mean_and_the_largest() {
+    fn spread_returns_the_mean_p95_and_max() {
         let mut each: Vec<u32> = (1..=100).rev().collect();
         assert_eq!(spread(&mut each), [50.5, 96.0, 100.0]);
         assert_eq!(spread(&mut [7]), [7.0, 7.0, 7.0]);
     }
 
     #[test]
-    fn a_kind_that_comes_up_late_has_zeros_before() {
+    fn a_late_message_kind_is_backfilled_with_zeros() {
         let mut series = Series::default();
         series.push(&Sample::default(), &[]);
         series.push(&Sample { at: 1.0, ..Sample::default() }, &[3, 1]);

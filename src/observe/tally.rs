@@ -348,7 +348,7 @@ mod tests {
     }
 
     #[test]
-    fn an_update_is_complete_from_the_moment_when_nobody_who_runs_lacks_it() {
+    fn an_update_is_complete_once_no_running_node_lacks_it() {
         let mut tally = Tally::new(3);
         let complete = |tally: &Tally| tally.updates()[0].complete.micros();
         tally.born(update(1, 1), Instant::ZERO, 0);

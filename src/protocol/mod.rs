@@ -575,7 +575,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn headers_are_those_of_every_packet_that_an_ethernet_needs() {
+    fn headers_are_counted_per_ethernet_packet() {
         let bytes = |payload, stream| Wire { kind: 0, payload, tells: false, opens: true, stream }.bytes();
         // 1,472 bytes is the largest UDP payload that needs no fragmentation.
         assert_eq!([0, 100, 1_472, 1_473].map(|payload| bytes(payload, false)), [28, 128, 1_500, 1_521]);

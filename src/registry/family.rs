@@ -334,7 +334,7 @@ impl Family {
 mod tests {
     /// Most trait methods have defaults, so the compiler would not notice one that `Family` fails to forward.
     #[test]
-    fn the_family_passes_on_all_that_a_protocol_says() {
+    fn family_forwards_every_trait_method() {
         let named = |text: &'static str| {
             let functions = text.lines().filter_map(|line| line.trim_start().strip_prefix("fn "));
             functions.filter_map(|function| function.split(['(', '<']).next()).collect::<Vec<_>>()

@@ -444,7 +444,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn commands_read() {
+    fn valid_commands_parse() {
         for text in [
             "10s kill 3",
             "0ms inject 1",
@@ -484,7 +484,7 @@ mod tests {
     }
 
     #[test]
-    fn what_does_not_read_is_refused_with_the_usage() {
+    fn a_malformed_command_is_rejected_with_its_usage() {
         let refusal = |text| Timed::parse(text).unwrap_err().message;
         assert!(refusal("kill 3").contains("must start with a time"));
         assert!(refusal("1s kil three").contains("Did you mean “kill”"));

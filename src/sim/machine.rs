@@ -432,7 +432,7 @@ mod tests {
     }
 
     #[test]
-    fn what_was_put_aside_comes_after_the_inbox_the_urgent_before_the_rest_the_newest_first() {
+    fn deferred_parts_follow_the_inbox_by_urgency_then_newest_first() {
         let node = NodeId::new(1);
         let mut machines = Machines::<(), &str> {
             handling: Duration::ZERO,

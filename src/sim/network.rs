@@ -446,7 +446,7 @@ mod tests {
     }
 
     #[test]
-    fn a_message_from_zone_to_zone_travels_longer_and_a_pair_may_have_its_own_latency() {
+    fn latency_is_higher_between_zones_and_can_be_set_per_pair() {
         let mut network = network(&[("latency", "10ms"), ("zones", "2"), ("zone-latency", "80ms")]);
         assert_eq!((millis(&network, 1, 5), millis(&network, 5, 6), millis(&network, 6, 5)), (10, 90, 90));
         network.reroute(vec![NodeId::new(5)], vec![NodeId::new(6)], Latency::Constant(Duration::from_millis(30)));
@@ -456,7 +456,7 @@ mod tests {
     }
 
     #[test]
-    fn in_one_zone_nothing_is_far() {
+    fn zone_latency_has_no_effect_with_one_zone() {
         let network = network(&[("latency", "10ms"), ("zone-latency", "80ms")]);
         assert_eq!(millis(&network, 1, 10), 10);
     }

@@ -233,7 +233,7 @@ mod tests {
     use proptest::prelude::*;
 
     #[test]
-    fn what_was_written_before_the_measurements_goes_as_it_went() {
+    fn old_formats_imply_the_early_memberlist_model() {
         let old = read("gossip 2\nprotocol serf").unwrap();
         assert_eq!((&*old.knobs["model"], &*old.knobs["compression"]), ("early", "false"));
         assert_eq!(read(&write(&old)).unwrap(), old);
@@ -241,7 +241,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_written_reads_back() {
+    fn a_scenario_round_trips_through_text() {
         let text = "gossip 1\nprotocol rumor\nnodes 5\nseed 3\ntopology ring\nset fanout 2\nset loss 30%\nat 5s inject 1\nat 9s heal\n";
         assert_eq!(write(&read(text).unwrap()), text);
         let branched = "gossip 2\nprotocol rumor\nnodes 5\nseed 3\nat 5s inject 1\nbranch 5s seen 20s\nat 6s kill 2\nat 7s heal\nbranch 2s seen 3s\n";
@@ -258,7 +258,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_no_scenario_is_refused_with_the_reason() {
+    fn an_invalid_scenario_is_rejected_with_the_reason() {
         let refusal = |text: &str| read(text).unwrap_err().message;
         assert!(refusal("").contains("not a scenario"));
         assert!(refusal("gossip 9\nnodes 4").contains("newer release"));
@@ -271,7 +271,7 @@ mod tests {
 
     proptest! {
         #[test]
-        fn no_text_makes_it_panic(text in "\\PC{0,200}") {
+        fn parsing_never_panics(text in "\\PC{0,200}") {
             let _ = read(&text);
             let _ = read(&format!("gossip 1\n{text}"));
         }

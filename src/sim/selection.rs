@@ -103,7 +103,7 @@ mod tests {
     use crate::dice::Purpose;
 
     #[test]
-    fn a_selection_means_existing_fitting_nodes() {
+    fn a_selection_resolves_to_existing_nodes_that_pass_the_filter() {
         let mut dice = Dice::new(1, Purpose::Command, 0);
         let mut nodes = |text: &str| {
             let zone_of = |node: NodeId| 1 + (node.number() > 5) as u32;

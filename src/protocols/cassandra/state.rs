@@ -186,7 +186,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn only_what_is_newer_travels() {
+    fn a_delta_holds_only_newer_values() {
         let values = Values::default().at(Key::Fixed, 3).at(Key::Status, 4).at(Key::Schema, 9);
         assert_eq!([9, 4, 3].map(|version| values.bytes(version, fixed_bytes(16, true))), [0, 46, 46 + 37]);
     }

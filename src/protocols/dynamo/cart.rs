@@ -143,7 +143,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn what_is_wished_for_is_what_changes() {
+    fn operations_change_only_the_named_items() {
         assert_eq!(
             [Wish::Put(0b100), Wish::Take(0b010), Wish::Take(0), Wish::Look].map(|wish| wish.change(0b011)),
             [0b111, 0b001, 0b010, 0b011]

@@ -111,7 +111,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn data_comes_out_as_it_went_in_and_towers_do_not() {
+    fn data_round_trips_and_deep_nesting_is_rejected() {
         let text = |text: &str| Data::Text(text.into());
         let row = Data::List([Data::Float(0.5), Data::None, Data::Set([Data::Int(-7)].into())].into());
         let dict = Data::Dict([(text("x1"), row), (Data::Tuple([Data::Bool(true)].into()), text("ü"))].into());

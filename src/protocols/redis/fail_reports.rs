@@ -162,7 +162,7 @@ mod tests {
 
     proptest! {
         #[test]
-        fn counts_are_those_of_a_report_for_each_pair(
+        fn counts_match_a_table_of_reports_per_pair(
             packets in prop::collection::vec((0u8..6, 1u32..5, prop::collection::btree_set(1u32..7, 1..5)), 1..60),
         ) {
             let (mut reports, mut pairs) = (Reports::default(), BTreeMap::new());

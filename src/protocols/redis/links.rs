@@ -198,7 +198,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn where_nobody_listens_many_are_asked_in_turn_and_who_is_back_at_once() {
+    fn refused_links_take_turns_unless_the_peer_connects_first() {
         let mut links = Links::default();
         (1..=60).for_each(|dead| links.refuse(NodeId::new(dead)));
         let mut ask = |turn: u32, back: u32| {

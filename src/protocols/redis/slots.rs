@@ -229,7 +229,7 @@ mod tests {
     }
 
     #[test]
-    fn shares_are_those_of_redis_cli() {
+    fn slot_allocation_matches_redis_cli() {
         assert_eq!(ranges(&Slots::shared_by(3)), [(0, 5460, 1), (5461, 10922, 2), (10923, 16383, 3)]);
         assert_eq!(ranges(&Slots::shared_by(1)), [(0, 16383, 1)]);
         assert_eq!(Slots::shared_by(2_000).ranges().count(), 2_000);
@@ -267,7 +267,7 @@ mod tests {
     }
 
     #[test]
-    fn runs_are_cut_and_joined() {
+    fn slot_ranges_split_and_merge() {
         let mut slots = Slots::shared_by(2);
         slots.apply(Change::Assign(100, 199, NodeId::new(2)));
         assert_eq!(ranges(&slots), [(0, 99, 1), (100, 199, 2), (200, 8191, 1), (8192, 16383, 2)]);

@@ -313,7 +313,7 @@ mod tests {
     }
 
     #[test]
-    fn leaves_of_the_tree_go_on_at_its_root() {
+    fn the_gossip_tree_wraps_around_from_its_leaves_to_its_root() {
         let all = nodes(1..=15);
         let of = |node| branches(&all, NodeId::new(node), 2);
         assert_eq!([of(1), of(2), of(7)], [nodes([2, 3]), nodes([4, 5]), nodes([14, 15])]);
@@ -321,7 +321,7 @@ mod tests {
     }
 
     #[test]
-    fn copies_that_were_changed_at_once_become_one_and_the_graver_word_stands() {
+    fn concurrent_rings_merge_and_the_greater_status_wins() {
         let all = nodes(1..=4);
         let [one, two, four] = [1, 2, 4].map(NodeId::new);
         let mut ours = Document::new(NodeId::NOBODY, 4, &all, 8);

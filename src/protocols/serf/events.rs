@@ -136,7 +136,7 @@ mod tests {
     }
 
     #[test]
-    fn an_event_is_taken_once_and_not_when_it_is_too_old() {
+    fn duplicate_and_expired_events_are_rejected() {
         // As in serf_test.go (TestSerf_eventBuffer): a duplicate, a second event at the same time, and one too old.
         let mut buffer = Buffer::default();
         assert!(buffer.take(event(1, 1), 2));

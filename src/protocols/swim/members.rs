@@ -292,7 +292,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_grave_is_no_older_than_it_is_after_fifty_days() {
+    fn a_dead_members_age_is_correct_after_fifty_days() {
         for days in [0, 49, 50, 400] {
             let died_at = Instant::ZERO + Duration::from_secs(86_400 * days);
             let record =

@@ -174,7 +174,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_quick_look_misses_no_news() {
+    fn may_yield_to_has_no_false_negatives() {
         let each = |states: &'static [State]| {
             [1, 2, 3, MAX_INCARNATION]
                 .into_iter()
