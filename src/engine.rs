@@ -5,6 +5,7 @@ pub(crate) mod commands;
 mod injected_text;
 pub mod log;
 pub mod message;
+#[doc(alias = "node inspection")]
 pub mod minds;
 pub mod reports;
 mod status;
