@@ -59,8 +59,8 @@ impl Export<'_> {
                     Some(entries) => self.view(entries, *part, depth)?,
                     None => Data::None,
                 },
-                Some(Object::Iterator(_, walk)) if matches!(walk.source, Source::Values) => {
-                    Data::List(self.all(&mut walk.values.iter().skip(walk.at).cloned(), depth)?)
+                Some(Object::Iterator(_, iter)) if matches!(iter.source, Source::Values) => {
+                    Data::List(self.all(&mut iter.values.iter().skip(iter.at).cloned(), depth)?)
                 }
                 Some(Object::Iterator(..)) => return Err(NoCopy::Pending(value.clone())),
                 Some(Object::Thing(instance)) => self.instance(value, instance, depth)?,

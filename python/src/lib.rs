@@ -70,7 +70,7 @@ pub use trace::{Change, Step, Trace};
 
 use export::{Export, Purpose};
 use parse::Origin;
-use run::{Given, Run, Tracer};
+use run::{Args, Run, Tracer};
 use std::ops::Range;
 use std::rc::Rc;
 use stdlib::LIBRARY;
@@ -163,9 +163,9 @@ impl Program {
         memory
     }
 
-    /// Calls one of the program's functions with the arguments `given`. Returns the number of steps taken.
-    pub fn call(&self, memory: &mut Memory, host: &mut dyn Host, function: &str, given: &[Data]) -> Outcome<u64> {
-        let outcome = self.metered(memory, host, &|run| self.call_by_name(run, function, given));
+    /// Calls one of the program's functions with the arguments `args`. Returns the number of steps taken.
+    pub fn call(&self, memory: &mut Memory, host: &mut dyn Host, function: &str, args: &[Data]) -> Outcome<u64> {
+        let outcome = self.metered(memory, host, &|run| self.call_by_name(run, function, args));
         outcome.map_err(|fault| self.locate(fault, function))
     }
 
@@ -176,7 +176,7 @@ impl Program {
         memory: &Memory,
         host: &mut dyn Host,
         function: Option<&str>,
-        given: &[Data],
+        args: &[Data],
         window: Range<usize>,
     ) -> Trace {
         let mut memory = if function.is_some() { memory.clone() } else { self.new_memory(host) };
@@ -184,7 +184,7 @@ impl Program {
             let mut run = Run::new(self, library, &mut memory, host);
             run.tracer = Some(Tracer::new(window));
             let outcome = match function {
-                Some(function) => self.call_by_name(&mut run, function, given),
+                Some(function) => self.call_by_name(&mut run, function, args),
                 None => run.main(),
             };
             run.flush();
@@ -194,12 +194,12 @@ impl Program {
         })
     }
 
-    fn call_by_name(&self, run: &mut Run, function: &str, given: &[Data]) -> run::Outcome<()> {
+    fn call_by_name(&self, run: &mut Run, function: &str, args: &[Data]) -> run::Outcome<()> {
         let Some(value) = self.name(function).and_then(|name| run.memory.look(name)).cloned() else {
             return run.fail("NameError", format!("the program has no function {function}()"));
         };
-        let plain = given.iter().map(|data| run.inward(data)).collect::<run::Outcome<_>>()?;
-        run.call(&value, Given { plain, named: Vec::new() }).map(drop)
+        let plain = args.iter().map(|data| run.inward(data)).collect::<run::Outcome<_>>()?;
+        run.call(&value, Args { plain, named: Vec::new() }).map(drop)
     }
 
     /// Sets the line of a fault that has none, such as a wrong argument count, to the definition of `function`.

@@ -1,6 +1,6 @@
 //! A node's global variables and heap, and the garbage collector.
 
-use crate::run::Walk;
+use crate::run::Iter;
 use crate::stdlib::has_stable_id;
 use crate::value::{Dict, Instance, Key, Object, Tuple, Value};
 use std::rc::Rc;
@@ -34,7 +34,7 @@ impl Object {
             Self::Class(class) => class.ancestors.iter().fold(all(&class.members), sum),
             Self::Thing(instance) => sum(all(&instance.attributes), &instance.base),
             Self::Super(..) | Self::View(..) | Self::Range(_) => 3,
-            Self::Iterator(_, walk) => walk.weight(),
+            Self::Iterator(_, iter) => iter.weight(),
             Self::Variable(value) => 2 + value.weight(),
         }
     }
@@ -52,9 +52,9 @@ impl Memory {
         self.cells
     }
 
-    /// Feeds the globals and all reachable objects to the hash function `print`, as 64-bit words.
+    /// Feeds the globals and all reachable objects to the function `hash`, as 64-bit words.
     #[doc(alias = "hash")]
-    pub fn fingerprint(&self, print: &mut dyn FnMut(u64)) {
+    pub fn fingerprint(&self, hash: &mut dyn FnMut(u64)) {
         let mut held = self.clone();
         // To keep saved digests valid, hash a `Counter` or an unbounded `deque` as its underlying dict or list.
         for object in &mut held.heap {
@@ -67,29 +67,29 @@ impl Memory {
             }
         }
         held.clean();
-        held.globals.iter().for_each(|value| print_value(value, print));
+        held.globals.iter().for_each(|value| hash_value(value, hash));
         for object in &held.heap {
-            print_object(object, print);
-            print(12 << 50);
+            hash_object(object, hash);
+            hash(12 << 50);
         }
     }
 
     /// Collects garbage. Call this only between calls, because a running program also holds references on the stack.
     pub(crate) fn clean(&mut self) {
         let old = std::mem::take(&mut self.heap).into_iter().map(Some).collect::<Vec<_>>();
-        let mut mover = Mover { moved: vec![0; old.len()], old, kept: Vec::new() };
-        self.globals.iter_mut().for_each(|value| mover.value(value));
-        mover.value(&mut self.state);
+        let mut collector = Collector { moved: vec![0; old.len()], old, kept: Vec::new() };
+        self.globals.iter_mut().for_each(|value| collector.value(value));
+        collector.value(&mut self.state);
         let mut at = 0;
-        while at < mover.kept.len() {
-            let mut object = std::mem::replace(&mut mover.kept[at], Object::List(Vec::new()));
-            mover.inside(&mut object);
-            mover.kept[at] = object;
+        while at < collector.kept.len() {
+            let mut object = std::mem::replace(&mut collector.kept[at], Object::List(Vec::new()));
+            collector.inside(&mut object);
+            collector.kept[at] = object;
             at += 1;
         }
-        self.interned.retain(|(_, place)| mover.moved[*place as usize] > 0);
-        self.interned.iter_mut().for_each(|(_, place)| mover.place(place));
-        self.heap = mover.kept;
+        self.interned.retain(|(_, place)| collector.moved[*place as usize] > 0);
+        self.interned.iter_mut().for_each(|(_, place)| collector.place(place));
+        self.heap = collector.kept;
         let held = self.globals.iter().map(Value::weight).chain(self.heap.iter().map(Object::weight));
         self.cells = held.fold(0, u32::saturating_add);
         self.full = self.cells.saturating_mul(2).saturating_add(1_000);
@@ -159,14 +159,14 @@ impl Memory {
 }
 
 /// A copying garbage collector, which moves reachable objects to a new heap.
-struct Mover {
+struct Collector {
     old: Vec<Option<Object>>,
     /// Each old object's new address plus 1, or 0 if it has not been moved.
     moved: Vec<u32>,
     kept: Vec<Object>,
 }
 
-impl Mover {
+impl Collector {
     fn place(&mut self, place: &mut u32) {
         let old = *place as usize;
         if let Some(object) = self.old[old].take() {
@@ -180,7 +180,7 @@ impl Mover {
         match value {
             Value::Object(place) | Value::Shared(place) => self.place(place),
             Value::Keyed(pair) => Rc::make_mut(pair).iter_mut().for_each(|value| self.value(value)),
-            Value::Tuple(tuple) if leads_on(tuple) => {
+            Value::Tuple(tuple) if has_heap_references(tuple) => {
                 let mut values = tuple.values.clone();
                 values.iter_mut().for_each(|value| self.value(value));
                 if let Some(tuple) = Tuple::of(values) {
@@ -203,10 +203,10 @@ impl Mover {
         }
     }
 
-    fn walk(&mut self, walk: &mut Walk) {
-        self.value(&mut walk.subject);
-        walk.values.iter_mut().for_each(|value| self.value(value));
-        walk.inner.iter_mut().for_each(|inner| self.walk(inner));
+    fn iterator(&mut self, iter: &mut Iter) {
+        self.value(&mut iter.subject);
+        iter.values.iter_mut().for_each(|value| self.value(value));
+        iter.inner.iter_mut().for_each(|inner| self.iterator(inner));
     }
 
     fn inside(&mut self, object: &mut Object) {
@@ -233,7 +233,7 @@ impl Mover {
                 self.value(second);
             }
             Object::View(dict, _) => self.place(dict),
-            Object::Iterator(_, walk) => self.walk(walk),
+            Object::Iterator(_, iter) => self.iterator(iter),
             Object::Variable(value) => self.value(value),
             Object::Range(_) => {}
         }
@@ -241,81 +241,81 @@ impl Mover {
 }
 
 /// Returns whether a tuple contains a heap reference at any depth.
-fn leads_on(tuple: &Rc<Tuple>) -> bool {
+fn has_heap_references(tuple: &Rc<Tuple>) -> bool {
     tuple.values.iter().any(|value| match value {
         Value::Object(_) | Value::Shared(_) => true,
-        Value::Tuple(inner) => leads_on(inner),
+        Value::Tuple(inner) => has_heap_references(inner),
         _ => false,
     })
 }
 
-fn print_object(object: &Object, print: &mut dyn FnMut(u64)) {
+fn hash_object(object: &Object, hash: &mut dyn FnMut(u64)) {
     match object {
-        Object::List(values) => values.iter().for_each(|value| print_value(value, print)),
+        Object::List(values) => values.iter().for_each(|value| hash_value(value, hash)),
         Object::Function(code, values, shared, _) => {
-            print(u64::from(*code) + 1);
-            values.iter().for_each(|value| print_value(value, print));
-            shared.iter().for_each(|variable| print(u64::from(*variable)));
+            hash(u64::from(*code) + 1);
+            values.iter().for_each(|value| hash_value(value, hash));
+            shared.iter().for_each(|variable| hash(u64::from(*variable)));
         }
         Object::Method(thing, name, _) => {
-            print_value(thing, print);
-            print_value(&Value::Text(name.clone()), print);
+            hash_value(thing, hash);
+            hash_value(&Value::Text(name.clone()), hash);
         }
-        Object::Dict(entries) | Object::Set(entries) => print_entries(entries, print),
-        Object::Class(class) => print_entries(&class.members, print),
+        Object::Dict(entries) | Object::Set(entries) => hash_entries(entries, hash),
+        Object::Class(class) => hash_entries(&class.members, hash),
         Object::Thing(instance) => {
-            print_entries(&instance.attributes, print);
+            hash_entries(&instance.attributes, hash);
             if !matches!(instance.base, Value::Unset) {
-                print_value(&instance.base, print);
+                hash_value(&instance.base, hash);
             }
         }
-        Object::Variable(value) | Object::Super(_, value) => print_value(value, print),
-        Object::View(dict, part) => print(u64::from(*dict) << 2 | *part as u64),
+        Object::Variable(value) | Object::Super(_, value) => hash_value(value, hash),
+        Object::View(dict, part) => hash(u64::from(*dict) << 2 | *part as u64),
         // To keep saved digests valid, hash a range as the list of its values.
-        Object::Range(range) if range.len() <= 100_000 => range.values().for_each(|value| print_value(&value, print)),
-        Object::Range(range) => [range.start, range.stop, range.step].iter().for_each(|part| print(*part as u64)),
-        Object::Iterator(_, walk) => print_walk(walk, print),
+        Object::Range(range) if range.len() <= 100_000 => range.values().for_each(|value| hash_value(&value, hash)),
+        Object::Range(range) => [range.start, range.stop, range.step].iter().for_each(|part| hash(*part as u64)),
+        Object::Iterator(_, iter) => hash_iter(iter, hash),
     }
 }
 
-fn print_entries(entries: &Dict, print: &mut dyn FnMut(u64)) {
+fn hash_entries(entries: &Dict, hash: &mut dyn FnMut(u64)) {
     for (key, value) in entries.iter() {
-        print_value(&key.0, print);
-        print_value(value, print);
+        hash_value(&key.0, hash);
+        hash_value(value, hash);
     }
 }
 
-fn print_walk(walk: &Walk, print: &mut dyn FnMut(u64)) {
-    print(walk.at as u64);
-    print_value(&walk.subject, print);
-    walk.values.iter().for_each(|value| print_value(value, print));
-    walk.inner.iter().for_each(|inner| print_walk(inner, print));
+fn hash_iter(iter: &Iter, hash: &mut dyn FnMut(u64)) {
+    hash(iter.at as u64);
+    hash_value(&iter.subject, hash);
+    iter.values.iter().for_each(|value| hash_value(value, hash));
+    iter.inner.iter().for_each(|inner| hash_iter(inner, hash));
 }
 
-fn print_value(value: &Value, print: &mut dyn FnMut(u64)) {
+fn hash_value(value: &Value, hash: &mut dyn FnMut(u64)) {
     match value {
-        Value::Unset | Value::Missing(_) => print(1),
-        Value::Keyed(pair) => print_value(&pair[1], print),
+        Value::Unset | Value::Missing(_) => hash(1),
+        Value::Keyed(pair) => hash_value(&pair[1], hash),
         Value::Bytes(bytes) => {
-            print(13 << 50);
-            print_value(&Value::Text(bytes.clone()), print);
+            hash(13 << 50);
+            hash_value(&Value::Text(bytes.clone()), hash);
         }
-        Value::None => print(2),
-        Value::Bool(truth) => print(3 + u64::from(*truth)),
-        Value::Int(number) => print(*number as u64 ^ 5 << 60),
-        Value::Float(number) => print(number.to_bits() ^ 6 << 40),
+        Value::None => hash(2),
+        Value::Bool(truth) => hash(3 + u64::from(*truth)),
+        Value::Int(number) => hash(*number as u64 ^ 5 << 60),
+        Value::Float(number) => hash(number.to_bits() ^ 6 << 40),
         Value::Text(text) => {
-            print(text.len() as u64 ^ 7 << 50);
+            hash(text.len() as u64 ^ 7 << 50);
             for chunk in text.as_bytes().chunks(8) {
-                print(chunk.iter().fold(0, |word, byte| word << 8 | u64::from(*byte)));
+                hash(chunk.iter().fold(0, |word, byte| word << 8 | u64::from(*byte)));
             }
         }
         Value::Tuple(tuple) => {
-            print(tuple.values.len() as u64 ^ 8 << 50);
-            tuple.values.iter().for_each(|value| print_value(value, print));
+            hash(tuple.values.len() as u64 ^ 8 << 50);
+            tuple.values.iter().for_each(|value| hash_value(value, hash));
         }
-        Value::Object(place) | Value::Shared(place) => print(u64::from(*place) ^ 9 << 50),
-        Value::Function(code) => print(u64::from(*code) ^ 10 << 50),
-        Value::Builtin(place) => print(u64::from(*place) ^ 11 << 50),
+        Value::Object(place) | Value::Shared(place) => hash(u64::from(*place) ^ 9 << 50),
+        Value::Function(code) => hash(u64::from(*code) ^ 10 << 50),
+        Value::Builtin(place) => hash(u64::from(*place) ^ 11 << 50),
     }
 }

@@ -115,18 +115,18 @@ impl Lexer<'_> {
     fn take(&mut self, fits: impl Fn(char) -> bool) -> &str {
         let start = self.at;
         let rest = &self.text[start..];
-        self.at += rest.find(|letter| !fits(letter)).unwrap_or(rest.len());
+        self.at += rest.find(|ch| !fits(ch)).unwrap_or(rest.len());
         &self.text[start..self.at]
     }
 
     /// Reads a line's indentation and emits `Indent` or `Dedent` tokens. Returns `false` for a blank or comment line.
     fn indentation(&mut self) -> Outcome<bool> {
-        let whitespace = self.take(|letter| matches!(letter, ' ' | '\t' | '\u{c}'));
+        let whitespace = self.take(|ch| matches!(ch, ' ' | '\t' | '\u{c}'));
         let indent = whitespace.chars().fold(Indent::default(), Indent::extended);
         match self.peek() {
             None => return Ok(false),
             Some('#' | '\n' | '\r') => {
-                self.take(|letter| letter != '\n');
+                self.take(|ch| ch != '\n');
                 self.at = (self.at + 1).min(self.text.len());
                 self.line += 1;
                 return Ok(false);
@@ -158,8 +158,8 @@ impl Lexer<'_> {
 
     /// Reads one token, or skips whitespace or a comment. Returns `true` at the end of a logical line.
     fn word(&mut self) -> Outcome<bool> {
-        let Some(letter) = self.peek() else { return Ok(false) };
-        match letter {
+        let Some(ch) = self.peek() else { return Ok(false) };
+        match ch {
             '\n' => {
                 if self.brackets.is_empty() {
                     self.push(Token::Line);
@@ -170,24 +170,24 @@ impl Lexer<'_> {
             }
             ' ' | '\t' | '\r' | '\u{c}' => self.at += 1,
             '#' => {
-                self.take(|letter| letter != '\n');
+                self.take(|ch| ch != '\n');
             }
             '\\' if self.rest().starts_with("\\\n") || self.rest().starts_with("\\\r\n") => {
-                self.take(|letter| letter != '\n');
+                self.take(|ch| ch != '\n');
                 self.at += 1;
                 self.line += 1;
             }
             '0'..='9' => self.number()?,
             '.' if self.rest()[1..].starts_with(|next: char| next.is_ascii_digit()) => self.number()?,
             '"' | '\'' => self.quoted("")?,
-            _ if letter.is_alphabetic() || letter == '_' => self.name()?,
-            _ => self.sign(letter)?,
+            _ if ch.is_alphabetic() || ch == '_' => self.name()?,
+            _ => self.sign(ch)?,
         }
         Ok(false)
     }
 
     fn name(&mut self) -> Outcome<()> {
-        let name: Rc<str> = self.take(|letter| letter.is_alphanumeric() || letter == '_').into();
+        let name: Rc<str> = self.take(|ch| ch.is_alphanumeric() || ch == '_').into();
         if matches!(self.peek(), Some('"' | '\'')) && PREFIXES.iter().any(|prefix| name.eq_ignore_ascii_case(prefix)) {
             return self.quoted(&name.to_ascii_lowercase());
         }
@@ -196,14 +196,14 @@ impl Lexer<'_> {
         Ok(())
     }
 
-    fn sign(&mut self, letter: char) -> Outcome<()> {
+    fn sign(&mut self, ch: char) -> Outcome<()> {
         let Some(sign) = SIGNS.iter().find(|sign| self.rest().starts_with(**sign)) else {
-            let hint = match letter {
+            let hint = match ch {
                 '“' | '”' | '„' | '‘' | '’' | '«' | '»' => ". Use straight quotes: \" or '",
                 '&' | '|' | '!' => ". Python uses 'and', 'or' and 'not'",
                 _ => "",
             };
-            return syntax(self.line, format!("invalid character '{letter}' (U+{:04X}){hint}", u32::from(letter)));
+            return syntax(self.line, format!("invalid character '{ch}' (U+{:04X}){hint}", u32::from(ch)));
         };
         match *sign {
             "(" | "[" | "{" => self.brackets.push((sign, self.line)),
@@ -228,12 +228,12 @@ impl Lexer<'_> {
     }
 
     fn number(&mut self) -> Outcome<()> {
-        let digit = |letter: char| letter.is_ascii_digit() || letter == '_';
+        let digit = |ch: char| ch.is_ascii_digit() || ch == '_';
         let start = self.at;
         let prefix = self.rest().get(..2).unwrap_or_default().to_ascii_lowercase();
         if let Some(radix) = [("0x", 16), ("0b", 2), ("0o", 8)].iter().find(|(name, _)| **name == prefix) {
             self.at += 2;
-            let digits = self.take(|letter| letter.is_alphanumeric() || letter == '_').replace('_', "");
+            let digits = self.take(|ch| ch.is_alphanumeric() || ch == '_').replace('_', "");
             return match i64::from_str_radix(&digits, radix.1) {
                 Ok(number) => {
                     self.push(Token::Int(number));
@@ -253,7 +253,7 @@ impl Lexer<'_> {
             self.take(digit);
         }
         let exponent = self.rest().strip_prefix(['e', 'E']).map(|rest| rest.strip_prefix(['+', '-']).unwrap_or(rest));
-        if exponent.is_some_and(|rest| rest.starts_with(|letter: char| letter.is_ascii_digit())) {
+        if exponent.is_some_and(|rest| rest.starts_with(|ch: char| ch.is_ascii_digit())) {
             whole = false;
             self.at += 2;
             self.take(digit);
@@ -261,7 +261,7 @@ impl Lexer<'_> {
         let digits = self.text[start..self.at].replace('_', "");
         match self.peek() {
             Some('j' | 'J') => return unsupported(self.line, "a complex number", ""),
-            Some(letter) if letter.is_alphabetic() => return syntax(self.line, "invalid decimal literal"),
+            Some(ch) if ch.is_alphabetic() => return syntax(self.line, "invalid decimal literal"),
             _ => {}
         }
         if whole && digits.len() > 1 && digits.starts_with('0') && digits.bytes().any(|digit| digit != b'0') {
@@ -331,13 +331,13 @@ pub(crate) fn unescape(text: &str, line: u32, is_bytes: bool) -> Outcome<String>
         return Ok(text.into());
     }
     let mut read = String::with_capacity(text.len());
-    let mut letters = text.chars().peekable();
-    while let Some(letter) = letters.next() {
-        if letter != '\\' {
-            read.push(letter);
+    let mut chars = text.chars().peekable();
+    while let Some(ch) = chars.next() {
+        if ch != '\\' {
+            read.push(ch);
             continue;
         }
-        let Some(next) = letters.next() else { break };
+        let Some(next) = chars.next() else { break };
         match next {
             '\n' => {}
             'n' => read.push('\n'),
@@ -348,7 +348,7 @@ pub(crate) fn unescape(text: &str, line: u32, is_bytes: bool) -> Outcome<String>
             'f' => read.push('\x0c'),
             'v' => read.push('\x0b'),
             '0'..='7' => {
-                let more = std::iter::from_fn(|| letters.next_if(|digit| digit.is_digit(8))).take(2);
+                let more = std::iter::from_fn(|| chars.next_if(|digit| digit.is_digit(8))).take(2);
                 let code = more.fold(next as u32 - 48, |code, digit| code * 8 + digit as u32 - 48);
                 read.extend(char::from_u32(if is_bytes { code % 256 } else { code }));
             }
@@ -363,7 +363,7 @@ pub(crate) fn unescape(text: &str, line: u32, is_bytes: bool) -> Outcome<String>
                 } else {
                     8
                 };
-                let code: String = letters.by_ref().take(length).collect();
+                let code: String = chars.by_ref().take(length).collect();
                 let meant =
                     u32::from_str_radix(&code, 16).ok().filter(|_| code.len() == length).and_then(char::from_u32);
                 match meant {
@@ -380,11 +380,11 @@ pub(crate) fn unescape(text: &str, line: u32, is_bytes: bool) -> Outcome<String>
 /// Scans a replacement field from after its `{`. Returns the offsets of the `:` before its format spec and of its `}`.
 pub(crate) fn field_end(text: &str) -> Option<(Option<usize>, usize)> {
     let (mut depth, mut quote, mut colon) = (0, None, None);
-    for (at, letter) in text.char_indices() {
-        match (quote, letter) {
-            (Some(open), _) if open == letter => quote = None,
+    for (at, ch) in text.char_indices() {
+        match (quote, ch) {
+            (Some(open), _) if open == ch => quote = None,
             (Some(_), _) => {}
-            (None, '\'' | '"') if colon.is_none() => quote = Some(letter),
+            (None, '\'' | '"') if colon.is_none() => quote = Some(ch),
             (None, '(' | '[' | '{') => depth += 1,
             (None, ')' | ']' | '}') if depth > 0 => depth -= 1,
             (None, ':') if depth == 0 && colon.is_none() => colon = Some(at),

@@ -2,7 +2,7 @@
 //!
 //! Only tuples nest by ownership, and their depth is limited, so dropping a value cannot overflow the stack.
 
-use crate::run::{Part, Range, Walk};
+use crate::run::{Iter, Part, Range};
 use indexmap::{Equivalent, IndexMap};
 use std::hash::{BuildHasherDefault, Hash, Hasher};
 use std::ops::{Deref, DerefMut};
@@ -61,7 +61,7 @@ pub(crate) enum Object {
     View(u32, Part),
     Range(Range),
     /// An iterator, with the library name of its class.
-    Iterator(&'static str, Box<Walk>),
+    Iterator(&'static str, Box<Iter>),
     /// A variable that a closure has captured.
     Variable(Value),
 }

@@ -50,8 +50,8 @@ fn calls_come_back(program: &str) -> bool {
         ("on_message", &[Data::Int(2), news]),
         ("on_tick", &[]),
     ];
-    for (function, given) in calls {
-        match program.call(&mut memory, &mut world, function, given) {
+    for (function, args) in calls {
+        match program.call(&mut memory, &mut world, function, args) {
             Ok(steps) => assert!(steps <= STEPS),
             Err(fault) => assert!(!fault.says.is_empty() || matches!(fault.name, "AssertionError" | "StopIteration")),
         }

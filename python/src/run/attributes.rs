@@ -1,6 +1,6 @@
 //! Attributes: lookup, descriptors, bound methods and assignment.
 
-use super::{Given, Outcome, Run};
+use super::{Args, Outcome, Run};
 use crate::fault::did_you_mean;
 use crate::stdlib::{FIRST_CODE, ItemKind, advice};
 use crate::tree::Binding;
@@ -15,30 +15,30 @@ const TRACKED_SPECIALS: &str = "__call__ __contains__ __dataclass_fields__ __dic
 
 impl Run<'_> {
     /// Evaluates `object.name(...)`, without creating a bound method where possible.
-    pub fn method(&mut self, object: &Value, name: &str, given: Given) -> Outcome<Value> {
+    pub fn method(&mut self, object: &Value, name: &str, args: Args) -> Outcome<Value> {
         if let Some(class) = self.memory.instance(object).map(|instance| instance.class.clone()) {
-            if let Some(result) = self.collection_method(object, name, &given)? {
+            if let Some(result) = self.collection_method(object, name, &args)? {
                 return Ok(result);
             }
             if self.own(object, name).is_none()
                 && let Some(member) = self.lookup(&class, name)
             {
-                return self.invoke(&member, object, given);
+                return self.invoke(&member, object, args);
             }
-        } else if let Some(result) = self.native_method(object, name, &given)? {
+        } else if let Some(result) = self.native_method(object, name, &args)? {
             return Ok(result);
         }
         let function = self.attribute(object, name)?;
-        self.call(&function, given)
+        self.call(&function, args)
     }
 
     /// Calls a member of `receiver`'s class.
-    pub fn invoke(&mut self, member: &Value, receiver: &Value, given: Given) -> Outcome<Value> {
+    pub fn invoke(&mut self, member: &Value, receiver: &Value, args: Args) -> Outcome<Value> {
         if self.binding(member) == Binding::Instance {
-            return self.call(member, given.after(receiver));
+            return self.call(member, args.after(receiver));
         }
         let function = self.bind(member.clone(), "", Some(receiver), &self.type_of(receiver))?;
-        self.call(&function, given)
+        self.call(&function, args)
     }
 
     /// Returns the code index of `value` if it is a function written in Python.
@@ -67,7 +67,7 @@ impl Run<'_> {
                 self.new_object(Object::Method(receiver.clone(), name.into(), member))
             }
             (Binding::Class, _) => self.new_object(Object::Method(class.clone(), name.into(), member)),
-            (Binding::Property, Some(receiver)) => self.call(&member, Given::of(&[receiver])),
+            (Binding::Property, Some(receiver)) => self.call(&member, Args::of(&[receiver])),
             _ => {
                 Ok(self.call_special(&member, "__get__", &[receiver.unwrap_or(&Value::None), class])?.unwrap_or(member))
             }
@@ -219,7 +219,7 @@ impl Run<'_> {
             _ => return Ok(None),
         }
         self.memory.heap.push(Object::Dict(attributes));
-        self.take_room(2).map(|()| Some(Value::Object(address)))
+        self.charge_memory(2).map(|()| Some(Value::Object(address)))
     }
 
     #[cold]
@@ -270,7 +270,7 @@ impl Run<'_> {
     }
 
     pub fn store_attribute(&mut self, object: &Value, name: &Rc<str>, value: Value) -> Outcome<()> {
-        self.take_room(value.weight() + 2)?;
+        self.charge_memory(value.weight() + 2)?;
         let dict = match self.memory.object(object) {
             Some(Object::Class(_)) => None,
             Some(Object::Thing(instance)) => instance.exposed.map(Value::Object),

@@ -8,12 +8,12 @@ use std::rc::Rc;
 
 /// The positional and keyword arguments of a call.
 #[derive(Clone, Default)]
-pub(crate) struct Given {
+pub(crate) struct Args {
     pub plain: Vec<Value>,
     pub named: Vec<(Rc<str>, Value)>,
 }
 
-impl Given {
+impl Args {
     pub fn of(values: &[&Value]) -> Self {
         Self { plain: values.iter().map(|value| (*value).clone()).collect(), named: Vec::new() }
     }
@@ -34,7 +34,7 @@ impl Given {
     }
 }
 
-impl std::ops::Deref for Given {
+impl std::ops::Deref for Args {
     type Target = [Value];
 
     fn deref(&self) -> &[Value] {
@@ -44,82 +44,82 @@ impl std::ops::Deref for Given {
 
 impl Run<'_> {
     /// Calls any callable value.
-    pub fn call(&mut self, function: &Value, given: Given) -> Outcome<Value> {
+    pub fn call(&mut self, function: &Value, args: Args) -> Outcome<Value> {
         match (function, self.memory.object(function)) {
-            (Value::Function(code), _) => self.enter(*code, &self.code(*code).defaults, &[], given),
-            (Value::Builtin(id), _) => self.builtin(*id, given),
+            (Value::Function(code), _) => self.enter(*code, &self.code(*code).defaults, &[], args),
+            (Value::Builtin(id), _) => self.builtin(*id, args),
             (_, Some(Object::Function(code, defaults, shared, _))) => {
                 let (code, defaults, shared) = (*code, defaults.clone(), shared.clone());
-                self.enter(code, &defaults, &shared, given)
+                self.enter(code, &defaults, &shared, args)
             }
-            _ => self.nested(|run| run.call_object(function, given)),
+            _ => self.nested(|run| run.call_object(function, args)),
         }
     }
 
     #[inline(never)]
-    fn call_object(&mut self, object: &Value, given: Given) -> Outcome<Value> {
+    fn call_object(&mut self, object: &Value, args: Args) -> Outcome<Value> {
         if let Some(Object::Method(receiver, _, function)) = self.memory.object(object) {
-            return self.call(&function.clone(), given.after(receiver));
+            return self.call(&function.clone(), args.after(receiver));
         }
         match self.special(object, "__call__") {
-            Some(method) => self.invoke(&method, object, given),
-            None if self.as_class(object).is_some() => self.thing(object, given),
+            Some(method) => self.invoke(&method, object, args),
+            None if self.as_class(object).is_some() => self.thing(object, args),
             None => self.type_error("'{}' object is not callable", &[object]),
         }
     }
 
     /// Calls the library function with this dotted name.
     pub fn call_library(&mut self, name: &str, arguments: &[&Value]) -> Outcome<Value> {
-        self.call(&self.library.get(name), Given::of(arguments))
+        self.call(&self.library.get(name), Args::of(arguments))
     }
 
-    fn builtin(&mut self, id: u16, given: Given) -> Outcome<Value> {
+    fn builtin(&mut self, id: u16, args: Args) -> Outcome<Value> {
         match self.library.item(id).native {
-            Some(native) if native.accepts(&given) => (native.run)(self, &given),
-            _ => self.call_item(id, given),
+            Some(native) if native.accepts(&args) => (native.run)(self, &args),
+            _ => self.call_item(id, args),
         }
     }
 
     #[inline(never)]
-    fn call_item(&mut self, id: u16, mut given: Given) -> Outcome<Value> {
+    fn call_item(&mut self, id: u16, mut args: Args) -> Outcome<Value> {
         let item = self.library.item(id);
         let name = &*item.class.name;
         match (item.kind, item.class.members.named("_construct"), item.native) {
-            (ItemKind::Function, ..) if item.class.code > 0 => self.call(&Value::Function(item.class.code), given),
-            (ItemKind::Method, ..) if !given.is_empty() => {
-                let receiver = given.plain.remove(0);
+            (ItemKind::Function, ..) if item.class.code > 0 => self.call(&Value::Function(item.class.code), args),
+            (ItemKind::Method, ..) if !args.is_empty() => {
+                let receiver = args.plain.remove(0);
                 if !self.is_a(&receiver, name.split('.').next().unwrap_or_default()) {
                     return self
                         .type_error(&format!("descriptor '{name}' doesn't apply to a '{{}}' object"), &[&receiver]);
                 }
-                let result = self.native_method(&self.memory.unwrapped(&receiver), short_name(name), &given)?;
-                result.map_or_else(|| self.bad_arguments(name, &given), Ok)
+                let result = self.native_method(&self.memory.unwrapped(&receiver), short_name(name), &args)?;
+                result.map_or_else(|| self.bad_arguments(name, &args), Ok)
             }
-            (_, Some(constructor), _) => self.call(constructor, given),
-            (_, _, Some(_)) => self.bad_arguments(name, &given),
-            _ => self.call_object(&Value::Builtin(id), given),
+            (_, Some(constructor), _) => self.call(constructor, args),
+            (_, _, Some(_)) => self.bad_arguments(name, &args),
+            _ => self.call_object(&Value::Builtin(id), args),
         }
     }
 
     /// Rejects a call to a native function. A wrong positional count is a `TypeError`. Keywords are reported as
     /// unsupported, because CPython may accept them.
     #[cold]
-    fn bad_arguments(&self, function: &str, given: &Given) -> Outcome<Value> {
-        if given.named.is_empty() {
-            let count = given.len();
+    fn bad_arguments(&self, function: &str, args: &Args) -> Outcome<Value> {
+        if args.named.is_empty() {
+            let count = args.len();
             return self.fail("TypeError", format!("{function}() does not take {count} argument{}", plural(count)));
         }
-        let keywords: Vec<_> = given.named.iter().map(|(name, _)| &**name).collect();
+        let keywords: Vec<_> = args.named.iter().map(|(name, _)| &**name).collect();
         self.unsupported(&format!("{function}({}=...)", keywords.join("=..., ")), "")
     }
 
-    fn enter(&mut self, position: u16, defaults: &[Value], shared: &[u32], given: Given) -> Outcome<Value> {
+    fn enter(&mut self, position: u16, defaults: &[Value], shared: &[u32], args: Args) -> Outcome<Value> {
         let code = self.code(position);
-        let is_exact = given.len() == code.positional && code.positional == code.parameters.len();
-        let mut frame = if is_exact && given.named.is_empty() && code.takes_more == [false; 2] {
-            given.plain
+        let is_exact = args.len() == code.positional && code.positional == code.parameters.len();
+        let mut frame = if is_exact && args.named.is_empty() && code.takes_more == [false; 2] {
+            args.plain
         } else {
-            self.bind_arguments(position, defaults, given)?
+            self.bind_arguments(position, defaults, args)?
         };
         complete_frame(&mut frame, code, shared);
         if code.is_generator {
@@ -153,8 +153,8 @@ impl Run<'_> {
     }
 
     #[inline(never)]
-    fn bind_arguments(&mut self, position: u16, defaults: &[Value], given: Given) -> Outcome<Frame> {
-        let (code, Given { plain: mut frame, named }) = (self.code(position), given);
+    fn bind_arguments(&mut self, position: u16, defaults: &[Value], args: Args) -> Outcome<Frame> {
+        let (code, Args { plain: mut frame, named }) = (self.code(position), args);
         let (function, count) = (&code.qualified, code.parameters.len());
         if frame.len() > code.positional && !code.takes_more[0] {
             return self.fail("TypeError", too_many(code, frame.len()));
@@ -209,7 +209,7 @@ pub(super) fn plural(count: usize) -> &'static str {
     if count == 1 { "" } else { "s" }
 }
 
-fn too_many(code: &Code, given: usize) -> String {
+fn too_many(code: &Code, count: usize) -> String {
     let max = code.positional;
     let takes = match code.optional.first().filter(|min| **min < max) {
         Some(min) => format!("from {min} to {max} positional arguments"),
@@ -217,7 +217,7 @@ fn too_many(code: &Code, given: usize) -> String {
     };
     let has_self = code.local_names.first().is_some_and(|name| matches!(&**name, "self" | "cls"));
     let hint = if code.owner.is_some() && !has_self { "Did you forget 'self' in the method's definition?" } else { "" };
-    format!("{}() takes {takes} but {given} {} given\n{hint}", code.qualified, if given == 1 { "was" } else { "were" })
+    format!("{}() takes {takes} but {count} {} given\n{hint}", code.qualified, if count == 1 { "was" } else { "were" })
 }
 
 fn too_few(function: &str, kind: &str, missing: &[&str]) -> String {

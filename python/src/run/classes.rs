@@ -1,7 +1,7 @@
 //! Classes: their creation, inheritance, instances and special methods.
 
 use super::call::complete_frame;
-use super::{Frame, Given, Outcome, Part, Run};
+use super::{Args, Frame, Outcome, Part, Run};
 use crate::Memory;
 use crate::stdlib::{ItemKind, Library};
 use crate::tree::{Arguments, Place};
@@ -45,7 +45,7 @@ impl Run<'_> {
         self.new_class(&code.qualified, position, members, bases)
     }
 
-    pub fn new_class(&mut self, name: &str, code: u16, mut members: Dict, mut bases: Given) -> Outcome<Value> {
+    pub fn new_class(&mut self, name: &str, code: u16, mut members: Dict, mut bases: Args) -> Outcome<Value> {
         let has_bases = !bases.is_empty() || !bases.named.is_empty();
         for base in &mut bases.plain {
             *base = self.call_library("_resolve_base", &[base])?;
@@ -72,7 +72,7 @@ impl Run<'_> {
     }
 
     /// Instantiates `class`, calling `__new__` and `__init__`.
-    pub fn thing(&mut self, class: &Value, given: Given) -> Outcome<Value> {
+    pub fn thing(&mut self, class: &Value, args: Args) -> Outcome<Value> {
         if self.lookup(class, "_abstract_").is_some_and(|names| !matches!(names, Value::None)) {
             self.call_library("abc._reject", &[class])?;
         }
@@ -82,15 +82,15 @@ impl Run<'_> {
                 .find_map(|class| class.members.named(name).cloned())
         });
         let thing = match new {
-            Some(new) => self.call(&new, given.clone().after(class))?,
-            None if init.is_none() && given.len() + given.named.len() > 0 => {
+            Some(new) => self.call(&new, args.clone().after(class))?,
+            None if init.is_none() && args.len() + args.named.len() > 0 => {
                 let (name, hint) = (self.class_name(class), "Is __init__ spelled with two underscores on each side?");
                 return self.fail("TypeError", format!("{name}() takes no arguments\n{hint}"));
             }
             None => self.new_instance(class.clone(), Value::Unset)?,
         };
         if let Some(init) = init.filter(|_| self.derives(&self.type_of(&thing), class)) {
-            let result = self.invoke(&init, &thing, given)?;
+            let result = self.invoke(&init, &thing, args)?;
             if !matches!(result, Value::None) {
                 return self.type_error("__init__() should return None, not '{}'", &[&result]);
             }
@@ -172,7 +172,7 @@ impl Run<'_> {
     /// Calls a special method, if `value` has it.
     pub fn call_special(&mut self, value: &Value, name: &str, arguments: &[&Value]) -> Outcome<Option<Value>> {
         let Some(method) = self.special(value, name) else { return Ok(None) };
-        self.nested(|run| run.invoke(&method, value, Given::of(arguments))).map(Some)
+        self.nested(|run| run.invoke(&method, value, Args::of(arguments))).map(Some)
     }
 
     /// Calls the special method of a binary operator. Returns `None` if it is missing or returns `NotImplemented`.
@@ -257,7 +257,7 @@ impl Run<'_> {
         }
         // Unions and abstract classes such as `Mapping` implement their own subclass check.
         if self.lookup(&self.receiver_class(classes), "_includes_").is_some() {
-            let included = self.method(classes, "_includes_", Given::of(&[class]))?;
+            let included = self.method(classes, "_includes_", Args::of(&[class]))?;
             return self.truth(&included);
         }
         match self.as_class(classes) {

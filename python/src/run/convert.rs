@@ -1,12 +1,12 @@
 //! Conversions to numbers, and the functions on numbers that are written in Rust.
 
-use super::{Given, Outcome, Run, numbers, quoted};
+use super::{Args, Outcome, Run, numbers, quoted};
 use crate::fault::BIG_INTEGER;
 use crate::value::{Value, number, whole};
 
 /// Removes underscores; `None` unless each stands between two digits.
 fn without_underscores(text: &str, radix: u32) -> Option<String> {
-    let is_digit = |letter: char| letter.is_digit(radix);
+    let is_digit = |ch: char| ch.is_digit(radix);
     let is_valid =
         text.match_indices('_').all(|(at, _)| text[..at].ends_with(is_digit) && text[at + 1..].starts_with(is_digit));
     is_valid.then(|| text.replace('_', ""))
@@ -92,16 +92,16 @@ impl Run<'_> {
         }
     }
 
-    pub fn round(&mut self, given: &Given) -> Outcome<Value> {
-        let places = given.argument(1, "ndigits").filter(|places| !matches!(places, Value::None));
-        if let Some(result) = self.call_special(&given[0], "__round__", places.as_slice())? {
+    pub fn round(&mut self, args: &Args) -> Outcome<Value> {
+        let places = args.argument(1, "ndigits").filter(|places| !matches!(places, Value::None));
+        if let Some(result) = self.call_special(&args[0], "__round__", places.as_slice())? {
             return Ok(result);
         }
-        match (self.memory.unwrapped(&given[0]), places.map(|places| self.count(places)).transpose()?) {
+        match (self.memory.unwrapped(&args[0]), places.map(|places| self.count(places)).transpose()?) {
             (Value::Float(number), Some(places)) => Ok(Value::Float(numbers::rounded(number, places.max(-308)))),
             (Value::Float(number), None) => self.int(&Value::Float(number.round_ties_even())),
             (other, _) if whole(&other).is_none() => {
-                self.type_error("type {} doesn't define __round__ method", &[&given[0]])
+                self.type_error("type {} doesn't define __round__ method", &[&args[0]])
             }
             (integer, Some(places @ ..0)) => self.call_library("_round_integer", &[&integer, &Value::Int(places)]),
             (integer, _) => self.int(&integer),

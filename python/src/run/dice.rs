@@ -1,19 +1,19 @@
 //! Builtins for sorting, `min` and `max`, random choices, peers and sending.
 
-use super::{Given, Outcome, Range, Run, Walk};
+use super::{Args, Iter, Outcome, Range, Run};
 use crate::tree::Comparison;
 use crate::value::{Object, Value, whole};
 
 impl Run<'_> {
     /// Returns the items of `source`, sorted according to the keyword arguments `key` and `reverse`.
-    pub fn sorted(&mut self, source: &Value, given: &Given) -> Outcome<Vec<Value>> {
+    pub fn sorted(&mut self, source: &Value, args: &Args) -> Outcome<Vec<Value>> {
         let values = self.items(source)?;
-        let keys = given
+        let keys = args
             .keyword("key")
             .map(|key| self.map_values(&values, &mut |run, value| run.apply(key, value)))
             .transpose()?;
         let keys = keys.as_ref().unwrap_or(&values);
-        let reverse = given.keyword("reverse").map_or(Ok(false), |reverse| self.truth(reverse))?;
+        let reverse = args.keyword("reverse").map_or(Ok(false), |reverse| self.truth(reverse))?;
         // A bottom-up merge sort, because the standard library's sort cannot stop when a comparison raises.
         let mut places: Vec<usize> = (0..values.len()).collect();
         let mut width = 1;
@@ -37,24 +37,24 @@ impl Run<'_> {
     }
 
     /// Implements `min` and `max`. The first of several equal values wins.
-    pub fn extreme(&mut self, given: &Given, name: &str, beats: Comparison) -> Outcome<Value> {
-        if let ([first, second], []) = (&given[..], &given.named[..]) {
+    pub fn extreme(&mut self, args: &Args, name: &str, beats: Comparison) -> Outcome<Value> {
+        if let ([first, second], []) = (&args[..], &args.named[..]) {
             return Ok(if self.compare(beats, second, first)? { second } else { first }.clone());
         }
-        let mut walk = match &given[..] {
+        let mut iter = match &args[..] {
             // Draining a generator at once is faster, and without a key function the program cannot tell.
-            [source] if given.keyword("key").is_none() => Walk::over(self.items(source)?),
-            [source] => self.walk_through(source)?,
-            values => Walk::over(values.to_vec()),
+            [source] if args.keyword("key").is_none() => Iter::over(self.items(source)?),
+            [source] => self.iterate(source)?,
+            values => Iter::over(values.to_vec()),
         };
-        let (key, mut best) = (given.keyword("key").unwrap_or(&Value::None), None);
-        while let Some(value) = self.pull(&mut walk)? {
+        let (key, mut best) = (args.keyword("key").unwrap_or(&Value::None), None);
+        while let Some(value) = self.pull(&mut iter)? {
             let rank = self.apply(key, &value)?;
             if best.as_ref().map_or(Ok(true), |(_, best)| self.compare(beats, &rank, best))? {
                 best = Some((value, rank));
             }
         }
-        let best = best.map(|(value, _)| value).or_else(|| given.keyword("default").cloned());
+        let best = best.map(|(value, _)| value).or_else(|| args.keyword("default").cloned());
         best.map_or_else(|| self.fail("ValueError", format!("{name}() arg is an empty sequence")), Ok)
     }
 
@@ -70,12 +70,12 @@ impl Run<'_> {
         }
     }
 
-    pub fn randint(&mut self, given: &[Value]) -> Outcome<Value> {
-        match (self.count(&given[0])?, self.count(&given[1])?) {
-            (least, most) if least <= most => {
-                let span = i128::from(most) - i128::from(least) + 1;
+    pub fn randint(&mut self, args: &[Value]) -> Outcome<Value> {
+        match (self.count(&args[0])?, self.count(&args[1])?) {
+            (min, max) if min <= max => {
+                let span = i128::from(max) - i128::from(min) + 1;
                 let chosen = (u128::from(self.host.random()) * span as u128) >> 64;
-                Ok(Value::Int((i128::from(least) + chosen as i128) as i64))
+                Ok(Value::Int((i128::from(min) + chosen as i128) as i64))
             }
             _ => self.fail("ValueError", "empty range for randrange()"),
         }
@@ -101,28 +101,28 @@ impl Run<'_> {
     }
 
     /// Implements `random.choices`, which draws `k` values with replacement.
-    pub fn choices(&mut self, given: &Given) -> Outcome<Value> {
-        let count = given.keyword("k").map_or(Ok(1), |count| self.count(count))?.max(0);
-        self.take_room(count.min(u32::MAX.into()) as u32)?;
-        let chosen = (0..count).map(|_| self.choice(&given[0])).collect::<Outcome<_>>()?;
+    pub fn choices(&mut self, args: &Args) -> Outcome<Value> {
+        let count = args.keyword("k").map_or(Ok(1), |count| self.count(count))?.max(0);
+        self.charge_memory(count.min(u32::MAX.into()) as u32)?;
+        let chosen = (0..count).map(|_| self.choice(&args[0])).collect::<Outcome<_>>()?;
         self.list(chosen)
     }
 
-    pub fn uniform(&mut self, given: &[Value]) -> Outcome<Value> {
-        let (least, most) = (self.real(&given[0])?, self.real(&given[1])?);
+    pub fn uniform(&mut self, args: &[Value]) -> Outcome<Value> {
+        let (min, max) = (self.real(&args[0])?, self.real(&args[1])?);
         let share = (self.host.random() >> 11) as f64 / (1_u64 << 53) as f64;
-        Ok(Value::Float(least + (most - least) * share))
+        Ok(Value::Float(min + (max - min) * share))
     }
 
-    pub fn sample(&mut self, given: &Given) -> Outcome<Value> {
-        let Some(count) = given.argument(1, "k") else {
+    pub fn sample(&mut self, args: &Args) -> Outcome<Value> {
+        let Some(count) = args.argument(1, "k") else {
             return self.fail("TypeError", "Random.sample() missing 1 required positional argument: 'k'");
         };
-        let population = self.memory.object(&self.memory.unwrapped(&given[0]));
+        let population = self.memory.object(&self.memory.unwrapped(&args[0]));
         if !matches!(population, None | Some(Object::List(_) | Object::Range(_))) {
             return self.fail("TypeError", "Population must be a sequence.  For dicts or sets, use sorted(d).");
         }
-        let mut values = self.mixed(&given[0])?;
+        let mut values = self.mixed(&args[0])?;
         match usize::try_from(self.count(count)?).ok() {
             Some(count) if count <= values.len() => {
                 values.truncate(count);
@@ -144,11 +144,11 @@ impl Run<'_> {
         self.list(peers.into_iter().map(Value::Int).collect())
     }
 
-    pub fn send(&mut self, given: &[Value]) -> Outcome<Value> {
-        let Some(to) = whole(&self.memory.unwrapped(&given[0])) else {
-            return self.type_error("send() argument 1 must be a peer's number, not {}", &[&given[0]]);
+    pub fn send(&mut self, args: &[Value]) -> Outcome<Value> {
+        let Some(to) = whole(&self.memory.unwrapped(&args[0])) else {
+            return self.type_error("send() argument 1 must be a peer's number, not {}", &[&args[0]]);
         };
-        let message = self.outward(&given[1])?;
+        let message = self.outward(&args[1])?;
         let copy = self.tracer.is_some().then(|| (to, message.clone()));
         if let Err(says) = self.host.send(to, message) {
             return self.fail("ValueError", says);

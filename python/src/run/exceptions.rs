@@ -1,6 +1,6 @@
 //! Raising and catching: exceptions, `try` and `with`.
 
-use super::{Flow, Frame, Given, Run};
+use super::{Args, Flow, Frame, Run};
 use crate::fault::{BIG_INTEGER, Fault, UNSUPPORTED, refusal};
 use crate::stdlib::{advice, exception_name};
 use crate::tree::{Expr, Statement, Target, Try};
@@ -147,7 +147,7 @@ impl Run<'_> {
         if self.is_a(value, "BaseException") {
             Ok(value.clone())
         } else if self.derives(value, &self.library.get("BaseException")) {
-            self.call(value, Given::default())
+            self.call(value, Args::default())
         } else {
             self.fail("TypeError", "exceptions must derive from BaseException")
         }
@@ -218,19 +218,19 @@ impl Run<'_> {
         else {
             return self.type_error("'{}' object does not support the context manager protocol", &[&manager]);
         };
-        let entered = self.invoke(&enter, &manager, Given::default())?;
+        let entered = self.invoke(&enter, &manager, Args::default())?;
         let assigned = target.map_or(Ok(()), |target| self.assign(target, entered, frame));
         let flow = assigned.and_then(|()| self.block(body, frame));
         self.line = line;
         let mut error = match flow {
-            Ok(flow) => return self.invoke(&exit, &manager, Given::of(&[&Value::None; 3])).map(|_| flow),
+            Ok(flow) => return self.invoke(&exit, &manager, Args::of(&[&Value::None; 3])).map(|_| flow),
             Err(error) if error.is_fatal => return Err(error),
             Err(error) => error,
         };
         let exception = self.exception(&mut error)?;
-        let given = Given::of(&[&self.type_of(&exception), &exception, &self.library.get("types._TRACEBACK")]);
+        let args = Args::of(&[&self.type_of(&exception), &exception, &self.library.get("types._TRACEBACK")]);
         let outer = self.caught.replace(error.clone());
-        let suppresses = self.invoke(&exit, &manager, given);
+        let suppresses = self.invoke(&exit, &manager, args);
         self.caught = outer;
         if self.truth(&suppresses?)? { Ok(Flow::Next) } else { Err(error) }
     }

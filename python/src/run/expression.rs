@@ -1,6 +1,6 @@
 //! Evaluates expressions.
 
-use super::{Frame, Given, Outcome, Run};
+use super::{Args, Frame, Outcome, Run};
 use crate::tree::{Arguments, Comprehension, Expr, Shape, Trailer};
 use crate::value::{Dict, Object, Value};
 
@@ -147,7 +147,7 @@ impl Run<'_> {
         }
         for (function, line) in functions.iter().rev() {
             self.reach(*line);
-            value = self.call(function, Given::of(&[&value]))?;
+            value = self.call(function, Args::of(&[&value]))?;
         }
         Ok(value)
     }
@@ -179,7 +179,7 @@ impl Run<'_> {
         Ok(variables)
     }
 
-    pub fn arguments(&mut self, arguments: &Arguments, frame: &mut Frame) -> Outcome<Given> {
+    pub fn arguments(&mut self, arguments: &Arguments, frame: &mut Frame) -> Outcome<Args> {
         let plain = self.all(&arguments.plain, frame)?;
         let mut named = Vec::with_capacity(arguments.named.len());
         for (name, value) in &arguments.named {
@@ -201,7 +201,7 @@ impl Run<'_> {
                 return self.fail("TypeError", format!("got multiple values for keyword argument '{name}'"));
             }
         }
-        Ok(Given { plain, named })
+        Ok(Args { plain, named })
     }
 
     fn postfix(&mut self, object: &Expr, trailers: &[Trailer], frame: &mut Frame) -> Outcome<Value> {
@@ -209,16 +209,16 @@ impl Run<'_> {
         for trailer in trailers {
             value = match trailer {
                 Trailer::Call(arguments, line) => {
-                    let given = self.arguments(arguments, frame)?;
+                    let args = self.arguments(arguments, frame)?;
                     self.reach(*line);
                     self.work(1)?;
-                    self.call(&value, given)?
+                    self.call(&value, args)?
                 }
                 Trailer::Method(name, arguments, line) => {
-                    let given = self.arguments(arguments, frame)?;
+                    let args = self.arguments(arguments, frame)?;
                     self.reach(*line);
                     self.work(1)?;
-                    self.method(&value, name, given)?
+                    self.method(&value, name, args)?
                 }
                 Trailer::Attribute(name) => self.attribute(&value, name)?,
                 Trailer::Index(index) => {
@@ -279,8 +279,8 @@ impl Run<'_> {
             }
             return Ok(());
         };
-        let mut walk = self.walk(&this.source, frame)?;
-        'next: while self.next_into(&mut walk, &this.target, frame)? {
+        let mut iter = self.evaluate_iterable(&this.source, frame)?;
+        'next: while self.next_into(&mut iter, &this.target, frame)? {
             self.work(1)?;
             for condition in &this.conditions {
                 let condition = self.expression(condition, frame)?;

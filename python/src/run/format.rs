@@ -1,6 +1,6 @@
 //! String formatting: format specs, f-strings, `str.format` and `%`.
 
-use super::{Frame, Given, Outcome, Run, numbers, print};
+use super::{Args, Frame, Outcome, Run, numbers, print};
 use crate::token::field_end;
 use crate::tree::Piece;
 use crate::value::{Value, number, whole};
@@ -19,11 +19,11 @@ struct Spec {
     kind: Option<char>,
 }
 
-/// Consumes the next character if it is one of `letters`.
-fn eat(rest: &mut &str, letters: &str) -> Option<char> {
-    let letter = rest.chars().next().filter(|letter| letters.contains(*letter))?;
+/// Consumes the next character if it is one of `chars`.
+fn eat(rest: &mut &str, chars: &str) -> Option<char> {
+    let ch = rest.chars().next().filter(|ch| chars.contains(*ch))?;
     *rest = &rest[1..];
-    Some(letter)
+    Some(ch)
 }
 
 fn digits(rest: &mut &str) -> Option<usize> {
@@ -87,7 +87,7 @@ impl Spec {
             _ => ("", float(real.abs(), kind, self.precision)?),
         };
         if let Some(separator) = self.grouping {
-            let end = body.find(|letter: char| radix.is_empty() && !letter.is_ascii_digit()).unwrap_or(body.len());
+            let end = body.find(|ch: char| radix.is_empty() && !ch.is_ascii_digit()).unwrap_or(body.len());
             for at in (1..=end).rev().step_by(if radix.is_empty() { 3 } else { 4 }).skip(1) {
                 body.insert(at, separator);
             }
@@ -206,7 +206,7 @@ impl Run<'_> {
     }
 
     /// Implements `str.format`. `next` is the index for the next automatically numbered field.
-    pub fn format_method(&mut self, pattern: &str, given: &Given, next: &mut usize) -> Outcome<String> {
+    pub fn format_method(&mut self, pattern: &str, args: &Args, next: &mut usize) -> Outcome<String> {
         let (mut text, mut rest) = (String::new(), pattern);
         while let Some(brace) = rest.find(['{', '}']) {
             text += &rest[..brace];
@@ -221,10 +221,10 @@ impl Run<'_> {
             };
             let field = &rest[..colon.unwrap_or(end)];
             let (field, conversion) = field.split_once('!').unwrap_or((field, ""));
-            let value = self.format_field(field, given, next)?;
+            let value = self.format_field(field, args, next)?;
             let value = self.convert(&value, conversion.chars().next())?;
             let style =
-                self.nested(|run| run.format_method(colon.map_or("", |colon| &rest[colon + 1..end]), given, next))?;
+                self.nested(|run| run.format_method(colon.map_or("", |colon| &rest[colon + 1..end]), args, next))?;
             text += &self.styled(&value, &style)?;
             rest = &rest[end + 1..];
         }
@@ -232,15 +232,15 @@ impl Run<'_> {
     }
 
     /// Evaluates a field name such as `0`, `node.id` or `message[kind]`.
-    fn format_field(&mut self, field: &str, given: &Given, next: &mut usize) -> Outcome<Value> {
+    fn format_field(&mut self, field: &str, args: &Args, next: &mut usize) -> Outcome<Value> {
         let mut steps = field.split(['.', '[']);
         let name = steps.next().unwrap_or_default();
         let mut value = match if name.is_empty() { Ok(std::mem::replace(next, *next + 1)) } else { name.parse() } {
-            Ok(index) if index < given.len() => given[index].clone(),
+            Ok(index) if index < args.len() => args[index].clone(),
             Ok(index) => {
                 self.fail("IndexError", format!("Replacement index {index} out of range for positional args tuple"))?
             }
-            Err(_) => given.keyword(name).cloned().map_or_else(|| self.no_key(&name.into()), Ok)?,
+            Err(_) => args.keyword(name).cloned().map_or_else(|| self.no_key(&name.into()), Ok)?,
         };
         for step in steps {
             value = match step.strip_suffix(']') {

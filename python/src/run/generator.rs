@@ -4,23 +4,23 @@
 //! the index of its statement, an `if` or `match` its branch, a `for` loop its iterator. Resuming retraces that path.
 
 use super::call::complete_frame;
-use super::{Flow, Frame, Outcome, Run, Source, Walk};
+use super::{Flow, Frame, Iter, Outcome, Run, Source};
 use crate::tree::{Expr, Kind, Statement};
 use crate::value::Value;
 
 /// The branch index of an `else` block.
 pub(super) const ELSE: usize = u32::MAX as usize;
 
-fn branch(index: usize) -> Walk {
-    Walk { at: index, ..Walk::new(Source::Branch, Value::Unset) }
+fn branch(index: usize) -> Iter {
+    Iter { at: index, ..Iter::new(Source::Branch, Value::Unset) }
 }
 
 impl Run<'_> {
     #[inline(never)]
-    pub fn generator(&mut self, code: u16, frame: Frame, path: Vec<Walk>) -> Outcome<Value> {
+    pub fn generator(&mut self, code: u16, frame: Frame, path: Vec<Iter>) -> Outcome<Value> {
         self.iterator(
             "types.generator",
-            Walk { values: frame, inner: path, ..Walk::new(Source::Generator(code), Value::Unset) },
+            Iter { values: frame, inner: path, ..Iter::new(Source::Generator(code), Value::Unset) },
         )
     }
 
@@ -28,9 +28,9 @@ impl Run<'_> {
     /// it fetches the first item of `source`.
     #[inline(never)]
     pub fn generator_expression(&mut self, code: u16, source: &Expr, outer: &mut Frame) -> Outcome<Value> {
-        let (walk, shared, mut frame) = (self.walk(source, outer)?, self.share(code, outer)?, Vec::new());
+        let (iter, shared, mut frame) = (self.evaluate_iterable(source, outer)?, self.share(code, outer)?, Vec::new());
         complete_frame(&mut frame, self.code(code), &shared);
-        self.generator(code, frame, vec![branch(1), walk, branch(0)])
+        self.generator(code, frame, vec![branch(1), iter, branch(0)])
     }
 
     /// Appends the statement or branch `index` to the resume path if `flow` is a `yield`. Returns `flow`.
@@ -42,16 +42,16 @@ impl Run<'_> {
     }
 
     /// Runs a generator to its next `yield`. Given a `sink`, runs it to the end and collects its values there.
-    pub fn resume(&mut self, code: u16, walk: &mut Walk, sink: &mut Option<Vec<Value>>) -> Outcome<Option<Value>> {
+    pub fn resume(&mut self, code: u16, iter: &mut Iter, sink: &mut Option<Vec<Value>>) -> Outcome<Option<Value>> {
         let body = &self.code(code).body;
         std::mem::swap(&mut self.sink, sink);
-        let flow = self.within(code, &mut walk.values, |run, frame| run.resume_block(body, frame, &mut walk.inner));
+        let flow = self.within(code, &mut iter.values, |run, frame| run.resume_block(body, frame, &mut iter.inner));
         std::mem::swap(&mut self.sink, sink);
         if let Ok(Flow::Yield(value)) = flow {
-            walk.inner.append(&mut self.path);
+            iter.inner.append(&mut self.path);
             return Ok(Some(value));
         }
-        *walk = Walk::default();
+        *iter = Iter::default();
         match self.rescue(flow, "StopIteration")? {
             Some(flow) => {
                 self.generator_result = if let Flow::Return(value) = flow { value } else { Value::None };
@@ -61,8 +61,8 @@ impl Run<'_> {
         }
     }
 
-    fn resume_block(&mut self, body: &[Statement], frame: &mut Frame, path: &mut Vec<Walk>) -> Outcome<Flow> {
-        let Some(Walk { at, .. }) = path.pop() else { return self.block(body, frame) };
+    fn resume_block(&mut self, body: &[Statement], frame: &mut Frame, path: &mut Vec<Iter>) -> Outcome<Flow> {
+        let Some(Iter { at, .. }) = path.pop() else { return self.block(body, frame) };
         let Some(statement) = body.get(at) else { return Ok(Flow::Next) };
         self.reach(statement.line);
         match self.nested(|run| run.resume_statement(&statement.kind, frame, path))? {
@@ -71,7 +71,7 @@ impl Run<'_> {
         }
     }
 
-    fn resume_statement(&mut self, kind: &Kind, frame: &mut Frame, path: &mut Vec<Walk>) -> Outcome<Flow> {
+    fn resume_statement(&mut self, kind: &Kind, frame: &mut Frame, path: &mut Vec<Iter>) -> Outcome<Flow> {
         // An empty path means that this statement is the `yield` itself, so continue after it.
         let Some(mut step) = path.pop() else { return Ok(Flow::Next) };
         let (line, in_else) = (self.line, matches!(step.source, Source::Branch) && step.at == ELSE);
@@ -88,9 +88,11 @@ impl Run<'_> {
             self.loop_back(line, &flow, frame);
         }
         match kind {
-            Kind::While(condition, _, otherwise) if !in_else => self.repeat(flow, condition, [body, otherwise], frame),
+            Kind::While(condition, _, otherwise) if !in_else => {
+                self.continue_while(flow, condition, [body, otherwise], frame)
+            }
             Kind::For(target, _, _, otherwise) if !in_else => {
-                self.walk_on(flow, target, &mut step, [body, otherwise], frame)
+                self.continue_for(flow, target, &mut step, [body, otherwise], frame)
             }
             _ => Ok(self.mark(flow, step.at)),
         }

@@ -1,7 +1,7 @@
 //! Native functions that only the library's Python code can call.
 
 use super::builtins::{Builtin, builtins};
-use super::{Given, Outcome, Run};
+use super::{Args, Outcome, Run};
 use crate::tree::Operator;
 use crate::value::{Dict, Object, Value};
 use blake2::digest::{Update, VariableOutput};
@@ -10,39 +10,39 @@ use sha2::Digest;
 #[rustfmt::skip]
 pub(super) const INTRINSICS: &[Builtin] = builtins! {
     // Objects.
-    "_annotations", 1..=1, |run, given| run.annotations(&given[0]);
-    "_base", 1..=1, |run, given| Ok(run.memory.unwrapped(&given[0]));
-    "_base_item", 2..=2, |run, given| run.base_item(&given[0], &given[1]);
-    "_bound", 2..=2, |run, given| run.new_object(Object::Method(given[1].clone(), "".into(), given[0].clone()));
-    "_describe", 1..=1, |run, given| run.text(run.describe(&given[0]));
-    "_factory", 1..=2, |run, given| Ok(run.default_factory(given));
-    "_lookup", 2..=2, |run, given| run.raw_member(given);
-    "_new", 1..=2, |run, given| run.new_instance(given[0].clone(), given.get(1).cloned().unwrap_or_default());
-    "_new_class", 3..=3, |run, given| run.dynamic_class(given);
-    "_range", 1..=1, |run, given| run.range_parts(&given[0]);
-    "_set", 2..=3, |run, given| run.set_directly(given);
-    "_tally", 2..=2, |run, given| run.tally(&given[0], &given[1]);
+    "_annotations", 1..=1, |run, args| run.annotations(&args[0]);
+    "_base", 1..=1, |run, args| Ok(run.memory.unwrapped(&args[0]));
+    "_base_item", 2..=2, |run, args| run.base_item(&args[0], &args[1]);
+    "_bound", 2..=2, |run, args| run.new_object(Object::Method(args[1].clone(), "".into(), args[0].clone()));
+    "_describe", 1..=1, |run, args| run.text(run.describe(&args[0]));
+    "_factory", 1..=2, |run, args| Ok(run.default_factory(args));
+    "_lookup", 2..=2, |run, args| run.raw_member(args);
+    "_new", 1..=2, |run, args| run.new_instance(args[0].clone(), args.get(1).cloned().unwrap_or_default());
+    "_new_class", 3..=3, |run, args| run.dynamic_class(args);
+    "_range", 1..=1, |run, args| run.range_parts(&args[0]);
+    "_set", 2..=3, |run, args| run.set_directly(args);
+    "_tally", 2..=2, |run, args| run.tally(&args[0], &args[1]);
     // Argument checks.
-    "_index", 1..=1, |run, given| run.count(&given[0]).map(Value::Int);
-    "_real", 1..=1, |run, given| run.real(&given[0]).map(Value::Float);
-    "_str", 1..=1, |run, given| run.string(&given[0]).map(Value::Text);
+    "_index", 1..=1, |run, args| run.count(&args[0]).map(Value::Int);
+    "_real", 1..=1, |run, args| run.real(&args[0]).map(Value::Float);
+    "_str", 1..=1, |run, args| run.string(&args[0]).map(Value::Text);
     // The node's state, errors and output.
     "_active_exception", 0..=0, |run, _| run.active_exception();
-    "_deadlock", 1..=1, |run, given| run.abort("RuntimeError", &run.string(&given[0])?);
+    "_deadlock", 1..=1, |run, args| run.abort("RuntimeError", &run.string(&args[0])?);
     "_function", 0..=0, |run, _| Ok(Value::Text(run.code(run.caller).name.clone()));
     "_line", 0..=0, |run, _| Ok(Value::Int(run.line.into()));
-    "_refuse", 1..=2, |run, given| run.refuse_feature(given);
+    "_refuse", 1..=2, |run, args| run.refuse_feature(args);
     "_state", 0..=0, |run, _| run.library_state();
-    "_write", 1..=1, |run, given| run.output(&run.string(&given[0])?);
+    "_write", 1..=1, |run, args| run.output(&run.string(&args[0])?);
     // Encodings.
-    "_digest", 3..=3, |run, given| run.digest(given);
-    "_from_latin1", 1..=1, |run, given| run.string(&given[0]).map(Value::Bytes);
-    "_hex", 1..=1, |run, given| run.hex(&given[0]);
-    "_json_dumps", 8..=8, |run, given| run.json_dumps(given);
-    "_json_loads", 1..=1, |run, given| run.json_loads(&given[0]);
-    "_latin1", 1..=1, |run, given| run.latin1(&given[0]);
-    "_utf8", 1..=1, |run, given| run.utf8(&given[0]);
-    "_zlib_checksum", 3..=3, |run, given| run.zlib_checksum(given);
+    "_digest", 3..=3, |run, args| run.digest(args);
+    "_from_latin1", 1..=1, |run, args| run.string(&args[0]).map(Value::Bytes);
+    "_hex", 1..=1, |run, args| run.hex(&args[0]);
+    "_json_dumps", 8..=8, |run, args| run.json_dumps(args);
+    "_json_loads", 1..=1, |run, args| run.json_loads(&args[0]);
+    "_latin1", 1..=1, |run, args| run.latin1(&args[0]);
+    "_utf8", 1..=1, |run, args| run.utf8(&args[0]);
+    "_zlib_checksum", 3..=3, |run, args| run.zlib_checksum(args);
 };
 
 impl Run<'_> {
@@ -63,23 +63,23 @@ impl Run<'_> {
     }
 
     /// Returns the factory of a `defaultdict`, after setting it if one is given.
-    fn default_factory(&mut self, given: &[Value]) -> Value {
-        let Some(dict) = self.memory.entries_mut(&self.memory.unwrapped(&given[0])) else { return Value::None };
-        if let Some(factory) = given.get(1) {
+    fn default_factory(&mut self, args: &[Value]) -> Value {
+        let Some(dict) = self.memory.entries_mut(&self.memory.unwrapped(&args[0])) else { return Value::None };
+        if let Some(factory) = args.get(1) {
             dict.missing = factory.clone();
         }
         if matches!(dict.missing, Value::Unset) { Value::None } else { dict.missing.clone() }
     }
 
     /// Implements `type(name, bases, members)`.
-    fn dynamic_class(&mut self, given: &[Value]) -> Outcome<Value> {
-        let (name, plain, members) = (self.string(&given[0])?, self.items(&given[1])?, self.dict_of(&given[2])?);
-        self.new_class(&name, 0, members, Given { plain, named: Vec::new() })
+    fn dynamic_class(&mut self, args: &[Value]) -> Outcome<Value> {
+        let (name, plain, members) = (self.string(&args[0])?, self.items(&args[1])?, self.dict_of(&args[2])?);
+        self.new_class(&name, 0, members, Args { plain, named: Vec::new() })
     }
 
     /// Looks up a member of a class without binding it. Returns `None` if it is missing or unsupported.
-    fn raw_member(&mut self, given: &[Value]) -> Outcome<Value> {
-        let member = self.lookup(&given[0], &self.string(&given[1])?);
+    fn raw_member(&mut self, args: &[Value]) -> Outcome<Value> {
+        let member = self.lookup(&args[0], &self.string(&args[1])?);
         Ok(member.filter(|member| !matches!(member, Value::Missing(_))).unwrap_or(Value::None))
     }
 
@@ -104,13 +104,13 @@ impl Run<'_> {
     }
 
     /// Sets or deletes an attribute without calling `__setattr__` or `__delattr__`.
-    fn set_directly(&mut self, given: &[Value]) -> Outcome<Value> {
-        self.assign_attribute(&given[0], &self.string(&given[1])?, given.get(2).cloned().unwrap_or_default())?;
+    fn set_directly(&mut self, args: &[Value]) -> Outcome<Value> {
+        self.assign_attribute(&args[0], &self.string(&args[1])?, args.get(2).cloned().unwrap_or_default())?;
         Ok(Value::None)
     }
 
-    fn refuse_feature(&mut self, given: &[Value]) -> Outcome<Value> {
-        self.unsupported(&self.string(&given[0])?, given.get(1).and_then(Value::as_str).unwrap_or_default())
+    fn refuse_feature(&mut self, args: &[Value]) -> Outcome<Value> {
+        self.unsupported(&self.string(&args[0])?, args.get(1).and_then(Value::as_str).unwrap_or_default())
     }
 
     fn hex(&mut self, bytes: &Value) -> Outcome<Value> {
@@ -132,9 +132,9 @@ impl Run<'_> {
     }
 
     /// Implements `_digest(algorithm, chunks, size)`, the hash functions behind `hashlib`.
-    fn digest(&mut self, given: &[Value]) -> Outcome<Value> {
-        let (name, size, mut data) = (self.string(&given[0])?, self.count(&given[2])?, Vec::new());
-        for chunk in self.items(&given[1])? {
+    fn digest(&mut self, args: &[Value]) -> Outcome<Value> {
+        let (name, size, mut data) = (self.string(&args[0])?, self.count(&args[2])?, Vec::new());
+        for chunk in self.items(&args[1])? {
             data.extend(self.buffer(&chunk)?);
         }
         self.work(8 + data.len() as u64 / 8)?;
@@ -156,10 +156,10 @@ impl Run<'_> {
     }
 
     /// Implements `_zlib_checksum(algorithm, data, start)`: Adler-32 or CRC-32, continued from the checksum `start`.
-    fn zlib_checksum(&mut self, given: &[Value]) -> Outcome<Value> {
+    fn zlib_checksum(&mut self, args: &[Value]) -> Outcome<Value> {
         static CRC: crc::Crc<u32> = crc::Crc::<u32>::new(&crc::CRC_32_ISO_HDLC);
-        let (data, start) = (self.buffer(&given[1])?, self.count(&given[2])? as u32);
-        if given[0].as_str() == Some("adler32") {
+        let (data, start) = (self.buffer(&args[1])?, self.count(&args[2])? as u32);
+        if args[0].as_str() == Some("adler32") {
             let mut adler = adler2::Adler32::from_checksum(start);
             adler.write_slice(&data);
             return Ok(Value::Int(adler.checksum().into()));

@@ -101,11 +101,11 @@ impl Encoder<'_, '_> {
 
     fn string(&mut self, text: &str) -> Outcome<()> {
         self.run.work(text.len() as u64 / 16)?;
-        for letter in serde_json::to_string(text).unwrap_or_default().chars() {
-            if letter <= '~' || !self.ensure_ascii {
-                self.text.push(letter);
+        for ch in serde_json::to_string(text).unwrap_or_default().chars() {
+            if ch <= '~' || !self.ensure_ascii {
+                self.text.push(ch);
             } else {
-                letter.encode_utf16(&mut [0; 2]).iter().for_each(|unit| self.text += &format!("\\u{unit:04x}"));
+                ch.encode_utf16(&mut [0; 2]).iter().for_each(|unit| self.text += &format!("\\u{unit:04x}"));
             }
         }
         Ok(())
@@ -180,10 +180,10 @@ impl<'de> Visitor<'de> for JsonVisitor {
 /// Finds a number that serde_json would read differently from CPython.
 fn foreign_number(text: &str) -> Option<&str> {
     let (mut in_string, mut escaped) = (false, false);
-    let separates = |letter: char| {
-        in_string ^= letter == '"' && !escaped;
-        escaped = in_string && letter == '\\' && !escaped;
-        in_string || !(letter.is_ascii_alphanumeric() || matches!(letter, '+' | '-' | '.'))
+    let separates = |ch: char| {
+        in_string ^= ch == '"' && !escaped;
+        escaped = in_string && ch == '\\' && !escaped;
+        in_string || !(ch.is_ascii_alphanumeric() || matches!(ch, '+' | '-' | '.'))
     };
     text.split(separates).find(|word| {
         let is_long_integer = word.len() > 18 && word.bytes().all(|byte| byte.is_ascii_digit() || byte == b'-');
@@ -210,7 +210,7 @@ fn translate(error: &serde_json::Error, text: &str) -> Option<(&'static str, usi
         "EOF while parsing a string" => ("Unterminated string starting at", before.rsplit_once('"')?.0),
         "invalid escape" => ("Invalid \\escape", before.rsplit_once('\\')?.0),
         "expected value" | "expected ident" | "trailing comma" | "invalid number" | "EOF while parsing a value" => {
-            ("Expecting value", before.trim_end_matches(|letter: char| letter.is_ascii_alphabetic() || letter == '-'))
+            ("Expecting value", before.trim_end_matches(|ch: char| ch.is_ascii_alphabetic() || ch == '-'))
         }
         other if other.starts_with("control character") => ("Invalid control character at", before),
         _ => return None,
@@ -219,21 +219,21 @@ fn translate(error: &serde_json::Error, text: &str) -> Option<(&'static str, usi
 }
 
 impl Run<'_> {
-    /// Implements `json.dumps`. `given` holds the value, and then the options in the order of [`Encoder`]'s fields.
-    pub fn json_dumps(&mut self, given: &[Value]) -> Outcome<Value> {
+    /// Implements `json.dumps`. `args` holds the value, and then the options in the order of [`Encoder`]'s fields.
+    pub fn json_dumps(&mut self, args: &[Value]) -> Outcome<Value> {
         let mut encoder = Encoder {
-            indent: given[1].as_str(),
-            item_separator: self.string(&given[2])?,
-            key_separator: self.string(&given[3])?,
-            sort_keys: self.truth(&given[4])?,
-            ensure_ascii: self.truth(&given[5])?,
-            allow_nan: self.truth(&given[6])?,
-            default: &given[7],
+            indent: args[1].as_str(),
+            item_separator: self.string(&args[2])?,
+            key_separator: self.string(&args[3])?,
+            sort_keys: self.truth(&args[4])?,
+            ensure_ascii: self.truth(&args[5])?,
+            allow_nan: self.truth(&args[6])?,
+            default: &args[7],
             open: Vec::new(),
             text: String::new(),
             run: self,
         };
-        encoder.value(&given[0], 0)?;
+        encoder.value(&args[0], 0)?;
         encoder.run.text(encoder.text)
     }
 

@@ -2,29 +2,29 @@
 //!
 //! Each function returns `None` for a name or for arguments that it does not handle.
 
-use super::{Given, Outcome, Run, walk};
+use super::{Args, Outcome, Run, iteration};
 use crate::tree::{Comparison, Operator};
 use crate::value::{Dict, Instance, Object, Value};
 
 impl Run<'_> {
-    pub fn native_method(&mut self, object: &Value, name: &str, given: &Given) -> Outcome<Option<Value>> {
-        if !given.named.is_empty() && !matches!(name, "sort" | "update" | "format") {
+    pub fn native_method(&mut self, object: &Value, name: &str, args: &Args) -> Outcome<Option<Value>> {
+        if !args.named.is_empty() && !matches!(name, "sort" | "update" | "format") {
             return Ok(None);
         }
         match (object, self.memory.object(object)) {
-            (Value::Text(text), _) => self.text_method(text, name, given),
-            (Value::Object(place), Some(Object::Dict(_))) => self.dict_method(*place, name, given),
-            (_, Some(Object::List(_))) => self.list_method(object, name, given),
-            (_, Some(Object::Set(_))) if given.named.is_empty() => self.set_method(object, name, given),
-            (Value::Tuple(_), _) if matches!(name, "count" | "index") => self.list_method(object, name, given),
+            (Value::Text(text), _) => self.text_method(text, name, args),
+            (Value::Object(place), Some(Object::Dict(_))) => self.dict_method(*place, name, args),
+            (_, Some(Object::List(_))) => self.list_method(object, name, args),
+            (_, Some(Object::Set(_))) if args.named.is_empty() => self.set_method(object, name, args),
+            (Value::Tuple(_), _) if matches!(name, "count" | "index") => self.list_method(object, name, args),
             _ => Ok(None),
         }
     }
 
     #[inline(never)]
-    fn list_method(&mut self, list: &Value, name: &str, given: &Given) -> Outcome<Option<Value>> {
+    fn list_method(&mut self, list: &Value, name: &str, args: &Args) -> Outcome<Option<Value>> {
         let length = self.length(list)?;
-        match (name, &given[..]) {
+        match (name, &args[..]) {
             ("append", [value]) => self.append(list, value.clone())?,
             ("clear", []) => self.list_mut(list)?.clear(),
             ("reverse", []) => {
@@ -37,17 +37,17 @@ impl Run<'_> {
                 let index = self.count(index)?;
                 let index = if index < 0 { index + length } else { index }.clamp(0, length);
                 self.list_mut(list)?.insert(index as usize, value.clone());
-                self.take_room(value.weight() + length as u32 / 16)?;
+                self.charge_memory(value.weight() + length as u32 / 16)?;
             }
             ("pop", [] | [_]) => {
-                let index = given.first().map_or(Ok(-1), |index| self.count(index))?;
+                let index = args.first().map_or(Ok(-1), |index| self.count(index))?;
                 if length == 0 {
                     return self.fail("IndexError", "pop from empty list");
                 }
                 return self.take_item(list, &Value::Int(index), "pop").map(Some);
             }
-            ("sort", []) if given.named.iter().all(|(name, _)| matches!(&**name, "key" | "reverse")) => {
-                *self.list_mut(list)? = self.sorted(list, given)?;
+            ("sort", []) if args.named.iter().all(|(name, _)| matches!(&**name, "key" | "reverse")) => {
+                *self.list_mut(list)? = self.sorted(list, args)?;
             }
             ("count" | "index" | "remove", [value]) => return self.search(list, name, value).map(Some),
             _ => return Ok(None),
@@ -57,7 +57,7 @@ impl Run<'_> {
 
     /// A shortcut for the most used methods of a `Counter` and of an unbounded `deque`.
     #[inline(never)]
-    pub fn collection_method(&mut self, object: &Value, name: &str, given: &Given) -> Outcome<Option<Value>> {
+    pub fn collection_method(&mut self, object: &Value, name: &str, args: &Args) -> Outcome<Option<Value>> {
         let Some(Instance { class: Value::Builtin(id), base, attributes, exposed: None }) =
             self.memory.instance(object)
         else {
@@ -66,10 +66,10 @@ impl Run<'_> {
         let base = base.clone();
         let has_items = matches!(self.memory.object(&base), Some(Object::List(items)) if !items.is_empty());
         match (&*self.library.item(*id).class.name, name) {
-            _ if !attributes.is_empty() || !given.named.is_empty() => Ok(None),
+            _ if !attributes.is_empty() || !args.named.is_empty() => Ok(None),
             ("collections.Counter", "get" | "items" | "keys" | "values")
-            | ("collections.deque", "append" | "extend") => self.native_method(&base, name, given),
-            ("collections.deque", "pop" | "popleft") if has_items && given.is_empty() => {
+            | ("collections.deque", "append" | "extend") => self.native_method(&base, name, args),
+            ("collections.deque", "pop" | "popleft") if has_items && args.is_empty() => {
                 self.take_item(&base, &Value::Int(if name == "pop" { -1 } else { 0 }), "").map(Some)
             }
             _ => Ok(None),
@@ -77,7 +77,7 @@ impl Run<'_> {
     }
 
     fn append(&mut self, list: &Value, value: Value) -> Outcome<()> {
-        self.take_room(value.weight())?;
+        self.charge_memory(value.weight())?;
         self.list_mut(list).map(|values| values.push(value))
     }
 
@@ -87,7 +87,7 @@ impl Run<'_> {
             return self.each(more, &mut |run, value| run.append(list, value));
         }
         let more = self.items(more)?;
-        self.take_room(more.len() as u32)?;
+        self.charge_memory(more.len() as u32)?;
         self.list_mut(list).map(|values| values.extend(more))
     }
 
@@ -111,13 +111,13 @@ impl Run<'_> {
     }
 
     #[inline(never)]
-    fn dict_method(&mut self, place: u32, name: &str, given: &Given) -> Outcome<Option<Value>> {
+    fn dict_method(&mut self, place: u32, name: &str, args: &Args) -> Outcome<Option<Value>> {
         let dict = &Value::Object(place);
-        let default = || given.get(1).cloned().unwrap_or(Value::None);
-        Ok(Some(match (name, &given[..]) {
+        let default = || args.get(1).cloned().unwrap_or(Value::None);
+        Ok(Some(match (name, &args[..]) {
             ("get", [key] | [key, _]) => self.find_entry(dict, key)?.unwrap_or_else(default),
-            (_, []) if let Some(part) = walk::part(name) => self.new_object(Object::View(place, part))?,
-            ("update", [] | [_]) => self.fill(dict, given.first(), given).map(|()| Value::None)?,
+            (_, []) if let Some(part) = iteration::part(name) => self.new_object(Object::View(place, part))?,
+            ("update", [] | [_]) => self.fill(dict, args.first(), args).map(|()| Value::None)?,
             ("pop", [key]) => self.remove_entry(dict, key)?,
             ("pop", [key, _]) => self.take_entry(dict, key)?.unwrap_or_else(default),
             ("setdefault", [key] | [key, _]) => match self.find_entry(dict, key)? {
@@ -142,16 +142,16 @@ impl Run<'_> {
     }
 
     /// Adds `source` and the keyword arguments to a dict.
-    pub fn fill(&mut self, dict: &Value, source: Option<&Value>, given: &Given) -> Outcome<()> {
+    pub fn fill(&mut self, dict: &Value, source: Option<&Value>, args: &Args) -> Outcome<()> {
         source.map_or(Ok(()), |source| self.update(dict, source))?;
-        given.named.iter().try_for_each(|(name, value)| self.insert(dict, Value::Text(name.clone()), value.clone()))
+        args.named.iter().try_for_each(|(name, value)| self.insert(dict, Value::Text(name.clone()), value.clone()))
     }
 
     /// Adds a mapping, or an iterable of pairs, to a dict.
     pub fn update(&mut self, dict: &Value, source: &Value) -> Outcome<()> {
         if matches!(self.memory.object(source), Some(Object::Dict(_))) || self.is_mapping(source) {
             let more = self.dict_of(source)?.entries;
-            self.take_room(more.len() as u32 * 3)?;
+            self.charge_memory(more.len() as u32 * 3)?;
             match self.memory.entries_mut(dict) {
                 Some(dict) if dict.is_empty() => dict.entries = more,
                 Some(dict) => dict.extend(more),
@@ -188,7 +188,7 @@ impl Run<'_> {
         if !self.is_mapping(source) {
             return self.type_error("'{}' object is not a mapping", &[source]);
         }
-        let (keys, mut dict) = (self.method(source, "keys", Given::default())?, Dict::default());
+        let (keys, mut dict) = (self.method(source, "keys", Args::default())?, Dict::default());
         for key in self.items(&keys)? {
             dict.insert(self.key(key.clone())?, self.entry(source, &key)?);
         }
@@ -196,8 +196,8 @@ impl Run<'_> {
     }
 
     #[inline(never)]
-    fn set_method(&mut self, set: &Value, name: &str, given: &[Value]) -> Outcome<Option<Value>> {
-        Ok(Some(match (name, given) {
+    fn set_method(&mut self, set: &Value, name: &str, args: &[Value]) -> Outcome<Option<Value>> {
+        Ok(Some(match (name, args) {
             ("add", [value]) => self.insert(set, value.clone(), Value::None).map(|()| Value::None)?,
             ("discard" | "remove", [value]) if matches!(self.memory.object(value), Some(Object::Set(_))) => {
                 let frozen = self.call_library("frozenset", &[value])?;
@@ -211,11 +211,11 @@ impl Run<'_> {
             },
             ("clear", []) => self.clear(set),
             ("copy" | "union" | "intersection" | "difference", []) => self.copied(set)?,
-            ("update", _) => given.iter().try_for_each(|more| self.add_all(set, more)).map(|()| Value::None)?,
-            ("union", _) => self.combine(Operator::BitOr, set, given)?,
-            ("intersection", _) => self.combine(Operator::BitAnd, set, given)?,
-            ("difference", _) => self.combine(Operator::Subtract, set, given)?,
-            ("symmetric_difference", [_]) => self.combine(Operator::BitXor, set, given)?,
+            ("update", _) => args.iter().try_for_each(|more| self.add_all(set, more)).map(|()| Value::None)?,
+            ("union", _) => self.combine(Operator::BitOr, set, args)?,
+            ("intersection", _) => self.combine(Operator::BitAnd, set, args)?,
+            ("difference", _) => self.combine(Operator::Subtract, set, args)?,
+            ("symmetric_difference", [_]) => self.combine(Operator::BitXor, set, args)?,
             ("issubset", [other]) => {
                 let other = self.set_from(other)?;
                 Value::Bool(self.compare(Comparison::LessOrEqual, set, &other)?)

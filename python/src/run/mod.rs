@@ -14,6 +14,7 @@ mod expression;
 mod format;
 mod generator;
 mod intrinsics;
+mod iteration;
 mod json;
 mod keys;
 mod methods;
@@ -26,7 +27,6 @@ mod strings;
 mod subscript;
 mod tracer;
 mod travel;
-mod walk;
 
 use crate::fault::did_you_mean;
 use crate::memory::Memory;
@@ -35,21 +35,21 @@ use crate::tree::{Code, Expr, Kind, Place, Statement, Target};
 use crate::value::{Object, Tuple, Value};
 use crate::{Host, Program, STEPS};
 pub(crate) use builtins::{Builtin, natives};
-pub(crate) use call::Given;
+pub(crate) use call::Args;
 use exceptions::Error;
 pub(crate) use exceptions::Outcome;
 use generator::ELSE;
+pub(crate) use iteration::{Iter, Part, Range, Source};
 pub(crate) use numbers::written;
 pub(crate) use print::{bytes_repr, quoted};
 use std::rc::Rc;
 pub(crate) use tracer::Tracer;
-pub(crate) use walk::{Part, Range, Source, Walk};
 
 /// The maximum nesting of expressions and blocks under evaluation. This fits the stack of a browser's worker, and
 /// allows about 60 recursive calls.
 const DEEPEST: u32 = 200;
 /// The memory limit of one node, in values.
-const ROOM: u32 = 1_000_000;
+const MAX_VALUES: u32 = 1_000_000;
 
 /// The interpreter's state during one call into the program.
 pub(crate) struct Run<'a> {
@@ -69,7 +69,7 @@ pub(crate) struct Run<'a> {
     /// The innermost running function that is not part of the library.
     caller: u16,
     /// The path to the `yield` that is suspending a generator, innermost step first.
-    path: Vec<Walk>,
+    path: Vec<Iter>,
     /// Collects the values of a generator that runs to its end without being suspended.
     sink: Option<Vec<Value>>,
     /// The return value of the most recently finished generator, for the `StopIteration` that `next()` raises.
@@ -143,9 +143,9 @@ impl<'a> Run<'a> {
     }
 
     /// Charges `cells` values against the memory limit, and one step for every 16 of them.
-    pub fn take_room(&mut self, cells: u32) -> Outcome<()> {
+    pub fn charge_memory(&mut self, cells: u32) -> Outcome<()> {
         self.memory.cells = self.memory.cells.saturating_add(cells);
-        if self.memory.cells > ROOM {
+        if self.memory.cells > MAX_VALUES {
             return self.abort("MemoryError", "memory limit exceeded: a node can hold one million values");
         }
         self.work(u64::from(cells / 16))
@@ -153,11 +153,11 @@ impl<'a> Run<'a> {
 
     /// Charges a possibly huge value against the memory limit, before it is built.
     pub fn reserve(&mut self, cells: u64) -> Outcome<()> {
-        self.take_room(u32::try_from(cells).unwrap_or(u32::MAX))
+        self.charge_memory(u32::try_from(cells).unwrap_or(u32::MAX))
     }
 
     pub fn new_object(&mut self, object: Object) -> Outcome<Value> {
-        self.take_room(object.weight())?;
+        self.charge_memory(object.weight())?;
         self.memory.heap.push(object);
         Ok(Value::Object(self.memory.heap.len() as u32 - 1))
     }
@@ -170,14 +170,14 @@ impl<'a> Run<'a> {
         let Some(tuple) = Tuple::of(values) else {
             return self.abort("MemoryError", "tuple too large or too deeply nested. Use a list");
         };
-        self.take_room(tuple.weight())?;
+        self.charge_memory(tuple.weight())?;
         Ok(tuple)
     }
 
     pub fn text(&mut self, text: impl Into<Rc<str>>) -> Outcome<Value> {
         let text = Value::Text(text.into());
         if text.weight() > 1 {
-            self.take_room(text.weight())?;
+            self.charge_memory(text.weight())?;
         }
         Ok(text)
     }
@@ -338,11 +338,11 @@ impl<'a> Run<'a> {
                 return self.branch(otherwise, ELSE, frame);
             }
             Kind::While(condition, body, otherwise) => {
-                return self.repeat(Flow::Next, condition, [body, otherwise], frame);
+                return self.continue_while(Flow::Next, condition, [body, otherwise], frame);
             }
             Kind::For(target, source, body, otherwise) => {
-                let mut walk = self.walk(source, frame)?;
-                return self.walk_on(Flow::Next, target, &mut walk, [body, otherwise], frame);
+                let mut iter = self.evaluate_iterable(source, frame)?;
+                return self.continue_for(Flow::Next, target, &mut iter, [body, otherwise], frame);
             }
             Kind::Break => return Ok(Flow::Break),
             Kind::Continue => return Ok(Flow::Continue),
@@ -392,7 +392,7 @@ impl<'a> Run<'a> {
     }
 
     /// Continues a `while` loop whose body has ended with `flow`.
-    fn repeat(
+    fn continue_while(
         &mut self,
         mut flow: Flow,
         condition: &Expr,
@@ -412,24 +412,24 @@ impl<'a> Run<'a> {
     }
 
     /// Continues a `for` loop whose body has ended with `flow`.
-    fn walk_on(
+    fn continue_for(
         &mut self,
         mut flow: Flow,
         target: &Target,
-        walk: &mut Walk,
+        iter: &mut Iter,
         [body, otherwise]: [&[Statement]; 2],
         frame: &mut Frame,
     ) -> Outcome<Flow> {
         let line = self.line;
         while matches!(flow, Flow::Next | Flow::Continue) {
-            if !self.next_into(walk, target, frame)? {
+            if !self.next_into(iter, target, frame)? {
                 return self.branch(otherwise, ELSE, frame);
             }
             flow = self.block(body, frame)?;
             self.loop_back(line, &flow, frame);
         }
         if matches!(flow, Flow::Yield(_)) {
-            self.path.push(std::mem::take(walk));
+            self.path.push(std::mem::take(iter));
         }
         Ok(if matches!(flow, Flow::Break) { Flow::Next } else { flow })
     }

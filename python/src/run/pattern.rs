@@ -1,7 +1,7 @@
 //! Structural pattern matching.
 
 use super::call::plural;
-use super::{Flow, Frame, Given, Outcome, Run};
+use super::{Args, Flow, Frame, Outcome, Run};
 use crate::tree::{Case, Comparison, Expr, Pattern, Place};
 use crate::value::{Object, Value, short_name};
 use std::rc::Rc;
@@ -99,7 +99,7 @@ impl Matcher<'_, '_> {
         let absent = self.run.library.get("_MISSING");
         for (key, pattern) in entries {
             let key = self.run.expression(key, self.frame)?;
-            let value = self.run.method(subject, "get", Given::of(&[&key, &absent]))?;
+            let value = self.run.method(subject, "get", Args::of(&[&key, &absent]))?;
             if crate::value::same(&value, &absent) || !self.matches(pattern, &value)? {
                 return Ok(false);
             }
@@ -127,10 +127,13 @@ impl Matcher<'_, '_> {
             None if run.mro(&class).any(|class| SELF_MATCHING.contains(&&*class.name)) => vec![Value::None],
             None => Vec::new(),
         };
-        let (max, given) = (names.len(), attributes.iter().filter(|(name, _)| name.is_none()).count());
-        if given > max {
+        let (max, positional_count) = (names.len(), attributes.iter().filter(|(name, _)| name.is_none()).count());
+        if positional_count > max {
             let (name, s) = (short_name(&class_name), plural(max));
-            return run.fail("TypeError", format!("{name}() accepts {max} positional sub-pattern{s} ({given} given)"));
+            return run.fail(
+                "TypeError",
+                format!("{name}() accepts {max} positional sub-pattern{s} ({positional_count} given)"),
+            );
         }
         for (index, (name, pattern)) in attributes.iter().enumerate() {
             let value = match name.as_deref().or_else(|| names[index].as_str()) {

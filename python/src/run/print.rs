@@ -1,6 +1,6 @@
 //! Values as text: `str()`, `repr()` and `print()`.
 
-use super::{Given, Outcome, Run, numbers};
+use super::{Args, Outcome, Run, numbers};
 use crate::stdlib::ItemKind;
 use crate::value::{Object, Value, short_name};
 
@@ -30,7 +30,7 @@ impl Run<'_> {
             Value::Bool(truth) => if *truth { "True" } else { "False" }.into(),
             Value::Int(number) => number.to_string(),
             Value::Float(number) => numbers::written(*number),
-            Value::Text(letters) => quoted(letters),
+            Value::Text(string) => quoted(string),
             Value::Bytes(bytes) => bytes_repr(bytes),
             Value::Tuple(tuple) => self.write_row(value, "(", if tuple.values.len() == 1 { ",)" } else { ")" })?,
             Value::Object(place) if self.printing.contains(place) => match self.memory.object(value) {
@@ -107,11 +107,11 @@ impl Run<'_> {
         Ok(text + close)
     }
 
-    pub fn print(&mut self, given: &Given) -> Outcome<Value> {
-        let option = |name| given.keyword(name).filter(|value| !matches!(value, Value::None));
+    pub fn print(&mut self, args: &Args) -> Outcome<Value> {
+        let option = |name| args.keyword(name).filter(|value| !matches!(value, Value::None));
         let [separator, end] = ["sep", "end"].map(|name| option(name).map(|text| self.string(text)).transpose());
         let (separator, end, mut line) = (separator?, end?, String::new());
-        for (place, value) in given.iter().enumerate() {
+        for (place, value) in args.iter().enumerate() {
             let before = line.len();
             if place > 0 {
                 line += separator.as_deref().unwrap_or(" ");
@@ -121,7 +121,7 @@ impl Run<'_> {
         }
         line += end.as_deref().unwrap_or("\n");
         match option("file") {
-            Some(file) => self.method(file, "write", Given::of(&[&line.as_str().into()])).map(|_| Value::None),
+            Some(file) => self.method(file, "write", Args::of(&[&line.as_str().into()])).map(|_| Value::None),
             None => self.output(&line),
         }
     }
@@ -149,19 +149,19 @@ impl Run<'_> {
 }
 
 /// Returns a string as a quoted and escaped Python literal.
-pub(crate) fn quoted(letters: &str) -> String {
-    let quote = if letters.contains('\'') && !letters.contains('"') { '"' } else { '\'' };
+pub(crate) fn quoted(string: &str) -> String {
+    let quote = if string.contains('\'') && !string.contains('"') { '"' } else { '\'' };
     let mut text = String::from(quote);
-    for letter in letters.chars() {
-        match letter {
+    for ch in string.chars() {
+        match ch {
             '\n' => text += "\\n",
             '\t' => text += "\\t",
             '\r' => text += "\\r",
-            letter if letter == quote || letter == '\\' => text.extend(['\\', letter]),
-            ' '..='~' => text.push(letter),
-            '\u{ad}' | '\u{200b}'..='\u{200f}' | '\u{202a}'..='\u{202e}' | '\u{feff}' => text += &escape(letter),
-            letter if letter.is_control() || letter.is_whitespace() => text += &escape(letter),
-            letter => text.push(letter),
+            ch if ch == quote || ch == '\\' => text.extend(['\\', ch]),
+            ' '..='~' => text.push(ch),
+            '\u{ad}' | '\u{200b}'..='\u{200f}' | '\u{202a}'..='\u{202e}' | '\u{feff}' => text += &escape(ch),
+            ch if ch.is_control() || ch.is_whitespace() => text += &escape(ch),
+            ch => text.push(ch),
         }
     }
     text.push(quote);
@@ -174,11 +174,11 @@ pub(crate) fn bytes_repr(bytes: &str) -> String {
 
 /// Escapes every character outside ASCII.
 pub(super) fn ascii(text: &str) -> String {
-    text.chars().map(|letter| if letter.is_ascii() { letter.into() } else { escape(letter) }).collect()
+    text.chars().map(|ch| if ch.is_ascii() { ch.into() } else { escape(ch) }).collect()
 }
 
-fn escape(letter: char) -> String {
-    match u32::from(letter) {
+fn escape(ch: char) -> String {
+    match u32::from(ch) {
         code @ ..0x100 => format!("\\x{code:02x}"),
         code @ 0x100..0x10000 => format!("\\u{code:04x}"),
         code => format!("\\U{code:08x}"),

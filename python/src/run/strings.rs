@@ -1,34 +1,34 @@
 //! The most used methods of strings, in their simplest forms. The others are in `stdlib/strings.py`.
 
-use super::{Given, Outcome, Run};
+use super::{Args, Outcome, Run};
 use crate::value::Value;
 use std::rc::Rc;
 
-fn is_space(letter: char) -> bool {
-    letter.is_whitespace() || ('\x1c'..='\x1f').contains(&letter)
+fn is_space(ch: char) -> bool {
+    ch.is_whitespace() || ('\x1c'..='\x1f').contains(&ch)
 }
 
 impl Run<'_> {
     /// Calls the string method `name`. Returns `None` if the method or these arguments are not implemented natively.
     #[inline(never)]
-    pub fn text_method(&mut self, text: &str, name: &str, given: &Given) -> Outcome<Option<Value>> {
+    pub fn text_method(&mut self, text: &str, name: &str, args: &Args) -> Outcome<Option<Value>> {
         use Value::{Bool, Int, Text};
         self.work(text.len() as u64 / 32)?;
         let all = |test: fn(char) -> bool| Bool(!text.is_empty() && text.chars().all(test));
         let offset = |found: Option<usize>| Int(found.map_or(-1, |at| text[..at].chars().count() as i64));
-        Ok(Some(match (name, &given[..]) {
+        Ok(Some(match (name, &args[..]) {
             ("upper", []) => self.text(text.to_uppercase())?,
             ("lower", []) => self.text(text.to_lowercase())?,
             ("strip" | "lstrip" | "rstrip", [] | [_]) => {
-                let letters = given.first().filter(|letters| !matches!(letters, Value::None));
-                let letters = letters.map(|letters| self.string(letters)).transpose()?;
-                let strips = |letter| letters.as_ref().map_or(is_space(letter), |letters| letters.contains(letter));
+                let chars = args.first().filter(|chars| !matches!(chars, Value::None));
+                let chars = chars.map(|chars| self.string(chars)).transpose()?;
+                let strips = |ch| chars.as_ref().map_or(is_space(ch), |chars| chars.contains(ch));
                 let text = if name == "rstrip" { text } else { text.trim_start_matches(strips) };
                 self.text(if name == "lstrip" { text } else { text.trim_end_matches(strips) })?
             }
             ("replace", [old, new] | [old, new, _]) => {
                 let (old, new) = (self.string(old)?, self.string(new)?);
-                let limit = given.get(2).map_or(Ok(-1), |limit| self.count(limit))?;
+                let limit = args.get(2).map_or(Ok(-1), |limit| self.count(limit))?;
                 let count = text.matches(&*old).count().min(usize::try_from(limit).unwrap_or(usize::MAX));
                 self.reserve(count as u64 * new.len() as u64 / 16)?;
                 self.text(text.replacen(&*old, &new, count))?
@@ -40,7 +40,7 @@ impl Run<'_> {
             ("rfind", [Text(part)]) => offset(text.rfind(&**part)),
             ("isdigit" | "isdecimal" | "isnumeric", []) => {
                 self.require_ascii_digits(text)?;
-                all(|letter| letter.is_ascii_digit())
+                all(|ch| ch.is_ascii_digit())
             }
             ("isalpha", []) => all(char::is_alphabetic),
             ("isalnum", []) => all(char::is_alphanumeric),
@@ -51,13 +51,13 @@ impl Run<'_> {
                 self.list(text.split(is_space).filter(|part| !part.is_empty()).map(Value::from).collect())?
             }
             ("split", [Text(separator)] | [Text(separator), Int(_)]) if !separator.is_empty() => {
-                let limit = given.get(1).map_or(Ok(-1), |limit| self.count(limit))?;
+                let limit = args.get(1).map_or(Ok(-1), |limit| self.count(limit))?;
                 let parts = usize::try_from(limit).unwrap_or(usize::MAX).saturating_add(1);
                 self.list(text.splitn(parts, &**separator).map(Value::from).collect())?
             }
             ("join", [parts]) => self.join(text, parts)?,
             ("format", _) => {
-                let text = self.format_method(text, given, &mut 0)?;
+                let text = self.format_method(text, args, &mut 0)?;
                 self.text(text)?
             }
             _ => return Ok(None),
@@ -65,7 +65,7 @@ impl Run<'_> {
     }
 
     pub fn require_ascii_digits(&self, text: &str) -> Outcome<()> {
-        if text.chars().any(|letter| letter.is_numeric() && !letter.is_ascii()) {
+        if text.chars().any(|ch| ch.is_numeric() && !ch.is_ascii()) {
             return self.unsupported("a digit other than 0 to 9", "");
         }
         Ok(())
@@ -81,7 +81,7 @@ impl Run<'_> {
                 joined += between;
             }
             joined += &part;
-            self.take_room((part.len() + between.len()) as u32 / 16)?;
+            self.charge_memory((part.len() + between.len()) as u32 / 16)?;
         }
         self.text(joined)
     }

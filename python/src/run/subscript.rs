@@ -1,6 +1,6 @@
 //! Subscripts, slices and lengths.
 
-use super::{Given, Outcome, Range, Run};
+use super::{Args, Outcome, Range, Run};
 use crate::value::{Object, Value, whole};
 
 impl Run<'_> {
@@ -52,8 +52,8 @@ impl Run<'_> {
             (Value::Text(text) | Value::Bytes(text), _) => {
                 let (length, is_text) = (self.length(object)? as u64, matches!(object, Value::Text(_)));
                 let position = self.position(object, index, length, if is_text { "string" } else { "" })?;
-                let letter = text.chars().nth(position as usize).unwrap_or_default();
-                if is_text { self.text(letter.to_string()) } else { Ok(Value::Int(letter as i64)) }
+                let ch = text.chars().nth(position as usize).unwrap_or_default();
+                if is_text { self.text(ch.to_string()) } else { Ok(Value::Int(ch as i64)) }
             }
             _ => self.call_special(object, "__getitem__", &[index])?.map_or_else(|| self.base_entry(object, index), Ok),
         }
@@ -80,7 +80,7 @@ impl Run<'_> {
         match self.memory.entries(dict).map(|entries| entries.missing.clone()).unwrap_or_default() {
             Value::Unset | Value::None => self.no_key(key),
             factory => {
-                let value = self.call(&factory, Given::default())?;
+                let value = self.call(&factory, Args::default())?;
                 self.set_entry(owner, key.clone(), value.clone()).map(|()| value)
             }
         }
@@ -105,7 +105,7 @@ impl Run<'_> {
     /// Adds an entry to a dict or a set.
     pub fn insert(&mut self, dict: &Value, key: Value, value: Value) -> Outcome<()> {
         let key = self.key(key)?;
-        self.take_room(key.0.weight() + value.weight() + 1)?;
+        self.charge_memory(key.0.weight() + value.weight() + 1)?;
         if let Some(entries) = self.memory.entries_mut(dict) {
             entries.insert(key, value);
         }
@@ -212,8 +212,8 @@ impl Run<'_> {
         let pick = |values: &[Value]| positions().map(|at| values[at].clone()).collect();
         match (&sequence, self.memory.object(&sequence)) {
             (Value::Text(text) | Value::Bytes(text), _) => {
-                let letters: Vec<_> = text.chars().collect();
-                self.text_like(&sequence, &positions().map(|at| letters[at]).collect::<String>())
+                let chars: Vec<_> = text.chars().collect();
+                self.text_like(&sequence, &positions().map(|at| chars[at]).collect::<String>())
             }
             (Value::Tuple(tuple), _) => self.tuple(pick(&tuple.values)),
             (_, Some(Object::List(values))) => self.list(pick(values)),

@@ -1,6 +1,6 @@
 //! Copies messages into and out of a node's memory, so that nodes share no mutable state.
 
-use super::{Given, Outcome, Run, Walk};
+use super::{Args, Iter, Outcome, Run};
 use crate::Data;
 use crate::export::{Export, NoCopy, Purpose};
 use crate::value::{Dict, Object, Value};
@@ -21,7 +21,7 @@ impl Run<'_> {
                 Err(NoCopy::Pending(iterator)) => {
                     let values = self.items(&iterator)?;
                     self.reserve(values.len() as u64)?;
-                    self.swap_state(&iterator, &mut Walk::over(values));
+                    self.swap_state(&iterator, &mut Iter::over(values));
                 }
                 Err(NoCopy::TooLong) => {
                     return self.abort("ValueError", &format!("message too long: the limit is {LONGEST} values"));
@@ -42,7 +42,7 @@ impl Run<'_> {
         }
         let (class, base) = (self.library.find_class(self.memory, name), self.inward(base)?);
         if self.lookup(&class, "__members__").is_some() {
-            return self.call(&class, Given::of(&[&base]));
+            return self.call(&class, Args::of(&[&base]));
         }
         if matches!(class, Value::Unset) || self.has_specials(&base) {
             return self.fail("NameError", format!("the message contains a {name}, which this node does not define"));

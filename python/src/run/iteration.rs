@@ -1,21 +1,21 @@
 //! Iterators and iteration.
 
-use super::{Frame, Given, Outcome, Run};
+use super::{Args, Frame, Outcome, Run};
 use crate::tree::{Expr, Operator, Target, Trailer};
 use crate::value::{Key, Object, Value};
 
 /// The state of an iterator. The default is an exhausted iterator.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct Walk {
+pub(crate) struct Iter {
     pub source: Source,
     /// How many values the iterator has produced.
     pub at: usize,
     pub subject: Value,
     pub values: Vec<Value>,
-    pub inner: Vec<Walk>,
+    pub inner: Vec<Iter>,
 }
 
-/// Where a [`Walk`] gets its values.
+/// Where an [`Iter`] gets its values.
 #[derive(Clone, Copy, Debug, Default)]
 pub(crate) enum Source {
     /// Yields the items stored in the iterator's own `values`.
@@ -83,7 +83,7 @@ impl Range {
     }
 }
 
-impl Walk {
+impl Iter {
     pub fn new(source: Source, subject: Value) -> Self {
         Self { source, subject, ..Self::default() }
     }
@@ -101,7 +101,7 @@ impl Walk {
 impl Run<'_> {
     /// Evaluates `source` and returns an iterator over the result.
     #[inline(never)]
-    pub fn walk(&mut self, source: &Expr, frame: &mut Frame) -> Outcome<Walk> {
+    pub fn evaluate_iterable(&mut self, source: &Expr, frame: &mut Frame) -> Outcome<Iter> {
         // For `keys()`, `values()` and `items()`, iterate over the dict directly, without allocating a view.
         if let Expr::Postfix(object, trailers) = source
             && let [Trailer::Method(name, arguments, line)] = &trailers[..]
@@ -112,16 +112,16 @@ impl Run<'_> {
             let dict = self.expression(object, frame)?;
             self.reach(*line);
             if let Some(Object::Dict(entries)) = self.memory.object(&dict) {
-                return Ok(Walk::new(Source::Dict(entries.len(), part), dict));
+                return Ok(Iter::new(Source::Dict(entries.len(), part), dict));
             }
-            let values = self.nested(|run| run.method(&dict, name, Given::default()))?;
-            return self.walk_through(&values);
+            let values = self.nested(|run| run.method(&dict, name, Args::default()))?;
+            return self.iterate(&values);
         }
         let values = self.expression(source, frame)?;
-        self.walk_through(&values)
+        self.iterate(&values)
     }
 
-    pub fn walk_through(&mut self, values: &Value) -> Outcome<Walk> {
+    pub fn iterate(&mut self, values: &Value) -> Outcome<Iter> {
         let source = match (values, self.memory.object(values)) {
             (_, Some(Object::List(_))) => Source::List,
             (_, Some(Object::Dict(entries) | Object::Set(entries))) => Source::Dict(entries.len(), Part::Key),
@@ -129,29 +129,29 @@ impl Run<'_> {
             (_, Some(Object::Iterator(..))) => Source::Shared,
             (_, Some(&Object::View(dict, part))) => {
                 let dict = Value::Object(dict);
-                return Ok(Walk::new(Source::Dict(self.length(&dict)? as usize, part), dict));
+                return Ok(Iter::new(Source::Dict(self.length(&dict)? as usize, part), dict));
             }
-            (Value::Tuple(_) | Value::Text(_) | Value::Bytes(_), _) => return self.items(values).map(Walk::over),
-            _ => return self.walk_instance(values),
+            (Value::Tuple(_) | Value::Text(_) | Value::Bytes(_), _) => return self.items(values).map(Iter::over),
+            _ => return self.iterate_instance(values),
         };
-        Ok(Walk::new(source, values.clone()))
+        Ok(Iter::new(source, values.clone()))
     }
 
-    fn walk_instance(&mut self, value: &Value) -> Outcome<Walk> {
+    fn iterate_instance(&mut self, value: &Value) -> Outcome<Iter> {
         if let Some(iterator) = self.call_special(value, "__iter__", &[])? {
-            return self.walk_iterator(&iterator, "iter() returned non-iterator of type '{}'");
+            return self.wrap_iterator(&iterator, "iter() returned non-iterator of type '{}'");
         }
         if let Some(base) = self.memory.base(value) {
             return match self.memory.object(&base) {
-                Some(Object::List(items)) if self.is_a(value, "collections.deque") => Ok(Walk {
+                Some(Object::List(items)) if self.is_a(value, "collections.deque") => Ok(Iter {
                     values: items.iter().take(1).cloned().collect(),
-                    ..Walk::new(Source::Deque(items.len()), base)
+                    ..Iter::new(Source::Deque(items.len()), base)
                 }),
-                _ => self.walk_through(&base),
+                _ => self.iterate(&base),
             };
         }
         if self.as_class(value).is_none() && self.special(value, "__getitem__").is_some() {
-            return Ok(Walk::new(Source::Shared, self.call_library("_by_index", &[value])?));
+            return Ok(Iter::new(Source::Shared, self.call_library("_by_index", &[value])?));
         }
         let hint = match self.type_name(value) {
             "int" => "Use range(n) to count",
@@ -162,19 +162,19 @@ impl Run<'_> {
     }
 
     /// Wraps an existing iterator. Raises a `TypeError` with the message `complaint` for any other value.
-    pub fn walk_iterator(&mut self, iterator: &Value, complaint: &str) -> Outcome<Walk> {
+    pub fn wrap_iterator(&mut self, iterator: &Value, complaint: &str) -> Outcome<Iter> {
         match self.memory.object(iterator) {
-            Some(Object::Iterator(..)) => Ok(Walk::new(Source::Shared, iterator.clone())),
-            _ if self.special(iterator, "__next__").is_some() => Ok(Walk::new(Source::Custom, iterator.clone())),
+            Some(Object::Iterator(..)) => Ok(Iter::new(Source::Shared, iterator.clone())),
+            _ if self.special(iterator, "__next__").is_some() => Ok(Iter::new(Source::Custom, iterator.clone())),
             _ => self.type_error(complaint, &[iterator]),
         }
     }
 
-    /// Returns `walk` as an instance of the library class `class`.
-    pub fn iterator(&mut self, class: &'static str, walk: Walk) -> Outcome<Value> {
-        match walk.source {
-            Source::Shared | Source::Custom => Ok(walk.subject),
-            _ => self.new_object(Object::Iterator(class, Box::new(walk))),
+    /// Returns `iter` as an instance of the library class `class`.
+    pub fn iterator(&mut self, class: &'static str, iter: Iter) -> Outcome<Value> {
+        match iter.source {
+            Source::Shared | Source::Custom => Ok(iter.subject),
+            _ => self.new_object(Object::Iterator(class, Box::new(iter))),
         }
     }
 
@@ -186,108 +186,108 @@ impl Run<'_> {
         subject: &Value,
         iterables: &[Value],
     ) -> Outcome<Value> {
-        let mut walk = Walk::new(source, subject.clone());
+        let mut iter = Iter::new(source, subject.clone());
         for iterable in iterables {
-            walk.inner.push(self.walk_through(iterable)?);
+            iter.inner.push(self.iterate(iterable)?);
         }
-        self.iterator(class, walk)
+        self.iterator(class, iter)
     }
 
     /// Assigns the iterator's next value to `target`. Returns `false` if the iterator is exhausted.
-    pub fn next_into(&mut self, walk: &mut Walk, target: &Target, frame: &mut Frame) -> Outcome<bool> {
+    pub fn next_into(&mut self, iter: &mut Iter, target: &Target, frame: &mut Frame) -> Outcome<bool> {
         // `for key, value in ...items()` needs no tuple.
-        if let (Source::Dict(size, Part::Both), Target::Several(names)) = (&walk.source, target)
+        if let (Source::Dict(size, Part::Both), Target::Several(names)) = (&iter.source, target)
             && let [Target::Name(first), Target::Name(second)] = names[..]
         {
-            let Some((key, value)) = self.entry_at(walk, *size)? else { return Ok(false) };
+            let Some((key, value)) = self.entry_at(iter, *size)? else { return Ok(false) };
             let (key, value) = (key.value(), value.clone());
-            walk.at += 1;
+            iter.at += 1;
             self.write(first, key, frame);
             self.write(second, value, frame);
             return Ok(true);
         }
-        let Some(value) = self.advance(walk)? else { return Ok(false) };
+        let Some(value) = self.advance(iter)? else { return Ok(false) };
         self.assign(target, value, frame)?;
         Ok(true)
     }
 
-    fn entry_at(&self, walk: &Walk, size: usize) -> Outcome<Option<(&Key, &Value)>> {
-        let index = if matches!(walk.source, Source::Dict(..)) { walk.at } else { size.wrapping_sub(walk.at + 1) };
-        match self.memory.entries(&walk.subject) {
+    fn entry_at(&self, iter: &Iter, size: usize) -> Outcome<Option<(&Key, &Value)>> {
+        let index = if matches!(iter.source, Source::Dict(..)) { iter.at } else { size.wrapping_sub(iter.at + 1) };
+        match self.memory.entries(&iter.subject) {
             Some(entries) if entries.len() == size => Ok(entries.get_index(index)),
             _ => {
-                let kind = if self.is_a(&walk.subject, "set") { "Set" } else { "dictionary" };
+                let kind = if self.is_a(&iter.subject, "set") { "Set" } else { "dictionary" };
                 self.fail("RuntimeError", format!("{kind} changed size during iteration\nLoop over a copy: list(...)"))
             }
         }
     }
 
     /// Returns the iterator's next value to a builtin, charging one step for every 8 values.
-    pub fn pull(&mut self, walk: &mut Walk) -> Outcome<Option<Value>> {
-        self.work(u64::from(walk.at % 8 == 7))?;
-        self.advance(walk)
+    pub fn pull(&mut self, iter: &mut Iter) -> Outcome<Option<Value>> {
+        self.work(u64::from(iter.at % 8 == 7))?;
+        self.advance(iter)
     }
 
-    fn advance(&mut self, walk: &mut Walk) -> Outcome<Option<Value>> {
-        let list = if let Some(Object::List(values)) = self.memory.object(&walk.subject) { &values[..] } else { &[] };
-        let value = match walk.source {
-            Source::Values => walk.values.get(walk.at).cloned(),
+    fn advance(&mut self, iter: &mut Iter) -> Outcome<Option<Value>> {
+        let list = if let Some(Object::List(values)) = self.memory.object(&iter.subject) { &values[..] } else { &[] };
+        let value = match iter.source {
+            Source::Values => iter.values.get(iter.at).cloned(),
             Source::Deque(length)
-                if length != list.len() || length > 0 && !super::compare::is(&list[0], &walk.values[0]) =>
+                if length != list.len() || length > 0 && !super::compare::is(&list[0], &iter.values[0]) =>
             {
                 return self.fail("RuntimeError", "deque mutated during iteration");
             }
-            Source::List | Source::Deque(_) => list.get(walk.at).cloned(),
-            Source::Reversed(length) => length.checked_sub(walk.at + 1).and_then(|index| list.get(index)).cloned(),
+            Source::List | Source::Deque(_) => list.get(iter.at).cloned(),
+            Source::Reversed(length) => length.checked_sub(iter.at + 1).and_then(|index| list.get(index)).cloned(),
             Source::Range(range) => {
-                Some(walk.at as u64).filter(|at| *at < range.len()).map(|at| Value::Int(range.at(at)))
+                Some(iter.at as u64).filter(|at| *at < range.len()).map(|at| Value::Int(range.at(at)))
             }
-            Source::Dict(size, part) | Source::ReversedDict(size, part) => match (self.entry_at(walk, size)?, part) {
+            Source::Dict(size, part) | Source::ReversedDict(size, part) => match (self.entry_at(iter, size)?, part) {
                 (None, _) => None,
                 (Some((key, _)), Part::Key) => Some(key.value()),
                 (Some((_, value)), Part::Value) => Some(value.clone()),
                 (Some((key, value)), Part::Both) => Some(self.tuple(vec![key.value(), value.clone()])?),
             },
-            _ => self.nested(|run| run.advance_lazy(walk))?,
+            _ => self.nested(|run| run.advance_lazy(iter))?,
         };
         match value {
-            Some(_) => walk.at += 1,
-            None => walk.source = Source::Exhausted,
+            Some(_) => iter.at += 1,
+            None => iter.source = Source::Exhausted,
         }
         Ok(value)
     }
 
     #[inline(never)]
-    fn advance_lazy(&mut self, walk: &mut Walk) -> Outcome<Option<Value>> {
-        match walk.source {
-            Source::Shared => self.advance_shared(&walk.subject, &mut None),
+    fn advance_lazy(&mut self, iter: &mut Iter) -> Outcome<Option<Value>> {
+        match iter.source {
+            Source::Shared => self.advance_shared(&iter.subject, &mut None),
             Source::Custom => {
-                let next = self.call_special(&walk.subject, "__next__", &[]);
+                let next = self.call_special(&iter.subject, "__next__", &[]);
                 Ok(self.rescue(next, "StopIteration")?.flatten())
             }
             Source::Filter => {
-                while let Some(value) = self.pull(&mut walk.inner[0])? {
-                    let keep = self.apply(&walk.subject, &value)?;
+                while let Some(value) = self.pull(&mut iter.inner[0])? {
+                    let keep = self.apply(&iter.subject, &value)?;
                     if self.truth(&keep)? {
                         return Ok(Some(value));
                     }
                 }
                 Ok(None)
             }
-            Source::Zip | Source::Map | Source::Enumerate if !walk.inner.is_empty() => {
+            Source::Zip | Source::Map | Source::Enumerate if !iter.inner.is_empty() => {
                 let mut plain = Vec::with_capacity(2);
-                if matches!(walk.source, Source::Enumerate) {
-                    plain.push(self.operate(Operator::Add, walk.subject.clone(), Value::Int(walk.at as i64))?);
+                if matches!(iter.source, Source::Enumerate) {
+                    plain.push(self.operate(Operator::Add, iter.subject.clone(), Value::Int(iter.at as i64))?);
                 }
-                for inner in &mut walk.inner {
+                for inner in &mut iter.inner {
                     let Some(value) = self.pull(inner)? else { return Ok(None) };
                     plain.push(value);
                 }
-                if !matches!(walk.source, Source::Map) {
+                if !matches!(iter.source, Source::Map) {
                     return self.tuple(plain).map(Some);
                 }
                 self.work(1)?;
-                self.call(&walk.subject, Given { plain, named: Vec::new() }).map(Some)
+                self.call(&iter.subject, Args { plain, named: Vec::new() }).map(Some)
             }
             Source::Running => self.fail("ValueError", "generator already executing"),
             _ => Ok(None),
@@ -296,19 +296,19 @@ impl Run<'_> {
 
     /// Advances an iterator on the heap. A generator runs to its end if there is a `sink` for its values.
     fn advance_shared(&mut self, iterator: &Value, sink: &mut Option<Vec<Value>>) -> Outcome<Option<Value>> {
-        let mut walk = Walk::new(Source::Running, Value::Unset);
-        self.swap_state(iterator, &mut walk);
-        let next = match walk.source {
-            Source::Generator(code) => self.resume(code, &mut walk, sink),
-            _ => self.advance(&mut walk),
+        let mut iter = Iter::new(Source::Running, Value::Unset);
+        self.swap_state(iterator, &mut iter);
+        let next = match iter.source {
+            Source::Generator(code) => self.resume(code, &mut iter, sink),
+            _ => self.advance(&mut iter),
         };
-        self.swap_state(iterator, &mut walk);
+        self.swap_state(iterator, &mut iter);
         next
     }
 
-    pub fn swap_state(&mut self, iterator: &Value, walk: &mut Walk) {
+    pub fn swap_state(&mut self, iterator: &Value, iter: &mut Iter) {
         if let Some(Object::Iterator(_, state)) = self.memory.object_mut(iterator) {
-            std::mem::swap(&mut **state, walk);
+            std::mem::swap(&mut **state, iter);
         }
     }
 
@@ -318,13 +318,13 @@ impl Run<'_> {
             return Ok(value.clone());
         }
         self.work(1)?;
-        self.call(function, Given::of(&[value]))
+        self.call(function, Args::of(&[value]))
     }
 
     /// Whether `test` holds for any value of `source`. Stops at the first.
     pub fn exists(&mut self, source: &Value, test: &mut dyn FnMut(&mut Self, Value) -> Outcome<bool>) -> Outcome<bool> {
-        let mut walk = self.walk_through(source)?;
-        while let Some(value) = self.pull(&mut walk)? {
+        let mut iter = self.iterate(source)?;
+        while let Some(value) = self.pull(&mut iter)? {
             if test(self, value)? {
                 return Ok(true);
             }
@@ -352,23 +352,23 @@ impl Run<'_> {
         let values = match (source, self.memory.object(source)) {
             (Value::Tuple(tuple), _) => tuple.values.clone(),
             (Value::Text(text), _) => {
-                self.take_room(text.len() as u32)?;
-                text.chars().map(|letter| Value::Text(letter.encode_utf8(&mut [0; 4]).into())).collect()
+                self.charge_memory(text.len() as u32)?;
+                text.chars().map(|ch| Value::Text(ch.encode_utf8(&mut [0; 4]).into())).collect()
             }
             (Value::Bytes(bytes), _) => {
-                self.take_room(bytes.len() as u32)?;
+                self.charge_memory(bytes.len() as u32)?;
                 bytes.chars().map(|byte| Value::Int(byte as i64)).collect()
             }
             (_, Some(Object::List(values))) => values.clone(),
             (_, Some(Object::Dict(entries) | Object::Set(entries))) => entries.keys().map(Key::value).collect(),
-            (_, Some(Object::Iterator(_, walk))) if matches!(walk.source, Source::Generator(_)) => {
+            (_, Some(Object::Iterator(_, iter))) if matches!(iter.source, Source::Generator(_)) => {
                 let mut sink = Some(Vec::new());
                 self.nested(|run| run.advance_shared(source, &mut sink))?;
                 sink.unwrap_or_default()
             }
             _ => {
-                let (mut walk, mut values) = (self.walk_through(source)?, Vec::new());
-                while let Some(value) = self.pull(&mut walk)? {
+                let (mut iter, mut values) = (self.iterate(source)?, Vec::new());
+                while let Some(value) = self.pull(&mut iter)? {
                     values.push(value);
                 }
                 return Ok(values);
