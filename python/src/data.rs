@@ -1,6 +1,6 @@
 //! Immutable data that nodes exchange in messages.
 
-use crate::run::{bytes_repr, quoted, written};
+use crate::run::{bytes_repr, float_repr, string_repr};
 use crate::value::{Mixer, short_name};
 use std::fmt::{self, Write};
 use std::hash::Hasher;
@@ -164,8 +164,8 @@ impl fmt::Display for Data {
             Self::None => f.write_str("None"),
             Self::Bool(truth) => f.write_str(if *truth { "True" } else { "False" }),
             Self::Int(number) => number.fmt(f),
-            Self::Float(number) => f.write_str(&written(*number)),
-            Self::Text(text) => f.write_str(&quoted(text)),
+            Self::Float(number) => f.write_str(&float_repr(*number)),
+            Self::Text(text) => f.write_str(&string_repr(text)),
             Self::Tuple(parts) => row(f, parts, "(", if parts.len() == 1 { ",)" } else { ")" }),
             Self::List(parts) => row(f, parts, "[", "]"),
             Self::Set(parts) if parts.is_empty() => f.write_str("set()"),

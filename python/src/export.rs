@@ -3,7 +3,7 @@
 use crate::data::INSTANCE_TAG;
 use crate::run::{Part, Source};
 use crate::stdlib::Library;
-use crate::value::{DEEPEST_DATA, Dict, Instance, Key, Object, Value, same};
+use crate::value::{Dict, Instance, Key, MAX_DATA_DEPTH, Object, Value, same};
 use crate::{Data, Memory};
 use std::rc::Rc;
 
@@ -35,7 +35,7 @@ pub(crate) struct Export<'a> {
 
 impl Export<'_> {
     pub fn copy(&mut self, value: &Value, depth: u32) -> Result<Data, NoCopy> {
-        if depth > DEEPEST_DATA {
+        if depth > MAX_DATA_DEPTH {
             return Err(NoCopy::TooDeep);
         }
         self.left = self.left.checked_sub(value.weight()).ok_or(NoCopy::TooLong)?;
@@ -63,7 +63,7 @@ impl Export<'_> {
                     Data::List(self.all(&mut iter.values.iter().skip(iter.at).cloned(), depth)?)
                 }
                 Some(Object::Iterator(..)) => return Err(NoCopy::Pending(value.clone())),
-                Some(Object::Thing(instance)) => self.instance(value, instance, depth)?,
+                Some(Object::Instance(instance)) => self.instance(value, instance, depth)?,
                 _ => return Err(NoCopy::Opaque(value.clone())),
             },
         })

@@ -94,7 +94,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_slip_of_the_finger_is_seen_and_another_word_is_not() {
+    fn typos_get_a_hint_and_other_words_do_not() {
         let names = ["known", "push", "on_tick", "news"];
         let hint = |name: &str| did_you_mean(name, names.into_iter());
         assert_eq!(hint("knwon"), "Did you mean: 'known'?");

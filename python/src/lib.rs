@@ -195,10 +195,10 @@ impl Program {
     }
 
     fn call_by_name(&self, run: &mut Run, function: &str, args: &[Data]) -> run::Outcome<()> {
-        let Some(value) = self.name(function).and_then(|name| run.memory.look(name)).cloned() else {
+        let Some(value) = self.name(function).and_then(|name| run.memory.global(name)).cloned() else {
             return run.fail("NameError", format!("the program has no function {function}()"));
         };
-        let plain = args.iter().map(|data| run.inward(data)).collect::<run::Outcome<_>>()?;
+        let plain = args.iter().map(|data| run.copy_in(data)).collect::<run::Outcome<_>>()?;
         run.call(&value, Args { plain, named: Vec::new() }).map(drop)
     }
 
@@ -224,9 +224,9 @@ impl Program {
             (outcome, STEPS - run.steps)
         });
         let mut collection = 0;
-        if outcome.is_ok() && (memory.cells > memory.full || memory.full == 0) {
+        if outcome.is_ok() && (memory.cells > memory.gc_threshold || memory.gc_threshold == 0) {
             collection = u64::from(memory.cells / 16);
-            memory.clean();
+            memory.collect_garbage();
         }
         host.spent(steps + collection);
         outcome.map(|()| steps)
@@ -234,13 +234,13 @@ impl Program {
 
     /// Returns a copy of a global variable, or `None` if it is unset or cannot be represented as [`Data`].
     pub fn read(&self, memory: &Memory, variable: &str) -> Option<Data> {
-        inspect(memory, memory.look(self.name(variable)?)?, 2_000_000)
+        inspect(memory, memory.global(self.name(variable)?)?, 2_000_000)
     }
 
     /// Calls `each` for every entry of the dict `variable` that has a string key and an integer value. A tuple or list
     /// value counts if its first item is an integer.
     pub fn numbers(&self, memory: &Memory, variable: &str, each: &mut dyn FnMut(&str, i64)) {
-        if let Some(value) = self.name(variable).and_then(|name| memory.look(name)) {
+        if let Some(value) = self.name(variable).and_then(|name| memory.global(name)) {
             memory.numbers(value, each);
         }
     }

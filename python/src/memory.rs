@@ -17,7 +17,7 @@ pub struct Memory {
     /// Memory in use, in values: those that survived the last garbage collection, plus those allocated since.
     pub(crate) cells: u32,
     /// The value of `cells` above which garbage is collected next.
-    pub(crate) full: u32,
+    pub(crate) gc_threshold: u32,
 }
 
 impl Object {
@@ -29,10 +29,10 @@ impl Object {
         };
         match self {
             Self::List(values) | Self::Function(_, values, ..) => values.iter().fold(2, sum),
-            Self::Method(thing, ..) => 2 + thing.weight(),
+            Self::Method(receiver, ..) => 2 + receiver.weight(),
             Self::Dict(entries) | Self::Set(entries) => all(entries),
             Self::Class(class) => class.ancestors.iter().fold(all(&class.members), sum),
-            Self::Thing(instance) => sum(all(&instance.attributes), &instance.base),
+            Self::Instance(instance) => sum(all(&instance.attributes), &instance.base),
             Self::Super(..) | Self::View(..) | Self::Range(_) => 3,
             Self::Iterator(_, iter) => iter.weight(),
             Self::Variable(value) => 2 + value.weight(),
@@ -58,7 +58,7 @@ impl Memory {
         let mut held = self.clone();
         // To keep saved digests valid, hash a `Counter` or an unbounded `deque` as its underlying dict or list.
         for object in &mut held.heap {
-            if let Object::Thing(instance) = object
+            if let Object::Instance(instance) = object
                 && has_stable_id(&instance.class)
                 && instance.attributes.is_empty()
                 && let Some(base) = self.object(&instance.base)
@@ -66,7 +66,7 @@ impl Memory {
                 *object = base.clone();
             }
         }
-        held.clean();
+        held.collect_garbage();
         held.globals.iter().for_each(|value| hash_value(value, hash));
         for object in &held.heap {
             hash_object(object, hash);
@@ -75,7 +75,7 @@ impl Memory {
     }
 
     /// Collects garbage. Call this only between calls, because a running program also holds references on the stack.
-    pub(crate) fn clean(&mut self) {
+    pub(crate) fn collect_garbage(&mut self) {
         let old = std::mem::take(&mut self.heap).into_iter().map(Some).collect::<Vec<_>>();
         let mut collector = Collector { moved: vec![0; old.len()], old, kept: Vec::new() };
         self.globals.iter_mut().for_each(|value| collector.value(value));
@@ -92,7 +92,7 @@ impl Memory {
         self.heap = collector.kept;
         let held = self.globals.iter().map(Value::weight).chain(self.heap.iter().map(Object::weight));
         self.cells = held.fold(0, u32::saturating_add);
-        self.full = self.cells.saturating_mul(2).saturating_add(1_000);
+        self.gc_threshold = self.cells.saturating_mul(2).saturating_add(1_000);
     }
 
     #[inline]
@@ -106,7 +106,7 @@ impl Memory {
 
     #[inline]
     pub(crate) fn instance(&self, value: &Value) -> Option<&Instance> {
-        if let Object::Thing(instance) = self.object(value)? { Some(instance) } else { None }
+        if let Object::Instance(instance) = self.object(value)? { Some(instance) } else { None }
     }
 
     /// Returns the primitive value that an instance extends.
@@ -136,7 +136,7 @@ impl Memory {
     }
 
     /// Returns the value of the global with index `variable`, or `None` if it is unset.
-    pub(crate) fn look(&self, variable: usize) -> Option<&Value> {
+    pub(crate) fn global(&self, variable: usize) -> Option<&Value> {
         self.globals.get(variable).filter(|value| !matches!(value, Value::Unset))
     }
 
@@ -222,7 +222,7 @@ impl Collector {
                 class.ancestors.iter_mut().for_each(|value| self.value(value));
                 self.entries(&mut class.members);
             }
-            Object::Thing(instance) => {
+            Object::Instance(instance) => {
                 self.value(&mut instance.class);
                 self.value(&mut instance.base);
                 self.entries(&mut instance.attributes);
@@ -257,13 +257,13 @@ fn hash_object(object: &Object, hash: &mut dyn FnMut(u64)) {
             values.iter().for_each(|value| hash_value(value, hash));
             shared.iter().for_each(|variable| hash(u64::from(*variable)));
         }
-        Object::Method(thing, name, _) => {
-            hash_value(thing, hash);
+        Object::Method(receiver, name, _) => {
+            hash_value(receiver, hash);
             hash_value(&Value::Text(name.clone()), hash);
         }
         Object::Dict(entries) | Object::Set(entries) => hash_entries(entries, hash),
         Object::Class(class) => hash_entries(&class.members, hash),
-        Object::Thing(instance) => {
+        Object::Instance(instance) => {
             hash_entries(&instance.attributes, hash);
             if !matches!(instance.base, Value::Unset) {
                 hash_value(&instance.base, hash);

@@ -8,9 +8,9 @@ use std::rc::Rc;
 pub(crate) enum Token {
     Name(Rc<str>),
     /// A keyword, such as `if`.
-    Word(&'static str),
+    Keyword(&'static str),
     /// An operator or a delimiter, such as a bracket or a comma.
-    Sign(&'static str),
+    Punct(&'static str),
     Int(i64),
     Float(f64),
     Text(Rc<str>),
@@ -24,14 +24,14 @@ pub(crate) enum Token {
     End,
 }
 
-const WORDS: [&str; 35] = [
+const KEYWORDS: [&str; 35] = [
     "and", "as", "assert", "async", "await", "break", "class", "continue", "def", "del", "elif", "else", "except",
     "finally", "for", "from", "global", "if", "import", "in", "is", "lambda", "nonlocal", "not", "or", "pass", "raise",
     "return", "try", "while", "with", "yield", "True", "False", "None",
 ];
 
 /// Operators and delimiters. Longer ones come first, so that `**=` is not read as `**`.
-const SIGNS: [&str; 46] = [
+const PUNCTUATION: [&str; 46] = [
     "**=", "//=", "<<=", ">>=", "...", "**", "//", "==", "!=", "<=", ">=", "+=", "-=", "*=", "/=", "%=", "|=", "&=",
     "^=", "->", ":=", "<<", ">>", "+", "-", "*", "/", "%", "(", ")", "[", "]", "{", "}", ",", ":", ".", "=", "<", ">",
     "|", "&", "^", "~", ";", "@",
@@ -82,7 +82,7 @@ pub(crate) fn tokens(text: &str, first_line: u32) -> Outcome<Vec<(Token, u32)>> 
     while lexer.at < text.len() {
         // After skipping a blank line, the lexer is still at the start of a line.
         if !fresh || lexer.indentation()? {
-            fresh = lexer.word()?;
+            fresh = lexer.next_token()?;
         }
     }
     if let Some((bracket, line)) = lexer.brackets.last() {
@@ -157,7 +157,7 @@ impl Lexer<'_> {
     }
 
     /// Reads one token, or skips whitespace or a comment. Returns `true` at the end of a logical line.
-    fn word(&mut self) -> Outcome<bool> {
+    fn next_token(&mut self) -> Outcome<bool> {
         let Some(ch) = self.peek() else { return Ok(false) };
         match ch {
             '\n' => {
@@ -181,7 +181,7 @@ impl Lexer<'_> {
             '.' if self.rest()[1..].starts_with(|next: char| next.is_ascii_digit()) => self.number()?,
             '"' | '\'' => self.quoted("")?,
             _ if ch.is_alphabetic() || ch == '_' => self.name()?,
-            _ => self.sign(ch)?,
+            _ => self.punct(ch)?,
         }
         Ok(false)
     }
@@ -191,13 +191,13 @@ impl Lexer<'_> {
         if matches!(self.peek(), Some('"' | '\'')) && PREFIXES.iter().any(|prefix| name.eq_ignore_ascii_case(prefix)) {
             return self.quoted(&name.to_ascii_lowercase());
         }
-        let word = WORDS.iter().find(|word| **word == &*name);
-        self.push(word.map_or(Token::Name(name), |word| Token::Word(word)));
+        let keyword = KEYWORDS.iter().find(|keyword| **keyword == &*name);
+        self.push(keyword.map_or(Token::Name(name), |keyword| Token::Keyword(keyword)));
         Ok(())
     }
 
-    fn sign(&mut self, ch: char) -> Outcome<()> {
-        let Some(sign) = SIGNS.iter().find(|sign| self.rest().starts_with(**sign)) else {
+    fn punct(&mut self, ch: char) -> Outcome<()> {
+        let Some(punct) = PUNCTUATION.iter().find(|punct| self.rest().starts_with(**punct)) else {
             let hint = match ch {
                 '“' | '”' | '„' | '‘' | '’' | '«' | '»' => ". Use straight quotes: \" or '",
                 '&' | '|' | '!' => ". Python uses 'and', 'or' and 'not'",
@@ -205,25 +205,25 @@ impl Lexer<'_> {
             };
             return syntax(self.line, format!("invalid character '{ch}' (U+{:04X}){hint}", u32::from(ch)));
         };
-        match *sign {
-            "(" | "[" | "{" => self.brackets.push((sign, self.line)),
-            ")" | "]" | "}" => self.close(sign)?,
+        match *punct {
+            "(" | "[" | "{" => self.brackets.push((punct, self.line)),
+            ")" | "]" | "}" => self.close(punct)?,
             _ => {}
         }
-        self.at += sign.len();
-        self.push(Token::Sign(sign));
+        self.at += punct.len();
+        self.push(Token::Punct(punct));
         Ok(())
     }
 
-    fn close(&mut self, sign: &str) -> Outcome<()> {
-        let fits = |open: &str| matches!((open, sign), ("(", ")") | ("[", "]") | ("{", "}"));
+    fn close(&mut self, punct: &str) -> Outcome<()> {
+        let fits = |open: &str| matches!((open, punct), ("(", ")") | ("[", "]") | ("{", "}"));
         match self.brackets.pop() {
             Some((open, _)) if fits(open) => Ok(()),
             Some((open, line)) => syntax(
                 self.line,
-                format!("closing parenthesis '{sign}' does not match opening parenthesis '{open}' on line {line}"),
+                format!("closing parenthesis '{punct}' does not match opening parenthesis '{open}' on line {line}"),
             ),
-            None => syntax(self.line, format!("unmatched '{sign}'")),
+            None => syntax(self.line, format!("unmatched '{punct}'")),
         }
     }
 

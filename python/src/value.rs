@@ -54,7 +54,7 @@ pub(crate) enum Object {
     /// A bound method: the receiver, the name, and the function.
     Method(Value, Rc<str>, Value),
     Class(Box<Class>),
-    Thing(Box<Instance>),
+    Instance(Box<Instance>),
     /// `super()`: the class after which the lookup starts, and the receiver.
     Super(Value, Value),
     /// `keys()`, `values()` or `items()` of the dict at this address.
@@ -167,11 +167,11 @@ impl FromIterator<(Key, Value)> for Dict {
 }
 
 /// The maximum nesting of data that is copied out of a node's memory, such as a message.
-pub(crate) const DEEPEST_DATA: u32 = 50;
+pub(crate) const MAX_DATA_DEPTH: u32 = 50;
 /// The limit on the nesting of tuples.
-const DEEPEST: u8 = 50;
+const MAX_TUPLE_DEPTH: u8 = 50;
 /// The limit on a tuple's size in values, including nested tuples.
-const LARGEST: u32 = 10_000;
+const MAX_TUPLE_VALUES: u32 = 10_000;
 
 /// The values of a tuple.
 #[derive(Debug)]
@@ -188,7 +188,8 @@ impl Tuple {
         let depth = |value: &Value| if let Value::Tuple(tuple) = value { tuple.depth + 1 } else { 0 };
         let depth = values.iter().map(depth).max().unwrap_or_default();
         let weight = values.iter().fold(1, |sum: u32, value| sum.saturating_add(value.weight()));
-        (depth < DEEPEST && weight < LARGEST).then(|| Value::Tuple(Rc::new(Self { values, depth, weight })))
+        (depth < MAX_TUPLE_DEPTH && weight < MAX_TUPLE_VALUES)
+            .then(|| Value::Tuple(Rc::new(Self { values, depth, weight })))
     }
 }
 

@@ -15,9 +15,9 @@ fn cases() -> usize {
 }
 
 /// A seeded generator of random Python source.
-struct Author(u64);
+struct Generator(u64);
 
-impl Author {
+impl Generator {
     fn below(&mut self, limit: usize) -> usize {
         self.0 = self.0.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1_442_695_040_888_963_407);
         ((self.0 >> 33) as usize) % limit
@@ -138,7 +138,7 @@ impl Author {
         let mut text = String::new();
         for _ in 0..=self.below(3) {
             let (a, b) = (self.expression(1), self.expression(1));
-            let inner = |author: &mut Self| author.block(depth.saturating_sub(1), &format!("{indent}    "));
+            let inner = |generator: &mut Self| generator.block(depth.saturating_sub(1), &format!("{indent}    "));
             let _ = match self.below(if depth == 0 { 13 } else { 19 }) {
                 0 => writeln!(text, "{indent}x = {a}"),
                 1 => writeln!(text, "{indent}y {} {a}", self.one(&["+=", "-=", "*=", "="])),
@@ -196,7 +196,7 @@ c = C(4)
 ";
 
 /// Runs `program` in CPython and returns its output, or `None` if `python3` is not installed.
-fn real(program: &str) -> Option<Vec<String>> {
+fn run_cpython(program: &str) -> Option<Vec<String>> {
     let mut python = Command::new("python3")
         .args(["-W", "ignore", "-"])
         .stdin(Stdio::piped())
@@ -218,7 +218,7 @@ fn compare(programs: &[String]) {
             "try:\n    exec({program:?}, {{}})\nexcept Exception as e:\n    print('ERR')\nprint('--{number}')"
         );
     }
-    let lines = real(&whole).expect("python3 runs");
+    let lines = run_cpython(&whole).expect("python3 runs");
     let (mut wrong, mut refusals) = (Vec::new(), 0);
     for (theirs, program) in lines.split(|line| line.starts_with("--")).zip(programs) {
         let (mut ours, fault) = printed(program);
@@ -242,11 +242,11 @@ fn compare(programs: &[String]) {
 #[test]
 #[ignore = "needs python3"]
 fn random_expressions_match_cpython() {
-    let mut author = Author(1);
+    let mut generator = Generator(1);
     let mut programs = Vec::new();
     for _ in 0..cases() {
-        let depth = 1 + author.below(3);
-        programs.push(format!("{VARIABLES}print(repr({}))\n", author.expression(depth)));
+        let depth = 1 + generator.below(3);
+        programs.push(format!("{VARIABLES}print(repr({}))\n", generator.expression(depth)));
     }
     compare(&programs);
 }
@@ -254,10 +254,10 @@ fn random_expressions_match_cpython() {
 #[test]
 #[ignore = "needs python3"]
 fn random_programs_match_cpython() {
-    let mut author = Author(2);
+    let mut generator = Generator(2);
     let mut programs = Vec::new();
     for _ in 0..cases() / 3 {
-        let program = author.block(2, "");
+        let program = generator.block(2, "");
         programs.push(format!("{VARIABLES}{program}print(repr(x), repr(y), repr(d), repr(l), dict(m), c.x)\n"));
     }
     compare(&programs);
@@ -283,10 +283,10 @@ class L(list): pass
         r = isinstance(a, type(b)); r = Counter(a) | Counter(b); r = max(a, b)";
     const SHOW: &str = "for x in r, a: print(type(x).__name__, sorted(map(repr, x)) if hasattr(x, 'union') else [x])";
     let [values, operations] = [VALUES, OPERATIONS].map(|list| list.split("; ").collect::<Vec<_>>());
-    let mut author = Author(3);
+    let mut generator = Generator(3);
     let program = |_| {
-        let (a, b) = (author.one(&values), author.one(&values));
-        format!("{PRELUDE}r = a = {a}\nb = {b}\n{}\n{SHOW}\n", author.one(&operations))
+        let (a, b) = (generator.one(&values), generator.one(&values));
+        format!("{PRELUDE}r = a = {a}\nb = {b}\n{}\n{SHOW}\n", generator.one(&operations))
     };
     compare(&(0..cases() / 2).map(program).collect::<Vec<_>>());
 }
@@ -303,7 +303,7 @@ fn every_public_name_works_or_is_refused() {
         "{IMPORTS}\nfor v in {VALUES:?}.split('; '): [print(f'({{v}}).{{n}}') for n in dir(eval(v)) if n[0] != '_']\n\
          [print(n) for n in dir(__builtins__) if n[0] != '_']"
     );
-    let mut names = real(&script).expect("python3 runs");
+    let mut names = run_cpython(&script).expect("python3 runs");
     assert!(names.len() > 500);
     names.retain(|name| {
         printed(&format!("{IMPORTS}\n{name}")).1.is_some_and(|fault| fault.name != "UnsupportedFeature")
@@ -328,12 +328,13 @@ fn expand(line: &str) -> String {
 /// that version is installed the files are checked too, and `REWRITE=1` records them.
 #[test]
 fn cases_print_what_cpython_prints() {
-    let has_reference = real("import sys; print(sys.version_info[:2])").is_some_and(|lines| lines == ["(3, 11)"]);
+    let has_reference =
+        run_cpython("import sys; print(sys.version_info[:2])").is_some_and(|lines| lines == ["(3, 11)"]);
     let folder = std::fs::read_dir(concat!(env!("CARGO_MANIFEST_DIR"), "/tests/cases")).unwrap();
     for path in folder.map(|entry| entry.unwrap().path()).filter(|path| path.extension() == Some("txt".as_ref())) {
         let program: String = std::fs::read_to_string(&path).unwrap().lines().map(expand).collect();
         let script = format!("import sys; sys.stderr = sys.stdout; {program}");
-        let reference = has_reference.then(|| real(&script).unwrap().join("\n") + "\n");
+        let reference = has_reference.then(|| run_cpython(&script).unwrap().join("\n") + "\n");
         if let (Some(reference), Ok(_)) = (&reference, std::env::var("REWRITE")) {
             std::fs::write(path.with_extension("out"), reference).unwrap();
         }

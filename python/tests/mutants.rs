@@ -36,13 +36,13 @@ fn search(seed: u64, cases: usize) -> usize {
                 _ => program[at] = word,
             }
         }
-        ran += usize::from(calls_come_back(&program.concat()));
+        ran += usize::from(run_handlers(&program.concat()));
     }
     ran
 }
 
 /// Calls each handler of `program`. Returns `false` if the program fails to parse or start.
-fn calls_come_back(program: &str) -> bool {
+fn run_handlers(program: &str) -> bool {
     let Ok((program, mut memory, mut world)) = begin(program) else { return false };
     let news = Data::Dict([(Data::Text("x1".into()), Data::Int(2))].into());
     let calls: [(&str, &[Data]); 3] = [

@@ -18,7 +18,7 @@ impl Parser<'_> {
             let line = self.line();
             decorators.push((self.expression()?, line));
             if *self.peek() != Token::Line {
-                return self.surprise();
+                return self.unexpected_token();
             }
             self.advance();
         }
@@ -27,7 +27,7 @@ impl Parser<'_> {
         } else if self.eat("class") {
             self.class()?
         } else {
-            return self.surprise();
+            return self.unexpected_token();
         };
         let Kind::Assign(targets, value) = definition else { return Ok(definition) };
         Ok(Kind::Assign(targets, Expr::Decorated(decorators, Box::new(value))))
@@ -142,7 +142,7 @@ impl Parser<'_> {
         let is_generic = self.skip_type_parameters();
         let mut bases = Arguments::default();
         if self.eat("(") {
-            if self.is_name("object") && *self.ahead(1) == Token::Sign(")") {
+            if self.is_name("object") && *self.ahead(1) == Token::Punct(")") {
                 self.advance();
             }
             bases = self.arguments()?;
@@ -175,7 +175,7 @@ impl Parser<'_> {
     /// Parses the type annotation of `target`. Annotations are never evaluated, but a class records the annotated
     /// names.
     pub(super) fn annotation(&mut self, target: &Expr) -> Outcome<()> {
-        let head = self.ahead(if *self.ahead(1) == Token::Sign(".") { 2 } else { 0 });
+        let head = self.ahead(if *self.ahead(1) == Token::Punct(".") { 2 } else { 0 });
         let head = if let Token::Name(text) | Token::Text(text) = head { text.split('[').next() } else { None };
         let marker =
             ["ClassVar", "InitVar", "KW_ONLY"].into_iter().find(|marker| head == Some(marker)).unwrap_or_default();

@@ -13,14 +13,14 @@ const SIGN: u8 = 7;
 
 impl Parser<'_> {
     /// Parses one expression, or a comma-separated list of expressions as a tuple.
-    pub(super) fn several(&mut self) -> Outcome<Expr> {
+    pub(super) fn expression_list(&mut self) -> Outcome<Expr> {
         let first = self.item()?;
         if !self.is(",") {
-            return if matches!(first, Expr::Spread(_)) { self.surprise() } else { Ok(first) };
+            return if matches!(first, Expr::Spread(_)) { self.unexpected_token() } else { Ok(first) };
         }
         let mut parts = vec![first];
         while self.eat(",") {
-            let ends = matches!(self.peek(), Token::Line | Token::Sign("=" | ")" | "]" | ":" | ";"));
+            let ends = matches!(self.peek(), Token::Line | Token::Punct("=" | ")" | "]" | ":" | ";"));
             if ends {
                 break;
             }
@@ -46,26 +46,27 @@ impl Parser<'_> {
         if self.eat("lambda") {
             return self.function("<lambda>".into(), ":");
         }
-        if let (Token::Name(name), Some((Token::Sign(":="), _))) = (self.peek().clone(), self.tokens.get(self.at + 1)) {
+        if let (Token::Name(name), Some((Token::Punct(":="), _))) = (self.peek().clone(), self.tokens.get(self.at + 1))
+        {
             self.advance();
             self.advance();
-            let name = self.number(&name)?;
+            let name = self.intern_name(&name)?;
             return Ok(Expr::Named(self.bind(name), Box::new(self.expression()?)));
         }
-        let value = self.any()?;
+        let value = self.or_expression()?;
         if !self.eat("if") {
             return Ok(value);
         }
-        let condition = self.any()?;
+        let condition = self.or_expression()?;
         self.expect("else", "after 'if' expression")?;
         Ok(Expr::If(Box::new([condition, value, self.expression()?])))
     }
 
-    pub(super) fn any(&mut self) -> Outcome<Expr> {
-        self.joined("or", Self::all, Expr::Or)
+    pub(super) fn or_expression(&mut self) -> Outcome<Expr> {
+        self.joined("or", Self::and_expression, Expr::Or)
     }
 
-    fn all(&mut self) -> Outcome<Expr> {
+    fn and_expression(&mut self) -> Outcome<Expr> {
         self.joined("and", Self::negation, Expr::And)
     }
 
@@ -108,23 +109,23 @@ impl Parser<'_> {
 
     fn comparing(&mut self) -> Outcome<Option<Comparison>> {
         let comparison = match self.peek() {
-            Token::Sign("==") => Comparison::Equal,
-            Token::Sign("!=") => Comparison::Unequal,
-            Token::Sign("<") => Comparison::Less,
-            Token::Sign("<=") => Comparison::LessOrEqual,
-            Token::Sign(">") => Comparison::Greater,
-            Token::Sign(">=") => Comparison::GreaterOrEqual,
-            Token::Word("in") => Comparison::In,
-            Token::Word("not") => {
+            Token::Punct("==") => Comparison::Equal,
+            Token::Punct("!=") => Comparison::Unequal,
+            Token::Punct("<") => Comparison::Less,
+            Token::Punct("<=") => Comparison::LessOrEqual,
+            Token::Punct(">") => Comparison::Greater,
+            Token::Punct(">=") => Comparison::GreaterOrEqual,
+            Token::Keyword("in") => Comparison::In,
+            Token::Keyword("not") => {
                 self.advance();
                 return if self.is("in") {
                     self.advance();
                     Ok(Some(Comparison::NotIn))
                 } else {
-                    self.surprise()
+                    self.unexpected_token()
                 };
             }
-            Token::Word("is") => {
+            Token::Keyword("is") => {
                 self.advance();
                 return Ok(Some(if self.eat("not") { Comparison::IsNot } else { Comparison::Is }));
             }
@@ -140,8 +141,8 @@ impl Parser<'_> {
         let mut links: Vec<(Operator, Expr)> = Vec::new();
         let mut chain = first;
         let mut strength = 0;
-        while let Token::Sign(sign) = *self.peek() {
-            let Some((_, operator, binds)) = OPERATORS.iter().find(|(other, ..)| *other == sign) else { break };
+        while let Token::Punct(punct) = *self.peek() {
+            let Some((_, operator, binds)) = OPERATORS.iter().find(|(other, ..)| *other == punct) else { break };
             if *binds < least {
                 break;
             }
@@ -163,9 +164,9 @@ impl Parser<'_> {
 
     pub(super) fn signed(&mut self) -> Outcome<Expr> {
         let sign = match self.peek() {
-            Token::Sign("-") => '-',
-            Token::Sign("+") => '+',
-            Token::Sign("~") => '~',
+            Token::Punct("-") => '-',
+            Token::Punct("+") => '+',
+            Token::Punct("~") => '~',
             _ => return self.postfix(),
         };
         self.advance();
@@ -188,7 +189,7 @@ impl Parser<'_> {
             if self.eat("(") {
                 trailers.push(Trailer::Call(self.arguments()?, line));
             } else if self.eat(".") {
-                let Token::Name(name) = self.peek().clone() else { return self.surprise() };
+                let Token::Name(name) = self.peek().clone() else { return self.unexpected_token() };
                 self.advance();
                 let (name, called) = (self.mangled(&name), self.eat("("));
                 trailers.push(if called {
@@ -207,7 +208,7 @@ impl Parser<'_> {
     pub(super) fn arguments(&mut self) -> Outcome<Arguments> {
         let mut arguments = Arguments::default();
         while !self.is(")") {
-            let named = matches!(self.tokens.get(self.at + 1), Some((Token::Sign("="), _)));
+            let named = matches!(self.tokens.get(self.at + 1), Some((Token::Punct("="), _)));
             if self.eat("**") {
                 arguments.named.push(("".into(), self.expression()?));
             } else if let (Token::Name(name), true) = (self.peek().clone(), named) {
@@ -238,11 +239,11 @@ impl Parser<'_> {
         let (mut depth, mut has_comma, mut has_colon) = (0, false, false);
         for (token, _) in &self.tokens[self.at..] {
             match (token, depth) {
-                (Token::Sign("]") | Token::Word("lambda"), 0) | (Token::Line, _) => break,
-                (Token::Sign("(" | "[" | "{"), _) => depth += 1,
-                (Token::Sign(")" | "]" | "}"), _) => depth -= 1,
-                (Token::Sign(","), 0) => has_comma = true,
-                (Token::Sign(":"), 0) => has_colon = true,
+                (Token::Punct("]") | Token::Keyword("lambda"), 0) | (Token::Line, _) => break,
+                (Token::Punct("(" | "[" | "{"), _) => depth += 1,
+                (Token::Punct(")" | "]" | "}"), _) => depth -= 1,
+                (Token::Punct(","), 0) => has_comma = true,
+                (Token::Punct(":"), 0) => has_colon = true,
                 _ => {}
             }
         }
@@ -259,12 +260,12 @@ impl Parser<'_> {
             if self.eat(":") {
                 part += 1;
                 if part > 2 {
-                    return self.surprise();
+                    return self.unexpected_token();
                 }
             } else if parts[part].is_none() {
-                parts[part] = Some(if part == 0 { self.several()? } else { self.expression()? });
+                parts[part] = Some(if part == 0 { self.expression_list()? } else { self.expression()? });
             } else {
-                return self.surprise();
+                return self.unexpected_token();
             }
         }
         self.expect("]", "after the key")?;
@@ -280,13 +281,13 @@ impl Parser<'_> {
         let constant = match token {
             Token::Int(number) => Value::Int(number),
             Token::Float(number) => Value::Float(number),
-            Token::Word("True") => Value::Bool(true),
-            Token::Word("False") => Value::Bool(false),
-            Token::Word("None") => Value::None,
-            Token::Sign("...") => self.library.get("Ellipsis"),
+            Token::Keyword("True") => Value::Bool(true),
+            Token::Keyword("False") => Value::Bool(false),
+            Token::Keyword("None") => Value::None,
+            Token::Punct("...") => self.library.get("Ellipsis"),
             Token::Bytes(_) => return self.bytes(),
             Token::Name(name)
-                if *name == *"super" && *self.ahead(1) == Token::Sign("(") && *self.ahead(2) == Token::Sign(")") =>
+                if *name == *"super" && *self.ahead(1) == Token::Punct("(") && *self.ahead(2) == Token::Punct(")") =>
             {
                 self.at += 3;
                 return Ok(Expr::Super);
@@ -294,17 +295,17 @@ impl Parser<'_> {
             Token::Text(_) | Token::Format(_) => return self.text(),
             Token::Name(name) => {
                 self.advance();
-                return Ok(Expr::Name(Place::Named(self.number(&name)?)));
+                return Ok(Expr::Name(Place::Named(self.intern_name(&name)?)));
             }
-            Token::Sign(sign @ ("(" | "[" | "{")) => {
+            Token::Punct(punct @ ("(" | "[" | "{")) => {
                 self.advance();
-                return match sign {
+                return match punct {
                     "(" => self.bracket(),
                     "[" => self.list(),
                     _ => self.braces(),
                 };
             }
-            _ => return self.surprise(),
+            _ => return self.unexpected_token(),
         };
         self.advance();
         Ok(Expr::Constant(constant))
@@ -314,7 +315,7 @@ impl Parser<'_> {
         if self.eat(")") {
             return Ok(Expr::Tuple(Vec::new()));
         }
-        let value = self.several()?;
+        let value = self.expression_list()?;
         let value = if self.is("for") { self.comprehension(Shape::Generator, value, None)? } else { value };
         self.expect(")", "to close the parenthesis")?;
         Ok(value)
@@ -376,17 +377,17 @@ impl Parser<'_> {
     /// Parses a comprehension, starting at its first `for`.
     fn comprehension(&mut self, shape: Shape, item: Expr, value: Option<Expr>) -> Outcome<Expr> {
         if matches!(item, Expr::Spread(_)) {
-            return self.surprise();
+            return self.unexpected_token();
         }
         let (depth, mut clauses) = (self.depth, Vec::new());
         while self.eat("for") {
             self.deeper()?;
             let target = self.loop_target(false)?;
             self.expect("in", "after the name in 'for'")?;
-            let source = self.any()?;
+            let source = self.or_expression()?;
             let mut conditions = Vec::new();
             while self.eat("if") {
-                conditions.push(self.any()?);
+                conditions.push(self.or_expression()?);
             }
             clauses.push(Clause { target, source, conditions });
         }

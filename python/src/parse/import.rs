@@ -35,7 +35,7 @@ impl ImportGuard {
             Token::Name(name) if matches!(&**name, "Exception" | "BaseException") => Self::CatchAll,
             _ => Self::None,
         };
-        header.iter().take_while(|(token, _)| *token != Token::Sign(":")).map(guard).max().unwrap_or(Self::CatchAll)
+        header.iter().take_while(|(token, _)| *token != Token::Punct(":")).map(guard).max().unwrap_or(Self::CatchAll)
     }
 }
 
@@ -74,7 +74,7 @@ impl Parser<'_> {
             }
             match (depth, line) {
                 (1.., _) => {}
-                (0, [(Token::Word("except"), _), header @ ..]) => guard = guard.max(ImportGuard::of(header)),
+                (0, [(Token::Keyword("except"), _), header @ ..]) => guard = guard.max(ImportGuard::of(header)),
                 _ => break,
             }
         }
@@ -188,8 +188,8 @@ impl Parser<'_> {
         }
         // Give the original name an index too, although only its alias is bound. The state hashes of saved runs depend
         // on these indices.
-        self.number(&name)?;
-        let alias = self.number(&alias)?;
+        self.intern_name(&name)?;
+        let alias = self.intern_name(&alias)?;
         let place = self.bind(alias);
         if bindings.error.is_none() {
             bindings.targets.push(Target::Name(place));

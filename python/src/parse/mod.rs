@@ -17,9 +17,9 @@ use import::ImportGuard;
 use std::rc::Rc;
 
 /// The maximum nesting of brackets and blocks. The parser and the interpreter recurse once per level.
-const DEEPEST: u32 = 40;
+const MAX_NESTING: u32 = 40;
 /// The maximum length of a program, in bytes.
-const LONGEST: usize = 100_000;
+const MAX_SOURCE_BYTES: usize = 100_000;
 
 /// The parser's output: the code of the top level and then of each function and class, and the table of names.
 pub(crate) struct Parsed {
@@ -61,8 +61,8 @@ struct Parser<'a> {
 
 /// Parses the source of a program or library module.
 pub(crate) fn parse(text: &str, library: &Library, origin: Origin) -> Outcome<Parsed> {
-    if text.len() > LONGEST {
-        return syntax(0, format!("this program is longer than {LONGEST} bytes"));
+    if text.len() > MAX_SOURCE_BYTES {
+        return syntax(0, format!("this program is longer than {MAX_SOURCE_BYTES} bytes"));
     }
     let mut parser = Parser {
         library,
@@ -121,7 +121,7 @@ impl Parser<'_> {
     }
 
     fn is(&self, text: &str) -> bool {
-        matches!(self.peek(), Token::Sign(sign) | Token::Word(sign) if *sign == text)
+        matches!(self.peek(), Token::Punct(spelling) | Token::Keyword(spelling) if *spelling == text)
     }
 
     fn eat(&mut self, text: &str) -> bool {
@@ -148,22 +148,22 @@ impl Parser<'_> {
     /// Enters one more level of nesting, or fails at the limit. The caller must restore [`Self::depth`].
     fn deeper(&mut self) -> Outcome<()> {
         self.depth += 1;
-        if self.depth > DEEPEST { unsupported(self.line(), "nesting deeper than 40 levels", "") } else { Ok(()) }
+        if self.depth > MAX_NESTING { unsupported(self.line(), "nesting deeper than 40 levels", "") } else { Ok(()) }
     }
 
     fn name(&mut self, place: &str) -> Outcome<u16> {
         match self.peek().clone() {
             Token::Name(name) => {
                 self.advance();
-                self.number(&name)
+                self.intern_name(&name)
             }
-            Token::Word(word) => syntax(self.line(), format!("'{word}' is a keyword and cannot be used as a name")),
+            Token::Keyword(word) => syntax(self.line(), format!("'{word}' is a keyword and cannot be used as a name")),
             _ => syntax(self.last_line(), format!("expected a name {place}")),
         }
     }
 
     /// Returns the index of `name` in the table of names, adding it if it is new.
-    fn number(&mut self, name: &Rc<str>) -> Outcome<u16> {
+    fn intern_name(&mut self, name: &Rc<str>) -> Outcome<u16> {
         let name = &self.mangled(name);
         if let Some(known) = self.names.iter().position(|other| other == name) {
             return Ok(known as u16);
@@ -223,9 +223,9 @@ impl Parser<'_> {
         let line = self.line();
         let kind = match self.peek().clone() {
             Token::Indent => return indentation(line, "unexpected indent"),
-            Token::Sign("@") => self.decorated()?,
+            Token::Punct("@") => self.decorated()?,
             Token::Name(_) if self.is_match() => self.match_statement()?,
-            Token::Word(word @ ("def" | "class" | "if" | "while" | "for" | "try" | "with")) => {
+            Token::Keyword(word @ ("def" | "class" | "if" | "while" | "for" | "try" | "with")) => {
                 self.advance();
                 match word {
                     "def" => self.define()?,
@@ -239,19 +239,19 @@ impl Parser<'_> {
                     "for" => {
                         let target = self.loop_target(true)?;
                         self.expect("in", "after the name in 'for'")?;
-                        let source = self.several()?;
+                        let source = self.expression_list()?;
                         let (body, otherwise) = self.loop_block("'for' statement")?;
                         Kind::For(target, source, body, otherwise)
                     }
                     _ => {
                         self.guards += 1;
-                        let kind = if word == "try" { self.attempt()? } else { self.with()? };
+                        let kind = if word == "try" { self.try_statement()? } else { self.with()? };
                         self.guards -= 1;
                         kind
                     }
                 }
             }
-            Token::Word(word @ ("else" | "elif" | "except" | "finally")) => {
+            Token::Keyword(word @ ("else" | "elif" | "except" | "finally")) => {
                 return syntax(line, format!("'{word}' has no matching statement. Check its indentation"));
             }
             _ => return self.line_of_statements(body),
@@ -276,7 +276,7 @@ impl Parser<'_> {
 
     /// Reads a `with` statement. Several context managers become nested statements.
     fn with(&mut self) -> Outcome<Kind> {
-        let parenthesized = self.is("(") && *self.ahead(self.bracket_length()) == Token::Sign(":") && self.eat("(");
+        let parenthesized = self.is("(") && *self.ahead(self.bracket_length()) == Token::Punct(":") && self.eat("(");
         let (depth, guard, mut managers) = (self.depth, self.suppress_guard(), Vec::new());
         loop {
             self.deeper()?;
@@ -302,14 +302,14 @@ impl Parser<'_> {
     fn bracket_length(&self) -> usize {
         let mut depth = 0;
         let closes = |(token, _): &(Token, u32)| {
-            depth += i32::from(matches!(token, Token::Sign("(" | "[" | "{")));
-            depth -= i32::from(matches!(token, Token::Sign(")" | "]" | "}")));
+            depth += i32::from(matches!(token, Token::Punct("(" | "[" | "{")));
+            depth -= i32::from(matches!(token, Token::Punct(")" | "]" | "}")));
             depth == 0
         };
         self.tokens[self.at..].iter().position(closes).map_or(0, |last| last + 1)
     }
 
-    fn attempt(&mut self) -> Outcome<Kind> {
+    fn try_statement(&mut self) -> Outcome<Kind> {
         let body = self.guarded_block(self.handlers_guard(), "'try'")?;
         let mut handlers = Vec::new();
         while self.eat("except") {

@@ -9,12 +9,12 @@ impl Parser<'_> {
     /// Whether this line starts a `match` statement. Anywhere else, `match` is an ordinary name.
     pub(super) fn is_match(&self) -> bool {
         let line = self.tokens[self.at..].iter().take_while(|(token, _)| *token != Token::Line);
-        self.is_name("match") && matches!(line.last(), Some((Token::Sign(":"), _)))
+        self.is_name("match") && matches!(line.last(), Some((Token::Punct(":"), _)))
     }
 
     pub(super) fn match_statement(&mut self) -> Outcome<Kind> {
         self.advance();
-        let subject = self.several()?;
+        let subject = self.expression_list()?;
         self.expect(":", "after the subject of 'match'")?;
         if *self.ahead(1) != Token::Indent {
             return indentation(self.line(), "expected an indented block after 'match' statement");
@@ -106,7 +106,7 @@ impl Parser<'_> {
     }
 
     fn is_bare_name(&self) -> bool {
-        matches!(self.peek(), Token::Name(_)) && !matches!(self.ahead(1), Token::Sign("." | "("))
+        matches!(self.peek(), Token::Name(_)) && !matches!(self.ahead(1), Token::Punct("." | "("))
     }
 
     /// Reads a literal or a dotted name.
@@ -144,7 +144,7 @@ impl Parser<'_> {
         let mut attributes = Vec::new();
         while !self.is(")") {
             let mut name = None;
-            if *self.ahead(1) == Token::Sign("=") {
+            if *self.ahead(1) == Token::Punct("=") {
                 name = Some(self.identifier()?);
                 self.advance();
             } else if matches!(attributes.last(), Some((Some(_), _))) {

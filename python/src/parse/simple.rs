@@ -23,30 +23,30 @@ impl Parser<'_> {
                 self.advance();
                 return Ok(());
             }
-            return self.surprise();
+            return self.unexpected_token();
         }
     }
 
     /// Returns a syntax error for the unexpected current token, with a hint for common mistakes.
-    pub(super) fn surprise<T>(&self) -> Outcome<T> {
+    pub(super) fn unexpected_token<T>(&self) -> Outcome<T> {
         let before = self.at.checked_sub(1).map(|at| &self.tokens[at].0);
         let says = match (before, self.peek()) {
             (Some(Token::Name(name)), Token::Name(_) | Token::Text(_) | Token::Int(_)) if &**name == "print" => {
                 "Missing parentheses in call to 'print'. Did you mean print(...)?".into()
             }
-            (Some(Token::Sign("+")), Token::Line | Token::Sign(_))
-                if self.at > 1 && self.tokens[self.at - 2].0 == Token::Sign("+") =>
+            (Some(Token::Punct("+")), Token::Line | Token::Punct(_))
+                if self.at > 1 && self.tokens[self.at - 2].0 == Token::Punct("+") =>
             {
                 "invalid syntax. Use '+= 1' instead of '++'".into()
             }
-            (Some(Token::Sign("&" | "|")), Token::Sign("&" | "|")) => {
+            (Some(Token::Punct("&" | "|")), Token::Punct("&" | "|")) => {
                 "invalid syntax. Use 'and' and 'or' instead of '&&' and '||'".into()
             }
-            (_, Token::Sign("@")) => return unsupported(self.line(), "the '@' operator", ""),
-            (_, Token::Word("yield")) => {
+            (_, Token::Punct("@")) => return unsupported(self.line(), "the '@' operator", ""),
+            (_, Token::Keyword("yield")) => {
                 return unsupported(self.line(), "'yield' as an expression", "Put it on a line of its own");
             }
-            (_, Token::Word(word @ ("async" | "await"))) => {
+            (_, Token::Keyword(word @ ("async" | "await"))) => {
                 let advice = "Send a message; on_message() is called when the reply arrives";
                 return unsupported(self.line(), &format!("'{word}'"), advice);
             }
@@ -54,8 +54,8 @@ impl Parser<'_> {
                 let hint = did_you_mean(name, ["def", "for", "while", "return", "if", "global", "import"].into_iter());
                 format!("invalid syntax after '{name}'. {hint}").trim_end().into()
             }
-            (_, Token::Sign("=")) => "invalid syntax. Maybe you meant '==' instead of '='?".into(),
-            (_, Token::Sign(text) | Token::Word(text)) => format!("invalid syntax at '{text}'"),
+            (_, Token::Punct("=")) => "invalid syntax. Maybe you meant '==' instead of '='?".into(),
+            (_, Token::Punct(text) | Token::Keyword(text)) => format!("invalid syntax at '{text}'"),
             (_, Token::Name(name)) => {
                 format!("invalid syntax. Perhaps you forgot a comma or an operator before '{name}'?")
             }
@@ -70,7 +70,7 @@ impl Parser<'_> {
 
     fn simple(&mut self) -> Outcome<Kind> {
         let word = match self.peek() {
-            Token::Word(word) => *word,
+            Token::Keyword(word) => *word,
             _ => "",
         };
         let line = self.line();
@@ -92,10 +92,10 @@ impl Parser<'_> {
                 syntax(line, format!("'{word}' outside function"))
             }
             "yield" => self.yield_statement(line),
-            "return" if matches!(self.peek(), Token::Line | Token::Sign(";")) => Ok(Kind::Return(None)),
-            "return" => Ok(Kind::Return(Some(self.several()?))),
+            "return" if matches!(self.peek(), Token::Line | Token::Punct(";")) => Ok(Kind::Return(None)),
+            "return" => Ok(Kind::Return(Some(self.expression_list()?))),
             "del" => {
-                let expression = self.several()?;
+                let expression = self.expression_list()?;
                 match self.target(expression)? {
                     Target::Several(targets) => Ok(Kind::Delete(targets)),
                     target => Ok(Kind::Delete(vec![target])),
@@ -134,7 +134,7 @@ impl Parser<'_> {
 
     fn raise(&mut self) -> Outcome<Kind> {
         let mut parts = Vec::new();
-        if !matches!(self.peek(), Token::Line | Token::Sign(";")) {
+        if !matches!(self.peek(), Token::Line | Token::Punct(";")) {
             parts.push(self.expression()?);
             if self.eat("from") {
                 parts.push(self.expression()?);
@@ -151,17 +151,17 @@ impl Parser<'_> {
         }
         self.code().is_generator = true;
         if self.eat("from") {
-            let item = self.number(&"<item>".into())?;
+            let item = self.intern_name(&"<item>".into())?;
             let item = self.bind(item);
             let body = vec![Statement { line, kind: Kind::Yield(Expr::Name(item)) }];
             return Ok(Kind::For(Target::Name(item), self.expression()?, body, Vec::new()));
         }
-        let is_bare = matches!(self.peek(), Token::Line | Token::Sign(";"));
-        Ok(Kind::Yield(if is_bare { Expr::Constant(Value::None) } else { self.several()? }))
+        let is_bare = matches!(self.peek(), Token::Line | Token::Punct(";"));
+        Ok(Kind::Yield(if is_bare { Expr::Constant(Value::None) } else { self.expression_list()? }))
     }
 
     fn assignment(&mut self) -> Outcome<Kind> {
-        let first = self.several()?;
+        let first = self.expression_list()?;
         if self.eat(":") {
             self.annotation(&first)?;
             if !self.is("=") {
@@ -172,15 +172,15 @@ impl Parser<'_> {
             let (mut targets, mut value) = (Vec::new(), first);
             while self.eat("=") {
                 targets.push(self.target(value)?);
-                value = self.several()?;
+                value = self.expression_list()?;
             }
             return Ok(Kind::Assign(targets, value));
         }
         let changed = match self.peek() {
-            Token::Sign(sign) => sign.strip_suffix('='),
+            Token::Punct(punct) => punct.strip_suffix('='),
             _ => None,
         };
-        let operator = OPERATORS.iter().find(|(sign, ..)| changed == Some(*sign));
+        let operator = OPERATORS.iter().find(|(punct, ..)| changed == Some(*punct));
         match operator {
             Some((_, operator, _)) => {
                 self.advance();
@@ -188,7 +188,7 @@ impl Parser<'_> {
                 if matches!(target, Target::Several(_)) {
                     return syntax(self.line(), "illegal expression for augmented assignment");
                 }
-                Ok(Kind::Change(target, *operator, self.several()?))
+                Ok(Kind::Change(target, *operator, self.expression_list()?))
             }
             None => Ok(Kind::Expression(first)),
         }

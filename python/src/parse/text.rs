@@ -91,9 +91,9 @@ impl Parser<'_> {
         }
         let inner = tokens(&format!("({code})"), line)?;
         let (outside, at) = (std::mem::replace(&mut self.tokens, inner), std::mem::take(&mut self.at));
-        let value = self.several();
+        let value = self.expression_list();
         let ended = matches!(self.peek(), Token::Line | Token::End);
-        let value = if ended { value } else { value.and_then(|_| self.surprise()) };
+        let value = if ended { value } else { value.and_then(|_| self.unexpected_token()) };
         (self.tokens, self.at) = (outside, at);
         value
     }

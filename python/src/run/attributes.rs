@@ -199,10 +199,10 @@ impl Run<'_> {
         let address = self.memory.heap.len() as u32;
         let mut attributes = Dict::default();
         match (object, self.memory.object_mut(object)) {
-            (_, Some(Object::Thing(instance))) if instance.exposed.is_some() => {
+            (_, Some(Object::Instance(instance))) if instance.exposed.is_some() => {
                 return Ok(instance.exposed.map(Value::Object));
             }
-            (_, Some(Object::Thing(instance))) => {
+            (_, Some(Object::Instance(instance))) => {
                 attributes = std::mem::take(&mut instance.attributes);
                 instance.exposed = Some(address);
             }
@@ -224,7 +224,7 @@ impl Run<'_> {
 
     #[cold]
     fn no_attribute(&mut self, object: &Value, name: &str) -> Outcome<Value> {
-        self.work(20)?;
+        self.charge_steps(20)?;
         let class = self.receiver_class(object);
         let own = self.memory.attributes(object).map(|attributes| (attributes, matches!(class, Value::Builtin(_))));
         let owners = own.into_iter().chain(self.mro(&class).map(|class| (&class.members, class.code >= FIRST_CODE)));
@@ -273,12 +273,12 @@ impl Run<'_> {
         self.charge_memory(value.weight() + 2)?;
         let dict = match self.memory.object(object) {
             Some(Object::Class(_)) => None,
-            Some(Object::Thing(instance)) => instance.exposed.map(Value::Object),
+            Some(Object::Instance(instance)) => instance.exposed.map(Value::Object),
             _ => self.attribute_dict(object)?,
         };
         let attributes = match self.memory.object_mut(dict.as_ref().unwrap_or(object)) {
             Some(Object::Class(class)) => &mut class.members,
-            Some(Object::Thing(instance)) => &mut instance.attributes,
+            Some(Object::Instance(instance)) => &mut instance.attributes,
             Some(Object::Dict(entries)) if dict.is_some() => entries,
             _ => return self.no_attribute(object, name).map(drop),
         };

@@ -41,7 +41,7 @@ const BUILTINS: &[Builtin] = builtins! {
     "any", 1..=1, |run, args| run.any(&args[0], true);
     "ascii", 1..=1, |run, args| run.convert(&args[0], Some('a'));
     "bool", 0..=1, |run, args| run.truth(args.first().unwrap_or(&Value::None)).map(Value::Bool);
-    "checksum", 1..=1, |run, args| run.outward(&args[0]).map(|data| Value::Int(i64::from(data.checksum())));
+    "checksum", 1..=1, |run, args| run.copy_out(&args[0]).map(|data| Value::Int(i64::from(data.checksum())));
     "callable", 1..=1, |run, args| Ok(Value::Bool(run.is_callable(&args[0])));
     "choice", 1..=1, |run, args| run.choice(&args[0]);
     "choices" "k", 1..=1, |run, args| run.choices(args);
@@ -132,7 +132,7 @@ impl Run<'_> {
     }
 
     fn enumerate(&mut self, args: &Args) -> Outcome<Value> {
-        let start = args.argument(1, "start").map_or(Ok(0), |start| self.count(start))?;
+        let start = args.argument(1, "start").map_or(Ok(0), |start| self.require_int(start))?;
         self.adapter("enumerate", Source::Enumerate, &Value::Int(start), &args[..1])
     }
 
@@ -152,7 +152,7 @@ impl Run<'_> {
     fn int_of(&mut self, args: &Args) -> Outcome<Value> {
         let value = args.first().unwrap_or(&Value::Int(0));
         match args.argument(1, "base") {
-            Some(base) => self.parse_int(value, self.count(base)?),
+            Some(base) => self.parse_int(value, self.require_int(base)?),
             None => self.int(value),
         }
     }
@@ -194,7 +194,7 @@ impl Run<'_> {
     }
 
     fn chr(&mut self, code: &Value) -> Outcome<Value> {
-        match u32::try_from(self.count(code)?) {
+        match u32::try_from(self.require_int(code)?) {
             Ok(code) if let Some(ch) = char::from_u32(code) => self.text(ch.to_string()),
             Ok(0xd800..0xe000) => self.unsupported("a surrogate code point", ""),
             _ => self.fail("ValueError", "chr() arg not in range(0x110000)"),
@@ -214,9 +214,9 @@ impl Run<'_> {
     }
 
     fn range(&mut self, args: &[Value]) -> Outcome<Range> {
-        let first = self.count(&args[0])?;
-        let (start, stop) = if args.len() == 1 { (0, first) } else { (first, self.count(&args[1])?) };
-        match args.get(2).map_or(Ok(1), |step| self.count(step))? {
+        let first = self.require_int(&args[0])?;
+        let (start, stop) = if args.len() == 1 { (0, first) } else { (first, self.require_int(&args[1])?) };
+        match args.get(2).map_or(Ok(1), |step| self.require_int(step))? {
             0 => self.fail("ValueError", "range() arg 3 must not be zero"),
             step => Ok(Range { start, stop, step }),
         }

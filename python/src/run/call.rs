@@ -63,7 +63,7 @@ impl Run<'_> {
         }
         match self.special(object, "__call__") {
             Some(method) => self.invoke(&method, object, args),
-            None if self.as_class(object).is_some() => self.thing(object, args),
+            None if self.as_class(object).is_some() => self.instantiate(object, args),
             None => self.type_error("'{}' object is not callable", &[object]),
         }
     }

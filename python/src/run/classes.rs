@@ -72,7 +72,7 @@ impl Run<'_> {
     }
 
     /// Instantiates `class`, calling `__new__` and `__init__`.
-    pub fn thing(&mut self, class: &Value, args: Args) -> Outcome<Value> {
+    pub fn instantiate(&mut self, class: &Value, args: Args) -> Outcome<Value> {
         if self.lookup(class, "_abstract_").is_some_and(|names| !matches!(names, Value::None)) {
             self.call_library("abc._reject", &[class])?;
         }
@@ -81,7 +81,7 @@ impl Run<'_> {
                 .filter(|class| !class.ancestors.is_empty())
                 .find_map(|class| class.members.named(name).cloned())
         });
-        let thing = match new {
+        let instance = match new {
             Some(new) => self.call(&new, args.clone().after(class))?,
             None if init.is_none() && args.len() + args.named.len() > 0 => {
                 let (name, hint) = (self.class_name(class), "Is __init__ spelled with two underscores on each side?");
@@ -89,18 +89,18 @@ impl Run<'_> {
             }
             None => self.new_instance(class.clone(), Value::Unset)?,
         };
-        if let Some(init) = init.filter(|_| self.derives(&self.type_of(&thing), class)) {
-            let result = self.invoke(&init, &thing, args)?;
+        if let Some(init) = init.filter(|_| self.derives(&self.type_of(&instance), class)) {
+            let result = self.invoke(&init, &instance, args)?;
             if !matches!(result, Value::None) {
                 return self.type_error("__init__() should return None, not '{}'", &[&result]);
             }
         }
-        Ok(thing)
+        Ok(instance)
     }
 
     pub fn new_instance(&mut self, class: Value, base: Value) -> Outcome<Value> {
         let base = self.memory.unwrapped(&base);
-        self.new_object(Object::Thing(Box::new(Instance { class, base, ..Instance::default() })))
+        self.new_object(Object::Instance(Box::new(Instance { class, base, ..Instance::default() })))
     }
 
     /// Evaluates `super()`.
@@ -166,7 +166,7 @@ impl Run<'_> {
     #[inline]
     pub fn has_specials(&self, value: &Value) -> bool {
         matches!(value, Value::Builtin(_))
-            || matches!(self.memory.object(value), Some(Object::Thing(_) | Object::Class(_)))
+            || matches!(self.memory.object(value), Some(Object::Instance(_) | Object::Class(_)))
     }
 
     /// Calls a special method, if `value` has it.
@@ -199,7 +199,7 @@ impl Run<'_> {
                 _ => "types.builtin_function_or_method",
             },
             Value::Object(place) => match &self.memory.heap[*place as usize] {
-                Object::Thing(instance) => return instance.class.clone(),
+                Object::Instance(instance) => return instance.class.clone(),
                 Object::List(_) => "list",
                 Object::Dict(entries) if matches!(entries.missing, Value::Unset) => "dict",
                 Object::Dict(_) => "collections.defaultdict",
@@ -242,7 +242,7 @@ impl Run<'_> {
     pub fn is_subclass(&mut self, class: &Value, classes: &Value) -> Outcome<bool> {
         if let Value::Tuple(tuple) = classes {
             for candidate in &tuple.values {
-                self.work(1)?;
+                self.charge_steps(1)?;
                 if self.nested(|run| run.is_subclass(class, candidate))? {
                     return Ok(true);
                 }

@@ -23,7 +23,7 @@ impl Run<'_> {
             Some(Object::List(_) | Object::Dict(_) | Object::Set(_) | Object::View(..) | Object::Range(_)) => {
                 Ok(self.length(value)? > 0)
             }
-            Some(Object::Thing(_)) => match self.call_special(value, "__bool__", &[])? {
+            Some(Object::Instance(_)) => match self.call_special(value, "__bool__", &[])? {
                 Some(Value::Bool(truth)) => Ok(truth),
                 Some(other) => self.type_error("__bool__ should return bool, returned {}", &[&other]),
                 None if self.special(value, "__len__").is_some() => Ok(self.length(value)? > 0),
@@ -45,7 +45,7 @@ impl Run<'_> {
             (Comparison::Is | Comparison::IsNot, ..) => is(a, b) == (comparison == Comparison::Is),
             (_, Value::Int(a), Value::Int(b)) => holds(comparison, Some(a.cmp(b))),
             (_, Value::Text(a), Value::Text(b)) | (_, Value::Bytes(a), Value::Bytes(b)) => {
-                self.work(a.len().min(b.len()) as u64 / 512)?;
+                self.charge_steps(a.len().min(b.len()) as u64 / 512)?;
                 holds(comparison, Some(a.cmp(b)))
             }
             _ if number(a).is_some() && number(b).is_some() => holds(comparison, numeric_order(a, b)),
@@ -127,7 +127,7 @@ impl Run<'_> {
     }
 
     fn compare_rows(&mut self, comparison: Comparison, a: &[Value], b: &[Value]) -> Outcome<bool> {
-        self.work((a.len() + b.len()) as u64 / 8 + 1)?;
+        self.charge_steps((a.len() + b.len()) as u64 / 8 + 1)?;
         if a.len() == b.len() || !is_equality(comparison) {
             for (a, b) in a.iter().zip(b) {
                 if !self.equal(a, b)? {
@@ -174,7 +174,7 @@ impl Run<'_> {
         }
         match (all, &self.memory.unwrapped(one)) {
             (Value::Text(text), Value::Text(part)) | (Value::Bytes(text), Value::Bytes(part)) => {
-                self.work(text.len() as u64 / 64)?;
+                self.charge_steps(text.len() as u64 / 64)?;
                 Ok(text.contains(&**part))
             }
             (Value::Text(_), _) => self.type_error("'in <string>' requires string as left operand, not {}", &[one]),

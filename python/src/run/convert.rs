@@ -1,6 +1,6 @@
 //! Conversions to numbers, and the functions on numbers that are written in Rust.
 
-use super::{Args, Outcome, Run, numbers, quoted};
+use super::{Args, Outcome, Run, numbers, string_repr};
 use crate::fault::BIG_INTEGER;
 use crate::value::{Value, number, whole};
 
@@ -14,13 +14,13 @@ fn without_underscores(text: &str, radix: u32) -> Option<String> {
 
 impl Run<'_> {
     /// Returns an argument that must be a real number.
-    pub fn real(&mut self, value: &Value) -> Outcome<f64> {
+    pub fn require_float(&mut self, value: &Value) -> Outcome<f64> {
         let converted = self.call_special(value, "__float__", &[])?.unwrap_or_else(|| self.memory.unwrapped(value));
         number(&converted).map_or_else(|| self.type_error("must be real number, not {}", &[value]), Ok)
     }
 
     /// Returns an argument that must be an integer.
-    pub fn count(&self, value: &Value) -> Outcome<i64> {
+    pub fn require_int(&self, value: &Value) -> Outcome<i64> {
         let integer = whole(value).or_else(|| whole(&self.memory.base(value)?));
         integer.map_or_else(|| self.type_error("'{}' object cannot be interpreted as an integer", &[value]), Ok)
     }
@@ -28,11 +28,13 @@ impl Run<'_> {
     pub fn float_of(&mut self, value: &Value) -> Outcome<Value> {
         match self.call_special(value, "__float__", &[])?.unwrap_or_else(|| self.memory.unwrapped(value)) {
             Value::Text(text) | Value::Bytes(text) => {
-                self.work(text.len() as u64 / 16)?;
+                self.charge_steps(text.len() as u64 / 16)?;
                 self.require_ascii_digits(&text)?;
                 match without_underscores(text.trim(), 10).and_then(|digits| digits.parse().ok()) {
                     Some(number) => Ok(Value::Float(number)),
-                    None => self.fail("ValueError", format!("could not convert string to float: {}", quoted(&text))),
+                    None => {
+                        self.fail("ValueError", format!("could not convert string to float: {}", string_repr(&text)))
+                    }
                 }
             }
             other if let Some(number) = number(&other) => Ok(Value::Float(number)),
@@ -64,7 +66,7 @@ impl Run<'_> {
         let Ok(radix @ 2..=36) = u32::try_from(base) else {
             return self.unsupported(&format!("int() with base {base}"), "");
         };
-        self.work(text.len() as u64 / 16)?;
+        self.charge_steps(text.len() as u64 / 16)?;
         self.require_ascii_digits(&text)?;
         let lower = text.trim().to_ascii_lowercase();
         let (sign, digits) = lower.split_at(usize::from(lower.starts_with(['+', '-'])));
@@ -74,7 +76,7 @@ impl Run<'_> {
         };
         let is_valid = |digits: &String| !digits.is_empty() && digits.chars().all(|digit| digit.is_digit(radix));
         let Some(digits) = without_underscores(digits, radix).filter(is_valid) else {
-            let text = self.quoted(value)?;
+            let text = self.repr(value)?;
             return self.fail("ValueError", format!("invalid literal for int() with base {base}: {text}"));
         };
         let advice = if radix == 16 { "Convert at most 15 hex digits: int(digest[:15], 16)" } else { "" };
@@ -97,7 +99,7 @@ impl Run<'_> {
         if let Some(result) = self.call_special(&args[0], "__round__", places.as_slice())? {
             return Ok(result);
         }
-        match (self.memory.unwrapped(&args[0]), places.map(|places| self.count(places)).transpose()?) {
+        match (self.memory.unwrapped(&args[0]), places.map(|places| self.require_int(places)).transpose()?) {
             (Value::Float(number), Some(places)) => Ok(Value::Float(numbers::rounded(number, places.max(-308)))),
             (Value::Float(number), None) => self.int(&Value::Float(number.round_ties_even())),
             (other, _) if whole(&other).is_none() => {
@@ -110,13 +112,13 @@ impl Run<'_> {
 
     /// Implements `math.floor`, `math.ceil` and `math.trunc`.
     pub fn integral(&mut self, value: &Value, round: fn(f64) -> f64) -> Outcome<Value> {
-        let rounded = Value::Float(round(self.real(value)?));
+        let rounded = Value::Float(round(self.require_float(value)?));
         self.int(if whole(value).is_some() { value } else { &rounded })
     }
 
     /// Applies a function of `math`, with its domain and range errors.
     pub fn math(&mut self, value: &Value, function: fn(f64) -> f64) -> Outcome<Value> {
-        let argument = self.real(value)?;
+        let argument = self.require_float(value)?;
         match function(argument) {
             result if result.is_nan() && !argument.is_nan() || result == f64::NEG_INFINITY => {
                 self.fail("ValueError", "math domain error")

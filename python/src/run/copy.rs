@@ -14,13 +14,13 @@ impl Run<'_> {
             Some(object @ (Object::List(_) | Object::Dict(_) | Object::Set(_) | Object::Method(..))) => {
                 self.new_object(object.clone())
             }
-            Some(Object::Thing(instance)) => {
+            Some(Object::Instance(instance)) => {
                 let mut copy = instance.clone();
                 if copy.exposed.take().is_some() {
                     copy.attributes = self.memory.attributes(value).cloned().unwrap_or_default();
                 }
                 copy.base = self.shallow_copy(&copy.base)?;
-                self.new_object(Object::Thing(copy))
+                self.new_object(Object::Instance(copy))
             }
             Some(Object::View(..)) => self.type_error("cannot pickle '{}' object", &[value]),
             Some(Object::Iterator(..)) => self.unsupported("copying an iterator", ""),
@@ -63,7 +63,7 @@ impl Run<'_> {
         match object {
             Object::List(values) => *values = self.map_values(values, &mut |run, item| run.deep_copy(item, memo))?,
             Object::Dict(entries) | Object::Set(entries) => self.copy_entries(entries, memo)?,
-            Object::Thing(instance) => {
+            Object::Instance(instance) => {
                 instance.base = self.deep_copy(&instance.base, memo)?;
                 self.copy_entries(&mut instance.attributes, memo)?;
             }
@@ -74,7 +74,7 @@ impl Run<'_> {
     }
 
     fn copy_entries(&mut self, dict: &mut Dict, memo: &mut Dict) -> Outcome<()> {
-        self.work(1 + dict.len() as u64 / 4)?;
+        self.charge_steps(1 + dict.len() as u64 / 4)?;
         if dict.iter().all(|(key, value)| key.value().is_key() && value.is_key()) {
             return Ok(());
         }

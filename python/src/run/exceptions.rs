@@ -114,7 +114,7 @@ impl Run<'_> {
         if !message.is_empty() || matches!(value, Value::Unset) {
             return Box::new(Fault { line, name, says: message.trim_end().replace('\n', ". ") });
         }
-        let text = self.written(&value).unwrap_or_else(|_| "<exception str() failed>".into());
+        let text = self.str_of(&value).unwrap_or_else(|_| "<exception str() failed>".into());
         let class = self.type_of(&value);
         let name = self.mro(&class).find_map(|class| exception_name(&class.name)).unwrap_or("Exception");
         let says = match self.type_name(&value) {
@@ -179,7 +179,7 @@ impl Run<'_> {
     fn handle(&mut self, attempt: &Try, mut error: Box<Error>, frame: &mut Frame) -> Outcome<Flow> {
         let exception = self.exception(&mut error)?;
         for handler in &attempt.handlers {
-            self.reach(handler.line);
+            self.set_line(handler.line);
             self.trace_line(frame, false);
             if let Some(classes) = &handler.catches {
                 let classes = self.expression(classes, frame)?;

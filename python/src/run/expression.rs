@@ -137,7 +137,7 @@ impl Run<'_> {
     fn decorate(&mut self, decorators: &[(Expr, u32)], definition: &Expr, frame: &mut Frame) -> Outcome<Value> {
         let mut functions = Vec::new();
         for (decorator, line) in decorators {
-            self.reach(*line);
+            self.set_line(*line);
             functions.push((self.expression(decorator, frame)?, *line));
         }
         let mut value = self.expression(definition, frame)?;
@@ -146,7 +146,7 @@ impl Run<'_> {
             value = self.new_object(Object::Function(code, Vec::new(), Vec::new(), Value::Unset))?;
         }
         for (function, line) in functions.iter().rev() {
-            self.reach(*line);
+            self.set_line(*line);
             value = self.call(function, Args::of(&[&value]))?;
         }
         Ok(value)
@@ -196,7 +196,7 @@ impl Run<'_> {
             }
         }
         for (index, (name, _)) in named.iter().enumerate().skip(1) {
-            self.work(index as u64 / 16)?;
+            self.charge_steps(index as u64 / 16)?;
             if named[..index].iter().any(|(other, _)| other == name) {
                 return self.fail("TypeError", format!("got multiple values for keyword argument '{name}'"));
             }
@@ -210,14 +210,14 @@ impl Run<'_> {
             value = match trailer {
                 Trailer::Call(arguments, line) => {
                     let args = self.arguments(arguments, frame)?;
-                    self.reach(*line);
-                    self.work(1)?;
+                    self.set_line(*line);
+                    self.charge_steps(1)?;
                     self.call(&value, args)?
                 }
                 Trailer::Method(name, arguments, line) => {
                     let args = self.arguments(arguments, frame)?;
-                    self.reach(*line);
-                    self.work(1)?;
+                    self.set_line(*line);
+                    self.charge_steps(1)?;
                     self.method(&value, name, args)?
                 }
                 Trailer::Attribute(name) => self.attribute(&value, name)?,
@@ -281,7 +281,7 @@ impl Run<'_> {
         };
         let mut iter = self.evaluate_iterable(&this.source, frame)?;
         'next: while self.next_into(&mut iter, &this.target, frame)? {
-            self.work(1)?;
+            self.charge_steps(1)?;
             for condition in &this.conditions {
                 let condition = self.expression(condition, frame)?;
                 if !self.truth(&condition)? {

@@ -115,8 +115,8 @@ fn float(number: f64, kind: Option<char>, precision: Option<usize>) -> Option<St
         |text: String| if text.contains('.') { text.trim_end_matches('0').trim_end_matches('.').into() } else { text };
     Some(match kind {
         Some('%') => float(number * 100.0, Some('f'), precision)? + "%",
-        None | Some('e' | 'f' | 'g') if !number.is_finite() => numbers::written(number),
-        None if precision.is_none() => numbers::written(number),
+        None | Some('e' | 'f' | 'g') if !number.is_finite() => numbers::float_repr(number),
+        None if precision.is_none() => numbers::float_repr(number),
         Some('f') => format!("{number:.places$}"),
         Some('e') => scientific(places).map(|(mantissa, exponent)| format!("{mantissa}e{exponent:+03}"))?,
         None | Some('g') => {
@@ -136,12 +136,12 @@ impl Run<'_> {
     /// Formats `value` with the format spec `style`, like Python's `format()`.
     pub fn styled(&mut self, value: &Value, style: &str) -> Outcome<String> {
         if self.has_specials(value)
-            && let Some(text) = self.shown(value, "__format__", &[&style.into()])?
+            && let Some(text) = self.call_text_method(value, "__format__", &[&style.into()])?
         {
             return Ok(text);
         }
         if style.is_empty() {
-            return self.written(value);
+            return self.str_of(value);
         }
         let primitive = self.memory.unwrapped(value);
         if number(&primitive).is_none() && primitive.as_str().is_none() {
@@ -162,7 +162,7 @@ impl Run<'_> {
         if is_exotic || spec.width > 10_000 || spec.precision > Some(300) {
             return self.unsupported(&format!("the format spec '{source}'"), "");
         }
-        self.work((spec.width + spec.precision.unwrap_or_default()) as u64 / 32)?;
+        self.charge_steps((spec.width + spec.precision.unwrap_or_default()) as u64 / 32)?;
         if let (Value::Text(text), None | Some('s')) = (value, spec.kind) {
             if spec.sign.is_some() || spec.grouping.is_some() || spec.align == Some('=') {
                 return self
@@ -184,9 +184,9 @@ impl Run<'_> {
     pub fn convert(&mut self, value: &Value, conversion: Option<char>) -> Outcome<Value> {
         let text = match conversion {
             None => return Ok(value.clone()),
-            Some('s') => self.written(value)?,
-            Some('r') => self.quoted(value)?,
-            Some('a') => print::ascii(&self.quoted(value)?),
+            Some('s') => self.str_of(value)?,
+            Some('r') => self.repr(value)?,
+            Some('a') => print::ascii(&self.repr(value)?),
             Some(other) => return self.fail("ValueError", format!("Unknown conversion specifier {other}")),
         };
         self.text(text)
@@ -255,7 +255,7 @@ impl Run<'_> {
 
     /// Implements printf-style formatting, as in `"%s has %d" % (name, 3)`.
     pub fn percent(&mut self, pattern: &str, operand: &Value) -> Outcome<Value> {
-        self.work(pattern.len() as u64 / 16)?;
+        self.charge_steps(pattern.len() as u64 / 16)?;
         let is_tuple = self.is_a(operand, "tuple");
         let mut values = if is_tuple { self.items(operand)? } else { vec![operand.clone()] }.into_iter();
         let (mut text, mut rest) = (String::new(), pattern);
@@ -290,7 +290,7 @@ impl Run<'_> {
         let primitive = self.memory.unwrapped(value);
         let value = match spec.kind.unwrap_or_default() {
             's' | 'r' | 'a' => self.convert(value, spec.kind.take())?,
-            'e' | 'E' | 'f' | 'F' | 'g' | 'G' => Value::Float(self.real(value)?),
+            'e' | 'E' | 'f' | 'F' | 'g' | 'G' => Value::Float(self.require_float(value)?),
             kind @ ('d' | 'i' | 'u') if number(&primitive).is_none() && self.special(value, "__int__").is_none() => {
                 return self.type_error(&format!("%{kind} format: a real number is required, not {{}}"), &[value]);
             }
@@ -298,7 +298,7 @@ impl Run<'_> {
                 spec.kind = None;
                 self.int(if whole(&primitive).is_some() { &primitive } else { value })?
             }
-            'x' | 'X' | 'o' if spec.precision.is_none() => Value::Int(self.count(value)?),
+            'x' | 'X' | 'o' if spec.precision.is_none() => Value::Int(self.require_int(value)?),
             _ => return self.unsupported(&format!("the format spec '{source}'"), ""),
         };
         self.apply_spec(&value, &spec, source)

@@ -64,7 +64,7 @@ impl Run<'_> {
     fn resume_block(&mut self, body: &[Statement], frame: &mut Frame, path: &mut Vec<Iter>) -> Outcome<Flow> {
         let Some(Iter { at, .. }) = path.pop() else { return self.block(body, frame) };
         let Some(statement) = body.get(at) else { return Ok(Flow::Next) };
-        self.reach(statement.line);
+        self.set_line(statement.line);
         match self.nested(|run| run.resume_statement(&statement.kind, frame, path))? {
             Flow::Next => self.block_from(body, at + 1, frame),
             flow => Ok(self.mark(flow, at)),

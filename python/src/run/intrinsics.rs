@@ -23,8 +23,8 @@ pub(super) const INTRINSICS: &[Builtin] = builtins! {
     "_set", 2..=3, |run, args| run.set_directly(args);
     "_tally", 2..=2, |run, args| run.tally(&args[0], &args[1]);
     // Argument checks.
-    "_index", 1..=1, |run, args| run.count(&args[0]).map(Value::Int);
-    "_real", 1..=1, |run, args| run.real(&args[0]).map(Value::Float);
+    "_index", 1..=1, |run, args| run.require_int(&args[0]).map(Value::Int);
+    "_real", 1..=1, |run, args| run.require_float(&args[0]).map(Value::Float);
     "_str", 1..=1, |run, args| run.string(&args[0]).map(Value::Text);
     // The node's state, errors and output.
     "_active_exception", 0..=0, |run, _| run.active_exception();
@@ -133,11 +133,11 @@ impl Run<'_> {
 
     /// Implements `_digest(algorithm, chunks, size)`, the hash functions behind `hashlib`.
     fn digest(&mut self, args: &[Value]) -> Outcome<Value> {
-        let (name, size, mut data) = (self.string(&args[0])?, self.count(&args[2])?, Vec::new());
+        let (name, size, mut data) = (self.string(&args[0])?, self.require_int(&args[2])?, Vec::new());
         for chunk in self.items(&args[1])? {
             data.extend(self.buffer(&chunk)?);
         }
-        self.work(8 + data.len() as u64 / 8)?;
+        self.charge_steps(8 + data.len() as u64 / 8)?;
         let digest = match &*name {
             "md5" => Some(md5::Md5::digest(&data).to_vec()),
             "sha1" => Some(sha1_smol::Sha1::from(&data).digest().bytes().to_vec()),
@@ -158,7 +158,7 @@ impl Run<'_> {
     /// Implements `_zlib_checksum(algorithm, data, start)`: Adler-32 or CRC-32, continued from the checksum `start`.
     fn zlib_checksum(&mut self, args: &[Value]) -> Outcome<Value> {
         static CRC: crc::Crc<u32> = crc::Crc::<u32>::new(&crc::CRC_32_ISO_HDLC);
-        let (data, start) = (self.buffer(&args[1])?, self.count(&args[2])? as u32);
+        let (data, start) = (self.buffer(&args[1])?, self.require_int(&args[2])? as u32);
         if args[0].as_str() == Some("adler32") {
             let mut adler = adler2::Adler32::from_checksum(start);
             adler.write_slice(&data);

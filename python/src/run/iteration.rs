@@ -110,7 +110,7 @@ impl Run<'_> {
             && arguments.named.is_empty()
         {
             let dict = self.expression(object, frame)?;
-            self.reach(*line);
+            self.set_line(*line);
             if let Some(Object::Dict(entries)) = self.memory.object(&dict) {
                 return Ok(Iter::new(Source::Dict(entries.len(), part), dict));
             }
@@ -224,7 +224,7 @@ impl Run<'_> {
 
     /// Returns the iterator's next value to a builtin, charging one step for every 8 values.
     pub fn pull(&mut self, iter: &mut Iter) -> Outcome<Option<Value>> {
-        self.work(u64::from(iter.at % 8 == 7))?;
+        self.charge_steps(u64::from(iter.at % 8 == 7))?;
         self.advance(iter)
     }
 
@@ -286,7 +286,7 @@ impl Run<'_> {
                 if !matches!(iter.source, Source::Map) {
                     return self.tuple(plain).map(Some);
                 }
-                self.work(1)?;
+                self.charge_steps(1)?;
                 self.call(&iter.subject, Args { plain, named: Vec::new() }).map(Some)
             }
             Source::Running => self.fail("ValueError", "generator already executing"),
@@ -317,7 +317,7 @@ impl Run<'_> {
         if matches!(function, Value::None) {
             return Ok(value.clone());
         }
-        self.work(1)?;
+        self.charge_steps(1)?;
         self.call(function, Args::of(&[value]))
     }
 
@@ -343,7 +343,7 @@ impl Run<'_> {
         values: &[Value],
         map: &mut dyn FnMut(&mut Self, &Value) -> Outcome<Value>,
     ) -> Outcome<Vec<Value>> {
-        self.work(values.len() as u64 / 8)?;
+        self.charge_steps(values.len() as u64 / 8)?;
         self.nested(|run| values.iter().map(|value| map(run, value)).collect())
     }
 
@@ -374,7 +374,7 @@ impl Run<'_> {
                 return Ok(values);
             }
         };
-        self.work(values.len() as u64 / 8)?;
+        self.charge_steps(values.len() as u64 / 8)?;
         Ok(values)
     }
 }

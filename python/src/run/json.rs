@@ -23,7 +23,7 @@ struct Encoder<'a, 'b> {
 
 impl Encoder<'_, '_> {
     fn value(&mut self, value: &Value, level: usize) -> Outcome<()> {
-        self.run.work(1)?;
+        self.run.charge_steps(1)?;
         let primitive = self.run.memory.unwrapped(value);
         if let Value::Text(text) = &primitive {
             return self.string(text);
@@ -53,9 +53,9 @@ impl Encoder<'_, '_> {
             Value::None => "null".into(),
             Value::Bool(truth) => truth.to_string(),
             Value::Int(number) => number.to_string(),
-            Value::Float(number) if number.is_finite() => numbers::written(*number),
+            Value::Float(number) if number.is_finite() => numbers::float_repr(*number),
             Value::Float(number) if self.allow_nan => {
-                numbers::written(*number).replace("inf", "Infinity").replace("nan", "NaN")
+                numbers::float_repr(*number).replace("inf", "Infinity").replace("nan", "NaN")
             }
             Value::Float(_) => return self.run.fail("ValueError", "Out of range float values are not JSON compliant"),
             _ => return Ok(None),
@@ -100,7 +100,7 @@ impl Encoder<'_, '_> {
     }
 
     fn string(&mut self, text: &str) -> Outcome<()> {
-        self.run.work(text.len() as u64 / 16)?;
+        self.run.charge_steps(text.len() as u64 / 16)?;
         for ch in serde_json::to_string(text).unwrap_or_default().chars() {
             if ch <= '~' || !self.ensure_ascii {
                 self.text.push(ch);
@@ -113,7 +113,7 @@ impl Encoder<'_, '_> {
 
     fn push(&mut self, text: &str) -> Outcome<()> {
         self.text += text;
-        self.run.work(text.len() as u64 / 16)
+        self.run.charge_steps(text.len() as u64 / 16)
     }
 }
 
@@ -239,12 +239,12 @@ impl Run<'_> {
 
     pub fn json_loads(&mut self, document: &Value) -> Outcome<Value> {
         let text = self.string(document)?;
-        self.work(text.len() as u64 / 4)?;
+        self.charge_steps(text.len() as u64 / 4)?;
         if let Some(number) = foreign_number(&text) {
             return self.unsupported(&format!("the number {number} in json.loads()"), "");
         }
         match serde_json::from_str(&text) {
-            Ok(Json(data)) => self.inward(&data),
+            Ok(Json(data)) => self.copy_in(&data),
             Err(error) => match translate(&error, &text) {
                 Some((message, at)) => {
                     self.call_library("json._fail", &[&message.into(), document, &Value::Int(at as i64)])

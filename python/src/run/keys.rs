@@ -12,7 +12,7 @@ impl Run<'_> {
     /// Converts `value` into a dict or set key. Raises `TypeError` if it is unhashable.
     #[inline]
     pub fn key(&mut self, value: Value) -> Outcome<Key> {
-        self.work(u64::from(value.weight() / 4))?;
+        self.charge_steps(u64::from(value.weight() / 4))?;
         Ok(Key(if value.is_key() { value } else { Value::Keyed(Rc::new([self.canonical(&value)?, value])) }))
     }
 
@@ -27,7 +27,7 @@ impl Run<'_> {
             }
             Some(Object::Range(_)) => self.unsupported("a range as a key", ""),
             Some(Object::Method(receiver, _, function)) => self.tuple(vec![receiver.clone(), function.clone()]),
-            Some(Object::Thing(_)) => match (self.special(value, "__hash__"), self.memory.base(value)) {
+            Some(Object::Instance(_)) => match (self.special(value, "__hash__"), self.memory.base(value)) {
                 (Some(Value::None), _) | (None, Some(Value::Object(_))) => self.unhashable(value),
                 (Some(_), Some(Value::Object(_))) => self.intern(value),
                 (Some(_), _) if self.special(value, "__eq__").is_some() => self.intern(value),
@@ -59,7 +59,7 @@ impl Run<'_> {
             let end = self.memory.interned.partition_point(|(other, _)| *other <= hash);
             self.memory.interned.insert(end, (hash, *place));
         }
-        self.work(self.memory.interned.len() as u64 / 512).map(|()| value.clone())
+        self.charge_steps(self.memory.interned.len() as u64 / 512).map(|()| value.clone())
     }
 
     /// Whether two instances share a class other than `object`.
@@ -92,7 +92,7 @@ impl Run<'_> {
         match &value {
             Value::Tuple(tuple) => {
                 for part in &tuple.values {
-                    self.work(1)?;
+                    self.charge_steps(1)?;
                     mixer.write_u64(self.nested(|run| run.hash(part))? as u64);
                 }
             }

@@ -29,18 +29,18 @@ impl Run<'_> {
             ("clear", []) => self.list_mut(list)?.clear(),
             ("reverse", []) => {
                 self.list_mut(list)?.reverse();
-                self.work(length as u64 / 16)?;
+                self.charge_steps(length as u64 / 16)?;
             }
             ("copy", []) => return self.copied(list).map(Some),
             ("extend", [more]) => self.extend(list, more)?,
             ("insert", [index, value]) => {
-                let index = self.count(index)?;
+                let index = self.require_int(index)?;
                 let index = if index < 0 { index + length } else { index }.clamp(0, length);
                 self.list_mut(list)?.insert(index as usize, value.clone());
                 self.charge_memory(value.weight() + length as u32 / 16)?;
             }
             ("pop", [] | [_]) => {
-                let index = args.first().map_or(Ok(-1), |index| self.count(index))?;
+                let index = args.first().map_or(Ok(-1), |index| self.require_int(index))?;
                 if length == 0 {
                     return self.fail("IndexError", "pop from empty list");
                 }
@@ -103,7 +103,7 @@ impl Run<'_> {
             ("index", true, _) => Ok(Value::Int(index)),
             (_, true, _) => self.remove_entry(object, &Value::Int(index)).map(|_| Value::None),
             ("index", _, Value::Object(_)) => {
-                let value = self.quoted(value)?;
+                let value = self.repr(value)?;
                 self.fail("ValueError", format!("{value} is not in list"))
             }
             _ => self.fail("ValueError", format!("{0}.{name}(x): x not in {0}", self.type_name(object))),
@@ -183,7 +183,7 @@ impl Run<'_> {
     pub fn dict_of(&mut self, source: &Value) -> Outcome<Dict> {
         if let Some(Object::Dict(entries)) = self.memory.object(&self.memory.unwrapped(source)) {
             let entries = Dict { missing: Value::Unset, ..entries.clone() };
-            return self.work(entries.len() as u64 / 8).map(|()| entries);
+            return self.charge_steps(entries.len() as u64 / 8).map(|()| entries);
         }
         if !self.is_mapping(source) {
             return self.type_error("'{}' object is not a mapping", &[source]);

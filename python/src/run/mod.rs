@@ -8,7 +8,6 @@ mod classes;
 mod compare;
 mod convert;
 mod copy;
-mod dice;
 mod exceptions;
 mod expression;
 mod format;
@@ -17,16 +16,17 @@ mod intrinsics;
 mod iteration;
 mod json;
 mod keys;
+mod messages;
 mod methods;
 mod numbers;
 mod operators;
+mod ordering_and_random;
 mod pattern;
 mod print;
 mod snapshot;
 mod strings;
 mod subscript;
 mod tracer;
-mod travel;
 
 use crate::fault::did_you_mean;
 use crate::memory::Memory;
@@ -40,14 +40,14 @@ use exceptions::Error;
 pub(crate) use exceptions::Outcome;
 use generator::ELSE;
 pub(crate) use iteration::{Iter, Part, Range, Source};
-pub(crate) use numbers::written;
-pub(crate) use print::{bytes_repr, quoted};
+pub(crate) use numbers::float_repr;
+pub(crate) use print::{bytes_repr, string_repr};
 use std::rc::Rc;
 pub(crate) use tracer::Tracer;
 
 /// The maximum nesting of expressions and blocks under evaluation. This fits the stack of a browser's worker, and
 /// allows about 60 recursive calls.
-const DEEPEST: u32 = 200;
+const MAX_DEPTH: u32 = 200;
 /// The memory limit of one node, in values.
 const MAX_VALUES: u32 = 1_000_000;
 
@@ -126,14 +126,14 @@ impl<'a> Run<'a> {
 
     /// Sets the current line, unless `line` is in library code.
     #[inline]
-    fn reach(&mut self, line: u32) {
+    fn set_line(&mut self, line: u32) {
         if line < FIRST_LINE {
             self.line = line;
         }
     }
 
     /// Charges `steps` against the step limit, which ends an infinite loop at the same point on every machine.
-    pub fn work(&mut self, steps: u64) -> Outcome<()> {
+    pub fn charge_steps(&mut self, steps: u64) -> Outcome<()> {
         if self.steps < steps {
             self.steps = 0;
             return self.abort("TimeoutError", "step limit exceeded. Is there an infinite loop?");
@@ -148,7 +148,7 @@ impl<'a> Run<'a> {
         if self.memory.cells > MAX_VALUES {
             return self.abort("MemoryError", "memory limit exceeded: a node can hold one million values");
         }
-        self.work(u64::from(cells / 16))
+        self.charge_steps(u64::from(cells / 16))
     }
 
     /// Charges a possibly huge value against the memory limit, before it is built.
@@ -213,7 +213,7 @@ impl<'a> Run<'a> {
         let hint = match self.program.name(name) {
             // In a class body, `known = known` reads the global.
             Some(global) if code.is_class => return self.read(Place::Global(global as u16), &Vec::new()),
-            Some(global) if self.memory.look(global).is_some() => {
+            Some(global) if self.memory.global(global).is_some() => {
                 format!("To assign to the global variable, add 'global {name}' to this function")
             }
             _ => String::new(),
@@ -225,7 +225,7 @@ impl<'a> Run<'a> {
     #[cold]
     fn unknown(&mut self, name: u16) -> Outcome<Value> {
         // Charge extra steps, because the search for a similar name to suggest is slow.
-        self.work(500)?;
+        self.charge_steps(500)?;
         let name = &self.program.names[usize::from(name)];
         let has_value = |(_, value): &(&Rc<str>, &Value)| !matches!(value, Value::Unset);
         let known = self.program.names.iter().zip(&self.memory.globals).filter(has_value).map(|(name, _)| &**name);
@@ -263,7 +263,7 @@ impl<'a> Run<'a> {
 
     /// Enters one more level of recursion, or fails at the limit. The caller must decrement `depth` afterward.
     fn deeper(&mut self) -> Outcome<()> {
-        if self.depth == DEEPEST {
+        if self.depth == MAX_DEPTH {
             let says = "maximum recursion depth exceeded. The limit here is about 60 calls";
             return self.abort("RecursionError", says);
         }
@@ -287,9 +287,9 @@ impl<'a> Run<'a> {
     fn block_from(&mut self, body: &[Statement], mut index: usize, frame: &mut Frame) -> Outcome<Flow> {
         self.deeper()?;
         while let Some(statement) = body.get(index) {
-            self.reach(statement.line);
+            self.set_line(statement.line);
             self.trace_line(frame, matches!(statement.kind, Kind::Expression(_)));
-            let flow = self.work(1).and_then(|()| self.statement(&statement.kind, frame));
+            let flow = self.charge_steps(1).and_then(|()| self.statement(&statement.kind, frame));
             if !matches!(flow, Ok(Flow::Next)) {
                 self.depth -= 1;
                 return Ok(self.mark(flow?, index));
@@ -327,7 +327,7 @@ impl<'a> Run<'a> {
             }
             Kind::If(branches, otherwise) => {
                 for (index, (condition, body, line)) in branches.iter().enumerate() {
-                    self.reach(*line);
+                    self.set_line(*line);
                     if index > 0 {
                         self.trace_line(frame, false);
                     }
@@ -406,7 +406,7 @@ impl<'a> Run<'a> {
             }
             flow = self.block(body, frame)?;
             self.loop_back(line, &flow, frame);
-            self.work(1)?;
+            self.charge_steps(1)?;
         }
         Ok(if matches!(flow, Flow::Break) { Flow::Next } else { self.mark(flow, 0) })
     }

@@ -68,7 +68,7 @@ pub(super) fn whole(operator: Operator, a: i64, b: i64) -> Option<i64> {
 }
 
 /// Formats a float like Python's `repr()`, with the fewest digits that round-trip.
-pub(crate) fn written(number: f64) -> String {
+pub(crate) fn float_repr(number: f64) -> String {
     if number.is_nan() {
         return "nan".into();
     }

@@ -74,7 +74,7 @@ impl Run<'_> {
             (BitOr | BitAnd | BitXor | Subtract, .., first, second) => match (first, second) {
                 (Some(Object::Set(first)), Some(Object::Set(second))) => {
                     let (cost, set) = ((first.len() + second.len()) as u64 / 8, sets(operator, first, second));
-                    self.work(cost).and_then(|()| self.new_object(Object::Set(set)))
+                    self.charge_steps(cost).and_then(|()| self.new_object(Object::Set(set)))
                 }
                 (Some(Object::View(_, part)), _) | (_, Some(Object::View(_, part))) if *part != Part::Value => {
                     self.combine_view(operator, a, b)

@@ -21,7 +21,7 @@ impl Run<'_> {
     pub(super) fn match_statement(&mut self, subject: &Expr, cases: &[Case], frame: &mut Frame) -> Outcome<Flow> {
         let subject = self.expression(subject, frame)?;
         for (index, case) in cases.iter().enumerate() {
-            self.reach(case.line);
+            self.set_line(case.line);
             self.trace_line(frame, false);
             let mut matcher = Matcher { run: self, frame, captures: Vec::new() };
             if !matcher.matches(&case.pattern, &subject)? {
@@ -40,7 +40,7 @@ impl Run<'_> {
 
 impl Matcher<'_, '_> {
     fn matches(&mut self, pattern: &Pattern, subject: &Value) -> Outcome<bool> {
-        self.run.work(1)?;
+        self.run.charge_steps(1)?;
         self.run.deeper()?;
         let matches = self.test(pattern, subject);
         self.run.depth -= 1;

@@ -6,31 +6,31 @@ use crate::value::{Object, Value, short_name};
 
 impl Run<'_> {
     /// Returns `str(value)`.
-    pub fn written(&mut self, value: &Value) -> Outcome<String> {
-        match (self.shown(value, "__str__", &[])?, self.memory.unwrapped(value)) {
+    pub fn str_of(&mut self, value: &Value) -> Outcome<String> {
+        match (self.call_text_method(value, "__str__", &[])?, self.memory.unwrapped(value)) {
             (Some(text), _) => Ok(text),
-            (_, Value::Text(text)) => self.work(text.len() as u64 / 256).map(|()| text.to_string()),
-            _ => self.quoted(value),
+            (_, Value::Text(text)) => self.charge_steps(text.len() as u64 / 256).map(|()| text.to_string()),
+            _ => self.repr(value),
         }
     }
 
     /// Calls a special method that must return a string, if `value` has it.
-    pub fn shown(&mut self, value: &Value, method: &str, arguments: &[&Value]) -> Outcome<Option<String>> {
+    pub fn call_text_method(&mut self, value: &Value, method: &str, arguments: &[&Value]) -> Outcome<Option<String>> {
         match self.call_special(value, method, arguments)?.map(|text| self.memory.unwrapped(&text)) {
             None => Ok(None),
-            Some(Value::Text(text)) => self.work(text.len() as u64 / 128).map(|()| Some(text.to_string())),
+            Some(Value::Text(text)) => self.charge_steps(text.len() as u64 / 128).map(|()| Some(text.to_string())),
             Some(other) => self.type_error(&format!("{method} returned non-string (type {{}})"), &[&other]),
         }
     }
 
     /// Returns `repr(value)`.
-    pub fn quoted(&mut self, value: &Value) -> Outcome<String> {
-        self.work(1 + u64::from(value.weight()) / 8)?;
+    pub fn repr(&mut self, value: &Value) -> Outcome<String> {
+        self.charge_steps(1 + u64::from(value.weight()) / 8)?;
         Ok(match value {
             Value::Bool(truth) => if *truth { "True" } else { "False" }.into(),
             Value::Int(number) => number.to_string(),
-            Value::Float(number) => numbers::written(*number),
-            Value::Text(string) => quoted(string),
+            Value::Float(number) => numbers::float_repr(*number),
+            Value::Text(string) => string_repr(string),
             Value::Bytes(bytes) => bytes_repr(bytes),
             Value::Tuple(tuple) => self.write_row(value, "(", if tuple.values.len() == 1 { ",)" } else { ")" })?,
             Value::Object(place) if self.printing.contains(place) => match self.memory.object(value) {
@@ -51,7 +51,7 @@ impl Run<'_> {
     }
 
     fn write_object(&mut self, value: &Value) -> Outcome<String> {
-        if let Some(text) = self.shown(value, "__repr__", &[])? {
+        if let Some(text) = self.call_text_method(value, "__repr__", &[])? {
             return Ok(text);
         }
         let base = self.memory.unwrapped(value);
@@ -65,14 +65,14 @@ impl Run<'_> {
             Some(Object::Dict(entries)) => {
                 let (entries, mut parts) = (entries.clone(), Vec::new());
                 for (key, value) in entries.iter() {
-                    parts.push(self.nested(|run| Ok(run.quoted(&key.value())? + ": " + &run.quoted(value)?))?);
+                    parts.push(self.nested(|run| Ok(run.repr(&key.value())? + ": " + &run.repr(value)?))?);
                 }
                 Ok(match &entries.missing {
                     Value::Unset => format!("{{{}}}", parts.join(", ")),
-                    factory => format!("{name}({}, {{{}}})", self.quoted(factory)?, parts.join(", ")),
+                    factory => format!("{name}({}, {{{}}})", self.repr(factory)?, parts.join(", ")),
                 })
             }
-            None if matches!(value, Value::Object(_)) => self.quoted(&base),
+            None if matches!(value, Value::Object(_)) => self.repr(&base),
             _ => Ok(self.describe(value)),
         }
     }
@@ -102,7 +102,7 @@ impl Run<'_> {
             if place > 0 {
                 text += ", ";
             }
-            text += &self.nested(|run| run.quoted(value))?;
+            text += &self.nested(|run| run.repr(value))?;
         }
         Ok(text + close)
     }
@@ -116,8 +116,8 @@ impl Run<'_> {
             if place > 0 {
                 line += separator.as_deref().unwrap_or(" ");
             }
-            line += &self.written(value)?;
-            self.work((line.len() - before) as u64 / 256)?;
+            line += &self.str_of(value)?;
+            self.charge_steps((line.len() - before) as u64 / 256)?;
         }
         line += end.as_deref().unwrap_or("\n");
         match option("file") {
@@ -128,7 +128,7 @@ impl Run<'_> {
 
     /// Writes to the node's output, which reaches the host when it ends with a newline.
     pub fn output(&mut self, text: &str) -> Outcome<Value> {
-        self.work(text.len() as u64 / 256)?;
+        self.charge_steps(text.len() as u64 / 256)?;
         self.pending_output += text;
         if text.ends_with('\n') {
             self.flush();
@@ -149,7 +149,7 @@ impl Run<'_> {
 }
 
 /// Returns a string as a quoted and escaped Python literal.
-pub(crate) fn quoted(string: &str) -> String {
+pub(crate) fn string_repr(string: &str) -> String {
     let quote = if string.contains('\'') && !string.contains('"') { '"' } else { '\'' };
     let mut text = String::from(quote);
     for ch in string.chars() {
@@ -169,7 +169,7 @@ pub(crate) fn quoted(string: &str) -> String {
 }
 
 pub(crate) fn bytes_repr(bytes: &str) -> String {
-    format!("b{}", ascii(&quoted(bytes)))
+    format!("b{}", ascii(&string_repr(bytes)))
 }
 
 /// Escapes every character outside ASCII.

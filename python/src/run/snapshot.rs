@@ -2,7 +2,7 @@
 //!
 //! Unlike `repr()`, this runs none of the program's code and costs it no steps.
 
-use super::{Run, bytes_repr, quoted, written};
+use super::{Run, bytes_repr, float_repr, string_repr};
 use crate::trace::Change;
 use crate::value::{Dict, Object, Value};
 use std::collections::BTreeMap;
@@ -78,8 +78,8 @@ impl Run<'_> {
             (Value::None | Value::Unset, _) => *text += "None",
             (Value::Bool(truth), _) => *text += if *truth { "True" } else { "False" },
             (Value::Int(number), _) => *text += &number.to_string(),
-            (Value::Float(number), _) => *text += &written(*number),
-            (Value::Text(string), _) => *text += &quoted(&string[..string.floor_char_boundary(2 * MAX_LENGTH)]),
+            (Value::Float(number), _) => *text += &float_repr(*number),
+            (Value::Text(string), _) => *text += &string_repr(&string[..string.floor_char_boundary(2 * MAX_LENGTH)]),
             (Value::Bytes(bytes), _) => *text += &bytes_repr(&bytes[..bytes.floor_char_boundary(2 * MAX_LENGTH)]),
             (Value::Tuple(tuple), _) => {
                 let close = if tuple.values.len() == 1 { ",)" } else { ")" };
@@ -93,7 +93,7 @@ impl Run<'_> {
                 self.write_items(["{", "", "}"], &mut members.keys().map(|key| (None, key.value())), depth, text);
             }
             (_, Some(Object::Dict(dict))) => self.write_items(["{", ": ", "}"], &mut pairs(dict), depth, text),
-            (_, Some(Object::Thing(_))) => self.write_instance(value, depth, text),
+            (_, Some(Object::Instance(_))) => self.write_instance(value, depth, text),
             _ => *text += &self.describe(value),
         }
     }

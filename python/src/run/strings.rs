@@ -13,7 +13,7 @@ impl Run<'_> {
     #[inline(never)]
     pub fn text_method(&mut self, text: &str, name: &str, args: &Args) -> Outcome<Option<Value>> {
         use Value::{Bool, Int, Text};
-        self.work(text.len() as u64 / 32)?;
+        self.charge_steps(text.len() as u64 / 32)?;
         let all = |test: fn(char) -> bool| Bool(!text.is_empty() && text.chars().all(test));
         let offset = |found: Option<usize>| Int(found.map_or(-1, |at| text[..at].chars().count() as i64));
         Ok(Some(match (name, &args[..]) {
@@ -28,7 +28,7 @@ impl Run<'_> {
             }
             ("replace", [old, new] | [old, new, _]) => {
                 let (old, new) = (self.string(old)?, self.string(new)?);
-                let limit = args.get(2).map_or(Ok(-1), |limit| self.count(limit))?;
+                let limit = args.get(2).map_or(Ok(-1), |limit| self.require_int(limit))?;
                 let count = text.matches(&*old).count().min(usize::try_from(limit).unwrap_or(usize::MAX));
                 self.reserve(count as u64 * new.len() as u64 / 16)?;
                 self.text(text.replacen(&*old, &new, count))?
@@ -51,7 +51,7 @@ impl Run<'_> {
                 self.list(text.split(is_space).filter(|part| !part.is_empty()).map(Value::from).collect())?
             }
             ("split", [Text(separator)] | [Text(separator), Int(_)]) if !separator.is_empty() => {
-                let limit = args.get(1).map_or(Ok(-1), |limit| self.count(limit))?;
+                let limit = args.get(1).map_or(Ok(-1), |limit| self.require_int(limit))?;
                 let parts = usize::try_from(limit).unwrap_or(usize::MAX).saturating_add(1);
                 self.list(text.splitn(parts, &**separator).map(Value::from).collect())?
             }
@@ -99,7 +99,7 @@ impl Run<'_> {
         let Value::Bytes(bytes) = value else {
             return self.type_error("a bytes-like object is required, not '{}'", &[value]);
         };
-        self.work(bytes.len() as u64 / 16)?;
+        self.charge_steps(bytes.len() as u64 / 16)?;
         Ok(bytes.chars().map(|byte| byte as u8).collect())
     }
 

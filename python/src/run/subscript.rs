@@ -7,7 +7,7 @@ impl Run<'_> {
     pub fn length(&mut self, value: &Value) -> Outcome<i64> {
         Ok(match (value, self.memory.object(value)) {
             (Value::Text(text) | Value::Bytes(text), _) => {
-                self.work(text.len() as u64 / 64)?;
+                self.charge_steps(text.len() as u64 / 64)?;
                 text.chars().count() as i64
             }
             (Value::Tuple(tuple), _) => tuple.values.len() as i64,
@@ -17,7 +17,7 @@ impl Run<'_> {
             (_, Some(Object::Range(range))) => i64::try_from(range.len()).or_else(|_| self.overflow())?,
             _ => match (self.call_special(value, "__len__", &[])?, self.memory.base(value)) {
                 (Some(Value::Int(..0)), _) => self.fail("ValueError", "__len__() should return >= 0")?,
-                (Some(length), _) => self.count(&length)?,
+                (Some(length), _) => self.require_int(&length)?,
                 (_, Some(base)) => self.length(&base)?,
                 _ => self.type_error("object of type '{}' has no len()", &[value])?,
             },
@@ -118,14 +118,14 @@ impl Run<'_> {
         let Some(entries) = self.memory.entries_mut(dict) else { return Ok(None) };
         let Some((index, _, value)) = entries.shift_remove_full(&key) else { return Ok(None) };
         let shifted = entries.len() - index;
-        self.work(shifted as u64 / 64).map(|()| Some(value))
+        self.charge_steps(shifted as u64 / 64).map(|()| Some(value))
     }
 
     /// Removes an item from a list, and returns it.
     pub fn take_item(&mut self, list: &Value, index: &Value, what: &str) -> Outcome<Value> {
         let length = self.length(list)? as u64;
         let position = self.position(list, index, length, what)?;
-        self.work((length - position) / 64)?;
+        self.charge_steps((length - position) / 64)?;
         Ok(self.list_mut(list)?.remove(position as usize))
     }
 
@@ -187,7 +187,7 @@ impl Run<'_> {
             self.select(object, bounds, if values.is_some() { "__setitem__" } else { "__delitem__" })?;
         let (length, count) = (self.length(&list)? as u64, values.as_ref().map_or(0, Vec::len) as u64);
         self.reserve(count)?;
-        self.work(length / 64)?;
+        self.charge_steps(length / 64)?;
         let list = self.list_mut(&list)?;
         if range.step == 1 {
             list.splice(range.start as usize..range.stop.max(range.start) as usize, values.unwrap_or_default());

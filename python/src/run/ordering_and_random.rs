@@ -22,7 +22,7 @@ impl Run<'_> {
             for rows in places.chunks(2 * width) {
                 let (mut first, mut second) = rows.split_at(width.min(rows.len()));
                 while let ([a, ..], [b, ..]) = (first, second) {
-                    self.work(1)?;
+                    self.charge_steps(1)?;
                     let (left, right) = if reverse { (&keys[*a], &keys[*b]) } else { (&keys[*b], &keys[*a]) };
                     let row = if self.compare(Comparison::Less, left, right)? { &mut second } else { &mut first };
                     merged.push(row[0]);
@@ -71,7 +71,7 @@ impl Run<'_> {
     }
 
     pub fn randint(&mut self, args: &[Value]) -> Outcome<Value> {
-        match (self.count(&args[0])?, self.count(&args[1])?) {
+        match (self.require_int(&args[0])?, self.require_int(&args[1])?) {
             (min, max) if min <= max => {
                 let span = i128::from(max) - i128::from(min) + 1;
                 let chosen = (u128::from(self.host.random()) * span as u128) >> 64;
@@ -90,9 +90,9 @@ impl Run<'_> {
         self.entry(source, &Value::Int(index as i64))
     }
 
-    fn mixed(&mut self, source: &Value) -> Outcome<Vec<Value>> {
+    fn shuffled(&mut self, source: &Value) -> Outcome<Vec<Value>> {
         let mut values = self.items(source)?;
-        self.work(values.len() as u64)?;
+        self.charge_steps(values.len() as u64)?;
         for place in (1..values.len()).rev() {
             let other = self.below(place as u64 + 1) as usize;
             values.swap(place, other);
@@ -102,14 +102,14 @@ impl Run<'_> {
 
     /// Implements `random.choices`, which draws `k` values with replacement.
     pub fn choices(&mut self, args: &Args) -> Outcome<Value> {
-        let count = args.keyword("k").map_or(Ok(1), |count| self.count(count))?.max(0);
+        let count = args.keyword("k").map_or(Ok(1), |count| self.require_int(count))?.max(0);
         self.charge_memory(count.min(u32::MAX.into()) as u32)?;
         let chosen = (0..count).map(|_| self.choice(&args[0])).collect::<Outcome<_>>()?;
         self.list(chosen)
     }
 
     pub fn uniform(&mut self, args: &[Value]) -> Outcome<Value> {
-        let (min, max) = (self.real(&args[0])?, self.real(&args[1])?);
+        let (min, max) = (self.require_float(&args[0])?, self.require_float(&args[1])?);
         let share = (self.host.random() >> 11) as f64 / (1_u64 << 53) as f64;
         Ok(Value::Float(min + (max - min) * share))
     }
@@ -122,8 +122,8 @@ impl Run<'_> {
         if !matches!(population, None | Some(Object::List(_) | Object::Range(_))) {
             return self.fail("TypeError", "Population must be a sequence.  For dicts or sets, use sorted(d).");
         }
-        let mut values = self.mixed(&args[0])?;
-        match usize::try_from(self.count(count)?).ok() {
+        let mut values = self.shuffled(&args[0])?;
+        match usize::try_from(self.require_int(count)?).ok() {
             Some(count) if count <= values.len() => {
                 values.truncate(count);
                 self.list(values)
@@ -133,14 +133,14 @@ impl Run<'_> {
     }
 
     pub fn shuffle(&mut self, list: &Value) -> Outcome<Value> {
-        *self.list_mut(&self.memory.unwrapped(list))? = self.mixed(list)?;
+        *self.list_mut(&self.memory.unwrapped(list))? = self.shuffled(list)?;
         Ok(Value::None)
     }
 
     pub fn random_peers(&mut self, count: &Value) -> Outcome<Value> {
-        let count = self.count(count)?.clamp(0, i32::MAX.into());
+        let count = self.require_int(count)?.clamp(0, i32::MAX.into());
         let peers = self.host.peers(count as usize);
-        self.work(peers.len() as u64 / 4)?;
+        self.charge_steps(peers.len() as u64 / 4)?;
         self.list(peers.into_iter().map(Value::Int).collect())
     }
 
@@ -148,7 +148,7 @@ impl Run<'_> {
         let Some(to) = whole(&self.memory.unwrapped(&args[0])) else {
             return self.type_error("send() argument 1 must be a peer's number, not {}", &[&args[0]]);
         };
-        let message = self.outward(&args[1])?;
+        let message = self.copy_out(&args[1])?;
         let copy = self.tracer.is_some().then(|| (to, message.clone()));
         if let Err(says) = self.host.send(to, message) {
             return self.fail("ValueError", says);

@@ -6,16 +6,20 @@ use crate::export::{Export, NoCopy, Purpose};
 use crate::value::{Dict, Object, Value};
 
 /// The maximum size of a message, in values.
-const LONGEST: u32 = 20_000;
+const MAX_MESSAGE_VALUES: u32 = 20_000;
 
 impl Run<'_> {
     /// Copies a value out of the memory.
-    pub fn outward(&mut self, value: &Value) -> Outcome<Data> {
+    pub fn copy_out(&mut self, value: &Value) -> Outcome<Data> {
         loop {
-            let mut export =
-                Export { memory: self.memory, library: self.library, purpose: Purpose::Message, left: LONGEST };
+            let mut export = Export {
+                memory: self.memory,
+                library: self.library,
+                purpose: Purpose::Message,
+                left: MAX_MESSAGE_VALUES,
+            };
             let copy = export.copy(value, 0);
-            self.work(u64::from(LONGEST - export.left) / 8)?;
+            self.charge_steps(u64::from(MAX_MESSAGE_VALUES - export.left) / 8)?;
             match copy {
                 Ok(data) => return Ok(data),
                 Err(NoCopy::Pending(iterator)) => {
@@ -24,7 +28,8 @@ impl Run<'_> {
                     self.swap_state(&iterator, &mut Iter::over(values));
                 }
                 Err(NoCopy::TooLong) => {
-                    return self.abort("ValueError", &format!("message too long: the limit is {LONGEST} values"));
+                    return self
+                        .abort("ValueError", &format!("message too long: the limit is {MAX_MESSAGE_VALUES} values"));
                 }
                 Err(NoCopy::TooDeep) => return self.abort("ValueError", "message too deeply nested, or circular"),
                 Err(NoCopy::Opaque(part)) => {
@@ -40,7 +45,7 @@ impl Run<'_> {
         if let ("bytes", Data::Text(bytes)) = (name, base) {
             return self.bytes(&bytes.chars().map(|byte| byte as u8).collect::<Vec<_>>());
         }
-        let (class, base) = (self.library.find_class(self.memory, name), self.inward(base)?);
+        let (class, base) = (self.library.find_class(self.memory, name), self.copy_in(base)?);
         if self.lookup(&class, "__members__").is_some() {
             return self.call(&class, Args::of(&[&base]));
         }
@@ -49,14 +54,14 @@ impl Run<'_> {
         }
         let instance = self.new_instance(class, if matches!(base, Value::None) { Value::Unset } else { base })?;
         for [name, value] in attributes {
-            let (name, value) = (self.inward(name)?, self.inward(value)?);
+            let (name, value) = (self.copy_in(name)?, self.copy_in(value)?);
             self.store_attribute(&instance, &self.string(&name)?, value)?;
         }
         Ok(instance)
     }
 
     /// Copies data into the memory.
-    pub fn inward(&mut self, data: &Data) -> Outcome<Value> {
+    pub fn copy_in(&mut self, data: &Data) -> Outcome<Value> {
         match data {
             Data::None => Ok(Value::None),
             Data::Bool(truth) => Ok(Value::Bool(*truth)),
@@ -67,30 +72,30 @@ impl Run<'_> {
                 self.rebuild(class, base, attributes)
             }
             Data::Tuple(parts) => {
-                let parts = self.all_inward(parts)?;
+                let parts = self.copy_all_in(parts)?;
                 self.tuple(parts)
             }
             Data::List(parts) => {
-                let parts = self.all_inward(parts)?;
+                let parts = self.copy_all_in(parts)?;
                 self.list(parts)
             }
             Data::Set(parts) => {
-                let parts = self.all_inward(parts)?;
+                let parts = self.copy_all_in(parts)?;
                 self.set_of(parts)
             }
             Data::Dict(entries) => {
                 let mut dict = Dict::default();
                 dict.reserve(entries.len());
                 for (key, value) in entries.iter() {
-                    let key = self.inward(key)?;
-                    dict.insert(self.key(key)?, self.inward(value)?);
+                    let key = self.copy_in(key)?;
+                    dict.insert(self.key(key)?, self.copy_in(value)?);
                 }
                 self.new_object(Object::Dict(dict))
             }
         }
     }
 
-    fn all_inward(&mut self, parts: &[Data]) -> Outcome<Vec<Value>> {
-        parts.iter().map(|part| self.inward(part)).collect()
+    fn copy_all_in(&mut self, parts: &[Data]) -> Outcome<Vec<Value>> {
+        parts.iter().map(|part| self.copy_in(part)).collect()
     }
 }
