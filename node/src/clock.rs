@@ -25,7 +25,7 @@ impl Clock {
 }
 
 /// Returns an RNG seed mixed from the current time and the process ID.
-pub fn luck() -> u64 {
+pub fn rng_seed() -> u64 {
     let now = SystemTime::now().duration_since(UNIX_EPOCH).unwrap_or_default();
     dice::mix(now.as_nanos() as u64 ^ u64::from(std::process::id()) << 32)
 }

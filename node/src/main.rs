@@ -8,16 +8,16 @@ macro_rules! say {
     }};
 }
 
+mod address_book;
 mod args;
-mod book;
 mod class;
 mod clock;
-mod door;
+mod header;
 mod http;
-mod letter;
 mod page;
 mod process;
 mod protocols;
+mod routes;
 mod startup;
 mod up;
 

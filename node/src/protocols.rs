@@ -32,7 +32,7 @@ mod tests {
     use std::collections::BTreeMap;
 
     const NODES: u32 = 6;
-    const LETTERS: usize = 4_000;
+    const MESSAGES: usize = 4_000;
 
     fn cluster(entry: &Entry, knobs: &[(&str, &str)]) -> Vec<Box<dyn Member>> {
         let knobs = knobs.iter().map(|(name, value)| (name.to_string(), value.to_string())).collect::<BTreeMap<_, _>>();
@@ -45,21 +45,21 @@ mod tests {
         (1..=NODES).map(member).collect()
     }
 
-    /// Returns a corrupted copy of `letter`, with a few bytes changed, removed or appended.
-    fn garbled(letter: &[u8], dice: &mut Dice) -> Vec<u8> {
-        let mut letter = letter.to_vec();
+    /// Returns a corrupted copy of `message`, with a few bytes changed, removed or appended.
+    fn garbled(message: &[u8], dice: &mut Dice) -> Vec<u8> {
+        let mut message = message.to_vec();
         for _ in 0..=dice.below(3) {
-            let place = dice.below(letter.len() as u32 + 1) as usize;
-            match (letter.get_mut(place), dice.below(8)) {
-                (Some(_), 0) => letter.truncate(place),
+            let place = dice.below(message.len() as u32 + 1) as usize;
+            match (message.get_mut(place), dice.below(8)) {
+                (Some(_), 0) => message.truncate(place),
                 // Extreme values are the most likely to break the handling of numbers.
                 (Some(byte), 1) => *byte = 0xff,
                 (Some(byte), 2) => *byte = 0,
                 (Some(byte), _) => *byte ^= 1 << dice.below(8),
-                (None, _) => letter.push(dice.bits() as u8),
+                (None, _) => message.push(dice.bits() as u8),
             }
         }
-        letter
+        message
     }
 
     /// Runs a cluster while feeding node 1 corrupted copies of earlier messages. The node must not panic.
@@ -72,7 +72,7 @@ mod tests {
             Times { wall: at, steady: at }
         };
         cluster.iter_mut().for_each(|member| member.start(now(0), Start::First));
-        for step in 0..LETTERS {
+        for step in 0..MESSAGES {
             for node in 0..cluster.len() {
                 cluster[node].wake(now(step));
                 if (step + node) % 97 == 0 {
@@ -89,13 +89,17 @@ mod tests {
                 }
             }
             if !said.is_empty() {
-                let letter = garbled(&said[dice.below(said.len() as u32) as usize], &mut dice);
+                let message = garbled(&said[dice.below(said.len() as u32) as usize], &mut dice);
                 let from = NodeId::new(2 + dice.below(NODES - 1));
-                taken += usize::from(cluster[0].hear(now(step), from, &letter).is_some());
+                taken += usize::from(cluster[0].hear(now(step), from, &message).is_some());
             }
         }
         // The test is meaningless unless enough corrupted messages can still be decoded.
-        assert!(taken > LETTERS / 20, "{}: only {taken} of {LETTERS} garbled messages could be read", entry.info.name);
+        assert!(
+            taken > MESSAGES / 20,
+            "{}: only {taken} of {MESSAGES} garbled messages could be read",
+            entry.info.name
+        );
         let known = cluster[0].view().known.len();
         assert!(known <= 1 + NODES as usize, "{}: {known} writers in a cluster of {NODES}", entry.info.name);
     }

@@ -1,7 +1,7 @@
 //! The steps of starting a node that can fail, with their error messages.
 
+use crate::address_book::AddressBook;
 use crate::args::{ClusterArgs, read_program};
-use crate::book::Book;
 use crate::clock::Clock;
 use crate::protocols::PROTOCOLS;
 use gossip_workshop::member::{Entry, Member, Wish};
@@ -38,12 +38,12 @@ pub fn explain_problems(problems: Problems) -> String {
 pub fn open_node(
     args: &ClusterArgs,
     me: NodeId,
-    book: &Book,
+    address_book: &AddressBook,
     seed: u64,
 ) -> Result<(Entry, Settings, Box<dyn Member>), String> {
     let protocol = if args.program.is_some() { "program" } else { &args.protocol };
     let entry = PROTOCOLS.iter().find(|entry| entry.info.name == protocol).ok_or("Unknown protocol.")?;
-    let setup = setup(args, entry, me.number(), book)?;
+    let setup = setup(args, entry, me.number(), address_book)?;
     let (settings, node) = entry.open(&setup, me, seed).map_err(explain_problems)?;
     Ok((*entry, settings, node))
 }
@@ -59,14 +59,14 @@ pub fn dry_run(node: &dyn Member) -> Result<(), String> {
 }
 
 /// Builds this node's setup. It adds no simulated latency or loss unless `--set` asks for it.
-fn setup(args: &ClusterArgs, entry: &Entry, me: u32, book: &Book) -> Result<Setup, String> {
-    let nodes = book.all().keys().copied().chain([me, args.nodes]).max().unwrap_or(me);
+fn setup(args: &ClusterArgs, entry: &Entry, me: u32, address_book: &AddressBook) -> Result<Setup, String> {
+    let nodes = address_book.all().keys().copied().chain([me, args.nodes]).max().unwrap_or(me);
     let mut knobs = BTreeMap::from([("latency".to_string(), "0ms".to_string())]);
     if entry.has_members() {
         knobs.insert("absent".into(), (nodes - 1).to_string());
     }
     knobs.extend(args.set.iter().cloned());
-    let neighbors: Vec<String> = book.all().keys().map(u32::to_string).collect();
+    let neighbors: Vec<String> = address_book.all().keys().map(u32::to_string).collect();
     // Membership protocols discover their peers, so they are not limited to the configured neighbors.
     let topology = if entry.has_members() { "mesh".into() } else { format!("lists {me}:{}", neighbors.join(",")) };
     Ok(Setup {

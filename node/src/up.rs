@@ -1,7 +1,7 @@
 //! `gossip-node up`: runs a local cluster with one process per node.
 
+use crate::address_book::{AddressBook, local_address, local_url};
 use crate::args::UpArgs;
-use crate::book::{Book, local_address, local_url};
 use crate::page::Page;
 use crate::{clock, startup};
 use gossip_workshop::protocol::NodeId;
@@ -75,8 +75,8 @@ pub fn up(args: &UpArgs) -> Result<(), String> {
 fn check(args: &UpArgs, last_port: u16) -> Result<(), String> {
     Page::find(args.cluster.page.as_deref())?;
     let neighbors: Vec<String> = (args.port..=last_port).skip(1).map(|port| port.to_string()).collect();
-    let book = Book::read(1, args.cluster.host, args.port, &neighbors)?;
-    let (_, _, node) = startup::open_node(&args.cluster, NodeId::new(1), &book, clock::luck())?;
+    let address_book = AddressBook::read(1, args.cluster.host, args.port, &neighbors)?;
+    let (_, _, node) = startup::open_node(&args.cluster, NodeId::new(1), &address_book, clock::rng_seed())?;
     startup::dry_run(&*node)
 }
 

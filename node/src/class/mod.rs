@@ -8,11 +8,11 @@
 //! Every request needs either the phones' token or the projector's. Each phone also identifies itself with a key that
 //! it generates, so that it cannot impersonate another.
 
+mod participant;
 mod room;
-mod seat;
 
+use crate::address_book::local_url;
 use crate::args::ClassArgs;
-use crate::book::local_url;
 use crate::http::{self, Answer, Reply, Request};
 use crate::page::Page;
 use crate::startup;
@@ -102,7 +102,7 @@ async fn answer(request: Request, from: IpAddr, shared: Arc<(Page, Tokens)>, roo
     let asked = match (request.method.as_str(), is_phone, what) {
         ("GET", true, "") => return Reply::Answer(page.read("data-phone")),
         ("GET", false, "") => return Reply::Answer(page.read("data-node data-class")),
-        ("GET", true, "hear") if (16..=64).contains(&key.len()) => Asked::Seat(key.into(), from, reply),
+        ("GET", true, "hear") if (16..=64).contains(&key.len()) => Asked::Join(key.into(), from, reply),
         ("POST", true, "say") if request.body.len() <= LONGEST => Asked::Said(key.into(), text(), reply),
         ("GET", false, "events") => Asked::Watch(reply),
         ("POST", false, "command") => Asked::Command(text(), reply),

@@ -1,6 +1,6 @@
 //! Relays messages between the nodes of a class, and streams their events to the projector.
 
-use super::seat::{Road, Seat};
+use super::participant::{Participant, Transport};
 use crate::args::{ClassArgs, read_program};
 use crate::clock::{self, Clock};
 use crate::http::{Answer, Reply, ServerEvent};
@@ -23,13 +23,13 @@ use tokio::sync::mpsc;
 use tokio::sync::oneshot::Sender;
 
 /// The maximum number of nodes in a class.
-const SEATS: usize = 128;
+const MAX_PARTICIPANTS: usize = 128;
 /// The maximum number of phones from one IP address. Many may share a router, but one client must not take every slot.
-const FROM_ONE: usize = SEATS / 2;
+const FROM_ONE: usize = MAX_PARTICIPANTS / 2;
 /// The minimum number of nodes that the projector lays out. The layout doubles as the class grows.
 const LEAST_SIZE: usize = 8;
 /// The maximum number of lines queued for a client. Beyond it, a phone loses lines and a projector is disconnected.
-const MOST_UNREAD: usize = 2_000;
+const MAX_QUEUED_LINES: usize = 2_000;
 /// How often each phone is sent its status as the other nodes see it, in microseconds.
 const GLANCE: u64 = 300_000;
 /// The version of the event stream format. Increment it for any change that an older page would misread.
@@ -38,7 +38,7 @@ const VERSION: u32 = 1;
 /// A request from the HTTP server, with the channel for its reply.
 pub enum Asked {
     /// A phone with this key joins or reconnects.
-    Seat(String, IpAddr, Sender<Reply>),
+    Join(String, IpAddr, Sender<Reply>),
     /// The phone with this key posts lines of output from its node.
     Said(String, String, Sender<Reply>),
     Watch(Sender<Reply>),
@@ -47,7 +47,7 @@ pub enum Asked {
 }
 
 /// A message in flight between two nodes.
-struct Letter {
+struct InFlightMessage {
     from: u32,
     to: u32,
     text: String,
@@ -58,17 +58,17 @@ pub struct Room {
     /// The URLs at which phones can join.
     links: Vec<String>,
     /// The participants. Node N is at index N - 1.
-    seats: Vec<Seat>,
+    participants: Vec<Participant>,
     setup: Setup,
     /// Whether the protocol has a failure detector.
     believes: bool,
     settings: Settings,
     network: Network,
     clock: Clock,
-    luck: u64,
-    letters: u64,
+    rng_seed: u64,
+    message_count: u64,
     /// Delayed messages, by arrival time and sequence number.
-    held: BTreeMap<(u64, u64), Letter>,
+    held: BTreeMap<(u64, u64), InFlightMessage>,
     last_sent: u64,
     glanced: u64,
     /// The recording of all events that nodes reported. `befell` lists the kills, restarts, partitions and heals as
@@ -82,15 +82,16 @@ impl Room {
     pub fn new(args: &ClassArgs, links: Vec<String>) -> Result<Self, String> {
         let protocol = if args.program.is_some() { "program" } else { "swim" }.to_string();
         let program = read_program(args.program.as_deref())?;
-        let mut setup = Setup { protocol, nodes: SEATS.to_string(), seed: "1".into(), program, ..Setup::default() };
+        let mut setup =
+            Setup { protocol, nodes: MAX_PARTICIPANTS.to_string(), seed: "1".into(), program, ..Setup::default() };
         let protocol = relayed::protocol(&setup);
         if protocol.has_members() {
-            setup.knobs.insert(ABSENT.name.into(), (SEATS - 1).to_string());
+            setup.knobs.insert(ABSENT.name.into(), (MAX_PARTICIPANTS - 1).to_string());
         }
         setup.knobs.insert("latency".into(), "0ms".into());
         setup.knobs.extend(args.set.iter().cloned());
-        let luck = clock::luck();
-        let (settings, node) = protocol.open(&setup, NodeId::new(1), luck).map_err(startup::explain_problems)?;
+        let rng_seed = clock::rng_seed();
+        let (settings, node) = protocol.open(&setup, NodeId::new(1), rng_seed).map_err(startup::explain_problems)?;
         startup::dry_run(&*node)?;
         let clock = Clock::start();
         let mut record = format!("since {}\n{}", clock.since, if node.believes() { "believes\n" } else { "" });
@@ -101,14 +102,14 @@ impl Room {
         }
         let mut room = Self {
             links,
-            seats: Vec::new(),
+            participants: Vec::new(),
             network: Network::new(&settings),
             setup,
             believes: node.believes(),
             settings,
             clock,
-            luck: dice::key(luck, Purpose::Network),
-            letters: 0,
+            rng_seed: dice::key(rng_seed, Purpose::Network),
+            message_count: 0,
             held: BTreeMap::new(),
             last_sent: 0,
             glanced: 0,
@@ -117,7 +118,7 @@ impl Room {
             projectors: Vec::new(),
         };
         for number in 1..=args.awake {
-            room.seats.push(Seat::new(String::new(), Ipv4Addr::LOCALHOST.into(), Road::None));
+            room.participants.push(Participant::new(String::new(), Ipv4Addr::LOCALHOST.into(), Transport::None));
             room.start_here(number);
         }
         Ok(room)
@@ -126,18 +127,21 @@ impl Room {
     pub fn live(&mut self, inbox: &Receiver<Asked>) {
         loop {
             match inbox.recv_timeout(self.rest()) {
-                Ok(Asked::Seat(key, from, reply)) => _ = reply.send(self.seat(key, from)),
+                Ok(Asked::Join(key, from, reply)) => _ = reply.send(self.admit(key, from)),
                 Ok(Asked::Said(key, text, reply)) => {
-                    let seat = self.seats.iter().position(|seat| seat.key == key && !key.is_empty());
-                    seat.into_iter().for_each(|index| self.said(index as u32 + 1, &text));
-                    _ = reply.send(done(seat.map(|_| ()).ok_or("This phone has not joined the class.".into())));
+                    let index =
+                        self.participants.iter().position(|participant| participant.key == key && !key.is_empty());
+                    if let Some(index) = index {
+                        self.said(index as u32 + 1, &text);
+                    }
+                    _ = reply.send(done(index.map(|_| ()).ok_or("This phone has not joined the class.".into())));
                 }
                 Ok(Asked::Watch(reply)) => {
-                    let (projector, news) = mpsc::channel(MOST_UNREAD);
+                    let (projector, news) = mpsc::channel(MAX_QUEUED_LINES);
                     self.projectors.push(projector);
                     _ = reply.send(Reply::Stream(self.hello().to_string(), news));
                 }
-                Ok(Asked::Command(text, reply)) => _ = reply.send(done(self.obey(&text))),
+                Ok(Asked::Command(text, reply)) => _ = reply.send(done(self.apply_command(&text))),
                 Err(RecvTimeoutError::Timeout) => {}
                 Err(RecvTimeoutError::Disconnected) => return,
             }
@@ -147,8 +151,8 @@ impl Room {
 
     /// Returns the time until the next timer, delayed message or status update is due.
     fn rest(&self) -> Duration {
-        let here = self.seats.iter().filter_map(|seat| match &seat.road {
-            Road::Here(node) if seat.is_up => node.due(),
+        let here = self.participants.iter().filter_map(|participant| match &participant.transport {
+            Transport::Here(node) if participant.is_up => node.due(),
             _ => None,
         });
         let next = here.chain(self.held.keys().map(|(at, _)| *at).next()).min().unwrap_or(u64::MAX);
@@ -160,14 +164,14 @@ impl Room {
     fn go_on(&mut self) {
         let now = self.clock.now();
         while let Some(first) = self.held.first_entry().filter(|first| first.key().0 <= now.steady.micros()) {
-            let letter = first.remove();
-            self.deliver(&letter);
+            let message = first.remove();
+            self.deliver(&message);
         }
         loop {
             let mut said = Vec::new();
-            for (seat, number) in self.seats.iter_mut().zip(1..) {
-                seat.hear_time(now);
-                if let Road::Here(node) = &mut seat.road {
+            for (participant, number) in self.participants.iter_mut().zip(1..) {
+                participant.hear_time(now);
+                if let Transport::Here(node) = &mut participant.transport {
                     said.push((number, node.said()));
                 }
             }
@@ -185,57 +189,68 @@ impl Room {
 
     /// Gives a phone its previous slot, a new one, or, if the class is full, an abandoned one. Returns its event
     /// stream.
-    fn seat(&mut self, key: String, from: IpAddr) -> Reply {
+    fn admit(&mut self, key: String, from: IpAddr) -> Reply {
         // The reply when the class is full. The phone shows a notice and retries.
         let refuse = || Reply::Stream(json!({ "full": true }).to_string(), mpsc::channel(1).1);
-        let (phone, letters) = mpsc::channel(MOST_UNREAD);
-        let own = self.seats.iter().position(|seat| seat.key == key);
+        let (phone, stream) = mpsc::channel(MAX_QUEUED_LINES);
+        let own = self.participants.iter().position(|participant| participant.key == key);
         let index = match own {
             Some(index) => index,
             None => {
-                let crowd = self.seats.iter().filter(|seat| seat.from == from && matches!(seat.road, Road::Phone(_)));
+                let crowd = self.participants.iter().filter(|participant| {
+                    participant.from == from && matches!(participant.transport, Transport::Phone(_))
+                });
                 if !from.is_loopback() && crowd.count() >= FROM_ONE {
                     return refuse();
                 }
-                let seat = Seat::new(key, from, Road::None);
-                if self.seats.len() < SEATS {
-                    self.seats.push(seat);
-                    self.seats.len() - 1
+                let participant = Participant::new(key, from, Transport::None);
+                if self.participants.len() < MAX_PARTICIPANTS {
+                    self.participants.push(participant);
+                    self.participants.len() - 1
                 } else {
-                    let left = self.seats.iter().position(|seat| matches!(seat.road, Road::None));
+                    let left = self
+                        .participants
+                        .iter()
+                        .position(|participant| matches!(participant.transport, Transport::None));
                     let Some(index) = left else { return refuse() };
-                    self.seats[index] = seat;
+                    self.participants[index] = participant;
                     index
                 }
             }
         };
-        self.seats[index].connect(phone);
+        self.participants[index].connect(phone);
         let number = index as u32 + 1;
-        let door = self.door(number);
+        let seed_node = self.seed_node(number);
         if own.is_none() {
             self.tell(&self.faces().to_string());
             self.count();
         }
-        let hello = json!({ "version": VERSION, "number": number, "door": door, "setup": self.setup, "name": self.seats[index].name, "believes": self.believes });
-        Reply::Stream(hello.to_string(), letters)
+        let hello = json!({
+            "version": VERSION, "number": number, "door": seed_node, "setup": self.setup,
+            "name": self.participants[index].name, "believes": self.believes,
+        });
+        Reply::Stream(hello.to_string(), stream)
     }
 
     /// Sends the current class size to every node.
     fn count(&mut self) {
-        let (now, room) = (self.clock.now(), format!("room {}", self.seats.len()));
-        self.seats.iter_mut().for_each(|seat| seat.hear(now, &room));
+        let (now, line) = (self.clock.now(), format!("room {}", self.participants.len()));
+        self.participants.iter_mut().for_each(|participant| participant.hear(now, &line));
     }
 
     /// Returns a running node through which node `number` can join, or 0 if there is none.
-    fn door(&self, number: u32) -> u32 {
-        (1..).zip(&self.seats).find(|(other, seat)| seat.is_up && *other != number).map_or(0, |(other, _)| other)
+    fn seed_node(&self, number: u32) -> u32 {
+        (1..)
+            .zip(&self.participants)
+            .find(|(other, participant)| participant.is_up && *other != number)
+            .map_or(0, |(other, _)| other)
     }
 
     fn said(&mut self, number: u32, text: &str) {
         for line in text.lines() {
             let now = self.clock.now();
-            let seat = &mut self.seats[number as usize - 1];
-            if !matches!(seat.road, Road::Here(_)) && !seat.may_say(now, line) {
+            let participant = &mut self.participants[number as usize - 1];
+            if !matches!(participant.transport, Transport::Here(_)) && !participant.may_say(now, line) {
                 continue;
             }
             match line.split_once(' ').unwrap_or((line, "")) {
@@ -248,10 +263,10 @@ impl Room {
                 ("lives", _) => self.befall("restart", number),
                 ("dies" | "fails", _) => self.befall("kill", number),
                 ("named", name) => {
-                    seat.call(name);
+                    participant.call(name);
                     self.tell(&self.faces().to_string());
                 }
-                _ if seat.is_up => self.take_in(number, line),
+                _ if participant.is_up => self.take_in(number, line),
                 _ => {}
             }
         }
@@ -259,11 +274,11 @@ impl Room {
 
     /// Records that a node has started (`what` is `restart`) or stopped (`kill`), if that changes its state.
     fn befall(&mut self, what: &str, number: u32) {
-        let seat = &mut self.seats[number as usize - 1];
+        let participant = &mut self.participants[number as usize - 1];
         let is_up = what == "restart";
-        if seat.is_up != is_up {
-            seat.is_up = is_up;
-            seat.believes.clear();
+        if participant.is_up != is_up {
+            participant.is_up = is_up;
+            participant.believes.clear();
             self.happen(&format!("{what} {number}"));
         }
     }
@@ -277,60 +292,64 @@ impl Room {
 
     /// Records an event that node `number` reports. If it is a send, relays the message too.
     fn take_in(&mut self, number: u32, line: &str) {
-        let (deed, letter) = line.split_once(['|', '=']).map_or((line, None), |(deed, letter)| (deed, Some(letter)));
+        let (deed, payload) = line.split_once(['|', '=']).map_or((line, None), |(deed, payload)| (deed, Some(payload)));
         // Keep timestamps unique, because they also identify messages.
         self.last_sent = self.clock.now().wall.micros().max(self.last_sent + 1);
         let told = format!("{} {number} {deed}", self.last_sent);
         if !recorded::is_line(&told) {
             return;
         }
-        self.seats[number as usize - 1].note(deed);
+        self.participants[number as usize - 1].note(deed);
         let _ = writeln!(self.record, "{told}");
         self.tell(&told);
         let target = deed.strip_prefix("sends ").and_then(|rest| rest.split(' ').next()?.parse().ok());
-        if let (Some(to), Some(letter)) = (target, letter) {
-            let text = format!("{number} {} {letter}", self.last_sent);
-            self.relay(Letter { from: number, to, text, by_stream: line.as_bytes()[deed.len()] == b'=' });
+        if let (Some(to), Some(payload)) = (target, payload) {
+            let text = format!("{number} {} {payload}", self.last_sent);
+            self.relay(InFlightMessage { from: number, to, text, by_stream: line.as_bytes()[deed.len()] == b'=' });
         }
     }
 
-    fn relay(&mut self, letter: Letter) {
-        if letter.to as usize > self.seats.len() || letter.to == letter.from {
+    fn relay(&mut self, message: InFlightMessage) {
+        if message.to as usize > self.participants.len() || message.to == message.from {
             return;
         }
-        self.letters += 1;
-        let (from, to) = (NodeId::new(letter.from), NodeId::new(letter.to));
-        let mut dice = Dice::at(self.luck, self.letters);
-        match self.network.verdict(from, to, letter.by_stream, &mut dice) {
-            Verdict::Arrives(delay) if delay.micros() == 0 => self.deliver(&letter),
+        self.message_count += 1;
+        let (from, to) = (NodeId::new(message.from), NodeId::new(message.to));
+        let mut dice = Dice::at(self.rng_seed, self.message_count);
+        match self.network.verdict(from, to, message.by_stream, &mut dice) {
+            Verdict::Arrives(delay) if delay.micros() == 0 => self.deliver(&message),
             Verdict::Arrives(delay) => {
                 let arrives = (self.clock.now().steady + delay).micros();
-                self.held.insert((arrives, self.letters), letter);
+                self.held.insert((arrives, self.message_count), message);
             }
             Verdict::Lost(_) | Verdict::Cut | Verdict::Full => {}
         }
     }
 
-    fn deliver(&mut self, letter: &Letter) {
+    fn deliver(&mut self, message: &InFlightMessage) {
         let now = self.clock.now();
-        let target = &mut self.seats[letter.to as usize - 1];
+        let target = &mut self.participants[message.to as usize - 1];
         if target.is_up {
-            target.hear(now, &letter.text);
-        } else if letter.by_stream {
-            self.seats[letter.from as usize - 1].hear(now, &format!("refused {}", letter.to));
+            target.hear(now, &message.text);
+        } else if message.by_stream {
+            self.participants[message.from as usize - 1].hear(now, &format!("refused {}", message.to));
         }
     }
 
     /// Sends each phone its status as the other nodes see it, and marks disconnected phones as killed.
     fn glance(&mut self) {
-        for number in 1..=self.seats.len() as u32 {
-            let others = self.seats.iter().filter(|seat| seat.is_up).filter_map(|seat| seat.believes.get(&number));
+        for number in 1..=self.participants.len() as u32 {
+            let others = self
+                .participants
+                .iter()
+                .filter(|participant| participant.is_up)
+                .filter_map(|participant| participant.believes.get(&number));
             let mut believed = BTreeMap::<&str, u32>::new();
             others.for_each(|belief| *believed.entry(belief).or_default() += 1);
             let believed = json!(believed);
-            let seat = &mut self.seats[number as usize - 1];
-            seat.regard(believed);
-            if matches!(seat.road, Road::None) {
+            let participant = &mut self.participants[number as usize - 1];
+            participant.regard(believed);
+            if matches!(participant.transport, Transport::None) {
                 self.befall("kill", number);
             }
         }
@@ -343,10 +362,10 @@ impl Room {
 
     /// Returns the participants' names, the number of phones, and the number of nodes for the projector to lay out.
     fn faces(&self) -> Value {
-        let named = (1..).zip(&self.seats).filter(|(_, seat)| !seat.name.is_empty());
-        let phones = self.seats.iter().filter(|seat| !seat.key.is_empty()).count();
-        let names: BTreeMap<u32, &str> = named.map(|(number, seat)| (number, &*seat.name)).collect();
-        json!({ "names": names, "size": self.seats.len().next_power_of_two().max(LEAST_SIZE), "phones": phones })
+        let named = (1..).zip(&self.participants).filter(|(_, participant)| !participant.name.is_empty());
+        let phones = self.participants.iter().filter(|participant| !participant.key.is_empty()).count();
+        let names: BTreeMap<u32, &str> = named.map(|(number, participant)| (number, &*participant.name)).collect();
+        json!({ "names": names, "size": self.participants.len().next_power_of_two().max(LEAST_SIZE), "phones": phones })
     }
 
     fn hello(&self) -> Value {
@@ -360,17 +379,18 @@ impl Room {
     /// Starts node `number` in this process.
     fn start_here(&mut self, number: u32) {
         // This cannot fail: `Room::new` has validated the same settings.
-        let Ok(mut node) = Relayed::new(&self.setup, number, clock::luck()) else { return };
-        node.start(self.clock.now(), self.door(number));
-        self.seats[number as usize - 1].road = Road::Here(node.into());
+        let Ok(mut node) = Relayed::new(&self.setup, number, clock::rng_seed()) else { return };
+        node.start(self.clock.now(), self.seed_node(number));
+        self.participants[number as usize - 1].transport = Transport::Here(node.into());
         self.befall("restart", number);
         self.count();
     }
 
-    fn obey(&mut self, text: &str) -> Result<(), String> {
+    fn apply_command(&mut self, text: &str) -> Result<(), String> {
         if let Some(number) = text.strip_prefix("unname ").and_then(|number| number.parse::<usize>().ok()) {
-            let seat = number.checked_sub(1).and_then(|index| self.seats.get_mut(index)).ok_or("No such node.")?;
-            (seat.name, seat.may_be_named) = (String::new(), false);
+            let participant =
+                number.checked_sub(1).and_then(|index| self.participants.get_mut(index)).ok_or("No such node.")?;
+            (participant.name, participant.may_be_named) = (String::new(), false);
             self.tell(&self.faces().to_string());
             return Ok(());
         }
@@ -385,7 +405,7 @@ impl Room {
             }
             Command::Partition(groups) => {
                 let groups = groups.iter().map(|nodes| self.select(nodes, None)).collect::<Result<Vec<_>, _>>()?;
-                self.network.partition(&groups, SEATS as u32);
+                self.network.partition(&groups, MAX_PARTICIPANTS as u32);
                 self.happen(timed.text());
             }
             Command::Heal => {
@@ -402,23 +422,23 @@ impl Room {
     fn order(&mut self, nodes: &Selection, running: bool, order: &str) -> Result<(), String> {
         for node in self.select(nodes, Some(running))? {
             let (number, now) = (node.number(), self.clock.now());
-            match (&self.seats[node.index()].road, order) {
-                (Road::Here(_), "die") => self.befall("kill", number),
-                (Road::Here(_), "live") => self.start_here(number),
-                _ => self.seats[node.index()].hear(now, order),
+            match (&self.participants[node.index()].transport, order) {
+                (Transport::Here(_), "die") => self.befall("kill", number),
+                (Transport::Here(_), "live") => self.start_here(number),
+                _ => self.participants[node.index()].hear(now, order),
             }
         }
         Ok(())
     }
 
     fn select(&self, nodes: &Selection, running: Option<bool>) -> Result<Vec<NodeId>, String> {
-        nodes.check(SEATS as u32, 1).map_err(|problem| problem.message)?;
+        nodes.check(MAX_PARTICIPANTS as u32, 1).map_err(|problem| problem.message)?;
         let fits = |node: NodeId| {
-            let seat = self.seats.get(node.index());
-            running.is_none_or(|running| seat.is_some_and(|seat| seat.is_up == running))
+            let participant = self.participants.get(node.index());
+            running.is_none_or(|running| participant.is_some_and(|participant| participant.is_up == running))
         };
-        let mut dice = Dice::new(self.luck, Purpose::Command, self.clock.now().steady.micros());
-        Ok(nodes.nodes(SEATS as u32, &|_| 1, &fits, &mut dice))
+        let mut dice = Dice::new(self.rng_seed, Purpose::Command, self.clock.now().steady.micros());
+        Ok(nodes.nodes(MAX_PARTICIPANTS as u32, &|_| 1, &fits, &mut dice))
     }
 }
 

@@ -1,9 +1,9 @@
 //! A node's responses to HTTP requests.
 
 use super::foreign::{self, States};
-use super::{MOST_UNREAD, Process, VERSION};
-use crate::door::Question;
+use super::{MAX_QUEUED_LINES, Process, VERSION};
 use crate::http::{Answer, Reply};
+use crate::routes::Question;
 use gossip_workshop::protocol::{Belief, NodeId, Order, Request};
 use gossip_workshop::protocols::recorded::report;
 use serde_json::json;
@@ -23,15 +23,15 @@ impl Process {
             Question::Update => self.update(),
             Question::Leave => self.leave(),
             Question::Gossip(body, from) => self.gossip(&body, from).unwrap_or_else(|error| Answer::refuse(400, error)),
-            Question::Letter(letter) => {
+            Question::Message(message) => {
                 // A TCP connection comes from an arbitrary port, so only the ID in the header identifies the sender.
-                if let Ok((head, body)) = self.open(&letter) {
-                    self.take_in(head.from, head.sent, body);
+                if let Ok((header, body)) = self.split_message(&message) {
+                    self.take_in(header.from, header.sent, body);
                 }
                 Answer::json(&json!({}))
             }
             Question::Watch => {
-                let (watcher, news) = channel(MOST_UNREAD);
+                let (watcher, news) = channel(MAX_QUEUED_LINES);
                 self.watchers.retain(|watcher| !watcher.is_closed());
                 self.watchers.push(watcher);
                 return Reply::Stream(self.hello().to_string(), news);
@@ -45,7 +45,7 @@ impl Process {
         // Until the protocol has started, every peer's status is unknown.
         let belief = |node: &u32| if self.has_begun { self.node.belief(NodeId::new(*node)) } else { Belief::Unknown };
         let of = |node: &u32| report::belief_word(belief(node));
-        let beliefs: BTreeMap<_, _> = self.book.all().keys().map(|node| (node, of(node))).collect();
+        let beliefs: BTreeMap<_, _> = self.address_book.all().keys().map(|node| (node, of(node))).collect();
         let facts: BTreeMap<_, _> = self.node.view().facts.into_iter().collect();
         let protocol = self.entry.info.name;
         json!({ "node_id": self.me, "states": self.states(), "protocol": protocol, "beliefs": beliefs, "facts": facts })
@@ -68,7 +68,8 @@ impl Process {
     /// Returns the `hello` event, which describes this node to a page at the start of an event stream.
     fn hello(&self) -> serde_json::Value {
         let info = self.entry.info;
-        let addresses: BTreeMap<_, _> = self.book.all().iter().map(|(node, at)| (node, at.to_string())).collect();
+        let addresses: BTreeMap<_, _> =
+            self.address_book.all().iter().map(|(node, at)| (node, at.to_string())).collect();
         let now = self.clock.now();
         let missed = if self.is_starting(now.wall.micros()) { &self.startup_events[..] } else { &[] };
         json!({

@@ -81,7 +81,7 @@ impl Process {
     /// book.
     fn may_speak(&self, node: u32) -> bool {
         let is_other = (1..=self.nodes).contains(&node) && node != self.me.number();
-        is_other && (self.neighbors.is_foreign(node) || !self.book.all().contains_key(&node))
+        is_other && (self.neighbors.is_foreign(node) || !self.address_book.all().contains_key(&node))
     }
 
     /// Returns the node that stands in as the sender of anonymous gossip, and so gets the protocol's replies. Logs and
@@ -89,7 +89,7 @@ impl Process {
     pub(super) fn anonymous_sender(&self) -> NodeId {
         let is_live_foreign = |node: &u32| self.neighbors.is_foreign(*node) && self.neighbors.is_up(*node);
         let other = if self.me.number() == 1 { 2 } else { 1 };
-        NodeId::new(self.book.all().keys().copied().find(is_live_foreign).unwrap_or(other))
+        NodeId::new(self.address_book.all().keys().copied().find(is_live_foreign).unwrap_or(other))
     }
 
     /// Reports the versions held by a foreign node (another program that gossips in JSON) on this node's event stream,

@@ -6,13 +6,13 @@ mod foreign;
 mod neighbors;
 mod writes;
 
+use crate::address_book::AddressBook;
 use crate::args::{ClusterArgs, NodeArgs};
-use crate::book::Book;
 use crate::clock::{self, Clock};
-use crate::door::{self, Asked, Question};
+use crate::header::{self, Header};
 use crate::http::{self, Client, ServerEvent};
-use crate::letter::{self, Head};
 use crate::page::Page;
+use crate::routes::{self, Asked, Question};
 use crate::startup;
 use foreign::States;
 use gossip_workshop::dice::{self, Dice, Purpose};
@@ -40,14 +40,14 @@ const STARTUP_MICROS: u64 = 2_000_000;
 const MAX_STARTUP_EVENTS: usize = 256;
 /// The maximum number of received datagrams waiting for the main thread. Further ones are dropped, as by a full socket
 /// buffer.
-const MOST_WAITING: usize = 10_000;
+const MAX_QUEUED_DATAGRAMS: usize = 10_000;
 /// The maximum number of lines queued for an event stream. A client that falls further behind is disconnected.
-const MOST_UNREAD: usize = 10_000;
+const MAX_QUEUED_LINES: usize = 10_000;
 /// The version of the event stream format. Increment it for any change that an older page would misread.
 const VERSION: u32 = 1;
 
 enum Event {
-    Letter(SocketAddr, Vec<u8>),
+    Datagram(SocketAddr, Vec<u8>),
     /// The given node refused a connection.
     Refused(NodeId),
     Asked(Asked),
@@ -62,14 +62,14 @@ pub fn run(args: &NodeArgs) -> Result<(), String> {
     let (port, me) = args.port.zip(args.id).ok_or("Both --port and --id are required.")?;
     let (socket, listener) = startup::listen(args.cluster.host, port)?;
     let page = Page::find(args.cluster.page.as_deref())?;
-    let book = Book::read(me, args.cluster.host, port, &args.neighbors)?;
+    let address_book = AddressBook::read(me, args.cluster.host, port, &args.neighbors)?;
     let (events, inbox) = channel();
     let runtime = http::start_runtime()?;
-    let mut process = Process::new(&args.cluster, me, book, socket, events.clone(), Client(runtime.clone()))?;
-    let (door, page) = (events.clone(), Arc::new(page));
+    let mut process = Process::new(&args.cluster, me, address_book, socket, events.clone(), Client(runtime.clone()))?;
+    let (sender, page) = (events.clone(), Arc::new(page));
     http::serve(&runtime, listener, args.cluster.allow_null_origin, move |request, _| {
-        let door = door.clone();
-        door::answer(request, page.clone(), move |asked| _ = door.send(Event::Asked(asked)))
+        let sender = sender.clone();
+        routes::answer(request, page.clone(), move |asked| _ = sender.send(Event::Asked(asked)))
     })?;
     let reader = process.socket.try_clone().map_err(|error| format!("Cannot read from the UDP socket: {error}."))?;
     let waiting = process.waiting.clone();
@@ -84,16 +84,16 @@ pub fn run(args: &NodeArgs) -> Result<(), String> {
     process.live(&inbox)
 }
 
-fn read(socket: &UdpSocket, letters: &Sender<Event>, waiting: &AtomicUsize) {
-    let mut letter = vec![0; 1 << 16];
+fn read(socket: &UdpSocket, events: &Sender<Event>, waiting: &AtomicUsize) {
+    let mut buffer = vec![0; 1 << 16];
     loop {
         // Some systems report here that an earlier datagram was undeliverable. Keep reading.
-        let Ok((length, from)) = socket.recv_from(&mut letter) else { continue };
-        if waiting.load(Ordering::Relaxed) >= MOST_WAITING {
+        let Ok((length, from)) = socket.recv_from(&mut buffer) else { continue };
+        if waiting.load(Ordering::Relaxed) >= MAX_QUEUED_DATAGRAMS {
             continue;
         }
         waiting.fetch_add(1, Ordering::Relaxed);
-        if letters.send(Event::Letter(from, letter[..length].to_vec())).is_err() {
+        if events.send(Event::Datagram(from, buffer[..length].to_vec())).is_err() {
             return;
         }
     }
@@ -105,15 +105,15 @@ struct Process {
     nodes: u32,
     entry: Entry,
     node: Box<dyn Member>,
-    book: Book,
+    address_book: AddressBook,
     socket: UdpSocket,
     clock: Clock,
     /// Adds the configured loss and latency to outgoing messages.
     network: Network,
-    luck: u64,
+    rng_seed: u64,
     /// The last timestamp issued, in microseconds since 1970. The next one must be greater.
     last_sent: u64,
-    letters: u64,
+    message_count: u64,
     /// The number of received datagrams that the main thread has not handled yet.
     waiting: Arc<AtomicUsize>,
     /// Messages delayed by the configured latency, by departure time and sequence number.
@@ -132,7 +132,7 @@ struct Process {
     /// Whether the message being handled came without a sender.
     is_sender_unknown: bool,
     /// The addresses that have sent invalid datagrams. Each is logged only once.
-    strangers: BTreeSet<SocketAddr>,
+    invalid_senders: BTreeSet<SocketAddr>,
     events: Sender<Event>,
     client: Client,
     /// HTTP requests that arrived before the protocol started, and are answered once it has.
@@ -149,26 +149,26 @@ impl Process {
     fn new(
         args: &ClusterArgs,
         me: u32,
-        book: Book,
+        address_book: AddressBook,
         socket: UdpSocket,
         events: Sender<Event>,
         client: Client,
     ) -> Result<Self, String> {
-        let (clock, luck) = (Clock::start(), clock::luck());
+        let (clock, rng_seed) = (Clock::start(), clock::rng_seed());
         let me = NodeId::new(me);
-        let (entry, settings, node) = startup::open_node(args, me, &book, luck)?;
+        let (entry, settings, node) = startup::open_node(args, me, &address_book, rng_seed)?;
         Ok(Self {
             me,
             nodes: settings.nodes,
             entry,
             node,
-            book,
+            address_book,
             socket,
             clock,
             network: Network::new(&settings),
-            luck: dice::key(luck, Purpose::Network),
+            rng_seed: dice::key(rng_seed, Purpose::Network),
             last_sent: 0,
-            letters: 0,
+            message_count: 0,
             waiting: Arc::default(),
             held: BTreeMap::new(),
             watchers: Vec::new(),
@@ -179,7 +179,7 @@ impl Process {
             history: History::default(),
             has_had_contact: false,
             is_sender_unknown: false,
-            strangers: BTreeSet::new(),
+            invalid_senders: BTreeSet::new(),
             events,
             client,
             early: Vec::new(),
@@ -192,7 +192,7 @@ impl Process {
 
     /// Starts the protocol, once the first round of neighbor polls has finished or timed out.
     fn begin(&mut self) {
-        let neighbors: Vec<u32> = self.book.all().keys().copied().collect();
+        let neighbors: Vec<u32> = self.address_book.all().keys().copied().collect();
         say!("Node {} is listening at http://{} (neighbors: {}).", self.me, self.address(), list(&neighbors));
         let silent: Vec<u32> = neighbors.iter().copied().filter(|node| !self.neighbors.is_up(*node)).collect();
         if !silent.is_empty() && !self.is_attached {
@@ -233,10 +233,10 @@ impl Process {
                 Ok(Event::Polled(node, Err(error))) => self.poll_failed(node, &error),
                 Ok(Event::Knows(node, states)) => self.speak_for(node, &states),
                 Ok(Event::Asked(asked)) => self.reply(asked),
-                Ok(Event::Letter(from, letter)) => {
+                Ok(Event::Datagram(from, message)) => {
                     self.waiting.fetch_sub(1, Ordering::Relaxed);
                     if self.has_begun {
-                        self.hear(from, &letter);
+                        self.hear(from, &message);
                     }
                 }
                 Ok(Event::Refused(node)) => self.node.refused(self.clock.now(), node),
@@ -266,11 +266,11 @@ impl Process {
         Duration::from_micros(next.saturating_sub(now))
     }
 
-    fn hear(&mut self, at: SocketAddr, letter: &[u8]) {
-        match self.open(letter) {
-            Ok((Head { from, sent }, body)) if self.book.admits(from, at) => self.take_in(from, sent, body),
+    fn hear(&mut self, at: SocketAddr, message: &[u8]) {
+        match self.split_message(message) {
+            Ok((Header { from, sent }, body)) if self.address_book.admits(from, at) => self.take_in(from, sent, body),
             Ok(_) => {}
-            Err(why) if self.strangers.len() < 100 && self.strangers.insert(at) => {
+            Err(why) if self.invalid_senders.len() < 100 && self.invalid_senders.insert(at) => {
                 say!("Node {} is ignoring messages from {at}: {why}.", self.me);
             }
             Err(_) => {}
@@ -278,12 +278,12 @@ impl Process {
     }
 
     /// Splits a message into its header and body. Returns the reason if this node must ignore it.
-    fn open<'a>(&self, letter: &'a [u8]) -> Result<(Head, &'a [u8]), String> {
-        let read = letter::open(letter, self.entry.info.name);
-        let (head, body) = read.ok_or("the sender uses a different protocol or version")?;
-        match head.from {
+    fn split_message<'a>(&self, message: &'a [u8]) -> Result<(Header, &'a [u8]), String> {
+        let read = header::split(message, self.entry.info.name);
+        let (header, body) = read.ok_or("the sender uses a different protocol or version")?;
+        match header.from {
             from if from == self.me.number() => Err("the sender has the same ID as this node".into()),
-            from if (1..=self.nodes).contains(&from) => Ok((head, body)),
+            from if (1..=self.nodes).contains(&from) => Ok((header, body)),
             from => Err(format!("ID {from} is outside 1 to {}; restart the cluster with a larger --nodes", self.nodes)),
         }
     }
@@ -351,20 +351,20 @@ impl Process {
             return;
         }
         let now = self.clock.now();
-        self.letters += 1;
-        let head = Head { from: self.me.number(), sent: self.stamp() };
-        let letter = match is_plain {
+        self.message_count += 1;
+        let header = Header { from: self.me.number(), sent: self.stamp() };
+        let message = match is_plain {
             true => foreign::encode(tells),
-            false => letter::seal(head, self.entry.info.name, body),
+            false => header::prepend(header, self.entry.info.name, body),
         };
-        let size = (wire.kind, letter.len() as u32);
-        self.tell(head.sent, &[], Some(report::sends(to, size, tells)));
-        let by_stream = is_plain || wire.stream || letter.len() > LONGEST_DATAGRAM;
-        match self.network.verdict(self.me, to, by_stream, &mut Dice::at(self.luck, self.letters)) {
-            Verdict::Arrives(delay) if delay.micros() == 0 => self.post(to, letter, by_stream),
+        let size = (wire.kind, message.len() as u32);
+        self.tell(header.sent, &[], Some(report::sends(to, size, tells)));
+        let by_stream = is_plain || wire.stream || message.len() > LONGEST_DATAGRAM;
+        match self.network.verdict(self.me, to, by_stream, &mut Dice::at(self.rng_seed, self.message_count)) {
+            Verdict::Arrives(delay) if delay.micros() == 0 => self.post(to, message, by_stream),
             Verdict::Arrives(delay) => {
                 let leaves = (now.steady + delay).micros();
-                self.held.insert((leaves, self.letters), (to, letter, by_stream));
+                self.held.insert((leaves, self.message_count), (to, message, by_stream));
             }
             Verdict::Lost(_) | Verdict::Cut | Verdict::Full => {}
         }
@@ -373,22 +373,22 @@ impl Process {
     fn post_held(&mut self) {
         let now = self.clock.now().steady.micros();
         while let Some(first) = self.held.first_entry().filter(|first| first.key().0 <= now) {
-            let (to, letter, by_stream) = first.remove();
-            self.post(to, letter, by_stream);
+            let (to, message, by_stream) = first.remove();
+            self.post(to, message, by_stream);
         }
     }
 
-    fn post(&self, to: NodeId, letter: Vec<u8>, by_stream: bool) {
-        let Some(at) = self.book.find(to.number()) else { return };
+    fn post(&self, to: NodeId, message: Vec<u8>, by_stream: bool) {
+        let Some(at) = self.address_book.find(to.number()) else { return };
         // A UDP socket cannot reach the other IP version, but HTTP can.
-        if !by_stream && self.book.is_same_family(at) {
+        if !by_stream && self.address_book.is_same_family(at) {
             // Treat a send error as packet loss.
-            let _ = self.socket.send_to(&letter, at);
+            let _ = self.socket.send_to(&message, at);
             return;
         }
         let events = self.events.clone();
         let path = if self.neighbors.is_foreign(to.number()) { "/gossip" } else { "/letter" };
-        self.client.post(at, path, letter, move |response| {
+        self.client.post(at, path, message, move |response| {
             let event = match response {
                 Ok(body) => foreign::read_reply(&body).map(|states| Event::Knows(to.number(), states)),
                 Err(error) => (by_stream && error.kind() == ErrorKind::ConnectionRefused).then_some(Event::Refused(to)),

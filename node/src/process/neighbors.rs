@@ -96,14 +96,14 @@ impl Process {
         }
         (self.neighbors.next_poll, self.neighbors.rounds) = (now + POLL_INTERVAL, round + 1);
         let is_slow_round = round.is_multiple_of(SLOW_POLL_EVERY);
-        let turn = (self.me.index() + round / SLOW_POLL_EVERY) % self.book.all().len().max(1);
-        for (index, &node) in self.book.all().keys().enumerate() {
+        let turn = (self.me.index() + round / SLOW_POLL_EVERY) % self.address_book.all().len().max(1);
+        for (index, &node) in self.address_book.all().keys().enumerate() {
             let neighbor = self.neighbors.all.entry(node).or_default();
             let is_due = neighbor.foreign.is_some() || (is_slow_round && (!neighbor.is_up || index == turn));
             if is_due && !neighbor.is_polling {
                 neighbor.is_polling = true;
                 let events = self.events.clone();
-                self.client.get_state(self.book.candidates(node), self.me.number(), move |response| {
+                self.client.get_state(self.address_book.candidates(node), self.me.number(), move |response| {
                     let snapshot = response.and_then(|(address, body)| Snapshot::parse(address, &body));
                     let _ = events.send(Event::Polled(node, snapshot));
                 });
@@ -120,7 +120,7 @@ impl Process {
         }
         let foreign = is_foreign.then(|| neighbor.foreign.take().unwrap_or_default());
         *neighbor = Neighbor { has_responded: true, is_up: true, foreign, ..Neighbor::default() };
-        self.book.confirm(node, address);
+        self.address_book.confirm(node, address);
         self.has_had_contact |= !is_foreign;
         self.observe_states(NodeId::new(node), &states);
         if is_foreign {

@@ -22,7 +22,7 @@ const ENDS: Instant = Instant::from_micros(40_000_000);
 /// A cluster of hosts with instant message delivery.
 struct World<P: Protocol> {
     hosts: Vec<Host<P>>,
-    letters: VecDeque<(NodeId, NodeId, P::Message)>,
+    in_flight: VecDeque<(NodeId, NodeId, P::Message)>,
     sent: u64,
 }
 
@@ -32,7 +32,7 @@ impl<P: Protocol> World<P> {
         let now = Times { wall: at, steady: at };
         act(&mut self.hosts[node], now);
         self.collect(node);
-        while let Some((from, to, message)) = self.letters.pop_front() {
+        while let Some((from, to, message)) = self.in_flight.pop_front() {
             self.hosts[to.index()].message(now, from, &message);
             self.collect(to.index());
         }
@@ -42,7 +42,7 @@ impl<P: Protocol> World<P> {
         for wish in self.hosts[node].wishes() {
             if let Effect::Send(to, message) = wish {
                 self.sent += 1;
-                self.letters.push_back((NodeId::at(node), to, message));
+                self.in_flight.push_back((NodeId::at(node), to, message));
             }
         }
     }
@@ -59,10 +59,10 @@ impl<P: Protocol> World<P> {
     }
 }
 
-fn print<'a, P: Protocol>(protocol: &P, states: impl Iterator<Item = &'a P::Node>) -> u64 {
-    let mut print = Fingerprint::default();
-    states.for_each(|state| protocol.fingerprint(state, &mut print));
-    print.value()
+fn digest<'a, P: Protocol>(protocol: &P, states: impl Iterator<Item = &'a P::Node>) -> u64 {
+    let mut hasher = Fingerprint::default();
+    states.for_each(|state| protocol.fingerprint(state, &mut hasher));
+    hasher.value()
 }
 
 fn compare<P: Protocol>() {
@@ -77,7 +77,7 @@ fn compare<P: Protocol>() {
     simulation.advance(ENDS, u64::MAX);
 
     let host = |node| Host::<P>::new(&settings, NodeId::new(node), seed).expect("a host");
-    let mut world = World { hosts: (1..=NODES).map(host).collect(), letters: VecDeque::new(), sent: 0 };
+    let mut world = World { hosts: (1..=NODES).map(host).collect(), in_flight: VecDeque::new(), sent: 0 };
     let zero = Times { wall: Instant::ZERO, steady: Instant::ZERO };
     world.hosts.iter_mut().for_each(|host| host.start(zero, Start::First));
     (0..world.hosts.len()).for_each(|node| world.act(Instant::ZERO, node, |_, _| {}));
@@ -85,8 +85,8 @@ fn compare<P: Protocol>() {
     world.act(WRITES, 1, |host, now| host.order(now, Order::Inject).expect("a write"));
     world.advance(ENDS);
 
-    let simulated = print(simulation.protocol(), (1..=NODES).map(|node| simulation.node(NodeId::new(node))));
-    let real = print(simulation.protocol(), world.hosts.iter().map(Host::state));
+    let simulated = digest(simulation.protocol(), (1..=NODES).map(|node| simulation.node(NodeId::new(node))));
+    let real = digest(simulation.protocol(), world.hosts.iter().map(Host::state));
     assert_eq!((world.sent, real), (simulation.tally().sent, simulated), "{name}");
     assert!(world.sent > 0, "{name}");
 }

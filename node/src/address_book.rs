@@ -5,7 +5,7 @@ use std::net::{IpAddr, Ipv4Addr, Ipv6Addr, SocketAddr, ToSocketAddrs};
 
 /// The addresses of the other nodes, by ID.
 #[derive(Debug)]
-pub struct Book {
+pub struct AddressBook {
     known: BTreeMap<u32, SocketAddr>,
     /// The host and base port, if all nodes use consecutive ports on this machine. Node N listens on the base port plus
     /// N.
@@ -29,17 +29,18 @@ pub fn local_url(host: IpAddr, port: u16) -> String {
     format!("http://{}", SocketAddr::new(local_address(host), port)).replace("//127.0.0.1:", "//localhost:")
 }
 
-impl Book {
+impl AddressBook {
     /// Parses a neighbor list such as `7002,7003` or `2@10.0.0.7:7000`. This node has the ID `me`, and listens on
     /// `host` and `port`.
     pub fn read(me: u32, host: IpAddr, port: u16, neighbors: &[String]) -> Result<Self, String> {
         let near = local_address(host);
         let first = i32::from(port) - me as i32;
-        let mut book = Self { known: BTreeMap::new(), row: Some((near, first)), resolved: BTreeMap::new(), host };
+        let mut address_book =
+            Self { known: BTreeMap::new(), row: Some((near, first)), resolved: BTreeMap::new(), host };
         for written in neighbors.iter().map(|text| text.trim()).filter(|text| !text.is_empty()) {
             let (number, addresses) = match (written.split_once('@'), written.parse::<u16>()) {
                 (Some((number, address)), _) => {
-                    book.row = None;
+                    address_book.row = None;
                     let addresses =
                         address.to_socket_addrs().map_err(|error| format!("Cannot resolve {written}: {error}."))?;
                     (number.parse::<u32>().ok(), addresses.collect())
@@ -51,7 +52,7 @@ impl Book {
                 Some(number) if number == me => {
                     return Err(format!("Neighbor {written} has this node's own ID, {me}."));
                 }
-                Some(number @ 1..) => book.add(number, addresses),
+                Some(number @ 1..) => address_book.add(number, addresses),
                 _ => {
                     return Err(format!(
                         "Neighbor {written} has no valid ID. IDs start at 1 and follow the ports (node {me} is on \
@@ -60,7 +61,7 @@ impl Book {
                 }
             }
         }
-        Ok(book)
+        Ok(address_book)
     }
 
     /// Adds a neighbor, preferring an address that the UDP socket can reach. `localhost` often resolves to `::1` first.
@@ -113,17 +114,22 @@ impl Book {
 mod tests {
     use super::*;
 
-    fn read(me: u32, port: u16, neighbors: &str) -> Result<Book, String> {
-        Book::read(me, IpAddr::from([127, 0, 0, 1]), port, &neighbors.split(',').map(String::from).collect::<Vec<_>>())
+    fn read(me: u32, port: u16, neighbors: &str) -> Result<AddressBook, String> {
+        AddressBook::read(
+            me,
+            IpAddr::from([127, 0, 0, 1]),
+            port,
+            &neighbors.split(',').map(String::from).collect::<Vec<_>>(),
+        )
     }
 
     #[test]
     fn nodes_are_numbered_like_their_ports_or_by_name() {
-        let book = read(1, 7001, "7002,7004").unwrap();
-        assert_eq!(book.all().keys().collect::<Vec<_>>(), [&2, &4]);
-        assert_eq!(book.find(3).map(|at| at.port()), Some(7003), "one that joined later");
-        let book = read(1, 7001, "2@127.0.0.1:9000").unwrap();
-        assert_eq!((book.find(2).map(|at| at.port()), book.find(3)), (Some(9000), None));
+        let address_book = read(1, 7001, "7002,7004").unwrap();
+        assert_eq!(address_book.all().keys().collect::<Vec<_>>(), [&2, &4]);
+        assert_eq!(address_book.find(3).map(|at| at.port()), Some(7003), "one that joined later");
+        let address_book = read(1, 7001, "2@127.0.0.1:9000").unwrap();
+        assert_eq!((address_book.find(2).map(|at| at.port()), address_book.find(3)), (Some(9000), None));
         for wrong in ["7001", "7000", "seven", "0@127.0.0.1:9"] {
             assert!(read(1, 7001, wrong).is_err(), "{wrong}");
         }
@@ -132,18 +138,18 @@ mod tests {
     #[test]
     fn a_host_name_prefers_the_nodes_own_ip_version() {
         let [v6, v4] = ["[::1]:7002", "127.0.0.1:7002"].map(|address| address.parse::<SocketAddr>().unwrap());
-        let mut book = read(1, 7001, "").unwrap();
-        book.add(2, vec![v6, v4]);
-        assert_eq!((book.find(2), book.candidates(2)), (Some(v4), vec![v4, v6]));
-        book.confirm(2, v6);
-        assert_eq!((book.find(2), book.candidates(2)), (Some(v6), vec![v6, v4]));
+        let mut address_book = read(1, 7001, "").unwrap();
+        address_book.add(2, vec![v6, v4]);
+        assert_eq!((address_book.find(2), address_book.candidates(2)), (Some(v4), vec![v4, v6]));
+        address_book.confirm(2, v6);
+        assert_eq!((address_book.find(2), address_book.candidates(2)), (Some(v6), vec![v6, v4]));
     }
 
     #[test]
     fn nobody_speaks_for_another() {
-        let mut book = read(1, 7001, "2@127.0.0.1:9000").unwrap();
+        let mut address_book = read(1, 7001, "2@127.0.0.1:9000").unwrap();
         let at = |port| SocketAddr::from(([127, 0, 0, 1], port));
-        assert!(book.admits(2, at(9000)) && !book.admits(2, at(9001)));
-        assert!(book.admits(3, at(9001)) && !book.admits(3, at(9002)), "a newcomer keeps its number");
+        assert!(address_book.admits(2, at(9000)) && !address_book.admits(2, at(9001)));
+        assert!(address_book.admits(3, at(9001)) && !address_book.admits(3, at(9002)), "a newcomer keeps its number");
     }
 }

@@ -19,7 +19,7 @@ const LINE: f64 = 100.0;
 /// The maximum length of a participant's name, in characters.
 const LONGEST_NAME: usize = 20;
 
-pub enum Road {
+pub enum Transport {
     /// The participant is not connected.
     None,
     Phone(Sender<ServerEvent>),
@@ -27,10 +27,10 @@ pub enum Road {
     Here(Box<Relayed>),
 }
 
-pub struct Seat {
+pub struct Participant {
     pub key: String,
     pub from: IpAddr,
-    pub road: Road,
+    pub transport: Transport,
     /// Whether the participant's node is running, as far as the relay knows.
     pub is_up: bool,
     pub name: String,
@@ -44,13 +44,13 @@ pub struct Seat {
     regard: Value,
 }
 
-impl Seat {
-    pub fn new(key: String, from: IpAddr, road: Road) -> Self {
+impl Participant {
+    pub fn new(key: String, from: IpAddr, transport: Transport) -> Self {
         let (name, believes) = (String::new(), BTreeMap::new());
         Self {
             key,
             from,
-            road,
+            transport,
             is_up: false,
             name,
             may_be_named: true,
@@ -63,25 +63,26 @@ impl Seat {
     /// Attaches a phone's event stream. Makes the next status update go out even if unchanged, because a reloaded page
     /// has lost the last one.
     pub fn connect(&mut self, phone: Sender<ServerEvent>) {
-        self.road = Road::Phone(phone);
+        self.transport = Transport::Phone(phone);
         self.regard = Value::Null;
     }
 
     /// Delivers a line to this participant. Drops it if the phone's queue is full or the participant is not connected.
     pub fn hear(&mut self, now: Times, line: &str) {
-        match &mut self.road {
-            Road::Phone(phone) => _ = phone.try_send(ServerEvent::message(line)),
+        match &mut self.transport {
+            Transport::Phone(phone) => _ = phone.try_send(ServerEvent::message(line)),
             // Untrusted input may make the node panic. Treat that as a crash of this node alone.
-            Road::Here(node) if self.is_up => {
+            Transport::Here(node) if self.is_up => {
                 self.is_up = catch_unwind(AssertUnwindSafe(|| node.hear(now, line))).is_ok();
             }
-            Road::Here(_) | Road::None => {}
+            Transport::Here(_) | Transport::None => {}
         }
     }
 
     /// Runs a local node's timers, if any are due.
     pub fn hear_time(&mut self, now: Times) {
-        if matches!(&self.road, Road::Here(node) if node.due().is_some_and(|due| due <= now.steady.micros())) {
+        if matches!(&self.transport, Transport::Here(node) if node.due().is_some_and(|due| due <= now.steady.micros()))
+        {
             self.hear(now, "");
         }
     }
@@ -117,11 +118,11 @@ impl Seat {
     /// Sends a phone its status as the other nodes see it. If that is unchanged, sends an empty line, which detects a
     /// disconnect.
     pub fn regard(&mut self, believed: Value) {
-        let Road::Phone(phone) = &self.road else { return };
+        let Transport::Phone(phone) = &self.transport else { return };
         let line = if believed == self.regard { String::new() } else { believed.to_string() };
         match phone.try_send(ServerEvent::message(&line)) {
             Ok(()) => self.regard = believed,
-            Err(TrySendError::Closed(_)) => self.road = Road::None,
+            Err(TrySendError::Closed(_)) => self.transport = Transport::None,
             Err(TrySendError::Full(_)) => {}
         }
     }

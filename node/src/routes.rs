@@ -15,7 +15,7 @@ pub enum Question {
     /// JSON gossip, and the ID that its sender claims, if any.
     Gossip(Vec<u8>, Option<u32>),
     /// A protocol message sent over HTTP, because it is too long for a datagram or must not be lost.
-    Letter(Vec<u8>),
+    Message(Vec<u8>),
     /// Subscribes to the node's event stream.
     Watch,
 }
@@ -35,7 +35,7 @@ pub async fn answer(request: Request, page: Arc<Page>, node: impl FnOnce(Asked))
             let from = request.query.split('&').find_map(|pair| pair.strip_prefix("from=")?.parse().ok());
             Question::Gossip(request.body, from)
         }
-        ("POST", "/letter") => Question::Letter(request.body),
+        ("POST", "/letter") => Question::Message(request.body),
         (method, path) => {
             let routes = "GET /, /state or /events, or POST /update, /leave or /gossip";
             return Reply::Answer(Answer::refuse(404, format!("No route for {method} {path}. Use {routes}.")));
