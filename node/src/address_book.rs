@@ -146,7 +146,7 @@ mod tests {
     }
 
     #[test]
-    fn nobody_speaks_for_another() {
+    fn an_id_is_accepted_from_only_one_address() {
         let mut address_book = read(1, 7001, "2@127.0.0.1:9000").unwrap();
         let at = |port| SocketAddr::from(([127, 0, 0, 1], port));
         assert!(address_book.admits(2, at(9000)) && !address_book.admits(2, at(9001)));

@@ -36,7 +36,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn what_is_sealed_is_opened_by_who_speaks_the_same() {
+    fn a_message_decodes_only_under_its_own_protocol() {
         let header = Header { from: 3, sent: 1_734_433_200_123_456 };
         let message = prepend(header, "swim", b"news");
         assert_eq!(split(&message, "swim"), Some((header, &b"news"[..])));

@@ -63,7 +63,7 @@ mod tests {
     }
 
     /// Runs a cluster while feeding node 1 corrupted copies of earlier messages. The node must not panic.
-    fn torment(entry: &Entry, knobs: &[(&str, &str)]) {
+    fn fuzz(entry: &Entry, knobs: &[(&str, &str)]) {
         let mut cluster = cluster(entry, knobs);
         let mut dice = Dice::new(7, Purpose::Order, 0);
         let (mut said, mut taken) = (Vec::<Vec<u8>>::new(), 0);
@@ -105,16 +105,16 @@ mod tests {
     }
 
     #[test]
-    fn a_garbled_message_ends_nobody() {
-        PROTOCOLS.iter().for_each(|entry| torment(entry, &[]));
+    fn corrupted_messages_crash_no_node() {
+        PROTOCOLS.iter().for_each(|entry| fuzz(entry, &[]));
     }
 
     #[test]
-    fn nor_does_one_between_replicas_that_compare_hashes_or_versions() {
+    fn corrupted_anti_entropy_messages_crash_no_node() {
         let named = |name: &str| PROTOCOLS.iter().find(|entry| entry.info.name == name).expect("a protocol");
         for compare in ["merkle", "versions"] {
-            torment(named("anti-entropy"), &[("compare", compare), ("keys", "3")]);
-            torment(named("rumor"), &[("anti-entropy", "true"), ("compare", compare)]);
+            fuzz(named("anti-entropy"), &[("compare", compare), ("keys", "3")]);
+            fuzz(named("rumor"), &[("anti-entropy", "true"), ("compare", compare)]);
         }
     }
 }

@@ -13,9 +13,9 @@ use std::thread;
 use std::time::{Duration, Instant};
 
 /// How long to wait for the first node to accept connections. The other nodes join through it.
-const SOON: Duration = Duration::from_secs(3);
+const FIRST_NODE_TIMEOUT: Duration = Duration::from_secs(3);
 /// How often to check whether a node has exited.
-const LOOK: Duration = Duration::from_millis(200);
+const POLL_INTERVAL: Duration = Duration::from_millis(200);
 
 struct Node {
     number: usize,
@@ -48,7 +48,7 @@ pub fn up(args: &UpArgs) -> Result<(), String> {
     say!("Watch the cluster at {}", local_url(args.cluster.host, args.port));
     say!("Enter a node's ID to kill it, and again to restart it. Press Ctrl+C to stop all nodes.");
     loop {
-        let is_over = match typed.recv_timeout(LOOK) {
+        let is_over = match typed.recv_timeout(POLL_INTERVAL) {
             Ok(line) => {
                 match line.trim().parse::<usize>().ok().and_then(|number| nodes.get_mut(number.checked_sub(1)?)) {
                     Some(node) => node.toggle(&input)?,
@@ -59,11 +59,11 @@ pub fn up(args: &UpArgs) -> Result<(), String> {
             Err(RecvTimeoutError::Timeout) => false,
             // Standard input is closed, so nobody can restart a stopped node.
             Err(RecvTimeoutError::Disconnected) => {
-                thread::sleep(LOOK);
+                thread::sleep(POLL_INTERVAL);
                 nodes.iter().all(|node| node.process.is_none())
             }
         };
-        nodes.iter_mut().for_each(Node::look);
+        nodes.iter_mut().for_each(Node::poll_exit);
         let failed = nodes.iter().filter(|node| node.has_failed).count();
         if is_over || failed == nodes.len() {
             return if failed == 0 { Ok(()) } else { Err(format!("{failed} of {} nodes failed.", nodes.len())) };
@@ -100,7 +100,7 @@ impl Node {
     }
 
     /// Checks whether the node's process has exited, and reports it if so.
-    fn look(&mut self) {
+    fn poll_exit(&mut self) {
         if let Some(Ok(Some(status))) = self.process.as_mut().map(Child::try_wait) {
             self.process = None;
             self.has_failed = status.code().is_some_and(|code| code != 0);
@@ -130,8 +130,8 @@ fn flags(args: &UpArgs, port: u16, ports: impl Iterator<Item = u16>) -> Vec<Stri
 
 fn await_answer(at: SocketAddr) {
     let begun = Instant::now();
-    while begun.elapsed() < SOON {
-        match TcpStream::connect_timeout(&at, SOON) {
+    while begun.elapsed() < FIRST_NODE_TIMEOUT {
+        match TcpStream::connect_timeout(&at, FIRST_NODE_TIMEOUT) {
             Err(error) if error.kind() == ErrorKind::ConnectionRefused => thread::sleep(Duration::from_millis(20)),
             _ => return,
         }

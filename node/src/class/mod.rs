@@ -26,9 +26,9 @@ use std::time::Duration;
 use tokio::sync::oneshot;
 
 /// How long to delay the response to a wrong token, to slow down guessing.
-const WRONG: Duration = Duration::from_millis(500);
+const WRONG_TOKEN_DELAY: Duration = Duration::from_millis(500);
 /// The maximum size of a phone's request body, in bytes.
-const LONGEST: usize = 64 << 10;
+const MAX_PHONE_BODY_BYTES: usize = 64 << 10;
 
 /// The secret tokens in the two URLs. The one for phones is short enough to type.
 struct Tokens {
@@ -95,7 +95,7 @@ async fn answer(request: Request, from: IpAddr, shared: Arc<(Page, Tokens)>, roo
     let text = || String::from_utf8_lossy(&request.body).into_owned();
     let is_phone = token == tokens.phone;
     if !is_phone && token != tokens.projector {
-        tokio::time::sleep(WRONG).await;
+        tokio::time::sleep(WRONG_TOKEN_DELAY).await;
         return Reply::Answer(Answer::refuse(404, "This link is not valid. Scan the QR code on the projector."));
     }
     let (reply, answer) = oneshot::channel();
@@ -103,7 +103,7 @@ async fn answer(request: Request, from: IpAddr, shared: Arc<(Page, Tokens)>, roo
         ("GET", true, "") => return Reply::Answer(page.read("data-phone")),
         ("GET", false, "") => return Reply::Answer(page.read("data-node data-class")),
         ("GET", true, "hear") if (16..=64).contains(&key.len()) => Asked::Join(key.into(), from, reply),
-        ("POST", true, "say") if request.body.len() <= LONGEST => Asked::Said(key.into(), text(), reply),
+        ("POST", true, "say") if request.body.len() <= MAX_PHONE_BODY_BYTES => Asked::Said(key.into(), text(), reply),
         ("GET", false, "events") => Asked::Watch(reply),
         ("POST", false, "command") => Asked::Command(text(), reply),
         _ => return Reply::Answer(Answer::refuse(400, "Invalid request for this link.")),

@@ -17,7 +17,7 @@ const BURST: f64 = 1_000_000.0;
 /// The bytes charged against the rate limit for each line, in addition to its length.
 const LINE: f64 = 100.0;
 /// The maximum length of a participant's name, in characters.
-const LONGEST_NAME: usize = 20;
+const MAX_NAME_LENGTH: usize = 20;
 
 pub enum Transport {
     /// The participant is not connected.
@@ -41,7 +41,7 @@ pub struct Participant {
     /// The bytes left under the rate limit, and when that was computed, in microseconds.
     budget: (f64, u64),
     /// The last status update sent to the phone: how many nodes see it as alive, dead and so on.
-    regard: Value,
+    last_status: Value,
 }
 
 impl Participant {
@@ -56,7 +56,7 @@ impl Participant {
             may_be_named: true,
             believes,
             budget: (BURST, 0),
-            regard: json!(null),
+            last_status: json!(null),
         }
     }
 
@@ -64,7 +64,7 @@ impl Participant {
     /// has lost the last one.
     pub fn connect(&mut self, phone: Sender<ServerEvent>) {
         self.transport = Transport::Phone(phone);
-        self.regard = Value::Null;
+        self.last_status = Value::Null;
     }
 
     /// Delivers a line to this participant. Drops it if the phone's queue is full or the participant is not connected.
@@ -80,7 +80,7 @@ impl Participant {
     }
 
     /// Runs a local node's timers, if any are due.
-    pub fn hear_time(&mut self, now: Times) {
+    pub fn fire_timers(&mut self, now: Times) {
         if matches!(&self.transport, Transport::Here(node) if node.due().is_some_and(|due| due <= now.steady.micros()))
         {
             self.hear(now, "");
@@ -98,9 +98,9 @@ impl Participant {
     }
 
     /// Sets the participant's name, if allowed. Removes control characters and truncates it.
-    pub fn call(&mut self, name: &str) {
+    pub fn set_name(&mut self, name: &str) {
         if self.may_be_named {
-            self.name = name.trim().chars().filter(|sign| !sign.is_control()).take(LONGEST_NAME).collect();
+            self.name = name.trim().chars().filter(|sign| !sign.is_control()).take(MAX_NAME_LENGTH).collect();
         }
     }
 
@@ -117,11 +117,11 @@ impl Participant {
 
     /// Sends a phone its status as the other nodes see it. If that is unchanged, sends an empty line, which detects a
     /// disconnect.
-    pub fn regard(&mut self, believed: Value) {
+    pub fn send_status(&mut self, believed: Value) {
         let Transport::Phone(phone) = &self.transport else { return };
-        let line = if believed == self.regard { String::new() } else { believed.to_string() };
+        let line = if believed == self.last_status { String::new() } else { believed.to_string() };
         match phone.try_send(ServerEvent::message(&line)) {
-            Ok(()) => self.regard = believed,
+            Ok(()) => self.last_status = believed,
             Err(TrySendError::Closed(_)) => self.transport = Transport::None,
             Err(TrySendError::Full(_)) => {}
         }

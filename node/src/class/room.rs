@@ -25,13 +25,13 @@ use tokio::sync::oneshot::Sender;
 /// The maximum number of nodes in a class.
 const MAX_PARTICIPANTS: usize = 128;
 /// The maximum number of phones from one IP address. Many may share a router, but one client must not take every slot.
-const FROM_ONE: usize = MAX_PARTICIPANTS / 2;
+const MAX_PHONES_PER_ADDRESS: usize = MAX_PARTICIPANTS / 2;
 /// The minimum number of nodes that the projector lays out. The layout doubles as the class grows.
-const LEAST_SIZE: usize = 8;
+const MIN_LAYOUT_SIZE: usize = 8;
 /// The maximum number of lines queued for a client. Beyond it, a phone loses lines and a projector is disconnected.
 const MAX_QUEUED_LINES: usize = 2_000;
 /// How often each phone is sent its status as the other nodes see it, in microseconds.
-const GLANCE: u64 = 300_000;
+const STATUS_INTERVAL: u64 = 300_000;
 /// The version of the event stream format. Increment it for any change that an older page would misread.
 const VERSION: u32 = 1;
 
@@ -70,11 +70,11 @@ pub struct Room {
     /// Delayed messages, by arrival time and sequence number.
     held: BTreeMap<(u64, u64), InFlightMessage>,
     last_sent: u64,
-    glanced: u64,
-    /// The recording of all events that nodes reported. `befell` lists the kills, restarts, partitions and heals as
-    /// timed commands.
+    last_status_at: u64,
+    /// The recording of all events that nodes reported.
     record: String,
-    befell: Vec<String>,
+    /// The kills, restarts, partitions and heals so far, as simulator commands with their times.
+    timed_commands: Vec<String>,
     projectors: Vec<mpsc::Sender<ServerEvent>>,
 }
 
@@ -112,9 +112,9 @@ impl Room {
             message_count: 0,
             held: BTreeMap::new(),
             last_sent: 0,
-            glanced: 0,
+            last_status_at: 0,
             record,
-            befell: Vec::new(),
+            timed_commands: Vec::new(),
             projectors: Vec::new(),
         };
         for number in 1..=args.awake {
@@ -126,7 +126,7 @@ impl Room {
 
     pub fn live(&mut self, inbox: &Receiver<Asked>) {
         loop {
-            match inbox.recv_timeout(self.rest()) {
+            match inbox.recv_timeout(self.time_until_due()) {
                 Ok(Asked::Join(key, from, reply)) => _ = reply.send(self.admit(key, from)),
                 Ok(Asked::Said(key, text, reply)) => {
                     let index =
@@ -145,23 +145,23 @@ impl Room {
                 Err(RecvTimeoutError::Timeout) => {}
                 Err(RecvTimeoutError::Disconnected) => return,
             }
-            self.go_on();
+            self.run_due();
         }
     }
 
     /// Returns the time until the next timer, delayed message or status update is due.
-    fn rest(&self) -> Duration {
+    fn time_until_due(&self) -> Duration {
         let here = self.participants.iter().filter_map(|participant| match &participant.transport {
             Transport::Here(node) if participant.is_up => node.due(),
             _ => None,
         });
         let next = here.chain(self.held.keys().map(|(at, _)| *at).next()).min().unwrap_or(u64::MAX);
-        let next = next.min(self.glanced + GLANCE);
+        let next = next.min(self.last_status_at + STATUS_INTERVAL);
         Duration::from_micros(next.saturating_sub(self.clock.now().steady.micros()))
     }
 
     /// Delivers the messages that are due, runs the local nodes, and sends the periodic status updates.
-    fn go_on(&mut self) {
+    fn run_due(&mut self) {
         let now = self.clock.now();
         while let Some(first) = self.held.first_entry().filter(|first| first.key().0 <= now.steady.micros()) {
             let message = first.remove();
@@ -170,7 +170,7 @@ impl Room {
         loop {
             let mut said = Vec::new();
             for (participant, number) in self.participants.iter_mut().zip(1..) {
-                participant.hear_time(now);
+                participant.fire_timers(now);
                 if let Transport::Here(node) = &mut participant.transport {
                     said.push((number, node.said()));
                 }
@@ -181,9 +181,9 @@ impl Room {
             }
             said.iter().for_each(|(number, text)| self.said(*number, text));
         }
-        if now.steady.micros() >= self.glanced + GLANCE {
-            self.glanced = now.steady.micros();
-            self.glance();
+        if now.steady.micros() >= self.last_status_at + STATUS_INTERVAL {
+            self.last_status_at = now.steady.micros();
+            self.send_statuses();
         }
     }
 
@@ -200,7 +200,7 @@ impl Room {
                 let crowd = self.participants.iter().filter(|participant| {
                     participant.from == from && matches!(participant.transport, Transport::Phone(_))
                 });
-                if !from.is_loopback() && crowd.count() >= FROM_ONE {
+                if !from.is_loopback() && crowd.count() >= MAX_PHONES_PER_ADDRESS {
                     return refuse();
                 }
                 let participant = Participant::new(key, from, Transport::None);
@@ -222,8 +222,8 @@ impl Room {
         let number = index as u32 + 1;
         let seed_node = self.seed_node(number);
         if own.is_none() {
-            self.tell(&self.faces().to_string());
-            self.count();
+            self.tell(&self.roster().to_string());
+            self.broadcast_size();
         }
         let hello = json!({
             "version": VERSION, "number": number, "door": seed_node, "setup": self.setup,
@@ -233,7 +233,7 @@ impl Room {
     }
 
     /// Sends the current class size to every node.
-    fn count(&mut self) {
+    fn broadcast_size(&mut self) {
         let (now, line) = (self.clock.now(), format!("room {}", self.participants.len()));
         self.participants.iter_mut().for_each(|participant| participant.hear(now, &line));
     }
@@ -255,16 +255,16 @@ impl Room {
             }
             match line.split_once(' ').unwrap_or((line, "")) {
                 ("starts", _) => {
-                    self.befall("kill", number);
-                    self.befall("restart", number);
+                    self.record_state_change("kill", number);
+                    self.record_state_change("restart", number);
                     // Resend the class size, which a restarted node has forgotten.
-                    self.count();
+                    self.broadcast_size();
                 }
-                ("lives", _) => self.befall("restart", number),
-                ("dies" | "fails", _) => self.befall("kill", number),
+                ("lives", _) => self.record_state_change("restart", number),
+                ("dies" | "fails", _) => self.record_state_change("kill", number),
                 ("named", name) => {
-                    participant.call(name);
-                    self.tell(&self.faces().to_string());
+                    participant.set_name(name);
+                    self.tell(&self.roster().to_string());
                 }
                 _ if participant.is_up => self.take_in(number, line),
                 _ => {}
@@ -273,21 +273,21 @@ impl Room {
     }
 
     /// Records that a node has started (`what` is `restart`) or stopped (`kill`), if that changes its state.
-    fn befall(&mut self, what: &str, number: u32) {
+    fn record_state_change(&mut self, what: &str, number: u32) {
         let participant = &mut self.participants[number as usize - 1];
         let is_up = what == "restart";
         if participant.is_up != is_up {
             participant.is_up = is_up;
             participant.believes.clear();
-            self.happen(&format!("{what} {number}"));
+            self.record_command(&format!("{what} {number}"));
         }
     }
 
     /// Records an event as the equivalent simulator command, and sends it to the projectors.
-    fn happen(&mut self, command: &str) {
+    fn record_command(&mut self, command: &str) {
         let timed = format!("{}us {command}", self.clock.now().steady.micros());
         self.tell(&format!("!{timed}"));
-        self.befell.push(timed);
+        self.timed_commands.push(timed);
     }
 
     /// Records an event that node `number` reports. If it is a send, relays the message too.
@@ -337,7 +337,7 @@ impl Room {
     }
 
     /// Sends each phone its status as the other nodes see it, and marks disconnected phones as killed.
-    fn glance(&mut self) {
+    fn send_statuses(&mut self) {
         for number in 1..=self.participants.len() as u32 {
             let others = self
                 .participants
@@ -348,9 +348,9 @@ impl Room {
             others.for_each(|belief| *believed.entry(belief).or_default() += 1);
             let believed = json!(believed);
             let participant = &mut self.participants[number as usize - 1];
-            participant.regard(believed);
+            participant.send_status(believed);
             if matches!(participant.transport, Transport::None) {
-                self.befall("kill", number);
+                self.record_state_change("kill", number);
             }
         }
     }
@@ -361,18 +361,19 @@ impl Room {
     }
 
     /// Returns the participants' names, the number of phones, and the number of nodes for the projector to lay out.
-    fn faces(&self) -> Value {
+    fn roster(&self) -> Value {
         let named = (1..).zip(&self.participants).filter(|(_, participant)| !participant.name.is_empty());
         let phones = self.participants.iter().filter(|participant| !participant.key.is_empty()).count();
         let names: BTreeMap<u32, &str> = named.map(|(number, participant)| (number, &*participant.name)).collect();
-        json!({ "names": names, "size": self.participants.len().next_power_of_two().max(LEAST_SIZE), "phones": phones })
+        let size = self.participants.len().next_power_of_two().max(MIN_LAYOUT_SIZE);
+        json!({ "names": names, "size": size, "phones": phones })
     }
 
     fn hello(&self) -> Value {
         let at = self.clock.now().wall.micros();
         json!({
-            "version": VERSION, "at": at, "since": self.clock.since, "links": self.links, "faces": self.faces(),
-            "commands": self.befell, "program": self.record,
+            "version": VERSION, "at": at, "since": self.clock.since, "links": self.links, "faces": self.roster(),
+            "commands": self.timed_commands, "program": self.record,
         })
     }
 
@@ -382,8 +383,8 @@ impl Room {
         let Ok(mut node) = Relayed::new(&self.setup, number, clock::rng_seed()) else { return };
         node.start(self.clock.now(), self.seed_node(number));
         self.participants[number as usize - 1].transport = Transport::Here(node.into());
-        self.befall("restart", number);
-        self.count();
+        self.record_state_change("restart", number);
+        self.broadcast_size();
     }
 
     fn apply_command(&mut self, text: &str) -> Result<(), String> {
@@ -391,7 +392,7 @@ impl Room {
             let participant =
                 number.checked_sub(1).and_then(|index| self.participants.get_mut(index)).ok_or("No such node.")?;
             (participant.name, participant.may_be_named) = (String::new(), false);
-            self.tell(&self.faces().to_string());
+            self.tell(&self.roster().to_string());
             return Ok(());
         }
         let timed = Timed::new(Instant::ZERO, text).map_err(|problem| problem.message)?;
@@ -406,11 +407,11 @@ impl Room {
             Command::Partition(groups) => {
                 let groups = groups.iter().map(|nodes| self.select(nodes, None)).collect::<Result<Vec<_>, _>>()?;
                 self.network.partition(&groups, MAX_PARTICIPANTS as u32);
-                self.happen(timed.text());
+                self.record_command(timed.text());
             }
             Command::Heal => {
                 self.network.heal();
-                self.happen(timed.text());
+                self.record_command(timed.text());
             }
             _ => return Err("This command works only in a simulation.".into()),
         }
@@ -423,7 +424,7 @@ impl Room {
         for node in self.select(nodes, Some(running))? {
             let (number, now) = (node.number(), self.clock.now());
             match (&self.participants[node.index()].transport, order) {
-                (Transport::Here(_), "die") => self.befall("kill", number),
+                (Transport::Here(_), "die") => self.record_state_change("kill", number),
                 (Transport::Here(_), "live") => self.start_here(number),
                 _ => self.participants[node.index()].hear(now, order),
             }

@@ -34,7 +34,7 @@ use writes::{History, Writes};
 
 /// The largest UDP payload that fits in one Ethernet frame. Longer messages go over HTTP, because losing one fragment
 /// would lose the whole datagram.
-const LONGEST_DATAGRAM: usize = 1_472;
+const MAX_DATAGRAM_BYTES: usize = 1_472;
 /// An event stream that opens within this many microseconds of the start also gets the events that it missed.
 const STARTUP_MICROS: u64 = 2_000_000;
 const MAX_STARTUP_EVENTS: usize = 256;
@@ -228,7 +228,7 @@ impl Process {
 
     fn live(&mut self, inbox: &Receiver<Event>) -> Result<(), String> {
         while !self.is_over {
-            match inbox.recv_timeout(self.rest()) {
+            match inbox.recv_timeout(self.time_until_due()) {
                 Ok(Event::Polled(node, Ok(snapshot))) => self.poll_succeeded(node, snapshot),
                 Ok(Event::Polled(node, Err(error))) => self.poll_failed(node, &error),
                 Ok(Event::Knows(node, states)) => self.speak_for(node, &states),
@@ -259,7 +259,7 @@ impl Process {
     }
 
     /// Returns the time until the next timer, delayed message or poll is due.
-    fn rest(&self) -> Duration {
+    fn time_until_due(&self) -> Duration {
         let held = self.held.first_key_value().map(|((at, _), _)| *at);
         let next = [self.node.due(), held].into_iter().flatten().fold(self.neighbors.next_poll, u64::min);
         let now = self.clock.now().steady.micros();
@@ -298,9 +298,9 @@ impl Process {
 
     /// Reports a received message and its effects, and then carries out the protocol's outputs.
     fn heard(&mut self, from: u32, sent: u64, effect: Effectiveness) {
-        let (notes, wishes) = sorted(self.node.wishes());
+        let (notes, wishes) = split_outputs(self.node.wishes());
         self.tell(self.clock.now().wall.micros(), &notes, Some(report::hears(from, sent, effect, &notes)));
-        wishes.into_iter().for_each(|wish| self.grant(wish));
+        wishes.into_iter().for_each(|wish| self.perform(wish));
     }
 
     /// Runs `act`, which handles untrusted input. If it panics, restores the protocol's previous state and returns
@@ -315,13 +315,13 @@ impl Process {
 
     /// Carries out the protocol's pending outputs and reports its events. Returns those events.
     fn carry_out(&mut self) -> Vec<Note> {
-        let (notes, wishes) = sorted(self.node.wishes());
+        let (notes, wishes) = split_outputs(self.node.wishes());
         self.tell(self.clock.now().wall.micros(), &notes, report::does(&notes));
-        wishes.into_iter().for_each(|wish| self.grant(wish));
+        wishes.into_iter().for_each(|wish| self.perform(wish));
         notes
     }
 
-    fn grant(&mut self, wish: Wish) {
+    fn perform(&mut self, wish: Wish) {
         match wish {
             Wish::Send { to, bytes, wire, tells } => self.send(to, &bytes, wire, &tells),
             Wish::Say(answer) => say!("Node {}: {answer}", self.me),
@@ -359,7 +359,7 @@ impl Process {
         };
         let size = (wire.kind, message.len() as u32);
         self.tell(header.sent, &[], Some(report::sends(to, size, tells)));
-        let by_stream = is_plain || wire.stream || message.len() > LONGEST_DATAGRAM;
+        let by_stream = is_plain || wire.stream || message.len() > MAX_DATAGRAM_BYTES;
         match self.network.verdict(self.me, to, by_stream, &mut Dice::at(self.rng_seed, self.message_count)) {
             Verdict::Arrives(delay) if delay.micros() == 0 => self.post(to, message, by_stream),
             Verdict::Arrives(delay) => {
@@ -441,7 +441,7 @@ impl Process {
 }
 
 /// Splits the protocol's outputs into events to report and actions to carry out.
-fn sorted(wishes: Vec<Wish>) -> (Vec<Note>, Vec<Wish>) {
+fn split_outputs(wishes: Vec<Wish>) -> (Vec<Note>, Vec<Wish>) {
     let mut notes = Vec::new();
     let rest = wishes.into_iter().filter_map(|wish| match wish {
         Wish::Note(note) => {
