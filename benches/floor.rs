@@ -65,19 +65,19 @@ pub fn below(bits: u32, bound: u32) -> u32 {
 
 /// Buffers that are reused between runs.
 #[derive(Default)]
-pub struct Room {
+pub struct Buffers {
     bits: Vec<u64>,
     list: Vec<u32>,
 }
 
 /// W1: push with fanout 1 in synchronous rounds, until all nodes are informed. Each random word picks two targets, and
 /// the loop is branch-free until nearly all nodes are informed.
-pub fn push<W: Words>(nodes: u32, seed: u64, room: &mut Room) -> Done {
+pub fn push<W: Words>(nodes: u32, seed: u64, buffers: &mut Buffers) -> Done {
     let mut words = W::new(seed);
-    room.bits.clear();
-    room.bits.resize(nodes.div_ceil(64) as usize, 0);
-    room.list.resize(nodes as usize + 1, 0);
-    let (bits, list) = (&mut room.bits[..], &mut room.list[..]);
+    buffers.bits.clear();
+    buffers.bits.resize(nodes.div_ceil(64) as usize, 0);
+    buffers.list.resize(nodes as usize + 1, 0);
+    let (bits, list) = (&mut buffers.bits[..], &mut buffers.list[..]);
     bits[0] = 1;
     list[0] = 0;
     let (mut known, mut messages) = (1usize, 0u64);
@@ -122,12 +122,12 @@ pub fn push<W: Words>(nodes: u32, seed: u64, room: &mut Room) -> Done {
 
 /// W2: push-pull in synchronous rounds, until all nodes are informed. One `u64` holds the old and new state of 32
 /// nodes, and each random word picks two targets.
-pub fn push_pull<W: Words>(nodes: u32, seed: u64, room: &mut Room) -> Done {
+pub fn push_pull<W: Words>(nodes: u32, seed: u64, buffers: &mut Buffers) -> Done {
     let mut words = W::new(seed);
     let count = nodes.div_ceil(32) as usize;
-    room.bits.clear();
-    room.bits.resize(count, 0);
-    let bits = &mut room.bits[..];
+    buffers.bits.clear();
+    buffers.bits.resize(count, 0);
+    let bits = &mut buffers.bits[..];
     bits[0] = 1 | 1 << 32;
     let (mut known, mut contacts) = (1u32, 0u64);
     while known < nodes {

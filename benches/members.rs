@@ -47,7 +47,7 @@ struct Cluster {
     unanswered: VecDeque<(u32, u32)>,
     suspected: VecDeque<(u32, u32, u32)>,
     sends: u8,
-    patience: u32,
+    suspicion_timeout: u32,
     now: u32,
 }
 
@@ -72,7 +72,7 @@ pub fn swim(nodes: u32, seed: u64, seconds: u32) -> Done {
         unanswered: VecDeque::new(),
         suspected: VecDeque::new(),
         sends: (4.0 * digits).ceil() as u8,
-        patience: (4_000.0 * digits) as u32,
+        suspicion_timeout: (4_000.0 * digits) as u32,
         now: 0,
     };
     for now in 0..seconds * 1_000 {
@@ -110,7 +110,7 @@ impl Cluster {
         let believed = if subject == node { (told & !1) + 2 } else { told };
         *view = believed;
         if subject != node && told != DEAD && told & 1 == 1 {
-            self.suspected.push_back((self.now + self.patience, node, fact));
+            self.suspected.push_back((self.now + self.suspicion_timeout, node, fact));
         }
         let sends = self.sends;
         self.news[node as usize].facts.push((subject << 8 | u32::from(believed), sends));
@@ -131,8 +131,8 @@ impl Cluster {
         let word = self.words.word();
         let slot = (self.now + 10 + below((word as u32) << 16, 91)) as usize % WHEEL;
         let lost = word >> 16 & 0xffff < 655;
-        let (messages, room) = &mut self.arriving[slot];
-        let start = room.len();
+        let (messages, buffer) = &mut self.arriving[slot];
+        let start = buffer.len();
         let News { facts, next } = &mut self.news[from as usize];
         for _ in 0..facts.len().min(PACKET) {
             if facts.is_empty() {
@@ -143,7 +143,7 @@ impl Cluster {
             let held = self.views[(*fact >> 8) as usize * self.nodes as usize + from as usize];
             *left -= 1;
             if held == *fact as u8 {
-                room.push(*fact);
+                buffer.push(*fact);
             }
             if held != *fact as u8 || *left == 0 {
                 facts.swap_remove(*next);
@@ -152,20 +152,20 @@ impl Cluster {
             }
         }
         if lost {
-            room.truncate(start);
+            buffer.truncate(start);
         } else {
-            messages.push(Message { from, to, kind, facts: start..room.len() });
+            messages.push(Message { from, to, kind, facts: start..buffer.len() });
         }
     }
 
     fn deliver(&mut self) {
         let slot = self.now as usize % WHEEL;
-        let (mut messages, mut room) = std::mem::take(&mut self.arriving[slot]);
+        let (mut messages, mut buffer) = std::mem::take(&mut self.arriving[slot]);
         for Message { from, to, kind, facts } in messages.drain(..) {
             if !self.is_up(to) {
                 continue;
             }
-            room[facts].iter().for_each(|fact| self.learn(to, *fact));
+            buffer[facts].iter().for_each(|fact| self.learn(to, *fact));
             match kind {
                 Kind::Gossip => {}
                 Kind::Ping { origin } => self.send(to, origin, Kind::Ack { of: to }),
@@ -173,8 +173,8 @@ impl Cluster {
                 Kind::Ask { about } => self.send(to, about, Kind::Ping { origin: from }),
             }
         }
-        room.clear();
-        self.arriving[slot] = (messages, room);
+        buffer.clear();
+        self.arriving[slot] = (messages, buffer);
     }
 
     /// Handles the probe timeouts and suspicion timeouts that are due.

@@ -10,9 +10,9 @@
 mod floor;
 mod members;
 #[cfg(not(target_arch = "wasm32"))]
-mod scaling;
+mod resources;
 #[cfg(not(target_arch = "wasm32"))]
-mod thrift;
+mod scaling;
 mod workloads;
 
 use workloads::{Memory, WORKLOADS, Workload};
@@ -36,7 +36,7 @@ fn main() {
         .collect();
     if wanted.is_empty() {
         print_growth(&times);
-        thrift::print();
+        resources::print();
     }
     if wanted.is_empty() || wanted.iter().any(|part| part == "scaling") {
         scaling::print();
@@ -87,9 +87,9 @@ fn median(mut times: Vec<f64>) -> f64 {
 
 #[cfg(not(target_arch = "wasm32"))]
 fn print(workload: &Workload, (floor, engine): (f64, f64)) {
-    let Workload { name, unit, most, nodes, .. } = workload;
-    let most = most.map_or(String::new(), |most| format!("{most:.1}×"));
-    println!("{name:<16} {nodes:>9}  {floor:>10.2} {engine:>10.2} {:>6.2}× {most:>7}  per {unit}", engine / floor);
+    let Workload { name, unit, max_ratio, nodes, .. } = workload;
+    let max_ratio = max_ratio.map_or(String::new(), |max_ratio| format!("{max_ratio:.1}×"));
+    println!("{name:<16} {nodes:>9}  {floor:>10.2} {engine:>10.2} {:>6.2}× {max_ratio:>7}  per {unit}", engine / floor);
 }
 
 /// Builds this benchmark for wasm and runs it under Node. `times` has each workload's native time, or "" to skip it.
@@ -148,7 +148,7 @@ mod wasm {
 
     #[unsafe(no_mangle)]
     extern "C" fn most(index: usize) -> f64 {
-        WORKLOADS[index].most.unwrap_or(f64::INFINITY)
+        WORKLOADS[index].max_ratio.unwrap_or(f64::INFINITY)
     }
 
     #[unsafe(no_mangle)]

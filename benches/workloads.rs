@@ -8,7 +8,7 @@ use gossip_workshop::settings::Setup;
 use gossip_workshop::sim::Simulation;
 use gossip_workshop::time::Instant;
 
-use crate::floor::{self, Done, Room, SplitMix, Xoshiro};
+use crate::floor::{self, Buffers, Done, SplitMix, Xoshiro};
 use crate::members;
 
 /// A benchmark workload, with a baseline implementation (`floor`) and one that uses the engine.
@@ -17,7 +17,7 @@ pub struct Workload {
     /// The unit of work, such as "message" or "event".
     pub unit: &'static str,
     /// The target for the engine's time, as a multiple of the baseline's. `None` if the ratio is only reported.
-    pub most: Option<f64>,
+    pub max_ratio: Option<f64>,
     pub nodes: u32,
     /// The number of timed runs of each implementation.
     pub rounds: usize,
@@ -28,7 +28,7 @@ pub struct Workload {
 /// State that is reused between runs, so that a run need not allocate.
 #[derive(Default)]
 pub struct Memory {
-    room: Room,
+    buffers: Buffers,
     sprint: Option<(u32, &'static str, Box<dyn Sprint>)>,
     seed: u32,
 }
@@ -69,19 +69,19 @@ type Run = fn(u32, &mut Memory) -> Done;
 
 const fn rounds(name: &'static str, unit: &'static str, nodes: u32, floor: Run, engine: Run) -> Workload {
     let rounds = if nodes >= 1_000_000 { 5 } else { 9 };
-    Workload { name, unit, most: Some(3.0), nodes, rounds, floor, engine }
+    Workload { name, unit, max_ratio: Some(3.0), nodes, rounds, floor, engine }
 }
 
-const fn events(name: &'static str, nodes: u32, most: Option<f64>, engine: Run) -> Workload {
+const fn events(name: &'static str, nodes: u32, max_ratio: Option<f64>, engine: Run) -> Workload {
     let rounds = if nodes >= 1_000_000 { 3 } else { 7 };
     let floor = |n: u32, m: &mut Memory| floor::timers::<SplitMix>(n, m.next(), SECONDS);
-    Workload { name, unit: "event", most, nodes, rounds, floor, engine }
+    Workload { name, unit: "event", max_ratio, nodes, rounds, floor, engine }
 }
 
-const fn members(name: &'static str, nodes: u32, most: Option<f64>, engine: Run) -> Workload {
+const fn members(name: &'static str, nodes: u32, max_ratio: Option<f64>, engine: Run) -> Workload {
     let rounds = if nodes >= 10_000 { 1 } else { 5 };
     let floor = |n: u32, m: &mut Memory| members::swim(n, m.next(), 60);
-    Workload { name, unit: "node and second", most, nodes, rounds, floor, engine }
+    Workload { name, unit: "node and second", max_ratio, nodes, rounds, floor, engine }
 }
 
 /// The simulated duration of W3.
@@ -95,11 +95,11 @@ impl Memory {
 }
 
 fn floor_push(nodes: u32, memory: &mut Memory) -> Done {
-    floor::push::<Xoshiro>(nodes, memory.next(), &mut memory.room)
+    floor::push::<Xoshiro>(nodes, memory.next(), &mut memory.buffers)
 }
 
 fn floor_push_pull(nodes: u32, memory: &mut Memory) -> Done {
-    floor::push_pull::<SplitMix>(nodes, memory.next(), &mut memory.room)
+    floor::push_pull::<SplitMix>(nodes, memory.next(), &mut memory.buffers)
 }
 
 fn setup(protocol: &str, nodes: u32, seed: u32, knobs: &[(&str, &str)], command: &str) -> Setup {
@@ -138,10 +138,10 @@ fn sprint(mode: &'static str, nodes: u32, memory: &mut Memory) -> Done {
     Done { units }
 }
 
-fn timers<O: Observer, const MOST: u64>(nodes: u32, memory: &mut Memory) -> Done {
+fn timers<O: Observer, const MAX_EVENTS: u64>(nodes: u32, memory: &mut Memory) -> Done {
     let setup = setup("rumor", nodes, memory.next() as u32, W3, "0s inject 1");
     let mut run = begin::<Rumor, O>(&setup);
-    while run.advance(Instant::from_micros(SECONDS * 1_000_000), MOST) >= MOST {}
+    while run.advance(Instant::from_micros(SECONDS * 1_000_000), MAX_EVENTS) >= MAX_EVENTS {}
     Done { units: run.tally().events }
 }
 
@@ -158,7 +158,7 @@ pub fn begin<P: Protocol, O: Observer>(setup: &Setup) -> Simulation<P, O> {
 }
 
 fn floor_sweep(nodes: u32, memory: &mut Memory) -> Done {
-    let units = (0..SEEDS).map(|seed| floor::push::<Xoshiro>(nodes, u64::from(seed), &mut memory.room).units).sum();
+    let units = (0..SEEDS).map(|seed| floor::push::<Xoshiro>(nodes, u64::from(seed), &mut memory.buffers).units).sum();
     Done { units }
 }
 

@@ -108,10 +108,10 @@ impl Protocol for Flood {
     }
 
     /// Hashes a node's state into the run's digest, which shows whether a replay is identical.
-    fn fingerprint(&self, node: &Versions, print: &mut Fingerprint) {
+    fn fingerprint(&self, node: &Versions, hasher: &mut Fingerprint) {
         for (subject, &version) in node {
-            print.add(subject.number().into());
-            print.add(version.into());
+            hasher.add(subject.number().into());
+            hasher.add(version.into());
         }
     }
 

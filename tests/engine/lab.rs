@@ -250,8 +250,8 @@ fn a_time_series_shows_inbox_depth_over_time() {
     ]);
     let depths = run["series"]["deepest_inbox"].as_array().unwrap();
     let depth = |second: usize| depths[second].as_f64().unwrap();
-    let most = depths.iter().map(|depth| depth.as_f64().unwrap()).fold(0.0, f64::max);
-    assert_eq!(most, run["deepest_inbox"].as_f64().unwrap());
+    let deepest = depths.iter().map(|depth| depth.as_f64().unwrap()).fold(0.0, f64::max);
+    assert_eq!(deepest, run["deepest_inbox"].as_f64().unwrap());
     assert!(depth(10) > depth(7) && depth(7) > depth(6) && depth(20) < depth(10), "{depths:?}");
 }
 

@@ -97,12 +97,12 @@ pub struct Heartbeats {
 
 impl Heartbeats {
     /// Returns the rounds needed until the probability that some live member has missed a heartbeat is at most
-    /// `mistake`, or `None` if that takes more than `most`. In a round, one member sends one message.
-    pub fn rounds(&self, mistake: f64, most: u32) -> Option<u32> {
+    /// `mistake`, or `None` if that takes more than `max_rounds`. In a round, one member sends one message.
+    pub fn rounds(&self, mistake: f64, max_rounds: u32) -> Option<u32> {
         let live = (self.members - self.failed) as usize;
         let mut infected = vec![0.0; live + 1];
         infected[1] = 1.0;
-        (1..=most).find(|_| {
+        (1..=max_rounds).find(|_| {
             self.gossip_once(&mut infected);
             // Sum the small terms, because 1 - infected[live] would lose precision near 1e-9.
             let missing: f64 = infected[..live].iter().sum();

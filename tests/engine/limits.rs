@@ -92,8 +92,8 @@ fn belief_counts_stay_below_the_cluster_size() {
         for at in 0..60 {
             run.advance(second(at), u64::MAX);
             let frame = run.frame(run.now());
-            let most = frame.alive.iter().chain(&frame.suspect).chain(&frame.dead).max();
-            assert!(most < Some(&nodes), "{most:?} of {nodes} at {at} s");
+            let max_count = frame.alive.iter().chain(&frame.suspect).chain(&frame.dead).max();
+            assert!(max_count < Some(&nodes), "{max_count:?} of {nodes} at {at} s");
         }
     }
 }

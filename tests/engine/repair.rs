@@ -47,7 +47,7 @@ fn converse(knobs: &[(&str, &str)], one: &mut Replica, two: &mut Replica) -> (us
     let keys = Keys(settings.int("keys"));
     let exchange = Exchange::new(&settings, "mode", keys).expect("a tree that fits");
     let mut dice = Dice::new(1, Purpose::Protocol, 1);
-    let (mut messages, mut bytes, mut most) = (0, 0, 0);
+    let (mut messages, mut bytes, mut max_updates) = (0, 0, 0);
     let mut message = Some(exchange.open(one, None, &mut dice));
     while let Some(said) = message {
         let hears = if messages % 2 == 0 { &mut *two } else { &mut *one };
@@ -55,10 +55,11 @@ fn converse(knobs: &[(&str, &str)], one: &mut Replica, two: &mut Replica) -> (us
         for told in said.updates() {
             hears.take(told, keys, 0, ());
         }
-        (messages, bytes, most) = (messages + 1, bytes + exchange.bytes(&said), most.max(said.updates().len()));
+        (messages, bytes, max_updates) =
+            (messages + 1, bytes + exchange.bytes(&said), max_updates.max(said.updates().len()));
         assert!(messages < 20, "the exchange does not end");
     }
-    (messages, bytes, most)
+    (messages, bytes, max_updates)
 }
 
 fn told(writer: u32, version: u32) -> Told<Content> {
@@ -119,8 +120,8 @@ proptest! {
         let (mut one, mut two) = (replica(3, &a), replica(3, &b));
         let budget_text = budget.to_string();
         let knobs = [("compare", compare), ("order", order), ("keys", "3"), ("budget", budget_text.as_str())];
-        let (_, _, most) = converse(&knobs, &mut one, &mut two);
-        prop_assert!(most <= budget);
+        let (_, _, max_updates) = converse(&knobs, &mut one, &mut two);
+        prop_assert!(max_updates <= budget);
     }
 }
 
@@ -128,8 +129,8 @@ proptest! {
 fn a_replica_at_version_5_pulls_only_versions_6_and_7() {
     let (mut one, mut two) = (replica(10, &[(1, 5)]), replica(10, &[(1, 7)]));
     let knobs = [("mode", "pull"), ("compare", "versions"), ("keys", "10"), ("value-bytes", "0")];
-    let (messages, bytes, most) = converse(&knobs, &mut one, &mut two);
-    assert_eq!((messages, most), (2, 2), "“I have 5”; “here are 6 and 7”");
+    let (messages, bytes, max_updates) = converse(&knobs, &mut one, &mut two);
+    assert_eq!((messages, max_updates), (2, 2), "“I have 5”; “here are 6 and 7”");
     // Two 4-byte headers, one 8-byte writer and version, and two 12-byte updates that also have a key.
     assert_eq!(bytes, 2 * 4 + 8 + 2 * 12);
     assert_eq!(one, two);

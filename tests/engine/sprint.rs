@@ -45,11 +45,11 @@ fn compare(nodes: u32, seed: u32, knobs: &[(&str, &str)], until: Until) {
     assert_eq!(&tally, general.tally(), "{case}");
     assert_eq!(total.at, general.now(), "{case}");
 
-    let mut print = Fingerprint::default();
-    print.add(total.at.micros());
-    tally.fingerprint(&mut print);
-    sprint.fingerprint(&mut print);
-    assert_eq!(print.value(), general.digest(), "{case}");
+    let mut hasher = Fingerprint::default();
+    hasher.add(total.at.micros());
+    tally.fingerprint(&mut hasher);
+    sprint.fingerprint(&mut hasher);
+    assert_eq!(hasher.value(), general.digest(), "{case}");
 }
 
 #[test]

@@ -4,10 +4,10 @@
 //! cover clocks, files, threads, global RNGs, containers with a random iteration order, and float functions whose last
 //! bit differs between native and wasm builds (for `ln`, on 7% of inputs).
 
-#[path = "tidy/look.rs"]
-mod look;
+#[path = "tidy/outline.rs"]
+mod outline;
 
-use look::Look;
+use outline::Outline;
 use std::collections::BTreeSet;
 use std::ops::RangeInclusive;
 use std::path::{Path, PathBuf};
@@ -167,7 +167,7 @@ struct Source {
     name: String,
     /// For each line, whether it holds nothing but a comment.
     is_comment: Vec<bool>,
-    look: Look,
+    outline: Outline,
 }
 
 impl Source {
@@ -178,13 +178,13 @@ impl Source {
 
     /// Counts the file's lines, except comments and unit tests.
     fn length(&self) -> usize {
-        let tests: usize = self.look.test_modules.iter().map(|lines| self.length_of(lines)).sum();
+        let tests: usize = self.outline.test_modules.iter().map(|lines| self.length_of(lines)).sum();
         self.length_of(&(1..=self.is_comment.len())) - tests
     }
 
     /// Returns the name and the length of each function.
     fn functions(&self) -> impl Iterator<Item = (&str, usize)> {
-        self.look.functions.iter().map(|(name, lines)| (name.as_str(), self.length_of(lines)))
+        self.outline.functions.iter().map(|(name, lines)| (name.as_str(), self.length_of(lines)))
     }
 }
 
@@ -228,10 +228,10 @@ fn read(directory: &str) -> Vec<Source> {
         let text = std::fs::read_to_string(&path).expect("a readable file");
         let syntax = syn::parse_file(&text).unwrap_or_else(|error| panic!("{}: {error}", path.display()));
         let name = relative(&path);
-        let mut look = Look { module: module(&name), ..Look::default() };
-        look.visit_file(&syntax);
+        let mut outline = Outline { module: module(&name), ..Outline::default() };
+        outline.visit_file(&syntax);
         let is_comment = text.lines().map(|line| line.trim_start().starts_with("//")).collect();
-        Source { name, is_comment, look }
+        Source { name, is_comment, outline }
     };
     rust.map(read).collect()
 }
@@ -278,14 +278,14 @@ fn imports_follow_the_table() {
     let mut wrong = Vec::new();
     // These two files only declare modules.
     for source in sources("src").filter(|source| !["src/lib.rs", "src/protocols/mod.rs"].contains(&&*source.name)) {
-        let look = &source.look;
+        let outline = &source.outline;
         let allowed =
-            allowed(&look.module).unwrap_or_else(|| panic!("{} has no row in the table of imports", source.name));
+            allowed(&outline.module).unwrap_or_else(|| panic!("{} has no row in the table of imports", source.name));
         // A module may import from its own top-level module, but a protocol only from its own directory.
-        let own = if look.module[0] == "protocols" { look.module.len().min(2) } else { 1 };
-        for (path, line) in look.paths.iter().filter(|(path, _)| path[0] == "crate" && path.len() > 1) {
+        let own = if outline.module[0] == "protocols" { outline.module.len().min(2) } else { 1 };
+        for (path, line) in outline.paths.iter().filter(|(path, _)| path[0] == "crate" && path.len() > 1) {
             let path = &path[1..];
-            if !path.starts_with(&look.module[..own]) && !allowed.iter().any(|name| is_below(path, name)) {
+            if !path.starts_with(&outline.module[..own]) && !allowed.iter().any(|name| is_below(path, name)) {
                 wrong.push(format!("{}:{}: {}", source.name, line, path.join("::")));
             }
         }
@@ -295,7 +295,7 @@ fn imports_follow_the_table() {
 
 #[test]
 fn every_row_has_a_module() {
-    let modules: BTreeSet<_> = sources("src").map(|source| &source.look.module).collect();
+    let modules: BTreeSet<_> = sources("src").map(|source| &source.outline.module).collect();
     let stale = MAY_IMPORT.iter().map(|(name, _)| name.trim_end_matches("::*")).filter(|name| {
         let path: Vec<String> = name.split("::").map(String::from).collect();
         !modules.contains(&path)
@@ -307,11 +307,11 @@ fn every_row_has_a_module() {
 fn the_engine_uses_no_banned_api() {
     let mut wrong = Vec::new();
     for source in sources("src") {
-        let look = &source.look;
-        let module = look.module.first().map_or("", String::as_str);
+        let outline = &source.outline;
+        let module = outline.module.first().map_or("", String::as_str);
         let banned = BANNED.iter().filter(|(_, except)| !except.contains(&module));
         for (name, _) in banned {
-            let used = look.paths.iter().filter(|(path, _)| is_below(path, name));
+            let used = outline.paths.iter().filter(|(path, _)| is_below(path, name));
             wrong.extend(used.map(|(_, line)| format!("{}:{}: {name}", source.name, line)));
         }
     }
@@ -322,11 +322,11 @@ fn the_engine_uses_no_banned_api() {
 fn float_functions_come_from_libm() {
     let mut wrong = Vec::new();
     for source in sources("src").filter(|source| !source.name.starts_with("src/cli/")) {
-        let look = &source.look;
+        let outline = &source.outline;
         let of_type =
-            look.paths.iter().filter(|(path, _)| path.len() == 2 && ["f64", "f32"].contains(&path[0].as_str()));
+            outline.paths.iter().filter(|(path, _)| path.len() == 2 && ["f64", "f32"].contains(&path[0].as_str()));
         let named = of_type.map(|(path, line)| (&path[1], line));
-        let called = look.methods.iter().map(|(method, line)| (method, line));
+        let called = outline.methods.iter().map(|(method, line)| (method, line));
         let platform = named.chain(called).filter(|(name, _)| PLATFORM_FLOATS.contains(&name.as_str()));
         wrong.extend(platform.map(|(name, line)| format!("{}:{}: {name}", source.name, line)));
     }
@@ -362,11 +362,12 @@ fn no_function_exceeds_the_length_limit() {
 
 #[test]
 fn every_source_file_is_declared_as_a_module() {
-    let children =
-        |look: &'static Look| look.declared.iter().map(|name| [&look.module[..], std::slice::from_ref(name)].concat());
-    let declared: BTreeSet<Vec<String>> = sources("src").flat_map(|source| children(&source.look)).collect();
+    let children = |outline: &'static Outline| {
+        outline.declared.iter().map(|name| [&outline.module[..], std::slice::from_ref(name)].concat())
+    };
+    let declared: BTreeSet<Vec<String>> = sources("src").flat_map(|source| children(&source.outline)).collect();
     let lib = sources("src").filter(|source| !source.name.starts_with("src/bin/") && source.name != "src/lib.rs");
-    let dead = lib.filter(|source| !declared.contains(&source.look.module));
+    let dead = lib.filter(|source| !declared.contains(&source.outline.module));
     none("files that no module declares", dead.map(|source| source.name.clone()).collect());
 }
 
@@ -385,22 +386,23 @@ fn what_is_public_is_used_elsewhere() {
     let mut wrong = Vec::new();
     // JavaScript calls the bindings, and uses the constants of `src/observe/frame.rs`.
     let script = std::fs::read_to_string(root().join("www/engine/frame.js")).expect("how the page reads frames");
-    for Source { name: file, look, .. } in sources("src").filter(|source| !source.name.starts_with("src/bindings")) {
+    for Source { name: file, outline, .. } in sources("src").filter(|source| !source.name.starts_with("src/bindings")) {
         let named_in_rust =
-            |word: &str| SOURCES.iter().any(|other| other.name != *file && other.look.words.contains(word));
+            |word: &str| SOURCES.iter().any(|other| other.name != *file && other.outline.words.contains(word));
         let is_named = |word: &str| named_in_rust(word) || file == "src/observe/frame.rs" && script.contains(word);
-        let idle = look.offered.iter().filter(|(word, _)| !is_named(word) && !is_released(file, word));
+        let idle = outline.public_items.iter().filter(|(word, _)| !is_named(word) && !is_released(file, word));
         wrong.extend(idle.map(|(word, line)| format!("{file}:{line}: {word}")));
         let is_for_users = |module: &str| ["contract", "guide"].contains(&module);
-        for module in look.open.iter().filter(|module| !is_for_users(module) && !is_released(file, module)) {
-            let path = [vec!["crate".to_string()], look.module.clone(), vec![module.clone()]].concat();
+        for module in outline.public_modules.iter().filter(|module| !is_for_users(module) && !is_released(file, module))
+        {
+            let path = [vec!["crate".to_string()], outline.module.clone(), vec![module.clone()]].concat();
             let inside = path[1..].to_vec();
             let above = &path[..path.len() - 1];
             // A module can also be named by a relative path, in its parent or after a glob import of its parent.
             let sees =
-                |other: &Look| other.module == look.module || other.paths.iter().any(|(named, _)| named == above);
-            let from_above = |other: &Look, named: &[String]| named[0] == *module && sees(other);
-            let is_entered = programs().any(|Source { look: other, .. }| {
+                |other: &Outline| other.module == outline.module || other.paths.iter().any(|(named, _)| named == above);
+            let from_above = |other: &Outline, named: &[String]| named[0] == *module && sees(other);
+            let is_entered = programs().any(|Source { outline: other, .. }| {
                 let named = |(named, _): &(Vec<String>, usize)| named.starts_with(&path) || from_above(other, named);
                 !other.module.starts_with(&inside) && other.paths.iter().any(named)
             });
@@ -412,10 +414,10 @@ fn what_is_public_is_used_elsewhere() {
 
 #[test]
 fn every_test_file_is_declared_as_a_module() {
-    let declared: BTreeSet<&String> = sources("tests").flat_map(|source| &source.look.declared).collect();
+    let declared: BTreeSet<&String> = sources("tests").flat_map(|source| &source.outline.declared).collect();
     let programs = ["tests/engine/main.rs", "tests/engine/determinism.rs", "tests/project/tidy.rs"];
     let parts = sources("tests").filter(|source| !programs.contains(&source.name.as_str()));
-    let is_forgotten = |source: &&Source| source.look.module.last().is_none_or(|name| !declared.contains(name));
+    let is_forgotten = |source: &&Source| source.outline.module.last().is_none_or(|name| !declared.contains(name));
     none("files of tests that no module declares", parts.filter(is_forgotten).map(|s| s.name.clone()).collect());
 }
 

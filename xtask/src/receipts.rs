@@ -13,7 +13,7 @@ use std::thread;
 use std::time::{Duration, Instant};
 
 /// The maximum wait for an expected log line.
-const PATIENCE: Duration = Duration::from_secs(30);
+const TIMEOUT: Duration = Duration::from_secs(30);
 /// No new round of an experiment starts after this time.
 const BUDGET: Duration = Duration::from_secs(150);
 /// The maximum number of rounds of each experiment.
@@ -94,7 +94,7 @@ impl Programs {
     /// Waits until `count` different processes have printed a line that matches `says`. Returns the last one's index
     /// and time.
     fn hear(&self, count: usize, says: impl Fn(&str) -> bool) -> Result<(usize, Instant)> {
-        let (mut heard, until) = (Vec::new(), Instant::now() + PATIENCE);
+        let (mut heard, until) = (Vec::new(), Instant::now() + TIMEOUT);
         while let Ok((place, at, line)) = self.lines.recv_timeout(until.saturating_duration_since(Instant::now())) {
             if says(&line) && !heard.contains(&place) {
                 heard.push(place);
@@ -105,7 +105,7 @@ impl Programs {
         }
         Err(format!(
             "timed out after {} s: only {} of {count} processes logged the expected line",
-            PATIENCE.as_secs(),
+            TIMEOUT.as_secs(),
             heard.len()
         ))
     }
@@ -152,8 +152,8 @@ fn version(shell: &Shell, program: &str) -> String {
 fn in_words(mut seconds: Vec<f64>) -> String {
     seconds.sort_by(f64::total_cmp);
     match (seconds.first(), seconds.last()) {
-        (Some(least), Some(most)) => {
-            format!("{:.2} s ({least:.2} to {most:.2}, {} runs)", seconds[seconds.len() / 2], seconds.len())
+        (Some(min), Some(max)) => {
+            format!("{:.2} s ({min:.2} to {max:.2}, {} runs)", seconds[seconds.len() / 2], seconds.len())
         }
         _ => "never".to_string(),
     }
@@ -169,8 +169,8 @@ fn simulate(shell: &Shell, receipt: &Receipt) -> Result<String> {
     let heading = rows.next().unwrap_or_default();
     let column = |name| heading.iter().position(|title| *title == name).unwrap_or_default();
     let row = rows.find(|row| row[column("metric")] == receipt.metric).ok_or("gossip-lab did not report the metric")?;
-    let [median, least, most] = ["p50", "min", "max"].map(|name| row[column(name)].parse().unwrap_or(f64::NAN));
-    Ok(format!("{median:.2} s ({least:.2} to {most:.2}, 200 runs)"))
+    let [median, min, max] = ["p50", "min", "max"].map(|name| row[column(name)].parse().unwrap_or(f64::NAN));
+    Ok(format!("{median:.2} s ({min:.2} to {max:.2}, 200 runs)"))
 }
 
 /// Sleeps for 1 to 2 s, depending on `round`, so that faults hit different phases of the processes' one-second timers.

@@ -205,7 +205,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_locked_version_is_that_of_the_package_by_its_whole_name() {
+    fn locked_version_matches_the_whole_package_name() {
         let lock =
             "name = \"wasm-bindgen-macro\"\nversion = \"1.0.0\"\n\nname = \"wasm-bindgen\"\nversion = \"0.2.9\"\n";
         assert_eq!(version_in(lock, "wasm-bindgen"), Some("0.2.9"));

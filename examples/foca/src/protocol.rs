@@ -211,12 +211,12 @@ impl Protocol for Foca {
         View::default()
     }
 
-    fn fingerprint(&self, node: &Node, print: &mut Fingerprint) {
-        print.add(node.sent.value());
+    fn fingerprint(&self, node: &Node, hasher: &mut Fingerprint) {
+        hasher.add(node.sent.value());
     }
 
-    fn fingerprint_commons(&self, beliefs: &Views<Cell>, print: &mut Fingerprint) {
-        beliefs.fingerprint(print);
+    fn fingerprint_commons(&self, beliefs: &Views<Cell>, hasher: &mut Fingerprint) {
+        beliefs.fingerprint(hasher);
     }
 
     fn heap<'a>(&self, nodes: impl Iterator<Item = &'a Node>, beliefs: &Views<Cell>) -> usize {

@@ -41,7 +41,7 @@ fn every_usual_form_gives_the_same_graph() {
 }
 
 #[test]
-fn the_summary_tells_the_numbering_and_what_was_ignored() {
+fn the_summary_reports_the_numbering_and_what_was_ignored() {
     let summary = |text| read(text).unwrap().summary;
     for text in ["Al,Bo\nBo,AL", "Al,Bo\nBo,Al.", "Al,Bo\nBo,Ａｌ", "Zoë,Bo\nBo,Zoe\u{308}"] {
         assert!(summary(text).contains("Warning"), "{text}");

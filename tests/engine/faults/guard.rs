@@ -54,7 +54,7 @@ impl Guard {
     }
 
     /// Checks every node and counter. `empty` means that a command has just restarted nodes with empty disks.
-    pub fn look(&mut self, run: &dyn Engine, empty: bool) -> Result<(), TestCaseError> {
+    pub fn check(&mut self, run: &dyn Engine, empty: bool) -> Result<(), TestCaseError> {
         let nodes = 1..=run.status().nodes;
         let views: Vec<_> = nodes.map(|node| run.inspect(NodeId::new(node)).expect("a node")).collect();
         for view in &views {

@@ -22,13 +22,13 @@ const STORMS: u32 = 200;
 
 #[test]
 fn random_faults_keep_the_invariants_and_nodes_converge_afterward() {
-    rage(seed());
+    run_storms(seed());
 }
 
 #[test]
 fn random_faults_keep_the_invariants_while_nodes_are_added() {
     let growing = storms().prop_filter_map("cannot grow", Storm::growing);
-    if let Err(failure) = runner(seed(), crate::repetitions(STORMS)).run(&growing, |storm| storm.rage()) {
+    if let Err(failure) = runner(seed(), crate::repetitions(STORMS)).run(&growing, |storm| storm.run()) {
         report(seed(), failure);
     }
 }
@@ -36,15 +36,15 @@ fn random_faults_keep_the_invariants_while_nodes_are_added() {
 #[test]
 #[ignore = "goes on for as long as one likes: cargo xtask soak"]
 fn random_faults_keep_the_invariants_in_a_soak_test() {
-    for_minutes(rage);
+    for_minutes(run_storms);
 }
 
 /// Generates storms from `seed` and runs them.
-fn rage(seed: u64) {
+fn run_storms(seed: u64) {
     println!("seed {seed}; the same storms again: SEED={seed} cargo test --test engine -- faults::");
     let outcome = runner(seed, crate::repetitions(STORMS)).run(&storms(), |storm| {
         println!("{}", storm.text().trim().replace('\n', "; "));
-        storm.rage()
+        storm.run()
     });
     if let Err(failure) = outcome {
         report(seed, failure);
@@ -92,16 +92,16 @@ fn report(seed: u64, failure: TestError<Storm>) -> ! {
 }
 
 impl Storm {
-    fn rage(&self) -> Result<(), TestCaseError> {
+    fn run(&self) -> Result<(), TestCaseError> {
         let mut run =
             registry::begin(&self.setup()).map_err(|problems| TestCaseError::fail(format!("{problems:?}")))?;
         let mut guard = Guard::new(self);
         for (second, command) in self.commands() {
             let at = Instant::from_micros(second * 1_000_000);
             run.advance(at - Duration::from_micros(1), u64::MAX);
-            guard.look(&*run, false)?;
+            guard.check(&*run, false)?;
             run.advance(at, u64::MAX);
-            guard.look(&*run, command.ends_with("empty"))?;
+            guard.check(&*run, command.ends_with("empty"))?;
         }
         self.agree(&mut *run, &mut guard)?;
         let text = scenario::write(&run.setup());
@@ -117,14 +117,14 @@ impl Storm {
         let promise = self.promise();
         for _ in 0..4 * self.nodes {
             run.advance(run.now() + Duration::from_secs(10), u64::MAX);
-            guard.look(run, false)?;
+            guard.check(run, false)?;
             // A bootstrapping Cassandra node exits if a streaming source is down, and an operator must restart it.
             if self.protocol == "cassandra" && promise == Promise::AllAlive && run.status().up < self.nodes {
                 run.command("restart all").expect("a command of every protocol");
             }
             let kept = match promise {
                 Promise::SameTables => all_same(&guard.known) && (self.may_hide_values() || all_same(&guard.values)),
-                Promise::AllAlive => self.strangers(run) == 0,
+                Promise::AllAlive => self.pairs_not_alive(run) == 0,
                 Promise::Nothing => return Ok(()),
             };
             if kept {
@@ -134,11 +134,16 @@ impl Storm {
                 return Ok(());
             }
         }
-        Err(TestCaseError::fail(format!("no agreement by {}: {} {:?}", run.now(), self.strangers(run), guard.known)))
+        Err(TestCaseError::fail(format!(
+            "no agreement by {}: {} {:?}",
+            run.now(),
+            self.pairs_not_alive(run),
+            guard.known
+        )))
     }
 
     /// Counts the ordered pairs of nodes in which the first does not consider the second alive.
-    fn strangers(&self, run: &dyn Engine) -> usize {
+    fn pairs_not_alive(&self, run: &dyn Engine) -> usize {
         let all: Vec<u32> = (1..=self.nodes).collect();
         let beliefs = run.beliefs(&all, &all);
         let others = beliefs.iter().enumerate().filter(|(pair, _)| pair / all.len() != pair % all.len());
@@ -206,5 +211,5 @@ fn a_corrupted_version_hides_other_keys_of_the_writer_from_digests() {
 fn a_riak_node_that_joined_through_a_dead_node_rejoins() {
     let faults = ["kill 1,3", "join 1 via 3"].map(String::from).to_vec();
     let storm = Storm { protocol: "riak", nodes: 5, seed: 1, topology: "mesh", knobs: Vec::new(), faults };
-    storm.rage().expect("agreement");
+    storm.run().expect("agreement");
 }

@@ -125,9 +125,9 @@ impl Storm {
         let word = entry.info.deeds.iter().find(|deed| INTRODUCE.contains(&deed.name));
         // A Riak node whose join failed forms its own cluster, which members of another cluster may not join.
         let has_joined = |node: &u32| self.faults.iter().any(|fault| fault.starts_with(&format!("join {node} ")));
-        let door = (1..=self.nodes).find(|node| self.protocol != "riak" || !has_joined(node)).unwrap_or(1);
-        let others: Vec<_> = (1..=self.nodes).filter(|node| *node != door).map(|node| node.to_string()).collect();
-        let introduced = word.map(|deed| format!("{} {} via {door}", deed.name, others.join(",")));
+        let seed_node = (1..=self.nodes).find(|node| self.protocol != "riak" || !has_joined(node)).unwrap_or(1);
+        let others: Vec<_> = (1..=self.nodes).filter(|node| *node != seed_node).map(|node| node.to_string()).collect();
+        let introduced = word.map(|deed| format!("{} {} via {seed_node}", deed.name, others.join(",")));
         let clock = |command: &&&str| self.has_timers() || !needs_timers(command);
         let calming = CALM.iter().filter(clock).map(ToString::to_string).chain(introduced);
         (1..).zip(self.faults.iter().cloned()).chain((calm..).zip(calming)).collect()
@@ -290,7 +290,7 @@ fn fault(nodes: u32, protocol: &'static str, clock: &'static str, removes: bool)
     let numbers = (1..=nodes, 1..=nodes, 2..=nodes, 0..90u32);
     let drawn = numbers.prop_flat_map(move |(a, b, split, percent)| {
         let (left, right) = (format!("1-{}", split - 1), format!("{split}-{nodes}"));
-        let roads = vec![
+        let network = vec![
             format!("partition {left} | {right}"),
             format!("cut {a} > {b}"),
             format!("block-udp {a}"),
@@ -330,13 +330,20 @@ fn fault(nodes: u32, protocol: &'static str, clock: &'static str, removes: bool)
         ];
         let writes = ["inject all".to_string(), "inject random".to_string(), format!("inject {a}")];
         let own = deeds.iter().map(|deed| {
-            let door = ["at", "via"].into_iter().find(|door| deed.usage.contains(&format!("[{door} ")));
-            format!("{} {a}{}", deed.name, door.map_or_else(String::new, |door| format!(" {door} {b}")))
+            let preposition =
+                ["at", "via"].into_iter().find(|preposition| deed.usage.contains(&format!("[{preposition} ")));
+            format!(
+                "{} {a}{}",
+                deed.name,
+                preposition.map_or_else(String::new, |preposition| format!(" {preposition} {b}"))
+            )
         });
         let removal = removes.then(|| format!("remove {b}"));
         let people: Vec<_> = writes.into_iter().chain(own).chain(removal).collect();
         let fits = |fault: &String| !needs_timers(fault) || ["timers", "poisson"].contains(&clock);
-        prop::sample::select([roads, processes, machines, people].concat().into_iter().filter(fits).collect::<Vec<_>>())
+        prop::sample::select(
+            [network, processes, machines, people].concat().into_iter().filter(fits).collect::<Vec<_>>(),
+        )
     });
     drawn.boxed()
 }

@@ -50,8 +50,8 @@ macro_rules! greeter {
             fn view(&self, node: &NodeId) -> View {
                 View { facts: vec![("Greeted by".into(), node.to_string())], ..View::default() }
             }
-            fn fingerprint(&self, node: &NodeId, print: &mut Fingerprint) {
-                print.add(node.number().into());
+            fn fingerprint(&self, node: &NodeId, hasher: &mut Fingerprint) {
+                hasher.add(node.number().into());
             }
             fn heap<'a>(&self, _: impl Iterator<Item = &'a NodeId>, (): &()) -> usize {
                 0

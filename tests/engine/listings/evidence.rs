@@ -71,8 +71,8 @@ impl Protocol for PingPong {
         self
     }
 
-    fn fingerprint(&self, hits: &u32, print: &mut Fingerprint) {
-        print.add((*hits).into());
+    fn fingerprint(&self, hits: &u32, hasher: &mut Fingerprint) {
+        hasher.add((*hits).into());
     }
 
     fn heap<'a>(&self, _: impl Iterator<Item = &'a u32>, (): &()) -> usize {

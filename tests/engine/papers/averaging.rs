@@ -84,8 +84,8 @@ impl Protocol for Averaging {
         View { known: Vec::new(), facts: vec![("Number".into(), number.to_string())] }
     }
 
-    fn fingerprint(&self, number: &f64, print: &mut Fingerprint) {
-        print.add(number.to_bits());
+    fn fingerprint(&self, number: &f64, hasher: &mut Fingerprint) {
+        hasher.add(number.to_bits());
     }
 
     fn heap<'a>(&self, _: impl Iterator<Item = &'a f64>, (): &()) -> usize {

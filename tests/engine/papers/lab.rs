@@ -190,6 +190,6 @@ pub fn fits(what: &str, counts: &[f64], odds: &[f64]) {
     // Four standard deviations by the cube-root approximation (Wilson and Hilferty 1931).
     let freedom = (odds.len() - 1) as f64;
     let step = 2.0 / (9.0 * freedom);
-    let most = freedom * (1.0 - step + 4.0 * step.sqrt()).powi(3);
-    assert!(chi <= most, "{what}: χ² is {chi:.1}, at most {most:.1} is chance; {counts:?}");
+    let limit = freedom * (1.0 - step + 4.0 * step.sqrt()).powi(3);
+    assert!(chi <= limit, "{what}: χ² is {chi:.1}, at most {limit:.1} is chance; {counts:?}");
 }

@@ -50,8 +50,9 @@ fn everybody_is_reached_as_often_as_in_a_random_graph() {
 fn the_informed_set_does_not_depend_on_the_clock() {
     let clocks = ["clock=rounds", "clock=sweep", "clock=timers", "clock=poisson latency=exp(2s)"];
     let who = |clock: &str| {
-        let hearers = |run: &Run| (1..=300).map(|node| run.knowledge(NodeId::new(node), NEWS)).collect::<Vec<_>>();
-        rumor(300, &format!("{clock} stop=coin feedback=false k=2")).runs(20, quiet, hearers)
+        let knowledge_by_node =
+            |run: &Run| (1..=300).map(|node| run.knowledge(NodeId::new(node), NEWS)).collect::<Vec<_>>();
+        rumor(300, &format!("{clock} stop=coin feedback=false k=2")).runs(20, quiet, knowledge_by_node)
     };
     let expected = who(clocks[0]);
     assert!(expected.iter().flatten().any(|knowledge| *knowledge == Knowledge::Susceptible));

@@ -72,12 +72,12 @@ impl World {
     fn new(order: Order) -> Self {
         let zeros = vec![0; PARTICIPANTS];
         let empty = Replica { versions: vec![0; ENTRIES], highest: zeros.clone(), complete: zeros };
-        let given = Write { entry: 0, at: Instant::ZERO, next: Instant::NEVER };
+        let initial = Write { entry: 0, at: Instant::ZERO, next: Instant::NEVER };
         Self {
             order,
             dice: Dice::new(1, Purpose::Protocol, 0),
             replicas: vec![empty; PARTICIPANTS],
-            writes: vec![vec![given]; PARTICIPANTS],
+            writes: vec![vec![initial]; PARTICIPANTS],
             first: vec![Instant::NEVER; ENTRIES],
         }
     }
@@ -220,13 +220,19 @@ fn figure_2_which_deltas_go_first_under_overload() {
         let threads = FIGURE.each_ref().map(|printed| scope.spawn(|| World::new(printed.order).run()));
         threads.map(|thread| thread.join().expect("a world does not panic"))
     });
-    for (Printed { order, stale: (most, at_100, fresh), worst: (peak, levels) }, course) in FIGURE.iter().zip(&courses)
+    for (Printed { order, stale: (max_stale, at_100, fresh), worst: (peak, levels) }, course) in
+        FIGURE.iter().zip(&courses)
     {
         let name = |what: &str| format!("{order:?}, {what}");
         // Before the overload, the paper shows 350 to 450 stale entries, of which the oldest is 4 to 6 s old.
         close(&name("stale at 24 s"), course[23].stale, 400.0, 120.0);
         close(&name("worst at 24 s"), median(&course[23].worst), 5.0, 1.5);
-        close(&name("most stale"), course.iter().map(|look| look.stale).fold(0.0, f64::max), *most, 0.3 * most);
+        close(
+            &name("most stale"),
+            course.iter().map(|look| look.stale).fold(0.0, f64::max),
+            *max_stale,
+            0.3 * max_stale,
+        );
         close(&name("stale at 100 s"), course[99].stale, *at_100, 0.3 * at_100);
         let last = course.iter().rposition(|look| look.stale > 0.0).expect("something was stale");
         close(&name("all fresh from"), last as f64 + 2.0, *fresh, 6.0);

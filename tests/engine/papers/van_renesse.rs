@@ -77,8 +77,8 @@ impl Protocol for Lists {
         View::default()
     }
 
-    fn fingerprint(&self, heard: &u64, print: &mut Fingerprint) {
-        print.add(*heard);
+    fn fingerprint(&self, heard: &u64, hasher: &mut Fingerprint) {
+        hasher.add(*heard);
     }
 
     fn heap<'a>(&self, _: impl Iterator<Item = &'a u64>, (): &()) -> usize {

@@ -4,7 +4,7 @@
 //! fixed. `cargo xtask soak` tries new seeds, and also limits the time of each engine call. A failing case is shrunk,
 //! and printed as a scenario that reproduces it.
 
-mod words;
+mod strategies;
 
 use crate::faults::{for_minutes, runner, seed};
 use cpu_time::ThreadTime;
@@ -16,16 +16,16 @@ use gossip_workshop::sim::scenario;
 use gossip_workshop::time::{Duration, Instant};
 use proptest::prelude::*;
 use proptest::test_runner::TestError;
-use words::{command, knob};
+use strategies::{command, knob};
 
 /// The number of scenarios in an exhaustive run of the test.
 const SCENARIOS: u32 = 4_000;
-/// The maximum number of events in one `Deed::Watch`.
+/// The maximum number of events in one `UserAction::Watch`.
 const STRIDE: u64 = 400;
 /// An event count that one instant of a small cluster reaches only in an infinite loop.
 const ENDLESS: u64 = 50_000_000;
 /// The maximum CPU time of an engine call. User actions on the web page wait for the current call.
-const LONGEST_CALL: Duration = Duration::from_millis(50);
+const MAX_CALL_TIME: Duration = Duration::from_millis(50);
 /// The event budget grows only while calls are faster than this, as in `www/engine/serve.js`.
 const QUICK: Duration = Duration::from_millis(2);
 
@@ -37,12 +37,12 @@ struct Scenario {
     topology: String,
     knobs: Vec<(&'static str, String)>,
     commands: Vec<(Duration, String)>,
-    visit: Vec<Deed>,
+    visit: Vec<UserAction>,
 }
 
 /// An action of a simulated user.
 #[derive(Clone, Debug)]
-enum Deed {
+enum UserAction {
     /// Plays for at most this many events and this much simulated time.
     Watch(u64, Duration),
     /// Runs a command.
@@ -62,7 +62,7 @@ fn no_scenario_breaks_anything() {
 #[test]
 #[ignore = "goes on for as long as one likes: cargo xtask soak"]
 fn no_scenario_breaks_anything_or_takes_long() {
-    for_minutes(|seed| search(seed, SCENARIOS, LONGEST_CALL));
+    for_minutes(|seed| search(seed, SCENARIOS, MAX_CALL_TIME));
 }
 
 /// Regression test: a fast clock rounded a 1 µs delay to zero, so the same delay was drawn forever at one instant.
@@ -85,14 +85,14 @@ fn messages_that_wait_to_be_discarded_are_counted() {
     assert_eq!(run.audit(), Ok(()));
 }
 
-/// Plays `cases` scenarios generated from `seed`. `patience` is the maximum CPU time of an engine call.
-fn search(seed: u64, cases: u32, patience: Duration) {
+/// Plays `cases` scenarios generated from `seed`. `max_call_time` is the maximum CPU time of an engine call.
+fn search(seed: u64, cases: u32, max_call_time: Duration) {
     println!("seed {seed}; the same again: SEED={seed} cargo test --test engine -- scenarios::");
     let play = |scenario: Scenario| {
         // Repeat a slow scenario, to rule out noise from the machine.
-        if scenario.play()?.0 > patience {
-            let (took, deed) = scenario.play()?;
-            prop_assert!(took <= patience, "{:?} took {}", scenario.visit[deed], took);
+        if scenario.play()?.0 > max_call_time {
+            let (took, action) = scenario.play()?;
+            prop_assert!(took <= max_call_time, "{:?} took {}", scenario.visit[action], took);
         }
         Ok(())
     };
@@ -110,17 +110,17 @@ fn scenarios() -> impl Strategy<Value = Scenario> {
     any.prop_flat_map(|(entry, nodes, seed)| {
         let entry = &REGISTRY[entry];
         let knobs = prop::collection::vec(knob(&entry.knobs()), 0..7);
-        let topology = prop_oneof![3 => Just("mesh".to_string()), 1 => words::topology(nodes)];
+        let topology = prop_oneof![3 => Just("mesh".to_string()), 1 => strategies::topology(nodes)];
         let said = || command(entry, nodes);
-        let commands = prop::collection::vec((words::moment(), said()), 0..8);
-        let deed = prop_oneof![
-            6 => (1..STRIDE, words::moment()).prop_map(|(events, time)| Deed::Watch(events, time)),
-            3 => said().prop_map(Deed::Say),
-            2 => (0.0..1.0).prop_map(Deed::Rewind),
-            1 => (0usize..3).prop_map(Deed::Enter),
-            1 => Just(Deed::Step),
+        let commands = prop::collection::vec((strategies::moment(), said()), 0..8);
+        let action = prop_oneof![
+            6 => (1..STRIDE, strategies::moment()).prop_map(|(events, time)| UserAction::Watch(events, time)),
+            3 => said().prop_map(UserAction::Say),
+            2 => (0.0..1.0).prop_map(UserAction::Rewind),
+            1 => (0usize..3).prop_map(UserAction::Enter),
+            1 => Just(UserAction::Step),
         ];
-        let visit = prop::collection::vec(deed, 1..12);
+        let visit = prop::collection::vec(action, 1..12);
         (topology, knobs, commands, visit).prop_map(move |(topology, knobs, commands, visit)| Scenario {
             protocol: entry.info.name,
             nodes,
@@ -171,10 +171,10 @@ impl Scenario {
     fn play(&self) -> Result<(Duration, usize), TestCaseError> {
         let mut longest = (Duration::ZERO, 0);
         let mut run = registry::begin(&self.setup()).expect("a set-up that was checked");
-        for (place, deed) in self.visit.iter().enumerate() {
-            let took = deed.act(&mut *run).max(time(|| look(&*run)));
+        for (place, action) in self.visit.iter().enumerate() {
+            let took = action.act(&mut *run).max(time(|| query_like_the_page(&*run)));
             longest = longest.max((took, place));
-            run.audit().map_err(|wrong| TestCaseError::fail(format!("after {deed:?}: {wrong}")))?;
+            run.audit().map_err(|wrong| TestCaseError::fail(format!("after {action:?}: {wrong}")))?;
         }
         // Finish the current instant, because a replay cannot stop between two simultaneous events.
         prop_assert!(run.advance(run.now(), ENDLESS) < ENDLESS, "time stands still at {}", run.now());
@@ -188,7 +188,7 @@ impl Scenario {
     }
 }
 
-impl Deed {
+impl UserAction {
     /// Performs the action, and returns the CPU time of its longest engine call. Seeking, stepping and switching
     /// branches count as zero.
     fn act(&self, run: &mut dyn Engine) -> Duration {
@@ -212,17 +212,17 @@ impl Deed {
 
 /// Advances as the web page does, doubling the event budget while calls are fast. Returns the longest call's CPU time.
 fn watch(run: &mut dyn Engine, until: Instant, events: u64) -> Duration {
-    let (mut longest, mut left, mut most) = (Duration::ZERO, events, 1);
+    let (mut longest, mut left, mut budget) = (Duration::ZERO, events, 1);
     while left > 0 {
         let mut passed = 0;
-        let took = time(|| passed = run.advance(until, most.min(left)));
+        let took = time(|| passed = run.advance(until, budget.min(left)));
         longest = longest.max(took);
         left = left.saturating_sub(passed);
-        if passed < most {
+        if passed < budget {
             break;
         }
         if took < QUICK {
-            most *= 2;
+            budget *= 2;
         }
     }
     longest
@@ -236,7 +236,7 @@ fn time(call: impl FnOnce()) -> Duration {
 }
 
 /// Makes the queries that the web page makes of a run, with node 1 selected.
-fn look(run: &dyn Engine) {
+fn query_like_the_page(run: &dyn Engine) {
     let node = NodeId::new(1);
     run.frame(Instant::ZERO);
     run.inspect(node).expect("node 1");

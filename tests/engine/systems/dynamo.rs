@@ -50,12 +50,12 @@ fn a_fallback_hands_off_its_hint_when_the_replica_returns() {
 #[test]
 fn separately_started_rings_merge_through_a_seed_node() {
     let commands = ["1s join 2 via 1", "1s restart 3 empty", "5s join 4 via 3"];
-    let strangers = |seeds| {
+    let unknown_pairs = |seeds| {
         let knobs = [("seeds", seeds), ("absent", "3")];
         believes(&DYNAMO.run(4, 1, &knobs, &commands, 60), 4, Belief::Unknown)
     };
-    assert_eq!(strangers("0"), [(1, 3), (1, 4), (2, 3), (2, 4), (3, 1), (3, 2), (4, 1), (4, 2)]);
-    assert_eq!(strangers("1"), []);
+    assert_eq!(unknown_pairs("0"), [(1, 3), (1, 4), (2, 3), (2, 4), (3, 1), (3, 2), (4, 1), (4, 2)]);
+    assert_eq!(unknown_pairs("1"), []);
 }
 
 /// The two nodes mark each other dead, because either the request or its reply is lost. All others reach both.

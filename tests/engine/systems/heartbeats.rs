@@ -74,9 +74,9 @@ fn false_positives_stay_within_the_bound_of_van_renesse_1998() {
                 looks += 1;
             }
         }
-        let (share, most) = (f64::from(wrong) / f64::from(looks), mistake);
-        let error = (most * (1.0 - most) / f64::from(looks)).sqrt();
-        assert!(share < most + 4.0 * error && share > 0.0, "{timeout}: {share} of {most}");
+        let (share, limit) = (f64::from(wrong) / f64::from(looks), mistake);
+        let error = (limit * (1.0 - limit) / f64::from(looks)).sqrt();
+        assert!(share < limit + 4.0 * error && share > 0.0, "{timeout}: {share} of {limit}");
     }
 }
 

@@ -44,14 +44,14 @@ fn measure<const N: usize>(setup: &Setup, runs: u32, until: Option<u64>, names: 
 type Row = (f64, f64, f64, Option<f64>);
 
 #[track_caller]
-fn compare(what: &str, simulated: &[f64], runs: u32, (least, median, most, tolerance): Row) {
+fn compare(what: &str, simulated: &[f64], runs: u32, (min, median, max, tolerance): Row) {
     assert_eq!(simulated.len(), runs as usize, "{what}: it did not always come");
     let found = simulated[simulated.len() / 2];
     if let Some(tolerance) = tolerance {
         assert!((found - median).abs() <= tolerance, "{what}: median {found:.2} s, really {median} ± {tolerance}");
     }
-    let within = simulated.iter().filter(|value| (0.9 * least..=1.1 * most).contains(*value)).count();
-    assert!(10 * within >= 8 * simulated.len(), "{what}: {within} of {runs} runs from {least} to {most} s");
+    let within = simulated.iter().filter(|value| (0.9 * min..=1.1 * max).contains(*value)).count();
+    assert!(10 * within >= 8 * simulated.len(), "{what}: {within} of {runs} runs from {min} to {max} s");
 }
 
 /// Real times after a crash. Each cell is a `Row`. The rows from the 1 s timeout on were measured after the model had
@@ -194,9 +194,9 @@ fn an_isolated_node_refuses_clients_and_recovers_as_in_real_clusters() {
     };
     let settled =
         |story: &[(f64, Fact)], heal| last(story, heal, |fact| matches!(fact, Fact::Believes(.., Belief::Alive)));
-    let within = |what: &str, found: &[f64], least: f64, most: f64| {
-        let within = found.iter().filter(|value| (0.9 * least - 0.1..=1.1 * most).contains(*value)).count();
-        assert!(10 * within >= 8 * found.len() && !found.is_empty(), "{what}: {found:.2?}, really {least} to {most}");
+    let within = |what: &str, found: &[f64], min: f64, max: f64| {
+        let within = found.iter().filter(|value| (0.9 * min - 0.1..=1.1 * max).contains(*value)).count();
+        assert!(10 * within >= 8 * found.len() && !found.is_empty(), "{what}: {found:.2?}, really {min} to {max}");
     };
     within("a master refuses", &cut("2s", "1", 8, &[], refuses), 2.31, 3.02);
     within("its replica has its slots", &cut("2s", "1", 8, &[], replaced), 3.31, 4.62);
@@ -265,10 +265,10 @@ fn a_newcomer_gets_known_as_fast_as_in_real_clusters() {
             found[1].push(by_others[nodes as usize - 1]);
             found[2].push(by_itself[nodes as usize - 1]);
         }
-        for ((least, most), found) in rows.into_iter().zip(found) {
+        for ((min, max), found) in rows.into_iter().zip(found) {
             // Allow an extra 0.1 s, the cron period, because four to nine real joins do not cover the extremes.
-            let within = found.iter().filter(|value| (0.9 * least - 0.1..=1.1 * most + 0.1).contains(*value)).count();
-            assert!(within >= 48, "{nodes} nodes, {timeout}: {found:.2?}, really {least} to {most}");
+            let within = found.iter().filter(|value| (0.9 * min - 0.1..=1.1 * max + 0.1).contains(*value)).count();
+            assert!(within >= 48, "{nodes} nodes, {timeout}: {found:.2?}, really {min} to {max}");
         }
     }
 }

@@ -37,11 +37,11 @@ fn a_ring_change_takes_hundreds_of_pushes_and_is_throttled_at_64_nodes() {
         let (kill, down) = (format!("1s kill {}", nodes + 1), format!("2s down {} at 1", nodes + 1));
         RIAK.run(nodes + 1, seed, &[NEAR], &[&kill, &down], 3)
     };
-    for (nodes, least, most) in [(16, 200, 360), (32, 850, 1_300)] {
+    for (nodes, min, max) in [(16, 200, 360), (32, 850, 1_300)] {
         for seed in 1..=5 {
             let run = change(nodes, seed);
             let pushes = sent(&run, RING, 2).len();
-            assert!((least..most).contains(&pushes), "{nodes} nodes, seed {seed}: {pushes} pushes");
+            assert!((min..max).contains(&pushes), "{nodes} nodes, seed {seed}: {pushes} pushes");
             assert!(has_converged(&run), "{nodes} nodes, seed {seed}");
         }
     }

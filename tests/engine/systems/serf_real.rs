@@ -21,7 +21,7 @@ type Row = (f64, f64, f64, f64);
 const RUNS: u32 = 60;
 const STEP: Duration = Duration::from_millis(5);
 /// The maximum wait, in seconds, for all agents to learn of a command.
-const PATIENCE: f64 = 100.0;
+const TIMEOUT: f64 = 100.0;
 
 /// Starts a run and advances it to `command`, whose time varies with the seed so that its phase does too. `set`
 /// overrides the LAN defaults, as in `profile=wan gossip-nodes=3`.
@@ -45,7 +45,7 @@ fn known(nodes: u32, set: &str, seed: u32, command: &str, knows: fn(&Run, NodeId
     let (mut run, at) = begin(nodes, set, seed, command);
     let (mut times, mut stopped) = (vec![f64::NAN; nodes as usize - 1], f64::NAN);
     let mut now = at;
-    while now.since(at).seconds() < PATIENCE
+    while now.since(at).seconds() < TIMEOUT
         && (times.iter().any(|time| time.is_nan()) || run.is_up(NodeId::new(1)) && command.starts_with("leave"))
     {
         now = now + STEP;
@@ -80,12 +80,12 @@ fn measure(nodes: u32, set: &str, command: &str, knows: fn(&Run, NodeId) -> bool
 }
 
 /// Describes how `simulated` deviates from the real figures, or returns `None` if it is within tolerance.
-fn compare(what: &str, simulated: &[f64], (least, median, most, tolerance): Row) -> Option<String> {
+fn compare(what: &str, simulated: &[f64], (min, median, max, tolerance): Row) -> Option<String> {
     let found = simulated[simulated.len() / 2];
-    let within = simulated.iter().filter(|value| (least - tolerance..=most + tolerance).contains(*value)).count();
+    let within = simulated.iter().filter(|value| (min - tolerance..=max + tolerance).contains(*value)).count();
     let strays = (found - median).abs() > tolerance || 10 * within < 8 * simulated.len();
     strays.then(|| {
-        format!("{what}: {found:.2} s, really {median} ± {tolerance}; {within} of {RUNS} from {least} to {most} s")
+        format!("{what}: {found:.2} s, really {median} ± {tolerance}; {within} of {RUNS} from {min} to {max} s")
     })
 }
 

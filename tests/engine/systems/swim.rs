@@ -396,11 +396,11 @@ fn a_short_split_heals_and_a_long_one_stays() {
     let heals = |seed: &u32| is_settled(&run_until(cluster(20, *seed, &[], &[halves, "25s heal"]), 100.0));
     assert!((1..=20).filter(heals).count() >= 12);
     let run = run_until(cluster(20, 1, &[], &[halves, "200s heal"]), 500.0);
-    let strangers = |observer: NodeId, subject: NodeId| {
+    let knows_only_own_side = |observer: NodeId, subject: NodeId| {
         let apart = (observer.number() <= 10) != (subject.number() <= 10);
         run.belief(observer, subject) == if apart { Belief::Unknown } else { Belief::Alive }
     };
-    assert!(members(&run).all(|observer| members(&run).all(|subject| strangers(observer, subject))));
+    assert!(members(&run).all(|observer| members(&run).all(|subject| knows_only_own_side(observer, subject))));
 }
 
 #[test]

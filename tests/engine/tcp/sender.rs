@@ -94,8 +94,8 @@ impl<const BYTES: u32, const TIMEOUT: u64> Protocol for Sender<BYTES, TIMEOUT> {
         View::default()
     }
 
-    fn fingerprint(&self, log: &Log, print: &mut Fingerprint) {
-        print.add(log.received.len() as u64);
+    fn fingerprint(&self, log: &Log, hasher: &mut Fingerprint) {
+        hasher.add(log.received.len() as u64);
     }
 
     fn heap<'a>(&self, _: impl Iterator<Item = &'a Log>, (): &()) -> usize {

@@ -97,8 +97,8 @@ fn a_thousand_schedules_break_no_guarantee() {
 
 #[test]
 fn the_search_shrinks_a_large_cluster_and_uses_its_final_settings() {
-    let given = setup("protocol rumor; nodes 500; at 9s set fanout 3; at 2s set fanout 2; at 3s kill 400", 1);
-    let plan = REGISTRY.plan_search(&given).unwrap();
+    let original = setup("protocol rumor; nodes 500; at 9s set fanout 3; at 2s set fanout 2; at 3s kill 400", 1);
+    let plan = REGISTRY.plan_search(&original).unwrap();
     assert_eq!(plan.setup, setup("protocol rumor; nodes 8; set fanout 3", 1));
     assert_eq!(plan.searches, [Search::new(Delivery, FaultKind::DEFAULT)]);
 }

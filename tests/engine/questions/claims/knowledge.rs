@@ -27,10 +27,11 @@ pub fn check(cluster: &Cluster, question: &ActionQuestion) -> Verdict {
     // An added node that has never seen the subjects cannot learn that they have returned.
     let is_return = matches!(question.action, QuestionAction::Restart | QuestionAction::Resume);
     let founders: u32 = cluster.run.setup().nodes.parse().unwrap();
-    let is_stranger = |&(node, subject): &(u32, u32)| {
+    let never_knew = |&(node, subject): &(u32, u32)| {
         node > fork.size() || node > founders && fork.state().belief(node, subject) == Belief::Unknown as u8
     };
-    let strangers = Vec::from_iter(unheard.iter().filter(|pair| is_return && is_stranger(pair)).map(|(node, _)| *node));
+    let unacquainted =
+        Vec::from_iter(unheard.iter().filter(|pair| is_return && never_knew(pair)).map(|(node, _)| *node));
     loop {
         unheard.retain(|&(node, subject)| {
             let belief = fork.run.beliefs(&[node], &[subject])[0];
@@ -51,6 +52,6 @@ pub fn check(cluster: &Cluster, question: &ActionQuestion) -> Verdict {
     // A node may have removed a member without ever declaring it dead.
     let lists = |node| watched(node).iter().all(|subject| state.belief(node, *subject) != Belief::Unknown as u8);
     heard.retain(|node| said.contains(node) || lists(**node));
-    heard.retain(|node| said.contains(node) || !strangers.contains(node));
+    heard.retain(|node| said.contains(node) || !unacquainted.contains(node));
     verdict(said == heard && question.informed as usize == said.len(), || format!("{said:?} know, but {heard:?} heard"))
 }

@@ -10,7 +10,7 @@ use gossip_workshop::engine::reports::questions::{ActionQuestion, QuestionKind, 
 use gossip_workshop::time::Duration;
 
 /// A request that takes longer than this counts as hanging.
-const PROMPT: Duration = Duration::from_secs(10);
+const HANG_THRESHOLD: Duration = Duration::from_secs(10);
 /// Longer than any store's timeout.
 const EVENTUALLY: Duration = Duration::from_secs(70);
 
@@ -61,6 +61,6 @@ fn register(cluster: &Cluster, server: u32, has_leader: bool) -> Verdict {
 fn request(cluster: &Cluster, clients: &Clients, command: &str, can: bool) -> Verdict {
     let (mut fork, mut clients) = (cluster.fork(), clients.clone());
     clients.send(&mut fork, command);
-    clients.wait(&mut fork, if can { PROMPT } else { EVENTUALLY });
+    clients.wait(&mut fork, if can { HANG_THRESHOLD } else { EVENTUALLY });
     verdict(clients.has_last_succeeded() == can, || format!("{command} {}", if can { "fails" } else { "succeeds" }))
 }

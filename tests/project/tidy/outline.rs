@@ -8,7 +8,7 @@ use syn::visit::{self, Visit};
 
 /// The paths, calls and items in one file, excluding its unit tests.
 #[derive(Default)]
-pub struct Look {
+pub struct Outline {
     pub module: Vec<String>,
     /// Every path in the file, with its line. `use` trees are flattened, and `super` and `self` are resolved.
     pub paths: Vec<(Vec<String>, usize)>,
@@ -18,9 +18,9 @@ pub struct Look {
     /// The modules declared here that have their own file.
     pub declared: Vec<String>,
     /// The public modules among `declared`.
-    pub open: Vec<String>,
+    pub public_modules: Vec<String>,
     /// Public functions and constants.
-    pub offered: Vec<(String, usize)>,
+    pub public_items: Vec<(String, usize)>,
     /// Every identifier in the file.
     pub words: BTreeSet<String>,
     /// The lines of each module of unit tests.
@@ -40,9 +40,9 @@ fn is_public(visibility: &syn::Visibility) -> bool {
     matches!(visibility, syn::Visibility::Public(_))
 }
 
-impl Look {
+impl Outline {
     /// Records `path`, rewriting a leading `self`, `super` or `gossip_workshop` so that the path starts with `crate`.
-    fn name(&mut self, path: Vec<String>, span: Span) {
+    fn record_path(&mut self, path: Vec<String>, span: Span) {
         let ups = path.iter().take_while(|part| *part == "super").count();
         let inside = self.module.len().saturating_sub(ups);
         let named = match path[0].as_str() {
@@ -55,24 +55,24 @@ impl Look {
         self.paths.push((named, span.start().line));
     }
 
-    fn spread(&mut self, tree: &syn::UseTree, mut path: Vec<String>) {
+    fn record_use_tree(&mut self, tree: &syn::UseTree, mut path: Vec<String>) {
         match tree {
             syn::UseTree::Path(step) => {
                 path.push(step.ident.to_string());
-                self.spread(&step.tree, path);
+                self.record_use_tree(&step.tree, path);
             }
-            syn::UseTree::Group(group) => group.items.iter().for_each(|item| self.spread(item, path.clone())),
-            syn::UseTree::Name(last) if last.ident == "self" => self.name(path, last.span()),
+            syn::UseTree::Group(group) => group.items.iter().for_each(|item| self.record_use_tree(item, path.clone())),
+            syn::UseTree::Name(last) if last.ident == "self" => self.record_path(path, last.span()),
             syn::UseTree::Name(syn::UseName { ident }) | syn::UseTree::Rename(syn::UseRename { ident, .. }) => {
                 path.push(ident.to_string());
-                self.name(path, ident.span());
+                self.record_path(path, ident.span());
             }
-            syn::UseTree::Glob(glob) => self.name(path, glob.span()),
+            syn::UseTree::Glob(glob) => self.record_path(path, glob.span()),
         }
     }
 
-    fn offer(&mut self, visibility: &syn::Visibility, name: &syn::Ident) {
-        self.offered.extend(is_public(visibility).then(|| (name.to_string(), name.span().start().line)));
+    fn record_if_public(&mut self, visibility: &syn::Visibility, name: &syn::Ident) {
+        self.public_items.extend(is_public(visibility).then(|| (name.to_string(), name.span().start().line)));
     }
 
     fn function(&mut self, signature: &syn::Signature, block: &syn::Block) {
@@ -81,13 +81,13 @@ impl Look {
     }
 }
 
-impl<'a> Visit<'a> for Look {
+impl<'a> Visit<'a> for Outline {
     fn visit_item_use(&mut self, item: &'a syn::ItemUse) {
-        self.spread(&item.tree, Vec::new());
+        self.record_use_tree(&item.tree, Vec::new());
     }
 
     fn visit_path(&mut self, path: &'a syn::Path) {
-        self.name(path.segments.iter().map(|segment| segment.ident.to_string()).collect(), path.span());
+        self.record_path(path.segments.iter().map(|segment| segment.ident.to_string()).collect(), path.span());
         visit::visit_path(self, path);
     }
 
@@ -112,7 +112,7 @@ impl<'a> Visit<'a> for Look {
         } else {
             if module.content.is_none() {
                 self.declared.push(module.ident.to_string());
-                self.open.extend(is_public(&module.vis).then(|| module.ident.to_string()));
+                self.public_modules.extend(is_public(&module.vis).then(|| module.ident.to_string()));
             }
             visit::visit_item_mod(self, module);
         }
@@ -123,18 +123,18 @@ impl<'a> Visit<'a> for Look {
     }
 
     fn visit_item_const(&mut self, item: &'a syn::ItemConst) {
-        self.offer(&item.vis, &item.ident);
+        self.record_if_public(&item.vis, &item.ident);
         visit::visit_item_const(self, item);
     }
 
     fn visit_item_fn(&mut self, function: &'a syn::ItemFn) {
-        self.offer(&function.vis, &function.sig.ident);
+        self.record_if_public(&function.vis, &function.sig.ident);
         self.function(&function.sig, &function.block);
         visit::visit_item_fn(self, function);
     }
 
     fn visit_impl_item_fn(&mut self, function: &'a syn::ImplItemFn) {
-        self.offer(&function.vis, &function.sig.ident);
+        self.record_if_public(&function.vis, &function.sig.ident);
         self.function(&function.sig, &function.block);
         visit::visit_impl_item_fn(self, function);
     }

@@ -56,9 +56,9 @@ fn find(name: &str, nodes: u32) -> &'static Workload {
 pub fn print() {
     println!();
     COUNTS.store(true, Relaxed);
-    for (name, most) in [("W1 push", 16.0), ("W2 push-pull", 16.0), ("W3 bare", 64.0)] {
+    for (name, max_bytes) in [("W1 push", 16.0), ("W2 push-pull", 16.0), ("W3 bare", 64.0)] {
         let bytes = peak(find(name, 1_000_000)) / 1e6;
-        println!("{name}: {bytes:.1} bytes per node at 1,000,000 nodes, at most {most}");
+        println!("{name}: {bytes:.1} bytes per node at 1,000,000 nodes, at most {max_bytes}");
     }
     let bytes = peak(find("W4 bare", 10_000)) / f64::from(1 << 20);
     println!("W4 bare: {bytes:.0} MiB at 10,000 nodes");
