@@ -58,4 +58,13 @@ fn the_sweep_column_keeps_its_hash() {
         sweep_hash(&lab.read("each.csv"))
     };
     assert_eq!(hash_of("--topology friends.csv"), sweep_hash(&released("each.csv")));
+    // From the same release, one for each variant of `Until`.
+    for (flags, hash) in [
+        ("--until all", "f4387d50f14c45ae"),
+        ("--until quiet --cap 90s", "0ae4c981a124beb0"),
+        ("--until 5s", "9d36419ea4b76f94"),
+        ("--protocol swim --at '1s kill 2' --until detected", "72827815a443d905"),
+    ] {
+        assert_eq!(hash_of(flags), hash, "{flags}");
+    }
 }
