@@ -18,9 +18,9 @@ pub struct Forecast {
     pub at: Vec<f64>,
     /// The fraction of nodes that have the update, averaged over runs.
     pub mean: Vec<f64>,
-    /// The 5th percentile of that fraction.
+    /// For each time in `at`, the 5th percentile of the fraction of nodes that have the update.
     pub low: Vec<f64>,
-    /// The 95th percentile of that fraction.
+    /// For each time in `at`, the 95th percentile of the fraction of nodes that have the update.
     pub high: Vec<f64>,
     /// A description of the curve, or the reason why there is none.
     pub sentence: String,

@@ -91,7 +91,8 @@ pub fn what_if(registry: &Registry, args: &WhatIf, out: &mut impl Write) -> Resu
     let [mut before, mut after] = both_runs(registry, args)?;
     let mut question = registry.question(&before, &after, setting)?;
     let mut added = None;
-    // An offer keeps the scenario's own faults, so the suggestion may still differ from it.
+    // Up to two experiments are applied: `offer` adds commands to the scenario, and `suggestion` replaces them. The
+    // first keeps the scenario's own faults, so the second may still change something.
     for is_suggestion in [false, true] {
         let next = if is_suggestion { question.suggestion.take_if(|_| args.suggested) } else { question.offer.take() };
         let Some(offer) = next else { continue };

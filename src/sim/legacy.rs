@@ -1,4 +1,5 @@
-//! The models that scenario formats 1 to 5 imply, so that old files and links replay to their saved digests.
+//! Selects the older network and protocol models for scenario files in formats 1 to 5, so that old files and links
+//! replay to their saved digests.
 
 use super::command::{Command, Timed};
 use super::network::{KNOBS, TCP};

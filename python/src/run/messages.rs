@@ -9,7 +9,7 @@ use crate::value::{Dict, Object, Value};
 const MAX_MESSAGE_VALUES: u32 = 20_000;
 
 impl Run<'_> {
-    /// Copies a value out of the memory.
+    /// Copies a value out of the interpreter's heap, so that it can be sent in a message.
     pub fn copy_out(&mut self, value: &Value) -> Outcome<Data> {
         loop {
             let mut export = Export {

@@ -36,7 +36,8 @@ impl<'a> Chain<'a> {
         if matches!(trigger.kind, Kind::Disconnect(_)) {
             self.add_refusal(trigger, subject);
         } else if is_accusation && !self.add_probe(trigger, subject) {
-            // A timeout without a probe ends a suspicion that began before the trace, so an earlier replay is needed.
+            // If a suspicion timed out but the trace has no probe for it, the suspicion began before the trace did.
+            // Explaining it takes a replay from an earlier time.
             self.needs_past |= matches!(trigger.kind, Kind::Timer { timeout: true, .. });
             self.add_silence(verdict, subject);
         }

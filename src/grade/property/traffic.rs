@@ -145,7 +145,7 @@ fn earliest(run: &Run, events: impl Iterator<Item = (NodeId, Instant)>) -> Vec<I
     times
 }
 
-/// Finds a node that stored another node's write before its time in `times`.
+/// Finds a node `n` that stored another node's write earlier than `times[n]`.
 fn learned_before(run: &Run, times: &[Instant]) -> Option<Change> {
     let is_foreign = |change: &Change| ![change.node, NodeId::NOBODY].contains(&change.entry.subject);
     run.monitor().changes.iter().find(|change| is_foreign(change) && change.at < times[change.node.index()]).copied()

@@ -149,7 +149,9 @@ fn choose(possible: &[Promise], name: Option<&str>, protocol: &str) -> Result<Pr
     Err(Problem::new("promise", message))
 }
 
-/// A schedule of faults that violates the property being checked. Of several, the one that sorts first is shrunk.
+/// A schedule of faults that violates the property being checked.
+///
+/// The search shrinks the least one by `Ord`: it prefers a schedule that is not rare, and then the lowest number.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 #[non_exhaustive]

@@ -94,8 +94,8 @@ impl Offer {
 /// An experiment to suggest to the user, and how to apply it.
 pub struct Plan {
     pub offer: Offer,
-    /// Whether the run has nothing to measure without the experiment. If false, the experiment replaces the run's
-    /// commands.
+    /// True if the run lacks the action that the measures need, so the experiment is required. If false, the experiment
+    /// is an optional replacement for the run's commands.
     pub is_required: bool,
 }
 

@@ -37,7 +37,8 @@ pub fn silence_detection(span: Span) -> Meter {
         let is_unaware =
             |observer: &NodeId| victims.iter().any(|victim| !facts::knows_is_gone(run, *observer, *victim));
         let is_watched = |victim: &NodeId| group.iter().any(|observer| run.monitors(*observer, *victim));
-        // A partition counts as detected if any of its nodes is monitored, but every paused node must be monitored.
+        // A partition can be detected if any node behind it is monitored. A pause can be detected only if every paused
+        // node is monitored.
         let is_noticeable =
             || victims.iter().any(is_watched) && victims.iter().filter(|node| run.is_frozen(**node)).all(is_watched);
         Next::Done(match run.census() {

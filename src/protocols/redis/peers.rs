@@ -36,7 +36,7 @@ pub struct Peers {
     pings: Vec<Vec<Ping>>,
 }
 
-/// Nodes whose last pong came within the same second. Gossip rounds pong times down to seconds.
+/// The nodes whose last pong arrived during one given second. Gossip reports pong times only in whole seconds.
 #[derive(Clone, Copy, Debug)]
 pub struct Recent {
     /// The start of that second.

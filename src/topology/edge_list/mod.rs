@@ -102,7 +102,7 @@ fn unescaped(field: &str) -> String {
     field.replace("\"\"", "\"")
 }
 
-/// Returns a field as a message quotes it.
+/// Quotes a field for use in a message to the user, and cuts it to 40 characters.
 fn quoted(field: &str) -> String {
     format!("“{:.40}”", unescaped(field))
 }

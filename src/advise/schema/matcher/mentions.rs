@@ -79,7 +79,7 @@ fn words(line: &str) -> Vec<Word<'_>> {
     words
 }
 
-/// Returns each line of `text` without comments, and without the backslashes of patterns and quoted strings.
+/// Returns each line of `text` with its comments and backslashes removed.
 fn code_lines(text: &str) -> Vec<String> {
     let (mut is_in_block, mut is_continued) = (false, false);
     let code = |line: &str| {

@@ -1,4 +1,4 @@
-//! Finds client writes, and the true causes of changes, when a recording of real nodes is replayed.
+//! When a recording of real nodes is replayed, finds its client writes, and what caused each recorded state change.
 
 use super::raise::{self, Raised};
 use super::record::Trigger;

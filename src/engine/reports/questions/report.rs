@@ -382,7 +382,7 @@ pub struct StoreView {
 pub struct StoreCopy {
     /// The node.
     pub node: NodeId,
-    /// The items in all of the node's versions.
+    /// The items, such as a cart's contents, that occur in any of the node's versions of the key.
     pub values: Vec<String>,
     /// How many versions the node has. If there are several, they are siblings.
     pub versions: u32,
