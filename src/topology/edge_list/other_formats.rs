@@ -3,6 +3,7 @@
 use super::at_line;
 use super::rows::Row;
 use crate::knob::Problem;
+use std::collections::BTreeSet;
 
 const GML_OR_DOT: &str = "a GML or DOT file";
 /// Each format, with the lowercase prefixes that identify its files.
@@ -50,6 +51,11 @@ pub fn check_lgl(text: &str, rows: &[Row<'_>]) -> Result<(), Problem> {
     }
     let mut headings = text.lines().filter_map(|line| line.trim().strip_prefix("# "));
     if headings.clone().any(|heading| heading.contains(char::is_whitespace)) {
+        return Ok(());
+    }
+    // LGL lists each neighbor of a node once. So a single heading above repeated ids is only a comment.
+    let neighbors = BTreeSet::from_iter(rows.iter().map(|row| row.field(0)));
+    if headings.clone().count() == 1 && neighbors.len() < rows.len() {
         return Ok(());
     }
     // Words above rows of numbers, such as `# friends`, are comments rather than nodes.

@@ -130,7 +130,13 @@ fn the_other_formats_of_igraph_are_refused_by_name() {
         let message = read(text).expect_err(text).message;
         assert!(message.contains(format), "{text}\n{message}");
     }
-    for text in ["# friends\n1 2\n# work\n2 3", "# Class of 2019\n1 2\n2 3", "# 2019\n1,2\n2,3", "a b {}\ngraph a {}"] {
+    for text in [
+        "# friends\n1 2\n# work\n2 3",
+        "# Class of 2019\n1 2\n2 3",
+        "# 2019\n1,2\n2,3",
+        "# 3\n0 1\n0 2",
+        "a b {}\ngraph a {}",
+    ] {
         assert_eq!(size(text), (3, 2), "{text}");
     }
 }
