@@ -17,7 +17,7 @@ export function show(app, open) {
 export function toggle(app) {
   // Present has no room for the columns, so its settings are those of What if.
   if (app.session.modes.has('presenter')) return app.press('whatIf');
-  app.session.userActed();
+  app.userActed();
   show(app, !isOpen(app));
   browserStorage.set(KEY, isOpen(app) ? 'open' : 'closed');
 }
