@@ -1,7 +1,7 @@
 //! Shared helpers for describing runs, as JSON and as text.
 
 use super::relevant::has_failure_detector;
-use crate::engine::reports::questions::Conclusion;
+use crate::engine::reports::questions::{Conclusion, StoryEvent};
 use crate::lab::{Ending, Outcome, Until};
 use crate::registry::Registry;
 use crate::settings::Setup;
@@ -37,10 +37,19 @@ pub fn impasse(conclusion: &Conclusion) -> Option<&'static str> {
 
 /// Returns why a run ended, in words.
 pub fn why_ended(conclusion: &Conclusion) -> &'static str {
-    if conclusion.has_revived_value && conclusion.outcome.ending == Ending::All {
-        return "a deleted value was back, because its tombstones had expired";
+    if conclusion.outcome.ending == Ending::All && is_value_back(conclusion) {
+        return "every live node had every update meant for it, with one exception: a deleted value was back, \
+                because its tombstones had expired";
     }
     impasse(conclusion).unwrap_or(ending_of(&conclusion.outcome))
+}
+
+/// Returns whether a deleted value had returned by the run's end, and had not merely survived on a cut-off node.
+fn is_value_back(conclusion: &Conclusion) -> bool {
+    let end = conclusion.outcome.at.micros() as f64;
+    let mut lines = conclusion.story.iter().flat_map(|story| &story.lines);
+    conclusion.has_revived_value
+        && lines.any(|line| line.at <= end && matches!(line.event, StoryEvent::ValueReturned { .. }))
 }
 
 /// A validated setup, in the form that JSON reports use.

@@ -10,6 +10,7 @@ use crate::observe::tally::UpdateTally;
 use crate::protocol::{Belief, NodeId, Update};
 use crate::report::{Reason, Service};
 use crate::time::Duration;
+use crate::topology::Topology;
 
 /// In a measurement, a request that has not succeeded after this long has failed.
 pub(crate) const CLIENT_TIMEOUT: Duration = Duration::from_secs(10);
@@ -49,8 +50,17 @@ fn is_held_beyond(older: &UpdateTally, newer: &UpdateTally) -> bool {
 }
 
 /// Returns whether a deleted value is on its way back to the nodes that had deleted it.
-pub(crate) fn is_reviving(cluster: &dyn Cluster) -> bool {
-    revived_values(cluster).any(|value| value.knowing < cluster.tally().up) && !cluster.has_spread_ended()
+pub(crate) fn is_reviving(cluster: &dyn Cluster, topology: &Topology) -> bool {
+    let mut partial = revived_values(cluster).filter(|value| value.knowing < cluster.tally().up);
+    partial.any(|value| can_spread(cluster, topology, value.update)) && !cluster.has_spread_ended()
+}
+
+/// Returns whether a running node that has an update can reach a running neighbor that lacks it.
+fn can_spread(cluster: &dyn Cluster, topology: &Topology, update: Update) -> bool {
+    let is_running = |node: NodeId| cluster.is_up(node) && !cluster.is_frozen(node);
+    let lacks_it = |node: NodeId| is_running(node) && !cluster.knows(node, update);
+    let mut holders = nodes(cluster).filter(|node| is_running(*node) && cluster.knows(*node, update));
+    holders.any(|holder| topology.neighbours(holder).any(|peer| lacks_it(peer) && cluster.are_linked(holder, peer)))
 }
 
 /// Returns why an update will reach no further node without another command, if that is certain.

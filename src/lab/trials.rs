@@ -94,7 +94,7 @@ pub fn drive<P: Protocol, O: Observer>(run: &mut Simulation<P, O>, plan: Plan) -
             && let Some(ending) = ending(run, until).or_else(local_ending)
             && (!watches || run.tally().detection.all_noticed())
             // By default, keep running while a deleted value is spreading again, so that the results show its return.
-            && !(plan.until.is_none() && ending == Ending::All && is_reviving(&*run))
+            && !(plan.until.is_none() && ending == Ending::All && is_reviving(&*run, run.topology()))
         {
             run.advance(run.now(), u64::MAX);
             // Check again, because the last detection may have been retracted in the same microsecond.

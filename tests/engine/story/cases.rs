@@ -7,13 +7,13 @@ use gossip_workshop::registry::Registry;
 use gossip_workshop::time::{Duration, Instant};
 
 /// Returns the output of `gossip-lab ARGUMENTS FILE`. Tests run in parallel, so each has a file of its own.
-fn output(arguments: &[&str], scenario: &str) -> String {
+pub(super) fn output(arguments: &[&str], scenario: &str) -> String {
     let file = format!("{}.gossip", std::thread::current().name().unwrap().replace(':', "-"));
     gossip_lab(arguments, &format!("gossip 7; {scenario}"), &file)
 }
 
 /// Returns the story's lines without their times. Durations that the protocol decides are replaced with `#`.
-fn lines_of(output: &str) -> Vec<String> {
+pub(super) fn lines_of(output: &str) -> Vec<String> {
     let without_times = |line: &str| {
         let (_, text) = line.split_once(" s  ").unwrap();
         match text.rsplit_once(" after ") {
@@ -28,7 +28,7 @@ fn replay(scenario: &str) -> Vec<String> {
     lines_of(&output(&["replay"], scenario))
 }
 
-fn replay_until(end: &str, scenario: &str) -> Vec<String> {
+pub(super) fn replay_until(end: &str, scenario: &str) -> Vec<String> {
     lines_of(&output(&["replay", "--until", end], scenario))
 }
 
@@ -202,7 +202,7 @@ fn a_failed_bootstrap_leaves_a_rolling_restart_stuck() {
     assert_eq!(lines_of(&text)[2], expected);
 }
 
-const DELETE: &str = "protocol anti-entropy; nodes 4; set merge tombstones; set grace 30s; \
+pub(super) const DELETE: &str = "protocol anti-entropy; nodes 4; set merge tombstones; set grace 30s; \
     at 0s inject 1 pizza; at 10s kill 3; at 12s remove 1";
 
 #[test]

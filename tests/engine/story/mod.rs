@@ -4,6 +4,8 @@
 
 #[cfg(feature = "cli")]
 mod cases;
+#[cfg(feature = "cli")]
+mod edge_cases;
 mod oracle;
 #[cfg(feature = "cli")]
 mod snapshots;

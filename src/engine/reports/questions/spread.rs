@@ -51,7 +51,10 @@ fn deleted_value(world: &dyn World, removal: Update) -> Option<String> {
     if world.settings().text("merge")? != "tombstones" {
         return None;
     }
-    world.short_name(Update { version: removal.version - 1, ..removal })
+    // A value that has come back can be removed again, so skip the earlier tombstones.
+    let mut earlier = (0..removal.version).rev().map(|version| Update { version, ..removal });
+    let value = earlier.find(|update| !world.is_removal(*update))?;
+    world.short_name(value)
 }
 
 /// Sets `poll.outlook`: whether `updates` have reached every node, and if not, what they wait for or why they never

@@ -17,6 +17,11 @@ pub(super) fn cause(world: &dyn World, command: &Command) -> Option<RefusalCause
             return (!world.nodes().any(can_be_contact)).then_some(RefusalCause::NoContact);
         }
         Operation::Drop(target) => return (!world.may_drop(&target)).then_some(RefusalCause::NoMessage),
+        Operation::Cut(links) | Operation::Restore(links) | Operation::BlockUdp(links) => {
+            return missing_end(world, &[links.from, links.to]);
+        }
+        Operation::Delay(from, to, _) => return missing_end(world, &[from, to]),
+        Operation::Isolate(nodes) => return missing_end(world, &[nodes]),
         Operation::Own(own) => {
             let deeds = world.deeds();
             deeds.iter().find(|deed| deed.name == own.deed && deed.needs == Needs::Running)?;
@@ -33,7 +38,7 @@ pub(super) fn cause(world: &dyn World, command: &Command) -> Option<RefusalCause
         | Operation::Clock(nodes, _)
         | Operation::Drift(nodes, _)
         | Operation::Corrupt(nodes) => nodes,
-        // The network and the settings can always be changed.
+        // A partition, a full heal and a change of a setting are always possible.
         _ => return None,
     };
     // A random selection draws other nodes when the command runs, so any node may be meant.
@@ -51,6 +56,15 @@ pub(super) fn cause(world: &dyn World, command: &Command) -> Option<RefusalCause
         Operation::Thaw(_) => (!up.iter().any(is_paused)).then_some(RefusalCause::NotPaused),
         _ => None,
     }
+}
+
+/// Returns a refusal if one of the `ends` of a network command selects no node. Nodes that are down count too.
+fn missing_end(world: &dyn World, ends: &[&Selection]) -> Option<RefusalCause> {
+    let is_empty = |end: &Selection| match end {
+        Selection::Random | Selection::Percent(_) => false,
+        _ => world.selected(end, false).is_empty(),
+    };
+    ends.iter().copied().any(is_empty).then_some(RefusalCause::NoNode)
 }
 
 /// Returns what a node's reply to the command with this index means.
