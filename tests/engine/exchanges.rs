@@ -149,6 +149,38 @@ fn a_push_from_a_stale_node_brings_nothing_new() {
 }
 
 #[test]
+fn the_card_shows_the_older_value_that_another_node_replaced() {
+    let mut run = begin(
+        "protocol anti-entropy; nodes 2; set mode push; at 0s inject 1 pizza; at 0s kill 1; at 1s inject 2 sushi; \
+         at 2s restart 1",
+    );
+    let exchanges = exchanges_at(&mut *run, 5e6, 0.0);
+    let repair = exchanges.iter().flat_map(|exchange| &exchange.messages).find(|message| message.repairs).unwrap();
+    let card = repair.comparison.as_ref().unwrap();
+    assert_eq!((&card.sender, &card.receiver), (&Held::Value("sushi".into()), &Held::Value("pizza".into())));
+}
+
+#[test]
+fn a_step_within_one_instant_reports_no_repair_early() {
+    // Without latency, a message is sent and delivered at the same time, but in separate steps.
+    let mut run = begin("protocol anti-entropy; nodes 4; set latency 0ms; at 0s inject 1 pizza");
+    // The second pass must not reuse the replay of the first.
+    for _ in 0..2 {
+        run.seek(Instant::ZERO);
+        let mut repairs = 0;
+        for _ in 0..60 {
+            assert!(run.step());
+            let exchanges = run.reports().unwrap().exchanges(Instant::ZERO);
+            let messages = exchanges.iter().flat_map(|exchange| &exchange.messages);
+            repairs = messages.filter(|message| message.repairs).count();
+            let holders = (1..=4).filter(|node| !run.inspect(NodeId::new(*node)).unwrap().known.is_empty());
+            assert_eq!(repairs + 1, holders.count());
+        }
+        assert_eq!(repairs, 3);
+    }
+}
+
+#[test]
 fn a_message_that_holds_only_part_of_a_state_never_proves_it_equal() {
     let mut run = begin("protocol anti-entropy; nodes 2; set keys 4; set preload true; set budget 2; set mode push");
     let ended: Vec<_> = exchanges_at(&mut *run, 5e6, 0.0).into_iter().filter(|one| one.ended_at.is_some()).collect();

@@ -40,6 +40,8 @@ pub(super) struct Log {
     world: Box<dyn World>,
     /// The start of the period covered: the log has every exchange that had not ended before this time.
     start: Instant,
+    /// The end of the period covered. The replay's clock is slightly earlier if no event has run at this time.
+    end: Instant,
     /// The exchanges, keyed by the trace id of their first send.
     exchanges: BTreeMap<u64, Entry>,
 }
@@ -53,29 +55,44 @@ struct Entry {
 impl Log {
     pub fn new(start: Instant, mut world: Box<dyn World>) -> Self {
         world.trace_exchanges();
-        Self { world, start, exchanges: BTreeMap::new() }
+        Self { world, start, end: start, exchanges: BTreeMap::new() }
     }
 
     /// Returns whether the log covers the time `start`, and its replay can be advanced to the state `present`.
     pub fn can_continue(&self, start: Instant, present: &dyn World) -> bool {
-        (self.start..=self.world.now()).contains(&start) && self.world.leads_to(present)
+        (self.start..=self.end).contains(&start)
+            && self.world.tally().events <= present.tally().events
+            && self.world.leads_to(present)
     }
 
     pub fn catch_up(&mut self, present: &dyn World) {
         self.world.plan(present.commands());
-        loop {
-            let count = self.world.advance(present.now(), SLICE_EVENTS);
-            let (events, steps) = self.world.take_exchange_trace();
-            for event in &events {
-                self.record(event, &steps);
-            }
-            if self.exchanges.len() > 2 * KEPT {
-                let kept = self.latest(KEPT, &|_| true);
-                self.exchanges.retain(|id, _| kept.binary_search(id).is_ok());
-            }
+        self.end = present.now();
+        let just_before = Instant::from_micros(self.end.micros().saturating_sub(1));
+        while self.world.now() < self.end {
+            let count = self.world.advance(just_before, SLICE_EVENTS);
+            self.drain_trace();
             if count < SLICE_EVENTS {
-                return;
+                break;
             }
+        }
+        // A step can end between two events with the same time, so replay the last instant one event at a time.
+        while (self.world.tally().events < present.tally().events || self.world.acted() < present.acted())
+            && self.world.happen(self.end)
+        {
+            self.drain_trace();
+        }
+    }
+
+    /// Records the events that were replayed since the last call.
+    fn drain_trace(&mut self) {
+        let (events, steps) = self.world.take_exchange_trace();
+        for event in &events {
+            self.record(event, &steps);
+        }
+        if self.exchanges.len() > 2 * KEPT {
+            let kept = self.latest(KEPT, &|_| true);
+            self.exchanges.retain(|id, _| kept.binary_search(id).is_ok());
         }
     }
 
