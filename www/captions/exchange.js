@@ -8,11 +8,13 @@ function featuredCaption({ caller, peer, compared, repaired }) {
   const say = words.story;
   const pair = [caller, peer].sort((a, b) => a - b);
   const result = compared?.comparison?.result;
-  if (repaired.length === 0) {
-    return compared && result === 'receiver-newer' ? say.hasNewer(compared.from, compared.to) : say.differ(pair);
-  }
   if (repaired.length > 1) return say.bothRepaired(pair);
-  return result === 'merges' ? say.merged(pair, repaired[0]) : say.repaired(pair, repaired[0]);
+  if (repaired.length === 1 && result === 'merges') return say.merged(pair, repaired[0]);
+  // With several differences, the card's newer side may be the first to take something.
+  if (compared && result === 'sender-newer' && repaired.includes(compared.to)) return say.repaired(pair, compared.to);
+  if (!compared || result !== 'receiver-newer') return say.differ(pair);
+  const { from, to } = compared;
+  return repaired.includes(from) ? say.repaired(pair, from) : say.hasNewer(from, to);
 }
 
 /**

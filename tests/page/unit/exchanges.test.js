@@ -48,6 +48,22 @@ test('a stale caller shows what it has, and the last picture keeps both messages
   );
 });
 
+test('only the older side of the card is said to take the newer value', () => {
+  const first = paintAfter(`${PAIR}; at 0s inject 1; at 1ms inject 2`, 0).scene;
+  assert.deepEqual([rowsOf(first), first.exchanges[0].repaired], [['1 had –', '2 had B'], [2]]);
+  assert.equal(exchangeCaption(first.exchanges, false), words.story.hasNewer(1, 2));
+  for (const compare of ['full', 'versions', 'merkle']) {
+    for (const [writer, stale] of [
+      [1, 2],
+      [2, 1],
+    ]) {
+      const scenario = `${PAIR}; set compare ${compare}; at 0s inject ${stale} pizza; at 0s inject ${writer} sushi`;
+      const { scene } = paintAfter(scenario, -1);
+      assert.equal(exchangeCaption(scene.exchanges, false), words.story.repaired([1, 2], stale), scenario);
+    }
+  }
+});
+
 test('the card shows only what the comparing node can know', () => {
   const writes = 'at 0s inject 1 pizza; at 0s inject 2 sushi';
   const versions = paintAfter(`${PAIR}; set compare versions; ${writes}`, 0);
