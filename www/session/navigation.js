@@ -26,6 +26,8 @@ import { FREE_PLAY } from './session.js';
  * @property {Activity} [owner] By default, free play takes over.
  * @property {boolean} [paused]
  * @property {boolean} [keepAddress] Set for a run that came from the address; free play otherwise clears it.
+ * @property {boolean} [resetsExercise] Whether the run may be the opening exercise again, even if the user has left
+ *   it. By default, a run from the address may.
  * @property {boolean} [isDetour] Whether Back returns to the run on screen. By default it does in free play.
  * @property {AbortSignal} [signal] Of the navigation that opens the run. By default, opening is a navigation of its
  *   own, unless an activity only replaces its own run.
@@ -116,14 +118,14 @@ export class Navigation {
    */
   async openRun(setup, options, onReplaced) {
     const { owner = FREE_PLAY, paused = false, keepAddress = false } = options;
-    const { isDetour = owner === FREE_PLAY && !keepAddress } = options;
+    const { isDetour = owner === FREE_PLAY && !keepAddress, resetsExercise = keepAddress } = options;
     const { session } = this.#app;
     if (options.signal?.aborted || (owner !== FREE_PLAY && owner !== session.activity)) return false;
     const signal = options.signal ?? (isDetour || owner === FREE_PLAY ? this.begin() : undefined);
     const commit = signal && this.#prepareChange(isDetour);
     await session.replaceRun(setup, owner, signal, () => {
       commit?.();
-      if (keepAddress) session.hasLeftExercise = false;
+      if (resetsExercise) session.hasLeftExercise = false;
       onReplaced();
     });
     if (signal?.aborted || owner !== session.activity) return false;

@@ -212,7 +212,11 @@ export class Stage {
 
   /** One animation frame. @param {Run} run @param {Motion} motion @param {boolean} [isQuiet]  Whether only the clock has moved. */
   draw(run, motion, isQuiet = false) {
-    if (this.#isHidden) return;
+    if (this.#isHidden) {
+      // The caption names the exchanges that are drawn, and a hidden stage draws none.
+      if (this.scene) this.scene.exchanges = [];
+      return;
+    }
     const now = performance.now();
     const view = this.#view;
     const still = motion === 'none';

@@ -268,3 +268,16 @@ test("a dialog's entry opens and closes without replacing the run", async () => 
   assert.equal(page.signals.length, 1, 'a closed dialog stays closed');
   assert.equal(page.run.frame, frame);
 });
+
+test('a link or a file may be the opening exercise again, but a run that the user sets up may not', async () => {
+  const page = await played();
+  for (const [options, hasLeft] of [
+    [{}, true],
+    [{ keepAddress: true }, false],
+    [{ resetsExercise: true }, false],
+  ]) {
+    page.session.hasLeftExercise = true;
+    await page.open({ name: 'next' }, options);
+    assert.equal(page.session.hasLeftExercise, hasLeft);
+  }
+});

@@ -41,13 +41,13 @@ function goForward(app) {
 }
 
 /**
- * Returns whether every live node has the newest value, and anti-entropy brought it to at least one.
+ * Returns the log's latest repair if it brought the newest value, and every live node has that value.
  * @param {App} app
  */
-function isClusterRepaired({ journal, run }) {
+function finalRepair({ journal, run }) {
   const { knows, up, watched_name: newest } = run.shown;
   const repair = journal.lines.findLast(({ kind }) => kind === 'repaired');
-  return repair !== undefined && repair.update?.name === newest && knows === up;
+  return repair?.update?.name === newest && knows === up ? repair : undefined;
 }
 
 /** @param {App} app */
@@ -67,6 +67,8 @@ export default (app) => {
   host.addEventListener('mousedown', keepFocus);
   /** In this run: not yet, when it was repaired (endless once time stands still), or already gone on from there. @type {number | 'not yet' | 'done'} */
   let repaired = 'not yet';
+  /** The simulated time of the repair. */
+  let repairedAt = 0;
   const isShown = () => typeof repaired === 'number';
   /** The exercise keeps the offers' room from its first screen on, so that the nodes do not move when they appear. */
   const draw = () => {
@@ -96,21 +98,27 @@ export default (app) => {
       draw();
     },
     async command() {
+      // After a rewind, the action begins a branch without the repair.
+      if (app.run.shown.now < repairedAt) repaired = 'not yet';
       if (repaired === 'not yet') return;
       if (repaired === Infinity) app.session.play();
       app.session.hasLeftExercise = true;
       leave();
     },
-    remember: () => ({ isOnwardDone: repaired === 'done', hasLeftExercise: app.session.hasLeftExercise }),
-    recall({ isOnwardDone, hasLeftExercise }) {
+    remember: () => ({ isOnwardDone: repaired === 'done', repairedAt, hasLeftExercise: app.session.hasLeftExercise }),
+    recall({ isOnwardDone, repairedAt: savedAt, hasLeftExercise }) {
+      repairedAt = Number(savedAt ?? 0);
       app.session.hasLeftExercise = Boolean(hasLeftExercise);
       if (isOnwardDone) leave();
     },
     paint() {
       const { scene, run } = app;
-      const isRepaired = app.isOpening && scene !== null && isClusterRepaired(app);
-      if (!isRepaired && isShown()) repaired = 'not yet';
-      if (isRepaired && repaired === 'not yet') repaired = performance.now();
+      const repair = app.isOpening && scene !== null ? finalRepair(app) : undefined;
+      if (!repair && isShown()) repaired = 'not yet';
+      if (repair && repaired === 'not yet') {
+        repaired = performance.now();
+        repairedAt = repair.at_us;
+      }
       draw();
       if (typeof repaired !== 'number') return;
       if (run.playing && repaired === Infinity) return leave();

@@ -19,7 +19,8 @@ async function openText(app, text, options, hasLines = true) {
   const warning = hasLines && (await app.client.ask('checkScenario', text));
   const commentLine = await app.client.ask('commentedStatement', text);
   const standing = standingOf(text);
-  if (!(await app.open(await app.client.ask('parse', text), { paused: standing !== null, ...options }))) return;
+  const setup = await app.client.ask('parse', text);
+  if (!(await app.open(setup, { paused: standing !== null, resetsExercise: true, ...options }))) return;
   lookAs(app.view, text, app.run.shown.nodes);
   app.notice.clear();
   const notes = [warning && translated(warning), commentLine && words.share.commented(commentLine)].filter(Boolean);
