@@ -55,7 +55,7 @@ test('a followed message is told of by where it is, then by what came of it', ()
   assert.match(fateSentence(name, null, false, 3e6), /not in this branch/);
   assert.equal(told({}, false, 1.5e6), 'in flight, due at 2.00 s');
   assert.equal(told({}, false, 2.5e6), 'queued at node 5');
-  const ends = { 0: /no update/, 64: /node 5 already had/, 128: /an update to node 5/, 1: /lost/, 2: /down/, 3: /partition/, 4: /rejected/ };
+  const ends = { 0: /^delivered$/, 64: /node 5 already had/, 128: /an update to node 5/, 1: /lost/, 2: /down/, 3: /partition/, 4: /rejected/ };
   for (const [fate, words] of Object.entries(ends)) assert.match(told({ fate: Number(fate), ended_at: 2e6 }, true, 2e6), words);
   assert.equal(told({ fate: 128, caused: [{ text: 'Node 5 heard 1:1 from node 3' }] }, true, 2e6), 'Node 5 heard 1:1 from node 3');
 });
