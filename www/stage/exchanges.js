@@ -180,7 +180,8 @@ export function drawnExchanges(scene, isQuiet) {
   if (layout.count > MAX_CARD_NODES) return drawn.sort((a, b) => a.changedAt - b.changedAt).slice(-MAX_CROWD_BANDS);
   if (layout.count > BUSY.nodes) fadeRoutine(drawn);
   const featured = drawn.findLast((exchange) => rankOf(exchange) > 0 && exchange.opacity > DIMMED);
-  if (!featured) return drawn;
+  // A view of the update's paths is about all nodes, and a card would hide some of its arrows.
+  if (!featured || view.paths) return drawn;
   featured.isFeatured = true;
   if (isCaptioned(scene)) {
     for (const other of drawn) if (other !== featured) other.opacity = Math.min(other.opacity, DIMMED);

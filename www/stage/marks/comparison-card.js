@@ -32,7 +32,6 @@ const FORMS = [
   { scale: 1.15, isNarrow: false, cost: 0 },
   { scale: 1, isNarrow: false, cost: 5 },
   { scale: 1, isNarrow: true, cost: 14 },
-  { scale: 0.85, isNarrow: true, cost: 40 },
 ];
 
 /** @param {Held} held */
@@ -91,7 +90,7 @@ function footOf({ rows, verdict, more }, isNarrow) {
 }
 
 /**
- * Finds room for an exchange's card, and reserves it. Moving arrows do not count, so the card stands still.
+ * Finds room for an exchange's card, and reserves it. It keeps no state, so an export shows the same place.
  * @param {Context} context
  * @param {Scene} scene
  * @param {Exchange} exchange

@@ -2,8 +2,9 @@
 import { FATE } from '../../engine/frame.js';
 import { words } from '../../words/words.js';
 import { drawnExchanges, keyOf, MAX_CARD_NODES, stopTime } from '../exchanges.js';
+import { overlaps } from '../layout/boxes.js';
 import { distanceToPath, lengthOf, pathBetween, pointAt, turned } from '../layout/paths.js';
-import { BAND, DIMMED } from '../visual-language.js';
+import { ARROWS, BAND, DIMMED } from '../visual-language.js';
 import { arrowScale, strokePart } from './arrow.js';
 import { drawCard, placeCard } from './comparison-card.js';
 import { failureLabel } from './failure-label.js';
@@ -189,11 +190,31 @@ export function drawBands(context, scene, isQuiet) {
   if (featured?.band) {
     const { path, width } = featured.band;
     for (const side of [-0.5, 0, 0.5]) space.avoid(shifted(path, side * width));
-    for (const { outcome, band } of exchanges) if (outcome === 'repaired' && band) space.avoid(band.path);
+    // The card keeps off the heads of news and of its own arrows and, if there is other room, off their whole way.
+    for (const arrow of arrows.filter((one) => one.variant === 'news' || featured.arrows.includes(one))) {
+      space.avoid(arrow.path);
+      space.reserve(headBox(scene, arrow.path, arrow.share));
+    }
     featured.card = placeCard(context, scene, featured);
   }
   const tagged = exchanges.filter((exchange) => tagText(exchange) && exchange.opacity > DIMMED);
   for (const exchange of tagged.slice(-MAX_TAGS)) placeTag(context, scene, exchange);
+  const covers = exchanges.flatMap(({ card, tag }) => card?.box ?? tag ?? []);
+  // Any other arrow gives way while its head is under the text.
+  const isCovered = (/** @type {Scene['arrows'][number]} */ { variant, path, share }) =>
+    variant !== 'news' && covers.some((box) => overlaps(box, headBox(scene, path, share)));
+  arrows.push(...arrows.splice(0).filter((arrow) => !isCovered(arrow)));
+}
+
+/**
+ * Returns the room that an arrow's head takes.
+ * @param {Scene} scene
+ * @param {Path} path
+ * @param {number} share
+ */
+function headBox(scene, path, share) {
+  const length = ARROWS.news.head * arrowScale(scene);
+  return { ...pointAt(path, share - length / 2 / lengthOf(path)), width: length, height: length };
 }
 
 /**
@@ -264,7 +285,8 @@ function tagText({ outcome }) {
  * @param {Scene} scene
  * @param {Exchange} exchange
  */
-function placeTag(context, { space, letters, exchanges }, exchange) {
+function placeTag(context, scene, exchange) {
+  const { space, letters, exchanges, arrows } = scene;
   const { path } = /** @type {Band} */ (exchange.band);
   const width = measure(context, tagText(exchange), 700, letters) + 2 * TAG.padding * letters;
   const boxes = TAG_SHARES.map((share) => ({ ...pointAt(path, share), width, height: TAG.height * letters }));
@@ -272,7 +294,8 @@ function placeTag(context, { space, letters, exchanges }, exchange) {
   // Where two bands cross, a tag could belong to either.
   const isClear = (/** @type {import('../layout/boxes.js').Box} */ box) =>
     others.every((band) => distanceToPath(box, band.path) > (band.width + box.height) / 2);
-  const free = boxes.filter((box) => space.isFree(box));
+  const heads = arrows.filter(({ isFaint }) => !isFaint).map(({ path, share }) => headBox(scene, path, share));
+  const free = boxes.filter((box) => space.isFree(box) && !heads.some((head) => overlaps(box, head)));
   exchange.tag = free.find(isClear) ?? free[0];
   if (exchange.tag) space.reserve(exchange.tag);
 }
