@@ -20,12 +20,6 @@ fn a_second_removal_names_the_value_that_came_back() {
 }
 
 #[test]
-fn an_early_pause_does_not_hide_that_loss_caused_no_false_alarm() {
-    let lines = replay_until("30s", "protocol swim; nodes 5; at 1s set loss 10%; at 1.5s freeze 3; at 20s thaw 3");
-    assert!(lines[0].starts_with("Set loss to 10%: no false alarm in "), "{lines:?}");
-}
-
-#[test]
 fn a_value_that_came_back_does_not_replace_the_reason_for_the_end() {
     let text = output(&["run"], &format!("{DELETE}; at 100s restart 3; at 120s inject 2 tea"));
     let expected = "s: every live node had every update meant for it, with one exception: a deleted value was back";

@@ -13,8 +13,6 @@ pub(super) struct QuietPeriod {
     pub line: usize,
     start: Instant,
     has_false_suspicion: bool,
-    /// Whether the period has gone on although a paused node was marked dead.
-    has_paused_death: bool,
     /// The period's result just before the latest command. It becomes final if a live node is marked dead after that
     /// command.
     pub before_command: Option<StoryResult>,
@@ -36,14 +34,7 @@ impl QuietPeriod {
         let census = world.census()?;
         let mut opinions = world.nodes().zip(census.opinions());
         let is_quiet = opinions.all(|(node, opinion)| !world.is_up(node) || opinion.of(Belief::Dead) == 0);
-        let start = world.now();
-        is_quiet.then_some(Self {
-            line,
-            start,
-            has_false_suspicion: false,
-            has_paused_death: false,
-            before_command: None,
-        })
+        is_quiet.then_some(Self { line, start: world.now(), has_false_suspicion: false, before_command: None })
     }
 
     /// Returns how long the period has lasted, as a result. Returns `None` within the first round, in which nothing can
@@ -58,18 +49,12 @@ impl QuietPeriod {
 
     /// Records a handler's notes, and returns whether one of them ends the period.
     pub fn observe(&mut self, world: &dyn World, notes: &[(NodeId, Note)]) -> bool {
-        let mut has_false_death = false;
-        for (_, note) in notes {
-            let Note::Believes { subject, belief, .. } = *note else { continue };
-            // A verdict on a paused node is no false alarm, so it must not leave the period without any result.
-            if self.before_command.is_none() && world.is_up(subject) && world.is_frozen(subject) {
-                self.has_paused_death |= belief == Belief::Dead;
-            } else if world.is_up(subject) {
-                self.has_false_suspicion |= belief == Belief::Suspect;
-                has_false_death |= belief == Belief::Dead;
-            }
-        }
-        // After a false suspicion, the result says that no live node was marked dead, and a paused node is live.
-        has_false_death || self.has_false_suspicion && self.has_paused_death
+        let accuses = |wanted: Belief| {
+            notes.iter().any(|(_, note)| {
+                matches!(*note, Note::Believes { subject, belief, .. } if belief == wanted && world.is_up(subject))
+            })
+        };
+        self.has_false_suspicion |= accuses(Belief::Suspect);
+        accuses(Belief::Dead)
     }
 }
