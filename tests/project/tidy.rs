@@ -72,7 +72,7 @@ const MAY_IMPORT: &[(&str, &[&str])] = &[
     ("lab::detection_time", &["report::Detector"]),
     ("lab::failure", &["dice", "report"]),
     ("lab::cluster", &["belief", "report"]),
-    ("lab::facts", &["report"]),
+    ("lab::facts", &["report", "topology"]),
     ("lab::what_if", &["report"]),
     ("engine::reports", &["lab"]),
     ("contract", &["engine", "kit", "knob", "observe", "protocol", "registry", "settings", "sim", "time"]),
