@@ -14,61 +14,70 @@ export type AcceptedOffer = {
   /** The user's commands that the schedule replaces. */
   dropped: Array<string>, };
 
-/** A question that an action raised, such as "who has the update?", and the cluster's progress toward the answer. */
+/** A condition that is tracked after an action, such as "who has the update?", and the cluster's progress toward it. */
 export type ActionQuestion = {
   /**
    * The index of the command that last raised the question. It is -1 for a question that exists from the start, and
    * lower for a write in a recording of real nodes.
    */
   id: number,
-  /** What the question asks each node. */
+  /** The condition that is checked at each node. */
   kind: QuestionKind,
   /** The kind of action that raised the question. */
   action: QuestionAction,
   /** The text of the command that raised the question. */
   command: string,
-  /** The nodes that the action, or its `series`, affected. A node that was later restarted or killed may be left out. */
+  /**
+   * The nodes that the action affected, including those of the commands in `series`. A node that was later restarted
+   * or killed may be left out.
+   */
   subjects: Array<NodeId>,
   /** The time of the action. */
   start: number,
   /**
-   * When the question was answered, or answered again after a relapse that began by `aftermath_end`. Set if and only
-   * if `state` is `answered`.
+   * When the cluster converged. If convergence was lost by `aftermath_end`, this is when it was regained. Set if and
+   * only if `state` is `answered`.
    */
   end: number | null,
-  /** The time of the action plus the protocol's failure detection time. Until then, an answer can still be undone. */
+  /**
+   * The time of the action plus the protocol's failure detection time. Until then, a timeout can still undo
+   * convergence.
+   */
   aftermath_end: number,
   /**
-   * The latest periods in which the answer was lost without moving `end`, because they began after `aftermath_end`
-   * or with another command.
+   * The latest periods in which convergence was lost again, but which did not move `end`, because they began after
+   * `aftermath_end` or with another command.
    */
   relapses: Array<Relapse>,
   /** The outcome of an action that has no duration to measure, such as a refused write. */
   outcome: QuestionOutcome | null,
-  /** How many times a node has changed its answer in the question's [`AnswerRecord`](super::AnswerRecord). */
+  /** The number of per-node changes so far in the question's history, the [`AnswerRecord`](super::AnswerRecord). */
   revision: number,
-  /** The subjects that no live node monitors. */
+  /** The nodes in `subjects` that no live node monitors. */
   unwatched: Array<NodeId>,
-  /** Whether the question is open, answered or stuck. */
+  /** Whether the cluster is still converging, has converged, or is stuck. */
   state: QuestionState,
-  /** Why no answer will come. Unless the question is answered, either this or `waiting` is set. */
+  /** Why the cluster will never converge. Until it has converged, either this or `waiting` is set. */
   reason: Reason | null,
   /** What the cluster is waiting for. */
   waiting: Waiting | null,
-  /** Each node's answer. */
+  /** For each node, whether the tracked condition holds there. */
   answers: Uint8Array,
-  /** How many nodes answer yes; for `service`, how many shards they serve. */
+  /**
+   * The number of nodes at which the tracked condition holds, such as those that have the update. If `kind` is
+   * `service`, the number of shards that are served.
+   */
   yes: number,
-  /** Like `yes`, but without the nodes that have not learned of this particular crash, leave or return. */
+  /** The count in `yes`, minus the nodes that have not learned of this particular crash, leave or return. */
   informed: number,
   /**
-   * For each node whose answer alone would be misleading, what it knows of the event. Empty if there is no such
-   * node.
+   * What each node knows of the crash, leave or return. Set only for nodes whose entry in `answers` would mislead on
+   * its own, and empty if there are none.
    */
   awareness: Array<Awareness | null>,
   /**
-   * For `members`, how many running nodes each node considers alive, and how many it should. Both counts include the
-   * node itself. Empty above 60 nodes.
+   * If `kind` is `members`, two counts per node: the running nodes that it considers alive, and those that it
+   * should. Both counts include the node itself. Empty above 60 nodes.
    */
   sees: Array<[number, number]>,
   /**
@@ -76,9 +85,9 @@ export type ActionQuestion = {
    * 1.
    */
   leaderless: Array<number>,
-  /** How many nodes are in doubt. */
+  /** The number of nodes that are only partway there, for example with a suspicion. See [`NodeAnswer::Doubt`]. */
   doubt: number,
-  /** The value of `yes` at which the count is complete. */
+  /** The value that the count `yes` must reach, such as the number of nodes that should get the update. */
   total: number,
   /** The plural noun for what is counted, such as "nodes" or "shards". */
   noun: string,
@@ -88,35 +97,41 @@ export type ActionQuestion = {
   sides: Array<QuestionSide>,
   /** The name of the update, the item that was written or removed, or the number that a node was given. */
   value: string | null,
-  /** Whether the question is about a removal, so that a node says yes if it has removed `value`. */
+  /** Whether the action removed `value`, so that `yes` counts the nodes that have applied the removal. */
   is_removal: boolean,
-  /** The true average. */
+  /** In an averaging protocol, the true average of the nodes' inputs. */
   average: number | null,
-  /** The first event of each kind on the way to the answer, in order of time. */
+  /** The milestones on the way to convergence: the first event of each kind, in order of time. */
   steps: Array<QuestionStep>,
   /** In a store, the data under the current key. */
   store: StoreView | null,
-  /** The break in the topology, if the question is stuck because of one. More specific than `reason` or `waiting`. */
+  /**
+   * The gap in the topology that keeps the update from the remaining nodes, if any. More specific than `reason` or
+   * `waiting`.
+   */
   gap: QuestionGap | null,
   /** The link that was cut or restored, if the command named just one. */
   link: QuestionLink | null,
   /** The node that was added. */
   newcomer: Newcomer | null,
   /**
-   * If the same value was written at several nodes at once, the outer question is about the winning write, and this
-   * one asks who has the value from any of the writes. Its `id` is not a command's index.
+   * If the same value was written at several nodes at once, the spread of that value from any of the writers. The
+   * outer question then tracks only the winning write. The nested `id` is not a command's index.
    */
   rumor: ActionQuestion | null,
   /** If the question covers several consecutive kills or restarts, each of them in order. Otherwise empty. */
   series: Array<SeriesCommand>,
-  /** Whether this kill came while the earlier question's update was still spreading, and caused no outage. */
+  /**
+   * Whether the action is a kill that caused no outage, and came while the previous action's update was still
+   * spreading.
+   */
   interrupts: boolean,
   /**
    * If the question tracks several writes, each of them in order. `value` is then unset, and a replica needs only
    * the writes to its own keys.
    */
   writes: Array<StoreWrite>,
-  /** For `service` and `leader`, the earlier fault whose outage was still open at `start`. */
+  /** If `kind` is `service` or `leader`, the earlier fault whose outage was still going on at `start`. */
   outage_cause: OutageCause | null,
   /** Whether a node was told to write the update while it was paused, and has not done so. */
   is_unwritten: boolean, };
@@ -142,7 +157,7 @@ export type AnswerChange = {
  */
 export type AnswerCount = { at: number, yes: number, doubt: number, total: number, };
 
-/** One node's answer. */
+/** Whether the tracked condition, such as having an update, holds at one node. */
 export type AnswerName = "unasked" | "no" | "doubt" | "yes" | "down";
 
 /**
@@ -497,7 +512,7 @@ export type Comparison = {
 /** The statistic on which a verdict rests. */
 export type ComparisonBasis = "median" | "mean" | "finished";
 
-/** How the two sides of a comparison relate. */
+/** How the sender's state relates to the receiver's. */
 export type ComparisonResult = "same" | "sender-newer" | "receiver-newer" | "merges" | "differs";
 
 /** The conclusion of a comparison. */
@@ -683,7 +698,7 @@ export type ExchangeMessage = {
   /** Whether the message brought the receiver a newer entry. */
   repairs: boolean, };
 
-/** What has come of an exchange. */
+/** The result of an anti-entropy exchange. */
 export type ExchangeOutcome = "pending" | "repaired" | "same" | "nothing-new" | "lost";
 
 /** One anti-entropy exchange between two nodes. Times are in microseconds. */
@@ -694,7 +709,7 @@ export type ExchangeView = {
   peer: NodeId,
   /** The messages sent so far, in order. */
   messages: Array<ExchangeMessage>,
-  /** What has come of the exchange so far. */
+  /** The result of the exchange so far. */
   outcome: ExchangeOutcome,
   /** When the exchange's last message arrived or failed; `None` while a message is undelivered. */
   ended_at: number | null, };
@@ -744,7 +759,11 @@ export type Fact = {
   /** The stored values that `text` lists, one for each sibling. */
   texts: Array<string>, };
 
-/** A schedule of faults that violates the property being checked. Of several, the one that sorts first is shrunk. */
+/**
+ * A schedule of faults that violates the property being checked.
+ *
+ * The search shrinks the least one by `Ord`: it prefers a schedule that is not rare, and then the lowest number.
+ */
 export type FailingSchedule = {
   /** Whether the schedule fails under its own seed, but not under all of the confirming seeds. */
   is_rare: boolean,
@@ -845,9 +864,9 @@ export type Forecast = {
   at: Array<number>,
   /** The fraction of nodes that have the update, averaged over runs. */
   mean: Array<number>,
-  /** The 5th percentile of that fraction. */
+  /** For each time in `at`, the 5th percentile of the fraction of nodes that have the update. */
   low: Array<number>,
-  /** The 95th percentile of that fraction. */
+  /** For each time in `at`, the 95th percentile of the fraction of nodes that have the update. */
   high: Array<number>,
   /** A description of the curve, or the reason why there is none. */
   sentence: string, };
@@ -1010,7 +1029,7 @@ export type Group = {
   /** A short description for display. */
   label: string, };
 
-/** One side of a comparison. */
+/** What one of the two nodes in a comparison holds. */
 export type Held = { "type": "nothing" } | { "type": "value", "text": string } | { "type": "version", "text": number } | { "type": "hash", "text": string };
 
 /** One value in a row, drawn as a small label (a chip). */
@@ -1516,7 +1535,7 @@ export type NodeView = {
   node: NodeId,
   /** Whether the node's process is running. */
   up: boolean,
-  /** How many times the node's process has stopped. */
+  /** The number of times that the node's process has stopped. */
   life: number,
   /** The node's zone, counted from 1. */
   zone: number,
@@ -1532,11 +1551,14 @@ export type NodeView = {
   neighbours: Array<NodeId>,
   /** The total number of neighbors. */
   degree: number,
-  /** The node from which this one first received the watched update. 0 if it wrote the update or lacks it. */
+  /**
+   * The node from which this node first received the [watched](Engine::watch) update. 0 if this node wrote the
+   * update or lacks it.
+   */
   parent: NodeId,
-  /** How many times the node has received the watched update. */
+  /** How many times the node has received the [watched](Engine::watch) update. */
   times_heard: number,
-  /** When the node first got the watched update, in microseconds. */
+  /** When the node first got the [watched](Engine::watch) update, in microseconds. */
   heard_at: number | null, };
 
 /** A labeled value that sums up a graph. */
@@ -1685,7 +1707,7 @@ export type Question = {
    */
   suggestion: Offer | null, };
 
-/** The kind of action that raised a question. */
+/** The kind of action whose effect is tracked. */
 export type QuestionAction = "start" | "inject" | "remove" | "write" | "read" | "kill" | "restart" | "pause" | "resume" | "partition" | "isolate" | "cut" | "heal" | "join" | "leave" | "rolling" | "failover" | "repair" | "set";
 
 /** A gap in the topology that keeps an update from reaching the remaining nodes. */
@@ -1698,7 +1720,7 @@ export type QuestionGap = {
 /** The cause of a [`Gap`] in the topology. */
 export type QuestionGapKind = "no-link" | "one-way" | "dead-node" | "cut-link";
 
-/** What a question asks each node. */
+/** The condition that is checked at each node after an action. The *subjects* are the nodes that the action affected. */
 export type QuestionKind = "update" | "average" | "dead" | "left" | "back" | "split" | "members" | "service" | "leader" | "replicas";
 
 /** A link that was cut or restored, as it stood at that moment. */
@@ -1719,9 +1741,12 @@ export type QuestionOutcome = "refused" | "unnoticed" | "timed-out" | "unaffecte
 export type QuestionSide = {
   /** The side's nodes, as inclusive ranges. */
   nodes: Array<[NodeId, NodeId]>,
-  /** The question's `yes` count on this side. */
+  /**
+   * The number of nodes on this side of the partition that have the tracked update or belief, or the number of
+   * shards that they serve.
+   */
   yes: number,
-  /** The question's `total` count on this side. */
+  /** The value that the count `yes` must reach on this side of the partition. */
   total: number,
   /** Why the side cannot serve clients or elect a leader. */
   reason: Reason | null,
@@ -1732,10 +1757,10 @@ export type QuestionSide = {
   /** Whether requests may hang, and then fail, until the side's nodes have noticed which peers are unreachable. */
   may_hang: boolean, };
 
-/** Whether a question has its answer. */
+/** Whether the cluster has converged after an action. */
 export type QuestionState = "open" | "answered" | "stuck";
 
-/** An event on the way to an answer. */
+/** A milestone on the cluster's way to convergence, such as the first suspicion. */
 export type QuestionStep = {
   /** The kind of event. */
   id: QuestionStepId,
@@ -1751,9 +1776,9 @@ export type QuestionStep = {
 /** What happened in a [`QuestionStep`]. */
 export type QuestionStepId = "suspected" | "declared-dead" | "seen-leaving" | "seen-alive" | "refused" | "took-over" | "elected";
 
-/** The questions that the latest actions raised. */
+/** The cluster's progress after the latest actions. See the [module documentation](super) for the terms. */
 export type Questions = {
-  /** At most two questions, the newest first. */
+  /** The progress after each of at most two actions, the newest first. */
   questions: Array<ActionQuestion>,
   /** The nodes' replies to the latest command, if it is protocol-specific and not a request to a store. */
   replies: Array<Reply>,
@@ -1785,9 +1810,9 @@ export type Refusal = {
 /** Why a command could not act. */
 export type RefusalCause = "no-node" | "down" | "paused" | "not-paused" | "not-down" | "no-contact" | "no-message";
 
-/** A period in which an answer no longer held. */
+/** A period in which the cluster, having converged, lost that state again. */
 export type Relapse = { start: number,
-  /** When the answer held again. `None` while the relapse lasts. */
+  /** When the cluster converged again. `None` while the relapse lasts. */
   end: number | null, };
 
 /** A node's reply to a command. */
@@ -1976,9 +2001,12 @@ export type Source = "file" | "assumed";
 
 /** What a node found when it compared a message with its own state. */
 export type StateComparison = {
-  /** What the message showed of its sender's state. Under the round clock, that is its state at the round's start. */
+  /**
+   * The sender's state, as far as the message shows it. With synchronous rounds, this is the state at the start of
+   * the round.
+   */
   sender: Held,
-  /** The same part of the receiver's state, before merging. */
+  /** The receiver's state for the part that `sender` shows, before the message was merged. */
   receiver: Held,
   /** How the sender's state relates to the receiver's. */
   result: ComparisonResult,
@@ -2080,7 +2108,7 @@ export type StoreClient = {
   answered_at: number | null,
   /** The items that a read returned, or that a write adds. */
   values: Array<string>,
-  /** The items that a stale read lacks. */
+  /** The items that a stale read should have returned, but did not. */
   missing: Array<string>,
   /** The items that a stale read holds, although they were removed. */
   removed: Array<string>,
@@ -2093,7 +2121,7 @@ export type StoreClient = {
 export type StoreCopy = {
   /** The node. */
   node: NodeId,
-  /** The items in all of the node's versions. */
+  /** The items, such as a cart's contents, that occur in any of the node's versions of the key. */
   values: Array<string>,
   /** How many versions the node has. If there are several, they are siblings. */
   versions: number,
@@ -2111,7 +2139,7 @@ export type StoreView = {
   replicas: Array<NodeId>,
   /** Each replica, and every other node that holds a copy or a hint. */
   copies: Array<StoreCopy>,
-  /** The request that raised the question, or that was still pending at that time. */
+  /** The client request that is being tracked, or one that was still pending when tracking began. */
   client: StoreClient | null,
   /** Whether the key's latest write is a removal, whose item came back when siblings were merged. */
   is_resurrected: boolean, };
@@ -2138,13 +2166,16 @@ export type StoryAction = {
   commands: Array<number>,
   /** The text of the last of those commands. */
   command: string,
-  /** That command as typed data. */
+  /** The last command in parsed form. */
   decoded: CommandView | null,
   /** The label of a protocol-specific command. */
   label: string | null,
   /** The kind of action. `None` if the command has no matching kind, or affected no node. */
   action: QuestionAction | null,
-  /** The id of the question that the action raised or reopened. */
+  /**
+   * The id of the [`ActionQuestion`](crate::engine::reports::questions::ActionQuestion) that tracks the action's
+   * effect.
+   */
   question: number | null,
   /** The nodes that the action affected, or else those that it named. */
   nodes: NodeSet,
@@ -2166,25 +2197,31 @@ export type StoryAction = {
   /** How far an update had spread just before the action, if an earlier line is waiting for that update. */
   during: StoryCount | null, };
 
-/** A question's count at one moment. */
+/** The cluster's progress after an action, at one moment, such as "3 of 4 nodes have the update". */
 export type StoryCount = {
-  /** What the question asked. */
+  /** The condition that was checked at each node. */
   kind: QuestionKind,
-  /** How the question ended. */
+  /** Whether the cluster converged, got stuck or was interrupted. */
   ending: StoryEnding,
   /** The time of the line's action. */
   since: number,
-  /** When the question was answered, when a stuck count last changed, or when a command interrupted the question. */
+  /** When the cluster converged, when a stuck count last changed, or when another command interrupted the tracking. */
   at: number,
   /** For an update that spreads in rounds, the round of `at`, counted from `since`. */
   rounds: number | null,
-  /** How many nodes said yes; for `service`, how many shards they served. */
+  /**
+   * The number of nodes at which the tracked condition held. If `kind` is `service`, the number of shards that were
+   * served.
+   */
   yes: number,
-  /** The value of `yes` at which the count is complete. */
+  /** The value that the count `yes` must reach, such as the number of nodes that should get the update. */
   total: number,
   /** The plural noun for what is counted, such as "nodes" or "shards". */
   noun: string,
-  /** For `dead`, `left` and `back`, the nodes that the count is about. A later command may have removed some. */
+  /**
+   * If `kind` is `dead`, `left` or `back`, the nodes that died, left or came back. A later command may have removed
+   * some from this set.
+   */
   subjects: NodeSet,
   /**
    * The update or item. `None` if there are several, and under a merge rule, where a node that has an update may
@@ -2193,13 +2230,16 @@ export type StoryCount = {
   value: string | null,
   /** Whether the count is of the nodes that have removed `value`. */
   is_removal: boolean,
-  /** The writes, if the question tracks several. */
+  /** The writes, if several are tracked together. */
   writes: Array<StoreWrite>,
-  /** Why no answer will come. A stuck question has either this or `waiting`. */
+  /** Why the cluster will never converge. If `ending` is `stuck`, either this or `waiting` is set. */
   reason: Reason | null,
-  /** The action that would unblock a stuck question. */
+  /** The action that a stuck cluster needs in order to converge. */
   waiting: Waiting | null,
-  /** The break in the topology, if the question is stuck because of one. More specific than `reason` or `waiting`. */
+  /**
+   * The gap in the topology that keeps the update from the remaining nodes, if any. More specific than `reason` or
+   * `waiting`.
+   */
   gap: QuestionGap | null,
   /** If there is a gap, the nodes that lack the update. */
   lacking: NodeSet,
@@ -2207,7 +2247,10 @@ export type StoryCount = {
   down: NodeSet,
   /** If a store's write is stuck, the replicas that the action brought back and that have the write now. */
   repaired: NodeSet,
-  /** For `left` after a kill or a pause, whether the nodes learned of a leave, and none detected a failure. */
+  /**
+   * Whether the other nodes learned that a killed or paused node had left, and none detected a failure. Only set if
+   * `kind` is `left`.
+   */
   has_left: boolean,
   /** The outcome of an action that has no duration to measure, such as a refused write. */
   outcome: QuestionOutcome | null,
@@ -2216,7 +2259,7 @@ export type StoryCount = {
   /** The takeovers from nodes that the action stopped or cut off, or that followed when it unblocked a stuck outage. */
   takeovers: Array<Takeover>, };
 
-/** How a question ended. */
+/** How the tracking of an action's effect ended. */
 export type StoryEnding = "answered" | "stuck" | "interrupted";
 
 /** The content of a [`StoryLine`]. Every variant but the first is a consequence. */
