@@ -47,7 +47,9 @@ async function loadsEngine(file, files) {
   const page = await browser.newPage();
   page.setDefaultTimeout(TIMEOUT_MS);
   await page.goto(`${pathToFileURL(file).href}?instead=engine`);
-  const picker = await page.waitForSelector('#engine-folder');
+  // The page rewrites its address as it starts, which must not count as the reload below.
+  await page.waitForSelector('.handle');
+  const picker = await page.$('#engine-folder');
   // The driver passes the folder's files one by one.
   await picker.evaluate((input) => void Object.assign(input, { webkitdirectory: false, multiple: true }));
   await Promise.all([page.waitForNavigation(), picker.uploadFile(...files)]);

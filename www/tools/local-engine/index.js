@@ -6,6 +6,7 @@ import { EngineNote, messageFor } from './note.js';
 import { forgetEngine, readPackage, storeEngine } from './package.js';
 
 /** @import { Actions } from '../../actions/gate.js' */
+/** @import { App } from '../../app.js' */
 /** @import { LocalEngine } from './package.js' */
 
 function usePrebuiltEngine() {
@@ -37,21 +38,36 @@ export function setUpLocalEngine({ local, verify }) {
   const offer = local ? { name: 'usePrebuiltEngine', act: usePrebuiltEngine } : { name: 'loadEngine', act: loadEngine };
   const note = message && new EngineNote(message, offer);
 
+  // The user can choose a folder before the app has started, so an error waits for the app's notice.
+  /** @type {(app: App) => void} */
+  let onStart;
+  /** @type {Promise<App>} */
+  const started = new Promise((resolve) => {
+    onStart = resolve;
+  });
+
+  picker.addEventListener('change', async () => {
+    try {
+      const engine = await readPackage([...(picker.files ?? [])]);
+      await verify(engine);
+      storeEngine(engine);
+      location.reload();
+    } catch (error) {
+      // Otherwise, choosing the same folder again would fire no event.
+      picker.value = '';
+      const { notice } = await started;
+      notice.show(words.localEngine.failed(/** @type {Error} */ (error).message), []);
+    }
+  });
+
   return (app) => {
-    picker.addEventListener('change', async () => {
-      try {
-        const engine = await readPackage([...(picker.files ?? [])]);
-        await verify(engine);
-        storeEngine(engine);
-        location.reload();
-      } catch (error) {
-        // Otherwise, choosing the same folder again would fire no event.
-        picker.value = '';
-        app.notice.show(words.localEngine.failed(/** @type {Error} */ (error).message), []);
-      }
-    });
     // The language is known by now.
     note?.update();
-    return { actions, acted: () => note?.dismissUnlessError(), restyle: () => note?.update() };
+    return {
+      actions,
+      started: () => onStart(app),
+      acted: () => note?.dismissUnlessError(),
+      restyle: () => note?.update(),
+    };
   };
 }
