@@ -18,7 +18,7 @@ import { drawOutlined, measure, write, writeFitting } from './text.js';
  * @property {string} verdict It stands beside the newer row, or else between the two.
  * @property {string} more Counts the other differences; '' if there are none.
  */
-/** @typedef {Card & { box: Box, em: number, columns: number[], isNarrow: boolean }} PlacedCard */
+/** @typedef {Card & { box: Box, em: number, columns: number[], isNarrow: boolean, padding: number }} PlacedCard */
 
 /** In ems. */
 const PADDING = 0.6;
@@ -29,9 +29,11 @@ const CHIP = { height: 1.5, padding: 0.6, minWidth: 2.6, maxWidth: 9 };
 const DISTANCES = [0.9, 1.8, 3, 4.6, 7];
 /** The card's sizes in order of preference. A narrow one has its verdict below the rows. */
 const FORMS = [
-  { scale: 1.15, isNarrow: false, cost: 0 },
-  { scale: 1, isNarrow: false, cost: 5 },
-  { scale: 1, isNarrow: true, cost: 14 },
+  { scale: 1.15, isNarrow: false, padding: PADDING, cost: 0 },
+  { scale: 1, isNarrow: false, padding: PADDING, cost: 5 },
+  { scale: 1, isNarrow: true, padding: PADDING, cost: 14 },
+  // On a phone, nothing wider fits between two nodes, and the text must not get smaller.
+  { scale: 1, isNarrow: true, padding: 0.3, cost: 40 },
 ];
 
 /** @param {Held} held */
@@ -105,24 +107,24 @@ export function placeCard(context, scene, exchange) {
     widest(card.rows.map(({ holder }) => holder)),
     Math.max(CHIP.minWidth, Math.min(CHIP.maxWidth, chip)),
   ];
-  const forms = FORMS.map(({ scale, isNarrow, cost }) => {
+  const forms = FORMS.map(({ scale, isNarrow, padding, cost }) => {
     const foot = footOf(card, isNarrow);
     const row = columns[0] + GAP + columns[1] + (isNarrow ? 0 : GAP + widest([card.verdict]));
     const em = scale * scene.letters;
-    const width = (row + 2 * PADDING) * em;
-    return { em, isNarrow, cost, width, height: (2 * ROW + foot.length * FOOT + PADDING) * em };
+    const width = (row + 2 * padding) * em;
+    return { em, isNarrow, padding, cost, width, height: (2 * ROW + foot.length * FOOT + PADDING) * em };
   });
   const spots = spotsBeside(scene, card.node - 1, DISTANCES);
   const candidateAt = (/** @type {number} */ index) => {
-    const { em, isNarrow, cost, ...extent } = forms[Math.floor(index / spots.count)];
+    const { em, isNarrow, padding, cost, ...extent } = forms[Math.floor(index / spots.count)];
     const spot = spots.at(index % spots.count, extent);
-    return { box: spot.box, cost: spot.cost + cost, em, isNarrow };
+    return { box: spot.box, cost: spot.cost + cost, em, isNarrow, padding };
   };
   const index = scene.space.choose({ count: forms.length * spots.count, candidateAt });
   if (index < 0) return undefined;
-  const { box, em, isNarrow } = candidateAt(index);
+  const { box, em, isNarrow, padding } = candidateAt(index);
   scene.space.reserve(box);
-  return { ...card, box, em, isNarrow, columns };
+  return { ...card, box, em, isNarrow, padding, columns };
 }
 
 /**
@@ -132,11 +134,11 @@ export function placeCard(context, scene, exchange) {
  */
 export function drawCard(context, scene, card) {
   const { palette } = scene;
-  const { box, em, columns, rows, verdict, isNarrow } = card;
+  const { box, em, columns, rows, verdict, isNarrow, padding } = card;
   const green = palette[BAND.edge];
   drawTie(context, scene, card);
   drawOutlined(context, box, { radius: 0.7 * em, fill: palette.paper, edge: green, edgeWidth: em / 8 });
-  const left = box.x - box.width / 2 + PADDING * em;
+  const left = box.x - box.width / 2 + padding * em;
   const chipLeft = left + (columns[0] + GAP) * em;
   const top = box.y - box.height / 2 + (PADDING * em) / 2;
   const middleOf = (/** @type {number} */ row) => top + (row + 0.5) * ROW * em;
@@ -160,7 +162,7 @@ export function drawCard(context, scene, card) {
   if (!isNarrow)
     write(context, verdict, chipLeft + (columns[1] + GAP) * em, middleOf(newer < 0 ? 0.5 : newer), 700, em);
   context.textAlign = 'center';
-  const style = { weight: 700, size: em, least: 0.8 * em, room: box.width - PADDING * em };
+  const style = { weight: 700, size: em, least: 0.8 * em, room: box.width - padding * em };
   for (const [line, text] of footOf(card, isNarrow).entries()) {
     writeFitting(context, text, box.x, top + (2 * ROW + (line + 0.45) * FOOT) * em, style);
   }
