@@ -164,6 +164,8 @@ for (const key of ['Enter', 'Tab']) {
     await kill(page, 3);
     await page.keyboard.press('s');
     await press(page, words.workbench.allSettings);
+    // The main settings, which are being replaced, have the same field.
+    await expect(page.getByRole('button', { name: words.workbench.mainSettings })).toBeVisible();
     await enter('loss', '30%');
     await expect(undo(page)).toHaveText('Undo: set loss 30%');
     await enter('nodes', '8');
