@@ -73,8 +73,15 @@ fn runs_of_release_782aa22_replay_and_say_if_their_partitions_discard_tcp_messag
     }
 }
 
-fn file_of_612d7fb(name: &str) -> String {
-    std::fs::read_to_string(format!("{}/tests/fixtures/released/612d7fb/{name}", env!("CARGO_MANIFEST_DIR"))).unwrap()
+/// Reads a file that `release` wrote.
+pub fn fixture(release: &str, name: &str) -> String {
+    std::fs::read_to_string(format!("{}/tests/fixtures/released/{release}/{name}", env!("CARGO_MANIFEST_DIR"))).unwrap()
+}
+
+/// Returns the fields that the JSON text `released` has and `current` lacks.
+pub fn missing_fields(released: &str, current: &str) -> Vec<String> {
+    let [released, current] = [released, current].map(|json| fields(&serde_json::from_str(json).unwrap(), ""));
+    released.into_iter().filter(|field| !current.contains(field)).collect()
 }
 
 #[test]
@@ -88,7 +95,7 @@ fn runs_of_release_612d7fb_replay_or_name_their_correction() {
         ("riak-pause-and-isolation", Some("coordinator")),
         ("serf-cut-and-udp-blocked", None),
     ] {
-        lab.write("run.gossip", file_of_612d7fb(&format!("{name}.gossip")));
+        lab.write("run.gossip", fixture("612d7fb", &format!("{name}.gossip")));
         let (out, err) = lab.exits(0, "replay run.gossip");
         let is_named = correction.is_some_and(|topic| err.contains(topic));
         assert_ne!(out.contains("matches the saved run"), is_named, "{name}: {err}");
@@ -98,12 +105,10 @@ fn runs_of_release_612d7fb_replay_or_name_their_correction() {
 #[test]
 fn json_output_keeps_the_fields_of_release_612d7fb() {
     let lab = Lab::new("released-json");
-    let fields_of = |json: &str| fields(&serde_json::from_str(json).unwrap(), "");
-    for line in file_of_612d7fb("commands.txt").lines() {
+    for line in fixture("612d7fb", "commands.txt").lines() {
         let (command, file) = line.trim_start_matches("gossip-lab ").split_once(" > ").unwrap();
-        let current = fields_of(&lab.exits(command.starts_with("find-failure").into(), command).0);
-        let mut missing = fields_of(&file_of_612d7fb(file));
-        missing.retain(|field| !current.contains(field));
+        let (current, _) = lab.exits(command.starts_with("find-failure").into(), command);
+        let missing = missing_fields(&fixture("612d7fb", file), &current);
         assert!(missing.is_empty(), "{file}: {missing:?}");
     }
 }
@@ -191,7 +196,7 @@ fn flags(help: &str) -> Vec<String> {
     names
 }
 
-pub fn fields(value: &Value, path: &str) -> Vec<String> {
+fn fields(value: &Value, path: &str) -> Vec<String> {
     let mut paths = vec![path.to_string()];
     paths.extend(items(value).flat_map(|item| fields(item, &format!("{path}[]"))));
     for (key, item) in value.as_object().into_iter().flatten() {

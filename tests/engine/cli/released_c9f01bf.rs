@@ -1,19 +1,16 @@
 //! Compatibility with release c9f01bf, which wrote the files in `tests/fixtures/released/c9f01bf/`.
 
 use super::Lab;
-use super::released::fields;
+use super::released::{fixture, missing_fields};
 
+const RELEASE: &str = "c9f01bf";
 const RUNS: [&str; 4] =
     ["named-graph.gossip", "setting-change.gossip", "cassandra-failed-join.gossip", "redis-failed-join.gossip"];
-
-fn released(name: &str) -> String {
-    std::fs::read_to_string(format!("{}/tests/fixtures/released/c9f01bf/{name}", env!("CARGO_MANIFEST_DIR"))).unwrap()
-}
 
 fn lab(name: &str) -> Lab {
     let lab = Lab::new(name);
     for file in RUNS.into_iter().chain(["friends.csv"]) {
-        lab.write(file, released(file));
+        lab.write(file, fixture(RELEASE, file));
     }
     lab
 }
@@ -36,14 +33,12 @@ fn saved_runs_replay_to_their_digest() {
 #[test]
 fn json_output_keeps_its_fields() {
     let lab = lab("c9f01bf-json");
-    let fields_of = |json: &str| fields(&serde_json::from_str(json).unwrap(), "");
-    let commands = released("commands.txt");
+    let commands = fixture(RELEASE, "commands.txt");
     let json_commands: Vec<_> = commands.lines().filter_map(|line| line.split_once(" --json > ")).collect();
     assert_eq!(json_commands.len(), 5);
     for (command, file) in json_commands {
-        let current = fields(&lab.json(command.trim_start_matches("gossip-lab ")), "");
-        let mut missing = fields_of(&released(file));
-        missing.retain(|field| !current.contains(field));
+        let current = lab.json(command.trim_start_matches("gossip-lab "));
+        let missing = missing_fields(&fixture(RELEASE, file), &current.to_string());
         assert!(missing.is_empty(), "{file}: {missing:?}");
     }
 }
@@ -57,7 +52,7 @@ fn the_sweep_column_keeps_its_hash() {
         lab.text(&format!("sweep --runs 2 --each each.csv {flags}"));
         sweep_hash(&lab.read("each.csv"))
     };
-    assert_eq!(hash_of("--topology friends.csv"), sweep_hash(&released("each.csv")));
+    assert_eq!(hash_of("--topology friends.csv"), sweep_hash(&fixture(RELEASE, "each.csv")));
     // From the same release, one for each variant of `Until`.
     for (flags, hash) in [
         ("--until all", "f4387d50f14c45ae"),
