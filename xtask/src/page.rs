@@ -58,8 +58,8 @@ pub fn serve(shell: &Shell, port: &str) -> Result {
     run(shell.node("scripts/serve.mjs").arg(port))
 }
 
-/// Rebuilds the committed page and the screenshots. Each commit of them adds about a megabyte to the history, so do
-/// this rarely.
+/// Rebuilds the committed page and the screenshots. Each commit of them adds over 3 MB to the history, so do this
+/// rarely.
 pub fn renew(shell: &Shell) -> Result {
     build(shell)?;
     // One screenshot shows real nodes, so it needs the binaries.
