@@ -155,8 +155,9 @@ fn describe(done: &StoryAction, is_refused: bool) -> String {
 
 /// Describes a command that matches no kind of [`Action`], or that did not have its usual effect.
 fn describe_command(command: &Command, done: &StoryAction, is_refused: bool) -> String {
-    let nodes = if done.nodes.count == 0 { "a node".into() } else { named(&done.nodes) };
-    let peers = named(&done.peers);
+    // A set is empty if the command names a node that was never added.
+    let [nodes, peers] =
+        [&done.nodes, &done.peers].map(|set| if set.count == 0 { "a node".into() } else { named(set) });
     let value = done.value.as_deref().unwrap_or_default();
     let ends = |is_one_way: bool| match is_one_way {
         true => format!("from {nodes} to {peers}"),
@@ -167,6 +168,11 @@ fn describe_command(command: &Command, done: &StoryAction, is_refused: bool) -> 
         Command::Heal => "Healed the network".into(),
         Command::Partition { .. } if done.sides.is_empty() => "Put all nodes on one side of a partition".into(),
         Command::Partition { .. } => format!("Split the cluster into {} groups", done.sides.len()),
+        Command::Cut { .. } | Command::Restore { .. } | Command::BlockUdp { .. } | Command::Delay { .. }
+            if is_refused =>
+        {
+            format!("Tried to change the links {}", ends(false))
+        }
         Command::Cut { one_way, .. } => format!("Cut the links {}", ends(*one_way)),
         Command::Restore { one_way, .. } => format!("Restored the links {}", ends(*one_way)),
         Command::BlockUdp { one_way, .. } => format!("Blocked UDP {}", ends(*one_way)),

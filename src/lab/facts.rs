@@ -57,6 +57,9 @@ pub(crate) fn is_reviving(cluster: &dyn Cluster, topology: &Topology) -> bool {
 
 /// Returns whether a running node that has an update can reach a running neighbor that lacks it.
 fn can_spread(cluster: &dyn Cluster, topology: &Topology, update: Update) -> bool {
+    if cluster.settings().share("loss") >= 1.0 {
+        return false;
+    }
     let is_running = |node: NodeId| cluster.is_up(node) && !cluster.is_frozen(node);
     let lacks_it = |node: NodeId| is_running(node) && !cluster.knows(node, update);
     let mut holders = nodes(cluster).filter(|node| is_running(*node) && cluster.knows(*node, update));

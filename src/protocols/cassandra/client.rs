@@ -7,6 +7,9 @@ use crate::kit::{ring, shop};
 use crate::knob::Problem;
 use crate::protocol::{Deed, Needs, NodeId, Request};
 
+/// The reply to any command that reaches a node before it gossips.
+pub(super) const NOT_STARTED: &str = "This node has not started yet.";
+
 /// The `join` command. It starts a node with a single seed node, or changes the seed node of a running node (`nodetool
 /// reloadseeds`).
 pub const JOIN: Deed = Deed {
@@ -112,7 +115,7 @@ impl Cassandra {
             return;
         }
         if node.phase != Phase::Gossips {
-            return ctx.say("This node has not started yet.");
+            return ctx.say(NOT_STARTED);
         }
         let is_normal = node.status(ctx) == Status::Normal;
         let refusal = match request.deed {

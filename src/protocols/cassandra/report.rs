@@ -1,5 +1,6 @@
 //! Reports Cassandra's state and messages for display.
 
+use super::client::NOT_STARTED;
 use super::message::Message;
 use super::state::Digest;
 use super::streaming::SHAPE;
@@ -104,10 +105,12 @@ impl Reporter<Self> for Cassandra {
         Some(if member == me { node.generation } else { node.digests.get(member.index())?.generation })
     }
 
-    /// Classifies the reply to a command. Replies to ring changes and repairs are always errors.
-    fn reply_kind(&self, command: &str, _: &str) -> ReplyKind {
+    /// Classifies the reply to a command. Replies to ring changes are always errors.
+    fn reply_kind(&self, command: &str, reply: &str) -> ReplyKind {
         match command {
-            "decommission" | "drain" | "removenode" | "assassinate" | "repair" => ReplyKind::Refusal,
+            "decommission" | "drain" | "removenode" | "assassinate" => ReplyKind::Refusal,
+            // A repair that succeeds has no reply, so the node's next message may be about something else.
+            "repair" if reply.starts_with("Repair failed") || reply == NOT_STARTED => ReplyKind::Refusal,
             _ => ReplyKind::Answer,
         }
     }

@@ -34,3 +34,26 @@ fn a_network_command_for_a_node_that_was_never_added_is_refused() {
         assert!(lines.last().unwrap().ends_with(": refused, no such node"), "{lines:?}");
     }
 }
+
+#[test]
+fn a_refused_link_command_is_not_told_as_done() {
+    let lines = replay_until("5s", "protocol swim; nodes 4; at 1s kill 1-4; at 2s add-node; at 4s delay 1 > 5 300ms");
+    assert_eq!(lines.last().unwrap(), "Tried to change the links between node 1 and a node: refused, no such node");
+}
+
+#[test]
+fn run_does_not_wait_for_a_deleted_value_if_every_packet_is_lost() {
+    let text = output(&["run"], &format!("{DELETE}; at 99s set loss 100%; at 100s restart 3"));
+    assert!(text.contains("ended at 100s: "), "{text}");
+}
+
+#[test]
+fn a_repair_is_refused_only_by_its_own_error() {
+    let start = "protocol cassandra; nodes 5; at 1s kill 3";
+    let lines = replay_until("80s", &format!("{start}; at 60s repair 1"));
+    assert!(lines.last().unwrap().ends_with("refused with “Repair failed: node 3 is down.”"), "{lines:?}");
+
+    // The removal fails at 70 s, after the repair has succeeded.
+    let lines = replay_until("80s", &format!("{start}; at 40s removenode 3 at 1; at 45s restart 3; at 60s repair 1"));
+    assert!(!lines.last().unwrap().contains("refused"), "{lines:?}");
+}
