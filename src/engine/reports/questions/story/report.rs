@@ -138,7 +138,7 @@ pub enum StoryResult {
     #[non_exhaustive]
     Refused { cause: RefusalCause },
     /// After a cut or under packet loss, no live node was marked dead for this long. The period also ends when the
-    /// network changes or a node stops.
+    /// network changes or a node stops by itself.
     #[non_exhaustive]
     NoFalseDeath { duration: f64, has_false_suspicion: bool },
     /// A clock that was set back has stopped at zero, and so has moved by only `moved`. For several clocks, this is the
