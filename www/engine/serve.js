@@ -18,6 +18,7 @@ import { isSettled, stageQuestions } from './questions.js';
 import { takeRun } from './rehearsed-runs.js';
 import { Seeker } from './seeker.js';
 import { traceApi } from './tracing.js';
+import { checkIsCurrent } from './version.js';
 
 /** @import { Glue, Snapshot, WorkerApi, Workshop } from './types.js' */
 /** @typedef {typeof import('../worker-parts.js').answersOf} PartsApi */
@@ -209,6 +210,7 @@ function workerApi(loadGlue, answersOf, seeker) {
   /** @type {WorkerApi['open']} */
   const open = async (wasm) => {
     glue = await loadGlue();
+    checkIsCurrent(glue);
     await instantiate(glue, typeof wasm === 'string' ? await gunzip(wasm).arrayBuffer() : wasm);
     return glue.catalog();
   };

@@ -63,7 +63,7 @@ test('Present shows no note about a local build', async ({ page }) => {
   await expect(note(page)).toBeHidden();
 });
 
-test('an engine that release c9f01bf stored in one item still runs', ({ page }) =>
+test('an engine is still read from one item, as release c9f01bf stored it', ({ page }) =>
   withChangedEngine(async (folder) => {
     await page.goto(PAGE);
     await choose(page, folder);

@@ -1,5 +1,5 @@
 // A server or a build that the page cannot use leads to the prebuilt page, with a note that names the cause.
-import { writeFile } from 'node:fs/promises';
+import { appendFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import words from '../../../www/words/en.js';
 import { withChangedEngine } from './changed-engine.js';
@@ -33,4 +33,14 @@ test('a chosen build for the web target is refused, even beside the bindings of 
     await page.goto('www/dist/gossip-workshop.html?instead=engine');
     await page.locator('#engine-folder').setInputFiles(folder);
     await expect(page.getByRole('alert')).toContainText(say.wrongTarget);
+  }));
+
+test('a chosen build from an earlier release is refused, and the page keeps running', ({ page }) =>
+  withChangedEngine(async (folder, [glue]) => {
+    // Release c9f01bf lacks this method.
+    await appendFile(glue, 'delete Workshop.prototype.exchanges;');
+    await page.goto('www/dist/gossip-workshop.html?instead=engine');
+    await page.locator('#engine-folder').setInputFiles(folder);
+    await expect(page.getByRole('alert')).toContainText('from an earlier release');
+    await expect(status(page)).toContainText(words.status.up(4, 4));
   }));

@@ -1,0 +1,13 @@
+/** Recognizes an engine that is older than the page, such as a pkg/ folder from before an upgrade. */
+
+/** The most recently added method of `Workshop` that the page calls. */
+const NEWEST_METHOD = 'exchanges';
+
+/**
+ * Throws an error that names the cause if the page cannot run on this engine.
+ * @param {import('./types.js').Glue} glue
+ */
+export function checkIsCurrent(glue) {
+  if (NEWEST_METHOD in glue.Workshop.prototype) return;
+  throw new Error('Your engine is from an earlier release. Run “wasm-pack build” again.');
+}
