@@ -79,3 +79,11 @@ test('choosing four nodes from the title brings the story', async ({ page }) => 
   await press(page, 'Inject');
   await expect(story(page)).toContainText('pizza');
 });
+
+test('choosing four nodes after the repair ends its pause', async ({ page }) => {
+  await firstScreen(page);
+  await playToRepair(page, 4);
+  await page.locator('[data-action=title]').click();
+  await page.getByRole('dialog').getByRole('button', { name: /^4\b/ }).click();
+  await expect(page.getByRole('button', { name: 'Pause', exact: true })).toBeVisible();
+});

@@ -114,6 +114,8 @@ export default (app) => {
     paint() {
       const { scene, run } = app;
       const repair = app.isOpening && scene !== null ? finalRepair(app) : undefined;
+      // The title's menu can end the exercise without a command, which would otherwise end the pause.
+      if (repaired === Infinity && app.session.hasLeftExercise) app.session.play();
       if (!repair && isShown()) repaired = 'not yet';
       if (repair && repaired === 'not yet') {
         repaired = performance.now();
