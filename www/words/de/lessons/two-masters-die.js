@@ -51,5 +51,5 @@ export default {
     'demselben Grund zufällig lange. Höhere Latenz macht Kollisionen häufiger; hier beträgt sie 5 bis 15 ms, ' +
     'der Timeout 2 Sekunden. Die Repliken der Master 3 bis 5 stimmen nicht ab und fehlen im Bild. Alle Anfragen ' +
     'abzulehnen ist die Voreinstellung (cluster-require-full-coverage).',
-  next: 'Halte an, drück dreimal auf Ausschalten, dann weiter. Können zwei Master noch wählen?',
+  next: 'Drück Pause, dreimal Ausschalten, dann weiter. Können zwei von fünf Mastern wählen?',
 };

@@ -17,7 +17,7 @@ export default {
       'Todos se hacen ping. El nodo 2 no recibe ack, así que difunde una sospecha e inicia un plazo.',
     ],
     dead: [
-      'El plazo empieza largo, porque el nodo 2 solo podría equivocarse. Un nodo vivo lo refutaría.',
+      'El plazo empieza largo, porque un solo nodo podría equivocarse. Un nodo vivo lo refutaría.',
       'Fallan más pings, así que un error es improbable: el plazo baja de 24 s a 4 s, y vence.',
     ],
     copy: 'El líder oye «8 muerto» y marca su «web» como «critical» (falla). Raft lo copia a los demás.',
