@@ -18,11 +18,6 @@ export class Turn {
   #awaitsSlider = false;
   /** The system that the task is about. */
   #protocol = '';
-  /**
-   * The commands of the run on screen that a lesson gave.
-   * @type {string[]}
-   */
-  #lessonCommands = [];
 
   /**
    * @param {import('../app.js').App} app
@@ -45,7 +40,9 @@ export class Turn {
   /** The task, until the user has acted on the run. The run's own caption would suggest something else. */
   get caption() {
     const { run, view } = this.#app;
-    return view.turnStart !== null && run.acts.length === view.lessonActs ? this.task : '';
+    // One node's view and a chosen line of the story need their own captions.
+    if (view.eyes || view.picked) return '';
+    return view.turnStart !== null && run.acts.length === view.lessonCommands.length ? this.task : '';
   }
 
   /** Opens the place where the task can be done. */
@@ -85,7 +82,7 @@ export class Turn {
     else if (!(await app.open(setup, { paused: true, isDetour: false }))) return;
     this.#track = track;
     this.#protocol = app.setup.protocol;
-    if (needsOwnRun) this.#lessonCommands = app.run.history.commands;
+    if (needsOwnRun) app.view.lessonCommands = app.run.history.commands;
     app.view.turnStart = needsOwnRun ? at : app.run.shown.now;
     app.refresh();
     if (needsOwnRun) await app.run.seek(at);
@@ -94,22 +91,11 @@ export class Turn {
 
   /** Follows the run, and ends the turn once the task can no longer be done on screen. */
   update() {
-    this.#countLessonActs();
     const track = this.#track;
     if (!track) return;
     if (!this.isOn || !track.isLast || this.#hasLeftTask(track)) this.#track = null;
     else if (this.#awaitsSlider) this.#focusSlider();
     this.#showViews();
-  }
-
-  /** The count outlasts the lesson, for as long as the run begins with its commands. */
-  #countLessonActs() {
-    const { run, view } = this.#app;
-    const { track } = this.#lessons;
-    const scripted = track?.strayed === false ? track.moment.commands : this.#lessonCommands;
-    const firstOther = scripted.findIndex((command, i) => command !== run.history.commands[i]);
-    this.#lessonCommands = firstOther < 0 ? scripted : scripted.slice(0, firstOther);
-    view.lessonActs = this.#lessonCommands.length;
   }
 
   /** Tools that change the settings need the stage, and the task's views may not suit their runs. */

@@ -18,7 +18,7 @@
  * @param {readonly string[]} one
  * @param {readonly string[]} other
  */
-function commonPrefixLength(one, other) {
+export function commonPrefixLength(one, other) {
   const index = one.findIndex((command, i) => command !== other[i]);
   return index < 0 ? one.length : index;
 }

@@ -72,8 +72,8 @@ export class View extends Staged {
   picked = null;
   /** When the stage last went from one question to the other by itself. @type {number | null} */
   handedOverAt = null;
-  /** How many of the run's first actions were a lesson's, and not the user's. */
-  lessonActs = 0;
+  /** The run's first commands, if a lesson gave them and not the user. @type {string[]} */
+  lessonCommands = [];
   /** When a lesson handed this run over. The arrows of earlier messages are left out. @type {number | null} */
   turnStart = null;
   /** Whether the count stands above the event list. */

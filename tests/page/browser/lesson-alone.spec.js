@@ -100,6 +100,25 @@ test('a caption says “You” only about what the user did', async ({ page }) =
   await expect(page.locator('#sentence')).toContainText(words.did.killed([2]));
 });
 
+test('a reload does not turn the lesson’s actions into the user’s', async ({ page }) => {
+  await openLastStep(page, 'split-and-heal');
+  await press(page, words.lesson.playOn);
+  await press(page, words.actions.antiEntropy[0]);
+  await expectCaption(page, words.did.antiEntropy(false));
+  await page.reload();
+  await expect(page.locator('#sentence')).toContainText(words.values.sushi);
+  await expect(page.locator('#sentence')).not.toContainText('You');
+});
+
+test('one node’s view has its caption during a task', async ({ page }) => {
+  await openLastStep(page, 'swim');
+  await press(page, words.lesson.playOn);
+  await expect(page.locator('#sentence')).toHaveText(taskOf('swim'));
+  await page.keyboard.press('y');
+  await expect(page.locator('#sentence')).not.toHaveText(taskOf('swim'));
+  await expect(page.locator('.lesson-task')).toHaveText(taskOf('swim'));
+});
+
 test('a task keeps the view that shows its result, until the lesson is left', async ({ page }) => {
   await openLastStep(page, 'merkle');
   await press(page, words.lesson.playOn);

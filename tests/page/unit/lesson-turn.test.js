@@ -10,7 +10,7 @@ test('a caption says “You” only about the actions that follow the lesson’s
   const page = await FreePlay.start('protocol swim; nodes 6; seed 1');
   await page.run.command('kill 3');
   assert.match(page.caption, /^You killed node 3\./);
-  page.view.lessonActs = 1;
+  page.view.lessonCommands = page.run.history.commands;
   assert.doesNotMatch(page.caption, /You/);
   await page.run.seek(1000);
   await page.run.command('kill 5');
