@@ -196,6 +196,7 @@ export class Painter {
     }
     this.#air.clearRect(0, 0, size.width, size.height);
     this.#paintAir(scene);
+    this.#ground.makeRoomForCard(scene);
 
     for (const mark of this.#ground.drawn) drawn.add(mark);
     if (plan) explain(plan, scene);

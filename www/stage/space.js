@@ -95,6 +95,16 @@ export class Space {
   }
 
   /**
+   * Returns a copy in which a reserved box is free again.
+   * @param {Box} box
+   */
+  without(box) {
+    const copy = this.merge([]);
+    copy.#taken = copy.#taken.filter(({ x, y }) => x !== box.x || y !== box.y);
+    return copy;
+  }
+
+  /**
    * @param {Box} box
    * @param {number} [owner] The index of a node that the box may touch.
    */

@@ -124,3 +124,26 @@ test('at most one card shows, it covers no node, and above 16 nodes only repairs
   }
   assert.ok(seen.cards > 0 && seen.largeBands > 0);
 });
+
+test('on a phone, every pair of four nodes has a card, which hides the count only while it needs the room', () => {
+  const pairs = new Set();
+  let hiddenCounts = 0;
+  const hasCount = ({ texts }) => texts.some(({ text }) => /^\d of 4$/.test(text));
+  for (let seed = 1; seed <= 60; seed += 1) {
+    const setup = `protocol anti-entropy; nodes 4; seed ${seed}; set interval 20s; at 0s inject random pizza`;
+    const { engine } = play(setup, 30);
+    const { caller, peer, ended_at: end } = engine.exchanges(0).find(({ outcome }) => outcome === 'repaired');
+    pairs.add(`${caller} ${peer}`);
+    engine.seek(end + 1);
+    const paint = stageOf(engine, { ...STAGES.phone, height: 364 });
+    const [card] = paint().scene.exchanges.flatMap(({ card }) => card ?? []);
+    assert.ok(card, setup);
+    assert.equal(hasCount(paint()), !card.hidesCount, setup);
+    hiddenCounts += Number(card.hidesCount);
+    engine.seek(1);
+    assert.ok(hasCount(paint()), setup);
+    engine.free();
+  }
+  assert.equal(pairs.size, 12);
+  assert.ok(hiddenCounts > 0);
+});

@@ -1,6 +1,6 @@
 /** The card of an anti-entropy exchange: what both nodes had, beside the node that compared them. */
 import { words } from '../../words/words.js';
-import { distanceTo } from '../layout/boxes.js';
+import { countBox, distanceTo, overlaps } from '../layout/boxes.js';
 import { BAND, FILLS } from '../visual-language.js';
 import { strokePart } from './arrow.js';
 import { spotsBeside } from './beside.js';
@@ -18,7 +18,8 @@ import { drawOutlined, measure, write, writeFitting } from './text.js';
  * @property {string} verdict It stands beside the newer row, or else between the two.
  * @property {string} more Counts the other differences; '' if there are none.
  */
-/** @typedef {Card & { box: Box, em: number, columns: number[], isNarrow: boolean, padding: number }} PlacedCard */
+/** @typedef {{ box: Box, em: number, isNarrow: boolean, padding: number, hidesCount: boolean }} Placement */
+/** @typedef {Card & Placement & { columns: number[] }} PlacedCard */
 
 /** In ems. */
 const PADDING = 0.6;
@@ -35,6 +36,10 @@ const FORMS = [
   // On a phone, nothing wider fits between two nodes, and the text must not get smaller.
   { scale: 1, isNarrow: true, padding: 0.3, cost: 40 },
 ];
+/** Taking the count's place is worse than any form, but better than covering the exchange's band. */
+const HIDDEN_COUNT_COST = 60;
+/** A card that comes closer to the count than this many pixels hides it. */
+const COUNT_CLEARANCE = 3;
 
 /** @param {Held} held */
 function textOf(held) {
@@ -92,11 +97,18 @@ function footOf({ rows, verdict, more }, isNarrow) {
 }
 
 /**
+ * Returns the count's box if a card may take its place, which is often the only room on a phone. A question or a
+ * lesson's step keeps its count, because its captions refer to it.
+ * @param {Scene} scene
+ */
+const optionalCount = ({ layout, view }) => (layout.countRoom || view.step ? null : countBox(layout));
+
+/**
  * Finds room for an exchange's card, and reserves it. It keeps no state, so an export shows the same place.
  * @param {Context} context
  * @param {Scene} scene
  * @param {Exchange} exchange
- * @returns {PlacedCard | undefined} Undefined if every place would cover a node or the count.
+ * @returns {PlacedCard | undefined} Undefined if every place would cover a node or other text.
  */
 export function placeCard(context, scene, exchange) {
   const card = cardOf(exchange);
@@ -115,16 +127,20 @@ export function placeCard(context, scene, exchange) {
     return { em, isNarrow, padding, cost, width, height: (2 * ROW + foot.length * FOOT + PADDING) * em };
   });
   const spots = spotsBeside(scene, card.node - 1, DISTANCES);
+  const count = optionalCount(scene);
   const candidateAt = (/** @type {number} */ index) => {
     const { em, isNarrow, padding, cost, ...extent } = forms[Math.floor(index / spots.count)];
     const spot = spots.at(index % spots.count, extent);
-    return { box: spot.box, cost: spot.cost + cost, em, isNarrow, padding };
+    const hidesCount = count !== null && overlaps(spot.box, count, COUNT_CLEARANCE);
+    const total = spot.cost + cost + (hidesCount ? HIDDEN_COUNT_COST : 0);
+    return { box: spot.box, cost: total, em, isNarrow, padding, hidesCount };
   };
-  const index = scene.space.choose({ count: forms.length * spots.count, candidateAt });
+  const space = count ? scene.space.without(count) : scene.space;
+  const index = space.choose({ count: forms.length * spots.count, candidateAt });
   if (index < 0) return undefined;
-  const { box, em, isNarrow, padding } = candidateAt(index);
+  const { box, em, isNarrow, padding, hidesCount } = candidateAt(index);
   scene.space.reserve(box);
-  return { ...card, box, em, isNarrow, padding, columns };
+  return { ...card, box, em, isNarrow, padding, hidesCount, columns };
 }
 
 /**

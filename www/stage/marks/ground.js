@@ -17,6 +17,7 @@ export class Ground {
   /** How each node in sight was painted last. @type {Map<number, Face>} */
   #faces = new Map();
   #text = '';
+  #isCountHidden = false;
 
   /** @param {CanvasRenderingContext2D} context  Without transparency: it is the background too, which spares the browser a layer. @param {import('../repertoire.js').Repertoire} repertoire */
   constructor(context, { marks, tools }) {
@@ -38,6 +39,17 @@ export class Ground {
     this.drawn.clear();
     this.#dots.paint(scene, anew);
     if (anew || written) this.#write(scene);
+  }
+
+  /**
+   * Hides the count while a card stands in its place. Call this once the scene's cards are placed.
+   * @param {Scene} scene
+   */
+  makeRoomForCard(scene) {
+    const isHidden = scene.exchanges.some(({ card }) => card?.hidesCount);
+    if (isHidden === this.#isCountHidden) return;
+    this.#isCountHidden = isHidden;
+    this.paint(scene, true);
   }
 
   /** @param {Scene} scene @param {boolean} anew */
@@ -63,7 +75,7 @@ export class Ground {
   /** @param {Scene} scene */
   #write(scene) {
     drawNames(this.#context, scene);
-    drawNumber(this.#context, scene);
+    if (!this.#isCountHidden) drawNumber(this.#context, scene);
     drawCount(this.#context, scene);
   }
 
