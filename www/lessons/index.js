@@ -1,19 +1,9 @@
 /** The ways into the lessons. The course, its player and the teacher's tools load when one of them is first taken. */
-import { commonPrefixLength } from '../session/undo.js';
 import { el } from '../ui/dom.js';
 import { OnDemand } from '../ui/on-demand.js';
 import { HostDeck } from './host-deck.js';
+import { lessonCommandHooks, updateLessonCommands } from './lesson-commands.js';
 import { isFromSpeakerWindow, openSpeakerWindow } from './speaker-opener.js';
-
-/**
- * Records which commands a lesson gave. The record outlasts the lesson, for as long as the run begins with them.
- * @param {import('../app.js').App} app
- * @param {import('./track.js').Track | null | undefined} track
- */
-function updateLessonCommands({ run, view }, track) {
-  const scripted = track?.strayed === false ? track.moment.commands : view.lessonCommands;
-  view.lessonCommands = scripted.slice(0, commonPrefixLength(scripted, run.history.commands));
-}
 
 /** @type {import('../app.js').Part} */
 export default (app) => {
@@ -80,10 +70,7 @@ export default (app) => {
       updateLessonCommands(app, course.value?.lessons.track);
       course.value?.paint();
     },
-    remember: () => ({ lessonCommands: app.view.lessonCommands }),
-    recall({ lessonCommands = [] }) {
-      app.view.lessonCommands = lessonCommands;
-    },
+    ...lessonCommandHooks(app),
     frame: () => course.value?.frame(),
     shared: () => course.value?.lessons.shared ?? null,
     figures: async () => course.value?.figures() ?? [],

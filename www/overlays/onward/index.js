@@ -22,6 +22,13 @@ function bigger(app, nodes, knobs = {}) {
   return app.open({ ...setup, knobs: { ...setup.knobs, ...knobs }, commands: [`0s inject 1 ${words.news[0]}`] });
 }
 
+/** @type {import('../../actions/gate.js').Actions} */
+const ACTIONS = {
+  repairLesson: { needs: 'turn', act: () => followHash(LESSON) },
+  fifty: { act: (app) => bigger(app, 50) },
+  thousands: { act: (app) => bigger(app, 10_000, { zones: '5' }) },
+};
+
 /** Returns the action that the caption offers, unless `?only` excludes it. @param {App['scene']} scene */
 const offerOf = (scene) => (scene?.button && allows(scene.button) ? scene.button : undefined);
 
@@ -88,11 +95,7 @@ export default (app) => {
         forward: { act: (one) => (isShown() ? one.gate.now('repairLesson') : goForward(one)) },
       },
     },
-    actions: {
-      repairLesson: { needs: 'turn', act: () => followHash(LESSON) },
-      fifty: { act: () => bigger(app, 50) },
-      thousands: { act: () => bigger(app, 10_000, { zones: '5' }) },
-    },
+    actions: ACTIONS,
     opened() {
       repaired = 'not yet';
       draw();
