@@ -20,7 +20,7 @@ import { trackRequests } from '../tests/page/browser/workers.js';
 
 const BUILT_PAGE = new URL('../www/dist/gossip-workshop.html', import.meta.url).href;
 const PAGE = process.argv.slice(2).find((argument) => URL.canParse(argument)) ?? BUILT_PAGE;
-const SIZE = { width: 960, height: 540 };
+const SIZE = { width: 1024, height: 576 };
 /** The page's time between frames. It is longer than FRAME_MS, so the animation plays faster than the page. */
 const STEP_MS = 200;
 const FRAME_MS = 80;
@@ -43,7 +43,9 @@ const ANIMATIONS = {
     { buttons: [/^Node 3,/], until: /Node 3 is dead/ },
     { buttons: [/^Inject/], until: /Now click node 3 to restart it/ },
     { buttons: [/^Node 3,/], until: /Node 3 still says pizza/ },
-    { buttons: [/^Anti-entropy/], until: /took the newer value/ },
+    { buttons: [/^Anti-entropy/], until: /took the newer value/, frameMs: SLOW_FRAME_MS },
+    // The comparison's card takes longer to read than a caption.
+    { buttons: [], until: /took the newer value/ },
   ],
   'free-play': [
     { buttons: [TITLE, /^Grid/, TITLE, /^1,000/], until: /1,000 of 1,000 know/ },
