@@ -28,8 +28,8 @@ export function actionText(question) {
  * @param {ActionQuestion} question
  */
 export function ownActionText({ run, view }, question) {
-  if (view.lessonCommands.length === 0) return actionText(question);
-  const scripted = run.acts.slice(0, view.lessonCommands.length);
+  if (!view.lessonActs) return actionText(question);
+  const scripted = run.acts.slice(0, view.lessonActs);
   if (scripted.some(({ at, text }) => at === question.start && text === question.command)) return '';
   // One question can cover the lesson's kill and the user's next one.
   const inherited = question.series.slice(0, -1).filter(({ at }) => scripted.some((act) => act.at === at));

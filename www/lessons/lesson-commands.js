@@ -2,21 +2,26 @@
 import { commonPrefixLength } from '../session/undo.js';
 
 /**
- * Records which commands a lesson gave. The record outlasts the lesson, for as long as the run begins with them.
+ * Records which commands a lesson gave, and counts those on the current branch. The record outlasts the lesson.
  * @param {import('../app.js').App} app
  * @param {import('./track.js').Track | null | undefined} track
  */
 export function updateLessonCommands({ run, view }, track) {
-  const scripted = track?.strayed === false ? track.moment.commands : view.lessonCommands;
-  view.lessonCommands = scripted.slice(0, commonPrefixLength(scripted, run.history.commands));
+  if (track?.strayed === false) view.lessonCommands = track.moment.commands;
+  view.lessonActs = commonPrefixLength(view.lessonCommands, run.history.commands);
 }
 
 /**
- * Returns the hooks that save the record with the run, for a reload or Back.
+ * Returns the hooks that keep the record with its run, also across a reload or Back.
  * @param {import('../app.js').App} app
  * @returns {import('../app.js').Hooks}
  */
-export const lessonCommandHooks = ({ view }) => ({
+export const lessonCommandHooks = ({ run, view }) => ({
+  opened() {
+    // In a new run, the user may happen to repeat a command of the lesson.
+    const shared = commonPrefixLength(view.lessonCommands, run.history.commands);
+    view.lessonCommands = view.lessonCommands.slice(0, shared);
+  },
   remember: () => ({ lessonCommands: view.lessonCommands }),
   recall({ lessonCommands = [] }) {
     view.lessonCommands = lessonCommands;

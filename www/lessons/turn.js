@@ -42,7 +42,7 @@ export class Turn {
     const { run, view } = this.#app;
     // One node's view and a chosen line of the story need their own captions.
     if (view.eyes || view.picked) return '';
-    return view.turnStart !== null && run.acts.length === view.lessonCommands.length ? this.task : '';
+    return view.turnStart !== null && run.acts.length === view.lessonActs ? this.task : '';
   }
 
   /** Opens the place where the task can be done. */

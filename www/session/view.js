@@ -72,8 +72,10 @@ export class View extends Staged {
   picked = null;
   /** When the stage last went from one question to the other by itself. @type {number | null} */
   handedOverAt = null;
-  /** The run's first commands, if a lesson gave them and not the user. @type {string[]} */
+  /** The commands that a lesson gave in this run. Another branch may have only some. @type {string[]} */
   lessonCommands = [];
+  /** How many of the run's first actions were a lesson's, and not the user's. */
+  lessonActs = 0;
   /** When a lesson handed this run over. The arrows of earlier messages are left out. @type {number | null} */
   turnStart = null;
   /** Whether the count stands above the event list. */
