@@ -3,11 +3,13 @@
 /** The most recently added method of `Workshop` that the page calls. */
 const NEWEST_METHOD = 'exchanges';
 
+export const OUTDATED_ENGINE = 'Your engine is from an earlier release';
+
 /**
  * Throws an error that names the cause if the page cannot run on this engine.
  * @param {import('./types.js').Glue} glue
  */
 export function checkIsCurrent(glue) {
   if (NEWEST_METHOD in glue.Workshop.prototype) return;
-  throw new Error('Your engine is from an earlier release. Run “wasm-pack build” again.');
+  throw new Error(OUTDATED_ENGINE);
 }

@@ -1,4 +1,5 @@
 /** What the page needs of a browser, and what it says when it cannot start. The loader runs this before anything else. */
+import { OUTDATED_ENGINE } from '../engine/version.js';
 
 /** The oldest browsers that run the one-file page. A test compares the style sheets and the README with them. */
 export const MIN_VERSIONS = { Safari: '16.4', Chrome: '111', Edge: '111', Firefox: '121' };
@@ -65,6 +66,11 @@ const UNBUNDLED_ADVICE =
 export function showStartupFailure(error, { isBundled = true } = {}) {
   const cause = String(error instanceof Error ? error.message : error).replace(/\.$/, '');
   if (isWorkerForbidden || POLICY_ERROR.test(cause)) return showStartupNotice(POLICY_NOTICE);
+  if (cause === OUTDATED_ENGINE) {
+    // The one-file page keeps its own copy of a loaded engine, which a new build does not replace.
+    const remedy = isBundled ? 'Press “Use the prebuilt engine”.' : 'Run “wasm-pack build” and reload.';
+    return showStartupNotice(`Gossip Workshop could not start. ${cause}. ${remedy}`);
+  }
   const browsers = Object.entries(isBundled ? MIN_VERSIONS : UNBUNDLED_MIN_VERSIONS).map((entry) => entry.join(' '));
   const advice = isBundled ? BUNDLED_ADVICE : UNBUNDLED_ADVICE;
   const needs = `It needs one of these browsers, or a later version: ${browsers.join(', ')}.`;

@@ -41,6 +41,6 @@ test('a chosen build from an earlier release is refused, and the page keeps runn
     await appendFile(glue, 'delete Workshop.prototype.exchanges;');
     await page.goto('www/dist/gossip-workshop.html?instead=engine');
     await page.locator('#engine-folder').setInputFiles(folder);
-    await expect(page.getByRole('alert')).toContainText('from an earlier release');
+    await expect(page.getByRole('alert')).toContainText(say.outdated);
     await expect(status(page)).toContainText(words.status.up(4, 4));
   }));

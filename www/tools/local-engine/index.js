@@ -1,4 +1,5 @@
 /** Lets the one-file page run the engine in a pkg/ folder instead of its own. */
+import { OUTDATED_ENGINE } from '../../engine/version.js';
 import { isServedAs, takeParameter } from '../../session/address.js';
 import { el } from '../../ui/dom.js';
 import { words } from '../../words/words.js';
@@ -56,7 +57,8 @@ export function setUpLocalEngine({ local, verify }) {
       // Otherwise, choosing the same folder again would fire no event.
       picker.value = '';
       const { notice } = await started;
-      notice.show(words.localEngine.failed(/** @type {Error} */ (error).message), []);
+      const { message: cause } = /** @type {Error} */ (error);
+      notice.show(words.localEngine.failed(cause === OUTDATED_ENGINE ? words.localEngine.outdated : cause), []);
     }
   });
 
