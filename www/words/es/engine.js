@@ -12,7 +12,7 @@ export default {
   catalog: 'catálogo',
   'SWIM (memberlist)': 'SWIM (memberlist)',
   'Redis Cluster': 'Redis Cluster',
-  'Rumor mongering': 'Propagación de rumores',
+  'Rumor mongering': 'Rumores',
   'Nodes forward each new update to random peers until a stop rule applies (Demers et al. 1987).':
     'Los nodos reenvían cada actualización a otros al azar hasta que se cumple una regla de parada (Demers et al. 1987).',
   Mode: 'Modo',
