@@ -136,9 +136,10 @@ test('on a phone, every pair of four nodes has a card, which hides the count onl
     pairs.add(`${caller} ${peer}`);
     engine.seek(end + 1);
     const paint = stageOf(engine, { ...STAGES.phone, height: 364 });
-    const [card] = paint().scene.exchanges.flatMap(({ card }) => card ?? []);
+    const painted = paint();
+    const [card] = painted.scene.exchanges.flatMap(({ card }) => card ?? []);
     assert.ok(card, setup);
-    assert.equal(hasCount(paint()), !card.hidesCount, setup);
+    assert.equal(hasCount(painted), !card.hidesCount, setup);
     hiddenCounts += Number(card.hidesCount);
     engine.seek(1);
     assert.ok(hasCount(paint()), setup);

@@ -42,6 +42,8 @@ function recorder() {
     rotate: () => (isRotated = true),
     restore: () => (isRotated = false),
     fill: () => points.length === ARROWHEAD.length && state.heads.push([...points]),
+    // Only a repaint of the whole canvas fills from its corner.
+    fillRect: (x, y) => x === 0 && y === 0 && Object.assign(state, { texts: [], heads: [] }),
     fillText(text, x, y) {
       const width = textWidth(text, size());
       const center = x + { left: width / 2, center: 0, right: -width / 2 }[state.textAlign];
@@ -66,8 +68,8 @@ export function stageOf(engine, size, settings = {}, { ground, air, palette = CO
   for (const part of [looks, beliefs, keys, network]) repertoire.add(part(app).stage);
   repertoire.add({ dots: () => ({ paint() {} }) });
   const view = Object.assign(new View(), settings);
-  const context = recorder();
-  const [painter, map] = [new Painter(ground ?? context, air ?? context, repertoire), new NodeMap(repertoire)];
+  const [lower, context] = [recorder(), recorder()];
+  const [painter, map] = [new Painter(ground ?? lower, air ?? context, repertoire), new NodeMap(repertoire)];
   const sized = { ...size, ratio: 1 };
   const hand = { hovered: 0, pointed: null, trace: null };
   return ({ motion = 'paused', now = 0, rate = 1 } = {}) => {
@@ -96,6 +98,8 @@ export function stageOf(engine, size, settings = {}, { ground, air, palette = CO
     const scene = painter.sceneOf({ run, view, layout, size: sized, palette, motion, now, kin, hand }, protocol);
     Object.assign(context, { texts: [], heads: [] });
     painter.paint(scene, true);
+    context.texts.unshift(...lower.texts);
+    context.heads.unshift(...lower.heads);
     return { scene, context, texts: context.texts, heads: context.heads };
   };
 }
