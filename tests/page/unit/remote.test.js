@@ -76,7 +76,10 @@ test('a line leads to its result and its question, even if that came after the n
   assert.deepEqual([page.column.story.current, kindOnStage(page)], [1, 'update']);
 });
 
-test('after a click on an early line, Forward stops at the steps of the next one', async () => {
+test('after a click on an early line, Forward stops at the steps of the next one', async (t) => {
+  // The worker reads a line's steps within a time limit, which a busy machine can miss.
+  const now = performance.now();
+  t.mock.method(performance, 'now', () => now);
   const page = await lecture('protocol swim; nodes 6; at 1s kill 2; at 20s kill 3; at 40s kill 4', []);
   await page.press('seek', 60e6);
   const { result } = page.run.shown.story.lines[1];
