@@ -24,8 +24,8 @@ use crate::protocols::rumor::{Rumor, RumorOf};
 use crate::protocols::*;
 use crate::report::Category;
 use crate::settings::{Settings, Setup};
-use crate::sim::command::Timed;
-use crate::sim::{self, Simulation, clock, growth, machine, network};
+use crate::sim::command::{Timed, growth};
+use crate::sim::{self, Simulation, clock, machine, network};
 #[cfg(feature = "cli")]
 use crate::time::Instant;
 use family::Family;
@@ -234,7 +234,7 @@ pub fn prepare<P: Protocol>(setup: &Setup) -> Result<(Settings, Vec<Timed>), Pro
     problems.extend(sim::check_clock(&settings).err());
     match P::new(&settings) {
         Ok(protocol) => {
-            sim::aliases::resolve(&mut commands, &protocol.deeds());
+            sim::command::aliases::resolve(&mut commands, &protocol.deeds());
             problems.extend(growth::check_all(&protocol, &settings, &commands));
         }
         Err(problem) => problems.push(problem),

@@ -7,8 +7,7 @@ use super::shorthand;
 use crate::knob::Kind;
 use crate::registry::Registry;
 use crate::settings::Setup;
-use crate::sim::aliases;
-use crate::sim::command::{self, Command, Selection, Timed};
+use crate::sim::command::{self, Command, Selection, Timed, aliases};
 use std::collections::BTreeSet;
 
 /// The placeholder for nodes in every command's usage.

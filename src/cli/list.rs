@@ -7,7 +7,7 @@ use super::{shorthand, table};
 use crate::catalog::{Catalog, KnobEntry, Limits, MetricEntry, Named, ProtocolEntry, of_registry};
 use crate::knob::{Problem, nearest};
 use crate::registry::Registry;
-use crate::sim::aliases::ALIASES;
+use crate::sim::command::aliases::ALIASES;
 use serde::Serialize;
 use std::io::{self, IsTerminal, Write};
 

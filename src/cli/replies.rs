@@ -1,6 +1,6 @@
 //! Formats the nodes' replies to a run's commands, including their refusals.
 
-use crate::sim::monitor::LoggedReply;
+use crate::sim::inspect::monitor::LoggedReply;
 use serde_json::{Value, json};
 
 /// The maximum number of replies to print per command. Any further ones are only counted.

@@ -4,9 +4,9 @@ use crate::knob::{Problem, parse_duration};
 use crate::observe::recorder::Recorder;
 use crate::protocol::Protocol;
 use crate::settings;
-use crate::sim::command::{self, Timed};
+use crate::sim::Simulation;
+use crate::sim::command::{self, Timed, aliases, growth};
 use crate::sim::history::Branch;
-use crate::sim::{Simulation, aliases, growth};
 use crate::time::{Duration, Instant};
 use serde::Serialize;
 

@@ -1,8 +1,8 @@
 //! Commands as typed data, so that the page need not parse their text.
 
 use crate::protocol::NodeId;
+use crate::sim::command::operation::{Links, Operation};
 use crate::sim::command::{Command, Selection};
-use crate::sim::operation::{Links, Operation};
 use serde::Serialize;
 
 /// A command's kind and target nodes. Durations and amounts are available only in the command's text.

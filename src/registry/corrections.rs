@@ -2,9 +2,9 @@
 
 use crate::kit::content::MERGE;
 use crate::settings::Setup;
+use crate::sim::command::growth::is_add_node;
+use crate::sim::command::operation::Operation;
 use crate::sim::command::{self, Command, Selection, Timed};
-use crate::sim::growth::is_add_node;
-use crate::sim::operation::Operation;
 use crate::topology::Shape;
 
 /// A bug fix in a protocol's model, with a test for which saved runs it can affect.

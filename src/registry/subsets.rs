@@ -3,7 +3,7 @@
 use super::{Problems, Registry};
 use crate::settings::Setup;
 use crate::sim::command::Timed;
-use crate::sim::growth::is_add_node;
+use crate::sim::command::growth::is_add_node;
 use std::collections::BTreeSet;
 use std::ops::Range;
 

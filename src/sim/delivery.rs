@@ -1,8 +1,8 @@
 //! Delivers events to nodes: timers, messages, and the turns of a synchronous round.
 
 use super::clock::{self, Clock};
+use super::inspect::monitor::{Input, Received};
 use super::machine::{Admission, Waiting};
-use super::monitor::{Input, Received};
 use super::network::Model;
 use super::{Cause, Gate, InFlightMessage, Piece, QueuedEvent, Simulation};
 use crate::observe::{Effectiveness, Fate, Observer};

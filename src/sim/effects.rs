@@ -35,7 +35,7 @@ pub(super) struct Label {
     pub bytes: u32,
     marks: Marks,
     /// Delivery can be skipped if the message arrives before this time at a node that has every update. See
-    /// [`redundant`](super::redundant).
+    /// [`redundant`](super::speed::redundant).
     skip_before: Instant,
 }
 

@@ -2,8 +2,8 @@
 //!
 //! A run is fully determined by its settings, seed and commands. Checkpoints exist only to make seeking fast.
 
+use super::command::operation::Operation;
 use super::command::{self, Timed};
-use super::operation::Operation;
 use super::{Simulation, check};
 use crate::knob::Problem;
 use crate::observe::recorder::Recorder;

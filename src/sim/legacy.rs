@@ -1,9 +1,9 @@
 //! Selects the older network and protocol models for scenario files in formats 1 to 5, so that old files and links
 //! replay to their saved digests.
 
+use super::command::operation::Operation;
 use super::command::{Command, Timed};
 use super::network::{KNOBS, TCP};
-use super::operation::Operation;
 use super::scenario::{CONNECTIONS, GROWTH, RESENDS};
 use crate::knob::Value;
 use crate::settings::Setup;

@@ -46,9 +46,9 @@
 //!
 //! A command, such as `kill 3`, is the only way to change a run from outside.
 //!
-//! | File | Contents |
+//! | File in `command/` | Contents |
 //! | --- | --- |
-//! | `command.rs`, `selection.rs`, `aliases.rs` | Parsing |
+//! | `mod.rs`, `selection.rs`, `aliases.rs` | Parsing |
 //! | `operation.rs` | The complete list of commands |
 //! | `apply_command.rs`, `control.rs` | Validating and executing a command; starting and stopping nodes |
 //! | `blocked_udp.rs`, `dropping.rs`, `growth.rs`, `link_commands.rs` | `block-udp`, `drop`, `add-node`, link cuts |
@@ -60,56 +60,35 @@
 //! | Feature | Files |
 //! | --- | --- |
 //! | Slow or paused nodes, inboxes, bandwidth, clock skew | `machine.rs`, `paused.rs` |
-//! | TCP, which takes over stream messages in step 1 | `streams.rs`, `resending.rs`, `tcp/` |
+//! | TCP, which takes over stream messages in step 1 | `tcp/` is the model, and `streams/` connects it |
 //! | Synchronous rounds, whose messages bypass the event queue | `take_turns` in `delivery.rs` |
 //! | Rare events, such as a refused connection | `rare_events.rs` |
 //! | Rewinding and branching | `history.rs` |
-//! | The scenario format and its legacy models | `scenario.rs`, `legacy.rs`, `legacy_streams.rs` |
-//! | Bookkeeping for metrics and reports | `beliefs.rs`, `recipients.rs`, `requests.rs`, `injected_text.rs` |
-//! | Tracing and checking a run | `tracing.rs`, `following.rs`, `exchanges.rs`, `monitor.rs`, `audit.rs` |
-//! | Optimizations that do not change the result | `redundant.rs`, `prefetch.rs`, `wasm_heap.rs` |
+//! | The scenario format and its legacy models | `scenario.rs`, `legacy.rs`, `streams/legacy_streams.rs` |
+//! | Bookkeeping for metrics and reports | `records/` |
+//! | Tracing and checking a run | `inspect/` |
+//! | Optimizations that do not change the result | `speed/` |
 
-pub(crate) mod aliases;
-mod apply_command;
-mod audit;
-mod beliefs;
-mod blocked_udp;
 pub mod clock;
 pub mod command;
-mod control;
 mod delivery;
-pub(crate) mod dropping;
 mod effects;
-pub(crate) mod exchanges;
-mod following;
-pub(crate) mod growth;
 pub mod history;
-mod injected_text;
+pub(crate) mod inspect;
 mod knobs;
 pub mod legacy;
-mod legacy_streams;
-pub(crate) mod link_commands;
 pub mod machine;
-pub(crate) mod monitor;
 pub mod network;
-pub(crate) mod operation;
 mod paused;
-mod prefetch;
 mod queries;
 pub mod queue;
 mod rare_events;
-mod recipients;
-mod redundant;
-mod requests;
-mod resending;
+mod records;
 pub mod scenario;
-mod selection;
 mod slot;
+mod speed;
 mod streams;
 mod tcp;
-mod tracing;
-#[cfg(target_arch = "wasm32")]
-mod wasm_heap;
 
 #[allow(deprecated)]
 pub use crate::compat::letters;
@@ -122,18 +101,20 @@ use crate::protocol::{Connection, Effect, NodeId, Protocol, Start};
 use crate::settings::{self, Settings};
 use crate::time::{Duration, Instant};
 use crate::topology::Topology;
-pub use apply_command::{check, check_clock};
 use clock::{Clock, Turn};
-use command::Timed;
-use control::Control;
-use injected_text::InjectedText;
+pub use command::apply_command::{check, check_clock};
+use command::control::Control;
+use command::{Timed, aliases, growth};
+use inspect::{exchanges, monitor, tracing};
 pub use knobs::KNOBS;
 use machine::Machines;
 use network::Network;
 use queue::Queue;
 use rare_events::RareEvent;
-use redundant::RedundantSkipping;
+use records::injected_text::InjectedText;
+use records::requests::Requests;
 use slab::Slab;
+use speed::redundant::RedundantSkipping;
 use std::collections::{BTreeMap, VecDeque};
 use std::rc::Rc;
 use tcp::Tcp;
@@ -191,7 +172,7 @@ pub struct Simulation<P: Protocol, O: Observer> {
     next_command: usize,
     injected_text: InjectedText,
     held: paused::HeldInputs,
-    requests: requests::Requests,
+    requests: Requests,
     /// The error message of each node that is down because it crashed itself.
     faults: BTreeMap<NodeId, Rc<str>>,
     /// The number of node starts that rolling restarts have scheduled but not yet performed.
@@ -356,7 +337,7 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
             next_command: 0,
             injected_text: InjectedText::default(),
             held: BTreeMap::new(),
-            requests: requests::Requests::default(),
+            requests: Requests::default(),
             faults: BTreeMap::new(),
             starts_due: 0,
             effects: Vec::new(),

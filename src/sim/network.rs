@@ -5,7 +5,7 @@
 //! unchanged, and neither affects the RNG with which a node chooses its peers.
 
 use super::clock::Clock;
-use super::dropping::RoundDrops;
+use super::command::dropping::RoundDrops;
 use crate::dice::{self, Dice};
 use crate::knob::{Kind, Knob, Latency};
 use crate::names::NodeId;

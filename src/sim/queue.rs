@@ -204,7 +204,7 @@ impl<T: Copy + Default> Queue<T> {
             return false;
         }
         #[cfg(target_arch = "wasm32")]
-        super::wasm_heap::keep_headroom();
+        super::speed::wasm_heap::keep_headroom();
         loop {
             let window_end = ((self.slot >> WINDOW_BITS) + 1) << WINDOW_BITS;
             match self.next_occupied(self.slot + 1, window_end) {

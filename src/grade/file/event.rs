@@ -4,7 +4,7 @@ use super::period;
 use super::yaml::Yaml;
 use crate::grade::Plan;
 use crate::knob::Problem;
-use crate::sim::aliases;
+use crate::sim::command::aliases;
 use crate::time::{Duration, Instant};
 
 /// The commands that a challenge file may use. The grader's checks and explanations support only these.

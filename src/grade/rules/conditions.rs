@@ -3,8 +3,8 @@
 use super::{Sample, distinct, percent, time};
 use crate::knob::Latency;
 use crate::settings::Settings;
+use crate::sim::command::operation::Operation;
 use crate::sim::command::{Command, Selection};
-use crate::sim::operation::Operation;
 use crate::time::{Duration, Instant};
 
 /// The settings that have sentences of their own.

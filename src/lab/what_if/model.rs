@@ -9,8 +9,8 @@ use crate::protocol::{NodeId, Protocol, Silence};
 use crate::report::{Action, Clients, Measure, TradeOff};
 use crate::settings::Settings;
 use crate::sim::Simulation;
+use crate::sim::command::operation::Operation;
 use crate::sim::command::{self, Command, Timed};
-use crate::sim::operation::Operation;
 use crate::time::{Duration, Instant};
 
 /// A validated scenario, and the properties that its protocol reports for it.

@@ -4,8 +4,8 @@ use super::model::{Model, cuts_off};
 use super::{Offer, Scope, plan};
 use crate::knob::{Latency, Value};
 use crate::report::{Action, Cap, Impact, Measure, Reason, Role, TradeOff, Trend, Unit};
+use crate::sim::command::link_commands::leaves_links_blocked;
 use crate::sim::interval;
-use crate::sim::link_commands::leaves_links_blocked;
 use crate::time::{Duration, Instant};
 use serde::Serialize;
 

@@ -7,8 +7,8 @@ use crate::lab::facts::{self, CLIENT_TIMEOUT};
 use crate::lab::summary::Summary;
 use crate::protocol::NodeId;
 use crate::report::{Action, Holding, Measure, Reason, RequestLog, RequestStatus, Row, Status};
+use crate::sim::command::operation::Operation;
 use crate::sim::command::{Command, Rolling};
-use crate::sim::operation::Operation;
 
 /// Returns a callback that measures the fraction of stale or failed requests, or their median latency.
 pub fn meter(measure: Measure, model: &Model) -> Meter {

@@ -4,9 +4,9 @@
 //! Nodes from `add-node` are renumbered to follow the initial nodes.
 
 use super::faults::node_list;
+use crate::sim::command::growth::{ADD_NODE, is_add_node};
+use crate::sim::command::operation::{Links, Operation};
 use crate::sim::command::{Command, Selection, Timed};
-use crate::sim::growth::{ADD_NODE, is_add_node};
-use crate::sim::operation::{Links, Operation};
 use std::collections::BTreeSet;
 
 /// Adapts `commands` from a cluster of `from` nodes to one of `to` nodes. Unaffected commands keep their text.

@@ -2,7 +2,7 @@
 //!
 //! They are parsed as protocol-specific commands and resolved later, so a protocol's command of the same name wins.
 
-use super::command::{Command, Timed};
+use super::{Command, Timed};
 use crate::protocol::Deed;
 
 /// Each alias, with the name of the command that it stands for. Scenarios store the latter.

@@ -1,21 +1,21 @@
 //! Validates commands and applies them to a run.
 
-use super::clock::Clock;
-use super::command::{Command, LONGEST_ROLL, Own, Rolling, Selection, unknown};
 use super::control::Control;
 use super::dropping::DROP;
 use super::growth::{self, ADD_NODE, is_add_node};
-use super::network::Network;
 use super::operation::{Links, Operation};
-use super::{Simulation, machine, network};
+use super::{Command, LONGEST_ROLL, Own, Rolling, Selection, unknown};
 use crate::dice::{Dice, Purpose};
 use crate::knob::Problem;
 use crate::observe::Observer;
 use crate::protocol::{Deed, MessageKind, Needs, NodeId, Order, Protocol, Request, Start, Update};
 use crate::settings::Settings;
+use crate::sim::clock::Clock;
+use crate::sim::network::{self, Network};
+use crate::sim::{Simulation, machine};
 
 impl dyn Control + '_ {
-    pub(super) fn apply_command(&mut self, operation: Operation<'_>) {
+    pub(in crate::sim) fn apply_command(&mut self, operation: Operation<'_>) {
         match operation {
             Operation::Inject(selection, None) => {
                 self.each_running(selection, &|run, node| run.order(node, Order::Inject))

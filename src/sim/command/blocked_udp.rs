@@ -7,7 +7,7 @@
 //! block-udp 1 > 2            in one direction
 //! ```
 
-use super::command::{Command, Own, Selection};
+use super::{Command, Own, Selection};
 
 /// The command's name, usage and description.
 pub(crate) const BLOCK_UDP: (&str, &str, &str) = (

@@ -4,21 +4,21 @@
 //! object.
 
 use super::dropping::Target;
-use super::machine::{self, Machines, Waiting};
-use super::network::Network;
 use super::operation::Operation;
-use super::paused::Instruction;
-use super::{Cause, Piece, RareEvent, Simulation};
 use crate::observe::event::Process;
 use crate::observe::{Observer, Occasion};
 use crate::protocol::{Deed, Knowledge, NodeId, Order, Protocol, Start};
 use crate::settings::Settings;
+use crate::sim::machine::{self, Machines, Waiting};
+use crate::sim::network::Network;
+use crate::sim::paused::Instruction;
+use crate::sim::{Cause, Piece, RareEvent, Simulation};
 use crate::time::Instant;
 use std::borrow::Cow;
 use std::rc::Rc;
 
 /// A simulation with the types of its protocol and observer erased.
-pub(super) trait Control {
+pub(in crate::sim) trait Control {
     fn now(&self) -> Instant;
     fn settings(&self) -> &Settings;
     fn acted(&self) -> usize;
@@ -162,7 +162,7 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
 
     /// Stops a node's process, by a crash or a graceful leave. Does nothing if the node is already down.
     #[inline(never)]
-    pub(super) fn stop(&mut self, node: NodeId, occasion: Occasion) {
+    pub(in crate::sim) fn stop(&mut self, node: NodeId, occasion: Occasion) {
         let meta = &mut self.nodes[node.index()].meta;
         if !meta.up {
             return;
@@ -198,7 +198,7 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
 
     /// Starts a node's process, either as a restart or for the first time. Does nothing if the node is already up.
     #[inline(never)]
-    pub(super) fn start(&mut self, node: NodeId, how: Start) {
+    pub(in crate::sim) fn start(&mut self, node: NodeId, how: Start) {
         if self.is_up(node) {
             return;
         }

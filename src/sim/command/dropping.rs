@@ -11,13 +11,13 @@
 //!
 //! A message is identified by its arrival time, because the event queue knows that whichever observer is in use.
 
-use super::command::{Command, Own, Selection};
 use super::operation::{Links, Operation};
-use super::{Gate, QueuedEvent, Simulation};
+use super::{Command, Own, Selection};
 use crate::knob::{Problem, parse_duration};
 use crate::observe::Observer;
 use crate::observe::event::Delivery;
 use crate::protocol::{MessageKind, NodeId, Protocol};
+use crate::sim::{Gate, QueuedEvent, Simulation};
 use crate::time::Instant;
 
 /// The command's name, usage and description.
@@ -40,7 +40,7 @@ pub(crate) struct Target<'a> {
 
 /// Pending drops under a round-based clock, whose messages have not been sent yet.
 #[derive(Clone, Debug, Default)]
-pub(super) struct RoundDrops(Vec<RoundDrop>);
+pub(in crate::sim) struct RoundDrops(Vec<RoundDrop>);
 
 #[derive(Clone, Copy, Debug, PartialEq)]
 struct RoundDrop {
@@ -129,7 +129,7 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
 
     /// Returns an error if the drop would match no message. Under a round-based clock, this simulates the next round on
     /// a clone of the run.
-    pub(super) fn check_drop(&self, target: &Target<'_>) -> Result<(), Problem>
+    pub(in crate::sim) fn check_drop(&self, target: &Target<'_>) -> Result<(), Problem>
     where
         Self: Clone,
     {

@@ -8,14 +8,14 @@
 //! Every per-node table grows when the command runs. Nothing is reserved in advance, so planning the command cannot
 //! affect earlier events.
 
-use super::command::{Command, Own, Selection, Timed};
 use super::dropping::single;
 use super::operation::Operation;
-use super::{Host, Simulation, check};
+use super::{Command, Own, Selection, Timed};
 use crate::knob::Problem;
 use crate::observe::Observer;
 use crate::protocol::{NodeId, Protocol, Start};
 use crate::settings::{MAX_NODES, MAX_NODES_ON_PAGE, Settings};
+use crate::sim::{Host, Simulation, check};
 use std::rc::Rc;
 
 /// The command's name, usage and description.

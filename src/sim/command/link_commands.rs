@@ -6,12 +6,12 @@
 //! heal 1 > 3       restores one direction
 //! ```
 
-use super::command::{Command, Own, Selection, Timed};
 use super::dropping::single;
-use super::network::Network;
 use super::operation::{Links, Operation};
+use super::{Command, Own, Selection, Timed};
 use crate::knob::Problem;
 use crate::protocol::NodeId;
+use crate::sim::network::Network;
 
 /// The maximum number of links to check. A command that names more is accepted even if it changes none.
 const MAX_CHECKED_LINKS: usize = 100_000;
@@ -57,7 +57,7 @@ impl Links<'_> {
 
 impl Network {
     /// Returns an error if a `cut` or `heal` would change none of its links. Checks only links given by node numbers.
-    pub(super) fn check_links(&self, operation: Operation<'_>) -> Result<(), Problem> {
+    pub(in crate::sim) fn check_links(&self, operation: Operation<'_>) -> Result<(), Problem> {
         let (named, is_cut) = match operation {
             // A one-way cut is accepted even if it changes nothing.
             Operation::Cut(links) if !links.is_one_way => (links, true),

@@ -14,17 +14,25 @@
 //!
 //! Any other name is a protocol-specific command ([`Deed`](crate::protocol::Deed)), such as `join 5-8 via 1`.
 
-use super::aliases;
-use super::blocked_udp::{self, BLOCK_UDP};
-use super::dropping::{self, DROP};
-use super::growth::{self, ADD_NODE};
-use super::link_commands;
+pub(crate) mod aliases;
+pub(super) mod apply_command;
+mod blocked_udp;
+pub(super) mod control;
+pub(crate) mod dropping;
+pub(crate) mod growth;
+pub(crate) mod link_commands;
+pub(crate) mod operation;
+mod selection;
+
 use crate::knob::{Latency, Problem, edits, nearest, parse_duration, parse_latency};
 use crate::time::{Duration, Instant};
+use blocked_udp::BLOCK_UDP;
+use dropping::DROP;
+use growth::ADD_NODE;
 use std::fmt;
 use std::rc::Rc;
 
-pub use super::selection::Selection;
+pub use selection::Selection;
 
 /// A command with the time at which it runs.
 #[derive(Clone, Debug, PartialEq)]

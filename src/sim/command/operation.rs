@@ -5,8 +5,8 @@
 //! recognizes them.
 
 use super::blocked_udp::BLOCK_UDP;
-use super::command::{Command, Drift, Offset, Own, Rolling, Selection};
 use super::dropping::{DROP, Target, single};
+use super::{Command, Drift, Offset, Own, Rolling, Selection};
 use crate::knob::Latency;
 use crate::protocol::NodeId;
 use crate::time::Duration;

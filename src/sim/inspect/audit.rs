@@ -1,9 +1,9 @@
 //! Checks invariants that must hold at every moment of every run.
 
-use super::{QueuedEvent, Simulation};
 use crate::belief::Belief;
 use crate::observe::Observer;
 use crate::protocol::{Knowledge, NodeId, Protocol};
+use crate::sim::{QueuedEvent, Simulation};
 
 /// The largest cluster in which the audit recounts membership statuses, which takes one lookup per pair of nodes.
 const MAX_CENSUS_NODES: u32 = 64;

@@ -1,11 +1,11 @@
 //! Records the messages of anti-entropy exchanges during a traced replay. An untraced run never calls this code.
 
-use super::Simulation;
 use crate::observe::Observer;
 use crate::observe::event::Event;
 use crate::observe::tracer::{Filter, Topic};
 use crate::protocol::Protocol;
 use crate::report::ExchangeStep;
+use crate::sim::Simulation;
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
@@ -55,7 +55,7 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
     /// Compares the message in `slot` with the state of its receiver, whose handler is about to run.
     #[cold]
     #[inline(never)]
-    pub(super) fn trace_exchange_arrival(&mut self, slot: u32) {
+    pub(in crate::sim) fn trace_exchange_arrival(&mut self, slot: u32) {
         let in_flight = &self.messages[slot as usize];
         let receiver = &self.nodes[in_flight.to.index()].state;
         if let Some(handler) = self.handler_event()

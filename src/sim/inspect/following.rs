@@ -1,13 +1,13 @@
 //! Connects a traced replay to a [`Follower`]. It adds no hook to the run loop: everything here is called from the
 //! tracer's cold paths.
 
-use super::Simulation;
 use crate::observe::Observer;
 use crate::observe::call::{Call, Envelope, Input};
 use crate::observe::follower::Follower;
 use crate::observe::tracer::{Filter, Topic, Tracer};
 use crate::protocol::{Effect, NodeId, Protocol, Update};
 use crate::report::listing::Variable;
+use crate::sim::Simulation;
 
 /// The number of recent updates to search for in a message.
 const RECENT_UPDATES: usize = 16;
@@ -56,7 +56,7 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
     /// tracer cannot look such a part up among the messages in flight.
     #[cold]
     #[inline(never)]
-    pub(super) fn follow_piece(&mut self, node: NodeId, from: NodeId, piece: &P::Message) {
+    pub(in crate::sim) fn follow_piece(&mut self, node: NodeId, from: NodeId, piece: &P::Message) {
         if !O::TRACEABLE {
             return;
         }

@@ -3,9 +3,9 @@
 //! Unlike an [`Observer`], a monitor can read node state. It is cloned with the run, so each checkpoint and branch has
 //! its own.
 
-use super::Simulation;
 use crate::observe::Observer;
 use crate::protocol::{NodeId, Note, Protocol};
+use crate::sim::Simulation;
 use crate::time::Instant;
 use std::any::Any;
 use std::borrow::Cow;
@@ -58,7 +58,7 @@ pub(crate) struct Envelope {
 
 /// A message that has been handled.
 #[derive(Clone, Copy)]
-pub(super) enum Received {
+pub(in crate::sim) enum Received {
     /// A whole message, identified by its index among the messages in flight.
     InFlight(u32),
     /// A part of a message, which a busy node had deferred.
@@ -76,7 +76,7 @@ pub(crate) struct LoggedReply {
 }
 
 /// A monitor, with the events and replies that have not been passed to it yet.
-pub(super) struct Monitoring<S> {
+pub(in crate::sim) struct Monitoring<S> {
     monitor: Box<dyn Monitor<S>>,
     pub notes: Vec<(NodeId, Note)>,
     pub replies: Vec<(NodeId, Rc<str>)>,
@@ -135,7 +135,7 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
         self.monitoring.as_mut().and_then(|monitoring| monitoring.reply_log.take()).unwrap_or_default()
     }
 
-    pub(super) fn before_command(&mut self) {
+    pub(in crate::sim) fn before_command(&mut self) {
         if let Some(mut monitoring) = self.monitoring.take() {
             monitoring.monitor.before_command(self);
             self.monitoring = Some(monitoring);
@@ -143,13 +143,13 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
     }
 
     /// Notifies the monitor that a command, or a postponed part of it, has taken effect.
-    pub(super) fn after_command(&mut self, command: usize) {
+    pub(in crate::sim) fn after_command(&mut self, command: usize) {
         self.notify_monitor(NodeId::NOBODY, Input::Command(command));
     }
 
     /// Notifies the monitor that a handler has run. Call this after the handler's effects have been applied.
     #[inline(always)]
-    pub(super) fn after_handler(&mut self, node: NodeId, input: Input<P::Timer, Received>) {
+    pub(in crate::sim) fn after_handler(&mut self, node: NodeId, input: Input<P::Timer, Received>) {
         if self.monitoring.as_ref().is_some_and(|monitoring| monitoring.is_due()) {
             self.notify_monitor(node, input);
         }
@@ -180,7 +180,7 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
         self.monitoring = Some(monitoring);
     }
 
-    pub(super) fn envelope_of(&self, slot: u32) -> Envelope {
+    pub(in crate::sim) fn envelope_of(&self, slot: u32) -> Envelope {
         let in_flight = &self.messages[slot as usize];
         let sent = self.observer.departure(in_flight.flight).unwrap_or_default();
         Envelope { from: in_flight.from, kind: self.protocol.wire(&in_flight.message).kind, sent }

@@ -3,13 +3,13 @@
 //! Traced and untraced runs share one compiled loop. In an untraced run, each hook costs one null check. If the
 //! observer is not [`Observer::TRACEABLE`], the hooks are compiled out.
 
-use super::{QueuedEvent, Simulation};
 use crate::observe::Observer;
 use crate::observe::event::{Counter, Phi};
 use crate::observe::state_row::{self, StateRow};
 use crate::observe::tracer::{Filter, StateReader, Topic, Tracer};
 use crate::protocol::{Belief, Effect, NodeId, Protocol, Update};
 use crate::report::Detector;
+use crate::sim::{QueuedEvent, Simulation};
 use crate::time::{Duration, Instant};
 
 /// A captured message: its send time, sender, receiver and contents.
@@ -47,13 +47,13 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
     }
 
     #[inline(always)]
-    pub(super) fn is_traced(&self) -> bool {
+    pub(in crate::sim) fn is_traced(&self) -> bool {
         O::TRACEABLE && self.tracer.is_some()
     }
 
     /// Calls `hook` with the tracer and the time, if the run is traced.
     #[inline(always)]
-    pub(super) fn trace(&mut self, hook: impl FnOnce(&mut Tracer, Instant)) {
+    pub(in crate::sim) fn trace(&mut self, hook: impl FnOnce(&mut Tracer, Instant)) {
         if O::TRACEABLE
             && let Some(tracer) = &mut self.tracer
         {
@@ -64,7 +64,7 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
     /// Reports a timer that is set for `due`, or that fires now if `due` is `None`.
     #[cold]
     #[inline(never)]
-    pub(super) fn trace_timer(&mut self, node: NodeId, timer: P::Timer, due: Option<Instant>) {
+    pub(in crate::sim) fn trace_timer(&mut self, node: NodeId, timer: P::Timer, due: Option<Instant>) {
         let Some(tracer) = &mut self.tracer else { return };
         let alarm = self.protocol.alarm(timer);
         match due {
@@ -76,7 +76,7 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
     /// Passes the handler call that just ran to the tracer. Call this before its effects are applied.
     #[cold]
     #[inline(never)]
-    pub(super) fn trace_handler(&mut self, node: NodeId) {
+    pub(in crate::sim) fn trace_handler(&mut self, node: NodeId) {
         // Checking the constant here keeps the code below from being compiled for untraceable observers.
         if !O::TRACEABLE {
             return;
@@ -95,7 +95,7 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
 
     #[cold]
     #[inline(never)]
-    pub(super) fn capture(&mut self, from: NodeId, to: NodeId, message: &P::Message) {
+    pub(in crate::sim) fn capture(&mut self, from: NodeId, to: NodeId, message: &P::Message) {
         if let Some(captured) = &mut self.captured {
             captured.push((self.now, from, to, message.clone()));
         }

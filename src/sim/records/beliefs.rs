@@ -1,13 +1,13 @@
 //! Updates the failure detection metrics as nodes change their views of the membership.
 
-use super::Simulation;
 use crate::observe::Observer;
 use crate::protocol::{Belief, NodeId, Protocol};
+use crate::sim::Simulation;
 
 impl<P: Protocol, O: Observer> Simulation<P, O> {
     /// Records that a running node has assigned the status `belief` to `subject`.
     #[inline]
-    pub(super) fn note_belief(&mut self, subject: NodeId, belief: Belief) {
+    pub(in crate::sim) fn note_belief(&mut self, subject: NodeId, belief: Belief) {
         // Ask the crash list before the node itself whether `subject` is down. Most subjects have crashed, and the list
         // stays in the CPU cache while nodes do not.
         let has_crashed = self.tally.detection.is_down(subject);
@@ -20,7 +20,7 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
 
     /// Recounts how many nodes have detected each crash. Call this when `node` stops or starts, since only the views of
     /// running nodes count.
-    pub(super) fn recount_crashes(&mut self, node: NodeId) {
+    pub(in crate::sim) fn recount_crashes(&mut self, node: NodeId) {
         if self.protocol.opinion(&self.commons, node).is_none() {
             return;
         }

@@ -7,7 +7,7 @@ use std::rc::Rc;
 
 /// Every value written by `inject NODES WORD`.
 #[derive(Clone, Default)]
-pub(super) struct InjectedText {
+pub(in crate::sim) struct InjectedText {
     /// The values of the register that all nodes share, by version.
     shared: Vec<Rc<str>>,
     /// The values of writes that a merge rule combines, by update.

@@ -1,13 +1,13 @@
 //! Counts the nodes that lack an update that is meant for only some nodes. See [`Protocol::recipients`].
 
-use super::Simulation;
 use crate::observe::Observer;
 use crate::protocol::{Knowledge, NodeId, Protocol, Update};
+use crate::sim::Simulation;
 
 impl<P: Protocol, O: Observer> Simulation<P, O> {
     /// Recounts the recipients that lack `newest` or an older version of it. Call this when a node learns or loses it.
     #[inline(always)]
-    pub(super) fn recount_versions(&mut self, newest: Update) {
+    pub(in crate::sim) fn recount_versions(&mut self, newest: Update) {
         if self.protocol.recipients(newest).is_some() {
             self.recount_recipients(&|update| newest.covers(update));
         }
@@ -16,7 +16,7 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
     /// Recounts the live recipients that lack each update selected by `is_affected`. If none of an update's recipients
     /// is up, all live nodes count as its recipients.
     #[cold]
-    pub(super) fn recount_recipients(&mut self, is_affected: &dyn Fn(Update) -> bool) {
+    pub(in crate::sim) fn recount_recipients(&mut self, is_affected: &dyn Fn(Update) -> bool) {
         let updates = self.tally.updates().iter().map(|entry| entry.update).filter(|update| is_affected(*update));
         let count = |update| {
             let mut live = self.protocol.recipients(update)?;

@@ -3,18 +3,18 @@
 //! A node's own request log is not enough: an entry starts only when the node handles the request, uses the node's
 //! clock, and may be lost in a crash. This record copies the outcomes from those logs and corrects for all three.
 
-use super::command::Command;
-use super::{Cause, Simulation};
 use crate::observe::Observer;
 use crate::protocol::{NodeId, Order, Protocol};
 use crate::report::{ClientRequest, RequestLog, Version};
+use crate::sim::command::Command;
+use crate::sim::{Cause, Simulation};
 use crate::time::Instant;
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
 /// All client requests so far. A request's index never changes.
 #[derive(Clone, Default)]
-pub(super) struct Requests {
+pub(in crate::sim) struct Requests {
     all: Vec<Recorded>,
     /// The indices of the requests that wait for a paused node, by that node and the command's index.
     held: BTreeMap<(NodeId, usize), usize>,
@@ -91,7 +91,7 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
     }
 
     /// Runs a node's handler for a command, and records it if it is a client's request.
-    pub(super) fn serve(&mut self, node: NodeId, command: usize, order: Order<'_>) {
+    pub(in crate::sim) fn serve(&mut self, node: NodeId, command: usize, order: Order<'_>) {
         let position = self.own_log(node).len();
         self.run_handler(node, Cause::Other, &|protocol, state, ctx| protocol.order(state, ctx, order));
         let Some(logged) = self.own_log(node).get(position).filter(|_| self.is_up(node)) else {
@@ -106,7 +106,7 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
     }
 
     /// Records a request that waits for a paused node. Ignores other commands.
-    pub(super) fn record_held(&mut self, node: NodeId, command: usize) {
+    pub(in crate::sim) fn record_held(&mut self, node: NodeId, command: usize) {
         if let Some(request) = self.unserved(node, command) {
             let index = self.record_request(command, request, None);
             self.requests.held.insert((node, command), index);
@@ -114,7 +114,7 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
     }
 
     /// Records the failure of a request that a node refused or lost. Ignores other commands.
-    pub(super) fn record_unserved(&mut self, node: NodeId, command: usize) {
+    pub(in crate::sim) fn record_unserved(&mut self, node: NodeId, command: usize) {
         if let Some(request) = self.unserved(node, command) {
             self.record_request(command, ClientRequest { failed: Some(self.now), ..request }, None);
         }
@@ -130,7 +130,7 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
     /// Copies the outcomes and versions from a node's log. If the node is down, marks its open requests as failed.
     ///
     /// Call this before the node's clock drift changes, and before a crash clears its memory.
-    pub(super) fn copy_outcomes(&mut self, node: NodeId) {
+    pub(in crate::sim) fn copy_outcomes(&mut self, node: NodeId) {
         let mut all = std::mem::take(&mut self.requests.all);
         for recorded in &mut all {
             for version in self.logged_versions(node, &recorded.request) {

@@ -3,9 +3,9 @@
 //! [`Simulation::prefetch_slot`] prefetches a whole slot of the queue at once. With large membership tables, earlier
 //! handlers would evict most of that data from the cache before it was used.
 
-use super::{QueuedEvent, Simulation};
 use crate::observe::Observer;
 use crate::protocol::{NodeId, Protocol};
+use crate::sim::{QueuedEvent, Simulation};
 
 /// The number of events that are prefetched together.
 const BATCH: usize = 16;
@@ -16,14 +16,14 @@ const SMALL_CLUSTER: usize = 2_000;
 
 impl<P: Protocol, O: Observer> Simulation<P, O> {
     #[inline(always)]
-    pub(super) fn has_large_tables(&self) -> bool {
+    pub(in crate::sim) fn has_large_tables(&self) -> bool {
         size_of::<P::Node>() > SMALL_NODE && self.nodes.len() > SMALL_CLUSTER
     }
 
     /// Prefetches the next batch of events once the previous batch is used up. Call this for each event. It has no
     /// effect on the run's result.
     #[inline(always)]
-    pub(super) fn prefetch(&mut self) {
+    pub(in crate::sim) fn prefetch(&mut self) {
         if self.prefetched == 0 {
             self.prefetched = self.prefetch_batch();
         } else {

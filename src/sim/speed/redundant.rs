@@ -9,15 +9,15 @@
 //! times, and in the observer's samples, the run is the same as if every message had been delivered.
 //! `tests/engine/sprint.rs` checks this.
 
-use super::Simulation;
 use crate::observe::{Effectiveness, Flight, Observer};
 use crate::protocol::{Knowledge, NodeId, Protocol};
+use crate::sim::Simulation;
 use crate::time::Instant;
 
 /// The state of the optimization that skips the delivery of redundant messages: until when it applies, and to which
 /// receivers.
 #[derive(Clone, Default)]
-pub(super) struct RedundantSkipping {
+pub(in crate::sim) struct RedundantSkipping {
     until: Option<Instant>,
     /// A bit set of the nodes known to be up and to have every update. Each command clears it.
     up_to_date: Vec<u64>,
@@ -25,12 +25,12 @@ pub(super) struct RedundantSkipping {
 
 impl RedundantSkipping {
     /// Forgets which nodes have every update. Call this for each command, since a command can change that.
-    pub(super) fn forget(&mut self) {
+    pub(in crate::sim) fn forget(&mut self) {
         self.up_to_date.clear();
     }
 
     #[inline(always)]
-    pub(super) fn is_up_to_date(&self, node: NodeId) -> bool {
+    pub(in crate::sim) fn is_up_to_date(&self, node: NodeId) -> bool {
         self.up_to_date.get(node.index() / 64).is_some_and(|bits| bits >> (node.index() % 64) & 1 == 1)
     }
 }
@@ -40,7 +40,7 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
     /// skipping.
     ///
     /// Skipping also stays off with the machine model, a round-based clock, or pending rare events or corruption.
-    pub(super) fn allow_skipping_until(&mut self, deadline: Option<Instant>) {
+    pub(in crate::sim) fn allow_skipping_until(&mut self, deadline: Option<Instant>) {
         let is_calm = self.machines.is_none() && self.rare_events.is_empty() && self.corrupting.is_empty();
         self.redundant.until = deadline.filter(|_| !cfg!(no_shortcuts) && is_calm && self.clock.period().is_none());
     }
@@ -48,7 +48,7 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
     /// Adds `node` to the set of up-to-date nodes if it now has every update. Call this after delivering a message to
     /// it.
     #[inline(always)]
-    pub(super) fn mark_if_up_to_date(&mut self, node: NodeId) {
+    pub(in crate::sim) fn mark_if_up_to_date(&mut self, node: NodeId) {
         if self.redundant.until.is_some() && !self.redundant.is_up_to_date(node) && self.knows_all(node) {
             self.redundant.up_to_date.resize(self.nodes.len().div_ceil(64), 0);
             self.redundant.up_to_date[node.index() / 64] |= 1 << (node.index() % 64);
@@ -61,14 +61,14 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
 
     /// Returns the time before which `message` must arrive at an up-to-date node to be skipped. Time zero means never.
     #[inline(always)]
-    pub(super) fn skip_before(&self, message: &P::Message) -> Instant {
+    pub(in crate::sim) fn skip_before(&self, message: &P::Message) -> Instant {
         let until = self.redundant.until.filter(|_| self.protocol.merely_tells(message) && !self.tally.holds_unwritten);
         until.map_or(Instant::ZERO, |until| until.min(self.observer.foresight()))
     }
 
     /// Counts a skipped message as if it had been delivered and found redundant.
     #[inline(always)]
-    pub(super) fn count_skipped(&mut self, flight: Flight) {
+    pub(in crate::sim) fn count_skipped(&mut self, flight: Flight) {
         self.tally.events += 1;
         self.tally.delivered += 1;
         self.tally.told(Effectiveness::REDUNDANT);

@@ -14,7 +14,7 @@ static PAGES: AtomicUsize = AtomicUsize::new(0);
 
 /// If the memory has grown since the last call, allocates and frees up to 4 MiB, to give the allocator spare room.
 #[inline]
-pub(super) fn keep_headroom() {
+pub(in crate::sim) fn keep_headroom() {
     let pages = memory_size::<0>();
     if pages != PAGES.load(Relaxed) {
         reserve(pages);

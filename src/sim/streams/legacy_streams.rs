@@ -1,13 +1,13 @@
 //! Sends stream messages under the legacy models `tcp resend` and `tcp ideal`, so that scenario formats 1 to 5 replay
 //! to their saved digests.
 
-use super::effects::{Departure, Label};
-use super::network::Verdict;
-use super::tcp::Loss;
-use super::{RareEvent, Simulation};
 use crate::observe::Observer;
 use crate::observe::event::Delivery;
 use crate::protocol::{Lifetime, NodeId, Protocol};
+use crate::sim::effects::{Departure, Label};
+use crate::sim::network::Verdict;
+use crate::sim::tcp::Loss;
+use crate::sim::{RareEvent, Simulation};
 
 impl<P: Protocol, O: Observer> Simulation<P, O> {
     /// The legacy form of [`send_on_stream`](Self::send_on_stream). A blocked link discards the message before TCP sees
@@ -56,7 +56,7 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
     /// Notifies `node`, after one network delay, that `by` refused its connection. Packet loss does not affect the
     /// notification, but a blocked link does. Also used under round-based clocks.
     #[cold]
-    pub(super) fn refuse(&mut self, node: NodeId, by: NodeId) {
+    pub(in crate::sim) fn refuse(&mut self, node: NodeId, by: NodeId) {
         let mut dice = self.network_dice(by);
         if let Verdict::Arrives(delay) = self.network.verdict(by, node, true, &mut dice) {
             self.schedule_rare_event(self.now + delay, RareEvent::Refused { node, life: self.life(node), by });

@@ -1,15 +1,19 @@
 //! Connects the simulator to the [`Tcp`] model: passes stream messages in, and applies the model's outputs.
 
+mod legacy_streams;
+mod resending;
+
+use super::command::operation::Operation;
 use super::effects::{Departure, Label};
+use super::inspect::monitor::Input;
 use super::network::{Model, Verdict};
-use super::operation::Operation;
-use super::resending::Resend;
 use super::tcp::{Closed, ConnectionHandle, Loss, MIN_RTO, Output, Path, Process, StreamId, Tcp, Write};
 use super::{Cause, InFlightMessage, QueuedEvent, RareEvent, Simulation};
 use crate::observe::event::Delivery;
 use crate::observe::{Attempt, Effectiveness, Fate, Flight, Observer, Stall};
 use crate::protocol::{Connection, Lifetime, Limit, NodeId, Protocol, Wire};
 use crate::time::Instant;
+use resending::Resend;
 
 /// The number of times that Linux resends the FIN of a process that has exited (`tcp_orphan_retries`).
 const FIN_RESENDS: u8 = 8;
@@ -319,7 +323,7 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
         if self.is_up(node) && self.life(node) == life {
             self.trace(|tracer, now| tracer.disconnected(now, node, peer));
             self.run_handler(node, Cause::Other, &|protocol, state, ctx| protocol.timed_out(state, ctx, peer));
-            self.after_handler(node, super::monitor::Input::Disconnect(peer));
+            self.after_handler(node, Input::Disconnect(peer));
         }
     }
 

@@ -1,17 +1,17 @@
 //! Retransmits a stream message after a `drop` command. The message is already in the event queue by then, so its
 //! arrival is postponed there.
 
-use super::network::Model;
-use super::streams::TcpEvent;
-use super::tcp::{Closed, MAX_RTO, MIN_RTO};
-use super::{Gate, InFlightMessage, QueuedEvent, RareEvent, Simulation};
+use super::TcpEvent;
 use crate::observe::{Attempt, Fate, Observer};
 use crate::protocol::{Connection, Lifetime, Protocol};
+use crate::sim::network::Model;
+use crate::sim::tcp::{Closed, MAX_RTO, MIN_RTO};
+use crate::sim::{Gate, InFlightMessage, QueuedEvent, RareEvent, Simulation};
 use crate::time::{Duration, Instant};
 
 /// The next retransmission of a dropped message.
 #[derive(Clone, Copy, Debug)]
-pub(super) struct Resend {
+pub(in crate::sim) struct Resend {
     slot: u32,
     attempt: Attempt,
     arrives: Instant,
@@ -23,7 +23,7 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
     /// Schedules the retransmission of a dropped message that was to arrive at `due`. Returns `false` if TCP does not
     /// resend this message, so that it is lost.
     #[cold]
-    pub(super) fn resend_dropped(&mut self, slot: u32, due: Instant) -> bool {
+    pub(in crate::sim) fn resend_dropped(&mut self, slot: u32, due: Instant) -> bool {
         let InFlightMessage { from, flight, ref message, .. } = self.messages[slot as usize];
         let is_bare = self.connection(from, message).lifetime == Lifetime::ControlSegment;
         if is_bare || !self.uses_tcp(self.protocol.wire(message)) {

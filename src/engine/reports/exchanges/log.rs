@@ -8,7 +8,7 @@ use crate::engine::reports::world::World;
 use crate::observe::Fate;
 use crate::observe::event::{Delivery, Event, Kind};
 use crate::report::{ExchangeContent, ExchangeStep};
-use crate::sim::exchanges::ExchangeSteps;
+use crate::sim::inspect::exchanges::ExchangeSteps;
 use crate::time::Instant;
 use std::collections::BTreeMap;
 use std::rc::Rc;

@@ -7,7 +7,7 @@ use super::topic::Topic;
 use super::{NodeAnswer, QuestionAction};
 use crate::engine::reports::world::World;
 use crate::protocol::{Belief, NodeId, Note};
-use crate::sim::monitor::Activity;
+use crate::sim::inspect::monitor::Activity;
 
 /// Larger clusters are not tracked, because a report may have to check every pair of nodes.
 const MAX_NODES: u32 = 250;

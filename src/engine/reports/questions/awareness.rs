@@ -6,7 +6,7 @@ use super::topic::Topic;
 use super::{NodeAnswer, QuestionAction, QuestionKind};
 use crate::engine::reports::world::World;
 use crate::protocol::{Belief, NodeId, Note};
-use crate::sim::monitor::Activity;
+use crate::sim::inspect::monitor::Activity;
 use serde::Serialize;
 
 /// The maximum number of crashed, departed or returning nodes to track, at one bit each. Any further ones are ignored.

@@ -15,8 +15,8 @@ use crate::protocol::{Limits, NodeId, Protocol, Update};
 use crate::settings::{MAX_NODES_ON_PAGE, Settings};
 use crate::sim::Simulation;
 use crate::sim::command::Timed;
-use crate::sim::growth::is_add_node;
-use crate::sim::monitor::LoggedReply;
+use crate::sim::command::growth::is_add_node;
+use crate::sim::inspect::monitor::LoggedReply;
 use crate::time::Instant;
 
 /// The results of a run: its metrics, and how the cluster reacted to its actions.

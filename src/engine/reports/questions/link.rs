@@ -5,7 +5,7 @@ use crate::engine::reports::world::World;
 use crate::lab::facts::is_member;
 use crate::protocol::NodeId;
 use crate::report::Detector;
-use crate::sim::operation::{Links, Operation};
+use crate::sim::command::operation::{Links, Operation};
 use serde::Serialize;
 
 /// A link that was cut or restored, as it stood at that moment.

@@ -3,7 +3,7 @@
 use crate::engine::reports::micros;
 use crate::engine::reports::world::World;
 use crate::protocol::{Belief, NodeId};
-use crate::sim::monitor::Activity;
+use crate::sim::inspect::monitor::Activity;
 use serde::Serialize;
 
 /// A node that `add-node` has added.

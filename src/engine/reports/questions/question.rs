@@ -21,8 +21,8 @@ use crate::engine::reports::{Truth, micros};
 use crate::protocol::{Belief, Needs, NodeId};
 use crate::report::Reason;
 use crate::sim::command::Command;
-use crate::sim::growth::is_add_node;
-use crate::sim::monitor::{Activity, Input};
+use crate::sim::command::growth::is_add_node;
+use crate::sim::inspect::monitor::{Activity, Input};
 use crate::time::{Duration, Instant};
 
 /// How long a join may take to connect before a split cluster counts as stuck again.

@@ -14,8 +14,8 @@ use crate::engine::reports::{Truth, micros};
 use crate::lab::facts;
 use crate::protocol::{Belief, Needs, NodeId};
 use crate::report::Intent;
+use crate::sim::command::operation::Operation;
 use crate::sim::command::{Command, Own, Selection};
-use crate::sim::operation::Operation;
 use crate::time::Instant;
 
 /// What to track after a command: the action, the nodes that it affected, and the condition to wait for.

@@ -7,7 +7,7 @@ use crate::engine::reports::micros;
 use crate::engine::reports::world::World;
 use crate::protocol::{Belief, NodeId};
 use crate::report::listing::timer_id;
-use crate::sim::monitor::{Envelope, Input};
+use crate::sim::inspect::monitor::{Envelope, Input};
 use crate::time::{Duration, Instant};
 use serde::Serialize;
 use std::borrow::Cow;

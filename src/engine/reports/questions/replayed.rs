@@ -8,7 +8,7 @@ use crate::engine::reports::micros;
 use crate::engine::reports::world::World;
 use crate::protocol::{Means, NodeId, Note};
 use crate::report::Origin;
-use crate::sim::monitor::Activity;
+use crate::sim::inspect::monitor::Activity;
 
 /// Returns what to track for a client's write that a handler has replayed, and an id that no command has.
 pub(super) fn write(world: &dyn World, activity: &Activity<'_>) -> Option<(i32, Raised)> {

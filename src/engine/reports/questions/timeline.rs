@@ -18,7 +18,7 @@ use crate::observe::Observer;
 use crate::protocol::Protocol;
 use crate::sim::Simulation;
 use crate::sim::command::Command;
-use crate::sim::monitor::{Activity, Monitor};
+use crate::sim::inspect::monitor::{Activity, Monitor};
 
 /// The maximum number of replies to keep for one command.
 const MAX_REPLIES: usize = 8;

@@ -13,7 +13,7 @@ use crate::observe::event::{Event, Kind};
 use crate::protocol::{Belief, NodeId, Note, Protocol};
 use crate::report::{Count, Detector, Progress, Row, Status};
 use crate::sim::Simulation;
-use crate::sim::monitor::{Activity, Monitor};
+use crate::sim::inspect::monitor::{Activity, Monitor};
 use std::collections::BTreeMap;
 use std::rc::Rc;
 

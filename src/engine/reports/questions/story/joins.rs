@@ -8,7 +8,7 @@ use crate::engine::reports::questions::newcomer::{is_on_ring, ring_blocker};
 use crate::engine::reports::questions::raise::Raised;
 use crate::engine::reports::world::World;
 use crate::protocol::NodeId;
-use crate::sim::monitor::Activity;
+use crate::sim::inspect::monitor::Activity;
 use crate::time::{Duration, Instant};
 use std::collections::{BTreeMap, BTreeSet};
 

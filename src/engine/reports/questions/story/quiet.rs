@@ -4,7 +4,7 @@ use super::action::Acted;
 use super::{Scene, StoryResult};
 use crate::engine::reports::world::World;
 use crate::protocol::{Belief, NodeId, Note};
-use crate::sim::operation::Operation;
+use crate::sim::command::operation::Operation;
 use crate::time::Instant;
 
 /// A period that begins with a network fault, and lasts as long as no live node is marked dead.

@@ -4,9 +4,9 @@ use super::RefusalCause;
 use crate::engine::reports::world::World;
 use crate::protocol::{Needs, NodeId};
 use crate::report::ReplyKind;
+use crate::sim::command::operation::Operation;
 use crate::sim::command::{Command, Selection};
-use crate::sim::monitor::Activity;
-use crate::sim::operation::Operation;
+use crate::sim::inspect::monitor::Activity;
 
 /// Returns why a command will find nothing to act on. Must be called before the command runs.
 pub(super) fn cause(world: &dyn World, command: &Command) -> Option<RefusalCause> {

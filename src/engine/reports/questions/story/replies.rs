@@ -6,7 +6,7 @@ use crate::engine::reports::micros;
 use crate::engine::reports::world::World;
 use crate::protocol::NodeId;
 use crate::report::ReplyKind;
-use crate::sim::monitor::{Activity, Input};
+use crate::sim::inspect::monitor::{Activity, Input};
 
 /// A line whose command has yet to get its last reply.
 #[derive(Clone)]

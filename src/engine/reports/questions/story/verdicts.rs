@@ -8,7 +8,7 @@ use crate::engine::reports::questions::QuestionAction as Action;
 use crate::engine::reports::questions::raise::{Raised, is_about_network};
 use crate::engine::reports::world::World;
 use crate::protocol::{Belief, NodeId, Note};
-use crate::sim::monitor::Activity;
+use crate::sim::inspect::monitor::Activity;
 use crate::time::Instant;
 use std::collections::BTreeSet;
 
