@@ -39,6 +39,7 @@ use crate::protocol::{NodeId, Protocol};
 use crate::report::{Caption, Detector};
 use crate::sim::history::History;
 use crate::time::{Duration, Instant};
+use questions::Replay;
 use serde::{Deserialize, Serialize};
 use world::World;
 
@@ -53,7 +54,7 @@ const REPLAY_EVENTS: u64 = 200_000;
 pub struct Reports<'a> {
     present: &'a dyn World,
     /// Returns a copy of the run from before the given time.
-    checkpoint: Box<dyn Fn(Instant) -> Box<dyn World> + 'a>,
+    checkpoint: Box<dyn Fn(Instant) -> Box<dyn Replay> + 'a>,
     replays: &'a Replays,
 }
 

@@ -1,14 +1,13 @@
 //! A simulation with its protocol's type erased, so that the reports are compiled once and not for every protocol.
 
 use super::Truth;
-use super::questions::Witness;
 use crate::belief::Countdown;
 use crate::lab::cluster::Cluster;
 use crate::lab::{self, DetectionTime, Ending, Until};
 use crate::observe::Stall;
 use crate::observe::event::Event;
 use crate::observe::recorder::Recorder;
-use crate::observe::tracer::{Filter, Tracer};
+use crate::observe::tracer::Tracer;
 use crate::observe::{Flight, Observer, Tally};
 use crate::protocol::{Alarm, Deed, Knowledge, MessageKind, NodeId, Note, Protocol, Ring, Update, View, Wire};
 use crate::report::listing::Listing;
@@ -26,7 +25,7 @@ use std::rc::Rc;
 
 /// A message sent during a replay.
 #[derive(Clone, Copy)]
-pub(super) struct Sent {
+pub(crate) struct Sent {
     pub at: Instant,
     pub from: NodeId,
     pub to: NodeId,
@@ -43,7 +42,7 @@ impl Sent {
 type SendVisitor<'a> = dyn FnMut(Sent, &dyn Fn() -> Card) + 'a;
 
 /// The methods of [`Simulation`] and [`Reporter`](crate::protocol::Reporter) that reports use.
-pub(super) trait World: Cluster {
+pub(crate) trait World: Cluster {
     fn interval(&self) -> Duration;
     fn topology(&self) -> &Topology;
     fn observer(&self) -> &dyn Any;
@@ -114,7 +113,6 @@ pub(super) trait World: Cluster {
     fn advance(&mut self, until: Instant, max_events: u64) -> u64;
     fn happen(&mut self, until: Instant) -> bool;
     fn tracer(&self) -> Option<&Tracer>;
-    fn start_witnessing(&mut self, filter: Filter, witness: Witness);
     fn can_trace_exchanges(&self) -> bool;
     fn trace_exchanges(&mut self);
     fn take_exchange_trace(&mut self) -> (Vec<Rc<Event>>, ExchangeSteps);
@@ -450,11 +448,6 @@ impl<P: Protocol, O: Observer> World for Simulation<P, O> {
 
     fn tracer(&self) -> Option<&Tracer> {
         self.tracer()
-    }
-
-    fn start_witnessing(&mut self, filter: Filter, witness: Witness) {
-        self.start_trace(filter);
-        self.set_monitor(Some(Box::new(witness)));
     }
 
     fn can_trace_exchanges(&self) -> bool {

@@ -1,15 +1,17 @@
 //! Computes a run's metrics and the cluster's reaction to its actions in a single simulation, for the command line.
 
-use super::sides::Sides;
+use super::check;
+use super::model::poll::{Outlook, Poll};
+use super::model::sides::Sides;
+use super::model::topic::Topic;
+use super::report::{ActionQuestion, QuestionAction, QuestionKind, QuestionState, Waiting};
+use super::story::Story;
 use super::timeline::Timeline;
-use super::topic::{Outlook, Poll, Topic};
-use super::{ActionQuestion, QuestionAction, QuestionKind, QuestionState, Story, Waiting};
 use crate::engine::reports::world::World;
 use crate::engine::reports::{Estimates, instant, micros};
 use crate::knob::Problem;
-use crate::lab::facts;
 use crate::lab::metrics::Scale;
-use crate::lab::{self, Ending, Outcome, Plan, Until};
+use crate::lab::{self, Ending, Outcome, Plan, Until, facts};
 use crate::observe::{Bare, Observer, Tally};
 use crate::protocol::{Limits, NodeId, Protocol, Update};
 use crate::settings::{MAX_NODES_ON_PAGE, Settings};
@@ -188,7 +190,7 @@ fn is_hopeless(world: &dyn World, until: Option<Until>) -> bool {
     }
     let sides = Sides::of(world);
     world.acted() == world.commands().len()
-        && topics.iter().any(|topic| topic.poll(world, &sides).outlook.state() == QuestionState::Stuck)
+        && topics.iter().any(|topic| check::poll(topic, world, &sides).outlook.state() == QuestionState::Stuck)
 }
 
 /// Returns whether some node will spread a rumor forever, because its stop rule counts messages that will never come.

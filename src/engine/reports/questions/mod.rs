@@ -13,62 +13,46 @@
 //! `raise` chooses a command's `Topic`, the condition to check, and checks it once at every node (a *poll*). From then
 //! on, the `timeline` is notified after each handler, a `tracker` checks only that handler's node, and any change goes
 //! into the `record`. The `story` lists every action with its question's result.
+//!
+//! # Layers
+//!
+//! Imports point only downward in this table, and name a layer directly instead of using this module's re-exports.
+//! `tests/project/tidy/layers.rs` reads the table and enforces both rules.
+//!
+//! | Layer | Purpose |
+//! | --- | --- |
+//! | `narrative`, `conclusion` | Read the timeline: the steps of one reaction, and the command line's summary |
+//! | `timeline` | The run's monitor, which holds the current questions and the story |
+//! | `story` | One line per action, with its result |
+//! | `track` | Follows one question over time |
+//! | `action` | Decides which question a command raises |
+//! | `check` | Checks whether a topic's condition holds now, and if not, why |
+//! | `model` | The shared terms: topic, poll and sides |
+//! | `report` | The types that become JSON, which never read a run |
 
-mod access;
-mod accusers;
-mod awareness;
-mod backlog;
+mod action;
+mod check;
 #[cfg(feature = "cli")]
 mod conclusion;
-mod failover;
-mod gap;
-mod link;
-mod membership;
+mod model;
 mod narrative;
-mod newcomer;
-mod obstacles;
-mod outage;
-mod partial_cut;
-mod question;
-mod raise;
-mod record;
-mod replayed;
 mod report;
-mod round_errors;
-mod series;
-mod sides;
-mod spread;
-mod staged_join;
-mod staged_leave;
-mod steps;
-mod stopwatch;
-mod store;
 mod story;
-mod survey;
 mod timeline;
-mod topic;
-mod tracker;
+mod track;
 
-pub use awareness::Awareness;
 #[cfg(feature = "cli")]
 pub(crate) use conclusion::Conclusion;
-pub use gap::{Gap, GapKind};
-pub use link::{QuestionLink, UnusedLink};
 pub use narrative::{
-    ArrowRole, Finding, MessageCount, Narrative, NarrativeArrow, NarrativeStep, NarrativeStepId, NarrativeTally,
-    NarrativeTimer,
+    ArrowRole, Finding, Narrative, NarrativeArrow, NarrativeStep, NarrativeStepId, NarrativeTally, NarrativeTimer,
 };
-pub(super) use narrative::{PausedReplay, Witness};
-pub use newcomer::Newcomer;
-pub use outage::OutageCause;
-pub use record::{AnswerChange, AnswerCount, AnswerRecord, Trigger};
+pub(super) use narrative::{PausedReplay, Replay};
 pub use report::{
-    ActionQuestion, ClientVerdict, NodeAnswer, QuestionAction, QuestionKind, QuestionOutcome, QuestionSide,
-    QuestionState, QuestionStep, Questions, Relapse, Reply, StepId, StoreClient, StoreCopy, StoreHint, StoreView,
-    Waiting,
+    ActionQuestion, AnswerChange, AnswerCount, AnswerRecord, Awareness, ClientVerdict, Gap, GapKind, MessageCount,
+    Newcomer, NodeAnswer, OutageCause, QuestionAction, QuestionKind, QuestionLink, QuestionOutcome, QuestionSide,
+    QuestionState, QuestionStep, Questions, Relapse, Reply, SeriesCommand, StepId, StoreClient, StoreCopy, StoreHint,
+    StoreView, StoreWrite, Trigger, UnusedLink, Waiting,
 };
-pub use series::SeriesCommand;
-pub use store::StoreWrite;
 pub use story::{
     LossCause, NodeRole, NodeSet, RefusalCause, Story, StoryAction, StoryCount, StoryEnding, StoryEvent, StoryLine,
     StoryResult, Takeover,

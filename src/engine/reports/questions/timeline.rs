@@ -3,15 +3,15 @@
 //! The [`Timeline`] is the run's [`Monitor`], so it sees every change at every node, and rewinds and branches with the
 //! run.
 
-use super::question::{Question, RUMOR_ID_OFFSET};
-use super::raise::{self, Before, Effect, Raised};
-use super::sides::Sides;
+use super::action::raise::{self, Before, Effect};
+use super::action::raised::{Raised, ends, raised};
+use super::check::{access, failover, spread, store};
+use super::model::sides::Sides;
+use super::model::topic::Topic;
+use super::report::{ActionQuestion, QuestionAction, QuestionKind, QuestionState, Questions, Reply, StoreView};
 use super::story::{Scene, Story, StoryWriter};
-use super::topic::Topic;
-use super::{
-    ActionQuestion, QuestionAction, QuestionKind, QuestionState, Questions, Reply, StoreView, access, failover,
-    replayed, spread, store,
-};
+use super::track::question::{Question, RUMOR_ID_OFFSET};
+use super::track::replayed;
 use crate::engine::reports::micros;
 use crate::engine::reports::world::World;
 use crate::observe::Observer;
@@ -237,7 +237,7 @@ impl Timeline {
         let (mut question, request) = match raise::effect(world, before, !self.replies.is_empty()) {
             Effect::None => {
                 let Some(topic) = self.freed_update(world) else { return };
-                let raised = raise::raised(world, QuestionAction::Set, Vec::new(), topic);
+                let raised = raised(world, QuestionAction::Set, Vec::new(), topic);
                 (self.begin(world, raised), world.latest_waiting())
             }
             Effect::Raise(raised, request) => (self.begin(world, raised), request),
@@ -277,7 +277,7 @@ impl Timeline {
     /// Displays `new` as the latest question, and keeps one earlier question that it does not supersede.
     fn show(&mut self, world: &dyn World, mut new: Question, request: Option<usize>) {
         let is_write = |question: &Question| question.raised.topic.key().is_some();
-        let earlier = self.shown().iter().position(|(_, old)| !raise::ends(&new.raised, &old.raised));
+        let earlier = self.shown().iter().position(|(_, old)| !ends(&new.raised, &old.raised));
         let kind = earlier.map(|index| self.questions[index].1.raised.topic.kind());
         new.raised.interrupts &= matches!(kind, Some(QuestionKind::Update | QuestionKind::Replicas));
         let write = self.questions.iter().position(|(_, old)| is_write(old) && !is_write(&new));

@@ -1,43 +1,12 @@
 //! Describes the single link that a command has cut or restored.
 
-use super::obstacles::follows_topology;
+use crate::engine::reports::questions::check::gap::follows_topology;
+use crate::engine::reports::questions::report::{QuestionLink, UnusedLink};
 use crate::engine::reports::world::World;
 use crate::lab::facts::is_member;
 use crate::protocol::NodeId;
 use crate::report::Detector;
 use crate::sim::command::operation::{Links, Operation};
-use serde::Serialize;
-
-/// A link that was cut or restored, as it stood at that moment.
-#[derive(Clone, Copy, Debug, PartialEq, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
-#[non_exhaustive]
-pub struct QuestionLink {
-    /// The nodes at the two ends of the link.
-    pub ends: [NodeId; 2],
-    /// Whether only the direction from the first to the second is affected.
-    pub is_one_way: bool,
-    /// Why the link would deliver nothing even without a cut, if that is the case.
-    pub unused: Option<UnusedLink>,
-    /// The mean time between direct probes across the link, in microseconds, if each node probes one member per round.
-    pub probe_period: Option<f64>,
-}
-
-/// Why cutting a link changes nothing.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
-#[serde(rename_all = "kebab-case")]
-#[non_exhaustive]
-pub enum UnusedLink {
-    /// The topology has no such link, or the two nodes share no gossip pool.
-    NotNeighbors,
-    /// Every message goes to or from a third node.
-    NotHub,
-    /// One of the two nodes is down.
-    NodeDown,
-    /// A partition already blocks the link.
-    Partitioned,
-}
 
 impl QuestionLink {
     /// Returns the link that `operation` has just cut or restored, if it names exactly one.
@@ -55,7 +24,7 @@ impl QuestionLink {
     }
 
     /// Returns whether `a` and `b` are the ends of this link, in either order.
-    pub(super) fn joins(self, a: NodeId, b: NodeId) -> bool {
+    pub(crate) fn joins(self, a: NodeId, b: NodeId) -> bool {
         self.ends == [a, b] || self.ends == [b, a]
     }
 }

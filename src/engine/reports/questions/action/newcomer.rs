@@ -1,32 +1,10 @@
 //! Follows a node that was added to a running cluster, until it has its part of the ring.
 
 use crate::engine::reports::micros;
+use crate::engine::reports::questions::report::Newcomer;
 use crate::engine::reports::world::World;
 use crate::protocol::{Belief, NodeId};
 use crate::sim::inspect::monitor::Activity;
-use serde::Serialize;
-
-/// A node that `add-node` has added.
-#[derive(Clone, Copy, Debug, PartialEq, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
-#[non_exhaustive]
-pub struct Newcomer {
-    /// The new node.
-    pub node: NodeId,
-    /// The member through which the new node joins.
-    pub contact: NodeId,
-    /// The fraction of the ring that the new node serves, in its own view. `None` if the protocol has no ring.
-    pub ring_share: Option<f64>,
-    /// When the new node first served a part of a store's ring, in microseconds.
-    pub ring_since: Option<f64>,
-    /// When the new node last replied to the operator before `ring_since`. In a staged join, that reply reports the
-    /// commit.
-    pub replied_at: Option<f64>,
-    /// Whether the new node is running and still waiting for its part of the ring.
-    pub awaits_ring: bool,
-    /// A member that must agree to the new ring, but is down, paused or cut off.
-    pub blocker: Option<NodeId>,
-}
 
 impl Newcomer {
     /// Starts tracking `node`. Returns `None` if it is one of the initial nodes.
@@ -36,7 +14,7 @@ impl Newcomer {
     }
 
     /// Records the new node's progress. Must be called after each handler.
-    pub(super) fn observe(&mut self, world: &dyn World, activity: &Activity<'_>) {
+    pub(crate) fn observe(&mut self, world: &dyn World, activity: &Activity<'_>) {
         let node = self.node;
         if !self.awaits_ring || activity.node != node {
             return;
@@ -50,7 +28,7 @@ impl Newcomer {
     }
 
     /// Returns a copy with `ring_share`, `awaits_ring` and `blocker` set from the current state.
-    pub(super) fn describe(self, world: &dyn World, side_of: &[u16]) -> Self {
+    pub(crate) fn describe(self, world: &dyn World, side_of: &[u16]) -> Self {
         let awaits_ring = self.awaits_ring && world.is_running(self.node);
         let blocker = awaits_ring.then(|| ring_blocker(world, self.node, side_of)).flatten();
         let ring_share = if self.awaits_ring { Some(0.0) } else { ring_share(world, self.node) };
@@ -59,14 +37,14 @@ impl Newcomer {
 }
 
 /// Returns whether a joining node serves a part of the ring.
-pub(super) fn is_on_ring(world: &dyn World, node: NodeId) -> bool {
+pub(crate) fn is_on_ring(world: &dyn World, node: NodeId) -> bool {
     // A node may place itself on the ring before anyone knows of it.
     let is_known = world.nodes().any(|other| other != node && world.belief(other, node) == Belief::Alive);
     is_known && ring_share(world, node) > Some(0.0)
 }
 
 /// Returns a member that must agree before the added `node` can join the ring, but is down, paused or cut off.
-pub(super) fn ring_blocker(world: &dyn World, node: NodeId, side_of: &[u16]) -> Option<NodeId> {
+pub(crate) fn ring_blocker(world: &dyn World, node: NodeId, side_of: &[u16]) -> Option<NodeId> {
     // A join needs the agreement of the same members as a leave.
     let members = world.pending_leave(world.contact_of(node)?, node)?.members;
     let is_away =

@@ -1,33 +1,19 @@
 //! Remembers the fault that began an outage, so that later actions during the same outage can refer to it.
 
-use super::raise::{Raised, is_about_network};
-use super::sides::Sides;
-use super::topic::{Poll, Topic};
-use super::{QuestionAction as Action, SeriesCommand, failover};
+use super::raised::{Raised, is_about_network};
 use crate::engine::reports::micros;
+use crate::engine::reports::questions::check::failover;
+use crate::engine::reports::questions::model::poll::Poll;
+use crate::engine::reports::questions::model::sides::Sides;
+use crate::engine::reports::questions::model::topic::Topic;
+use crate::engine::reports::questions::report::{OutageCause, QuestionAction as Action};
 use crate::engine::reports::world::World;
 use crate::lab::facts::is_master;
 use crate::protocol::NodeId;
-use serde::Serialize;
-
-/// The action that left a shard without a master, or a server without a leader.
-#[derive(Clone, Debug, PartialEq, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
-#[non_exhaustive]
-pub struct OutageCause {
-    /// The kind of action.
-    pub action: Action,
-    /// The nodes that the action, or its `series`, affected.
-    pub subjects: Vec<NodeId>,
-    /// The time of the action, in microseconds.
-    pub start: f64,
-    /// The consecutive kills that ended with this one, if there were several.
-    pub series: Vec<SeriesCommand>,
-}
 
 /// The state of an ongoing outage, captured just before a command.
 #[derive(Clone)]
-pub(super) struct OpenOutage {
+pub(crate) struct OpenOutage {
     cause: OutageCause,
     /// The masters and leaders on a side with a majority. Saved here because a crash erases a node's leadership.
     serving: Vec<NodeId>,

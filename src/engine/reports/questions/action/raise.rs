@@ -1,13 +1,14 @@
 //! Chooses the question that a command raises, based on the command's effect and the protocol's features.
 
-use super::QuestionAction as Action;
 use super::outage::OpenOutage;
-use super::series::{self, Series};
-use super::sides::Sides;
-use super::store::Write;
-use super::topic::{Outlook, Topic};
-use super::{
-    ActionQuestion, Newcomer, OutageCause, QuestionKind, QuestionLink, QuestionState, Waiting, backlog, obstacles,
+use super::raised::{Raised, Series, raised};
+use super::series;
+use crate::engine::reports::questions::check::{self, backlog, obstacles};
+use crate::engine::reports::questions::model::poll::Outlook;
+use crate::engine::reports::questions::model::sides::Sides;
+use crate::engine::reports::questions::model::topic::{Topic, Write};
+use crate::engine::reports::questions::report::{
+    ActionQuestion, Newcomer, QuestionAction as Action, QuestionKind, QuestionLink, QuestionState, Waiting,
 };
 use crate::engine::reports::world::World;
 use crate::engine::reports::{Truth, micros};
@@ -18,33 +19,9 @@ use crate::sim::command::operation::Operation;
 use crate::sim::command::{Command, Own, Selection};
 use crate::time::Instant;
 
-/// What to track after a command: the action, the nodes that it affected, and the condition to wait for.
-#[derive(Clone)]
-pub(super) struct Raised {
-    /// How many commands had run, including the one that raised the question.
-    pub acted: usize,
-    pub start: Instant,
-    pub action: Action,
-    pub subjects: Vec<NodeId>,
-    pub topic: Topic,
-    /// The earliest time at which the action can count as complete, such as the end of a rolling restart.
-    pub earliest_end: Instant,
-    pub link: Option<QuestionLink>,
-    pub newcomer: Option<Newcomer>,
-    pub series: Series,
-    /// See [`ActionQuestion::interrupts`].
-    pub interrupts: bool,
-    /// See [`Before::was_disturbed`].
-    pub was_disturbed: bool,
-    /// Whether an outage, if one follows, is attributed to this action.
-    pub begins_outage: bool,
-    /// See [`ActionQuestion::outage_cause`].
-    pub outage_cause: Option<OutageCause>,
-}
-
 /// The state just before a command, used to work out what the command changed.
 #[derive(Clone)]
-pub(super) struct Before {
+pub(crate) struct Before {
     truths: Vec<Truth>,
     updates: usize,
     requests: usize,
@@ -62,21 +39,14 @@ pub(super) struct Before {
 }
 
 /// How a command changes which actions are tracked.
-pub(super) enum Effect {
+pub(crate) enum Effect {
     None,
-    /// The command starts a new [question](super). The index identifies the command's client request, or one that is
-    /// still pending.
+    /// The command starts a new [question](super::super). The index identifies the command's client request, or one
+    /// that is still pending.
     Raise(Raised, Option<usize>),
     /// The command is a read, with this request index. Tracking of its key resumes, or else starts with this
     /// [`Raised`].
     Read(Raised, usize),
-}
-
-impl Raised {
-    /// Returns a key that identifies the question. A replayed write has no command, so `acted` alone is not unique.
-    pub fn key(&self) -> (usize, Instant) {
-        (self.acted, self.start)
-    }
 }
 
 impl Before {
@@ -137,13 +107,13 @@ impl Before {
 }
 
 /// Returns what to track before any action: the convergence of the average, if the protocol computes one.
-pub(super) fn opening(world: &dyn World) -> Option<Raised> {
+pub(crate) fn opening(world: &dyn World) -> Option<Raised> {
     world.estimate(NodeId::new(1))?;
     Some(Raised { acted: 0, start: Instant::ZERO, ..raised(world, Action::Start, Vec::new(), Topic::Average) })
 }
 
 /// Returns the effect of the command that has just run. `has_reply` means that a node replied at once, refusing it.
-pub(super) fn effect(world: &dyn World, before: &Before, has_reply: bool) -> Effect {
+pub(crate) fn effect(world: &dyn World, before: &Before, has_reply: bool) -> Effect {
     let operation = world.commands()[world.acted() - 1].command.decode();
     if let (Operation::Own(own), Some(index)) = (operation, (before.requests..world.request_count()).next_back()) {
         let request = world.request(index);
@@ -198,25 +168,6 @@ pub(super) fn effect(world: &dyn World, before: &Before, has_reply: bool) -> Eff
         Some(question)
     });
     question.map_or(Effect::None, |question| Effect::Raise(question, waiting))
-}
-
-pub(super) fn raised(world: &dyn World, action: Action, subjects: Vec<NodeId>, topic: Topic) -> Raised {
-    let (acted, start) = (world.acted(), world.now());
-    Raised {
-        acted,
-        start,
-        action,
-        subjects,
-        topic,
-        earliest_end: Instant::ZERO,
-        link: None,
-        newcomer: None,
-        series: Series::default(),
-        interrupts: false,
-        was_disturbed: false,
-        begins_outage: false,
-        outage_cause: None,
-    }
 }
 
 /// Classifies a command, and returns the nodes that it affected. Returns `None` if it had no effect or raises no
@@ -354,8 +305,10 @@ fn hides_failed_join(world: &dyn World, service: &Topic) -> bool {
     let sides = Sides::of(world);
     let knows_nobody = |node| world.nodes().all(|other| other == node || world.belief(node, other) == Belief::Unknown);
     let needs_join = obstacles::needs_join(world, &sides);
-    match service.poll(world, &sides).outlook.state() {
-        QuestionState::Answered => needs_join || Topic::Members.poll(world, &sides).dissenters().any(knows_nobody),
+    match check::poll(service, world, &sides).outlook.state() {
+        QuestionState::Answered => {
+            needs_join || check::poll(&Topic::Members, world, &sides).dissenters().any(knows_nobody)
+        }
         // During an outage, a failed join takes priority only if it needs an operator. One that is retried
         // automatically does not.
         QuestionState::Open => needs_join,
@@ -364,7 +317,7 @@ fn hides_failed_join(world: &dyn World, service: &Topic) -> bool {
 }
 
 fn is_answered(world: &dyn World, topic: &Topic) -> bool {
-    topic.poll(world, &Sides::of(world)).outlook == Outlook::Answered
+    check::poll(topic, world, &Sides::of(world)).outlook == Outlook::Answered
 }
 
 /// Returns a topic for the writes, or else the latest update, that one of `nodes` lacks and can still receive. If
@@ -381,29 +334,8 @@ fn missed(world: &dyn World, action: Action, nodes: &[NodeId]) -> Option<Topic> 
     let update = update.filter(|_| is_missed && world.census().is_some()).map(|update| Topic::Updates(vec![update]));
     let sides = Sides::of(world);
     update.filter(|topic| {
-        let poll = topic.poll(world, &sides);
+        let poll = check::poll(topic, world, &sides);
         let can_arrive = matches!(poll.outlook, Outlook::Waiting(waiting) if waiting != Waiting::Join);
         can_arrive && poll.dissenters().any(|node| nodes.is_empty() || nodes.binary_search(&node).is_ok())
     })
-}
-
-pub(super) fn is_about_process(action: Action) -> bool {
-    matches!(action, Action::Kill | Action::Restart | Action::Pause | Action::Resume | Action::Join | Action::Leave)
-}
-
-pub(super) fn is_about_network(action: Action) -> bool {
-    matches!(action, Action::Partition | Action::Isolate | Action::Cut | Action::Heal)
-}
-
-/// Returns whether a new question supersedes an old one, because it asks the same or undoes the old one's action.
-pub(super) fn ends(new: &Raised, old: &Raised) -> bool {
-    let has_same_nodes = old.subjects.iter().all(|node| new.subjects.binary_search(node).is_ok());
-    // A spreading update must stay on display after a second kill, so the second kill replaces the first.
-    new.interrupts && old.action == Action::Kill
-        || new.topic.replaces(&old.topic)
-        || is_about_process(new.action) && is_about_process(old.action) && has_same_nodes
-        || new.action != Action::Heal
-            && is_about_network(new.action)
-            && matches!(old.topic, Topic::Back(_) | Topic::Members)
-        || is_about_network(new.action) && is_about_network(old.action)
 }

@@ -1,38 +1,17 @@
 //! Merges consecutive kills, or consecutive restarts, so that they are tracked as one action.
 
-use super::raise::Raised;
-use super::topic::Topic;
-use super::{ActionQuestion, QuestionAction as Action, QuestionState, QuestionStep, StepId};
+use super::raised::{Raised, Series};
 use crate::engine::reports::micros;
+use crate::engine::reports::questions::model::topic::Topic;
+use crate::engine::reports::questions::report::{
+    ActionQuestion, QuestionAction as Action, QuestionState, QuestionStep, SeriesCommand, StepId,
+};
 use crate::engine::reports::world::World;
 use crate::lab::facts::is_master;
 use crate::protocol::{Belief, NodeId, Note};
-use serde::Serialize;
 
 /// The maximum number of affected nodes for which events such as the first suspicion are recorded separately.
 const MAX_FOLLOWED_SUBJECTS: usize = 24;
-
-/// One of several consecutive kills or restarts that are tracked as one action.
-#[derive(Clone, Debug, PartialEq, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
-#[non_exhaustive]
-pub struct SeriesCommand {
-    /// When the command ran, in microseconds.
-    pub at: f64,
-    /// The nodes that the command affected.
-    pub nodes: Vec<NodeId>,
-}
-
-#[derive(Clone, Default)]
-pub(super) struct Series {
-    /// The merged commands. Empty if there is only one.
-    pub commands: Vec<SeriesCommand>,
-    /// When each affected node was first suspected, declared dead or seen alive, in order of time.
-    milestones: Vec<QuestionStep>,
-    /// The first time that a master which these commands did not affect was declared dead. An earlier action may have
-    /// caused the outage.
-    other_outage: Option<QuestionStep>,
-}
 
 /// Returns whether another command of the same kind at time `now` would be merged into `question`.
 pub(super) fn can_extend(question: &ActionQuestion, now: f64) -> bool {

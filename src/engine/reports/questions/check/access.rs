@@ -1,7 +1,7 @@
 //! Determines which sides of a partition can read or write a key. Each coordinator acts on its own membership view.
 
-use super::QuestionSide;
-use super::sides::Sides;
+use crate::engine::reports::questions::model::sides::Sides;
+use crate::engine::reports::questions::report::QuestionSide;
 use crate::engine::reports::world::World;
 use crate::protocol::{Belief, NodeId};
 use crate::report::{ClientRequest, Quorums};
@@ -55,7 +55,7 @@ impl Reach {
 
 /// Returns the replica counts `[reachable, needed]` if `request` failed and the node that received it can reach fewer
 /// replicas than a quorum.
-pub(super) fn shortfall(world: &dyn World, request: &ClientRequest) -> Option<[u32; 2]> {
+pub(crate) fn shortfall(world: &dyn World, request: &ClientRequest) -> Option<[u32; 2]> {
     let ClientRequest { node, failed, .. } = *request;
     // If a command ran after the failure, the current state no longer explains it.
     failed.filter(|at| world.is_running(node) && world.commands()[..world.acted()].iter().all(|one| one.at <= *at))?;
@@ -68,7 +68,7 @@ pub(super) fn shortfall(world: &dyn World, request: &ClientRequest) -> Option<[u
 
 /// Sets `can_read`, `can_write` and `may_hang` for each side of a partition. The first two are `None` if a request for
 /// `key` would succeed at only some of the side's running nodes.
-pub(super) fn judge_sides(world: &dyn World, sides: &Sides, key: &str, reports: &mut [QuestionSide]) {
+pub(crate) fn judge_sides(world: &dyn World, sides: &Sides, key: &str, reports: &mut [QuestionSide]) {
     let Some(quorums) = world.quorums() else { return };
     let has_beliefs = world.census().is_some();
     for (index, side) in reports.iter_mut().enumerate() {

@@ -1,9 +1,10 @@
 //! Finds the writes that replicas have missed, and tracks all of them in a single question.
 
-use super::sides::Sides;
-use super::store::{self, Change, Write};
-use super::topic::{Outlook, Poll};
-use super::{NodeAnswer, QuestionState};
+use super::store::{self, Change};
+use crate::engine::reports::questions::model::poll::{Outlook, Poll};
+use crate::engine::reports::questions::model::sides::Sides;
+use crate::engine::reports::questions::model::topic::Write;
+use crate::engine::reports::questions::report::{NodeAnswer, QuestionState, StoreWrite};
 use crate::engine::reports::world::World;
 use crate::lab::facts::replicas;
 use crate::protocol::NodeId;
@@ -15,7 +16,7 @@ const MAX_WRITES: usize = 64;
 /// Returns the writes that one of `nodes` lacks and can still receive. If `nodes` is empty, all nodes are checked.
 ///
 /// A write is included if it was acknowledged or is the latest, unless a later included write replaces it.
-pub(super) fn missed(world: &dyn World, nodes: &[NodeId]) -> Option<Write> {
+pub(crate) fn missed(world: &dyn World, nodes: &[NodeId]) -> Option<Write> {
     let (latest, sides) = (world.latest_write(None)?, Sides::of(world));
     let mut found: Vec<(usize, Change)> = Vec::new();
     let mut candidates = BTreeMap::new();
@@ -51,7 +52,7 @@ pub(super) fn missed(world: &dyn World, nodes: &[NodeId]) -> Option<Write> {
 }
 
 /// Returns the write that a pending client request concerns, together with the writes that one of `nodes` has missed.
-pub(super) fn with_request(world: &dyn World, request: usize, nodes: &[NodeId]) -> Write {
+pub(crate) fn with_request(world: &dyn World, request: usize, nodes: &[NodeId]) -> Write {
     let own = Write::of_request(world, request);
     let missed = missed(world, nodes).map(|missed| missed.parts(world)).unwrap_or_default();
     Write { others: missed.iter().filter(|part| **part != own).filter_map(|part| part.request).collect(), ..own }
@@ -67,7 +68,7 @@ pub(super) fn poll(world: &dyn World, sides: &Sides, write: &Write) -> Poll {
             hopeless = poll;
             continue;
         }
-        writes.extend(part.request.map(|index| store::StoreWrite::of(&world.request(index))));
+        writes.extend(part.request.map(|index| StoreWrite::of(&world.request(index))));
         asked.extend(replicas(world, &part.key));
         polls.push(poll);
     }

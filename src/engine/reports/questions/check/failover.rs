@@ -3,9 +3,9 @@
 //! Under a partition, a failover is complete once a side that is able to serve clients does so, and the other sides
 //! have stopped serving.
 
-use super::sides::Sides;
-use super::topic::{Outlook, Poll};
-use super::{NodeAnswer, Waiting};
+use crate::engine::reports::questions::model::poll::{Outlook, Poll};
+use crate::engine::reports::questions::model::sides::Sides;
+use crate::engine::reports::questions::report::{NodeAnswer, Waiting};
 use crate::engine::reports::world::World;
 use crate::lab::facts;
 use crate::protocol::{Belief, NodeId, Update};
@@ -63,7 +63,7 @@ pub(super) fn service(world: &dyn World, sides: &Sides, candidates: &[NodeId]) -
 }
 
 /// Returns whether a replica's manual failover has been abandoned: it is not a master, and no node is still trying.
-pub(super) fn has_given_up(world: &dyn World, replica: NodeId) -> bool {
+pub(crate) fn has_given_up(world: &dyn World, replica: NodeId) -> bool {
     let is_trying = |node| {
         world.is_running(node) && world.command_phase(node, Intent::Failover, replica) != Some(CommandPhase::Absent)
     };
@@ -74,12 +74,12 @@ pub(super) fn has_given_up(world: &dyn World, replica: NodeId) -> bool {
         && !world.nodes().any(is_trying)
 }
 
-pub(super) fn has_majority(reason: Reason) -> bool {
+pub(crate) fn has_majority(reason: Reason) -> bool {
     !matches!(reason, Reason::NoMajority | Reason::TooFewMasters)
 }
 
 /// Returns whether `test` holds for a majority of the voters that `server` lists, including voters that are down.
-pub(super) fn is_voter_majority(world: &dyn World, server: NodeId, test: &dyn Fn(NodeId) -> bool) -> bool {
+pub(crate) fn is_voter_majority(world: &dyn World, server: NodeId, test: &dyn Fn(NodeId) -> bool) -> bool {
     let Some(Leadership { voters, .. }) = world.leadership(server) else { return false };
     2 * voters.iter().filter(|voter| test(**voter)).count() > voters.len()
 }
@@ -202,7 +202,7 @@ pub(super) fn leader(world: &dyn World, sides: &Sides) -> Poll {
 }
 
 /// Returns the datacenters, numbered from 1, that even a heal would leave without a leader. Empty if there is only one.
-pub(super) fn leaderless_datacenters(world: &dyn World) -> Vec<u32> {
+pub(crate) fn leaderless_datacenters(world: &dyn World) -> Vec<u32> {
     let whole = Sides::default();
     let servers = Servers::of(world, &whole);
     let mut datacenters: Vec<Vec<NodeId>> = Vec::new();
@@ -242,7 +242,7 @@ pub(super) fn write_outlook(world: &dyn World, sides: &Sides, update: Update, po
 
 /// Returns the running nodes that consider themselves leader, and a `[follower, leader]` pair for each running
 /// follower.
-pub(super) fn roles(world: &dyn World) -> (Vec<NodeId>, Vec<[NodeId; 2]>) {
+pub(crate) fn roles(world: &dyn World) -> (Vec<NodeId>, Vec<[NodeId; 2]>) {
     let pairs = world.nodes().filter_map(|node| Some([node, world.leadership(node)?.leader?]));
     let (leaders, followers): (Vec<_>, _) =
         pairs.filter(|[node, _]| world.is_running(*node)).partition(|[node, leader]| node == leader);

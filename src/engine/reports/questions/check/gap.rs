@@ -1,39 +1,16 @@
 //! Finds out why no path in the topology leads to the nodes that still lack an update.
 
-use super::obstacles::follows_topology;
-use super::sides::Sides;
-use super::spread;
-use super::topic::{Outlook, Poll, Topic};
+use crate::engine::reports::questions::model::poll::{Outlook, Poll};
+use crate::engine::reports::questions::model::sides::Sides;
+use crate::engine::reports::questions::report::{Gap, GapKind};
 use crate::engine::reports::world::World;
 use crate::protocol::{NodeId, Update};
 use crate::report::{Direction, Reason};
-use serde::Serialize;
+use crate::topology::Shape;
 
-/// A gap in the topology that keeps an update from reaching the remaining nodes.
-#[derive(Clone, Copy, Debug, PartialEq, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "QuestionGap"))]
-#[non_exhaustive]
-pub struct Gap {
-    /// The cause of the gap.
-    pub kind: GapKind,
-    /// The dead node that every path goes through, if there is just one.
-    pub node: Option<NodeId>,
-}
-
-/// The cause of a [`Gap`] in the topology.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "QuestionGapKind"))]
-#[serde(rename_all = "kebab-case")]
-#[non_exhaustive]
-pub enum GapKind {
-    /// The graph is not connected.
-    NoLink,
-    /// Every path would need a one-way link in the wrong direction.
-    OneWay,
-    /// Every path goes through a node that is down.
-    DeadNode,
-    /// Every path through live nodes uses a cut link.
-    CutLink,
+/// Returns whether the topology limits who talks to whom. Stores, shards and a central server can address any node.
+pub(crate) fn follows_topology(world: &dyn World) -> bool {
+    world.settings().shape != Shape::Mesh && world.clients().is_none() && !world.has_shards() && world.hub().is_none()
 }
 
 /// Returns every `(sender, receiver)` pair along which the topology lets an update travel.
@@ -78,8 +55,9 @@ impl Graph {
 
 impl Gap {
     /// Returns the gap in the topology that keeps the remaining nodes in `poll` from being informed, if there is one.
-    pub(super) fn of(topic: &Topic, world: &dyn World, sides: &Sides, poll: &Poll) -> Option<Self> {
-        match (&spread::written(topic, world)[..], poll.outlook) {
+    /// `written` lists the tracked updates that have been written.
+    pub(crate) fn of(written: &[Update], world: &dyn World, sides: &Sides, poll: &Poll) -> Option<Self> {
+        match (written, poll.outlook) {
             (_, Outlook::Never(Reason::UpdateLost)) => None,
             ([], Outlook::Never(Reason::MassLost | Reason::SpreadStopped)) if follows_topology(world) => {
                 let reached = Graph::new(world, Direction::Both).reach(&[NodeId::new(1)], &|_, _| true);

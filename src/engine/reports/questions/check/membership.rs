@@ -1,11 +1,13 @@
 //! The questions about membership: which nodes know that others have crashed, left, returned or been cut off.
 
 use super::obstacles::{self, Islands};
-use super::sides::Sides;
 use super::survey::{Audience, Expected, Survey};
-use super::topic::{Outlook, Poll, Topic};
-use super::{NodeAnswer, Waiting, failover, staged_leave};
+use super::{failover, staged_leave};
 use crate::engine::reports::Truth;
+use crate::engine::reports::questions::model::poll::{Outlook, Poll};
+use crate::engine::reports::questions::model::sides::Sides;
+use crate::engine::reports::questions::model::topic::Topic;
+use crate::engine::reports::questions::report::{NodeAnswer, Waiting};
 use crate::engine::reports::world::World;
 use crate::protocol::{Belief, NodeId};
 use crate::report::Reason;
@@ -15,7 +17,7 @@ const MAX_NODES_WITH_VIEW_SIZES: u32 = 60;
 
 /// Returns two counts for each node: the running nodes that it considers alive, and those that it should consider
 /// alive. Both include the node itself.
-pub(super) fn view_sizes(world: &dyn World) -> Vec<[u32; 2]> {
+pub(crate) fn view_sizes(world: &dyn World) -> Vec<[u32; 2]> {
     let size = |node| {
         let peers =
             world.nodes().filter(|peer| *peer != node && world.is_running(*peer) && world.monitors(node, *peer));
@@ -26,7 +28,7 @@ pub(super) fn view_sizes(world: &dyn World) -> Vec<[u32; 2]> {
 
 /// Builds the [`Survey`] that checks each node's membership view for `topic`. Returns `None` if the topic is not about
 /// membership, if a node that should leave is paused, or if none of the nodes that should return is running.
-pub(super) fn survey(topic: &Topic, world: &dyn World, sides: &Sides) -> Option<Survey> {
+pub(crate) fn survey(topic: &Topic, world: &dyn World, sides: &Sides) -> Option<Survey> {
     let is_running = |node: &NodeId| world.is_running(*node);
     let (expected, audience, subjects) = match topic {
         Topic::Dead(nodes) => {
@@ -58,7 +60,7 @@ pub(super) fn poll(topic: &Topic, world: &dyn World, sides: &Sides) -> Poll {
     Poll::new(world, sides, &mut ask).pending(Outlook::without_nodes(world))
 }
 
-pub(super) fn ask(topic: &Topic, world: &dyn World, sides: &Sides, survey: &Survey) -> Poll {
+pub(crate) fn ask(topic: &Topic, world: &dyn World, sides: &Sides, survey: &Survey) -> Poll {
     let mut poll = Poll::new(world, sides, &mut |node| survey.answer(node));
     if matches!(topic, Topic::Dead(_)) && world.nodes().any(|node| world.is_running(node)) {
         let is_asked = |node: &NodeId| !matches!(poll.answers[node.index()], NodeAnswer::Down | NodeAnswer::Unasked);
@@ -70,7 +72,7 @@ pub(super) fn ask(topic: &Topic, world: &dyn World, sides: &Sides, survey: &Surv
 }
 
 /// Decides whether the membership views in `poll` have converged, and if not, what they are waiting for.
-pub(super) fn judge(topic: &Topic, world: &dyn World, sides: &Sides, survey: &Survey, poll: Poll) -> Poll {
+pub(crate) fn judge(topic: &Topic, world: &dyn World, sides: &Sides, survey: &Survey, poll: Poll) -> Poll {
     if let Topic::Left { nodes, is_staged: true } = topic
         && let Some(outlook) = nodes.iter().find_map(|node| staged_leave::staging_outlook(world, *node))
     {

@@ -1,22 +1,16 @@
 //! Finds what keeps an update from a node: cuts, total packet loss, gaps in the topology, or members that lost touch.
 
-use super::Waiting;
-use super::gap::{self, Gap};
-use super::sides::Sides;
-use super::topic::{Outlook, Poll};
+use super::gap::{self, follows_topology};
+use crate::engine::reports::questions::model::poll::{Outlook, Poll};
+use crate::engine::reports::questions::model::sides::Sides;
+use crate::engine::reports::questions::report::{Gap, Waiting};
 use crate::engine::reports::world::World;
 use crate::lab::facts::is_member;
 use crate::protocol::{Belief, Needs, NodeId, Update};
 use crate::report::Reason;
 use crate::sim::command::Command;
-use crate::topology::Shape;
 use std::cell::LazyCell;
 use std::collections::BTreeSet;
-
-/// Returns whether the topology limits who talks to whom. Stores, shards and a central server can address any node.
-pub(super) fn follows_topology(world: &dyn World) -> bool {
-    world.settings().shape != Shape::Mesh && world.clients().is_none() && !world.has_shards() && world.hub().is_none()
-}
 
 /// Returns what blocks `update`, or `None` if it can still reach a node that lacks it.
 pub(super) fn of_update(world: &dyn World, sides: &Sides, update: Update, poll: &Poll) -> Option<Outlook> {
@@ -216,7 +210,7 @@ impl Islands {
 }
 
 /// Returns whether some running nodes of a network without partitions will never hear from each other.
-pub(super) fn needs_join(world: &dyn World, sides: &Sides) -> bool {
+pub(crate) fn needs_join(world: &dyn World, sides: &Sides) -> bool {
     let islands = Islands::of(world, sides);
     let distinct: BTreeSet<_> = world.nodes().filter_map(|node| islands.get(node)).collect();
     distinct.len() > 1 && !follows_topology(world)

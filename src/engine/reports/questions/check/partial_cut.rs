@@ -3,16 +3,18 @@
 //! This runs only after the normal detection time has passed. By then, everything that needs only one direction of a
 //! link has arrived. The rest needs replies, and so both directions.
 
-use super::sides::Sides;
-use super::topic::{Poll, Topic};
-use super::{NodeAnswer, Waiting, membership, spread, store};
+use super::{membership, spread, store};
+use crate::engine::reports::questions::model::poll::Poll;
+use crate::engine::reports::questions::model::sides::Sides;
+use crate::engine::reports::questions::model::topic::Topic;
+use crate::engine::reports::questions::report::{NodeAnswer, Waiting};
 use crate::engine::reports::world::World;
 use crate::protocol::NodeId;
 use crate::report::Detector;
 
 /// Returns what the cluster is waiting for: `Heal` if there is no way around the cut, `usual` if the cut does not
 /// matter, and otherwise `Detour`.
-pub(super) fn waiting(topic: &Topic, world: &dyn World, sides: &Sides, poll: &Poll, usual: Waiting) -> Waiting {
+pub(crate) fn waiting(topic: &Topic, world: &dyn World, sides: &Sides, poll: &Poll, usual: Waiting) -> Waiting {
     let running = |is_wanted: &dyn Fn(NodeId) -> bool| {
         sides.representatives(world, &|node| world.is_running(node) && is_wanted(node))
     };

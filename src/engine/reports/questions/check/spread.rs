@@ -1,9 +1,11 @@
 //! The questions about dissemination: which nodes have an update, and which have converged on the average.
 
+use super::failover;
 use super::obstacles::{self, Islands};
-use super::sides::Sides;
-use super::topic::{Outlook, Poll, Topic};
-use super::{NodeAnswer, Waiting, failover};
+use crate::engine::reports::questions::model::poll::{Outlook, Poll};
+use crate::engine::reports::questions::model::sides::Sides;
+use crate::engine::reports::questions::model::topic::Topic;
+use crate::engine::reports::questions::report::{NodeAnswer, Waiting};
 use crate::engine::reports::world::World;
 use crate::engine::reports::{Estimates, Truth};
 use crate::lab::facts::{is_incomplete, recipients, why_spread_ended};
@@ -36,7 +38,7 @@ pub(super) fn updates(world: &dyn World, sides: &Sides, updates: &[Update]) -> P
 }
 
 /// Returns whether a node has those of `updates` that are meant for it.
-pub(super) fn has_updates(world: &dyn World, node: NodeId, updates: &[Update]) -> bool {
+pub(crate) fn has_updates(world: &dyn World, node: NodeId, updates: &[Update]) -> bool {
     let is_meant = |update| recipients(world, update).is_none_or(|list| list.contains(&node));
     // Once a tombstone has expired, the delete holds at each node that has none of the versions that it replaced.
     let is_applied = |tombstone: Update| {
@@ -59,7 +61,7 @@ fn deleted_value(world: &dyn World, removal: Update) -> Option<String> {
 
 /// Sets `poll.outlook`: whether `updates` have reached every node, and if not, what they wait for or why they never
 /// will. `poll` must already say which nodes have them.
-pub(super) fn judge_updates(world: &dyn World, sides: &Sides, updates: &[Update], mut poll: Poll) -> Poll {
+pub(crate) fn judge_updates(world: &dyn World, sides: &Sides, updates: &[Update], mut poll: Poll) -> Poll {
     let mut incomplete = updates.iter().copied().rfind(|update| is_incomplete(world, *update));
     for &update in updates {
         if let Some(server) = failover::uncommitted_at(world, sides, update) {
@@ -96,7 +98,7 @@ pub(super) fn held(world: &dyn World, sides: &Sides, writer: NodeId, position: O
     poll.pending(outlook)
 }
 
-pub(super) fn is_unwritten(topic: &Topic, world: &dyn World) -> bool {
+pub(crate) fn is_unwritten(topic: &Topic, world: &dyn World) -> bool {
     matches!(topic, Topic::Held { position, .. } if update_at(world, *position).is_none())
 }
 
@@ -105,7 +107,7 @@ fn update_at(world: &dyn World, position: Option<usize>) -> Option<Update> {
 }
 
 /// Returns the updates that `topic` tracks, as far as they have been written.
-pub(super) fn updates_of(topic: &Topic, world: &dyn World) -> Vec<Update> {
+pub(crate) fn updates_of(topic: &Topic, world: &dyn World) -> Vec<Update> {
     match topic {
         Topic::Updates(updates) => updates.clone(),
         Topic::Held { position, .. } => Vec::from_iter(update_at(world, *position)),
@@ -114,17 +116,17 @@ pub(super) fn updates_of(topic: &Topic, world: &dyn World) -> Vec<Update> {
 }
 
 /// Returns the updates that `topic` tracks, as far as they have been written and not purged.
-pub(super) fn written(topic: &Topic, world: &dyn World) -> Vec<Update> {
+pub(crate) fn written(topic: &Topic, world: &dyn World) -> Vec<Update> {
     updates_of(topic, world).into_iter().filter(|update| !is_purged(world, *update)).collect()
 }
 
-pub(super) fn count_purged(world: &dyn World, updates: &[Update]) -> usize {
+pub(crate) fn count_purged(world: &dyn World, updates: &[Update]) -> usize {
     updates.iter().filter(|update| is_purged(world, **update)).count()
 }
 
 /// If the tracked value was written at several nodes at once, returns a topic that tracks the first of those writes,
 /// which the others supersede.
-pub(super) fn shared_word(topic: &Topic, world: &dyn World) -> Option<Topic> {
+pub(crate) fn shared_word(topic: &Topic, world: &dyn World) -> Option<Topic> {
     let Topic::Updates(updates) = topic else { return None };
     // Under a merge rule, each write has its own writer and value.
     let last = *updates.last().filter(|last| last.subject == NodeId::NOBODY)?;
@@ -190,7 +192,7 @@ pub(super) fn average(world: &dyn World, sides: &Sides) -> Poll {
     judge_average(world, sides, Poll { average, ..Poll::new(world, sides, &mut ask) })
 }
 
-pub(super) fn has_average(world: &dyn World, node: NodeId, average: f64) -> bool {
+pub(crate) fn has_average(world: &dyn World, node: NodeId, average: f64) -> bool {
     world.estimate(node).is_some_and(|estimate| Estimate::error(estimate.value, average) <= Estimate::ACCURACY)
 }
 
@@ -216,7 +218,7 @@ fn is_mixing(world: &dyn World, sides: &Sides) -> bool {
 
 /// Sets `poll.outlook`: whether all estimates have converged, and if not, what they wait for or why they never will.
 /// `poll` must already say which nodes have converged.
-pub(super) fn judge_average(world: &dyn World, sides: &Sides, poll: Poll) -> Poll {
+pub(crate) fn judge_average(world: &dyn World, sides: &Sides, poll: Poll) -> Poll {
     if poll.yes == poll.total {
         return poll.unanimous(world);
     }

@@ -1,10 +1,10 @@
 //! Determines what a leave is waiting for, in protocols where it is staged, committed, and then agreed on by all
 //! members.
 
-use super::Waiting;
-use super::sides::Sides;
-use super::topic::{Outlook, Poll};
 use crate::engine::reports::Truth;
+use crate::engine::reports::questions::model::poll::{Outlook, Poll};
+use crate::engine::reports::questions::model::sides::Sides;
+use crate::engine::reports::questions::report::Waiting;
 use crate::engine::reports::world::World;
 use crate::protocol::{Belief, NodeId};
 use crate::report::{CommandPhase, Intent, Reason};
@@ -44,7 +44,7 @@ fn needed_action(world: &dyn World, sides: &Sides, node: NodeId, subject: NodeId
 }
 
 /// Returns the action without which a running node cannot hear from `peer`.
-pub(super) fn obstacle(world: &dyn World, sides: &Sides, node: NodeId, peer: NodeId) -> Option<Waiting> {
+pub(crate) fn obstacle(world: &dyn World, sides: &Sides, node: NodeId, peer: NodeId) -> Option<Waiting> {
     match world.truth(peer) {
         _ if sides.side(node) != sides.side(peer) => Some(Waiting::Heal),
         Truth::Crashed => Some(Waiting::Restart),

@@ -1,8 +1,11 @@
 //! Tracks a write to a key-value store: which replicas have it, and what the client received.
 
-use super::sides::Sides;
-use super::topic::{Outlook, Poll};
-use super::{ClientVerdict, NodeAnswer, StoreClient, StoreCopy, StoreHint, StoreView, Waiting};
+use crate::engine::reports::questions::model::poll::{Outlook, Poll};
+use crate::engine::reports::questions::model::sides::Sides;
+use crate::engine::reports::questions::model::topic::Write;
+use crate::engine::reports::questions::report::{
+    ClientVerdict, NodeAnswer, StoreClient, StoreCopy, StoreHint, StoreView, StoreWrite, Waiting,
+};
 use crate::engine::reports::world::World;
 use crate::engine::reports::{Truth, micros};
 use crate::kit::shop::{ITEMS, LUNCH};
@@ -10,60 +13,15 @@ use crate::lab::facts::{replica_lists, replicas};
 use crate::protocol::NodeId;
 use crate::report::{ClientRequest, Holding, Reason, RequestStatus, Status, Version};
 use crate::time::Duration;
-use serde::Serialize;
 
 /// How long to wait for a coordinator to store a write after the client's node has crashed. The wait is bounded because
 /// the coordinator's incomplete tally may belong to an older request.
 const COORDINATION_TIMEOUT: Duration = Duration::from_secs(2);
 
-/// What a client has written.
-#[derive(Clone, Debug, PartialEq, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
-#[non_exhaustive]
-pub struct StoreWrite {
-    /// The key.
-    pub key: String,
-    /// The item, once that is known.
-    pub value: Option<String>,
-    /// Whether the item was removed.
-    pub is_removal: bool,
-}
-
 impl StoreWrite {
-    pub(super) fn of(request: &ClientRequest) -> Self {
+    pub(crate) fn of(request: &ClientRequest) -> Self {
         let value = request.changed().and_then(|set| items(set).pop());
         Self { key: request.key.to_string(), value, is_removal: request.is_removal }
-    }
-}
-
-/// A write to a key.
-#[derive(Clone, PartialEq)]
-pub(super) struct Write {
-    pub key: String,
-    /// The write's index among the run's requests. `None` if the key has never been written.
-    pub request: Option<usize>,
-    /// The request indices of further writes, to any key, that are tracked together with this one.
-    pub others: Vec<usize>,
-}
-
-impl Write {
-    /// Returns the request at `index` if it is a write, and otherwise the latest write to its key.
-    pub fn of_request(world: &dyn World, index: usize) -> Self {
-        let ClientRequest { key, written, .. } = world.request(index);
-        let request = written.map(|_| index).or_else(|| world.latest_write(Some(&key)));
-        Self { request, key: key.to_string(), others: Vec::new() }
-    }
-
-    /// Splits this into single writes: each of `others`, and then the main write.
-    pub fn parts(&self, world: &dyn World) -> Vec<Self> {
-        let mut parts = Vec::from_iter(self.others.iter().map(|index| Self::of_request(world, *index)));
-        parts.push(Self { others: Vec::new(), ..self.clone() });
-        parts
-    }
-
-    /// Returns the latest write to any key.
-    pub fn last(world: &dyn World) -> Option<Self> {
-        Some(Self::of_request(world, world.latest_write(None)?))
     }
 }
 
@@ -143,7 +101,7 @@ impl Change {
 
 /// The state on which a write's progress depends, cached so that only one node needs checking after each handler.
 #[derive(Clone)]
-pub(super) struct Watch {
+pub(crate) struct Watch {
     write: Write,
     change: Option<Change>,
     answers: Vec<NodeAnswer>,
@@ -184,7 +142,7 @@ pub(super) fn has_write(world: &dyn World, write: &Write, node: NodeId) -> bool 
 }
 
 /// Returns the nodes that have the write, in their own copy or as a hint.
-pub(super) fn holders(world: &dyn World, write: &Write) -> Vec<NodeId> {
+pub(crate) fn holders(world: &dyn World, write: &Write) -> Vec<NodeId> {
     write
         .request
         .iter()
@@ -195,7 +153,7 @@ pub(super) fn holders(world: &dyn World, write: &Write) -> Vec<NodeId> {
 }
 
 /// Returns whether the write has failed, and no node has it.
-pub(super) fn is_refused(world: &dyn World, write: &Write) -> bool {
+pub(crate) fn is_refused(world: &dyn World, write: &Write) -> bool {
     let failed = write.request.filter(|index| write.others.is_empty() && world.request(*index).failed.is_some());
     failed
         .map(|index| Change::of(world, index))
@@ -203,7 +161,7 @@ pub(super) fn is_refused(world: &dyn World, write: &Write) -> bool {
 }
 
 /// Returns the item of the removal with this index, if merging siblings has brought it back at some node.
-pub(super) fn resurrected_item(world: &dyn World, removal: usize) -> Option<String> {
+pub(crate) fn resurrected_item(world: &dyn World, removal: usize) -> Option<String> {
     let change = Change::of(world, removal);
     let is_undone = world.nodes().any(|node| change.is_undone_at(world, &copy(world, node, &change.request.key)));
     change.item().filter(|_| is_undone)
@@ -214,7 +172,7 @@ fn items(set: u32) -> Vec<String> {
 }
 
 /// Returns the key of the latest request, or the default key, if the protocol is a store.
-pub(super) fn current_key(world: &dyn World) -> Option<String> {
+pub(crate) fn current_key(world: &dyn World) -> Option<String> {
     world.clients()?;
     let latest = world.request_count().checked_sub(1);
     Some(latest.map_or(LUNCH.into(), |index| world.request(index).key.to_string()))
@@ -242,7 +200,7 @@ fn copy(world: &dyn World, node: NodeId, key: &str) -> StoreCopy {
 }
 
 /// Returns what the nodes hold under a key, and the result of the request with this index.
-pub(super) fn view(world: &dyn World, key: &str, request: Option<usize>) -> StoreView {
+pub(crate) fn view(world: &dyn World, key: &str, request: Option<usize>) -> StoreView {
     let replicas = replicas(world, key);
     let matters = |copy: &StoreCopy| replicas.contains(&copy.node) || !copy.values.is_empty() || !copy.hints.is_empty();
     let copies: Vec<_> = world.nodes().map(|node| copy(world, node, key)).filter(matters).collect();
@@ -252,7 +210,7 @@ pub(super) fn view(world: &dyn World, key: &str, request: Option<usize>) -> Stor
     StoreView { key: key.into(), copies, client: request.map(|index| client(world, index)), replicas, is_resurrected }
 }
 
-pub(super) fn client(world: &dyn World, index: usize) -> StoreClient {
+pub(crate) fn client(world: &dyn World, index: usize) -> StoreClient {
     let log = world.requests();
     let request = &log.requests()[index];
     let (removals, additions): (Vec<_>, Vec<_>) =
@@ -292,7 +250,7 @@ pub(super) fn client(world: &dyn World, index: usize) -> StoreClient {
 }
 
 /// Adds those of `replicas` that have crashed to the poll's totals, because the write is not complete without them.
-pub(super) fn count_crashed(world: &dyn World, sides: &Sides, replicas: &[NodeId], poll: &mut Poll) {
+pub(crate) fn count_crashed(world: &dyn World, sides: &Sides, replicas: &[NodeId], poll: &mut Poll) {
     for node in world.nodes().filter(|node| world.truth(*node) == Truth::Crashed && replicas.contains(node)) {
         poll.total += 1;
         poll.sides[sides.side(node)].total += 1;
@@ -300,7 +258,7 @@ pub(super) fn count_crashed(world: &dyn World, sides: &Sides, replicas: &[NodeId
 }
 
 /// Checks which replicas have a single write, ignoring `write.others`.
-pub(super) fn poll(world: &dyn World, sides: &Sides, write: &Write) -> Poll {
+pub(crate) fn poll(world: &dyn World, sides: &Sides, write: &Write) -> Poll {
     let replicas = write.request.map(|_| replicas(world, &write.key)).unwrap_or_default();
     let change = write.request.map(|index| Change::of(world, index));
     let mut poll = Poll::new(world, sides, &mut |node| match replicas.contains(&node) {

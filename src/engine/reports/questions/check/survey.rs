@@ -3,10 +3,10 @@
 //! A node's [`NodeAnswer`] depends only on whether some subject shows each of the two kinds of [`Evidence`], so one
 //! example of each is enough. The subjects are searched again only when a node changes its view of its example.
 
-use super::NodeAnswer;
-use super::sides::Sides;
 use super::staged_leave::is_removed;
 use crate::engine::reports::Truth;
+use crate::engine::reports::questions::model::sides::Sides;
+use crate::engine::reports::questions::report::NodeAnswer;
 use crate::engine::reports::world::World;
 use crate::lab::facts::is_member;
 use crate::protocol::{Belief, NodeId};
@@ -48,8 +48,8 @@ enum Evidence {
 const EVIDENCE: [Evidence; 2] = [Evidence::Wrong, Evidence::Doubting];
 
 #[derive(Clone)]
-pub(super) struct Survey {
-    pub expected: Expected,
+pub(crate) struct Survey {
+    pub(super) expected: Expected,
     audience: Audience,
     /// The nodes that the survey is about, in ascending order.
     pub subjects: Vec<NodeId>,
@@ -59,7 +59,7 @@ pub(super) struct Survey {
 }
 
 impl Survey {
-    pub fn new(
+    pub(super) fn new(
         world: &dyn World,
         sides: &Sides,
         expected: Expected,

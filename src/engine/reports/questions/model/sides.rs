@@ -1,13 +1,13 @@
 //! The sides of a partition: groups of nodes between which no message can pass in either direction.
 
-use super::QuestionSide;
+use crate::engine::reports::questions::report::QuestionSide;
 use crate::engine::reports::world::World;
 use crate::protocol::NodeId;
 use crate::sim::network::Cuts;
 
 /// Assigns each node to a side of the network partition. Sides are numbered in the order of their lowest nodes.
 #[derive(Clone, Default)]
-pub(super) struct Sides {
+pub(crate) struct Sides {
     /// The index of each node's side. Empty unless the network is partitioned.
     column: Vec<u16>,
     /// The number of sides minus one, so zero if there is no partition.

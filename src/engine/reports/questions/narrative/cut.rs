@@ -4,7 +4,7 @@ use super::incident::What;
 use super::outline::Draft;
 use super::{ArrowRole, Case, NarrativeArrow, NarrativeStepId as Id};
 use crate::engine::reports::micros;
-use crate::engine::reports::questions::{NodeAnswer, QuestionAction, QuestionLink};
+use crate::engine::reports::questions::report::{NodeAnswer, QuestionAction, QuestionLink};
 use crate::observe::Fate;
 use crate::observe::event::{Event, Kind};
 use crate::protocol::{Belief, NodeId, Shape};

@@ -1,9 +1,10 @@
 //! Searches a trace for the messages that led up to an [`Incident`], such as a node's first suspicion.
 
 use super::incident::{Incident, What};
-use super::{ArrowRole, Case, NarrativeArrow, Witness, client_of};
+use super::witness::Witness;
+use super::{ArrowRole, Case, NarrativeArrow, client_of};
 use crate::engine::reports::micros;
-use crate::engine::reports::questions::{StoreClient, Trigger};
+use crate::engine::reports::questions::report::{StoreClient, Trigger};
 use crate::engine::reports::world::World;
 use crate::engine::why::Chain;
 use crate::observe::event::{Event, Kind};

@@ -1,7 +1,7 @@
 //! The events that a narrative is made of.
 
-use super::{ArrowRole, Witness};
-use crate::engine::reports::questions::{ActionQuestion, AnswerRecord, NodeAnswer, StepId, Trigger};
+use super::ArrowRole;
+use crate::engine::reports::questions::report::{NodeAnswer, StepId, Trigger};
 use crate::observe::event::Event;
 use crate::protocol::{Belief, NodeId};
 use crate::report::Count;
@@ -99,51 +99,4 @@ impl Incident {
     pub fn lineage(&self) -> impl Iterator<Item = &Rc<Event>> {
         self.handler.iter().flat_map(Event::lineage)
     }
-}
-
-/// Collects the incidents from the answer record, the question's milestones and the replay, in order of time.
-pub(super) fn collect(question: &ActionQuestion, record: &AnswerRecord, witness: Option<&Witness>) -> Vec<Incident> {
-    let handlers = |at, node| witness.into_iter().flat_map(move |witness| witness.handlers_at(at, node));
-    let mut incidents = witness.map(|witness| witness.incidents.clone()).unwrap_or_default();
-    for step in &question.steps {
-        let handler = handlers(step.at, step.node).find(|handler| handler.has_notes);
-        let change = record.changes.iter().find(|change| (change.at, change.node) == (step.at, step.node));
-        let trigger = handler.map(|handler| &handler.trigger).or(change.map(|change| &change.trigger));
-        // A restarted node reports the member states that it loads from disk, but it has detected nothing.
-        let is_accusation = matches!(step.id, StepId::Suspected | StepId::DeclaredDead);
-        if is_accusation && matches!(trigger, Some(Trigger::Command { .. })) {
-            continue;
-        }
-        incidents.push(Incident {
-            at: step.at,
-            node: step.node,
-            what: What::Milestone(step.id),
-            subject: Some(step.peer),
-            belief: match step.id {
-                StepId::Suspected => Some(Belief::Suspect),
-                StepId::DeclaredDead => Some(Belief::Dead),
-                StepId::SeenLeaving => Some(Belief::Left),
-                StepId::SeenAlive => Some(Belief::Alive),
-                _ => None,
-            },
-            trigger: trigger.cloned(),
-            handler: handler.and_then(|handler| handler.event.clone()),
-        });
-    }
-    let mut answers = record.initial.clone();
-    for change in &record.changes {
-        let old = std::mem::replace(&mut answers[change.node.index()], change.answer);
-        let handler = handlers(change.at, change.node).find(|handler| handler.trigger == change.trigger);
-        incidents.push(Incident {
-            at: change.at,
-            node: change.node,
-            what: What::Answer { old, new: change.answer },
-            subject: change.subject,
-            belief: change.belief,
-            trigger: Some(change.trigger.clone()),
-            handler: handler.and_then(|handler| handler.event.clone()),
-        });
-    }
-    incidents.sort_by(|a, b| a.at.total_cmp(&b.at));
-    incidents
 }

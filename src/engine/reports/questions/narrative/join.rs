@@ -2,7 +2,7 @@
 
 use super::outline::Draft;
 use super::{Case, NarrativeStepId as Id};
-use crate::engine::reports::questions::{Newcomer, StepId};
+use crate::engine::reports::questions::report::{Newcomer, StepId};
 
 impl Case<'_> {
     pub(super) fn join(&self, newcomer: Newcomer) -> Vec<Option<Draft<'_>>> {

@@ -6,7 +6,7 @@ use super::{
     ArrowRole, Case, Finding, Narrative, NarrativeArrow, NarrativeStep, NarrativeStepId as Id, NarrativeTally,
     client_of,
 };
-use crate::engine::reports::questions::{NodeAnswer, QuestionAction as Action, QuestionKind, Trigger};
+use crate::engine::reports::questions::report::{NodeAnswer, QuestionAction as Action, QuestionKind, Trigger};
 use crate::protocol::{Belief, NodeId, Shape};
 use std::cmp::Reverse;
 

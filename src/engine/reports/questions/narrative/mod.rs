@@ -20,17 +20,18 @@ mod witness;
 
 pub(in crate::engine::reports) use replay::PausedReplay;
 pub use report::{
-    ArrowRole, Finding, MessageCount, Narrative, NarrativeArrow, NarrativeStep, NarrativeStepId, NarrativeTally,
-    NarrativeTimer,
+    ArrowRole, Finding, Narrative, NarrativeArrow, NarrativeStep, NarrativeStepId, NarrativeTally, NarrativeTimer,
 };
-pub(in crate::engine::reports) use witness::Witness;
+pub(in crate::engine::reports) use witness::Replay;
 
-use super::{ActionQuestion, AnswerRecord, QuestionKind, QuestionState, StoreClient, Timeline};
+use super::report::{ActionQuestion, AnswerRecord, QuestionKind, QuestionState, StoreClient};
+use super::timeline::Timeline;
 use crate::engine::reports::world::World;
 use crate::engine::reports::{Reports, instant, micros};
 use crate::protocol::MessageKind;
 use evidence::Evidence;
 use incident::Incident;
+use witness::Witness;
 
 /// The largest cluster in which a narrative shows arrows. A larger one has no room for an arrow to each node.
 const MAX_MARKED_NODES: u32 = 60;
@@ -101,7 +102,7 @@ impl Reports<'_> {
             replay.world
         });
         let witness = replay.as_ref().and_then(|replay| replay.monitor()?.downcast_ref::<Witness>());
-        let incidents = if has_causes(question) { incident::collect(question, record, witness) } else { Vec::new() };
+        let incidents = if has_causes(question) { witness::collect(question, record, witness) } else { Vec::new() };
         let timers = witness.map_or(&[][..], |witness| &witness.timers);
         let evidence = replay.as_deref().and_then(|replay| Evidence::new(replay, kinds, instant(start)));
         let case = Case { world, question, record, kinds, start, end, incidents, timers, evidence };

@@ -4,8 +4,9 @@ use super::incident::{Incident, What};
 use super::witness::VOTES;
 use super::{Case, NarrativeArrow, NarrativeStep, NarrativeStepId as Id};
 use crate::engine::reports::micros;
-use crate::engine::reports::questions::{
-    ActionQuestion, NodeAnswer, QuestionAction, QuestionKind, QuestionState, StepId, Trigger, failover,
+use crate::engine::reports::questions::check::failover;
+use crate::engine::reports::questions::report::{
+    ActionQuestion, NodeAnswer, QuestionAction, QuestionKind, QuestionState, StepId, Trigger,
 };
 use crate::lab::facts;
 use crate::observe::event::Kind;

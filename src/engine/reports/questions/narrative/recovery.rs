@@ -4,7 +4,7 @@ use super::incident::{Incident, What};
 use super::outline::Draft;
 use super::{Case, NarrativeArrow, NarrativeStepId as Id};
 use crate::engine::reports::micros;
-use crate::engine::reports::questions::{NodeAnswer, QuestionAction, QuestionKind, StepId};
+use crate::engine::reports::questions::report::{NodeAnswer, QuestionAction, QuestionKind, StepId};
 use crate::protocol::{Belief, NodeId, Shape};
 use crate::report::Detector;
 

@@ -1,8 +1,7 @@
 //! The traced replay behind a narrative. It can run in slices, because a Python handler may take milliseconds.
 
-use super::Witness;
-use crate::engine::reports::questions::{ActionQuestion, AnswerRecord, QuestionKind};
-use crate::engine::reports::world::World;
+use super::witness::{Replay, Witness};
+use crate::engine::reports::questions::report::{ActionQuestion, AnswerRecord, QuestionKind};
 use crate::engine::reports::{Reports, instant};
 use crate::observe::tracer::{Filter, Topic};
 use crate::time::Instant;
@@ -30,7 +29,7 @@ struct Key {
 
 /// A copy of the run that is traced, and watched by a [`Witness`], from shortly before an action.
 pub(super) struct TracedReplay {
-    pub world: Box<dyn World>,
+    pub world: Box<dyn Replay>,
     key: Key,
     /// The witness, held here until the replay reaches the start of the trace.
     witness: Option<Witness>,

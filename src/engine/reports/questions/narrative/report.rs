@@ -1,7 +1,7 @@
 //! The types of the [`Narrative`] report. Times are in microseconds.
 
 use crate::engine::reports::RunningTimer;
-use crate::engine::reports::questions::NodeAnswer;
+use crate::engine::reports::questions::report::{MessageCount, NodeAnswer};
 use crate::protocol::{Belief, NodeId};
 use crate::report::Count;
 use serde::Serialize;
@@ -35,15 +35,6 @@ pub struct Narrative {
     pub dropout: Option<NodeId>,
     /// When a majority of the voting servers had the update, or the time of the action if that is later.
     pub majority_at: Option<f64>,
-}
-
-/// How many messages were sent, and how many times a node gained the tracked update or belief.
-#[derive(Clone, Copy, Debug, Default, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
-#[non_exhaustive]
-pub struct MessageCount {
-    pub sent: u32,
-    pub news: u32,
 }
 
 /// One step of a [`Narrative`].

@@ -4,7 +4,7 @@ use super::incident::{Incident, What};
 use super::outline::Draft;
 use super::{Case, NarrativeStepId as Id, client_of};
 use crate::engine::reports::micros;
-use crate::engine::reports::questions::{ClientVerdict, QuestionAction, StoreClient};
+use crate::engine::reports::questions::report::{ClientVerdict, QuestionAction, StoreClient};
 use crate::protocol::{NodeId, Shape};
 use crate::report::Count;
 use std::collections::BTreeSet;

@@ -1,8 +1,9 @@
 //! Decides which timers a narrative shows, and until when.
 
 use super::outline::Draft;
-use super::{Case, NarrativeStepId as Id, NarrativeTimer, Witness, client_of};
-use crate::engine::reports::questions::{ClientVerdict, QuestionKind};
+use super::witness::Witness;
+use super::{Case, NarrativeStepId as Id, NarrativeTimer, client_of};
+use crate::engine::reports::questions::report::{ClientVerdict, QuestionKind};
 use crate::engine::reports::{RunningTimer, micros};
 use crate::observe::event::Kind;
 use crate::protocol::NodeId;

@@ -3,13 +3,16 @@
 use super::NarrativeTimer;
 use super::incident::{Incident, What};
 use crate::engine::reports::progress::{SUSPICION, waits};
-use crate::engine::reports::questions::sides::Sides;
-use crate::engine::reports::questions::{ActionQuestion, AnswerRecord, QuestionAction, QuestionKind, Trigger};
+use crate::engine::reports::questions::model::sides::Sides;
+use crate::engine::reports::questions::report::{
+    ActionQuestion, AnswerRecord, QuestionAction, QuestionKind, StepId, Trigger,
+};
 use crate::engine::reports::world::World;
 use crate::engine::reports::{RunningTimer, micros};
 use crate::lab::facts::is_master;
 use crate::observe::Observer;
 use crate::observe::event::{Event, Kind};
+use crate::observe::tracer::Filter;
 use crate::protocol::{Belief, NodeId, Note, Protocol};
 use crate::report::{Count, Detector, Progress, Row, Status};
 use crate::sim::Simulation;
@@ -28,10 +31,10 @@ const ROUNDING_MICROS: f64 = 2_000.0;
 /// A call of a node's handler that may become a narrative step, such as one that informed the node or raised a first
 /// suspicion.
 #[derive(Clone)]
-pub(super) struct Handler {
-    pub trigger: Trigger,
-    pub event: Option<Rc<Event>>,
-    pub has_notes: bool,
+struct Handler {
+    trigger: Trigger,
+    event: Option<Rc<Event>>,
+    has_notes: bool,
 }
 
 /// A node's state after its latest handler.
@@ -98,7 +101,7 @@ impl Witness {
         }
     }
 
-    pub(super) fn handlers_at(&self, at: f64, node: NodeId) -> &[Handler] {
+    fn handlers_at(&self, at: f64, node: NodeId) -> &[Handler] {
         self.handlers.get(&(at as u64, node)).map_or(&[], Vec::as_slice)
     }
 
@@ -339,4 +342,64 @@ impl<P: Protocol, O: Observer> Monitor<Simulation<P, O>> for Witness {
     fn size(&self) -> usize {
         size_of_val(&*self.incidents) + size_of_val(&*self.timers)
     }
+}
+
+/// A copy of a run that a [`Witness`] can watch. It is separate from [`World`], which every layer imports.
+pub(in crate::engine::reports) trait Replay: World {
+    /// Starts a trace, and makes `witness` the run's monitor.
+    fn start_witnessing(&mut self, filter: Filter, witness: Witness);
+}
+
+impl<P: Protocol, O: Observer> Replay for Simulation<P, O> {
+    fn start_witnessing(&mut self, filter: Filter, witness: Witness) {
+        self.start_trace(filter);
+        self.set_monitor(Some(Box::new(witness)));
+    }
+}
+
+/// Collects the incidents from the answer record, the question's milestones and the replay, in order of time.
+pub(super) fn collect(question: &ActionQuestion, record: &AnswerRecord, witness: Option<&Witness>) -> Vec<Incident> {
+    let handlers = |at, node| witness.into_iter().flat_map(move |witness| witness.handlers_at(at, node));
+    let mut incidents = witness.map(|witness| witness.incidents.clone()).unwrap_or_default();
+    for step in &question.steps {
+        let handler = handlers(step.at, step.node).find(|handler| handler.has_notes);
+        let change = record.changes.iter().find(|change| (change.at, change.node) == (step.at, step.node));
+        let trigger = handler.map(|handler| &handler.trigger).or(change.map(|change| &change.trigger));
+        // A restarted node reports the member states that it loads from disk, but it has detected nothing.
+        let is_accusation = matches!(step.id, StepId::Suspected | StepId::DeclaredDead);
+        if is_accusation && matches!(trigger, Some(Trigger::Command { .. })) {
+            continue;
+        }
+        incidents.push(Incident {
+            at: step.at,
+            node: step.node,
+            what: What::Milestone(step.id),
+            subject: Some(step.peer),
+            belief: match step.id {
+                StepId::Suspected => Some(Belief::Suspect),
+                StepId::DeclaredDead => Some(Belief::Dead),
+                StepId::SeenLeaving => Some(Belief::Left),
+                StepId::SeenAlive => Some(Belief::Alive),
+                _ => None,
+            },
+            trigger: trigger.cloned(),
+            handler: handler.and_then(|handler| handler.event.clone()),
+        });
+    }
+    let mut answers = record.initial.clone();
+    for change in &record.changes {
+        let old = std::mem::replace(&mut answers[change.node.index()], change.answer);
+        let handler = handlers(change.at, change.node).find(|handler| handler.trigger == change.trigger);
+        incidents.push(Incident {
+            at: change.at,
+            node: change.node,
+            what: What::Answer { old, new: change.answer },
+            subject: change.subject,
+            belief: change.belief,
+            trigger: Some(change.trigger.clone()),
+            handler: handler.and_then(|handler| handler.event.clone()),
+        });
+    }
+    incidents.sort_by(|a, b| a.at.total_cmp(&b.at));
+    incidents
 }

@@ -1,6 +1,13 @@
 //! The types of the [`Questions`] report. Times are in microseconds.
 
-use super::{Awareness, Gap, Newcomer, QuestionLink};
+mod answers;
+mod details;
+
+pub use answers::{AnswerChange, AnswerCount, AnswerRecord, MessageCount, Trigger};
+pub use details::{
+    Awareness, Gap, GapKind, Newcomer, OutageCause, QuestionLink, SeriesCommand, StoreWrite, UnusedLink,
+};
+
 use crate::protocol::NodeId;
 use crate::report::Reason;
 use serde::Serialize;
@@ -122,15 +129,15 @@ pub struct ActionQuestion {
     /// outer question then tracks only the winning write. The nested `id` is not a command's index.
     pub rumor: Option<Box<ActionQuestion>>,
     /// If the question covers several consecutive kills or restarts, each of them in order. Otherwise empty.
-    pub series: Vec<super::SeriesCommand>,
+    pub series: Vec<SeriesCommand>,
     /// Whether the action is a kill that caused no outage, and came while the previous action's update was still
     /// spreading.
     pub interrupts: bool,
     /// If the question tracks several writes, each of them in order. `value` is then unset, and a replica needs only
     /// the writes to its own keys.
-    pub writes: Vec<super::StoreWrite>,
+    pub writes: Vec<StoreWrite>,
     /// If `kind` is `service` or `leader`, the earlier fault whose outage was still going on at `start`.
-    pub outage_cause: Option<super::OutageCause>,
+    pub outage_cause: Option<OutageCause>,
     /// Whether a node was told to write the update while it was paused, and has not done so.
     pub is_unwritten: bool,
 }
@@ -424,7 +431,7 @@ pub struct StoreClient {
     /// The items that a stale read holds, although they were removed.
     pub removed: Vec<String>,
     /// For a read, the writes to the same key that overlapped it. A fresh read may or may not return them.
-    pub overlapping: Vec<super::StoreWrite>,
+    pub overlapping: Vec<StoreWrite>,
     /// Whether the read saw the removal of the `removed` items, but they came back when siblings were merged.
     pub is_resurrected: bool,
 }

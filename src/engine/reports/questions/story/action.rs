@@ -1,9 +1,9 @@
 //! Describes the command that has just run.
 
 use super::{NodeRole, NodeSet, RefusalCause, Scene, StoryAction, StoryCount, StoryResult, count, refusal};
-use crate::engine::reports::questions::question::Question;
-use crate::engine::reports::questions::raise::{Raised, is_about_network};
-use crate::engine::reports::questions::{QuestionAction, QuestionOutcome, StoreWrite};
+use crate::engine::reports::questions::action::raised::{Raised, is_about_network};
+use crate::engine::reports::questions::report::{QuestionAction, QuestionOutcome, StoreWrite};
+use crate::engine::reports::questions::track::question::Question;
 use crate::engine::reports::world::World;
 use crate::lab::facts::is_master;
 use crate::protocol::NodeId;

@@ -2,10 +2,12 @@
 
 use super::{NodeSet, Scene, StoryCount, StoryEnding};
 use crate::engine::reports::micros;
-use crate::engine::reports::questions::question::Question;
-use crate::engine::reports::questions::raise::Raised;
-use crate::engine::reports::questions::topic::{Outlook, Poll, Topic};
-use crate::engine::reports::questions::{Gap, NodeAnswer, QuestionAction, QuestionKind, QuestionState, failover};
+use crate::engine::reports::questions::action::raised::Raised;
+use crate::engine::reports::questions::check::{failover, spread};
+use crate::engine::reports::questions::model::poll::{Outlook, Poll};
+use crate::engine::reports::questions::model::topic::Topic;
+use crate::engine::reports::questions::report::{Gap, NodeAnswer, QuestionAction, QuestionKind, QuestionState};
+use crate::engine::reports::questions::track::question::Question;
 use crate::engine::reports::world::World;
 use crate::lab::facts::replicas;
 use crate::protocol::{Belief, NodeId};
@@ -52,7 +54,7 @@ pub(super) fn of(scene: &Scene<'_>, question: &Question) -> StoryCount {
     let is_update = kind == QuestionKind::Update;
     let round = world.gossip_interval().filter(|_| is_update);
     let is_stuck = ending == StoryEnding::Stuck;
-    let gap = is_stuck.then(|| Gap::of(&question.raised.topic, world, sides, &poll)).flatten();
+    let gap = is_stuck.then(|| Gap::of(&spread::written(&question.raised.topic, world), world, sides, &poll)).flatten();
     let lacking = NodeSet::of(poll.dissenters().filter(|_| is_update && gap.is_some()));
     let [down, repaired] = if is_stuck { stuck_replicas(world, &question.raised, &poll) } else { Default::default() };
     StoryCount {

@@ -3,9 +3,9 @@
 
 use super::lines::Lines;
 use super::{Scene, StoryEvent};
-use crate::engine::reports::questions::QuestionAction;
-use crate::engine::reports::questions::newcomer::{is_on_ring, ring_blocker};
-use crate::engine::reports::questions::raise::Raised;
+use crate::engine::reports::questions::action::newcomer::{is_on_ring, ring_blocker};
+use crate::engine::reports::questions::action::raised::Raised;
+use crate::engine::reports::questions::report::QuestionAction;
 use crate::engine::reports::world::World;
 use crate::protocol::NodeId;
 use crate::sim::inspect::monitor::Activity;

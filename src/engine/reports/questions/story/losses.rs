@@ -3,9 +3,10 @@
 use super::count::merge_rule;
 use super::lines::Lines;
 use super::{LossCause, Scene, StoryEvent};
-use crate::engine::reports::questions::StoreWrite;
-use crate::engine::reports::questions::store::{self, Write};
-use crate::engine::reports::questions::topic::Outlook;
+use crate::engine::reports::questions::check::store;
+use crate::engine::reports::questions::model::poll::Outlook;
+use crate::engine::reports::questions::model::topic::Write;
+use crate::engine::reports::questions::report::StoreWrite;
 use crate::engine::reports::world::World;
 use crate::lab::facts::is_incomplete;
 use crate::protocol::{Means, NodeId, Note, Update};

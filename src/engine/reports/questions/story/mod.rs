@@ -23,10 +23,11 @@ pub use report::{
     StoryResult, Takeover,
 };
 
-use super::question::Question;
-use super::raise::{Raised, is_about_network};
-use super::sides::Sides;
-use super::{QuestionAction, QuestionKind, store};
+use super::action::raised::{Raised, is_about_network};
+use super::check::store;
+use super::model::sides::Sides;
+use super::report::{QuestionAction, QuestionKind};
+use super::track::question::Question;
 use crate::engine::reports::micros;
 use crate::engine::reports::world::World;
 use crate::protocol::{NodeId, Note};

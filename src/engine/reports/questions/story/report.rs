@@ -1,7 +1,7 @@
 //! The types of the [`Story`] report. Times are in microseconds.
 
 use crate::engine::CommandView;
-use crate::engine::reports::questions::{
+use crate::engine::reports::questions::report::{
     Gap, QuestionAction, QuestionKind, QuestionLink, QuestionOutcome, StoreClient, StoreWrite, Waiting,
 };
 use crate::protocol::NodeId;

@@ -2,7 +2,7 @@
 
 use super::StoryEvent;
 use super::lines::Lines;
-use crate::engine::reports::questions::store;
+use crate::engine::reports::questions::check::store;
 use crate::engine::reports::world::World;
 use crate::protocol::Update;
 use std::ops::Range;

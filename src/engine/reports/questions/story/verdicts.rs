@@ -4,8 +4,8 @@
 use super::lines::Lines;
 use super::watch::is_repair;
 use super::{Scene, StoryAction};
-use crate::engine::reports::questions::QuestionAction as Action;
-use crate::engine::reports::questions::raise::{Raised, is_about_network};
+use crate::engine::reports::questions::action::raised::{Raised, is_about_network};
+use crate::engine::reports::questions::report::QuestionAction as Action;
 use crate::engine::reports::world::World;
 use crate::protocol::{Belief, NodeId, Note};
 use crate::sim::inspect::monitor::Activity;

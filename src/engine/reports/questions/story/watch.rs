@@ -3,9 +3,9 @@
 use super::action::Acted;
 use super::lines::Lines;
 use super::{Scene, StoryCount, StoryEnding, StoryEvent, StoryResult, Takeover, count};
-use crate::engine::reports::questions::raise::{Raised, is_about_network, is_about_process};
-use crate::engine::reports::questions::topic::Topic;
-use crate::engine::reports::questions::{QuestionAction as Action, QuestionKind as Kind};
+use crate::engine::reports::questions::action::raised::{Raised, is_about_network, is_about_process};
+use crate::engine::reports::questions::model::topic::Topic;
+use crate::engine::reports::questions::report::{QuestionAction as Action, QuestionKind as Kind};
 use crate::engine::reports::world::World;
 use crate::protocol::NodeId;
 use crate::report::Reason;

@@ -1,10 +1,10 @@
 //! Distinguishes nodes that declared paused or unreachable peers dead from nodes that never knew those peers.
 
-use super::awareness::{Awareness, takes_for_dead};
-use super::raise::Raised;
-use super::sides::Sides;
-use super::topic::Topic;
-use super::{NodeAnswer, QuestionAction};
+use super::awareness::takes_for_dead;
+use crate::engine::reports::questions::action::raised::Raised;
+use crate::engine::reports::questions::model::sides::Sides;
+use crate::engine::reports::questions::model::topic::Topic;
+use crate::engine::reports::questions::report::{Awareness, NodeAnswer, QuestionAction};
 use crate::engine::reports::world::World;
 use crate::protocol::{Belief, NodeId, Note};
 use crate::sim::inspect::monitor::Activity;

@@ -1,34 +1,15 @@
 //! Distinguishes nodes that have learned of a crash, leave or return from nodes whose view is right by coincidence.
 
-use super::raise::Raised;
-use super::sides::Sides;
-use super::topic::Topic;
-use super::{NodeAnswer, QuestionAction, QuestionKind};
+use crate::engine::reports::questions::action::raised::Raised;
+use crate::engine::reports::questions::model::sides::Sides;
+use crate::engine::reports::questions::model::topic::Topic;
+use crate::engine::reports::questions::report::{Awareness, NodeAnswer, QuestionAction, QuestionKind};
 use crate::engine::reports::world::World;
 use crate::protocol::{Belief, NodeId, Note};
 use crate::sim::inspect::monitor::Activity;
-use serde::Serialize;
 
 /// The maximum number of crashed, departed or returning nodes to track, at one bit each. Any further ones are ignored.
 const MAX_SUBJECTS: usize = u64::BITS as usize;
-
-/// What a node knows about a crash, leave or return, in cases where its [`NodeAnswer`] alone would be misleading.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
-#[serde(rename_all = "kebab-case")]
-#[non_exhaustive]
-pub enum Awareness {
-    /// The node's view is at least partly right, but it has noticed nothing: it never saw the affected nodes as down,
-    /// or does not list them.
-    Unaware,
-    /// The node already considers the affected nodes dead, but has not learned of this crash or leave.
-    Presumes,
-    /// The node has learned about only some of the nodes that crashed, left or returned.
-    Partial,
-    /// The node has learned of the restart, but will not mark the restarted nodes alive until they reply to it
-    /// directly.
-    Verifying,
-}
 
 /// Counts the nodes whose view is right only by coincidence, since they have not learned of the crash, leave or return.
 pub(super) fn uninformed(answers: &[NodeAnswer], awareness: &[Option<Awareness>]) -> u32 {

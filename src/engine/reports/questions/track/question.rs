@@ -1,20 +1,23 @@
-//! The state of one [question](super): each node's current answer, the history of those answers, and the time to
+//! The state of one [question](super::super): each node's current answer, the history of those answers, and the time to
 //! convergence.
 
 use super::accusers::Accusers;
-use super::awareness::{self, Awareness, InformedNodes};
-use super::outage::OpenOutage;
-use super::raise::Raised;
-use super::record::{AnswerChange, RecordWriter, Trigger};
+use super::awareness::{self, InformedNodes};
+use super::record::RecordWriter;
 use super::round_errors::RoundErrors;
-use super::sides::Sides;
 use super::staged_join::FrozenTransfers;
 use super::stopwatch::Stopwatch;
-use super::topic::{Outlook, Poll, Topic};
 use super::tracker::{Finding, Tracker};
-use super::{
-    ActionQuestion, Gap, Newcomer, NodeAnswer, QuestionAction, QuestionKind, QuestionOutcome, QuestionState,
-    QuestionStep, Waiting, failover, membership, replayed, spread, steps, store,
+use super::{replayed, steps};
+use crate::engine::reports::questions::action::outage::OpenOutage;
+use crate::engine::reports::questions::action::raised::Raised;
+use crate::engine::reports::questions::check::{failover, membership, partial_cut, spread, store};
+use crate::engine::reports::questions::model::poll::{Outlook, Poll};
+use crate::engine::reports::questions::model::sides::Sides;
+use crate::engine::reports::questions::model::topic::Topic;
+use crate::engine::reports::questions::report::{
+    ActionQuestion, AnswerChange, Awareness, Gap, Newcomer, NodeAnswer, QuestionAction, QuestionKind, QuestionOutcome,
+    QuestionState, QuestionStep, Trigger, Waiting,
 };
 use crate::engine::reports::world::World;
 use crate::engine::reports::{Truth, micros};
@@ -30,10 +33,10 @@ const JOIN_TIMEOUT: Duration = Duration::from_secs(10);
 /// About how many bytes the answers and the tracker take per node.
 const BYTES_PER_NODE: usize = 32;
 /// The offset from a question's id to the id of its nested question, [`ActionQuestion::rumor`].
-pub(super) const RUMOR_ID_OFFSET: i32 = 1 << 30;
+pub(crate) const RUMOR_ID_OFFSET: i32 = 1 << 30;
 
 #[derive(Clone)]
-pub(super) struct Question {
+pub(crate) struct Question {
     pub raised: Raised,
     /// Each node's current answer. `poll.outlook` reliably says whether the cluster has converged, but the rest of it
     /// may be stale.
@@ -322,7 +325,7 @@ impl Question {
             }
             Outlook::Waiting(Waiting::Heal) if is_spreading && sides.is_being_crossed(world) => Waiting::Gossip,
             Outlook::Waiting(waiting) if is_overdue && waiting != Waiting::Client && sides.has_inner_cut(world) => {
-                super::partial_cut::waiting(topic, world, sides, &poll, waiting)
+                partial_cut::waiting(topic, world, sides, &poll, waiting)
             }
             _ => return poll,
         };
@@ -354,7 +357,7 @@ impl Question {
     pub fn describe(&self, world: &dyn World, sides: &Sides, id: i32) -> ActionQuestion {
         let (raised, poll) = (&self.raised, self.current(world, sides));
         let is_stuck = poll.outlook.state() == QuestionState::Stuck;
-        let gap = is_stuck.then(|| Gap::of(&raised.topic, world, sides, &poll)).flatten();
+        let gap = is_stuck.then(|| Gap::of(&spread::written(&raised.topic, world), world, sides, &poll)).flatten();
         let mut question = poll.into_report(sides);
         if question.reason.is_none() && question.waiting.is_none() {
             question.end = Some(micros(self.stopwatch.end().unwrap_or(world.now())));

@@ -1,15 +1,14 @@
-//! The history of each node's progress after an action, such as when and why it got an update. Times are in
-//! microseconds.
+//! Records each node's progress after an action, such as when and why it got an update. Times are in microseconds.
 
-use super::topic::Poll;
-use super::{MessageCount, NodeAnswer};
 use crate::engine::reports::micros;
+use crate::engine::reports::questions::model::poll::Poll;
+use crate::engine::reports::questions::report::{
+    AnswerChange, AnswerCount, AnswerRecord, MessageCount, NodeAnswer, Trigger,
+};
 use crate::engine::reports::world::World;
-use crate::protocol::{Belief, NodeId};
 use crate::report::listing::timer_id;
 use crate::sim::inspect::monitor::{Envelope, Input};
 use crate::time::{Duration, Instant};
-use serde::Serialize;
 use std::borrow::Cow;
 
 /// In a larger cluster, only the counts are recorded, not each node's changes.
@@ -22,81 +21,8 @@ const MAX_COUNTS: usize = 512;
 /// The finest resolution of the counts. A power of two, so that halving it keeps the count at the end of each round.
 const COUNTS_PER_ROUND: u64 = 16;
 
-/// The history of each node's [`NodeAnswer`], such as whether it has an update, after an action. A later action that
-/// concerns the same update or write continues the record.
-#[derive(Clone, Debug, PartialEq, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
-#[non_exhaustive]
-pub struct AnswerRecord {
-    /// When the record begins.
-    pub start: f64,
-    /// The protocol's gossip interval, if updates spread in rounds.
-    pub round: Option<f64>,
-    /// How many earlier changes are left out, because they were not requested or are no longer kept.
-    pub skipped: u32,
-    /// Each node's state before the first of `changes`. Empty above 250 nodes.
-    pub initial: Vec<NodeAnswer>,
-    /// The changes, in the order in which they happened. Empty above 250 nodes.
-    pub changes: Vec<AnswerChange>,
-    /// The number of informed nodes over time. Of samples that follow each other closely, only the last is kept.
-    pub counts: Vec<AnswerCount>,
-}
-
-/// A change in one node's [`NodeAnswer`], as when it receives the tracked update or notices a crash.
-#[derive(Clone, Debug, PartialEq, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
-#[non_exhaustive]
-pub struct AnswerChange {
-    /// The time of the change.
-    pub at: f64,
-    /// The node that changed.
-    pub node: NodeId,
-    /// The node's new state, such as `Yes` once it has the tracked update or belief.
-    pub answer: NodeAnswer,
-    /// The member whose status changed in the node's view, or the leader that the node now follows.
-    pub subject: Option<NodeId>,
-    /// The status that the node now holds for that member.
-    pub belief: Option<Belief>,
-    /// The cause of the change.
-    pub trigger: Trigger,
-}
-
-/// The cause of an [`AnswerChange`], such as a message or a timer.
-#[derive(Clone, Debug, PartialEq, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "AnswerTrigger"))]
-#[serde(tag = "type", rename_all = "kebab-case")]
-#[non_exhaustive]
-pub enum Trigger {
-    /// The node handled a message. `sent` is the time at which the successful transmission began.
-    #[non_exhaustive]
-    Message { from: NodeId, kind: u8, sent: f64 },
-    /// One of the node's timers fired.
-    #[non_exhaustive]
-    Timer { id: String },
-    /// The node's connection to `peer` was refused or reset, or timed out.
-    #[non_exhaustive]
-    Disconnect { peer: NodeId },
-    /// The command with this index ran.
-    #[non_exhaustive]
-    Command { index: u32 },
-    /// The cause lies outside the node, as when the leader that it follows has stepped down.
-    Elsewhere,
-}
-
-/// How many nodes have the tracked update or belief (`yes`), are partway there (`doubt`), and are asked (`total`), from
-/// time `at` on.
-#[derive(Clone, Copy, Debug, PartialEq, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
-#[non_exhaustive]
-pub struct AnswerCount {
-    pub at: f64,
-    pub yes: u32,
-    pub doubt: u32,
-    pub total: u32,
-}
-
 impl Trigger {
-    pub(super) fn of(input: Input<Cow<'_, str>>) -> Self {
+    pub(crate) fn of(input: Input<Cow<'_, str>>) -> Self {
         match input {
             Input::Message(Envelope { from, kind, sent }) => Self::Message { from, kind, sent: micros(sent) },
             Input::Timer(label) => Self::Timer { id: timer_id(&label) },
@@ -106,27 +32,9 @@ impl Trigger {
     }
 }
 
-impl AnswerRecord {
-    /// Returns the record with only the last count of each round, and without `initial` and `changes`.
-    /// If the protocol has no rounds, only the latest count is left.
-    pub fn by_round(mut self) -> Self {
-        self.skip(self.changes.len());
-        let round_of = |count: &AnswerCount| self.round.map(|round| ((count.at - self.start) / round).ceil());
-        let rounds = self.counts.chunk_by(|a, b| round_of(a) == round_of(b));
-        Self { counts: rounds.filter_map(<[_]>::last).copied().collect(), initial: Vec::new(), ..self }
-    }
-
-    fn skip(&mut self, changes: usize) {
-        for change in self.changes.drain(..changes.min(self.changes.len())) {
-            self.initial[change.node.index()] = change.answer;
-            self.skipped += 1;
-        }
-    }
-}
-
 /// Writes an [`AnswerRecord`] of bounded size.
 #[derive(Clone)]
-pub(super) struct RecordWriter {
+pub(crate) struct RecordWriter {
     record: AnswerRecord,
     /// At most [`COUNTS_PER_ROUND`] counts are kept in a period of this length.
     period: Duration,

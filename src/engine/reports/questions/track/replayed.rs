@@ -1,28 +1,28 @@
 //! When a recording of real nodes is replayed, finds its client writes, and what caused each recorded state change.
 
-use super::raise::{self, Raised};
-use super::record::Trigger;
-use super::topic::Topic;
-use super::{QuestionAction, spread};
 use crate::engine::reports::micros;
+use crate::engine::reports::questions::action::raised::{Raised, raised};
+use crate::engine::reports::questions::check::spread;
+use crate::engine::reports::questions::model::topic::Topic;
+use crate::engine::reports::questions::report::{QuestionAction, Trigger};
 use crate::engine::reports::world::World;
 use crate::protocol::{Means, NodeId, Note};
 use crate::report::Origin;
 use crate::sim::inspect::monitor::Activity;
 
 /// Returns what to track for a client's write that a handler has replayed, and an id that no command has.
-pub(super) fn write(world: &dyn World, activity: &Activity<'_>) -> Option<(i32, Raised)> {
+pub(crate) fn write(world: &dyn World, activity: &Activity<'_>) -> Option<(i32, Raised)> {
     activity.notes.iter().rev().find_map(|(node, note)| {
         let Note::Learned { update, means: Means::Own, .. } = *note else { return None };
         (world.note_origin(*node, note)? == Origin::Client).then(|| {
-            let raised = raise::raised(world, QuestionAction::Inject, vec![*node], Topic::Updates(vec![update]));
+            let raised = raised(world, QuestionAction::Inject, vec![*node], Topic::Updates(vec![update]));
             (-1 - world.tally().order().len() as i32, raised)
         })
     })
 }
 
 /// Returns the cause that the recording gives for a change at a node. `member` is the node whose status changed.
-pub(super) fn trigger(
+pub(crate) fn trigger(
     world: &dyn World,
     activity: &Activity<'_>,
     topic: &Topic,

@@ -7,7 +7,7 @@ use crate::time::{Duration, Instant};
 const MAX_ROUNDS: usize = 200;
 
 #[derive(Clone)]
-pub(super) struct RoundErrors {
+pub(crate) struct RoundErrors {
     start: Instant,
     pub round: Duration,
     /// Each node's error after its latest handler.

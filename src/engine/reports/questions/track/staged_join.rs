@@ -1,8 +1,9 @@
 //! Handles joins that are staged while committed transfers are in progress, which stalls them until the next commit.
 
-use super::raise::Raised;
-use super::sides::Sides;
-use super::{QuestionAction, Waiting, staged_leave};
+use crate::engine::reports::questions::action::raised::Raised;
+use crate::engine::reports::questions::check::staged_leave;
+use crate::engine::reports::questions::model::sides::Sides;
+use crate::engine::reports::questions::report::{QuestionAction, Waiting};
 use crate::engine::reports::world::World;
 use crate::protocol::NodeId;
 use crate::report::Intent;

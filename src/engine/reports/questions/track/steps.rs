@@ -1,8 +1,8 @@
 //! Picks the milestones after an action, such as the first suspicion, from the notes that nodes emit.
 
-use super::raise::Raised;
-use super::{QuestionKind, QuestionStep, StepId};
 use crate::engine::reports::micros;
+use crate::engine::reports::questions::action::raised::Raised;
+use crate::engine::reports::questions::report::{QuestionKind, QuestionStep, StepId};
 use crate::engine::reports::world::World;
 use crate::protocol::{Belief, NodeId, Note};
 

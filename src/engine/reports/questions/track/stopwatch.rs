@@ -1,8 +1,8 @@
 //! Times how long the cluster takes to converge after an action, allowing for convergence that is lost again soon
 //! afterward.
 
-use super::Relapse;
 use crate::engine::reports::micros;
+use crate::engine::reports::questions::report::Relapse;
 use crate::time::Instant;
 
 /// The maximum number of relapses (periods in which convergence was lost again) to keep. The oldest are dropped.

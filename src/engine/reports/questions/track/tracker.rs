@@ -1,10 +1,12 @@
-//! Updates a [question](super) incrementally: after each handler, it checks only the node that ran the handler.
+//! Updates a [question](super::super) incrementally: after each handler, it checks only the node that ran it.
 
-use super::sides::Sides;
-use super::store::Watch;
-use super::survey::Survey;
-use super::topic::{Outlook, Poll, Topic};
-use super::{NodeAnswer, membership, spread};
+use crate::engine::reports::questions::check::store::Watch;
+use crate::engine::reports::questions::check::survey::Survey;
+use crate::engine::reports::questions::check::{self, membership, spread};
+use crate::engine::reports::questions::model::poll::{Outlook, Poll};
+use crate::engine::reports::questions::model::sides::Sides;
+use crate::engine::reports::questions::model::topic::Topic;
+use crate::engine::reports::questions::report::NodeAnswer;
 use crate::engine::reports::world::World;
 use crate::protocol::{Means, NodeId, Note, Update};
 use crate::report::Leadership;
@@ -47,7 +49,7 @@ impl Tracker {
             let poll = membership::ask(topic, world, sides, &survey);
             return (Self::Beliefs(survey), poll);
         }
-        let poll = topic.poll(world, sides);
+        let poll = check::poll(topic, world, sides);
         let servers = || Vec::from_iter(world.nodes().filter_map(|node| Some((node, world.leadership(node)?))));
         let tracker = match topic {
             Topic::Updates(_) | Topic::Held { .. } => match servers() {
@@ -151,7 +153,7 @@ impl Tracker {
             Self::Average(_) => spread::judge_average(world, sides, poll.clone()),
             Self::Beliefs(survey) => membership::judge(topic, world, sides, survey, poll.clone()),
             Self::Shards(_, Some(_)) => poll.clone(),
-            _ => topic.poll(world, sides),
+            _ => check::poll(topic, world, sides),
         }
     }
 }
