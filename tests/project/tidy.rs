@@ -4,6 +4,8 @@
 //! cover clocks, files, threads, global RNGs, containers with a random iteration order, and float functions whose last
 //! bit differs between native and wasm builds (for `ln`, on 7% of inputs).
 
+#[path = "tidy/layers.rs"]
+mod layers;
 #[path = "tidy/outline.rs"]
 mod outline;
 

@@ -91,6 +91,9 @@ impl<'a> Visit<'a> for Outline {
         visit::visit_path(self, path);
     }
 
+    /// Skips the path in a visibility such as `pub(super)`, which imports nothing.
+    fn visit_visibility(&mut self, _: &'a syn::Visibility) {}
+
     /// Visits the arguments of a macro such as `format!`, if they parse as expressions.
     fn visit_macro(&mut self, call: &'a syn::Macro) {
         type Expressions = syn::punctuated::Punctuated<syn::Expr, syn::Token![,]>;
