@@ -39,7 +39,7 @@ pub(crate) fn waiting(topic: &Topic, world: &dyn World, sides: &Sides, poll: &Po
         Topic::Back(_) | Topic::Members => is_reunion_blocked(topic, world, sides, poll),
         Topic::Leader => is_election_blocked(world, sides),
         Topic::Service(_) => usual == Waiting::Rejoin && is_refusing_node_cut_off(world, sides, poll),
-        _ => false,
+        Topic::Average | Topic::Dead(_) | Topic::Left { .. } | Topic::Split => false,
     };
     if is_blocked { Waiting::Heal } else { Waiting::Detour }
 }

@@ -70,7 +70,8 @@ impl Tracker {
             Topic::Write(write) => {
                 Self::Replicas(write.parts(world).iter().map(|part| Watch::new(world, sides, part)).collect())
             }
-            _ => Self::Idle,
+            // A membership topic gets here only if it has no survey, because its subjects are paused or down.
+            Topic::Dead(_) | Topic::Left { .. } | Topic::Back(_) | Topic::Split | Topic::Members => Self::Idle,
         };
         (tracker, poll)
     }
