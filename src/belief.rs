@@ -55,6 +55,17 @@ pub struct Countdown {
 impl Belief {
     /// The states in which an observer still treats a node as a live member.
     pub(crate) const MEMBER: [Self; 2] = [Self::Alive, Self::Suspect];
+
+    /// Returns the word for this status in recordings and reports, such as `alive`.
+    pub(crate) fn word(self) -> &'static str {
+        match self {
+            Self::Unknown => "unknown",
+            Self::Alive => "alive",
+            Self::Suspect => "suspect",
+            Self::Dead => "dead",
+            Self::Left => "left",
+        }
+    }
 }
 
 impl Opinion {

@@ -181,7 +181,7 @@ impl Call {
             Evidence::Believes(belief) => Some(nodes(self.subjects(belief))),
             Evidence::BeliefChanged => {
                 let (_, belief) = self.first_belief()?;
-                Some(LineValue::new("belief", self.subjects(belief), vec![belief_name(belief).into()], &[]))
+                Some(LineValue::new("belief", self.subjects(belief), vec![belief.word().into()], &[]))
             }
             Evidence::TookOver => Some(LineValue::new("from", vec![self.predecessor()?], Vec::new(), &[])),
             Evidence::Changed(variable) | Evidence::Increased(variable) => self.change(variable),
@@ -261,14 +261,4 @@ fn named<'a>(variables: &'a [Variable], name: &str) -> impl Iterator<Item = &'a 
 
 fn nodes(nodes: Vec<NodeId>) -> LineValue {
     LineValue::new("nodes", nodes, Vec::new(), &[])
-}
-
-pub(super) fn belief_name(belief: Belief) -> &'static str {
-    match belief {
-        Belief::Unknown => "unknown",
-        Belief::Alive => "alive",
-        Belief::Suspect => "suspect",
-        Belief::Dead => "dead",
-        Belief::Left => "left",
-    }
 }

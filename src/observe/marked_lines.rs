@@ -4,7 +4,7 @@
 //! a statement are therefore split into passes, and only one pass is kept, so that two branches of one `if` are never
 //! highlighted together.
 
-use super::call::{LineValue, Namer, belief_name};
+use super::call::{LineValue, Namer};
 use crate::protocol::{Mark, Marked, NodeId};
 use crate::report::listing::{Line, Relation};
 
@@ -90,7 +90,7 @@ impl Hit {
             },
             (Some(Marked::Change(old, new)), _) if old == new => value("change", &[], &[new]),
             (Some(Marked::Change(old, new)), _) => value("change", &[], &[old, new]),
-            (Some(Marked::Belief(belief)), _) => value("belief", &[belief_name(belief)], &[]),
+            (Some(Marked::Belief(belief)), _) => value("belief", &[belief.word()], &[]),
             (Some(Marked::Flag(flag)), _) => value("flag", &[if flag { "True" } else { "False" }], &[]),
             _ => return Some(value("nodes", &[], &[])).filter(|value| !value.nodes.is_empty()),
         })

@@ -9,7 +9,7 @@ use crate::observe::event::Event;
 use crate::observe::recorder::Recorder;
 use crate::observe::tracer::Tracer;
 use crate::observe::{Flight, Observer, Tally};
-use crate::protocol::{Alarm, Deed, Knowledge, MessageKind, NodeId, Note, Protocol, Ring, Update, View, Wire};
+use crate::protocol::{Alarm, Deed, Knowledge, MessageKind, Needs, NodeId, Note, Protocol, Ring, Update, View, Wire};
 use crate::report::listing::Listing;
 use crate::report::{Caption, Card, Detector, Fact, Merkle, Progress, Reading, Row};
 use crate::report::{CommandPhase, Direction, Intent, Leadership, Origin, PendingLeave, ReplyKind};
@@ -141,6 +141,11 @@ impl dyn World + '_ {
     /// Returns whether a node is neither down nor paused.
     pub fn is_running(&self, node: NodeId) -> bool {
         self.truth(node) == Truth::Running
+    }
+
+    /// Returns whether the protocol-specific command with this name makes nodes join the cluster.
+    pub fn is_join(&self, command: &str) -> bool {
+        self.deeds().iter().any(|deed| deed.name == command && deed.needs == Needs::Newcomers)
     }
 
     /// Returns the run's recorder.

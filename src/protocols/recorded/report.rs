@@ -24,13 +24,7 @@ fn word(note: &Note) -> Option<String> {
 
 /// Returns the word for `belief` in a recording, such as `alive`.
 pub fn belief_word(belief: Belief) -> &'static str {
-    match belief {
-        Belief::Unknown => "unknown",
-        Belief::Alive => "alive",
-        Belief::Suspect => "suspect",
-        Belief::Dead => "dead",
-        Belief::Left => "left",
-    }
+    belief.word()
 }
 
 /// Formats a `sends` line: a message of the given kind and size in bytes, sent to `to` and carrying the updates

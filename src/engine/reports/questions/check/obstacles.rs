@@ -6,7 +6,7 @@ use crate::engine::reports::questions::model::sides::Sides;
 use crate::engine::reports::questions::report::{Gap, Waiting};
 use crate::engine::reports::world::World;
 use crate::lab::facts::is_member;
-use crate::protocol::{Belief, Needs, NodeId, Update};
+use crate::protocol::{Belief, NodeId, Update};
 use crate::report::Reason;
 use crate::sim::command::Command;
 use std::cell::LazyCell;
@@ -232,9 +232,8 @@ fn extract_reachable(start: NodeId, nodes: &mut Vec<NodeId>, leads: &dyn Fn(Node
 /// Returns the nodes that `node` was last told to join through, if any were named.
 fn join_contacts(world: &dyn World, node: NodeId) -> Option<Vec<NodeId>> {
     let names = |nodes| world.selected(nodes, false).contains(&node);
-    let is_join = |name: &str| world.deeds().iter().any(|deed| deed.name == name && deed.needs == Needs::Newcomers);
     let latest = world.commands()[..world.acted()].iter().rev().find_map(|timed| match &timed.command {
-        Command::Own(own) if is_join(&own.deed) && names(&own.nodes) => Some(own.others.as_ref()),
+        Command::Own(own) if world.is_join(&own.deed) && names(&own.nodes) => Some(own.others.as_ref()),
         Command::Restart(nodes, ..) if names(nodes) => Some(None),
         _ => None,
     });

@@ -21,7 +21,7 @@ use crate::engine::reports::questions::report::{
 };
 use crate::engine::reports::world::World;
 use crate::engine::reports::{Truth, micros};
-use crate::protocol::{Belief, Needs, NodeId};
+use crate::protocol::{Belief, NodeId};
 use crate::report::Reason;
 use crate::sim::command::Command;
 use crate::sim::command::growth::is_add_node;
@@ -406,8 +406,7 @@ impl Question {
 
 /// Returns whether a node that was recently told to join may still be connecting.
 fn is_joining(world: &dyn World) -> bool {
-    let is_join = |name: &str| world.deeds().iter().any(|deed| deed.name == name && deed.needs == Needs::Newcomers);
     let acted = world.commands()[..world.acted()].iter().rev();
     let mut recent = acted.take_while(|timed| world.now() < timed.at + JOIN_TIMEOUT).map(|timed| &timed.command);
-    recent.any(|command| is_add_node(command) || matches!(command, Command::Own(own) if is_join(&own.deed)))
+    recent.any(|command| is_add_node(command) || matches!(command, Command::Own(own) if world.is_join(&own.deed)))
 }
