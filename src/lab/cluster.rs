@@ -20,7 +20,7 @@ pub(crate) trait Cluster {
     fn is_up(&self, node: NodeId) -> bool;
     fn is_frozen(&self, node: NodeId) -> bool;
     fn cuts(&self) -> Option<&Cuts>;
-    fn knows(&self, node: NodeId, update: Update) -> bool;
+    fn knowledge(&self, node: NodeId, update: Update) -> Knowledge;
     fn recipients(&self, update: Update) -> Option<Vec<NodeId>>;
     fn telling_in_flight(&self) -> bool;
     fn has_spread_ended(&self) -> bool;
@@ -28,7 +28,7 @@ pub(crate) trait Cluster {
     fn census(&self) -> Option<Cow<'_, Census>>;
     fn belief(&self, observer: NodeId, subject: NodeId) -> Belief;
     fn monitors(&self, observer: NodeId, subject: NodeId) -> bool;
-    fn sharded_ring(&self) -> Option<Ring>;
+    fn ring(&self) -> Option<Ring>;
     fn ranges(&self, node: NodeId) -> Vec<(Range, bool)>;
     fn service(&self, running: &[NodeId]) -> Option<Service>;
     fn accepts_clients(&self, node: NodeId) -> bool;
@@ -47,6 +47,14 @@ pub(crate) trait Cluster {
     /// Returns whether `node` exists yet. Nodes can be added during a run.
     fn has_node(&self, node: NodeId) -> bool {
         node.number() <= self.settings().nodes
+    }
+
+    fn knows(&self, node: NodeId, update: Update) -> bool {
+        self.knowledge(node, update) != Knowledge::Susceptible
+    }
+
+    fn sharded_ring(&self) -> Option<Ring> {
+        self.ring().filter(|ring| ring.has_shards)
     }
 
     fn has_shards(&self) -> bool {
@@ -89,8 +97,8 @@ impl<P: Protocol, O: Observer> Cluster for Simulation<P, O> {
         self.cuts()
     }
 
-    fn knows(&self, node: NodeId, update: Update) -> bool {
-        self.knowledge(node, update) != Knowledge::Susceptible
+    fn knowledge(&self, node: NodeId, update: Update) -> Knowledge {
+        self.knowledge(node, update)
     }
 
     fn recipients(&self, update: Update) -> Option<Vec<NodeId>> {
@@ -122,8 +130,8 @@ impl<P: Protocol, O: Observer> Cluster for Simulation<P, O> {
         self.protocol().reporter().monitors(observer, subject, self.topology())
     }
 
-    fn sharded_ring(&self) -> Option<Ring> {
-        self.protocol().ring().filter(|ring| ring.has_shards)
+    fn ring(&self) -> Option<Ring> {
+        self.protocol().ring()
     }
 
     fn ranges(&self, node: NodeId) -> Vec<(Range, bool)> {

@@ -9,14 +9,14 @@ use crate::observe::event::Event;
 use crate::observe::recorder::Recorder;
 use crate::observe::tracer::Tracer;
 use crate::observe::{Flight, Observer, Tally};
-use crate::protocol::{Alarm, Deed, Knowledge, MessageKind, Needs, NodeId, Note, Protocol, Ring, Update, View, Wire};
+use crate::protocol::{Alarm, Deed, MessageKind, Needs, NodeId, Note, Protocol, Update, View, Wire};
 use crate::report::listing::Listing;
 use crate::report::{Caption, Card, Detector, Fact, Merkle, Progress, Reading, Row};
 use crate::report::{CommandPhase, Direction, Intent, Leadership, Origin, PendingLeave, ReplyKind};
-use crate::sim::Simulation;
 use crate::sim::command::dropping::Target;
 use crate::sim::command::{Selection, Timed};
 use crate::sim::inspect::exchanges::ExchangeSteps;
+use crate::sim::{self, Simulation};
 use crate::time::{Duration, Instant};
 use crate::topology::Topology;
 use std::any::Any;
@@ -41,88 +41,180 @@ impl Sent {
 /// A callback that receives a sent message, and a function that builds the message's card.
 type SendVisitor<'a> = dyn FnMut(Sent, &dyn Fn() -> Card) + 'a;
 
-/// The methods of [`Simulation`] and [`Reporter`](crate::protocol::Reporter) that reports use.
+/// The methods of [`Simulation`] and [`Reporter`](crate::protocol::Reporter) that reports use. Those that the lab
+/// needs too are in [`Cluster`].
 pub(crate) trait World: Cluster {
-    fn interval(&self) -> Duration;
-    fn topology(&self) -> &Topology;
-    fn observer(&self) -> &dyn Any;
-    fn monitor(&self) -> Option<&dyn Any>;
-    fn detection_time(&self) -> Duration;
-    fn gossip_interval(&self) -> Option<Duration>;
-    fn group(&self, node: NodeId) -> usize;
-    fn is_arriving(&self, counts: &dyn Fn(NodeId, NodeId) -> bool) -> bool;
-    fn commands(&self) -> &[Timed];
-    fn acted(&self) -> usize;
-    fn udp_blocks(&self) -> &[(Vec<NodeId>, Vec<NodeId>)];
-    fn stalls(&self, limit: usize) -> Vec<Stall>;
-    fn is_queued(&self, from: NodeId, to: NodeId, sent: Instant, kind: u8) -> bool;
-    fn ending(&self, until: Until) -> Option<Ending>;
+    // The protocol's fixed properties.
+
     fn kinds(&self) -> Cow<'_, [MessageKind<'_>]>;
-    fn short_name(&self, update: Update) -> Option<String>;
-    fn facts(&self, node: NodeId) -> Vec<Fact>;
-    fn truth(&self, node: NodeId) -> Truth;
-    fn fault(&self, node: NodeId) -> Option<&str>;
-    fn wall_clock(&self, node: NodeId) -> Instant;
-    fn countdowns(&self, observer: NodeId) -> Vec<Countdown>;
-    fn alarms(&self, node: NodeId) -> Vec<(Instant, Alarm<'_>)>;
-    fn progress(&self, node: NodeId) -> Progress;
-    fn note_origin(&self, node: NodeId, note: &Note) -> Option<Origin>;
-    fn links(&self, node: NodeId) -> Vec<(NodeId, bool)>;
-    fn state(&self, node: NodeId) -> Card;
-    fn member_version(&self, node: NodeId, member: NodeId) -> Option<u32>;
-    fn generation(&self, node: NodeId, member: NodeId) -> Option<u32>;
-    fn captions(&self) -> &'static [Caption];
-    fn detector(&self) -> Option<Detector>;
-    fn reading(&self, observer: NodeId, subject: NodeId) -> Option<Reading>;
-    fn keys(&self, node: NodeId) -> Vec<String>;
-    fn merkle(&self, node: NodeId, peer: NodeId, key: &str) -> Option<Merkle>;
-    fn tree_repairs(&self) -> &'static [&'static str];
-    fn listings(&self) -> &'static [Listing];
-    fn loses_everything(&self) -> bool;
+    /// Returns the protocol-specific commands.
     fn deeds(&self) -> Cow<'_, [Deed<'_>]>;
-    fn selected(&self, selection: &Selection, only_up: bool) -> Vec<NodeId>;
-    fn leadership(&self, node: NodeId) -> Option<Leadership>;
+    fn captions(&self) -> &'static [Caption];
+    /// Returns the protocol's pseudocode.
+    fn listings(&self) -> &'static [Listing];
+    /// Returns the plural noun for an update's recipients or an election's voters, such as "servers".
     fn noun(&self) -> &'static str;
-    fn hub(&self) -> Option<NodeId>;
-    fn is_undelivered(&self, counts: &dyn Fn(NodeId, NodeId, bool) -> bool) -> bool;
-    fn command_phase(&self, node: NodeId, intent: Intent, subject: NodeId) -> Option<CommandPhase>;
-    fn pending_leave(&self, node: NodeId, subject: NodeId) -> Option<PendingLeave>;
-    fn missing_source(&self, node: NodeId) -> Option<NodeId>;
-    fn lists_as_joining(&self, node: NodeId, member: NodeId) -> bool;
+
+    // Commands.
+
+    /// Returns all commands, both executed and pending.
+    fn commands(&self) -> &[Timed];
+    /// Returns how many of the commands have run.
+    fn acted(&self) -> usize;
+    /// Returns the nodes in `selection`, using the same random draws as the latest command.
+    fn selected(&self, selection: &Selection, only_up: bool) -> Vec<NodeId>;
+    /// Returns the purpose of a protocol-specific command, such as a leave or a failover.
+    fn intent(&self, command: &str) -> Option<Intent>;
+    /// Returns what a node's `reply` to a protocol-specific command means.
     fn reply_kind(&self, command: &str, reply: &str) -> ReplyKind;
-    fn may_drop(&self, target: &Target<'_>) -> bool;
-    fn is_removal(&self, update: Update) -> bool;
-    fn transfer_blockers(&self, node: NodeId) -> Vec<NodeId>;
+    /// Returns how far a staged leave or a manual failover of `subject` has progressed, as `node` sees it.
+    fn command_phase(&self, node: NodeId, intent: Intent, subject: NodeId) -> Option<CommandPhase>;
+    /// Returns the sender and receiver of an undelivered message that forwards a command with this purpose.
     fn forwarded_command(&self, intent: Intent) -> Option<(NodeId, NodeId)>;
+    /// Returns whether a `drop` command may match a message.
+    fn may_drop(&self, target: &Target<'_>) -> bool;
+
+    // One node's process and state.
+
+    /// Returns whether a node is running, paused or crashed.
+    fn truth(&self, node: NodeId) -> Truth;
+    /// Returns the error message of a node that crashed itself.
+    fn fault(&self, node: NodeId) -> Option<&str>;
+    /// Returns whether a node still has commands or connection events that were held while it was paused.
     fn has_held_input(&self, node: NodeId) -> bool;
-    fn is_reactive(&self) -> bool;
-    fn relays(&self) -> bool;
-    fn needs_live_writer(&self) -> bool;
-    fn is_infective(&self, node: NodeId, update: Update) -> bool;
+    fn wall_clock(&self, node: NodeId) -> Instant;
+    /// Returns a node's pending timers with their due times. Searches the whole event queue.
+    fn alarms(&self, node: NodeId) -> Vec<(Instant, Alarm<'_>)>;
+    /// Returns the timeouts that a node is waiting for, and the replies or votes that it is counting.
+    fn progress(&self, node: NodeId) -> Progress;
+    fn state(&self, node: NodeId) -> Card;
+    /// Returns a node's rows in the inspector.
+    fn facts(&self, node: NodeId) -> Vec<Fact>;
+    /// Returns the index of the protocol-defined group that a node belongs to.
+    fn group(&self, node: NodeId) -> usize;
+    /// Returns a node's election state, or `None` if it takes no part in elections.
+    fn leadership(&self, node: NodeId) -> Option<Leadership>;
+
+    // The network, and the messages in it.
+
+    fn topology(&self) -> &Topology;
+    /// Returns the groups of senders and receivers between which UDP is blocked.
+    fn udp_blocks(&self) -> &[(Vec<NodeId>, Vec<NodeId>)];
+    /// Returns whether the network loses every packet.
+    fn loses_everything(&self) -> bool;
+    /// Returns up to `limit` connections whose messages are waiting because of a blocked link.
+    fn stalls(&self, limit: usize) -> Vec<Stall>;
+    /// Returns whether a message that satisfies `counts(sender, receiver)` is scheduled to arrive.
+    fn is_arriving(&self, counts: &dyn Fn(NodeId, NodeId) -> bool) -> bool;
+    /// Returns whether any undelivered message satisfies `counts(sender, receiver, carries_update)`, even one that
+    /// waits in a TCP connection or an inbox.
+    fn is_undelivered(&self, counts: &dyn Fn(NodeId, NodeId, bool) -> bool) -> bool;
+    /// Returns whether a TCP stream still holds this particular message.
+    fn is_queued(&self, from: NodeId, to: NodeId, sent: Instant, kind: u8) -> bool;
+
+    // Updates, and how they spread.
+
+    /// Returns an update's text, name or letter, or `None` if it has no name and was not written in this run.
+    fn short_name(&self, update: Update) -> Option<String>;
+    fn is_removal(&self, update: Update) -> bool;
+    /// Returns the length of a round, or `None` unless updates spread by periodic gossip.
+    fn gossip_interval(&self) -> Option<Duration>;
+    /// Returns which way updates travel when a node contacts a neighbor.
     fn direction(&self) -> Direction;
-    fn ring(&self) -> Option<Ring>;
-    fn contact_of(&self, node: NodeId) -> Option<NodeId>;
+    /// Returns the node through which every update must pass, if there is one.
+    fn hub(&self) -> Option<NodeId>;
+    /// Returns whether nodes pass on updates that others wrote.
+    fn relays(&self) -> bool;
+    /// Returns whether a node forwards an update only while it considers the writer alive.
+    fn needs_live_writer(&self) -> bool;
+    /// Returns whether nodes send only in response to a message or a command.
+    fn is_reactive(&self) -> bool;
+    /// Returns whether a node that lacks an update when spreading stops will never get it.
     fn is_silence_final(&self) -> bool;
+    /// Returns a node's peers in the broadcast tree, each with `true` for eager push.
+    fn links(&self, node: NodeId) -> Vec<(NodeId, bool)>;
+    /// Returns the names of the message kinds that repair a broadcast tree.
+    fn tree_repairs(&self) -> &'static [&'static str];
+
+    // Failure detection.
+
+    fn detector(&self) -> Option<Detector>;
+    /// Returns an estimated upper bound on the time until all nodes notice a fault.
+    fn detection_time(&self) -> Duration;
+    /// Returns the state of `observer`'s failure detector for `subject`.
+    fn reading(&self, observer: NodeId, subject: NodeId) -> Option<Reading>;
+    /// Returns a node's pending suspicion timeouts.
+    fn countdowns(&self, observer: NodeId) -> Vec<Countdown>;
+    /// Returns `member`'s incarnation or heartbeat counter, as known to `node`.
+    fn member_version(&self, node: NodeId, member: NodeId) -> Option<u32>;
+    /// Returns the latest start of `member` that `node` has heard of, if the protocol numbers each start.
+    fn generation(&self, node: NodeId, member: NodeId) -> Option<u32>;
+
+    // Joining, leaving and reconnecting.
+
+    /// Returns the node through which an added node joined.
+    fn contact_of(&self, node: NodeId) -> Option<NodeId>;
+    /// Returns whether `node` still considers `member` to be joining, if that keeps other nodes from joining.
+    fn lists_as_joining(&self, node: NodeId, member: NodeId) -> bool;
+    /// Returns the member from which a joining node has requested data without success.
+    fn missing_source(&self, node: NodeId) -> Option<NodeId>;
+    /// Returns the nodes whose uncommitted joins hold up data transfers, if `node` plans the ring's changes.
+    fn transfer_blockers(&self, node: NodeId) -> Vec<NodeId>;
+    /// Returns what the committed leave of `subject` is still waiting for, as `node` sees it.
+    fn pending_leave(&self, node: NodeId, subject: NodeId) -> Option<PendingLeave>;
+    /// Returns whether a node may still contact members that it has declared dead or forgotten.
     fn reconnects(&self, node: NodeId) -> bool;
+    /// Returns whether a node that [`reconnects`](Self::reconnects) may contact this particular peer.
     fn dials(&self, node: NodeId, peer: NodeId) -> bool;
+    /// Returns whether `node` accepts gossip from `sender`, or `None` if the protocol accepts it from unknown nodes.
     fn trusts_gossip(&self, node: NodeId, sender: NodeId) -> Option<bool>;
+
+    // Stored data and clients.
+
+    fn keys(&self, node: NodeId) -> Vec<String>;
+    /// Returns the Merkle tree that `node` would compare with `peer` to repair `key`.
+    fn merkle(&self, node: NodeId, peer: NodeId, key: &str) -> Option<Merkle>;
+    /// Returns whether a client is waiting for this node to answer a query other than a store's read or write.
     #[cfg(feature = "cli")]
     fn has_pending_query(&self, node: NodeId) -> bool;
-    fn intent(&self, command: &str) -> Option<Intent>;
+
+    // Advancing a run.
+
+    /// Replaces the list of commands. The new list must start with those that have already run.
     fn plan(&mut self, commands: &[Timed]);
+    /// Advances to `until`, stopping early after about `max_events`. Returns the number of events processed.
     fn advance(&mut self, until: Instant, max_events: u64) -> u64;
+    /// Runs the next event or command that is due by `until`. Returns `false` if there is none.
     fn happen(&mut self, until: Instant) -> bool;
+    /// Returns why the run could end now under the condition `until`, ignoring any commands still to come.
+    fn ending(&self, until: Until) -> Option<Ending>;
+
+    // Observing and tracing a run.
+
+    fn observer(&self) -> &dyn Any;
+    fn monitor(&self) -> Option<&dyn Any>;
     fn tracer(&self) -> Option<&Tracer>;
+    /// Returns the original cause of a `note` from the node's latest handler, in a recording of real nodes.
+    fn note_origin(&self, node: NodeId, note: &Note) -> Option<Origin>;
+    /// Returns whether the run may have anti-entropy exchanges, and is small enough to trace them.
     fn can_trace_exchanges(&self) -> bool;
     fn trace_exchanges(&mut self);
+    /// Returns the events and exchange messages since the last call.
     fn take_exchange_trace(&mut self) -> (Vec<Rc<Event>>, ExchangeSteps);
+    /// Keeps a copy of every message sent from now on, including those that will be lost.
     fn capture_sends(&mut self);
+    /// Passes each captured message to `visit`, and then discards it.
     fn drain_sends(&mut self, visit: &mut SendVisitor<'_>);
 }
 
 impl dyn World + '_ {
     pub fn nodes(&self) -> impl Iterator<Item = NodeId> + use<> {
         (1..=self.settings().nodes).map(NodeId::new)
+    }
+
+    /// Returns the `interval` setting, or 1 second if the protocol has none.
+    pub fn interval(&self) -> Duration {
+        sim::interval(self.settings())
     }
 
     /// Returns whether this copy of a run is an earlier state of `present`, on the same branch of its history.
@@ -170,73 +262,63 @@ impl dyn World + '_ {
 }
 
 impl<P: Protocol, O: Observer> World for Simulation<P, O> {
-    fn interval(&self) -> Duration {
-        self.interval()
+    // The protocol's fixed properties.
+
+    fn kinds(&self) -> Cow<'_, [MessageKind<'_>]> {
+        self.protocol().messages()
     }
 
-    fn topology(&self) -> &Topology {
-        self.topology()
+    fn deeds(&self) -> Cow<'_, [Deed<'_>]> {
+        self.protocol().deeds()
     }
 
-    fn observer(&self) -> &dyn Any {
-        self.observer()
+    fn captions(&self) -> &'static [Caption] {
+        self.protocol().reporter().captions()
     }
 
-    fn monitor(&self) -> Option<&dyn Any> {
-        self.monitor().map(|monitor| monitor as &dyn Any)
+    fn listings(&self) -> &'static [Listing] {
+        self.protocol().reporter().listings()
     }
 
-    fn detection_time(&self) -> Duration {
-        DetectionTime::of(self.protocol().reporter(), self.settings()).all
+    fn noun(&self) -> &'static str {
+        self.protocol().reporter().noun()
     }
 
-    fn gossip_interval(&self) -> Option<Duration> {
-        self.protocol().reporter().gossip_interval(self.settings())
-    }
-
-    fn group(&self, node: NodeId) -> usize {
-        self.group(node)
-    }
-
-    fn is_arriving(&self, counts: &dyn Fn(NodeId, NodeId) -> bool) -> bool {
-        self.is_arriving(counts)
-    }
+    // Commands.
 
     fn commands(&self) -> &[Timed] {
         self.commands()
-    }
-
-    fn udp_blocks(&self) -> &[(Vec<NodeId>, Vec<NodeId>)] {
-        self.udp_blocks()
-    }
-
-    fn stalls(&self, limit: usize) -> Vec<Stall> {
-        self.stalls(limit)
-    }
-
-    fn is_queued(&self, from: NodeId, to: NodeId, sent: Instant, kind: u8) -> bool {
-        self.is_queued(from, to, sent, kind)
     }
 
     fn acted(&self) -> usize {
         self.acted()
     }
 
-    fn ending(&self, until: Until) -> Option<Ending> {
-        lab::ending_for(self, until, self.observer().watched().unwrap_or_default())
+    fn selected(&self, selection: &Selection, only_up: bool) -> Vec<NodeId> {
+        self.selected(selection, only_up)
     }
 
-    fn kinds(&self) -> Cow<'_, [MessageKind<'_>]> {
-        self.protocol().messages()
+    fn intent(&self, command: &str) -> Option<Intent> {
+        self.protocol().reporter().intent(command)
     }
 
-    fn short_name(&self, update: Update) -> Option<String> {
-        self.short_name(update)
+    fn reply_kind(&self, command: &str, reply: &str) -> ReplyKind {
+        self.protocol().reporter().reply_kind(command, reply)
     }
 
-    fn facts(&self, node: NodeId) -> Vec<Fact> {
-        self.protocol().reporter().facts(self.node(node))
+    fn command_phase(&self, node: NodeId, intent: Intent, subject: NodeId) -> Option<CommandPhase> {
+        self.protocol().reporter().command_phase(self.node(node), intent, subject)
     }
+
+    fn forwarded_command(&self, intent: Intent) -> Option<(NodeId, NodeId)> {
+        self.forwarded_command(intent)
+    }
+
+    fn may_drop(&self, target: &Target<'_>) -> bool {
+        self.may_drop(target)
+    }
+
+    // One node's process and state.
 
     fn truth(&self, node: NodeId) -> Truth {
         match (self.is_up(node), self.is_frozen(node)) {
@@ -250,33 +332,131 @@ impl<P: Protocol, O: Observer> World for Simulation<P, O> {
         self.fault(node)
     }
 
-    fn wall_clock(&self, node: NodeId) -> Instant {
-        self.clocks(node).wall
+    fn has_held_input(&self, node: NodeId) -> bool {
+        self.has_held_input(node)
     }
 
-    fn countdowns(&self, observer: NodeId) -> Vec<Countdown> {
-        self.countdowns(observer)
+    fn wall_clock(&self, node: NodeId) -> Instant {
+        self.clocks(node).wall
     }
 
     fn alarms(&self, node: NodeId) -> Vec<(Instant, Alarm<'_>)> {
         self.timers(node)
     }
 
-    fn note_origin(&self, node: NodeId, note: &Note) -> Option<Origin> {
-        self.protocol().reporter().note_origin(self.node(node), note)
-    }
-
     fn progress(&self, node: NodeId) -> Progress {
         self.protocol().reporter().progress(self.node(node), self.clocks(node))
+    }
+
+    fn state(&self, node: NodeId) -> Card {
+        let (protocol, node) = (self.protocol(), self.node(node));
+        protocol.reporter().state(node).unwrap_or_else(|| default_state(protocol.view(node)))
+    }
+
+    fn facts(&self, node: NodeId) -> Vec<Fact> {
+        self.protocol().reporter().facts(self.node(node))
+    }
+
+    fn group(&self, node: NodeId) -> usize {
+        self.group(node)
+    }
+
+    fn leadership(&self, node: NodeId) -> Option<Leadership> {
+        self.protocol().reporter().leadership(self.node(node))
+    }
+
+    // The network, and the messages in it.
+
+    fn topology(&self) -> &Topology {
+        self.topology()
+    }
+
+    fn udp_blocks(&self) -> &[(Vec<NodeId>, Vec<NodeId>)] {
+        self.udp_blocks()
+    }
+
+    fn loses_everything(&self) -> bool {
+        self.loses_everything()
+    }
+
+    fn stalls(&self, limit: usize) -> Vec<Stall> {
+        self.stalls(limit)
+    }
+
+    fn is_arriving(&self, counts: &dyn Fn(NodeId, NodeId) -> bool) -> bool {
+        self.is_arriving(counts)
+    }
+
+    fn is_undelivered(&self, counts: &dyn Fn(NodeId, NodeId, bool) -> bool) -> bool {
+        self.is_undelivered(counts)
+    }
+
+    fn is_queued(&self, from: NodeId, to: NodeId, sent: Instant, kind: u8) -> bool {
+        self.is_queued(from, to, sent, kind)
+    }
+
+    // Updates, and how they spread.
+
+    fn short_name(&self, update: Update) -> Option<String> {
+        self.short_name(update)
+    }
+
+    fn is_removal(&self, update: Update) -> bool {
+        self.is_removal(update)
+    }
+
+    fn gossip_interval(&self) -> Option<Duration> {
+        self.protocol().reporter().gossip_interval(self.settings())
+    }
+
+    fn direction(&self) -> Direction {
+        self.protocol().reporter().direction(self.settings())
+    }
+
+    fn hub(&self) -> Option<NodeId> {
+        self.protocol().reporter().hub()
+    }
+
+    fn relays(&self) -> bool {
+        self.protocol().reporter().relays()
+    }
+
+    fn needs_live_writer(&self) -> bool {
+        self.protocol().reporter().needs_live_writer()
+    }
+
+    fn is_reactive(&self) -> bool {
+        self.protocol().reporter().is_reactive()
+    }
+
+    fn is_silence_final(&self) -> bool {
+        self.protocol().silence().is_final
     }
 
     fn links(&self, node: NodeId) -> Vec<(NodeId, bool)> {
         self.links(node)
     }
 
-    fn state(&self, node: NodeId) -> Card {
-        let (protocol, node) = (self.protocol(), self.node(node));
-        protocol.reporter().state(node).unwrap_or_else(|| default_state(protocol.view(node)))
+    fn tree_repairs(&self) -> &'static [&'static str] {
+        self.protocol().reporter().tree_repairs()
+    }
+
+    // Failure detection.
+
+    fn detector(&self) -> Option<Detector> {
+        self.protocol().reporter().detector()
+    }
+
+    fn detection_time(&self) -> Duration {
+        DetectionTime::of(self.protocol().reporter(), self.settings()).all
+    }
+
+    fn reading(&self, observer: NodeId, subject: NodeId) -> Option<Reading> {
+        self.protocol().reporter().reading(self.node(observer), subject, self.clocks(observer))
+    }
+
+    fn countdowns(&self, observer: NodeId) -> Vec<Countdown> {
+        self.countdowns(observer)
     }
 
     fn member_version(&self, node: NodeId, member: NodeId) -> Option<u32> {
@@ -290,137 +470,26 @@ impl<P: Protocol, O: Observer> World for Simulation<P, O> {
         self.protocol().reporter().generation(node, self.node(node), member)
     }
 
-    fn captions(&self) -> &'static [Caption] {
-        self.protocol().reporter().captions()
-    }
+    // Joining, leaving and reconnecting.
 
-    fn detector(&self) -> Option<Detector> {
-        self.protocol().reporter().detector()
-    }
-
-    fn reading(&self, observer: NodeId, subject: NodeId) -> Option<Reading> {
-        self.protocol().reporter().reading(self.node(observer), subject, self.clocks(observer))
-    }
-
-    fn keys(&self, node: NodeId) -> Vec<String> {
-        self.protocol().reporter().keys(self.node(node))
-    }
-
-    fn merkle(&self, node: NodeId, peer: NodeId, key: &str) -> Option<Merkle> {
-        self.protocol().reporter().merkle(self.node(node), self.commons(), peer, key)
-    }
-
-    fn tree_repairs(&self) -> &'static [&'static str] {
-        self.protocol().reporter().tree_repairs()
-    }
-
-    fn listings(&self) -> &'static [Listing] {
-        self.protocol().reporter().listings()
-    }
-
-    fn loses_everything(&self) -> bool {
-        self.loses_everything()
-    }
-
-    fn deeds(&self) -> Cow<'_, [Deed<'_>]> {
-        self.protocol().deeds()
-    }
-
-    fn selected(&self, selection: &Selection, only_up: bool) -> Vec<NodeId> {
-        self.selected(selection, only_up)
-    }
-
-    fn leadership(&self, node: NodeId) -> Option<Leadership> {
-        self.protocol().reporter().leadership(self.node(node))
-    }
-
-    fn is_undelivered(&self, counts: &dyn Fn(NodeId, NodeId, bool) -> bool) -> bool {
-        self.is_undelivered(counts)
-    }
-
-    fn command_phase(&self, node: NodeId, intent: Intent, subject: NodeId) -> Option<CommandPhase> {
-        self.protocol().reporter().command_phase(self.node(node), intent, subject)
-    }
-
-    fn pending_leave(&self, node: NodeId, subject: NodeId) -> Option<PendingLeave> {
-        self.protocol().reporter().pending_leave(self.node(node), subject)
-    }
-
-    fn missing_source(&self, node: NodeId) -> Option<NodeId> {
-        self.protocol().reporter().missing_source(self.node(node))
+    fn contact_of(&self, node: NodeId) -> Option<NodeId> {
+        self.contact_of(node)
     }
 
     fn lists_as_joining(&self, node: NodeId, member: NodeId) -> bool {
         self.protocol().reporter().lists_as_joining(self.node(node), self.commons(), member)
     }
 
-    fn reply_kind(&self, command: &str, reply: &str) -> ReplyKind {
-        self.protocol().reporter().reply_kind(command, reply)
-    }
-
-    fn may_drop(&self, target: &Target<'_>) -> bool {
-        self.may_drop(target)
-    }
-
-    fn is_removal(&self, update: Update) -> bool {
-        self.is_removal(update)
+    fn missing_source(&self, node: NodeId) -> Option<NodeId> {
+        self.protocol().reporter().missing_source(self.node(node))
     }
 
     fn transfer_blockers(&self, node: NodeId) -> Vec<NodeId> {
         self.protocol().reporter().transfer_blockers(self.node(node))
     }
 
-    fn forwarded_command(&self, intent: Intent) -> Option<(NodeId, NodeId)> {
-        self.forwarded_command(intent)
-    }
-
-    fn has_held_input(&self, node: NodeId) -> bool {
-        self.has_held_input(node)
-    }
-
-    fn is_reactive(&self) -> bool {
-        self.protocol().reporter().is_reactive()
-    }
-
-    fn relays(&self) -> bool {
-        self.protocol().reporter().relays()
-    }
-
-    fn needs_live_writer(&self) -> bool {
-        self.protocol().reporter().needs_live_writer()
-    }
-
-    fn is_infective(&self, node: NodeId, update: Update) -> bool {
-        self.knowledge(node, update) == Knowledge::Infective
-    }
-
-    fn direction(&self) -> Direction {
-        self.protocol().reporter().direction(self.settings())
-    }
-
-    fn ring(&self) -> Option<Ring> {
-        self.protocol().ring()
-    }
-
-    fn contact_of(&self, node: NodeId) -> Option<NodeId> {
-        self.contact_of(node)
-    }
-
-    fn is_silence_final(&self) -> bool {
-        self.protocol().silence().is_final
-    }
-
-    fn hub(&self) -> Option<NodeId> {
-        self.protocol().reporter().hub()
-    }
-
-    fn noun(&self) -> &'static str {
-        self.protocol().reporter().noun()
-    }
-
-    #[cfg(feature = "cli")]
-    fn has_pending_query(&self, node: NodeId) -> bool {
-        self.protocol().reporter().has_pending_query(self.node(node))
+    fn pending_leave(&self, node: NodeId, subject: NodeId) -> Option<PendingLeave> {
+        self.protocol().reporter().pending_leave(self.node(node), subject)
     }
 
     fn reconnects(&self, node: NodeId) -> bool {
@@ -435,9 +504,22 @@ impl<P: Protocol, O: Observer> World for Simulation<P, O> {
         self.protocol().reporter().trusts_gossip(self.node(node), self.node(sender), self.commons())
     }
 
-    fn intent(&self, command: &str) -> Option<Intent> {
-        self.protocol().reporter().intent(command)
+    // Stored data and clients.
+
+    fn keys(&self, node: NodeId) -> Vec<String> {
+        self.protocol().reporter().keys(self.node(node))
     }
+
+    fn merkle(&self, node: NodeId, peer: NodeId, key: &str) -> Option<Merkle> {
+        self.protocol().reporter().merkle(self.node(node), self.commons(), peer, key)
+    }
+
+    #[cfg(feature = "cli")]
+    fn has_pending_query(&self, node: NodeId) -> bool {
+        self.protocol().reporter().has_pending_query(self.node(node))
+    }
+
+    // Advancing a run.
 
     fn plan(&mut self, commands: &[Timed]) {
         self.plan(commands.to_vec());
@@ -451,8 +533,26 @@ impl<P: Protocol, O: Observer> World for Simulation<P, O> {
         self.happen(until)
     }
 
+    fn ending(&self, until: Until) -> Option<Ending> {
+        lab::ending_for(self, until, self.observer().watched().unwrap_or_default())
+    }
+
+    // Observing and tracing a run.
+
+    fn observer(&self) -> &dyn Any {
+        self.observer()
+    }
+
+    fn monitor(&self) -> Option<&dyn Any> {
+        self.monitor().map(|monitor| monitor as &dyn Any)
+    }
+
     fn tracer(&self) -> Option<&Tracer> {
         self.tracer()
+    }
+
+    fn note_origin(&self, node: NodeId, note: &Note) -> Option<Origin> {
+        self.protocol().reporter().note_origin(self.node(node), note)
     }
 
     fn can_trace_exchanges(&self) -> bool {

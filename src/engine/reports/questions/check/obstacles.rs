@@ -6,7 +6,7 @@ use crate::engine::reports::questions::model::sides::Sides;
 use crate::engine::reports::questions::report::{Gap, Waiting};
 use crate::engine::reports::world::World;
 use crate::lab::facts::is_member;
-use crate::protocol::{Belief, NodeId, Update};
+use crate::protocol::{Belief, Knowledge, NodeId, Update};
 use crate::report::Reason;
 use crate::sim::command::Command;
 use std::cell::LazyCell;
@@ -26,7 +26,9 @@ pub(super) fn of_update(world: &dyn World, sides: &Sides, update: Update, poll: 
     // until it is confirmed.
     let awaits_upload = only_target.is_some_and(|hub| world.is_running(hub));
     let is_source = |node| match awaits_upload {
-        true => node == update.subject && world.knows(node, update) || world.is_infective(node, update),
+        true => {
+            node == update.subject && world.knows(node, update) || world.knowledge(node, update) == Knowledge::Infective
+        }
         false => only_source.is_none_or(|only| only == node) && world.knows(node, update),
     };
     // A node ignores what others say about its own heartbeat, and so about its own updates.
