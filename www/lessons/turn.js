@@ -1,4 +1,5 @@
 /** “Your turn”: a finished lesson hands over the controls, and keeps its task and the next lesson on screen. */
+import { isTouchDevice } from '../ui/pointer.js';
 import { showViews } from '../views/stage-views.js';
 import { words } from '../words/words.js';
 import { filled, wordsOf } from './takes.js';
@@ -133,7 +134,7 @@ export class Turn {
  * @param {Track} track
  */
 export function taskWords(track) {
-  const device = Number(globalThis.matchMedia?.('(pointer: coarse)').matches ?? false);
+  const device = Number(isTouchDevice());
   const { click, openCard } = words.lesson.gestures;
   return track.words(filled(wordsOf(track.lesson).next, { click: click[device], openCard: openCard[device] }));
 }
