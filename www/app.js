@@ -51,6 +51,7 @@ import { callCrashed, translated, words } from './words/words.js';
  * @property {() => Record<string, unknown>} [remember]  The part's state as JSON, under its name, to save with the run.
  * @property {(state: Record<string, any>) => void} [recall]  Receives that state when the saved run is opened again.
  * @property {() => void} [restyle]  Another theme or text size.
+ * @property {() => void} [captionChanged]  A new caption is about to be fitted into its line.
  * @property {() => string} [headline]  A caption that replaces even the activity's; '' = nothing to say.
  * @property {() => string} [sentence]  A caption that replaces the run's own, if the activity has none.
  * @property {(press: import('./ui/keys.js').KeyPress) => boolean} [key]  Whether it took the key.
@@ -182,6 +183,11 @@ export class App {
   userActed() {
     this.session.userActed();
     for (const { acted } of this.#parts) acted?.();
+  }
+
+  /** Tells the parts that there is a new caption. */
+  captionChanged() {
+    for (const { captionChanged } of this.#parts) captionChanged?.();
   }
 
   /** Does what a key or a button stands for. @param {import('./actions/names.js').ActionName} name @param {any[]} args */

@@ -47,7 +47,7 @@ export function writers(app) {
  * Returns the selected nodes that fit. Without any, returns a random one, from the first list that has one.
  * @param {App} app
  * @param {StateTest} fits
- * @param {number[][]} [preferred]
+ * @param {(readonly number[])[]} [preferred]
  */
 export function targets(app, fits, preferred = []) {
   const chosen = fitting(app, app.view.chosen, fits);
@@ -72,12 +72,13 @@ function masters(app) {
 export const primaries = (app) => (app.protocol.ring ? masters(app) : (app.run.shown.questions?.leaders ?? []));
 
 /**
- * Returns the nodes for Kill. With nothing selected, prefers a replica of the key on screen, a leader or a master.
+ * Returns the nodes for Kill. With nothing selected, prefers the node that the caption points at, and then a replica of
+ * the key on screen, a leader or a master.
  * @param {App} app
  */
 export function victims(app) {
   const replicas = app.run.shown.questions?.questions.find(({ store }) => store)?.store?.replicas ?? [];
-  return targets(app, isUp, [replicas, primaries(app), masters(app)]);
+  return targets(app, isUp, [app.captioned, replicas, primaries(app), masters(app)]);
 }
 
 /**

@@ -195,6 +195,7 @@ export class Sentence {
     if (this.#due > 0 && this.#due < SETTLED) return frameLoop.wake();
     const room = `${innerWidth} ${innerHeight} ${text.replace(/\d/g, '0')}`;
     if (before !== text) this.#show(text, isAnother, text === scene.text ? scene.topic : undefined);
+    if (isAnother) app.captionChanged();
     app.session.activity.markCaption?.(this.#host);
     if (this.#room !== room) this.#fit();
     this.#room = room;

@@ -32,6 +32,25 @@ test('the opening offers the rule once an update has spread, and the rule opens 
   await expect(code(page)).toHaveCount(0);
 });
 
+test('no caption changes its size or wraps anew when the offer appears', async ({ page }) => {
+  await speedUpClock(page);
+  await page.goto('index.html');
+  await page.locator('.deck .proposed').waitFor();
+  const looks = await page.locator('#sentence').evaluateHandle((caption) => {
+    const seen = {};
+    new MutationObserver(() => {
+      const { padding, fontSize } = getComputedStyle(caption);
+      seen[caption.textContent] ??= new Set();
+      seen[caption.textContent].add(`${padding} ${fontSize}`);
+    }).observe(document.body, { subtree: true, childList: true, attributes: true });
+    return seen;
+  });
+  await press(page, 'Inject');
+  await expect(page.getByRole('button', { name: showRule })).toBeVisible();
+  await expect(page.locator('#sentence')).toHaveText(words.story.killIt(4, 'pizza', 3));
+  expect(await looks.evaluate((seen) => Object.keys(seen).filter((text) => seen[text].size > 1))).toEqual([]);
+});
+
 test('the Code tab follows the timeline, a node and a listing', async ({ page }) => {
   await speedUpClock(page);
   await openRun(page, 'protocol swim\nnodes 5\nat 0s kill 3');

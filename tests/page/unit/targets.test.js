@@ -36,3 +36,15 @@ test('a store’s write and a join avoid paused nodes too', async () => {
   await CLUSTER.join.act(cluster, [6]);
   assert.deepEqual(cluster.commands, ['join 6 via 2']);
 });
+
+test('Kill takes the node that the caption points at, unless it is down or another is selected', async () => {
+  for (const [scenario, chosen, expected] of [
+    ['nodes 50', [], 'kill 3'],
+    ['nodes 50', [2], 'kill 2'],
+    ['nodes 4; at 1s kill 1-3', [], 'kill 4'],
+  ]) {
+    const page = { ...pageAt(scenario, chosen), captioned: [3] };
+    await CLUSTER.kill.act(page);
+    assert.deepEqual(page.commands, [expected], scenario);
+  }
+});

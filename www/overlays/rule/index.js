@@ -28,6 +28,17 @@ export default (app) => {
     showViews(app, 'rule', node ? { views: [{ kind: 'code', node }], stage: STAGE_SHARE } : null);
   }
 
+  function paint() {
+    if (node) follow(isOffered() ? app.view.selected || Math.min(node, app.run.shown.nodes) : 0);
+    // The results of What if and Compare need the room that the view would take.
+    const hasRoom = node > 0 || !app.session.modes.has('what-if', 'compare');
+    const isShown = isOffered() && hasRoom && allows('showRule');
+    if (isShown) render(button(app, 'showRule', { look: 'plain' }), host);
+    if (isShown !== host.hidden) return;
+    host.hidden = !isShown;
+    app.restyle();
+  }
+
   return {
     actions: {
       showRule: {
@@ -50,16 +61,11 @@ export default (app) => {
       hasSpread = rule?.hasSpread ?? false;
       follow(rule?.node ?? 0);
     },
-    paint() {
+    paint,
+    // The offer takes room from the caption, so it comes with a new one. One that is being read would wrap anew.
+    captionChanged() {
       hasSpread ||= Boolean(app.scene?.spread);
-      if (node) follow(isOffered() ? app.view.selected || Math.min(node, app.run.shown.nodes) : 0);
-      // The results of What if and Compare need the room that the view would take.
-      const hasRoom = node > 0 || !app.session.modes.has('what-if', 'compare');
-      const isShown = isOffered() && hasRoom && allows('showRule');
-      if (isShown) render(button(app, 'showRule', { look: 'plain' }), host);
-      if (isShown !== host.hidden) return;
-      host.hidden = !isShown;
-      app.restyle();
+      paint();
     },
   };
 };
