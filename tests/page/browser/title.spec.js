@@ -30,7 +30,7 @@ test('each choice starts a run, and is one step in the history @journey', async 
   }
 });
 
-test('two clicks show the doubling, the next size recalls it, and latency still matters', async ({ page }) => {
+test('two clicks show the doubling, the next size recalls it, and rounds have no latency', async ({ page }) => {
   await speedUpClock(page);
   await page.goto('index.html');
   await choose(page, '50');
@@ -43,11 +43,13 @@ test('two clicks show the doubling, the next size recalls it, and latency still 
   await expect(opener(page)).toContainText('50 nodes');
   await page.keyboard.press(',');
   const latency = page.getByLabel('Latency', { exact: true }).filter({ visible: true });
-  await latency.fill('3s');
-  await latency.press('Enter');
+  await expect(latency).toBeDisabled();
+  await expect(latency).toHaveValue('');
+  await page.locator('#what-if-nodes').fill('4');
+  await page.keyboard.press('Enter');
   await expect(page.getByText(words.whatIf.usesTimers)).toBeVisible();
-  await expect(page.locator('#sentence')).toContainText('the spread takes longer');
-  await expect(page.getByRole('list', { name: words.how.steps })).toContainText('Round 0: 1 node');
+  await expect(latency).toBeEnabled();
+  await expect(latency).toHaveValue('700–900 ms');
 });
 
 for (const nodes of [4, 6, 12]) {

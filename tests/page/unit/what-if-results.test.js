@@ -87,6 +87,14 @@ test('a spread that dies out sooner is no gain', async () => {
   assert.ok(mainFindings(findings).every(({ asked }) => asked.id !== 'last-delivery'));
 });
 
+test('a faster spread is a gain if most runs still reach everyone', async () => {
+  const settings = 'set stop sends; set k 8; set clock rounds; set loss 70%; set mode pull';
+  const { caption, findings } = await answer(`nodes 12; ${settings}; at 1s inject 1`, 'mode', 'push-pull');
+  assert.ok(findings.find(({ asked }) => asked.id === 'missed').after.some(({ value }) => value > 0));
+  assert.ok(caption.includes(words.whatIf.measures['last-delivery'].less), caption);
+  assert.doesNotMatch(caption, /dies out/);
+});
+
 test('medians that are far apart are not called about the same, and a median of zero hides nothing', () => {
   const results = (values) => values.map((value) => ({ kind: 'value', value, reason: null, from: 0, at: 0 }));
   const findingOf = (before, after) => ({

@@ -11,7 +11,7 @@ import { readable, stepped, written } from './values.js';
 /** @param {Event} event */
 const inputOf = ({ target }) => /** @type {HTMLInputElement} */ (target);
 /** @param {Field} field */
-const isDisabled = ({ name, cosmetic }) => !cosmetic && isLocked(name);
+const isDisabled = ({ name, cosmetic, isIgnored }) => isIgnored || (!cosmetic && isLocked(name));
 /** @param {Field} field */
 const idOf = ({ name, scope = 'set' }) => `${scope}-${name}`;
 /** @param {string} value */

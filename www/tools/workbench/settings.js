@@ -24,6 +24,7 @@ import { lastSet } from './marks.js';
  * @property {string} [scope] Keeps its id apart from that of the same field elsewhere on the page.
  * @property {string} [placeholder]
  * @property {boolean} [cosmetic] Changes only the view, so a link cannot lock it.
+ * @property {boolean} [isIgnored] Whether the run ignores the setting, which disables the field.
  * @property {string} problem  Why the engine refuses it; '' = it does not.
  * @property {string} [note] Shown under the field while there is no problem.
  * @property {string} group

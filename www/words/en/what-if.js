@@ -196,6 +196,10 @@ export const whatIf = {
     sends
       ? `Nodes now stop after ${sends} sends, which suits this mesh.`
       : 'Nodes now never stop sending, or the rumor could die out.',
+  noLatency: {
+    placeholder: 'none',
+    help: 'In synchronous rounds, messages take no time. To use a latency, set Clock to timers in the workbench.',
+  },
   usesRounds: 'Both runs now use synchronous rounds, which ignore latency.',
   usesTimers: 'Both runs now use timers instead of synchronous rounds, which ignore latency.',
   updated: 'This older run now uses the current model.',

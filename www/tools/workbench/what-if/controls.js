@@ -26,6 +26,8 @@ const BLANK = { help: '', choices: [], problem: '', group: '', scope: 'what-if' 
 const MAX_SEGMENTS = 3;
 /** These come first in every protocol, so that they keep their places. */
 const COMMON = ['nodes', 'loss', 'latency'];
+/** Under these clocks, messages take no time. */
+const ROUND_BASED_CLOCKS = ['rounds', 'sweep'];
 
 /**
  * Returns the fields of a setup, with the values that it begins with and those that each can step through.
@@ -77,9 +79,12 @@ export function mainFields({ run, protocol, setup, catalog }) {
   });
   const knobs = { ...setup.knobs, ...Object.fromEntries(commanded) };
   const hasGrown = run.shown.nodes > Number(setup.nodes);
-  return controlsOf(catalog, { ...setup, knobs }, protocol).map((field) =>
-    field.name === 'nodes' && hasGrown ? { ...field, label: words.whatIf.initialNodes } : field,
-  );
+  return controlsOf(catalog, { ...setup, knobs }, protocol).map((field) => {
+    // The field keeps its place, or the step from four nodes to five would move “+” from under the pointer.
+    if (field.name === 'latency' && ROUND_BASED_CLOCKS.includes(knobs.clock))
+      return { ...field, ...words.whatIf.noLatency, value: '', isIgnored: true };
+    return field.name === 'nodes' && hasGrown ? { ...field, label: words.whatIf.initialNodes } : field;
+  });
 }
 
 /**
@@ -150,7 +155,7 @@ export function valueLabel({ choices }, value) {
 }
 
 /** @param {Field} field */
-export const isAdjustable = ({ name }) => !isLocked(name);
+export const isAdjustable = ({ name, isIgnored }) => !isIgnored && !isLocked(name);
 
 /**
  * Returns the value after a field's own, and after the last the first, because a remote has only one key for it.

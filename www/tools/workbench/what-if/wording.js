@@ -330,8 +330,8 @@ function claimOf(finding) {
 }
 
 /**
- * Whether a shorter time is only a symptom of failure, and so no gain: a spread ends sooner because it dies out, or a
- * bad network has had the node declared dead before its crash.
+ * Whether a shorter time is only a symptom of failure, and so no gain: a spread ends sooner because it dies out in most
+ * runs, or a bad network has had the node declared dead before its crash.
  * @param {Compared} finding
  * @param {Compared[]} findings
  */
@@ -343,7 +343,8 @@ export function isSymptom({ asked, comparison }, findings) {
   }
   if (asked.id !== 'last-delivery' || comparison.verdict !== 'less' || !missed) return false;
   const total = (/** @type {Measured[]} */ results) => results.reduce((sum, { value }) => sum + (value ?? 0), 0);
-  return total(missed.after) > total(missed.before);
+  const incomplete = missed.after.filter(({ value }) => value).length;
+  return incomplete > missed.after.length / 2 && total(missed.after) > total(missed.before);
 }
 
 /**
