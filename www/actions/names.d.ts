@@ -69,6 +69,7 @@ type ViewAction =
   | 'card'
   | 'inspect'
   | 'showState'
+  | 'showCluster'
   | 'selectMessage'
   | 'letGo'
   | 'why'

@@ -139,6 +139,7 @@ export default {
     workbench: ['Workbench', 'show settings, views, statistics, and the log'],
     program: ['Write a node', 'write your own node in Python'],
     lessons: ['Lessons', 'open the list of lessons'],
+    showCluster: ['Back to the cluster', 'close this view'],
     letGo: ['Stop following', 'stop following this message'],
     compare: ['Compare', 'compare two runs side by side'],
     cluster: ['My cluster', 'simulate your own cluster’s configuration'],

@@ -48,7 +48,7 @@ for (const text of [1, 1.5]) {
           await page.setViewportSize({ width, height });
           await expect.poll(() => page.evaluate(faults), `${width}×${height}, workbench ${opens}, presenter ${presents}`).toEqual([]);
         }
-        await page.keyboard.press('s');
+        await page.keyboard.press(presents ? ',' : 's');
       }
       await page.keyboard.press('p');
     }

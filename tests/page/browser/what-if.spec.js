@@ -127,6 +127,27 @@ test('a remote opens the row, changes a setting, undoes it and closes the row', 
   await expect(row(page)).toBeHidden();
 });
 
+test('in Present, Workbench opens the workbench, and a click or the remote leaves a view', async ({ page }) => {
+  await openRun(page, RUMOR, '?present');
+  const back = button(page, words.actions.showCluster[0]);
+  async function pressByRemote() {
+    await page.keyboard.press('F5');
+    await expect(row(page)).toBeVisible();
+    await selectByRemote(page, back);
+    await page.keyboard.press('PageDown');
+  }
+  for (const leave of [() => back.click(), pressByRemote]) {
+    await press(page, words.actions.workbench[0]);
+    await page.locator('#tab-state').click();
+    await expect(page.locator('#stage')).toBeHidden();
+    await expect(back).toHaveCount(0);
+    await page.keyboard.press('p');
+    await leave();
+    await expect(page.locator('html[data-presenter] #stage')).toBeVisible();
+    await expect(back).toHaveCount(0);
+  }
+});
+
 test('a skipped command is named, a refused value leaves the run alone, and Undo restores it', async ({ page }) => {
   await openRun(page, `${RUMOR}\nat 0s kill 7`);
   await page.keyboard.press(',');
@@ -211,7 +232,7 @@ test('closing the row cancels the runs', async ({ page }) => {
 
 test('a link can lock a setting, or leave What if out @sampled', async ({ page }) => {
   await openRun(page, RUMOR, '?lock=fanout,mode&present');
-  await page.keyboard.press('s');
+  await page.keyboard.press(',');
   await expect(field(page, 'fanout')).toBeDisabled();
   await expect(row(page).getByRole('radio').first()).toBeDisabled();
   await expect(field(page, 'loss')).toBeEnabled();

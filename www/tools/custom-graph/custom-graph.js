@@ -32,8 +32,6 @@ export async function offerCustom(app) {
   const obstacle = editorObstacle(app);
   if (obstacle) return app.notice.show(obstacle, [{ label: say.open, act: () => pickEdgeList(app) }]);
   app.notice.clear();
-  // Present hides the tabs, so there would be no way back to the stage.
-  if (app.session.modes.has('presenter')) await app.press('presenter');
   await app.press('editLinks');
 }
 

@@ -2,9 +2,10 @@
 import { anotherSeed, isSeedFixed } from '../../session/seed.js';
 import { csv, logText, textFile } from '../../ui/files.js';
 import { OnDemand } from '../../ui/on-demand.js';
+import { shownViews } from '../../views/stage-views.js';
 import { words } from '../../words/words.js';
 import { DEEDS, ownDeeds } from './deeds.js';
-import { isOpen, toggle, wasOpen } from './open.js';
+import { isVisible, toggle, wasOpen } from './open.js';
 import { Settings } from './settings.js';
 
 /** @import { App, Hooks } from '../../app.js' */
@@ -38,6 +39,12 @@ async function newRun(app, settings, start) {
   if (app.setup.seed === seed && app.setup.protocol === setup.protocol) session.previousRun = previous;
 }
 
+/**
+ * Returns whether a tab's view has the stage's place while Present hides the tabs.
+ * @param {App} app
+ */
+const presentsTab = ({ session }) => session.modes.has('presenter') && shownViews()?.tab !== undefined;
+
 /** @type {import('../../app.js').Part} */
 export default (app) => {
   const settings = new Settings(app);
@@ -59,7 +66,7 @@ export default (app) => {
         keys: ['s'],
         needs: 'nothing',
         place: 'wide',
-        on: isOpen,
+        on: isVisible,
         act: () => workbench.load().then(() => toggle(app)),
       },
       /** Looks inside the selected node, or at the followed message, which gets a caption even while this is closed. */
@@ -68,6 +75,7 @@ export default (app) => {
         act: async (_, opens = true) => (opens || app.run.tracked) && (await workbench.load()).inspect(opens),
       },
       showState: { needs: 'picture', act: (_, node) => workbench.value?.showState(node) },
+      showCluster: { needs: 'picture', can: presentsTab, act: () => workbench.value?.showCluster() },
       toggleLink: { commands: true, act: async (_, a, b) => (await workbench.load()).toggleLink(a, b) },
       editLinks: { needs: 'picture', act: async () => (await workbench.load()).editLinks() },
       applySettings: { act: () => start() },

@@ -6,8 +6,12 @@ const KEY = 'gossip-workshop.workbench';
 /** @param {import('../../app.js').App} app */
 export const isOpen = (app) => app.session.modes.has('workbench');
 
+/** Present hides the columns of an open workbench. @param {import('../../app.js').App} app */
+export const isVisible = (app) => isOpen(app) && !app.session.modes.has('presenter');
+
 /** For a look inside it opens, but that is no wish for the next visit. @param {import('../../app.js').App} app @param {boolean} open */
 export function show(app, open) {
+  if (open && app.session.modes.has('presenter')) app.press('presenter');
   if (open === isOpen(app)) return;
   app.session.modes.set('workbench', open);
   app.restyle();
@@ -15,10 +19,8 @@ export function show(app, open) {
 
 /** @param {import('../../app.js').App} app */
 export function toggle(app) {
-  // Present has no room for the columns, so its settings are those of What if.
-  if (app.session.modes.has('presenter')) return app.press('whatIf');
   app.userActed();
-  show(app, !isOpen(app));
+  show(app, !isVisible(app));
   browserStorage.set(KEY, isOpen(app) ? 'open' : 'closed');
 }
 

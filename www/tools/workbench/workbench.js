@@ -40,6 +40,7 @@ export class Workbench {
   #right = el('aside', { className: 'details' }, this.#detail, this.#chart);
   #sheetButtons = el('div', { className: 'group' });
   #number = el('p', { className: 'count' });
+  #wayBack = el('div', { className: 'way-back' });
   #settings;
   #log;
   #beliefs;
@@ -68,7 +69,7 @@ export class Workbench {
     const time = el('section', { id: 'timeline', className: 'timeline', 'aria-label': words.workbench.time });
     app.region('side').append(this.#side);
     app.region('side').after(this.#right);
-    app.region('foot').append(el('div', { className: 'workbench' }, this.#number, time, this.#sheetButtons));
+    app.region('foot').append(this.#wayBack, el('div', { className: 'workbench' }, this.#number, time, this.#sheetButtons));
     for (const column of [this.#side, this.#detail]) column.addEventListener('mousedown', keepFocus);
     this.#spread = new SpreadView(app);
     this.#tabs = new Tabs(app, this.#spread);
@@ -103,6 +104,10 @@ export class Workbench {
    */
   toggleLink(a, b) {
     return this.#tabs.toggleLink(a, b);
+  }
+
+  showCluster() {
+    this.#tabs.select('cluster');
   }
 
   /** Opens the Topology tab on the network's own links. */
@@ -189,6 +194,7 @@ export class Workbench {
     const active = isOpen(this.#app) && !this.#app.session.modes.has('lesson', 'writing', 'embed');
     if (active) this.#tabs.paint();
     else this.#tabs.hide();
+    render(this.#app.gate.can('showCluster') ? button(this.#app, 'showCluster') : nothing, this.#wayBack);
     const hidden = !active || this.#sheet !== 'events' || this.#tabs.selected === 'chart';
     this.#chart.toggleAttribute('hidden', hidden);
     if (hidden) return this.#chartHost.show([]);

@@ -153,14 +153,14 @@ export class Row {
       ...names.slice(0, split),
       ...available(PANEL_ACTIONS),
       ...names.slice(split),
-      ...available(['resultDetails', ...SEARCH_ACTIONS, 'undoChange', 'title', 'closeWhatIf']),
+      ...available(['resultDetails', ...SEARCH_ACTIONS, 'undoChange', 'showCluster', 'title', 'closeWhatIf']),
     ];
   }
 
-  /** The panel's button disappears when it is pressed, so the selection returns to the setting. */
+  /** Some buttons disappear when they are pressed, so the selection returns to the setting. */
   #pressSelected() {
     const action = /** @type {import('../../../actions/names.js').ActionName} */ (this.selected);
-    if (PANEL_ACTIONS.includes(action)) this.selected = this.#experiment.change?.name ?? '';
+    if ([...PANEL_ACTIONS, 'showCluster'].includes(action)) this.selected = this.#experiment.change?.name ?? '';
     if (SEARCH_ACTIONS.includes(action)) this.selected = action === 'findFailure' ? 'startSearch' : '';
     if (action === 'title') this.#app.press('title', true);
     else this.#app.press(action);
