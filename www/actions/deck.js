@@ -68,8 +68,11 @@ export class Deck {
     const { playing } = app.run;
     const look = playing ? 'reserved' : '';
     const label = steadyLabel(named(app, 'play')[0], [words.actions.play[0], words.actions.pause[0]]);
+    // An embedded page has no More menu.
+    const hasReplay = app.session.modes.has('embed') && app.session.isIn('free') && app.gate.placeOf('replay');
     return html`${button(app, 'play', { text: html`${picture(playing ? 'pause' : 'play')}${label}` })}
       ${button(app, 'back', { icon: true, look })}${button(app, 'step', { icon: true, look })}
+      ${hasReplay ? button(app, 'replay') : nothing}
       ${button(app, 'newRun', { look: app.gate.actions.newRun.due?.(app) ? 'primary' : '' })}`;
   }
 

@@ -216,6 +216,28 @@ test('on a course site, a click gives the frame the keys, and a blocked download
   await expect(inside.getByRole('textbox', { name: /\.gossip$/ })).toHaveValue(/^nodes 9$/m);
 });
 
+test('on a course site, a run plays from its start, or else opens paused and can be replayed', async ({ page }) => {
+  await openRun(page, 'nodes 7\nat 1s kill 2');
+  await expect(status(page)).toContainText(words.status.down(1));
+  const fromStart = await snippet(page, 'site');
+  await page.getByLabel(words.share.fromStart).uncheck();
+  const paused = await page.getByLabel(words.share.frame).inputValue();
+  const inside = embedIn(page);
+  await page.goto('www/dist/built.js');
+  // Out of view, the run waits where it opened.
+  await page.setContent(`<div style="height: 110vh"></div>${fromStart}`);
+  await expect(status(inside)).toContainText(words.status.down(0));
+  await page.locator('iframe').scrollIntoViewIfNeeded();
+  await expect(status(inside)).toContainText(words.status.down(1));
+  await expect(inside.locator('[data-action=play]')).toHaveAccessibleName('Pause');
+
+  await page.setContent(paused);
+  await expect(status(inside)).toContainText(words.status.down(1));
+  await expect(inside.locator('[data-action=play]')).toHaveAccessibleName('Play');
+  await press(inside, words.actions.replay[0]);
+  await expect(inside.locator('[data-action=play]')).toHaveAccessibleName('Pause');
+});
+
 test('the page starts in a frame without a size, survives tiny ones, and then draws', async ({ page, baseURL }) => {
   const address = linkTo('gossip 4\nprotocol rumor\nnodes 9\nat 0s inject 1\n', '', PAGE);
   await page.goto('www/dist/built.js');

@@ -10,7 +10,7 @@ import { slideSnippet } from './snippets.js';
  * @typedef {object} Subject
  * @property {string} link For a website; empty if it would be too long.
  * @property {string} hash
- * @property {string} [startHash] For a run: the same run, playing from its start.
+ * @property {boolean} isRun Whether it is a run, which can play from its start.
  * @property {import('./shape.js').Shape} shape
  * @property {string} fileName
  * @property {string[]} images
@@ -22,7 +22,7 @@ const PAGE_FILE = 'gossip-workshop.html';
 export class Embed {
   /** @type {(typeof TARGETS)[number]} */
   #target = 'site';
-  #playsFromStart = true;
+  playsFromStart = true;
   #redraw;
 
   /** @param {() => void} redraw */
@@ -44,15 +44,14 @@ export class Embed {
     const target = this.#target;
     // A lesson's images travel in a copy of the page, which then needs a name of its own.
     const file = subject.images.length > 0 ? `${subject.fileName}.html` : PAGE_FILE;
-    const hash = (this.#playsFromStart && subject.startHash) || subject.hash;
-    const siteCode = subject.link && recipe(subject.link);
-    const code = target === 'site' ? siteCode : slideSnippet(target, shaped(encodeURI(file), hash, subject.shape));
+    const { link, hash, shape } = subject;
+    const code = target === 'site' ? link && recipe(link) : slideSnippet(target, shaped(encodeURI(file), hash, shape));
     const { copy } = self;
     const saveButton = html`<button type="button" class="button"
       @click=${() => copy && save(file, copy('', subject.images))}>${text.saveFile(file)}</button>`;
     return html`<fieldset><legend class="unseen">${text.embedIn}</legend>
         ${TARGETS.map((one) => this.#targetChoice(one))}
-        ${subject.startHash && this.isForSlides ? this.#startChoice() : nothing}
+        ${subject.isRun ? this.#startChoice() : nothing}
       </fieldset>
       ${target === 'site' ? nothing : html`<p class="hint">${text.embedHint(file)} ${text.toolHints[target]}</p>`}
       <div class="field"><label for="share-frame">${text.frame}</label>
@@ -73,10 +72,10 @@ export class Embed {
 
   #startChoice() {
     const toggle = () => {
-      this.#playsFromStart = !this.#playsFromStart;
+      this.playsFromStart = !this.playsFromStart;
       this.#redraw();
     };
-    return html`<label class="check"><input type="checkbox" .checked=${this.#playsFromStart} @change=${toggle}>
+    return html`<label class="check"><input type="checkbox" .checked=${this.playsFromStart} @change=${toggle}>
       ${words.share.fromStart}</label>`;
   }
 }

@@ -68,9 +68,14 @@ export class Share {
     this.#dialog.showModal();
   }
 
+  get #hash() {
+    const isFromStart = this.#shape.show === 'embed' && this.#embed.playsFromStart;
+    return (isFromStart && this.#startHash) || this.#shared.hash;
+  }
+
   /** Nobody else can open an address of this disk. */
   get #link() {
-    const link = shaped(this.#address || location.href, this.#shared.hash, this.#shape);
+    const link = shaped(this.#address || location.href, this.#hash, this.#shape);
     return link.length <= LONGEST_LINK ? link : '';
   }
 
@@ -137,8 +142,9 @@ export class Share {
     const say = words.share;
     if (this.#offersFile) return html`<div class="group">${this.#saveButton()}</div>`;
     if (this.#shape.show !== 'embed') return html`<div class="group">${this.#copyButton(say.copyLink, link)}</div>`;
-    const { hash, fileName } = this.#shared;
-    const subject = { link, hash, startHash: this.#startHash, shape: this.#shape, fileName, images: this.#images };
+    const { fileName } = this.#shared;
+    const isRun = this.#startHash !== undefined;
+    const subject = { link, hash: this.#hash, isRun, shape: this.#shape, fileName, images: this.#images };
     return this.#embed.template(subject, (code) => this.#copyButton(say.copyFrame, code));
   }
 
