@@ -337,6 +337,7 @@ export default {
     broken: 'This run keeps crashing the engine. To report the bug, include the run’s link or file.',
     busy: 'The engine has been busy for several seconds. This run may be too large for this computer. You can wait or cancel.',
     revived: 'The engine restarted and restored your run. Nothing was lost.',
+    limitLine: 'Simulator limit reached',
     limitReached: 'This run reached a limit of the simulator, so a real cluster may behave differently.',
     limitedRuns: (/** @type {number} */ runs) => `Runs that reached a limit of the simulator: ${runs}.`,
     limits: {

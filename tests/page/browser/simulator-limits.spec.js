@@ -2,14 +2,21 @@
 import words from '../../../www/words/en.js';
 import { expect, linkTo, press, status, test } from './fixtures.js';
 
-test('a run that reaches a limit of the simulator says so once', async ({ page }) => {
+test('a run that reaches a limit of the simulator says so in a line that opens the details', async ({ page }) => {
   const commands = 'at 0s kill 2; at 1ms restart 2';
-  await page.goto(linkTo(`gossip 6; protocol swim; nodes 40; seed 1; set latency 0.1ms; ${commands}`));
-  const notice = page.getByRole('alert');
-  await expect(notice).toContainText(words.notice.limits['join-contacts'], { timeout: 20_000 });
-  await notice.getByRole('button', { name: words.notice.close }).click();
-  await expect(status(page)).not.toHaveText((await status(page).textContent()) ?? '');
-  await expect(notice).toBeHidden();
+  await page.goto(linkTo(`gossip 6; protocol swim; nodes 40; seed 1; set latency 0.1ms; ${commands}`, '?present'));
+  const line = page.getByRole('button', { name: words.notice.limitLine });
+  const details = page.getByText(words.notice.limits['join-contacts']);
+  await expect(line).toBeInViewport();
+  await expect(details).toBeHidden();
+  const deck = await page.locator('#deck').boundingBox();
+  expect((await line.boundingBox()).y).toBeCloseTo(deck.y + deck.height, 0);
+  await line.click();
+  await expect(details).toBeVisible();
+  await page.keyboard.press('Escape');
+  await expect(details).toBeHidden();
+  await press(page, words.actions.newRun[0]);
+  await expect(line).toHaveCount(0);
 });
 
 test('What if says how many of its runs reached a limit', async ({ page }) => {

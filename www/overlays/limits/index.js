@@ -1,28 +1,21 @@
-/** Says when a limit of the simulator has changed the run on screen. */
+/** Says in one line that a limit of the simulator has changed the run on screen. The line opens the details. */
+import { byId, el } from '../../ui/dom.js';
+import { keepFocus } from '../../ui/ui.js';
+import { html, nothing, render } from '../../vendor/lit-html-3.3.3.js';
 import { words } from '../../words/words.js';
 
 /** @type {import('../../app.js').Part} */
 export default (app) => {
-  /** @type {Set<string>} The limits that have been named for this run. */
-  const named = new Set();
-  let sentence = '';
-  let lastLesson = '';
-
+  const host = el('div', { className: 'limit-line', 'aria-live': 'polite' });
+  host.addEventListener('mousedown', keepFocus);
+  byId('deck').after(host);
   return {
-    opened() {
-      if (sentence && app.notice.sentence === sentence) app.notice.clear();
-      // A lesson opens its run again for every step, and the class needs each notice only once.
-      const lesson = app.session.isIn('lesson') ? `${app.setup.protocol} ${app.setup.seed}` : '';
-      if (!lesson || lesson !== lastLesson) named.clear();
-      lastLesson = lesson;
-    },
     paint() {
-      const limit = app.run.shown?.limits?.find((id) => !named.has(id));
-      // Another notice is read first.
-      if (!limit || app.notice.sentence) return;
-      named.add(limit);
-      sentence = `${words.notice.limitReached} ${words.notice.limits[limit]}`;
-      app.notice.show(sentence, []);
+      const say = words.notice;
+      const details = app.run.shown.limits?.map((limit) => say.limits[limit]).join(' ');
+      const line = html`<button type="button" popovertarget="limit-details">${say.limitLine}</button>
+        <p id="limit-details" class="menu" popover>${say.limitReached} ${details}</p>`;
+      render(details ? line : nothing, host);
     },
   };
 };
