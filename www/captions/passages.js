@@ -20,6 +20,8 @@ const ACTION_SHARE = 0.05;
 /** Before a wait this long, the last step keeps its caption only while it is news. */
 const LONG_WAIT_US = 5e6;
 const NEWS_US = 1e6;
+/** With no answer in sight, the last step keeps its caption for this long. */
+const MAX_CAPTION_AGE_US = 10e6;
 /** In a larger cluster, nobody can follow the rule at one node. */
 export const MAX_SMALL_NODES = 12;
 
@@ -52,13 +54,17 @@ function rulePassages(app, question, { steps, round }) {
 }
 
 /**
- * Returns a passage for the wait, if the answer comes long after the last step.
+ * Returns a passage that ends the last step's caption, unless the answer comes soon after that step.
+ * @param {ActionQuestion} question
  * @param {Narrative} narrative
  * @returns {Passage[]}
  */
-function waitPassages({ steps, round }) {
+function waitPassages({ waiting }, { steps, round }) {
   const [last, end] = steps.slice(-2);
-  if (round || end.id !== 'settled' || last.id === 'replied' || end.at - last.at < LONG_WAIT_US) return [];
+  // A cut link's question stays open for good, and its last step is its result.
+  if (waiting === 'false-alarm') return [];
+  if (end.id !== 'settled') return [{ id: 'wait', from: end.at + MAX_CAPTION_AGE_US, text: '' }];
+  if (round || last.id === 'replied' || end.at - last.at < LONG_WAIT_US) return [];
   return [{ id: 'wait', from: last.at + NEWS_US, text: words.steps.longWait }];
 }
 
@@ -103,7 +109,9 @@ export function passagesOf(app, question) {
     const earliest = i === 0 && since <= previous ? Math.ceil(previous + ACTION_SHARE * (at - previous)) : previous;
     const isFalseAlarm = question.waiting === 'false-alarm' && ['suspect', 'dead'].includes(belief ?? '');
     const text = isFalseAlarm ? `${caption} ${words.question.link.falseAlarm}` : caption;
-    const from = caption ? Math.min(at, Math.max(since, earliest) + 1) : at;
+    // This caption tells an outcome, which is four messages away when the step begins.
+    const awaitsArrival = id === 'ack-relayed';
+    const from = caption && !awaitsArrival ? Math.min(at, Math.max(since, earliest) + 1) : at;
     // The action and each step at its instant get a microsecond of their own, in which playback waits for the reader.
     return { id, from: caption ? Math.max(from, start + 2 + i) : from, text };
   });
@@ -111,7 +119,7 @@ export function passagesOf(app, question) {
     ...rulePassages(app, question, narrative),
     ...passages,
     ...reopenedPassages(summary, steps),
-    ...(news.length > 0 ? waitPassages(narrative) : []),
+    ...(news.length > 0 ? waitPassages(question, narrative) : []),
   ].sort((a, b) => a.from - b.from);
 }
 

@@ -11,7 +11,7 @@ import { declaredCaption } from './declared.js';
 import { gestureHint } from './gesture-hint.js';
 import { arrivalText, bottleneckText, contactText, gapText, latecomerText, linkText, ringText } from './network.js';
 import { currentPassage, MAX_SMALL_NODES, ruleText } from './passages.js';
-import { ownActionText, remedyText } from './steps.js';
+import { FAULTS, ownActionText, remedyText } from './steps.js';
 import { stopRuleText } from './stop-rule.js';
 
 /** @import { ActionQuestion, Frame, QuestionSide } from '../engine/types.js' */
@@ -162,8 +162,7 @@ function causeText({ sides, side_of: sideOf, yes }, read) {
  * Returns whether a fault has changed nothing, because everyone had the update already.
  * @param {ActionQuestion} question
  */
-const isUndisturbed = ({ kind, action, start, end }) =>
-  kind === 'update' && end === start && ['kill', 'pause', 'partition', 'isolate', 'cut'].includes(action);
+const isUndisturbed = ({ kind, action, start, end }) => kind === 'update' && end === start && FAULTS.includes(action);
 
 /**
  * @param {ActionQuestion} question

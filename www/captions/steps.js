@@ -10,6 +10,7 @@ import { words } from '../words/words.js';
  * @type {NarrativeStep['id'][]}
  */
 const REMEDIES = ['handed-off', 'read-repaired', 'repaired', 'rejoined'];
+export const FAULTS = ['kill', 'pause', 'partition', 'isolate', 'cut'];
 
 /**
  * Says what the user did.
@@ -45,6 +46,8 @@ export function ownActionText({ run, view }, question) {
  */
 export function stepWords(step, question, kinds = []) {
   if (step.id === 'action' || step.id === 'settled') return undefined;
+  // A message that was already in flight is no step of the fault: its sender may be dead or cut off by now.
+  if (step.id === 'first-told' && step.since <= question.start && FAULTS.includes(question.action)) return undefined;
   const isPing = Boolean(question.link?.probe_period) && kinds[step.kind ?? -1]?.shape === 'probe';
   const isPoll = kinds[step.request ?? step.kind ?? -1]?.name === 'poll';
   const nodes = step.nodes.toSorted((a, b) => a - b);

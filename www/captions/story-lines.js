@@ -284,10 +284,13 @@ function consequenceText(event) {
  * @param {StoryLine} line
  * @returns {LineWords}
  */
-export function lineWords(app, { event, result }) {
+export function lineWords(app, line) {
+  const { event } = line;
   if (event.type !== 'action') return { what: capitalized(consequenceText(event)), ...NO_RESULT };
   const say = words.storyLines;
   const { during } = event;
+  // Until the quiet period has ended, the caption may be telling of the false alarm that is about to end it.
+  const result = line.result?.type === 'no-false-death' && !line.is_final ? null : line.result;
   const what = actionText(app, event, result);
   return {
     what: during ? say.during(what, say.states[during.kind](factsOf(during))) : what,

@@ -71,6 +71,19 @@ test('each step of a rescue is held, and then the usual speed returns', async ()
   assert.equal(countText(page.question), '6 of 6 still see everyone');
 });
 
+test('the relayed ack is announced once it has arrived', async () => {
+  const { page, frames } = await watched('protocol swim', 'cut 1 | 3');
+  const { at } = page.summary.narrative.steps.find(({ id }) => id === 'ack-relayed');
+  assert.equal(frames.find(({ caption }) => caption.includes('relays the ack')).now, at);
+});
+
+test('the story gives no verdict on a cut while a false alarm may still come', async () => {
+  const page = await FreePlay.start('protocol heartbeat; nodes 6; at 2s cut 1 > 4');
+  await page.run.seek(5.5e6);
+  assert.equal(page.run.shown.story.lines[0].result.type, 'no-false-death');
+  assert.deepEqual(page.lines, ['Cut link 1→4']);
+});
+
 test('a rescue goes from the prober through a helper to the target and back', () => {
   for (const protocol of ['swim', 'serf', 'consul']) {
     for (let seed = 1; seed <= 6; seed += 1) {

@@ -115,6 +115,20 @@ test('a step is no longer the caption after a handover, or during a long wait', 
   assert.equal((await at(20, scenario)).page.caption, 'The rest takes longer.');
 });
 
+test('a step’s caption ends even if no answer is in sight', async () => {
+  const storm = 'serf; nodes 50; set capacity 3000; at 1s kill 2-24; at 2.1s restart 2-24';
+  assert.match((await at(5, storm)).page.caption, /^Node \d+ marks node \d+ alive/);
+  assert.match((await at(15, storm)).page.caption, /^You restarted 23 nodes/);
+});
+
+test('a message that left before a fault is not one of its steps', async () => {
+  for (const fault of ['kill 1', 'isolate 1']) {
+    const { question, step } = await at(3, `central; nodes 12; set latency 300ms; at 1s inject 1; at 1.5s ${fault}`);
+    assert.equal(step('first-told').from, 1);
+    assert.equal(stepWords(step('first-told'), question), undefined, fault);
+  }
+});
+
 test('killing the whole other side makes nobody give up on it sooner', async () => {
   const scenario = 'heartbeats; nodes 6; seed 2; at 110ms isolate 5; at 0.616s kill 5';
   const { question } = await at(20, scenario, true);
