@@ -10,6 +10,7 @@ mod code;
 #[cfg(feature = "python")]
 mod grade;
 mod lab;
+mod panic;
 mod phone;
 mod replies;
 mod reports;

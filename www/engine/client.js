@@ -32,6 +32,8 @@ export class EngineClient {
   #lastId = 0;
   /** The engine can't be brought back: it answers nothing sensible any more. */
   broken = false;
+  /** Describes the crash for which the engine was last replaced; '' if the user canceled a request instead. */
+  crash = '';
   /** Called when the run was made once more, with the moment at which it stands. @type {(snapshot: Snapshot) => void} */
   revived = () => {};
   /** Called for each request and each answer. @type {() => void} */
@@ -82,6 +84,7 @@ export class EngineClient {
   /** Ends the worker amid the oldest request, which is refused, and brings the run back to where it stood. */
   async revive() {
     const [oldest] = this.#waiting.keys();
+    this.crash = '';
     await this.#replace(oldest, 'The request took too long and was canceled.');
   }
 
@@ -107,6 +110,7 @@ export class EngineClient {
     this.onTraffic();
     if (progress !== undefined) return this.#noteProgress(id, progress);
     if (problem?.field === BROKEN) {
+      this.crash = problem.message;
       this.#replace(id, problem.message);
       return;
     }

@@ -32,11 +32,23 @@ const EXCHANGE_TAILS = 3;
 /** Reading the story takes longer with more lines and more nodes. While playing, a frame pays for only this many. */
 const STORY_BUDGET = { lines: 20, nodes: 2000 };
 
+/** The file, line and message of the engine's first panic; '' until then. */
+let panic = '';
+
+/**
+ * The panic hook in src/bindings/panic.rs calls this by its global name.
+ * @param {string} report
+ */
+function onGossipWorkshopPanic(report) {
+  panic ||= report;
+}
+
 /**
  * @param {() => Promise<Glue>} loadGlue  How the glue is had differs between modules and bundle.
  * @param {PartsApi} answersOf  What parts compute in the worker.
  */
 export function serve(loadGlue, answersOf) {
+  Object.assign(globalThis, { onGossipWorkshopPanic });
   const seeker = new Seeker();
   const { general, ofRun } = workerApi(loadGlue, answersOf, seeker);
   /** @type {WorkerApi} */
@@ -376,9 +388,12 @@ function transferable(value) {
 
 /** What the engine refuses it throws as a problem, or as a list of them. @param {any} thrown @returns {import('./types.js').Problem} */
 function problemFrom(thrown) {
-  if (thrown instanceof WebAssembly.RuntimeError) {
+  // After a panic, freeing the engine in a `finally` block throws another error, which hides the trap.
+  if (panic || thrown instanceof WebAssembly.RuntimeError) {
     console.error(thrown);
-    return { field: BROKEN, message: 'The engine crashed on this request and was restarted.' };
+    // Only a single line can be translated.
+    const cause = (panic || thrown.message).replace(/\s+/g, ' ');
+    return { field: BROKEN, message: `The engine crashed (${cause}).` };
   }
   const [problem] = [thrown].flat();
   const choice = problem?.candidates && { candidates: problem.candidates, off: problem.off, remarks: problem.remarks };

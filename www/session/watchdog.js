@@ -1,5 +1,5 @@
 /** Offers a way out when the engine has crashed or does not answer, as with a run that is too much for the machine. */
-import { words } from '../words/words.js';
+import { translated, words } from '../words/words.js';
 
 /** A request that takes longer than this counts as stuck. */
 const BUSY_MS = 5000;
@@ -28,7 +28,8 @@ export class Watchdog {
     if (!isStuck) return notice.clear();
     const back = { label: words.notice.back, act: () => client.revive() };
     const fresh = { label: words.notice.fresh, act: () => this.#keeper.discardAndReload() };
-    notice.show(broken ? words.notice.broken : words.notice.busy, broken ? [fresh] : [back, fresh]);
+    if (broken) notice.show(this.#withCrash(words.notice.broken), [fresh]);
+    else notice.show(words.notice.busy, [back, fresh]);
   }
 
   /**
@@ -40,6 +41,15 @@ export class Watchdog {
     this.#hasWarned = false;
     run.stand(snapshot);
     journal.rewind(-1);
-    notice.show(words.notice.revived, []);
+    notice.show(this.#withCrash(words.notice.revived), []);
+  }
+
+  /**
+   * Puts the cause of the crash, if there was one, before a sentence.
+   * @param {string} sentence
+   */
+  #withCrash(sentence) {
+    const { crash } = this.#app.client;
+    return crash ? `${translated(crash)}\n${sentence}` : sentence;
   }
 }

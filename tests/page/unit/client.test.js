@@ -79,6 +79,9 @@ test('a clock that runs into what breaks the engine stops just before', async ()
   await client.ask('advance', 6, 0);
   const [first, second] = await Promise.all([client.ask('advance', 8, 0), client.ask('advance', 9, 0)]);
   assert.deepEqual([first.frame.now, second.frame.now, revived.length], [6, 6, 1]);
+  assert.equal(client.crash, 'It broke.');
+  await client.revive();
+  assert.equal(client.crash, '', 'canceling is not a crash');
 });
 
 test('an engine that breaks wherever it stands is given up', async () => {

@@ -8,9 +8,9 @@ test('a stuck engine is announced once, and the notice goes when it answers', ()
   const events = [];
   const notice = { show: (sentence) => events.push(sentence), clear: () => events.push('cleared') };
   const watchdog = new Watchdog({ client, notice, run: { stalledMs: 0 } }, {});
-  for (const state of [{}, { busyMs: 6000 }, { busyMs: 7000 }, { busyMs: 0 }, { broken: true }]) {
+  for (const state of [{}, { busyMs: 6000 }, { busyMs: 7000 }, { busyMs: 0 }, { broken: true, crash: 'It broke.' }]) {
     Object.assign(client, state);
     watchdog.check();
   }
-  assert.deepEqual(events, [words.notice.busy, 'cleared', words.notice.broken]);
+  assert.deepEqual(events, [words.notice.busy, 'cleared', `It broke.\n${words.notice.broken}`]);
 });

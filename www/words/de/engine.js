@@ -427,8 +427,7 @@ export default {
   'Messages take no time with a round-based clock. To use this, start a new run with the clock “timers”.':
     'Unter der Rundenuhr brauchen Kontakte keine Zeit; beginne dafür einen neuen Lauf mit der Uhr „timers“.',
   'The request took too long and was canceled.': 'Das dauerte zu lange und wurde abgebrochen.',
-  'The engine crashed on this request and was restarted.':
-    'Daran ist die Maschine gescheitert; sie wurde neu gestartet.',
+  'The engine crashed (#).': 'Die Engine ist abgestürzt (#).',
   dead: 'tot',
   unreachable: 'unerreichbar',
   'Gossiped heartbeats support up to # nodes, not #.': 'Heartbeats per Gossip unterstützen bis zu # Knoten, nicht #.',

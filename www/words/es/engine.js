@@ -426,7 +426,7 @@ export default {
   'Messages take no time with a round-based clock. To use this, start a new run with the clock “timers”.':
     'Con el reloj de rondas los contactos no tardan nada; para esto, comienza una prueba nueva con el reloj «timers».',
   'The request took too long and was canceled.': 'Tardaba demasiado y se ha cancelado.',
-  'The engine crashed on this request and was restarted.': 'El motor ha fallado con esto y se ha vuelto a arrancar.',
+  'The engine crashed (#).': 'El motor ha fallado (#).',
   dead: 'muerto',
   unreachable: 'inaccesible',
   'Gossiped heartbeats support up to # nodes, not #.': 'Los latidos por gossip admiten hasta # nodos, no #.',
