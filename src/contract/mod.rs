@@ -17,34 +17,37 @@ pub use rules::*;
 /// ```text
 /// gossip_workshop::contract_tests!(Registry::empty().with(Entry::of::<MyProtocol>()));
 /// ```
+///
+/// Follow the expression with `, slow: #[ignore = "slow"]` to put that attribute on the rules that take longest.
 #[macro_export]
 macro_rules! contract_tests {
-    ($registry:expr) => {
+    ($registry:expr $(, slow: #[$slow:meta])?) => {
         $crate::contract_tests!(
             $registry;
             the_seed_determines_the_run,
             the_latest_value_reaches_every_node,
-            a_lone_node_is_quiet,
+            $(#[$slow])? a_lone_node_is_quiet,
             messages_have_valid_recipients_and_kinds,
             a_crashed_node_has_no_effects,
-            the_census_matches_the_beliefs,
-            every_knob_runs_at_both_ends_under_every_clock,
-            live_knobs_can_change_during_a_run,
-            messages_stay_bounded,
-            advance_seek_and_step_are_one_run,
-            a_run_replays_from_its_setup_and_from_its_text,
-            branches_are_kept,
-            only_declared_commands_are_accepted,
+            $(#[$slow])? the_census_matches_the_beliefs,
+            $(#[$slow])? every_knob_runs_at_both_ends_under_every_clock,
+            $(#[$slow])? live_knobs_can_change_during_a_run,
+            $(#[$slow])? messages_stay_bounded,
+            $(#[$slow])? advance_seek_and_step_are_one_run,
+            $(#[$slow])? a_run_replays_from_its_setup_and_from_its_text,
+            $(#[$slow])? branches_are_kept,
+            $(#[$slow])? only_declared_commands_are_accepted,
             a_refused_command_changes_nothing,
             shared_knobs_keep_their_kind,
             listings_name_declared_messages_and_settings,
-            a_lit_line_has_sent_its_messages,
-            a_lit_comparison_is_true_of_its_values,
+            $(#[$slow])? a_lit_line_has_sent_its_messages,
+            $(#[$slow])? a_lit_comparison_is_true_of_its_values,
         );
     };
-    ($registry:expr; $($rule:ident),+ $(,)?) => {
+    ($registry:expr; $($(#[$attribute:meta])* $rule:ident),+ $(,)?) => {
         $(
             #[test]
+            $(#[$attribute])*
             fn $rule() {
                 $crate::contract::$rule(&$registry);
             }
