@@ -51,7 +51,7 @@ export type ActionQuestion = {
   relapses: Array<Relapse>,
   /** The outcome of an action that has no duration to measure, such as a refused write. */
   outcome: QuestionOutcome | null,
-  /** The number of per-node changes so far in the question's history, the [`AnswerRecord`](super::AnswerRecord). */
+  /** The number of per-node changes so far in the question's history, the [`AnswerRecord`]. */
   revision: number,
   /** The nodes in `subjects` that no live node monitors. */
   unwatched: Array<NodeId>,

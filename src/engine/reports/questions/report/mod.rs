@@ -68,7 +68,7 @@ pub struct ActionQuestion {
     pub relapses: Vec<Relapse>,
     /// The outcome of an action that has no duration to measure, such as a refused write.
     pub outcome: Option<QuestionOutcome>,
-    /// The number of per-node changes so far in the question's history, the [`AnswerRecord`](super::AnswerRecord).
+    /// The number of per-node changes so far in the question's history, the [`AnswerRecord`].
     pub revision: u32,
     /// The nodes in `subjects` that no live node monitors.
     pub unwatched: Vec<NodeId>,
