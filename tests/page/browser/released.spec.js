@@ -17,6 +17,7 @@ const RELEASES = [
   { commit: 'b8884bb', lesson: 'Confirmations in SWIM', corrections: {} },
   { commit: 'ee7a223', corrections: {} },
   { commit: 'c9f01bf', corrections: {} },
+  { commit: '60e7824', corrections: {} },
 ];
 
 async function openOtherRun(page) {
@@ -87,15 +88,32 @@ test('the failure that release b8884bb found keeps its explanation', async ({ pa
   await expectExplanation(page);
 });
 
-test('the run that release ee7a223 kept for a reload keeps its undo steps', async ({ page }) => {
+/** Reloads the page with the run that a release kept in `sessionStorage`. Its address alone opens `nodes` nodes. */
+async function reloadWith(page, file, nodes) {
   const key = 'gossip-workshop.run.1';
-  const stored = JSON.parse(JSON.parse(read('ee7a223/sessionStorage.json'))[key]);
+  const stored = JSON.parse(JSON.parse(read(file))[key]);
   await page.goto(stored.address.replace('gossip-workshop.html', 'index.html'));
-  await expect(page.getByRole('button', { name: /^Node \d+,/ })).toHaveCount(6);
+  await expect(page.getByRole('button', { name: /^Node \d+,/ })).toHaveCount(nodes);
   // Runs after the unloading page has saved its own run.
   const item = JSON.stringify({ ...stored, address: page.url() });
   await page.addInitScript(([name, value]) => sessionStorage.setItem(name, value), [key, item]);
   await page.reload();
+}
+
+test('the run that release 60e7824 kept for a reload comes back', async ({ page }) => {
+  await reloadWith(page, '60e7824/sessionStorage.json', 4);
+  await expect(page.locator('#top > [data-action=undo]')).toHaveText('Undo: kill node 3');
+  await expect(page.getByRole('button', { name: /^Node 3,/ })).toHaveText(/down/);
+});
+
+test('the lesson that release 60e7824 kept for a reload comes back with the user’s action', async ({ page }) => {
+  await reloadWith(page, '60e7824/sessionStorage-lesson.json', 4);
+  await expect(page.locator('#top > [data-action=undo]')).toHaveText('Undo: restart node 3');
+  await expect(page.getByRole('button', { name: 'Return to the lesson' })).toBeVisible();
+});
+
+test('the run that release ee7a223 kept for a reload keeps its undo steps', async ({ page }) => {
+  await reloadWith(page, 'ee7a223/sessionStorage.json', 6);
   const undo = page.locator('#top > [data-action=undo]');
   await expect(undo).toHaveText('Undo: add a node');
   await expect(page.getByRole('button', { name: /^Node \d+,/ })).toHaveCount(7);

@@ -1,6 +1,7 @@
 // A server or a build that the page cannot use leads to the prebuilt page, with a note that names the cause.
 import { appendFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
+import { NEWEST_METHOD } from '../../../www/engine/version.js';
 import words from '../../../www/words/en.js';
 import { withChangedEngine } from './changed-engine.js';
 import { expect, press, status, lenientTest as test } from './fixtures.js';
@@ -37,8 +38,7 @@ test('a chosen build for the web target is refused, even beside the bindings of 
 
 test('a chosen build from an earlier release is refused, and the page keeps running', ({ page }) =>
   withChangedEngine(async (folder, [glue]) => {
-    // Release c9f01bf lacks this method.
-    await appendFile(glue, 'delete Workshop.prototype.exchanges;');
+    await appendFile(glue, `delete Workshop.prototype.${NEWEST_METHOD};`);
     await page.goto('www/dist/gossip-workshop.html?instead=engine');
     await page.locator('#engine-folder').setInputFiles(folder);
     await expect(page.getByRole('alert')).toContainText(say.outdated);

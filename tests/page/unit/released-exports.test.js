@@ -1,20 +1,46 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
-import { ENGINE_FOLDER } from '../lessons/engine.js';
+import { NEWEST_METHOD } from '../../../www/engine/version.js';
+import { ENGINE_FOLDER, loadEngine } from '../lessons/engine.js';
 
-const read = (path) => readFileSync(new URL(path, import.meta.url));
+/** Oldest first. A release's list may leave out what an earlier release had. */
+const RELEASES = ['2bcfa64', '210a2ea', '4931014', '782aa22', '612d7fb', 'b8884bb', 'ee7a223', 'c9f01bf', '60e7824'];
 
-for (const release of ['2bcfa64', '210a2ea', '4931014', '782aa22', '612d7fb', 'b8884bb', 'ee7a223', 'c9f01bf']) {
-  test(`the wasm still has every export of release ${release}`, async () => {
-    const module = await WebAssembly.compile(read(new URL('gossip_workshop_bg.wasm', ENGINE_FOLDER)));
-    const names = WebAssembly.Module.exports(module).map(({ name }) => name);
-    const released = String(read(`../../fixtures/released/${release}/wasm-exports.txt`))
-      .trim()
-      .split('\n');
-    assert.deepEqual(
-      released.filter((name) => !names.includes(name)),
-      [],
-    );
+const read = (path) => readFileSync(new URL(`../../fixtures/released/${path}`, import.meta.url), 'utf8');
+const exportsOf = (release) => read(`${release}/wasm-exports.txt`).trim().split('\n');
+const module = await WebAssembly.compile(readFileSync(new URL('gossip_workshop_bg.wasm', ENGINE_FOLDER)));
+const names = WebAssembly.Module.exports(module).map(({ name }) => name);
+
+for (const release of RELEASES) {
+  test(`the wasm still has every export of release ${release}`, () => {
+    const missing = exportsOf(release).filter((name) => !names.includes(name));
+    assert.deepEqual(missing, []);
   });
 }
+
+test('NEWEST_METHOD is among the methods that the bindings gained last', () => {
+  let newest = names.filter((name) => name.startsWith('workshop_'));
+  for (const released of RELEASES.map(exportsOf)) {
+    const later = newest.filter((name) => !released.includes(name));
+    if (later.length > 0) newest = later;
+  }
+  const methods = newest.map((name) => name.replace('workshop_', ''));
+  assert.ok(methods.includes(NEWEST_METHOD), `set NEWEST_METHOD in www/engine/version.js to one of: ${methods}`);
+});
+
+/** Returns the path of every field in a JSON value. The items of an array share one path. */
+function fieldsOf(value, path = '') {
+  if (Array.isArray(value)) return value.flatMap((item) => fieldsOf(item, path));
+  if (typeof value !== 'object' || value === null) return [];
+  return Object.entries(value).flatMap(([key, item]) => [`${path}.${key}`, ...fieldsOf(item, `${path}.${key}`)]);
+}
+
+test('exchanges keep the fields of release 60e7824', async () => {
+  const glue = await loadEngine();
+  const engine = new glue.Workshop(glue.parse_scenario(read('60e7824/value-returned.gossip')));
+  engine.seek(1_000_000);
+  const current = fieldsOf(engine.exchanges(0));
+  const missing = fieldsOf(JSON.parse(read('60e7824/exchanges.json'))).filter((field) => !current.includes(field));
+  assert.deepEqual(missing, []);
+});

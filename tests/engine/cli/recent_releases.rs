@@ -1,0 +1,94 @@
+//! Compatibility with the releases since c9f01bf, which wrote the files in their folders of `tests/fixtures/released/`.
+
+use super::Lab;
+use super::released::{fixture, missing_fields};
+
+struct Release {
+    commit: &'static str,
+    runs: &'static [&'static str],
+    edge_list: &'static str,
+    /// How many lines of `commands.txt` write JSON.
+    json_commands: usize,
+}
+
+const RELEASES: [Release; 2] = [
+    Release {
+        commit: "c9f01bf",
+        runs: &[
+            "named-graph.gossip",
+            "setting-change.gossip",
+            "cassandra-failed-join.gossip",
+            "redis-failed-join.gossip",
+        ],
+        edge_list: "friends.csv",
+        json_commands: 5,
+    },
+    Release {
+        commit: "60e7824",
+        runs: &["cassandra-decommissioned.gossip", "redis-moved.gossip", "value-returned.gossip"],
+        edge_list: "names.csv",
+        json_commands: 4,
+    },
+];
+
+fn lab(release: &Release, name: &str) -> Lab {
+    let lab = Lab::new(&format!("{}-{name}", release.commit));
+    for file in release.runs.iter().chain([&release.edge_list]) {
+        lab.write(file, fixture(release.commit, file));
+    }
+    lab
+}
+
+/// Returns the `sweep` column of the first run in a file that `--each` wrote.
+fn sweep_hash(table: &str) -> String {
+    let mut reader = csv::Reader::from_reader(table.as_bytes());
+    let column = reader.headers().unwrap().iter().position(|name| name == "sweep").unwrap();
+    reader.records().next().unwrap().unwrap()[column].to_string()
+}
+
+#[test]
+fn saved_runs_replay_to_their_digest() {
+    for release in &RELEASES {
+        let lab = lab(release, "runs");
+        for file in release.runs {
+            assert!(lab.text(&format!("replay {file}")).contains("matches the saved run"), "{file}");
+        }
+    }
+}
+
+#[test]
+fn json_output_keeps_its_fields() {
+    for release in &RELEASES {
+        let lab = lab(release, "json");
+        let commands = fixture(release.commit, "commands.txt");
+        let json_commands: Vec<_> = commands.lines().filter_map(|line| line.split_once(" --json > ")).collect();
+        assert_eq!(json_commands.len(), release.json_commands);
+        for (command, file) in json_commands {
+            let current = lab.json(command.trim_start_matches("gossip-lab "));
+            let missing = missing_fields(&fixture(release.commit, file), &current.to_string());
+            assert!(missing.is_empty(), "{file}: {missing:?}");
+        }
+    }
+}
+
+/// The hash covers the `Debug` output of `Plan`. If a rename changed it, the shards of one sweep that were run with
+/// different releases would no longer merge.
+#[test]
+fn the_sweep_column_keeps_its_hash() {
+    let release = &RELEASES[0];
+    let lab = lab(release, "sweep");
+    let hash_of = |flags: &str| {
+        lab.text(&format!("sweep --runs 2 --each each.csv {flags}"));
+        sweep_hash(&lab.read("each.csv"))
+    };
+    assert_eq!(hash_of("--topology friends.csv"), sweep_hash(&fixture(release.commit, "each.csv")));
+    // From the same release, one for each variant of `Until`.
+    for (flags, hash) in [
+        ("--until all", "f4387d50f14c45ae"),
+        ("--until quiet --cap 90s", "0ae4c981a124beb0"),
+        ("--until 5s", "9d36419ea4b76f94"),
+        ("--protocol swim --at '1s kill 2' --until detected", "72827815a443d905"),
+    ] {
+        assert_eq!(hash_of(flags), hash, "{flags}");
+    }
+}
