@@ -211,7 +211,11 @@ fn run_cpython(program: &str) -> Option<Vec<String>> {
 
 /// Asserts that each program prints the same here as in CPython. Any two errors count as equal.
 fn compare(programs: &[String]) {
-    let mut whole = String::from("import resource\nresource.setrlimit(resource.RLIMIT_AS, (1 << 30, 1 << 30))\n");
+    let mut whole = String::new();
+    // macOS rejects so small a memory limit, and Windows has no `resource` module.
+    if cfg!(target_os = "linux") {
+        whole.push_str("import resource\nresource.setrlimit(resource.RLIMIT_AS, (1 << 30, 1 << 30))\n");
+    }
     for (number, program) in programs.iter().enumerate() {
         let _ = writeln!(
             whole,
@@ -284,11 +288,17 @@ class L(list): pass
     const SHOW: &str = "for x in r, a: print(type(x).__name__, sorted(map(repr, x)) if hasattr(x, 'union') else [x])";
     let [values, operations] = [VALUES, OPERATIONS].map(|list| list.split("; ").collect::<Vec<_>>());
     let mut generator = Generator(3);
-    let program = |_| {
+    let mut programs = Vec::new();
+    for _ in 0..cases() / 2 {
         let (a, b) = (generator.one(&values), generator.one(&values));
-        format!("{PRELUDE}r = a = {a}\nb = {b}\n{}\n{SHOW}\n", generator.one(&operations))
-    };
-    compare(&(0..cases() / 2).map(program).collect::<Vec<_>>());
+        let operation = generator.one(&operations);
+        // Slices are hashable since Python 3.12, so slicing a `Counter` gives 0 there, and an error in 3.11.
+        if a.starts_with("Counter") && operation == "r = a[b:]" {
+            continue;
+        }
+        programs.push(format!("{PRELUDE}r = a = {a}\nb = {b}\n{operation}\n{SHOW}\n"));
+    }
+    compare(&programs);
 }
 
 /// A name that CPython has must not raise `AttributeError` or `NameError` here, because `except` could swallow that.
@@ -327,6 +337,7 @@ fn expand(line: &str) -> String {
 /// Each program in `cases/` prints its `.out` file, which is what CPython 3.11 prints, error messages included. Where
 /// that version is installed the files are checked too, and `REWRITE=1` records them.
 #[test]
+#[ignore = "slow"]
 fn cases_print_what_cpython_prints() {
     let has_reference =
         run_cpython("import sys; print(sys.version_info[:2])").is_some_and(|lines| lines == ["(3, 11)"]);

@@ -49,13 +49,21 @@ const FIREFOX: Browser = Browser {
 
 /// Returns Chromium's path. If there is none, installs Playwright's own copy and returns `None`.
 pub fn chromium(shell: &Shell) -> Result<Option<PathBuf>> {
-    if let Some(found) = find_or_install(shell, &CHROMIUM) {
+    // Ubuntu's package would only install the snap.
+    let installed = if is_ubuntu() { find(shell, &CHROMIUM) } else { find_or_install(shell, &CHROMIUM) };
+    if let Some(found) = installed {
         return Ok(Some(found));
     }
     let mut download = shell.node("node_modules/@playwright/test/cli.js");
     run(download.args(["install", "chromium"]))
         .map(|()| None)
         .map_err(|problem| format!("{problem}; install Chromium or Chrome, or set CHROMIUM to its path"))
+}
+
+/// Returns whether the system is Ubuntu, or derived from it.
+fn is_ubuntu() -> bool {
+    let release = std::fs::read_to_string("/etc/os-release").unwrap_or_default();
+    release.lines().any(|line| line.starts_with("ID") && line.contains("ubuntu"))
 }
 
 /// Like [`chromium`], but prefers the build without a user interface. The full browser draws its own toolbar for every
@@ -106,7 +114,24 @@ fn find(shell: &Shell, browser: &Browser) -> Option<PathBuf> {
     // On Windows, `chrome --version` opens a window instead of printing.
     let works = |path: &PathBuf| match cfg!(windows) {
         true => path.is_file(),
-        false => ask(shell.command(&path.to_string_lossy()).arg("--version")).is_some(),
+        false => ask(shell.command(&path.to_string_lossy()).arg("--version")).is_some_and(|version| !is_snap(&version)),
     };
     named.into_iter().chain(installed).chain([PathBuf::from(browser.application)]).chain(on_windows).find(works)
+}
+
+/// Returns whether the output of `--version` is that of Chromium's snap. A snap has a private temporary folder, from
+/// which Playwright cannot collect downloads. Its path does not tell, because `chromium-browser` is a wrapper script.
+fn is_snap(version: &str) -> bool {
+    version.split_whitespace().any(|word| word == "snap")
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_snap_is_recognized_by_its_version() {
+        assert!(is_snap("Chromium 120.0.6099.71 snap"));
+        assert!(!is_snap("Chromium 120.0.6099.71 built on Debian 12.4, running on Debian 12.4"));
+    }
 }

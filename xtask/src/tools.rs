@@ -205,6 +205,12 @@ mod tests {
     use super::*;
 
     #[test]
+    fn the_readme_installs_the_tested_wasm_pack() {
+        let command = format!("cargo install wasm-pack@{WASM_PACK} --locked --debug");
+        assert!(include_str!("../../README.md").contains(&command));
+    }
+
+    #[test]
     fn locked_version_matches_the_whole_package_name() {
         let lock =
             "name = \"wasm-bindgen-macro\"\nversion = \"1.0.0\"\n\nname = \"wasm-bindgen\"\nversion = \"0.2.9\"\n";

@@ -1,5 +1,4 @@
 // A clone opens from a double click: before anything was built, after no more than `wasm-pack build`, and whatever an older version left.
-import { execFileSync } from 'node:child_process';
 import { cp, mkdir, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -12,8 +11,10 @@ let clone;
 
 test.beforeAll(async () => {
   clone = await mkdtemp(join(tmpdir(), 'gossip-clone-'));
-  const files = execFileSync('git', ['ls-files', '*.html', 'built.js', 'www'], { cwd: root, encoding: 'utf8' }).trim().split('\n');
-  for (const file of files) await cp(join(root, file), join(clone, file));
+  const filter = (source) => source !== join(root, 'www/dist');
+  for (const path of ['index.html', 'gossip-workshop.html', 'built.js', 'www']) {
+    await cp(join(root, path), join(clone, path), { recursive: true, filter });
+  }
 });
 test.afterAll(() => rm(clone, { recursive: true }));
 
