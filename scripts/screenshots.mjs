@@ -18,7 +18,7 @@ import { words } from '../www/words/words.js';
 /** @import { Page } from '@playwright/test' */
 
 const PAGE = new URL('../www/dist/gossip-workshop.html', import.meta.url).href;
-const GOSSIP_NODE = fileURLToPath(new URL('../target/debug/gossip-node', import.meta.url));
+const GOSSIP_NODE = fileURLToPath(new URL('../target/optimized/gossip-node', import.meta.url));
 const VIEWPORT = { width: 1366, height: 768 };
 const SCREEN_SCALE = 1;
 const GUIDE_SCALE = 0.6;

@@ -75,8 +75,4 @@ jobs:
         run: cargo xtask test quick
       - name: Run real nodes
         if: ${{ !cancelled() }}
-        run: cargo test --workspace --all-features --test real
-        # The settings of `cargo xtask`, so that its dependencies are not compiled again.
-        env:
-          CARGO_INCREMENTAL: 0
-          CARGO_PROFILE_DEV_DEBUG: 0
+        run: cargo xtask test real

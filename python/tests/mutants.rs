@@ -60,6 +60,7 @@ fn run_handlers(program: &str) -> bool {
 }
 
 #[test]
+#[ignore = "slow"]
 fn no_mutant_makes_the_interpreter_panic_or_hang() {
     let ran = search(1, 5_000);
     assert!((500..4_500).contains(&ran), "{ran} of 5000 ran");

@@ -39,6 +39,7 @@ fn the_master_of_ten_thousand_nodes_gets_ten_thousand_requests_a_second() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn gossip_among_ten_thousand_nodes_keeps_the_load_per_node_low() {
     let mut run = run::<Rumor>(10_000, &[("mode", "push-pull")], &["0s inject 1"]);
     run.advance(second(20), u64::MAX);
@@ -56,6 +57,7 @@ fn an_update_reaches_all_nodes_within_one_interval_plus_message_delays() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn updates_do_not_spread_while_the_master_is_down() {
     let commands = ["2s inject 3", "10s kill 1", "10s inject 1", "11s inject 2", "12s inject 3"];
     let mut run = run::<Central>(50, &[], &commands);

@@ -8,7 +8,7 @@ use gossip_workshop::registry::{self, REGISTRY, Registry};
 use gossip_workshop::settings::Settings;
 use gossip_workshop::sim::scenario;
 
-gossip_workshop::contract_tests!(selected());
+gossip_workshop::contract_tests!(selected(), slow: #[ignore = "slow"]);
 
 /// Returns the protocols that `PROTOCOLS=swim,serf` names, or all if it names none.
 fn selected() -> Registry {

@@ -160,6 +160,7 @@ fn read_log(run: &mut dyn Engine, seconds: u32) -> Reader {
 }
 
 #[test]
+#[ignore = "slow"]
 fn the_figures_agree_with_the_log_under_random_faults() {
     let protocols = [
         ("heartbeat", 6),

@@ -35,6 +35,7 @@ fn golden_digests_hold() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn seeking_back_and_forth_ends_in_the_same_run() {
     for (digest, seconds, text) in cases() {
         let setup = scenario::read(text).expect(text);
@@ -49,6 +50,7 @@ fn seeking_back_and_forth_ends_in_the_same_run() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn advancing_in_small_steps_gives_the_same_digest() {
     for (digest, seconds, text) in cases() {
         let setup = scenario::read(text).expect(text);
@@ -61,6 +63,7 @@ fn advancing_in_small_steps_gives_the_same_digest() {
 
 /// Only large clusters group their gossip entries. The digest is from release b83e716, which listed every entry.
 #[test]
+#[ignore = "slow"]
 fn grouped_gossip_entries_do_not_change_a_redis_restart() {
     let text = "gossip 4; protocol redis; nodes 330; seed 3; at 5s kill 1-40,280-330; at 12s clock 100-120 +700ms
                 at 38s restart 1 empty; at 38100ms meet 1; at 39s restart all";

@@ -119,6 +119,7 @@ fn check_run(scenario: &str) -> Vec<ExchangeView> {
 }
 
 #[test]
+#[ignore = "slow"]
 fn every_card_matches_both_nodes_in_each_mode_and_under_loss() {
     let mut seed = 0;
     for (protocol, direction_setting) in PROTOCOLS {

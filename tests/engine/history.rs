@@ -120,6 +120,7 @@ fn a_saved_run_reopens_with_the_same_digest() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_long_run_stays_within_its_memory_and_seeks_anywhere() {
     let mut run = begin("gossip 1\nnodes 300\nseed 1\nset fanout 2\nat 0s inject 1\n");
     run.advance(second(600), u64::MAX);
@@ -200,6 +201,7 @@ fn a_saved_run_keeps_all_branches_including_nested_ones() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn thousands_of_simultaneous_commands_respect_the_event_budget() {
     let mut run = begin(&format!("gossip 1\nnodes 1000\n{}", "at 0s set loss 1%\n".repeat(3_000)));
     let slices = std::iter::from_fn(|| Some(run.advance(second(0), 10_000))).take_while(|done| *done > 0).count();

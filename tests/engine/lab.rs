@@ -45,6 +45,7 @@ fn statistic(sweep: &Value, metric: &str, which: &str) -> f64 {
 }
 
 #[test]
+#[ignore = "slow"]
 fn run_and_replay_end_in_the_digests_of_the_library() {
     for paragraph in every_nth(4, GOLDEN.split("\n\n")) {
         let (head, text_form) = paragraph.trim().split_once('\n').unwrap();
@@ -277,6 +278,7 @@ fn folder(name: &str) -> PathBuf {
 const SHARDED: &str = "sweep --nodes 20,30 --seed 5 --runs 7 --set loss=5% --set latency=20ms,lognormal(20ms,0.5)";
 
 #[test]
+#[ignore = "slow"]
 fn merged_shards_give_the_output_of_the_unsharded_sweep() {
     let folder = folder("shards");
     let file = |name: &str| folder.join(name).to_str().unwrap().to_string();
@@ -358,6 +360,7 @@ fn a_slurm_array_runs_a_sweep_to_the_same_digests() {
 /// Demers et al. 1987, Table 1, first row: push, feedback, counter, k = 1, 1,000 sites. The means and standard
 /// deviations come from an independent program that matches the printed row. The tolerance is four standard errors.
 #[test]
+#[ignore = "slow"]
 fn the_lab_reproduces_the_first_row_of_demers_table_1() {
     let rule = ["--set", "clock=rounds", "--set", "stop=counter", "--set", "k=1"];
     let sweep = json(&[&["sweep", "--nodes", "1000", "--runs", "250", "--json"], &rule[..]].concat());
@@ -374,6 +377,7 @@ fn the_lab_reproduces_the_first_row_of_demers_table_1() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn list_shows_every_protocol_and_setting_with_range_and_source() {
     let output = lab(&["list"]);
     let listed = text(&output);
@@ -451,6 +455,7 @@ fn replay_into_a_closed_pipe_is_not_an_error() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_program_is_graded_and_run_like_any_protocol() {
     let [solution, starter] = ["tests/fixtures/challenges/anti_entropy.py", "python/tests/programs/starter.py"];
     let report = json(&["grade", solution, "--runs", "2", "--json"]);
@@ -468,6 +473,7 @@ fn a_program_is_graded_and_run_like_any_protocol() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_configuration_gets_an_answer_and_the_setting_that_matters() {
     let advise = |text: &str, more: &[&str]| -> Value {
         let output = lab_reading(&[&["advise", "-", "--json", "--runs", "20"], more].concat(), text);

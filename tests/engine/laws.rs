@@ -194,6 +194,7 @@ fn seconds(members: u32, failed: u32, loss: f64, mistake: f64) -> f64 {
 }
 
 #[test]
+#[ignore = "slow"]
 fn heartbeat_rounds_of_figures_1_and_2() {
     let mistakes = [0.1, 1e-3, 1e-6, 1e-9];
     let rounds = [(50, [809, 1066, 1438, 1802]), (100, [1834, 2342, 3079, 3802]), (150, [2940, 3697, 4799, 5882])];
@@ -212,6 +213,7 @@ fn heartbeat_rounds_of_figures_1_and_2() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn heartbeat_seconds_of_figure_3() {
     let published = [
         (0.0, [97.6, 107.5, 119.7, 135.3, 155.7, 183.7, 225.5, 293.2, 425.6, 816.5]),
@@ -226,6 +228,7 @@ fn heartbeat_seconds_of_figure_3() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn heartbeat_seconds_of_figure_4() {
     let published = [
         (50, [46.1, 48.5, 51.2, 54.3, 57.6, 61.5]),

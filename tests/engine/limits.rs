@@ -30,6 +30,7 @@ fn refusal(text: &str) -> String {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_full_inbox_drops_one_message_per_arrival() {
     let busy =
         "gossip 1; nodes 5; seed 1; set interval 100ms; set latency 1ms; set handling 1s; set inbox 3; at 0s inject 1";
@@ -68,6 +69,7 @@ fn out_of_range_durations_in_commands_are_refused() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_clock_can_be_moved_again_and_again() {
     let century = "at 1s clock all +876000h; ".repeat(6_000);
     let run = run(20, &format!("gossip 1; protocol serf; nodes 3; {century} at 2s inject 1"));
@@ -112,6 +114,7 @@ fn a_branch_with_a_wrong_fork_time_can_still_be_entered() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn the_degree_of_a_random_topology_is_limited_in_large_clusters() {
     let many = scenario::read("gossip 1; nodes 20000; topology random 19999").expect("a scenario");
     let problems = registry::check(&many).expect_err("four hundred million roads");
@@ -137,6 +140,7 @@ fn checkpoint_size_includes_per_peer_heartbeat_state() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_round_of_a_large_cluster_respects_the_event_budget() {
     let text = "gossip 1; protocol heartbeat; nodes 300; set clock sweep; at 0s inject 1; at 2s kill 7; at 2s inject 2";
     let mut slices = begin(text);
@@ -187,6 +191,7 @@ fn a_member_that_leaves_after_it_was_pruned_is_counted_right() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn messages_with_whole_tables_use_up_the_event_budget() {
     let text = "gossip 1; protocol anti-entropy; nodes 11; set keys 1024; set preload on";
     let mut sliced = begin(text);

@@ -57,6 +57,7 @@ fn random_cuts_and_heals_match_a_set_model() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn one_link_is_cut_and_restored_as_by_the_older_commands_in_every_protocol() {
     let protocols =
         "rumor anti-entropy mail central push-sum heartbeat heartbeats swim serf consul redis cassandra dynamo riak";

@@ -181,6 +181,7 @@ fn a_rumor_listing_omits_what_its_settings_rule_out() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn every_line_is_highlighted_in_some_run_and_matches_its_values() {
     let mut unlit = Vec::new();
     for protocol in REGISTRY.iter().map(|entry| entry.info.name).filter(|name| *name != "program") {
@@ -326,6 +327,7 @@ fn a_failed_probe_keeps_its_peer_and_counts_down_to_the_deadline() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn the_highlight_is_the_same_after_stepping_seeking_and_branching() {
     for text in ["protocol swim; nodes 6; at 1s kill 3", "protocol rumor; nodes 6; set clock rounds; at 0s inject 1"] {
         let mut run = begin(text);
@@ -373,6 +375,7 @@ fn run_in_python(protocol: &str, settings: &str, faults: &str) -> Box<dyn Engine
 }
 
 #[test]
+#[ignore = "slow"]
 fn the_python_programs_spread_an_update() {
     let rumors = RUMOR_VARIANTS.iter().chain(&["stop never"]).map(|settings| ("rumor", format!("{settings}, k 7")));
     let repairs = ["mode push", "mode pull", "mode push-pull"].map(|settings| ("anti-entropy", settings.to_string()));
@@ -391,6 +394,7 @@ fn the_python_rumor_stops_and_only_anti_entropy_repairs_it() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn the_retransmit_rule_stops_at_a_limit_above_255() {
     let mut run = begin("protocol rumor; nodes 100; seed 1; set stop retransmit; set k 86; at 0s inject 1");
     run.seek(Instant::from_micros(300_000_000));

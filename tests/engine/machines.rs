@@ -39,6 +39,7 @@ fn a_crash_clears_the_inbox_and_ends_a_pause() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn slow_handling_fills_the_inbox_to_its_limit() {
     let text = "nodes 50\nset latency 10ms\nset interval 100ms\nset inbox 20\nat 0s inject 1\nat 0s slow 7 1s";
     let slow = run(60, text);
@@ -83,6 +84,7 @@ fn a_rolling_restart_takes_its_batches_down_and_up() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_fast_clock_ticks_more_often() {
     let sent = |clock: &str| run(1_000, &format!("nodes 2\nset latency 10ms\nat 0s inject 1\n{clock}")).status().sent;
     let (right, fast) = (sent(""), sent("at 0s drift 1-2 +10%"));

@@ -1,6 +1,6 @@
 //! The engine's integration tests. They form one binary, so that they link once and run in parallel.
 //!
-//! `cargo test --test engine -- repair::` runs the tests of one file. Two files are separate binaries:
+//! `cargo test --test engine -- repair::` runs the fast tests of one file. Two files are separate binaries:
 //! `determinism.rs`, so that it builds quickly, and `../project/tidy.rs`, which checks the source files.
 
 mod advise;

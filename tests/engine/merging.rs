@@ -68,6 +68,7 @@ fn last_writer_wins_loses_exactly_one_of_two_concurrent_writes() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn the_other_rules_keep_both_concurrent_writes() {
     assert_eq!(after_the_cut("union"), ["{1001 3001}"; 4]);
     assert_eq!(after_the_cut("counter"), ["2 = 1:+1-0 3:+1-0"; 4]);
@@ -78,6 +79,7 @@ fn the_other_rules_keep_both_concurrent_writes() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_fast_clock_wins_against_a_write_that_came_later() {
     let commands = ["0s clock 3 +3600s", "5s inject 3", "60s inject 1"];
     assert_eq!(agreed(&[("merge", "last-writer")], &commands), ["3001 (by 3 at 3605s)"; 4]);
@@ -85,6 +87,7 @@ fn a_fast_clock_wins_against_a_write_that_came_later() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn all_writes_of_a_node_count_although_only_its_newest_version_is_sent() {
     let writes = ["1s kill 4", "2s inject 1", "3s inject 1", "4s inject 1", "5s inject 2", "30s restart 4"];
     assert_eq!(agreed(&[("merge", "union")], &writes), ["{1001 1002 1003 2001}"; 4]);
@@ -93,6 +96,7 @@ fn all_writes_of_a_node_count_although_only_its_newest_version_is_sent() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_removal_takes_out_what_it_has_seen_and_nothing_else() {
     let seen = ["1s inject 1", "20s remove 3"];
     assert_eq!(agreed(&[("merge", "or-set")], &seen), ["{} seen 1:1"; 4]);
@@ -123,6 +127,7 @@ fn deleted_while_away(back: &str) -> [&str; 4] {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_deletion_reaches_a_node_that_restarts_within_the_grace_period() {
     let knobs = [("merge", "tombstones"), ("grace", "30s")];
     for protocol in agreed(&knobs, &deleted_while_away("40s restart 4")) {
@@ -198,6 +203,7 @@ fn merged(protocol: &str, knobs: &[(&str, &str)], rule: &str, commands: &[&str])
 }
 
 #[test]
+#[ignore = "slow"]
 fn every_rule_applies_to_text_values() {
     let commands = ["0s clock 1 +10s", "0s partition 1-2 | 3-4", "1s inject 1 pizza", "2s inject 3 sushi", "5s heal"];
     for (protocol, knobs) in PROTOCOLS {

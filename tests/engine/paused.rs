@@ -63,6 +63,7 @@ fn a_paused_node_answers_only_when_it_resumes() {
 
 /// Until the node resumes, the run is the same as without the command.
 #[test]
+#[ignore = "slow"]
 fn no_command_of_any_protocol_has_an_effect_on_a_paused_node() {
     let mut tried = 0;
     for entry in registry::Registry::builtin().entries() {
@@ -88,6 +89,7 @@ fn no_command_of_any_protocol_has_an_effect_on_a_paused_node() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_paused_node_learns_of_a_closed_connection_only_when_it_resumes() {
     for protocol in ["riak", "redis", "dynamo"] {
         let run = run(&format!("protocol {protocol}; nodes 6; at 5s freeze 1; at 6s kill 2-6; at 20s thaw 1"), 200);
@@ -194,6 +196,7 @@ fn a_write_that_waited_may_win_over_a_later_one() {
 
 /// With accurate clocks and no disk loss, overlapping quorums must give fresh reads. Consistency ONE does not.
 #[test]
+#[ignore = "slow"]
 fn cassandra_reads_are_fresh_at_quorum_under_pauses_crashes_and_partitions() {
     let count = |consistency: &str, status: RequestStatus| {
         let statuses_of = |seed: u32| {

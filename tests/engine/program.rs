@@ -81,6 +81,7 @@ fn an_invalid_program_is_refused_before_the_run_starts() {
 
 /// The metrics stay consistent whatever a program does with `known`.
 #[test]
+#[ignore = "slow"]
 fn unusual_programs_do_not_corrupt_the_metrics() {
     let ignores = after(
         20,

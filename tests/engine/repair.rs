@@ -174,6 +174,7 @@ fn the_bytes_of_each_comparison_method_depend_on_the_difference() {
 // Tests of a whole cluster.
 
 #[test]
+#[ignore = "slow"]
 fn anti_entropy_converges_at_the_rate_that_demers_predicts() {
     // Demers et al. 1987, section 1.3: if a fraction p is uninformed, one more cycle leaves p² under pull and
     // p·e^-(1-p) under push. The tolerance is four binomial standard deviations, plus 2/n because the formula for push
@@ -205,6 +206,7 @@ fn anti_entropy_converges_at_the_rate_that_demers_predicts() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn every_comparison_method_converges_after_loss_crash_and_partition() {
     let commands = [
         "0s inject all",
@@ -241,6 +243,7 @@ fn every_comparison_method_converges_after_loss_crash_and_partition() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn scuttle_orders_never_leave_a_gap() {
     // van Renesse et al. 2008, section 3: a node that has version v of a writer also has every entry whose current
     // version at that writer is at most v.
@@ -283,6 +286,7 @@ fn a_preloaded_replica_that_lost_its_disk_fetches_everything() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn anti_entropy_reaches_the_nodes_that_direct_mail_misses() {
     let nodes = 1_000;
     let commands = ["1s kill 2-11", "2s inject 1", "3s restart all"];

@@ -63,6 +63,7 @@ fn the_network_loses_the_configured_share_of_packets() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn the_redis_replica_with_more_data_is_elected_first() {
     // Nodes 4 and 7 replicate node 1. The one that is cut off misses the write at 10 s.
     let cluster = "protocol redis; nodes 9; set masters 3; set node-timeout 5s";
@@ -78,6 +79,7 @@ fn the_redis_replica_with_more_data_is_elected_first() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_connection_limit_holds_for_more_than_65535_contacts_in_a_round() {
     let star = "nodes 70000; topology star; set mode pull; set clock rounds; set limit 1; at 0s inject 1";
     let (small, large) = (run(&star.replace("70000", "100"), 2).status(), run(star, 2).status());

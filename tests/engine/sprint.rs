@@ -53,6 +53,7 @@ fn compare(nodes: u32, seed: u32, knobs: &[(&str, &str)], until: Until) {
 }
 
 #[test]
+#[ignore = "slow"]
 fn the_fast_path_matches_the_general_engine_under_rounds() {
     for mode in ["push", "pull", "push-pull"] {
         let knobs = [("clock", "rounds"), ("mode", mode), ("interval", "500ms")];
@@ -66,6 +67,7 @@ fn the_fast_path_matches_the_general_engine_under_rounds() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn the_fast_path_matches_the_general_engine_under_timers() {
     let cases: [&[(&str, &str)]; 7] = [
         &[("fanout", "3"), ("loss", "1%"), ("latency", "10ms..100ms")],
@@ -138,6 +140,7 @@ fn compare_jumps(nodes: u32, knobs: &[(&str, &str)], commands: &[&str], stops: &
 }
 
 #[test]
+#[ignore = "slow"]
 fn skipping_redundant_deliveries_changes_no_observable_state() {
     let knobs: [&[(&str, &str)]; 10] = [
         &[("loss", "5%"), ("duplication", "10%")],

@@ -55,6 +55,7 @@ fn all_calls(run: &dyn Engine, node: u32) -> Vec<Call> {
 }
 
 #[test]
+#[ignore = "slow"]
 fn the_calls_add_up_to_the_run_and_leave_it_untouched() {
     for network in ["", "; set latency 0ms"] {
         let run = play(GOSSIP, &format!("at 0s inject 1; at 2s inject 2; at 2s inject 2{network}"));
@@ -94,6 +95,7 @@ fn a_traced_call_draws_the_same_random_peers_as_the_run() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_crash_opens_at_its_line() {
     for (from, to, line, error) in [
         ("known = {}", "known = {}\nprint(1 / 0)", 2, "ZeroDivisionError"),

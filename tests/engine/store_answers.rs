@@ -85,6 +85,7 @@ fn a_write_keeps_its_identity_when_its_coordinator_loses_its_disk() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_handoff_is_timed_when_it_happens_and_not_by_a_later_read() {
     let restart = "cassandra; nodes 3; at 5s kill 2-3; at 6s put 1 item soup; at 10s restart 2-3";
     for read in [100, 200] {
@@ -110,6 +111,7 @@ fn requests_may_hang_until_a_side_has_detected_the_partition() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_firm_claim_about_a_side_holds_at_each_of_its_nodes() {
     let faults = ["1 | 2-6", "1-3 | 4-6", "1-2 | 3-6; at 90s partition 1,3,5 | 2,4,6", "1 | 2-6; at 1s cut 2 > 4-6"];
     for store in STORES {
@@ -134,6 +136,7 @@ fn a_firm_claim_about_a_side_holds_at_each_of_its_nodes() {
 
 /// A Riak node hosts at most one of a key's vnodes for each partition that it owns (`riak_core_apl.erl`).
 #[test]
+#[ignore = "slow"]
 fn a_lone_riak_node_can_write_if_it_owns_w_partitions() {
     for (partitions, can_write) in [(8, false), (16, true)] {
         let scenario = format!("riak; nodes 8; set ring-size {partitions}; at 1s partition 1 | 2-8");

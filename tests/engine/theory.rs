@@ -20,6 +20,7 @@ fn close(got: f64, want: f64, tolerance: f64) {
 // Completion of synchronous push and pull: the exact chain (Frieze and Grimmett 1985; Pittel 1987).
 
 #[test]
+#[ignore = "slow"]
 fn completion_of_push_and_pull_is_exact() {
     // n, push mean, push deviation, pull mean, pull deviation
     let table = [
@@ -48,6 +49,7 @@ fn completion_of_push_and_pull_is_exact() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn completion_rounds_have_the_exact_distribution() {
     let table: [(Mode, u32, usize, &[f64]); 4] = [
         (Mode::Push, 100, 10, &[0.0391, 0.2483, 0.3384, 0.2147, 0.0975, 0.0387, 0.0146, 0.0054, 0.0020]),
@@ -64,6 +66,7 @@ fn completion_rounds_have_the_exact_distribution() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn push_lies_within_the_bounds_of_doerr_and_kuennemann() {
     // Doerr and Künnemann 2014: floor(log2 n) + ln n - 1.116 ≤ E ≤ ceil(log2 n) + ln n + 2.765 + o(1).
     for n in [16u32, 100, 512, 1000] {
@@ -74,6 +77,7 @@ fn push_lies_within_the_bounds_of_doerr_and_kuennemann() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn push_pull_and_wider_fanout_agree_with_simulation() {
     // Each row ends with a Monte Carlo mean and its number of runs. The tolerance uses the chain's standard deviation.
     let table = [
@@ -96,6 +100,7 @@ fn push_pull_and_wider_fanout_agree_with_simulation() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn leading_terms_differ_from_the_chain_by_a_constant() {
     // Doerr and Kostrygin 2017: every formula is right up to O(1). Between 256 and 1,024 nodes the difference may
     // move by a few hundredths; a wrong leading term would move it by half a round or more.
@@ -168,6 +173,7 @@ fn duality_holds_with_loss_and_fanout() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn large_clusters_are_right_to_a_few_ten_thousandths() {
     // At 1,000 nodes, `predict` uses its large-cluster approximation, whereas the table is exact.
     for mode in [Mode::Push, Mode::Pull] {
@@ -264,6 +270,7 @@ fn mean_first_hearing(n: u32) -> f64 {
 }
 
 #[test]
+#[ignore = "slow"]
 fn poisson_curve_has_the_exact_mean_delay() {
     // The area above the curve is the mean time until a node is informed. Trapezoids of a tenth of an interval add an
     // error below 0.001, and so does the approximation used from 513 nodes on.
@@ -278,6 +285,7 @@ fn poisson_curve_has_the_exact_mean_delay() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn poisson_push_and_pull_share_one_curve() {
     let (push, pull) = (means(&poisson(Mode::Push, 200, 1, 0.0)), means(&poisson(Mode::Pull, 200, 1, 0.0)));
     let both = means(&poisson(Mode::PushPull, 200, 1, 0.0));
@@ -292,6 +300,7 @@ fn poisson_push_and_pull_share_one_curve() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn predicted_curves_are_monotone_and_their_bands_are_ordered() {
     let settings = [
         rounds(Mode::Push, 40, 1, 0.0),
@@ -358,6 +367,7 @@ fn expect(setting: &Setting, quantity: Quantity) -> f64 {
 }
 
 #[test]
+#[ignore = "slow"]
 fn rounds_to_all_match_the_chain_and_simulation() {
     // First the exact values, then Monte Carlo means with a tolerance of four standard errors.
     let push = |nodes, fanout| expect(&rounds(Mode::Push, nodes, fanout, 0.0), Quantity::ToAll);

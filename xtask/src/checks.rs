@@ -1,26 +1,26 @@
 //! `cargo xtask test`: its steps, and which of them each form of the command runs.
 
 use crate::changes::Changes;
+use crate::ignored::{self, Reason};
 use crate::lanes::{Check, Lane, Step, in_lanes};
 use crate::page::{self, INDEX, SINGLE_FILE, WASM};
 use crate::report::{Exception, Outcome, passed, report};
-use crate::shell::{Result, Shell, cores, run};
+use crate::shell::{Result, Shell, run};
 use crate::slowest::{self, run_timed};
-use crate::{browsers, dev, engine, external, lints, local_paths, native, release, tools};
-use std::path::Path;
-use std::process::Command;
+use crate::{browsers, dev, engine, lints, local_paths, native, release, tools, units};
 
 /// The size limit of the one-file page, which includes the compressed engine.
-const MAX_PAGE_BYTES: usize = 5_200_000;
+const MAX_PAGE_BYTES: usize = 5_350_000;
 
 /// Makes the Node and browser tests load the development engine instead of `pkg/`.
-const DEV_ENGINE_ENV: &[(&str, &str)] = &[("DEV_ENGINE", dev::ENGINE)];
+pub const DEV_ENGINE_ENV: &[(&str, &str)] = &[("DEV_ENGINE", dev::ENGINE)];
 
 /// Makes the tests take all of their cases instead of a sample.
 pub const EXHAUSTIVE_ENV: &[(&str, &str)] = &[("EXHAUSTIVE", "1")];
 
 const STEPS: &[Step] = &[
     Step { name: "format", lane: Lane::Engine, check: lints::format, quick: Some(lints::format) },
+    Step { name: "fast-rust", lane: Lane::Engine, check: |shell| passed(native::test_fast(shell)), quick: None },
     Step { name: "integration", lane: Lane::Engine, check: integration, quick: Some(native_quick) },
     Step { name: "libraries", lane: Lane::Engine, check: |shell| passed(native::test_libraries(shell)), quick: None },
     Step { name: "external", lane: Lane::Engine, check: native::test_external, quick: None },
@@ -39,7 +39,8 @@ const STEPS: &[Step] = &[
     Step { name: "size", lane: Lane::Page, check: size, quick: Some(size) },
     Step { name: "lint-js", lane: Lane::Page, check: lint_js, quick: Some(lint_js) },
     Step { name: "types", lane: Lane::Page, check: types, quick: Some(types) },
-    Step { name: "units", lane: Lane::Page, check: units, quick: Some(units) },
+    Step { name: "fast-units", lane: Lane::Page, check: units::fast, quick: None },
+    Step { name: "units", lane: Lane::Page, check: units::all, quick: Some(units::all) },
     Step { name: "package", lane: Lane::Page, check: |shell| release::run_step(shell, "package"), quick: None },
     Step { name: "npm", lane: Lane::Page, check: |shell| release::run_step(shell, "npm"), quick: None },
     Step { name: "browser", lane: Lane::Page, check: browser, quick: Some(browser_quick) },
@@ -48,25 +49,20 @@ const STEPS: &[Step] = &[
 ];
 
 /// The steps of plain `cargo xtask test`. `test rest` runs the others.
-const SHORT: &[&str] = &["integration", "bundle", "journeys", "units"];
+const SHORT: &[&str] = &["fast-rust", "bundle", "journeys", "fast-units"];
 
 /// Names that stand for several steps.
 const GROUPS: [(&str, &[&str]); 2] =
     [("native", &["integration", "libraries", "external"]), ("page", &["bundle", "journeys", "units"])];
 
-const LEFT_OUT: &str = "\
-Left out: Rust unit tests and doctests, tests that need other programs, the linters and the type checker, the release
-build with `wasm-pack build` and its size, the packages, the other Chromium tests, Firefox and WebKit.
-Run those with `cargo xtask test rest`, or everything with `cargo xtask test all`.";
-
 /// Runs the steps that `names` select, and returns whether they passed. A failure doesn't stop the rest: one run shows
 /// everything that is wrong.
 pub fn test(shell: &Shell, names: &[&str]) -> Result<bool> {
-    let rest = || select(&remaining_steps(engine::is_committed(&shell.root)));
+    let rest = || remaining_steps(engine::is_committed(&shell.root));
     let phases = match names {
         [] => vec![select(SHORT)?],
-        ["rest"] => vec![rest()?],
-        ["all"] => vec![select(SHORT)?, rest()?],
+        ["rest"] => vec![rest()],
+        ["all"] => vec![select(SHORT)?, rest()],
         ["quick"] => {
             let (changes, is_engine_current) = (Changes::find(shell), page::is_engine_current(shell));
             let quick = |step| Some((step, quick_check(step, &changes, is_engine_current)?));
@@ -97,7 +93,7 @@ pub fn test(shell: &Shell, names: &[&str]) -> Result<bool> {
     }
     slowest::print();
     if names.is_empty() {
-        println!("\n{LEFT_OUT}");
+        print_left_out();
     }
     Ok(report(&records))
 }
@@ -108,18 +104,34 @@ fn needs_build(shell: &Shell, names: &[&str]) -> bool {
     names.contains(&"size") || reads_build && !engine::is_built(&shell.root)
 }
 
-/// Returns the steps of `test rest`. If the short run used the committed engine, `units` runs again on the new build.
-/// The journeys always do, as part of `browser`.
-fn remaining_steps(is_engine_committed: bool) -> Vec<&'static str> {
-    let names = STEPS.iter().map(|step| step.name);
-    names.filter(|name| !SHORT.contains(name) || *name == "units" && is_engine_committed).collect()
+/// Says what plain `cargo xtask test` has not run.
+fn print_left_out() {
+    let rust_tests = slowest::slow_tests_ignored();
+    let node_files = units::slow_files().count();
+    println!(
+        "
+Left out: {rust_tests} slow Rust tests and {node_files} slow Node test files. So were the doctests, the manual's commands,
+tests that need other programs, the linters, the release build, the packages and the other browser tests.
+Run those with `cargo xtask test rest`, or everything with `cargo xtask test all`."
+    );
+}
+
+/// Returns the steps of `test rest`. If the short run used the committed engine, the fast Node files run again on the
+/// new build. The journeys always do, as part of `browser`.
+fn remaining_steps(is_engine_committed: bool) -> Vec<(&'static Step, Check)> {
+    let check = |step: &Step| if step.name == "units" && !is_engine_committed { units::slow } else { step.check };
+    let steps = STEPS.iter().filter(|step| !SHORT.contains(&step.name));
+    steps.map(|step| (step, check(step))).collect()
 }
 
 /// Returns the steps with these names, or in these groups.
 fn select(names: &[&str]) -> Result<Vec<(&'static Step, Check)>> {
     let known = Vec::from_iter(GROUPS.iter().map(|(name, _)| *name).chain(STEPS.iter().map(|step| step.name)));
     if let Some(name) = names.iter().find(|name| !known.contains(name)) {
-        return Err(format!("unknown step `{name}`; give one of all, rest and quick, or any of {}", known.join(", ")));
+        return Err(format!(
+            "unknown step `{name}`; give one of all, rest, quick and real, or any of {}",
+            known.join(", ")
+        ));
     }
     let groups = GROUPS.iter().filter(|(group, _)| names.contains(group));
     let names = Vec::from_iter(groups.flat_map(|(_, steps)| *steps).chain(names).copied());
@@ -133,13 +145,13 @@ fn select(names: &[&str]) -> Result<Vec<(&'static Step, Check)>> {
 fn quick_check(step: &Step, changes: &Changes, is_engine_current: bool) -> Option<Check> {
     let check = step.quick?;
     Some(match (step.lane, step.name) {
-        (_, "units") if changes.manual && !changes.page => links,
+        (_, "units") if changes.manual && !changes.page => units::links,
         (Lane::Page, _) if !changes.page => |_| Ok(Outcome::Skipped("the page did not change")),
         (Lane::Engine | Lane::Either, _) if !changes.engine => |_| Ok(Outcome::Skipped("the engine did not change")),
         _ if is_engine_current => check,
         (_, "build") => |shell| passed(dev::build(shell)),
         (_, "size") => |_| Ok(Outcome::Skipped("the release engine is out of date")),
-        (_, "units") => |shell| passed(run_timed(shell, unit_tests(shell)?.envs(DEV_ENGINE_ENV.iter().copied()))),
+        (_, "units") => units::on_dev_engine,
         (_, "browser") => |shell| browser_tests(shell, &["dev-server"], DEV_ENGINE_ENV).map(Outcome::PassedExcept),
         _ => check,
     })
@@ -161,7 +173,8 @@ pub fn soak(shell: &Shell, minutes: &str) -> Result {
     let mut command = shell.command("cargo");
     let tests = ["--workspace", "--test", "engine", "--test", "mutants"];
     command.args(["test", "--profile", "soak"]).args(tests).args(["--", "--ignored", "--nocapture"]);
-    command.args(external::tests(shell)?.iter().flat_map(|test| ["--skip", &test.name]));
+    let soak_tests = ignored::tests(&shell.root)?.into_iter().filter(|test| test.reason == Reason::Soak);
+    command.args(soak_tests.map(|test| test.name));
     command.env("SOAK", minutes.to_string()).env("SEED", since_epoch.as_nanos().to_string());
     run(&mut command)
 }
@@ -196,42 +209,6 @@ fn lint_js(shell: &Shell) -> Result<Outcome> {
 fn types(shell: &Shell) -> Result<Outcome> {
     tools::page_packages(shell)?;
     passed(run(&mut shell.node("node_modules/typescript/bin/tsc")))
-}
-
-fn units(shell: &Shell) -> Result<Outcome> {
-    tools::page_packages(shell)?;
-    passed(run_timed(shell, unit_tests(shell)?.env("ENGINE_DIR", engine::prepare(shell)?)))
-}
-
-/// Checks the manual's links, which needs no engine.
-fn links(shell: &Shell) -> Result<Outcome> {
-    tools::page_packages(shell)?;
-    passed(run_timed(shell, shell.node("--test").args(["--test-reporter=spec", "tests/page/unit/doc-links.test.js"])))
-}
-
-/// Runs the unit tests that `test` samples, with all of their cases.
-pub fn sampled_units(shell: &Shell) -> Result<Outcome> {
-    let is_sampled = |file: &Path| std::fs::read_to_string(file).is_ok_and(|source| source.contains("/sampling.js'"));
-    passed(run_timed(shell, unit_tests_where(shell, is_sampled)?.envs(EXHAUSTIVE_ENV.iter().copied())))
-}
-
-fn unit_tests(shell: &Shell) -> Result<Command> {
-    unit_tests_where(shell, |_| true)
-}
-
-fn unit_tests_where(shell: &Shell, is_wanted: fn(&Path) -> bool) -> Result<Command> {
-    tools::node(shell)?;
-    let folder = std::fs::read_dir(shell.root.join("tests/page/unit"))
-        .map_err(|problem| format!("tests/page/unit: {problem}"))?;
-    let names = folder.flatten().map(|entry| entry.file_name().to_string_lossy().into_owned());
-    let tests = names.filter(|name| name.ends_with(".test.js") && !tools::is_desktop_file(name));
-    // Relative, because Node 21 and later read these as patterns, and the clone's path may have brackets.
-    let files = tests.map(|name| format!("tests/page/unit/{name}")).filter(|file| is_wanted(&shell.root.join(file)));
-    let mut command = shell.low_priority("node");
-    command.arg("--test");
-    // Node's default leaves one core idle.
-    command.arg(format!("--test-concurrency={}", cores())).arg("--test-reporter=spec").args(files);
-    Ok(command)
 }
 
 /// Plays the four-node exercise in Chromium, and then one journey through each main part of the page.
@@ -313,11 +290,11 @@ mod tests {
     #[test]
     fn ci_runs_every_step_and_tests_the_page_on_a_new_engine() {
         for is_engine_committed in [false, true] {
-            let rest = remaining_steps(is_engine_committed);
+            let rest = Vec::from_iter(remaining_steps(is_engine_committed).iter().map(|(step, _)| step.name));
             assert!(STEPS.iter().all(|step| SHORT.contains(&step.name) || rest.contains(&step.name)));
             let after_build = Vec::from_iter(rest.into_iter().skip_while(|name| *name != "build"));
             assert!(after_build.contains(&"browser"));
-            assert_eq!(after_build.contains(&"units"), is_engine_committed);
+            assert!(after_build.contains(&"units"));
         }
     }
 

@@ -6,9 +6,9 @@ mod changes;
 mod checks;
 mod dev;
 mod engine;
-mod external;
 mod failures;
 mod generate;
+mod ignored;
 mod lanes;
 mod lints;
 mod local_paths;
@@ -23,6 +23,7 @@ mod shell;
 mod slowest;
 mod source_hash;
 mod tools;
+mod units;
 
 use shell::{Result, Shell};
 use std::process::ExitCode;
@@ -37,9 +38,10 @@ usage: cargo xtask <command>
   generate           rewrite the generated types, snapshots and tables of the manual
   renew              rebuild the committed page, gossip-workshop.html
   test quick         run the fast checks of what you changed; use it before each commit
-  test               run the Rust integration tests, the Node tests and the main journeys in Chromium
-  test rest          run what `test` leaves out: unit tests, linters, the release build, packages, all browsers
+  test               run the fast Rust and Node tests, and the main journeys in Chromium
+  test rest          run what `test` leaves out: slow tests, linters, the release build, packages, all browsers
   test all           run both, as CI does
+  test real          run only the Rust tests of real nodes
   test step...       run only the named steps
   soak [minutes]     test random scenarios and faults with new seeds (default: 10 minutes)
   receipts           compare real Serf and Redis clusters with the simulation
@@ -73,6 +75,7 @@ fn dispatch(words: &[&str]) -> Result<bool> {
         ["serve", port] => page::serve(&shell, port)?,
         ["generate"] => generate::generate(&shell)?,
         ["renew"] => page::renew(&shell)?,
+        ["test", "real"] => native::test_real_nodes(&shell)?,
         ["test", steps @ ..] => return checks::test(&shell, steps),
         ["release", steps @ ..] => return release::release(&shell, steps),
         ["semver"] => semver::check(&shell, semver::BASELINE)?,

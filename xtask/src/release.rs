@@ -5,7 +5,7 @@ mod windows;
 use crate::report::{Outcome, Record, passed, report};
 use crate::shell::{Result, Shell, ask, run};
 use crate::tools::at;
-use crate::{browsers, checks, native, page, progress, semver, tools};
+use crate::{browsers, checks, native, page, progress, semver, tools, units};
 use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::Command;
@@ -17,7 +17,7 @@ const STEPS: &[(&str, Step)] = &[
     ("build", |release| passed(page::build(release.shell))),
     ("translations", |release| passed(run(&mut release.shell.node("scripts/translations.mjs")))),
     ("what-if", |release| passed(run(&mut release.shell.node("tests/page/what-if/check.mjs")))),
-    ("lessons", |release| checks::sampled_units(release.shell)),
+    ("lessons", |release| units::sampled(release.shell)),
     ("browser", |release| checks::sampled_browser_tests(release.shell)),
     ("webkit", |release| checks::webkit(release.shell, checks::EXHAUSTIVE_ENV)),
     ("firefox", |release| checks::firefox(release.shell, checks::EXHAUSTIVE_ENV)),

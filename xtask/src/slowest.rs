@@ -4,6 +4,7 @@ use crate::failures;
 use crate::shell::{Result, Shell, run_and_read};
 use std::process::Command;
 use std::sync::Mutex;
+use std::sync::atomic::{AtomicUsize, Ordering};
 use std::sync::mpsc::channel;
 
 const LISTED_PER_RUNNER: usize = 10;
@@ -24,17 +25,26 @@ struct Timing {
 
 /// The test durations recorded so far, shared by both threads that run steps.
 static TIMINGS: Mutex<Vec<Timing>> = Mutex::new(Vec::new());
+static SLOW_TESTS_IGNORED: AtomicUsize = AtomicUsize::new(0);
 
 /// Runs a test command, and records the durations that it prints. The error names the tests that failed.
 pub fn run_timed(shell: &Shell, command: &mut Command) -> Result {
     let (sender, failed) = channel();
     let result = run_and_read(shell, command, move |line| {
         TIMINGS.lock().expect("no holder panics").extend(parse(line));
+        if line.trim_end().ends_with(" ... ignored, slow") {
+            SLOW_TESTS_IGNORED.fetch_add(1, Ordering::Relaxed);
+        }
         if let Some(test) = failures::parse(line) {
             let _ = sender.send(test);
         }
     });
     result.map_err(|error| failures::describe(error, failed.try_iter()))
+}
+
+/// Returns how many Rust tests have been left out so far because they are marked as slow.
+pub fn slow_tests_ignored() -> usize {
+    SLOW_TESTS_IGNORED.load(Ordering::Relaxed)
 }
 
 /// Prints the slowest tests of each runner that has run.

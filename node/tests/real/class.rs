@@ -144,6 +144,7 @@ fn live(lines: &Receiver<String>, regard: &Mutex<Value>, has_news: &AtomicBool, 
 }
 
 #[test]
+#[ignore = "slow"]
 fn thirty_phones_detect_a_crashed_phone() {
     let class = Class::start(&["--set", "probe-timeout=900ms"]);
     let phones: Vec<Phone> = (1..=PHONES).map(|number| Phone::open(&class, number)).collect();
@@ -162,6 +163,7 @@ fn thirty_phones_detect_a_crashed_phone() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn phones_run_a_user_program() {
     let program = concat!(env!("CARGO_MANIFEST_DIR"), "/../src/protocols/program/starter.py");
     let class = Class::start(&["--program", program, "--set", "interval=50ms"]);
@@ -173,6 +175,7 @@ fn phones_run_a_user_program() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn phone_and_projector_tokens_grant_only_their_own_access() {
     let class = Class::start(&[]);
     let (phone, projector) = (&class.phone, &class.projector);
@@ -200,6 +203,7 @@ fn phone_and_projector_tokens_grant_only_their_own_access() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_reconnected_phone_is_told_what_the_others_believe() {
     let class = Class::start(&[]);
     let phone = Phone::open(&class, 1);

@@ -30,6 +30,7 @@ fn simulated(runs: u32) -> (f64, f64) {
 }
 
 #[test]
+#[ignore = "slow"]
 fn real_swim_nodes_detect_a_kill_in_the_simulated_time() {
     let flags: Vec<String> =
         KNOBS.iter().flat_map(|(name, value)| ["--set".to_string(), format!("{name}={value}")]).collect();

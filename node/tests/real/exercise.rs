@@ -11,6 +11,7 @@ use std::process::{Command, Stdio};
 const QUICK: &[&str] = &["--set", "interval=100ms"];
 
 #[test]
+#[ignore = "slow"]
 fn update_kill_and_restart() {
     let mut cluster = Cluster::start(4, QUICK);
     let all_have = |cluster: &Cluster, nodes: &[u16], version| {
@@ -35,6 +36,7 @@ fn update_kill_and_restart() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_plain_json_client_can_gossip() {
     let cluster = Cluster::start(2, QUICK);
     until("node 1 lists node 2", || cluster.version(1, 2));
@@ -46,6 +48,7 @@ fn a_plain_json_client_can_gossip() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_node_that_leaves_is_marked_left_and_can_rejoin() {
     let mut cluster = Cluster::start(3, &["--protocol", "swim", "--set", "gossip-interval=20ms"]);
     let belief = |cluster: &Cluster, node, of: &str| {
@@ -69,6 +72,7 @@ fn a_node_that_leaves_is_marked_left_and_can_rejoin() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn nodes_start_together_or_not_at_all() {
     let first = free_ports(2);
     let _taken = TcpListener::bind((Ipv4Addr::LOCALHOST, first + 1)).expect("a port");

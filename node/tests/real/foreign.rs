@@ -64,6 +64,7 @@ fn node_js_nodes_join() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_program_with_another_message_format_refuses_gossip_and_keeps_running() {
     let file = concat!(env!("CARGO_TARGET_TMPDIR"), "/tagged.py");
     std::fs::write(file, "known = {}\ndef on_message(sender, m):\n    known.update(m)\n    m['kind']\n").unwrap();
@@ -74,6 +75,7 @@ fn a_program_with_another_message_format_refuses_gossip_and_keeps_running() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn invalid_gossip_is_refused_whole() {
     let cluster = Cluster::start(1, &[]);
     for (entry, cause) in [
@@ -90,6 +92,7 @@ fn invalid_gossip_is_refused_whole() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn serf_merges_gossip_after_its_event_buffer_wraps_around() {
     let cluster = Cluster::start(1, &["--protocol", "serf"]);
     for _ in 0..600 {

@@ -7,6 +7,7 @@ use gossip_workshop::time::Instant;
 use std::io::{BufRead, BufReader};
 
 #[test]
+#[ignore = "slow"]
 fn a_run_that_watches_real_nodes_refuses_add_node_with_the_reason() {
     let cluster = Cluster::start(1, &[]);
     let events = BufReader::new(cluster.open(1, "GET", "/events", "").unwrap()).lines().map(Result::unwrap);

@@ -45,6 +45,7 @@ fn curl_requests_get_the_expected_responses() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_null_origin_can_be_allowed_to_read_but_not_to_write() {
     let cluster = Cluster::start(1, &["--allow-null-origin"]);
     let ask =
@@ -53,6 +54,7 @@ fn a_null_origin_can_be_allowed_to_read_but_not_to_write() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn events_follow_a_get_request_but_not_a_head_request() {
     let cluster = Cluster::start(1, &[]);
     let open = |method| send_raw(&cluster, &format!("{method} /events HTTP/1.1\r\nhost: localhost\r\n\r\n"));
@@ -66,6 +68,7 @@ fn events_follow_a_get_request_but_not_a_head_request() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn oversized_malformed_and_slow_requests_are_refused() {
     let cluster = Cluster::start(1, &[]);
     let post = |rest: &str| send_raw(&cluster, &format!("POST /gossip HTTP/1.1\r\nhost: localhost\r\n{rest}"));
@@ -101,6 +104,7 @@ fn a_low_limit_on_open_files_lowers_the_connection_limit() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_response_larger_than_the_socket_buffers_arrives_whole() {
     let file = std::env::temp_dir().join(format!("gossip-node-page-{}.html", std::process::id()));
     std::fs::write(&file, format!("<html>{}</html>", " ".repeat(20_000_000))).unwrap();
@@ -121,6 +125,7 @@ fn a_response_larger_than_the_socket_buffers_arrives_whole() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_copied_binary_serves_the_page() {
     let mut cluster = Cluster::stopped(1, &[]);
     let folder = std::env::temp_dir().join(format!("gossip-node-{}", std::process::id()));

@@ -4,6 +4,7 @@ use crate::ports::free_ports;
 use std::process::Command;
 
 #[test]
+#[ignore = "slow"]
 fn prints_and_errors_reach_the_terminal_as_text() {
     let file = concat!(env!("CARGO_TARGET_TMPDIR"), "/crashes.py");
     let program = "\u{feff}def on_message(a, b): pass\r\ndef on_tick():\r\n    print('\\x1b[2Jhi')\r\n    knwon\r\n";

@@ -41,6 +41,7 @@ fn check(protocol: &str, writer: u16, before: u64, after: u64) {
 
 #[test]
 #[cfg_attr(not(unix), ignore = "needs Unix signals")]
+#[ignore = "slow"]
 fn new_writes_follow_the_old_ones_under_every_protocol() {
     std::thread::scope(|scope| {
         for protocol in PROTOCOLS {
@@ -53,11 +54,13 @@ fn new_writes_follow_the_old_ones_under_every_protocol() {
 
 #[test]
 #[cfg_attr(not(unix), ignore = "needs Unix signals")]
+#[ignore = "slow"]
 fn serf_keeps_a_write_whose_lamport_time_is_older_than_the_event_buffer() {
     check("serf", 1, 600, 1);
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_late_neighbor_that_has_only_new_writes_causes_no_renumbering() {
     let mut cluster = Cluster::start(2, &["--set", "interval=20ms"]);
     cluster.kill(2);

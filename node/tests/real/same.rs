@@ -92,6 +92,7 @@ fn compare<P: Protocol>() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn hosts_reach_the_same_state_as_simulated_nodes() {
     compare::<Rumor>();
     compare::<AntiEntropy>();

@@ -13,6 +13,7 @@ fn fails(arguments: &[&str], cause: &str) -> String {
 }
 
 #[test]
+#[ignore = "slow"]
 fn bad_arguments_fail_before_any_address_is_printed() {
     for mode in [&["--id", "1"][..], &["up", "2"], &["class"]] {
         for (flag, value, cause) in [
@@ -27,6 +28,7 @@ fn bad_arguments_fail_before_any_address_is_printed() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_crashing_program_fails_the_cluster() {
     let file = concat!(env!("CARGO_TARGET_TMPDIR"), "/fails.py");
     std::fs::write(file, "def on_message(a, b): pass\n1 / 0\n").unwrap();

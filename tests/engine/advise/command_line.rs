@@ -26,6 +26,7 @@ fn json(arguments: &str) -> Result<Value, String> {
 }
 
 #[test]
+#[ignore = "slow"]
 fn every_case_is_read_correctly() {
     let rows = include_str!("../../fixtures/configs/expected.txt").lines().filter(|row| !row.starts_with('#'));
     let mismatch = |case: Case| match json(case.input) {
@@ -41,6 +42,7 @@ fn every_case_is_read_correctly() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn product_version_evidence_and_warnings_come_before_the_answer() {
     let text = advise("pool-a.hcl").unwrap();
     let lines: Vec<_> = text.lines().collect();
@@ -70,6 +72,7 @@ fn the_answer_for_a_ring_starts_with_its_timeout() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn redis_reports_the_failover_first_and_the_printed_sweep_reproduces_it() {
     let report = json("spelling-a.conf").unwrap();
     let answer = &report["answer"];
@@ -90,6 +93,7 @@ fn advice_for_serf_names_no_key_that_serf_lacks() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn advice_names_only_keys_that_the_pinned_version_supports() {
     let pinned = json("version-a.yaml").unwrap();
     assert_eq!((&pinned["advice"], &pinned["fixed"]["knob"]), (&Value::Null, &"probe-interval".into()));
@@ -97,6 +101,7 @@ fn advice_names_only_keys_that_the_pinned_version_supports() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn writing_out_the_assumed_values_changes_no_figure() {
     let directory = std::env::temp_dir().join(format!("gossip-lab-assumed-{}", std::process::id()));
     std::fs::create_dir_all(&directory).unwrap();
@@ -119,6 +124,7 @@ fn writing_out_the_assumed_values_changes_no_figure() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn two_files_are_compared_unless_they_are_merged() {
     assert_eq!(json("hcl-a.hcl range-a.hcl").unwrap().as_array().unwrap().len(), 2);
     for arguments in ["hcl-a.hcl range-a.hcl --merge", "folder-a range-a.hcl hcl-a.hcl"] {
@@ -135,6 +141,7 @@ fn runs_that_a_spreadsheet_saved_are_summarized() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_skipped_file_can_be_added_by_name() {
     let text = advise("folder-mixed folder-mixed/node.cfg --merge").unwrap();
     assert!(text.contains("cluster-node-timeout = 8000") && text.contains("directory: old/, redis.conf.j2."), "{text}");
@@ -147,6 +154,7 @@ fn the_error_for_an_unsupported_product_suggests_the_product_flag() {
 
 /// No shell runs these commands, so the patterns arrive as they do on Windows.
 #[test]
+#[ignore = "slow"]
 fn wildcards_in_file_arguments_are_expanded() {
     assert_eq!(advise("h?l-*.hcl").unwrap(), advise("hcl-a.hcl hcl-c.hcl").unwrap());
     assert_eq!(advise("folder-m*/*.conf").unwrap(), advise("folder-mixed/redis.conf").unwrap());

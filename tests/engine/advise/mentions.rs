@@ -16,6 +16,7 @@ fn dependency<'a>(config: &'a Config, setting: &str) -> &'a Dependency {
 }
 
 #[test]
+#[ignore = "slow"]
 fn every_key_of_every_product_is_reported_whatever_tool_sets_it() {
     let tools = [
         "sed -i 's/^# KEY .*/KEY 7/' app.conf",

@@ -20,6 +20,7 @@ fn knobs(config: &Config) -> Vec<String> {
 }
 
 #[test]
+#[ignore = "slow"]
 fn every_snippet_is_read_correctly_with_and_without_bom_and_crlf() {
     let mut wrong = Vec::new();
     for (case, text) in snippets() {
@@ -35,6 +36,7 @@ fn every_snippet_is_read_correctly_with_and_without_bom_and_crlf() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn the_settings_in_a_link_give_the_same_cluster() {
     for (case, text) in snippets().filter(|(case, _)| case.product != "refused") {
         let config = read(text, Some(case.product)).unwrap();
@@ -127,6 +129,7 @@ fn aliases_read_like_the_written_out_file() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn input_beyond_a_limit_is_refused_with_the_limit() {
     let levels = (1..30).map(|level| format!("a{level}: &a{level} [*a{0}, *a{0}, *a{0}]\n", level - 1));
     for (input, limit) in [
@@ -141,6 +144,7 @@ fn input_beyond_a_limit_is_refused_with_the_limit() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn secrets_and_terminal_escapes_are_never_echoed() {
     for text in [
         "memberlist: {gossip_interval: 1s, secret_key:hunter}",
@@ -162,6 +166,7 @@ fn secrets_and_terminal_escapes_are_never_echoed() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_truncated_file_is_read_or_rejected_with_a_reason() {
     for (_, text) in snippets() {
         for end in (0..text.len()).step_by(3) {
@@ -171,6 +176,7 @@ fn a_truncated_file_is_read_or_rejected_with_a_reason() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_long_list_is_counted_instead_of_repeated() {
     let repeat = |line: &dyn Fn(u32) -> String| (1_000..1_800).map(line).collect::<String>();
     let services = repeat(&|n| format!("  n{n}: {{command: --cluster-enabled yes --cluster-node-timeout {n}}}\n"));

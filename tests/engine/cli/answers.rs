@@ -7,6 +7,7 @@ const NO_LEADER: &str = "gossip 5; protocol consul; nodes 4; set latency 0.2ms..
 
 /// Autopilot removed server 2, so only manual recovery helps: <https://github.com/hashicorp/consul/issues/15940>.
 #[test]
+#[ignore = "slow"]
 fn consul_without_a_quorum_has_no_leader_and_a_higher_cap_is_not_advised() {
     let lab = Lab::new("no-leader");
     lab.write("case.gossip", NO_LEADER);
@@ -39,6 +40,7 @@ fn replay_logs_an_election_and_the_answer_to_ask() {
 
 /// A replica without a copy of the data may not take over: <https://github.com/redis/redis/issues/13234>.
 #[test]
+#[ignore = "slow"]
 fn redis_says_that_it_never_recovered() {
     let lab = Lab::new("redis-outage");
     lab.write("case.gossip", "gossip 5; protocol redis; nodes 6; at 20s kill 1,4; at 25s restart 4");
@@ -115,6 +117,7 @@ fn an_acknowledged_but_overwritten_write_is_reported() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_sweep_of_answers_has_the_median_of_its_runs_and_counts_those_that_are_stuck() {
     let lab = Lab::new("sweep-answers");
     let last_cells = |scenario: &str| {
@@ -141,6 +144,7 @@ fn a_run_of_push_sum_gives_the_error_of_its_estimates() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn an_answer_says_only_what_is_true() {
     let lab = Lab::new("true-answers");
     for (scenario, expected, wrong) in [

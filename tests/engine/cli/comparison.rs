@@ -28,6 +28,7 @@ fn many_settings_fit_within_100_columns() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn saved_runs_keep_their_protocols_and_topologies() {
     let lab = Lab::new("compare-saved");
     let line = "sweep rumor,program --program my_node.py --topology ring,mesh --runs 2 --until 5s --each runs.csv";

@@ -20,6 +20,7 @@ fn blocks<'a>(page: &'a str, language: &str) -> Vec<&'a str> {
 }
 
 #[test]
+#[ignore = "slow"]
 fn the_lab_examples_run() {
     let lab = Lab::new("examples");
     let script = blocks(LAB, "sh").concat().replace("\\\n", "");
@@ -38,6 +39,7 @@ fn the_lab_examples_run() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn the_scenario_examples_run_and_every_command_is_documented() {
     let lab = Lab::new("scenarios");
     for block in blocks(SCENARIOS, "text") {

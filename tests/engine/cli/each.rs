@@ -34,6 +34,7 @@ fn a_partial_summary_skips_an_incomplete_last_row() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_sweep_does_not_overwrite_its_input() {
     let lab = Lab::new("own-input");
     for (flag, file) in [("--scenario", "mail.gossip"), ("--program", "my_node.py")] {

@@ -218,6 +218,7 @@ fn messages_do_not_double_the_quotes_in_a_name() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn long_and_wide_lines_are_refused_before_they_are_split() {
     assert!(read(&"a ".repeat(15 << 20)).unwrap_err().message.starts_with("Line 1: This line is longer than 1 MiB"));
     assert!(read(&"a ".repeat(1001)).unwrap_err().message.contains("at most 1000 columns"));
@@ -236,6 +237,7 @@ fn a_compressed_file_is_refused_as_such() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn the_largest_graph_reopens_as_a_scenario() {
     // Disjoint pairs give the most nodes per link, and so the longest adjacency lists.
     let text: String = (0..MAX_LINKS).map(|link| format!("{} {}\n", 2 * link, 2 * link + 1)).collect();
@@ -247,6 +249,7 @@ fn the_largest_graph_reopens_as_a_scenario() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_file_sets_the_topology_and_the_size() {
     let lab = Lab::new("edge-list");
     lab.write("edges.txt", EDGES);

@@ -3,6 +3,7 @@
 use super::Lab;
 
 #[test]
+#[ignore = "slow"]
 fn the_result_is_the_same_on_any_number_of_threads_and_replays() {
     let lab = Lab::new("find-failure");
     let line = "find-failure --protocol cassandra --nodes 5 --faults clock,crash";

@@ -3,6 +3,7 @@
 use super::Lab;
 
 #[test]
+#[ignore = "slow"]
 fn short_forms_mean_the_same_as_long_ones() {
     let lab = Lab::new("short-forms");
     lab.write("words.gossip", "gossip 6\nprotocol swim\nat 1s pause 3\nat 9s resume 3\nat 10s crash 2\n");
@@ -24,6 +25,7 @@ fn short_forms_mean_the_same_as_long_ones() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_near_miss_gets_a_command_that_works() {
     let lab = Lab::new("near-misses");
     lab.write("saved.gossip", "gossip 6; nodes 3");
@@ -53,6 +55,7 @@ fn a_near_miss_gets_a_command_that_works() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn errors_name_the_cause() {
     let lab = Lab::new("causes");
     let nested = "[".repeat(5_000) + &"]".repeat(5_000);

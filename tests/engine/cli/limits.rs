@@ -16,6 +16,7 @@ fn reach(limit: Limit, statements: &str, until: &str) -> Value {
 
 /// Erlang drops a silent connection after 45 s at the earliest.
 #[test]
+#[ignore = "slow"]
 fn a_full_tcp_queue_causes_no_false_positive_in_a_short_partition() {
     let statements = "protocol riak; nodes 200; at 20s partition 1-100 | 101-200; at 35s heal";
     let metrics = reach(Limit::TcpQueue, statements, "120s");
@@ -24,6 +25,7 @@ fn a_full_tcp_queue_causes_no_false_positive_in_a_short_partition() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn redis_names_its_limits() {
     let cluster = "protocol redis; nodes 70; set node-timeout 1s";
     reach(Limit::LostPeers, &format!("{cluster}; at 0s kill 1-21"), "3s");
@@ -32,6 +34,7 @@ fn redis_names_its_limits() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn swim_names_its_limits() {
     let slow = "set probe-interval 48h; set gossip-interval 48h; set push-pull-interval 48h; set suspicion-mult 1000";
     reach(Limit::SuspicionTimeout, &format!("protocol swim; nodes 3; {slow}; at 1s kill 2"), "300h");
@@ -41,6 +44,7 @@ fn swim_names_its_limits() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn every_command_that_measures_says_when_a_limit_is_reached_and_only_then() {
     let lab = Lab::new("limit-commands");
     for (nodes, is_reached) in [(33, false), (34, true)] {
@@ -60,6 +64,7 @@ fn every_command_that_measures_says_when_a_limit_is_reached_and_only_then() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_search_for_a_failure_names_the_limits_that_it_reached() {
     let lab = Lab::new("limit-search");
     let slow = "--set probe-interval=48h --set gossip-interval=48h --set push-pull-interval=48h";
@@ -71,6 +76,7 @@ fn a_search_for_a_failure_names_the_limits_that_it_reached() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_sweep_advises_a_higher_time_limit_only_where_it_can_help() {
     let lab = Lab::new("limit-cap");
     for (arguments, can_help) in [("--set loss=100%", false), ("--at '0s isolate 3'", false), ("--cap 1s", true)] {

@@ -11,6 +11,7 @@ fn metrics(text: &str) -> Vec<String> {
 }
 
 #[test]
+#[ignore = "slow"]
 fn tables_start_with_the_relevant_metrics_and_omit_the_rest() {
     let lab = Lab::new("relevant");
     for (line, first, absent) in [
@@ -37,6 +38,7 @@ fn list_shows_one_protocol() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn control_characters_never_reach_the_terminal() {
     const CONTROLS: [char; 3] = ['\x1b', '\u{9b}', '\u{202e}'];
     let lab = Lab::new("controls");
@@ -65,6 +67,7 @@ fn control_characters_never_reach_the_terminal() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_closed_pipe_is_not_an_error() {
     let lab = Lab::new("pipe");
     for line in ["run --until 300s --series", "sweep --nodes 2,3,4,5,6,7,8,9 --runs 2 --csv", "list --json", "list"] {
@@ -75,6 +78,7 @@ fn a_closed_pipe_is_not_an_error() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_sweep_reports_a_crashing_program() {
     let lab = Lab::new("crashing");
     lab.write(

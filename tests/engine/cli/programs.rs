@@ -22,6 +22,7 @@ fn without_errors(table: &str, others: &[&str]) -> Vec<u8> {
 }
 
 #[test]
+#[ignore = "slow"]
 fn summarize_reports_crashes_as_the_sweep_did() {
     let lab = Lab::new("summarize-crashes");
     let sometimes = format!("{}assert me > 1 or random() < 0.5\n", lab.read("my_node.py"));
@@ -65,6 +66,7 @@ fn a_cluster_without_live_nodes_has_not_converged() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn an_empty_or_unused_program_is_pointed_out() {
     let lab = Lab::new("unused");
     let program = lab.read("my_node.py");
@@ -92,6 +94,7 @@ fn an_empty_or_unused_program_is_pointed_out() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn every_starter_runs() {
     let lab = Lab::new("starters");
     for challenge in challenges::ALL {
@@ -107,6 +110,7 @@ const ENCODED: &str = include_str!("../../fixtures/cases/encoded-messages.py");
 const UPDATE_MESSAGE_METRICS: [&str; 4] = ["traffic", "redundant", "times_heard", "delay_needed"];
 
 #[test]
+#[ignore = "slow"]
 fn update_messages_are_not_measured_if_the_simulator_cannot_trace_them() {
     let lab = Lab::new("untraced-updates");
     let plain = ENCODED.replace("json.loads(message)", "message").replace("json.dumps(known)", "known");

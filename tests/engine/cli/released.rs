@@ -22,6 +22,7 @@ fn released() -> Value {
 }
 
 #[test]
+#[ignore = "slow"]
 fn saved_runs_replay_to_their_digest_or_name_the_correction() {
     let lab = Lab::new("saved");
     for file in text(&released()["scenarios"]).split(' ').chain(["recorded.gossip"]) {
@@ -37,6 +38,7 @@ fn saved_runs_replay_to_their_digest_or_name_the_correction() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn runs_of_release_4931014_replay_and_say_if_their_tcp_ignores_loss() {
     let lab = Lab::new("released-loss");
     let files = [
@@ -54,6 +56,7 @@ fn runs_of_release_4931014_replay_and_say_if_their_tcp_ignores_loss() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn runs_of_release_782aa22_replay_and_say_if_their_partitions_discard_tcp_messages() {
     let lab = Lab::new("released-partitions");
     let files = [
@@ -85,6 +88,7 @@ pub fn missing_fields(released: &str, current: &str) -> Vec<String> {
 }
 
 #[test]
+#[ignore = "slow"]
 fn runs_of_release_612d7fb_replay_or_name_their_correction() {
     let lab = Lab::new("released-format-6");
     for (name, correction) in [
@@ -103,6 +107,7 @@ fn runs_of_release_612d7fb_replay_or_name_their_correction() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn json_output_keeps_the_fields_of_release_612d7fb() {
     let lab = Lab::new("released-json");
     for line in fixture("612d7fb", "commands.txt").lines() {
@@ -138,6 +143,7 @@ fn a_saved_sweep_has_the_same_summary_and_its_rows_replay() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn released_names_still_exist() {
     let lab = Lab::new("names");
     for (subject, names) in released()["names"].as_object().unwrap() {

@@ -4,6 +4,7 @@ use super::Lab;
 use gossip_workshop::sim::scenario;
 
 #[test]
+#[ignore = "slow"]
 fn every_input_accepts_a_byte_order_mark_utf16_and_crlf() {
     let lab = Lab::new("encodings");
     for (line, file) in [
@@ -43,6 +44,7 @@ fn errors_count_the_lines_of_the_file() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn every_invalid_statement_is_named_by_its_line() {
     let lab = Lab::new("lines");
     for (statements, expected) in [
@@ -96,6 +98,7 @@ fn replay_reports_an_edited_file_and_obeys_flags() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_recording_replays_to_its_end_and_may_be_large() {
     let lab = Lab::new("recording");
     let saved = lab.text("replay recorded.gossip");

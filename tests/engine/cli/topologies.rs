@@ -34,6 +34,7 @@ fn a_stuck_run_reports_the_correct_reason() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_run_that_no_cap_can_finish_says_so_and_marks_its_traffic() {
     let lab = Lab::new("endless");
     let cube = "-n 64 --topology cube --set stop=heard --set k=10";
@@ -49,6 +50,7 @@ fn a_run_that_no_cap_can_finish_says_so_and_marks_its_traffic() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_run_is_called_endless_exactly_if_a_far_higher_cap_is_reached_too() {
     let lab = Lab::new("endless-seeds");
     for rule in ["heard", "heard --set mode=push-pull", "counter --at '2s kill 2'"] {

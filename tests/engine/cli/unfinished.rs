@@ -17,6 +17,7 @@ fn a_refused_cassandra_join_is_reported_with_its_remedy() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_cassandra_bootstrap_that_loses_its_source_is_reported_and_resumes() {
     let lab = Lab::new("stalled-join");
     let line = "Node 5 cannot finish joining until it reaches node 3";
@@ -43,6 +44,7 @@ fn stalled_riak_transfers_are_reported_with_their_remedy() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_heartbeat_run_outside_a_mesh_ends_when_the_crash_is_detected() {
     let lab = Lab::new("heartbeat-end");
     lab.write("path.txt", "1 2\n2 3\n3 4\n4 5\n5 6\n6 7\n7 8\n");
@@ -81,6 +83,7 @@ fn a_decommissioned_cassandra_node_needs_a_join_and_not_another_restart() {
 
 /// Three real Serf agents were still apart 130 s after the restart. See also hashicorp/serf issue 231.
 #[test]
+#[ignore = "slow"]
 fn a_serf_node_that_left_and_has_nobody_to_contact_needs_a_join() {
     let lab = Lab::new("left-seed");
     for (flags, node) in [

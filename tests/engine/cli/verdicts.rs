@@ -16,6 +16,7 @@ def on_message(sender, message):
 const ERROR: &str = "line 8: NameError: name 'mesage' is not defined";
 
 #[test]
+#[ignore = "slow"]
 fn what_if_and_find_failure_report_a_crash() {
     let lab = Lab::new("hidden-crash");
     lab.write("typo.py", TYPO);
@@ -31,6 +32,7 @@ fn what_if_and_find_failure_report_a_crash() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_closed_pipe_keeps_the_exit_status() {
     let lab = Lab::new("closed-pipe");
     lab.write("typo.py", TYPO);

@@ -6,6 +6,7 @@ use super::Lab;
 const CLOSE_CALL: &str = "what-if --protocol serf --nodes 12 --seed 5000 --at '5s kill 4' --change loss=35%";
 
 #[test]
+#[ignore = "slow"]
 fn seeds_are_added_until_the_test_decides() {
     let report = Lab::new("what-if-seeds").json(CLOSE_CALL);
     let seeds: Vec<_> = report["after"]["samples"].as_array().unwrap().iter().map(|one| one["seed"].clone()).collect();
@@ -15,6 +16,7 @@ fn seeds_are_added_until_the_test_decides() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn an_undecided_test_gives_no_reason() {
     let text = Lab::new("what-if-undecided").text(&format!("{CLOSE_CALL} --runs 20"));
     let row = text.lines().find(|line| line.starts_with("Time to detect")).unwrap();

@@ -21,11 +21,13 @@ use storms::{Promise, Storm, storms};
 const STORMS: u32 = 200;
 
 #[test]
+#[ignore = "slow"]
 fn random_faults_keep_the_invariants_and_nodes_converge_afterward() {
     run_storms(seed());
 }
 
 #[test]
+#[ignore = "slow"]
 fn random_faults_keep_the_invariants_while_nodes_are_added() {
     let growing = storms().prop_filter_map("cannot grow", Storm::growing);
     if let Err(failure) = runner(seed(), crate::repetitions(STORMS)).run(&growing, |storm| storm.run()) {
@@ -41,7 +43,8 @@ fn random_faults_keep_the_invariants_in_a_soak_test() {
 
 /// Generates storms from `seed` and runs them.
 fn run_storms(seed: u64) {
-    println!("seed {seed}; the same storms again: SEED={seed} cargo test --test engine -- faults::");
+    let command = "cargo test --profile optimized --test engine -- --include-ignored faults:: --skip soak";
+    println!("seed {seed}; to repeat: SEED={seed} {command}");
     let outcome = runner(seed, crate::repetitions(STORMS)).run(&storms(), |storm| {
         println!("{}", storm.text().trim().replace('\n', "; "));
         storm.run()
@@ -188,6 +191,7 @@ fn a_node_with_a_corrupted_version_counts_as_informed_of_later_writes() {
 /// A Scuttlebutt digest lists only each writer's highest version. If that is corrupted upward, the writer's later
 /// writes to other keys are never requested. Comparing full tables repairs this, and a checksum prevents it.
 #[test]
+#[ignore = "slow"]
 fn a_corrupted_version_hides_other_keys_of_the_writer_from_digests() {
     let values_agree = |compare: &str, checksum: bool| {
         let text = format!(

@@ -23,11 +23,13 @@ fn check_all(verdict: &str, step: usize, check: impl Fn(&str, &str, &str, &str) 
 }
 
 #[test]
+#[ignore = "slow"]
 fn correct_programs_pass() {
     check_all("pass", 4, |program, challenge, _, _| first_failure(&assignment(challenge), program, 2));
 }
 
 #[test]
+#[ignore = "slow"]
 fn unsupported_python_is_refused_by_name_at_its_line() {
     check_all("pass-or-refuse", 1, |program, challenge, _, feature| {
         first_failure(&assignment(challenge), program, 2)
@@ -36,6 +38,7 @@ fn unsupported_python_is_refused_by_name_at_its_line() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn wrong_programs_fail_for_their_real_reason() {
     check_all("fail", 1, |program, challenge, test, reason| {
         let test = assignment(challenge).tests.into_iter().find(|other| other.name == test).expect(test);

@@ -37,6 +37,7 @@ fn class(name: &str) -> PathBuf {
 }
 
 #[test]
+#[ignore = "slow"]
 fn grading_a_class_gives_a_table_with_student_text_escaped() {
     let (folder, line) = (class("grade-csv"), "grade class =1+1.py --challenge ring.yaml --runs 2 --seed 7");
     let (status, table, _) = lab(&folder, &format!("{line} --csv"));
@@ -53,6 +54,7 @@ fn grading_a_class_gives_a_table_with_student_text_escaped() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_challenge_file_gets_distinct_columns_its_warnings_and_its_rules() {
     let folder = class("grade-file");
     let file = fs::read_to_string(folder.join("ring.yaml")).unwrap();
@@ -69,6 +71,7 @@ fn a_challenge_file_gets_distinct_columns_its_warnings_and_its_rules() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn gradescope_always_gets_a_result() {
     let folder = class("grade-gradescope");
     let results = |path: &str| -> Value {
@@ -89,6 +92,7 @@ fn gradescope_always_gets_a_result() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn run_shows_errors_and_prints() {
     let cases = Path::new(ROOT).join("tests/fixtures/cases/programs");
     let (status, out, err) = lab(&cases, "run --program wrong-typo-a.py --nodes 50");
@@ -103,6 +107,7 @@ fn run_shows_errors_and_prints() {
 /// `tests/page/unit/grade.test.js` checks the wasm engine against the same file. `cargo xtask generate` updates the
 /// file.
 #[test]
+#[ignore = "slow"]
 fn the_verdicts_match_those_of_the_web_page() {
     let file = Path::new(ROOT).join("tests/engine/grade/verdicts.json");
     let recorded: Vec<Value> = serde_json::from_slice(&fs::read(&file).unwrap()).unwrap();

@@ -30,6 +30,7 @@ fn gossip(payload: &str, on_message: &str) -> String {
 }
 
 #[test]
+#[ignore = "slow"]
 fn an_overwrite_on_any_node_opens_at_its_assignment() {
     for (payload, on_message, line) in [
         ("known", "for k, v in message.items():\n    known[k] = v", "known[k] = v"),
@@ -93,6 +94,7 @@ fn a_missing_global_is_named_at_its_assignment() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn an_intentional_local_variable_is_not_blamed() {
     let program = gossip("known", "known = message\nmerge(known)") + "def merge(theirs):\n    known.update(theirs)\n";
     let says = assert_diagnosis("anti-entropy", "many-writes", &program, "overwrote", "known.update(theirs)");
@@ -100,6 +102,7 @@ fn an_intentional_local_variable_is_not_blamed() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn an_unrelated_local_gets_no_advice() {
     let overwrites =
         gossip("known", "last = sender\nknown.update(message)") + "last = 0\ndef show():\n    print(last)\n";
@@ -115,6 +118,7 @@ fn an_unrelated_local_gets_no_advice() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn only_messages_that_multiply_are_a_storm() {
     let relay = "average, total, weight = me, me, 1\ndef on_message(sender, message):\n    \
                  send(random_peers(1)[0], message)\ndef on_tick():\n    send(random_peers(1)[0], (total, weight))\n";

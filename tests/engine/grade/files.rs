@@ -12,6 +12,7 @@ fn with_scenario(fields: &str) -> Assignment {
 }
 
 #[test]
+#[ignore = "slow"]
 fn the_example_awards_its_points() {
     let example = Assignment::parse(EXAMPLE).unwrap();
     let scores =
@@ -23,6 +24,7 @@ fn the_example_awards_its_points() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn each_property_and_budget_can_pass_and_fail() {
     let [_, pull, quiet, rumor, push_sum, members, _] = SOLUTIONS.map(|(_, solution)| solution);
     let [push_sum, members] = [push_sum, members].map(|program| format!("{program}def on_write(key, value): pass\n"));

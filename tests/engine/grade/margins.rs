@@ -1,6 +1,6 @@
 //! Checks that correct programs do not fail by bad luck. This takes minutes, so it runs only on request:
 //!
-//! `cargo test --test engine -- --ignored --nocapture grade::margins`
+//! `cargo test --profile optimized --test engine -- --ignored --nocapture grade::margins`
 //!
 //! `SEEDS` sets the runs per test, and `ONLY` selects the tests whose `challenge/test/file` contains its text.
 

@@ -55,6 +55,7 @@ fn assert_explains(test: &str, program: &str, expected: &str) -> grade::Failure 
 }
 
 #[test]
+#[ignore = "slow"]
 fn every_challenge_has_a_solution_and_begins_unsolved() {
     assert_eq!(SOLUTIONS.map(|(name, _)| name).to_vec(), challenges::ALL.iter().map(|c| c.name).collect::<Vec<_>>());
     for (challenge, solution) in SOLUTIONS {
@@ -66,6 +67,7 @@ fn every_challenge_has_a_solution_and_begins_unsolved() {
 
 /// Sending the whole table is too expensive, even if it is sent rarely.
 #[test]
+#[ignore = "slow"]
 fn the_byte_budget_rejects_sending_the_whole_table() {
     let solved = include_str!("../../../python/tests/programs/solved.py");
     for program in [solved, include_str!("../../fixtures/challenges/styles/objects.py")] {
@@ -79,6 +81,7 @@ fn the_byte_budget_rejects_sending_the_whole_table() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn invented_overwritten_and_removed_entries_are_named() {
     assert_explains(
         "four-nodes",
@@ -97,6 +100,7 @@ fn invented_overwritten_and_removed_entries_are_named() {
 
 /// With two nodes, this program would fail for another reason: there is no node 3.
 #[test]
+#[ignore = "slow"]
 fn a_shrunk_run_fails_for_the_same_reason_as_the_original() {
     let four = assignment("quiet").starter.replace("random_peers(1)", "{1, 2, 3, 4} - {me}");
     assert_eq!(result("anti-entropy", "four-nodes", &four, 20).passed, 20);
@@ -104,6 +108,7 @@ fn a_shrunk_run_fails_for_the_same_reason_as_the_original() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_failure_is_shrunk_and_its_replay_shows_it() {
     let starter = assignment("anti-entropy").starter;
     for (test, cause) in [
@@ -123,6 +128,7 @@ fn a_failure_is_shrunk_and_its_replay_shows_it() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_storm_stops_the_test_and_grows_in_its_replay_until_nodes_crash() {
     let storm = result("anti-entropy", "partition", include_str!("../../fixtures/cases/programs/wrong-storm-a.py"), 20);
     let failure = storm.failure.unwrap();
@@ -137,6 +143,7 @@ fn a_storm_stops_the_test_and_grows_in_its_replay_until_nodes_crash() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn the_default_seed_depends_on_comments_but_not_on_bom_or_crlf() {
     let challenge = grade::find("anti-entropy").unwrap();
     let test = &assignment("anti-entropy").tests[2];

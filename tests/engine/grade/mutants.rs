@@ -78,6 +78,7 @@ impl Score {
 
 /// Run with `--nocapture` to see the scores, and each common mistake for which the stepper opens elsewhere.
 #[test]
+#[ignore = "slow"]
 fn every_mutant_that_breaks_the_property_fails_with_a_true_explanation() {
     let listed = include_str!("../../fixtures/challenges/correct-mutants.txt").lines();
     let mut correct: Vec<_> = listed.filter(|line| !line.is_empty() && !line.starts_with('#')).collect();

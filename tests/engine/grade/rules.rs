@@ -75,6 +75,7 @@ fn every_test_that_claims_reordering_reorders() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_test_that_an_empty_program_passes_gets_a_warning() {
     let warnings = |events: &str, require: &str| {
         let scenario = format!("{{name: easy, nodes: 4, events: [{events}], require: [{require}]}}");

@@ -13,6 +13,7 @@ const FAULTS: &str =
     "set loss 10%; at 0s inject 1; at 2s kill 30%; at 4s isolate random; at 6s restart all; at 8s inject random";
 
 #[test]
+#[ignore = "slow"]
 fn a_later_addition_changes_no_earlier_event_byte_count_or_answer() {
     let past = |run: &dyn Engine| {
         let answer = format!("{:?}", run.reports().unwrap().questions());
@@ -33,6 +34,7 @@ fn a_later_addition_changes_no_earlier_event_byte_count_or_answer() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_run_and_its_branch_reopen_with_their_added_nodes() {
     let registry = Registry::builtin();
     for protocol in protocols() {
@@ -59,6 +61,7 @@ fn a_run_and_its_branch_reopen_with_their_added_nodes() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn reports_reach_back_to_before_a_node_was_added() {
     for protocol in protocols() {
         let write = if ["dynamo", "cassandra", "riak"].contains(&protocol) { "put" } else { "inject" };

@@ -15,6 +15,7 @@ fn believes(run: &dyn Engine, observers: &[u32], subject: u32, belief: Belief) -
 /// `clusterProcessGossipSection` creates a node with its gossiped flags. In six of six real joins, the new node showed
 /// FAIL at once.
 #[test]
+#[ignore = "slow"]
 fn a_new_node_adopts_a_gossiped_fail_flag() {
     for seed in 1..=5 {
         let scenario = "at 1s kill 3; at 30s add-node via 1; at 50s restart 3";
@@ -59,6 +60,7 @@ fn meeting_a_member_does_no_harm() {
 /// See Valkey pull requests 461 and 1307. The contact crashes after answering the MEET, at each stage of its own
 /// handshake.
 #[test]
+#[ignore = "slow"]
 fn valkey_repeats_its_meet_after_the_contact_restarts() {
     for version in VALKEY {
         for crash in (1_100..=1_400).step_by(50) {

@@ -17,6 +17,7 @@ fn has_ranges(run: &dyn Engine, node: u32) -> bool {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_new_node_starts_empty_and_catches_up_only_if_updates_still_spread() {
     for (settings, catches_up) in [
         ("protocol rumor; set stop never", true),
@@ -47,6 +48,7 @@ fn the_average_moves_to_include_the_new_value() {
 
 /// The means may differ by three standard errors, and by the step at which they are sampled.
 #[test]
+#[ignore = "slow"]
 fn an_added_node_becomes_known_as_fast_as_an_initially_absent_one() {
     const STEP: Duration = Duration::from_millis(10);
     for protocol in WITH_MEMBERSHIP {
@@ -70,6 +72,7 @@ fn an_added_node_becomes_known_as_fast_as_an_initially_absent_one() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_single_node_grows_into_a_cluster() {
     for protocol in protocols() {
         let additions: String = (1..=4).map(|node| format!("at {}s add-node via {node}; ", 60 * node - 60)).collect();
@@ -81,6 +84,7 @@ fn a_single_node_grows_into_a_cluster() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_thousand_swim_nodes_learn_of_a_new_one_and_of_its_crash() {
     let mut run = run("protocol swim; nodes 1000; at 1s add-node; at 6s kill 1001", 5);
     assert!(is_known_to_all(&*run, 1_001));
@@ -109,6 +113,7 @@ fn riak_names_what_blocks_the_commit_and_commits_afterward() {
 
 /// Writes continue before, during and after three joins, so that some keys move off all of their original replicas.
 #[test]
+#[ignore = "slow"]
 fn a_store_hands_over_part_of_its_ring_and_loses_no_acknowledged_write() {
     for (protocol, key) in [("cassandra", "key"), ("dynamo", "cart"), ("riak", "key")] {
         for (seed, faults) in (1..=12).zip(
@@ -149,6 +154,7 @@ fn request(run: &mut dyn Engine, command: &str, index: u64) -> String {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_node_that_joins_during_a_partition_can_call_one_that_crashed_before() {
     for protocol in WITH_MEMBERSHIP {
         let faults = "at 0s partition 1-3 | 4-6; at 8s kill 2; at 10s add-node via 1; at 60s restart 2; at 60s heal";

@@ -38,6 +38,7 @@ fn meets(mode: &str, nodes: u32, found: &Sample, [mean, deviation]: [f64; 2]) {
 
 /// Push: mean 2(n-1)/n·H(n-1), exact for 10 to 1,000 nodes.
 #[test]
+#[ignore = "slow"]
 fn push_completes_in_the_exact_time() {
     for (nodes, runs, push, _) in only_rows(&[0, 1], EXACT) {
         meets("push", nodes, &time_to_all(nodes, runs, "push"), push);
@@ -46,6 +47,7 @@ fn push_completes_in_the_exact_time() {
 
 /// Push-pull takes exactly half as long as push.
 #[test]
+#[ignore = "slow"]
 fn push_pull_completes_in_half_the_time() {
     for (nodes, runs, _, both) in only_rows(&[0, 2], EXACT) {
         meets("push-pull", nodes, &time_to_all(nodes, runs, "push-pull"), both);
@@ -54,6 +56,7 @@ fn push_pull_completes_in_half_the_time() {
 
 /// With one call at a time, pull takes as long as push.
 #[test]
+#[ignore = "slow"]
 fn pull_completes_in_the_time_of_push() {
     for (nodes, runs, push, _) in EXACT.into_iter().take(2) {
         meets("pull", nodes, &time_to_all(nodes, runs, "pull"), push);

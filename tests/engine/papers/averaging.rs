@@ -119,12 +119,14 @@ fn factors(runs: u32, knobs: &str) -> Sample {
 /// One exchange per node and cycle, in a newly shuffled order, leaves 1/(2√e) = 0.3033. The tolerance is 4σ/√R, plus
 /// 0.0003 for finite n.
 #[test]
+#[ignore = "slow"]
 fn a_reshuffled_sweep_leaves_1_over_2_root_e_of_the_variance() {
     factors(20, "clock=sweep").is("sweep", crate::laws::averaging_in_shuffled_order(), 0.000_3);
 }
 
 /// Independent random pairs: 1/e = 0.3679. Poisson clocks choose the next pair independently of all before.
 #[test]
+#[ignore = "slow"]
 fn random_pairs_leave_1_over_e_of_the_variance() {
     factors(20, "clock=poisson latency=0ms").is("pairs", crate::laws::AVERAGING_OF_RANDOM_PAIRS, 0.000_5);
 }
@@ -132,6 +134,7 @@ fn random_pairs_leave_1_over_e_of_the_variance() {
 /// A fixed order converges faster, because each initiator is the node that has waited longest. Timers with random
 /// phases give such an order. The reference program finds a factor of 0.2942 ± 0.0005.
 #[test]
+#[ignore = "slow"]
 fn timers_in_a_fixed_order_are_faster_than_a_reshuffled_sweep() {
     factors(20, "clock=timers latency=0ms").is("timers", 0.2942, 0.000_5);
 }

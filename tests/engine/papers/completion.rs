@@ -33,6 +33,7 @@ fn cells(sample: &Sample, first: usize, odds: &[f64]) -> (Vec<f64>, Vec<f64>) {
 
 /// Compares the completion round of push among 100 nodes with its exact distribution, by a χ² test at 4σ.
 #[test]
+#[ignore = "slow"]
 fn push_completion_matches_the_exact_distribution() {
     let odds = [0.0391, 0.2483, 0.3384, 0.2147, 0.0975, 0.0387, 0.0146, 0.0054, 0.0020];
     let found = rounds_to_all(100, 4_000, "mode=push");
@@ -43,6 +44,7 @@ fn push_completion_matches_the_exact_distribution() {
 
 /// Compares the completion round of pull among 100 nodes with its exact distribution, by a χ² test at 4σ.
 #[test]
+#[ignore = "slow"]
 fn pull_completion_matches_the_exact_distribution() {
     let odds = [0.0111, 0.1360, 0.3188, 0.2814, 0.1498, 0.0636, 0.0246, 0.0092, 0.0034, 0.0012];
     let found = rounds_to_all(100, 5_000, "mode=pull");
@@ -53,6 +55,7 @@ fn pull_completion_matches_the_exact_distribution() {
 
 /// Compares push and pull among 1,000 nodes with their exact means, within 4σ/√R.
 #[test]
+#[ignore = "slow"]
 fn a_thousand_nodes_take_log_2_n_and_ln_n_rounds() {
     for (mode, rounds) in only_rows(&[0], [("push", 18.0383), ("pull", 13.7671)]) {
         rounds_to_all(1_000, 800, &format!("mode={mode}")).is(mode, rounds, 0.000_05);
@@ -61,6 +64,7 @@ fn a_thousand_nodes_take_log_2_n_and_ln_n_rounds() {
 
 /// Compares push to 2 and 3 distinct targets with the reference means of 40,000 runs (100 nodes) and 20,000 (1,000).
 #[test]
+#[ignore = "slow"]
 fn fanout_shortens_push() {
     for (fanout, hundred, thousand) in only_rows(&[0], [(2, 7.351, 10.668), (3, 5.630, 8.173)]) {
         let push = |nodes, runs| rounds_to_all(nodes, runs, &format!("fanout={fanout}"));
@@ -72,6 +76,7 @@ fn fanout_shortens_push() {
 /// Compares push-pull with the reference means for rounds and for update messages per node, counting both directions.
 /// The messages grow only as ln ln n (Karp et al. 2000): 4.51 at 100 nodes and 5.45 at 1,000.
 #[test]
+#[ignore = "slow"]
 fn push_pull_is_faster_and_cheap() {
     for (nodes, runs, rounds, traffic) in only_rows(&[0], [(100, 1_500, 6.530, 4.51), (1_000, 400, 9.151, 5.45)]) {
         let look = |run: &Run| (run.round(), run.tally().telling as f64 / f64::from(nodes));
@@ -100,6 +105,7 @@ fn curve(runs: u32, rounds: usize, knobs: &str) -> Vec<Sample> {
 /// Pull is push with time and the calls reversed, so both have the same mean curve. Compares both with the exact values
 /// for 100 nodes, within 4σ/√R.
 #[test]
+#[ignore = "slow"]
 fn push_and_pull_share_one_mean_curve() {
     let exact = [
         0.0200, 0.0397, 0.0776, 0.1475, 0.2659, 0.4389, 0.6393, 0.8100, 0.9156, 0.9663, 0.9872, 0.9953, 0.9983, 0.9994,
@@ -121,6 +127,7 @@ fn lossy(nodes: u32, mode: Mode) -> Setting {
 
 /// Compares the mean curves at 25% loss with the exact Markov chain in `theory`.
 #[test]
+#[ignore = "slow"]
 fn push_and_pull_share_one_mean_curve_under_loss() {
     let exact = theory::predict(&lossy(100, Mode::Push)).expect("push in rounds has a theory").points;
     let (push, pull) = (curve(1_000, 18, "mode=push loss=25%"), curve(1_000, 18, "mode=pull loss=25%"));
@@ -135,6 +142,7 @@ fn push_and_pull_share_one_mean_curve_under_loss() {
 /// log_1.75 n + ln n / ln 4 at 25% loss, or 3 more rounds at 1,000 nodes). Compares the means with the exact Markov
 /// chain in `theory`, within 4σ/√R.
 #[test]
+#[ignore = "slow"]
 fn rounds_under_loss_match_the_markov_chain() {
     for (mode, name) in [(Mode::Push, "push"), (Mode::Pull, "pull"), (Mode::PushPull, "push-pull")] {
         for (nodes, runs) in only_rows(&[0], [(100, 1_000), (1_000, 150)]) {

@@ -76,6 +76,7 @@ fn obeys_the_residue_law(name: &str, columns: &Columns) {
 /// Checks all columns of Table 1, for k = 1 to 5, against the printed numbers and against 20,000 runs of the reference
 /// program. The tolerance combines both sampling errors.
 #[test]
+#[ignore = "slow"]
 fn table_1_push_with_feedback_and_counter() {
     // Each row has the printed s, m, t_ave and t_last (with the digits of Montresor's reprint), and then the reference
     // program's s, m, t_ave, true t_ave and t_last.
@@ -138,6 +139,7 @@ const TABLE_2: [Row; 5] = [
 /// Checks all columns of Table 2 within sampling and rounding error, and the residue law. A reached site sends k times
 /// on average, so m = k(1-s) in expectation.
 #[test]
+#[ignore = "slow"]
 fn table_2_push_blind_with_coin() {
     for row in only_rows(&[2], TABLE_2) {
         let k = row.k;
@@ -153,6 +155,7 @@ fn table_2_push_blind_with_coin() {
 /// Blind with counter (section 1.4): every reached site sends exactly k times, in every run. Also checks the residue
 /// law.
 #[test]
+#[ignore = "slow"]
 fn blind_with_counter_sends_exactly_k_times() {
     for k in 2..=4 {
         let found = push(100, k, "stop=counter feedback=false");
@@ -166,6 +169,7 @@ fn blind_with_counter_sends_exactly_k_times() {
 /// Table 2, k = 1: each site passes the update on once, until it reaches an informed site. This is the birthday problem
 /// over the 999 other sites, so about √(πn/2) = 39.6 are reached. Compares with the exact mean, within 4σ/√R.
 #[test]
+#[ignore = "slow"]
 fn table_2_with_k_1_is_a_single_chain() {
     let (mut exact, mut odds) = (0.0, 1.0);
     for reached in 0..SITES {
@@ -182,6 +186,7 @@ fn table_2_with_k_1_is_a_single_chain() {
 /// miss fewer sites, because simultaneous contacts with one susceptible site all count as necessary. The expected
 /// values are from 20,000 runs of the reference program.
 #[test]
+#[ignore = "slow"]
 fn feedback_with_coin_in_synchronous_cycles() {
     for (k, want) in only_rows(&[1], (1..).zip([0.1746, 0.0499, 0.0164, 0.0058, 0.0021])) {
         let found = push(200, k, "stop=coin");
@@ -193,6 +198,7 @@ fn feedback_with_coin_in_synchronous_cycles() {
 /// The equation of section 1.4, s = e^(-(k+1)(1-s)), assumes one contact at a time: Poisson clocks, no latency, and a
 /// cumulative counter. The reference values are for 1,000 sites, and lie within 0.0005 of the equation's root.
 #[test]
+#[ignore = "slow"]
 fn feedback_with_counter_one_contact_at_a_time_meets_the_equations() {
     for (k, reference) in only_rows(&[1], (1..).zip([0.2029, 0.0592, 0.0197, 0.00695, 0.0024])) {
         let found = epidemics(200, &format!("{POISSON} stop=counter reset=false k={k}"));
@@ -212,6 +218,7 @@ const TABLE_3: [Row; 3] = [
 /// For k = 3, almost no site is missed, so by duality the delay is that of push without a stop rule: 10.0725 over the
 /// 999 other sites. The printed residue, 4.0e-6, is one site in 250 runs, so at most 1 + 4√2 sites may be missed.
 #[test]
+#[ignore = "slow"]
 fn table_3_pull_with_feedback_and_counter() {
     for row in only_rows(&[2], TABLE_3) {
         let found = epidemics(250, &format!("{ROUNDS} mode=pull stop=counter k={}", row.k));
@@ -227,6 +234,7 @@ fn table_3_pull_with_feedback_and_counter() {
 /// A connection limit of 1 improves push (section 1.4): -ln s / m rises above 1 toward λ = 1/(1-1/e) = 1.582, which it
 /// does not reach at 1,000 sites. Compares with the reference values 1.13, 1.26 and 1.33, within 4σ of ln s.
 #[test]
+#[ignore = "slow"]
 fn a_connection_limit_raises_the_exponent_of_push() {
     let mut least = 1.0;
     for (k, want) in only_rows(&[0], (1..).zip([1.13, 1.26, 1.33])) {
@@ -298,6 +306,7 @@ fn a_connection_limit_with_hunting_makes_a_permutation() {
 /// A site gets j calls in a cycle with probability e^-1/j! (section 1.4). The tolerance is 4σ/√R over the cycles, plus
 /// 0.0005 for finite n.
 #[test]
+#[ignore = "slow"]
 fn incoming_calls_are_poisson() {
     let cycles = calls(SITES, 100, "");
     for j in 0..5 {
@@ -314,6 +323,7 @@ fn incoming_calls_are_poisson() {
 /// Parts of 50 and 200 sites exchange 2·n₁n₂/(n₁+n₂) = 80 calls per cycle (section 3). The exact value divides by n - 1
 /// instead of n. The tolerance is 4σ/√R.
 #[test]
+#[ignore = "slow"]
 fn calls_over_a_cut() {
     let inside = |node: NodeId| node.number() <= 50;
     let crossing = |heard: Vec<(NodeId, NodeId)>| heard.iter().filter(|(a, b)| inside(*a) != inside(*b)).count() as f64;
@@ -353,6 +363,7 @@ fn follows(mode: &str, law: impl Fn(f64) -> f64) {
 /// Pull anti-entropy (section 1.3) gives p' = p², so 0.25, 0.0625, 0.0039, and so on. Uses synchronous cycles among
 /// 100,000 sites, no stop rule, and a tolerance of 4σ per cycle.
 #[test]
+#[ignore = "slow"]
 fn tail_of_pull_anti_entropy() {
     follows("pull", crate::laws::pull_tail);
 }
@@ -360,6 +371,7 @@ fn tail_of_pull_anti_entropy() {
 /// Push anti-entropy (section 1.3) gives p' = p(1-1/n)^(n(1-p)), which is p·e^-(1-p) to within 1/n: 0.303, 0.151,
 /// 0.065, 0.025, and so on. The tolerance is 4σ per cycle.
 #[test]
+#[ignore = "slow"]
 fn tail_of_push_anti_entropy() {
     follows("push", crate::laws::push_tail);
 }

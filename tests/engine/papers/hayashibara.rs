@@ -64,6 +64,7 @@ fn watch(thresholds: [f64; 5]) -> ([f64; 5], [f64; 5]) {
 /// Figures 8 and 9: a higher threshold gives fewer false positives and slower detection. At a low threshold, jitter
 /// alone causes false positives. From 12 on, even a lost heartbeat rarely does.
 #[test]
+#[ignore = "slow"]
 fn a_higher_threshold_gives_fewer_false_positives_and_slower_detection() {
     let (mistakes, waits) = watch([1.0, 4.0, 8.0, 12.0, 16.0]);
     let lost = 0.004 / 0.1035;

@@ -19,6 +19,7 @@ fn mass(run: &Simulation<PushSum, Bare>) -> (f64, f64, f64) {
 /// Lemma 2.3: each round multiplies the potential by 1/2 minus a term of order 1/n. If nodes never pick themselves,
 /// that term is 1/2(n-1) + (n-2)/4(n-1)².
 #[test]
+#[ignore = "slow"]
 fn the_potential_halves_each_round() {
     let lab = Lab::<PushSum>::new(NODES, ROUNDS, &[]);
     let others = f64::from(NODES - 1);

@@ -18,6 +18,7 @@ fn reach(nodes: u32, fanout: u32, runs: u32) -> Sample {
 /// For infinitely many nodes, the fraction reached solves π = 1 - e^(-fπ). 10,000 nodes match that within 4σ/√R +
 /// 0.0003.
 #[test]
+#[ignore = "slow"]
 fn the_share_reached_depends_on_fanout_only() {
     for fanout in only_rows(&[1], [2, 3, 4, 5, 6]) {
         let share = gossip_workshop::theory::laws::final_size(f64::from(fanout));
@@ -27,6 +28,7 @@ fn the_share_reached_depends_on_fanout_only() {
 
 /// With fanout 1, the message travels along one chain until it hits an informed node, after about √(πn/2) nodes.
 #[test]
+#[ignore = "slow"]
 fn with_fanout_1_the_message_dies_out() {
     assert!(reach(10_000, 1, crate::repetitions(20)).values().all(|share| share < 0.06));
 }
@@ -34,6 +36,7 @@ fn with_fanout_1_the_message_dies_out() {
 /// At fanout ln n + c, all nodes are reached with probability e^(-e^-c) in the limit of large n. 1,000 nodes match that
 /// within 0.02 plus sampling error. Also compares with the reference program.
 #[test]
+#[ignore = "slow"]
 fn everybody_is_reached_as_often_as_in_a_random_graph() {
     let nodes = 1_000;
     for (fanout, reference) in only_rows(&[1], [(6, 0.090), (7, 0.414), (8, 0.725), (9, 0.889), (10, 0.960)]) {
@@ -47,6 +50,7 @@ fn everybody_is_reached_as_often_as_in_a_random_graph() {
 /// Under a blind stop rule, the informed set depends only on each node's choice of peers. For a given seed, it is
 /// therefore the same under any clock, latency or message order.
 #[test]
+#[ignore = "slow"]
 fn the_informed_set_does_not_depend_on_the_clock() {
     let clocks = ["clock=rounds", "clock=sweep", "clock=timers", "clock=poisson latency=exp(2s)"];
     let who = |clock: &str| {

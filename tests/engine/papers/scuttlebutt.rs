@@ -215,6 +215,7 @@ const FIGURE: [Printed; 4] = [
 /// Checks both panels within 30%, since the values are read from a plot of one run, and the staleness peaks within 20%.
 /// The simulated peaks are 68, 71, 47 and 25 s, against 73, 62, 44 and 24 s printed. Peak counts are within 14%.
 #[test]
+#[ignore = "slow"]
 fn figure_2_which_deltas_go_first_under_overload() {
     let courses = std::thread::scope(|scope| {
         let threads = FIGURE.each_ref().map(|printed| scope.spawn(|| World::new(printed.order).run()));

@@ -9,6 +9,7 @@ use crate::sampling::only_rows;
 /// With f contacts per node, R₀ = f(1 - loss). Runs that take off reach the final size within 4σ/√R + 1/n. The fraction
 /// that dies out is the extinction probability of a branching process, the root of q = (loss + (1-loss)q)^f.
 #[test]
+#[ignore = "slow"]
 fn lossy_contacts_give_a_bimodal_final_size() {
     let nodes = 1_000;
     // R₀ is 1.5, 2, 2.5 and 3. The final sizes are the standard tabulated values.
@@ -32,6 +33,7 @@ fn lossy_contacts_give_a_bimodal_final_size() {
 /// Stopping with probability 1/k after each contact gives R₀ = k. Every node makes at least one contact, so updates
 /// rarely die out. The tolerance is 4σ/√R + 2/n, because slightly more nodes are missed at finite n.
 #[test]
+#[ignore = "slow"]
 fn only_the_mean_number_of_contacts_counts() {
     for (k, size) in only_rows(&[0], [(2, 0.79681), (3, 0.94048), (4, 0.98017)]) {
         let knobs = format!("{POISSON} stop=coin feedback=false k={k}");

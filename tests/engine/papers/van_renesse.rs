@@ -105,6 +105,7 @@ fn missed_after(rounds: u32, run: &mut Simulation<Lists, Bare>) -> u32 {
 /// Checks this and two larger values, within 4σ/√R plus one round's change. The probability of any miss, which the
 /// paper bounds, must be no higher.
 #[test]
+#[ignore = "slow"]
 fn heartbeats_reach_everybody_within_the_rounds_of_figure_2() {
     let lab = Lab::<Lists>::new(MEMBERS, POISSON, &["0s isolate 50"]);
     for (mistake, rounds) in only_rows(&[2], [(24.5, None), (5.0, None), (0.1, Some(809))]) {

@@ -24,6 +24,7 @@ fn counts(question: &ActionQuestion) -> Vec<(u32, u32)> {
 }
 
 #[test]
+#[ignore = "slow"]
 fn each_action_asks_what_the_protocol_can_answer() {
     let table = [
         ("rumor; at 1s inject 1 pizza; at 2s kill 3", Kind::Update, 5, "nodes"),
@@ -66,6 +67,7 @@ fn each_action_asks_what_the_protocol_can_answer() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_question_without_an_answer_says_why() {
     let table = [
         ("rumor; at 1s kill 3", Some(Reason::NoUpdate), None),
@@ -107,6 +109,7 @@ fn a_question_without_an_answer_says_why() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_committed_riak_leave_is_stuck_until_the_fault_ends() {
     for (fault, waiting, remedy) in [
         ("kill 5", Waiting::Restart, "restart 5"),
@@ -183,6 +186,7 @@ fn a_follower_trusts_its_dead_leader_until_its_timeout() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_shard_that_no_node_claims_still_counts() {
     for wiped in ["1", "1,4"] {
         let question = at(100.0, &format!("redis; at 1s kill {wiped}; at 2s restart {wiped} empty"));
@@ -199,6 +203,7 @@ fn a_manual_failover_is_awaited_only_until_it_times_out() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_read_is_checked_against_the_latest_write() {
     let scenario = "dynamo; at 1s put 1 item curry; at 5s partition 1-3 | 4-6; at 20s put 6 item bread; at 40s get 2";
     let questions = report(&*run_for(60.0, scenario)).questions;
@@ -245,6 +250,7 @@ fn an_update_that_waits_at_a_paused_node_is_not_mistaken_for_another() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_side_can_read_and_write_if_its_requests_succeed() {
     for protocol in ["cassandra", "dynamo", "riak"] {
         for (partition, node) in [("1 | 2-6", 1), ("1 | 2-6", 2), ("1-3 | 4-6", 1), ("1-3 | 4-6", 4)] {

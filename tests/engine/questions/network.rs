@@ -21,6 +21,7 @@ fn at(seconds: f64, scenario: &str) -> ActionQuestion {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_stuck_spread_names_what_is_in_the_way() {
     use GapKind::{CutLink, DeadNode, NoLink, OneWay};
     let (line, ring) = ("nodes 6; topology line", "nodes 6; topology ring");
@@ -47,6 +48,7 @@ fn a_stuck_spread_names_what_is_in_the_way() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn on_one_way_links_a_spread_is_stuck_only_once_it_has_reached_its_last_node() {
     for mode in ["push", "pull", "push-pull"] {
         for compare in ["full", "versions", "merkle"] {
@@ -85,6 +87,7 @@ fn cutting_an_unused_link_says_why_it_was_unused() {
 
 /// An independent simulation of synchronous push, with 400 runs, takes 12.3 rounds from one node and 8.8 from ten.
 #[test]
+#[ignore = "slow"]
 fn one_value_from_ten_writers_spreads_as_one_rumor() {
     let (mut competing, mut shared) = (0.0, 0.0);
     for seed in 1..=100 {
@@ -116,6 +119,7 @@ fn only_simultaneous_writes_of_the_same_value_form_one_rumor() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn an_added_node_gets_ring_ranges_in_a_store_but_no_slots_in_redis() {
     for protocol in ["swim", "serf", "consul", "redis", "cassandra", "dynamo", "riak"] {
         let scenario = format!("nodes 6; protocol {protocol}; at 1s add-node via 2");
@@ -133,6 +137,7 @@ fn an_added_node_gets_ring_ranges_in_a_store_but_no_slots_in_redis() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_riak_join_names_the_member_that_blocks_it() {
     for (fault, remedy) in [("kill 5", "restart 5"), ("isolate 5", "heal")] {
         let mut run = run_for(300.0, &format!("nodes 6; protocol riak; at 1s {fault}; at 2s add-node"));

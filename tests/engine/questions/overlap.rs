@@ -49,6 +49,7 @@ fn quick_kills_make_one_question_with_a_verdict_on_each() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn only_similar_actions_before_the_answer_share_a_question() {
     for (scenario, kind, subjects) in [
         ("swim; at 1s kill 3; at 40s kill 5", Kind::Dead, &[5][..]),
@@ -80,6 +81,7 @@ fn a_rewind_splits_a_series_again() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn no_step_mentions_the_return_of_an_unrelated_node() {
     for scenario in [
         "swim; at 1s kill 3,5; at 20s restart 3; at 20s freeze 6; at 20.01s restart 5",
@@ -113,6 +115,7 @@ fn a_refused_write_does_not_hide_a_missed_one() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_heal_ends_when_every_replica_has_the_writes_of_both_sides() {
     for (protocol, first, second) in [("riak", 1, 6), ("riak", 6, 1), ("dynamo", 1, 6), ("dynamo", 6, 1)] {
         let writes = format!("at 90s put {first} item rice; at 95s put {second} item cake");

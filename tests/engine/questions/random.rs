@@ -105,6 +105,7 @@ fn check_other_paths(run: &dyn Engine, seen: &[(Instant, Questions)]) {
 }
 
 #[test]
+#[ignore = "slow"]
 fn random_actions_get_the_same_answers_from_a_link_a_rewind_and_the_lab() {
     let seeds = std::env::var("QUESTION_SEEDS").map_or(6, |seeds| seeds.parse().unwrap());
     let registry = Registry::builtin();

@@ -21,6 +21,7 @@ fn last_logged(run: &dyn Engine, text: &str) -> f64 {
 }
 
 #[test]
+#[ignore = "slow"]
 fn an_outage_that_follows_a_heal_keeps_the_stopwatch_running() {
     for (scenario, until, recovery) in [
         ("protocol redis; nodes 6; at 1s partition 1 | 2-6; at 19s heal", 60.0, "accepts client requests"),
@@ -79,6 +80,7 @@ fn a_trigger_names_the_message_that_arrived_and_not_the_first_accuser() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn the_record_is_the_same_in_slices_after_a_rewind_and_in_a_branch() {
     for scenario in [
         "protocol rumor; nodes 40; set clock rounds; at 1s inject 1",

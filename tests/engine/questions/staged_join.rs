@@ -6,6 +6,7 @@ use gossip_workshop::engine::reports::questions::{QuestionState, Waiting};
 const COMMITTED: &str = "protocol riak; nodes 6; set absent 5; at 1s join 2-4 via 1; at 10s commit 1";
 
 #[test]
+#[ignore = "slow"]
 fn a_join_that_stalls_transfers_is_stuck_until_a_commit() {
     for committer in [1, 3] {
         let mut run = begin(&format!("{COMMITTED}; at 12s join 5-6 via 1"));
@@ -34,6 +35,7 @@ fn stalled_transfers_first_need_the_restart_of_a_crashed_member() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_join_that_stalls_no_transfer_is_not_stuck() {
     // The transfers are over by then, or the added node commits by itself.
     for (command, seconds) in [("join 5 via 1", 600), ("add-node via 1", 12)] {

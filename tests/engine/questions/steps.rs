@@ -15,6 +15,7 @@ fn ids(narrative: &Narrative) -> Vec<Id> {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_fail_flag_loaded_from_disk_is_not_narrated_as_a_quorum() {
     let scenario = "redis; at 3.309655s kill 1; at 32.048768s kill 4; at 63.520425s restart 4";
     assert!(ids(&narrative_at(30.0, scenario)).contains(&Id::Reported));

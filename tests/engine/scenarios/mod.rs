@@ -55,6 +55,7 @@ enum UserAction {
 }
 
 #[test]
+#[ignore = "slow"]
 fn no_scenario_breaks_anything() {
     search(seed(), crate::repetitions(SCENARIOS), Duration::LONGEST);
 }
@@ -87,7 +88,8 @@ fn messages_that_wait_to_be_discarded_are_counted() {
 
 /// Plays `cases` scenarios generated from `seed`. `max_call_time` is the maximum CPU time of an engine call.
 fn search(seed: u64, cases: u32, max_call_time: Duration) {
-    println!("seed {seed}; the same again: SEED={seed} cargo test --test engine -- scenarios::");
+    let command = "cargo test --profile optimized --test engine -- --include-ignored scenarios:: --skip takes_long";
+    println!("seed {seed}; to repeat: SEED={seed} {command}");
     let play = |scenario: Scenario| {
         // Repeat a slow scenario, to rule out noise from the machine.
         if scenario.play()?.0 > max_call_time {

@@ -59,6 +59,7 @@ fn a_kill_does_not_take_the_credit_for_a_leave() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_stuck_line_gives_the_reason_of_the_answer() {
     for (scenario, reason) in [
         ("topology lists 1:2,3 2:1,3 3:1,2 4:5 5:4; at 0s inject 1 pizza", "no link leads to nodes 4 and 5"),
@@ -103,6 +104,7 @@ fn each_kind_of_command_has_words_and_each_refusal_its_cause() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn no_command_of_a_protocol_is_shown_raw() {
     let mut checked = 0;
     for entry in Registry::builtin().entries() {
@@ -148,6 +150,7 @@ fn a_restart_says_that_its_replica_was_repaired() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_ring_that_cannot_change_is_told_until_it_does() {
     let lines = replay("protocol riak; nodes 6; at 1s add-node; at 2s kill 5; at 100s restart 5");
     assert_eq!(lines[2], "! The ring cannot change until node 5 can be reached");
@@ -177,6 +180,7 @@ fn a_late_update_has_no_warning_mark() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_second_cassandra_join_succeeds_as_soon_as_the_story_says_that_the_first_has_finished() {
     for seed in 1..=8 {
         let scenario = format!("protocol cassandra; nodes 4; seed {seed}; at 0s add-node; at 4s add-node");

@@ -242,6 +242,7 @@ fn check_seeking(played: &mut Played) {
 }
 
 #[test]
+#[ignore = "slow"]
 fn the_story_agrees_with_the_commands_and_the_log() {
     let registry = Registry::builtin();
     let protocols = Vec::from_iter(registry.entries().iter().map(|entry| entry.info.name));

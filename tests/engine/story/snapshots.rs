@@ -27,6 +27,7 @@ fn retold(section: &str) -> String {
 }
 
 #[test]
+#[ignore = "slow"]
 fn each_story_matches_its_snapshot() {
     let path = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/snapshots/story-lines.md");
     let expected = std::fs::read_to_string(&path).unwrap();

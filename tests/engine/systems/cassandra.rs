@@ -73,6 +73,7 @@ fn silence(run: &mut dyn Engine, observer: u32, subject: u32) -> f64 {
 /// With three nodes, heartbeats arrive once a second. Conviction takes 18.42 intervals at threshold 8 and 27.63 at 12,
 /// plus up to a second until the next check.
 #[test]
+#[ignore = "slow"]
 fn a_node_is_marked_down_when_phi_exceeds_the_threshold() {
     for (threshold, least) in [("8", 18.42), ("12", 27.63)] {
         for seed in every_nth(10, 1..=10) {
@@ -98,6 +99,7 @@ fn a_node_is_marked_down_when_phi_exceeds_the_threshold() {
 /// In larger clusters, heartbeats arrive indirectly, and intervals above 2 s are ignored. The expected medians come
 /// from an independent model of the source. That model counts intervals of two rounds, so this test raises the limit.
 #[test]
+#[ignore = "slow"]
 fn detection_takes_longer_in_larger_clusters() {
     for (nodes, runs, median) in only_rows(&[0], [(10, 40, 21.0), (30, 20, 22.5), (100, 6, 24.0)]) {
         let setup = setup(nodes, 1, &[("fd-max-interval", "2010ms")], &["300.4s kill 3"]);
@@ -110,6 +112,7 @@ fn detection_takes_longer_in_larger_clusters() {
 
 /// The initial mean heartbeat interval matches the steady state, so early and late crashes are detected equally fast.
 #[test]
+#[ignore = "slow"]
 fn the_initial_mean_heartbeat_interval_matches_the_steady_state() {
     for (nodes, until) in [(3, 900.0), (10, 900.0), (30, 600.0), (100, 300.0)] {
         let mut run = begin(&setup(nodes, 1, &[], &[]));
@@ -128,6 +131,7 @@ fn the_initial_mean_heartbeat_interval_matches_the_steady_state() {
 /// After one heartbeat, the window holds only the initial 2 s interval, so conviction takes 36.8 s. That heartbeat
 /// arrives less than a second before the crash.
 #[test]
+#[ignore = "slow"]
 fn a_peer_with_only_one_heartbeat_takes_twice_as_long_to_convict() {
     let commands = ["10s kill 2", "60s restart 2", "61.98s kill 2"];
     for seed in 1..=20 {
@@ -145,6 +149,7 @@ fn a_peer_with_only_one_heartbeat_takes_twice_as_long_to_convict() {
 
 /// A node starts one exchange per second, and sometimes a second one with a seed node: 1 + 0.97 × 0.03 on average.
 #[test]
+#[ignore = "slow"]
 fn each_of_a_hundred_nodes_starts_about_one_exchange_per_second() {
     let mut run = begin(&setup(100, 1, &[], &["20s inject 1"]));
     run.advance(seconds(60.0), u64::MAX);
@@ -158,6 +163,7 @@ fn each_of_a_hundred_nodes_starts_about_one_exchange_per_second() {
 
 /// Every later update about a node that is marked down triggers a new ECHO, so a lost ECHO is retried.
 #[test]
+#[ignore = "slow"]
 fn a_lost_echo_is_retried_at_the_next_update() {
     let commands = ["10s kill 5", "60s restart 5", "60s cut 7 > 5", "70s heal"];
     let mut run = begin(&setup(100, 1, &[], &commands));
@@ -168,6 +174,7 @@ fn a_lost_echo_is_retried_at_the_next_update() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_node_convicts_no_peer_after_a_local_pause_unless_the_guard_is_off() {
     for (guard, wrong) in [("5s", 0), ("1h", 9)] {
         let mut run = begin(&setup(10, 1, &[("max-local-pause", guard)], &["100.5s freeze 1", "125.5s thaw 1"]));
@@ -200,6 +207,7 @@ fn a_restart_is_a_new_generation_and_is_up_again_within_seconds() {
 
 /// The node stays marked as shut down even if older gossip or ECHO replies are still in flight.
 #[test]
+#[ignore = "slow"]
 fn a_drained_node_is_marked_as_shut_down_at_once() {
     for seed in 1..=20 {
         let far = [("latency", "10ms..100ms")];
@@ -214,6 +222,7 @@ fn a_drained_node_is_marked_as_shut_down_at_once() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_join_or_decommission_changes_ownership_after_the_ring_delay() {
     let mut run = begin(&setup(10, 1, &[("absent", "1")], &["10s join 10 via 4", "60s decommission 10"]));
     let share = |run: &mut dyn Engine| {
@@ -253,6 +262,7 @@ fn removenode_removes_a_dead_node_and_refuses_a_live_one() {
 
 /// The halves find each other again because nodes keep gossiping to unreachable peers and to seed nodes.
 #[test]
+#[ignore = "slow"]
 fn nodes_reconnect_by_themselves_after_a_partition() {
     let mut run = begin(&setup(20, 1, &[], &["10s partition 1-10 | 11-20", "100s heal"]));
     run.advance(seconds(99.0), u64::MAX);
@@ -290,6 +300,7 @@ fn detection_time(knobs: &str, at: u64) -> f64 {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_heartbeat_interval_of_two_rounds_just_exceeds_the_default_maximum() {
     let [below, default, above] =
         ["1990ms", "2s", "2010ms"].map(|max| detection_time(&format!("fd-max-interval={max}"), 300));
@@ -298,6 +309,7 @@ fn a_heartbeat_interval_of_two_rounds_just_exceeds_the_default_maximum() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn an_early_crash_is_detected_as_fast_as_a_late_one() {
     for knobs in only_rows(&[0], ["", "fd-max-interval=5s", "latency=10ms..100ms"]) {
         cluster::assert_close(knobs, detection_time(knobs, 10), detection_time(knobs, 600), 0.05);
@@ -305,12 +317,14 @@ fn an_early_crash_is_detected_as_fast_as_a_late_one() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn the_threshold_accepts_fractions() {
     let [low, middle, high] = [9.0, 9.5, 10.0].map(|phi| detection_time(&format!("phi-convict-threshold={phi}"), 10));
     assert!(low < middle && middle < high, "{low}, {middle}, {high}");
 }
 
 #[test]
+#[ignore = "slow"]
 fn high_latency_causes_no_false_positives_at_the_start_of_a_run() {
     for latency in ["10ms..5s", "10s"] {
         let [wrong] = measure(&setup(10, 1, &[("latency", latency)], &[]), 3, 300.0, ["false_verdicts"]);
@@ -319,6 +333,7 @@ fn high_latency_causes_no_false_positives_at_the_start_of_a_run() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn the_warm_up_finds_the_mean_gap_of_a_slow_network() {
     for latency in ["10ms..2s", "10ms..5s"] {
         let mean_gap = |uptime, until| {
@@ -332,6 +347,7 @@ fn the_warm_up_finds_the_mean_gap_of_a_slow_network() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_peer_stays_down_if_its_echo_takes_longer_than_the_request_timeout() {
     for (timeout, expected) in [("10s", Belief::Dead), ("13s", Belief::Alive)] {
         let knobs = [("latency", "6s"), ("request-timeout", timeout), ("tcp-connect-timeout", "0s")];
@@ -357,6 +373,7 @@ fn since_5_0_7_only_one_echo_is_in_flight() {
 
 /// TCP's backoff doubles, so after a long outage only a new connection delivers promptly. No node is marked down here.
 #[test]
+#[ignore = "slow"]
 fn the_user_timeout_replaces_a_stalled_connection() {
     let delay = |timeout| {
         let knobs = [("tcp-user-timeout", timeout), ("phi-convict-threshold", "16")];
@@ -368,6 +385,7 @@ fn the_user_timeout_replaces_a_stalled_connection() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn the_cluster_recovers_from_total_loss_with_any_connect_timeout() {
     for timeout in ["0s", "1ms", "2s"] {
         let mut run =

@@ -16,6 +16,7 @@ fn strings(commands: &[String]) -> Vec<&str> {
 
 /// Each write has its own key, so that no later write overwrites it.
 #[test]
+#[ignore = "slow"]
 fn nothing_that_was_acknowledged_is_lost_while_disks_are_kept() {
     let runs = crate::repetitions(100);
     let mut stored = 0;
@@ -49,6 +50,7 @@ fn nothing_that_was_acknowledged_is_lost_while_disks_are_kept() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_replica_gets_missed_writes_from_a_hint_or_else_from_a_repair() {
     for seed in 1..=10 {
         let keepers = owners(&CASSANDRA.run(8, seed, &[], &["1s put 1"], 5), 8, "lunch");
@@ -71,6 +73,7 @@ fn a_replica_gets_missed_writes_from_a_hint_or_else_from_a_repair() {
 
 /// Every key stays readable when a node joins, leaves, is removed or loses its disk.
 #[test]
+#[ignore = "slow"]
 fn keys_move_with_the_ring() {
     let puts = (0..20).map(|key| format!("1s put {} key k{key}", key % 5 + 1));
     let gets = (0..20).map(|key| format!("150s get {} key k{key}", key % 5 + 1));

@@ -100,6 +100,7 @@ const DECOMMISSION: &str = "nodes 5; at 5s put 1 item soup; at 10s decommission 
 
 /// `StorageService.prepareToJoin`, since CASSANDRA-8801.
 #[test]
+#[ignore = "slow"]
 fn a_decommissioned_node_refuses_every_restart() {
     let commands = "at 200s restart 5; at 210s restart 5; at 220s set consistency one; at 221s get 5";
     let run = run(&format!("{DECOMMISSION}; {commands}"), 230);
@@ -111,6 +112,7 @@ fn a_decommissioned_node_refuses_every_restart() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_decommissioned_node_bootstraps_again_after_a_join_or_an_empty_restart() {
     for remedy in ["join 5", "restart 5 empty"] {
         let commands = format!("at 200s restart 5; at 210s {remedy}; at 270s kill 5; at 271s restart 5");
@@ -122,6 +124,7 @@ fn a_decommissioned_node_bootstraps_again_after_a_join_or_an_empty_restart() {
 
 /// `leaveRing` saves `NEEDS_BOOTSTRAP` before it announces `LEFT`, and `DECOMMISSIONED` follows a ring delay later.
 #[test]
+#[ignore = "slow"]
 fn a_node_that_crashes_during_its_decommission_bootstraps_again_only_if_it_had_left_the_ring() {
     for (crash, bootstraps) in [(20, false), (60, true)] {
         let mut run = run(&format!("{DECOMMISSION}; at {crash}s kill 5; at 200s restart 5"), 250);

@@ -17,6 +17,7 @@ fn cluster(version: &str, nodes: u32, seed: u32, commands: &[&str]) -> Setup {
 /// The real values are medians of 12 trials that sent SIGSTOP to the last of five nodes. The model uses a crash, which
 /// the metrics can time. That is equivalent, because only silence convicts a peer.
 #[test]
+#[ignore = "slow"]
 fn a_stopped_node_is_detected_as_fast_as_in_5_0_9() {
     let setup = cluster("5.0.9", 5, 1, &["10s kill 5"]);
     for (metric, real) in [("detect_first", 19.2), ("detect_all", 20.6)] {
@@ -54,6 +55,7 @@ fn successive_pauses(version: &str, seed: u32) -> [f64; 10] {
 }
 
 #[test]
+#[ignore = "slow"]
 fn each_pause_slows_the_next_detection_in_5_0_2_but_not_in_5_0_9() {
     const REAL: [f64; 10] = [23.1, 25.7, 27.7, 29.5, 30.2, 31.7, 32.4, 33.2, 33.4, 35.6];
     let means = |version| {
@@ -83,6 +85,7 @@ fn wrongly_down(loss: u32) -> f64 {
 
 /// At high loss, there are fewer convictions because peers stay marked down, but the share of wrong views keeps rising.
 #[test]
+#[ignore = "slow"]
 fn peers_stay_marked_down_under_heavy_loss_as_in_5_0_9() {
     for (loss, real) in only_rows(&[1], [(40, 26.0), (50, 82.0), (60, 90.0)]) {
         let near = [loss - 5, loss, loss + 5].map(wrongly_down);

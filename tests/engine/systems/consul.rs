@@ -135,6 +135,7 @@ fn a_partitioned_datacenter_keeps_working_locally() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn an_overloaded_agent_defers_membership_updates() {
     // As in memberlist, the agent reads every packet so that it answers pings, and defers the membership updates.
     let run = run(100, &[], &["5s slow 1 30ms", "10s kill 51-70"], 60);
@@ -143,6 +144,7 @@ fn an_overloaded_agent_defers_membership_updates() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_restarted_agent_tries_the_next_address_if_one_is_down() {
     // Two of the three join addresses are down. memberlist's `Join` tries all of them.
     let commands = ["10s kill 1,2,10", "60s restart 10 empty"];

@@ -27,6 +27,7 @@ fn time_to_register(commands: &[&str], start: u64) -> f64 {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_lookup_that_finds_a_dead_server_is_retried_on_another() {
     for seed in 1..=30 {
         let commands = ["9.5s kill 1,6", "10.5s ask 5 2", "10s ask 4 1 in 2"];
@@ -36,12 +37,14 @@ fn a_lookup_that_finds_a_dead_server_is_retried_on_another() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_registration_waits_for_the_election_after_a_leader_crash() {
     assert_close("leader crash", time_to_register(&["40s kill 1", "41s inject 5"], 41), 16.1, 0.15);
 }
 
 /// Six real runs are too few to estimate a median, so the simulated median only has to lie within their range.
 #[test]
+#[ignore = "slow"]
 fn a_registration_succeeds_soon_after_the_quorum_returns() {
     let seconds = time_to_register(&["10s kill 1,2", "30s inject 5", "60s restart all"], 60);
     println!("quorum returns: {seconds} s");
@@ -49,6 +52,7 @@ fn a_registration_succeeds_soon_after_the_quorum_returns() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn autopilot_lets_five_servers_survive_three_successive_crashes() {
     let commands = ["10s kill 1", "50s kill 2", "90s kill 3", "130s inject 5"];
     for seed in 1..=10 {
@@ -62,6 +66,7 @@ fn autopilot_lets_five_servers_survive_three_successive_crashes() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_removed_server_votes_again_after_it_returns() {
     for (seed, restart) in (1..=10).zip(["60s restart 3", "60s restart 3 empty"].into_iter().cycle()) {
         let commands = ["10s kill 3", restart, "120s kill 1", "160s inject 5"];
@@ -70,6 +75,7 @@ fn a_removed_server_votes_again_after_it_returns() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_partitioned_leader_is_replaced_and_its_writes_are_not_lost() {
     for seed in 1..=10 {
         let commands = ["10s partition 1,5 | 2-4", "10.1s inject 5", "60s heal"];

@@ -53,6 +53,7 @@ fn the_note_names_the_corrections_that_apply_to_the_run() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_run_of_format_6_names_only_later_corrections() {
     for (text, topics) in [
         ("riak; at 1s freeze 2; at 2s put 2", &["vnodes", "coordinator"][..]),
@@ -100,6 +101,7 @@ fn a_valkey_9_replica_that_is_told_of_the_failure_repeats_it_only_in_old_formats
 
 /// The digests are those of release 0.2.2.
 #[test]
+#[ignore = "slow"]
 fn format_5_keeps_its_quorums_elections_and_decommissions() {
     for (text, digest) in [
         ("cassandra; nodes 3; at 5s decommission 3", "09f79b38cc19a13a"),
@@ -146,6 +148,7 @@ fn a_restarted_cassandra_node_pulls_the_schema_that_it_missed_except_in_old_form
 
 /// The digests are those of release 0.2.5.
 #[test]
+#[ignore = "slow"]
 fn format_5_keeps_restarts_after_a_decommission_and_reads_of_a_failed_master() {
     let redis = "redis; nodes 6; set require-full-coverage false";
     for (text, digest) in [

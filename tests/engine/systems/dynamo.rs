@@ -14,6 +14,7 @@ fn owners(run: &Run, nodes: u32, cart: &str) -> Vec<u32> {
 
 /// A minimal model of one push-pull exchange per second takes 3.3 to 4.7 s for 100 nodes, and about 7 s for 1,000.
 #[test]
+#[ignore = "slow"]
 fn a_gossiped_change_reaches_all_nodes_within_seconds() {
     let all_know = |nodes, runs| {
         let setup = DYNAMO.setup(nodes, 1, &[("latency", "1ms")], &["0s inject 1"]);
@@ -24,6 +25,7 @@ fn a_gossiped_change_reaches_all_nodes_within_seconds() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_fallback_hands_off_its_hint_when_the_replica_returns() {
     for seed in 1..=10 {
         let put = |knobs| DYNAMO.run(8, seed, knobs, &["1s put 1"], 5);
@@ -60,6 +62,7 @@ fn separately_started_rings_merge_through_a_seed_node() {
 
 /// The two nodes mark each other dead, because either the request or its reply is lost. All others reach both.
 #[test]
+#[ignore = "slow"]
 fn a_one_way_cut_makes_only_its_two_ends_mark_each_other_dead() {
     let commands = ["1s cut 1 > 2", "200s heal"];
     assert_eq!(believes(&DYNAMO.run(10, 1, &[], &commands, 199), 10, Belief::Dead), [(1, 2), (2, 1)]);
@@ -68,6 +71,7 @@ fn a_one_way_cut_makes_only_its_two_ends_mark_each_other_dead() {
 
 /// No client reads the cart, so only Merkle tree anti-entropy can find that it is missing.
 #[test]
+#[ignore = "slow"]
 fn a_node_that_lost_its_disk_gets_its_carts_back() {
     for seed in 1..=10 {
         let keepers = owners(&DYNAMO.run(8, seed, &[], &["1s put 1"], 5), 8, "lunch");
@@ -78,6 +82,7 @@ fn a_node_that_lost_its_disk_gets_its_carts_back() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn the_carts_of_a_node_that_leaves_or_is_removed_move_to_other_nodes() {
     for seed in 1..=10 {
         let keepers = owners(&DYNAMO.run(8, seed, &[], &["1s put 1"], 5), 8, "lunch");
@@ -96,6 +101,7 @@ fn the_carts_of_a_node_that_leaves_or_is_removed_move_to_other_nodes() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn both_sides_of_a_partition_accept_writes_and_removed_items_may_reappear() {
     let commands = [
         "1s put 1 item pizza",
@@ -123,6 +129,7 @@ fn both_sides_of_a_partition_accept_writes_and_removed_items_may_reappear() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn nothing_that_was_acknowledged_is_lost_while_disks_are_kept() {
     let quorums: [[(&str, &str); 3]; 4] = [
         [("n", "3"), ("r", "2"), ("w", "2")],

@@ -58,6 +58,7 @@ fn a_crashed_node_is_detected_after_one_timeout_and_removed_after_two() {
 /// model activates members one at a time in random order, as Poisson clocks do. The timeout adds one interval, because
 /// a heartbeat can be that old when it is first sent.
 #[test]
+#[ignore = "slow"]
 fn false_positives_stay_within_the_bound_of_van_renesse_1998() {
     let members = laws::Heartbeats { members: NODES, failed: 0, loss: 0.0 };
     for mistake in [0.3, 0.03] {
@@ -83,6 +84,7 @@ fn false_positives_stay_within_the_bound_of_van_renesse_1998() {
 /// Gossiped heartbeats arrive over paths of varying length, so their intervals have a longer tail than a normal
 /// distribution. Cassandra uses an exponential distribution for that reason.
 #[test]
+#[ignore = "slow"]
 fn a_normal_phi_detector_is_faster_but_has_many_false_positives() {
     let watch = |detector| {
         let runs = (1..=10).map(|seed| run(seed, &[("detector", detector)], &["300s kill 1"], 360));
@@ -113,6 +115,7 @@ fn a_node_that_lost_its_heartbeat_counter_stays_dead_until_it_is_removed() {
 
 /// Section 2 of the paper: a member that is deleted too soon is reinstalled by gossip from those that still list it.
 #[test]
+#[ignore = "slow"]
 fn without_a_cleanup_delay_gossip_revives_a_dead_node() {
     for seed in 1..=5 {
         let revivals = |cleanup| {

@@ -26,6 +26,7 @@ fn lifeguard(parts_on: &[&str], [block, free]: [&str; 2], [blocked, alone]: [f64
 }
 
 #[test]
+#[ignore = "slow"]
 fn lifeguard_components_reduce_false_positives_as_published() {
     // Each message takes 12 s to handle and blocks the inbox. Timers still fire, so slow nodes keep accusing others.
     let counts = CONFIGURATIONS.map(|parts| lifeguard(parts, ["slow 1-16 12s", "slow 1-16 0ms"], [12.0, 0.5]));
@@ -41,6 +42,7 @@ fn lifeguard_components_reduce_false_positives_as_published() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn lifeguard_components_add_messages_as_published() {
     // The 16 nodes are paused for 32 s of every 48 s (the paper uses 32.8 s and 16.4 s), so they accuse few others. The
     // extra messages are nacks, and independent suspicions, which every node retransmits 12 times.
@@ -54,6 +56,7 @@ fn lifeguard_components_add_messages_as_published() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_smaller_multiplier_detects_crashes_sooner_as_published() {
     // For 128 nodes at α = 5, suspicion lasts 5 × log10(128) = 10.54 s, and detection takes 12.4 s in all. With α = 4,
     // memberlist's LAN default, full detection takes 84.5% as long (read from HashiCorp's chart, ±0.5%).

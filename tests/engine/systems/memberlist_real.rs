@@ -9,6 +9,7 @@ fn idle_traffic(protocol: &'static str, nodes: u32, knobs: &str) -> f64 {
 }
 
 #[test]
+#[ignore = "slow"]
 fn idle_traffic_is_within_15_percent_of_real_clusters() {
     for line in include_str!("memberlist_traffic.csv").lines().skip(1) {
         let cells: Vec<_> = line.split(',').collect();
@@ -35,6 +36,7 @@ fn the_tcp_transport_survives_blocked_udp() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn crashes_are_detected_within_10_percent_of_the_real_time() {
     for (program, protocol, nodes, knobs, real) in [
         ("Consul", "serf", 5, "", 5.73),
@@ -48,6 +50,7 @@ fn crashes_are_detected_within_10_percent_of_the_real_time() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_large_suspicion_multiplier_still_reaches_its_minimum_timeout() {
     const { assert!(MOST_ACCUSERS < 8, "eight confirmations must exceed what a suspicion stores inline") };
     let setup = System("swim").setup(100, 1, &on_loopback("suspicion-mult=10"), &["1s kill 1"]);

@@ -67,6 +67,7 @@ fn read(cell: &str) -> Row {
 }
 
 #[test]
+#[ignore = "slow"]
 fn detection_and_failover_are_as_fast_as_in_real_clusters() {
     compare_kills(0..10);
 }
@@ -92,6 +93,7 @@ pub(super) fn compare_kills(sizes: std::ops::Range<u32>) {
 }
 
 #[test]
+#[ignore = "slow"]
 fn an_idle_cluster_pings_as_often_as_a_real_one() {
     for (nodes, masters, timeout, real) in [
         (6, "3", "2s", 4.56),
@@ -114,6 +116,7 @@ fn an_idle_cluster_pings_as_often_as_a_real_one() {
 
 /// By default, a run such as the one in `docs/lab.md` lasts long enough to measure recovery, whatever the node timeout.
 #[test]
+#[ignore = "slow"]
 fn by_default_a_run_lasts_long_enough_to_measure_recovery() {
     let setup = setup(6, 1, &[], &["20.37s kill 1"]);
     let [recovered, seconds] = measure(&setup, 3, None, ["recovered", "seconds"]);
@@ -184,6 +187,7 @@ fn cut(
 }
 
 #[test]
+#[ignore = "slow"]
 fn an_isolated_node_refuses_clients_and_recovers_as_in_real_clusters() {
     let refuses =
         |story: &[(f64, Fact)], _| first(story, 12.0, |fact| *fact == Fact::Befell(1, Occasion::Serves(false)));
@@ -217,6 +221,7 @@ fn an_isolated_node_refuses_clients_and_recovers_as_in_real_clusters() {
 
 /// Fourteen real masters were stopped with `SIGSTOP` for 8 s, and each became a replica as soon as it resumed.
 #[test]
+#[ignore = "slow"]
 fn a_master_that_hangs_is_replaced_like_one_that_dies() {
     let taken = sorted((1..=30).filter_map(|seed| {
         let commands = ["12.37s freeze 1", "20.37s thaw 1"];
@@ -230,6 +235,7 @@ fn a_master_that_hangs_is_replaced_like_one_that_dies() {
 /// A master's FAIL flag lasts two node timeouts, so the election continues, and the master loses its slots after
 /// returning.
 #[test]
+#[ignore = "slow"]
 fn a_master_that_returns_during_the_election_can_still_lose_its_slots() {
     let commands = ["12s isolate 1", "15s heal"];
     let late = (1..=30).filter(|seed| {
@@ -245,6 +251,7 @@ fn role(run: &Run, node: u32) -> String {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_newcomer_gets_known_as_fast_as_in_real_clusters() {
     let clusters = [
         (6, "3", "2s", [(0.06, 0.22), (0.49, 2.06), (0.11, 0.32)]),
@@ -274,6 +281,7 @@ fn a_newcomer_gets_known_as_fast_as_in_real_clusters() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn two_of_six_masters_can_be_replaced_at_once_and_half_of_them_never() {
     let knobs = [("masters", "6"), ("node-timeout", "2s")];
     let names = ["fail_first", "recovered"];
@@ -292,6 +300,7 @@ fn two_of_six_masters_can_be_replaced_at_once_and_half_of_them_never() {
 /// Compares with 12 real clusters of 30 nodes, measured after the model was fitted. Each lost five masters and the
 /// replicas of five other masters.
 #[test]
+#[ignore = "slow"]
 fn a_third_of_the_nodes_is_replaced_as_fast_as_in_real_clusters() {
     let setup = setup(30, 1, &[("node-timeout", "2s")], &["12.37s kill 1-5,21-25"]);
     let names = ["fail_first", "takeover", "recovered"];
@@ -302,6 +311,7 @@ fn a_third_of_the_nodes_is_replaced_as_fast_as_in_real_clusters() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_shard_is_lost_when_its_master_and_its_replica_are() {
     let commands = ["0.5s move-slots 3 100-199", "1s kill 1,2,7", "20s restart 1,2"];
     let setup = setup(12, 1, &[("node-timeout", "2s")], &commands);
@@ -318,6 +328,7 @@ fn stale_slot_claims_of_a_dead_master_do_not_count_as_a_shard() {
 
 /// Both replicas request votes in the same epoch, the votes split, and the loser retries after four node timeouts.
 #[test]
+#[ignore = "slow"]
 fn simultaneous_elections_in_two_shards_can_split_the_vote() {
     let knobs = [("masters", "6"), ("node-timeout", "2s"), ("latency", "20ms")];
     let [recovered] = measure(&setup(12, 1, &knobs, &["12.37s kill 1,2"]), 60, Some(40), ["recovered"]);
@@ -370,6 +381,7 @@ fn said(story: &[(f64, Fact)]) -> Vec<String> {
 
 /// Four nodes forget node 4, but node 1 still gossips about it, so they add it again once the 60 s ban ends.
 #[test]
+#[ignore = "slow"]
 fn a_forgotten_node_returns_after_a_minute_if_one_peer_still_knows_it() {
     for seed in 1..=5 {
         let setup = setup(6, seed, &[("node-timeout", "2s")], &["12s forget 4 at 2,3,5,6"]);
@@ -390,6 +402,7 @@ fn a_manual_failover_causes_no_outage() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_takeover_revives_a_cluster_that_lost_most_masters_and_the_old_masters_return_as_replicas() {
     let (ok, down) = ("4: OK, slot 5061 is served here", "4: CLUSTERDOWN");
     // After one takeover, two of three masters are up and can elect the other replica.
@@ -513,6 +526,7 @@ fn a_spare_replica_migrates_to_an_orphaned_master() {
 /// If two replicas request votes at once, the votes can split, and they retry 8 s later. Valkey 8.1 staggers them by
 /// 0.5 s, but the random delay of up to 0.5 s and the cron period still let some collide.
 #[test]
+#[ignore = "slow"]
 fn split_votes_are_rare_in_redis_and_rarer_in_valkey() {
     let late = |version| {
         let knobs = [("masters", "6"), ("node-timeout", "2s"), ("latency", "5ms..15ms"), ("version", version)];

@@ -27,6 +27,7 @@ fn exchanges(protocol: &str, nodes: u32, contacts: u32, how: &str) -> (f64, Vec<
 }
 
 #[test]
+#[ignore = "slow"]
 fn nodes_that_restart_together_rejoin_the_others() {
     // The surviving nodes have forgotten the restarted ones, or do not try to reconnect in time.
     for protocol in ["swim", "serf; set reconnect-interval 24h", "consul; set reconnect-interval 24h"] {
@@ -54,6 +55,7 @@ fn only_consul_has_a_snapshot_and_stops_using_it_at_the_first_answer() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn addresses_that_refuse_do_not_count_toward_the_limit() {
     for seed in 1..=5 {
         let cluster = format!("protocol swim; nodes 100; seed {seed}; set absent 98; set latency 1ms");

@@ -31,6 +31,7 @@ fn has_converged(run: &Run) -> bool {
 /// A minimal model of ring gossip needs about 280 pushes for 16 nodes and 1,070 for 32, and converges within 0.1 s.
 /// With 64 nodes, the gossip tokens run out first, so convergence takes further 10 s periods.
 #[test]
+#[ignore = "slow"]
 fn a_ring_change_takes_hundreds_of_pushes_and_is_throttled_at_64_nodes() {
     // Crash an extra node and mark it down. This changes the ring without causing any transfers.
     let change = |nodes: u32, seed| {
@@ -54,6 +55,7 @@ fn a_ring_change_takes_hundreds_of_pushes_and_is_throttled_at_64_nodes() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_crash_is_detected_at_once_and_a_partition_in_about_a_minute() {
     let first_and_last = |command: &str| {
         let setup = RIAK.setup(10, 1, &[("latency", "0.2ms..1ms")], &[command]);
@@ -73,6 +75,7 @@ fn a_crash_is_detected_at_once_and_a_partition_in_about_a_minute() {
 
 /// A ring change needs every member to have seen the ring, so a crashed member blocks it until it is marked down.
 #[test]
+#[ignore = "slow"]
 fn a_crashed_member_blocks_ring_changes_until_it_is_marked_down() {
     for seed in 1..=10 {
         let commands = [
@@ -102,6 +105,7 @@ fn a_crashed_member_blocks_ring_changes_until_it_is_marked_down() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_joining_node_gets_its_share_of_partitions_and_their_keys() {
     for seed in 1..=10 {
         let puts: Vec<_> = (0..20).map(|key| format!("1s put {} key k{key}", key % 5 + 1)).collect();
@@ -119,6 +123,7 @@ fn a_joining_node_gets_its_share_of_partitions_and_their_keys() {
 
 /// Each node starts with five eager links and one lazy link. After pruning, a broadcast takes n - 1 messages.
 #[test]
+#[ignore = "slow"]
 fn broadcasts_prune_eager_links_to_a_tree_and_lazy_links_repair_it() {
     for seed in 1..=10 {
         let mut run = RIAK.run(50, seed, &[NEAR], &["1s inject 1", "4s inject 1", "7s inject 1"], 8);
@@ -144,6 +149,7 @@ fn copies(run: &Run, nodes: u32, key: &str) -> Vec<u32> {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_fallback_hands_off_within_two_minutes_and_a_lost_disk_is_repaired() {
     for seed in every_nth(5, 1..=10) {
         let keepers = copies(&RIAK.run(8, seed, &[], &["1s put 1"], 5), 8, "lunch");
@@ -164,6 +170,7 @@ fn a_fallback_hands_off_within_two_minutes_and_a_lost_disk_is_repaired() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn nothing_that_was_acknowledged_is_lost_while_disks_are_kept() {
     let quorums: [[(&str, &str); 3]; 4] = [
         [("n-val", "3"), ("r", "2"), ("w", "2")],
@@ -195,6 +202,7 @@ fn nothing_that_was_acknowledged_is_lost_while_disks_are_kept() {
 
 /// The expected counts come from running riak_core's own claim functions on 64 partitions.
 #[test]
+#[ignore = "slow"]
 fn a_leave_or_join_moves_as_many_partitions_as_in_riak() {
     let real = [(3, 32, 21), (4, 46, 12), (5, 48, 10), (6, 50, 9), (8, 55, 7), (10, 51, 5), (11, 6, 5), (12, 5, 4)];
     for (nodes, leave, join) in only_rows(&[0, 3, 6], real) {

@@ -17,6 +17,7 @@ fn stored_at(run: &Run) -> f64 {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_lone_node_hosts_every_fallback_and_hands_the_write_back() {
     let commands = ["1s isolate 1", "100s put 1 item tea", "101s get 1", "110s heal"];
     for quorum in ["2", "3"] {

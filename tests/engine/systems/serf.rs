@@ -164,6 +164,7 @@ fn an_idle_agent_sends_the_traffic_of_memberlist_plus_a_coordinate_per_ack() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn every_cluster_converges_after_faults_stop() {
     for seed in 1..=6 {
         let commands = [

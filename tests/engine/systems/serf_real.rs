@@ -101,6 +101,7 @@ fn hold(tables: &[(u32, &str, &[Row])], command: &str, knows: fn(&Run, NodeId) -
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_crash_is_known_as_soon_as_in_real_clusters() {
     let tables: [(u32, &str, &[Row]); 13] = [
         (3, "", &[(5.09, 5.64, 7.23, 0.39), (5.09, 5.65, 7.33, 0.41), (5.09, 5.65, 7.43, 0.41)]),
@@ -136,6 +137,7 @@ fn a_crash_is_known_as_soon_as_in_real_clusters() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_graceful_leave_takes_as_long_as_in_real_clusters() {
     // The real stop times are about 0.1 s late, because they include starting the command and ending the process.
     let tables: [(u32, &str, &[Row]); 6] = [
@@ -173,6 +175,7 @@ fn a_graceful_leave_takes_as_long_as_in_real_clusters() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn an_event_spreads_as_fast_as_in_real_clusters() {
     let tables: [(u32, &str, &[Row]); 8] = [
         (5, "", &[(0.00, 0.09, 0.18, 0.1), (0.00, 0.11, 0.26, 0.1), (0.01, 0.16, 0.35, 0.1)]),
@@ -196,6 +199,7 @@ fn an_event_spreads_as_fast_as_in_real_clusters() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_leave_is_sometimes_mistaken_for_a_failure_as_in_real_clusters() {
     // An agent that gets the leave message before the intent reports a failure. That happened in 1 of 75 real leaves
     // with 5 agents, and 2 of 7 with 50. The 95% bounds are at most 7% and at least 3.7% (Clopper and Pearson 1934).
@@ -212,6 +216,7 @@ fn a_leave_is_sometimes_mistaken_for_a_failure_as_in_real_clusters() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_push_pull_is_as_large_as_a_real_one() {
     let bytes = |anti_entropy: &str| {
         let knobs = [("anti-entropy", anti_entropy)].map(|(knob, value)| (knob.into(), value.into())).into();

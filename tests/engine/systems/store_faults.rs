@@ -26,6 +26,7 @@ fn fault(run: &Run, node: u32) -> Option<String> {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_joining_node_that_is_cut_off_loses_no_key() {
     let faults = "nodes 4; set absent 1; at 1s put 1 item soup; at 10s join 4";
     for (protocol, settings) in [("cassandra", "set consistency one"), ("dynamo", "set r 1"), ("riak", "set r 1")] {
@@ -58,6 +59,7 @@ fn cassandra_refuses_to_join_while_a_displaced_replica_is_down() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_cassandra_node_that_replaces_itself_needs_any_replica() {
     let text = "nodes 3; at 1s put 1 item soup; at 5s kill 2,3; at 6s restart 3 empty";
     for (faults, fails) in [
@@ -73,6 +75,7 @@ fn a_cassandra_node_that_replaces_itself_needs_any_replica() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_cassandra_node_that_replaces_itself_gets_its_keys_back() {
     for seed in 1..=10 {
         let faults = "at 1s put 1 item soup; at 5s kill 4; at 6s restart 4 empty";
@@ -83,6 +86,7 @@ fn a_cassandra_node_that_replaces_itself_gets_its_keys_back() {
 
 /// `Gossiper.getFailedBootstrapTimeout`: ten ring delays in 5.0.6, and two in 4.1.7.
 #[test]
+#[ignore = "slow"]
 fn cassandra_remembers_a_silent_joining_node() {
     for (version, timeout) in [("5.0.6", 300), ("5.0.9", 300), ("4.1.7", 60)] {
         let text = format!("nodes 5; set absent 1; set version {version}; at 10s join 5; at 25s freeze 5");
@@ -143,6 +147,7 @@ fn the_only_valkey_primary_is_a_majority_by_itself() {
 
 /// This check was added by CASSANDRA-12510.
 #[test]
+#[ignore = "slow"]
 fn a_decommission_below_the_replication_factor_needs_force() {
     for (text, up, refusal) in [
         ("nodes 3; at 1s put 1 item tea; at 5s decommission 3", 3, Some("RF = 3, N = 3")),

@@ -38,6 +38,7 @@ impl Store {
 }
 
 #[test]
+#[ignore = "slow"]
 fn without_handoff_a_replica_that_was_down_stays_out_of_date() {
     for (store, knob) in [(CASSANDRA, "hinted-handoff-enabled"), (DYNAMO, "hinted-handoff"), (RIAK, "handoff-outbound")]
     {
@@ -49,6 +50,7 @@ fn without_handoff_a_replica_that_was_down_stays_out_of_date() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn without_read_repair_a_read_leaves_a_stale_replica_alone() {
     for (store, handoff, off) in [(CASSANDRA, "hinted-handoff-enabled", "none"), (DYNAMO, "hinted-handoff", "false")] {
         for seed in 1..=3 {
@@ -61,6 +63,7 @@ fn without_read_repair_a_read_leaves_a_stale_replica_alone() {
 
 /// Cassandra's switch stops new hints only. Riak's fallbacks keep their data until handoff is allowed again.
 #[test]
+#[ignore = "slow"]
 fn existing_hints_survive_turning_handoff_off() {
     assert!(CASSANDRA.catches_up(1, &[], &["33s set hinted-handoff-enabled false"]));
     assert!(RIAK.catches_up(1, &[("handoff-outbound", "false")], &["170s set handoff-outbound true"]));

@@ -50,6 +50,7 @@ fn storms(gap_ms: u64, capacity: u64, seeds: u32) -> (usize, f64) {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_fast_rollout_declares_healthy_nodes_dead_and_a_slow_one_none() {
     for seed in every_nth(20, 1..=20) {
         let fast = rollout(300, QUARTER, seed);
@@ -68,6 +69,7 @@ fn a_fast_rollout_declares_healthy_nodes_dead_and_a_slow_one_none() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn false_positives_start_when_the_links_saturate() {
     // The fast rollout above needs 1.8 times the link capacity, and this one needs a third of the capacity.
     assert_eq!(storms(1_500, QUARTER, 10).0, 0);

@@ -121,6 +121,7 @@ fn median(mut values: Vec<f64>) -> f64 {
 const TRAVEL: f64 = 0.001;
 
 #[test]
+#[ignore = "slow"]
 fn among_a_hundred_nodes_a_crash_is_detected_nine_seconds_after_the_first_ping() {
     // A failed probe takes 1 s and suspicion at least 4 × log10(100) × 1 s = 8 s. Before that comes the wait for the
     // first ping, which is exponential with a mean of 1 s. 40 runs of a reference model took 9.05 to 12.4 s; by this
@@ -146,6 +147,7 @@ fn among_a_hundred_nodes_a_crash_is_detected_nine_seconds_after_the_first_ping()
 }
 
 #[test]
+#[ignore = "slow"]
 fn small_and_large_clusters_detect_a_crash_in_the_expected_time() {
     // Three nodes: a 1 s probe, then 4 s of suspicion with no confirmations to wait for. The wait for the probe is up
     // to 3 s, if the node is first in one round and last in the next, but usually under 2 s.
@@ -162,6 +164,7 @@ fn small_and_large_clusters_detect_a_crash_in_the_expected_time() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn an_idle_node_sends_a_ping_and_an_ack_per_second_plus_periodic_push_pulls() {
     // A push-pull is two messages. It runs every 30 s with up to 32 nodes, and every 150 s with 300.
     for (nodes, sync, expected) in [
@@ -190,6 +193,7 @@ fn each_of_a_hundred_members_sends_a_broadcast_twelve_times() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_broadcast_reaches_all_members_within_a_second() {
     // A reference model takes 0.4 to 0.8 s for 100 nodes and 0.7 to 1.0 s for 1,000, even at 10% loss.
     for (nodes, loss, low, high, seeds) in only_rows(
@@ -209,6 +213,7 @@ fn a_broadcast_reaches_all_members_within_a_second() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn no_datagram_exceeds_the_budget() {
     // The limit is 1,400 bytes, plus 5 of checksum and 28 of UDP and IP headers. Crashes and restarts fill the packets.
     let commands = ["5s kill 20%", "40s restart all"];
@@ -218,6 +223,7 @@ fn no_datagram_exceeds_the_budget() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn detection_time_follows_the_local_and_wan_profiles() {
     // With ten members, local needs a 1 s probe and 3 × 1 s of suspicion, and wan 5 s and 6 × 5 s. Waiting for
     // confirmations adds to that.
@@ -231,6 +237,7 @@ fn detection_time_follows_the_local_and_wan_profiles() {
 // Pauses, refutation and local health.
 
 #[test]
+#[ignore = "slow"]
 fn a_node_paused_for_five_seconds_is_suspected_and_refutes() {
     let mut suspected = 0;
     for seed in 1..=10 {
@@ -248,6 +255,7 @@ fn a_node_paused_for_five_seconds_is_suspected_and_refutes() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_node_paused_for_twenty_seconds_is_declared_dead_and_recovers() {
     for seed in 1..=5 {
         let run = run_until(cluster(100, seed, &[], &["10s freeze 1", "30s thaw 1"]), 30.0);
@@ -388,6 +396,7 @@ fn one_join_across_the_sides_heals_a_long_partition() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_short_split_heals_and_a_long_one_stays() {
     // Nodes gossip to dead members for 30 s, and erase them at the next probe round. After that, plain memberlist never
     // contacts them again, whereas Serf does.
@@ -411,6 +420,7 @@ fn a_one_way_cut_between_two_harms_nobody() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn every_cluster_converges_after_faults_stop() {
     for seed in 1..=8 {
         let commands = [

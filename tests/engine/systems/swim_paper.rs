@@ -11,6 +11,7 @@ const PLAIN: &[(&str, &str)] =
     &[("suspicion", "off"), ("health", "off"), ("buddy", "off"), ("tcp-fallback", "off"), ("anti-entropy", "off")];
 
 #[test]
+#[ignore = "slow"]
 fn first_detection_takes_e_over_e_minus_one_periods() {
     // Count whole periods from the crash through the one with the first ping; the probe takes one more. The value for
     // random targets is exact, and the one for round-robin is from the reference simulation.
@@ -34,6 +35,7 @@ fn first_detection_takes_e_over_e_minus_one_periods() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn the_false_positive_rate_under_loss_matches_the_formula() {
     // The expected rate is p = 1 - e^-f per member and period. A member is not probed during the second or so that its
     // refutation takes, which lowers the rate by about p².
@@ -111,6 +113,7 @@ fn round_robin_pings_each_member_within_two_rounds_less_one_period() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_piggybacked_update_reaches_half_the_members_in_about_two_periods() {
     // Figure 3(b) shows single runs, so the expected values are means of 2,000 reference runs, with σ = 0.41. "Half"
     // excludes the writer.
@@ -130,6 +133,7 @@ fn a_piggybacked_update_reaches_half_the_members_in_about_two_periods() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn suspicion_prevents_most_false_positives_under_loss() {
     // Figure 4 has 17 members, 10% loss, one helper and 175 s. 12 members remain with suspicion, and 4 without. Check
     // only the direction.

@@ -9,6 +9,7 @@ const REDIS: System = System("redis");
 const THREE_FAILOVERS: [&str; 3] = ["10s failover 4", "18s failover 1", "26s failover 4"];
 
 #[test]
+#[ignore = "slow"]
 fn failover_takes_within_10_percent_of_the_real_time() {
     for line in only_rows(&[2, 4], include_str!("valkey_failovers.csv").lines().skip(1)) {
         let cells: Vec<_> = line.split(',').collect();
@@ -22,6 +23,7 @@ fn failover_takes_within_10_percent_of_the_real_time() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn the_election_delay_shrinks_in_9_0_and_disappears_in_9_1() {
     for (version, expected) in [("valkey-8.1", 0.5..1.2), ("valkey-9.0", 0.166..0.44), ("valkey-9.1", 0.0..0.05)] {
         let setup = REDIS.setup(6, 1, &[("version", version), ("node-timeout", "5s")], &["5s kill 1"]);
@@ -31,12 +33,14 @@ fn the_election_delay_shrinks_in_9_0_and_disappears_in_9_1() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn simultaneous_failovers_finish_without_waiting_for_a_second_election() {
     let setup = REDIS.setup(30, 1, &[("version", "valkey-9.1"), ("node-timeout", "2s")], &["5s kill 1-5"]);
     assert!(median(&setup, 10, 30, "recovered") < 5.0);
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_short_ping_interval_starts_the_timeout_sooner() {
     let setup = REDIS.setup(6, 1, &[("version", "valkey-9.1"), ("ping-interval", "1s")], &["5s kill 1"]);
     assert!((15.0..17.0).contains(&median(&setup, 20, 30, "fail_first")));
@@ -45,6 +49,7 @@ fn a_short_ping_interval_starts_the_timeout_sooner() {
 /// A paused master keeps its connections open, so Valkey's reconnect throttle does not apply. The real median was 17.7
 /// s.
 #[test]
+#[ignore = "slow"]
 fn a_paused_master_is_detected_sooner_than_a_killed_one() {
     let detected = |fault| {
         let run = |seed| REDIS.run(6, seed, &[("version", "valkey-9.1")], &[fault], 40);
@@ -82,6 +87,7 @@ fn a_redis_failover_that_reuses_old_votes_times_out() {
 
 /// See Valkey pull request 782. Redis instead waits until four node timeouts after the replica's first election.
 #[test]
+#[ignore = "slow"]
 fn a_valkey_replica_forgets_its_election_when_it_gets_a_new_primary() {
     let commands = ["10s failover 4", "18s failover 1", "25s kill 1"];
     for (version, expected) in [("redis-7.2", 70..72), ("valkey-8.1", 40..55)] {
@@ -112,6 +118,7 @@ fn a_replica_whose_epoch_another_has_won_retries_at_once_since_8_1() {
 
 /// See Valkey pull request 1191. In real 9.1.0, the replica took over 0.68 and 0.72 s after the restart.
 #[test]
+#[ignore = "slow"]
 fn a_primary_that_restarts_empty_is_replaced_without_a_timeout_since_8_1() {
     let takeovers = |version, seed| {
         let run = REDIS.run(6, seed, &[("version", version)], &["10s kill 1", "11s restart 1 empty"], 40);

@@ -45,21 +45,25 @@ fn assert_near_real(cluster: &str, measured: &[f64]) {
 }
 
 #[test]
+#[ignore = "slow"]
 fn serf_false_positives_under_loss_match_a_real_cluster() {
     assert_near_real("protocol serf; nodes 8", &[0.0, 1.0, 22.0, 76.0, 98.5]);
 }
 
 #[test]
+#[ignore = "slow"]
 fn redis_false_positives_under_loss_match_a_real_cluster() {
     assert_near_real("protocol redis; nodes 6; set node-timeout 5s", &[0.0, 0.0, 0.0, 51.0, 209.0, 137.0]);
 }
 
 #[test]
+#[ignore = "slow"]
 fn cassandra_false_positives_under_loss_match_a_real_cluster() {
     assert_near_real("protocol cassandra; nodes 5", &[0.0, 0.0, 0.0, 52.0, 37.0, 21.5]);
 }
 
 #[test]
+#[ignore = "slow"]
 fn the_tcp_model_changes_lossy_runs_only_in_protocols_that_use_tcp() {
     for name in REGISTRY.iter().map(|entry| entry.info.name).filter(|name| *name != "recorded") {
         let digest = |version: u32, loss: u32| {
@@ -72,6 +76,7 @@ fn the_tcp_model_changes_lossy_runs_only_in_protocols_that_use_tcp() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn memberlist_over_tcp_has_false_positives_under_heavy_loss() {
     let verdicts = |loss| false_verdicts(&format!("protocol serf; nodes 8; set transport tcp; set loss {loss}%"), 120);
     assert_eq!(verdicts(0), 0.0);
@@ -79,6 +84,7 @@ fn memberlist_over_tcp_has_false_positives_under_heavy_loss() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn queues_stay_bounded_at_99_percent_loss() {
     for name in only_rows(&[0, 4], STREAM_PROTOCOLS) {
         let mut run = run(&format!("gossip 6; protocol {name}; nodes 6; set loss 99%; at 1s inject 1"), 0);
@@ -96,6 +102,7 @@ fn queues_stay_bounded_at_99_percent_loss() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn with_udp_blocked_tcp_keeps_the_members_alive_as_total_loss_did_in_format_4() {
     let old = run(include_str!("../../fixtures/released/4931014/swim-udp-blocked.gossip"), 60);
     let cluster = "protocol swim; nodes 6; seed 2; at 1s inject 1";

@@ -38,6 +38,7 @@ fn rough_network() -> impl Strategy<Value = String> {
 }
 
 #[test]
+#[ignore = "slow"]
 fn without_a_deadline_every_message_arrives_once_and_in_order() {
     let outcome = runner(1, 200).run(&rough_network(), |statements| {
         for log in logs::<Sender<4000, 0>>(3, &statements, 2_000) {
@@ -49,6 +50,7 @@ fn without_a_deadline_every_message_arrives_once_and_in_order() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn with_a_deadline_messages_arrive_in_order_and_only_a_timeout_loses_any() {
     let outcome = runner(2, 200).run(&rough_network(), |statements| {
         let logs = logs::<Sender<4000, 5>>(2, &statements, 2_000);
@@ -111,6 +113,7 @@ fn late_percentage<const BYTES: u32>(loss: u32) -> f64 {
 
 /// The method is in `docs/validation.md`. `--nocapture` shows the figures.
 #[test]
+#[ignore = "slow"]
 fn messages_are_as_late_as_on_linux_within_five_points_of_loss() {
     let small = (700, late_percentage::<700> as fn(u32) -> f64, [0.09, 3.5, 34.1, 81.1, 95.0]);
     let large = (2300, late_percentage::<2300> as fn(u32) -> f64, [0.2, 17.8, 82.5, 95.5, 98.3]);

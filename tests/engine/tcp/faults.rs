@@ -54,6 +54,7 @@ fn no_connection_opens_across_a_one_way_cut() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn an_agent_that_receives_nothing_stays_failed() {
     let run = run("protocol consul; nodes 5; set latency 0.2ms..1ms; at 20s cut 1-4 > 5", 320.0);
     assert!(!log(&*run, "declares node 5 failed").is_empty());
@@ -140,6 +141,7 @@ fn connection_failures_before_a_restart_do_not_affect_the_new_process() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn queues_stay_bounded_in_a_long_partition_and_drain_after_it() {
     for name in only_rows(&[1, 3], ["swim", "serf", "consul", "redis", "cassandra", "dynamo", "riak"]) {
         let mut run = run(&format!("protocol {name}; nodes 8; at 5s partition 1-4 | 5-8; at 1800s heal"), 0.0);

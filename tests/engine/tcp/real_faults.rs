@@ -72,6 +72,7 @@ fn cluster(cell: &Cell, seed: u32) -> (String, f64) {
 }
 
 #[test]
+#[ignore = "slow"]
 fn false_positives_are_as_frequent_as_in_real_clusters() {
     assert_agrees("verdicts", 5, (1.0, 0.15), |cell| {
         let verdicts = |seed| {
@@ -83,6 +84,7 @@ fn false_positives_are_as_frequent_as_in_real_clusters() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn clusters_recover_as_fast_as_real_ones() {
     assert_agrees("recovery", 3, (0.3, 0.05), |cell| {
         let all = Vec::from_iter(1..=cell.nodes);
@@ -102,6 +104,7 @@ fn clusters_recover_as_fast_as_real_ones() {
 
 /// A Redis `PUBLISH` stands for a message on an open connection, and a join for one on a new connection.
 #[test]
+#[ignore = "slow"]
 fn one_message_arrives_when_it_does_on_linux() {
     assert_agrees("arrival", 1, (0.015, 0.05), |Cell { subject, fault, seconds, .. }| {
         let (setup, send, name) = match *subject {

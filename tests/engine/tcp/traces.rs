@@ -208,6 +208,7 @@ fn check_schedules(seed: u64, cases: u32) {
 }
 
 #[test]
+#[ignore = "slow"]
 fn every_packet_obeys_the_fault_schedule() {
     check_schedules(1, crate::repetitions(25));
 }

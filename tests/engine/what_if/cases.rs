@@ -15,6 +15,7 @@ fn assert_verdicts(answer: &Value, expected: &[(&str, &str)]) {
 }
 
 #[test]
+#[ignore = "slow"]
 fn one_replica_fails_more_requests_than_three_when_a_node_crashes() {
     for name in ["offer-one-copy-wins", "textbook-replicas"] {
         let answer = case(name, "replication-factor=1");
@@ -25,6 +26,7 @@ fn one_replica_fails_more_requests_than_three_when_a_node_crashes() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn riak_is_not_credited_with_overlapping_quorums() {
     let offered = case("offer-riak-overlap", "r=3");
     assert_ne!(comparison(&offered, "stale-reads")["reason"], "quorums-overlap");
@@ -38,6 +40,7 @@ fn riak_is_not_credited_with_overlapping_quorums() {
 
 /// Riak's defaults are N = 3 and R = W = 2.
 #[test]
+#[ignore = "slow"]
 fn a_larger_riak_quorum_helps_only_if_the_smaller_one_does_not_overlap() {
     for change in ["w=3", "r=3"] {
         let answer = answer(&format!("--protocol riak --nodes 6 --change {change} --runs 8"));
@@ -53,6 +56,7 @@ fn a_larger_riak_quorum_helps_only_if_the_smaller_one_does_not_overlap() {
 
 /// `riak_core_apl.erl` puts several fallback vnodes on one node.
 #[test]
+#[ignore = "slow"]
 fn riak_fails_no_request_because_a_side_has_fewer_nodes_than_w() {
     for commands in ["", "--at '1s partition 1-2 | 3-6' --at '90s put all' --at '95s get all'"] {
         let answer = case("riak-w3-false-cost", &format!("w=3 --runs 8 {commands}"));
@@ -61,6 +65,7 @@ fn riak_fails_no_request_because_a_side_has_fewer_nodes_than_w() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn strict_quorums_overlap_unless_a_disk_or_a_clock_fails() {
     let reason = |extra: &str| {
         let answer = case("textbook-replicas", &format!("consistency=all --runs 8 {extra}"));
@@ -72,6 +77,7 @@ fn strict_quorums_overlap_unless_a_disk_or_a_clock_fails() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn turning_suspicion_off_speeds_up_detection_but_adds_false_positives() {
     let answer = case("offer-suspicion-looks-free", "suspicion=false");
     assert_eq!(answer["offer"]["schedule"], "loss-crash");
@@ -80,6 +86,7 @@ fn turning_suspicion_off_speeds_up_detection_but_adds_false_positives() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_fault_schedule_is_suggested_if_the_run_hides_a_cost() {
     let own = case("offer-suspicion-looks-free", "suspicion=false --at '3s kill 4'");
     assert_verdicts(&own, &[("detection-time", "less"), ("false-alarms", "same")]);
@@ -92,6 +99,7 @@ fn a_fault_schedule_is_suggested_if_the_run_hides_a_cost() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn smaller_quorums_are_faster_and_miss_writes() {
     let expected = [("stale-reads", "more"), ("request-latency", "less")];
     assert_verdicts(&case("textbook-consistency", "consistency=one"), &expected);
@@ -99,6 +107,7 @@ fn smaller_quorums_are_faster_and_miss_writes() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn an_isolated_master_is_an_outage_without_a_crash() {
     let answer = case("what-if-partition-needs-kill", "replicas=0");
     assert_eq!(answer["after"]["commands"], json!(["3s isolate 1"]));
@@ -109,6 +118,7 @@ fn an_isolated_master_is_an_outage_without_a_crash() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_partition_or_a_pause_is_detected_like_a_crash() {
     for fault in ["isolate 2", "freeze 2", "partition 2 | 1,3-4"] {
         let answer = answer(&format!("--protocol heartbeat --at '3s {fault}' --change timeout=10s"));
@@ -133,6 +143,7 @@ fn a_node_that_restarts_unnoticed_does_not_hide_another_crash() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn more_unfinished_runs_count_as_a_difference() {
     for (name, change, measure) in [
         ("what-if-unfinished-runs", "loss=2%", "spread-time"),

@@ -65,6 +65,7 @@ fn false_claims(results: &[Measured]) -> usize {
 }
 
 #[test]
+#[ignore = "slow"]
 fn equal_distributions_are_called_different_at_most_5_percent_of_the_time() {
     // The values vary enough for every comparison to add seeds. Some runs never finish, so both kinds of test apply.
     let results = Vec::from_iter((0..100).map(|i| measured(if i % 3 == 0 { NEVER } else { f64::from(i * i) })));

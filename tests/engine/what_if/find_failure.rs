@@ -35,6 +35,7 @@ fn hits(found: &Counterexample, kind: FaultKind, node: u32) -> bool {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_rumor_with_a_stop_rule_misses_a_node_that_was_down() {
     for found in must_find(RUMOR, Delivery, &[Crash]) {
         assert!(found.violation.nodes.iter().any(|node| hits(&found, Crash, *node)), "{found:#?}");
@@ -53,6 +54,7 @@ fn swim_declares_a_paused_node_dead() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn cassandra_at_one_and_a_sloppy_quorum_give_a_stale_read() {
     for cluster in ["protocol cassandra; nodes 5; set consistency one", "protocol dynamo; nodes 5"] {
         for found in must_find(cluster, FreshReads, &[Crash, Partition]) {
@@ -62,6 +64,7 @@ fn cassandra_at_one_and_a_sloppy_quorum_give_a_stale_read() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn cassandra_at_quorum_loses_a_write_to_a_clock_jump() {
     for found in must_find(QUORUM, FreshReads, FaultKind::ALL) {
         // An earlier write has the later timestamp.
@@ -85,6 +88,7 @@ fn must_find_nothing(schedules: u32) {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_sample_of_schedules_breaks_no_guarantee() {
     must_find_nothing(30);
 }

@@ -13,6 +13,7 @@ fn medians(answer: &Value, measure: &str) -> [f64; 2] {
 }
 
 #[test]
+#[ignore = "slow"]
 fn more_replicas_fail_no_requests_and_show_their_gain() {
     let answer = answer("--scenario what-if-more-replicas-fail.gossip --change n=5");
     assert_eq!(medians(&answer, "failed-requests"), [0.0, 0.0]);
@@ -23,6 +24,7 @@ fn more_replicas_fail_no_requests_and_show_their_gain() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn hints_help_whichever_node_was_down() {
     let answer = answer("--scenario what-if-out-of-date-node-1.gossip --change hinted-handoff-enabled=false --runs 8");
     let time = comparison(&answer, "out-of-date-time");
@@ -32,6 +34,7 @@ fn hints_help_whichever_node_was_down() {
 
 /// Push takes about n ln n messages at any fanout, and twice the fanout sends them in little more than half the time.
 #[test]
+#[ignore = "slow"]
 fn twice_the_fanout_costs_about_twice_the_message_rate() {
     let [one, two] = medians(&answer("--scenario fanout-cost.gossip --change fanout=2 --runs 5"), "messages");
     assert!((1.5..2.5).contains(&(two / one)), "{one} and {two}");
@@ -65,6 +68,7 @@ fn only_its_neighbors_must_notice_a_node_that_is_cut_off_from_a_ring() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_measure_says_when_it_counts_only_the_largest_group() {
     for (fault, expected) in [("partition 1 | 2-6", true), ("kill 1", false)] {
         for (change, measure) in [("node-timeout=5s", "detection-time"), ("replicas=0", "outage-time")] {

@@ -128,6 +128,7 @@ fn comparing_five_servers_with_three_suggests_two_crashes() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn every_offer_is_valid_at_any_size_and_leaves_nothing_more_to_offer() {
     let registry = Registry::builtin();
     for entry in registry.entries().iter().filter(|entry| entry.info.name != "program") {

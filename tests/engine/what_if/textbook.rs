@@ -126,6 +126,7 @@ fn failures(&(protocol, change, expected, source): &(&str, &str, &str, &str)) ->
 }
 
 #[test]
+#[ignore = "slow"]
 fn every_setting_does_what_is_expected_of_it() {
     let failures: Vec<_> = every_nth(5, TABLE).flat_map(failures).collect();
     assert!(failures.is_empty(), "{}", failures.join("\n"));

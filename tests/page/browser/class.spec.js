@@ -19,7 +19,7 @@ async function freePort() {
 test('a phone becomes a node, dies, and the others find out @real', async ({ page, browser }) => {
   const phones = await Promise.all([1, 2].map(async () => (await browser.newContext(PHONE)).newPage()));
   const flags = ['class', '--host', '127.0.0.1', '--port', String(await freePort()), '--set', 'probe-interval=300ms', '--set', 'probe-timeout=150ms'];
-  const laptop = spawn('target/debug/gossip-node', flags, { stdio: ['ignore', 'pipe', 'inherit'] });
+  const laptop = spawn('target/optimized/gossip-node', flags, { stdio: ['ignore', 'pipe', 'inherit'] });
   try {
     let printed = '';
     laptop.stdout.on('data', (text) => (printed += text)); // a line at a time, or several

@@ -8,7 +8,7 @@ import words from '../../../www/words/en.js';
 import { status } from './fixtures.js';
 import { ANY, patternOf } from './text.js';
 
-const PROGRAM = 'target/debug/gossip-node';
+const PROGRAM = 'target/optimized/gossip-node';
 
 /** Four ports in a row that nobody listens at. */
 async function freePorts() {

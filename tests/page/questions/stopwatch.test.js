@@ -1,4 +1,5 @@
-// A stopped stopwatch shows the time that `gossip-lab` reports. Needs pkg/, and `cargo build --features cli` or a path in GOSSIP_LAB.
+// A stopped stopwatch shows the time that `gossip-lab` reports.
+// Needs pkg/, and `cargo build --profile optimized --features cli` or a path in GOSSIP_LAB.
 import '../views/document.js';
 import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
@@ -14,7 +15,7 @@ import { moments, PROTOCOLS } from './play.js';
 
 const ROOT = fileURLToPath(new URL('../../../', import.meta.url));
 const { GOSSIP_LAB, CARGO_TARGET_DIR = 'target' } = process.env;
-const BINARY = resolve(ROOT, GOSSIP_LAB ?? join(CARGO_TARGET_DIR, 'debug/gossip-lab'));
+const BINARY = resolve(ROOT, GOSSIP_LAB ?? join(CARGO_TARGET_DIR, 'optimized/gossip-lab'));
 const folder = mkdtempSync(join(tmpdir(), 'gossip-stopwatch-'));
 after(() => rmSync(folder, { recursive: true }));
 

@@ -58,7 +58,8 @@ const isDefined = ({ name, source }) => new RegExp(`\\b(fn|function|const) ${nam
 
 /** Whether a file has a Rust test of this name, or a JavaScript test whose title begins with it. */
 const isTest = ({ name, source }) =>
-  source.replace(/\s+/g, ' ').includes(`#[test] fn ${name}(`) || source.includes(`test('${name}`);
+  source.replaceAll('#[ignore = "slow"]', '').replace(/\s+/g, ' ').includes(`#[test] fn ${name}(`) ||
+  source.includes(`test('${name}`);
 
 test('the index of rules names code and tests that exist', () => {
   const { rows } = tokensOf(INDEX, 'table').find(({ header }) => header[0].text === 'Rule');

@@ -1,4 +1,5 @@
-// Runs the manual's `gossip-lab` commands and scenarios. Needs `cargo build --features cli`, or a path in GOSSIP_LAB.
+// Runs the manual's `gossip-lab` commands and scenarios.
+// Needs `cargo build --profile optimized --features cli`, or a path in GOSSIP_LAB.
 import assert from 'node:assert/strict';
 import { spawnSync } from 'node:child_process';
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
@@ -9,7 +10,7 @@ import { fileURLToPath } from 'node:url';
 import { codeBlocks, PAGES, ROOT } from './manual.js';
 
 const { GOSSIP_LAB, CARGO_TARGET_DIR = 'target' } = process.env;
-const BINARY = resolve(fileURLToPath(ROOT), GOSSIP_LAB ?? join(CARGO_TARGET_DIR, 'debug/gossip-lab'));
+const BINARY = resolve(fileURLToPath(ROOT), GOSSIP_LAB ?? join(CARGO_TARGET_DIR, 'optimized/gossip-lab'));
 
 /** tests/engine/cli/docs.rs runs the examples of these pages and checks their output. */
 const TESTED_IN_RUST = ['docs/lab.md', 'docs/scenarios.md'];

@@ -202,6 +202,7 @@ fn sweep() -> (Vec<&'static str>, [u32; 2]) {
 }
 
 #[test]
+#[ignore = "slow"]
 fn claims_hold_when_tried_in_every_protocol() {
     let (protocols, [first, last]) = sweep();
     let mut faults = 0;
@@ -221,6 +222,7 @@ fn claims_hold_when_tried_in_every_protocol() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn claims_hold_when_actions_are_less_than_a_second_apart() {
     let ((protocols, [first, last]), mut results) = (sweep(), Results::default());
     for protocol in &protocols {
@@ -233,6 +235,7 @@ fn claims_hold_when_actions_are_less_than_a_second_apart() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn claims_hold_with_cut_links_drops_text_values_and_added_nodes() {
     let ((protocols, [first, last]), mut results) = (sweep(), Results::default());
     let mut verbs = BTreeSet::new();
@@ -244,6 +247,7 @@ fn claims_hold_with_cut_links_drops_text_values_and_added_nodes() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn claims_hold_for_a_node_that_is_added_under_loss_or_a_partition() {
     let (mut results, mut dice) = (Results::default(), Dice::new(1, Purpose::Command, 0));
     for entry in Registry::builtin().entries().iter().filter(|entry| entry.can_add_nodes) {
@@ -261,6 +265,7 @@ fn claims_hold_for_a_node_that_is_added_under_loss_or_a_partition() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_one_way_cut_without_a_way_around_it_needs_a_heal() {
     for (protocol, commands) in [
         ("heartbeats", "cut 1-3 > 4-6; kill 2; restart 2"),
@@ -283,6 +288,7 @@ fn a_one_way_cut_without_a_way_around_it_needs_a_heal() {
 
 /// Replays the runs in `regressions.txt`, which random actions rarely produce.
 #[test]
+#[ignore = "slow"]
 fn claims_hold_in_the_regression_runs() {
     let (mut results, mut dice) = (Results::default(), Dice::new(1, Purpose::Command, 0));
     // `CLAIM_RUNS` overrides the file, so that a run can be tried without rebuilding.
