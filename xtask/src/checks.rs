@@ -110,7 +110,7 @@ fn print_left_out() {
     let node_files = units::slow_files().count();
     println!(
         "
-Left out: {rust_tests} slow Rust tests and {node_files} slow Node test files. So were the doctests, the manual's commands,
+Left out: {rust_tests} slow Rust tests, {node_files} slow Node test files, the doctests, the manual's commands,
 tests that need other programs, the linters, the release build, the packages and the other browser tests.
 Run those with `cargo xtask test rest`, or everything with `cargo xtask test all`."
     );
