@@ -56,6 +56,7 @@ impl Cluster {
         });
     }
 
+    #[cfg(unix)]
     pub fn signal(&self, node: u16, signal: &str) {
         let process = self.nodes[usize::from(node) - 1].as_ref().expect("a running node").id();
         assert!(Command::new("sh").args(["-c", &format!("kill -{signal} {process}")]).status().unwrap().success());

@@ -1,6 +1,6 @@
 //! Tests that real node processes behave like the original workshop's nodes, and as the simulation predicts.
 //!
-//! All are ignored by default, because the nodes run by the wall clock and need an optimized build. Run them with
+//! Most are ignored by default, because the nodes run by the wall clock and need an optimized build. Run them with
 //! `cargo xtask test real`.
 
 mod class;

@@ -3,12 +3,15 @@
 use crate::cluster::{Cluster, until};
 
 /// The protocols to test. Push-sum is omitted because it has no version per writer.
+#[cfg(unix)]
 const PROTOCOLS: [&str; 8] = ["rumor", "anti-entropy", "mail", "central", "heartbeat", "swim", "serf", "program"];
 
 fn write(cluster: &Cluster, writer: u16) -> u64 {
     cluster.ask(writer, "POST", "/update").unwrap()["new_version"].as_u64().unwrap()
 }
 
+/// Suspending a process needs Unix signals.
+#[cfg(unix)]
 fn check(protocol: &str, writer: u16, before: u64, after: u64) {
     let interval = if matches!(protocol, "swim" | "serf") { "gossip-interval=20ms" } else { "interval=100ms" };
     let mut cluster = Cluster::start(2, &["--protocol", protocol, "--set", interval]);
@@ -39,8 +42,8 @@ fn check(protocol: &str, writer: u16, before: u64, after: u64) {
     both_have(&cluster, before + after + 1);
 }
 
+#[cfg(unix)]
 #[test]
-#[cfg_attr(not(unix), ignore = "needs Unix signals")]
 #[ignore = "slow"]
 fn new_writes_follow_the_old_ones_under_every_protocol() {
     std::thread::scope(|scope| {
@@ -52,8 +55,8 @@ fn new_writes_follow_the_old_ones_under_every_protocol() {
     });
 }
 
+#[cfg(unix)]
 #[test]
-#[cfg_attr(not(unix), ignore = "needs Unix signals")]
 #[ignore = "slow"]
 fn serf_keeps_a_write_whose_lamport_time_is_older_than_the_event_buffer() {
     check("serf", 1, 600, 1);

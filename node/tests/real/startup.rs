@@ -13,7 +13,6 @@ fn fails(arguments: &[&str], cause: &str) -> String {
 }
 
 #[test]
-#[ignore = "slow"]
 fn bad_arguments_fail_before_any_address_is_printed() {
     for mode in [&["--id", "1"][..], &["up", "2"], &["class"]] {
         for (flag, value, cause) in [
