@@ -53,6 +53,11 @@ export type ActionQuestion = {
   outcome: QuestionOutcome | null,
   /** The number of per-node changes so far in the question's history, the [`AnswerRecord`]. */
   revision: number,
+  /**
+   * The arrows, findings and tallies from before this time belong to a finished picture: a later command found the
+   * question answered or stuck. It is 0 if no command has.
+   */
+  cleared_before: number,
   /** The nodes in `subjects` that no live node monitors. */
   unwatched: Array<NodeId>,
   /** Whether the cluster is still converging, has converged, or is stuck. */
@@ -696,7 +701,12 @@ export type ExchangeMessage = {
   /** What the receiver found, if it compared the message with its own state. */
   comparison: StateComparison | null,
   /** Whether the message brought the receiver a newer entry. */
-  repairs: boolean, };
+  repairs: boolean,
+  /**
+   * Whether the message repaired the node that had the older side of the latest comparison. With several
+   * differences, the other node may take something too.
+   */
+  brings_newer: boolean, };
 
 /** The result of an anti-entropy exchange. */
 export type ExchangeOutcome = "pending" | "repaired" | "same" | "nothing-new" | "lost";
@@ -712,7 +722,9 @@ export type ExchangeView = {
   /** The result of the exchange so far. */
   outcome: ExchangeOutcome,
   /** When the exchange's last message arrived or failed; `None` while a message is undelivered. */
-  ended_at: number | null, };
+  ended_at: number | null,
+  /** How many of the exchanges that began at the same instant, as in a synchronous round, have reached their peer. */
+  round_comparisons: number, };
 
 /** The predicted value of a metric, or the reason why there is no prediction. */
 export type Expected = {

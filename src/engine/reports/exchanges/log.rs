@@ -122,7 +122,10 @@ impl Log {
             && handler.is_some_and(|handler| matches!(handler.kind, Kind::Timer { .. }))
         {
             let (caller, peer, outcome) = (message.from, message.to, ExchangeOutcome::Pending);
-            let exchange = ExchangeView { caller, peer, messages: Vec::new(), outcome, ended_at: None };
+            let round_comparisons =
+                begun_at(&mut self.exchanges, message.sent_at).next().map_or(0, |other| other.round_comparisons);
+            let exchange =
+                ExchangeView { caller, peer, messages: Vec::new(), outcome, ended_at: None, round_comparisons };
             self.exchanges.insert(first_send, Entry { exchange, sends: Vec::new() });
         }
         // Skip messages that belong to no logged exchange: rumors, and exchanges that began before the replay.
@@ -136,8 +139,23 @@ impl Log {
         } else if let Some(index) = sends.iter().position(|send| *send == last_send) {
             note_effect(world, &mut exchange.messages[index], event, steps.received.get(&event.id));
         }
+        exchange.mark_newer();
         exchange.update_outcome();
+        if first_send == last_send && matches!(event.kind, Kind::Receive(_)) {
+            let start = exchange.messages[0].sent_at;
+            for other in begun_at(&mut self.exchanges, start) {
+                other.round_comparisons += 1;
+            }
+        }
     }
+}
+
+/// Returns the exchanges that began at the time `start`.
+fn begun_at(exchanges: &mut BTreeMap<u64, Entry>, start: f64) -> impl Iterator<Item = &mut ExchangeView> {
+    let newest_first = exchanges.values_mut().rev().map(|entry| &mut entry.exchange);
+    newest_first
+        .skip_while(move |exchange| exchange.messages[0].sent_at > start)
+        .take_while(move |exchange| exchange.messages[0].sent_at == start)
 }
 
 /// Returns the ids of the first and the last send in the chain of messages that ends with `event`, or that caused it.
@@ -165,6 +183,7 @@ fn message(world: &dyn World, event: &Event, step: &ExchangeStep) -> Option<Exch
         update: latest.map(|update| world.update_name(*update)),
         comparison: None,
         repairs: false,
+        brings_newer: false,
     })
 }
 

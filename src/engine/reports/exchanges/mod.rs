@@ -41,6 +41,8 @@ pub struct ExchangeView {
     pub outcome: ExchangeOutcome,
     /// When the exchange's last message arrived or failed; `None` while a message is undelivered.
     pub ended_at: Option<f64>,
+    /// How many of the exchanges that began at the same instant, as in a synchronous round, have reached their peer.
+    pub round_comparisons: usize,
 }
 
 /// One message of an exchange.
@@ -70,6 +72,9 @@ pub struct ExchangeMessage {
     pub comparison: Option<StateComparison>,
     /// Whether the message brought the receiver a newer entry.
     pub repairs: bool,
+    /// Whether the message repaired the node that had the older side of the latest comparison. With several
+    /// differences, the other node may take something too.
+    pub brings_newer: bool,
 }
 
 /// The result of an anti-entropy exchange.
@@ -91,6 +96,21 @@ pub enum ExchangeOutcome {
 }
 
 impl ExchangeView {
+    /// Derives each message's `brings_newer` from the comparisons up to it.
+    fn mark_newer(&mut self) {
+        let mut stale = None;
+        for message in &mut self.messages {
+            if let Some(comparison) = &message.comparison {
+                stale = match comparison.result {
+                    ComparisonResult::SenderNewer => Some(message.to),
+                    ComparisonResult::ReceiverNewer => Some(message.from),
+                    _ => None,
+                };
+            }
+            message.brings_newer = message.repairs && stale == Some(message.to);
+        }
+    }
+
     /// Derives `outcome` and `ended_at` from the messages.
     fn update_outcome(&mut self) {
         let messages = || self.messages.iter();

@@ -175,6 +175,9 @@ impl Timeline {
 
     fn prepare(&mut self, world: &dyn World) {
         self.write_story(world, StoryWriter::prepare);
+        for (_, question) in &mut self.questions {
+            question.clear_if_finished(world, &self.sides);
+        }
         let shown: Vec<_> = self.shown().iter().map(|(_, question)| &question.raised).collect();
         let command = &world.commands()[world.acted()].command;
         let described = self.shown().iter().filter(|_| matches!(command, Command::Kill(_) | Command::Restart(..)));

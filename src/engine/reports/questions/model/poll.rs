@@ -126,6 +126,7 @@ impl Poll {
             aftermath_end: 0.0,
             relapses: Vec::new(),
             revision: 0,
+            cleared_before: 0.0,
             steps: Vec::new(),
             store: None,
             gap: None,

@@ -70,6 +70,9 @@ pub struct ActionQuestion {
     pub outcome: Option<QuestionOutcome>,
     /// The number of per-node changes so far in the question's history, the [`AnswerRecord`].
     pub revision: u32,
+    /// The arrows, findings and tallies from before this time belong to a finished picture: a later command found the
+    /// question answered or stuck. It is 0 if no command has.
+    pub cleared_before: f64,
     /// The nodes in `subjects` that no live node monitors.
     pub unwatched: Vec<NodeId>,
     /// Whether the cluster is still converging, has converged, or is stuck.

@@ -114,6 +114,16 @@ impl Question {
         }
     }
 
+    /// Ends the question's picture if it is answered or stuck. Call this before each command.
+    pub fn clear_if_finished(&mut self, world: &dyn World, sides: &Sides) {
+        if let Some(rumor) = &mut self.rumor {
+            rumor.clear_if_finished(world, sides);
+        }
+        if self.current(world, sides).outlook.state() != QuestionState::Open {
+            self.record.clear_picture(world.now());
+        }
+    }
+
     /// Returns when the cluster converged, or `None` if it has not.
     pub fn end(&self) -> Option<Instant> {
         self.stopwatch.end()
@@ -386,6 +396,7 @@ impl Question {
             relapses: self.stopwatch.relapses.clone(),
             outcome: question.outcome.or_else(|| self.outcome(world)),
             revision: self.record.revision,
+            cleared_before: self.record.cleared_before,
             steps: self.steps.clone(),
             gap,
             link: raised.link,

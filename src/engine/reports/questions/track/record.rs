@@ -43,6 +43,8 @@ pub(crate) struct RecordWriter {
     /// How many messages the run had sent when the record began.
     sent_before: u64,
     pub messages: MessageCount,
+    /// The marks from before this time belong to a finished picture.
+    pub cleared_before: f64,
 }
 
 impl RecordWriter {
@@ -53,7 +55,8 @@ impl RecordWriter {
         let record =
             AnswerRecord { start: micros(at), round, skipped: 0, initial, changes: Vec::new(), counts: Vec::new() };
         let period = interval.unwrap_or(world.interval());
-        let mut writer = Self { record, period, revision: 0, sent_before, messages: MessageCount::default() };
+        let messages = MessageCount::default();
+        let mut writer = Self { record, period, revision: 0, sent_before, messages, cleared_before: 0.0 };
         writer.count(at, poll);
         writer
     }
@@ -68,6 +71,15 @@ impl RecordWriter {
     /// Returns the time of the latest entry in [`AnswerRecord::counts`].
     pub fn last_change(&self) -> f64 {
         self.record.counts.last().map_or(self.record.start, |count| count.at)
+    }
+
+    /// Notes that all changes so far belong to a finished picture.
+    pub fn clear_picture(&mut self, now: Instant) {
+        let now = micros(now);
+        // A lecturer often acts while paused at the very instant of the last change.
+        let mut latest = self.record.changes.iter().rev().take_while(|change| change.at == now);
+        let ends_now = latest.any(|change| !matches!(change.trigger, Trigger::Command { .. } | Trigger::Elsewhere));
+        self.cleared_before = if ends_now { now + 1.0 } else { now };
     }
 
     /// Makes room for an added node, which counts as down until then.
