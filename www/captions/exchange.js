@@ -1,20 +1,72 @@
 /** Captions for the anti-entropy exchange that the stage draws. */
+import { effectsOf } from '../stage/exchanges.js';
+import { isCleared } from '../stage/narrative.js';
 import { words } from '../words/words.js';
 
+/** @import { ActionQuestion, Frame } from '../engine/types.js' */
 /** @import { Exchange } from '../stage/exchanges.js' */
 
-/** @param {Exchange} exchange One that has the card. */
-function featuredCaption({ caller, peer, compared, repaired }) {
+/** @param {Pick<Exchange, 'caller' | 'peer'>} exchange */
+const pairOf = ({ caller, peer }) => [caller, peer].sort((a, b) => a - b);
+
+/**
+ * Says who took what, or returns ''.
+ * @param {Pick<Exchange, 'caller' | 'peer' | 'compared' | 'repaired' | 'tookNewer'>} exchange
+ */
+function resultCaption(exchange) {
+  const { compared, repaired, tookNewer } = exchange;
   const say = words.story;
-  const pair = [caller, peer].sort((a, b) => a - b);
-  const result = compared?.comparison?.result;
+  const pair = pairOf(exchange);
   if (repaired.length > 1) return say.bothRepaired(pair);
-  if (repaired.length === 1 && result === 'merges') return say.merged(pair, repaired[0]);
-  // With several differences, the card's newer side may be the first to take something.
-  if (compared && result === 'sender-newer' && repaired.includes(compared.to)) return say.repaired(pair, compared.to);
-  if (!compared || result !== 'receiver-newer') return say.differ(pair);
-  const { from, to } = compared;
-  return repaired.includes(from) ? say.repaired(pair, from) : say.hasNewer(from, to);
+  if (repaired.length === 1 && compared?.comparison?.result === 'merges') return say.merged(pair, repaired[0]);
+  return tookNewer ? say.repaired(pair, tookNewer) : '';
+}
+
+/** @param {Exchange} exchange One that has the card. */
+function featuredCaption(exchange) {
+  const { compared } = exchange;
+  const say = words.story;
+  const isSenderStale = compared?.comparison?.result === 'receiver-newer';
+  const finding = isSenderStale ? say.hasNewer(compared.from, compared.to) : say.differ(pairOf(exchange));
+  return resultCaption(exchange) || finding;
+}
+
+/**
+ * Returns the repairs since a question's action, where anti-entropy backs up another way of spreading.
+ * @param {ActionQuestion} question
+ * @param {Frame} frame
+ */
+function repairsFor(question, { exchanges = [], anti_entropy: isOn }) {
+  const { kind, start, end } = question;
+  if (kind !== 'update' || !isOn) return [];
+  const isOwn = (/** @type {number} */ at) => start < at && at <= (end ?? Infinity) && !isCleared({ question }, at);
+  return exchanges.filter(({ messages }) => messages.some((one) => one.repairs && isOwn(one.ended_at ?? 0)));
+}
+
+/**
+ * Names the repair that answered a question, or returns ''.
+ * @param {ActionQuestion} question
+ * @param {Frame} frame
+ */
+export function repairText(question, frame) {
+  const repair = repairsFor(question, frame).findLast(({ messages }) =>
+    messages.some((one) => one.repairs && one.ended_at === question.end),
+  );
+  if (!repair) return '';
+  return resultCaption({ ...repair, ...effectsOf(repair.messages) });
+}
+
+/**
+ * Counts the comparisons in the round of the latest repair. Returns '' unless all nodes compare at once.
+ * @param {ActionQuestion} question
+ * @param {Frame} frame
+ */
+export function comparisonsText(question, frame) {
+  const repairs = repairsFor(question, frame);
+  const latest = repairs.at(-1);
+  if (!latest || !(latest.round_comparisons > 1)) return '';
+  const ofRound = repairs.filter(({ messages }) => messages[0].sent_at === latest.messages[0].sent_at);
+  return words.how.comparisons(latest.round_comparisons, ofRound.length);
 }
 
 /**
@@ -27,6 +79,6 @@ export function exchangeCaption(exchanges, isSpreading) {
   if (featured) return featuredCaption(featured);
   const latest = exchanges.findLast(({ tag }) => tag);
   if (!latest || isSpreading) return '';
-  const pair = [latest.caller, latest.peer].sort((a, b) => a - b);
+  const pair = pairOf(latest);
   return latest.outcome === 'same' ? words.story.noDifference(pair) : words.story.nothingNew(pair);
 }

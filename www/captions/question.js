@@ -2,12 +2,13 @@
 import { downIn, isUp, NODE } from '../engine/frame.js';
 import { ANSWER, hasStoppedNodes } from '../engine/questions.js';
 import { statedBelief } from '../stage/beliefs.js';
-import { narrativeOf } from '../stage/narrative.js';
+import { isCleared, narrativeOf } from '../stage/narrative.js';
 import { currentReply, durationText, majorityAt, questionOf, REPLY_MS, readOf, wordingOf } from '../stage/question.js';
 import { ownerOf } from '../stage/roles.js';
 import { since } from '../stage/scene.js';
 import { translated, words } from '../words/words.js';
 import { declaredCaption } from './declared.js';
+import { repairText } from './exchange.js';
 import { gestureHint } from './gesture-hint.js';
 import { arrivalText, bottleneckText, contactText, gapText, latecomerText, linkText, ringText } from './network.js';
 import { currentPassage, MAX_SMALL_NODES, ruleText } from './passages.js';
@@ -316,9 +317,13 @@ function answerCaption(app, question) {
   if (passage?.id === 'committed') return [passage.id, [passage.text]];
   // What nodes believe does not say what happened.
   const isEvident = EVIDENT_ACTIONS[kind]?.includes(action) && end !== start && !statedBelief(question);
+  // After a later command, the earlier action would read as the one just taken.
+  const omitsAction =
+    isEvident || hasEarlierCause(question) || (isCleared({ question }, start + 1) && !interruptionOf(question, shown));
   const cause =
+    repairText(question, shown) ||
     remedyText(question, shown) ||
-    (isEvident || hasEarlierCause(question) ? '' : ownActionText(app, interruptionOf(question, shown) ?? question));
+    (omitsAction ? '' : ownActionText(app, interruptionOf(question, shown) ?? question));
   const stopRule = stopRuleText(app, question);
   const remarks = [
     stopRule,

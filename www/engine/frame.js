@@ -39,19 +39,15 @@ export const countsCopies = ({ redundant }) => !Number.isNaN(redundant);
 /** The name of a message in a frame. @param {Frame} frame @param {number} i @returns {MessageName} */
 export const nameOf = ({ from, to, kind, sent_at: sent }, i) => ({ from: from[i], to: to[i], kind: kind[i], sent_at: sent[i] });
 
+/**
+ * Returns a text that identifies a message from frame to frame.
+ * @param {MessageName} message
+ */
+export const keyOf = ({ from, to, kind, sent_at: sent }) => `${from} ${to} ${kind} ${sent}`;
+
 /** Whether two names mean one message, or both none. @param {MessageName | null} one @param {MessageName | null} other */
 export const sameMessage = (one, other) =>
   one?.sent_at === other?.sent_at && one?.from === other?.from && one?.to === other?.to && one?.kind === other?.kind;
-
-/**
- * How much of its way a message has gone at `clock`, from 0 to 1.
- * @param {Frame} frame @param {number} index @param {number} clock
- */
-export function progress(frame, index, clock) {
-  const sent = frame.sent_at[index];
-  const span = frame.arrives_at[index] - sent;
-  return span <= 0 ? 1 : Math.min(1, Math.max(0, (clock - sent) / span));
-}
 
 /**
  * The one word for a node, in the order in which they hide one another; absent is who has not been there yet.

@@ -8,7 +8,9 @@ import { sameMessage } from '../engine/frame.js';
 import { nodeNamesOf } from '../engine/node-names.js';
 import { Reached } from '../engine/pace.js';
 import { endingsOf, MAX_LINGER_MS } from '../stage/flights.js';
+import { Transit } from '../stage/transit.js';
 import { Playback } from './playback.js';
+import { ReportReader } from './report-reader.js';
 import { WatchTime } from './watch-time.js';
 
 /** @import { EngineClient } from '../engine/client.js' */
@@ -34,7 +36,7 @@ export class Run {
   clock = 0;
   /** The latest frame: where messages are. @type {Frame} */
   frame = /** @type {any} */ (null);
-  /** The frame whose nodes are on screen; behind the latest only while a step glides. @type {Frame} */
+  /** The frame whose nodes are on screen; behind the latest only during a glide or a transit. @type {Frame} */
   shown = /** @type {any} */ (null);
   /** @type {NodeView[]} */
   tables = [];
@@ -68,6 +70,11 @@ export class Run {
    * @type {import('../engine/preview.js').Preview | null}
    */
   preview = null;
+  /**
+   * The latest transit since the clock last jumped. It may be over.
+   * @type {Transit | null}
+   */
+  transit = null;
 
   #client;
   #playback;
@@ -88,21 +95,17 @@ export class Run {
   #moves = 0;
   /** @type {{ from: number, ms: number, next: Snapshot } | null} */
   #glide = null;
+  /**
+   * What is shown when the transit ends. Pressing Play or Pause ends it early.
+   * @type {{ next: Snapshot, wasPlaying: boolean } | null}
+   */
+  #arrival = null;
   #reached = new Reached();
   /** Whose tables were asked for last. */
   #looked = '';
-  /** Since when the network is split as it is: after which acts. @type {{ acts: import('../engine/acts.js').Act[], done: number }} */
-  #split = { acts: [], done: 0 };
-  /** What the preview was last asked for. */
-  #previewed = '';
-  /** @type {Snapshot['narration']} */
-  #narration;
-  #isNarrating = false;
-  #showsEarlier = false;
+  #reports;
   /** Whether the frame on screen has an earlier frame's story. */
   #isStoryStale = false;
-  /** False once the future of this run has crashed an engine. */
-  #looksAhead = true;
   /** The number of pending `create` requests. Their runs may lack the nodes that are on screen. */
   #coming = 0;
   /** Whether more will happen in the very instant at which the engine stands. */
@@ -114,6 +117,7 @@ export class Run {
   constructor(client, playback = new Playback()) {
     this.#client = client;
     this.#playback = playback;
+    this.#reports = new ReportReader(this, client);
   }
 
   get playing() {
@@ -134,7 +138,7 @@ export class Run {
 
   /** Whether the look-ahead has work to do. */
   get isLookingAhead() {
-    return this.#narration === 'behind' && this.#looksAhead && this.#coming === 0;
+    return this.#reports.narration === 'behind' && this.#reports.looksAhead && this.#coming === 0;
   }
 
   /** Whether the question on the stage sets the pace. */
@@ -147,7 +151,7 @@ export class Run {
     this.#stop = Infinity;
     Object.assign(this, { regarded: { eyes: 0, subject: 0, query: 'null' }, tracked: null });
     this.#looked = '';
-    this.#looksAhead = true;
+    this.#reports.looksAhead = true;
     this.#coming += 1;
     this.#jump(await this.#move('create', setup).finally(() => (this.#coming -= 1)));
     this.names = nodeNamesOf(setup.topology);
@@ -191,6 +195,8 @@ export class Run {
     const next = await (us === undefined ? this.#move('step', this.#tail()) : this.#move('seek', us, this.#tail()));
     // Messages cannot glide from a node that is not on screen yet.
     if (next.frame.nodes !== this.shown.nodes) return this.#jump(next);
+    this.#passTransit(Infinity);
+    if (us !== undefined && !this.#glide && this.#beginTransit(next)) return;
     this.frame = next.frame;
     this.#glide = { from: this.clock, ms: 0, next };
   }
@@ -262,6 +268,7 @@ export class Run {
   /** Whose tables the stage has room for, when there are too many nodes for all. @param {number[]} nodes */
   async look(nodes) {
     this.tables = await this.#client.ask('look', nodes);
+    if (this.#arrival) this.#arrival.next.tables = this.tables;
     this.version += 1;
   }
 
@@ -310,65 +317,20 @@ export class Run {
     await Promise.all([
       this.regard(eyes, about, attached),
       hasOtherTables && this.look(tables),
-      this.#readCuts(),
+      this.#reports.readCuts(),
       this.#readStory(),
-      this.#narrate(narrates, showsEarlier),
-      this.#readPreview(ahead ? [ahead, { eyes, subject: about }, attached] : null),
+      this.#reports.narrate(narrates, showsEarlier),
+      this.#reports.readPreview(ahead ? [ahead, { eyes, subject: about }, attached] : null),
     ]);
-  }
-
-  /**
-   * Turns the summaries on or off, and drives the look-ahead. Other requests get their turn between two slices.
-   * @param {boolean} isWanted
-   * @param {boolean} showsEarlier
-   */
-  async #narrate(isWanted, showsEarlier) {
-    const isSwitched = this.#narration && isWanted === (this.#narration === 'off');
-    if (this.#isNarrating || !(isSwitched || this.isLookingAhead || showsEarlier !== this.#showsEarlier)) return;
-    [this.#isNarrating, this.#showsEarlier] = [true, showsEarlier];
-    try {
-      do {
-        const { summaries, narration } = await this.#client.ask('narrate', isWanted, this.#looksAhead, showsEarlier);
-        [this.frame.summaries, this.#narration] = [summaries, narration];
-      } while (this.isLookingAhead);
-      this.version += 1;
-    } catch {
-      // The client has replaced or stopped the engine, and says so itself.
-      this.#looksAhead = false;
-    } finally {
-      this.#isNarrating = false;
-    }
-  }
-
-  /** @param {Parameters<import('../engine/types.js').WorkerApi['preview']> | null} args */
-  async #readPreview(args) {
-    const wanted = args ? JSON.stringify(args) : '';
-    if (wanted === this.#previewed) return;
-    this.#previewed = wanted;
-    this.preview = null;
-    const preview = args && (await this.#client.ask('preview', ...args));
-    if (!preview || this.#previewed !== wanted) return;
-    this.preview = preview;
-    this.version += 1;
   }
 
   /** Playback may skip the story in some frames, but a run at rest must have its own. */
   async #readStory() {
-    if (!this.#isStoryStale || this.playing || this.#pending > 0 || this.#glide) return;
+    if (!this.#isStoryStale || this.playing || this.#pending > 0 || this.frame !== this.shown) return;
     this.#isStoryStale = false;
     const { shown } = this;
     shown.story = await this.#client.ask('story');
     this.version += 1;
-  }
-
-  /** Asked for again only when something was done, or time went past it. */
-  async #readCuts() {
-    const mayBeCut = this.shown.cut || this.acts.some(({ verb }) => verb === 'block-udp');
-    const done = mayBeCut ? this.acts.filter(({ at }) => at <= this.shown.now).length : 0;
-    if (done === this.#split.done && this.acts === this.#split.acts) return;
-    const split = (this.#split = { acts: this.acts, done });
-    const cuts = done > 0 ? await this.#client.ask('cuts') : { sides: [], one_way: [], udp_blocks: [] };
-    if (this.#split === split) this.cuts = cuts;
   }
 
   /** How long messages are told of after their end. */
@@ -383,6 +345,7 @@ export class Run {
     const { clock, speedFactor } = this;
     const ms = Math.min(elapsedMs, LONGEST_TICK_MS) * speedFactor;
     if (elapsedMs >= SLEPT_MS) this.#cameOn = performance.now();
+    if (this.#passTransit(Math.min(elapsedMs, LONGEST_PACED_TICK_MS) * speedFactor)) return;
     const mayPace = this.playing && this.#playback.tempo === undefined;
     this.#paced = mayPace ? this.#playback.pacer(Math.min(elapsedMs, LONGEST_PACED_TICK_MS) * speedFactor) : undefined;
     if (this.playing) {
@@ -396,13 +359,48 @@ export class Run {
     }
   }
 
-  /** Follows the clock of another run, also back. @param {number} clock */
-  chase(clock) {
+  /**
+   * Shows a snapshot's instantaneous messages before their effects, if it has any that matter.
+   * @param {Snapshot} next
+   * @returns {boolean} Whether a transit has begun.
+   */
+  #beginTransit(next) {
+    if (next.amid || next.narration === 'off') return false;
+    const transit = Transit.between(this.shown, next.frame, this.protocol?.messages ?? [], this.transit);
+    if (!transit) return false;
+    this.transit = transit;
+    this.#arrival = { next, wasPlaying: this.playing };
+    this.frame = next.frame;
+    this.clock = Math.max(this.clock, next.frame.now);
+    this.#paced &&= { clock: this.clock, tempo: 1 };
+    return true;
+  }
+
+  /**
+   * Moves the transit on by some wall time.
+   * @param {number} ms
+   * @returns {boolean} Whether one was under way, so that the clock must wait.
+   */
+  #passTransit(ms) {
+    if (!this.transit || !this.#arrival) return false;
+    const { next, wasPlaying } = this.#arrival;
+    this.transit.elapsedMs += ms;
+    if (this.transit.isOver || wasPlaying !== this.playing) this.#show(next);
+    return true;
+  }
+
+  /**
+   * Follows the clock of another run, also back.
+   * @param {number} clock
+   * @param {number} [pacedMs] The length of the animation frame, while a question sets that run's pace.
+   */
+  chase(clock, pacedMs) {
+    if (this.#passTransit(pacedMs ?? Infinity)) return;
     if (clock < this.frame.now) this.seek(clock);
     else if (this.#sought === null) {
       this.watched.add(clock, (clock - this.clock) / (1000 * this.rate));
       this.clock = clock;
-      if (clock > this.frame.now || this.#amid) this.#follow();
+      if (clock > this.frame.now || this.#amid) this.#follow(pacedMs !== undefined);
     }
   }
 
@@ -434,9 +432,14 @@ export class Run {
     }
   }
 
-  async #follow() {
+  /** @param {boolean} [isPaced] At a speed of the user's choice, the clock waits for no transit. */
+  async #follow(isPaced = this.isPaced) {
     // An engine that lags behind goes on at once, not with the next picture.
-    for (let lags = true; lags && this.#pending === 0; lags = this.#amid && this.playing) this.#show(await this.#move('advance', this.clock, this.#tail()));
+    for (let lags = true; lags && this.#pending === 0; lags = this.#amid && this.playing) {
+      const next = await this.#move('advance', this.clock, this.#tail());
+      if (isPaced && this.#beginTransit(next)) return;
+      this.#show(next);
+    }
   }
 
   /**
@@ -458,8 +461,10 @@ export class Run {
 
   /** @param {Snapshot} snapshot */
   #show({ frame, tables, history, zones, protocol, narration, amid = false }) {
-    this.#narration = narration;
+    this.#reports.narration = narration;
     this.#glide = null;
+    this.#arrival = null;
+    this.transit?.finish();
     this.#amid = amid;
     if (frame.now !== this.frame?.now) this.#cameOn = performance.now();
     if (zones) this.zones = zones;
@@ -481,6 +486,7 @@ export class Run {
   #jump(snapshot) {
     this.#show(snapshot);
     this.clock = snapshot.frame.now;
+    this.transit = null;
     this.jumps += 1;
     this.#cameOn = performance.now();
     this.#paced = undefined;

@@ -1,10 +1,11 @@
 /** Which anti-entropy exchanges are drawn at a moment, and which of them has the card and the caption. */
-import { FATE } from '../engine/frame.js';
+import { FATE, keyOf } from '../engine/frame.js';
 import { ageOf, endOf, isSettled, MAX_LINGER_MS, passesFilter } from './flights.js';
+import { showsQuestions } from './question.js';
+import { flownShare, MAX_NARRATED_NODES, precedesTransit, transitAt } from './transit.js';
 import { DIMMED } from './visual-language.js';
 
 /** @import { ExchangeMessage, ExchangeOutcome, ExchangeView } from '../engine/generated.js' */
-/** @import { MessageName } from '../engine/types.js' */
 /** @import { Scene } from './scene.js' */
 /**
  * An exchange as it stands at the scene's clock.
@@ -16,10 +17,12 @@ import { DIMMED } from './visual-language.js';
  * @property {ExchangeOutcome} outcome
  * @property {ExchangeMessage | undefined} compared The latest message that its receiver compared with its own state.
  * @property {number[]} repaired The nodes that have taken something.
+ * @property {number | undefined} tookNewer The node that has taken the newer side of the card.
  * @property {number} changedAt When a message last ended, or else when the first was sent.
  * @property {number} age Wall milliseconds of play since all of its messages ended; 0 until then.
  * @property {boolean} isFresh Whether it is under way or has just ended. Otherwise only a lasting arrow keeps it.
  * @property {boolean} isFeatured Whether it has the card.
+ * @property {boolean} isPale Whether its band is thin and plain, because it has found nothing to repair.
  * @property {number} opacity
  * @property {Scene['arrows']} arrows
  * @property {Exchange[]} overlaid The less important exchanges between the same two nodes, which share its band.
@@ -28,7 +31,7 @@ import { DIMMED } from './visual-language.js';
  * @property {import('./marks/comparison-card.js').PlacedCard} [card]
  */
 
-/** Among more nodes there are no cards, and only this many of the latest repairs have a band. */
+/** Among more nodes, only this many of the latest repairs have a full band. */
 export const MAX_CARD_NODES = 16;
 const MAX_CROWD_BANDS = 8;
 /** Wall milliseconds for which an ended exchange stays, where a caption may name it. */
@@ -38,11 +41,10 @@ const FADE_MS = 450;
 const REPAIR_HOLD_MS = 1500;
 /** The opacity of an exchange that has repaired nothing, beside the causes of an answer. */
 const QUIET = 0.75;
-/** Among more nodes, only a few such exchanges stand out, and the rest are faint. */
+/** Among more nodes, such an exchange is only a pale band in free play. */
+const MAX_DETAILED_NODES = 4;
+/** In a lesson with more nodes, only a few such exchanges stand out, and the rest are faint. */
 const BUSY = { nodes: 8, shown: 2, opacity: 0.2 };
-
-/** @param {MessageName} message */
-export const keyOf = ({ from, to, kind, sent_at: sent }) => `${from} ${to} ${kind} ${sent}`;
 
 /** @param {Exchange} exchange */
 const pairOf = ({ caller, peer }) => `${Math.min(caller, peer)} ${Math.max(caller, peer)}`;
@@ -57,7 +59,18 @@ export const stopTime = ({ sent_at: sent, arrives_at: arrives, fate }) => sent +
  * Returns whether the caption may speak of single exchanges, as it does without a question or a lesson's step.
  * @param {Scene} scene
  */
-const isCaptioned = ({ question, view, layout }) => !question && !view.step && layout.count <= 4;
+const isCaptioned = ({ question, view, layout }) => !question && !view.step && layout.count <= MAX_DETAILED_NODES;
+
+/**
+ * Returns what the messages of an exchange have found and changed.
+ * @param {ExchangeMessage[]} ended
+ * @returns {Pick<Exchange, 'compared' | 'repaired' | 'tookNewer'>}
+ */
+export const effectsOf = (ended) => ({
+  compared: ended.findLast(({ comparison }) => comparison),
+  repaired: [...new Set(ended.filter(({ repairs }) => repairs).map(({ to }) => to))],
+  tookNewer: ended.findLast((message) => message.brings_newer)?.to,
+});
 
 /**
  * The report may reach beyond the clock: a lesson's step is played ahead, and a single step glides.
@@ -67,24 +80,28 @@ const isCaptioned = ({ question, view, layout }) => !question && !view.step && l
  */
 function atClock(scene, report) {
   const { clock } = scene;
-  const messages = report.messages.filter((message) => message.sent_at <= clock);
-  const ended = messages.filter((message) => message.ended_at !== null && message.ended_at <= clock);
-  const repaired = [...new Set(ended.filter(({ repairs }) => repairs).map(({ to }) => to))];
-  const isLost = messages.some((message) => message.fate !== FATE.ARRIVES && stopTime(message) <= clock);
-  const isOver = (report.ended_at ?? Infinity) <= clock;
+  const transit = transitAt(scene, report.messages[0].sent_at);
+  const shareOf = (/** @type {ExchangeMessage} */ message) => flownShare(scene, message, stopTime(message));
+  const messages = report.messages.filter((one, i) => one.sent_at <= clock && (i === 0 || shareOf(one) >= 0));
+  const ended = messages.filter((one) => one.ended_at !== null && one.ended_at <= clock && shareOf(one) === 1);
+  const effects = effectsOf(ended);
+  // The nodes change only when a transit ends.
+  if (transit) Object.assign(effects, { repaired: [], tookNewer: undefined });
+  const isLost = messages.some((message) => message.fate !== FATE.ARRIVES && shareOf(message) === 1);
+  const isOver = !transit && (report.ended_at ?? Infinity) <= clock;
   const lastStop = Math.max(...messages.map(stopTime));
   return {
     caller: report.caller,
     peer: report.peer,
     messages,
     hasReply: report.messages.length > 1,
-    outcome: repaired.length > 0 ? 'repaired' : isLost ? 'lost' : isOver ? report.outcome : 'pending',
-    compared: ended.findLast(({ comparison }) => comparison),
-    repaired,
+    outcome: effects.repaired.length > 0 ? 'repaired' : isLost ? 'lost' : isOver ? report.outcome : 'pending',
+    ...effects,
     changedAt: ended.at(-1)?.ended_at ?? messages[0].sent_at,
-    age: lastStop > clock ? 0 : ageOf(scene, lastStop),
+    age: transit || lastStop > clock ? 0 : ageOf(scene, lastStop),
     isFresh: false,
     isFeatured: false,
+    isPale: false,
     opacity: 0,
     arrows: [],
     overlaid: [],
@@ -120,16 +137,18 @@ function ownOpacity(scene, { messages, outcome, age }) {
   const captionedMs = outcome === 'repaired' ? CAPTIONED_MS.repaired : CAPTIONED_MS.other;
   const left = (isCaptioned(scene) ? captionedMs : MAX_LINGER_MS) - age;
   if (!(left > 0) || (view.step && lastStop <= (view.since ?? 0))) return 0;
+  if (precedesTransit(scene, lastStop)) return 0;
   // After a command, such as a kill or a partition, the picture of an earlier exchange would mislead.
   if (run.acts.some(({ at }) => lastStop < at && at <= clock)) return 0;
   return motion === 'flight' ? Math.min(1, left / FADE_MS) : 1;
 }
 
 /**
- * Returns an exchange's claim to the card; 0 if it has nothing to show there.
+ * Returns an exchange's claim to the card; at most 0 if it has nothing to show there.
  * @param {Exchange} exchange
  */
-function rankOf({ outcome, compared, age }) {
+function rankOf({ outcome, compared, age, isPale }) {
+  if (isPale) return -1;
   if (outcome === 'repaired') return age < REPAIR_HOLD_MS ? 3 : 1;
   return outcome === 'pending' && compared && compared.comparison?.result !== 'same' ? 2 : 0;
 }
@@ -145,7 +164,21 @@ function fadeRoutine(exchanges) {
 }
 
 /**
- * Returns the exchanges to draw, at most one for each pair of nodes, and the most important last.
+ * Returns whether an exchange has shown a difference. Until then, it must look like all the others.
+ * @param {Scene} scene
+ * @param {Exchange} exchange
+ * @param {boolean} hasNews Whether one of its arrows is bold.
+ */
+function standsOut(scene, exchange, hasNews) {
+  const [first] = exchange.messages;
+  if (flownShare(scene, first, stopTime(first)) < 0) return false;
+  // Two peers may find the same node stale, but only one of them repairs it.
+  const isUnderWay = exchange.outcome === 'pending';
+  return hasNews || (!(isUnderWay && scene.question) && scene.layout.count <= MAX_CARD_NODES && rankOf(exchange) > 0);
+}
+
+/**
+ * Returns the exchanges to draw, with at most one full band for each pair of nodes, and the most important last.
  * @param {Scene} scene Its `arrows` are those that it would have without exchanges.
  * @param {boolean} isQuiet Whether routine traffic is faint.
  * @returns {Exchange[]}
@@ -154,31 +187,46 @@ export function drawnExchanges(scene, isQuiet) {
   const { flights, clock, layout, view, kin } = scene;
   if (!flights.exchanges?.length || layout.style === 'dots') return [];
   const arrows = new Map(scene.arrows.map((arrow) => [keyOf(arrow.message), arrow]));
+  const hasPaleBands = showsQuestions(view) && layout.count > MAX_DETAILED_NODES && layout.count <= MAX_NARRATED_NODES;
+  // In a crowd, the bands of later rounds would bury the arrows that explain an answer.
+  const isCrowded = layout.count > MAX_CARD_NODES && scene.arrows.some(({ isCause }) => isCause);
+  const lastStart = Math.min(clock, (isCrowded && scene.question?.end) || Infinity);
   const visible = [];
   for (const report of flights.exchanges) {
-    if (report.messages[0].sent_at > clock || Math.max(report.caller, report.peer) > layout.count) continue;
+    if (report.messages[0].sent_at > lastStart || Math.max(report.caller, report.peer) > layout.count) continue;
     const exchange = atClock(scene, report);
-    exchange.arrows = exchange.messages.flatMap((message) => arrows.get(keyOf(message)) ?? []);
+    const given = report.messages.flatMap((message) => arrows.get(keyOf(message)) ?? []);
+    // Of an earlier repair, only the thin arrow remains.
+    if (given.some(({ variant }) => variant === 'past')) continue;
+    exchange.arrows = given;
     const news = exchange.arrows.filter(({ variant }) => variant === 'news');
     const isRepair = exchange.outcome === 'repaired' || news.length > 0;
     const ends = [report.caller, report.peer];
     const isAside = ends.some((node) => view.dim.includes(node) || (kin !== null && !kin.of[node - 1]));
-    const own = ownOpacity(scene, exchange) * (isAside ? DIMMED : isQuiet && !isRepair ? QUIET : 1);
+    const isFruitless = report.ended_at !== null && report.outcome !== 'repaired';
+    exchange.isPale = hasPaleBands && (isFruitless || !standsOut(scene, exchange, news.length > 0));
+    const own = ownOpacity(scene, exchange) * (isAside ? DIMMED : isQuiet && !isRepair && !exchange.isPale ? QUIET : 1);
     exchange.isFresh = own > 0;
     exchange.opacity = Math.max(own, ...exchange.arrows.map(({ opacity = 1 }) => opacity));
-    const hasBand = layout.count <= MAX_CARD_NODES || news.some(({ opacity = 1 }) => opacity === 1);
+    const hasBand = exchange.isPale || layout.count <= MAX_CARD_NODES || news.some(({ opacity = 1 }) => opacity === 1);
     if (hasBand && exchange.opacity > 0) visible.push(exchange);
   }
   visible.sort((a, b) => rankOf(a) - rankOf(b) || a.changedAt - b.changedAt);
   const byPair = new Map(visible.map((exchange) => [pairOf(exchange), exchange]));
-  const drawn = [];
+  let drawn = [];
   for (const exchange of visible) {
     const owner = byPair.get(pairOf(exchange));
-    if (owner === exchange) drawn.push(exchange);
+    // Two pale bands fit side by side.
+    if (owner === exchange || (owner?.isPale && owner.caller !== exchange.caller)) drawn.push(exchange);
     else owner?.overlaid.push(exchange);
   }
-  if (layout.count > MAX_CARD_NODES) return drawn.sort((a, b) => a.changedAt - b.changedAt).slice(-MAX_CROWD_BANDS);
-  if (layout.count > BUSY.nodes) fadeRoutine(drawn);
+  if (layout.count > MAX_CARD_NODES) {
+    const repairs = drawn.filter(({ isPale }) => !isPale).sort((a, b) => a.changedAt - b.changedAt);
+    drawn = [...drawn.filter(({ isPale }) => isPale), ...repairs.slice(-MAX_CROWD_BANDS)];
+    // Where comparing is how the protocol spreads everything, no single repair in a crowd is worth a card.
+    if (!hasPaleBands || !flights.anti_entropy) return drawn;
+  }
+  if (!hasPaleBands && layout.count > BUSY.nodes) fadeRoutine(drawn);
   const featured = drawn.findLast((exchange) => rankOf(exchange) > 0 && exchange.opacity > DIMMED);
   // A view of the update's paths is about all nodes, and a card would hide some of its arrows.
   if (!featured || view.paths) return drawn;

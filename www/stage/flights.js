@@ -1,9 +1,10 @@
 /** Which messages are under way, and where. That is a pure fraction of their sending and arrival time, so motion is smooth however rarely the engine answers. */
-import { FATE, fateOf } from '../engine/frame.js';
+import { FATE, fateOf, keyOf, nameOf } from '../engine/frame.js';
 import { isShown } from './layout/placed.js';
+import { hopsIn, precedesTransit, transitAt } from './transit.js';
 
 /** @import { Frame } from '../engine/types.js' */
-/** What decides which messages are seen. @typedef {Pick<import('./scene.js').Scene, 'flights' | 'clock' | 'layout' | 'size' | 'motion' | 'view' | 'kinds' | 'preview'>} Sight */
+/** What decides which messages are seen. @typedef {Pick<import('./scene.js').Scene, 'flights' | 'clock' | 'layout' | 'size' | 'motion' | 'view' | 'kinds' | 'preview'> & import('./transit.js').HasTransit} Sight */
 
 /** More arrows are a grey cloth: then only news is drawn. */
 const MOST = 300;
@@ -108,7 +109,8 @@ export function underWay(sight) {
   const causes = causing(sight);
   const found = [];
   for (let i = 0; i < flights.from.length; i += 1) {
-    if (clock >= flights.sent_at[i] && clock < endTime(flights, i) && crosses(layout, flights.from[i] - 1, flights.to[i] - 1, size) && (causes.has(i) || passesFilter(sight, i))) found.push(i);
+    const isFlying = (clock >= flights.sent_at[i] && clock < endTime(flights, i)) || transitAt(sight, flights.sent_at[i]);
+    if (isFlying && crosses(layout, flights.from[i] - 1, flights.to[i] - 1, size) && (causes.has(i) || passesFilter(sight, i))) found.push(i);
   }
   return found.length > MOST ? found.filter((i) => isNews(sight, i)) : found;
 }
@@ -129,7 +131,7 @@ export const endOf = (fate) => ENDS[fateOf(fate)] ?? 1;
  * @param {Frame} frame
  * @param {number} i
  */
-const endTime = ({ sent_at: sent, arrives_at: arrives, fate }, i) => sent[i] + (arrives[i] - sent[i]) * endOf(fate[i]);
+export const endTime = ({ sent_at: sent, arrives_at: arrives, fate }, i) => sent[i] + (arrives[i] - sent[i]) * endOf(fate[i]);
 
 /** Wall milliseconds for which an arrow stays after its message has ended. */
 const LINGER_MS = { lost: 900, unseen: 900, unseenChatter: 350, arrived: 250 };
@@ -170,6 +172,7 @@ export function lingering(sight) {
   const links = new Set();
   for (let i = flights.from.length - 1, taken = 0; i >= 0 && taken < limit; i -= 1) {
     if (clock < flights.sent_at[i] || (view.step && endTime(flights, i) <= (view.since ?? 0))) continue;
+    if (precedesTransit(sight, endTime(flights, i)) || transitAt(sight, flights.sent_at[i])) continue;
     if (typeof view.trail === 'object' && !view.trail.includes(sight.kinds[flights.kind[i]]?.name)) continue;
     const age = ageOf(sight, endTime(flights, i));
     const left = trailsFrom === null ? 1 - age / lingerMs(sight, i) : Number(endTime(flights, i) > trailsFrom);
@@ -177,12 +180,22 @@ export function lingering(sight) {
     const keepsPlace = !view.step && trailsFrom === null;
     if (!Number.isFinite(left) || (left <= 0 && !keepsPlace) || !passesFilter(sight, i)) continue;
     const link = flights.from[i] * layout.count + flights.to[i];
-    const isDrawn = age >= 0 && left > 0 && !links.has(link);
+    const isDrawn = age >= delayMs(sight, i) && left > 0 && !links.has(link);
     if (isDrawn || (keepsPlace && age >= 0)) taken += 1;
     if (isDrawn) found.push({ index: i, opacity: motion === 'flight' ? Math.min(1, 2 * left) : 1 });
     links.add(link);
   }
   return found.reverse();
+}
+
+/**
+ * Returns how long an instantaneous reply waits for its request to be seen, in a round that has no transit.
+ * @param {Sight} sight
+ * @param {number} i
+ */
+function delayMs({ flights, kinds, motion, view, run }, i) {
+  if (motion === 'paused' || !view.asks || run?.transit?.covers(flights.sent_at[i])) return 0;
+  return hopsIn(flights, kinds).get(keyOf(nameOf(flights, i))) ? UNSEEN_MS : 0;
 }
 
 /**

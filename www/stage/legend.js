@@ -59,6 +59,7 @@ const MARKS = /** @satisfies {Record<string, Shape[]>} */ ({
   glow: [{ path: circle(13), fill: GLOW.color }, ...node(LOOKS.knows, 7)],
   changed: [{ path: 'M8 5h20q4 0 4 4v8q0 4-4 4H8q-4 0-4-4V9q0-4 4-4z', fill: GLOW.color }],
   news: arrow('news'),
+  past: arrow('past'),
   routine: arrow('routine'),
   lost: [...arrow('lost', 30), { path: 'M34 5v16', stroke: LOST_BAR.color, width: 3 }],
   exchange: [
@@ -118,7 +119,7 @@ export function legendOf({ coloring, frame, clock, drawn, layout, plan, view }) 
     ownTimer: causes.timer,
     disconnect: causes.disconnect,
     changed: legend.glow,
-    ...(drawn.has('news') && { routine: otherMessage }),
+    ...((drawn.has('news') || drawn.has('past')) && { routine: otherMessage }),
   };
   const omitted = layout?.isPlaced ? layout.x.filter(Number.isNaN).length : 0;
   const note = omitted > 0 ? [{ label: view?.labels.omitted ?? words.marks.omitted(omitted), shapes: [] }] : [];

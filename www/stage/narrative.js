@@ -1,6 +1,6 @@
 /** Which parts of the engine's narrative belong to the moment on screen. */
 
-/** @import { Narrative } from '../engine/generated.js' */
+/** @import { Narrative, NarrativeArrow } from '../engine/generated.js' */
 /** @import { ActionQuestion, Frame } from '../engine/types.js' */
 
 /**
@@ -12,6 +12,19 @@ export const narrativeOf = ({ question, frame }) =>
 
 /** @type {(since: number, until: number | null, now: number) => boolean} */
 export const isCurrent = (since, until, now) => since <= now && now < (until ?? Infinity);
+
+/**
+ * Returns whether a mark from some moment belongs to a finished picture, which a later action has cleared.
+ * @param {{ question: ActionQuestion | null }} scene
+ * @param {number} at
+ */
+export const isCleared = ({ question }, at) => at < (question?.cleared_before ?? 0);
+
+/** @param {NarrativeArrow} arrow */
+export const isCause = ({ role }) => role !== 'lead-up';
+
+/** @param {NarrativeArrow} arrow */
+export const messageOf = ({ from, to, kind, sent }) => ({ from, to, kind, sent_at: sent });
 
 /**
  * Returns the arrows that have left and still matter. One that leaves just now belongs to the next picture.

@@ -12,6 +12,7 @@ import { distanceTo, overlaps, sharedArea } from './layout/boxes.js';
  * @property {number} [owner] As in `isFree`.
  * @property {boolean} [isRequired] Whether the text is shown even if it must hide something.
  * @property {boolean} [sparesLines] Whether it is left out rather than put on a line.
+ * @property {(box: Box) => boolean} [accepts] A further test of a free place.
  * @property {boolean} [isPinned] Whether it keeps its first place, whatever passes there later.
  */
 /**
@@ -19,7 +20,8 @@ import { distanceTo, overlaps, sharedArea } from './layout/boxes.js';
  * @typedef {Map<string, { index: number, chosenAt: number }>} Placements
  */
 
-const CLEARANCE = 3;
+/** The least distance between a text and anything else, in pixels. */
+export const CLEARANCE = 3;
 const SHAFT_COST = 20;
 /** A line that is there for only part of a text's time counts for at least this share. */
 const MIN_PRESENCE = 0.3;
@@ -132,7 +134,7 @@ export class Space {
    * @param {string} key Identifies the text from frame to frame.
    * @param {number} count
    * @param {(index: number) => T} candidateAt
-   * @param {Pick<Request, 'owner' | 'isRequired' | 'isPinned' | 'sparesLines'>} [options]
+   * @param {Pick<Request, 'owner' | 'isRequired' | 'isPinned' | 'sparesLines' | 'accepts'>} [options]
    * @returns {T | null}
    */
   place(key, count, candidateAt, options) {
@@ -150,17 +152,25 @@ export class Space {
    * @param {number} [current] The index that the text has now.
    */
   choose(request, current) {
-    const { count, candidateAt, owner, isRequired, sparesLines } = request;
+    const { count, candidateAt, isRequired, sparesLines } = request;
     let [least, chosen] = [Infinity, -1];
     for (let index = 0; index < count; index += 1) {
       const { box, cost } = candidateAt(index);
       const base = cost - (index === current ? MOVE_COST : 0);
-      if (base >= least || !this.isFree(box, owner)) continue;
+      if (base >= least || !this.#suits(box, request)) continue;
       const total = base + SHAFT_COST * this.#crossings(box);
       if (sparesLines && total > base) continue;
       if (total < least) [least, chosen] = [total, index];
     }
     return chosen < 0 && isRequired ? this.#squeeze(request) : chosen;
+  }
+
+  /**
+   * @param {Box} box
+   * @param {Request} request
+   */
+  #suits(box, { owner, accepts }) {
+    return this.isFree(box, owner) && (accepts?.(box) ?? true);
   }
 
   /**
@@ -173,8 +183,7 @@ export class Space {
     const stays =
       previous &&
       (request.isPinned ||
-        (this.#now - previous.chosenAt <= REVIEW_MS &&
-          this.isFree(request.candidateAt(previous.index).box, request.owner)));
+        (this.#now - previous.chosenAt <= REVIEW_MS && this.#suits(request.candidateAt(previous.index).box, request)));
     const chosen = stays ? previous : { index: this.choose(request, previous?.index), chosenAt: this.#now };
     if (chosen.index >= 0) this.placements.set(key, chosen);
     return chosen.index;

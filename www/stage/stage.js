@@ -11,6 +11,7 @@
  * | `step-plan.js` | where text stays during a lesson's step |
  * | `staging.d.ts`, `staged.js` | how a lesson sets the stage |
  * | `flights.js`, `exchanges.js` | which messages and anti-entropy exchanges are drawn |
+ * | `past-arrows.js`, `transit.js` | which arrows are thin, and how messages travel that take no time |
  * | `colors.js` | what the fill of a node tells |
  * | `question.js`, `answer-coloring.js` | the question that free play answers |
  * | `gestures.js`, `picking.js`, `handles.js`, `more-button.js`, `blocks.js` | hands and keys |
@@ -244,6 +245,7 @@ export class Stage {
     if (isQuiet && this.scene.arrows.length === 0) Object.assign(this.scene, { arrows, exchanges });
     // An exchange fades for longer than its messages stay in the frames.
     if (run.playing && this.scene.exchanges.some(({ isFresh, age }) => isFresh && age > 0)) frameLoop.wake();
+    if (run.transit && !run.transit.isOver) frameLoop.wake();
     const mayRename = layout.count <= MAX_PROMPTLY_NAMED || now - this.#named.at > NAMES_MS;
     if (this.#stale || (run.version !== this.#named.version && mayRename)) {
       this.#named = { version: run.version, at: now };

@@ -34,7 +34,7 @@ export const GLOW = /** @type {const} */ ({ color: 'glow', pointer: 'fresh', wid
 /** The opacity of what does not matter at the moment. */
 export const DIMMED = 0.3;
 
-/** An arrow that brought news in an earlier round. It keeps a contrast of 3:1, and a width that a projector shows. */
+/** An arrow that brought news earlier. It keeps a contrast of 3:1, and a width that a projector shows. */
 export const EARLIER_NEWS = /** @type {const} */ ({ opacity: 0.8, minWidthPx: 2 });
 
 export const TAG = /** @type {const} */ ({ color: 'soft', weight: 600 });
@@ -52,9 +52,10 @@ export const BADGE = /** @type {const} */ ({
 /** The time left runs clockwise from 12 o'clock, over a full track. */
 export const TIMER = /** @type {const} */ ({ color: 'ink', track: 'line', width: 6 });
 
-/** News for the receiver, routine traffic, and a message that never arrives. `head` is the head's length. */
+/** News for the receiver, earlier news, routine traffic, and a lost message. `head` is the head's length. */
 export const ARROWS = /** @type {const} */ ({
   news: { color: 'knows', width: 7, head: 28, dashes: [], text: 'knows', weight: 700 },
+  past: { color: 'knows', width: 2.4, head: 15, dashes: [], text: 'knows', weight: 600 },
   routine: { color: 'edge', width: 3, head: 21, dashes: [], text: 'soft', weight: 500 },
   lost: { color: 'edge', width: 3, head: 21, dashes: [9, 8], text: 'soft', weight: 500 },
 });
@@ -64,9 +65,10 @@ export const ARROWS = /** @type {const} */ ({
 /** The band of an exchange. It is as wide as its arrows need, and each direction keeps `lane` from the middle. */
 export const BAND = /** @type {const} */ ({
   fill: 'band',
+  paleFill: 'comparison',
   edge: 'repaired',
   edgeWidth: 2.5,
-  widths: { routine: 27, news: 46, twoWay: 64 },
+  widths: { pale: 7, routine: 27, news: 46, twoWay: 64 },
   lane: 14,
 });
 

@@ -123,6 +123,7 @@ export default {
     select: ['Mehrere wählen', 'mehrere Knoten wählen, einzeln oder mit einem Rechteck'],
     blockUdp: ['UDP blockieren', 'UDP zwischen den gewählten Knoten und dem Rest blockieren, sonst im ganzen Cluster'],
     unblockUdp: ['UDP freigeben', 'UDP wieder durchlassen und jede Partition beenden'],
+    showCluster: ['Zurück zum Cluster', 'diese Ansicht schließen'],
     letGo: ['Nicht mehr folgen', 'dieser Nachricht nicht mehr folgen'],
     newRun: ['Neuer Lauf', 'mit einem neuen, zufälligen Seed von vorn anfangen'],
     theme: ['Hell/Dunkel', 'hell oder dunkel'],
@@ -314,6 +315,7 @@ export default {
     discardsAtPartitions:
       'Dieser Lauf nutzt das TCP-Modell früherer Versionen, in dem eine Partition TCP-Nachrichten verwirft. ' +
       'Aktualisiere ihn, um zu sehen, wie sie warten und später ankommen. Die Ergebnisse ändern sich dabei.',
+    limitLine: 'Grenze des Simulators erreicht',
     limitReached: 'Dieser Lauf hat eine Grenze des Simulators erreicht. Ein echter Cluster kann sich anders verhalten.',
     limitedRuns: (/** @type {number} */ runs) => `Läufe, die eine Grenze des Simulators erreicht haben: ${runs}.`,
     limits: {

@@ -125,6 +125,7 @@ export default {
     select: ['Elegir varios', 'elegir varios nodos, uno a uno o con un rectángulo'],
     blockUdp: ['Bloquear UDP', 'bloquear UDP entre los nodos elegidos y el resto, o en todo el clúster'],
     unblockUdp: ['Desbloquear UDP', 'volver a dejar pasar UDP y terminar cualquier partición'],
+    showCluster: ['Volver al clúster', 'cerrar esta vista'],
     letGo: ['Dejar de seguir', 'dejar de seguir este mensaje'],
     newRun: ['Prueba nueva', 'empezar otra vez con una nueva semilla aleatoria'],
     theme: ['Tema', 'claro u oscuro'],
@@ -316,6 +317,7 @@ export default {
     discardsAtPartitions:
       'Esta ejecución usa el modelo de TCP de versiones anteriores, en el que una partición descarta los mensajes ' +
       'TCP. Actualízala para ver cómo esperan y cruzan después. Los resultados cambiarán.',
+    limitLine: 'Límite del simulador alcanzado',
     limitReached: 'Esta ejecución alcanzó un límite del simulador; un clúster real puede comportarse de otro modo.',
     limitedRuns: (/** @type {number} */ runs) => `Ejecuciones que alcanzaron un límite del simulador: ${runs}.`,
     limits: {

@@ -15,6 +15,8 @@ export const counts = {
   alongLinks: 0,
 };
 
+const NEWS = ['news', 'past'];
+
 const nameOf = ({ kinds }, { from, to, kind, sent_at: sent }) =>
   `${kinds[kind].name} ${from} → ${to}, sent at ${sent},`;
 
@@ -55,16 +57,16 @@ function faultOfLink({ frame, run }, { share, message: { from, to, kind, sent_at
 function faultOfChange(scene, { node, at, trigger, answer }) {
   const { arrows, layout, walls, clock, drawn, question } = scene;
   const narrative = narrativeOf(scene);
-  const bold = arrows.filter(({ variant, message }) => variant === 'news' && message.to === node);
+  const causes = arrows.filter(({ variant, message }) => NEWS.includes(variant) && message.to === node);
   const isCutOff = (from) => shareAtCrossing(pathBetween(layout, from - 1, node - 1), walls) !== null;
   // A node keeps its latest cause, which may be a message that it has counted since.
   const isReplacement = ({ to, from, role, arrives }) =>
-    to === node && role !== 'lead-up' && at < arrives && arrives <= clock && (bold.length > 0 || isCutOff(from));
+    to === node && role !== 'lead-up' && at < arrives && arrives <= clock && (causes.length > 0 || isCutOff(from));
   if (arrowsAt(narrative, clock).some(isReplacement)) return '';
   if (trigger.type === 'message' && trigger.from !== node && !isCutOff(trigger.from)) {
     counts.told += 1;
-    const isShown = bold.some(({ message }) => message.from === trigger.from && message.kind === trigger.kind);
-    return isShown ? '' : `node ${node} has no bold arrow from node ${trigger.from}, which told it at ${at}`;
+    const isShown = causes.some(({ message }) => message.from === trigger.from && message.kind === trigger.kind);
+    return isShown ? '' : `node ${node} has no arrow from node ${trigger.from}, which told it at ${at}`;
   }
   if (trigger.type !== 'timer' && trigger.type !== 'disconnect') return '';
   // The mark says “found out”, which fits neither a late suspicion after a heal nor a node that is unaware.
@@ -81,13 +83,15 @@ function changesOf({ question, run }, engine) {
   if (!question || question.kind === 'average') return [];
   const since = question.kind === 'update' ? 0 : (run.acts[question.id]?.at ?? 0);
   const latest = new Map(engine.answer_record(question.id, 0).changes.map((change) => [change.node, change]));
-  return [...latest.values()].filter(({ at, answer }) => at > since && answer !== 'down');
+  return [...latest.values()].filter(
+    ({ at, answer }) => at > since && at >= question.cleared_before && answer !== 'down',
+  );
 }
 
 export function faultsOfQuestion(scene, engine) {
   const ofArrows = scene.arrows.flatMap((arrow) =>
     [
-      arrow.variant === 'news' && faultOfBoldArrow(scene, arrow, engine),
+      NEWS.includes(arrow.variant) && faultOfBoldArrow(scene, arrow, engine),
       faultOfPath(scene, arrow, engine),
       faultOfLink(scene, arrow, engine),
     ]

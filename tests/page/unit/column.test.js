@@ -29,11 +29,11 @@ function screenAt(scenario, seconds, size = STAGES.lesson, settings = { countsAs
   return { engine, scene, app, texts: texts.map(({ text }) => text) };
 }
 
-test('an action is a mark on the bar of its round, even among idle rounds', () => {
-  const commands = 'at 0s inject 1; at 0.5s isolate 1; at 20.5s kill 3; at 40.5s heal';
-  const { frame, question, run } = screenAt(`rumor; nodes 6; set clock rounds; ${commands}`, 30).scene;
-  const bars = barsOf(frame.summaries[question.id], frame.now, run.acts).map(barText);
-  assert.deepEqual(bars, ['Round 0: 1 node', 'Round 1: 1 node (partition)', 'Round 21: 1 node (kill)']);
+test('three rounds without a change become a gap, two do not, and none trail the last change', () => {
+  const rounds = [0, 3, 7].map((round, i) => ({ round, yes: i + 1 }));
+  const bars = barsOf({ start: 0, round: 1, rounds }, 30);
+  const texts = bars.map(({ round, yes, followsGap }) => `${followsGap ? '… ' : ''}${round}: ${yes}`);
+  assert.deepEqual(texts, ['0: 1', '1: 1', '2: 1', '3: 2', '… 7: 3']);
 });
 
 test('the status line and “round received” count the rounds of the bars', () => {

@@ -1,4 +1,4 @@
-// In a large cluster, the arrows of earlier rounds recede, but a projector must still show who told whom.
+// The arrows of earlier rounds recede, but a projector must still show who told whom.
 import '../views/document.js';
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
@@ -23,8 +23,8 @@ for (const scenario of ['rumor; nodes 50; at 0s inject 1', 'swim; nodes 50; at 0
   test(`arrows that brought news keep a contrast of 3:1 in both themes: ${scenario}`, () => {
     const { engine } = play(`protocol ${scenario}`, 30);
     const { scene } = stageOf(engine, STAGES.lesson, { asks: true, countsAside: true })();
-    const causes = scene.arrows.filter(({ isCause, color }) => isCause && color === 'knows');
-    assert.ok(causes.filter(({ variant }) => variant === 'routine').length > 10, 'many are from earlier rounds');
+    const causes = scene.arrows.filter(({ isCause }) => isCause);
+    assert.ok(causes.filter(({ variant }) => variant === 'past').length > 10, 'many are from earlier rounds');
     for (const theme of THEMES) {
       const paper = colorIn(theme, 'paper');
       for (const { color, opacity } of causes) {

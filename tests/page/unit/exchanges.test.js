@@ -100,7 +100,7 @@ test('a comparison without a repair has a tag instead of a card, and a lost one 
   }
 });
 
-test('at most one card shows, it covers no node, and above 16 nodes only repairs have a band', () => {
+test('at most one card shows, it covers no node, and above 16 nodes only repairs have a full band', () => {
   const seen = { cards: 0, largeBands: 0 };
   for (const nodes of [6, 16, 17]) {
     for (const size of [STAGES.lesson, STAGES.phone]) {
@@ -116,8 +116,9 @@ test('at most one card shows, it covers no node, and above 16 nodes only repairs
         }
         seen.cards += cards.length;
         if (nodes <= 16) continue;
-        seen.largeBands += exchanges.length;
-        assert.ok(exchanges.every(({ arrows }) => arrows.some(({ variant }) => variant === 'news')));
+        const full = exchanges.filter(({ isPale }) => !isPale);
+        seen.largeBands += full.length;
+        assert.ok(full.every(({ arrows }) => arrows.some(({ variant }) => variant === 'news')));
       }
       engine.free();
     }

@@ -52,7 +52,8 @@ for (const [protocol, command] of [
       for (const { at } of page.summary.narrative.steps) {
         const scene = await sceneAt(page, at);
         const tails = scene.arrows.filter(({ labelRank }) => labelRank);
-        for (const head of boldArrows(scene)) {
+        const earlierNews = scene.arrows.filter(({ variant, color }) => variant === 'past' && color === 'knows');
+        for (const head of [...boldArrows(scene), ...earlierNews]) {
           for (const tail of tails.filter(({ message }) => message.from === head.message.to)) {
             pairs += 1;
             assert.ok(!hidesHead(scene, tail, head), `${setup}: ${tail.key} hides ${head.key}`);

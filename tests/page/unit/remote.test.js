@@ -204,12 +204,11 @@ test('after reads, Backspace returns to the steps of their write', async () => {
   assert.deepEqual(timesOf(page), times);
 });
 
-test('a round under way has an empty bar, and the messages that brought news are counted as they arrive', async () => {
+test('a round under way has no bar before its first news, and the messages that brought news are counted as they arrive', async () => {
   const page = await lecture('protocol rumor; nodes 12; set clock rounds; set latency 800ms', ['inject 1']);
   await page.press('seek', page.question.start + 3.5e6);
   const column = new Column(page);
-  const { round, isPending } = stopsOf(column).at(-1);
-  assert.deepEqual([round, isPending], [4, true]);
+  assert.equal(stopsOf(column).at(-1).round, 3);
   assert.equal(column.currentText(''), `round 4 · ${page.question.yes - 1} messages brought news so far`);
 });
 

@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import { mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { test } from 'node:test';
-import { OPENING } from '../../../www/session/opening.js';
+import { OPENING, openingAt } from '../../../www/session/opening.js';
 import { FONT } from '../../../www/stage/scene.js';
 import { play } from '../views/render.js';
 import { STAGES, stageOf } from '../views/stage.js';
@@ -13,11 +13,12 @@ const FOLDER = new URL('../../snapshots/stage/', import.meta.url);
 const STYLE_SHEETS = ['colors.css', 'theme.css'];
 const THEME_SELECTORS = { light: [':root'], dark: [':root', ':root[data-theme="dark"]'] };
 
-const OPENING_RUN = [
-  `protocol ${OPENING.protocol}`,
-  `nodes ${OPENING.nodes}`,
-  ...Object.entries(OPENING.knobs).map(([name, value]) => `set ${name} ${value}`),
-].join('; ');
+const scenarioOf = ({ protocol, nodes, knobs }) =>
+  [`protocol ${protocol}`, `nodes ${nodes}`, ...Object.entries(knobs).map((knob) => `set ${knob.join(' ')}`)].join(
+    '; ',
+  );
+const OPENING_RUN = scenarioOf(OPENING);
+const EXERCISE = 'at 0s kill 5; at 0s inject 1 pizza; at 25s restart 5; at 30s anti-entropy on';
 const SLOW_RUMOR = 'protocol rumor; set latency 800ms';
 const MISSED_UPDATE =
   'at 0s inject 1 pizza; at 4s kill 3; at 4s inject 1 sushi; at 15s restart 3; at 15s anti-entropy on';
@@ -47,6 +48,12 @@ const SCENES = {
   dark: { scenario: `${PARTITION}; at 3s kill 5`, seconds: 3.5, theme: 'dark' },
   phone: { scenario: KILL, seconds: 4, view: FREE_PLAY, size: STAGES.phone },
 };
+for (const nodes of [6, 12, 50]) {
+  const scenario = `${scenarioOf(openingAt(nodes))}; ${EXERCISE}`;
+  const exercise = { scenario, view: { ...FREE_PLAY, countsAside: true }, size: STAGES.lesson };
+  SCENES[`exercise-${nodes}-restarted`] = { ...exercise, seconds: 26 };
+  SCENES[`exercise-${nodes}-repaired`] = { ...exercise, seconds: 40 };
+}
 
 /** Returns the colors that the style sheets give a theme. Asking for any other color throws. */
 function paletteOf(theme) {

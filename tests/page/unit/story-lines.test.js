@@ -153,11 +153,11 @@ test('a real node’s write has its line', async () => {
   assert.match(page.lines.join('\n'), /^Injected 1:1 at 1: all 4 in [^\n]+$/);
 });
 
-test('the caption and the stopwatch name the setting that freed a stuck update', async () => {
+test('the caption names the repair, and the stopwatch the setting that freed a stuck update', async () => {
   const { page, question, frame } = await at(150, EXERCISE);
   const { time, label } = stopwatchOf(question, frame);
   assert.match(`${time} ${label}`, /^9\.9\ss after anti-entropy began$/);
-  assert.equal(page.caption, 'You turned anti-entropy on. All six say sushi.');
+  assert.equal(page.caption, 'Nodes 3 and 6 compared notes. Node 3 took the newer value. All six say sushi.');
 });
 
 test('any line of a random run has words in every language', async (context) => {

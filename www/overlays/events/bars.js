@@ -10,12 +10,11 @@ import { placeLabels } from './bar-labels.js';
  * @property {number} [yes] How many nodes have the update.
  * @property {number} [error] Or else the largest error of an estimate.
  * @property {boolean} [followsGap] Whether idle rounds before it are left out.
- * @property {boolean} [isPending] Whether its round is under way, and has changed nothing yet.
- * @property {string[]} [verbs] The commands that were given in its round.
  */
 
-/** A longer stretch of idle rounds is left out, if it ends at an action or is more than this share of all rounds. */
+/** A longer stretch of rounds without a change is left out. */
 const MAX_IDLE_ROUNDS = 2;
+/** A slow spread has too many of those, so it leaves out only a stretch longer than this share of all rounds. */
 const MAX_IDLE_SHARE = 0.25;
 const SLOTS = { min: 8, max: 40 };
 const MAX_TICKS = 11;
@@ -24,47 +23,46 @@ const MAX_TICKS = 11;
  * Keeps every 2nd, 5th, 10th… round of a long spread, with the first and the last.
  * @template {{ round: number }} Item
  * @param {Item[]} items
- * @param {(item: Item) => boolean} [isNeeded]
+ * @param {(index: number) => boolean} [isNeeded]
  */
 function thinned(items, isNeeded) {
   const least = Math.ceil(items.length / SLOTS.max);
   const power = 10 ** Math.floor(Math.log10(least));
   const stride = power * ([1, 2, 5].find((factor) => factor * power >= least) ?? 10);
-  return items.filter((item, i) => item.round % stride === 0 || i === 0 || i === items.length - 1 || isNeeded?.(item));
+  return items.filter((item, i) => item.round % stride === 0 || i === 0 || i === items.length - 1 || isNeeded?.(i));
 }
+
+/**
+ * Adds the idle rounds between those with a change.
+ * @param {{ round: number, yes: number }[]} rounds
+ * @param {number} maxIdle A longer stretch becomes a gap.
+ */
+function withIdleRounds(rounds, maxIdle) {
+  return rounds.flatMap(({ round, yes }, i) => {
+    const length = i > 0 ? round - rounds[i - 1].round - 1 : 0;
+    if (length > maxIdle) return { round, yes, followsGap: true };
+    const idle = Array.from({ length }, (_, k) => ({ round: round - length + k, yes: rounds[i - 1].yes }));
+    return [...idle, { round, yes }].map((bar) => ({ ...bar, followsGap: false }));
+  });
+}
+
+/**
+ * Returns the index of the bar in each of a chart's slots, or -1 for a gap.
+ * @param {Pick<Bar, 'followsGap'>[]} bars
+ */
+const slotsOf = (bars) => bars.flatMap(({ followsGap }, i) => (followsGap ? [-1, i] : i));
 
 /**
  * @param {import('../../engine/answer-summary.js').AnswerSummary} summary
  * @param {number} now The latest round may still be under way.
- * @param {import('../../engine/acts.js').Act[]} [acts]
- * @param {number} [current] The round that a running stopwatch names.
  * @returns {Bar[]}
  */
-export function barsOf({ start, round: length, rounds }, now, acts = [], current = 0) {
+export function barsOf({ start, round: length, rounds }, now) {
   if (!length) return [];
-  const marks = acts
-    .filter(({ at }) => at > start && at <= now)
-    .map(({ at, verb }) => ({ round: Math.ceil((at - start) / length), verb }));
-  /** @type {(slot: { round: number, followsGap: boolean }) => Bar} */
-  const bar = ({ round, followsGap }) => ({
-    at: Math.min(now, start + round * length),
-    round,
-    yes: rounds.findLast((one) => one.round <= round)?.yes ?? 0,
-    followsGap,
-    isPending: round === current && round > (rounds.at(-1)?.round ?? 0),
-    verbs: marks.filter((mark) => mark.round === round).map(({ verb }) => verb),
-  });
-  const wanted = [...rounds, ...marks, ...(current > 0 ? [{ round: current }] : [])];
-  const eventful = [...new Set(wanted.map(({ round }) => round))].sort((a, b) => a - b);
-  const marked = new Set(marks.map(({ round }) => round));
-  const all = eventful.flatMap((round, i) => {
-    const idle = i > 0 ? round - eventful[i - 1] - 1 : 0;
-    const isLong = marked.has(round) || idle > MAX_IDLE_SHARE * eventful[eventful.length - 1];
-    return idle > MAX_IDLE_ROUNDS && isLong
-      ? { round, followsGap: true }
-      : Array.from({ length: idle + 1 }, (_, k) => ({ round: round - idle + k, followsGap: false }));
-  });
-  return thinned(all, ({ round, followsGap }) => followsGap || marked.has(round)).map(bar);
+  let all = withIdleRounds(rounds, MAX_IDLE_ROUNDS);
+  if (slotsOf(all).length > SLOTS.max) all = withIdleRounds(rounds, MAX_IDLE_SHARE * all[all.length - 1].round);
+  const kept = thinned(all, (i) => all[i].followsGap || all[i + 1].followsGap);
+  return kept.map((bar) => ({ ...bar, at: Math.min(now, start + bar.round * length) }));
 }
 
 /**
@@ -86,39 +84,37 @@ const valueText = ({ yes = 0, error }) =>
   error === undefined ? count(yes) : decimal(error, error < 1 ? 2 : error < 10 ? 1 : 0);
 
 /** @param {Bar} bar */
-const markText = ({ verbs = [] }) => [...new Set(verbs)].map((verb) => words.how.marks[verb] ?? verb).join(', ');
-
-/** @param {Bar} bar */
-export function barText(bar) {
-  const text =
-    bar.yes === undefined ? words.how.errorBar(bar.round, valueText(bar)) : words.how.bar(bar.round, bar.yes);
-  return markText(bar) ? `${text} (${markText(bar)})` : text;
-}
+export const barText = (bar) =>
+  bar.yes === undefined ? words.how.errorBar(bar.round, valueText(bar)) : words.how.bar(bar.round, bar.yes);
 
 /**
  * @param {Bar[]} bars
  * @param {{ total: number, current: number, textScale: number, visit: (index: number) => void }} state
  */
 export function barChart(bars, { total, current, textScale, visit }) {
-  const slots = Math.max(SLOTS.min, bars.length);
+  const barIndexes = slotsOf(bars);
+  /** @type {(Bar | undefined)[]} */
+  const cells = barIndexes.map((index) => bars[index]);
+  const slots = Math.max(SLOTS.min, cells.length);
+  const currentSlot = barIndexes.indexOf(current);
   const hasErrors = bars[0].yes === undefined;
   const top = Math.max(total, ...bars.map(heightOf)) || 1;
-  const indexes = [...bars.keys()];
+  const indexes = [...cells.keys()];
   const row = { slots, textScale };
-  // A full bar's value is the total, which the count above gives.
-  const valueTexts = bars.map((bar) => (bar.isPending || bar.yes === total ? '' : valueText(bar)));
-  const wanted = [current, bars[current]?.isPending ? current - 1 : current, ...indexes];
-  const values = placeLabels(valueTexts, wanted, { ...row, heights: bars.map(heightOf) });
+  const besideGaps = indexes.filter((i) => barIndexes[i - 1] === -1 || barIndexes[i + 1] === -1);
+  const valueTexts = cells.map((bar) => (bar ? valueText(bar) : ''));
+  const heights = cells.map((bar) => (bar ? heightOf(bar) : 0));
+  const values = placeLabels(valueTexts, [currentSlot, ...besideGaps, ...indexes], { ...row, heights });
   const step = Math.ceil(slots / MAX_TICKS);
-  const ticks = [current, ...indexes.filter((i) => bars[i].followsGap), ...indexes.filter((i) => i % step === 0)];
-  const roundTexts = bars.map(({ round }) => count(round));
+  const ticks = [currentSlot, ...besideGaps, ...indexes.filter((i) => i % step === 0)];
+  const roundTexts = cells.map((bar) => (bar ? count(bar.round) : ''));
   const rounds = placeLabels(roundTexts, ticks, row);
-  const items = bars.map((bar, i) => {
-    const share = heightOf(bar) / top;
-    return html`<li ?data-later=${i > current} ?data-gap=${bar.followsGap} ?data-low=${share < 0.5}
-      ?data-pending=${bar.isPending} data-action-mark=${markText(bar) || nothing}>
-      <button type="button" aria-label=${barText(bar)} aria-current=${i === current} style=${`--share:${share}`}
-        @click=${() => visit(i)}><b data-align=${values.get(i) ?? nothing}>${values.has(i) ? valueTexts[i] : ''}</b><i></i>
+  const items = cells.map((bar, i) => {
+    if (!bar) return html`<li class="gap" aria-hidden="true">…</li>`;
+    return html`<li ?data-later=${i > currentSlot}>
+      <button type="button" aria-label=${barText(bar)} aria-current=${i === currentSlot}
+        style=${`--share:${heights[i] / top}`} @click=${() => visit(barIndexes[i])}>
+        <b data-align=${values.get(i) ?? nothing}>${values.has(i) ? valueTexts[i] : ''}</b><i></i>
         <span data-align=${rounds.get(i) ?? nothing}>${rounds.has(i) ? roundTexts[i] : ''}</span></button>
     </li>`;
   });

@@ -1,7 +1,9 @@
 /** What stands below a question's count: its bars, and the story with the current line's steps. */
+import { comparisonsText } from '../../captions/exchange.js';
 import { lineWords } from '../../captions/story-lines.js';
 import { isSettled, timedFrom } from '../../engine/questions.js';
 import { isHidden } from '../../session/allowed.js';
+import { isCleared } from '../../stage/narrative.js';
 import { currentReply, durationText, hasCount, questionOf, roundsTaken } from '../../stage/question.js';
 import { html, nothing } from '../../vendor/lit-html-3.3.3.js';
 import { stepList } from '../../views/step-list.js';
@@ -74,6 +76,15 @@ export class Column {
     return news > 0 ? words.how.newsSoFar(news) : '';
   }
 
+  /** Why an update is no longer moving, or how it came to move again; '' if there is nothing to explain. */
+  get statusText() {
+    const { question } = this.#subject;
+    if (question?.kind !== 'update') return '';
+    if (question.reason === 'spread-stopped') return words.how.nobodySpreads;
+    const outlook = question.waiting === 'repair' ? words.how.pairsCompare : '';
+    return comparisonsText(question, this.#app.run.shown) || outlook;
+  }
+
   get #previousText() {
     return this.#previousRun.text(this.#verbs);
   }
@@ -92,9 +103,11 @@ export class Column {
       return isTold ? this.#previousText : stop.text;
     }
     if (!summary?.round) return barText(stop);
+    if (this.statusText) return this.statusText;
     if (otherRound && otherRound !== summary.round) return this.#messagesText;
     // The bars go on if a node leaves later, but the count of messages ends with the answer.
-    const round = Math.min(stop.round, Math.ceil(((question.end ?? Infinity) - summary.start) / summary.round));
+    const latest = Math.ceil(((question.end ?? this.#app.run.shown.now) - summary.start) / summary.round);
+    const round = question.state === 'open' ? latest : Math.min(stop.round, latest);
     return [words.stage.round(round), this.#previousText || this.#messagesText].filter(Boolean).join(' · ');
   }
 
@@ -127,16 +140,13 @@ export class Column {
    * @returns {[string, Stop[]]}
    */
   #stopsNow() {
-    const { shown, acts } = this.#app.run;
+    const { shown } = this.#app.run;
     const { question, summary } = this.#subject;
     if (!question) return ['', []];
     const errorBars = summary?.narrative ? errorBarsOf(summary.narrative, question, shown.now) : [];
     if (errorBars.length > 0 && !isHidden('curve')) return [`errors ${question.id}`, errorBars];
-    if (summary?.round && !isHidden('curve')) {
-      const round = isSettled(question) ? 0 : roundsTaken(question, shown);
-      // The bars outlast later questions about the same update.
-      return [`bars ${summary.start}`, barsOf(summary, shown.now, acts, round)];
-    }
+    // The bars outlast later questions about the same update.
+    if (summary?.round && !isHidden('curve')) return [`bars ${summary.start}`, barsOf(summary, shown.now)];
     const { lines, current } = this.story;
     if (!lines[current] || !tellsOf(question, lines[current])) return ['', []];
     // An outage's earlier steps belong to the line of its cause.
@@ -199,8 +209,11 @@ export class Column {
     // An error that is within the goal of 1% must look small, even beside no larger one.
     const total = question.average === null ? question.total : Math.abs(question.average) / 10;
     const visit = (/** @type {number} */ index) => this.#app.press('seek', bars[index].at);
-    return html`${barChart(bars, { total, current: Math.max(0, this.#current), textScale, visit })}
-      <p class="note">${this.#messagesText}</p>`;
+    const chart = barChart(bars, { total, current: Math.max(0, this.#current), textScale, visit });
+    const status = html`<p class="note status">${this.statusText}</p>`;
+    // The count of messages goes with their arrows. The status takes its room, so that the bars keep their height.
+    if (question.kind === 'update' && isCleared({ question }, bars[0].at)) return html`${status}${chart}`;
+    return html`${this.statusText && status}${chart}<p class="note">${this.#messagesText}</p>`;
   }
 
   /** @param {number} textScale The user's text size, where 1 is the usual one. */

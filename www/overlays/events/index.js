@@ -96,7 +96,9 @@ function footer(app, column, lines) {
     own.update();
     // A found failure has steps of its own.
     const text = view.failure ? '' : own.currentText(caption, otherRound);
-    const all = [colorLegend(stage.scene), text && html`<p class="note">${text}</p>`].filter(Boolean);
+    // Why an update is stuck matters more than the legend.
+    const hasLegend = lines > 1 || !text || text !== own.statusText;
+    const all = [hasLegend && colorLegend(stage.scene), text && html`<p class="note">${text}</p>`].filter(Boolean);
     return html`<div>${beside || !scene ? all.slice(Math.max(0, all.length - lines)) : all.slice(0, lines)}</div>`;
   };
   const twin =

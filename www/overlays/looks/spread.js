@@ -6,9 +6,6 @@ import { drawNote } from '../../stage/marks/badges.js';
 import { TAG } from '../../stage/visual-language.js';
 import { words } from '../../words/words.js';
 
-/** Around more nodes, only a lesson's staging leaves room for labels of two lines. */
-const MAX_ROOMY_NODES = 6;
-
 /**
  * Draws the message that first told each node, labeled with its round since the write.
  * @param {CanvasRenderingContext2D} context
@@ -28,15 +25,14 @@ export function drawPaths(context, scene) {
 }
 
 /**
- * Labels the nodes that have the latest update and have stopped spreading it.
+ * In a lesson, labels the nodes that have the latest update and have stopped spreading it.
  * @param {CanvasRenderingContext2D} context
  * @param {import('../../stage/scene.js').Scene} scene
  */
 export function drawStoppedLabels(context, scene) {
   const { view, frame } = scene;
   if (!view.stopped) return;
-  const label = frame.nodes > MAX_ROOMY_NODES && view.since === null ? words.marks.stoppedBrief : words.marks.stopped;
-  const forms = [label.split('\n').map((text) => ({ text, weight: TAG.weight }))];
+  const forms = [words.marks.stopped.split('\n').map((text) => ({ text, weight: TAG.weight }))];
   for (const [index, state] of frame.state.entries()) {
     const hasStopped = state & NODE.KNOWS && !(state & NODE.SPREADING);
     if (hasStopped && isUp(frame, index)) drawNote(context, scene, { key: `stopped ${index}`, index, forms });

@@ -17,7 +17,7 @@ import { ARROWHEAD, ARROWS, GLOW, LOST_BAR, MIN_TEXT_PX } from '../visual-langua
  * @property {string} [label]
  * @property {string} [longestLabel] Of all that it has on its way.
  * @property {number} [opacity]
- * @property {number} [minWidthPx] Of its shaft.
+ * @property {number} [minWidthPx] Of its shaft, as long as that is at most half as wide as news.
  * @property {number} [glow] From 0 to 1.
  * @property {boolean} [endsAtWall] Whether a partition stops it, so that it needs no bar of its own.
  * @property {boolean} [isResent] Whether TCP is sending it again. Its label then ranks with news.
@@ -31,7 +31,9 @@ import { ARROWHEAD, ARROWS, GLOW, LOST_BAR, MIN_TEXT_PX } from '../visual-langua
 /** @typedef {{ x: number, y: number, cos: number, sin: number, length: number }} Head Its tip, direction and length. */
 
 /** Among more nodes, routine traffic is thinner, and text no longer gives way to every arrow. */
-const MAX_SPARSE_NODES = 24;
+export const MAX_SPARSE_NODES = 24;
+/** Thin curves come in dozens, and are quicker to stroke with fewer points. */
+export const COARSE_STRIDE = 3;
 /** The shortest arrow, in head lengths. */
 const MIN_LENGTH = 1.7;
 
@@ -57,7 +59,8 @@ export function drawArrow(context, scene, arrow) {
   const isSparse = !arrow.isFaint && (layout.count <= MAX_SPARSE_NODES || Boolean(scene.view?.paths));
   const usual = arrowScale(scene);
   const room = length * (arrow.endsAtWall ? (arrow.end ?? 1) : 1);
-  const scale = Math.min(usual * (isSparse || variant === 'news' ? 1 : 0.7), room / (MIN_LENGTH * style.head));
+  const isFullSize = isSparse || variant === 'news' || variant === 'past';
+  const scale = Math.min(usual * (isFullSize ? 1 : 0.7), room / (MIN_LENGTH * style.head));
   const share = Math.max(arrow.share, (MIN_LENGTH * style.head * scale) / length);
   const head = headAt(path, share, style.head * scale);
   context.lineCap = 'round';
@@ -67,8 +70,10 @@ export function drawArrow(context, scene, arrow) {
   }
   context.globalAlpha = opacity;
   if (variant === 'lost') context.setLineDash(style.dashes.map((dash) => dash * scale));
-  const width = Math.max(style.width * scale, arrow.minWidthPx ?? 0);
-  strokePart(context, path, 0, share - (0.7 * head.length) / length, color, width);
+  const stride = variant === 'past' && !isSparse ? COARSE_STRIDE : 1;
+  const minWidth = Math.min(arrow.minWidthPx ?? 0, (ARROWS.news.width * usual) / 2);
+  const width = Math.max(style.width * scale, minWidth);
+  strokePart(context, path, 0, share - (0.7 * head.length) / length, color, width, stride);
   if (variant === 'lost') context.setLineDash([]);
   if (arrow.isDouble)
     strokePart(context, path, 0, share - head.length / length, palette.paper, 0.35 * style.width * scale);
@@ -150,8 +155,9 @@ export function drawOpenHead(context, head) {
  * @param {number} to
  * @param {string} color
  * @param {number} width
+ * @param {number} [stride] Only every so many points of a curve are used.
  */
-export function strokePart(context, path, from, to, color, width) {
+export function strokePart(context, path, from, to, color, width, stride = 1) {
   if (to <= from) return;
   const last = path.length / 2 - 1;
   const [start, end] = [pointAt(path, from), pointAt(path, to)];
@@ -159,7 +165,7 @@ export function strokePart(context, path, from, to, color, width) {
   context.moveTo(start.x, start.y);
   // Most paths are straight, and one segment is much quicker to stroke than fifty.
   const isStraight = Math.hypot(path[2 * last] - path[0], path[2 * last + 1] - path[1]) > 0.9995 * lengthOf(path);
-  for (let i = Math.floor(from * last) + 1; !isStraight && i < to * last; i += 1) {
+  for (let i = Math.floor(from * last) + 1; !isStraight && i < to * last; i += stride) {
     context.lineTo(path[2 * i], path[2 * i + 1]);
   }
   context.lineTo(end.x, end.y);

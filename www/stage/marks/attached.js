@@ -2,7 +2,7 @@
 import { isUp } from '../../engine/frame.js';
 import { count, translated, words } from '../../words/words.js';
 import { isShown } from '../layout/placed.js';
-import { isCurrent, narrativeOf } from '../narrative.js';
+import { isCleared, isCurrent, narrativeOf } from '../narrative.js';
 import { labelOf, rowName, rowsOf, rowValue } from '../staged.js';
 import { drawPanel, placePanel } from './panel.js';
 import { drawTimerName, drawTimerRing } from './timer.js';
@@ -126,8 +126,9 @@ function narratedAttachments(scene) {
     .sort((a, b) => findsOutAt(a) - findsOutAt(b) || a.timer.end - b.timer.end);
   const namesSubjects =
     (question?.sides.length ?? 0) > 0 || question?.kind === 'split' || (question?.subjects.length ?? 0) > 1;
+  const counting = tallies.filter((one) => isOn(one) && !isCleared(scene, one.since));
   return {
-    panels: tallies.filter(isOn).map(({ node, tally }) => ({
+    panels: counting.map(({ node, tally }) => ({
       ...tallyPanel(view, { node }, tally),
       shortTitle: nameOf(view, {}, tally),
     })),

@@ -1,6 +1,7 @@
-/** The card of an anti-entropy exchange: what both nodes had, beside the node that compared them. */
+/** The card of an anti-entropy exchange: what both nodes had, by one end of their band. */
 import { words } from '../../words/words.js';
 import { countBox, distanceTo, overlaps } from '../layout/boxes.js';
+import { CLEARANCE } from '../space.js';
 import { BAND, FILLS } from '../visual-language.js';
 import { strokePart } from './arrow.js';
 import { spotsBeside } from './beside.js';
@@ -13,8 +14,8 @@ import { drawOutlined, measure, write, writeFitting } from './text.js';
 /** @typedef {CanvasRenderingContext2D} Context */
 /**
  * @typedef {object} Card
- * @property {number} node The node that compared.
- * @property {{ holder: string, value: string, isNewer: boolean }[]} rows The sender's side, then that node's.
+ * @property {number} node The node that it stands by.
+ * @property {{ holder: string, value: string, isNewer: boolean }[]} rows The sender's side, then the receiver's.
  * @property {string} verdict It stands beside the newer row, or else between the two.
  * @property {string} more Counts the other differences; '' if there are none.
  */
@@ -38,8 +39,8 @@ const FORMS = [
 ];
 /** Taking the count's place is worse than any form, but better than covering the exchange's band. */
 const HIDDEN_COUNT_COST = 60;
-/** A card that comes closer to the count than this many pixels hides it. */
-const COUNT_CLEARANCE = 3;
+/** Standing inside the cluster, where messages pass, is worse than the narrow form. */
+const INSIDE_COST = 16;
 
 /** @param {Held} held */
 function textOf(held) {
@@ -104,6 +105,17 @@ function footOf({ rows, verdict, more }, isNarrow) {
 const optionalCount = ({ layout, view }) => (layout.countRoom || view.step ? null : countBox(layout));
 
 /**
+ * Returns whether a box stands on the side of a node that faces the cluster.
+ * @param {Scene['layout']} layout
+ * @param {number} node
+ * @param {Box} box
+ */
+function isInward({ x, y, middle }, node, box) {
+  const [nodeX, nodeY] = [x[node - 1], y[node - 1]];
+  return (box.x - nodeX) * (middle.x - nodeX) + (box.y - nodeY) * (middle.y - nodeY) > 0;
+}
+
+/**
  * Finds room for an exchange's card, and reserves it. It keeps no state, so an export shows the same place.
  * @param {Context} context
  * @param {Scene} scene
@@ -115,8 +127,12 @@ export function placeCard(context, scene, exchange) {
   if (!card) return undefined;
   const widest = (/** @type {string[]} */ texts) => Math.max(0, ...texts.map((text) => measure(context, text, 700, 1)));
   const chip = widest(card.rows.map(({ value }) => value)) + 2 * CHIP.padding;
+  const { layout, plan } = scene;
+  const { has, had } = words.marks.exchange;
+  const pair = [exchange.caller, exchange.peer];
   const columns = [
-    widest(card.rows.map(({ holder }) => holder)),
+    // The card must not change its size, and so its place, when the exchange ends.
+    widest(pair.flatMap((node) => [has(node), had(node)])),
     Math.max(CHIP.minWidth, Math.min(CHIP.maxWidth, chip)),
   ];
   const forms = FORMS.map(({ scale, isNarrow, padding, cost }) => {
@@ -126,21 +142,28 @@ export function placeCard(context, scene, exchange) {
     const width = (row + 2 * padding) * em;
     return { em, isNarrow, padding, cost, width, height: (2 * ROW + foot.length * FOOT + PADDING) * em };
   });
-  const spots = spotsBeside(scene, card.node - 1, DISTANCES);
+  // A lesson tells which node compares.
+  const spots = (plan ? [card.node] : pair).flatMap((node) => {
+    // The card names its nodes, so unlike a question's notes, it may stand near others.
+    const beside = spotsBeside({ ...scene, question: null }, node - 1, DISTANCES);
+    return Array.from({ length: beside.count }, (_, index) => ({ node, beside, index }));
+  });
   const count = optionalCount(scene);
   const candidateAt = (/** @type {number} */ index) => {
-    const { em, isNarrow, padding, cost, ...extent } = forms[Math.floor(index / spots.count)];
-    const spot = spots.at(index % spots.count, extent);
-    const hidesCount = count !== null && overlaps(spot.box, count, COUNT_CLEARANCE);
-    const total = spot.cost + cost + (hidesCount ? HIDDEN_COUNT_COST : 0);
-    return { box: spot.box, cost: total, em, isNarrow, padding, hidesCount };
+    const { em, isNarrow, padding, cost, ...extent } = forms[Math.floor(index / spots.length)];
+    const { node, beside, index: place } = spots[index % spots.length];
+    const spot = beside.at(place, extent);
+    const insideCost = !plan && isInward(layout, node, spot.box) ? INSIDE_COST : 0;
+    const hidesCount = count !== null && overlaps(spot.box, count, CLEARANCE);
+    const total = spot.cost + cost + insideCost + (hidesCount ? HIDDEN_COUNT_COST : 0);
+    return { box: spot.box, cost: total, node, em, isNarrow, padding, hidesCount };
   };
   const space = count ? scene.space.without(count) : scene.space;
-  const index = space.choose({ count: forms.length * spots.count, candidateAt });
+  const index = space.choose({ count: forms.length * spots.length, candidateAt });
   if (index < 0) return undefined;
-  const { box, em, isNarrow, padding, hidesCount } = candidateAt(index);
+  const { box, node, em, isNarrow, padding, hidesCount } = candidateAt(index);
   scene.space.reserve(box);
-  return { ...card, box, em, isNarrow, padding, hidesCount, columns };
+  return { ...card, box, node, em, isNarrow, padding, hidesCount, columns };
 }
 
 /**

@@ -1,11 +1,12 @@
 /** An anti-entropy exchange as a band between two nodes, inside which its messages travel. */
-import { FATE } from '../../engine/frame.js';
+import { FATE, keyOf } from '../../engine/frame.js';
 import { words } from '../../words/words.js';
-import { drawnExchanges, keyOf, MAX_CARD_NODES, stopTime } from '../exchanges.js';
+import { drawnExchanges, MAX_CARD_NODES, stopTime } from '../exchanges.js';
 import { overlaps } from '../layout/boxes.js';
 import { distanceToPath, lengthOf, pathBetween, pointAt, turned } from '../layout/paths.js';
+import { flownShare, transitAt } from '../transit.js';
 import { ARROWS, BAND, DIMMED } from '../visual-language.js';
-import { arrowScale, strokePart } from './arrow.js';
+import { arrowScale, COARSE_STRIDE, strokePart } from './arrow.js';
 import { drawCard, placeCard } from './comparison-card.js';
 import { failureLabel } from './failure-label.js';
 import { disc, radiusOf } from './nodes.js';
@@ -53,9 +54,10 @@ function shifted(path, distance) {
  * @param {Exchange} exchange
  * @returns {Band}
  */
-function bandOf(scene, { caller, peer, arrows, hasReply }) {
+function bandOf(scene, { caller, peer, arrows, hasReply, isPale }) {
   const { layout, letters, plan } = scene;
   const there = pathBetween(layout, caller - 1, peer - 1);
+  if (isPale) return { path: there, width: BAND.widths.pale * arrowScale(scene), lane: 0 };
   const back = turned(pathBetween(layout, peer - 1, caller - 1));
   const isParallel = there.every((value, at) => Math.abs(value - back[at]) < MAX_LANE_DISTANCE * letters);
   const path = isParallel ? there.map((value, at) => (value + back[at]) / 2) : there;
@@ -74,10 +76,11 @@ function bandOf(scene, { caller, peer, arrows, hasReply }) {
  * @returns {Scene['arrows']}
  */
 function arrowsOf(scene, exchange) {
-  const { clock, layout, run } = scene;
+  const { layout, run } = scene;
   const { messages, isFeatured, isFresh, opacity } = exchange;
   const hasNews = exchange.arrows.some(({ variant }) => variant === 'news');
-  const isWhole = isFeatured || !hasNews || (isFresh && layout.count <= MAX_CARD_NODES);
+  const hasRoom = layout.count <= MAX_CARD_NODES || exchange.outcome === 'pending';
+  const isWhole = isFeatured || !hasNews || (isFresh && hasRoom);
   return messages.flatMap((message, index) => {
     const key = keyOf(message);
     const given = exchange.arrows.find((arrow) => keyOf(arrow.message) === key);
@@ -88,7 +91,7 @@ function arrowsOf(scene, exchange) {
     if (run.tracked && keyOf(run.tracked) === key) return [];
     if (!isNews && !(isWhole && isLatest)) return [];
     const { from, to, kind, sent_at: sentAt, fate } = message;
-    const isLost = fate !== FATE.ARRIVES && stopTime(message) <= clock;
+    const isLost = fate !== FATE.ARRIVES && flownShare(scene, message, stopTime(message)) === 1;
     const text = contentOf(message, isNews);
     const failed = fate === FATE.ARRIVES ? text : failureLabel(text, fate);
     const isFew = layout.count <= MAX_LABELED_NODES.all;
@@ -119,7 +122,10 @@ function arrowsOf(scene, exchange) {
  */
 function withOverlaid(scene, { overlaid, isFeatured, opacity }, own) {
   const arrows = [...own];
-  for (const arrow of overlaid.toReversed().flatMap((other) => arrowsOf(scene, other))) {
+  for (const arrow of overlaid
+    .filter(({ isPale }) => !isPale)
+    .toReversed()
+    .flatMap((other) => arrowsOf(scene, other))) {
     // The card is about one exchange, so its band shows no routine message of another. Nor does a step's band widen.
     const hasLane = !isFeatured && !scene.plan && arrows.every(({ message }) => message.from !== arrow.message.from);
     const isRepeated = arrows.some(({ key, variant }) => key === arrow.key && variant === 'news');
@@ -149,8 +155,7 @@ function putInBand(scene, { caller, messages: own, overlaid }, band, arrow) {
   const messages = [...own, ...overlaid.flatMap((other) => other.messages)];
   const message = /** @type {ExchangeMessage} */ (messages.find((one) => keyOf(one) === arrow.key));
   const path = shifted(message.from === caller ? band.path : turned(band.path), band.lane);
-  const duration = stopTime(message) - message.sent_at;
-  const done = duration > 0 ? Math.min(1, (scene.clock - message.sent_at) / duration) : 1;
+  const done = flownShare(scene, message, stopTime(message));
   const place = { margin: band.width / 2 - band.lane, hasOncoming: band.lane > 0 };
   Object.assign(arrow, reachOf(scene, path, message.fate, done), place);
 }
@@ -177,6 +182,10 @@ export function drawBands(context, scene, isQuiet) {
   const replaced = new Set(exchanges.flatMap((one) => [one, ...one.overlaid]).flatMap((one) => one.arrows));
   const others = arrows.splice(0).filter((arrow) => !replaced.has(arrow));
   for (const exchange of exchanges) {
+    if (exchange.isPale) {
+      drawPaleBand(context, scene, exchange);
+      continue;
+    }
     exchange.arrows = withOverlaid(scene, exchange, arrowsOf(scene, exchange));
     const band = bandOf(scene, exchange);
     exchange.band = band;
@@ -189,20 +198,26 @@ export function drawBands(context, scene, isQuiet) {
   const featured = exchanges.find(({ isFeatured }) => isFeatured);
   if (featured?.band) {
     const { path, width } = featured.band;
-    for (const side of [-0.5, 0, 0.5]) space.avoid(shifted(path, side * width));
-    // The card keeps off the heads of news and of its own arrows and, if there is other room, off their whole way.
-    for (const arrow of arrows.filter((one) => one.variant === 'news' || featured.arrows.includes(one))) {
+    const widest = scene.plan ? width : BAND.widths.twoWay * arrowScale(scene);
+    for (const side of [-0.5, 0, 0.5]) space.avoid(shifted(path, side * widest));
+    // A lesson's card gives way to the step's news. In free play, it would hop about as messages pass, so it keeps off
+    // only the ends of its own two lanes.
+    const lanes = [path, turned(path)].map((way) => ({ path: shifted(way, BAND.lane * arrowScale(scene)), share: 1 }));
+    const spared = scene.plan ? arrows.filter((one) => one.variant === 'news' || featured.arrows.includes(one)) : lanes;
+    for (const arrow of spared) {
       space.avoid(arrow.path);
       space.reserve(headBox(scene, arrow.path, arrow.share));
     }
     featured.card = placeCard(context, scene, featured);
   }
-  const tagged = exchanges.filter((exchange) => tagText(exchange) && exchange.opacity > DIMMED);
+  // Tags on pale bands would draw the eye away from a repair.
+  const tagsPale = scene.layout.count <= MAX_CARD_NODES && exchanges.every(({ isPale }) => isPale);
+  const tagged = exchanges.filter((one) => tagText(one) && one.opacity > DIMMED && (tagsPale || !one.isPale));
   for (const exchange of tagged.slice(-MAX_TAGS)) placeTag(context, scene, exchange);
   const covers = exchanges.flatMap(({ card, tag }) => card?.box ?? tag ?? []);
   // Any other arrow gives way while its head is under the text.
   const isCovered = (/** @type {Scene['arrows'][number]} */ { variant, path, share }) =>
-    variant !== 'news' && covers.some((box) => overlaps(box, headBox(scene, path, share)));
+    !['news', 'past'].includes(variant) && covers.some((box) => overlaps(box, headBox(scene, path, share)));
   arrows.push(...arrows.splice(0).filter((arrow) => !isCovered(arrow)));
 }
 
@@ -224,17 +239,10 @@ function headBox(scene, path, share) {
  * @param {Band} band
  */
 function drawBand(context, scene, exchange, { path, width }) {
-  const { caller, peer, messages, arrows, opacity, isFresh, isFeatured } = exchange;
-  const { palette, layout, letters } = scene;
-  const isCutShort = messages[0].fate !== FATE.ARRIVES;
-  const end = isCutShort ? (arrows[0]?.end ?? 0) : 1;
-  // A path stops short of its nodes. The band goes on beneath them, unless a node's tag is in the way.
-  const overhang = (/** @type {number} */ node, /** @type {number} */ share) => {
-    const { x, y } = pointAt(path, share);
-    const distance = Math.hypot(x - layout.x[node - 1], y - layout.y[node - 1]);
-    return distance < 1.3 * layout.radius + letters ? distance - 0.4 * layout.radius : 0;
-  };
-  const whole = extended(path, overhang(caller, 0), isCutShort ? 0 : overhang(peer, 1));
+  const { messages, arrows, opacity, isFresh, isFeatured } = exchange;
+  const { palette, layout } = scene;
+  const end = messages[0].fate === FATE.ARRIVES ? 1 : (arrows[0]?.end ?? 0);
+  const whole = beneathNodes(scene, exchange, path);
   const edge = BAND.edgeWidth * arrowScale(scene);
   const isPast = !isFresh && !isFeatured && layout.count <= MAX_CARD_NODES;
   // Earlier repairs keep their arrows, but their bands must not hide the present one.
@@ -242,6 +250,50 @@ function drawBand(context, scene, exchange, { path, width }) {
   strokePart(context, whole, 0, end, palette[BAND.fill], width);
   for (const side of [-0.5, 0.5]) strokePart(context, shifted(whole, side * width), 0, end, palette[BAND.edge], edge);
   context.globalAlpha = 1;
+}
+
+/**
+ * Draws a comparison that has found nothing. Of its arrows, it keeps only those that are in flight or were lost.
+ * @param {Context} context
+ * @param {Scene} scene
+ * @param {Exchange} exchange
+ */
+function drawPaleBand(context, scene, exchange) {
+  const [{ fate, sent_at: sentAt }] = exchange.messages;
+  const transit = transitAt(scene, sentAt);
+  exchange.band = bandOf(scene, exchange);
+  exchange.arrows = [exchange, ...exchange.overlaid]
+    .flatMap(({ arrows }) => arrows)
+    .filter(({ variant, share, end = share }) => variant === 'lost' || (!transit && share < end))
+    .map((arrow) => ({ ...arrow, label: undefined }));
+  const { path, width } = exchange.band;
+  const { share } = reachOf(scene, path, fate, Math.min(1, transit?.progress ?? 1));
+  context.globalAlpha = exchange.opacity;
+  strokePart(
+    context,
+    beneathNodes(scene, exchange, path),
+    0,
+    share,
+    scene.palette[BAND.paleFill],
+    width,
+    COARSE_STRIDE,
+  );
+  context.globalAlpha = 1;
+}
+
+/**
+ * A path stops short of its nodes. A band goes on beneath them, unless a node's tag is in the way.
+ * @param {Scene} scene
+ * @param {Exchange} exchange
+ * @param {Path} path
+ */
+function beneathNodes({ layout, letters }, { caller, peer, messages }, path) {
+  const overhang = (/** @type {number} */ node, /** @type {number} */ share) => {
+    const { x, y } = pointAt(path, share);
+    const distance = Math.hypot(x - layout.x[node - 1], y - layout.y[node - 1]);
+    return distance < 1.3 * layout.radius + letters ? distance - 0.4 * layout.radius : 0;
+  };
+  return extended(path, overhang(caller, 0), messages[0].fate === FATE.ARRIVES ? overhang(peer, 1) : 0);
 }
 
 /**

@@ -1,5 +1,5 @@
 /** Marks the nodes that found out for themselves: a clock for a timer, and a pulled plug for a connection. */
-import { findingsAt, narrativeOf } from '../narrative.js';
+import { findingsAt, isCleared, narrativeOf } from '../narrative.js';
 
 /** @import { Scene } from '../scene.js' */
 
@@ -48,7 +48,9 @@ export function drawOwnFindings(context, scene) {
   if (!narrative || layout.style === 'dots') return;
   const size = Math.min(0.75 * letters, 0.5 * layout.radius);
   const reach = layout.radius + 0.3 * size;
-  for (const { node, kind } of findingsAt(narrative, frame.now).filter((one) => !isUnrelated(scene.question, one))) {
+  for (const finding of findingsAt(narrative, frame.now)) {
+    const { node, kind, at } = finding;
+    if (isCleared(scene, at) || isUnrelated(scene.question, finding)) continue;
     const angle = angleOf(layout, node - 1);
     const [x, y] = [layout.x[node - 1] + reach * Math.cos(angle), layout.y[node - 1] + reach * Math.sin(angle)];
     context.beginPath();

@@ -3,12 +3,13 @@
  * lesson's step, it stays beside the middle of the way.
  */
 import { words } from '../../words/words.js';
-import { LINE_HEIGHT } from '../layout/boxes.js';
+import { countBox, distanceTo, LINE_HEIGHT, overlaps } from '../layout/boxes.js';
 import { lengthOf, pointAt, shareAtCrossing } from '../layout/paths.js';
 import { ARROWS } from '../visual-language.js';
 import { headAt, offset, strokePart } from './arrow.js';
 import { drawBackdrop, measure, textScale, write } from './text.js';
 
+/** @import { Box } from '../layout/boxes.js' */
 /** @import { Scene } from '../scene.js' */
 /**
  * @typedef {object} InBand
@@ -22,7 +23,7 @@ import { drawBackdrop, measure, textScale, write } from './text.js';
 const MAX_LABELS = 6;
 /** A label would be too faint to read on an arrow that has faded further. */
 const MIN_OPACITY = 0.7;
-const RANKS = { news: 1, lost: 2, routine: 3 };
+const RANKS = { news: 1, lost: 2, past: 2, routine: 3 };
 /** Where a label may stand, in order of preference: how far behind the tip, and how far beyond the head, in ems. */
 const SPOTS = [
   [0.6, 0],
@@ -47,8 +48,10 @@ const LEADER_COST = 24;
 const SHARED_REACH = 4;
 /** A longer text is written once for all the arrows that one node sends. */
 const MAX_REPEATED_CHARS = 12;
+/** In ems. A label any closer to the count would read as a part of it. */
+const COUNT_GAP = 0.6;
 /** In ems, where nodes are large. */
-const TEXT_SIZE = { news: 1.4, lost: 1.15, routine: 1.15 };
+const TEXT_SIZE = { news: 1.4, lost: 1.15, past: 1.15, routine: 1.15 };
 
 /**
  * @param {CanvasRenderingContext2D} context
@@ -120,11 +123,47 @@ function drawLabel(context, scene, arrow) {
 const halfAcross = ({ sin, cos }, { width, height }) => (Math.abs(sin) * width + Math.abs(cos) * height) / 2;
 
 /**
+ * Returns the distance from a box to the drawn part of an arrow.
+ * @param {Box} box
+ * @param {Pick<Label, 'path' | 'share'>} arrow
+ */
+function distanceToArrow(box, { path, share }) {
+  let least = Infinity;
+  for (let at = 0; at < path.length * share; at += 2) least = Math.min(least, distanceTo(box, path[at], path[at + 1]));
+  return least;
+}
+
+/**
+ * Returns a test of whether a place is clear of the count, and nearer to the label's arrow than to any other bold one.
+ * @param {Scene} scene
+ * @param {Label} arrow
+ * @returns {(box: Box) => boolean}
+ */
+function belongsTo({ arrows, layout, letters }, arrow) {
+  // The user has asked to see a followed message, and it has a glow of its own.
+  if (arrow.isUrgent) return () => true;
+  const count = countBox(layout);
+  // Arrows with the same text share a label.
+  const others = arrows.filter(
+    ({ variant, key, label }) => variant === 'news' && key !== arrow.key && label !== arrow.label,
+  );
+  return (box) => {
+    if (count && overlaps(box, count, COUNT_GAP * letters)) return false;
+    // A long label on its own shaft may touch a second arrow, so there its middle decides.
+    const middle = { ...box, width: box.height };
+    const judged = distanceToArrow(middle, arrow) === 0 ? middle : box;
+    const distance = distanceToArrow(judged, arrow);
+    return others.every((other) => distanceToArrow(judged, other) > distance);
+  };
+}
+
+/**
  * @param {Scene} scene
  * @param {Label} arrow
  * @param {Extent} extent
  */
-function placeBesideHead({ space, layout, letters }, arrow, extent) {
+function placeBesideHead(scene, arrow, extent) {
+  const { space, layout, letters } = scene;
   const { key, head, isUrgent, isResent, isWaiting, margin = 0, hasOncoming } = arrow;
   const along = (Math.abs(head.cos) * (extent.width - extent.height)) / 2;
   const spots = isUrgent || isResent || isWaiting || layout.isPlaced ? SPOTS.length : NEAR_SPOTS;
@@ -140,7 +179,7 @@ function placeBesideHead({ space, layout, letters }, arrow, extent) {
     return { box: { x, y, ...extent }, cost: hasOncoming && aside > 0 ? Infinity : index };
   };
   // A band's label stands so far from its arrow that it would be read as that of any other that it crosses.
-  return space.place(key, 2 * spots, candidateAt, { sparesLines: margin > 0 })?.box;
+  return space.place(key, 2 * spots, candidateAt, { sparesLines: margin > 0, accepts: belongsTo(scene, arrow) })?.box;
 }
 
 /**
@@ -184,15 +223,12 @@ function placeBesideWay(context, { space, letters, palette, size }, arrow, exten
  * @param {Label} arrow
  * @param {Extent} extent
  */
-function placeOnShaft(
-  context,
-  { space, letters, palette, walls, layout, arrows },
-  { key, path, share, isCause, color = 'ink' },
-  extent,
-) {
+function placeOnShaft(context, scene, arrow, extent) {
+  const { space, letters, palette, walls, layout, arrows } = scene;
+  const { key, path, share, isCause, color = 'ink' } = arrow;
   const gaps = [0, ...LEADER_GAPS];
   const others = arrows.filter((other) => other.labelRank && other.path !== path);
-  const placed = space.place(`shaft ${key}`, gaps.length * STEP_SHARES.length, (index) => {
+  const candidateAt = (/** @type {number} */ index) => {
     const [gap, spot] = [gaps[Math.floor(index / STEP_SHARES.length)], index % STEP_SHARES.length];
     const root = headAt(path, share * STEP_SHARES[spot], 2);
     const [x, y] = offset(root, 0, Math.sign(gap) * halfAcross(root, extent) + gap * letters);
@@ -208,7 +244,9 @@ function placeOnShaft(
       gap !== 0 && !isCause && others.some((one) => (shareAtCrossing(one.path, [line]) ?? 1) < one.share);
     const isClear = !crossesNode && !isOnOther && shareAtCrossing(reach, walls) === null;
     return { box: { x, y, ...extent }, root, cost: isClear ? cost : Infinity };
-  });
+  };
+  const accepts = belongsTo(scene, arrow);
+  const placed = space.place(`shaft ${key}`, gaps.length * STEP_SHARES.length, candidateAt, { accepts });
   if (!placed) return undefined;
   const { box, root } = placed;
   strokePart(context, Float32Array.of(root.x, root.y, box.x, box.y), 0, 1, palette[color], letters / 14);

@@ -1,12 +1,13 @@
 /** Messages as arrows that grow from sender to receiver, and stay for a moment after they have ended. */
 
-import { FATE, fateOf, nameOf, progress, sameMessage } from '../../engine/frame.js';
+import { FATE, fateOf, keyOf, nameOf, sameMessage } from '../../engine/frame.js';
 import { words } from '../../words/words.js';
-import { drawnFlights, endOf, isNews } from '../flights.js';
+import { drawnFlights, endTime, isNews } from '../flights.js';
 import { pathBetween, shareAtCrossing } from '../layout/paths.js';
 import { isAtStop } from '../narrative.js';
 import { hasCount, hasFreshReply } from '../question.js';
 import { labelOf, rowText } from '../staged.js';
+import { flownShare, transitAt } from '../transit.js';
 import { DIMMED } from '../visual-language.js';
 import { drawnQueues, isAwaited, isForClient, isHeld } from '../waiting.js';
 import { drawArrow, strokePart } from './arrow.js';
@@ -48,7 +49,8 @@ export function drawMessages(context, scene) {
     const arrow = arrowOf(scene, flights, i, isLabeled && !isAside);
     arrow.opacity = opacity * (isAside ? DIMMED : 1);
     const fate = fateOf(flights.fate[i]);
-    const mayMatter = fate !== FATE.ARRIVES || (arrow.variant === 'news' && !isForeseen);
+    const areCausesKnown = isForeseen || transitAt(scene, message.sent_at);
+    const mayMatter = fate !== FATE.ARRIVES || (arrow.variant === 'news' && !areCausesKnown);
     const isRival = scene.rival && flights.told[flights.tells[i] - 1]?.name === scene.rival;
     if (isRival && arrow.variant === 'news') Object.assign(arrow, { color: 'rival', isDouble: true });
     else if (isQuiet && !(mayMatter && isAwaited(question, to, flights.told[flights.tells[i] - 1]))) makeFaint(arrow);
@@ -59,6 +61,8 @@ export function drawMessages(context, scene) {
   }
   arrows.push(...causes);
   drawBands(context, scene, isQuiet);
+  // In a transit, a reply waits for its request.
+  arrows.push(...arrows.splice(0).filter(({ message }) => flownShare(scene, message, message.sent_at) >= 0));
   if (motion === 'paused' && !isQuiet && layout.count <= MAX_LABELED_NODES) {
     // An arrow that stands still needs the rest of its way to show whom it is for.
     for (const { path, share, variant } of arrows) {
@@ -83,7 +87,7 @@ function isRoutineFaint(scene) {
   const { question, motion } = scene;
   if (motion !== 'paused' && hasFreshReply(scene)) return true;
   if (!question || question.kind === 'average' || !(hasCount(question) || question.store?.client)) return false;
-  return motion !== 'paused' || isAtStop(scene);
+  return motion !== 'paused' || isAtStop(scene) || transitAt(scene, scene.flights.now) !== null;
 }
 
 /** @param {Arrow} arrow */
@@ -100,11 +104,12 @@ function makeFaint(arrow) {
  * @returns {Arrow}
  */
 export function arrowOf(scene, flights, i, isLabeled) {
-  const { layout, clock, view, kinds } = scene;
+  const { layout, view, kinds } = scene;
   const path = pathBetween(layout, flights.from[i] - 1, flights.to[i] - 1);
   const spec = view.messages[kinds[flights.kind[i]]?.name] ?? {};
   const fate = fateOf(flights.fate[i]);
-  const done = Math.min(1, progress(flights, i, clock) / endOf(fate));
+  const message = nameOf(flights, i);
+  const done = flownShare(scene, message, endTime(flights, i));
   const isLost = fate !== FATE.ARRIVES && done === 1;
   const hasNews = isNews({ ...scene, flights }, i);
   const variant = isLost ? 'lost' : hasNews ? 'news' : 'routine';
@@ -112,7 +117,7 @@ export function arrowOf(scene, flights, i, isLabeled) {
   const color = spec.distinctAs ? 'ink' : undefined;
   if (!isLabeled) return { ...reach, variant, color, key: '' };
   const text = contentOf(scene, flights, i, hasNews);
-  const key = `${flights.from[i]} ${flights.to[i]} ${flights.kind[i]} ${flights.sent_at[i]}`;
+  const key = keyOf(message);
   const isResent = flights.resent_after[i] > 0;
   const sent = isResent ? words.marks.resentLabel(text, flights.resent_after[i]) : text;
   const failed = failureLabel(text, fate);

@@ -181,7 +181,9 @@ export class Comparison {
     first.shown.latest = run.shown.latest = Math.max(receivedRounds(first.shown).latest, receivedRounds(run.shown).latest);
     this.#app.session.setLeash(run.frame.now);
     this.#playback.speed = first.speed;
-    run.chase(first.clock);
+    const isPaced = first.isPaced || first.transit?.isOver === false;
+    run.chase(first.clock, isPaced ? elapsed * first.speedFactor : undefined);
+    first.transit?.alignWith(run.transit);
     const alike = run.protocol?.name === first.protocol?.name && run.shown.nodes === first.shown.nodes;
     run.track(alike ? first.tracked : null);
     const stage = /** @type {Stage} */ (this.#second?.stage);

@@ -11,21 +11,6 @@ export const how = {
   errors: 'größter Fehler nach jeder Runde',
   /** @type {(round: number, error: string) => string} */
   errorBar: (round, error) => `Runde ${count(round)}: größter Fehler ${error}`,
-  /** By command. */
-  marks: /** @type {Record<string, string>} */ ({
-    kill: 'Absturz',
-    restart: 'Neustart',
-    freeze: 'Pause',
-    thaw: 'weiter',
-    partition: 'Partition',
-    isolate: 'Partition',
-    cut: 'Sperre',
-    heal: 'Heilung',
-    'add-node': 'neuer Knoten',
-    drop: 'verworfen',
-    set: 'Einstellung',
-    'anti-entropy': 'Anti-Entropie',
-  }),
   /** @type {(sent: number, news: number) => string} */
   messages: (sent, news) =>
     `${count(sent)} ${sent === 1 ? 'Nachricht' : 'Nachrichten'} beim Verbreiten, ${count(news)} mit Neuem`,
@@ -37,6 +22,11 @@ export const how = {
   newsSoFar: (news) => `bisher ${count(news)} ${news === 1 ? 'Nachricht' : 'Nachrichten'} mit Neuem`,
   /** @type {(nodes: string, rounds: string) => string} */
   previous: (nodes, rounds) => `Voriger Lauf: ${nodes}, ${rounds}`,
+  pairsCompare: 'Ab und zu vergleichen zufällige Paare',
+  nobodySpreads: 'Niemand verbreitet es',
+  /** @type {(comparisons: number, repairs: number) => string} */
+  comparisons: (comparisons, repairs) =>
+    `${count(comparisons)} Vergleiche, ${count(repairs)} ${repairs === 1 ? 'Reparatur' : 'Reparaturen'}`,
   diedDown: 'Der Gossip ist verstummt.',
   stillSpreading: 'Das Gerücht verbreitete sich noch.',
   steps: 'Bisherige Schritte',

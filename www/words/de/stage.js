@@ -24,7 +24,6 @@ export const marks = {
   outdated: 'veraltet',
   spreading: 'verbreitet',
   holdRival: (/** @type {string} */ value) => `sagen ${value}`,
-  stoppedBrief: 'verstummt',
   stopped: 'sendet\nnicht mehr',
   otherMessage: 'andere Nachricht',
   exchange: {
@@ -53,6 +52,7 @@ export const marks = {
   legend: {
     glow: 'gerade geändert',
     news: 'Neuigkeit',
+    past: 'frühere Neuigkeit',
     routine: 'Nachricht',
     lost: 'verloren',
     exchange: 'Abgleich',

@@ -11,21 +11,6 @@ export const how = {
   errors: 'largest error after each round',
   /** @type {(round: number, error: string) => string} */
   errorBar: (round, error) => `Round ${count(round)}: largest error ${error}`,
-  /** By command. */
-  marks: /** @type {Record<string, string>} */ ({
-    kill: 'kill',
-    restart: 'restart',
-    freeze: 'pause',
-    thaw: 'resume',
-    partition: 'partition',
-    isolate: 'partition',
-    cut: 'cut',
-    heal: 'heal',
-    'add-node': 'new node',
-    drop: 'drop',
-    set: 'setting',
-    'anti-entropy': 'anti-entropy',
-  }),
   /** @type {(sent: number, news: number) => string} */
   messages: (sent, news) =>
     `${count(sent)} ${sent === 1 ? 'message' : 'messages'} while spreading, ${count(news)} brought news`,
@@ -37,6 +22,11 @@ export const how = {
   newsSoFar: (news) => `${count(news)} ${news === 1 ? 'message' : 'messages'} brought news so far`,
   /** @type {(nodes: string, rounds: string) => string} */
   previous: (nodes, rounds) => `Previous run: ${nodes} took ${rounds}`,
+  pairsCompare: 'Now and then, random pairs compare',
+  nobodySpreads: 'Nobody is spreading it',
+  /** @type {(comparisons: number, repairs: number) => string} */
+  comparisons: (comparisons, repairs) =>
+    `${count(comparisons)} comparisons, ${count(repairs)} ${repairs === 1 ? 'repair' : 'repairs'}`,
   diedDown: 'The gossip has died down.',
   stillSpreading: 'The rumor was still spreading.',
   steps: 'Steps so far',

@@ -26,7 +26,6 @@ export const marks = {
   stopped: 'stopped\nspreading',
   /** @type {(value: string) => string} */
   holdRival: (value) => `say ${value}`,
-  stoppedBrief: 'stopped',
   otherMessage: 'other message',
   /** The band and the card of an anti-entropy exchange. */
   exchange: {
@@ -55,6 +54,7 @@ export const marks = {
   legend: {
     glow: 'just changed',
     news: 'news',
+    past: 'earlier news',
     routine: 'message',
     lost: 'lost',
     exchange: 'comparing notes',

@@ -11,21 +11,6 @@ export const how = {
   errors: 'mayor error tras cada ronda',
   /** @type {(round: number, error: string) => string} */
   errorBar: (round, error) => `Ronda ${count(round)}: mayor error ${error}`,
-  /** By command. */
-  marks: /** @type {Record<string, string>} */ ({
-    kill: 'caída',
-    restart: 'reinicio',
-    freeze: 'pausa',
-    thaw: 'reanudación',
-    partition: 'partición',
-    isolate: 'partición',
-    cut: 'corte',
-    heal: 'reconexión',
-    'add-node': 'nodo nuevo',
-    drop: 'descarte',
-    set: 'ajuste',
-    'anti-entropy': 'antientropía',
-  }),
   /** @type {(sent: number, news: number) => string} */
   messages: (sent, news) =>
     `${count(sent)} ${sent === 1 ? 'mensaje' : 'mensajes'} en la difusión, ${count(news)} con novedades`,
@@ -37,6 +22,11 @@ export const how = {
   newsSoFar: (news) => `${count(news)} ${news === 1 ? 'mensaje' : 'mensajes'} con novedades hasta ahora`,
   /** @type {(nodes: string, rounds: string) => string} */
   previous: (nodes, rounds) => `Ejecución anterior: ${nodes}, ${rounds}`,
+  pairsCompare: 'A veces se comparan pares al azar',
+  nobodySpreads: 'Nadie lo difunde',
+  /** @type {(comparisons: number, repairs: number) => string} */
+  comparisons: (comparisons, repairs) =>
+    `${count(comparisons)} comparaciones, ${count(repairs)} ${repairs === 1 ? 'reparación' : 'reparaciones'}`,
   diedDown: 'El gossip se ha apagado.',
   stillSpreading: 'El rumor aún se estaba propagando.',
   steps: 'Pasos hasta ahora',

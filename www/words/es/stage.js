@@ -24,7 +24,6 @@ export const marks = {
   outdated: 'desactualizado',
   spreading: 'difunde',
   holdRival: (/** @type {string} */ value) => `dicen ${value}`,
-  stoppedBrief: 'calla',
   stopped: 'ya no\ndifunde',
   otherMessage: 'otro mensaje',
   exchange: {
@@ -53,6 +52,7 @@ export const marks = {
   legend: {
     glow: 'cambio reciente',
     news: 'novedad',
+    past: 'novedad anterior',
     routine: 'mensaje',
     lost: 'perdido',
     exchange: 'comparación',
