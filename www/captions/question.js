@@ -317,9 +317,9 @@ function answerCaption(app, question) {
   if (passage?.id === 'committed') return [passage.id, [passage.text]];
   // What nodes believe does not say what happened.
   const isEvident = EVIDENT_ACTIONS[kind]?.includes(action) && end !== start && !statedBelief(question);
-  // After a later command, the earlier action would read as the one just taken.
-  const omitsAction =
-    isEvident || hasEarlierCause(question) || (isCleared({ question }, start + 1) && !interruptionOf(question, shown));
+  // After a command that raised no question, the earlier action would read as the one just taken.
+  const isOutdated = question.id === shown.questions?.questions[0].id && isCleared({ question }, start + 1);
+  const omitsAction = isEvident || hasEarlierCause(question) || isOutdated;
   const cause =
     repairText(question, shown) ||
     remedyText(question, shown) ||
