@@ -157,15 +157,16 @@ for (const [name, run] of Object.entries(PROJECTOR_RUNS)) {
   }
 }
 
-test('at the end of a spread, only the count gives the total, until the next action', async ({ page }) => {
+test('at the end of a spread, the story does not repeat the count until the next action', async ({ page }) => {
   await page.setViewportSize({ width: 1024, height: 768 });
   await openAtResult(page, PROJECTOR_RUNS['a spread among 1,000 nodes']);
   const shownText = () =>
-    page.locator('.stage-events').evaluate((column) => {
-      const copy = column.cloneNode(true);
+    page.locator('.stage-events .story').evaluate((story) => {
+      const copy = story.cloneNode(true);
       for (const unseen of copy.querySelectorAll('.unseen')) unseen.remove();
       return copy.textContent;
     });
+  await expect(page.locator('.round-bars b').last()).toHaveText('1,000');
   await expect.poll(shownText).not.toMatch(/1,000|rounds/);
   await expect(page.getByRole('button', { name: /^Injected pizza at 1 ?: all 1,000 in \d+ rounds$/ })).toBeVisible();
   await press(page, 'Inject');
