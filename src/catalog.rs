@@ -6,7 +6,7 @@ use crate::knob::{Kind, Knob};
 use crate::lab::metrics::{LIMITS_REACHED, METRICS, Metric};
 use crate::protocol::{Info, TopologyUse};
 use crate::registry::{Entry, Registry};
-use crate::report::Category;
+use crate::report::{Category, RollingRestart};
 use crate::settings::{MAX_NODES, MAX_NODES_ON_PAGE};
 use crate::sim::command;
 use crate::topology::SHAPES;
@@ -108,15 +108,18 @@ pub struct ProtocolDetails {
     /// The item names, such as `pizza`, that can replace the `ITEM` placeholder in the protocol's commands. Empty if no
     /// command has that placeholder.
     pub items: &'static [&'static str],
+    /// The rolling restart that the page offers, if any.
+    #[serde(rename = "rollingRestart")]
+    pub rolling_restart: Option<RollingRestart>,
 }
 
 impl From<&Entry> for ProtocolDetails {
     fn from(entry: &Entry) -> Self {
         let commands = entry.info.deeds.iter().map(|deed| deed.name).collect();
-        let Entry { default_nodes, main_settings, category, topology, can_add_nodes, .. } = *entry;
+        let Entry { default_nodes, main_settings, category, topology, can_add_nodes, rolling_restart, .. } = *entry;
         let has_items = entry.info.deeds.iter().any(|deed| deed.usage.contains("ITEM"));
         let items: &[&str] = if has_items { &ITEMS } else { &[] };
-        Self { default_nodes, commands, main_settings, category, topology, can_add_nodes, items }
+        Self { default_nodes, commands, main_settings, category, topology, can_add_nodes, items, rolling_restart }
     }
 }
 

@@ -22,7 +22,7 @@ use crate::lab::{self, Outcome, Plan, TrialReport};
 use crate::protocol::{Info, Protocol, TopologyUse};
 use crate::protocols::rumor::{Rumor, RumorOf};
 use crate::protocols::*;
-use crate::report::Category;
+use crate::report::{Category, RollingRestart};
 use crate::settings::{Settings, Setup};
 use crate::sim::command::{Timed, growth};
 use crate::sim::{self, Simulation, clock, machine, network};
@@ -110,6 +110,8 @@ pub struct Entry {
     pub topology: TopologyUse,
     /// See [`Protocol::CAN_ADD_NODES`].
     pub can_add_nodes: bool,
+    /// See [`Protocol::ROLLING_RESTART`].
+    pub rolling_restart: Option<RollingRestart>,
     check: fn(&Setup) -> Result<(), Problems>,
     begin: fn(&Setup) -> Result<Box<dyn Engine>, Problems>,
     trials: Trials,
@@ -135,6 +137,7 @@ impl Entry {
             category: Category::Other,
             topology: P::TOPOLOGY,
             can_add_nodes: P::CAN_ADD_NODES,
+            rolling_restart: P::ROLLING_RESTART,
             check,
             begin: begin_recorded::<P>,
             trials: run_trials::<P>,
@@ -152,6 +155,7 @@ impl Entry {
             main_settings: P::MAIN_SETTINGS,
             topology: P::TOPOLOGY,
             can_add_nodes: P::CAN_ADD_NODES,
+            rolling_restart: P::ROLLING_RESTART,
             ..Self::of::<Family>()
         }
     }

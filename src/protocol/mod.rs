@@ -44,6 +44,7 @@ use crate::belief::{Census, Countdown, Opinion};
 use crate::fingerprint::Fingerprint;
 use crate::knob::Problem;
 pub use crate::names::{NodeId, Update};
+use crate::report::RollingRestart;
 use crate::settings::Settings;
 use crate::time::{Duration, Instant};
 pub use connection::Connection;
@@ -361,6 +362,9 @@ pub trait Protocol: Clone + Sized + 'static {
 
     /// The names of the settings that the “What if…” dialog offers to change. They can include `nodes` and `topology`.
     const MAIN_SETTINGS: &'static [&'static str] = &["nodes", "loss"];
+
+    /// The rolling restart that the page offers, with its preset for a gossip storm.
+    const ROLLING_RESTART: Option<RollingRestart> = None;
 
     /// Returns how long a measurement runs after the last command, unless the user chooses an end.
     ///
