@@ -1,5 +1,7 @@
 //! Identifiers of nodes and updates.
 
+pub(crate) mod reply_links;
+
 use serde::{Deserialize, Serialize};
 use std::fmt;
 
@@ -85,3 +87,9 @@ impl Update {
         self.subject == other.subject && self.version >= other.version
     }
 }
+
+/// Identifies a command that gets its reply later. See [`Context::defer_reply`](crate::protocol::Context::defer_reply).
+///
+/// It serves only reports, so a protocol must not hash it or base a decision on it.
+#[derive(Clone, Copy, Debug, Default)]
+pub struct CommandId(pub(crate) Option<usize>);

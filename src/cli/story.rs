@@ -87,6 +87,14 @@ fn sentence(line: &StoryLine) -> String {
         }
     };
     let mut text = describe(action, matches!(line.result, Some(StoryResult::Refused { .. })));
+    if action.missing.count > 0 {
+        let verb = if action.missing.count == 1 { "does" } else { "do" };
+        let missing = format!("{} {verb} not exist", named(&action.missing));
+        if line.result == Some(StoryResult::Refused { cause: RefusalCause::NoNode }) {
+            return format!("{text}: refused, {missing}");
+        }
+        text += &format!(" ({missing})");
+    }
     if let Some(count) = &action.during {
         text += &format!(" while {}", tally(count));
     }
@@ -109,6 +117,20 @@ fn sentence(line: &StoryLine) -> String {
             "{text}: it moved back only {:.3} s, because a clock stops at zero; set the other clocks ahead instead",
             moved / 1e6
         ),
+        &Some(StoryResult::Eviction { since, at, removed, added_back, total, is_running }) => {
+            let (them, stay) = match action.nodes.count {
+                1 => ("it", "it is running and stays a member"),
+                _ => ("them", "they are running and stay members"),
+            };
+            let time = duration(since, at);
+            if added_back > 0 {
+                format!("{text}: {added_back} of {total} nodes had removed {them}, but listed {them} again {time}")
+            } else if removed == 0 && is_running {
+                format!("{text}: {stay}")
+            } else {
+                format!("{text}: {removed} of {total} nodes had removed {them} {time}")
+            }
+        }
         None if line.is_open => format!("{text}: no result yet"),
         None => text,
     }
@@ -164,7 +186,10 @@ fn describe_command(command: &Command, done: &StoryAction, is_refused: bool) -> 
         false => format!("between {nodes} and {peers}"),
     };
     match command {
-        Command::Own { name, .. } => format!("Ordered “{}” for {nodes}", done.label.as_ref().unwrap_or(name)),
+        Command::Own { name, .. } => {
+            let place = if done.peers.count > 0 { format!(" at {peers}") } else { String::new() };
+            format!("Ordered “{}” for {nodes}{place}", done.label.as_ref().unwrap_or(name))
+        }
         Command::Heal => "Healed the network".into(),
         Command::Partition { .. } if done.sides.is_empty() => "Put all nodes on one side of a partition".into(),
         Command::Partition { .. } => format!("Split the cluster into {} groups", done.sides.len()),

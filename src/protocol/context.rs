@@ -2,6 +2,8 @@
 
 use super::{Belief, Connection, Limit, Limits, Mark, NodeId, Protocol, Range, Update};
 use crate::dice::Dice;
+use crate::names::CommandId;
+use crate::names::reply_links::ReplyLinks;
 use crate::time::{Duration, Instant};
 use crate::topology::Topology;
 use std::rc::Rc;
@@ -37,6 +39,8 @@ pub struct Context<'a, P: Protocol> {
     /// The branches that the handler takes, recorded only while the Code view traces this node. They are kept apart
     /// from `effects`, because an effect's index seeds its random draws.
     pub(crate) marks: Option<&'a mut Vec<Mark>>,
+    /// Links replies to their commands. `None` unless the run keeps a story.
+    pub(crate) reply_links: Option<&'a mut ReplyLinks>,
 }
 
 /// Flags for the result of handling a message: useful, redundant, refused, or any combination.
@@ -240,6 +244,28 @@ impl<P: Protocol> Context<'_, P> {
         self.effects.push(Effect::Say(answer.into()));
     }
 
+    /// Returns the ID of the command being handled, for a later [`reply_to`](Self::reply_to). Outside of
+    /// [`Protocol::order`], the ID names no command.
+    pub fn defer_reply(&mut self) -> CommandId {
+        let Some(links) = &mut self.reply_links else { return CommandId::default() };
+        links.is_deferred |= links.current.0.is_some();
+        links.current
+    }
+
+    /// Like [`say`](Self::say), but names the command. A plain reply is taken to answer the latest command.
+    pub fn reply_to(&mut self, command: CommandId, answer: impl Into<Rc<str>>) {
+        let answer = answer.into();
+        if let Some(links) = &mut self.reply_links {
+            links.named.push((answer.clone(), command));
+        }
+        self.say(answer);
+    }
+
+    /// Tells the operator something that is not the result of any command, such as a failed attempt to join.
+    pub fn warn(&mut self, text: impl Into<Rc<str>>) {
+        self.reply_to(CommandId::default(), text);
+    }
+
     /// Counts the message being handled as redundant: it contained an update that this node already had.
     #[inline]
     #[doc(alias = "redundant")]
@@ -292,6 +318,7 @@ impl<P: Protocol> Context<'_, P> {
             disconnects: self.disconnects.as_deref_mut(),
             limits: self.limits.as_deref_mut(),
             marks: self.marks.as_deref_mut(),
+            reply_links: self.reply_links.as_deref_mut(),
         };
         handler(&mut inner);
         self.effect = inner.effect;

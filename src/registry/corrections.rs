@@ -89,6 +89,29 @@ const SINCE_FORMAT_6: &[Correction] = &[
         },
     },
     Correction {
+        text: "The Redis model was corrected: since 7.2, and in Valkey, a FORGET now spreads by gossip.",
+        applies: |setup, commands| {
+            has_full_tcp(setup)
+                && has_verb(commands, "forget")
+                && setting(setup, "version").is_some_and(|version| version != "redis-7.0")
+        },
+    },
+    Correction {
+        text: "The Redis model was corrected: a node no longer pings a peer whose address it has lost.",
+        applies: |setup, commands| {
+            let loses_address =
+                commands.iter().any(wipes) || has_verb(commands, "meet") || has_verb(commands, "forget");
+            setup.protocol == "redis" && has_full_tcp(setup) && loses_address
+        },
+    },
+    Correction {
+        text: "The Consul model was corrected: an agent that has left no longer rejoins from its snapshot.",
+        applies: |setup, commands| {
+            let starts_again = commands.iter().any(restarts) || has_verb(commands, "join");
+            setup.protocol == "consul" && has_full_tcp(setup) && has_verb(commands, "leave") && starts_again
+        },
+    },
+    Correction {
         text: "The Cassandra model was corrected: a decommissioned node no longer rejoins when it is restarted.",
         applies: |setup, commands| {
             setup.protocol == "cassandra"

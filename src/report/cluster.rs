@@ -37,6 +37,8 @@ pub enum Intent {
     Failover,
     /// Replicas exchange what they have missed.
     Repair,
+    /// Another node removes the selected nodes from the cluster.
+    Evict,
 }
 
 /// What a node's reply to a command means.
@@ -59,6 +61,7 @@ impl Intent {
             "commit" => Some(Self::Commit),
             "failover" | "takeover" => Some(Self::Failover),
             "repair" => Some(Self::Repair),
+            "force-leave" | "forget" | "removenode" | "assassinate" | "remove-node" => Some(Self::Evict),
             _ => None,
         }
     }

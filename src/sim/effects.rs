@@ -87,6 +87,7 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
             effects: &mut self.effects,
             disconnects: Some(&mut self.disconnects),
             limits: Some(&mut self.tally.limits),
+            reply_links: self.monitoring.as_mut().map(|monitoring| &mut monitoring.links),
             marks: match &mut self.tracer {
                 Some(tracer) if O::TRACEABLE => tracer.follower_of(node).map(|follower| &mut follower.marks),
                 _ => None,

@@ -4,6 +4,7 @@
 
 use super::command::Command;
 use super::{RareEvent, Simulation};
+use crate::names::CommandId;
 use crate::observe::Observer;
 use crate::observe::event::Event;
 use crate::protocol::{NodeId, Order, Protocol, Request, Update};
@@ -58,6 +59,9 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
     /// Passes the current command to a running node. Holds it instead if the node is paused, or still has held inputs.
     pub(super) fn instruct(&mut self, node: NodeId, instruction: Instruction) {
         let command = self.next_command - 1;
+        if let Some(monitoring) = &mut self.monitoring {
+            monitoring.links.executors.push(node);
+        }
         if self.is_frozen(node) {
             self.observer.command_waits(self.now, node, self.commands[command].text());
         } else if !self.held.contains_key(&node) {
@@ -99,6 +103,9 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
             (Instruction::Own(_), _) => unreachable!("only a protocol's own command gives this instruction"),
         };
         let written = self.tally.order().len();
+        if let Some(monitoring) = &mut self.monitoring {
+            monitoring.links.current = CommandId(Some(command));
+        }
         self.serve(node, command, order);
         if order == Order::Remove {
             self.injected_text.removals.extend(&self.tally.order()[written..]);

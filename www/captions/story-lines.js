@@ -103,7 +103,10 @@ function commandText({ protocol }, { decoded, label }, facts, isRefused) {
   if (decoded?.kind === 'own') {
     // The protocol's entry has the label in the page's language.
     const deed = protocol.deeds.find(({ name }) => name === decoded.name);
-    return say.ownCommand(deed?.label ?? label ?? decoded.name, facts.nodes);
+    const name = deed?.label ?? label ?? decoded.name;
+    if (deed?.needs !== 'down') return say.ownCommand(name, facts.nodes);
+    const command = say.commandFor(name, facts.nodes);
+    return facts.peers.size > 0 ? say.ownCommand(command, facts.peers) : command;
   }
   const kind = decoded?.kind ?? '';
   const describe = isRefused ? undefined : say.commands[kind];
@@ -220,6 +223,26 @@ function requestsResult(clients) {
 }
 
 /**
+ * @param {Extract<StoryLine['result'], { type: 'eviction' }>} eviction
+ * @param {StoryAction} action
+ * @returns {ResultWords}
+ */
+function evictionResult({ since, at, removed, added_back: addedBack, total, is_running: isRunning }, { nodes }) {
+  const { eviction: say, after, within } = words.storyLines;
+  const time = durationText(at - since);
+  if (addedBack > 0) return { result: after(say.addedBack(addedBack, total, nodes.count), time), tone: 'worrying' };
+  if (removed === 0 && isRunning) return { result: say.stays(nodes.count), tone: 'worrying' };
+  const state = say.removed(removed, total, nodes.count);
+  return { result: at > since ? within(state, time) : state, tone: removed === total ? 'good' : 'worrying' };
+}
+
+/**
+ * Says which of an action's nodes do not exist, or returns ''. An older engine does not report them.
+ * @param {StoryAction} action
+ */
+const missingText = ({ missing }) => (missing?.count ? words.storyLines.missing(asList(missing)) : '');
+
+/**
  * @param {StoryLine['result']} result
  * @param {StoryAction} action
  * @returns {ResultWords}
@@ -232,8 +255,12 @@ function resultOf(result, action) {
       return countResult(result, action);
     case 'requests':
       return requestsResult(result.clients);
-    case 'refused':
-      return { result: say.refused(say.refusalCauses[result.cause]), tone: 'worrying' };
+    case 'eviction':
+      return evictionResult(result, action);
+    case 'refused': {
+      const cause = (result.cause === 'no-node' && missingText(action)) || say.refusalCauses[result.cause];
+      return { result: say.refused(cause), tone: 'worrying' };
+    }
     case 'no-false-death': {
       const claim = result.has_false_suspicion ? say.noFalseDeath : say.noFalseAlarm;
       return { result: claim(durationText(result.duration)), tone: 'good' };
@@ -291,7 +318,9 @@ export function lineWords(app, line) {
   const { during } = event;
   // Until the quiet period has ended, the caption may be telling of the false alarm that is about to end it.
   const result = line.result?.type === 'no-false-death' && !line.is_final ? null : line.result;
-  const what = actionText(app, event, result);
+  const done = actionText(app, event, result);
+  const missing = result?.type === 'refused' && result.cause === 'no-node' ? '' : missingText(event);
+  const what = missing ? `${done} (${missing})` : done;
   return {
     what: during ? say.during(what, say.states[during.kind](factsOf(during))) : what,
     ...resultOf(result, event),

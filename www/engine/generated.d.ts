@@ -2191,8 +2191,13 @@ export type StoryAction = {
   question: number | null,
   /** The nodes that the action affected, or else those that it named. */
   nodes: NodeSet,
-  /** For a command about links or a message, the nodes at the other end. */
+  /**
+   * For a command about links or a message, the nodes at the other end. For a command such as `forget 6 at 1`, the
+   * nodes that ran it.
+   */
   peers: NodeSet,
+  /** The nodes that the command names, but that do not exist because they could not be added. */
+  missing: NodeSet,
   /** For a kill or a pause, the role that all affected nodes had just before. */
   role: NodeRole | null,
   /**
@@ -2296,7 +2301,7 @@ export type StoryLine = {
   is_warning: boolean, };
 
 /** The result of an action. */
-export type StoryResult = { "type": "count" } & StoryCount | { "type": "requests", clients: Array<StoreClient>, } | { "type": "reply", at: number, node: NodeId, text: string, is_refusal: boolean, is_redirected: boolean, } | { "type": "refused", cause: RefusalCause, } | { "type": "no-false-death", duration: number, has_false_suspicion: boolean, } | { "type": "clock-stopped", moved: number, };
+export type StoryResult = { "type": "count" } & StoryCount | { "type": "requests", clients: Array<StoreClient>, } | { "type": "reply", at: number, node: NodeId, text: string, is_refusal: boolean, is_redirected: boolean, } | { "type": "refused", cause: RefusalCause, } | { "type": "no-false-death", duration: number, has_false_suspicion: boolean, } | { "type": "clock-stopped", moved: number, } | { "type": "eviction", since: number, at: number, removed: number, added_back: number, total: number, is_running: boolean, };
 
 /** Statistics of the runs in which a metric had a value. */
 export type Summary = {

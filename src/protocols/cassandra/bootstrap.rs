@@ -69,7 +69,7 @@ impl Cassandra {
     fn report_missing(&self, node: &mut Node, ctx: &mut Ctx<'_>, missing: Option<NodeId>) {
         let previous = std::mem::replace(&mut node.storage.missing_source, missing);
         if let Some(source) = missing.filter(|_| missing != previous && self.config.checks_join) {
-            ctx.say(format!(
+            ctx.warn(format!(
                 "Streaming from node {source} has failed. Once it is reachable, an operator must run “nodetool \
                  bootstrap resume”. The simulation does that for you."
             ));

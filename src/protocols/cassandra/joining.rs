@@ -12,6 +12,7 @@ use super::state::{Digest, Key, Status, Values};
 use super::warmup::History;
 use super::{Cassandra, Ctx, Node, Peer, Phase, Timer};
 use crate::kit::phi::Rhythm;
+use crate::names::CommandId;
 use crate::protocol::{Belief, NodeId, Start};
 use crate::time::Duration;
 
@@ -58,6 +59,7 @@ pub struct Removal {
     pub subject: NodeId,
     digest: Digest,
     assassinates: bool,
+    command: CommandId,
 }
 
 impl Cassandra {
@@ -302,7 +304,7 @@ impl Cassandra {
             return Some(format!("Node {subject} is alive. Use decommission to remove it from the ring."));
         }
         node.removals.retain(|removal| removal.subject != subject);
-        node.removals.push(Removal { subject, digest, assassinates });
+        node.removals.push(Removal { subject, digest, assassinates, command: ctx.defer_reply() });
         if assassinates {
             self.block_stage(node, ctx);
         }
@@ -314,12 +316,13 @@ impl Cassandra {
     /// its generation changed during the ring delay.
     pub fn remove(&self, node: &mut Node, ctx: &mut Ctx<'_>, subject: NodeId) {
         let Some(place) = node.removals.iter().position(|removal| removal.subject == subject) else { return };
-        let Removal { digest, assassinates, .. } = node.removals[place];
+        let Removal { digest, assassinates, command, .. } = node.removals[place];
         let held = node.digests[subject.index()];
         let was_removing = node.values_of(ctx, subject).status == Status::Removing;
         if !was_removing && held.generation != digest.generation {
             node.removals.swap_remove(place);
-            return ctx.say(format!("Node {subject} is still alive: its generation changed during the removal."));
+            let error = format!("Node {subject} is still alive: its generation changed during the removal.");
+            return ctx.reply_to(command, error);
         }
         let status = match (assassinates, was_removing) {
             (true, _) => Status::Left,

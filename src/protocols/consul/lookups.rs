@@ -108,6 +108,7 @@ impl Consul {
             zone => zone as usize - 1,
         };
         let asked = Asked { service, centre, asker: ctx.me, via: NodeId::NOBODY, raft: None };
+        node.lookups.push(((service, centre), ctx.defer_reply()));
         if node.server.is_some() {
             return self.answer(node, ctx, asked);
         }
@@ -171,7 +172,11 @@ impl Consul {
             self.learn(node, ctx, *told, from, Means::Rumor);
         }
         found.at = ctx.steady;
-        ctx.say(found.in_words());
+        // Of equal lookups, take the latest, because an earlier one may have been lost.
+        let key = (found.asked.service, found.asked.centre);
+        let index = node.lookups.iter().rposition(|(asked, _)| *asked == key);
+        let (_, command) = index.map(|index| node.lookups.remove(index)).unwrap_or_default();
+        ctx.reply_to(command, found.in_words());
         node.found = Some(found);
     }
 }

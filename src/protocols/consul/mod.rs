@@ -25,7 +25,7 @@
 //!
 //! Without a quorum, nothing can be registered, but lookups still work. An agent that restarts with its disk knows all
 //! addresses in its pools from Serf's snapshots, which Consul always keeps (`agent/consul/server_serf.go:
-//! SnapshotPath`).
+//! SnapshotPath`), unless it has left.
 //!
 //! Node n runs service (n - 1) mod `services` + 1, and `inject` at a node re-registers its service. RPC sizes are
 //! estimates for MessagePack with 12-character names.
@@ -50,6 +50,7 @@ use crate::belief::{Census, Countdown, Opinion};
 use crate::fingerprint::Fingerprint;
 use crate::kit::table::{Keys, Table, Told};
 use crate::knob::Problem;
+use crate::names::CommandId;
 use crate::protocol::{
     Alarm, Answer, Belief, Connection, Context, Group, Info, Knowledge, Known, Means, MessageKind, NodeId, Note, Order,
     Protocol, Reporter, Shape, Start, TopologyUse, Update, Urgency, View, Wire,
@@ -75,6 +76,8 @@ pub struct Consul {
     cleanup_dead_servers: bool,
     /// The maximum number of times a registration is forwarded. Only scenario formats 1 to 5 have a limit.
     max_hops: u32,
+    /// Whether an agent that has left keeps its snapshots, as in scenario formats 1 to 5.
+    rejoins_after_leave: bool,
 }
 
 /// The state of one agent.
@@ -87,6 +90,8 @@ pub struct Node {
     server: Option<Box<Server>>,
     /// The number of pools that the agent has finished leaving.
     left: u32,
+    /// Whether Serf's snapshots were empty when the agent last stopped.
+    is_snapshot_empty: bool,
     /// The number of times the agent has re-registered its service. Survives a restart.
     version: u32,
     /// Whether the catalog is known to have the current `version`.
@@ -96,6 +101,8 @@ pub struct Node {
     /// The result of the latest lookup started at this agent.
     found: Option<Box<Found>>,
     calls: Calls,
+    /// The `ask` commands that await a result, oldest first, each with its service and datacenter.
+    lookups: Vec<((u32, usize), CommandId)>,
 }
 
 /// Storage shared by all agents, holding the member lists of each pool.
@@ -192,6 +199,7 @@ impl Protocol for Consul {
             raft_timeout: Duration::from_secs(settings.whole("raft-multiplier")),
             cleanup_dead_servers: settings.on("cleanup-dead-servers"),
             max_hops: if settings.has_full_tcp() { u32::MAX } else { 3 },
+            rejoins_after_leave: !settings.has_full_tcp(),
             centres,
         })
     }
@@ -209,11 +217,13 @@ impl Protocol for Consul {
             wan: self.centres.wan_local(me).map(|local| Box::new(self.wan.node(local))),
             server: is_server.then(|| Box::new(Server::new(self.centres.present(centre)))),
             left: 0,
+            is_snapshot_empty: false,
             version: 0,
             registered: true,
             heard: Table::default(),
             found: None,
             calls: Calls::default(),
+            lookups: Vec::new(),
         }
     }
 
@@ -221,13 +231,14 @@ impl Protocol for Consul {
         if ctx.commons.lans.is_empty() {
             self.init_pools(ctx.commons);
         }
+        let has_snapshot = self.rejoins_after_leave || !node.is_snapshot_empty;
         for pool in [Pool::Lan, Pool::Wan] {
             let how = match how {
                 Start::Joining(seed) => self.local(pool, ctx.me, seed).map_or(Start::Recovered, Start::Joining),
                 how => how,
             };
             self.with_pool(node, ctx, pool, |serf, member, ctx| {
-                if how == Start::Recovered {
+                if how == Start::Recovered && has_snapshot {
                     member.read_snapshot();
                 }
                 serf.start(member, ctx, how);
@@ -240,6 +251,7 @@ impl Protocol for Consul {
 
     fn crashed(&self, me: NodeId, node: &mut Node, commons: &mut Commons) {
         let centre = self.centres.of(me);
+        node.is_snapshot_empty = node.lan.is_snapshot_empty(node.is_snapshot_empty);
         self.lans[centre].crashed(self.centres.local(me), &mut node.lan, &mut commons.lans[centre]);
         if let (Some(local), Some(wan)) = (self.centres.wan_local(me), &mut node.wan) {
             self.wan.crashed(local, wan, &mut commons.wan);
@@ -247,6 +259,7 @@ impl Protocol for Consul {
         node.left = 0;
         node.found = None;
         node.calls = Calls::default();
+        node.lookups.clear();
         if let Some(server) = &mut node.server {
             server.raft.step_down();
             server.raft.ballots.clear();

@@ -22,8 +22,8 @@ pub const FORGET: Deed = Deed {
     name: "forget",
     label: "Forget",
     usage: "forget NODES [at NODE]",
-    help: "CLUSTER FORGET: removes these nodes from the node table. Run it on every other node within a minute, or \
-           gossip adds them back.",
+    help: "CLUSTER FORGET: removes these nodes from the node table. Since Redis 7.2, gossip spreads it. In 7.0, run \
+           it on every other node within a minute, or gossip adds them back.",
     needs: Needs::Down,
 };
 

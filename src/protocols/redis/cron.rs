@@ -52,12 +52,21 @@ impl Redis {
     /// Samples five random nodes and pings the one with the oldest pong. Called once a second.
     fn ping_one_of_five(&self, node: &mut Node, ctx: &mut Ctx<'_>, now: Millis) {
         let draws: [NodeId; 5] = std::array::from_fn(|_| self.random_known_node(node, ctx));
-        let fits =
-            |other: &NodeId| *other != ctx.me && !node.peers.awaited().contains(*other) && node.links.can_ping(*other);
+        let fits = |other: &NodeId| {
+            *other != ctx.me
+                && !node.peers.awaited().contains(*other)
+                && node.links.can_ping(*other)
+                && self.has_address(node, *other)
+        };
         let oldest = draws.into_iter().filter(fits).min_by_key(|other| node.peers.pong(*other));
         if let Some(other) = oldest {
             self.ping(node, ctx, other, now);
         }
+    }
+
+    /// Returns `false` for a peer with the flag NOADDR, which the cron skips. Scenario formats 1 to 5 ignore the flag.
+    pub(super) fn has_address(&self, node: &Node, peer: NodeId) -> bool {
+        self.config.is_legacy || node.links.state(peer) != State::Lost
     }
 
     /// Returns a random node among those that this node knows, including itself.
@@ -84,6 +93,9 @@ impl Redis {
         let broken = node.peers.silent(node.links.older(awaited, whole), half);
         let late = node.peers.silent(awaited - flags(ctx).suspected - flags(ctx).failed, whole);
         for other in (stale | broken | late).iter() {
+            if !self.has_address(node, other) {
+                continue;
+            }
             if stale.contains(other) && node.links.can_ping(other) {
                 self.ping(node, ctx, other, now);
             }

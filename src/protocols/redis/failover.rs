@@ -329,7 +329,7 @@ impl Redis {
         match node.manual_failover {
             Some(manual_failover) if now > manual_failover.until => {
                 node.manual_failover = None;
-                ctx.say(FAILOVER_TIMED_OUT);
+                ctx.warn(FAILOVER_TIMED_OUT);
             }
             Some(manual_failover) if table_entry(ctx, ctx.me).is_master() => {
                 self.ping(node, ctx, manual_failover.with, now)

@@ -114,6 +114,9 @@ impl Redis {
             self.take_role(node, ctx, from, header);
             self.take_claim(node, ctx, from, header);
             self.take_gossip(node, ctx, from, gossip);
+            if let Some(bans) = &gossip.bans {
+                self.take_bans(node, ctx, from, bans);
+            }
         }
     }
 
@@ -169,7 +172,7 @@ impl Redis {
         let suspects = gossip.suspects.iter().map(|name| (*name, Belief::Suspect));
         let unknown_nodes: Vec<_> = rumors.chain(suspects).filter(|(name, _)| is_unknown(name)).collect();
         for &(name, belief) in &unknown_nodes {
-            if name.node() == ctx.me || node.is_banned(name.node(), self.clock(ctx)) {
+            if name.node() == ctx.me || self.is_id_banned(node, name, self.clock(ctx)) {
                 continue;
             }
             if belief == Belief::Alive || self.config.is_legacy {
@@ -200,7 +203,7 @@ impl Redis {
             true => Rc::new(node.suspects[..node.counted].to_vec()),
             false => node.suspects.clone(),
         };
-        Gossip { rumors, suspects, knows_reborn, is_to_unknown_node: false }
+        Gossip { rumors, suspects, knows_reborn, is_to_unknown_node: false, bans: self.bans_to_gossip(node, ctx) }
     }
 
     /// Samples `ping-gossip` percent of the known nodes, without repeats. As in Redis, the number of attempts is

@@ -1,7 +1,7 @@
 //! Membership: node startup, handshakes, `CLUSTER MEET` and `CLUSTER FORGET`.
 
 use super::links::State;
-use super::message::{Message, Name};
+use super::message::{Ban, Message, Name};
 use super::peers::{NEVER_DUE, Peers};
 use super::slots::Change;
 use super::{Ctx, Millis, Node, Redis, START_TIME, Standing, set_table_entry, table_entry};
@@ -23,8 +23,15 @@ pub struct Handshake {
 /// A blacklist entry: a node removed by `CLUSTER FORGET`, and when its ban ends.
 #[derive(Clone, Copy, Debug)]
 pub struct Banned {
-    node: NodeId,
+    name: Name,
     until: Millis,
+}
+
+impl Banned {
+    /// Returns how long the ban still lasts, or `None` if it has ended. Redis counts it in whole seconds.
+    fn seconds_left(&self, now: Millis) -> Option<u32> {
+        (self.until / 1_000).checked_sub(now / 1_000)
+    }
 }
 
 impl Redis {
@@ -117,7 +124,7 @@ impl Redis {
             return self.end_handshakes(node, now);
         }
         for other in self.take_overdue_handshakes(node, now) {
-            ctx.say(format!("Handshake with node {other} timed out."));
+            ctx.warn(format!("Handshake with node {other} timed out."));
             if !node.knows(ctx, other) {
                 node.links.forget(other);
             }
@@ -156,7 +163,9 @@ impl Redis {
     /// Removes `other` from the node table and bans it for a minute (`CLUSTER FORGET`). Returns Redis's error, if any.
     pub fn forget(&self, node: &mut Node, ctx: &mut Ctx<'_>, other: NodeId) -> Option<&'static str> {
         if !node.knows(ctx, other) {
-            return Some("ERR Unknown node");
+            // Gossip may have been faster than the operator.
+            let is_forgotten = self.config.gossips_bans() && node.is_banned(other, self.clock(ctx));
+            return (!is_forgotten).then_some("ERR Unknown node");
         }
         if other == ctx.me {
             return Some("ERR I tried hard but I can't forget myself...");
@@ -164,21 +173,55 @@ impl Redis {
         if node.master == other {
             return Some("ERR Can't forget my master!");
         }
-        let until = self.clock(ctx) + BAN;
-        node.banned.retain(|banned| banned.node != other);
-        node.banned.push(Banned { node: other, until });
+        self.ban(node, ctx, other, BAN, NodeId::NOBODY);
+        None
+    }
+
+    /// Returns the bans that a ping or pong carries (`writePingExt`).
+    pub(super) fn bans_to_gossip(&self, node: &Node, ctx: &Ctx<'_>) -> Option<Rc<Vec<Ban>>> {
+        if node.banned.is_empty() || !self.config.gossips_bans() {
+            return None;
+        }
+        let now = self.clock(ctx);
+        let current = |banned: &Banned| Some(Ban { name: banned.name, seconds_left: banned.seconds_left(now)? });
+        Some(Rc::new(node.banned.iter().filter_map(current).collect()))
+    }
+
+    /// Forgets the nodes that `from` has forgotten, except for this node and its master
+    /// (`clusterProcessPingExtensions`).
+    pub(super) fn take_bans(&self, node: &mut Node, ctx: &mut Ctx<'_>, from: NodeId, bans: &[Ban]) {
+        for ban in bans {
+            let other = ban.name.node();
+            let is_known = node.knows(ctx, other) && table_entry(ctx, other).birth == ban.name.birth;
+            if is_known && other != ctx.me && other != node.master {
+                self.ban(node, ctx, other, ban.seconds_left * 1_000, from);
+            }
+        }
+    }
+
+    /// Returns whether gossip must not add the node with this ID.
+    pub(super) fn is_id_banned(&self, node: &Node, name: Name, now: Millis) -> bool {
+        // A ban that reaches every node must not keep out a new node on the same machine.
+        let is_other_id = || self.config.gossips_bans() && node.banned.iter().all(|banned| banned.name != name);
+        node.is_banned(name.node(), now) && !is_other_id()
+    }
+
+    /// Deletes a known node, and puts it on the blacklist. `source` is the peer that gossiped the ban, if any.
+    fn ban(&self, node: &mut Node, ctx: &mut Ctx<'_>, other: NodeId, duration: Millis, source: NodeId) {
+        let name = Name::new(other, table_entry(ctx, other).birth);
+        node.banned.retain(|banned| banned.name.node() != other);
+        node.banned.push(Banned { name, until: self.clock(ctx).saturating_add(duration) });
         node.known -= 1;
         node.acquit(other);
         node.reports.forget(other);
         node.meet_retries.forget(other);
         node.links.forget(other);
         node.peers.reset(other, NEVER_DUE);
-        set_table_entry(ctx, other, Standing::default(), NodeId::NOBODY);
+        set_table_entry(ctx, other, Standing::default(), source);
         if node.slots.serves(other) {
             self.reassign(node, ctx, Change::HandOver(other, NodeId::NOBODY));
         }
         self.judge_state(node, ctx);
-        None
     }
 
     /// Handles the message types that are accepted only from known nodes.
@@ -216,7 +259,6 @@ impl Node {
 
     /// Returns whether `node` is still banned after a `CLUSTER FORGET`.
     pub fn is_banned(&self, node: NodeId, now: Millis) -> bool {
-        // Redis counts the ban in whole seconds.
-        self.banned.iter().any(|banned| banned.node == node && banned.until / 1_000 >= now / 1_000)
+        self.banned.iter().any(|banned| banned.name.node() == node && banned.seconds_left(now).is_some())
     }
 }

@@ -85,6 +85,11 @@ impl Config {
         self.version >= if self.is_legacy { Version::Valkey90 } else { Version::Valkey81 }
     }
 
+    /// Returns whether pings and pongs carry the sender's blacklist (Redis pull request 10869).
+    pub(super) fn gossips_bans(&self) -> bool {
+        self.version >= Version::Redis72 && !self.is_legacy
+    }
+
     /// Returns whether a node sends another MEET to a peer that does not know it.
     pub(super) fn repeats_meet(&self) -> bool {
         self.version >= Version::Valkey81 && !self.is_legacy

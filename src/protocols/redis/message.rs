@@ -74,6 +74,15 @@ pub struct Gossip {
     /// Whether this is a PONG from a node that opens no link to the receiver. Not on the wire: a real node sees the
     /// missing connection.
     pub(super) is_to_unknown_node: bool,
+    /// The nodes that the sender has forgotten, if any.
+    pub(super) bans: Option<Rc<Vec<Ban>>>,
+}
+
+/// The ping extension that spreads a `CLUSTER FORGET` (`clusterMsgPingExtForgottenNode`).
+#[derive(Clone, Copy, Debug)]
+pub(super) struct Ban {
+    pub name: Name,
+    pub seconds_left: u32,
 }
 
 /// A gossip entry: the sender's view of one other node.
@@ -149,6 +158,8 @@ const RUMOR: u32 = 104;
 /// The size in bytes of the shard ID extension, which pings carry since Redis 7.2.
 pub const SHARD: u32 = 48;
 const ID: u32 = 40;
+/// The bytes in a [`Ban`]: the extension's header, an ID and a time to live.
+const BAN: u32 = 8 + ID + 8;
 const BITMAP: u32 = 2_048;
 /// The bytes in a PUBLISH body: two length fields, the channel `lunch`, and a five-letter message.
 const PUBLICATION: u32 = 8 + 5 + 5;
@@ -177,13 +188,14 @@ impl Message {
     /// Returns the message's kind and size on the wire.
     pub fn wire(&self) -> Wire {
         let (kind, payload) = match self {
-            Self::Greeting(greeting, _, Gossip { rumors, suspects, .. }) => {
+            Self::Greeting(greeting, _, Gossip { rumors, suspects, bans, .. }) => {
                 let kind = match greeting {
                     Greeting::Ping => 0,
                     Greeting::Pong | Greeting::Announcement => 1,
                     Greeting::Meet => 2,
                 };
-                (kind, HEADER + RUMOR * (rumors.len() + suspects.len()) as u32)
+                let bans = bans.as_ref().map_or(0, |bans| bans.len() as u32);
+                (kind, HEADER + RUMOR * (rumors.len() + suspects.len()) as u32 + BAN * bans)
             }
             Self::Fail(_, failed) => (3, (HEADER + ID) * failed.len() as u32),
             Self::AskVote(..) => (4, HEADER),

@@ -326,7 +326,7 @@ impl Protocol for Redis {
     fn refused(&self, node: &mut Node, ctx: &mut Ctx<'_>, to: NodeId) {
         // The simulator reports a closed connection to every node, but only those that had a link reconnect.
         let had_link = node.knows(ctx, to) || node.has_handshake(to);
-        if had_link || !self.keeps_connections() {
+        if (had_link || !self.keeps_connections()) && self.has_address(node, to) {
             node.links.refuse(to);
         }
     }

@@ -53,11 +53,11 @@ impl Riak {
             // If an unreachable member blocks the commit, report that member from here. The claimant's own error would
             // also list the live nodes whose gossip passes through it.
             match node.ring.waits_for().into_iter().find(|member| !is_up(ctx, *member)) {
-                Some(member) => ctx.say(format!("Cannot commit until node {member} is reachable or marked as down.")),
+                Some(member) => ctx.warn(format!("Cannot commit until node {member} is reachable or marked as down.")),
                 None => self.forward(node, ctx, Errand::Commit),
             }
         } else if node.ring.all().len() == 1 {
-            ctx.say(format!("Cannot join until node {contact} answers."));
+            ctx.warn(format!("Cannot join until node {contact} answers."));
             self.join(node, ctx, contact);
         }
     }

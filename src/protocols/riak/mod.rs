@@ -54,6 +54,7 @@ use crate::kit::table::Table;
 use crate::kit::version_vector::VersionVector;
 use crate::kit::views::Views;
 use crate::knob::Problem;
+use crate::names::CommandId;
 use crate::protocol::{
     Alarm, Belief, Connection, Context, Group, Info, Knowledge, Known, NodeId, Order, Protocol, Range, Reporter, Ring,
     Start, TopologyUse, Update, View, Wire,
@@ -106,6 +107,8 @@ pub struct Node {
     plan: Vec<(NodeId, Change)>,
     /// Present on an added node until its join is committed.
     admission: Option<growth::Admission>,
+    /// The admin commands that await a reply, oldest first, each with the claimant that it went to.
+    forwarded: Vec<(NodeId, CommandId)>,
     connections: Vec<PeerConnection>,
     next_tick: Instant,
     /// The number of service announcements sent. It identifies the current announcement timer.
@@ -205,6 +208,7 @@ impl Protocol for Riak {
             tokens: self.config.gossip_limit,
             plan: Vec::new(),
             admission: None,
+            forwarded: Vec::new(),
             connections: Vec::new(),
             next_tick: Instant::ZERO,
             reports: 0,
@@ -315,7 +319,7 @@ impl Protocol for Riak {
                 let answer = self.decide(node, ctx, *errand);
                 node.tell(ctx, from, Message::Answer(answer));
             }
-            Message::Answer(answer) => ctx.say(answer.clone()),
+            Message::Answer(answer) => self.relay_answer(node, ctx, from, answer),
             Message::Tick => {}
             Message::Closed => self.lose(node, ctx, from),
             Message::Up => self.welcome(node, ctx, from),

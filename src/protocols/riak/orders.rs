@@ -79,14 +79,23 @@ impl Riak {
     /// Runs an admin command on the claimant, forwarding it if that is another node.
     pub(super) fn forward(&self, node: &mut Node, ctx: &mut Ctx<'_>, errand: Errand) {
         let claimant = node.ring.claimant;
+        let command = ctx.defer_reply();
         if claimant == ctx.me {
             let answer = self.decide(node, ctx, errand);
-            ctx.say(answer);
+            ctx.reply_to(command, answer);
         } else if is_up(ctx, claimant) {
+            node.forwarded.push((claimant, command));
             node.tell(ctx, claimant, Message::Errand(errand));
         } else {
-            ctx.say(format!("The claimant, node {claimant}, is down."));
+            ctx.reply_to(command, format!("The claimant, node {claimant}, is down."));
         }
+    }
+
+    /// Passes a claimant's reply on to the operator. Replies arrive in the order of their commands.
+    pub(super) fn relay_answer(&self, node: &mut Node, ctx: &mut Ctx<'_>, from: NodeId, answer: &Rc<str>) {
+        let oldest = node.forwarded.extract_if(.., |(claimant, _)| *claimant == from).next();
+        let (_, command) = oldest.unwrap_or_default();
+        ctx.reply_to(command, answer.clone());
     }
 
     /// On the claimant, stages a change or commits the plan. Returns the reply for the operator.

@@ -102,6 +102,7 @@ impl Riak {
     /// Closes the connection to `other`, and marks that peer as unreachable.
     pub(super) fn lose(&self, node: &mut Node, ctx: &mut Ctx<'_>, other: NodeId) {
         node.connections[other.index()] = PeerConnection::default();
+        node.forwarded.retain(|(claimant, _)| *claimant != other);
         ctx.disconnect(other, DISTRIBUTION);
         // Close the reverse direction too, which is a separate connection under the setting `tcp resend`.
         ctx.disconnect(other, DISTRIBUTION.reply());

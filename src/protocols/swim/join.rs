@@ -149,7 +149,7 @@ impl Swim {
             None if pass.answers > 0 || is_snapshot || pass.order.is_none() => {}
             None => {
                 if let Addresses::Named(seed) = pass.addresses {
-                    ctx.say(format!("Join through node {seed} failed, will retry."));
+                    ctx.warn(format!("Join through node {seed} failed, will retry."));
                 }
                 node.suspend(ctx, Pass { order: None, asked: NodeId::NOBODY, ..pass }, RETRY_INTERVAL);
             }

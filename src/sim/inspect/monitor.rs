@@ -3,6 +3,7 @@
 //! Unlike an [`Observer`], a monitor can read node state. It is cloned with the run, so each checkpoint and branch has
 //! its own.
 
+use crate::names::reply_links::ReplyLinks;
 use crate::observe::Observer;
 use crate::protocol::{NodeId, Note, Protocol};
 use crate::sim::Simulation;
@@ -32,6 +33,7 @@ pub(crate) struct Activity<'a> {
     pub is_local: bool,
     pub notes: &'a [(NodeId, Note)],
     pub replies: &'a [(NodeId, Rc<str>)],
+    pub links: &'a ReplyLinks,
     /// Returns the event that triggered the activity. A timer is identified by its label.
     pub input: &'a dyn Fn() -> Input<Cow<'a, str>>,
 }
@@ -80,6 +82,7 @@ pub(in crate::sim) struct Monitoring<S> {
     monitor: Box<dyn Monitor<S>>,
     pub notes: Vec<(NodeId, Note)>,
     pub replies: Vec<(NodeId, Rc<str>)>,
+    pub links: ReplyLinks,
     pub has_node_stopped: bool,
     wants_every_handler: bool,
     /// Every reply so far, if `log_replies` was called. Clones of the run do not inherit the log.
@@ -93,6 +96,7 @@ impl<S: 'static> Monitoring<S> {
             monitor,
             notes: Vec::new(),
             replies: Vec::new(),
+            links: ReplyLinks::default(),
             has_node_stopped: false,
             wants_every_handler,
             #[cfg(feature = "cli")]
@@ -164,6 +168,7 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
                 log.push(LoggedReply { at: self.now, node: *node, text: text.clone(), commands_before: self.acted() });
             }
         }
+        let links = &std::mem::take(&mut monitoring.links);
         let Monitoring { monitor, notes, replies, has_node_stopped, wants_every_handler, .. } = &mut *monitoring;
         let run = &*self;
         let input = || match input {
@@ -174,7 +179,7 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
             Input::Command(command) => Input::Command(command),
         };
         let is_local = !std::mem::take(has_node_stopped) && node != NodeId::NOBODY;
-        *wants_every_handler = monitor.observe(run, &Activity { node, is_local, notes, replies, input: &input });
+        *wants_every_handler = monitor.observe(run, &Activity { node, is_local, notes, replies, links, input: &input });
         notes.clear();
         replies.clear();
         self.monitoring = Some(monitoring);

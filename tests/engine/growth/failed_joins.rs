@@ -3,6 +3,7 @@
 use super::{at, has_logged, run};
 use gossip_workshop::engine::Engine;
 use gossip_workshop::engine::reports::questions::{ActionQuestion, QuestionKind, QuestionState, Waiting};
+use gossip_workshop::protocol::Belief;
 
 const CUT_OFF: &str = "nodes 6; at 5s add-node via 1; at 5s cut 7 | 1; at 40s heal";
 
@@ -78,4 +79,20 @@ fn after_a_heal_consul_waits_for_the_next_attempt_to_join() {
 
     run.advance(at(60), u64::MAX);
     assert_eq!(questions(&*run)[0].state, QuestionState::Answered);
+}
+
+/// Serf's `snapshot.go` empties the snapshot on a leave, so the agent has only its configured contact, which is down.
+#[test]
+fn a_consul_agent_that_left_does_not_rejoin_from_its_snapshot() {
+    for (history, rejoins) in [
+        ("at 5s leave 6", false),
+        ("at 5s leave 6; at 32s restart 6; at 35s kill 6", false),
+        ("at 5s leave 6; at 15s restart 6; at 39s kill 6", true),
+        ("at 5s kill 6", true),
+        ("set tcp resend; at 5s leave 6", true),
+    ] {
+        let run =
+            run(&format!("protocol consul; nodes 6; set contacts 1; {history}; at 30s kill 1; at 90s restart 6"), 95);
+        assert_eq!(run.beliefs(&[6], &[2]) == [Belief::Alive as u8], rejoins, "{history}");
+    }
 }

@@ -72,13 +72,62 @@ fn valkey_repeats_its_meet_after_the_contact_restarts() {
 }
 
 /// A real Valkey 9.1.0 with this timeout sent its first MEET 5.1 s after it was forgotten. The model first needs a
-/// PONG, which can take a ping interval more.
+/// PONG, which can take a ping interval more. Until the ban ends, gossip removes the node again (Valkey issue 2788).
 #[test]
 fn a_forgotten_valkey_node_that_still_runs_meets_the_cluster_again() {
     for version in VALKEY {
         let mut run = run(&format!("set version {version}; set node-timeout 5s; {FORGET_6}"), 6);
         assert!(believes(&*run, &[1, 2, 3, 4, 5], 6, Belief::Unknown), "{version}");
         run.advance(at(9), u64::MAX);
+        assert!(has_logged(&*run, "Node 1 marks node 6 alive"), "{version}");
+        let mut seconds_as_member = 0;
+        for second in 10..60 {
+            run.advance(at(second), u64::MAX);
+            seconds_as_member += u32::from(believes(&*run, &[1, 2, 3, 4, 5], 6, Belief::Alive));
+        }
+        assert_eq!(seconds_as_member, 0, "{version}");
+        run.advance(at(70), u64::MAX);
         assert!(believes(&*run, &[1, 2, 3, 4, 5], 6, Belief::Alive), "{version}");
+    }
+}
+
+#[test]
+fn one_forget_reaches_every_node_since_redis_7_2() {
+    for (settings, spreads) in
+        [("redis-7.0", false), ("redis-7.2", true), ("valkey-9.1", true), ("redis-7.2; set tcp resend", false)]
+    {
+        let mut run =
+            run(&format!("protocol redis; nodes 6; set version {settings}; at 1s kill 6; at 30s forget 6 at 1"), 35);
+        assert_eq!(believes(&*run, &[2, 3, 4, 5], 6, Belief::Unknown), spreads, "{settings}");
+        run.advance(at(200), u64::MAX);
+        assert_eq!(believes(&*run, &[1], 6, Belief::Unknown), spreads, "{settings}");
+    }
+}
+
+#[test]
+fn a_gossiped_forget_spares_a_replicas_master_and_a_new_id() {
+    let cluster = "protocol redis; nodes 6; set version redis-7.2";
+    let master = run(&format!("{cluster}; at 1s forget 1 at 2; at 9s forget 1 at 3"), 10);
+    assert!(believes(&*master, &[2, 3, 5, 6], 1, Belief::Unknown));
+    assert!(believes(&*master, &[4], 1, Belief::Alive));
+    assert!(!has_logged(&*master, "ERR Unknown node"));
+
+    let replaced = run(&format!("{cluster}; at 1s kill 6; at 2s forget 6 at 1; at 10s meet 6 via 1"), 30);
+    assert!(believes(&*replaced, &[1, 2, 3, 4, 5], 6, Belief::Alive));
+}
+
+/// `clusterCron` skips a node with the flag NOADDR.
+#[test]
+fn nobody_pings_a_node_whose_address_is_lost() {
+    for (tcp, pings) in [("full", false), ("resend", true)] {
+        let mut run = run(&format!("protocol redis; nodes 6; set tcp {tcp}; at 1s kill 1; at 2s restart 1 empty"), 10);
+        let mut is_contacted = false;
+        for second in (20..=300).step_by(10) {
+            let next = run.log(0, usize::MAX).last().unwrap().index as u64 + 1;
+            run.advance(at(second), u64::MAX);
+            let is_ping = |text: &str| text.starts_with("ping from") && text.contains("to node 1 ");
+            is_contacted |= run.log(next, usize::MAX).iter().any(|line| is_ping(&line.text));
+        }
+        assert_eq!(is_contacted, pings, "{tcp}");
     }
 }

@@ -75,7 +75,7 @@ fn a_stuck_line_gives_the_reason_of_the_answer() {
 fn each_kind_of_command_has_words_and_each_refusal_its_cause() {
     let commands = [
         ("add-node via 2", "Tried to add a node: refused, its contact is down"),
-        ("kill 7", "Tried to kill a node: refused, no such node"),
+        ("kill 7", "Tried to kill a node: refused, node 7 does not exist"),
         ("kill 2", "Tried to kill node 2: refused, not running"),
         ("inject 2", "Tried to write at node 2: refused, not running"),
         ("leave 2", "Ordered “Leave” for node 2: refused, not running"),

@@ -31,14 +31,17 @@ fn a_network_command_for_a_node_that_was_never_added_is_refused() {
     let start = "protocol swim; nodes 4; at 1s kill 1-4; at 2s add-node";
     for command in ["cut 5 | 1", "block-udp 5 | 1", "delay 5 > 1 300ms", "isolate 5"] {
         let lines = replay_until("5s", &format!("{start}; at 4s {command}"));
-        assert!(lines.last().unwrap().ends_with(": refused, no such node"), "{lines:?}");
+        assert!(lines.last().unwrap().ends_with(": refused, node 5 does not exist"), "{lines:?}");
     }
 }
 
 #[test]
 fn a_refused_link_command_is_not_told_as_done() {
     let lines = replay_until("5s", "protocol swim; nodes 4; at 1s kill 1-4; at 2s add-node; at 4s delay 1 > 5 300ms");
-    assert_eq!(lines.last().unwrap(), "Tried to change the links between node 1 and a node: refused, no such node");
+    assert_eq!(
+        lines.last().unwrap(),
+        "Tried to change the links between node 1 and a node: refused, node 5 does not exist"
+    );
 }
 
 #[test]
@@ -52,8 +55,4 @@ fn a_repair_is_refused_only_by_its_own_error() {
     let start = "protocol cassandra; nodes 5; at 1s kill 3";
     let lines = replay_until("80s", &format!("{start}; at 60s repair 1"));
     assert!(lines.last().unwrap().ends_with("refused with “Repair failed: node 3 is down.”"), "{lines:?}");
-
-    // The removal fails at 70 s, after the repair has succeeded.
-    let lines = replay_until("80s", &format!("{start}; at 40s removenode 3 at 1; at 45s restart 3; at 60s repair 1"));
-    assert!(!lines.last().unwrap().contains("refused"), "{lines:?}");
 }

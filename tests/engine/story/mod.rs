@@ -6,6 +6,8 @@
 mod cases;
 #[cfg(feature = "cli")]
 mod edge_cases;
+#[cfg(feature = "cli")]
+mod operators;
 mod oracle;
 #[cfg(feature = "cli")]
 mod snapshots;

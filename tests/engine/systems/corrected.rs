@@ -60,8 +60,10 @@ fn a_run_of_format_6_names_only_later_corrections() {
         ("redis; nodes 6; set version valkey-8.1; at 1s failover 4", &["second vote", "new primary"]),
         (
             "redis; nodes 6; set version valkey-9.1; at 1s restart 1 empty",
-            &["in 9.1", "restarts empty", "new primary", "failure flags"],
+            &["in 9.1", "restarts empty", "new primary", "failure flags", "address"],
         ),
+        ("redis; nodes 6; set version redis-7.2; at 1s forget 6", &["failure flags", "FORGET", "address"]),
+        ("consul; nodes 6; at 1s leave 6; at 20s restart 6", &["snapshot", "join address"]),
         ("redis; nodes 6; at 1s add-node", &["failure flags"]),
         ("redis; nodes 6; at 1s failover 4", &["election timer"]),
         ("cassandra; nodes 3; at 1s repair 1; at 2s decommission 3", &["decommission"]),

@@ -203,6 +203,22 @@ test('Kill takes the master or a replica, and Restart the nodes that were killed
   for (const replica of replicas) await expect(node(page, replica)).toHaveText(/down/);
 });
 
+test('a card removes the chosen item from a cart', async ({ page }) => {
+  await openRun(page, 'protocol dynamo\nnodes 6');
+  for (const [button, item, holders] of [
+    ['Add to cart', 'soup', 3],
+    ['Add to cart', 'coffee', 3],
+    ['Remove from cart', 'coffee', 0],
+  ]) {
+    await openCard(page, 2);
+    await card(page).getByRole('combobox').selectOption(item);
+    await choose(page, button);
+    await expect(page.locator('.handle', { hasText: item })).toHaveCount(holders);
+  }
+  await expect(page.locator('.handle', { hasText: 'soup' })).toHaveCount(3);
+  await expect(page.locator('.stage-events')).toContainText('Removed coffee at 2');
+});
+
 test('a restricted link and a recording offer only what they allow', async ({ page }) => {
   await openRun(page, 'nodes 4', '?only=inject,partition');
   await node(page, 2).click();

@@ -141,6 +141,20 @@ test('every kind of command has words in every language, and a refused one says 
   assert.deepEqual(refused, [...usages.map((usage) => usage.replace('#', 2)), 'drop 2 > 1', 'restart 3', 'kill 2']);
 });
 
+test('a removal of a member says where it ran and what came of it', async () => {
+  const running = await at(30, 'serf; nodes 3; at 0s inject 1; at 2s force-leave 3 at 1');
+  assert.equal(running.lines[1], '“Force leave” for node 3 at node 1: it is running and stays a member');
+  const forget = 'redis; nodes 6; at 1s kill 6; at 30s forget 6 at 1';
+  assert.match((await at(200, forget)).lines[1], /^“Forget” for node 6 at node 1: 1 of 5 added it back after 7\d/);
+  assert.match((await at(40, `${forget}; set version redis-7.2`)).lines[1], /: 5 of 5 removed it in /);
+});
+
+test('a command that names a missing node says so', async () => {
+  const { lines } = await at(5, 'rumor; at 1s kill 2; at 2s add-node via 2; at 3s heal 5 | 1; at 4s partition 5 | 1');
+  assert.match(lines[2], /: refused, node 5 does not exist$/);
+  assert.equal(lines[3], 'Split 1 from 2–4 (node 5 does not exist)');
+});
+
 test('a dropped message is named', async () => {
   const { lines } = await at(9, 'central; nodes 4; at 1s inject 3; at 1s drop 3 > 1 write');
   assert.equal(lines[1], 'Dropped the write from 3 to 1');

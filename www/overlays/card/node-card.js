@@ -39,13 +39,15 @@ function wordProblem(word) {
  */
 async function writeForm(app, nodes) {
   if (offers(app, 'put')) {
-    const { items } = app.protocol;
+    const { items, deeds } = app.protocol;
+    const removal = offers(app, 'deed') ? deeds.find(({ name }) => name === 'take') : undefined;
     return {
       fieldLabel: words.card.item,
       label: named(app, 'put')[0],
       choices: items,
       value: items[app.run.acts.filter(({ verb }) => verb === 'put').length % items.length],
       act: (item) => app.press('put', nodes, item),
+      alternative: removal && { label: removal.label, act: (item) => app.press('deed', removal, nodes, item) },
     };
   }
   if (!offers(app, 'inject') || app.session.isIn('real')) return false;

@@ -122,14 +122,14 @@ export class Popover {
    * @param {Form} form
    * @param {string} problem
    */
-  #form({ fieldLabel, label, value, choices, validate, act }, problem) {
+  #form({ fieldLabel, label, value, choices, validate, act, alternative }, problem) {
     // A sandboxed frame submits no forms, so this handles the button's click, which Enter also causes.
-    const submit = (/** @type {Event} */ event) => {
+    const submit = (/** @type {Form['act']} */ use) => (/** @type {Event} */ event) => {
       event.preventDefault();
       const field = /** @type {HTMLInputElement} */ (this.#host.querySelector('input, select'));
       const text = field.value.trim().replace(/\s+/g, ' ');
       const reason = validate?.(text);
-      if (!reason) return this.#choose(() => act(text));
+      if (!reason) return this.#choose(() => use(text));
       this.#render(reason);
       field.focus();
     };
@@ -139,7 +139,11 @@ export class Popover {
       : html`<input value=${value} dir="auto" autocomplete="off" autocapitalize="none" aria-label=${fieldLabel}
           aria-invalid=${problem !== ''} aria-describedby="card-problem" @input=${() => this.#render()}
           @focus=${() => this.#host.querySelector('input')?.select()}>`;
-    return html`<form class="card-actions">${field}<button class="button primary" @click=${submit}>${label}</button>
+    const second = alternative
+      ? html`<button type="button" class="button whole" @click=${submit(alternative.act)}>${alternative.label}</button>`
+      : nothing;
+    return html`<form class="card-actions">${field}
+      <button class="button primary" @click=${submit(act)}>${label}</button>${second}
       ${problem ? html`<p id="card-problem" class="error" role="alert">${problem}</p>` : nothing}</form>`;
   }
 

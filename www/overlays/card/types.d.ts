@@ -25,6 +25,8 @@ export interface Form {
   /** Returns why a value cannot be used, or ''. */
   validate?(value: string): string;
   act(value: string): unknown;
+  /** A second button that takes the same value. */
+  alternative?: Pick<Form, 'label' | 'act'>;
 }
 
 export type Fact = [label: string, value: string];

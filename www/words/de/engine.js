@@ -448,8 +448,8 @@ export default {
   'CLUSTER MEET: these nodes join the cluster through the given node. A node that is not running is first started as a new node.':
     'CLUSTER MEET: Diese Knoten treten über den angegebenen bei. Ein Knoten, der nicht läuft, startet zuvor als neuer Knoten.',
   Forget: 'Vergessen',
-  'CLUSTER FORGET: removes these nodes from the node table. Run it on every other node within a minute, or gossip adds them back.':
-    'CLUSTER FORGET: Die anderen streichen diese Knoten von ihren Listen. Gib es bei allen innerhalb einer Minute ein, sonst bringt der Tratsch sie zurück.',
+  'CLUSTER FORGET: removes these nodes from the node table. Since Redis 7.2, gossip spreads it. In 7.0, run it on every other node within a minute, or gossip adds them back.':
+    'CLUSTER FORGET: Die anderen streichen diese Knoten von ihren Listen. Seit Redis 7.2 verbreitet sich das per Gossip. Gib es in 7.0 bei allen innerhalb einer Minute ein, sonst bringt der Tratsch sie zurück.',
   'Fail over': 'Failover',
   'CLUSTER FAILOVER: this replica swaps roles with its master without losing data. With “force”, it does not wait for the master. With “takeover”, it also skips the election.':
     'CLUSTER FAILOVER: Dieses Replikat tauscht ohne Datenverlust die Rolle mit seinem Master. Mit „force“ wartet es nicht auf den Master. Mit „takeover“ überspringt es auch die Wahl.',

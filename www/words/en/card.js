@@ -18,7 +18,7 @@ export const card = {
   hidePath: 'Hide the path',
   inject: 'Inject here',
   injectTwo: 'Inject two different updates',
-  item: 'Item to write',
+  item: 'Item',
   cutOff: 'Cut off',
   cutOffTogether: 'Cut off together',
   reconnect: 'Reconnect',

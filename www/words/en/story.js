@@ -104,6 +104,17 @@ export const storyLines = {
   set: (label, value) => `${label} set to ${value}`,
   /** @type {(label: string, nodes: Nodes) => string} */
   ownCommand: (label, nodes) => `${label} at ${named(nodes)}`,
+  /** @type {(label: string, nodes: Nodes) => string} */
+  commandFor: (label, nodes) => `“${label}” for ${nodes.size ? named(nodes) : 'a node'}`,
+  eviction: {
+    /** @type {(nodes: number, total: number, members: number) => string} */
+    removed: (nodes, total, members) => `${count(nodes)} of ${count(total)} removed ${by(members, 'it', 'them')}`,
+    /** @type {(nodes: number, total: number, members: number) => string} */
+    addedBack: (nodes, total, members) => `${count(nodes)} of ${count(total)} added ${by(members, 'it', 'them')} back`,
+    stays: (/** @type {number} */ members) =>
+      by(members, 'it is running and stays a member', 'they are running and stay members'),
+  },
+  missing: (/** @type {Nodes} */ nodes) => `${named(nodes)} ${by(nodes.size, 'does', 'do')} not exist`,
   /** @type {Record<string, (action: ActionFacts) => string>} By the kind of command. These raise no question. */
   commands: {
     drop: (a) => `Dropped the ${a.value || 'message'} from ${a.nodes.ids} to ${a.peers.ids}`,

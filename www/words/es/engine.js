@@ -447,8 +447,8 @@ export default {
   'CLUSTER MEET: these nodes join the cluster through the given node. A node that is not running is first started as a new node.':
     'CLUSTER MEET: estos nodos se unen a través del indicado. Un nodo detenido arranca antes como nodo nuevo.',
   Forget: 'Olvidar',
-  'CLUSTER FORGET: removes these nodes from the node table. Run it on every other node within a minute, or gossip adds them back.':
-    'CLUSTER FORGET: los demás tachan estos nodos de sus listas. Hazlo en todos en menos de un minuto, o el cotilleo los trae de vuelta.',
+  'CLUSTER FORGET: removes these nodes from the node table. Since Redis 7.2, gossip spreads it. In 7.0, run it on every other node within a minute, or gossip adds them back.':
+    'CLUSTER FORGET: los demás tachan estos nodos de sus listas. Desde Redis 7.2, se propaga por gossip. En 7.0, hazlo en todos en menos de un minuto, o el cotilleo los trae de vuelta.',
   'Fail over': 'Conmutar',
   'CLUSTER FAILOVER: this replica swaps roles with its master without losing data. With “force”, it does not wait for the master. With “takeover”, it also skips the election.':
     'CLUSTER FAILOVER: esta réplica intercambia el papel con su maestro sin perder datos. Con «force», no espera al maestro. Con «takeover», también se salta la elección.',

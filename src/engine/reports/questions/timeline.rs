@@ -14,6 +14,7 @@ use super::track::question::{Question, RUMOR_ID_OFFSET};
 use super::track::replayed;
 use crate::engine::reports::micros;
 use crate::engine::reports::world::World;
+use crate::names::CommandId;
 use crate::observe::Observer;
 use crate::protocol::Protocol;
 use crate::sim::Simulation;
@@ -192,7 +193,9 @@ impl Timeline {
     }
 
     fn update(&mut self, world: &dyn World, activity: &Activity<'_>) -> bool {
-        for (node, text) in activity.replies.iter().take(MAX_REPLIES - self.replies.len()) {
+        let is_for_earlier_command = |text| matches!(activity.links.command_of(text), Some(CommandId(Some(command))) if command + 1 < world.acted());
+        let replies = activity.replies.iter().filter(|(_, text)| !is_for_earlier_command(text));
+        for (node, text) in replies.take(MAX_REPLIES - self.replies.len()) {
             self.replies.push(Reply { at: micros(world.now()), node: *node, text: text.to_string() });
         }
         if self.before.is_some() {

@@ -6,12 +6,13 @@ use crate::engine::reports::questions::report::{QuestionAction, QuestionOutcome,
 use crate::engine::reports::questions::track::question::Question;
 use crate::engine::reports::world::World;
 use crate::lab::facts::is_master;
-use crate::protocol::NodeId;
+use crate::protocol::{Needs, NodeId};
 use crate::report::Reason;
 use crate::sim::command::operation::Operation;
+use crate::sim::command::{Command, Own, Selection};
 use crate::sim::inspect::monitor::Activity;
 use crate::time::Instant;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
 
 /// The state to save before a command, because the command may change it.
@@ -64,6 +65,8 @@ pub(super) struct Acted<'a> {
     pub requests: Range<usize>,
     /// The nodes that the command affected, in ascending order.
     pub nodes: Vec<NodeId>,
+    /// The nodes that were given the command to run, in ascending order.
+    pub executors: Vec<NodeId>,
     /// The condition that is tracked because of the command. `None` if there is none, or if the node refused the
     /// command.
     question: Option<&'a Question>,
@@ -91,7 +94,10 @@ impl<'a> Acted<'a> {
             None => requests.clone().map(|index| world.request(index).node).collect(),
         };
         let operation = world.commands()[index].command.decode();
-        Self { operation, requests, nodes, question, count: own.map(|question| count::of(scene, question)) }
+        let mut executors = activity.links.executors.clone();
+        executors.sort_unstable();
+        executors.dedup();
+        Self { operation, requests, nodes, executors, question, count: own.map(|question| count::of(scene, question)) }
     }
 
     /// Returns the question that the command raised, unless the command is a client request.
@@ -119,6 +125,14 @@ impl<'a> Acted<'a> {
         if let Some(cause) = before.refusal {
             return Some(StoryResult::Refused { cause });
         }
+        if let Operation::Own(own) = self.operation
+            && is_about_others(world, own)
+            && self.executors.is_empty()
+        {
+            let is_missing = missing_nodes(world, &world.commands()[world.acted() - 1].command).count > 0;
+            let cause = if is_missing { RefusalCause::NoNode } else { RefusalCause::Down };
+            return Some(StoryResult::Refused { cause });
+        }
         let Operation::Clock(nodes, offset) = self.operation else { return None };
         let moved_back = |node: NodeId| before.clocks[node.index()].since(world.wall_clock(node)).micros();
         let least = world.selected(nodes, true).into_iter().map(moved_back).min()?;
@@ -134,6 +148,14 @@ impl<'a> Acted<'a> {
             }
             Operation::Delay(from, to, _) => [from, to].map(|end| world.selected(end, false)),
             Operation::Drop(target) => [vec![target.from], vec![target.to]],
+            Operation::Own(own) if is_about_others(world, own) => {
+                let executors = match &own.others {
+                    // None of the nodes that should run the command is up.
+                    Some((_, named)) if self.executors.is_empty() => world.selected(named, false),
+                    _ => self.executors.clone(),
+                };
+                [world.selected(&own.nodes, false), executors]
+            }
             Operation::Partition(_) | Operation::AddNode(_) => [self.nodes.clone(), Vec::new()],
             _ if !self.nodes.is_empty() => [self.nodes.clone(), Vec::new()],
             operation => {
@@ -177,6 +199,7 @@ impl<'a> Acted<'a> {
             question: self.question.map(|_| index as i32),
             nodes,
             peers,
+            missing: missing_nodes(world, &timed.command),
             role: before.shared_role(&self.nodes),
             value: self.value(world),
             setting,
@@ -215,6 +238,23 @@ impl<'a> Acted<'a> {
     }
 }
 
+/// Returns whether a command is about nodes other than those that run it, as `forget 6 at 1` is.
+fn is_about_others(world: &dyn World, own: &Own) -> bool {
+    world.deeds().iter().any(|deed| deed.name == own.deed && deed.needs == Needs::Down)
+}
+
+/// Returns the nodes that a command names although they do not exist.
+fn missing_nodes(world: &dyn World, command: &Command) -> NodeSet {
+    let first_missing = world.settings().nodes + 1;
+    let mut missing = BTreeSet::new();
+    for selection in command.selections() {
+        if let Selection::Numbers(ranges) = selection {
+            missing.extend(ranges.iter().flat_map(|&(first, last)| first.max(first_missing)..=last));
+        }
+    }
+    NodeSet::of(missing.into_iter().map(NodeId::new))
+}
+
 /// Describes the write of a real node, which has just raised the latest question.
 pub(super) fn replayed_write(scene: &Scene<'_>) -> StoryAction {
     let (id, question) = &scene.displayed[0];
@@ -227,6 +267,7 @@ pub(super) fn replayed_write(scene: &Scene<'_>) -> StoryAction {
         question: Some(*id),
         nodes: NodeSet::of(question.raised.subjects.iter().copied()),
         peers: NodeSet::default(),
+        missing: NodeSet::default(),
         role: None,
         value: count::of(scene, question).value,
         setting: None,

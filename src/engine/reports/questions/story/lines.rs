@@ -59,6 +59,13 @@ impl Lines {
         line.is_final = true;
     }
 
+    /// Sets the value that an action has written or removed.
+    pub fn set_value(&mut self, line: usize, value: Option<String>) {
+        if let StoryEvent::Action(action) = &mut Rc::make_mut(&mut self.all[line]).event {
+            action.value = value;
+        }
+    }
+
     /// Stops adding to the current lines about stops, joins and takeovers. Must be called before an action on `nodes`
     /// gets its own line.
     pub fn begin_action(&mut self, nodes: &[NodeId]) {

@@ -2,11 +2,12 @@
 //!
 //! The [`Timeline`](super::Timeline) tracks the questions. A [`watch`] ties one of them to a line, until an answer or a
 //! later command makes the line's result final. Lines without a question get their results from [`replies`],
-//! [`refusal`] and [`quiet`]. [`verdicts`], [`losses`], [`revivals`] and [`joins`] find consequences in the events that
-//! nodes report.
+//! [`refusal`], [`eviction`] and [`quiet`]. [`verdicts`], [`losses`], [`revivals`] and [`joins`] find consequences in
+//! the events that nodes report.
 
 mod action;
 mod count;
+mod eviction;
 mod joins;
 mod lines;
 mod losses;
@@ -26,14 +27,16 @@ pub use report::{
 use super::action::raised::{Raised, is_about_network};
 use super::check::store;
 use super::model::sides::Sides;
-use super::report::{QuestionAction, QuestionKind};
+use super::report::{QuestionAction, QuestionKind, StoreWrite};
 use super::track::question::Question;
 use crate::engine::reports::micros;
 use crate::engine::reports::world::World;
 use crate::protocol::{NodeId, Note};
+use crate::report::Intent;
 use crate::sim::command::operation::Operation;
 use crate::sim::inspect::monitor::Activity;
 use action::{Acted, Before};
+use eviction::Eviction;
 use joins::Joins;
 use lines::Lines;
 use losses::Losses;
@@ -193,8 +196,12 @@ impl StoryWriter {
         }
         match (acted.raised(), acted.operation) {
             // A protocol-specific command may get its reply later. Any other command is refused at once or not at all.
-            (None, Operation::Own(own)) => self.replies.expect(world, line, world.selected(&own.nodes, true)),
-            (None, _) if !activity.replies.is_empty() => self.replies.expect(world, line, Vec::new()),
+            (None, Operation::Own(own)) => {
+                let is_eviction = world.intent(&own.deed) == Some(Intent::Evict) && world.census().is_some();
+                let eviction = is_eviction.then(|| Eviction::new(world, world.selected(&own.nodes, false)));
+                self.replies.expect(world, line, acted.executors.clone(), eviction);
+            }
+            (None, _) if !activity.replies.is_empty() => self.replies.expect(world, line, Vec::new(), None),
             _ => self.lines.freeze(line, None),
         }
     }
@@ -325,6 +332,10 @@ impl StoryWriter {
         self.requests.retain(|(line, requests)| {
             let is_waiting = requests.clone().any(|index| world.request(index).is_waiting());
             if !is_waiting {
+                // A removal that names no item takes one of those that it has read.
+                if requests.len() == 1 {
+                    self.lines.set_value(*line, StoreWrite::of(&world.request(requests.start)).value);
+                }
                 self.lines.freeze(*line, outcomes(world, requests.clone()));
             }
             is_waiting
@@ -346,11 +357,11 @@ impl StoryWriter {
     pub fn report(&self, scene: &Scene<'_>) -> Story {
         let world = scene.world;
         let mut lines = self.lines.to_vec();
-        self.replies.report(&mut lines);
+        let mut is_open = self.replies.report(world, &mut lines);
         if let Some(period) = &self.quiet {
             lines[period.line].result = period.result(world);
         }
-        let mut is_open = self.joins.is_open(world);
+        is_open |= self.joins.is_open(world);
         for watch in &self.watches {
             let count = watch.count(scene);
             let is_waiting = count.ending == StoryEnding::Interrupted;

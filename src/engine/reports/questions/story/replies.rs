@@ -1,12 +1,15 @@
 //! Makes a node's reply the result of a command, and follows redirects.
 
+use super::eviction::Eviction;
 use super::lines::Lines;
 use super::{StoryLine, StoryResult, refusal};
 use crate::engine::reports::micros;
 use crate::engine::reports::world::World;
+use crate::names::CommandId;
 use crate::protocol::NodeId;
 use crate::report::ReplyKind;
 use crate::sim::inspect::monitor::{Activity, Input};
+use std::rc::Rc;
 
 /// A line whose command has yet to get its last reply.
 #[derive(Clone)]
@@ -19,43 +22,109 @@ struct Awaited {
     /// The node that redirected the command, and its reply. That reply is the command's result unless another reply
     /// follows.
     redirect: Option<(NodeId, StoryResult)>,
+    /// Whether a node has kept the command's ID in order to reply later.
+    is_deferred: bool,
+    /// If the command removes members, its progress. That is the result unless a node refuses.
+    eviction: Option<Eviction>,
+}
+
+impl Awaited {
+    /// Returns whether a reply may still come that can be told from those to later commands.
+    fn may_get_reply(&self, world: &dyn World) -> bool {
+        match self.redirect {
+            Some((sender, _)) => world.is_arriving(&|from, to| from == sender && self.nodes.contains(&to)),
+            None => self.nodes.iter().any(|node| self.is_deferred && world.is_up(*node) || world.has_held_input(*node)),
+        }
+    }
+
+    fn is_evicting(&self, world: &dyn World) -> bool {
+        self.eviction.as_ref().is_some_and(|eviction| eviction.is_open(world, self.may_get_reply(world)))
+    }
+
+    /// Returns the result that stands if no more replies come.
+    fn result(&self, world: &dyn World) -> Option<StoryResult> {
+        match &self.eviction {
+            Some(eviction) => eviction.result(world),
+            None => self.redirect.clone().map(|(_, reply)| reply),
+        }
+    }
 }
 
 #[derive(Clone, Default)]
 pub(super) struct Replies {
-    /// The commands that await a reply, oldest first. All but the latest command have been redirected.
+    /// The commands that await a reply, oldest first.
     awaited: Vec<Awaited>,
 }
 
 impl Replies {
     /// Waits for a reply to the command that has just run, at once or later from one of `nodes`.
-    pub fn expect(&mut self, world: &dyn World, line: usize, nodes: Vec<NodeId>) {
-        self.awaited.push(Awaited { line, command: world.acted() - 1, nodes, redirect: None });
+    pub fn expect(&mut self, world: &dyn World, line: usize, nodes: Vec<NodeId>, eviction: Option<Eviction>) {
+        let command = world.acted() - 1;
+        self.awaited.push(Awaited { line, command, nodes, redirect: None, is_deferred: false, eviction });
     }
 
-    /// Stops waiting, except for redirected commands that are still on their way. Must be called before each command.
+    /// Stops waiting, except for the commands that are still under way. Must be called before each command.
     pub fn close(&mut self, world: &dyn World, lines: &mut Lines) {
-        let is_on_its_way = |awaited: &Awaited| {
-            let Some((sender, _)) = awaited.redirect else { return false };
-            world.is_arriving(&|from, to| from == sender && awaited.nodes.contains(&to))
+        let is_under_way = |awaited: &Awaited| match awaited.eviction {
+            Some(_) => awaited.is_evicting(world),
+            None => awaited.may_get_reply(world),
         };
-        for awaited in self.awaited.extract_if(.., |awaited| !is_on_its_way(awaited)) {
-            lines.freeze(awaited.line, awaited.redirect.map(|(_, reply)| reply));
+        for awaited in self.awaited.extract_if(.., |awaited| !is_under_way(awaited)) {
+            lines.freeze(awaited.line, awaited.result(world));
         }
     }
 
-    /// Records a handler's reply as the result of a waiting command. If `is_client_waiting`, the reply may be meant for
-    /// a store's client instead.
+    /// Records a handler's replies as the results of their commands. If `is_client_waiting`, a plain reply may be meant
+    /// for a store's client instead.
     pub fn observe(&mut self, world: &dyn World, activity: &Activity<'_>, is_client_waiting: bool, lines: &mut Lines) {
-        let Some((node, text)) = activity.replies.first() else { return };
-        let is_meant = |awaited: &Awaited| match awaited.redirect {
-            Some((sender, _)) => {
-                awaited.nodes.contains(node)
-                    && matches!((activity.input)(), Input::Message(message) if message.from == sender)
+        let links = activity.links;
+        let mut is_partial_refusal = false;
+        for awaited in &mut self.awaited {
+            if let Some(eviction) = &mut awaited.eviction {
+                eviction.observe(world, activity.notes);
             }
-            None => activity.node == NodeId::NOBODY || awaited.nodes.contains(node) && !is_client_waiting,
-        };
-        let Some(index) = self.awaited.iter().position(is_meant) else { return };
+            if links.current.0 == Some(awaited.command) {
+                awaited.is_deferred |= links.is_deferred;
+                is_partial_refusal = awaited.eviction.is_some() && activity.replies.len() < links.executors.len();
+            }
+        }
+        // If only some nodes refuse a removal, what the others did is its result.
+        if is_partial_refusal {
+            return;
+        }
+        for reply in activity.replies {
+            if let Some(index) = self.find(world, activity, reply, is_client_waiting) {
+                self.record(world, index, reply, lines);
+            }
+        }
+    }
+
+    /// Returns the index in `awaited` of the command that a reply answers.
+    fn find(
+        &self,
+        world: &dyn World,
+        activity: &Activity<'_>,
+        (node, text): &(NodeId, Rc<str>),
+        is_client_waiting: bool,
+    ) -> Option<usize> {
+        let named = activity.links.command_of(text);
+        let input = (activity.input)();
+        self.awaited.iter().position(|awaited| match (named, &awaited.redirect, &input) {
+            (Some(CommandId(command)), ..) => command == Some(awaited.command),
+            (None, Some((sender, _)), Input::Message(message)) => {
+                message.from == *sender && awaited.nodes.contains(node)
+            }
+            (None, Some(_), _) => false,
+            (None, None, Input::Command(command)) => *command == awaited.command,
+            // A protocol that does not name the command is taken to answer the latest.
+            (None, None, _) => {
+                let is_latest = awaited.command + 1 == world.acted();
+                is_latest && !awaited.is_deferred && awaited.nodes.contains(node) && !is_client_waiting
+            }
+        })
+    }
+
+    fn record(&mut self, world: &dyn World, index: usize, (node, text): &(NodeId, Rc<str>), lines: &mut Lines) {
         let awaited = &mut self.awaited[index];
         let kind = refusal::reply_kind(world, awaited.command, text);
         let reply = StoryResult::Reply {
@@ -73,10 +142,15 @@ impl Replies {
         }
     }
 
-    /// Gives each redirected command's line its latest reply.
-    pub fn report(&self, lines: &mut [StoryLine]) {
+    /// Gives each waiting command's line its result so far. Returns whether a result is on its way.
+    pub fn report(&self, world: &dyn World, lines: &mut [StoryLine]) -> bool {
+        let mut is_open = false;
         for awaited in &self.awaited {
-            lines[awaited.line].result = awaited.redirect.clone().map(|(_, reply)| reply);
+            let line = &mut lines[awaited.line];
+            line.is_open = awaited.is_evicting(world);
+            line.result = if line.is_open { None } else { awaited.result(world) };
+            is_open |= line.is_open;
         }
+        is_open
     }
 }

@@ -101,8 +101,11 @@ pub struct StoryAction {
     pub question: Option<i32>,
     /// The nodes that the action affected, or else those that it named.
     pub nodes: NodeSet,
-    /// For a command about links or a message, the nodes at the other end.
+    /// For a command about links or a message, the nodes at the other end. For a command such as `forget 6 at 1`, the
+    /// nodes that ran it.
     pub peers: NodeSet,
+    /// The nodes that the command names, but that do not exist because they could not be added.
+    pub missing: NodeSet,
     /// For a kill or a pause, the role that all affected nodes had just before.
     pub role: Option<NodeRole>,
     /// The update, item or number that was written or removed; the amount of a `delay`, `slow`, `clock` or `drift`; or
@@ -145,6 +148,10 @@ pub enum StoryResult {
     /// smallest amount.
     #[non_exhaustive]
     ClockStopped { moved: f64 },
+    /// After a command that removes members, `removed` of the `total` other running nodes no longer list them at time
+    /// `at`, and `added_back` list them again. `is_running` says whether all of these members are running.
+    #[non_exhaustive]
+    Eviction { since: f64, at: f64, removed: u32, added_back: u32, total: u32, is_running: bool },
 }
 
 /// Why a command could not act.
