@@ -147,6 +147,12 @@ pub trait Reporter<P: Protocol> {
         common::SPREAD
     }
 
+    /// Returns whether a write that a node has received is still part of its value, or `None` if the protocol does not
+    /// report that. “What if” counts lost writes by it.
+    fn retains(&self, node: &P::Node, write: Update) -> Option<bool> {
+        None
+    }
+
     /// Returns the minimum timeout of a [`Detector::Suspicion`], or, without a [`detector`](Self::detector), how long a
     /// node can be silent before it is declared dead. “What if” scales its measurements and faults by this time.
     fn suspicion_timeout(&self) -> Duration {

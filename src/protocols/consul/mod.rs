@@ -55,6 +55,7 @@ use crate::protocol::{
     Alarm, Answer, Belief, Connection, Context, Group, Info, Knowledge, Known, Means, MessageKind, NodeId, Note, Order,
     Protocol, Reporter, Shape, Start, TopologyUse, Update, Urgency, View, Wire,
 };
+use crate::report::RollingRestart;
 use crate::settings::Settings;
 use crate::time::Duration;
 use catalog::{Entry, Server};
@@ -181,6 +182,8 @@ impl Protocol for Consul {
     };
 
     const MAIN_SETTINGS: &'static [&'static str] = &["nodes", "servers", "loss", "profile"];
+    const ROLLING_RESTART: Option<RollingRestart> =
+        Some(RollingRestart::with_storm(&[("capacity", "16000"), ("contacts", "1")]));
     const TOPOLOGY: TopologyUse = TopologyUse::Refused;
     const CAN_ADD_NODES: bool = true;
 

@@ -48,6 +48,7 @@ use crate::protocol::{
     Alarm, Belief, Connection, Context, Deed, Effect, Info, Knowledge, Known, Needs, NodeId, Note, Order, Protocol,
     Reporter, Start, TopologyUse, Update, Urgency, View, Wire,
 };
+use crate::report::RollingRestart;
 use crate::settings::Settings;
 use crate::time::Duration;
 use departure::LEAVE_PROPAGATE_DELAY;
@@ -155,6 +156,8 @@ impl Protocol for Serf {
     };
 
     const MAIN_SETTINGS: &'static [&'static str] = &["nodes", "loss", "detector", "profile"];
+    const ROLLING_RESTART: Option<RollingRestart> =
+        Some(RollingRestart::with_storm(&[("capacity", "8000"), ("contacts", "1")]));
     const TOPOLOGY: TopologyUse = TopologyUse::Refused;
     const CAN_ADD_NODES: bool = true;
 

@@ -70,6 +70,7 @@ use crate::protocol::{
     Alarm, Belief, Connection, Context, Info, Knowledge, Known, Means, NodeId, Order, Protocol, Reporter, Request,
     Start, TopologyUse, Update, Urgency, View, Wire,
 };
+use crate::report::RollingRestart;
 use crate::settings::Settings;
 use crate::time::{Duration, Instant};
 use config::Config;
@@ -185,6 +186,8 @@ impl Protocol for Swim {
     };
 
     const MAIN_SETTINGS: &'static [&'static str] = &["nodes", "loss", "indirect", "suspicion", "profile"];
+    const ROLLING_RESTART: Option<RollingRestart> =
+        Some(RollingRestart::with_storm(&[("capacity", "8000"), ("contacts", "1")]));
     const TOPOLOGY: TopologyUse = TopologyUse::Refused;
     const CAN_ADD_NODES: bool = true;
 

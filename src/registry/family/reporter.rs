@@ -116,6 +116,10 @@ macro_rules! forward_reporter {
                 match self { $(Self::$name(one) => one.reporter().trade_offs(),)* }
             }
 
+            fn retains(&self, node: &Node, write: Update) -> Option<bool> {
+                match self { $(Self::$name(one) => one.reporter().retains(own!(Node::$name, node), write),)* }
+            }
+
             fn suspicion_timeout(&self) -> Duration {
                 match self { $(Self::$name(one) => one.reporter().suspicion_timeout(),)* }
             }
