@@ -108,6 +108,7 @@ fn the_declarations_match_the_rust_types() {
         reports::FrameUpdates,
         reports::Gauge,
         reports::Graph,
+        reports::Load,
         reports::LogDetails,
         reports::MessageCard,
         reports::MindDetails,

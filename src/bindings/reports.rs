@@ -92,6 +92,11 @@ impl Workshop {
         Ok(to_js(&reports_of(self)?.exchanges(instant(since_us))))
     }
 
+    /// Returns the load on the central server, and the queues of limited links.
+    pub fn load(&self) -> Result<JsValue, JsValue> {
+        Ok(to_js(&reports_of(self)?.load()))
+    }
+
     /// Returns a node's pending timeouts, and the replies or votes that it is counting.
     pub fn progress(&self, node: u32) -> Result<JsValue, JsValue> {
         respond(reports_of(self)?.progress(crate::protocol::NodeId::new(node)))

@@ -7,7 +7,7 @@ use crate::report::{
     ClientRequest, Clients, CommandPhase, Holding, Intent, Leadership, PendingLeave, Quorums, ReplyKind, Service,
     TradeOff, Version, common,
 };
-use crate::report::{Direction, ExchangeStep, Origin, Status};
+use crate::report::{Direction, ExchangeStep, LookupResult, Origin, Services, Status};
 use crate::settings::Settings;
 use crate::time::Duration;
 use crate::topology::Topology;
@@ -157,6 +157,26 @@ pub trait Reporter<P: Protocol> {
     /// node can be silent before it is declared dead. “What if” scales its measurements and faults by this time.
     fn suspicion_timeout(&self) -> Duration {
         Duration::ZERO
+    }
+
+    /// Returns how long a healthy node waits for any ack of a probe before it suspects the target, if nodes probe.
+    fn probe_deadline(&self) -> Option<Duration> {
+        None
+    }
+
+    /// Returns the services that nodes register and look up, if the protocol has any.
+    fn services(&self) -> Option<Services> {
+        None
+    }
+
+    /// Returns the result of the latest service lookup that has ended at this node.
+    fn lookup_result(&self, node: &P::Node) -> Option<LookupResult> {
+        None
+    }
+
+    /// Returns the result that `message` carries, if it is the reply to a service lookup.
+    fn lookup_reply(&self, message: &P::Message) -> Option<LookupResult> {
+        None
     }
 
     /// Returns whether these running nodes can serve clients, or `None` if the protocol has no failover.

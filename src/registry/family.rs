@@ -16,7 +16,9 @@ use crate::protocol::{
 };
 use crate::protocols::{anti_entropy, cassandra, central, dynamo, heartbeats, mail, push_sum, riak};
 use crate::report::listing::{Listing, Variable};
-use crate::report::{Caption, Card, Clocks, Detector, Estimate, ExchangeStep, Fact, Merkle, Placement, Progress};
+use crate::report::{
+    Caption, Card, Clocks, Detector, Estimate, ExchangeStep, Fact, LookupResult, Merkle, Placement, Progress, Services,
+};
 use crate::report::{
     ClientRequest, Clients, CommandPhase, Holding, Intent, Leadership, Origin, PendingLeave, Quorums, Reading,
     ReplyKind, Row, Service, TradeOff, Version,

@@ -189,6 +189,12 @@ impl<T: Copy, M: Clone> Machines<T, M> {
         pass(&mut self.machines[to.index()].in_free, self.capacity, buffer, wire.bytes(), now)
     }
 
+    /// Returns how long a message would wait at `now` in the longer of a node's two link queues.
+    pub(crate) fn link_wait(&self, node: NodeId, now: Instant) -> Duration {
+        let machine = &self.machines[node.index()];
+        machine.out_free.max(machine.in_free).since(now)
+    }
+
     /// Offers the message in the given slot to the inbox of `to`.
     pub fn admit(&mut self, to: NodeId, place: u32) -> Admission {
         let (inbox, drop_oldest) = (self.inbox, self.drop_oldest);

@@ -107,6 +107,17 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
         self.machines.as_ref().map_or(0, |machines| machines.depth(node))
     }
 
+    /// Returns how long a message would wait in the longer of a node's two link queues.
+    pub(crate) fn link_wait(&self, node: NodeId) -> Duration {
+        self.machines.as_ref().map_or(Duration::ZERO, |machines| machines.link_wait(node, self.now))
+    }
+
+    /// Returns the results that undelivered replies to service lookups carry.
+    pub(crate) fn lookup_replies(&self) -> Vec<crate::report::LookupResult> {
+        let reporter = self.protocol.reporter();
+        self.messages.iter().filter_map(|(_, in_flight)| reporter.lookup_reply(&in_flight.message)).collect()
+    }
+
     /// Returns the largest [`inbox`](Self::inbox) length of any node.
     pub fn deepest_inbox(&self) -> usize {
         self.machines.as_ref().map_or(0, |machines| machines.deepest())

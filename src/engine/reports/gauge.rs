@@ -121,6 +121,15 @@ impl Reports<'_> {
                 let threshold = threshold("link capacity", "backlog", limits);
                 Gauge { title: info.title.into(), unit: "kB/s", stepped: true, threshold, ..gauge }
             }
+            "queue" => {
+                let (gauge, limits) = self.sample(Source::Queue, since);
+                Gauge {
+                    title: info.title.into(),
+                    unit: "s",
+                    threshold: threshold("probe deadline", "", limits),
+                    ..gauge
+                }
+            }
             "error" => Gauge { title: info.title.into(), unit: "%", ..self.sample(Source::Error, since).0 },
             _ => self.detector(query)?,
         };

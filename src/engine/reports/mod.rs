@@ -13,6 +13,7 @@ mod estimates;
 mod exchanges;
 mod gauge;
 mod graph;
+mod load;
 mod merkle;
 mod neighbors;
 mod preference_list;
@@ -29,6 +30,7 @@ pub use estimates::Estimates;
 pub use exchanges::{ComparisonResult, ExchangeMessage, ExchangeOutcome, ExchangeView, Held, StateComparison};
 pub use gauge::{Gauge, Mark, MarkKind, Period, Threshold};
 pub use graph::{Bar, BarPart, Edge, EdgeStyle, Graph, Layout, LegendEntry, Note, Vertex, VertexShape};
+pub use load::{HubLoad, LinkQueues, Load};
 pub use progress::{NodeProgress, RunningTimer};
 
 use crate::engine::CommandView;
@@ -175,7 +177,8 @@ impl<'a> Reports<'a> {
         });
         let common = [info("informed", "Informed nodes", &[]), info("load", "Offered load per node", &["nodes"])];
         let error = self.present.estimate(NodeId::new(1)).map(|_| info("error", "Largest error", &[]));
-        error.into_iter().chain(detector).chain(common).collect()
+        let queue = load::has_limited_links(self.present).then(|| info("queue", "Longest queue", &[]));
+        error.into_iter().chain(detector).chain(common).chain(queue).collect()
     }
 
     fn graphs(&self, keys: &[String]) -> Vec<ReportInfo> {

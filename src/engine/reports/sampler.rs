@@ -4,7 +4,7 @@
 
 use super::gauge::{Gauge, Mark, MarkKind, Period};
 use super::world::World;
-use super::{Estimates, Truth, micros};
+use super::{Estimates, Truth, load, micros};
 use crate::protocol::{Belief, NodeId};
 use crate::report::{Detector, Reading};
 use crate::time::{Duration, Instant};
@@ -27,6 +27,8 @@ pub(super) enum Source {
     Load(Vec<NodeId>),
     /// The largest error of an estimate.
     Error,
+    /// The longest wait for any node's link.
+    Queue,
 }
 
 /// The most recently used samplers of a run.
@@ -112,7 +114,7 @@ impl Sampler {
             world,
         };
         sampler.observe();
-        sampler.samples.extend(sampler.error_sample());
+        sampler.samples.extend(sampler.instant_sample());
         sampler
     }
 
@@ -130,7 +132,7 @@ impl Sampler {
 
         let latest = match &self.last {
             Some(last) => last.sample(now),
-            None => self.error_sample().unwrap_or_else(|| Sample {
+            None => self.instant_sample().unwrap_or_else(|| Sample {
                 at: now,
                 value: self.samples.last().and_then(|last| last.value),
                 limit: self.capacity(),
@@ -162,13 +164,19 @@ impl Sampler {
                 self.samples.push(Sample { at: start, value, limit: self.capacity() });
             }
             self.samples.extend(self.last.as_ref().map(|last| last.sample(end)));
-            self.samples.extend(self.error_sample());
+            self.samples.extend(self.instant_sample());
         }
     }
 
-    fn error_sample(&self) -> Option<Sample> {
-        let sample = || Sample { at: self.world.now(), value: Estimates::of(&*self.world).error, limit: None };
-        (self.source == Source::Error).then(sample)
+    /// Returns the present value of a source that can be read at any instant.
+    fn instant_sample(&self) -> Option<Sample> {
+        let world = &*self.world;
+        let (value, limit) = match self.source {
+            Source::Error => (Estimates::of(world).error, None),
+            Source::Queue => (Some(load::longest_wait(world).seconds()), world.probe_deadline().map(Duration::seconds)),
+            Source::Detector { .. } | Source::Load(_) => return None,
+        };
+        Some(Sample { at: world.now(), value, limit })
     }
 
     /// Returns the link capacity in kB/s, if it is limited.
@@ -180,7 +188,7 @@ impl Sampler {
         let nodes = match &self.source {
             &Source::Detector { observer, subject } => return self.observe_detector(observer, subject),
             Source::Load(nodes) => nodes,
-            Source::Error => return,
+            Source::Error | Source::Queue => return,
         };
         self.world.drain_sends(&mut |sent, _| {
             if nodes.is_empty() || nodes.contains(&sent.from) {

@@ -11,7 +11,7 @@ use crate::observe::tracer::Tracer;
 use crate::observe::{Flight, Observer, Tally};
 use crate::protocol::{Alarm, Deed, MessageKind, Needs, NodeId, Note, Protocol, Update, View, Wire};
 use crate::report::listing::Listing;
-use crate::report::{Caption, Card, Detector, Fact, Merkle, Progress, Reading, Row};
+use crate::report::{Caption, Card, Detector, Fact, LookupResult, Merkle, Progress, Reading, Row, Services};
 use crate::report::{CommandPhase, Direction, Intent, Leadership, Origin, PendingLeave, ReplyKind};
 use crate::sim::command::dropping::Target;
 use crate::sim::command::{Selection, Timed};
@@ -102,6 +102,8 @@ pub(crate) trait World: Cluster {
     fn udp_blocks(&self) -> &[(Vec<NodeId>, Vec<NodeId>)];
     /// Returns whether the network loses every packet.
     fn loses_everything(&self) -> bool;
+    /// Returns how long a message would wait in the longer of a node's two link queues.
+    fn link_wait(&self, node: NodeId) -> Duration;
     /// Returns up to `limit` connections whose messages are waiting because of a blocked link.
     fn stalls(&self, limit: usize) -> Vec<Stall>;
     /// Returns whether a message that satisfies `counts(sender, receiver)` is scheduled to arrive.
@@ -139,6 +141,7 @@ pub(crate) trait World: Cluster {
     // Failure detection.
 
     fn detector(&self) -> Option<Detector>;
+    fn probe_deadline(&self) -> Option<Duration>;
     /// Returns an estimated upper bound on the time until all nodes notice a fault.
     fn detection_time(&self) -> Duration;
     /// Returns the state of `observer`'s failure detector for `subject`.
@@ -172,6 +175,9 @@ pub(crate) trait World: Cluster {
     // Stored data and clients.
 
     fn keys(&self, node: NodeId) -> Vec<String>;
+    fn services(&self) -> Option<Services>;
+    fn lookup_result(&self, node: NodeId) -> Option<LookupResult>;
+    fn lookup_replies(&self) -> Vec<LookupResult>;
     /// Returns the Merkle tree that `node` would compare with `peer` to repair `key`.
     fn merkle(&self, node: NodeId, peer: NodeId, key: &str) -> Option<Merkle>;
     /// Returns whether a client is waiting for this node to answer a query other than a store's read or write.
@@ -238,6 +244,11 @@ impl dyn World + '_ {
     /// Returns whether the protocol-specific command with this name makes nodes join the cluster.
     pub fn is_join(&self, command: &str) -> bool {
         self.deeds().iter().any(|deed| deed.name == command && deed.needs == Needs::Newcomers)
+    }
+
+    /// Returns whether the run has a [`recorder`](Self::recorder), as every run that is drawn does.
+    pub fn is_recorded(&self) -> bool {
+        self.observer().is::<Recorder>()
     }
 
     /// Returns the run's recorder.
@@ -375,6 +386,10 @@ impl<P: Protocol, O: Observer> World for Simulation<P, O> {
         self.udp_blocks()
     }
 
+    fn link_wait(&self, node: NodeId) -> Duration {
+        self.link_wait(node)
+    }
+
     fn loses_everything(&self) -> bool {
         self.loses_everything()
     }
@@ -447,6 +462,10 @@ impl<P: Protocol, O: Observer> World for Simulation<P, O> {
         self.protocol().reporter().detector()
     }
 
+    fn probe_deadline(&self) -> Option<Duration> {
+        self.protocol().reporter().probe_deadline()
+    }
+
     fn detection_time(&self) -> Duration {
         DetectionTime::of(self.protocol().reporter(), self.settings()).all
     }
@@ -508,6 +527,18 @@ impl<P: Protocol, O: Observer> World for Simulation<P, O> {
 
     fn keys(&self, node: NodeId) -> Vec<String> {
         self.protocol().reporter().keys(self.node(node))
+    }
+
+    fn services(&self) -> Option<Services> {
+        self.protocol().reporter().services()
+    }
+
+    fn lookup_result(&self, node: NodeId) -> Option<LookupResult> {
+        self.protocol().reporter().lookup_result(self.node(node))
+    }
+
+    fn lookup_replies(&self) -> Vec<LookupResult> {
+        self.lookup_replies()
     }
 
     fn merkle(&self, node: NodeId, peer: NodeId, key: &str) -> Option<Merkle> {

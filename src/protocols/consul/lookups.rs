@@ -10,7 +10,7 @@ use super::rpc::Request;
 use super::{Consul, Ctx, Message, Node};
 use crate::knob::Problem;
 use crate::protocol::{Deed, Means, Needs, NodeId, Update};
-use crate::report::Fact;
+use crate::report::{Fact, LookupResult};
 use crate::time::{Duration, Instant};
 
 /// A service lookup in flight, or a wrapped Raft message.
@@ -41,6 +41,8 @@ pub struct Found {
     pub asked: Asked,
     /// The service's registrations on healthy agents, according to the server that answered.
     pub named: Vec<Update>,
+    /// The agents that were left out as unhealthy. This is only for display, and is not sent.
+    critical: Vec<NodeId>,
     /// The server that answered, or `NodeId::NOBODY` if none was reachable.
     by: NodeId,
     /// Whether the answering server considered itself the leader.
@@ -56,6 +58,18 @@ impl Found {
     pub(super) fn fact(&self) -> Fact {
         let fact = Fact::new("last-answer", "Last answer", self.in_words()).about(self.by);
         fact.with_nodes(self.named.iter().map(|update| update.subject))
+    }
+
+    /// Returns the result with the catalog rows behind it.
+    pub(super) fn result(&self) -> LookupResult {
+        LookupResult {
+            asker: self.asked.asker,
+            service: self.asked.service,
+            server: self.by,
+            passing: self.named.iter().map(|update| update.subject).collect(),
+            critical: self.critical.clone(),
+            down: Vec::new(),
+        }
     }
 
     /// Formats the result for the user.
@@ -135,18 +149,32 @@ impl Consul {
         if asked.centre != self.centres.of(ctx.me) {
             return self.call(node, ctx, Request::Lookup(Asked { via: ctx.me, ..asked }));
         }
-        let passing = server.catalog.iter().filter(|(_, entry)| entry.health == Health::Passing);
-        let named = passing.map(|(agent, entry)| Update { subject: *agent, version: entry.version });
-        let named = named.filter(|told| self.service(told.subject) == asked.service).collect();
+        let mut named = Vec::new();
+        let mut critical = Vec::new();
+        for (&agent, entry) in server.catalog.iter().filter(|(agent, _)| self.service(**agent) == asked.service) {
+            match entry.health {
+                Health::Passing => named.push(Update { subject: agent, version: entry.version }),
+                Health::Critical => critical.push(agent),
+                Health::Gone => {}
+            }
+        }
         let age = server.contact.map(|contact| ctx.steady.since(contact));
         let is_leader = server.raft.leader == Some(ctx.me);
-        let found = Found { asked, named, by: ctx.me, is_leader, age, at: ctx.steady };
+        let found = Found { asked, named, critical, by: ctx.me, is_leader, age, at: ctx.steady };
         self.hand_on(node, ctx, found);
     }
 
     /// Ends a lookup with an empty result because no server is reachable.
     pub(super) fn give_up(&self, node: &mut Node, ctx: &mut Ctx<'_>, asked: Asked) {
-        let found = Found { asked, named: Vec::new(), by: NodeId::NOBODY, is_leader: false, age: None, at: ctx.steady };
+        let found = Found {
+            asked,
+            named: Vec::new(),
+            critical: Vec::new(),
+            by: NodeId::NOBODY,
+            is_leader: false,
+            age: None,
+            at: ctx.steady,
+        };
         self.hand_on(node, ctx, found);
     }
 

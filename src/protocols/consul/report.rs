@@ -2,7 +2,7 @@
 
 use super::catalog::{Entry, Health};
 use super::datacentres::Pool;
-use super::lookups::Asked;
+use super::lookups::{ASK, Asked};
 use super::raft::RaftMessage;
 use super::{Commons, Consul, Message, Node, listing};
 use crate::protocol::Protocol;
@@ -11,8 +11,8 @@ use crate::report::Measure::{Messages, OutageTime};
 use crate::report::Trend::{Rises, Varies};
 use crate::report::listing::Listing;
 use crate::report::{
-    Cap, Caption, Card, Clocks, Detector, Fact, Impact, Item, Leadership, Progress, Reason, Row, Schedule, Service,
-    TradeOff, Victims, common,
+    Cap, Caption, Card, Clocks, Detector, Fact, Impact, Item, Leadership, LookupResult, Progress, Reason, Row,
+    Schedule, Service, Services, TradeOff, Victims, common,
 };
 use crate::time::Duration;
 use crate::topology::Topology;
@@ -124,6 +124,10 @@ impl Reporter<Self> for Consul {
         self.lans[datacenter].dials(self.centres.local(me), &node.lan, &commons.lans[datacenter], peer)
     }
 
+    fn probe_deadline(&self) -> Option<Duration> {
+        self.lans.first()?.probe_deadline()
+    }
+
     fn detector(&self) -> Option<Detector> {
         Some(Detector::Suspicion)
     }
@@ -157,6 +161,19 @@ impl Reporter<Self> for Consul {
         let server = node.server.as_ref()?;
         let raft = &server.raft;
         Some(Leadership::new(raft.leader, raft.voters.clone(), (raft.catalog_term, server.index)))
+    }
+
+    fn services(&self) -> Option<Services> {
+        Some(Services::new(self.services, ASK.name, "ask", "found"))
+    }
+
+    fn lookup_result(&self, node: &Node) -> Option<LookupResult> {
+        Some(node.found.as_ref()?.result())
+    }
+
+    fn lookup_reply(&self, message: &Message) -> Option<LookupResult> {
+        let Message::Found(found) = message else { return None };
+        Some(found.result())
     }
 
     fn has_pending_query(&self, node: &Node) -> bool {

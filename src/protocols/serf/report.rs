@@ -62,6 +62,10 @@ impl Reporter<Self> for Serf {
         self.swim.liveness_counter(me, &node.member, &commons.standings, member)
     }
 
+    fn probe_deadline(&self) -> Option<Duration> {
+        self.swim.probe_deadline()
+    }
+
     fn detector(&self) -> Option<Detector> {
         Some(Detector::Suspicion)
     }

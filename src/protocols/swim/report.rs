@@ -84,6 +84,10 @@ impl Reporter<Self> for Swim {
         Some(("incarnation", if member == me { node.incarnation } else { commons.get(me, member).incarnation() }))
     }
 
+    fn probe_deadline(&self) -> Option<Duration> {
+        Some(self.config.probe_interval)
+    }
+
     fn detector(&self) -> Option<Detector> {
         Some(Detector::Suspicion)
     }

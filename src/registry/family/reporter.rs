@@ -160,6 +160,22 @@ macro_rules! forward_reporter {
                 match self { $(Self::$name(one) => one.reporter().direction(settings),)* }
             }
 
+            fn probe_deadline(&self) -> Option<Duration> {
+                match self { $(Self::$name(one) => one.reporter().probe_deadline(),)* }
+            }
+
+            fn services(&self) -> Option<Services> {
+                match self { $(Self::$name(one) => one.reporter().services(),)* }
+            }
+
+            fn lookup_result(&self, node: &Node) -> Option<LookupResult> {
+                match self { $(Self::$name(one) => one.reporter().lookup_result(own!(Node::$name, node)),)* }
+            }
+
+            fn lookup_reply(&self, message: &Message) -> Option<LookupResult> {
+                match self { $(Self::$name(one) => one.reporter().lookup_reply(own!(Message::$name, message)),)* }
+            }
+
             fn hub(&self) -> Option<NodeId> {
                 match self { $(Self::$name(one) => one.reporter().hub(),)* }
             }

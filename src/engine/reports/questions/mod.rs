@@ -48,10 +48,10 @@ pub use narrative::{
 };
 pub(super) use narrative::{PausedReplay, Replay};
 pub use report::{
-    ActionQuestion, AnswerChange, AnswerCount, AnswerRecord, Awareness, ClientVerdict, Gap, GapKind, MessageCount,
-    Newcomer, NodeAnswer, OutageCause, QuestionAction, QuestionKind, QuestionLink, QuestionOutcome, QuestionSide,
-    QuestionState, QuestionStep, Questions, Relapse, Reply, SeriesCommand, StepId, StoreClient, StoreCopy, StoreHint,
-    StoreView, StoreWrite, Trigger, UnusedLink, Waiting,
+    ActionQuestion, AnswerChange, AnswerCount, AnswerRecord, Awareness, ClientVerdict, Gap, GapKind, Lookup,
+    LookupMessage, MessageCount, Newcomer, NodeAnswer, OutageCause, QuestionAction, QuestionKind, QuestionLink,
+    QuestionOutcome, QuestionSide, QuestionState, QuestionStep, Questions, Relapse, Reply, RollingProgress,
+    SeriesCommand, StepId, StoreClient, StoreCopy, StoreHint, StoreView, StoreWrite, Trigger, UnusedLink, Waiting,
 };
 pub use story::{
     LossCause, NodeRole, NodeSet, RefusalCause, Story, StoryAction, StoryCount, StoryEnding, StoryEvent, StoryLine,

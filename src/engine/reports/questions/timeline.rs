@@ -139,7 +139,15 @@ impl Timeline {
         let has_replies = !is_request && latest.is_some_and(|latest| matches!(latest.command, Command::Own(_)));
         let replies = if has_replies { self.replies.clone() } else { Vec::new() };
         let (leaders, followers) = if self.has_elections { failover::roles(world) } else { Default::default() };
-        Questions { questions, replies, leaders, followers }
+        Questions {
+            questions,
+            replies,
+            leaders,
+            followers,
+            services: world.services(),
+            lookup: self.story.lookup(world),
+            rolling: self.story.rolling(world),
+        }
     }
 
     pub(super) fn story(&self, world: &dyn World) -> Story {

@@ -141,6 +141,7 @@ impl Poll {
             awareness: Vec::new(),
             informed: self.yes,
             sees: Vec::new(),
+            considered_dead: Vec::new(),
             leaderless: Vec::new(),
             outcome: self.outcome,
             unwatched: self.unwatched,

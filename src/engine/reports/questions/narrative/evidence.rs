@@ -59,6 +59,7 @@ impl NarrativeArrow {
             belief: None,
             claim: None,
             accusers: Vec::new(),
+            counter: None,
             is_first: false,
             is_of_earlier_write: false,
             step: None,
@@ -68,8 +69,13 @@ impl NarrativeArrow {
 
     /// Returns the message that triggered an incident.
     pub(super) fn of(incident: &Incident) -> Option<Self> {
-        let Some(Trigger::Message { from, kind, sent }) = incident.trigger else { return None };
-        (from != incident.node).then(|| Self::new(from, incident.node, kind, [sent, incident.at], Fate::Arrives))
+        Self::delivered(incident.trigger.as_ref()?, incident.node, incident.at)
+    }
+
+    /// Returns the message that `node` handled at time `at`, if `trigger` is a message from another node.
+    pub(super) fn delivered(trigger: &Trigger, node: NodeId, at: f64) -> Option<Self> {
+        let &Trigger::Message { from, kind, sent } = trigger else { return None };
+        (from != node).then(|| Self::new(from, node, kind, [sent, at], Fate::Arrives))
     }
 }
 

@@ -1,22 +1,55 @@
 //! The steps after a node is added to a cluster that keeps a list of members.
 
 use super::outline::Draft;
-use super::{Case, NarrativeStepId as Id};
-use crate::engine::reports::questions::report::{Newcomer, StepId};
+use super::{ArrowRole, Case, NarrativeArrow, NarrativeStepId as Id};
+use crate::engine::reports::questions::report::{Newcomer, NodeAnswer, StepId};
+use crate::engine::reports::questions::track::introductions::Introduction;
+
+/// Returns the message of an introduction.
+pub(super) fn arrow_of(introduction: &Introduction) -> Option<NarrativeArrow> {
+    let arrow = NarrativeArrow::delivered(&introduction.trigger, introduction.node, introduction.at)?;
+    Some(NarrativeArrow {
+        role: ArrowRole::Cause,
+        answer: Some(NodeAnswer::Yes),
+        subject: Some(introduction.subject),
+        step: Some(Id::Introduced),
+        ..arrow
+    })
+}
 
 impl Case<'_> {
-    pub(super) fn join(&self, newcomer: Newcomer) -> Vec<Option<Draft<'_>>> {
+    /// Returns the steps in which the first member, and then another, marks the new node alive.
+    fn sightings(&self, newcomer: Newcomer) -> [Option<Draft<'_>>; 2] {
         let first = self.milestone(StepId::SeenAlive);
         // A member may probe the new node before it marks it alive.
         let introduction = self.told().filter(|one| first.is_some_and(|first| first.at < one.at)).find_map(|one| {
             let is_secondhand = one.message().is_some_and(|(from, _)| from != newcomer.node);
             (is_secondhand || self.world.ring().is_some()).then(|| Draft::of(Id::Introduced, one))
         });
+        [first.map(|first| Draft::of(Id::Admitted, first)), introduction]
+    }
+
+    /// Returns the steps in which the first member hears from the new node, and the first hears of it from another.
+    fn first_introductions(&self, newcomer: Newcomer) -> [Option<Draft<'_>>; 2] {
+        [(Id::Announced, true), (Id::Introduced, false)].map(|(id, is_direct)| {
+            let arrow = self.introductions.iter().find(|arrow| (arrow.from == newcomer.node) == is_direct)?;
+            let mut draft = Draft::at(id, arrow.arrives, arrow.to);
+            draft.step.from = arrow.from;
+            draft.step.peer = newcomer.node;
+            draft.step.kind = Some(arrow.kind);
+            draft.lead_ups.push(NarrativeArrow { role: ArrowRole::LeadUp, answer: None, step: None, ..arrow.clone() });
+            Some(draft)
+        })
+    }
+
+    pub(super) fn join(&self, newcomer: Newcomer) -> Vec<Option<Draft<'_>>> {
+        let [first, second] =
+            if self.introductions.is_empty() { self.sightings(newcomer) } else { self.first_introductions(newcomer) };
         let is_staged = self.world.pending_leave(newcomer.contact, newcomer.node).is_some();
         let commit = newcomer.replied_at.filter(|_| is_staged && newcomer.ring_since.is_some());
         vec![
-            first.map(|first| Draft::of(Id::Admitted, first)),
-            introduction,
+            first,
+            second,
             commit.map(|at| Draft::at(Id::Committed, at, newcomer.node)),
             newcomer.ring_since.map(|at| Draft::at(Id::TookRanges, at, newcomer.node)),
         ]

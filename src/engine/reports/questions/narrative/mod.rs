@@ -53,6 +53,7 @@ struct Case<'a> {
     /// The events that may become steps, in order of time.
     incidents: Vec<Incident>,
     timers: &'a [NarrativeTimer],
+    introductions: Vec<NarrativeArrow>,
     evidence: Option<Evidence<'a>>,
 }
 
@@ -105,7 +106,8 @@ impl Reports<'_> {
         let incidents = if has_causes(question) { witness::collect(question, record, witness) } else { Vec::new() };
         let timers = witness.map_or(&[][..], |witness| &witness.timers);
         let evidence = replay.as_deref().and_then(|replay| Evidence::new(replay, kinds, instant(start)));
-        let case = Case { world, question, record, kinds, start, end, incidents, timers, evidence };
+        let introductions = shown.introductions.all.iter().filter_map(join::arrow_of).collect();
+        let case = Case { world, question, record, kinds, start, end, incidents, timers, introductions, evidence };
         let mut narrative = Narrative {
             round: record.round.filter(|_| question.kind == QuestionKind::Update),
             messages: shown.record.messages,
@@ -122,6 +124,8 @@ impl Reports<'_> {
         if world.settings().nodes <= MAX_MARKED_NODES {
             case.add_marks(&drafts, &mut narrative);
             self.add_claims(&mut narrative.arrows);
+            narrative.introductions.clone_from(&case.introductions);
+            narrative.heartbeats = witness.map(|witness| witness.heartbeats.clone()).unwrap_or_default();
         }
         Some(narrative)
     }

@@ -24,7 +24,7 @@ impl Case<'_> {
             _ => exchange.filter_map(|event| contacts.get(&event.id)).last()?,
         };
         let id = match self.question.action {
-            _ if step == Id::Admitted => return None,
+            _ if step == Id::Admitted || drafts.iter().any(|draft| draft.step.id == Id::Announced) => return None,
             QuestionAction::Heal if self.was_held(contact) => Id::Resent,
             QuestionAction::Heal => Id::Crossed,
             // A reply counts as a step only if it makes its receiver probe the returning node.

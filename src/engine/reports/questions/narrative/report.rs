@@ -17,6 +17,11 @@ pub struct Narrative {
     pub steps: Vec<NarrativeStep>,
     /// The relevant messages, in order of arrival. Empty above 60 nodes.
     pub arrows: Vec<NarrativeArrow>,
+    /// The messages that first told each node of a join or a restart, where the causes in `arrows` are only the
+    /// replies to the checks that followed.
+    pub introductions: Vec<NarrativeArrow>,
+    /// The heartbeats that restarted one of the `timers`. Empty above 12 nodes.
+    pub heartbeats: Vec<NarrativeArrow>,
     /// The changes that nodes made because of their own timers or lost connections. Empty above 60 nodes.
     pub findings: Vec<Finding>,
     /// The timers that the cluster's reaction has to wait for. Empty above 24 nodes.
@@ -160,6 +165,8 @@ pub enum NarrativeStepId {
     Committed,
     /// The added node begins to serve a part of the ring.
     TookRanges,
+    /// The added node `peer` tells the first member that it is here.
+    Announced,
 }
 
 /// A message that a [`Narrative`] draws as an arrow.
@@ -186,6 +193,8 @@ pub struct NarrativeArrow {
     pub claim: Option<Belief>,
     /// The nodes whose confirmations of a suspicion the message carries.
     pub accusers: Vec<NodeId>,
+    /// The heartbeat counter that the message carries for `subject`. Set only in [`Narrative::heartbeats`].
+    pub counter: Option<u32>,
     /// Whether the receiver is the first node to learn of the tracked event, such as a crash.
     pub is_first: bool,
     /// Whether the message belongs to an earlier write that is still in progress during the read being explained.

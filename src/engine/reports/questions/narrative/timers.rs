@@ -2,8 +2,9 @@
 
 use super::outline::Draft;
 use super::witness::Witness;
-use super::{Case, NarrativeStepId as Id, NarrativeTimer, client_of};
-use crate::engine::reports::questions::report::{ClientVerdict, QuestionKind};
+use super::{Case, NarrativeArrow, NarrativeStepId as Id, NarrativeTimer, client_of};
+use crate::engine::reports::questions::report::{ClientVerdict, QuestionKind, Trigger};
+use crate::engine::reports::world::World;
 use crate::engine::reports::{RunningTimer, micros};
 use crate::observe::event::Kind;
 use crate::protocol::NodeId;
@@ -15,6 +16,31 @@ const MIN_WAIT: Duration = Duration::from_secs(1);
 const MIN_LONG_WAIT: Duration = Duration::from_secs(15);
 /// A timer that is canceled within this fraction of its length is not shown.
 const MIN_TIMER_SHARE: f64 = 0.01;
+/// In a larger cluster, too many heartbeats are in flight to follow one.
+const MAX_NODES_WITH_HEARTBEATS: u32 = 12;
+/// The ids of the timers that measure the time since a heartbeat.
+const SILENCE_TIMERS: [&str; 2] = ["heartbeat-timeout", "phi-threshold"];
+
+/// Returns the heartbeat that has just restarted the timer `old`, if one has. `waits` are the node's timers now.
+pub(super) fn heartbeat_behind(
+    world: &dyn World,
+    old: &NarrativeTimer,
+    waits: &[RunningTimer],
+    trigger: &Trigger,
+) -> Option<NarrativeArrow> {
+    let RunningTimer { id, subject, end, .. } = &old.timer;
+    let is_restarted = waits.iter().any(|new| new.id == *id && new.subject == *subject && new.end > *end);
+    if !is_restarted || !SILENCE_TIMERS.contains(&id.as_str()) || world.settings().nodes > MAX_NODES_WITH_HEARTBEATS {
+        return None;
+    }
+    let arrow = NarrativeArrow::delivered(trigger, old.node, micros(world.now()))?;
+    Some(NarrativeArrow {
+        subject: Some(*subject),
+        counter: world.member_version(old.node, *subject),
+        until: Some(micros(world.now() + world.interval())),
+        ..arrow
+    })
+}
 
 /// Returns the periodic timers that the steps' messages had to wait for, one at a time.
 fn periodic_waits(witness: &Witness, drafts: &[Draft<'_>]) -> Vec<NarrativeTimer> {

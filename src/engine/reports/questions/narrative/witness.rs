@@ -1,7 +1,8 @@
 //! Watches a traced replay for details that a normal run does not record: timers, tallies, hints and contacts.
 
-use super::NarrativeTimer;
 use super::incident::{Incident, What};
+use super::timers::heartbeat_behind;
+use super::{NarrativeArrow, NarrativeTimer};
 use crate::engine::reports::progress::{SUSPICION, waits};
 use crate::engine::reports::questions::model::sides::Sides;
 use crate::engine::reports::questions::report::{
@@ -75,6 +76,7 @@ pub(in crate::engine::reports) struct Witness {
     pub(super) earlier_hints: Vec<(NodeId, NodeId)>,
     pub(super) incidents: Vec<Incident>,
     pub(super) timers: Vec<NarrativeTimer>,
+    pub(super) heartbeats: Vec<NarrativeArrow>,
 }
 
 /// Returns whether a node can no longer hear from a peer.
@@ -98,6 +100,7 @@ impl Witness {
             earlier_hints: Vec::new(),
             incidents: Vec::new(),
             timers: Vec::new(),
+            heartbeats: Vec::new(),
         }
     }
 
@@ -203,7 +206,7 @@ impl Witness {
                 let sighting = self.sighting(world, from, activity);
                 self.incidents.extend(sighting.map(|what| incident(what, Some(from), Some(Belief::Alive))));
             }
-            self.follow_timer(world, node, &snapshot.waits);
+            self.follow_timer(world, node, &snapshot.waits, &trigger);
             self.nodes[node.index()] = snapshot;
         }
     }
@@ -311,7 +314,7 @@ impl Witness {
     }
 
     /// Tracks the timer that expires first at `node`, among those that the cluster's reaction has to wait for.
-    fn follow_timer(&mut self, world: &dyn World, node: NodeId, waits: &[RunningTimer]) {
+    fn follow_timer(&mut self, world: &dyn World, node: NodeId, waits: &[RunningTimer], trigger: &Trigger) {
         let awaited = waits.iter().filter(|timer| world.is_running(node) && self.awaits(world, node, timer));
         let (next, now) = (awaited.min_by(|a, b| a.end.total_cmp(&b.end)), micros(world.now()));
         if let Some(last) = self.timers.iter_mut().rfind(|last| last.node == node).filter(|last| last.until.is_none()) {
@@ -320,6 +323,7 @@ impl Witness {
                 return;
             }
             last.until = Some(now);
+            self.heartbeats.extend(heartbeat_behind(world, last, waits, trigger));
         }
         self.timers.extend(next.map(|timer| NarrativeTimer { node, since: now, until: None, timer: timer.clone() }));
     }

@@ -2,14 +2,16 @@
 
 mod answers;
 mod details;
+mod operations;
 
 pub use answers::{AnswerChange, AnswerCount, AnswerRecord, MessageCount, Trigger};
 pub use details::{
     Awareness, Gap, GapKind, Newcomer, OutageCause, QuestionLink, SeriesCommand, StoreWrite, UnusedLink,
 };
+pub use operations::{Lookup, LookupMessage, RollingProgress};
 
 use crate::protocol::NodeId;
-use crate::report::Reason;
+use crate::report::{Reason, Services};
 use serde::Serialize;
 
 /// The cluster's progress after the latest actions. See the [module documentation](super) for the terms.
@@ -25,6 +27,12 @@ pub struct Questions {
     pub leaders: Vec<NodeId>,
     /// A `[follower, leader]` pair for each running node that considers another node the leader.
     pub followers: Vec<[NodeId; 2]>,
+    /// The services that the nodes run, if the protocol has any.
+    pub services: Option<Services>,
+    /// The latest command's progress, if it is a service lookup at one node.
+    pub lookup: Option<Lookup>,
+    /// The latest command's progress, if it is a rolling restart of nodes that probe each other.
+    pub rolling: Option<RollingProgress>,
 }
 
 /// A node's reply to a command.
@@ -96,6 +104,8 @@ pub struct ActionQuestion {
     /// If `kind` is `members`, two counts per node: the running nodes that it considers alive, and those that it
     /// should. Both counts include the node itself. Empty above 60 nodes.
     pub sees: Vec<[u32; 2]>,
+    /// If `kind` is `split`, the nodes on other sides that each node considers dead. Empty above 60 nodes.
+    pub considered_dead: Vec<Vec<NodeId>>,
     /// If `reason` is `no-majority` and there are several datacenters, those that cannot elect a leader, numbered from
     /// 1.
     pub leaderless: Vec<u32>,

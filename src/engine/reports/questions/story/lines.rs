@@ -39,6 +39,15 @@ impl Lines {
         Some((self.all.len() - 1, line))
     }
 
+    pub fn last_action(&self) -> Option<&StoryLine> {
+        self.all.iter().map(Rc::as_ref).rfind(|line| line.action().is_some())
+    }
+
+    /// Returns the nodes of the current line about false positives.
+    pub fn falsely_dead(&self) -> Vec<NodeId> {
+        self.false_deaths.iter().flat_map(|fold| &fold.nodes).copied().collect()
+    }
+
     pub fn to_vec(&self) -> Vec<StoryLine> {
         self.all.iter().map(|line| StoryLine::clone(line)).collect()
     }

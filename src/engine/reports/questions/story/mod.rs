@@ -10,6 +10,7 @@ mod count;
 mod eviction;
 mod joins;
 mod lines;
+mod lookup;
 mod losses;
 mod quiet;
 mod refusal;
@@ -27,7 +28,7 @@ pub use report::{
 use super::action::raised::{Raised, is_about_network};
 use super::check::store;
 use super::model::sides::Sides;
-use super::report::{QuestionAction, QuestionKind, StoreWrite};
+use super::report::{Lookup, QuestionAction, QuestionKind, RollingProgress, StoreWrite};
 use super::track::question::Question;
 use crate::engine::reports::micros;
 use crate::engine::reports::world::World;
@@ -352,6 +353,16 @@ impl StoryWriter {
             false
         });
         self.watches.len() < open
+    }
+
+    /// Returns the progress of the latest command, if it is a service lookup.
+    pub fn lookup(&self, world: &dyn World) -> Option<Lookup> {
+        lookup::progress(world, self.lines.last_action()?)
+    }
+
+    /// Returns the progress of the latest command, if it is a rolling restart of nodes that probe each other.
+    pub fn rolling(&self, world: &dyn World) -> Option<RollingProgress> {
+        self.verdicts.rolling(world, &self.lines)
     }
 
     pub fn report(&self, scene: &Scene<'_>) -> Story {

@@ -2,7 +2,7 @@
 
 use super::eviction::Eviction;
 use super::lines::Lines;
-use super::{StoryLine, StoryResult, refusal};
+use super::{StoryLine, StoryResult, lookup, refusal};
 use crate::engine::reports::micros;
 use crate::engine::reports::world::World;
 use crate::names::CommandId;
@@ -133,6 +133,7 @@ impl Replies {
             text: text.to_string(),
             is_refusal: kind == ReplyKind::Refusal,
             is_redirected: awaited.redirect.is_some(),
+            lookup: lookup::result(world, awaited.command, *node),
         };
         if let ReplyKind::Redirect(next) = kind {
             awaited.nodes = vec![next];

@@ -5,7 +5,7 @@ use crate::engine::reports::questions::report::{
     Gap, QuestionAction, QuestionKind, QuestionLink, QuestionOutcome, StoreClient, StoreWrite, Waiting,
 };
 use crate::protocol::NodeId;
-use crate::report::Reason;
+use crate::report::{LookupResult, Reason};
 use serde::Serialize;
 
 /// A [`NodeSet`] names at most this many ranges.
@@ -136,7 +136,15 @@ pub enum StoryResult {
     /// A node's first reply to a command that was refused or whose effect is not tracked. After redirects, the last
     /// reply.
     #[non_exhaustive]
-    Reply { at: f64, node: NodeId, text: String, is_refusal: bool, is_redirected: bool },
+    Reply {
+        at: f64,
+        node: NodeId,
+        text: String,
+        is_refusal: bool,
+        is_redirected: bool,
+        /// What the reply says, if the command is a service lookup.
+        lookup: Option<Box<LookupResult>>,
+    },
     /// The command reached no node or message that it could act on.
     #[non_exhaustive]
     Refused { cause: RefusalCause },

@@ -1,13 +1,18 @@
 //! Finds false positives: running nodes that are declared dead. Only a partition, a leave, or a recent restart, resume
 //! or heal excuses such a verdict. Other faults, such as packet loss, do not.
+//!
+//! From a rolling restart until the next command, nothing excuses a verdict by nodes that probe each other, so that the
+//! count is that of the metric `false_positives`. Other detectors mark a restarted node down by design.
 
 use super::lines::Lines;
 use super::watch::is_repair;
 use super::{Scene, StoryAction};
+use crate::engine::reports::micros;
 use crate::engine::reports::questions::action::raised::{Raised, is_about_network};
-use crate::engine::reports::questions::report::QuestionAction as Action;
+use crate::engine::reports::questions::report::{QuestionAction as Action, RollingProgress};
 use crate::engine::reports::world::World;
 use crate::protocol::{Belief, NodeId, Note};
+use crate::sim::command::operation::Operation;
 use crate::sim::inspect::monitor::Activity;
 use crate::time::Instant;
 use std::collections::BTreeSet;
@@ -31,6 +36,8 @@ pub(super) struct Verdicts {
     /// The nodes that were told to leave, and have yet to stop.
     leaving: BTreeSet<NodeId>,
     aftermaths: Vec<Aftermath>,
+    /// The latest command, if it is a rolling restart of nodes that probe each other.
+    rolling: Option<Raised>,
 }
 
 impl Verdicts {
@@ -48,7 +55,11 @@ impl Verdicts {
     ) {
         self.leaving.retain(|node| world.is_up(*node));
         self.aftermaths.retain(|aftermath| world.now() <= aftermath.until);
-        if action.action.is_some_and(|action| is_about_network(action) || action == Action::Set) {
+        self.rolling =
+            raised.filter(|raised| raised.action == Action::Rolling && world.probe_deadline().is_some()).cloned();
+        if self.rolling.is_some()
+            || action.action.is_some_and(|action| is_about_network(action) || action == Action::Set)
+        {
             lines.close_false_deaths();
         }
         let Some(Raised { action, subjects, earliest_end, .. }) = raised else { return };
@@ -65,9 +76,30 @@ impl Verdicts {
         }
     }
 
+    pub fn rolling(&self, world: &dyn World, lines: &Lines) -> Option<RollingProgress> {
+        let Raised { acted, start, earliest_end, subjects, .. } = self.rolling.as_ref()?;
+        let Operation::Rolling(command) = world.commands()[acted - 1].command.decode() else { return None };
+        let elapsed = world.now().since(*start).micros();
+        // Without a gap, all batches stop at once.
+        let batches = elapsed.checked_div(command.gap.micros()).map_or(u64::MAX, |gaps| gaps + 1);
+        let restarted = batches.saturating_mul(command.batch.into()).min(subjects.len() as u64) as usize;
+        Some(RollingProgress {
+            start: micros(*start),
+            end: micros(*earliest_end),
+            gap: command.gap.micros() as f64,
+            total: subjects.len() as u32,
+            restarted: restarted as u32,
+            latest: subjects[restarted - 1],
+            victims: lines.falsely_dead(),
+        })
+    }
+
     pub fn observe(&self, scene: &Scene<'_>, activity: &Activity<'_>, note: (NodeId, Note), lines: &mut Lines) {
         let Scene { world, sides, .. } = *scene;
         let (node, Note::Believes { subject, belief: Belief::Dead, source }) = note else { return };
+        if self.rolling.is_some() && world.is_up(subject) {
+            return lines.add_false_death(world, subject);
+        }
         // Ignore a node that only learned of the death from a peer, or loaded it from disk at startup.
         let is_own_verdict = source == NodeId::NOBODY && activity.is_local && subject != node;
         if !is_own_verdict || !world.is_running(subject) {

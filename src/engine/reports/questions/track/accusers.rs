@@ -12,6 +12,9 @@ use crate::sim::inspect::monitor::Activity;
 /// Larger clusters are not tracked, because a report may have to check every pair of nodes.
 const MAX_NODES: u32 = 250;
 
+/// In a larger cluster, no node has room to say whom it considers dead.
+const MAX_NODES_WITH_NAMES: u32 = 60;
+
 #[derive(Clone)]
 pub(super) struct Accusers {
     /// The paused nodes, sorted. `None` for a partition, where each node is expected to declare the nodes on the other
@@ -56,6 +59,18 @@ impl Accusers {
                 self.has_accused[node.index()] |= self.is_subject(world, sides, node, subject);
             }
         }
+    }
+
+    /// Returns the nodes across a partition that each node considers dead. Empty after a pause.
+    pub fn considered_dead(&self, world: &dyn World, sides: &Sides) -> Vec<Vec<NodeId>> {
+        if self.paused.is_some() || world.settings().nodes > MAX_NODES_WITH_NAMES {
+            return Vec::new();
+        }
+        let verdicts_of = |node| {
+            let others = world.nodes().filter(|other| sides.side(node) != sides.side(*other));
+            others.filter(|other| world.monitors(node, *other) && takes_for_dead(world, node, *other)).collect()
+        };
+        world.nodes().map(verdicts_of).collect()
     }
 
     /// Returns each node's [`Awareness`] of the pause or partition, or an empty list if `answers` needs no such

@@ -3,6 +3,7 @@
 
 use super::accusers::Accusers;
 use super::awareness::{self, InformedNodes};
+use super::introductions::Introductions;
 use super::record::RecordWriter;
 use super::round_errors::RoundErrors;
 use super::staged_join::FrozenTransfers;
@@ -51,6 +52,7 @@ pub(crate) struct Question {
     steps: Vec<QuestionStep>,
     informed: Option<InformedNodes>,
     accusers: Option<Accusers>,
+    pub introductions: Introductions,
     /// Whether the tracked condition already held before the action. The end time cannot tell, because a resumed node
     /// handles its inbox in zero simulated time.
     held_before: bool,
@@ -85,6 +87,7 @@ impl Question {
         let held_before = poll.outlook == Outlook::Answered && !is_restored;
         let mut question = Self {
             accusers: Accusers::new(&raised, world),
+            introductions: Introductions::new(&raised, world),
             raised,
             informed,
             held_before,
@@ -136,7 +139,9 @@ impl Question {
     }
 
     pub fn needs_every_handler(&self) -> bool {
-        self.tracker.needs_every_handler() || self.raised.newcomer.is_some_and(|newcomer| newcomer.awaits_ring)
+        self.tracker.needs_every_handler()
+            || self.introductions.is_waiting()
+            || self.raised.newcomer.is_some_and(|newcomer| newcomer.awaits_ring)
     }
 
     /// Returns whether `activity` cannot have changed this question's answers.
@@ -186,6 +191,7 @@ impl Question {
         if let Some(accusers) = &mut self.accusers {
             accusers.observe(world, sides, activity);
         }
+        self.introductions.observe(world, activity);
         if self.poll.answers.len() < world.settings().nodes as usize {
             self.poll.answers.push(NodeAnswer::Down);
             self.record.add_node();
@@ -376,6 +382,9 @@ impl Question {
         question.informed -= awareness::uninformed(&question.answers, &question.awareness);
         if raised.topic == Topic::Members {
             question.sees = membership::view_sizes(world);
+        }
+        if let Some(accusers) = &self.accusers {
+            question.considered_dead = accusers.considered_dead(world, sides);
         }
         if question.reason == Some(Reason::NoMajority) {
             question.leaderless = failover::leaderless_datacenters(world);

@@ -1,0 +1,90 @@
+//! The load on a central server, and the queues of limited links. Times are in microseconds.
+
+use super::world::World;
+use super::{Reports, earlier};
+use crate::observe::{Fate, Flight};
+use crate::protocol::NodeId;
+use crate::time::{Duration, Instant};
+use serde::Serialize;
+
+/// A larger cluster is drawn as dots, which have no room for a queue each.
+const MAX_NODES_WITH_WAITS: u32 = 120;
+
+/// Where a cluster's traffic piles up at this moment.
+#[derive(Clone, Debug, PartialEq, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+#[non_exhaustive]
+pub struct Load {
+    /// The central server, if the protocol has one.
+    pub hub: Option<HubLoad>,
+    /// The links' queues, if their capacity is limited.
+    pub queues: Option<LinkQueues>,
+}
+
+/// The load on a central server.
+#[derive(Clone, Debug, PartialEq, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+#[non_exhaustive]
+pub struct HubLoad {
+    /// The server.
+    pub node: NodeId,
+    /// The rate of the requests that were sent to it during the last interval and not lost. It is 0 while the server is
+    /// down, and `None` if the record of messages does not reach back that far.
+    pub requests_per_second: Option<f64>,
+}
+
+/// How long messages have to wait for the nodes' links.
+#[derive(Clone, Debug, PartialEq, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+#[non_exhaustive]
+pub struct LinkQueues {
+    /// For each node, the wait in the longer of its send and receive queues. Empty above 120 nodes.
+    pub waits: Vec<f64>,
+    /// The longest wait at any node.
+    pub longest: f64,
+    /// How long a healthy node waits for the ack of a probe, if nodes probe.
+    pub probe_deadline: Option<f64>,
+}
+
+impl Reports<'_> {
+    /// Returns the load on the central server, and the links' queues.
+    pub fn load(&self) -> Load {
+        let world = self.present;
+        Load {
+            hub: world.hub().map(|node| HubLoad { node, requests_per_second: request_rate(world, node) }),
+            queues: has_limited_links(world).then(|| queues(world)),
+        }
+    }
+}
+
+pub(super) fn has_limited_links(world: &dyn World) -> bool {
+    world.settings().has("capacity") && world.settings().whole("capacity") > 0
+}
+
+pub(super) fn longest_wait(world: &dyn World) -> Duration {
+    world.nodes().map(|node| world.link_wait(node)).max().unwrap_or_default()
+}
+
+fn queues(world: &dyn World) -> LinkQueues {
+    let micros = |duration: Duration| duration.micros() as f64;
+    let listed = world.nodes().filter(|_| world.settings().nodes <= MAX_NODES_WITH_WAITS);
+    LinkQueues {
+        waits: listed.map(|node| micros(world.link_wait(node))).collect(),
+        longest: micros(longest_wait(world)),
+        probe_deadline: world.probe_deadline().map(micros),
+    }
+}
+
+fn request_rate(world: &dyn World, hub: NodeId) -> Option<f64> {
+    if !world.is_up(hub) {
+        return Some(0.0);
+    }
+    let since = earlier(world.now(), world.interval());
+    let flights = || world.recorder().flights(Instant::ZERO);
+    let reaches_back = flights().next().is_some_and(|oldest| oldest.sent <= since);
+    if !reaches_back && (flights().count() as u64) < world.tally().sent {
+        return None;
+    }
+    let is_counted = |flight: &&Flight| flight.sent > since && flight.to == hub && flight.fate == Fate::Arrives;
+    Some(flights().filter(is_counted).count() as f64 / world.interval().seconds())
+}

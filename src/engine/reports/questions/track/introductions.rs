@@ -1,0 +1,63 @@
+//! Records which message first tells each node that another has started.
+//!
+//! Where each start has a generation, a node marks its peer alive only after checking with it. The reply to that check
+//! changes the node's answer, but it is not what brought the news.
+
+use crate::engine::reports::micros;
+use crate::engine::reports::questions::action::raised::Raised;
+use crate::engine::reports::questions::model::topic::Topic;
+use crate::engine::reports::questions::report::{QuestionAction, Trigger};
+use crate::engine::reports::world::World;
+use crate::protocol::NodeId;
+use crate::sim::inspect::monitor::Activity;
+
+/// A larger cluster shows no arrows.
+const MAX_NODES: u32 = 60;
+
+/// `node` has heard of the latest start of `subject`.
+#[derive(Clone)]
+pub(crate) struct Introduction {
+    pub at: f64,
+    pub node: NodeId,
+    pub subject: NodeId,
+    pub trigger: Trigger,
+}
+
+#[derive(Clone, Default)]
+pub(crate) struct Introductions {
+    /// The introductions so far, in order of time.
+    pub all: Vec<Introduction>,
+    /// Each node that has yet to hear of a start, with the node that has started and the generation that it knows.
+    pending: Vec<(NodeId, NodeId, Option<u32>)>,
+}
+
+impl Introductions {
+    pub fn new(raised: &Raised, world: &dyn World) -> Self {
+        let mut introductions = Self::default();
+        let Topic::Back(subjects) = &raised.topic else { return introductions };
+        if raised.action == QuestionAction::Resume || world.settings().nodes > MAX_NODES || !world.is_recorded() {
+            return introductions;
+        }
+        for &subject in subjects.iter().filter(|subject| world.generation(**subject, **subject).is_some()) {
+            let others = world.nodes().filter(|node| world.is_up(*node) && !subjects.contains(node));
+            introductions.pending.extend(others.map(|node| (node, subject, world.generation(node, subject))));
+        }
+        introductions
+    }
+
+    pub fn is_waiting(&self) -> bool {
+        !self.pending.is_empty()
+    }
+
+    pub fn observe(&mut self, world: &dyn World, activity: &Activity<'_>) {
+        let has_heard = |&mut (node, subject, earlier): &mut (NodeId, NodeId, Option<u32>)| {
+            node == activity.node
+                && world.generation(node, subject) > earlier
+                && world.generation(node, subject) == world.generation(subject, subject)
+        };
+        for (node, subject, _) in self.pending.extract_if(.., has_heard) {
+            let trigger = Trigger::of((activity.input)());
+            self.all.push(Introduction { at: micros(world.now()), node, subject, trigger });
+        }
+    }
+}
