@@ -38,6 +38,7 @@ pub fn sentence(reason: Reason) -> &'static str {
         Reason::Direct => "Every node is told directly.",
         Reason::DiskNotModeled => "The model leaves out the cost in disk space and load.",
         Reason::CpuNotModeled => "The model leaves out the cost in CPU time.",
+        Reason::PriceNotModeled => "The model leaves out the price of faster links.",
         Reason::Unwatched => "No live node watches the one that crashed.",
         Reason::NotStaged => "The leave is not in the claimant’s plan.",
         Reason::Overwritten => "Another write of the key has won.",

@@ -225,6 +225,8 @@ fn sentence(offer: &Offer) -> String {
         Schedule::BriefPartition => format!("briefly cut off {} during writes, then read", some("node")),
         Schedule::CrashWriteRestart => "crash a node, write, then restart it".into(),
         Schedule::CrashWriteRestartRead => "crash a node, write, restart it, then read through it".into(),
+        Schedule::ConcurrentWrites => "write at two nodes at once".into(),
+        Schedule::RollingRestart => "start a fast rolling restart".into(),
     };
     let settings: Vec<_> = offer.settings.iter().map(|setting| format!("{}={}", setting.name, setting.value)).collect();
     if settings.is_empty() { text } else { format!("with {}, {text}", settings.join(" and ")) }
@@ -333,6 +335,8 @@ fn label(measure: Measure) -> String {
         Measure::Messages => "Messages",
         Measure::Bytes => "Traffic",
         Measure::OutOfDateTime => "Time until replicas agree",
+        Measure::LostWrites => "Writes lost",
+        Measure::FalseDeaths => "Running nodes marked dead",
     })
 }
 

@@ -43,6 +43,10 @@ pub enum Measure {
     Bytes,
     /// The time from the last write, or the end of the last fault, until the live replicas have every acknowledged write.
     OutOfDateTime,
+    /// The share of the last simultaneous writes that a live node has discarded by the end of their spread.
+    LostWrites,
+    /// The number of nodes that were declared dead while running, up to the end of a rolling restart's window.
+    FalseDeaths,
 }
 
 /// The unit of a [`Measure`].
@@ -75,6 +79,10 @@ pub enum Action {
     Requests,
     /// The nodes compute an average, which they do from the start.
     Average,
+    /// The last two writes were made at the same instant.
+    ConcurrentWrites,
+    /// A rolling restart has begun.
+    RollingRestart,
 }
 
 impl Measure {
@@ -88,10 +96,13 @@ impl Measure {
             | Self::OutageTime
             | Self::OutOfDateTime
             | Self::RequestLatency => Unit::Seconds,
-            Self::Missed | Self::EstimateError | Self::BelievedDead | Self::StaleReads | Self::FailedRequests => {
-                Unit::Share
-            }
-            Self::StandbyNodes => Unit::Nodes,
+            Self::Missed
+            | Self::LostWrites
+            | Self::EstimateError
+            | Self::BelievedDead
+            | Self::StaleReads
+            | Self::FailedRequests => Unit::Share,
+            Self::StandbyNodes | Self::FalseDeaths => Unit::Nodes,
             Self::FalseAlarms => Unit::PerMinute,
             Self::Messages => Unit::PerSecond,
             Self::Bytes => Unit::BytesPerSecond,
@@ -112,6 +123,8 @@ impl Measure {
             Self::StaleReads | Self::FailedRequests | Self::RequestLatency | Self::OutOfDateTime => {
                 Some(Action::Requests)
             }
+            Self::LostWrites => Some(Action::ConcurrentWrites),
+            Self::FalseDeaths => Some(Action::RollingRestart),
             Self::FalseAlarms | Self::BelievedDead | Self::StandbyNodes | Self::Messages | Self::Bytes => None,
         }
     }
@@ -208,4 +221,6 @@ pub enum Reason {
     FailoverDisabled,
     /// Never completes: a node still had a deleted value when its tombstones expired.
     TombstonesExpired,
+    /// No difference: the real cost is the price of faster links, which the model leaves out.
+    PriceNotModeled,
 }

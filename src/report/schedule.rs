@@ -38,6 +38,10 @@ pub enum Schedule {
     CrashWriteRestartRead,
     /// Cut off a minority, write before anyone notices, heal, and read at once.
     BriefPartition,
+    /// Write different values at two nodes at the same instant.
+    ConcurrentWrites,
+    /// Restart the nodes at the fast pace of the protocol's [`RollingRestart`](super::RollingRestart).
+    RollingRestart,
 }
 
 /// How many nodes the fault of a [`Schedule`] hits.

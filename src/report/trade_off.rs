@@ -202,6 +202,17 @@ pub(crate) mod common {
     )
     .under(Schedule::PauseCrash);
 
+    /// The effects of the links' capacity. Narrow links add traffic in a storm, but also slow down the replies.
+    pub const CAPACITY: TradeOff = TradeOff::new(
+        "capacity",
+        &[Impact::gain(FalseDeaths, Falls), Impact::cost(Bytes, Varies).unless(Reason::PriceNotModeled)],
+    )
+    .under(Schedule::RollingRestart);
+    pub const ROLLING_NODES: TradeOff = TradeOff::new("nodes", STORM);
+    pub const ROLLING_LOSS: TradeOff = TradeOff::new("loss", STORM);
+    pub const ROLLING_LATENCY: TradeOff = TradeOff::new("latency", STORM);
+    const STORM: &[Impact] = &[Impact::cost(FalseDeaths, Varies), Impact::cost(Bytes, Varies)];
+
     /// The impacts of a read or write quorum.
     pub const QUORUM: &[Impact] =
         &[Impact::gain(StaleReads, Falls), Impact::cost(FailedRequests, Rises), Impact::cost(RequestLatency, Rises)];

@@ -83,6 +83,8 @@ pub fn new(measure: Measure, span: Span, model: &Model) -> Meter {
         }
         Measure::DetectionTime => Box::new(move |run, _| detection(span, run)),
         Measure::BelievedDead => believed_dead(span, model.is_lossless()),
+        Measure::LostWrites => Box::new(move |run, _| lost_writes(span, run)),
+        Measure::FalseDeaths => Box::new(move |run, _| false_deaths(span, run)),
         Measure::OutageTime => outages::outage(span, model),
         Measure::StandbyNodes => Box::new(|run, _| Next::Done(outages::standby_nodes(run))),
         Measure::OutOfDateTime => requests::out_of_date(span),
@@ -132,6 +134,40 @@ fn spread(measure: Measure, span: Span, why_none_missed: Option<Reason>, run: &d
         (_, _, Some(reason)) => Measured::never(reason),
         _ => Measured::NOT_WITHIN,
     })
+}
+
+/// Measures the share of simultaneous writes that some live node has received and discarded, once they have spread.
+fn lost_writes(span: Span, run: &dyn Trial) -> Next {
+    match spread(Measure::Missed, span, None, run) {
+        Next::Done(missed) if missed.value.is_some() => {}
+        pending_or_empty => return pending_or_empty,
+    }
+    let writes = Vec::from_iter(run.tally().updates().iter().filter(|entry| entry.born >= span.from));
+    let mut lost = 0;
+    for write in &writes {
+        let receivers = run.nodes().filter(|node| run.is_up(*node) && run.knows(*node, write.update));
+        let retained: Option<Vec<_>> = receivers.map(|node| run.retains(node, write.update)).collect();
+        let Some(retained) = retained else { return Next::Done(Measured::none(Reason::Unsupported)) };
+        // A write is also lost if only crashed nodes have it.
+        if retained.is_empty() || retained.contains(&false) {
+            lost += 1;
+        }
+    }
+    Next::Done(Measured::value(f64::from(lost) / writes.len() as f64))
+}
+
+/// Counts the nodes that were declared dead while running, as the metric `false_positives` does.
+fn false_deaths(span: Span, run: &dyn Trial) -> Next {
+    if run.census().is_none() {
+        return Next::Done(Measured::none(Reason::Unsupported));
+    }
+    let end = span.from + span.window;
+    if run.now() < end {
+        return Next::At(end);
+    }
+    let victims = run.tally().detection.accused().len();
+    // A restart loses messages even on a perfect network.
+    Next::Done(Measured::value(victims as f64).zero_because(Some(why_no_false_alarms(run, false))))
 }
 
 fn estimate(measure: Measure, span: Span, run: &dyn Trial) -> Next {

@@ -5,12 +5,12 @@ use crate::knob::Problem;
 use crate::lab::DetectionTime;
 use crate::lab::cluster::Cluster;
 use crate::lab::trials::TrialObserver;
-use crate::protocol::{NodeId, Protocol, Silence};
-use crate::report::{Action, Clients, Measure, TradeOff};
+use crate::protocol::{NodeId, Protocol, Silence, Update};
+use crate::report::{Action, Clients, Measure, RollingRestart, TradeOff};
 use crate::settings::Settings;
 use crate::sim::Simulation;
 use crate::sim::command::operation::Operation;
-use crate::sim::command::{self, Command, Timed};
+use crate::sim::command::{self, Command, Selection, Timed};
 use crate::time::{Duration, Instant};
 
 /// A validated scenario, and the properties that its protocol reports for it.
@@ -21,6 +21,7 @@ pub struct Model {
     /// The scenario's commands, in order of time.
     pub(crate) commands: Vec<Timed>,
     pub(super) trade_offs: &'static [TradeOff],
+    pub(super) rolling_restart: Option<RollingRestart>,
     pub(crate) clients: Option<Clients>,
     /// Whether the store uses sloppy quorums, in which other nodes stand in for unreachable replicas.
     pub(super) is_sloppy: bool,
@@ -42,6 +43,7 @@ pub fn model<P: Protocol>(settings: Settings, mut commands: Vec<Timed>) -> Resul
     let reporter = protocol.reporter();
     let model = Model {
         trade_offs: reporter.trade_offs(),
+        rolling_restart: P::ROLLING_RESTART,
         clients: reporter.clients(),
         is_sloppy: reporter.quorums().is_some_and(|quorums| quorums.sloppy),
         silence: protocol.silence(),
@@ -149,11 +151,27 @@ impl Model {
         (at(self.commands.first()), at(self.commands.last()))
     }
 
+    /// Returns the time by which every rolling restart has brought its last node back, or zero if there is none.
+    pub(super) fn end_of_restarts(&self) -> Instant {
+        let ends = self.commands.iter().filter_map(|timed| {
+            let Command::Rolling(rolling) = &timed.command else { return None };
+            let nodes = match &rolling.nodes {
+                Selection::Numbers(ranges) => ranges.iter().map(|(first, last)| u64::from(last - first + 1)).sum(),
+                _ => u64::from(self.settings.nodes),
+            };
+            let batches = nodes.div_ceil(rolling.batch.into());
+            Some(timed.at + rolling.gap * batches.saturating_sub(1) + rolling.down)
+        });
+        ends.max().unwrap_or_default()
+    }
+
     /// Returns the times of the commands that perform an action.
     pub(super) fn times_of(&self, action: Action) -> Vec<Instant> {
         let performs = |command: &Command| match (action, command.decode()) {
             (Action::Inject | Action::Average, Operation::Inject(..)) | (Action::Crash, Operation::Kill(_)) => true,
             (Action::Average, Operation::Own(_) | Operation::AddNode(_)) => true,
+            (Action::ConcurrentWrites, Operation::Inject(..) | Operation::Remove(_)) => true,
+            (Action::RollingRestart, Operation::Rolling(_)) => true,
             (Action::Requests, _) => self.is_request(command),
             _ => false,
         };
@@ -179,7 +197,12 @@ impl Model {
     pub(super) fn start_of(&self, action: Action) -> Option<Instant> {
         let times = self.times_of(action);
         match action {
-            Action::Inject => times.last().copied(),
+            Action::Inject | Action::RollingRestart => times.last().copied(),
+            // A later write or deletion may replace the two on purpose, which would be no loss.
+            Action::ConcurrentWrites => {
+                let last = *times.last()?;
+                self.times_of(Action::Inject).ends_with(&[last, last]).then_some(last)
+            }
             Action::Crash => times.into_iter().chain(self.times_when(cuts_off)).max(),
             Action::Requests => times.first().copied(),
             Action::Average => Some(times.last().copied().unwrap_or_default()),
@@ -192,6 +215,7 @@ pub(crate) trait Trial: Cluster {
     fn advance(&mut self, until: Instant, max_events: u64) -> u64;
     fn happen(&mut self, until: Instant) -> bool;
     fn awaits_commands(&self) -> bool;
+    fn retains(&self, node: NodeId, write: Update) -> Option<bool>;
 }
 
 impl dyn Trial + '_ {
@@ -211,5 +235,9 @@ impl<P: Protocol> Trial for Simulation<P, TrialObserver> {
 
     fn awaits_commands(&self) -> bool {
         self.awaits_commands()
+    }
+
+    fn retains(&self, node: NodeId, write: Update) -> Option<bool> {
+        self.protocol().reporter().retains(self.node(node), write)
     }
 }

@@ -33,7 +33,7 @@ pub struct Offer {
     pub commands: Vec<OfferedCommand>,
     /// The schedule that the commands are generated from.
     pub schedule: Schedule,
-    /// How many nodes the experiment crashes, pauses or cuts off, at once or in a series.
+    /// How many nodes the experiment crashes, pauses or cuts off, at once or in a series. Restarts do not count.
     pub victims: u32,
     /// The fraction of packets that the experiment drops, if any.
     pub loss: Option<f64>,
@@ -122,10 +122,13 @@ pub fn plan(before: &Model, after: &Model, setting: &str) -> Option<Plan> {
         Victims::SmallerValue => smaller.clamp(1, MAX_VICTIMS),
         Victims::HalfOfSmallerValue => smaller.div_ceil(2).clamp(1, MAX_VICTIMS),
     };
+    let needs_storm = adds_fault && trade_off.schedule == Some(Schedule::RollingRestart);
+    let storm = after.rolling_restart.filter(|_| needs_storm).map(|restart| restart.storm);
     let nodes = match schedule {
         _ if !adds_fault || setting == "nodes" => current,
         Schedule::CrashSeries => current.max(MIN_SERIES_NODES).max(3 * (larger + 1)),
         Schedule::Requests => current,
+        Schedule::RollingRestart => storm.map_or(current, |storm| current.max(storm.nodes)),
         _ if action == Action::Requests => {
             let needs_several = schedule == Schedule::WriteCrashRead && victims > 1;
             let limit = if needs_several { MAX_STORE_NODES_FOR_SEVERAL } else { MAX_STORE_NODES };
@@ -139,16 +142,20 @@ pub fn plan(before: &Model, after: &Model, setting: &str) -> Option<Plan> {
         _ => current.max(trade_off.suggested_nodes),
     };
     let victims = if schedule == Schedule::CrashSeries { (nodes / 3).min(MAX_VICTIMS) } else { victims.min(nodes) };
-    let others = if adds_fault { trade_off.other_settings } else { &[] };
+    let mut others = if adds_fault { trade_off.other_settings.to_vec() } else { Vec::new() };
+    if let Some(storm) = storm {
+        others.extend(storm.settings.iter().filter(|(name, _)| *name != setting));
+    }
+    let has_victims = !matches!(action, Action::Inject | Action::ConcurrentWrites | Action::RollingRestart);
     let resized = (nodes != current).then(|| OfferedSetting { name: "nodes".into(), value: nodes.to_string() });
     let mut offer = Offer {
         id: action,
         commands: Vec::new(),
         schedule,
-        victims: if action == Action::Inject || schedule == Schedule::Requests { 0 } else { victims },
+        victims: if has_victims && schedule != Schedule::Requests { victims } else { 0 },
         loss: schedules::loss(schedule).map(|percent| f64::from(percent) / 100.0),
         pause: (schedule == Schedule::PauseCrash).then(|| timing(models).pause.micros()),
-        settings: resized.into_iter().chain(changed_settings(others, larger, after)).collect(),
+        settings: resized.into_iter().chain(changed_settings(&others, larger, after)).collect(),
         shows: shown_measure(&trade_off, &measures, models),
         lacks_fault: !is_required && lacks_crashes(schedule, victims, after),
     };
@@ -178,6 +185,8 @@ impl Plan {
             (Some(last), Some(now)) => last.max(now),
             (last, _) => last.unwrap_or_default() + DELAY,
         };
+        // A rolling restart that is kept would bring a crashed node back, so it must finish first.
+        let start = if self.is_required { start.max(models[1].end_of_restarts()) } else { start };
         let [before, after] = [0, 1].map(|side| {
             let mut setup = Setup { branches: Vec::new(), ..setups[side].clone() };
             let mut nodes = models[side].settings.nodes;
@@ -210,6 +219,8 @@ fn plain(action: Action, declared: Option<Schedule>, measures: &[Asked]) -> Sche
         Action::Crash if measures.iter().any(|asked| asked.id == Measure::OutageTime) => Schedule::CrashMaster,
         Action::Crash => Schedule::Crash,
         Action::Inject | Action::Average => Schedule::Update,
+        Action::ConcurrentWrites => Schedule::ConcurrentWrites,
+        Action::RollingRestart => Schedule::RollingRestart,
     }
 }
 
@@ -281,7 +292,9 @@ fn timing(models: [&Model; 2]) -> Timing {
 fn ends_with(model: &Model, commands: &[OfferedCommand]) -> bool {
     let Some(first) = model.commands.len().checked_sub(commands.len()) else { return false };
     let last = &model.commands[first..];
-    last.iter()
-        .zip(commands)
-        .all(|(timed, one)| timed.text() == one.text && timed.at.since(last[0].at).micros() == one.after)
+    last.iter().zip(commands).all(|(timed, one)| {
+        // The texts may differ in their units.
+        let is_same = Timed::new(timed.at, &one.text).is_ok_and(|offered| offered.command == timed.command);
+        is_same && timed.at.since(last[0].at).micros() == one.after
+    })
 }

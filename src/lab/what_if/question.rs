@@ -204,6 +204,8 @@ pub(super) fn magnitude(model: &Model, setting: &str) -> Option<f64> {
     }
     Some(match settings.knob(setting).ok()?.parse(&settings.text(setting)?).ok()? {
         Value::Choice(index) => index as f64,
+        // A capacity of zero means no limit.
+        Value::Int(0) if setting == "capacity" => f64::INFINITY,
         Value::Int(number) => number as f64,
         Value::Share(share) => share,
         Value::Switch(is_on) => u8::from(is_on).into(),
@@ -233,11 +235,16 @@ fn scope(measures: Vec<Measure>, models: [&Model; 2]) -> Scope {
     let latency = longest(|model| typical(model.final_settings.latency("latency")));
     let horizon =
         Duration::from_secs(120).max(timeout * 6).max(round.max(latency) * 60).max(longest(|one| one.horizon));
-    let commanded = longest(|model| model.commanded().1.since(model.commanded().0));
+    let commanded = longest(|model| model.commanded().1.max(model.end_of_restarts()).since(model.commanded().0));
+    let aftermath = Duration::from_secs(30).max(timeout * 2).max(round * 10);
     let window = if measures.contains(&Measure::BelievedDead) {
         commanded + Duration::from_secs(60).max(timeout * 2).max(round * 10)
     } else if measures.contains(&Measure::FalseAlarms) {
-        commanded + Duration::from_secs(30).max(timeout * 2).max(round * 10)
+        commanded + aftermath
+    } else if measures.contains(&Measure::FalseDeaths) {
+        let restarts =
+            longest(|model| model.end_of_restarts().since(model.start_of(Action::RollingRestart).unwrap_or_default()));
+        restarts + aftermath
     } else if measures.iter().any(|measure| measure.action() == Some(Action::Requests)) {
         Duration::from_secs(30)
     } else {

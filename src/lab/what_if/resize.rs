@@ -33,7 +33,9 @@ pub fn resized(commands: &[String], from: u32, to: u32) -> Vec<String> {
         let lists = sides.iter().map(|side| (!side.is_empty()).then(|| node_list(side))).collect::<Option<Vec<_>>>()?;
         Some(format!("{} {verb} {}", timed.at, lists.join(separator)))
     };
-    let fitted = |timed: &Timed| fitted(timed).or_else(|| renumbering.command(timed));
+    let fitted = |timed: &Timed| {
+        fitted(timed).or_else(|| renumbering.rolling_restart(timed)).or_else(|| renumbering.command(timed))
+    };
     commands.iter().zip(&parsed).map(|(text, timed)| timed.as_ref().and_then(fitted).unwrap_or(text.clone())).collect()
 }
 
@@ -54,6 +56,18 @@ impl Renumbering {
         } else {
             node
         }
+    }
+
+    /// If the command is a rolling restart up to the last node, returns one that ends at the new last node.
+    fn rolling_restart(&self, timed: &Timed) -> Option<String> {
+        let Command::Rolling(rolling) = &timed.command else { return None };
+        let Selection::Numbers(ranges) = &rolling.nodes else { return None };
+        let [(first, last)] = ranges[..] else { return None };
+        if last != self.from || last == self.to || first > self.to {
+            return None;
+        }
+        let (before, after) = split_around(timed.text(), &rolling.nodes)?;
+        Some(format!("{} {before}{first}-{}{after}", timed.at, self.to))
     }
 
     /// Returns the command with its nodes renumbered, or `None` to leave it unchanged.

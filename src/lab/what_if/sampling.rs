@@ -123,7 +123,7 @@ fn set_up(model: &Model, scope: &Scope) -> Result<(Vec<Measured>, Vec<Pending>),
     let (mut results, mut pending) = (Vec::new(), Vec::new());
     for (position, measure) in scope.measures.iter().enumerate() {
         results.push(Measured::none(match measure.action() {
-            Some(Action::Crash) => Reason::NoCrash,
+            Some(Action::Crash | Action::RollingRestart) => Reason::NoCrash,
             Some(Action::Requests) => Reason::NoRequests,
             _ => Reason::NoUpdate,
         }));

@@ -24,6 +24,10 @@ pub const MAX_VICTIMS: u32 = 16;
 #[derive(Clone, Copy, PartialEq)]
 enum Step {
     Inject,
+    /// Two nodes write different values.
+    InjectTwo,
+    /// The nodes restart at the protocol's fast pace.
+    RollingRestart,
     /// A fault begins on the victims.
     Begin(Fault),
     End(Fault),
@@ -59,6 +63,8 @@ fn steps(schedule: Schedule) -> &'static [Step] {
     use Step::*;
     match schedule {
         Schedule::Update => &[Inject],
+        Schedule::ConcurrentWrites => &[InjectTwo],
+        Schedule::RollingRestart => &[RollingRestart],
         Schedule::LossUpdate => &[Begin(Loss(LOSS)), Inject, Wait(Rounds(5)), End(Loss(LOSS))],
         Schedule::Crash => &[CrashAny],
         Schedule::CrashMaster | Schedule::CrashServers => &[CrashFirst],
@@ -111,6 +117,32 @@ fn writer(model: &Model) -> String {
     node.map_or("random".into(), |node| node.to_string())
 }
 
+/// Returns writes at the first and the last node that `commands` do not crash or pause by number. A partition into
+/// halves then has a writer on each side.
+fn concurrent_writes(commands: &[Timed], nodes: u32) -> Vec<String> {
+    let is_stopped = |node: &u32| {
+        commands.iter().any(|timed| match &timed.command {
+            Command::Kill(Selection::Numbers(ranges)) | Command::Freeze(Selection::Numbers(ranges)) => {
+                ranges.iter().any(|(first, last)| (first..=last).contains(&node))
+            }
+            _ => false,
+        })
+    };
+    let mut running = (1..=nodes).filter(|node| !is_stopped(node));
+    let first = running.next().unwrap_or(1);
+    let last = running.next_back().unwrap_or(nodes);
+    vec![format!("inject {first} A"), format!("inject {last} B")]
+}
+
+/// Returns the command for a fast rolling restart, if the protocol declares one.
+fn fast_restart(model: &Model, nodes: u32) -> Option<String> {
+    let restart = model.rolling_restart?;
+    let first = nodes.min(restart.spared + 1);
+    let gap = Duration::from_micros(restart.fast_gap);
+    let downtime = Duration::from_micros(restart.downtime);
+    Some(format!("rolling {first}-{nodes} 1 {gap} {downtime}"))
+}
+
 /// The inputs from which a schedule's commands are generated, except for their times.
 #[derive(Clone, Copy)]
 pub struct Draw {
@@ -136,6 +168,11 @@ impl Draw {
             let single = |text: String| (Duration::ZERO, vec![text]);
             let (gap, texts): (Duration, Vec<String>) = match *step {
                 Step::Inject => single(format!("inject {}", if keeps_commands { writer(model) } else { "1".into() })),
+                Step::InjectTwo => {
+                    let earlier = if keeps_commands { model.own_commands() } else { &[] };
+                    (Duration::ZERO, concurrent_writes(earlier, self.nodes))
+                }
+                Step::RollingRestart => (Duration::ZERO, Vec::from_iter(fast_restart(model, self.nodes))),
                 Step::Begin(fault) => single(fault.begin(&victims)),
                 Step::End(fault) => single(fault.end(&victims, &model.settings)),
                 Step::CrashAny => single("kill random".into()),

@@ -2,10 +2,10 @@
 
 use super::{AntiEntropy, Replica, listing};
 use crate::kit::cards;
-use crate::kit::content::Content;
+use crate::kit::content::{self, Content, Merged};
 use crate::kit::repair::Message;
-use crate::protocol::{NodeId, Reporter};
-use crate::report::Measure::{Bytes, SpreadTime};
+use crate::protocol::{NodeId, Reporter, Update};
+use crate::report::Measure::{Bytes, LostWrites, SpreadTime};
 use crate::report::Trend::{Ranked, Varies};
 use crate::report::listing::Listing;
 use crate::report::{Caption, Card, Direction, ExchangeStep, Impact, Merkle, Reason, TradeOff, common};
@@ -25,6 +25,13 @@ const TRADE_OFFS: &[TradeOff] = &[
         ],
     )
     .with_settings(&[("keys", "100"), ("preload", "true")]),
+    TradeOff::new(
+        "merge",
+        &[
+            Impact::gain(LostWrites, Ranked(&["union", "newest"])),
+            Impact::cost(Bytes, Ranked(&["newest", "union", "or-set"])),
+        ],
+    ),
 ];
 
 impl Reporter<Self> for AntiEntropy {
@@ -71,5 +78,14 @@ impl Reporter<Self> for AntiEntropy {
 
     fn trade_offs(&self) -> &'static [TradeOff] {
         TRADE_OFFS
+    }
+
+    fn retains(&self, node: &Replica, write: Update) -> Option<bool> {
+        // A sum does not name its increments, and discards none.
+        if let Some(Merged::Counter(_)) = content::sum(node.table.rows().iter().map(|row| &row.says)) {
+            return Some(node.knows(write));
+        }
+        let card = self.state(node)?;
+        Some(card.rows.iter().flat_map(|row| &row.items).any(|item| item.write == Some(write)))
     }
 }

@@ -16,6 +16,10 @@ const TRADE_OFFS: &[TradeOff] = &[
     common::DETECTION_NODES,
     common::DETECTION_LOSS,
     common::DETECTION_LATENCY,
+    common::ROLLING_NODES,
+    common::ROLLING_LOSS,
+    common::ROLLING_LATENCY,
+    common::CAPACITY,
     common::PROFILE,
     TradeOff::new(
         "detector",

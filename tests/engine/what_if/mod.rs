@@ -5,7 +5,9 @@ mod cases;
 mod comparison;
 mod find_failure;
 mod like_with_like;
+mod merge;
 mod offers;
+mod storm;
 mod textbook;
 
 use serde_json::Value;

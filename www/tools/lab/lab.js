@@ -83,7 +83,8 @@ export class Lab {
     this.#use(preset ?? null);
     // A protocol that does not relay updates converges only in a mesh.
     const protocol = this.#doors.catalog.protocols.find(({ name }) => name === this.#doors.current().protocol);
-    const applies = (/** @type {string} */ knob) => knob !== 'topology' || protocol?.main_settings.includes(knob);
+    const relays = protocol?.main_settings.some((name) => name === 'topology' || name === 'mode');
+    const applies = (/** @type {string} */ knob) => knob !== 'topology' || relays;
     const ready = Object.entries(READY).filter(([, { knob }]) => this.#form.knobNamed(knob) && applies(knob));
     this.#ready.replaceChildren(...ready.map(([name, question]) => button(words.lab.ready[/** @type {keyof typeof READY} */ (name)], () => this.#answer(question))));
     this.#dialog.showModal();

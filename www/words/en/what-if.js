@@ -8,6 +8,12 @@ const quoted = (commands) => commands.map((command) => `“${command}”`).join(
 /** @param {string} text */
 const lowercased = (text) => text.replace(/^\p{Lu}(?=\p{Ll})/u, (letter) => letter.toLowerCase());
 
+/**
+ * Returns a setting's value for use within a sentence. An amount keeps the case of its unit, as in “8 kB/s”.
+ * @param {string} value
+ */
+const inSentence = (value) => (/^\d/.test(value) ? value : value.toLowerCase());
+
 /** @param {string} text */
 const capitalized = (text) => text.charAt(0).toUpperCase() + text.slice(1);
 /** @param {number} number */
@@ -86,6 +92,20 @@ const measures = {
     same: 'live nodes are believed dead about as often',
     rare: 'most runs have no false alarm',
   },
+  'false-deaths': {
+    label: 'Running nodes marked dead',
+    less: 'fewer running nodes are marked dead',
+    more: 'more running nodes are marked dead',
+    same: 'about as many running nodes are marked dead',
+    rare: 'most runs mark no running node dead',
+  },
+  'lost-writes': {
+    label: 'Writes lost',
+    less: 'fewer writes are lost',
+    more: 'more writes are lost',
+    same: 'as many writes are lost',
+    rare: 'both rules typically keep every write',
+  },
   'outage-time': {
     label: 'Time to restore service',
     less: 'service returns sooner',
@@ -160,6 +180,8 @@ const schedules = {
   'brief-partition': ({ victims }) => `Briefly cut off ${nodes(victims)} during writes, then read`,
   'crash-write-restart': () => 'Crash a node, write, then restart it',
   'crash-write-restart-read': () => 'Crash a node, write, restart it, then read through it',
+  'concurrent-writes': () => 'Write at two nodes at once',
+  'rolling-restart': () => 'Start a fast rolling restart',
 };
 
 /**
@@ -178,14 +200,17 @@ const outcomes = (verb, singular) => ({
 export const whatIf = {
   on: 'On',
   off: 'Off',
+  unlimited: 'Unlimited',
+  capacityHelp:
+    'The bandwidth of each node’s link. These are far narrower than real links, so that 50 nodes fill them.',
   initialNodes: 'Initial nodes',
   swipe: 'Swipe ›',
   /** A label such as “R: read quorum” begins with its symbol. */
   setting: (/** @type {string} */ label, /** @type {string} */ value) =>
-    label[1] === ':' ? `${label[0]}\u00a0=\u00a0${value}` : `${lowercased(label)} ${value.toLowerCase()}`,
+    label[1] === ':' ? `${label[0]}\u00a0=\u00a0${value}` : `${lowercased(label)} ${inSentence(value)}`,
   change: (/** @type {string} */ setting, /** @type {string} */ previous) => `${setting} instead of ${previous}`,
   /** A setting's value within a sentence. */
-  value: (/** @type {string} */ value) => value.toLowerCase(),
+  value: inSentence,
   replaying: (/** @type {string} */ setting) => `The same commands with ${setting}.`,
   skipped: (/** @type {string[]} */ commands, /** @type {number} */ more) =>
     `Skipped, because ${commands.length > 1 ? 'they no longer apply' : 'it no longer applies'}: ${quoted(commands)}${more > 0 ? ` and ${more} more` : ''}`,
@@ -294,6 +319,8 @@ export const whatIf = {
     crash: 'There is no failure to measure yet.',
     requests: 'There are too few reads and writes to measure.',
     average: 'There is no average to estimate yet.',
+    'concurrent-writes': 'There are no simultaneous writes to merge yet.',
+    'rolling-restart': 'There is no burst of traffic to fill the links yet.',
   },
   whyNone: {
     'no-update': 'No update was injected.',
@@ -343,5 +370,6 @@ export const whatIf = {
   notModeled: {
     'disk-not-modeled': 'The model leaves out the cost in disk space and load.',
     'cpu-not-modeled': 'The model leaves out the cost in CPU time.',
+    'price-not-modeled': 'The model leaves out the price of faster links.',
   },
 };

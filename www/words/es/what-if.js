@@ -6,6 +6,11 @@ const { count, list, plural } = numbersIn('es-ES');
 const quoted = (commands) => commands.map((command) => `«${command}»`).join(', ');
 /** @param {string} text */
 const lowercased = (text) => text.replace(/^\p{Lu}(?=\p{Ll})/u, (letter) => letter.toLowerCase());
+/**
+ * Returns a setting's value for use within a sentence. An amount keeps the case of its unit, as in “8 kB/s”.
+ * @param {string} value
+ */
+const inSentence = (value) => (/^\d/.test(value) ? value : value.toLowerCase());
 /** @param {string} text */
 const capitalized = (text) => text.charAt(0).toUpperCase() + text.slice(1);
 /** @param {number} number */
@@ -30,9 +35,9 @@ export const whatIf = {
   initialNodes: 'Nodos iniciales',
   swipe: 'Desliza ›',
   setting: (label, value) =>
-    label[1] === ':' ? `${label[0]}\u00a0=\u00a0${value}` : `${lowercased(label)} ${value.toLowerCase()}`,
+    label[1] === ':' ? `${label[0]}\u00a0=\u00a0${value}` : `${lowercased(label)} ${inSentence(value)}`,
   change: (setting, previous) => `${setting} en vez de ${previous}`,
-  value: (value) => value.toLowerCase(),
+  value: inSentence,
   replaying: (setting) => `Los mismos comandos con ${setting}.`,
   skipped: (commands, more) =>
     `Se omite lo que ya no se aplica: ${quoted(commands)}${more > 0 ? ` y ${more} más` : ''}`,

@@ -1,7 +1,7 @@
 /** A protocol's main settings as workbench fields, with steps large enough for a class to see a difference. */
 import { amountOf } from '../../../engine/amount.js';
 import { isLocked } from '../../../session/allowed.js';
-import { shortLabel, words } from '../../../words/words.js';
+import { decimal, shortLabel, words } from '../../../words/words.js';
 import { stepped } from '../values.js';
 
 /** @import { Catalog, Protocol, Setup } from '../../../engine/types.js' */
@@ -22,6 +22,10 @@ const STEPS = {
   duration: ['200ms', '500ms', '1s', '2s', '5s', '10s', '15s', '25s', '60s'],
   latency: ['1ms', '10ms', '100ms', '300ms', '1s', '3s'],
 };
+/** The link capacity that means no limit. */
+export const UNLIMITED = '0';
+/** In bytes per second. Real links are far faster, but these let 50 nodes show a storm. */
+const CAPACITIES = ['4000', '8000', '16000', '32000', UNLIMITED];
 const BLANK = { help: '', choices: [], problem: '', group: '', scope: 'what-if' };
 const MAX_SEGMENTS = 3;
 /** These come first in every protocol, so that they keep their places. */
@@ -130,9 +134,18 @@ function knobField({ name, label, help, kind, range, choices: names }, value) {
     ];
     return { name, label, help, value: String(isOn(value)), choices, isSegmented: true };
   }
+  if (name === 'capacity') {
+    const choices = [...new Set([...CAPACITIES, value])].map((step) => ({ name: step, label: capacityLabel(step) }));
+    return { name, label, help: words.whatIf.capacityHelp, value, choices };
+  }
   const choices = names.map((choice) => ({ name: choice, label: choice }));
   const steps = STEPS[kind]?.filter((step) => !range || fits(step, range));
   return { name, label, help, value, kind, range, choices, steps, isSegmented: names.length <= MAX_SEGMENTS };
+}
+
+/** @param {string} value In bytes per second. */
+function capacityLabel(value) {
+  return value === UNLIMITED ? words.whatIf.unlimited : `${decimal(amountOf(value) / 1000, 3, 0)}\u00a0kB/s`;
 }
 
 /**
@@ -149,7 +162,9 @@ const isOn = (value) => value === 'true' || value === 'on';
  * @param {Field} field
  * @param {string} value
  */
-export function valueLabel({ choices }, value) {
+export function valueLabel({ name: setting, choices }, value) {
+  // The previous value may be none of the steps.
+  if (setting === 'capacity') return capacityLabel(value);
   const name = /^(on|off)$/.test(value) ? String(isOn(value)) : value;
   return choices.find((choice) => choice.name === name)?.label;
 }

@@ -3,6 +3,7 @@ import { readAct } from '../../../engine/acts.js';
 import { isSameValue } from '../../../engine/amount.js';
 import { ignoreAbort } from '../../../engine/pool.js';
 import { changeSetup } from '../../../session/setup.js';
+import { words } from '../../../words/words.js';
 import { commandedValue } from './controls.js';
 import { Measurement, SampleCache } from './measurement.js';
 
@@ -186,6 +187,18 @@ export class Experiment {
     // After a change, there is a way back already, but what the new run lacks must stay within reach.
     const isDetour = !change || run.history.branches.length > 0 || dropped.length > 0 || offer.settings.length > 0;
     await this.#replay({ ...after, changed: done.changed }, next, { isDetour, from: start, offer });
+    if (this.accepted?.schedule === 'concurrent-writes') this.#announceWrites(offer);
+  }
+
+  /**
+   * Names both writes, because the run's own caption is about the last command only.
+   * @param {Offer} offer
+   */
+  #announceWrites({ commands }) {
+    const writes = commands.map(({ text }) => text.split(' '));
+    const nodes = writes.map(([, node]) => Number(node));
+    const values = writes.map(([, , value]) => value);
+    this.#app.say(words.whatIf.wroteAtOnce(nodes, values));
   }
 
   /**

@@ -27,6 +27,8 @@ const NEEDED_ACTIONS = {
   'brief-partition': ['partition', 'put', 'get'],
   'crash-write-restart': ['kill', 'put', 'restart'],
   'crash-write-restart-read': ['kill', 'put', 'restart', 'get'],
+  'concurrent-writes': ['inject'],
+  'rolling-restart': ['kill', 'restart'],
 };
 
 /**

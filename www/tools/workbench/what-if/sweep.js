@@ -1,7 +1,7 @@
 /** “All values”: the changed setting as a sweep for the lab, with this run's commands and measures. */
 import { words } from '../../../words/words.js';
 import { typicalAmount } from '../values.js';
-import { mainValues } from './controls.js';
+import { mainValues, UNLIMITED } from './controls.js';
 import { lengthText, measureWords, methodText } from './wording.js';
 
 /** @import { Field } from '../settings.js' */
@@ -65,6 +65,8 @@ function changedFirst(measures, comparisons) {
  */
 function valuesOf(field) {
   const { name, value, steps } = field;
+  // The lab's axis would show no limit as the narrowest link.
+  if (name === 'capacity') return mainValues(field).filter((step) => step !== UNLIMITED);
   if (!steps) return [...mainValues(field)];
   const all = new Map([value, ...mainValues(field)].map((step) => [typicalAmount(step), step]));
   const limit = name === 'nodes' ? Math.max(MAX_NODES, Number(value)) : Infinity;
