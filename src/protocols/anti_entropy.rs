@@ -55,7 +55,7 @@ impl Protocol for AntiEntropy {
         ..Info::PLAIN
     };
 
-    const MAIN_SETTINGS: &'static [&'static str] = &["nodes", "loss", "mode", "compare", "topology"];
+    const MAIN_SETTINGS: &'static [&'static str] = &["nodes", "loss", "mode", "compare", "merge"];
     const CAN_ADD_NODES: bool = true;
 
     type Node = Replica;

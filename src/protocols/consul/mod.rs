@@ -181,7 +181,7 @@ impl Protocol for Consul {
         ..Info::PLAIN
     };
 
-    const MAIN_SETTINGS: &'static [&'static str] = &["nodes", "servers", "loss", "profile"];
+    const MAIN_SETTINGS: &'static [&'static str] = &["nodes", "servers", "loss", "profile", "capacity"];
     const ROLLING_RESTART: Option<RollingRestart> =
         Some(RollingRestart::with_storm(&[("capacity", "16000"), ("contacts", "1")]));
     const TOPOLOGY: TopologyUse = TopologyUse::Refused;

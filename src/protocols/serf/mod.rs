@@ -155,7 +155,7 @@ impl Protocol for Serf {
         ..Info::PLAIN
     };
 
-    const MAIN_SETTINGS: &'static [&'static str] = &["nodes", "loss", "detector", "profile"];
+    const MAIN_SETTINGS: &'static [&'static str] = &["nodes", "loss", "detector", "profile", "capacity"];
     const ROLLING_RESTART: Option<RollingRestart> =
         Some(RollingRestart::with_storm(&[("capacity", "8000"), ("contacts", "1")]));
     const TOPOLOGY: TopologyUse = TopologyUse::Refused;

@@ -185,7 +185,7 @@ impl Protocol for Swim {
         ..Info::PLAIN
     };
 
-    const MAIN_SETTINGS: &'static [&'static str] = &["nodes", "loss", "indirect", "suspicion", "profile"];
+    const MAIN_SETTINGS: &'static [&'static str] = &["nodes", "loss", "indirect", "suspicion", "profile", "capacity"];
     const ROLLING_RESTART: Option<RollingRestart> =
         Some(RollingRestart::with_storm(&[("capacity", "8000"), ("contacts", "1")]));
     const TOPOLOGY: TopologyUse = TopologyUse::Refused;

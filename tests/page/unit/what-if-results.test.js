@@ -336,3 +336,10 @@ test('All values opens on a measure that the change has moved', async () => {
   const { plan } = await sweepOf(client, measurement, question, fieldOf(setup, 'mode'));
   assert.deepEqual([question.measures[0].id, plan.measures[0]], ['missed', 'last-delivery']);
 });
+
+test('link capacity reads in kB/s, also between its steps', () => {
+  const fieldAt = (capacity) => fieldOf(setupOf(`protocol serf; set capacity ${capacity}`), 'capacity');
+  assert.equal(changeText(fieldAt('8000'), '8000', '0'), 'link capacity 8\u00a0kB/s instead of unlimited');
+  assert.equal(changeText(fieldAt('0'), '0', '12500'), 'link capacity unlimited instead of 12.5\u00a0kB/s');
+  assert.equal(fieldAt('12500').choices.at(-1).label, '12.5\u00a0kB/s');
+});
