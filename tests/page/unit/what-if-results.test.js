@@ -343,3 +343,9 @@ test('link capacity reads in kB/s, also between its steps', () => {
   assert.equal(changeText(fieldAt('0'), '0', '12500'), 'link capacity unlimited instead of 12.5\u00a0kB/s');
   assert.equal(fieldAt('12500').choices.at(-1).label, '12.5\u00a0kB/s');
 });
+
+test('faster links end a storm, and the caption names their cost', async () => {
+  const storm = 'protocol serf; nodes 20; set capacity 2000; set contacts 1; at 5s rolling 4-20 1 100ms 80ms';
+  const { caption } = await answer(storm, 'capacity', '0');
+  assert.match(caption, /fewer running nodes are marked dead.*fewer bytes.*price of faster links/);
+});

@@ -267,6 +267,16 @@ const isAboutZero = (reason) => Object.hasOwn(words.whatIf.whyZero, reason ?? ''
 /** @param {string | null} reason */
 const isOmission = (reason) => Object.hasOwn(words.whatIf.notModeled, reason ?? '');
 
+/**
+ * Whether a change would look free unless the caption named the cost that the model leaves out.
+ * @param {Compared} finding
+ */
+function hidesCost({ asked, comparison }) {
+  // Faster links can even reduce the traffic, by preventing a storm.
+  if (asked.reason === 'price-not-modeled') return comparison.verdict !== 'more';
+  return isOmission(asked.reason) && comparison.verdict === 'same';
+}
+
 /** @param {string | null} reason */
 function sentenceOf(reason) {
   const { whyNone, whyZero, whySame, notModeled } = words.whatIf;
@@ -356,7 +366,7 @@ export function isSymptom({ asked, comparison }, findings) {
 export function captionOf(setting, findings, missing = null) {
   const say = words.whatIf;
   const [first] = findings;
-  const omitted = findings.filter(({ asked, comparison }) => isOmission(asked.reason) && comparison.verdict === 'same');
+  const omitted = findings.filter(hidesCost);
   const showsOtherCost = missing === 'cost' && findings.some(({ comparison }) => comparison.verdict === 'more');
   const caveats = [missing ? say.cannotShow[showsOtherCost ? 'mainCost' : missing] : '', ...omitted.map(reasonText)];
   if (first.after.length === 1 && first.comparison.after.kind !== 'none') {
