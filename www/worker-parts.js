@@ -12,7 +12,7 @@ import { whatIfRequests } from './tools/workbench/what-if/requests.js';
  */
 export const answersOf = (glue) => ({
   forecast: (setup) => glue().forecast(setup),
-  readEdgeList: (text) => glue().readEdgeList(text),
+  readEdgeList: (text, name) => glue().readEdgeList(text, name),
   cells: (setup, axes) => glue().cells(setup, axes),
   trials: (setup, until, first, count) => glue().trials(setup, until, first, count),
   summaries: (columns) => columns.map((values) => glue().summary(values)),

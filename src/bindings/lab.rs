@@ -38,9 +38,13 @@ pub fn cells(setup: JsValue, axes: JsValue) -> Result<JsValue, JsValue> {
 }
 
 /// Reads an edge list. Returns `nodes`, `topology`, `named_topology` and a `summary` for the user. Throws a problem.
+///
+/// `name` is the file's name, if it has one.
 #[wasm_bindgen(js_name = readEdgeList)]
-pub fn read_edge_list(text: &str) -> Result<JsValue, JsValue> {
-    edge_list::read(text).map(|graph| to_js(&graph)).map_err(|problem| refusal(&problem))
+pub fn read_edge_list(text: &str, name: Option<String>) -> Result<JsValue, JsValue> {
+    edge_list::read_named(&name.unwrap_or_default(), text)
+        .map(|graph| to_js(&graph))
+        .map_err(|problem| refusal(&problem))
 }
 
 /// Runs a setup with `count` consecutive seeds, starting at `first`. A `count` of 0 only validates the setup.

@@ -30,7 +30,7 @@ pub fn read(file: &str, nodes: Option<&str>) -> Result<EdgeList, Problem> {
         return Err(refusal("An edge list sets the size, so it cannot be in a list. Sweep it by itself.".into()));
     }
     let (name, text) = (input::printable(path), input::read(path, edge_list::MAX_BYTES as u64).map_err(refusal)?);
-    let graph = edge_list::read(&text).map_err(|problem| refusal(format!("{name}: {problem}")))?;
+    let graph = edge_list::read_named(file, &text).map_err(|problem| refusal(format!("{name}: {problem}")))?;
     if nodes.is_some_and(|nodes| super::shorthand::count(nodes).parse() != Ok(graph.nodes)) {
         return Err(Problem::new("nodes", format!("{name} has {} nodes. Leave out --nodes.", graph.nodes)));
     }

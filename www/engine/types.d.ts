@@ -246,7 +246,7 @@ export interface Glue extends ClusterGlue {
   /** Throws the problems of a scenario with their lines. Returns a warning if its program will not run. */
   checkScenario(text: string): string | undefined;
   scenario_text(setup: Setup): string;
-  readEdgeList(text: string): { nodes: number; topology: string; named_topology: string; summary: string };
+  readEdgeList(text: string, name?: string): { nodes: number; topology: string; named_topology: string; summary: string };
   /** Returns the same run on the current models, without the settings that an old scenario format implied. */
   updated(setup: Setup): Setup;
   /** Returns whether a run from an old scenario format has packet loss that its TCP messages ignore. */
@@ -333,7 +333,7 @@ export interface WorkerApi extends CallApi, TraceApi, CodeApi, ClusterGlue, Repo
   /** Takes the module's bytes, the same gzipped as Base64, or null to fetch it from pkg/. */
   open(wasm: BufferSource | string | null): Promise<Catalog>;
   freshSeed(): number;
-  readEdgeList(text: string): { nodes: number; topology: string; named_topology: string; summary: string };
+  readEdgeList(text: string, name?: string): { nodes: number; topology: string; named_topology: string; summary: string };
   check(setup: Setup): Problem[];
   forecast(setup: Setup): Forecast;
   /** See `Glue`: the lab's part. */

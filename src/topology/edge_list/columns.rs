@@ -175,7 +175,7 @@ fn check_first_columns(rows: &[Row<'_>], line: usize) -> Result<bool, Problem> {
 }
 
 /// Recognizes the dictionary in which networkx writes a link's attributes.
-fn is_attributes(field: &str) -> bool {
+pub fn is_attributes(field: &str) -> bool {
     field == "{}" || field.starts_with("{'")
 }
 
@@ -199,10 +199,7 @@ fn check_without_header(rows: &[Row<'_>], delimiter: char) -> Result<(), Problem
     for row in rows.iter().take_while(|row| row.fields.len() > 1) {
         let has_third_name = row.field(2).starts_with(char::is_alphabetic) && !has_numbers(row);
         let is_arrow = row.field(1).chars().all(|character| "<->=→".contains(character));
-        // networkx writes its attributes right after the two nodes, so a name must have spaces.
-        let has_late_attributes = row.fields.iter().skip(3).any(|field| is_attributes(field));
-        let has_more_words = has_third_name || has_late_attributes;
-        let cause = if delimiter == ' ' && (has_more_words || is_arrow || row.field(0).ends_with(':')) {
+        let cause = if delimiter == ' ' && (has_third_name || is_arrow || row.field(0).ends_with(':')) {
             "It is unclear which words are the two nodes. Write only those, with a comma between them.".into()
         } else if row.fields.len() != first.fields.len() && !has_only_links {
             let (found, line, expected) = (row.fields.len(), first.line, first.fields.len());

@@ -47,7 +47,23 @@ pub fn read(text: &str) -> Result<EdgeList, Problem> {
         return Err(Problem::new("topology", format!("An edge list can have at most {} MiB.", MAX_BYTES >> 20)));
     }
     let text = text::normalize(text);
-    let table = Table::read(&text)?;
+    let mut graph = parse(&text).map_err(|problem| other_formats::explain(&text, problem))?;
+    graph.summary.extend(other_formats::lgl_warning(&text));
+    Ok(graph)
+}
+
+/// Like [`read`], for the text of the file `name`.
+///
+/// # Errors
+///
+/// As for [`read`], or if the name ends in `.lgl`.
+pub fn read_named(name: &str, text: &str) -> Result<EdgeList, Problem> {
+    other_formats::check_name(name)?;
+    read(text)
+}
+
+fn parse(text: &str) -> Result<EdgeList, Problem> {
+    let table = Table::read(text)?;
     let empty = || Problem::new("topology", "This file has no links. List one per line, as in “1 2”.");
     table.rows.first().ok_or_else(empty)?;
     let Columns { header, ends, is_doubtful } = Columns::find(&table)?;
@@ -79,6 +95,11 @@ pub fn read(text: &str) -> Result<EdgeList, Problem> {
     if is_doubtful {
         summary += " Warning: the first two columns share few nodes, if any. If one is a time or a label, \
                     name the columns of nodes “source” and “target”.";
+    }
+    // networkx writes its attributes right after the two nodes, so the words in between may belong to names.
+    let has_late_attributes = |row: &&Row<'_>| row.fields.iter().skip(3).any(|field| columns::is_attributes(field));
+    if table.delimiter == ' ' && header.is_none() && rows.iter().any(has_late_attributes) {
+        summary += " Warning: each line's first two words were read as its nodes. Put names with spaces in quotes.";
     }
     let topology = graph.shape(&order).to_string();
     let mut named_topology = topology.clone();

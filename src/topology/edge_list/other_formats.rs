@@ -1,33 +1,55 @@
 //! Recognizes other graph formats, so that they are refused by name instead of being misread.
 
 use super::at_line;
-use super::rows::Row;
 use crate::knob::Problem;
-use std::collections::BTreeSet;
 
 const GML_OR_DOT: &str = "a GML or DOT file";
 /// Each format, with the lowercase prefixes that identify its files.
-const PREFIXES: [(&str, &[&str]); 7] = [
+const PREFIXES: [(&str, &[&str]); 5] = [
     ("a Matrix Market matrix", &["%%matrixmarket"]),
     ("a Pajek file", &["*vertices", "*network"]),
     (GML_OR_DOT, &["graph [", "graph {", "digraph ", "strict "]),
-    ("a LEDA file", &["leda.graph"]),
-    ("a DIMACS file", &["c created by ", "p edge ", "p max "]),
     ("XML", &["<?xml", "<graphml", "<gexf"]),
     ("JSON", &["{", "[[", "[{", "[\n"]),
 ];
+/// Like [`PREFIXES`], but an edge list may start the same way.
+const AMBIGUOUS_PREFIXES: [(&str, &[&str]); 2] =
+    [("a LEDA file", &["leda.graph"]), ("a DIMACS file", &["c created by ", "p edge ", "p max "])];
 /// The number of lines in which to look for the start of a GML or DOT graph.
 const MAX_PREAMBLE_LINES: usize = 100;
+const LGL_WARNING: &str = " Warning: if the comments name nodes, this is an LGL file. Save it as an edge list instead.";
+
+/// Refuses LGL by its extension, because its text may also be a valid edge list.
+pub fn check_name(name: &str) -> Result<(), Problem> {
+    if name.to_lowercase().ends_with(".lgl") { Err(refusal("an LGL file")) } else { Ok(()) }
+}
 
 /// Refuses a file that starts like another format.
 pub fn check_start(text: &str) -> Result<(), Problem> {
+    format_by_prefix(text, &PREFIXES).map_or(Ok(()), |format| Err(refusal(format)))
+}
+
+/// Names the likely format of a text that was refused with `problem`.
+pub fn explain(text: &str, mut problem: Problem) -> Problem {
+    if let Some(format) = format_by_prefix(text, &AMBIGUOUS_PREFIXES) {
+        return refusal(format);
+    }
+    if opens_graph_block(text) {
+        return refusal(GML_OR_DOT);
+    }
+    // It may also be an edge list with one broken line, so the message keeps that line.
+    problem.message.extend(lgl_warning(text));
+    problem
+}
+
+fn refusal(format: &str) -> Problem {
+    at_line(1, &format!("This is {format}. Save it as an edge list, with one link per line."))
+}
+
+fn format_by_prefix(text: &str, formats: &[(&'static str, &[&str])]) -> Option<&'static str> {
     let start = text.trim_start().chars().take(20).collect::<String>().to_lowercase();
-    let format = match PREFIXES.iter().find(|(_, all)| all.iter().any(|prefix| start.starts_with(prefix))) {
-        Some((format, _)) => *format,
-        None if opens_graph_block(text) => GML_OR_DOT,
-        None => return Ok(()),
-    };
-    Err(at_line(1, &format!("This is {format}. Save it as an edge list, with one link per line.")))
+    let (format, _) = formats.iter().find(|(_, all)| all.iter().any(|prefix| start.starts_with(prefix)))?;
+    Some(format)
 }
 
 /// Finds a line such as `graph G {`, which may follow comments or GML's `Creator`. The bracket may be on the next line.
@@ -40,30 +62,15 @@ fn opens_graph_block(text: &str) -> bool {
     })
 }
 
-/// Refuses LGL, in which a line `# node` is followed by that node's neighbors, each with an optional weight.
-///
-/// With weights, it looks like an edge list with comments.
-pub fn check_lgl(text: &str, rows: &[Row<'_>]) -> Result<(), Problem> {
-    let is_number = |word: &str| word.parse::<f64>().is_ok();
-    let is_neighbor = |row: &Row<'_>| row.fields.len() == 1 || row.fields.len() == 2 && is_number(row.field(1));
-    if rows.is_empty() || !text.trim_start().starts_with("# ") || !rows.iter().all(is_neighbor) {
-        return Ok(());
-    }
-    let mut headings = text.lines().filter_map(|line| line.trim().strip_prefix("# "));
-    if headings.clone().any(|heading| heading.contains(char::is_whitespace)) {
-        return Ok(());
-    }
-    // LGL lists each neighbor of a node once. So a single heading above repeated ids is only a comment.
-    let neighbors = BTreeSet::from_iter(rows.iter().map(|row| row.field(0)));
-    if headings.clone().count() == 1 && neighbors.len() < rows.len() {
-        return Ok(());
-    }
-    // Words above rows of numbers, such as `# friends`, are comments rather than nodes.
-    let named_rows = rows.iter().filter(|row| !is_number(row.field(0))).count();
-    if !headings.any(is_number) && 2 * named_rows < rows.len() {
-        return Ok(());
-    }
-    let cause = "This looks like an LGL file, which lists each node's neighbors under its name. \
-                 Save it as an edge list, or delete its comments if it is one.";
-    Err(at_line(1, cause))
+/// Warns if the text is valid LGL: a line `# node`, then that node's neighbors, each with an optional weight.
+pub fn lgl_warning(text: &str) -> Option<&'static str> {
+    let is_lgl = |line: &str| {
+        if let Some(heading) = line.trim_start().strip_prefix('#') {
+            return heading.split_whitespace().count() == 1;
+        }
+        let mut after_name = line.split_whitespace().skip(1);
+        let is_weight = after_name.next().is_none_or(|word| word.parse::<f64>().is_ok());
+        is_weight && after_name.next().is_none() && !line.contains([',', ';', '|'])
+    };
+    (text.trim_start().starts_with('#') && text.lines().all(is_lgl)).then_some(LGL_WARNING)
 }

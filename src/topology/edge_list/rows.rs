@@ -86,9 +86,6 @@ impl<'a> Table<'a> {
                 return Err(at_line(line, &format!("An edge list can have at most {MAX_ROWS} rows.")));
             }
         }
-        if delimiter == ' ' {
-            other_formats::check_lgl(text, &rows)?;
-        }
         // A spreadsheet's table need not start in its first column.
         let margin = rows.iter().filter_map(|row| row.fields.iter().position(|field| !field.is_empty())).min();
         rows.iter_mut().for_each(|row| drop(row.fields.drain(..margin.unwrap_or(0))));

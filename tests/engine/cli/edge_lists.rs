@@ -100,7 +100,6 @@ fn ambiguous_input_is_refused_with_its_line_and_cause() {
         ("1,2 3\n2,1 3\n3,1 2\n4,1", 1, "“2 3” could be a name or several numbers"),
         ("source,target,weight\nAl [cut,Bo cut],3", 2, "Brackets enclose a separator"),
         ("(: Ann,Bob :),3\nBob :),Cy,1", 1, "Brackets enclose a separator"),
-        ("1984 11 1984 12 {'weight': 1}\n1984 11 1985 1 {'weight': 2}", 1, "which words"),
         ("Ann Bo Li {'weight': 1}\nBo Li Cy Wu {'weight': 2}", 1, "which words"),
         ("u,v", 1, "a header or a link"),
         ("0.5 0.25", 1, "“0.5” is not a node"),
@@ -118,7 +117,6 @@ fn ambiguous_input_is_refused_with_its_line_and_cause() {
 fn the_other_formats_of_igraph_are_refused_by_name() {
     // How the files of igraph 1.0.0 begin.
     for (text, format) in [
-        ("# 0\n1 3\n2 3\n3 3\n4 3\n", "LGL"),
         ("# 0\n1\n2\n3\n4\n", "LGL"),
         ("# Napoleon\nMyriel 1\n# Myriel\nMlleBaptistine 8\n", "LGL"),
         ("Creator \"igraph version 1.0.0\"\nVersion 1\ngraph\n[\n  directed 0\n", "GML"),
@@ -139,6 +137,33 @@ fn the_other_formats_of_igraph_are_refused_by_name() {
     ] {
         assert_eq!(size(text), (3, 2), "{text}");
     }
+}
+
+#[test]
+fn an_edge_list_that_could_be_another_format_is_read_with_a_warning() {
+    let ring: String = (0..200).map(|node| format!("{node} {}\n", (node + 1) % 200)).collect();
+    for (text, expected, warning) in [
+        ("# 4\n1 2\n2 3\n3 4\n4 1\n", (4, 4), "LGL"),
+        ("# 4\n# 4\n1 2\n1 3\n2 3\n3 4\n", (4, 4), "LGL"),
+        (&format!("# 200\n{ring}"), (200, 200), "LGL"),
+        ("#0\r\n1\t3\r\n2\t3\r\n", (3, 2), "LGL"),
+        ("1 2 0.5 {}\n2 3 0.5 {}", (3, 2), "first two words"),
+    ] {
+        assert_eq!(size(text), expected, "{text}");
+        assert!(read(text).unwrap().summary.contains(warning), "{text}");
+    }
+    for text in ["# 3 nodes\n1 2\n2 3", "# 3\n1, 2\n2, 3", "p max 3\nmax q 4"] {
+        assert_eq!(size(text), (3, 2), "{text}");
+        assert!(!read(text).unwrap().summary.contains("Warning"), "{text}");
+    }
+    assert!(read("# 4\n1 2\n2 3\n3").unwrap_err().message.starts_with("Line 4: Expected two nodes"));
+}
+
+#[test]
+fn weighted_lgl_is_refused_by_its_extension() {
+    let lab = Lab::new("edge-list-lgl");
+    lab.write("star.LGL", "# 0\n1 3\n2 3\n3 3\n4 3\n");
+    lab.refuses("run --topology star.LGL", "This is an LGL file.");
 }
 
 /// Returns the numbers of nodes and links.

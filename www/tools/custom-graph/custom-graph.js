@@ -60,7 +60,7 @@ export async function openEdgeList(app, text, name) {
   const switched = app.protocol.topology === 'used' ? '' : say.switched(shortLabel(app.protocol));
   if (isLocked('topology') || isLocked('nodes') || (switched && isLocked('protocol'))) throw new Error(say.locked);
   const navigation = app.currentNavigation();
-  const { nodes, named_topology: topology, summary } = await app.client.ask('readEdgeList', text);
+  const { nodes, named_topology: topology, summary } = await app.client.ask('readEdgeList', text, name);
   const { knobs } = app.catalog.protocols.find((one) => switched && one.name === OPENING.protocol) ?? app.protocol;
   const carried = switched ? { protocol: OPENING.protocol } : commandedSettings(app.run);
   const choices = { ...carried, nodes: String(nodes), topology };

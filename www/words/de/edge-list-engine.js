@@ -9,6 +9,7 @@ export default {
   'This is #. Save it as an edge list, with one link per line.':
     'Das ist #. Speichere den Graphen als Kantenliste, mit einer Verbindung pro Zeile.',
   'a Matrix Market matrix': 'eine Matrix-Market-Matrix',
+  'an LGL file': 'eine LGL-Datei',
   'a LEDA file': 'eine LEDA-Datei',
   'a DIMACS file': 'eine DIMACS-Datei',
   'a Pajek file': 'eine Pajek-Datei',
@@ -38,8 +39,6 @@ export default {
     'Eine schließende Klammer fehlt. Ergänze sie, oder setz das Feld in doppelte Anführungszeichen.',
   'Brackets enclose a separator, so the columns are unclear. Put each name in double quotes.':
     'Klammern umschließen ein Trennzeichen, daher sind die Spalten unklar. Setz jeden Namen in doppelte Anführungszeichen.',
-  "This looks like an LGL file, which lists each node's neighbors under its name. Save it as an edge list, or delete its comments if it is one.":
-    'Das sieht nach einer LGL-Datei aus, in der unter jedem Knoten seine Nachbarn stehen. Speichere sie als Kantenliste, oder lösch die Kommentare, falls sie schon eine ist.',
   '“#” could be a name or several numbers. Put a name in double quotes.':
     '„#“ kann ein Name oder mehrere Zahlen sein. Setz einen Namen in doppelte Anführungszeichen.',
   'An edge list can have at most # columns.': 'Eine Kantenliste darf höchstens # Spalten haben.',
@@ -89,6 +88,10 @@ export default {
   '# Warning: “#” and “#” are different nodes.': '# Achtung: „#“ und „#“ sind verschiedene Knoten.',
   '# Warning: the first two columns share few nodes, if any. If one is a time or a label, name the columns of nodes “source” and “target”.':
     '# Achtung: Die ersten beiden Spalten haben kaum gemeinsame Knoten. Ist eine davon eine Zeit oder Beschriftung, nenn die Knotenspalten „source“ und „target“.',
+  '# Warning: if the comments name nodes, this is an LGL file. Save it as an edge list instead.':
+    '# Achtung: Falls die Kommentare Knoten nennen, ist das eine LGL-Datei. Speichere sie dann als Kantenliste.',
+  "# Warning: each line's first two words were read as its nodes. Put names with spaces in quotes.":
+    '# Achtung: Die ersten beiden Wörter jeder Zeile gelten als Knoten. Setz Namen mit Leerzeichen in Anführungszeichen.',
   '# Warning: accents are encoded in two ways, so “#” may appear as two nodes.':
     '# Achtung: Akzente sind auf zwei Arten kodiert, daher kann „#“ als zwei Knoten erscheinen.',
 };

@@ -9,6 +9,7 @@ export default {
   'This is #. Save it as an edge list, with one link per line.':
     'Esto es #. Guárdalo como lista de aristas, con un enlace por línea.',
   'a Matrix Market matrix': 'una matriz de Matrix Market',
+  'an LGL file': 'un archivo LGL',
   'a LEDA file': 'un archivo LEDA',
   'a DIMACS file': 'un archivo DIMACS',
   'a Pajek file': 'un archivo de Pajek',
@@ -38,8 +39,6 @@ export default {
     'Hay un paréntesis sin cerrar. Ciérralo o pon su campo entre comillas dobles.',
   'Brackets enclose a separator, so the columns are unclear. Put each name in double quotes.':
     'Hay un separador entre paréntesis, así que las columnas no están claras. Pon cada nombre entre comillas dobles.',
-  "This looks like an LGL file, which lists each node's neighbors under its name. Save it as an edge list, or delete its comments if it is one.":
-    'Esto parece un archivo LGL, que lista los vecinos de cada nodo bajo su nombre. Guárdalo como lista de aristas o, si ya lo es, borra sus comentarios.',
   '“#” could be a name or several numbers. Put a name in double quotes.':
     '«#» puede ser un nombre o varios números. Si es un nombre, ponlo entre comillas dobles.',
   'An edge list can have at most # columns.': 'Una lista de aristas puede tener como máximo # columnas.',
@@ -89,6 +88,10 @@ export default {
   '# Warning: “#” and “#” are different nodes.': '# Atención: «#» y «#» son nodos distintos.',
   '# Warning: the first two columns share few nodes, if any. If one is a time or a label, name the columns of nodes “source” and “target”.':
     '# Atención: las dos primeras columnas apenas comparten nodos. Si una es un tiempo o una etiqueta, llama «source» y «target» a las columnas de nodos.',
+  '# Warning: if the comments name nodes, this is an LGL file. Save it as an edge list instead.':
+    '# Aviso: si los comentarios nombran nodos, es un archivo LGL. En ese caso, guárdalo como lista de aristas.',
+  "# Warning: each line's first two words were read as its nodes. Put names with spaces in quotes.":
+    '# Aviso: las dos primeras palabras de cada línea se leyeron como nodos. Pon entre comillas los nombres con espacios.',
   '# Warning: accents are encoded in two ways, so “#” may appear as two nodes.':
     '# Atención: los acentos están codificados de dos formas, así que «#» puede aparecer como dos nodos.',
 };
