@@ -42,15 +42,25 @@ const STATEMENT = /^(protocol|nodes|seed|topology|set|at) /;
 const SNIFFED_LINES = 20;
 
 /**
- * Returns whether a file of no known kind is worth reading as an edge list. The engine decides whether it is one.
+ * Returns whether most of a file's first lines match, apart from comments.
  * @param {string} text
+ * @param {(line: string) => boolean} matches
  */
-export function resemblesEdgeList(text) {
+function startsMostlyWith(text, matches) {
   const all = text.slice(0, SNIFFED_LENGTH).split('\n');
   const lines = all.map((line) => line.trim().slice(0, 200)).filter((line) => /^[^#%]/.test(line));
   const first = lines.slice(0, SNIFFED_LINES);
-  return 2 * first.filter((line) => LINK.test(line) && !STATEMENT.test(line)).length > first.length;
+  return 2 * first.filter(matches).length > first.length;
 }
+
+/** @param {string} text */
+const resemblesEdgeList = (text) => startsMostlyWith(text, (line) => LINK.test(line) && !STATEMENT.test(line));
+
+/**
+ * Recognizes a scenario without its version, whose lines could pass for links.
+ * @param {string} text
+ */
+const resemblesScenario = (text) => startsMostlyWith(text, (line) => STATEMENT.test(line));
 
 /**
  * @param {string} text
@@ -189,13 +199,19 @@ export class FileOpener {
    */
   async #read(file, expected, companions) {
     if (file.size > MAX_RECORDING_BYTES) return this.#refuse(words.share.longFile(file.name));
+    let remark = '';
     try {
       const content = await readText(file);
       const text = (await scenarioInSavedPage(content)) ?? content;
-      const fallback = expected === 'scenario' && resemblesEdgeList(text) ? 'graph' : expected;
-      await this.handlers[kindOfFile(text, file.name) ?? fallback]?.(text, file.name, companions);
+      let kind = kindOfFile(text, file.name);
+      // An edge list has no signature, so the engine's reader decides, as it does on the command line.
+      if (!kind && expected === 'scenario' && !resemblesScenario(text)) {
+        kind = 'graph';
+        if (!resemblesEdgeList(text)) remark = ` ${words.share.triedAsGraph}`;
+      }
+      await this.handlers[kind ?? expected]?.(text, file.name, companions);
     } catch (error) {
-      this.#refuse(`${file.name}: ${translated(/** @type {Error} */ (error).message)}`);
+      this.#refuse(`${file.name}: ${translated(/** @type {Error} */ (error).message)}${remark}`);
     }
   }
 }

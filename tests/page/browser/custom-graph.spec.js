@@ -55,6 +55,20 @@ test('a refused graph changes nothing, and a system without links gives way to a
   await expect(notice(page)).toContainText(words.customGraph.locked);
 });
 
+test('a dropped graph gets the result of the command line, whatever its name', async ({ page }) => {
+  await openRun(page, 'nodes 7');
+  for (const [name, text, result] of [
+    ['signed.txt', 'Ada Ben +\nBen Cleo -\nCleo Dev +\n', '4 nodes and 3 two-way links'],
+    ['bars', '1|2\n2|3\n', '3 nodes and 2 two-way links'],
+    ['ring.txt', '# 4\n1 2\n2 3\n3 4\n4 1\n', '4 nodes and 4 two-way links'],
+    ['graph.json', '{\n"edges":\n[]\n}\n', 'Line 1: This is JSON. Save it as an edge list'],
+    ['star.lgl', '# 0\n1 3\n2 3\n', 'Line 1: This is an LGL file.'],
+  ]) {
+    await dropFile(page, name, text);
+    await expect(notice(page)).toContainText(`${name}: ${result}`);
+  }
+});
+
 test('a graph of 100,000 links is shared as a file, and reopens as the same run', async ({ page }) => {
   const nodes = 20_000;
   const rows = Array.from({ length: 100_000 }, (_, i) => `${i % nodes} ${(i + 7 ** Math.floor(i / nodes)) % nodes}\n`);

@@ -156,7 +156,7 @@ test('a run saved as a file opens again, dropped or chosen; what is no run does 
   await expect(page.getByRole('alert')).toContainText(words.share.commented(3));
   await dropFile(page, 'letter.txt', 'Dear class,');
   await expect(page.getByRole('alert')).toContainText('not a scenario');
-  await dropFile(page, 'film.mp4', 'x'.repeat((4 << 20) + 1));
+  await dropFile(page, 'long.gossip', 'x'.repeat((4 << 20) + 1));
   await expect(page.getByRole('alert')).toContainText('longer than the limit of 4194304 bytes');
 });
 

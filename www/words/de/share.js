@@ -31,6 +31,7 @@ export default {
     openDirectly: 'Das ist eine Kopie der Seite. Öffne die Datei direkt mit einem Doppelklick.',
     severalFiles: (/** @type {string} */ names) =>
       `Es lässt sich nur eine Datei auf einmal öffnen. Wähle eine davon: ${names}.`,
+    triedAsGraph: 'Die Datei ist kein Szenario und wurde daher als Kantenliste gelesen.',
     longFile: (/** @type {string} */ name) => `„${name}“ ist zu groß für einen Lauf.`,
     shape: 'Bedienung einschränken',
     show: 'Öffnen als',

@@ -31,6 +31,7 @@ export default {
     openDirectly: 'This is a copy of the page. Double-click the file to open it directly.',
     severalFiles: (/** @type {string} */ names) =>
       `Only one file can be opened at a time. Choose one of these: ${names}.`,
+    triedAsGraph: 'The file is not a scenario, so it was read as an edge list.',
     longFile: (/** @type {string} */ name) => `“${name}” is too large to open as a run.`,
     shape: 'Restrict controls',
     show: 'Open as',

@@ -31,6 +31,7 @@ export default {
     openDirectly: 'Es una copia de la página. Haz doble clic en el archivo para abrirlo directamente.',
     severalFiles: (/** @type {string} */ names) =>
       `Solo se puede abrir un archivo a la vez. Elige uno de estos: ${names}.`,
+    triedAsGraph: 'El archivo no es un escenario, así que se leyó como lista de aristas.',
     longFile: (/** @type {string} */ name) => `«${name}» es demasiado grande para una ejecución.`,
     shape: 'Limitar los controles',
     show: 'Abrir como',
