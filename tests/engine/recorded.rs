@@ -91,3 +91,19 @@ fn a_node_that_starts_late_is_down_until_then() {
     run.advance(millis(1_500), u64::MAX);
     assert_eq!(run.status().up, 2);
 }
+
+#[test]
+fn extra_whitespace_does_not_change_a_recording() {
+    let events = "1001000 1 does wrote:1:1 spreads\n1201000 1 sends 2 0 24 1:1\n\
+                  1201100 2 hears 1 1201000 useful learned:1:1\n";
+    let text = format!("{HEAD}{events}");
+    let result = |text: &str| {
+        let mut run = begin(&setup(text, &[]));
+        run.advance(millis(2_000), u64::MAX);
+        (run.status().knows, run.digest())
+    };
+    let (_, digest) = result(&text);
+    for (old, new) in [("\n", " \n"), ("\n", "\t\r\n"), ("\n", "\n  "), (" ", "  "), (" ", "\t")] {
+        assert_eq!(result(&text.replace(old, new)), (2, digest), "{new:?}");
+    }
+}

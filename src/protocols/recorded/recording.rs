@@ -81,7 +81,9 @@ impl Recording {
             return Err(Problem::new("program", "The recording has reached its limit of 256 MiB."));
         }
         for line in text.lines().filter(|line| !line.trim().is_empty()) {
-            if self.read_line(line, soonest).is_none() {
+            // Editors and mail programs add or change spaces, which carry no meaning here.
+            let normalized = Vec::from_iter(line.split_whitespace()).join(" ");
+            if self.read_line(&normalized, soonest).is_none() {
                 return Err(Problem::new("program", format!("Invalid line in the recording: “{line}”.")));
             }
         }
