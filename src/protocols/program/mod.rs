@@ -27,8 +27,8 @@ pub(crate) mod watch;
 use crate::fingerprint::Fingerprint;
 use crate::knob::{Kind, Knob, Problem, edits};
 use crate::protocol::{
-    Alarm, Context, Info, Knowledge, Known, Means, MessageKind, NodeId, Note, Order, Protocol, Reporter, Shape, Start,
-    Update, View, Wire,
+    Alarm, Context, Effect, Info, Knowledge, Known, Means, MessageKind, NodeId, Note, Order, Protocol, Reporter, Shape,
+    Start, Update, View, Wire,
 };
 use crate::settings::Settings;
 use crate::text;
@@ -82,6 +82,8 @@ pub struct Node {
     known: Vec<Update>,
     /// The number of client writes to this node's key. It is kept outside the program, and survives a crash.
     written: u32,
+    /// The newest version of the shared key that a message may have brought, but that its handler did not apply.
+    unapplied_shared: u32,
     /// The most recent lines that the program printed.
     printed: Vec<Rc<str>>,
     storm_guard: StormGuard,
@@ -94,6 +96,8 @@ pub struct Message {
     payload: u32,
     /// Whether the data contains a key and version that would be a valid entry of `known`.
     tells: bool,
+    /// The newest version of the shared key that the data may hold, even in an encoding that the simulator cannot read.
+    shared: u32,
     /// The length of the chain of `on_message` calls that led to this message.
     depth: u8,
     /// The message's index in [`Monitor::sent`], if the run is monitored.
@@ -173,6 +177,9 @@ impl Protocol for Program {
         if message.tells && !learned {
             ctx.knew_it();
         }
+        if message.shared > node.shared_version() {
+            node.unapplied_shared = node.unapplied_shared.max(message.shared);
+        }
     }
 
     fn order(&self, node: &mut Node, ctx: &mut Ctx<'_>, order: Order<'_>) {
@@ -191,12 +198,13 @@ impl Protocol for Program {
         self.execute(node, ctx, Cause::Write(update), &given);
         // Move events before sends. The write is reported after the handler, but observers must see it before the
         // messages that carry it.
-        ctx.effects.sort_by_key(|effect| !matches!(effect, crate::protocol::Effect::Note(_)));
+        ctx.effects.sort_by_key(|effect| !matches!(effect, Effect::Note(_)));
     }
 
     fn crashed(&self, _: NodeId, node: &mut Node, (): &mut ()) {
         node.memory = Memory::default();
         node.known.clear();
+        node.unapplied_shared = 0;
     }
 
     fn wire(&self, message: &Message) -> Wire {
@@ -246,13 +254,30 @@ impl Node {
     pub(crate) fn printed(&self) -> &[Rc<str>] {
         &self.printed
     }
+
+    /// Returns the node's version of the shared key, or 0 if it has none.
+    fn shared_version(&self) -> u32 {
+        self.known.iter().find(|update| update.subject == NodeId::NOBODY).map_or(0, |update| update.version)
+    }
+
+    /// Returns whether an update that appeared without a message is the own write of this node, `me`.
+    fn has_written(&self, me: NodeId, update: Update) -> bool {
+        if update.subject == NodeId::NOBODY { update.version > self.unapplied_shared } else { update.subject == me }
+    }
 }
 
 impl Message {
     fn new(data: Data) -> Self {
         let mut tells = false;
-        data.numbers(&mut |key, number| tells |= news(key, number).is_some());
-        Self { payload: data.bytes(), data, tells, depth: 0, index: 0 }
+        let mut shared = 0;
+        data.numbers(&mut |key, number| {
+            let Some(update) = news(key, number) else { return };
+            tells = true;
+            if update.subject == NodeId::NOBODY {
+                shared = shared.max(update.version);
+            }
+        });
+        Self { payload: data.bytes(), data, tells, shared, depth: 0, index: 0 }
     }
 }
 
@@ -302,6 +327,14 @@ impl Program {
         };
         let (usage, completed) = (port.usage, result.is_ok());
         let learned = self.report_known_changes(node, ctx, cause);
+        for effect in ctx.effects.iter_mut() {
+            // A message without a readable update may encode whatever its sender knows.
+            if let Effect::Send(_, message) = effect
+                && !message.tells
+            {
+                message.shared = node.shared_version();
+            }
+        }
 
         let multiplied = if depth > 0 && !learned { usage.sent_after_first } else { 0 };
         node.storm_guard.advance(ctx.steady, self.interval.map_or(SECOND, |interval| interval.min(SECOND)));
@@ -391,7 +424,7 @@ impl Program {
                     }
                 }
                 // Another node's update appeared during `on_tick`, so the program must have saved a message for later.
-                Cause::Tick if update.subject != ctx.me => ctx.learned_untraced(),
+                Cause::Tick if !node.has_written(ctx.me, *update) => ctx.learned_untraced(),
                 _ => {}
             }
             learned = true;

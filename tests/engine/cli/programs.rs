@@ -145,3 +145,39 @@ fn update_messages_are_not_measured_if_the_simulator_cannot_trace_them() {
         }
     }
 }
+
+#[test]
+fn a_write_to_the_shared_key_in_on_tick_is_measured_unless_peers_apply_it_later() {
+    const PROGRAM: &str = "import json
+known = {}
+inbox = {}
+def on_tick():
+    known.update(inbox)
+    if me == 1:
+        known['lunch'] = 1
+    for peer in random_peers(1):
+        send(peer, known)
+def on_message(sender, message):
+    known.update(message)
+def on_write(key, value):
+    known[key] = value
+";
+    let lab = Lab::new("shared-key-in-tick");
+    let measure = |program: &str, command: &str| {
+        lab.write("node.py", program);
+        let metrics = lab.json(&format!("run node.py --at '0s {command}' --until 10s"));
+        UPDATE_MESSAGE_METRICS.map(|name| metrics[name].as_f64())
+    };
+    let shared = measure(PROGRAM, "inject 2");
+    assert!(shared.contains(&Some(9.25)), "{shared:?}");
+    assert_eq!(shared, measure(&PROGRAM.replace("lunch", "x1"), "inject 2"));
+    for (old, new) in [("me == 1", "True"), ("] = 1", "] = known.get('lunch', 0) + 1")] {
+        assert!(!measure(&PROGRAM.replace(old, new), "inject 2").contains(&None), "{new}");
+    }
+
+    let deferred = PROGRAM.replace("known.update(message)", "inbox.update(message)");
+    let encoded = deferred.replace("(message)", "(json.loads(message))").replace(", known)", ", json.dumps(known))");
+    for program in [deferred, encoded] {
+        assert_eq!(measure(&program, "inject 2 pizza"), [None; 4], "{program}");
+    }
+}
