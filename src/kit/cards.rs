@@ -8,8 +8,8 @@ use super::siblings::Siblings;
 use super::store::{Comparison, Entry, Store};
 use super::table::{Keys, Table, Told};
 use super::tombstone::Cell;
-use super::{Stored, Value};
-use crate::names::{NodeId, Update};
+use super::{Stored, Value, writes};
+use crate::names::NodeId;
 use crate::report::{Card, Causality, Counter, Item, MerkleStep, Row, Section, Status};
 
 /// The bits of a writer's ID in a stored version vector that hold its node number. The higher bits hold an epoch.
@@ -35,29 +35,29 @@ pub(crate) fn updates<V: Payload>(told: &[Told<V>], keys: Keys) -> Card {
         if told.says.merged().is_some() { Row { section: Section::Details, items: Vec::new(), ..row } } else { row }
     };
     let value = content::sum(told.iter().map(|told| &told.says));
-    Card::new(value.as_ref().map(merged).unwrap_or_default()).with(told.iter().map(row))
+    Card::new(value.map(|value| merged(&value, told)).unwrap_or_default()).with(told.iter().map(row))
 }
 
-fn merged(value: &Merged) -> Vec<Row> {
-    // Decode the writer and the version from a value, which `Writer::value` encoded as `1000 * node + version`.
-    let item = |value: Value| Item {
-        text: value.to_string(),
-        ..Item::write(Update { subject: NodeId::new(value / 1_000), version: value % 1_000 })
-    };
+/// Returns the rows for `value`, which is the merge of `told`.
+fn merged<V: Payload>(value: &Merged, told: &[Told<V>]) -> Vec<Row> {
+    let item =
+        |writer, value| Item { text: writes::label(writer, value), ..Item::write(writes::update(writer, value)) };
     let row = |items| Row::new("Value", items);
     match value {
         Merged::LastWriter(register) => register.get().map_or_else(Vec::new, |write| {
             let timestamp = Row::new("Timestamp", vec![Item::new(format!("{:.1} s", write.at.seconds()))]);
             let order = Causality::Timestamp(write.at.micros());
-            vec![row(vec![item(write.value)]).ordered_by(order.clone()), timestamp.ordered_by(order)]
+            vec![row(vec![item(write.by, write.value)]).ordered_by(order.clone()), timestamp.ordered_by(order)]
         }),
-        Merged::Union(set) => vec![row(set.iter().map(item).collect())],
+        Merged::Union(_) | Merged::OrSet(_) => {
+            let elements = writes::elements(value, told);
+            vec![row(elements.into_iter().map(|(writer, value)| item(writer, value)).collect())]
+        }
         Merged::Counter(counter) => vec![row(vec![Item::new(counter.value())])],
-        Merged::OrSet(set) => vec![row(set.elements().into_iter().map(item).collect())],
-        Merged::Siblings(versions) => siblings(versions, u32::MAX, &|value| row(vec![item(value)])),
+        Merged::Siblings(versions) => siblings(versions, u32::MAX, &|writer, value| row(vec![item(writer, value)])),
         Merged::Tombstones(store) => {
-            let items = store.iter().map(|(_, _, cell)| match cell {
-                Cell::Live(value) => item(value),
+            let items = store.iter().map(|(writer, _, cell)| match cell {
+                Cell::Live(value) => item(writer, value),
                 Cell::Deleted(_) => Item { deleted: true, ..Item::new("tombstone") },
             });
             // Versions only grow, so a copy with a lower total has missed a write or a deletion.
@@ -69,7 +69,7 @@ fn merged(value: &Merged) -> Vec<Row> {
 
 /// Returns one row per sibling. A dotted version vector set keeps one history for all its siblings, so a row's clock is
 /// that shared history plus the sibling's own write.
-fn siblings(versions: &Siblings, node_mask: u32, row: &dyn Fn(Value) -> Row) -> Vec<Row> {
+fn siblings(versions: &Siblings, node_mask: u32, row: &dyn Fn(u32, Value) -> Row) -> Vec<Row> {
     let past: Vec<_> = versions.superseded().collect();
     let sibling = |(dot, value): ((u32, u32), Value)| {
         let mut clock: Vec<Counter> = Vec::new();
@@ -82,7 +82,11 @@ fn siblings(versions: &Siblings, node_mask: u32, row: &dyn Fn(Value) -> Row) -> 
             }
         }
         let coordinator = NodeId::new(dot.0 & node_mask);
-        Row { clock, ..row(value) }.ordered_by(Causality::Dotted { dot, past: past.clone(), coordinator })
+        Row { clock, ..row(coordinator.number(), value) }.ordered_by(Causality::Dotted {
+            dot,
+            past: past.clone(),
+            coordinator,
+        })
     };
     versions.dotted().map(sibling).collect()
 }
@@ -95,7 +99,7 @@ pub(crate) trait StoredRows: Stored {
 
 impl StoredRows for Siblings {
     fn rows(&self, key: &str) -> Vec<Row> {
-        siblings(self, NODE_MASK, &|value| Row::named(key, shop_items(value)))
+        siblings(self, NODE_MASK, &|_, value| Row::named(key, shop_items(value)))
     }
 }
 
@@ -155,7 +159,7 @@ pub(crate) fn comparison<T: StoredRows>(comparison: &Comparison<T>, range: u64) 
 
 /// Returns the card of a reply to a read, which does not repeat the key.
 pub(crate) fn read_result(versions: &Siblings) -> Card {
-    let rows = siblings(versions, NODE_MASK, &|value| Row::new("Value", shop_items(value)));
+    let rows = siblings(versions, NODE_MASK, &|_, value| Row::new("Value", shop_items(value)));
     if rows.is_empty() {
         return Card::titled("I have no entries.");
     }

@@ -10,6 +10,7 @@ use super::or_set::OrSet;
 use super::pn_counter::PnCounter;
 use super::siblings::Siblings;
 use super::tombstone::{Cell, Store};
+use super::writes::VALUES_PER_WRITER;
 use super::{Merge, Value};
 use crate::fingerprint::Fingerprint;
 use crate::knob::{Kind, Knob, Problem};
@@ -70,7 +71,7 @@ pub struct Writer {
 impl Writer {
     /// Returns the value to write, which encodes the node number and the version so that its origin is visible.
     fn value(self) -> Value {
-        self.node.number() * 1_000 + self.version
+        self.node.number() * VALUES_PER_WRITER + self.version
     }
 }
 
@@ -289,7 +290,7 @@ impl Merged {
             (Self::Union(set), Order::Inject) => _ = set.add(by.value()),
             (Self::Counter(counter), Order::Inject) => counter.add(node, 1),
             (Self::Counter(counter), Order::Remove) => counter.add(node, -1),
-            (Self::OrSet(set), Order::Inject) => set.add(node, by.value()),
+            (Self::OrSet(set), Order::Inject) => set.add_distinct(node, by.value()),
             (Self::OrSet(set), Order::Remove) => {
                 set.elements().into_iter().for_each(|value| _ = set.remove(value));
             }

@@ -21,6 +21,7 @@ pub mod few;
 pub mod repair;
 pub mod table;
 pub mod views;
+pub(crate) mod writes;
 
 pub mod awareness;
 pub mod broadcast_queue;

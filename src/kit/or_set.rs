@@ -24,7 +24,23 @@ impl OrSet {
     /// Only `node` itself may add under its ID.
     pub fn add(&mut self, node: Node, value: Value) {
         self.remove(value);
+        self.add_distinct(node, value);
+    }
+
+    /// Like [`add`](Self::add), but keeps other nodes' additions of the same value.
+    pub(crate) fn add_distinct(&mut self, node: Node, value: Value) {
+        self.added.retain(|dot, held| (dot.node, *held) != (node, value));
         self.added.insert(self.seen.advance(node), value);
+    }
+
+    /// Iterates over the additions that have not been removed, each with the node that made it.
+    pub(crate) fn additions(&self) -> impl Iterator<Item = (Node, Value)> {
+        self.added.iter().map(|(dot, value)| (dot.node, *value))
+    }
+
+    /// Returns how many additions of each node this set has seen.
+    pub(crate) fn seen(&self) -> &VersionVector {
+        &self.seen
     }
 
     /// Removes all observed additions of `value`. Returns `false` if it was not present.

@@ -7,6 +7,7 @@ use crate::fingerprint::Fingerprint;
 use crate::kit::content::{self, Content, GRACE, Payload, Rule};
 use crate::kit::repair::{self, Exchange};
 use crate::kit::table::{Keys, Row, Table, Told};
+use crate::kit::writes;
 use crate::knob::Problem;
 use crate::protocol::{Context, Known, Means, NodeId, Note, Order, Protocol, Update, View};
 use crate::settings::Settings;
@@ -182,7 +183,7 @@ impl Replica {
 
     /// Returns the merged value as text, or `None` if there is no merge rule or no write.
     pub fn value(&self) -> Option<String> {
-        content::sum(self.table.rows().iter().map(|row| &row.says)).map(|value| value.to_string())
+        writes::value_text(&self.table)
     }
 
     /// Returns the node inspector's view: each writer's newest version, and the merged value.

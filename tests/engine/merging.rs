@@ -234,3 +234,16 @@ fn text_values_are_deduplicated_and_can_be_removed() {
         assert!(log.iter().any(|line| line.text.contains("can delete only its own value")), "{protocol}");
     }
 }
+
+#[test]
+#[ignore = "slow"]
+fn a_set_keeps_a_writers_1001st_value_apart_from_the_next_nodes_first() {
+    let commands = [vec!["1s inject 2"], vec!["20s inject 1"; 1_001]].concat();
+    for rule in ["union", "or-set"] {
+        for value in agreed(&[("merge", rule)], &commands) {
+            let (elements, _) = value.split_once('}').expect("a set");
+            assert_eq!(elements.split(' ').count(), 1_002, "{rule}");
+            assert!(elements.ends_with(" 1999 2000 1:1001 2001"), "{rule}: {value}");
+        }
+    }
+}

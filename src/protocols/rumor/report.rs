@@ -2,8 +2,9 @@
 
 use super::{Message, Node, RumorOf, listing};
 use crate::kit::cards;
-use crate::kit::content::{self, Payload};
+use crate::kit::content::Payload;
 use crate::kit::table::Keys;
+use crate::kit::writes;
 use crate::protocol::{NodeId, Reporter};
 use crate::report::Measure::{Messages, SpreadTime};
 use crate::report::Trend::{Falls, Ranked, Rises};
@@ -30,7 +31,7 @@ const TRADE_OFFS: &[TradeOff] = &[
 impl<V: Payload> Reporter<Self> for RumorOf<V> {
     fn facts(&self, node: &Node<V>) -> Vec<Fact> {
         let rows = node.table.rows().iter();
-        let value = content::sum(rows.clone().map(|row| &row.says)).map(|value| Fact::new("value", "Value", value));
+        let value = writes::value_text(&node.table).map(|value| Fact::new("value", "Value", value));
         let counters = rows.filter(|row| row.mark.hot && self.stop != super::Stop::Never).map(|row| {
             let label = format!("Stop counter for {}:{}", row.update.subject, row.update.version);
             Fact::number("stop-counter", &label, row.mark.count).about(row.update.subject)
