@@ -89,8 +89,13 @@ impl Contacts {
     /// This is exact: a node stays uninformed if its own pulls fail and every pusher independently misses it.
     pub fn after_round(&self, informed: f64) -> f64 {
         let nodes = f64::from(self.nodes);
-        let missed = 1.0 - f64::from(self.fanout) * self.push_chance / (nodes - 1.0);
-        nodes - (nodes - informed) * self.pull_misses(informed) * pow(missed, informed)
+        nodes - (nodes - informed) * self.pull_misses(informed) * self.push_misses(informed)
+    }
+
+    /// Returns the probability that the pushes of `senders` nodes all miss a given other node.
+    pub fn push_misses(&self, senders: f64) -> f64 {
+        let missed = 1.0 - f64::from(self.fanout) * self.push_chance / f64::from(self.nodes - 1);
+        pow(missed, senders)
     }
 
     /// Returns the expected number of newly informed nodes per interval, when nodes act one at a time.

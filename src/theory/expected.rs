@@ -75,6 +75,8 @@ fn to_all(setting: &Setting) -> Result<Expected, NoTheory> {
 
 /// Returns the mean delay, computed from the area above the curve of the informed fraction.
 fn mean_delay(setting: &Setting) -> Result<Expected, NoTheory> {
+    // Under a stop rule, some nodes are never informed, so the area has no limit.
+    spreading_contacts(setting)?;
     let points = predict(setting)?.points;
     let missing = |index: usize| 1.0 - points[index].mean;
     let area: f64 = match setting.clock {

@@ -25,6 +25,7 @@ mod expected;
 mod poisson;
 mod population;
 mod rounds;
+mod send_limit;
 
 #[allow(deprecated)]
 pub use crate::compat::detection;
@@ -143,6 +144,11 @@ pub struct Spread {
 
 /// Predicts the fraction of informed nodes over time.
 pub fn predict(setting: &Setting) -> Result<Forecast, NoTheory> {
+    if let Stop::Sends { k } = setting.stop {
+        // Report any other obstacle first, because the stop rule may then be none.
+        spreading_contacts(&Setting { stop: Stop::Never, ..*setting })?;
+        return send_limit::forecast(setting, k);
+    }
     let contacts = spreading_contacts(setting)?;
     match setting.clock {
         Clock::Rounds => Ok(rounds::forecast(&contacts)),
@@ -270,7 +276,8 @@ impl NoTheory {
                 "The theory assumes a full mesh without faults or limits, which does not hold for this run."
             }
             Self::RandomPhases => {
-                "Periodic timers with random phases lie between synchronous rounds and Poisson clocks and have no closed form."
+                "Periodic timers with random phases lie between synchronous rounds and Poisson clocks and have no \
+                 closed form. For a prediction, set the clock to “rounds”."
             }
             Self::Sweep => {
                 "With the sweep clock, a node can forward an update in the round it receives it, which no exact formula covers."
@@ -279,7 +286,7 @@ impl NoTheory {
                 "The formulas assume instant delivery, but this run's latency is significant compared with the \
                  interval."
             }
-            Self::StopRule => "With this stop rule, the number of spreading nodes over time has no closed form.",
+            Self::StopRule => "No formula covers this stop rule with these settings. Try the stop rule “never”.",
             Self::TooManyNodes => "The exact distribution is computed only for up to 1,024 nodes.",
             Self::FanoutUnderPoisson => "The exact completion time under Poisson clocks is only known for fanout 1.",
             Self::PullResidue => "For pull the residue is only known to fall like e^(-m³), without constants.",

@@ -8,7 +8,7 @@ use super::population::{Population, TINY, follow};
 use super::{Contacts, Forecast};
 
 /// The maximum number of rounds to compute. Spreading is this slow at about 99% loss with a thousand nodes.
-const MAX_ROUNDS: usize = 2_000;
+pub(super) const MAX_ROUNDS: usize = 2_000;
 
 pub(super) fn forecast(contacts: &Contacts) -> Forecast {
     let mut chain = Chain::new(contacts);
@@ -50,7 +50,7 @@ pub(super) fn mean_completion(contacts: &Contacts) -> f64 {
     mean
 }
 
-struct Chain<'a> {
+pub(super) struct Chain<'a> {
     contacts: &'a Contacts,
     /// The results of [`Contacts::push_hits`] for 0, 1, ... informed nodes, concatenated.
     hits: Vec<f64>,
@@ -59,13 +59,13 @@ struct Chain<'a> {
 }
 
 /// The probabilities of `first`, `first + 1`, ... newly informed nodes.
-struct Row {
-    first: usize,
-    probabilities: Vec<f64>,
+pub(super) struct Row {
+    pub first: usize,
+    pub probabilities: Vec<f64>,
 }
 
 impl<'a> Chain<'a> {
-    fn new(contacts: &'a Contacts) -> Self {
+    pub fn new(contacts: &'a Contacts) -> Self {
         Self { contacts, hits: Vec::new(), rows: Vec::new() }
     }
 
@@ -109,7 +109,7 @@ impl<'a> Chain<'a> {
     }
 
     /// Applies one informed node's pushes to `row`, the distribution of nodes newly informed so far in this round.
-    fn push_once(&mut self, informed: usize, row: &mut Row) {
+    pub fn push_once(&mut self, informed: usize, row: &mut Row) {
         let fanout = self.contacts.fanout as usize;
         let before = row.probabilities.len();
         self.tabulate(informed + row.first + before);

@@ -4,7 +4,10 @@
 //! so the tolerance is half a unit of the last. Monte Carlo means have a tolerance of four standard errors.
 
 use crate::sampling::{every_nth, only_rows};
+use gossip_workshop::settings::Setup;
 use gossip_workshop::theory::{self, Clock, Mode, NoTheory, Quantity, Setting, Stop, epidemic, laws};
+use gossip_workshop::time::Instant;
+use gossip_workshop::{forecast, registry};
 
 const HALF_A_DIGIT: f64 = 0.000_051;
 
@@ -330,6 +333,60 @@ fn residue_laws_follow_the_stop_rule() {
 }
 
 // Settings to which no theory applies.
+
+#[test]
+fn a_send_limit_changes_the_curve_only_once_a_node_has_stopped() {
+    let endless = rounds(Mode::Push, 20, 1, 0.0);
+    let limited = Setting { stop: Stop::Sends { k: 5 }, ..endless };
+    let [without, with] = [endless, limited].map(|setting| theory::predict(&setting).unwrap().points);
+    for round in 0..=5 {
+        close(with[round].mean, without[round].mean, 1e-8);
+    }
+    assert!(with[6].mean < without[6].mean - 0.001);
+    assert_eq!(theory::expected(&limited, Quantity::MeanDelay), Err(NoTheory::StopRule));
+}
+
+#[test]
+#[ignore = "slow"]
+fn the_curve_under_a_send_limit_is_the_mean_of_many_runs() {
+    // The first three rows are the page's presets.
+    for (nodes, k, fanout, loss, seeds) in [
+        (8, "8", "1", "0%", 1_000),
+        (50, "10", "1", "0%", 1_000),
+        (1_000, "13", "1", "0%", 200),
+        (50, "10", "3", "50%", 1_000),
+        (50, "4", "1", "0%", 1_000),
+    ] {
+        let preset = [("clock", "rounds"), ("latency", "700ms..900ms"), ("stop", "sends")];
+        let knobs = [preset, [("k", k), ("fanout", fanout), ("loss", loss)]].concat();
+        let setup = |seed: u32| Setup {
+            protocol: "rumor".into(),
+            nodes: nodes.to_string(),
+            seed: seed.to_string(),
+            knobs: knobs.iter().map(|(name, value)| (name.to_string(), value.to_string())).collect(),
+            commands: vec!["0s inject 1 pizza".into()],
+            ..Setup::default()
+        };
+        let curve = forecast::forecast(&setup(1)).unwrap();
+        assert!(curve.mean.last().is_some_and(|last| *last > 0.95), "{}", curve.sentence);
+        let mut shares = vec![Vec::new(); curve.mean.len()];
+        for seed in 1..=seeds {
+            let mut run = registry::begin(&setup(seed)).unwrap();
+            for (round, shares) in (0..).zip(&mut shares) {
+                run.advance(Instant::from_micros(round * 1_000_000 + 500_000), u64::MAX);
+                shares.push(f64::from(run.status().knows) / f64::from(nodes));
+            }
+        }
+        let runs = f64::from(seeds);
+        for (shares, predicted) in shares.iter().zip(curve.mean) {
+            let mean = shares.iter().sum::<f64>() / runs;
+            let squares: f64 = shares.iter().map(|share| (share - mean).powi(2)).sum();
+            // If all runs agree, the error is that of one node in one run.
+            let standard_error = squares.sqrt().max(1.0 / f64::from(nodes)) / runs;
+            close(predicted, mean, 4.0 * standard_error);
+        }
+    }
+}
 
 #[test]
 fn no_curve_is_drawn_where_none_applies() {
