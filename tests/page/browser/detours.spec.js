@@ -40,6 +40,20 @@ test('Back returns to what was done in the editor after a failed test has taken 
   await expect(node(page, 3)).toHaveText(/down/);
 });
 
+test('Previous run returns to what was done before the program was edited, and keeps the edit', async ({ page }) => {
+  const editor = page.getByRole('textbox', { name: words.program.editor });
+  await page.goto('index.html#write');
+  await node(page, 3).click();
+  await expect(node(page, 3)).toHaveText(/down/);
+  await editor.fill(`${await editor.inputValue()}\n# note`);
+  await press(page, words.program.run);
+  await expect(status(page)).toContainText('of 2 ');
+  await press(page, 'More');
+  await page.locator('[data-action=goBack]').click();
+  await expect(node(page, 3)).toHaveText(/down/);
+  await expect(editor).toHaveValue(/# note/);
+});
+
 test('Back and a reload return to both runs of a comparison', async ({ page }) => {
   const right = page.locator('.versus.right');
   await openRun(page, 'protocol rumor\nnodes 9\nseed 1\nat 0s inject 1 pizza');

@@ -71,8 +71,8 @@ export class Desk {
     name: 'editor',
     caption: () => this.#challenge?.label ?? '',
     hash: () => '#write',
-    // After an edit, a reload starts the new program instead of restoring a run of the old one.
-    isReproducible: () => this.#app.setup.program !== this.#editor.text,
+    // After an edit, a reload starts the new program, unless the user has acted on the run of the old one.
+    isReproducible: () => this.#app.setup.program !== this.#editor.text && !this.#hasUserActions,
     leave: () => {
       this.#show(false);
       this.stepper.close();
@@ -94,6 +94,10 @@ export class Desk {
     this.#classroom = new Classroom(app, this.#challenges);
     addEventListener('storage', () => this.#followOtherTab());
     addEventListener('beforeunload', (event) => this.#drafts.hasUnsaved && event.preventDefault());
+  }
+
+  get #hasUserActions() {
+    return this.#app.session.gestures.nextUndo !== undefined;
   }
 
   get isOpen() {
@@ -156,6 +160,8 @@ export class Desk {
 
   /** @param {Challenge} challenge @param {string} [program]  Else what was written last. @param {boolean} [isExample] @param {AbortSignal} [signal] */
   async #begin(challenge, program, isExample = false, signal) {
+    // Opening the editor or following an address is a detour already.
+    const isDetour = this.isOpen && !signal && this.#hasUserActions;
     this.#isExample = isExample;
     const own = this.#drafts.current(challenge.name);
     this.#challenge = challenge;
@@ -166,7 +172,7 @@ export class Desk {
     this.#show(true);
     this.#display(program ?? own ?? challenge.starter);
     this.#app.pool.prepare();
-    await this.#demonstrate(challenge.starter);
+    await this.#demonstrate(challenge.starter, isDetour);
   }
 
   /** @param {Challenge} challenge */
@@ -203,24 +209,27 @@ export class Desk {
     this.#updateAddressSoon();
   }
 
-  /** Four nodes that run the program. @param {string} [otherwise] */
-  #demonstrate(otherwise) {
+  /** Four nodes that run the program. @param {string} [otherwise] @param {boolean} [isDetour] */
+  #demonstrate(otherwise, isDetour) {
     if (this.#editor.text.trim() === '') this.#wrong(words.program.empty);
     const commands = /^def on_write\b/m.test(this.#editor.text) ? ['1s inject 1', '6s inject 2'] : [];
-    return this.#stage({ nodes: 4, seed: 1, topology: 'mesh', knobs: { latency: '700ms..900ms' }, commands }, otherwise);
+    return this.#stage({ nodes: 4, seed: 1, topology: 'mesh', knobs: { latency: '700ms..900ms' }, commands }, otherwise, isDetour);
   }
 
-  /** Shows a run of the program, else of one that surely runs. @param {Omit<import('../../engine/types.js').Setup, 'protocol'>} setup @param {string} [otherwise] */
-  async #stage(setup, otherwise) {
+  /**
+   * Shows a run of the program, else of one that surely runs.
+   * @param {Omit<import('../../engine/types.js').Setup, 'protocol'>} setup
+   * @param {string} [otherwise]
+   * @param {boolean} [isDetour] Whether Back returns to the run on screen.
+   */
+  async #stage(setup, otherwise, isDetour = this.#hasUserActions) {
     const owner = this.#activity;
-    // Back returns to the user's own actions, unless an edit has outdated their run.
-    if (this.#app.session.gestures.nextUndo && this.#app.setup.program === this.#editor.text) this.#app.startDetour();
     try {
-      return await this.#app.open({ protocol: 'program', program: this.#editor.text, ...setup }, { owner });
+      return await this.#app.open({ protocol: 'program', program: this.#editor.text, ...setup }, { owner, isDetour });
     } catch (error) {
       if (!(error instanceof Refusal) || otherwise === undefined) throw error;
       await this.#wrong(error.message);
-      return this.#app.open({ protocol: 'program', ...setup, program: otherwise }, { owner });
+      return this.#app.open({ protocol: 'program', ...setup, program: otherwise }, { owner, isDetour });
     }
   }
 
