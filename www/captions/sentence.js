@@ -10,6 +10,7 @@ import { wantsStillness } from '../ui/look.js';
 import { heldCommandCaption, questionScene, unaskedUpdateScene } from './question.js';
 import { currentReply, hasCount, questionOf, timedCountText } from '../stage/question.js';
 import { sceneOf } from './story.js';
+import { withoutHints } from './task.js';
 import { headline, statusSentence, words } from '../words/words.js';
 
 /** @import { App } from '../app.js' */
@@ -175,6 +176,7 @@ export class Sentence {
     if (state && !app.isOpening && app.run.acts.length === 0) scene.text = gestureHint(app, 'inject') || scene.text;
     const isRewound = state && app.isOpening && app.run.acts[0]?.at > app.run.shown.now;
     if (isRewound && !app.run.playing) Object.assign(scene, { text: words.story.rewound(), button: undefined });
+    if (app.view.hasTask) Object.assign(scene, withoutHints(scene, app));
     this.scene = scene;
     this.tempo = state?.telling && scene.spread && !app.told ? HURRY : undefined;
     const passing = performance.now() < this.#passing.until ? this.#passing.text : '';

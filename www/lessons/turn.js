@@ -96,6 +96,7 @@ export class Turn {
     if (!track) return;
     if (!this.isOn || !track.isLast || this.#hasLeftTask(track)) this.#track = null;
     else if (this.#awaitsSlider) this.#focusSlider();
+    this.#app.view.hasTask = this.task !== '';
     this.#showViews();
   }
 

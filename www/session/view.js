@@ -78,6 +78,8 @@ export class View extends Staged {
   lessonActs = 0;
   /** When a lesson handed this run over. The arrows of earlier messages are left out. @type {number | null} */
   turnStart = null;
+  /** Whether the user is working on a lesson's task. */
+  hasTask = false;
   /** Whether the count stands above the event list. */
   countsAside = false;
   /** Whether the stage leaves room below the count's strip, for the legend and the current step. */

@@ -78,6 +78,19 @@ test('“Your turn” continues the run with the task on screen, one press befor
   await page.locator('.lesson[data-step="restart-node-3/1"]').waitFor();
 });
 
+test('free play suggests no next action until the task is left', async ({ page }) => {
+  const proposed = page.locator('#deck .proposed');
+  await openLastStep(page, 'partners');
+  await press(page, words.lesson.playOn);
+  await expect(page.locator('#sentence')).toHaveText(taskOf('partners'));
+  await page.getByRole('button', { name: /^Node 5,/ }).click();
+  await expectCaption(page, /You killed node 5/);
+  expect(await page.locator('#sentence').textContent()).not.toContain(words.question.injectAgain);
+  await expect(proposed).toHaveCount(0);
+  await press(page, words.lesson.leave);
+  await expect(proposed).toHaveCount(1);
+});
+
 test('a task starts in its own run, wherever the slider was', async ({ page }) => {
   await openLastStep(page, 'lost');
   await page.locator('#lesson-slider').fill('0');

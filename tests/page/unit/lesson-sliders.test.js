@@ -67,6 +67,19 @@ for (const lesson of everyNth(
   });
 }
 
+for (const [id, measure, failing, sufficient] of [
+  ['tombstones', 'holders', '30s', '35s'],
+  ['cassandra', 'mistakes', '12', '14'],
+]) {
+  test(`the slider of ${id} shows that ${failing} is too little, and ${sufficient} is enough`, async () => {
+    const lesson = COURSE.find((one) => one.id === id);
+    const { variations } = await variationsOf(lesson);
+    const at = (value) => variations[lesson.slider.values.indexOf(value)].typical[measure];
+    assert.ok(at(failing) > 0);
+    assert.equal(at(sufficient), 0);
+  });
+}
+
 test('with several runs, a slider shows the median one, and reruns the other casts with its seed', async () => {
   const measure = ({ spread }) => ({ informed: spread.frame.knows });
   const lesson = {

@@ -2,7 +2,10 @@
 import '../views/document.js';
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import recovery from '../../../www/lessons/course/node-3-returns.js';
+import riak from '../../../www/lessons/course/riak.js';
 import { lessonCommandHooks, updateLessonCommands } from '../../../www/lessons/lesson-commands.js';
+import { drawTimerRing } from '../../../www/stage/marks/timer.js';
 import { FreePlay } from '../frames/free-play.js';
 import { play } from '../views/render.js';
 import { STAGES, stageOf } from '../views/stage.js';
@@ -42,4 +45,34 @@ test('a lesson’s commands stay its own after a visit to another branch, but no
   assert.deepEqual([['0s inject 1', '1s kill 2'], script, []].map(countIn), [1, 2, 0]);
   lessonCommandHooks(app).opened();
   assert.equal(countIn(script), 0);
+});
+
+test('a timer’s ring fills, in a lesson as in free play', () => {
+  const { engine } = play('protocol swim; nodes 5; seed 1; at 0s kill 3', 1);
+  for (const asks of [false, true]) {
+    const { scene } = stageOf(engine, STAGES.lesson, { asks })();
+    const turns = [];
+    const arc = (_x, _y, _radius, from, to) => turns.push((to - from) / (2 * Math.PI));
+    drawTimerRing({ arc, beginPath() {}, stroke() {} }, scene, { index: 0, left: 3, duration: 4 });
+    assert.deepEqual(turns, [1, 0.25]);
+  }
+});
+
+test('after the wait that the task on crash recovery asks for, only the restarted node is seen pulling', () => {
+  assert.match(recovery.words.next, /Wait for 3 of 3/);
+  for (const victim of [1, 3, 4]) {
+    const commands = `at 0s kill ${victim}; at 1s inject 2 curry; at 20.5s restart ${victim}`;
+    const { engine } = play(`nodes 4; seed 114; set mode pull; set clock rounds; ${commands}`, 25);
+    const { arrows } = stageOf(engine, STAGES.lesson, { asks: true })().scene;
+    const pullers = arrows.filter(({ label }) => label === 'pull').map(({ message }) => message.from);
+    assert.deepEqual(pullers, [victim]);
+  }
+});
+
+test('the lesson on Plumtree says that its first links are one-way, as they are', () => {
+  assert.match(riak.words.steps.first[1], /one-way links/);
+  const { engine } = play(`${riak.scenario.replace(/^gossip \d+; /, '')}; at 0s inject 1`, 0.16);
+  const log = JSON.stringify(engine.log(0, 100));
+  assert.match(log, /broadcast from node 6 to node 1/);
+  assert.doesNotMatch(log, /broadcast from node 1 to node 6/);
 });

@@ -117,7 +117,7 @@ export default {
   casts: { steady: { commands: [] }, original: { knobs: { 'fd-max-interval': '60s' } } },
   slider: {
     setting: 'phi-convict-threshold',
-    values: ['6', '8', '10', '12', '16'],
+    values: ['6', '8', '10', '12', '14', '16'],
     initial: String(THRESHOLD),
     casts: ['steady'],
     measure: (take, { steady }) => ({ mistakes: mistakes(take), detection: lasted(steady.baseline) / SECOND_US }),

@@ -48,7 +48,7 @@ export default {
       'The seed was chosen so that the first round of push misses, as it did in {missed} of {runs} runs. Pull ' +
       'needs no recovery code, and it works with an empty disk too. If nodes stop forwarding old updates, node 3 ' +
       'may never be told. That is the reason for anti-entropy, the subject of the next lesson.',
-    next: 'Press Kill, then Inject, then Restart. Which peer does the restarted node pull from?',
+    next: 'Press Kill, then Inject. Wait for 3 of 3, then Restart. Whom does that node pull from?',
   },
   scenario: 'gossip 6; protocol rumor; nodes 4; seed 114; set mode push; set clock rounds',
   view: { counts: false },

@@ -25,7 +25,7 @@ export default {
     steps: {
       first: [
         'Riak sends its cluster’s settings, but not stored data, to every node with Plumtree.',
-        'At first, Riak’s Plumtree floods: it forwards on all links. {second} new copies, but {duplicates} duplicates.',
+        'At first, Riak’s Plumtree floods along preset one-way links: {second} new copies, but {duplicates} duplicates.',
       ],
       prune: 'A node that gets a duplicate replies PRUNE: “no more full updates on this link.”',
       second: [

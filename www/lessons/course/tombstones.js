@@ -73,7 +73,7 @@ export default {
   casts: { kept: { knobs: { grace: '60s' } } },
   slider: {
     setting: 'grace',
-    values: ['15s', '20s', '25s', '35s', '45s', '60s'],
+    values: ['15s', '20s', '25s', '30s', '35s', '45s', '60s'],
     initial: '60s',
     measure: ({ zombie }) => ({ holders: holders(zombie) }),
     claim: { holders: 'falls' },

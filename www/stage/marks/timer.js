@@ -1,4 +1,4 @@
-/** A timer: a ring with its name and the time left. It fills while a question is on stage, and drains otherwise. */
+/** A timer: a ring with its name and the time left. The ring fills as the time passes. */
 import { words } from '../../words/words.js';
 import { MIN_TEXT_PX, TIMER } from '../visual-language.js';
 import { drawNote } from './badges.js';
@@ -26,14 +26,14 @@ const TOP = -Math.PI / 2;
  * @param {Timer} timer
  */
 export function drawTimerRing(context, scene, { index, left, duration }) {
-  const { layout, palette, letters, question } = scene;
+  const { layout, palette, letters } = scene;
   const width = Math.min((TIMER.width * letters) / MIN_TEXT_PX, 0.16 * layout.radius);
   const radius = radiusOf(scene, index) + 1.1 * width;
   context.lineWidth = width;
   context.lineCap = 'round';
   for (const [color, share] of /** @type {const} */ ([
     [TIMER.track, 1],
-    [TIMER.color, question ? Math.max(0, 1 - left / duration) : Math.min(1, left / duration)],
+    [TIMER.color, Math.max(0, 1 - left / duration)],
   ])) {
     context.beginPath();
     context.arc(layout.x[index], layout.y[index], radius, TOP, TOP + 2 * Math.PI * share);

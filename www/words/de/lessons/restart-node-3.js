@@ -35,5 +35,5 @@ export default {
     'Der Seed ist so gewählt, dass die erste Runde Push Knoten 3 verfehlt, wie in {missed} von {runs} Läufen. Pull ' +
     'braucht keinen eigenen Code zum Aufholen und klappt auch mit leerer Platte. Werden alte Updates nicht mehr ' +
     'gesendet, erfährt Knoten 3 sie vielleicht nie. Dafür gibt es Anti-Entropie, das Thema der nächsten Lektion.',
-  next: 'Drück auf Ausschalten, Eingeben und dann Neustart. Bei wem holt der Knoten das Update?',
+  next: 'Drück Ausschalten, Eingeben und erst bei 3 von 3 Neustart. Wen fragt dieser Knoten?',
 };

@@ -8,7 +8,7 @@ export default {
   steps: {
     first: [
       'Riak verteilt die Einstellungen des Clusters, keine gespeicherten Daten, mit Plumtree.',
-      'Anfangs flutet Riaks Plumtree: Jeder sendet auf allen Wegen. {second} neue Kopien, {duplicates} Duplikate.',
+      'Anfangs flutet Riaks Plumtree über vorgegebene Einbahnwege: {second} neue Kopien, {duplicates} Duplikate.',
     ],
     prune: 'Wer ein Duplikat erhält, antwortet PRUNE: „Keine ganzen Updates mehr auf diesem Weg.“',
     second: [

@@ -35,5 +35,5 @@ export default {
     'La semilla se eligió para que la primera ronda de push falle, como en el {missed} de {runs} ejecuciones. Pull ' +
     'no exige código de recuperación y sirve también con el disco vacío. Si los nodos dejan de reenviar valores ' +
     'antiguos, el nodo 3 quizá nunca los reciba. Para eso existe la antientropía, tema de la próxima lección.',
-  next: 'Pulsa Apagar, Contar y luego Encender. ¿De quién obtiene el valor el nodo reiniciado?',
+  next: 'Pulsa Apagar y Contar. Espera a 3 de 3 y pulsa Encender. ¿A quién pregunta ese nodo?',
 };

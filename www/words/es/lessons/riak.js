@@ -8,7 +8,7 @@ export default {
   steps: {
     first: [
       'Riak difunde con Plumtree los ajustes del clúster, no los datos guardados.',
-      'Al inicio, el Plumtree de Riak reenvía por todos los enlaces: {second} copias nuevas, {duplicates} duplicados.',
+      'Al inicio, el Plumtree de Riak inunda enlaces de un sentido: {second} copias nuevas, {duplicates} duplicados.',
     ],
     prune: 'Quien recibe un duplicado responde PRUNE: «no más valores completos por este enlace».',
     second: [
