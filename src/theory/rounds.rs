@@ -59,6 +59,7 @@ pub(super) struct Chain<'a> {
 }
 
 /// The probabilities of `first`, `first + 1`, ... newly informed nodes.
+#[derive(Clone)]
 pub(super) struct Row {
     pub first: usize,
     pub probabilities: Vec<f64>,

@@ -63,13 +63,27 @@ struct Transitions<'a> {
 
 impl Transitions<'_> {
     fn row(&mut self, informed: usize, senders: [usize; 2]) -> &Row {
-        self.rows.entry((informed, senders)).or_insert_with(|| {
-            let mut row = Row { first: 0, probabilities: vec![1.0] };
-            for (chain, count) in self.chains.iter_mut().zip(senders) {
-                (0..count).for_each(|_| chain.push_once(informed, &mut row));
-            }
-            row
-        })
+        let key = (informed, senders);
+        if !self.rows.contains_key(&key) {
+            let row = self.compute(informed, senders);
+            self.rows.insert(key, row);
+        }
+        &self.rows[&key]
+    }
+
+    /// Adds pushes to the row for fewer senders.
+    fn compute(&mut self, informed: usize, senders: [usize; 2]) -> Row {
+        let Some(turn) = senders.iter().rposition(|count| *count > 0) else {
+            return Row { first: 0, probabilities: vec![1.0] };
+        };
+        // Clearing the lowest bit lets nearby counts share most of the work, without caching a row for every count.
+        let mut fewer = senders;
+        fewer[turn] &= senders[turn] - 1;
+        let mut row = self.row(informed, fewer).clone();
+        for _ in fewer[turn]..senders[turn] {
+            self.chains[turn].push_once(informed, &mut row);
+        }
+        row
     }
 
     /// Distributes the runs of `group` over the groups of the next round.
