@@ -356,7 +356,8 @@ export class App {
 
   /** The news to tell next; '' where a run goes by versions. */
   get nextWord() {
-    return this.#sentence.nextWord;
+    // A counter's write is an increment, whatever its word.
+    return this.setup.knobs.merge === 'counter' ? '' : this.#sentence.nextWord;
   }
 
   /** What a part wants to have said over the stage. */

@@ -4,8 +4,8 @@
 
 use super::args::PlanArgs;
 use crate::engine::reports::questions::{
-    ActionQuestion, Awareness, ClientVerdict, Conclusion, Gap, GapKind, NodeAnswer, QuestionAction, QuestionKind,
-    QuestionOutcome, QuestionSide, QuestionState, StepId, StoreClient, StoreWrite, Waiting,
+    ActionQuestion, Awareness, ClientVerdict, Conclusion, Gap, GapKind, MergedWrites, NodeAnswer, QuestionAction,
+    QuestionKind, QuestionOutcome, QuestionSide, QuestionState, StepId, StoreClient, StoreWrite, Waiting,
 };
 use crate::lab::Plan;
 use crate::protocol::NodeId;
@@ -51,6 +51,9 @@ pub struct QuestionJson<'a> {
     leaderless: &'a [u32],
     sides: &'a [QuestionSide],
     client: Option<ClientVerdict>,
+    /// A counter's value, once the live nodes agree on it.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    counter: Option<i32>,
     text: String,
 }
 
@@ -99,6 +102,7 @@ impl Answers {
             leaderless: &question.leaderless,
             sides: &question.sides,
             client: client_of(question).map(|client| client.verdict),
+            counter: question.merge.as_ref().and_then(|merge| merge.total),
             text: sentences(question).join(" "),
         })
     }
@@ -144,6 +148,9 @@ fn sentences(question: &ActionQuestion) -> Vec<String> {
 
 /// Returns the words that complete a sentence such as "3 of 4 nodes …", for example "have a leader".
 fn claim(question: &ActionQuestion) -> String {
+    if let Some(writes) = question.merge.as_ref().and_then(merged) {
+        return format!("have {writes}");
+    }
     let is_counted = |node: &NodeId| question.total == 0 || question.unwatched.binary_search(node).is_err();
     let counted: Vec<_> = question.subjects.iter().copied().filter(is_counted).collect();
     let subjects = nodes(&counted);
@@ -192,6 +199,20 @@ fn claim(question: &ActionQuestion) -> String {
         }
         QuestionKind::Replicas => format!("have {}", value.as_deref().unwrap_or("the write")),
     }
+}
+
+/// Returns what nodes have under a merge rule, such as "“A” and “B”". Returns `None` for a single, ordinary write.
+pub fn merged(merge: &MergedWrites) -> Option<String> {
+    let writes = match (merge.count, &merge.writes[..]) {
+        (1, _) if !merge.is_counter => return None,
+        (1, _) => "the write".into(),
+        (_, [first, second]) if first.name != second.name => format!("“{}” and “{}”", first.name, second.name),
+        (2, _) => "both writes".into(),
+        (count, _) => format!("all {count} writes"),
+    };
+    let verb = if merge.keeps_all { "" } else { "seen " };
+    let total = merge.total.map(|total| format!(" (total: {total})")).unwrap_or_default();
+    Some(format!("{verb}{writes}{total}"))
 }
 
 /// Returns a sentence on how many nodes actually learned of the event, such as a crash. Returns `None` unless the main

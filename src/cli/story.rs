@@ -1,6 +1,6 @@
 //! Formats a run's story (its actions and their results) as text and as JSON.
 
-use super::answer::{because, missing_path, writes};
+use super::answer::{because, merged, missing_path, writes};
 use crate::engine::CommandView as Command;
 use crate::engine::reports::questions::{
     ClientVerdict, LossCause, NodeRole, NodeSet, QuestionAction as Action, QuestionKind as Kind, QuestionOutcome,
@@ -261,6 +261,9 @@ fn result(count: &StoryCount) -> String {
 /// Formats a count as a clause, such as "3 of 4 nodes had a leader".
 fn tally(count: &StoryCount) -> String {
     let StoryCount { yes, total, noun, .. } = count;
+    if let Some(writes) = count.merge.as_ref().and_then(merged) {
+        return format!("{yes} of {total} {noun} had {writes}");
+    }
     let subjects = named(&count.subjects);
     let value = count.value.as_ref().map(|value| format!("“{value}”"));
     let claim = match count.kind {

@@ -8,7 +8,9 @@ use crate::sim::Simulation;
 pub(super) fn view<P: Protocol>(run: &Simulation<P, Recorder>, node: NodeId) -> View {
     let mut view = run.protocol().view(run.node(node));
     for known in view.known.iter_mut().filter(|known| known.says.is_none()) {
-        known.says = run.word(Update { subject: known.origin, version: known.version }).map(String::from);
+        let update = Update { subject: known.origin, version: known.version };
+        // A counter's write is called "+1", whatever its text.
+        known.says = run.word(update).and_then(|_| run.short_name(update));
     }
     if run.protocol().next_merged_write(node, run.node(node)).is_some() {
         let has_word = view.known.iter().any(|known| known.says.is_some());

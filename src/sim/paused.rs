@@ -102,12 +102,16 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
             }
             (Instruction::Own(_), _) => unreachable!("only a protocol's own command gives this instruction"),
         };
+        // A trace names a decrement while its handler is still running.
+        if order == Order::Remove && self.is_counter() {
+            self.injected_text.removals.extend(self.protocol.next_merged_write(node, self.node(node)));
+        }
         let written = self.tally.order().len();
         if let Some(monitoring) = &mut self.monitoring {
             monitoring.links.current = CommandId(Some(command));
         }
         self.serve(node, command, order);
-        if order == Order::Remove {
+        if order == Order::Remove && !self.is_counter() {
             self.injected_text.removals.extend(&self.tally.order()[written..]);
         }
     }

@@ -294,10 +294,18 @@ impl<P: Protocol, O: Observer> Simulation<P, O> {
         self.injected_text.removals.contains(&update)
     }
 
+    /// Returns whether every write is an increment or a decrement, whatever its text.
+    pub(super) fn is_counter(&self) -> bool {
+        self.settings.has("merge") && self.settings.choice("merge") == "counter"
+    }
+
     /// Returns a short name for an update: its injected text, the protocol's name for it, or else a letter (A to Z,
     /// then A2, B2 and so on) by its position among all writes. Returns `None` if it has no name and was not written in
     /// this run.
     pub(crate) fn short_name(&self, update: Update) -> Option<String> {
+        if self.is_counter() && (self.tally.of(update).is_some() || self.pending_writes().contains(&update)) {
+            return Some(if self.is_removal(update) { "-1" } else { "+1" }.into());
+        }
         let given = self.word(update).map(String::from).or_else(|| self.protocol.reporter().update_name(update));
         given.or_else(|| update.letter_among(self.tally.order(), &self.pending_writes()))
     }

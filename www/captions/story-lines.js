@@ -28,6 +28,7 @@ import { count, list, translated, words } from '../words/words.js';
  * @property {boolean} isPast Whether the count is from just before a later action.
  * @property {string} value
  * @property {number} writes
+ * @property {StoryCount['merge']} merge
  * @property {boolean} hasSeveralKeys Whether each replica needs only some of the writes.
  * @property {boolean} isRemoval
  * @property {boolean} hasLeft Whether the subjects were gone because they had left, and not because they were killed.
@@ -77,6 +78,7 @@ function factsOf(tally, named) {
     isPast: ending === 'interrupted',
     value: value ?? '',
     writes: writes.length,
+    merge: tally.merge,
     hasSeveralKeys: writes.some(({ key }) => key !== writes[0].key),
     isRemoval: tally.is_removal,
     hasLeft: tally.has_left,
@@ -190,7 +192,8 @@ function countResult(tally, action) {
   if (ending === 'answered') {
     // The action names the update, or else the line above does.
     const isEvident = kind === 'update' && (action.action === 'inject' || action.action === 'set');
-    const answer = isEvident ? say.who(facts) : state;
+    const isMerged = (tally.merge?.count ?? 0) > 1;
+    const answer = isEvident && !isMerged ? say.who(facts) : state;
     return { result: tookOver ?? (at > since ? say.within(answer, timeTaken(tally)) : state), tone: 'good' };
   }
   // Without its time, a count that a later action cut short would read as the outcome.

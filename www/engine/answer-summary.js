@@ -17,6 +17,8 @@ import { playFor } from './play.js';
 
 /** How long a frame may wait for a narrative that the look-ahead has not reached. */
 const MAX_REPLAY_MS = 25;
+/** For this many rounds, an unfinished merge gets a new narrative in each. */
+const MAX_MERGE_ROUNDS = 10;
 
 /**
  * Returns whether a question is known to be open at some later time, and then settled.
@@ -50,10 +52,19 @@ export function roundsOf({ start, counts }, length) {
  * @param {import('./types.js').ActionQuestion} question
  * @param {number} round The number of gossip intervals since its start.
  */
-export function narrativeKey({ kind, revision, state, steps, store, link, newcomer }, round) {
+export function narrativeKey({ kind, revision, state, steps, store, link, newcomer, merge }, round) {
   // The steps at a cut link change no answer, so they are looked for at growing intervals.
   const age = kind === 'average' ? round : link && state === 'open' ? Math.log2(1 + round) : 0;
-  return [revision, state, steps.length, store?.client?.verdict, newcomer?.ring_since, Math.floor(age)].join();
+  // Nor does a message that brings only some of the writes to merge.
+  const mergeAge = merge && state !== 'answered' ? Math.min(round, MAX_MERGE_ROUNDS) : 0;
+  return [
+    revision,
+    state,
+    steps.length,
+    store?.client?.verdict,
+    newcomer?.ring_since,
+    Math.floor(age + mergeAge),
+  ].join();
 }
 
 /** Summarizes the questions of one timeline. Replace it when the run's commands change. */

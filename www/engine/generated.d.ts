@@ -136,6 +136,8 @@ export type ActionQuestion = {
    * the writes to its own keys.
    */
   writes: Array<StoreWrite>,
+  /** Under a merge rule, the writes that the question tracks. `None` for a deletion. */
+  merge: MergedWrites | null,
   /** If `kind` is `service` or `leader`, the earlier fault whose outage was still going on at `start`. */
   outage_cause: OutageCause | null,
   /** Whether a node was told to write the update while it was paused, and has not done so. */
@@ -1258,6 +1260,30 @@ export type MeasuredAction = "inject" | "crash" | "requests" | "average";
 /** The kind of a result. */
 export type MeasuredKind = "value" | "not-within" | "never" | "none";
 
+/** One write under a merge rule. */
+export type MergedWrite = {
+  /** The time of the write, in microseconds. */
+  at: number,
+  /** The writer. */
+  node: NodeId,
+  /** The write's text or letter, or "+1" for a counter. */
+  name: string,
+};
+
+/** The writes that a node must have under a merge rule in order to be counted. */
+export type MergedWrites = {
+  /** The number of writes, including removals. */
+  count: number,
+  /** The writes in order. Empty if there are more than four, or if one is a removal. */
+  writes: Array<MergedWrite>,
+  /** Whether the value keeps all of these writes. Otherwise one of them may replace another. */
+  keeps_all: boolean,
+  /** Whether the value is a counter. */
+  is_counter: boolean,
+  /** The counter's value, once all live nodes have the same writes. */
+  total: number | null,
+};
+
 /** One message and its contents. */
 export type MessageCard = {
   /** The sender. */
@@ -1419,6 +1445,8 @@ export type NarrativeArrow = { from: NodeId, to: NodeId, kind: number, sent: num
   claim: Belief | null,
   /** The nodes whose confirmations of a suspicion the message carries. */
   accusers: Array<NodeId>,
+  /** Under a merge rule, the items that the receiver lacked, or the change of its counter, such as "+2". */
+  news: Array<string>,
   /** Whether the receiver is the first node to learn of the tracked event, such as a crash. */
   is_first: boolean,
   /** Whether the message belongs to an earlier write that is still in progress during the read being explained. */
@@ -2023,7 +2051,9 @@ export type StateComparison = {
   /** How the sender's state relates to the receiver's. */
   result: ComparisonResult,
   /** The number of differences besides the one shown in `sender` and `receiver`. */
-  more: number, };
+  more: number,
+  /** For a counter, each writer with its count at the sender and at the receiver. */
+  counts: Array<[NodeId, [number, number]]>, };
 
 /** The counters of a run. */
 export type Status = {
@@ -2249,6 +2279,8 @@ export type StoryCount = {
   is_removal: boolean,
   /** The writes, if several are tracked together. */
   writes: Array<StoreWrite>,
+  /** Under a merge rule, the writes that were tracked. */
+  merge: MergedWrites | null,
   /** Why the cluster will never converge. If `ending` is `stuck`, either this or `waiting` is set. */
   reason: Reason | null,
   /** The action that a stuck cluster needs in order to converge. */

@@ -23,6 +23,17 @@ export const isCleared = ({ question }, at) => at < (question?.cleared_before ??
 /** @param {NarrativeArrow} arrow */
 export const isCause = ({ role }) => role !== 'lead-up';
 
+const MAX_NEWS_ITEMS = 3;
+
+/**
+ * Names what a merge brings that its receiver lacked, or returns ''.
+ * @param {NarrativeArrow | undefined} arrow
+ */
+export function newsOf(arrow) {
+  const news = arrow?.news ?? [];
+  return `${news.slice(0, MAX_NEWS_ITEMS).join(', ')}${news.length > MAX_NEWS_ITEMS ? ', …' : ''}`;
+}
+
 /** @param {NarrativeArrow} arrow */
 export const messageOf = ({ from, to, kind, sent }) => ({ from, to, kind, sent_at: sent });
 

@@ -150,7 +150,7 @@ pub(super) fn set_status(row: &mut Row, status: Status) {
     }
 }
 
-fn update_of(row: &Row) -> Option<Update> {
+pub(super) fn update_of(row: &Row) -> Option<Update> {
     if let Causality::Update(update) = row.causality { Some(update) } else { None }
 }
 

@@ -145,7 +145,7 @@ test('a removal of a member says where it ran and what came of it', async () => 
   const running = await at(30, 'serf; nodes 3; at 0s inject 1; at 2s force-leave 3 at 1');
   assert.equal(running.lines[1], '“Force leave” for node 3 at node 1: it is running and stays a member');
   const forget = 'redis; nodes 6; at 1s kill 6; at 30s forget 6 at 1';
-  assert.match((await at(200, forget)).lines[1], /^“Forget” for node 6 at node 1: 1 of 5 added it back after 7\d/);
+  assert.match((await at(200, forget)).lines[1], /^“Forget” for node 6 at node 1: 1 of 5 added it back after 61\.1 s$/);
   assert.match((await at(40, `${forget}; set version redis-7.2`)).lines[1], /: 5 of 5 removed it in /);
 });
 

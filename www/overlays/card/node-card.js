@@ -50,7 +50,7 @@ async function writeForm(app, nodes) {
       alternative: removal && { label: removal.label, act: (item) => app.press('deed', removal, nodes, item) },
     };
   }
-  if (!offers(app, 'inject') || app.session.isIn('real')) return false;
+  if (!offers(app, 'inject') || app.session.isIn('real') || app.setup.knobs.merge === 'counter') return false;
   const problems = await app.client.ask('check', { ...app.setup, commands: ['0s inject 1 word'], branches: [] });
   if (problems.length > 0) return false;
   return {

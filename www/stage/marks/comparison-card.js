@@ -17,7 +17,7 @@ import { drawOutlined, measure, write, writeFitting } from './text.js';
  * @property {number} node The node that it stands by.
  * @property {{ holder: string, value: string, isNewer: boolean }[]} rows The sender's side, then the receiver's.
  * @property {string} verdict It stands beside the newer row, or else between the two.
- * @property {string} more Counts the other differences; '' if there are none.
+ * @property {string} more Counts the other differences, or says whose counts are added up; '' if there are none.
  */
 /** @typedef {{ box: Box, em: number, isNarrow: boolean, padding: number, hidesCount: boolean }} Placement */
 /** @typedef {Card & Placement & { columns: number[] }} PlacedCard */
@@ -42,6 +42,15 @@ const HIDDEN_COUNT_COST = 60;
 /** Standing inside the cluster, where messages pass, is worse than the narrow form. */
 const INSIDE_COST = 16;
 
+/** A counter with more writers shows only its totals. */
+const MAX_COUNTS = 4;
+
+/**
+ * Returns a counter as the sum of its counts per node, such as “1 + 0 = 1”.
+ * @param {number[]} counts
+ */
+const sumText = (counts) => `${counts.join(' + ').replaceAll('+ -', '- ')} = ${counts.reduce((sum, one) => sum + one)}`;
+
 /** @param {Held} held */
 function textOf(held) {
   const { version, hash } = words.marks.exchange;
@@ -57,7 +66,7 @@ function textOf(held) {
 function cardOf({ compared, outcome }) {
   if (!compared?.comparison) return undefined;
   const say = words.marks.exchange;
-  const { sender, receiver, result, more } = compared.comparison;
+  const { sender, receiver, result, more, counts = [] } = compared.comparison;
   const holder = outcome === 'pending' ? say.has : say.had;
   const rows = [
     { holder: holder(compared.from), value: textOf(sender), isNewer: result === 'sender-newer' },
@@ -66,6 +75,10 @@ function cardOf({ compared, outcome }) {
   let verdict = result === 'merges' && outcome === 'repaired' ? say.merged : say.differ;
   if (rows.some(({ isNewer }) => isNewer)) {
     verdict = [sender, receiver].some(({ type }) => type === 'nothing') ? say.new : say.newer;
+  }
+  if (counts.length > 1 && counts.length <= MAX_COUNTS) {
+    for (const [side, row] of rows.entries()) row.value = sumText(counts.map(([, pair]) => pair[side]));
+    return { node: compared.to, rows, verdict, more: say.countsOf(counts.map(([writer]) => writer)) };
   }
   return { node: compared.to, rows, verdict, more: more > 0 ? say.more(more) : '' };
 }

@@ -1,9 +1,10 @@
 /** An anti-entropy exchange as a band between two nodes, inside which its messages travel. */
-import { FATE, keyOf } from '../../engine/frame.js';
+import { FATE, keyOf, sameMessage } from '../../engine/frame.js';
 import { words } from '../../words/words.js';
 import { drawnExchanges, MAX_CARD_NODES, stopTime } from '../exchanges.js';
 import { overlaps } from '../layout/boxes.js';
 import { distanceToPath, lengthOf, pathBetween, pointAt, turned } from '../layout/paths.js';
+import { messageOf, narrativeOf, newsOf } from '../narrative.js';
 import { flownShare, transitAt } from '../transit.js';
 import { ARROWS, BAND, DIMMED } from '../visual-language.js';
 import { arrowScale, COARSE_STRIDE, strokePart } from './arrow.js';
@@ -84,19 +85,20 @@ function arrowsOf(scene, exchange) {
   return messages.flatMap((message, index) => {
     const key = keyOf(message);
     const given = exchange.arrows.find((arrow) => keyOf(arrow.message) === key);
-    // In a lesson's step, the preview decides what is news.
-    const isNews = given?.variant === 'news' || (isWhole && message.repairs && !scene.preview?.causes);
+    // In a lesson's step, the preview decides what is news. In a merge, a write that loses is none.
+    const isDecided = scene.preview?.causes || scene.question?.merge;
+    const isNews = given?.variant === 'news' || (isWhole && message.repairs && !isDecided);
     const isLatest = index >= messages.length - 2;
     // The followed message has a mark of its own.
     if (run.tracked && keyOf(run.tracked) === key) return [];
     if (!isNews && !(isWhole && isLatest)) return [];
     const { from, to, kind, sent_at: sentAt, fate } = message;
     const isLost = fate !== FATE.ARRIVES && flownShare(scene, message, stopTime(message)) === 1;
-    const text = contentOf(message, isNews);
+    const text = contentOf(scene, message, isNews);
     const failed = fate === FATE.ARRIVES ? text : failureLabel(text, fate);
     const isFew = layout.count <= MAX_LABELED_NODES.all;
     const isWorthLabel = isFeatured || (isNews ? given?.label !== undefined : isFew);
-    const isLabeled = isWorthLabel && layout.count <= MAX_LABELED_NODES.some;
+    const isLabeled = isWorthLabel && (layout.count <= MAX_LABELED_NODES.some || (isNews && scene.question?.merge));
     return {
       path: pathBetween(layout, from - 1, to - 1),
       share: 0,
@@ -136,10 +138,17 @@ function withOverlaid(scene, { overlaid, isFeatured, opacity }, own) {
 }
 
 /**
+ * @param {Scene} scene
  * @param {ExchangeMessage} message
  * @param {boolean} isNews
  */
-function contentOf({ content, update }, isNews) {
+function contentOf({ question, flights }, message, isNews) {
+  const { content, update } = message;
+  if (question?.merge) {
+    // The latest update in the message may be one that the receiver has.
+    const arrow = narrativeOf({ question, frame: flights })?.arrows.find((one) => sameMessage(messageOf(one), message));
+    return newsOf(arrow) || words.marks.exchange.contents[content];
+  }
   const isValue = isNews || content === 'updates';
   return (isValue && update) || words.marks.exchange.contents[content];
 }

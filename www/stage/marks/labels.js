@@ -84,6 +84,8 @@ export function drawLabels(context, scene) {
     else if (label.isUrgent && label.labelRank) drawLabel(context, scene, { ...label, labelRank: undefined });
     else if (label.isResent && !plan) drawLabel(context, scene, { ...label, label: words.marks.resent });
     else if (label.isWaiting && !plan) drawLabel(context, scene, { ...label, label: words.marks.waiting });
+    // Each arrow of a merge brings something else, so its label moves to the shaft rather than being left out.
+    else if (scene.question?.merge && label.variant === 'news') drawLabel(context, scene, { ...label, labelRank: 1 });
   }
 }
 

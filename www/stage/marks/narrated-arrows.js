@@ -5,7 +5,7 @@ import { words } from '../../words/words.js';
 import { endOf } from '../flights.js';
 import { pathBetween, shareAtCrossing } from '../layout/paths.js';
 import { withClearTail } from '../layout/tails.js';
-import { arrowsAt, isCause, isCleared, messageOf, narrativeOf } from '../narrative.js';
+import { arrowsAt, isCause, isCleared, messageOf, narrativeOf, newsOf } from '../narrative.js';
 import { isOnePicture, pastArrows } from '../past-arrows.js';
 import { flownShare } from '../transit.js';
 import { ARROWS, DIMMED, EARLIER_NEWS } from '../visual-language.js';
@@ -38,6 +38,7 @@ function meaningOf({ question, kinds, frame }, arrow) {
   const own = step && question?.kind !== 'update' && say.steps[step];
   if (own) return own;
   if (role !== 'cause' || !question) return label;
+  if (question.merge) return newsOf(arrow) || label;
   if (question.kind === 'update') {
     // Among servers, a vote or an ack can let a leader commit an update that it does not carry.
     if (!question.value || question.noun !== 'nodes' || frame.questions?.leaders.length) return label;
@@ -150,7 +151,7 @@ export function narratedArrows(scene) {
     return {
       ...reachOf(scene, path, fate, done),
       variant,
-      color: (arrow.answer && COLORS[arrow.answer]) ?? neutralColor,
+      color: (arrow.answer && COLORS[arrow.answer]) ?? (newsOf(arrow) ? 'knows' : neutralColor),
       opacity: 1,
       ...(variant === 'past' && EARLIER_NEWS),
       ...(isDimmed && { opacity: DIMMED }),

@@ -21,6 +21,8 @@ const CROWD = { nodes: 24, minRadius: 9 };
 /** The nodes that a question counts, or else a protocol's first group, such as masters, are larger than the rest. */
 const MINOR_SCALE = 0.82;
 const MAX_LINES = 3;
+/** A set of letters up to this length, such as “A B C”, takes one line. */
+const MAX_SET_CHARS = 7;
 /** In ems. The fill and the count's label say the same, so an answer may be smaller than other text. */
 export const MIN_ANSWER_SIZE = 0.8;
 /** In radii. Captions name nodes by number, so under a question the number is the largest text on a face. */
@@ -103,11 +105,13 @@ function shakeAt(share) {
  * @param {Scene} scene
  * @param {number} index
  */
-function linesOf({ frame, run, coloring }, index) {
+function linesOf({ frame, run, coloring, question }, index) {
   const lines = coloring.lines ? coloring.lines(frame, index) : [coloring.word(frame, index)].filter(Boolean);
   if (lines) return lines;
   const { known = [], holds = [], deleted = false } = run.tables.find(({ node }) => node === index + 1) ?? {};
-  if (holds.length > 0) return holds;
+  // A bare total would read like the node's number.
+  if (question?.merge?.is_counter) return holds.map((total) => `= ${total}`);
+  if (holds.length > 0) return question && holds.join(' ').length <= MAX_SET_CHARS ? [holds.join(' ')] : holds;
   if (deleted) return [words.stage.deleted];
   const spoken = known.findLast(({ says }) => says);
   return (spoken ? [spoken] : known).map(({ name }) => name);
@@ -221,7 +225,7 @@ function drawContents(context, { letters, layout, question }, number, x, y, { li
     if (isLegible) write(context, number, x, y, 600, size);
     return;
   }
-  if (isWord || (question && lines.length === 1)) {
+  if (isWord || (question && lines.length <= (question.merge ? ANSWER_FACES.length : 1))) {
     const face = ANSWER_FACES[lines.length - 1];
     const size = Math.max(least, radius * Math.min(face.size, face.width / ems));
     write(context, number, x, y + face.numberY * radius, 700, Math.max(letters, NUMBER_SIZE * radius));

@@ -2,6 +2,7 @@
 import { omitsNodes } from '../../engine/questions.js';
 import { numbersIn } from '../numbers.js';
 import { quoteIn } from '../values.js';
+import { mergedWrites } from './merge.js';
 import { link, newcomer, shape } from './network.js';
 
 /** @import { ActionQuestion, QuestionAction, QuestionKind, QuestionStep, StoreView } from '../../engine/types.js' */
@@ -55,9 +56,12 @@ function all(question, one, several) {
 }
 /** An update without text is called A, B, C and so on, which a node has but does not say. */
 const isWord = (/** @type {ActionQuestion} */ { value, noun }) => noun === 'nodes' && /[^A-Z]/.test(value ?? '');
-const update = (/** @type {ActionQuestion} */ q) =>
-  q.value === null ? 'the update' : /[^A-Z]/.test(q.value) ? quote(q.value) : `update ${q.value}`;
-const isRemoval = (/** @type {ActionQuestion} */ q) => q.is_removal || q.action === 'remove';
+/** @param {ActionQuestion} question */
+function update({ merge, value }) {
+  if (merge) return mergedWrites(merge, false);
+  return value === null ? 'the update' : /[^A-Z]/.test(value) ? quote(value) : `update ${value}`;
+}
+const isRemoval = (/** @type {ActionQuestion} */ q) => !q.merge && (q.is_removal || q.action === 'remove');
 /**
  * Returns what the replicas should have, or null if that has no name.
  * @param {ActionQuestion} question
@@ -77,20 +81,24 @@ const stepOf = (/** @type {ActionQuestion} */ { steps }, /** @type {QuestionStep
 /** @type {Record<QuestionKind, Kind>} */
 const kinds = {
   update: {
-    asks: (q) =>
-      isRemoval(q)
-        ? 'When has everyone deleted it?'
-        : `When does ${q.noun === 'nodes' ? 'everyone' : `every ${q.noun.replace(/s$/, '')}`} have ${q.action === 'inject' ? 'it' : update(q)}?`,
+    asks(q) {
+      if (isRemoval(q)) return 'When has everyone deleted it?';
+      if (q.merge) return `When will everyone have ${mergedWrites(q.merge, true)}?`;
+      const who = q.noun === 'nodes' ? 'everyone' : `every ${q.noun.replace(/s$/, '')}`;
+      return `When does ${who} have ${q.action === 'inject' ? 'it' : update(q)}?`;
+    },
     counts(q, yes) {
       // A server with a pending write has it, but is not counted.
       if (q.doubt > 0) return [`${q.noun} have committed ${update(q)}`, 'committed it'];
       if (isRemoval(q)) return [`${by(yes, 'has', 'have')} deleted it`];
       if (isWord(q)) return [`${by(yes, 'says', 'say')} ${quote(q.value)}`];
       const have = q.noun === 'nodes' ? by(yes, 'has', 'have') : `${q.noun} have`;
-      return [`${have} ${update(q)}`, `${have} it`];
+      return [`${have} ${update(q)}`, `${have} ${q.merge ? mergedWrites(q.merge, true) : 'it'}`];
     },
     answer(q) {
       if (isRemoval(q)) return `${all(q, 'has', 'have')} deleted it.`;
+      const total = q.merge?.total ?? null;
+      if (total !== null) return `${all(q, 'has', 'have')} a total of ${count(total)}.`;
       return isWord(q) ? `${all(q, 'says', 'say')} ${quote(q.value)}.` : `${all(q, 'has', 'have')} ${update(q)}.`;
     },
     faces: [],
@@ -227,11 +235,15 @@ const actions = {
     if (q.kind === 'average')
       return `You gave ${named(q.subjects)} ${q.value ? `the number ${q.value}` : 'a new number'}.`;
     if (q.is_unwritten) return `You told ${named(q.subjects)} to write an update.`;
+    if (q.merge) {
+      const own = q.merge.writes.filter(({ at }) => at === q.start).map(({ name, node }) => `${name} at node ${node}`);
+      return `You wrote ${list(own) || `at ${named(q.subjects)}`}.`;
+    }
     return isWord(q)
       ? `You told ${named(q.subjects)} about ${quote(q.value)}.`
       : `You wrote ${q.value === null ? 'an update' : update(q)} at ${named(q.subjects)}.`;
   },
-  remove: (q) => `You removed ${q.value ?? 'the value'} at ${named(q.subjects)}.`,
+  remove: (q) => `You removed ${q.merge?.is_counter ? 1 : (q.value ?? 'the value')} at ${named(q.subjects)}.`,
   write: (q) => `You wrote ${q.value ?? 'a value'} at ${named(q.subjects)}.`,
   read: (q) => `You read at ${named(q.subjects)}.`,
   kill: (q) => `You killed ${named(q.subjects)}.`,
@@ -337,7 +349,8 @@ export const question = {
     asks: 'A node wrote an update. When does everyone have it?',
     answer: 'Every live node has the update.',
   },
-  stillSpreads: (/** @type {ActionQuestion} */ q) => `Does ${update(q)} still reach everyone?`,
+  stillSpreads: (/** @type {ActionQuestion} */ q) =>
+    q.merge ? kinds.update.asks(q) : `Does ${update(q)} still reach everyone?`,
   injectAgain: 'Now inject again.',
   pausedAndLost: 'Sum and weight were lost, and a node is paused.',
   staysLost: 'The estimates still lack the lost sum and weight.',

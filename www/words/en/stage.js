@@ -46,6 +46,7 @@ export const marks = {
     newer: 'newer',
     new: 'new',
     merged: 'merged',
+    countsOf: (/** @type {number[]} */ nodes) => `counts of nodes ${nodes.join(' + ')}`,
     differ: 'differ',
     verdictOn: (/** @type {string} */ value, /** @type {string} */ verdict) => `${value} is ${verdict}`,
     more: (/** @type {number} */ n) => `and ${count(n)} more`,

@@ -1,5 +1,6 @@
 /** Free play: the story of a run, with one line for each action or consequence. Keys are the engine's ids. */
 import { numbersIn } from '../numbers.js';
+import { mergedWrites } from './merge.js';
 
 /** @import { ActionFacts, CountFacts, Nodes } from '../../captions/story-lines.js' */
 /** @import { LossCause, QuestionAction, QuestionKind, RefusalCause, Takeover } from '../../engine/generated.js' */
@@ -50,7 +51,11 @@ const had = (/** @type {CountFacts} */ { isPast }) => (isPast ? 'had ' : '');
 
 /** @param {CountFacts} facts */
 function held(facts) {
-  const { value, writes, isRemoval } = facts;
+  const { value, writes, isRemoval, merge } = facts;
+  if (merge) {
+    const isAgreed = merge.total !== null && facts.yes === facts.total;
+    return `${who(facts)} ${have(facts)} ${isAgreed ? `a total of ${merge.total}` : mergedWrites(merge, false)}`;
+  }
   if (isRemoval) return `${who(facts)} ${had(facts)}dropped ${value || 'it'}`;
   if (facts.hasSeveralKeys) return `${who(facts)} ${have(facts)} their share of ${count(writes)} writes`;
   const several = writes === 2 ? `both${facts.total === 2 ? ' writes' : ''}` : `all ${count(writes)} writes`;

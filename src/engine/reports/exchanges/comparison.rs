@@ -1,11 +1,12 @@
 //! Sums up a comparison of two nodes' states as one pair of values.
 
-use crate::engine::reports::cards::finish;
+use crate::engine::reports::cards::{finish, update_of};
 use crate::engine::reports::world::World;
-use crate::protocol::Update;
+use crate::protocol::{NodeId, Update};
 use crate::report::{Card, Comparison, ExchangeContent, ExchangeStep, short_hash};
 use crate::time::Instant;
 use serde::Serialize;
+use std::collections::BTreeMap;
 
 /// What a node found when it compared a message with its own state.
 #[derive(Clone, Debug, PartialEq, Serialize)]
@@ -21,6 +22,8 @@ pub struct StateComparison {
     pub result: ComparisonResult,
     /// The number of differences besides the one shown in `sender` and `receiver`.
     pub more: usize,
+    /// For a counter, each writer with its count at the sender and at the receiver.
+    pub counts: Vec<(NodeId, [i32; 2])>,
 }
 
 /// What one of the two nodes in a comparison holds.
@@ -71,7 +74,7 @@ pub(super) fn summarize(world: &dyn World, step: &ExchangeStep) -> Option<StateC
         Comparison::Roots(roots) => {
             let result = if roots[0] == roots[1] { ComparisonResult::Same } else { ComparisonResult::Differs };
             let [sender, receiver] = roots.map(|root| Held::Hash(short_hash(root)));
-            return Some(StateComparison { sender, receiver, result, more: 0 });
+            return Some(StateComparison { sender, receiver, result, more: 0, counts: Vec::new() });
         }
     };
     let chosen = differences.iter().max_by_key(|difference| {
@@ -85,11 +88,18 @@ pub(super) fn summarize(world: &dyn World, step: &ExchangeStep) -> Option<StateC
             receiver: Held::Nothing,
             result,
             more: 0,
+            counts: Vec::new(),
         });
     };
     if let Some(cards) = merged {
         let [sender, receiver] = cards.each_ref().map(|card| merged_value(world, card));
-        return Some(StateComparison { sender, receiver, result: ComparisonResult::Merges, more: 0 });
+        return Some(StateComparison {
+            sender,
+            receiver,
+            result: ComparisonResult::Merges,
+            more: 0,
+            counts: counts(world, cards),
+        });
     }
     let [sender, receiver] = [chosen.sender, chosen.receiver].map(|update| match update {
         None => Held::Nothing,
@@ -98,11 +108,26 @@ pub(super) fn summarize(world: &dyn World, step: &ExchangeStep) -> Option<StateC
     });
     let is_sender_newer = chosen.sender > chosen.receiver;
     let result = if is_sender_newer { ComparisonResult::SenderNewer } else { ComparisonResult::ReceiverNewer };
-    Some(StateComparison { sender, receiver, result, more: differences.len() - 1 })
+    Some(StateComparison { sender, receiver, result, more: differences.len() - 1, counts: Vec::new() })
 }
 
 fn merged_value(world: &dyn World, card: &Card) -> Held {
     let rows = finish(world, card.clone()).rows.into_iter().filter(|row| row.id == "value");
     let items: Vec<String> = rows.flat_map(|row| row.items).map(|item| item.text).collect();
     if items.is_empty() { Held::Nothing } else { Held::Value(items.join(", ")) }
+}
+
+/// Returns [`StateComparison::counts`].
+fn counts(world: &dyn World, cards: &[Card; 2]) -> Vec<(NodeId, [i32; 2])> {
+    if world.settings().text("merge").as_deref() != Some("counter") {
+        return Vec::new();
+    }
+    let mut counts = BTreeMap::<NodeId, [i32; 2]>::new();
+    for (side, card) in cards.iter().enumerate() {
+        let held = Vec::from_iter(card.rows.iter().filter_map(update_of));
+        for write in world.tally().order().iter().filter(|write| held.iter().any(|held| held.covers(**write))) {
+            counts.entry(write.subject).or_default()[side] += if world.is_removal(*write) { -1 } else { 1 };
+        }
+    }
+    counts.into_iter().collect()
 }

@@ -53,6 +53,7 @@ pub use report::{
     QuestionOutcome, QuestionSide, QuestionState, QuestionStep, Questions, Relapse, Reply, RollingProgress,
     SeriesCommand, StepId, StoreClient, StoreCopy, StoreHint, StoreView, StoreWrite, Trigger, UnusedLink, Waiting,
 };
+pub use report::{MergedWrite, MergedWrites};
 pub use story::{
     LossCause, NodeRole, NodeSet, RefusalCause, Story, StoryAction, StoryCount, StoryEnding, StoryEvent, StoryLine,
     StoryResult, Takeover,

@@ -3,7 +3,7 @@
 use super::outage::OpenOutage;
 use super::raised::{Raised, Series, raised};
 use super::series;
-use crate::engine::reports::questions::check::{self, backlog, obstacles};
+use crate::engine::reports::questions::check::{self, backlog, merge, obstacles};
 use crate::engine::reports::questions::model::poll::Outlook;
 use crate::engine::reports::questions::model::sides::Sides;
 use crate::engine::reports::questions::model::topic::{Topic, Write};
@@ -245,7 +245,7 @@ fn topic(
                     .iter()
                     .find(|node| !world.is_running(**node))
                     .map(|&writer| Topic::Held { writer, position: None }),
-                written => Some(Topic::Updates(written.to_vec())),
+                written => Some(Topic::Updates(merge::tracked(world, action, written.to_vec()))),
             };
         }
         Action::Kill | Action::Pause => disturbed().or_else(|| believed(Topic::Dead(nodes))),
@@ -288,7 +288,7 @@ fn topic(
     };
     Some(chosen.unwrap_or_else(|| match world.estimate(NodeId::new(1)) {
         Some(_) => Topic::Average,
-        None => Topic::Updates(Vec::from_iter(world.tally().latest())),
+        None => Topic::Updates(merge::tracked(world, action, Vec::from_iter(world.tally().latest()))),
     }))
 }
 

@@ -5,6 +5,7 @@ pub(super) mod backlog;
 pub(super) mod failover;
 pub(super) mod gap;
 pub(super) mod membership;
+pub(super) mod merge;
 pub(super) mod obstacles;
 pub(super) mod partial_cut;
 pub(super) mod spread;

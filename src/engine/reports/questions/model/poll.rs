@@ -138,6 +138,7 @@ impl Poll {
             outage_cause: None,
             is_unwritten: false,
             writes: self.writes,
+            merge: None,
             awareness: Vec::new(),
             informed: self.yes,
             sees: Vec::new(),

@@ -44,7 +44,7 @@ impl<'a> Evidence<'a> {
 }
 
 impl NarrativeArrow {
-    fn new(from: NodeId, to: NodeId, kind: u8, [sent, arrives]: [f64; 2], fate: Fate) -> Self {
+    pub(super) fn new(from: NodeId, to: NodeId, kind: u8, [sent, arrives]: [f64; 2], fate: Fate) -> Self {
         let (fate, role) = (fate as u8, ArrowRole::LeadUp);
         Self {
             from,
@@ -60,6 +60,7 @@ impl NarrativeArrow {
             claim: None,
             accusers: Vec::new(),
             counter: None,
+            news: Vec::new(),
             is_first: false,
             is_of_earlier_write: false,
             step: None,

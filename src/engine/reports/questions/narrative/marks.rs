@@ -6,7 +6,10 @@ use super::{
     ArrowRole, Case, Finding, Narrative, NarrativeArrow, NarrativeStep, NarrativeStepId as Id, NarrativeTally,
     client_of,
 };
+use crate::engine::reports::micros;
 use crate::engine::reports::questions::report::{NodeAnswer, QuestionAction as Action, QuestionKind, Trigger};
+use crate::engine::reports::questions::track::gains::Gain;
+use crate::observe::Fate;
 use crate::protocol::{Belief, NodeId, Shape};
 use std::cmp::Reverse;
 
@@ -37,6 +40,20 @@ fn answer_of(incident: &Incident) -> NodeAnswer {
         What::Confirmed { .. } | What::Hinted | What::Demoted => NodeAnswer::Doubt,
         _ => NodeAnswer::Yes,
     }
+}
+
+/// Labels the arrows of a merge, and adds those up to the time `end` that bring a node only some of the writes.
+pub(super) fn add_gains(arrows: &mut Vec<NarrativeArrow>, gains: &[Gain], end: f64) {
+    for Gain { at, node, message, news } in gains.iter().filter(|gain| gain.at <= end) {
+        let mut arrow =
+            NarrativeArrow::new(message.from, *node, message.kind, [micros(message.sent), *at], Fate::Arrives);
+        let name = |arrow: &NarrativeArrow| (arrow.from, arrow.to, arrow.kind, arrow.sent);
+        let known = arrows.iter().position(|known| name(known) == name(&arrow)).map(|index| arrows.remove(index));
+        // The request that leads up to a reply can bring news too, and must then stay.
+        arrow = known.filter(|known| known.role == ArrowRole::Cause).unwrap_or(arrow);
+        arrows.push(NarrativeArrow { role: ArrowRole::Cause, news: news.clone(), ..arrow });
+    }
+    arrows.sort_by_key(|arrow| arrow.arrives as u64);
 }
 
 impl Case<'_> {

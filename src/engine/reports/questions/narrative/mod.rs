@@ -123,6 +123,9 @@ impl Reports<'_> {
         narrative.steps = outline::select(&drafts, question);
         if world.settings().nodes <= MAX_MARKED_NODES {
             case.add_marks(&drafts, &mut narrative);
+            if question.merge.is_some() {
+                marks::add_gains(&mut narrative.arrows, &shown.record.gains.all, end);
+            }
             self.add_claims(&mut narrative.arrows);
             narrative.introductions.clone_from(&case.introductions);
             narrative.heartbeats = witness.map(|witness| witness.heartbeats.clone()).unwrap_or_default();

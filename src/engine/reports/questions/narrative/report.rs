@@ -195,6 +195,8 @@ pub struct NarrativeArrow {
     pub accusers: Vec<NodeId>,
     /// The heartbeat counter that the message carries for `subject`. Set only in [`Narrative::heartbeats`].
     pub counter: Option<u32>,
+    /// Under a merge rule, the items that the receiver lacked, or the change of its counter, such as "+2".
+    pub news: Vec<String>,
     /// Whether the receiver is the first node to learn of the tracked event, such as a crash.
     pub is_first: bool,
     /// Whether the message belongs to an earlier write that is still in progress during the read being explained.

@@ -2,12 +2,14 @@
 
 mod answers;
 mod details;
+mod merge;
 mod operations;
 
 pub use answers::{AnswerChange, AnswerCount, AnswerRecord, MessageCount, Trigger};
 pub use details::{
     Awareness, Gap, GapKind, Newcomer, OutageCause, QuestionLink, SeriesCommand, StoreWrite, UnusedLink,
 };
+pub use merge::{MergedWrite, MergedWrites};
 pub use operations::{Lookup, LookupMessage, RollingProgress};
 
 use crate::protocol::NodeId;
@@ -149,6 +151,8 @@ pub struct ActionQuestion {
     /// If the question tracks several writes, each of them in order. `value` is then unset, and a replica needs only
     /// the writes to its own keys.
     pub writes: Vec<StoreWrite>,
+    /// Under a merge rule, the writes that the question tracks. `None` for a deletion.
+    pub merge: Option<MergedWrites>,
     /// If `kind` is `service` or `leader`, the earlier fault whose outage was still going on at `start`.
     pub outage_cause: Option<OutageCause>,
     /// Whether a node was told to write the update while it was paused, and has not done so.

@@ -2,6 +2,7 @@
 
 use super::{NodeRole, NodeSet, RefusalCause, Scene, StoryAction, StoryCount, StoryResult, count, refusal};
 use crate::engine::reports::questions::action::raised::{Raised, is_about_network};
+use crate::engine::reports::questions::check::merge::merge_rule;
 use crate::engine::reports::questions::report::{QuestionAction, QuestionOutcome, StoreWrite};
 use crate::engine::reports::questions::track::question::Question;
 use crate::engine::reports::world::World;
@@ -220,6 +221,9 @@ impl<'a> Acted<'a> {
 
     fn value(&self, world: &dyn World) -> Option<String> {
         match self.operation {
+            // A counter ignores the word.
+            Operation::Inject(..) if merge_rule(world) == Some("counter") => return Some("+1".into()),
+            Operation::Remove(_) if merge_rule(world) == Some("counter") => return Some("1".into()),
             Operation::Inject(_, Some(word)) => return Some(word.to_string()),
             Operation::Drop(target) => return target.name.map(String::from),
             Operation::Delay(.., latency) => return Some(latency.to_string()),
@@ -234,7 +238,11 @@ impl<'a> Acted<'a> {
             return StoreWrite::of(&world.request(self.requests.start)).value;
         }
         let is_write = matches!(self.raised()?.action, QuestionAction::Inject | QuestionAction::Remove);
-        self.count.as_ref().filter(|_| is_write)?.value.clone()
+        let count = self.count.as_ref().filter(|_| is_write)?;
+        match &count.merge {
+            Some(merge) => merge.writes.last().filter(|_| self.nodes.len() == 1).map(|write| write.name.clone()),
+            None => count.value.clone(),
+        }
     }
 }
 

@@ -3,7 +3,7 @@
 use super::{NodeSet, Scene, StoryCount, StoryEnding};
 use crate::engine::reports::micros;
 use crate::engine::reports::questions::action::raised::Raised;
-use crate::engine::reports::questions::check::{failover, spread};
+use crate::engine::reports::questions::check::{failover, merge, spread};
 use crate::engine::reports::questions::model::poll::{Outlook, Poll};
 use crate::engine::reports::questions::model::topic::Topic;
 use crate::engine::reports::questions::report::{Gap, NodeAnswer, QuestionAction, QuestionKind, QuestionState};
@@ -15,12 +15,6 @@ use crate::protocol::{Belief, NodeId};
 /// Returns the question as the page displays it. A value written at several nodes at once is shown as one rumor.
 pub(super) fn as_shown(question: &Question) -> &Question {
     question.rumor.as_deref().unwrap_or(question)
-}
-
-/// Returns the merge rule, unless the newest version simply wins.
-pub(super) fn merge_rule(world: &dyn World) -> Option<&'static str> {
-    let settings = world.settings();
-    settings.has("merge").then(|| settings.choice("merge")).filter(|rule| *rule != "newest")
 }
 
 /// Returns the current progress of `question`. If the cluster is still converging, the result is marked as interrupted
@@ -69,9 +63,10 @@ pub(super) fn of(scene: &Scene<'_>, question: &Question) -> StoryCount {
         subjects,
         outcome: poll.outcome.or_else(|| question.outcome(world)),
         is_majority: is_update && has_majority(world, &poll.answers),
-        value: poll.value.filter(|_| poll.is_removal || merge_rule(world).is_none()),
+        value: poll.value.filter(|_| poll.is_removal || merge::merge_rule(world).is_none()),
         is_removal: poll.is_removal,
         writes: poll.writes,
+        merge: merge::describe(world, &spread::updates_of(&question.raised.topic, world)),
         reason,
         waiting,
         gap,

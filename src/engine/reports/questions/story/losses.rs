@@ -1,8 +1,8 @@
 //! Finds the values that are lost to a concurrent write.
 
-use super::count::merge_rule;
 use super::lines::Lines;
 use super::{LossCause, Scene, StoryEvent};
+use crate::engine::reports::questions::check::merge::merge_rule;
 use crate::engine::reports::questions::check::store;
 use crate::engine::reports::questions::model::poll::Outlook;
 use crate::engine::reports::questions::model::topic::Write;

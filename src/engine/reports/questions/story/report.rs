@@ -2,7 +2,7 @@
 
 use crate::engine::CommandView;
 use crate::engine::reports::questions::report::{
-    Gap, QuestionAction, QuestionKind, QuestionLink, QuestionOutcome, StoreClient, StoreWrite, Waiting,
+    Gap, MergedWrites, QuestionAction, QuestionKind, QuestionLink, QuestionOutcome, StoreClient, StoreWrite, Waiting,
 };
 use crate::protocol::NodeId;
 use crate::report::{LookupResult, Reason};
@@ -216,6 +216,8 @@ pub struct StoryCount {
     pub is_removal: bool,
     /// The writes, if several are tracked together.
     pub writes: Vec<StoreWrite>,
+    /// Under a merge rule, the writes that were tracked.
+    pub merge: Option<MergedWrites>,
     /// Why the cluster will never converge. If `ending` is `stuck`, either this or `waiting` is set.
     pub reason: Option<Reason>,
     /// The action that a stuck cluster needs in order to converge.

@@ -2,6 +2,7 @@
 
 mod accusers;
 mod awareness;
+pub(super) mod gains;
 pub(super) mod introductions;
 pub(super) mod question;
 mod record;

@@ -12,7 +12,7 @@ use super::tracker::{Finding, Tracker};
 use super::{replayed, steps};
 use crate::engine::reports::questions::action::outage::OpenOutage;
 use crate::engine::reports::questions::action::raised::Raised;
-use crate::engine::reports::questions::check::{failover, membership, partial_cut, spread, store};
+use crate::engine::reports::questions::check::{failover, membership, merge, partial_cut, spread, store};
 use crate::engine::reports::questions::model::poll::{Outlook, Poll};
 use crate::engine::reports::questions::model::sides::Sides;
 use crate::engine::reports::questions::model::topic::Topic;
@@ -196,6 +196,7 @@ impl Question {
             self.poll.answers.push(NodeAnswer::Down);
             self.record.add_node();
         }
+        self.record.gains.observe(world, activity);
         let was_running = self.stopwatch.end().is_none();
         self.update(world, sides, activity);
         if let Some((errors, average)) = self.errors.as_mut().zip(self.poll.average) {
@@ -410,6 +411,7 @@ impl Question {
             gap,
             link: raised.link,
             outage_cause: raised.outage_cause.clone(),
+            merge: merge::describe(world, &spread::updates_of(&raised.topic, world)),
             is_unwritten: spread::is_unwritten(&raised.topic, world),
             newcomer: raised.newcomer.map(|newcomer| newcomer.describe(world, sides.column())),
             rumor: self.rumor.as_ref().map(|rumor| Box::new(rumor.describe(world, sides, id + RUMOR_ID_OFFSET))),

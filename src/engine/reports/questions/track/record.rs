@@ -1,5 +1,6 @@
 //! Records each node's progress after an action, such as when and why it got an update. Times are in microseconds.
 
+use super::gains::Gains;
 use crate::engine::reports::micros;
 use crate::engine::reports::questions::model::poll::Poll;
 use crate::engine::reports::questions::report::{
@@ -43,6 +44,7 @@ pub(crate) struct RecordWriter {
     /// How many messages the run had sent when the record began.
     sent_before: u64,
     pub messages: MessageCount,
+    pub gains: Gains,
     /// The marks from before this time belong to a finished picture.
     pub cleared_before: f64,
 }
@@ -56,7 +58,9 @@ impl RecordWriter {
             AnswerRecord { start: micros(at), round, skipped: 0, initial, changes: Vec::new(), counts: Vec::new() };
         let period = interval.unwrap_or(world.interval());
         let messages = MessageCount::default();
-        let mut writer = Self { record, period, revision: 0, sent_before, messages, cleared_before: 0.0 };
+        let mut gains = Gains::default();
+        gains.read_values(world);
+        let mut writer = Self { record, period, revision: 0, sent_before, messages, gains, cleared_before: 0.0 };
         writer.count(at, poll);
         writer
     }
@@ -127,6 +131,6 @@ impl RecordWriter {
     }
 
     pub fn size(&self) -> usize {
-        size_of_val(&*self.record.changes) + size_of_val(&*self.record.counts)
+        size_of_val(&*self.record.changes) + size_of_val(&*self.record.counts) + size_of_val(&*self.gains.all)
     }
 }

@@ -1,0 +1,86 @@
+//! Under a merge rule, a node's value depends on every writer, so questions track all of their writes together.
+
+use crate::engine::reports::micros;
+use crate::engine::reports::questions::report::{MergedWrite, MergedWrites, QuestionAction as Action};
+use crate::engine::reports::world::World;
+use crate::protocol::{NodeId, Update};
+use std::collections::{BTreeMap, BTreeSet};
+
+const MAX_LISTED_WRITES: usize = 4;
+
+/// Returns the merge rule, unless the newest version simply wins.
+pub(crate) fn merge_rule(world: &dyn World) -> Option<&'static str> {
+    let settings = world.settings();
+    settings.has("merge").then(|| settings.choice("merge")).filter(|rule| *rule != "newest")
+}
+
+/// Returns whether an update deletes something. A counter's removal is only a decrement.
+pub(crate) fn is_deletion(world: &dyn World, update: Update) -> bool {
+    world.is_removal(update) && merge_rule(world) != Some("counter")
+}
+
+/// Returns the updates to track after `action`, oldest first: the `latest` ones and, where they matter too, the newest
+/// of every other writer.
+pub(crate) fn tracked(world: &dyn World, action: Action, latest: Vec<Update>) -> Vec<Update> {
+    let Some((rule, last)) = merge_rule(world).zip(latest.last()) else { return latest };
+    // A write that replaces others is followed alone. After a heal, though, either side may have the winner.
+    if (rule == "last-writer" || is_deletion(world, *last)) && action != Action::Heal {
+        return latest;
+    }
+    let tally = world.tally();
+    let mut writers = BTreeSet::from_iter(latest.iter().map(|update| update.subject));
+    let can_spread = |update: &Update| tally.of(*update).is_some_and(|entry| entry.knowing > 0 && !entry.forgotten);
+    let newest_first = tally.order().iter().copied().rev().filter(can_spread);
+    let mut updates = Vec::from_iter(newest_first.filter(|update| writers.insert(update.subject)));
+    updates.reverse();
+    updates.extend(latest);
+    updates
+}
+
+/// Returns the items of a node's value, or a counter's total.
+pub(crate) fn value_of(world: &dyn World, node: NodeId) -> Vec<String> {
+    let rows = world.state(node).rows.into_iter().filter(|row| row.id == "value");
+    let items = rows.flat_map(|row| row.items);
+    items.map(|item| item.write.and_then(|update| world.short_name(update)).unwrap_or(item.text)).collect()
+}
+
+/// Describes the writes that `updates` stand for. Returns `None` without a merge rule, and for deletions.
+pub(crate) fn describe(world: &dyn World, updates: &[Update]) -> Option<MergedWrites> {
+    let rule = merge_rule(world)?;
+    if updates.iter().all(|update| is_deletion(world, *update)) {
+        return None;
+    }
+    let tally = world.tally();
+    let versions = BTreeMap::from_iter(updates.iter().map(|update| (update.subject, update.version)));
+    let is_covered = |write: &Update| versions.get(&write.subject).is_some_and(|version| write.version <= *version);
+    let all = match rule {
+        // An update includes its writer's earlier writes.
+        "union" | "counter" | "or-set" => Vec::from_iter(tally.order().iter().copied().filter(is_covered)),
+        _ => updates.to_vec(),
+    };
+    let is_listed = all.len() <= MAX_LISTED_WRITES && !all.iter().any(|write| world.is_removal(*write));
+    let named = |write: &Update| {
+        Some(MergedWrite { at: micros(tally.of(*write)?.born), node: write.subject, name: world.update_name(*write) })
+    };
+    let writes = if is_listed { all.iter().filter_map(named).collect() } else { Vec::new() };
+    let is_latest = all.last().copied() == tally.latest();
+    let keeps_all = match rule {
+        "union" | "counter" => true,
+        "last-writer" => tally.order().len() == 1,
+        // Writes at the same instant cannot have seen each other.
+        "siblings" => is_latest && is_listed && writes.iter().all(|write: &MergedWrite| write.at == writes[0].at),
+        _ => is_latest && is_listed,
+    };
+    let is_counter = rule == "counter";
+    let total = if is_counter { agreed_total(world) } else { None };
+    Some(MergedWrites { count: all.len() as u32, writes, keeps_all, is_counter, total })
+}
+
+fn agreed_total(world: &dyn World) -> Option<i32> {
+    let tally = world.tally();
+    if tally.updates().iter().any(|entry| entry.knowing > 0 && tally.is_incomplete(entry)) {
+        return None;
+    }
+    let node = world.nodes().find(|node| world.is_up(*node))?;
+    value_of(world, node).first()?.parse().ok()
+}

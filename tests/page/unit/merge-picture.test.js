@@ -1,0 +1,89 @@
+// Two writes at once under each merge rule: the colors, labels and numbers agree with what the nodes hold.
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { sameMessage } from '../../../www/engine/frame.js';
+import { ANSWER } from '../../../www/engine/questions.js';
+import { faceOf } from '../../../www/stage/marks/nodes.js';
+import { messageOf } from '../../../www/stage/narrative.js';
+import { countLabels } from '../../../www/stage/question.js';
+import { at } from '../frames/moment.js';
+import { play } from '../views/render.js';
+
+const BOTH = { value: 'A B', label: 'have A and B' };
+const RULES = {
+  union: BOTH,
+  'or-set': BOTH,
+  siblings: BOTH,
+  tombstones: BOTH,
+  counter: { value: '2', label: 'have both increments' },
+  'last-writer': { value: 'B', label: 'have seen B' },
+};
+
+const scenarioOf = (rule, nodes, protocol = 'anti-entropy') =>
+  `${protocol}; nodes ${nodes}; seed ${nodes}; set merge ${rule}; set latency 100ms..300ms;
+   at 0s inject 1 A; at 0s inject ${nodes} B`;
+
+/** Returns a function that reads a node's inspector in a second run. */
+function witnessOf(scenario) {
+  const { engine } = play(`protocol ${scenario}`, 20);
+  return (node, us) => {
+    engine.seek(us);
+    return engine.inspect(node);
+  };
+}
+
+async function sceneAt(page, us) {
+  await page.run.seek(us);
+  await page.draw();
+  for (let i = 0; i < 20; i += 1) await page.tick(0);
+  return page.draw();
+}
+
+for (const [rule, { value, label }] of Object.entries(RULES)) {
+  test(`${rule}: an arrow names what its receiver lacked, and only a node with the result is counted`, async () => {
+    for (const scenario of [scenarioOf(rule, 4), scenarioOf(rule, 12), scenarioOf(rule, 4, 'rumor')]) {
+      const { page, narrative, question } = await at(20, scenario);
+      const inspect = witnessOf(scenario);
+      assert.equal(countLabels(question)[0], label);
+      const causes = narrative.arrows.filter(({ role }) => role === 'cause');
+      assert.ok(causes.length >= question.total - 1);
+      let labeled = 0;
+      for (const arrow of causes) {
+        const [before, after] = [arrow.arrives - 1, arrow.arrives].map((us) => inspect(arrow.to, us).holds);
+        const lacked =
+          rule === 'counter' ? [`+${after[0] - (before[0] ?? 0)}`] : after.filter((one) => !before.includes(one));
+        assert.deepEqual(arrow.news, lacked, scenario);
+        const scene = await sceneAt(page, arrow.arrives);
+        assert.equal(scene.question.answers[arrow.to - 1] === ANSWER.YES, after.join(' ') === value, scenario);
+        assert.deepEqual(
+          faceOf(scene, arrow.to - 1).lines,
+          [rule === 'counter' ? `= ${after}` : after.join(' ')],
+          scenario,
+        );
+        const drawn = scene.arrows.find(({ message }) => sameMessage(message, messageOf(arrow)));
+        // An exchange that shares its band with another has no labels.
+        if (!drawn.label) continue;
+        assert.equal(drawn.label, lacked.join(', '), scenario);
+        labeled += 1;
+      }
+      assert.ok(labeled > causes.length / 2, scenario);
+    }
+  });
+}
+
+test('an item that both nodes wrote is news to neither', async () => {
+  const writes = 'at 0s inject 1 A; at 0s inject 1 B; at 0s inject 2 B; at 0s inject 2 C';
+  const { narrative, page } = await at(9, `anti-entropy; nodes 2; set merge union; ${writes}`);
+  assert.deepEqual(narrative.arrows.map(({ to, news }) => `${to} ${news}`).sort(), ['1 C', '2 A']);
+  assert.match(page.caption, /Both nodes have A, B,? and C\./);
+});
+
+test('a counter has increments, counts per node and a total', async () => {
+  const writes = 'at 0s inject 1 4; at 0s inject 1 5; at 0s inject 2 7';
+  const { page, question, lines } = await at(9, `anti-entropy; nodes 2; set merge counter; ${writes}`);
+  assert.match(lines[2], /^Injected \+1 at 2: both have a total of 3 in /);
+  assert.match(page.caption, /\+1 at node 2\. Both nodes have a total of 3\.$/);
+  const { card } = (await sceneAt(page, question.end)).exchanges.find(({ isFeatured }) => isFeatured);
+  assert.deepEqual(card.rows.map((row) => `${row.holder} ${row.value}`).sort(), ['1 had 2 + 0 = 2', '2 had 0 + 1 = 1']);
+  assert.equal(card.more, 'counts of nodes 1 + 2');
+});
