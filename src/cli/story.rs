@@ -53,10 +53,10 @@ fn to_seconds(value: &mut Value) {
 }
 
 fn sentence(line: &StoryLine) -> String {
-    let action = match &line.event {
-        StoryEvent::Action(action) => action,
+    match &line.event {
+        StoryEvent::Action(action) => action_sentence(line, action),
         StoryEvent::FalseDeath { nodes } => {
-            return format!("Marked dead while running: {}", named(nodes));
+            format!("Marked dead while running: {}", named(nodes))
         }
         StoryEvent::Takeover { takeovers, count } => {
             let listed = Vec::from_iter(takeovers.iter().map(takeover)).join(", then ");
@@ -65,27 +65,30 @@ fn sentence(line: &StoryLine) -> String {
             } else {
                 "Takeover".into()
             };
-            return format!("{prefix}: {listed}");
+            format!("{prefix}: {listed}")
         }
         StoryEvent::ValueLost { value, winner, cause } => {
-            return format!("“{value}” is lost: “{winner}” {}", why_it_won(*cause));
+            format!("“{value}” is lost: “{winner}” {}", why_it_won(*cause))
         }
         StoryEvent::LateUpdate(count) => {
-            return format!("Late update: {} {}", tally(count), duration(count.since, count.at));
+            format!("Late update: {} {}", tally(count), duration(count.since, count.at))
         }
         StoryEvent::JoinStalled { node, source } => {
-            return format!("Node {node} cannot finish joining until it reaches node {source}");
+            format!("Node {node} cannot finish joining until it reaches node {source}")
         }
         StoryEvent::RingBlocked { member } => {
-            return format!("The ring cannot change until node {member} can be reached");
+            format!("The ring cannot change until node {member} can be reached")
         }
-        StoryEvent::Joined { nodes } => return format!("Joined the ring: {}", named(nodes)),
-        StoryEvent::ValueReturned { value } => return format!("“{value}” was deleted, but is back"),
+        StoryEvent::Joined { nodes } => format!("Joined the ring: {}", named(nodes)),
+        StoryEvent::ValueReturned { value } => format!("“{value}” was deleted, but is back"),
         StoryEvent::Stopped { nodes, error } => {
             let error = error.as_ref().map(|error| format!(": {}", first_line(error)));
-            return format!("Stopped without being told to, {}{}", named(nodes), error.unwrap_or_default());
+            format!("Stopped without being told to, {}{}", named(nodes), error.unwrap_or_default())
         }
-    };
+    }
+}
+
+fn action_sentence(line: &StoryLine, action: &StoryAction) -> String {
     let mut text = describe(action, matches!(line.result, Some(StoryResult::Refused { .. })));
     if action.missing.count > 0 {
         let verb = if action.missing.count == 1 { "does" } else { "do" };
