@@ -144,6 +144,8 @@ export interface PlotLine {
   stepped?: boolean;
   /** Fills the area under the line. */
   area?: boolean;
+  /** Draws the line over the others, which could hide it. Otherwise the first line is on top. */
+  onTop?: boolean;
   /** Marks each sample. */
   dots?: boolean;
   /** Moves the label from the legend into a wide plot, with its top left corner at these values. */

@@ -126,7 +126,14 @@ export class SpreadView {
     const others = [];
     if (other) others.push({ label: other.label, x: other.round, y: percentages(other.knows), color: COLOR.second });
     if (x.length > 0)
-      others.push({ label: say.theory, x, y: percentages(theory.mean), color: COLOR.compare, dashed: true });
+      others.push({
+        label: say.theory,
+        x,
+        y: percentages(theory.mean),
+        color: COLOR.compare,
+        dashed: true,
+        onTop: true,
+      });
     if (canvas.height >= MIN_HEIGHT_FOR_EARLIER_RUNS && !crashes) {
       others.push(...earlier.map((line) => ({ ...line, color: COLOR.soft, dashed: true })));
     }

@@ -117,7 +117,8 @@ function drawLines({ lines, bands = [], threshold }, scales) {
     filled.map((points) => fillDownTo(points, area.y + area.height, COLOR.area)),
     threshold?.excess ? filled.map((points) => fillDownTo(points, y(threshold.value), COLOR.ink)) : nothing,
     shaded,
-    strokes.reverse(),
+    strokes.filter((_, i) => !lines[i].onTop).reverse(),
+    strokes.filter((_, i) => lines[i].onTop),
   ];
 }
 
