@@ -152,6 +152,13 @@ const SINCE_FORMAT_6: &[Correction] = &[
         },
     },
     Correction {
+        text: "The OR-set was corrected: a node's writes after its 1,000th no longer replace another node's.",
+        applies: |setup, commands| {
+            let writes = commands.iter().filter(|command| matches!(command, Command::Inject(..) | Command::Remove(_)));
+            setting(setup, MERGE.name) == Some("or-set") && writes.count() > 1_000
+        },
+    },
+    Correction {
         text: "The heartbeat model was corrected: a node now monitors the nodes that send heartbeats to it.",
         applies: |setup, _| {
             setup.protocol == "heartbeat" && matches!(Shape::parse(&setup.topology), Ok(Shape::Lists(_)))

@@ -66,6 +66,8 @@ export default {
     'Kein Bootstrap möglich, solange Knoten # austritt. Diesen Knoten neu starten, sobald jener fertig oder entfernt ist',
   'The memberlist model was corrected: a starting node now contacts every join address.':
     'Das memberlist-Modell wurde korrigiert: Ein startender Knoten kontaktiert jetzt jede Beitrittsadresse.',
+  "The OR-set was corrected: a node's writes after its 1,000th no longer replace another node's.":
+    'Das OR-Set wurde korrigiert: Ab dem 1001. Schreibvorgang ersetzt ein Knoten keine fremden Werte mehr.',
   'The heartbeat model was corrected: a node now monitors the nodes that send heartbeats to it.':
     'Das Heartbeat-Modell wurde korrigiert: Ein Knoten überwacht jetzt die Knoten, die ihm Heartbeats senden.',
   "The TCP model was corrected: the simulator's queue limit no longer closes connections.":

@@ -66,6 +66,8 @@ export default {
     'No se puede hacer el bootstrap mientras el nodo # se retira. Reinicia este nodo cuando aquel termine o sea eliminado',
   'The memberlist model was corrected: a starting node now contacts every join address.':
     'Se corrigió el modelo de memberlist: un nodo que arranca ahora contacta con todas las direcciones de entrada.',
+  "The OR-set was corrected: a node's writes after its 1,000th no longer replace another node's.":
+    'Se corrigió el OR-set: tras 1000 escrituras, un nodo ya no sustituye los valores de otro.',
   'The heartbeat model was corrected: a node now monitors the nodes that send heartbeats to it.':
     'Se corrigió el modelo de latidos: un nodo ahora vigila a los nodos que le envían latidos.',
   "The TCP model was corrected: the simulator's queue limit no longer closes connections.":
