@@ -109,7 +109,6 @@ pub struct ProtocolDetails {
     /// command has that placeholder.
     pub items: &'static [&'static str],
     /// The rolling restart that the page offers, if any.
-    #[serde(rename = "rollingRestart")]
     pub rolling_restart: Option<RollingRestart>,
 }
 

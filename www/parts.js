@@ -16,6 +16,7 @@ import keys from './overlays/keys/index.js';
 import lab from './tools/lab/index.js';
 import lessons from './lessons/index.js';
 import limits from './overlays/limits/index.js';
+import load from './overlays/load/index.js';
 import looks from './overlays/looks/index.js';
 import network from './overlays/network/index.js';
 import onward from './overlays/onward/index.js';
@@ -37,5 +38,5 @@ const real = isServedAs('node') || isServedAs('phone') ? import('./tools/real/in
 /** @type {readonly (import('./app.js').Part | Promise<import('./app.js').Part>)[]} */
 export const PARTS = [
   replay, card, why, whatIf, lessons, program, network, real, share, workbench, looks, closer, thousands, keys, beliefs, compare, lab, cluster, glossary, help, onward,
-  rule, events, drop, hurry, handover, ignoredLoss, limits, title, customGraph, stopRule,
+  rule, events, drop, hurry, handover, ignoredLoss, limits, load, title, customGraph, stopRule,
 ];

@@ -4,6 +4,7 @@ import { BELIEF, downIn } from '../engine/frame.js';
 import { namesOf } from '../engine/acts.js';
 import { Refusal } from '../engine/client.js';
 import { words } from '../words/words.js';
+import { clients, lastRegistered, lookUp, servicesOf } from './services.js';
 import { available, everybody, fitting, isAbsent, isDown, isPaused, isRunning, isUp, lastStopped, targets, victims, writers } from './targets.js';
 
 /** @import { App } from '../app.js' */
@@ -28,7 +29,7 @@ export async function commandAndSay(app, command, did) {
 }
 
 /** @param {App} app */
-const kill = (app, nodes = victims(app)) => app.command(`kill ${namesOf(nodes)}`, words.did.killed(nodes));
+const kill = (app, nodes = victims(app, lastRegistered(app))) => app.command(`kill ${namesOf(nodes)}`, words.did.killed(nodes));
 
 /** @param {App} app */
 const restart = (app, nodes = lastStopped(app, 'kill', isDown)) =>
@@ -102,11 +103,12 @@ async function writeAtOnce(app, nodes) {
 export const CLUSTER = {
   inject: {
     keys: ['i'],
+    name: (app) => (servicesOf(app) ? 'register' : 'inject'),
     // In a store, Inject gossips only metadata, so the store's own write and read take its place.
     place: (app) => (deedOf(app, 'get') && allows('get') ? 'more' : 'deck'),
     can: ({ run }) => run.shown.up > 0,
     async act(app, /** @type {number[]} */ chosen = [], ownWord = '') {
-      const nodes = chosen.length > 0 ? chosen : writers(app);
+      const nodes = chosen.length > 0 ? chosen : (servicesOf(app) ? clients : writers)(app);
       const tell = (/** @type {string} */ word) =>
         app.command(`inject ${namesOf(nodes)} ${/\P{L}/u.test(word) ? `"${word}"` : word}`.trim(), words.did.injected(nodes, word));
       if (ownWord) return tell(ownWord);
@@ -115,6 +117,7 @@ export const CLUSTER = {
       await tell(app.nextWord).catch((error) => (app.nextWord ? tell('') : Promise.reject(error)));
     },
   },
+  lookUp,
   kill: { keys: ['k'], place: 'deck', can: ({ run }) => run.shown.up > 0, act: kill },
   restart: { keys: ['r'], place: 'deck', can: ({ run }) => downIn(run.shown) > 0, act: restart },
   pauseNode: {
@@ -133,7 +136,8 @@ export const CLUSTER = {
   },
   antiEntropy: {
     keys: ['e'],
-    place: 'deck',
+    // Look up takes its room, but an embedded page has no More menu.
+    place: (app) => (servicesOf(app) && !app.session.modes.has('embed') ? 'more' : 'deck'),
     can: ({ run }) => run.shown.anti_entropy !== null, // not every protocol can
     on: ({ run }) => run.shown.anti_entropy === true,
     act(app) {

@@ -13,7 +13,7 @@ import { words } from '../words/words.js';
 /** @import { ActionName } from './names.js' */
 
 /** @type {readonly ActionName[]} */
-const MAIN = ['put', 'get', 'inject', 'kill', 'restart', 'antiEntropy', 'own'];
+const MAIN = ['put', 'get', 'inject', 'lookUp', 'kill', 'restart', 'antiEntropy', 'own'];
 /** Ways to make the buttons fit, in the order in which they are tried. Each adds to those before it. */
 const FITS = ['snug', 'icons', 'tight', 'tighter', 'wrapped'];
 
@@ -87,7 +87,8 @@ export class Deck {
     const app = this.#app;
     const look = app.scene?.button === 'partition' ? 'proposed' : '';
     const label = () => steadyLabel(named(app, 'partition')[0], [words.actions.partition[0], words.actions.heal[0]]);
-    return html`${this.#has('partition') ? button(app, 'partition', { text: label(), look }) : nothing}
+    return html`${this.#has('rollingRestart') ? button(app, 'rollingRestart') : nothing}
+      ${this.#has('partition') ? button(app, 'partition', { text: label(), look }) : nothing}
       ${app.gate.actions.whatIf && app.gate.can('whatIf') ? button(app, 'whatIf') : nothing}`;
   }
 

@@ -72,13 +72,14 @@ function masters(app) {
 export const primaries = (app) => (app.protocol.ring ? masters(app) : (app.run.shown.questions?.leaders ?? []));
 
 /**
- * Returns the nodes for Kill. With nothing selected, prefers the node that the caption points at, and then a replica of
- * the key on screen, a leader or a master.
+ * Returns the nodes for Kill. With nothing selected, prefers the node that the caption points at, and then one of
+ * `preferred`, a replica of the key on screen, a leader or a master.
  * @param {App} app
+ * @param {number[]} [preferred]
  */
-export function victims(app) {
+export function victims(app, preferred = []) {
   const replicas = app.run.shown.questions?.questions.find(({ store }) => store)?.store?.replicas ?? [];
-  return targets(app, isUp, [app.captioned, replicas, primaries(app), masters(app)]);
+  return targets(app, isUp, [app.captioned, preferred, replicas, primaries(app), masters(app)]);
 }
 
 /**

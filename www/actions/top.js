@@ -22,7 +22,7 @@ const PLAYBACK = ['replay', 'sameAsBefore', 'slower', 'faster'];
  * @type {Readonly<Record<'run' | 'tools' | 'display', readonly ActionName[]>>}
  */
 const GROUPS = {
-  run: ['redo', 'inject', 'addNode', 'join', 'own', 'own2', 'own3', 'own4', 'blockUdp', ...PLAYBACK, 'goBack'],
+  run: ['redo', 'inject', 'antiEntropy', 'rollingRestart', 'addNode', 'join', 'own', 'own2', 'own3', 'own4', 'blockUdp', ...PLAYBACK, 'goBack'],
   tools: ['compare', 'lab', 'cluster', 'program', 'speaker', 'glossary', 'help'],
   display: ['theme', 'larger', 'smaller'],
 };

@@ -11,6 +11,7 @@ import { declaredCaption } from './declared.js';
 import { repairText } from './exchange.js';
 import { gestureHint } from './gesture-hint.js';
 import { arrivalText, bottleneckText, contactText, gapText, latecomerText, linkText, ringText } from './network.js';
+import { operationScene } from './operations.js';
 import { currentPassage, MAX_SMALL_NODES, ruleText } from './passages.js';
 import { FAULTS, ownActionText, remedyText } from './steps.js';
 import { stopRuleText } from './stop-rule.js';
@@ -445,7 +446,7 @@ export function questionScene(app, command) {
   const reply = currentReply(app);
   if (reply) return { text: replyCaption(reply) };
   const question = questionOf(run.shown, view);
-  if (!question) return invitation(app, command);
+  if (!question) return operationScene(app) ?? invitation(app, command);
   const { id, start, state, kind, store } = question;
   const [phase, sentences] = sentencesOf(app, question);
   return {

@@ -5,10 +5,12 @@ import { crashCaption } from './crash.js';
 import { Events } from './events.js';
 import { exchangeCaption } from './exchange.js';
 import { gestureHint } from './gesture-hint.js';
+import { operationScene } from './operations.js';
 import { FADE_IN_MS } from './passages.js';
 import { wantsStillness } from '../ui/look.js';
 import { heldCommandCaption, questionScene, unaskedUpdateScene } from './question.js';
 import { currentReply, hasCount, questionOf, timedCountText } from '../stage/question.js';
+import { figuresIn } from '../stage/figures.js';
 import { sceneOf } from './story.js';
 import { withoutHints } from './task.js';
 import { headline, statusSentence, words } from '../words/words.js';
@@ -157,6 +159,7 @@ export class Sentence {
     return [
       statusSentence(shown),
       ...(question && hasCount(question) ? [timedCountText(question, shown)] : []),
+      ...figuresIn({ frame: shown, view }).map(({ headings, value, labels }) => `${headings ? `${headings[0]}: ` : ''}${value} ${labels[0]}`),
       ...(beside ? [`${beside.words}: ${headline(beside.run.shown)}`] : []),
     ].join('; ');
   }
@@ -173,7 +176,7 @@ export class Sentence {
     this.#earlierThan = app.view.earlierThan;
     const main = /** @type {const} */ (['put', 'get', 'own']).find((name) => app.gate.placeOf(name) === 'deck');
     const scene = state ? sceneOf(state) : (unasked ?? questionScene(app, main && app.gate.actions[main].name?.(app)));
-    if (state && !app.isOpening && app.run.acts.length === 0) scene.text = gestureHint(app, 'inject') || scene.text;
+    if (state && !app.isOpening && app.run.acts.length === 0) scene.text = operationScene(app)?.text || gestureHint(app, 'inject') || scene.text;
     const isRewound = state && app.isOpening && app.run.acts[0]?.at > app.run.shown.now;
     if (isRewound && !app.run.playing) Object.assign(scene, { text: words.story.rewound(), button: undefined });
     if (app.view.hasTask) Object.assign(scene, withoutHints(scene, app));

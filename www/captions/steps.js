@@ -1,5 +1,6 @@
 /** Puts the steps of the engine's narrative into words. */
 import { narrativeOf } from '../stage/narrative.js';
+import { serviceAt, serviceName } from '../stage/operations.js';
 import { words } from '../words/words.js';
 
 /** @import { NarrativeStep } from '../engine/generated.js' */
@@ -29,9 +30,13 @@ export function actionText(question) {
  * @param {ActionQuestion} question
  */
 export function ownActionText({ run, view }, question) {
-  if (!view.lessonActs) return actionText(question);
-  const scripted = run.acts.slice(0, view.lessonActs);
+  const scripted = run.acts.slice(0, view.lessonActs ?? 0);
   if (scripted.some(({ at, text }) => at === question.start && text === question.command)) return '';
+  const services = run.shown.questions?.services;
+  if (services && question.action === 'inject' && question.subjects.length === 1 && !question.is_unwritten) {
+    const [node] = question.subjects;
+    return words.services.renewed(serviceName(serviceAt(services, node)), node);
+  }
   // One question can cover the lesson's kill and the user's next one.
   const inherited = question.series.slice(0, -1).filter(({ at }) => scripted.some((act) => act.at === at));
   const subjects = question.subjects.filter((node) => !inherited.some(({ nodes }) => nodes.includes(node)));

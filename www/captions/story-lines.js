@@ -1,5 +1,6 @@
 /** Puts the lines of the engine's story into words. */
 import { numberedNodes } from '../engine/acts.js';
+import { lookupResultText, serviceAt, serviceName } from '../stage/operations.js';
 import { durationText } from '../stage/question.js';
 import { count, list, translated, words } from '../words/words.js';
 
@@ -113,6 +114,22 @@ function commandText({ protocol }, { decoded, label }, facts, isRefused) {
   const kind = decoded?.kind ?? '';
   const describe = isRefused ? undefined : say.commands[kind];
   return describe ? describe(facts) : say.tried(kind, facts.nodes);
+}
+
+/**
+ * Names one node's registration or lookup of a service, or returns ''.
+ * @param {Context} app
+ * @param {StoryAction} action
+ * @param {StoryLine['result']} result
+ */
+function serviceText({ run }, { action, nodes, decoded }, result) {
+  const services = run.shown?.questions?.services;
+  if (!services || nodes.count !== 1 || result?.type === 'refused') return '';
+  const [[node]] = nodes.ranges;
+  if (action === 'inject') return words.services.renewedLine(serviceName(serviceAt(services, node)), node);
+  if (decoded?.kind !== 'own' || decoded.name !== services.command) return '';
+  const answered = result?.type === 'reply' ? result.lookup?.service : undefined;
+  return words.services.lookupLine(serviceName(answered ?? Number(decoded.words[0])), node);
 }
 
 /**
@@ -271,6 +288,10 @@ function resultOf(result, action) {
     case 'clock-stopped':
       return { result: say.clockStopped(durationText(result.moved)), tone: 'worrying' };
     case 'reply': {
+      if (result.lookup) {
+        const isSound = result.lookup.server > 0 && result.lookup.down.length === 0;
+        return { result: lookupResultText(result.lookup), tone: isSound ? 'good' : 'worrying' };
+      }
       const text = translated(result.text).replace(/\.$/, '');
       if (result.is_refusal) return { result: say.refusedWith(text), tone: 'worrying' };
       return { result: result.is_redirected ? say.redirected(result.node, text) : text, tone: 'plain' };
@@ -316,17 +337,22 @@ function consequenceText(event) {
  */
 export function lineWords(app, line) {
   const { event } = line;
-  if (event.type !== 'action') return { what: capitalized(consequenceText(event)), ...NO_RESULT };
+  /**
+   * A renewal's letter appears nowhere else, so a count leaves it out.
+   * @type {<T extends object>(part: T) => T}
+   */
+  const plain = (part) => (app.run.shown?.questions?.services && 'ending' in part ? { ...part, value: null } : part);
+  if (event.type !== 'action') return { what: capitalized(consequenceText(plain(event))), ...NO_RESULT };
   const say = words.storyLines;
   const { during } = event;
   // Until the quiet period has ended, the caption may be telling of the false alarm that is about to end it.
   const result = line.result?.type === 'no-false-death' && !line.is_final ? null : line.result;
-  const done = actionText(app, event, result);
+  const done = serviceText(app, event, result) || actionText(app, event, result);
   const missing = result?.type === 'refused' && result.cause === 'no-node' ? '' : missingText(event);
   const what = missing ? `${done} (${missing})` : done;
   return {
-    what: during ? say.during(what, say.states[during.kind](factsOf(during))) : what,
-    ...resultOf(result, event),
+    what: during ? say.during(what, say.states[during.kind](factsOf(plain(during)))) : what,
+    ...resultOf(result && plain(result), event),
   };
 }
 

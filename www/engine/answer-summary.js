@@ -28,6 +28,21 @@ const MAX_MERGE_ROUNDS = 10;
 export const settlesAgain = (summary, now) => summary?.endings?.some(({ after }) => after > now) ?? false;
 
 /**
+ * Returns a question's narrative with the arrows that the stage draws. Where a node checks the news of a start, the
+ * message that brought the news matters, and the check is routine traffic.
+ * @param {import('./types.js').Workshop} engine
+ * @param {number} id
+ */
+function stageNarrative(engine, id) {
+  const narrative = engine.narrative(id);
+  if (!narrative) return narrative;
+  const { arrows, introductions, heartbeats } = narrative;
+  const beforeNews = arrows.filter(({ arrives }) => arrives < (introductions[0]?.arrives ?? Infinity));
+  const all = [...beforeNews, ...introductions, ...heartbeats];
+  return { ...narrative, arrows: all.sort((a, b) => a.arrives - b.arrives) };
+}
+
+/**
  * Returns a question's narrative, or undefined if its replay takes longer than `ms`. The next call continues that.
  * @param {import('./types.js').Workshop} engine
  * @param {number} id
@@ -35,7 +50,7 @@ export const settlesAgain = (summary, now) => summary?.endings?.some(({ after })
  */
 export function narrativeWithin(engine, id, ms) {
   const isReady = playFor({ advance: (_, maxEvents) => engine.prepare_narrative(id, maxEvents) }, Infinity, ms);
-  return isReady ? engine.narrative(id) : undefined;
+  return isReady ? stageNarrative(engine, id) : undefined;
 }
 
 /**
@@ -101,7 +116,7 @@ export class AnswerSummaries {
       // A click's own question and one off the stage can wait for their outlooks, so that no replay delays the click.
       const isOnStage = question === questions[0] || questions[0].interrupts;
       const canWait = !isOnStage || now === Math.max(question.start, question.store?.client?.at ?? 0);
-      if (!outlookOf) summary.narrative ??= this.#engine.narrative(question.id);
+      if (!outlookOf) summary.narrative ??= stageNarrative(this.#engine, question.id);
       else if (!outlook && !canWait) summary.narrative ??= narrativeWithin(this.#engine, question.id, MAX_REPLAY_MS);
       this.#latest[question.id] = summary;
       summaries[question.id] = { ...summary, ...outlook };

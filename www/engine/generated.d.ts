@@ -85,6 +85,8 @@ export type ActionQuestion = {
    * should. Both counts include the node itself. Empty above 60 nodes.
    */
   sees: Array<[number, number]>,
+  /** If `kind` is `split`, the nodes on other sides that each node considers dead. Empty above 60 nodes. */
+  considered_dead: Array<Array<NodeId>>,
   /**
    * If `reason` is `no-majority` and there are several datacenters, those that cannot elect a leader, numbered from
    * 1.
@@ -1046,6 +1048,16 @@ export type Group = {
 /** What one of the two nodes in a comparison holds. */
 export type Held = { "type": "nothing" } | { "type": "value", "text": string } | { "type": "version", "text": number } | { "type": "hash", "text": string };
 
+/** The load on a central server. */
+export type HubLoad = {
+  /** The server. */
+  node: NodeId,
+  /**
+   * The rate of the requests that were sent to it during the last interval and not lost. It is 0 while the server is
+   * down, and `None` if the record of messages does not reach back that far.
+   */
+  requests_per_second: number | null, };
+
 /** One value in a row, drawn as a small label (a chip). */
 export type Item = {
   /** The text to display. */
@@ -1165,6 +1177,15 @@ export type LineView = {
   /** The label and value of the setting that disables the line, if any. */
   off: [string, string] | null, };
 
+/** How long messages have to wait for the nodes' links. */
+export type LinkQueues = {
+  /** For each node, the wait in the longer of its send and receive queues. Empty above 120 nodes. */
+  waits: Array<number>,
+  /** The longest wait at any node. */
+  longest: number,
+  /** How long a healthy node waits for the ack of a probe, if nodes probe. */
+  probe_deadline: number | null, };
+
 /** A pseudocode listing under the current settings, and one node's position in it. */
 export type ListingView = {
   /** See [`Listing::id`]. */
@@ -1177,6 +1198,13 @@ export type ListingView = {
   at: number | null,
   /** The source of a Python node that follows the same rule; empty if there is none. */
   program: string, };
+
+/** Where a cluster's traffic piles up at this moment. */
+export type Load = {
+  /** The central server, if the protocol has one. */
+  hub: HubLoad | null,
+  /** The links' queues, if their capacity is limited. */
+  queues: LinkQueues | null, };
 
 /** The typed values that accompany a [`LogLine`]. */
 export type LogDetails = {
@@ -1212,6 +1240,39 @@ export type LogLine = {
   range: [number, number] | null,
   /** For a takeover, the number of votes won and the number of voters. */
   votes: [number, number] | null, };
+
+/** One node's service lookup. */
+export type Lookup = {
+  /** The node that asks. */
+  node: NodeId,
+  /** The number of the service. If the command names none, it is unset until a server has answered. */
+  service: number | null,
+  /** The requests and replies so far, in order of departure. Only a recorded run has them, while they are recent. */
+  messages: Array<LookupMessage>,
+  /** The server's answer, from the moment when it is sent. */
+  result: LookupResult | null,
+  /** When the result reached the node. */
+  end: number | null, };
+
+/** A request or a reply of a [`Lookup`]. */
+export type LookupMessage = { from: NodeId, to: NodeId, kind: number, sent: number, arrives: number,
+  /** The delivery outcome: a [`Fate`](crate::observe::Fate) as a number. */
+  fate: number, is_reply: boolean, };
+
+/** A server's catalog rows for one service, as they were when it answered a lookup. */
+export type LookupResult = {
+  /** The node that asked. */
+  asker: NodeId,
+  /** The number of the service. */
+  service: number,
+  /** The server that answered, or 0 if none was reachable. */
+  server: NodeId,
+  /** The nodes that the reply lists. */
+  passing: Array<NodeId>,
+  /** The nodes that the reply leaves out, because their health check has failed. */
+  critical: Array<NodeId>,
+  /** Those of `passing` that were down when the reply arrived. The engine fills this in. */
+  down: Array<NodeId>, };
 
 /** Why one value won over another. */
 export type LossCause = "version" | "timestamp" | "tie";
@@ -1410,6 +1471,13 @@ export type Narrative = {
   steps: Array<NarrativeStep>,
   /** The relevant messages, in order of arrival. Empty above 60 nodes. */
   arrows: Array<NarrativeArrow>,
+  /**
+   * The messages that first told each node of a join or a restart, where the causes in `arrows` are only the
+   * replies to the checks that followed.
+   */
+  introductions: Array<NarrativeArrow>,
+  /** The heartbeats that restarted one of the `timers`. Empty above 12 nodes. */
+  heartbeats: Array<NarrativeArrow>,
   /** The changes that nodes made because of their own timers or lost connections. Empty above 60 nodes. */
   findings: Array<OwnFinding>,
   /** The timers that the cluster's reaction has to wait for. Empty above 24 nodes. */
@@ -1445,6 +1513,8 @@ export type NarrativeArrow = { from: NodeId, to: NodeId, kind: number, sent: num
   claim: Belief | null,
   /** The nodes whose confirmations of a suspicion the message carries. */
   accusers: Array<NodeId>,
+  /** The heartbeat counter that the message carries for `subject`. Set only in [`Narrative::heartbeats`]. */
+  counter: number | null,
   /** Under a merge rule, the items that the receiver lacked, or the change of its counter, such as "+2". */
   news: Array<string>,
   /** Whether the receiver is the first node to learn of the tracked event, such as a crash. */
@@ -1486,7 +1556,7 @@ export type NarrativeStep = { id: NarrativeStepId,
   request: number | null, };
 
 /** What happens in a [`NarrativeStep`]. */
-export type NarrativeStepId = "action" | "first-told" | "noticed" | "probe-failed" | "unanswered" | "silence" | "phi" | "connection-closed" | "connection-refused" | "suspicion-spread" | "confirmed" | "suspicion-expired" | "reported" | "verdict-spread" | "stepped-down" | "demoted" | "rejoined" | "election-timeout" | "vote-refused" | "elected" | "first-message" | "crossed" | "resent" | "refuted" | "verified" | "answered" | "followed" | "forwarded" | "read-first" | "asked" | "hinted" | "quorum" | "replied" | "handed-off" | "read-repaired" | "repaired" | "settled" | "blocked" | "helpers-asked" | "ack-relayed" | "tolerated" | "admitted" | "introduced" | "committed" | "took-ranges";
+export type NarrativeStepId = "action" | "first-told" | "noticed" | "probe-failed" | "unanswered" | "silence" | "phi" | "connection-closed" | "connection-refused" | "suspicion-spread" | "confirmed" | "suspicion-expired" | "reported" | "verdict-spread" | "stepped-down" | "demoted" | "rejoined" | "election-timeout" | "vote-refused" | "elected" | "first-message" | "crossed" | "resent" | "refuted" | "verified" | "answered" | "followed" | "forwarded" | "read-first" | "asked" | "hinted" | "quorum" | "replied" | "handed-off" | "read-repaired" | "repaired" | "settled" | "blocked" | "helpers-asked" | "ack-relayed" | "tolerated" | "admitted" | "introduced" | "committed" | "took-ranges" | "announced";
 
 /** A node's tally, such as its votes or acks, during a period in which it does not change. */
 export type NarrativeTally = { node: NodeId, since: number, until: number | null, tally: Count, };
@@ -1708,7 +1778,9 @@ export type ProtocolDetails = {
    * The item names, such as `pizza`, that can replace the `ITEM` placeholder in the protocol's commands. Empty if no
    * command has that placeholder.
    */
-  items: Array<string>, };
+  items: Array<string>,
+  /** The rolling restart that the page offers, if any. */
+  rolling_restart: RollingRestart | null, };
 
 /** The description of a protocol. */
 export type ProtocolEntry = {
@@ -1825,7 +1897,13 @@ export type Questions = {
   /** The running nodes that consider themselves leader. */
   leaders: Array<NodeId>,
   /** A `[follower, leader]` pair for each running node that considers another node the leader. */
-  followers: Array<[NodeId, NodeId]>, };
+  followers: Array<[NodeId, NodeId]>,
+  /** The services that the nodes run, if the protocol has any. */
+  services: Services | null,
+  /** The latest command's progress, if it is a service lookup at one node. */
+  lookup: Lookup | null,
+  /** The latest command's progress, if it is a rolling restart of nodes that probe each other. */
+  rolling: RollingProgress | null, };
 
 /**
  * Why a measure has no value, is zero, or does not depend on a setting.
@@ -1886,6 +1964,36 @@ export type Ring = {
   places: number,
   /** Whether a single primary serves each range, and its replicas do so only after a failover. */
   has_shards: boolean, };
+
+/** What a rolling restart has done so far. */
+export type RollingProgress = {
+  /** When the first node was stopped. */
+  start: number,
+  /** When the last node starts again. */
+  end: number,
+  /** The time from one batch to the next. */
+  gap: number,
+  /** How many nodes are to be restarted. */
+  total: number,
+  /** How many of them have had their turn. */
+  restarted: number,
+  /** The latest of those. */
+  latest: NodeId,
+  /** The nodes that were marked dead while they were up, by the rule of the metric `false_positives`. */
+  victims: Array<NodeId>, };
+
+/** The two paces at which the page offers to restart the nodes, one at a time. All times are in microseconds. */
+export type RollingRestart = {
+  /** The time between two restarts at the fast pace. */
+  fastGap: number,
+  /** The time between two restarts at the slow pace. */
+  slowGap: number,
+  /** How long each node stays down. */
+  downtime: number,
+  /** How many nodes, counting from node 1, the preset leaves running. They are the contacts and servers. */
+  spared: number,
+  /** The preset in which the fast pace gets many running nodes declared dead, and the slow pace far fewer. */
+  storm: StormPreset, };
 
 /** One labeled row of a [`Card`], such as a stored value or a member's status. */
 export type Row = {
@@ -1980,6 +2088,17 @@ export type SeriesCommand = {
   at: number,
   /** The nodes that the command affected. */
   nodes: Array<NodeId>, };
+
+/** Describes a protocol's services. Node n runs service (n - 1) mod `count` + 1, and `inject` renews its registration. */
+export type Services = {
+  /** The number of services. */
+  count: number,
+  /** The command that looks up a service. Its first argument, if it has any, is the service's number. */
+  command: string,
+  /** The name of the message kind that carries a lookup. */
+  request: string,
+  /** The name of the message kind that carries its result. */
+  reply: string, };
 
 /** The two setups to compare for a change of one setting. */
 export type SettingChange = {
@@ -2195,6 +2314,17 @@ export type StoreWrite = {
   /** Whether the item was removed. */
   is_removal: boolean, };
 
+/** The cluster in which a fast [`RollingRestart`] overloads the links. All times are in microseconds. */
+export type StormPreset = {
+  /** The size of the cluster. */
+  nodes: number,
+  /** The names and values of the settings that differ from their defaults. */
+  settings: Record<string, string>,
+  /** When the first node restarts. */
+  start: number,
+  /** How long after `start` the outcome is known, even at the slow pace. */
+  duration: number, };
+
 /** A summary of a run: its actions in order, with their results and consequences. */
 export type Story = {
   /** The actions and consequences, in order of time. */
@@ -2333,7 +2463,9 @@ export type StoryLine = {
   is_warning: boolean, };
 
 /** The result of an action. */
-export type StoryResult = { "type": "count" } & StoryCount | { "type": "requests", clients: Array<StoreClient>, } | { "type": "reply", at: number, node: NodeId, text: string, is_refusal: boolean, is_redirected: boolean, } | { "type": "refused", cause: RefusalCause, } | { "type": "no-false-death", duration: number, has_false_suspicion: boolean, } | { "type": "clock-stopped", moved: number, } | { "type": "eviction", since: number, at: number, removed: number, added_back: number, total: number, is_running: boolean, };
+export type StoryResult = { "type": "count" } & StoryCount | { "type": "requests", clients: Array<StoreClient>, } | { "type": "reply", at: number, node: NodeId, text: string, is_refusal: boolean, is_redirected: boolean,
+  /** What the reply says, if the command is a service lookup. */
+  lookup: LookupResult | null, } | { "type": "refused", cause: RefusalCause, } | { "type": "no-false-death", duration: number, has_false_suspicion: boolean, } | { "type": "clock-stopped", moved: number, } | { "type": "eviction", since: number, at: number, removed: number, added_back: number, total: number, is_running: boolean, };
 
 /** Statistics of the runs in which a metric had a value. */
 export type Summary = {

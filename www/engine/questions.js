@@ -32,14 +32,34 @@ export const hadNoEffect = ({ outcome }) => outcome === 'unnoticed' || outcome =
 export const omitsNodes = ({ total, answers, sees }) =>
   total < answers.length || sees.some(([, all]) => all < answers.length);
 
+/** How long the result of a lookup stands before a question that it has interrupted returns, in microseconds. */
+export const LOOKUP_RESULT_US = 300_000;
+
+/**
+ * Returns the lookup, unless it has given way to a question that was still open at its end.
+ * @param {import('./generated.js').Questions} report
+ * @param {number} now
+ */
+function shownLookup({ lookup, questions: [latest] }, now) {
+  if (!lookup || lookup.end === null || now <= lookup.end + LOOKUP_RESULT_US) return lookup;
+  const wasOpen = latest?.state === 'open' || (latest?.end ?? 0) > lookup.end;
+  return wasOpen ? null : lookup;
+}
+
 /**
  * Returns the questions as the stage asks them: a word that was written at several nodes at once is one rumor.
- * Such a question keeps its `rumor` field.
+ * Such a question keeps its `rumor` field. A lookup or a rolling restart has a picture of its own instead.
  * @param {import('./types.js').Workshop} engine
  * @returns {import('./generated.js').Questions}
  */
 export function stageQuestions(engine) {
   const report = engine.questions();
+  if (report.lookup) {
+    // Its picture and its line in the story tell the reply.
+    report.replies = [];
+    report.lookup = shownLookup(report, engine.now());
+  }
+  if (report.lookup || report.rolling) return { ...report, questions: [] };
   return {
     ...report,
     questions: report.questions.map((one) => (one.rumor ? { ...one.rumor, rumor: one.rumor } : one)),

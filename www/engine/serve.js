@@ -88,6 +88,7 @@ class Played {
   /** How many frames of playback pass before the story is read again, unless the questions' states change. */
   #storyDelay = 0;
   #questionStates = '';
+  #interval = 0;
 
   /**
    * @param {Workshop} engine
@@ -125,8 +126,13 @@ class Played {
   /** Everything since the last answer, and what ended within the tail. @param {number} tailUs @param {number} [before] @param {boolean} [isPlaying] @returns {Snapshot} */
   snapshot(tailUs, before = this.engine.now(), isPlaying = false) {
     const { engine } = this;
-    const frame = this.frame(Math.max(0, Math.min(before, engine.now()) - tailUs));
+    const load = engine.load();
+    // Each node's latest request to a hub stays on the stage.
+    const tail = load.hub && this.narrates && tailUs > 0 ? Math.max(tailUs, this.#interval) : tailUs;
+    const frame = this.frame(Math.max(0, Math.min(before, engine.now()) - tail));
+    this.#interval = frame.interval;
     frame.questions = stageQuestions(engine);
+    frame.load = load;
     const { summaries, narration } = this.#summarize(frame.questions.questions);
     frame.summaries = summaries;
     frame.story = this.#readStory(frame.questions.questions, frame.nodes, isPlaying);

@@ -74,6 +74,8 @@ export interface Frame extends Status, Rust.FrameColumns, Rust.FrameUpdates, Rus
   tracked: Message | null;
   /** The recent anti-entropy exchanges, and earlier ones that repaired a node. Only the page's frames have them. */
   exchanges?: Rust.ExchangeView[];
+  /** The load on a central server, and the links' queues. Previews have none. */
+  load?: Rust.Load;
   /** The cards, timers and tallies that the stage asked for. */
   attached?: import('./attached.js').Attached;
   /** What the latest two actions ask. Previews have none. */
@@ -197,6 +199,7 @@ export interface Workshop extends CallApi, Tracing, ReportApi {
   progress(node: number): Rust.NodeProgress;
   /** The anti-entropy exchanges that had not ended before `sinceUs`, and earlier ones that repaired a node. */
   exchanges(sinceUs: number): Rust.ExchangeView[];
+  load(): Rust.Load;
   /** Observer by observer. */
   beliefs(observers: Uint32Array, subjects: Uint32Array): Uint8Array;
   detection(): Detection;

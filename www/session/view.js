@@ -48,6 +48,8 @@ const Staged = /** @type {new () => Staging} */ (
 export class View extends Staged {
   /** The moment that an arrangement by hearing shows, in microseconds; null = now. @type {number | null} */
   at = null;
+  /** The same measurement from the run at another pace or size. @type {import('../stage/figures.js').Figure | undefined} */
+  earlierFigure;
   /** The node that was selected last, 0 = none. */
   selected = 0;
   /** Several that were chosen together. @type {readonly number[]} */

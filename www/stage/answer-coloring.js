@@ -2,9 +2,10 @@
 import { NODE } from '../engine/frame.js';
 import { ANSWER } from '../engine/questions.js';
 import { stateWord, words } from '../words/words.js';
-import { facesOf } from './beliefs.js';
+import { accusesLiveNodes, facesOf } from './beliefs.js';
 import { LOOKS, sorting } from './colors.js';
 import { answerLines, answerText, countLabels } from './question.js';
+import { FILLS } from './visual-language.js';
 
 /** @import { Coloring, Look } from './colors.js' */
 
@@ -13,10 +14,23 @@ const ANSWER_LOOKS = {
   [ANSWER.UNASKED]: { fill: 'paper', ink: 'soft', edge: 'speck', dot: 'line', size: 0, thin: true },
   [ANSWER.NO]: LOOKS.empty,
   [ANSWER.DOUBT]: LOOKS.doubt,
-  [ANSWER.YES]: LOOKS.knows,
 };
 /** A paused node that is counted must stay blue. @type {Look} */
 const PAUSED_YES = { ...LOOKS.knows, paused: true };
+
+/** A verdict about running nodes is no knowledge. @type {Look} */
+const VERDICT = { ...FILLS.verdict, dot: FILLS.verdict.edge, size: 1 };
+/** @type {Look} */
+const PAUSED_VERDICT = { ...VERDICT, paused: true };
+
+/** During a lookup or a rolling restart, an earlier update must not color the nodes. */
+export const RUNNING = sorting({
+  name: 'knows',
+  look: () => LOOKS.empty,
+  lines: () => [],
+  word: () => words.state.up,
+  rows: () => [{ label: words.state.up, look: LOOKS.empty }],
+});
 
 /** @type {WeakMap<object, Coloring>} */
 const colorings = new WeakMap();
@@ -27,12 +41,13 @@ const colorings = new WeakMap();
  */
 export function answerColoring(question) {
   const { answers } = question;
+  const [yesLook, pausedYesLook] = accusesLiveNodes(question) ? [VERDICT, PAUSED_VERDICT] : [LOOKS.knows, PAUSED_YES];
   const coloring =
     colorings.get(question) ??
     sorting({
       name: 'knows',
-      look: (_, i) => ANSWER_LOOKS[answers[i]] ?? LOOKS.empty,
-      pausedLook: (i) => (answers[i] === ANSWER.YES ? PAUSED_YES : LOOKS.paused),
+      look: (_, i) => (answers[i] === ANSWER.YES ? yesLook : (ANSWER_LOOKS[answers[i]] ?? LOOKS.empty)),
+      pausedLook: (i) => (answers[i] === ANSWER.YES ? pausedYesLook : LOOKS.paused),
       lines: (frame, i) => answerLines(question, frame, i),
       word: (frame, i) => answerText(question, frame, i) ?? stateWord(frame.state[i] & ~NODE.FROZEN, frame.updates > 0),
       rows() {
@@ -40,10 +55,11 @@ export function answerColoring(question) {
         const [no = say.notYet, doubt = say.pending] = facesOf(question).map((lines) => lines.join(' '));
         const [yes] = countLabels(question, 2);
         return [
-          { label: yes, look: LOOKS.knows },
-          { label: `${yes} (${words.state.frozen})`, look: PAUSED_YES },
+          { label: yes, look: yesLook },
+          { label: `${yes} (${words.state.frozen})`, look: pausedYesLook },
           { label: doubt, look: LOOKS.doubt },
-          { label: no, look: LOOKS.empty },
+          // Some of these nodes may have heard of a start, and be checking it.
+          { label: question.kind === 'back' ? say.notYet : no, look: LOOKS.empty },
           { label: say.unasked, look: ANSWER_LOOKS[ANSWER.UNASKED] },
         ];
       },

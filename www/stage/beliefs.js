@@ -1,8 +1,13 @@
 /** Decides when the stage says what nodes believe, because “know” would claim that each has heard of the event. */
+import { namesOf } from '../engine/acts.js';
+import { ANSWER } from '../engine/questions.js';
 import { words } from '../words/words.js';
 
 /** @import { ActionQuestion } from '../engine/types.js' */
 /** @typedef {'dead' | 'gone' | 'absent' | 'alive' | 'apart'} StatedBelief */
+
+/** A longer list of nodes does not fit on a face. */
+const MAX_NAMES_LENGTH = 6;
 
 /**
  * Returns what a node that says yes believes about the subjects, or null if the question's usual words hold.
@@ -12,7 +17,9 @@ import { words } from '../words/words.js';
 export function statedBelief({ kind, awareness, outcome, sides, isTakenForLeave }) {
   // A side whose nodes are all down has declared nothing.
   const hasDeadSide = kind === 'split' && sides.some((side) => side.total === 0);
-  if (awareness.length === 0 && outcome !== 'unnoticed' && !isTakenForLeave && !hasDeadSide) return null;
+  // A node that is still checking is not counted, so the others do know.
+  const isPlain = awareness.every((one) => !one || one === 'verifying');
+  if (isPlain && outcome !== 'unnoticed' && !isTakenForLeave && !hasDeadSide) return null;
   if (kind === 'back') return 'alive';
   // Only running nodes count as the other side, so a node that says yes may still list a crashed one as alive.
   if (kind === 'split') return 'apart';
@@ -33,4 +40,27 @@ export function facesOf(question) {
   // A node may also doubt because it has a verdict on some of the subjects, or does not list one.
   const isSuspicion = question.subjects.length === 1 && ['dead', 'gone'].includes(belief);
   return [[say.notYet], [isSuspicion ? say.kinds.dead.faces[1] : say.belief.unsure], say.belief.faces[belief]];
+}
+
+/**
+ * Returns whether a question counts the nodes that take live ones for dead.
+ * @param {ActionQuestion} question
+ */
+export const accusesLiveNodes = ({ kind, action }) => kind === 'split' || (kind === 'dead' && action === 'pause');
+
+/**
+ * Returns the face of a node that considers others dead, or undefined if it holds no such verdict.
+ * @param {ActionQuestion} question
+ * @param {number} index
+ */
+export function verdictFace(question, index) {
+  const { kind, answers, subjects, considered_dead: verdicts } = question;
+  // Of several subjects, a node may watch only some.
+  const hasOne = kind === 'dead' && subjects.length === 1 && answers[index] === ANSWER.YES && !statedBelief(question);
+  const dead = hasOne ? subjects : (verdicts[index] ?? []);
+  if (dead.length === 0) return undefined;
+  const names = namesOf(dead).replaceAll('-', '–').replaceAll(',', ', ');
+  return names.length > MAX_NAMES_LENGTH
+    ? words.question.verdictOnMany(dead.length)
+    : words.question.verdictOn(names, dead.length);
 }

@@ -2,12 +2,14 @@
 import { FATE, fateOf, keyOf, nameOf } from '../engine/frame.js';
 import { isShown } from './layout/placed.js';
 import { hopsIn, precedesTransit, transitAt } from './transit.js';
+import { DIMMED } from './visual-language.js';
 
 /** @import { Frame } from '../engine/types.js' */
 /** What decides which messages are seen. @typedef {Pick<import('./scene.js').Scene, 'flights' | 'clock' | 'layout' | 'size' | 'motion' | 'view' | 'kinds' | 'preview'> & import('./transit.js').HasTransit} Sight */
 
-/** More arrows are a grey cloth: then only news is drawn. */
+/** More arrows are a gray cloth. Only news and a sample of the others are drawn then. */
 const MOST = 300;
+const SAMPLE_SIZE = 40;
 
 /**
  * Returns whether a message changes its receiver. Without a preview, one in flight is judged by what it carries.
@@ -112,8 +114,31 @@ export function underWay(sight) {
     const isFlying = (clock >= flights.sent_at[i] && clock < endTime(flights, i)) || transitAt(sight, flights.sent_at[i]);
     if (isFlying && crosses(layout, flights.from[i] - 1, flights.to[i] - 1, size) && (causes.has(i) || passesFilter(sight, i))) found.push(i);
   }
-  return found.length > MOST ? found.filter((i) => isNews(sight, i)) : found;
+  // Queued messages move slowly, so far fewer of them fill the stage.
+  const limit = view.asks && flights.load?.queues ? SAMPLE_SIZE : MOST;
+  return found.length > limit ? sampleOf(sight, found) : found;
 }
+
+/**
+ * Returns the news among some messages, and a sample of the rest. A message's rank depends only on the message, so the
+ * sample changes little from frame to frame.
+ * @param {Sight} sight
+ * @param {number[]} indexes
+ */
+function sampleOf(sight, indexes) {
+  const { from, to, sent_at: sent } = sight.flights;
+  // Multiplicative hashing spreads the sample over all links.
+  const rankOf = (/** @type {number} */ i) => Math.imul(sent[i] ^ (from[i] << 16) ^ (to[i] << 8), 0x9e3779b1);
+  const sample = new Set(indexes.toSorted((a, b) => rankOf(a) - rankOf(b)).slice(0, SAMPLE_SIZE));
+  return indexes.filter((i) => sample.has(i) || isNews(sight, i));
+}
+
+/**
+ * Returns whether a message is a request to the hub in the middle of the stage.
+ * @param {Pick<Sight, 'flights' | 'layout'>} sight
+ * @param {number} i
+ */
+export const isToHub = ({ flights, layout }, i) => flights.to[i] - 1 === layout.hub?.index;
 
 /** Whether a way may pass through the stage. @param {import('./layout/layout.js').Layout} layout @param {number} a @param {number} b @param {{ width: number, height: number }} size */
 function crosses({ x, y }, a, b, { width, height }) {
@@ -167,7 +192,9 @@ export function lingering(sight) {
   const { flights, clock, layout, motion, view } = sight;
   if (layout.style === 'dots' || (isSettled(sight) && !view.trail && !view.inFlight)) return [];
   const trailsFrom = view.trail ? view.since : null;
-  const limit = trailsFrom !== null || layout.count > MAX_LINGERING_NODES ? MAX_LINGERING : layout.count + 2;
+  const usualLimit = trailsFrom !== null || layout.count > MAX_LINGERING_NODES ? MAX_LINGERING : layout.count + 2;
+  // Spokes do not cross, so each has room for both directions.
+  const limit = layout.hub ? 2 * layout.count : usualLimit;
   const found = [];
   const links = new Set();
   for (let i = flights.from.length - 1, taken = 0; i >= 0 && taken < limit; i -= 1) {
@@ -175,14 +202,17 @@ export function lingering(sight) {
     if (precedesTransit(sight, endTime(flights, i)) || transitAt(sight, flights.sent_at[i])) continue;
     if (typeof view.trail === 'object' && !view.trail.includes(sight.kinds[flights.kind[i]]?.name)) continue;
     const age = ageOf(sight, endTime(flights, i));
-    const left = trailsFrom === null ? 1 - age / lingerMs(sight, i) : Number(endTime(flights, i) > trailsFrom);
+    const fading = trailsFrom === null ? 1 - age / lingerMs(sight, i) : Number(endTime(flights, i) > trailsFrom);
+    // A request to the hub stays until the next is due, so that one picture shows that every node asks.
+    const isSpoke = fading < DIMMED / 2 && isToHub(sight, i) && clock - endTime(flights, i) < flights.interval;
+    const left = isSpoke ? DIMMED / 2 : fading;
     // An arrow keeps its place after it has faded, or the one that it displaced would come back.
     const keepsPlace = !view.step && trailsFrom === null;
     if (!Number.isFinite(left) || (left <= 0 && !keepsPlace) || !passesFilter(sight, i)) continue;
     const link = flights.from[i] * layout.count + flights.to[i];
-    const isDrawn = age >= delayMs(sight, i) && left > 0 && !links.has(link);
+    const isDrawn = left > 0 && !links.has(link) && age >= delayMs(sight, i);
     if (isDrawn || (keepsPlace && age >= 0)) taken += 1;
-    if (isDrawn) found.push({ index: i, opacity: motion === 'flight' ? Math.min(1, 2 * left) : 1 });
+    if (isDrawn) found.push({ index: i, opacity: motion === 'flight' || isSpoke ? Math.min(1, 2 * left) : 1 });
     links.add(link);
   }
   return found.reverse();
@@ -204,6 +234,7 @@ function delayMs({ flights, kinds, motion, view, run }, i) {
  */
 function lingerMs(sight, i) {
   const { flights, kinds, layout } = sight;
+  if (isToHub(sight, i)) return MAX_LINGER_MS;
   const isFew = layout.count <= MAX_LINGERING_NODES;
   const flownMs = ageOf(sight, flights.sent_at[i]) - ageOf(sight, endTime(flights, i));
   const isUnseen = flownMs / endOf(flights.fate[i]) < UNSEEN_MS;
@@ -211,6 +242,8 @@ function lingerMs(sight, i) {
   const isLost = fateOf(flights.fate[i]) !== FATE.ARRIVES;
   if (isLost && !(isUnseen && isChatter)) return isFew || flights.tells[i] ? LINGER_MS.lost : LINGER_MS.arrived;
   if (isFew) return isUnseen ? LINGER_MS[isChatter ? 'unseenChatter' : 'unseen'] : LINGER_MS.arrived;
+  // A round that takes no time would otherwise leave the stage empty.
+  if (sight.view.asks && flights.sent_at[i] === flights.arrives_at[i]) return LINGER_MS.unseenChatter;
   // Where nodes share keys, their rare broadcasts and votes are what there is to see.
   return isUnseen && !isChatter && layout.rim ? LINGER_MS.unseen : 0;
 }

@@ -4,6 +4,7 @@
  */
 import { say } from '../ui/dom.js';
 import { nodeName } from '../words/words.js';
+import { fullRadius } from './layout/boxes.js';
 import { isShown } from './layout/placed.js';
 import { neighbourTowards } from './picking.js';
 
@@ -80,9 +81,9 @@ export class Handles {
   #aim(node) {
     const layout = /** @type {Layout} */ (this.#layout);
     this.current = node;
-    const size = Math.max(MIN_SIZE, 2 * layout.radius);
     this.#buttons.forEach((button, index) => {
       const here = this.#buttons.length === 1 ? node : index + 1;
+      const size = Math.max(MIN_SIZE, 2 * fullRadius(layout, here - 1));
       button.dataset.node = String(here);
       button.hidden = !isShown(layout, here - 1);
       button.tabIndex = here === node ? 0 : -1;

@@ -2,7 +2,7 @@
 import { words } from '../words/words.js';
 import { LOOKS } from './colors.js';
 import { labelOf } from './staged.js';
-import { ARROWHEAD, ARROWS, BADGE, BAND, GLOW, LOST_BAR, TIMER } from './visual-language.js';
+import { ARROWHEAD, ARROWS, BADGE, BAND, GLOW, LOST_BAR, QUEUE_BAR, TIMER } from './visual-language.js';
 
 /** @import { Look } from './colors.js' */
 /** @import { Color } from './palette.js' */
@@ -55,7 +55,7 @@ const badge = (symbol) => [
 ];
 
 /** In the legend's order. Each has its label in `words.marks.legend`. */
-const MARKS = /** @satisfies {Record<string, Shape[]>} */ ({
+export const MARKS = /** @satisfies {Record<string, Shape[]>} */ ({
   glow: [{ path: circle(13), fill: GLOW.color }, ...node(LOOKS.knows, 7)],
   changed: [{ path: 'M8 5h20q4 0 4 4v8q0 4-4 4H8q-4 0-4-4V9q0-4 4-4z', fill: GLOW.color }],
   news: arrow('news'),
@@ -72,6 +72,7 @@ const MARKS = /** @satisfies {Record<string, Shape[]>} */ ({
     { path: circle(10), stroke: TIMER.track, width: 3.5 },
     { path: 'M18 3a10 10 0 1 1-8.7 15', stroke: TIMER.color, width: 3.5 },
   ],
+  queue: [{ path: 'M13 3h10v20H13z', fill: QUEUE_BAR.late }],
   ownTimer: [{ path: `${circle(10)}M18 7v6h5`, stroke: 'ink' }],
   disconnect: [{ path: `${circle(10)}M16 7v4m4-4v4M14 11.5h8l-2 3.5h-4zM16 13h4M18 15v5`, stroke: 'ink' }],
   wall: [{ path: 'M12 23L24 3', stroke: 'ink', width: 5 }],
@@ -117,6 +118,7 @@ export function legendOf({ coloring, frame, clock, drawn, layout, plan, view }) 
   const labels = {
     ...legend,
     ownTimer: causes.timer,
+    queue: words.load.queues.bar,
     disconnect: causes.disconnect,
     changed: legend.glow,
     ...((drawn.has('news') || drawn.has('past')) && { routine: otherMessage }),

@@ -34,7 +34,7 @@ export function newsOf(arrow) {
   return `${news.slice(0, MAX_NEWS_ITEMS).join(', ')}${news.length > MAX_NEWS_ITEMS ? ', …' : ''}`;
 }
 
-/** @param {NarrativeArrow} arrow */
+/** @param {Pick<NarrativeArrow, 'from' | 'to' | 'kind' | 'sent'>} arrow */
 export const messageOf = ({ from, to, kind, sent }) => ({ from, to, kind, sent_at: sent });
 
 /**

@@ -14,7 +14,7 @@ import { drawStopwatch, stopwatchIn } from './marks/stopwatch.js';
 import { measure } from './marks/text.js';
 import { questionOf, showsQuestions } from './question.js';
 import { rivalIn, withRival } from './race.js';
-import { possibleTags, questionTag, tagOf } from './roles.js';
+import { possibleTags, questionTag, tagOf, withService } from './roles.js';
 import { Space } from './space.js';
 import { previewIn, stagedTag } from './staged.js';
 import { StepPlan } from './step-plan.js';
@@ -30,10 +30,10 @@ const LEGEND_HOLD_MS = 5000;
 
 /** @type {(frame: Frame, groups: Protocol['groups'], view: Scene['view']) => string[]} */
 const tagsOf = (frame, groups, view) =>
-  Array.from(
-    frame.group,
-    (_, i) => questionTag(frame, view, i) ?? stagedTag(view, frame, i + 1) ?? tagOf(frame, groups, i),
-  );
+  Array.from(frame.group, (_, i) => {
+    const tag = questionTag(frame, view, i) ?? stagedTag(view, frame, i + 1) ?? tagOf(frame, groups, i);
+    return showsQuestions(view) && !view.keepsLayout ? withService(tag, frame, i) : tag;
+  });
 
 /** In a step, the room of a text that has gone stays taken for this share of the step. */
 const HOLD_SHARE = 0.05;

@@ -1,5 +1,7 @@
 /** What is meant by a point: the nearest node within reach, so that nobody has to hit a small target. */
 
+import { fullRadius } from './layout/boxes.js';
+
 /** @import { Layout } from './layout/layout.js' */
 /**
  * What the user points at: nodes, a link, a message or, with none of these, empty space.
@@ -20,6 +22,8 @@ const REACH = 24;
  * @returns {number} the node, or 0
  */
 export function nodeAt(layout, x, y) {
+  const { hub } = layout;
+  if (hub && Math.hypot(layout.x[hub.index] - x, layout.y[hub.index] - y) <= hub.radius) return hub.index + 1;
   const reach = Math.max(REACH, layout.radius + 6);
   let nearest = 0;
   let best = reach * reach;
@@ -43,7 +47,7 @@ export function nodeAt(layout, x, y) {
  */
 export function discAt(layout, x, y) {
   const node = nodeAt(layout, x, y);
-  return node && Math.hypot(layout.x[node - 1] - x, layout.y[node - 1] - y) <= layout.radius ? node : 0;
+  return node && Math.hypot(layout.x[node - 1] - x, layout.y[node - 1] - y) <= fullRadius(layout, node - 1) ? node : 0;
 }
 
 /**

@@ -2,7 +2,7 @@
 import { settlesAgain } from '../engine/answer-summary.js';
 import { ANSWER, hadNoEffect, hasStoppedNodes, omitsNodes, timedFrom } from '../engine/questions.js';
 import { decimal, words } from '../words/words.js';
-import { facesOf, statedBelief } from './beliefs.js';
+import { accusesLiveNodes, facesOf, statedBelief, verdictFace } from './beliefs.js';
 import { narrativeOf } from './narrative.js';
 import { since } from './scene.js';
 
@@ -42,6 +42,14 @@ function withLeavers(question, frame) {
 }
 
 /**
+ * Notes that an update renews a service's registration, so that it is not called by a letter.
+ * @param {ActionQuestion} question
+ * @param {Frame} frame
+ */
+const withRenewal = (question, frame) =>
+  question.kind === 'update' && frame.questions?.services ? { ...question, isRenewal: true } : question;
+
+/**
  * Returns the question on the stage, and then the other one, if there are two.
  * @param {Frame} frame
  * @param {QuestionView} view
@@ -49,7 +57,7 @@ function withLeavers(question, frame) {
  */
 export function questionsOf(frame, view) {
   const all = ((showsQuestions(view) && frame.questions?.questions) || []).map((one) =>
-    withLeavers(withoutMergedWord(one, frame), frame),
+    withRenewal(withLeavers(withoutMergedWord(one, frame), frame), frame),
   );
   return all.length > 1 && all[0].id === view.earlierThan ? [all[1], all[0]] : all;
 }
@@ -313,7 +321,9 @@ export function answerLines(question, frame, index) {
   const node = index + 1;
   const say = words.question;
   // A write that no leader has accepted is not counted, so it must not look like the others.
-  if (kind === 'update') return answers[index] === ANSWER.DOUBT ? [say.pending] : null;
+  if (kind === 'update' && answers[index] === ANSWER.DOUBT) return [say.pending];
+  if ('isRenewal' in question) return answers[index] === ANSWER.YES ? [words.services.hasRenewal] : [];
+  if (kind === 'update') return null;
   if (kind === 'average') {
     const estimate = frame.estimates[index];
     // An estimate that is not counted must not read like the average.
@@ -337,8 +347,12 @@ export function answerLines(question, frame, index) {
   if (kind === 'leader' && answers[index] === ANSWER.YES && frame.questions?.leaders.includes(node)) return [say.leads];
   const leader = kind === 'leader' && frame.questions?.followers.find(([follower]) => follower === node)?.[1];
   if (leader) return [say.follows(leader)];
-  const isUsual = statedBelief(question) === null;
-  if (isUsual && action === 'pause' && kind === 'dead' && answers[index] === ANSWER.YES) return [say.gaveUp];
+  const verdict = verdictFace(question, index);
+  if (verdict) return verdict;
+  if (question.awareness[index] === 'verifying') return [say.checking];
+  // Nobody “knows” that paused nodes are dead.
+  if (kind === 'dead' && accusesLiveNodes(question) && !statedBelief(question) && answers[index] === ANSWER.YES)
+    return say.belief.faces.dead;
   if (kind === 'service' && answers[index] === ANSWER.NO) return say.refusesClients;
   return facesOf(question)[answers[index] - ANSWER.NO];
 }

@@ -1,15 +1,17 @@
 /** What a stage can show. The page proper has the least of it; parts add theirs, and every stage on the page can do the same. */
-import { answerColoring } from './answer-coloring.js';
+import { answerColoring, RUNNING } from './answer-coloring.js';
 import { ESTIMATES, KNOWS } from './colors.js';
 import { place } from './layout/layout.js';
 import { drawOwnFindings } from './marks/findings.js';
 import { drawOwnCauses } from './marks/causes.js';
 import { drawClient } from './marks/client.js';
 import { drawComparisons } from './marks/exchange-band.js';
+import { drawLookupBubble } from './marks/lookup.js';
 import { drawMessages } from './marks/messages.js';
 import { drawFocus } from './marks/pointer.js';
 import { drawSampleTags } from './marks/tags.js';
 import { drawValues } from './marks/values.js';
+import { showsOperation } from './operations.js';
 import { questionOf } from './question.js';
 
 /** @import { Frame } from '../engine/types.js' */
@@ -60,7 +62,7 @@ export class Repertoire {
   /** @type {Arrangement[]} */
   arrangements = [{ name: 'usual', place: ({ nodes }, size, zones) => place(nodes, size, zones) }];
   /** @type {Record<'below' | 'behind' | 'above', Mark[]>} */
-  marks = { below: [], behind: [drawMessages], above: [drawFocus, drawOwnFindings, drawValues, drawClient, drawSampleTags, drawOwnCauses, drawComparisons] };
+  marks = { below: [], behind: [drawMessages], above: [drawFocus, drawOwnFindings, drawValues, drawClient, drawLookupBubble, drawSampleTags, drawOwnCauses, drawComparisons] };
   /** @type {Partial<Pick<Additions, 'kin' | 'camera' | 'messageAt' | 'linkAt' | 'dots' | 'walls'>>} */
   tools = {};
   /** @type {Additions['colorings'][]} */
@@ -90,6 +92,7 @@ export class Repertoire {
   coloringOf(frame, view, groups) {
     const all = this.colorsFor(frame, groups);
     const chosen = all.find(({ reigns }) => reigns?.(view)) ?? all.find(({ name }) => name === view.color) ?? all[0];
+    if (chosen === all[0] && showsOperation({ frame, view })) return RUNNING;
     const question = chosen === all[0] && questionOf(frame, view);
     return question ? answerColoring(question) : chosen;
   }

@@ -2,6 +2,7 @@
 import { isUp, NODE } from '../engine/frame.js';
 import { ANSWER } from '../engine/questions.js';
 import { words } from '../words/words.js';
+import { serviceAt, serviceName } from './operations.js';
 import { questionOf, showsQuestions } from './question.js';
 
 /** @import { Frame } from '../engine/types.js' */
@@ -53,8 +54,9 @@ export function tagOf(frame, groups, index) {
 export function questionTag(frame, view, index) {
   const say = words.question.tags;
   if (showsQuestions(view) && frame.questions?.leaders.includes(index + 1)) return say.leader;
-  const { store, kind } = questionOf(frame, view) ?? {};
-  if (!store) return undefined;
+  const { store, kind, newcomer } = questionOf(frame, view) ?? {};
+  // A join is about roles, such as the seeds, and not about a key.
+  if (!store || newcomer) return undefined;
   const { values = [], hints = [] } = store.copies.find(({ node }) => node === index + 1) ?? {};
   const isReplica = store.replicas.includes(index + 1);
   // After a ring change, a former replica owes its copy to all replicas, even to those that have one.
@@ -64,6 +66,18 @@ export function questionTag(frame, view, index) {
   // Under any other question, the face is taken by the node's answer.
   if (kind !== 'replicas' && values.length > 0) return say.has(values);
   return isReplica ? say.replica : '';
+}
+
+/**
+ * Adds the service that a node runs to its tag. A client has no other role worth naming.
+ * @param {string} tag
+ * @param {Frame} frame
+ * @param {number} index
+ */
+export function withService(tag, { questions }, index) {
+  if (!questions?.services || !tag) return tag;
+  const service = serviceName(serviceAt(questions.services, index + 1));
+  return tag === words.marks.roles.client ? words.services.runs(service) : `${tag}, ${service}`;
 }
 
 /**

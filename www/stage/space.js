@@ -1,5 +1,5 @@
 /** Finds room for text on the stage, clear of nodes, arrowheads and other text. One `Space` serves one frame. */
-import { distanceTo, overlaps, sharedArea } from './layout/boxes.js';
+import { distanceTo, fullRadius, overlaps, sharedArea } from './layout/boxes.js';
 
 /** @import { Box } from './layout/boxes.js' */
 /** @import { Layout, Size } from './layout/layout.js' */
@@ -111,7 +111,7 @@ export class Space {
    * @param {number} [owner] The index of a node that the box may touch.
    */
   isFree(box, owner = -1) {
-    const { x, y, radius, count, style, rim, middle } = this.#layout;
+    const { x, y, count, style, rim, middle } = this.#layout;
     const [halfWidth, halfHeight] = [box.width / 2, box.height / 2];
     if (box.x < halfWidth || box.x + halfWidth > this.#size.width) return false;
     if (box.y < halfHeight || box.y + halfHeight > this.#size.height) return false;
@@ -123,7 +123,7 @@ export class Space {
     if (this.#taken.some((other) => overlaps(box, other, CLEARANCE))) return false;
     if (style === 'dots') return true;
     for (let i = 0; i < count; i += 1) {
-      if (i !== owner && distanceTo(box, x[i], y[i]) < radius + CLEARANCE) return false;
+      if (i !== owner && distanceTo(box, x[i], y[i]) < fullRadius(this.#layout, i) + CLEARANCE) return false;
     }
     return true;
   }

@@ -10,6 +10,7 @@
  * | ring | a timer, with its name |
  * | card | rows of a node's state |
  * | tally | what a node has counted, against what it needs |
+ * | bar | how long a message waits in a node's queue |
  * | arrow | a message |
  * | band | an anti-entropy exchange, with a card of what both nodes had |
  *
@@ -25,6 +26,7 @@ export const FILLS = /** @type {const} */ ({
   hollow: { fill: 'empty', ink: 'on-empty', edge: 'edge' },
   rival: { fill: 'rival', ink: 'on-rival' },
   doubt: { fill: 'suspect', ink: 'on-suspect' },
+  verdict: { fill: 'verdict', ink: 'ink', edge: 'verdict-edge' },
   crashed: { fill: 'dead', ink: 'on-dead' },
 });
 
@@ -82,3 +84,6 @@ export const ARROWHEAD = /** @type {const} */ ([
 
 /** The bar at which a lost message ends, `gap` beyond the tip of its head. */
 export const LOST_BAR = /** @type {const} */ ({ color: 'ink', length: 30, width: 5, gap: 7 });
+
+/** A link's queue, in ems. `margin` is the room that a layout makes for it, and `late` its color beyond a deadline. */
+export const QUEUE_BAR = /** @type {const} */ ({ color: 'edge', late: 'doubt', length: 2.1, width: 0.55, margin: 1.7 });

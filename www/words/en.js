@@ -9,6 +9,8 @@ import mine from './en/cluster.js';
 import glossary from './en/glossary.js';
 import { program } from './en/program.js';
 import { how } from './en/how.js';
+import { load, loadActions } from './en/load.js';
+import { serviceActions, services } from './en/services.js';
 import { steps } from './en/steps.js';
 import { storyLines } from './en/story.js';
 import { question } from './en/question.js';
@@ -90,6 +92,8 @@ export default {
     ...whatIfActions,
     ...findFailureActions,
     ...titleActions,
+    ...loadActions,
+    ...serviceActions,
     ...replayActions,
     ...localEngineActions,
     glossary: ['Glossary', 'look up the standard terms'],
@@ -205,6 +209,8 @@ export default {
 
   question,
   how,
+  load,
+  services,
   storyLines,
   steps,
 

@@ -202,3 +202,6 @@ function knowledge(state) {
 function tableText(view) {
   return `{${view.known.map(({ name }) => name).join(', ')}}`;
 }
+
+/** @param {number} bytesPerSecond */
+export const capacityText = (bytesPerSecond) => `${decimal(bytesPerSecond / 1000, 3, 0)}\u00a0kB/s`;

@@ -54,7 +54,7 @@ function faultOfLink({ frame, run }, { share, message: { from, to, kind, sent_at
   return share < 1 ? '' : 'gets through a cut';
 }
 
-function faultOfChange(scene, { node, at, trigger, answer }) {
+function faultOfChange(scene, { node, at, trigger: cause, answer }) {
   const { arrows, layout, walls, clock, drawn, question } = scene;
   const narrative = narrativeOf(scene);
   const causes = arrows.filter(({ variant, message }) => NEWS.includes(variant) && message.to === node);
@@ -63,6 +63,9 @@ function faultOfChange(scene, { node, at, trigger, answer }) {
   const isReplacement = ({ to, from, role, arrives }) =>
     to === node && role !== 'lead-up' && at < arrives && arrives <= clock && (causes.length > 0 || isCutOff(from));
   if (arrowsAt(narrative, clock).some(isReplacement)) return '';
+  // The reply to a check only confirms what gossip has told.
+  const told = narrative.introductions.findLast(({ to, arrives }) => to === node && arrives <= at);
+  const trigger = told && cause.type === 'message' ? { ...cause, from: told.from, kind: told.kind } : cause;
   if (trigger.type === 'message' && trigger.from !== node && !isCutOff(trigger.from)) {
     counts.told += 1;
     const isShown = causes.some(({ message }) => message.from === trigger.from && message.kind === trigger.kind);

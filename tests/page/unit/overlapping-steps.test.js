@@ -20,7 +20,7 @@ test('a node that never joined has not given up on anyone', async () => {
 
 test('a verdict still counts after the entry is dropped', async () => {
   const { question } = await at(300, 'swim; nodes 6; at 1s add-node; at 20s partition 1-3 | 4-7');
-  assert.equal(countText(question), '7 of 7 gave up on the other side');
+  assert.equal(countText(question), '7 of 7 say that the other side is dead');
 });
 
 test('an added node that first meets a resumed or restarted one has noticed no return', async () => {
@@ -254,7 +254,7 @@ test('an update that waits at a paused server has not been written, and is only 
   const scenario = 'consul; nodes 6; at 1s pause 1; at 2s inject 1; at 4s kill 1';
   const { page, question } = await at(3, scenario);
   assert.equal(page.caption, 'You told node 1 to write an update. Further progress waits for a paused node.');
-  assert.equal(countText(question), '0 of 3 servers have the update');
+  assert.equal(countText(question), '0 of 3 servers have the renewal');
   assert.match((await at(5, scenario, true)).page.caption, /^You told node 1 to write an update/);
 });
 

@@ -4,7 +4,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { currentPassage } from '../../../www/captions/passages.js';
 import { questionScene, unaskedUpdateScene } from '../../../www/captions/question.js';
-import { actionText } from '../../../www/captions/steps.js';
+import { ownActionText } from '../../../www/captions/steps.js';
 import { isSettled } from '../../../www/engine/questions.js';
 import { questionEvents } from '../../../www/overlays/events/question-events.js';
 import { faceOf } from '../../../www/stage/marks/nodes.js';
@@ -39,10 +39,12 @@ function screenOf(engine, size = STAGES.besideEvents, settings = {}) {
 
 /** Returns the number that each side should show, from the fills of its nodes. */
 function blueCounts({ scene: { frame, question }, faces }) {
+  const isVerdict = question.kind === 'split' || (question.kind === 'dead' && question.action === 'pause');
+  const fill = isVerdict ? 'verdict' : 'knows';
   const isPerSide = question.sides.length > 0 && (question.kind !== 'replicas' || readOf(question));
   const sides = isPerSide ? [...question.sides.keys()].filter((side) => question.sides[side].total > 0) : [null];
   return sides.map((side) => {
-    const isCounted = (i) => faces[i].look.fill === 'knows' && (side === null || question.side_of[i] === side);
+    const isCounted = (i) => faces[i].look.fill === fill && (side === null || question.side_of[i] === side);
     if (question.kind !== 'service') return faces.filter((_, i) => isCounted(i)).length;
     const served = frame.range_first.filter((_, k) => frame.range_answers[k] && isCounted(frame.range_node[k] - 1));
     return new Set(served).size;
@@ -72,11 +74,15 @@ for (const protocol of PROTOCOLS) {
         assert.match(caption.text, /^[\p{Lu}\d].*[.?]”?$/u, where);
         assert.doesNotMatch([caption.text, ...texts].join(), /undefined|NaN|null|\b0 nodes|nodes {2}/, where);
         if (!raised) continue;
+        const { rolling, lookup } = frame.questions;
+        if (rolling) assert.deepEqual([raised.action, raised.at], ['rolling', rolling.start], where);
+        // These have pictures of their own.
+        if (rolling || lookup) continue;
 
         if (raised.action === 'read') assert.equal(question.store.client.at, raised.at, where);
         else assert.deepEqual([question.action, question.start], [raised.action, raised.at], where);
         if (frame.questions.replies.length === 0) {
-          const did = actionText(question);
+          const did = ownActionText(screen.app, question);
           const answer = wordingOf(question).answer(question);
           const expected = readOf(question) ? 'read' : question.state === 'answered' ? answer : did;
           const step = !isSettled(question) && currentPassage(screen.app, question);
@@ -129,7 +135,7 @@ const STATEMENTS = [
   ['redis; nodes 6; at 1s kill 1; at 2s restart 1 empty', 99, ['2 of 3', 'came back empty', 'Stuck']],
   ['redis; nodes 6; at 10s failover 4; at 18s failover 1; at 26s failover 4', 50, ['failover timed out', 'Timed out']],
   ['swim; nodes 6; at 1s kill 3; at 1.001s restart 3', 9, ['Nobody lists it as down', 'Unnoticed']],
-  ['swim; nodes 50; at 1s partition 1-25 | 26-50', 15, ['gave up']],
+  ['swim; nodes 50; at 1s partition 1-25 | 26-50', 15, ['the other side is dead']],
   ['rumor; nodes 6; at 1s cut 1 > 2-6; at 2s inject 1', 9, ['while messages are blocked']],
   ['cassandra; nodes 3; at 1s put 1 item tea; at 2s isolate 1; at 40s put 1 item tea', 50, ['0 of 3', 'Failed']],
   ['swim; nodes 6; at 1s kill 5; at 30s cut 1 | 3; at 30.1s heal', 31, ['All five see every running node']],

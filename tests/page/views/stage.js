@@ -7,6 +7,7 @@ import { nodeNamesOf } from '../../../www/engine/node-names.js';
 import { stageQuestions } from '../../../www/engine/questions.js';
 import beliefs from '../../../www/overlays/beliefs/index.js';
 import keys from '../../../www/overlays/keys/index.js';
+import load from '../../../www/overlays/load/index.js';
 import looks from '../../../www/overlays/looks/index.js';
 import network from '../../../www/overlays/network/index.js';
 import { View } from '../../../www/session/view.js';
@@ -65,7 +66,7 @@ export function stageOf(engine, size, settings = {}, { ground, air, palette = CO
   const run = { protocol, playing: false, acts: [], names: nodeNamesOf(engine.setup().topology) };
   const app = { run, protocol, journal: { lines: [] } };
   const repertoire = new Repertoire();
-  for (const part of [looks, beliefs, keys, network]) repertoire.add(part(app).stage);
+  for (const part of [looks, beliefs, keys, load, network]) repertoire.add(part(app).stage);
   repertoire.add({ dots: () => ({ paint() {} }) });
   const view = Object.assign(new View(), settings);
   const [lower, context] = [recorder(), recorder()];
@@ -79,6 +80,7 @@ export function stageOf(engine, size, settings = {}, { ground, air, palette = CO
     );
     Object.assign(frame, new NetworkReader(engine).read(frame.nodes));
     frame.story = engine.story();
+    frame.load = engine.load();
     frame.exchanges = engine.exchanges(Math.max(0, engine.now() - 3 * endingsOf(rate)));
     if (view.asks) {
       frame.questions = stageQuestions(engine);

@@ -22,7 +22,7 @@ const CATALOG = [
     ],
   },
 ];
-const TAGS = { [LEADER]: 'leader', [SURVIVOR]: 'runsWeb', [VICTIM]: 'runsWeb' };
+const TAGS = { [LEADER]: 'leader', [SURVIVOR]: 'runsApi', [VICTIM]: 'runsApi' };
 const RAFT = { row: 'catalog', about: VICTIM, label: 'raft', only: true, distinctAs: 'Raft' };
 const VERDICT = {
   row: 'member',
@@ -67,12 +67,12 @@ const lesson = {
     goal: 'Distinguish the roles of Consul’s gossip and its catalog in looking up a service.',
     setup:
       'Eight Consul agents probe each other and gossip about who is alive. Three of them are servers, which ' +
-      'answer lookups from a catalog that lists the service “web” on nodes 4 and 8. Node 8 crashes, and node 6 ' +
-      'looks up “web” right away.',
+      'answer lookups from a catalog that lists the service “api” on nodes 4 and 8. Node 8 crashes, and node 6 ' +
+      'looks up “api” right away.',
     steps: {
       lookup: [
-        'Node 6 needs the service “web”. It asks a server where that runs.',
-        'Three Consul nodes, the servers, keep a catalog of what runs where. Node 6 asks for “web”.',
+        'Node 6 needs the service “api”. It asks a server where that runs.',
+        'Three Consul nodes, the servers, keep a catalog of what runs where. Node 6 asks for “api”.',
       ],
       guess: 'Node 8 crashes. Right afterward, node 6 will ask again.',
       stale: ['Node 6 asks again.', 'Node 8 has crashed, but the answer still includes it.'],
@@ -84,7 +84,7 @@ const lesson = {
         'The timer starts long, because node 2 alone may be wrong. A live node would refute this.',
         'Others’ pings fail too, so a mistake is unlikely: the timer drops from 24 s to 4 s, and ends.',
       ],
-      copy: 'Told “8 dead”, the leader marks “web” on 8 critical (unhealthy). Raft tells the other servers.',
+      copy: 'Told “8 dead”, the leader marks “api” on 8 critical (unhealthy). Raft tells the other servers.',
       gone: ['Node 6 asks once more.', 'The next answer names only node 4.'],
       end: 'It took {probe} for a ping to fail, and then the shortest timeout: {delay} of stale answers.',
     },
@@ -100,11 +100,11 @@ const lesson = {
     takeaway: 'Gossip tracks who is alive; the catalog says what runs where.',
     labels: {
       catalog: 'Catalog',
-      survivor: 'web on 4',
-      victim: 'web on 8',
+      survivor: 'api on 4',
+      victim: 'api on 8',
       leader: 'leader',
-      runsWeb: 'runs “web”',
-      query: 'where is “web”?',
+      runsApi: 'runs “api”',
+      query: 'where is “api”?',
       suspected: 'suspected',
       dead: 'dead',
       entry: '8 {value}',

@@ -4,6 +4,7 @@ import { isShown } from '../../stage/layout/placed.js';
 import { badgeSize, drawBadge, drawNote } from '../../stage/marks/badges.js';
 import { radiusOf } from '../../stage/marks/nodes.js';
 import { write } from '../../stage/marks/text.js';
+import { showsOperation } from '../../stage/operations.js';
 import { BADGE } from '../../stage/visual-language.js';
 import { beliefWord, words } from '../../words/words.js';
 
@@ -119,7 +120,7 @@ const isExplainedByPartition = ({ sides, action }) => sides.length > 0 || action
  */
 export function drawBeliefBadges(context, scene) {
   const { frame, view } = scene;
-  if (!frame.believes || !view.badges) return;
+  if (!frame.believes || !view.badges || (showsOperation(scene) && !frame.eyes)) return;
   const explained = new Set();
   // A question shows beliefs on the nodes that hold them.
   const question = frame.eyes ? null : scene.question;

@@ -1,6 +1,7 @@
 /** The suspicion timeout of each suspected node, as a ring around that node. */
 import { drawTimerName, drawTimerRing } from '../../stage/marks/timer.js';
 import { narrativeOf } from '../../stage/narrative.js';
+import { showsOperation } from '../../stage/operations.js';
 import { words } from '../../words/words.js';
 
 /** @import { Scene } from '../../stage/scene.js' */
@@ -16,6 +17,7 @@ const MIN_RADIUS = 11;
  */
 function countdownsOf({ frame, clock, layout, view, question }) {
   if (!view.countdowns || !frame.believes || frame.eyes || layout.radius < MIN_RADIUS) return [];
+  if (showsOperation({ frame, view })) return [];
   // A question's story puts each ring on the node whose timer it is, and leaves out those that do not matter.
   if (narrativeOf({ question, frame })?.timers.length) return [];
   // An election does not wait for the members' failure detector.

@@ -5,7 +5,7 @@
 
 import { lineCaption } from '../../captions/story-lines.js';
 import { isServedAs } from '../../session/address.js';
-import { allows, isHidden } from '../../session/allowed.js';
+import { isHidden } from '../../session/allowed.js';
 import { questionOf, showsQuestions } from '../../stage/question.js';
 import { el } from '../../ui/dom.js';
 import { textScale } from '../../ui/look.js';
@@ -16,6 +16,7 @@ import { shownViews } from '../../views/stage-views.js';
 import { words } from '../../words/words.js';
 import { colorLegend } from './color-legend.js';
 import { Column } from './column.js';
+import { LoadPanel, loadText } from './load-panel.js';
 import { News } from './news.js';
 import { remoteActions } from './remote.js';
 import { tellsOf } from './story.js';
@@ -34,7 +35,7 @@ const MIN_COLUMN_WINDOW_PX = 900;
  * @param {App} app
  */
 const offerOf = ({ scene, gate }) =>
-  scene?.button && gate.placeOf(scene.button) !== 'deck' && allows(scene.button) ? scene.button : undefined;
+  scene?.button && gate.placeOf(scene.button) !== 'deck' && gate.isAllowed(scene.button) ? scene.button : undefined;
 
 /**
  * Returns whether to offer the previous seed. Below a strip, the button would cover a question's lines.
@@ -69,7 +70,8 @@ function storyCaptions(app, { story }) {
     /** @param {number} ms */
     update(ms) {
       const tellsNews = session.isIn('free') && showsQuestions(view) && !session.modes.has('what-if') && !app.beside;
-      if (tellsNews) news.update(session.isTicking ? ms : 0, app.scene?.text);
+      // A rolling restart's figure counts its false deaths as they come, and playback goes on.
+      if (tellsNews && !run.shown.questions?.rolling) news.update(session.isTicking ? ms : 0, app.scene?.text);
       else news.reset();
     },
     sentence() {
@@ -95,7 +97,7 @@ function footer(app, column, lines) {
   const cell = (stage, own) => {
     own.update();
     // A found failure has steps of its own.
-    const text = view.failure ? '' : own.currentText(caption, otherRound);
+    const text = view.failure ? '' : own.currentText(caption, otherRound) || (stage.scene && loadText(stage.scene));
     // Why an update is stuck matters more than the legend.
     const hasLegend = lines > 1 || !text || text !== own.statusText;
     const all = [hasLegend && colorLegend(stage.scene), text && html`<p class="note">${text}</p>`].filter(Boolean);
@@ -152,6 +154,7 @@ export default (app) => {
   host.addEventListener('mousedown', keepFocus);
   const column = new Column(app);
   const captions = storyCaptions(app, column);
+  const loadPanel = new LoadPanel(app);
   const scroller = new StoryScroller();
   let isSheetOpen = false;
   let revisions = '';
@@ -186,7 +189,7 @@ export default (app) => {
       : nothing;
     if (hasList) {
       const list = asks ? column.render(textScale()) : eventList(app, innerWidth < innerHeight ? 3 : 7);
-      render(html`${colorLegend(app.stage.scene)}${list}${links}`, host);
+      render(html`${colorLegend(app.stage.scene)}${hasColumn ? loadPanel.render() : nothing}${list}${links}`, host);
     } else {
       const lines = hasLinks && offerOf(app) ? 0 : hasLine ? 1 : 2;
       const unseen = app.view.failure ? nothing : column.renderUnseen();
@@ -207,5 +210,6 @@ export default (app) => {
     revisions = latest;
   }
 
-  return { ...remoteActions(app, column), opened: paint, paint, frame, sentence: captions.sentence };
+  const read = () => loadPanel.read();
+  return { ...remoteActions(app, column), opened: paint, paint, frame, read, sentence: captions.sentence };
 };

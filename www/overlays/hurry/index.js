@@ -3,6 +3,7 @@ import { questionScene } from '../../captions/question.js';
 import { isSettled } from '../../engine/questions.js';
 import { currentReply, questionOf, showsQuestions } from '../../stage/question.js';
 import { NextStop } from './next-stop.js';
+import { operationMove } from './operations.js';
 import { Pacer } from './pacer.js';
 import { readingSpans } from './reading.js';
 
@@ -76,7 +77,7 @@ export default (app) => {
     if (run.isLookingAhead && acts.some(({ at }) => at === clock)) return { clock, tempo: 1 };
     const usual = usualMove(run, ms);
     if (moves.length > 0 && currentReply(app)) moves.push(usual);
-    const slowest = moves.sort((a, b) => a.clock - b.clock).at(0);
+    const slowest = moves.sort((a, b) => a.clock - b.clock).at(0) ?? operationMove(app, ms);
     // A scripted command's first steps may follow it within a frame.
     const next = acts.find(({ at }) => at > shown.now)?.at ?? Infinity;
     return next < (slowest ?? usual).clock ? { clock: next, tempo: 1 } : slowest;

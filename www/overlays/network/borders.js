@@ -2,6 +2,7 @@
 import { countBox, distanceTo } from '../../stage/layout/boxes.js';
 import { clockwise } from '../../stage/layout/sides.js';
 import { aroundStretches, betweenCells } from './enclosures.js';
+import { wallsAroundHub } from './hub-walls.js';
 
 /** @import { Block, Layout } from '../../stage/layout/layout.js' */
 /** From one end to the other. @typedef {[x1: number, y1: number, x2: number, y2: number]} Line */
@@ -13,6 +14,7 @@ const ABOVE_NAME = 1.5;
 
 /** @param {Layout} layout @param {number[]} sides  Of each node. @param {{ width: number, height: number }} size @returns {Line[]} */
 export function bordersOf(layout, sides, size) {
+  if (layout.hub) return wallsAroundHub(layout, layout.hub, sides);
   if (layout.blocks.length > 1) {
     const whole = layout.blocks.every(({ nodes }) => nodes.every((/** @type {number} */ i) => sides[i] === sides[nodes[0]]));
     return whole ? betweenBlocks(layout.blocks, sides) : layout.blocks.flatMap((block) => withinBlock(layout, block, sides));

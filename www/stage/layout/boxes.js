@@ -147,3 +147,10 @@ export const blockNameBox = ({ left, top, width, label }) => ({
   width,
   height: label,
 });
+
+/**
+ * Returns the radius that a layout has room for at one node.
+ * @param {Layout} layout
+ * @param {number} index
+ */
+export const fullRadius = ({ radius, hub }, index) => (index === hub?.index ? Math.max(radius, hub.radius) : radius);

@@ -15,6 +15,7 @@ import { placeRing } from './ring.js';
  * @property {boolean} [number]  Whether to leave room for the number.
  * @property {boolean} [asks]  Whether the stage shows questions.
  * @property {boolean} [isMiddleFree]  Whether the middle is left to the arrows.
+ * @property {number} [margin]  The room to leave around an ellipse, in pixels.
  * @property {number} [letters]  The smallest text size, in pixels.
  * @property {number} [tagWidth]  Of the widest tag that a node may get.
  * @property {number[]} [tagWidths]  Of each node's present tag.
@@ -62,6 +63,7 @@ import { placeRing } from './ring.js';
  * @property {boolean} [isProvisional]  Whether a large graph waits in a circle for its layout, without links or names.
  * @property {import('./paths.js').Point[]} [cells]  The column and row of each dot of such a shape.
  * @property {{ x: number, y: number, path: import('./paths.js').Path }[]} [crosses]  The cross of each cut link.
+ * @property {{ index: number, radius: number }} [hub]  A central server, which stands in the middle.
  * @property {boolean} [isEllipse]  Whether that track is an ellipse.
  * @property {number[]} [sides]  Each node's side of a partition, if `paths` respect its walls.
  * @property {readonly number[][]} [walls]  Those walls, each as x1, y1, x2, y2.

@@ -1,8 +1,10 @@
 /** Where all nodes stand now. The map is made anew when the window, the zones or what an arrangement goes by have changed; between two arrangements nodes glide. */
 import { showsQuestions } from '../question.js';
 import { eased } from '../scene.js';
+import { QUEUE_BAR } from '../visual-language.js';
 import { withTags } from './boxes.js';
 import { withCountRoom } from './count-room.js';
+import { placeAroundHub } from './hub.js';
 import { keptLayout } from './kept.js';
 import { emptyLayout, ON_A_RING, place as placePlainly } from './layout.js';
 import { placeAsStaged } from './placed.js';
@@ -39,7 +41,7 @@ function fitHeight(layout, height) {
  */
 function withSides(layout, size, sides) {
   if (new Set(sides).size < 2) return layout;
-  if (!size.isMiddleFree || layout.style !== 'ring') return { ...layout, sides };
+  if (!size.isMiddleFree || layout.style !== 'ring' || layout.hub) return { ...layout, sides };
   if (areSidesTogether(layout, sides)) return { ...layout, sides, groupsSides: true };
   const ring = placePlainly(layout.count, size);
   if (ring.style !== 'ring') return { ...layout, sides };
@@ -84,7 +86,7 @@ export class NodeMap {
     const { places, upright, headline } = view;
     const number = view.number || headline !== null;
     const asks = showsQuestions(view);
-    const room = { isSplit: asks && shown.cut, isAside: view.countsAside, isMiddleFree: asks && !view.keepsLayout, hasFooter: view.hasFooter };
+    const room = { isSplit: asks && shown.cut, isAside: view.countsAside, isMiddleFree: asks && !view.keepsLayout, hasFooter: view.hasFooter, hasQueues: Boolean(shown.load?.queues) };
     const arrange = places ? JSON.stringify([places, upright]) : view.arrange;
     const { moves, goesBy, place } = this.#repertoire.arrangementOf(places ? 'usual' : arrange);
     const news = moves ? `${shown.knows} ${shown.up} ${shown.updates} ${shown.useful}` : goesBy?.(shown) ?? '';
@@ -98,12 +100,15 @@ export class NodeMap {
     if (key !== this.#made.key && !(moves && same && this.#layout.count === shown.nodes && now - this.#made.at < SLOW_MS)) {
       const from = this.#glide ? this.#between(this.#glide, now) : this.#layout;
       const placeIn = (/** @type {Size} */ part) => {
-        const free = { ...part, number: number && !asks, asks, isMiddleFree: room.isMiddleFree };
+        const margin = room.hasQueues ? QUEUE_BAR.margin * (part.letters ?? 0) : 0;
+        const free = { ...part, margin, number: number && !asks, asks, isMiddleFree: room.isMiddleFree };
         const shaped = followsShape ? placeShape(shown, free) : null;
-        const arranged = () => withServersApart(place(shown, free, zones), { shown, protocol });
+        const star = followsShape && room.isMiddleFree ? placeAroundHub(shown, free) : null;
+        const arranged = () => star ?? withServersApart(place(shown, free, zones), { shown, protocol });
         const placed = places ? placeAsStaged(shown.nodes, part, view) : shaped ?? withSides(arranged(), free, sides);
         const sized = { ...placed, letters: part.letters ?? placed.letters, bounds: { x: part.width, y: part.height } };
-        return places ? sized : withTags(sized, part);
+        // A hub has its role on its face, because its arrows would cross a tag.
+        return places || star ? sized : withTags(sized, part);
       };
       const setting = `${view.arrange} ${shown.nodes} ${globalThis.innerWidth} ${globalThis.innerHeight}`;
       const scripted = view.since === null && view.keepsLayout && this.#scripted?.setting === setting && this.#scripted;

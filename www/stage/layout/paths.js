@@ -2,7 +2,7 @@
  * The way of a message from rim to rim. Nothing crosses the number in the middle of a ring, and whoever travels keeps to one side, so that the
  * two directions between a pair never lie on each other.
  */
-import { countBox, distanceTo } from './boxes.js';
+import { countBox, distanceTo, fullRadius } from './boxes.js';
 import { depthIn } from './ring.js';
 import { cubicAt, route, sampled } from './route.js';
 import { crossingOf } from './wall-cost.js';
@@ -16,6 +16,8 @@ const POINTS = 49;
 const MAX_ROUTED = { ring: 12, grid: 24 };
 /** How far each direction keeps from the middle of a curve, in ems. */
 const LANE = 0.4;
+/** Between a spoke and its nodes, in ems. */
+const SPOKE_GAP = 0.2;
 /** A way begins and ends so far from the middle of a node, in radii, and so many pixels more. */
 const GAP = 1.21;
 /** Bend of a way in the open, as a share of its length, and the most in pixels. */
@@ -42,6 +44,7 @@ function makePath(layout, from, to, aside) {
   const [a, b] = [{ x: x[from], y: y[from] }, { x: x[to], y: y[to] }];
   const gap = radius * GAP + 4 * Math.min(1, unit);
   if (Number.isNaN(a.x + b.x)) return new Float32Array(2 * POINTS).fill(NaN);
+  if (layout.hub && [from, to].includes(layout.hub.index)) return alongSpoke(layout, from, to, aside);
   if (layout.isShaped) return aside ? pathBetween(layout, from, to, true) : alongLink(layout, from, to);
   const routed = () => trimmed(route(layout, from, to, aside > 0), a, b, 0);
   if (layout.isPlaced || ((layout.isEllipse || (layout.sides && track)) && !layout.zoomed) || count <= MAX_ROUTED[track ? 'ring' : 'grid']) return routed();
@@ -54,6 +57,26 @@ function makePath(layout, from, to, aside) {
   if (!cubic) return routed();
   const lane = count <= MAX_ROUTED.grid ? aside * LANE * layout.letters : 0;
   return trimmed(shifted(sampled(cubic, 2 * POINTS), lane), a, b, gap);
+}
+
+/**
+ * Returns the straight path to or from a hub.
+ * @param {Layout} layout
+ * @param {number} from
+ * @param {number} to
+ * @param {number} aside As for `makePath`.
+ */
+function alongSpoke(layout, from, to, aside) {
+  const { x, y, letters, count } = layout;
+  const angle = Math.atan2(y[to] - y[from], x[to] - x[from]);
+  const [cos, sin] = [Math.cos(angle), Math.sin(angle)];
+  const lane = count <= MAX_ROUTED.ring ? aside * LANE * letters : 0;
+  /** @type {(index: number, direction: number) => number[]} */
+  const endAt = (index, direction) => {
+    const reach = direction * (fullRadius(layout, index) + SPOKE_GAP * letters);
+    return [x[index] + reach * cos - lane * sin, y[index] + reach * sin + lane * cos];
+  };
+  return straightPath([...endAt(from, 1), ...endAt(to, -1)]);
 }
 
 /**

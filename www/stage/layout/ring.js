@@ -20,13 +20,13 @@ const LARGE_PITCH = 3;
 const NUMBER = Object.freeze({ middle: -0.27, below: 0.75 });
 
 /** The largest drawing that fits: as on a wall, or as on a phone. @param {Layout} layout @param {Size} size */
-export function placeRing(layout, { width, height, number = true, isMiddleFree, tagWidth }) {
+export function placeRing(layout, { width, height, number = true, isMiddleFree, tagWidth, margin = 0 }) {
   const wall = Math.min(width / 1920, height / 744);
   const phone = Math.min(width / 390, height / 484);
   const { count } = layout;
   layout.middle = { x: width / 2, y: height / 2 };
   if (count <= AT_CORNERS) placeCorners(layout, width, wall, phone);
-  else if (isMiddleFree) placeOnEllipse(layout, { width, height, tagWidth });
+  else if (isMiddleFree) placeOnEllipse(layout, { width: width - 2 * margin, height: height - 2 * margin, tagWidth });
   else placeOnTrack(layout, width, height, wall);
   layout.unit = count <= 8 ? layout.radius / 122 : wall;
   layout.pitch = layout.radius * PITCH;

@@ -3,7 +3,9 @@ import { isUp } from '../../engine/frame.js';
 import { count, translated, words } from '../../words/words.js';
 import { isShown } from '../layout/placed.js';
 import { isCleared, isCurrent, narrativeOf } from '../narrative.js';
+import { lookupIn } from '../operations.js';
 import { labelOf, rowName, rowsOf, rowValue } from '../staged.js';
+import { catalogPanels } from './lookup.js';
 import { drawPanel, placePanel } from './panel.js';
 import { drawTimerName, drawTimerRing } from './timer.js';
 import { valuesOf } from './values.js';
@@ -19,6 +21,8 @@ import { valuesOf } from './values.js';
 const NEAR_SHARES = [0.1, 0.2, 0.3, 0.4, 0.5, 0.6];
 /** In ems, for the arrows of both directions. */
 const HALF_WAY_WIDTH = 0.8;
+/** The timer that is named after the node that it waits for. */
+const SILENCE = 'heartbeat-timeout';
 
 /** @param {Row} row */
 function versionOf({ clock, version }) {
@@ -134,10 +138,10 @@ function narratedAttachments(scene) {
     })),
     timers: running.map(({ node, since, timer }, i) => ({
       index: node - 1,
-      name: nameOf(view, {}, timer),
+      name: timer.id === SILENCE ? words.steps.isSilent(timer.subject) : nameOf(view, {}, timer),
       left: Math.max(0, timer.end - frame.now),
       duration: timer.length ?? timer.end - since,
-      subject: namesSubjects ? timer.subject : 0,
+      subject: namesSubjects && timer.id !== SILENCE ? timer.subject : 0,
       hasFired: hasFired(running[i]),
       isUpperBound: timer.id === 'suspicion',
       sharesName: true,
@@ -157,7 +161,12 @@ export function attachmentsOf(scene) {
   const cards = view.cards.flatMap((spec, position) => cardOf(scene, spec, position));
   const { panels, timers } = narratedAttachments(scene);
   return {
-    panels: [...panels, ...cards, ...view.tallies.flatMap((spec) => tallyOf(scene, spec))].filter(shown),
+    panels: [
+      ...panels,
+      ...catalogPanels(scene),
+      ...cards,
+      ...view.tallies.flatMap((spec) => tallyOf(scene, spec)),
+    ].filter(shown),
     timers: [...timers, ...view.timers.flatMap((spec) => timerOf(scene, spec))].filter(shown),
   };
 }
@@ -182,7 +191,8 @@ export function describeAttachments({ panels, timers }, node) {
  */
 function waysOf(scene, { index }) {
   const { x, y, letters } = scene.layout;
-  const own = narrativeOf(scene)?.arrows.filter(({ from, to }) => from === index + 1 || to === index + 1) ?? [];
+  const arrows = lookupIn(scene)?.messages ?? narrativeOf(scene)?.arrows ?? [];
+  const own = arrows.filter(({ from, to }) => from === index + 1 || to === index + 1);
   return [...new Set(own.map(({ from, to }) => (from === index + 1 ? to : from) - 1))].map((peer) => {
     const [dx, dy] = [x[peer] - x[index], y[peer] - y[index]];
     const edge = (HALF_WAY_WIDTH * letters) / Math.hypot(dx, dy);

@@ -1,5 +1,6 @@
-/** The count of the question on the stage, for each side of a partition. */
+/** The count of the question on the stage, for each side of a partition, or the figure in its place. */
 import { words } from '../../words/words.js';
+import { figuresIn } from '../figures.js';
 import { countLabels, hasCount, readOf } from '../question.js';
 import { measure, write, writeFitting } from './text.js';
 
@@ -69,7 +70,7 @@ export const countedIn = ({ question, layout: { countRoom } }) =>
  */
 export function countSign(scene) {
   const [question] = countedIn(scene);
-  if (!question) return '';
+  if (!question) return JSON.stringify(figuresIn(scene));
   const counts = [question, ...question.sides].map(({ yes, total }) => `${yes}/${total}`);
   return [
     ...counts,
@@ -93,6 +94,28 @@ function writeFirstFitting(context, texts, x, y, style) {
 }
 
 /**
+ * Returns the numbers to write side by side, and the wordings of their label. `widest` sizes a number that may grow.
+ * @param {Scene} scene
+ * @param {number} width
+ * @returns {{ columns: { value: string, widest?: string, headings?: string[], notes?: string[] }[], labels: string[] }}
+ */
+function contentOf(scene, width) {
+  const [question] = countedIn(scene);
+  if (!question) {
+    const figures = figuresIn(scene);
+    return { columns: figures, labels: figures[0]?.labels ?? [] };
+  }
+  const sides = sidesOf(scene, width);
+  const counts = sides.length > 0 ? sides : [question];
+  const columns = counts.map(({ yes, total }, i) => ({
+    value: countOf(yes, total),
+    widest: countOf(total, total),
+    headings: sides[i] && words.question.sideNames(sides[i].nodes),
+  }));
+  return { columns, labels: countLabels(question, counts.length > 1 ? 2 : counts[0].yes) };
+}
+
+/**
  * @param {Context} context
  * @param {Scene} scene
  */
@@ -104,34 +127,34 @@ export function drawCount(context, scene) {
   // Among dots, nothing else clears the previous count.
   if (layout.style === 'dots')
     context.fillRect(room.x - room.width / 2, room.y - room.height / 2, room.width, room.height);
-  const [question] = countedIn(scene);
-  if (!question) return;
-
   const { numbers, texts } = partsOf(scene, room);
-  const sides = sidesOf(scene, numbers.width);
-  const columns = sides.length > 0 ? sides : [question];
+  const { columns, labels } = contentOf(scene, numbers.width);
+  if (columns.length === 0) return;
   const width = numbers.width / columns.length;
   const textRoom = width - (columns.length > 1 ? Math.min(1.8 * letters, 0.22 * width) : 0);
-  const heading = sides.length > 0 ? ROWS.heading * letters : 0;
+  const heading = columns[0].headings ? ROWS.heading * letters : 0;
   const labelTop = room.y + room.height / 2 - (ROWS.stopwatch + ROWS.label) * letters;
   const size = Math.min(
     SIZES.count * letters,
     numbers.height - heading,
-    ...columns.map(({ total }) => textRoom / measure(context, countOf(total, total), 700, 1)),
+    ...columns.map(({ value, widest = value }) => textRoom / measure(context, widest, 700, 1)),
   );
   const bottom = layout.isCountInline ? numbers.y + (size + heading) / 2 : labelTop;
   context.textAlign = 'center';
   context.fillStyle = palette.ink;
-  for (const [i, { yes, total }] of columns.entries()) {
-    const x = numbers.x + (i - (columns.length - 1) / 2) * width;
-    write(context, countOf(yes, total), x, bottom - size / 2, 700, size);
+  for (const [i, { value, headings, notes }] of columns.entries()) {
+    const offset = i - (columns.length - 1) / 2;
+    const x = numbers.x + offset * width;
+    write(context, value, x, bottom - size / 2, 700, size);
     if (i > 0) context.fillRect(x - width / 2 - 0.1 * letters, bottom - size - heading, 0.2 * letters, size + heading);
-    if (!sides[i]) continue;
     const style = { weight: 600, size: letters, least: letters, room: textRoom };
-    writeFirstFitting(context, words.question.sideNames(sides[i].nodes), x, bottom - size - heading / 2, style);
+    if (headings) writeFirstFitting(context, headings, x, bottom - size - heading / 2, style);
+    if (!notes) continue;
+    const noteRoom = texts.width / columns.length;
+    const noteY = labelTop + (ROWS.label + ROWS.stopwatch / 2) * letters;
+    writeFirstFitting(context, notes, texts.x + offset * noteRoom, noteY, { ...style, room: noteRoom });
   }
   context.fillStyle = palette.soft;
-  const labels = countLabels(question, columns.length > 1 ? 2 : columns[0].yes);
   const style = { weight: 500, size: SIZES.label * letters, least: letters, room: texts.width };
   writeFirstFitting(context, labels, texts.x, labelTop + (ROWS.label * letters) / 2, style);
 }

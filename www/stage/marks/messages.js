@@ -1,10 +1,11 @@
 /** Messages as arrows that grow from sender to receiver, and stay for a moment after they have ended. */
 
-import { FATE, fateOf, keyOf, nameOf, sameMessage } from '../../engine/frame.js';
+import { FATE, fateOf, isUp, keyOf, nameOf, sameMessage } from '../../engine/frame.js';
 import { words } from '../../words/words.js';
-import { drawnFlights, endTime, isNews } from '../flights.js';
+import { drawnFlights, endTime, isNews, isToHub } from '../flights.js';
 import { pathBetween, shareAtCrossing } from '../layout/paths.js';
 import { isAtStop } from '../narrative.js';
+import { lookupIn } from '../operations.js';
 import { hasCount, hasFreshReply } from '../question.js';
 import { labelOf, rowText } from '../staged.js';
 import { flownShare, transitAt } from '../transit.js';
@@ -13,6 +14,7 @@ import { drawnQueues, isAwaited, isForClient, isHeld } from '../waiting.js';
 import { drawArrow, strokePart } from './arrow.js';
 import { drawBands } from './exchange-band.js';
 import { failureLabel } from './failure-label.js';
+import { lookupArrows } from './lookup.js';
 import { narratedArrows } from './narrated-arrows.js';
 import { reachOf } from './reach.js';
 
@@ -35,7 +37,7 @@ export function drawMessages(context, scene) {
   const { flights, layout, kin, run, palette, motion, view, arrows, question, clock } = scene;
   const isLabeled =
     layout.count <= MAX_LABELED_NODES || layout.isPlaced || motion === 'paused' || Boolean(scene.preview?.causes);
-  const causes = narratedArrows(scene);
+  const causes = [...narratedArrows(scene), ...lookupArrows(scene)];
   const isQuiet = isRoutineFaint(scene);
   const isForeseen = scene.frame.summaries?.[scene.question?.id ?? 0]?.knownUntil !== undefined;
   for (const { index: i, opacity } of drawnFlights(scene)) {
@@ -46,14 +48,17 @@ export function drawMessages(context, scene) {
     const { from, to } = message;
     const isAside =
       view.dim.includes(from) || view.dim.includes(to) || (kin !== null && kin.of[from - 1] + kin.of[to - 1] < 2);
-    const arrow = arrowOf(scene, flights, i, isLabeled && !isAside);
+    const arrow = arrowOf(scene, flights, i, isLabeled && !isAside && opacity !== DIMMED);
     arrow.opacity = opacity * (isAside ? DIMMED : 1);
     const fate = fateOf(flights.fate[i]);
     const areCausesKnown = isForeseen || transitAt(scene, message.sent_at);
     const mayMatter = fate !== FATE.ARRIVES || (arrow.variant === 'news' && !areCausesKnown);
+    // While the hub is down, its lost requests are why nothing spreads.
+    const isLostAtHub = isToHub(scene, i) && !isUp(scene.frame, to - 1);
     const isRival = scene.rival && flights.told[flights.tells[i] - 1]?.name === scene.rival;
     if (isRival && arrow.variant === 'news') Object.assign(arrow, { color: 'rival', isDouble: true });
-    else if (isQuiet && !(mayMatter && isAwaited(question, to, flights.told[flights.tells[i] - 1]))) makeFaint(arrow);
+    else if (isQuiet && !isLostAtHub && !(mayMatter && isAwaited(question, to, flights.told[flights.tells[i] - 1])))
+      makeFaint(arrow);
     // A message that has ended would seem to have passed through a later partition.
     const isOver = arrow.isFaint && flights.arrives_at[i] <= clock;
     if (isOver && fate !== FATE.CUT && shareAtCrossing(arrow.path, scene.walls) !== null) continue;
@@ -85,7 +90,7 @@ export function drawMessages(context, scene) {
  */
 function isRoutineFaint(scene) {
   const { question, motion } = scene;
-  if (motion !== 'paused' && hasFreshReply(scene)) return true;
+  if (lookupIn(scene) || (motion !== 'paused' && hasFreshReply(scene))) return true;
   if (!question || question.kind === 'average' || !(hasCount(question) || question.store?.client)) return false;
   return motion !== 'paused' || isAtStop(scene) || transitAt(scene, scene.flights.now) !== null;
 }

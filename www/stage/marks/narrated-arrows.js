@@ -2,6 +2,7 @@
 
 import { FATE, isUp, keyOf, nameOf, sameMessage } from '../../engine/frame.js';
 import { words } from '../../words/words.js';
+import { accusesLiveNodes } from '../beliefs.js';
 import { endOf } from '../flights.js';
 import { pathBetween, shareAtCrossing } from '../layout/paths.js';
 import { withClearTail } from '../layout/tails.js';
@@ -19,9 +20,17 @@ import { reachOf } from './reach.js';
 
 /** @type {Partial<Record<NonNullable<NarrativeArrow['answer']>, import('../palette.js').Color>>} */
 const COLORS = { yes: 'knows', doubt: 'doubt' };
+/** @type {typeof COLORS} */
+const VERDICT_COLORS = { ...COLORS, yes: 'verdict-edge' };
 
 /** The commands that can raise a wall. */
 const WALL_VERBS = ['partition', 'isolate', 'cut'];
+
+/**
+ * Returns whether a message tells of a start that its receiver has yet to check.
+ * @param {NarrativeArrow} arrow
+ */
+const isIntroduction = ({ step, belief }) => step === 'introduced' && belief === null;
 
 /**
  * Returns what a message carries for the question, or else its kind.
@@ -31,6 +40,8 @@ const WALL_VERBS = ['partition', 'isolate', 'cut'];
 function meaningOf({ question, kinds, frame }, arrow) {
   const { kind, role, step, subject, belief, claim, accusers, answer, from, to } = arrow;
   const [say, { label, shape }] = [words.steps.arrows, kinds[kind]];
+  if (subject && arrow.counter !== null) return say.heartbeatOf(subject, arrow.counter);
+  if (subject && isIntroduction(arrow)) return say.isHere(subject);
   if (step === 'hinted') return subject && shape !== 'reply' ? words.question.tags.hint([subject]) : label;
   // After a full sync, memberlist counts the receiver itself as the accuser.
   if (accusers.length === 1 && ![from, to].includes(accusers[0])) return words.marks.relayedConfirmation(accusers[0]);
@@ -131,6 +142,7 @@ export function narratedArrows(scene) {
   const hasClearHead = (/** @type {NarrativeArrow} */ one) =>
     !past.has(one) || (isCause(one) && layout.count <= MAX_SPARSE_NODES);
   const landing = all.filter((one) => one.fate === FATE.ARRIVES && hasClearHead(one) && !isAside(one));
+  const colors = question && accusesLiveNodes(question) ? VERDICT_COLORS : COLORS;
   const headLength = ARROWS.news.head * arrowScale(scene);
   return all.map((arrow, index) => {
     const { from, sent, arrives, fate } = arrow;
@@ -140,9 +152,9 @@ export function narratedArrows(scene) {
     const done = flownShare(scene, message, sent + (arrives - sent) * endOf(fate));
     const isLost = fate !== FATE.ARRIVES && done === 1;
     // These two say what a finished spread was about, and why it missed a node.
-    const sumsUp = question?.kind === 'update' && (arrow === newest || isLost);
+    const sumsUp = (question?.kind === 'update' || isIntroduction(arrow)) && (arrow === newest || isLost);
     const isBackground = past.has(arrow) && !sumsUp;
-    const isLabeled = !isBackground && (arrow.role !== 'cause' || arrives > labeledFrom);
+    const isLabeled = !isBackground && (arrow.role !== 'cause' || isIntroduction(arrow) || arrives > labeledFrom);
     const causeVariant = past.has(arrow) ? 'past' : 'news';
     const variant = isLost ? 'lost' : isCause(arrow) ? causeVariant : 'routine';
     // A thin black arrow would pass for a request of the current step.
@@ -151,7 +163,7 @@ export function narratedArrows(scene) {
     return {
       ...reachOf(scene, path, fate, done),
       variant,
-      color: (arrow.answer && COLORS[arrow.answer]) ?? (newsOf(arrow) ? 'knows' : neutralColor),
+      color: (arrow.answer && colors[arrow.answer]) ?? (newsOf(arrow) ? 'knows' : neutralColor),
       opacity: 1,
       ...(variant === 'past' && EARLIER_NEWS),
       ...(isDimmed && { opacity: DIMMED }),

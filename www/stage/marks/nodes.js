@@ -1,7 +1,9 @@
 /** Nodes as circles. The fill and the words inside say what a node holds. */
 import { ANSWER } from '../../engine/questions.js';
 import { words } from '../../words/words.js';
-import { LINE_HEIGHT } from '../layout/boxes.js';
+import { fullRadius, LINE_HEIGHT } from '../layout/boxes.js';
+import { showsOperation } from '../operations.js';
+import { groupTag } from '../roles.js';
 import { DIMMED, GLOW, MIN_TEXT_PX } from '../visual-language.js';
 import { measure, write, writeFitting } from './text.js';
 
@@ -40,9 +42,10 @@ const SHAKE = [0, -0.11, 0.1, -0.07, 0.04, 0];
  * @param {Scene} scene
  * @param {number} index
  */
-export function radiusOf({ layout: { radius, isShaped }, groups, frame, letters, question }, index) {
+export function radiusOf({ layout, groups, frame, letters, question, view }, index) {
+  const radius = fullRadius(layout, index);
   // A smaller node would not reach its links.
-  if (isShaped) return radius;
+  if (layout.isShaped || layout.hub || showsOperation({ frame, view })) return radius;
   const isMajor = groups.length < 2 || frame.group[index] === 0 || frame.estimates.length > 0;
   if (question ? question.answers[index] !== ANSWER.UNASKED : isMajor) return radius;
   // A smaller node must still have room for all that a larger one shows.
@@ -74,7 +77,7 @@ export function faceOf(scene, index) {
     look,
     radius,
     isPale: view.dim.includes(index + 1) || (kin !== null && !kin.of[index] && !look.cross),
-    lines: radius < MIN_RADIUS_FOR_VALUE * scene.letters ? [] : linesOf(scene, index),
+    lines: radius < MIN_RADIUS_FOR_VALUE * scene.letters ? [] : [...roleOf(scene, index), ...linesOf(scene, index)],
     glow: look.cross || view.dim.includes(index + 1) ? 0 : glowOf(scene, index),
     shift: motion !== 'none' && look.cross && died < SHAKE_MS ? radius * shakeAt(died / SHAKE_MS) : 0,
   };
@@ -92,6 +95,14 @@ export const isSameFace = (a, b) =>
   a.radius === b.radius &&
   a.lines.length === b.lines.length &&
   a.lines.every((line, i) => line === b.lines[i]);
+
+/**
+ * Returns the line that names a hub's role. Other nodes have a tag for that.
+ * @param {Scene} scene
+ * @param {number} index
+ */
+const roleOf = ({ layout, groups, frame }, index) =>
+  index === layout.hub?.index ? [groupTag(groups[frame.group[index]])] : [];
 
 /** @param {number} share */
 function shakeAt(share) {

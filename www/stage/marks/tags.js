@@ -2,6 +2,7 @@
 import { NODE } from '../../engine/frame.js';
 import { words } from '../../words/words.js';
 import { tagBox } from '../layout/boxes.js';
+import { showsOperation } from '../operations.js';
 import { showsQuestions } from '../question.js';
 import { groupTag } from '../roles.js';
 import { DIMMED, TAG } from '../visual-language.js';
@@ -38,12 +39,14 @@ export function drawSampleTags(context, scene) {
   const { frame, groups, layout, view, question } = scene;
   if (groups.length < 2 || layout.tagWidth || layout.isPlaced || frame.estimates.length > 0 || layout.style === 'dots')
     return;
+  if (layout.hub || showsOperation(scene)) return;
   for (const node of (showsQuestions(view) && frame.questions?.leaders) || []) {
     const forms = [[{ text: words.question.tags.leaderIs(node), weight: TAG.weight, color: TAG.color }]];
     // Among close neighbors, position alone does not show whose tag it is.
     drawNote(context, scene, { key: `tag ${node - 1}`, index: node - 1, forms, isBubble: true, isRequired: true });
   }
-  if (question) return; // It decides the sizes instead.
+  // A question decides the sizes instead, but roles explain whom a new node contacts.
+  if (question && !question.newcomer) return;
   for (const [group, text] of groups.map(groupTag).entries()) {
     const forms = [[{ text, weight: TAG.weight, color: TAG.color }]];
     let index = frame.group.indexOf(group);

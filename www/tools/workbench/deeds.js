@@ -1,5 +1,6 @@
 /** What can be done to the cluster from within the workbench alone, and the protocol's own commands. */
 import { deedOf } from '../../actions/cluster.js';
+import { servicesOf } from '../../actions/services.js';
 import { available } from '../../actions/targets.js';
 import { namesOf, numberedNodes } from '../../engine/acts.js';
 import { isLocked } from '../../session/allowed.js';
@@ -40,7 +41,8 @@ function deedAction(app, find, isMain) {
   const deed = () => /** @type {Deed} */ (find());
   return {
     place() {
-      if (!find()) return undefined;
+      // A lookup has a button of its own.
+      if (!find() || deed().name === servicesOf(app)?.command) return undefined;
       return isMain() ? 'deck' : 'more';
     },
     commands: true,

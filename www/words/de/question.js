@@ -450,7 +450,6 @@ export const question = {
   refusesClients: ['weist', 'Clients ab'],
   leads: 'führt',
   follows: (leader) => `folgt ${leader}`,
-  gaveUp: 'gab auf',
   notYet: 'noch nicht',
   pending: 'offen',
   unasked: 'nicht gezählt',

@@ -56,10 +56,12 @@ function all(question, one, several) {
 }
 /** An update without text is called A, B, C and so on, which a node has but does not say. */
 const isWord = (/** @type {ActionQuestion} */ { value, noun }) => noun === 'nodes' && /[^A-Z]/.test(value ?? '');
-/** @param {ActionQuestion} question */
-function update({ merge, value }) {
+/** @param {ActionQuestion & { isRenewal?: boolean }} question */
+function update({ merge, value, isRenewal }) {
   if (merge) return mergedWrites(merge, false);
-  return value === null ? 'the update' : /[^A-Z]/.test(value) ? quote(value) : `update ${value}`;
+  if (isRenewal) return 'the renewal';
+  if (value === null) return 'the update';
+  return /[^A-Z]/.test(value) ? quote(value) : `update ${value}`;
 }
 const isRemoval = (/** @type {ActionQuestion} */ q) => !q.merge && (q.is_removal || q.action === 'remove');
 /**
@@ -138,9 +140,15 @@ const kinds = {
   },
   split: {
     asks: () => 'When does each side notice?',
-    counts: (_question, _yes) => ['gave up on the other side', 'gave up'],
-    answer: () => 'Each side has declared the other dead.',
-    faces: ['unaware', 'noticing', 'gave up'],
+    counts: (q, yes) => [
+      `${by(yes, 'says', 'say')} that the other ${q.sides.length > 2 ? 'sides are' : 'side is'} dead`,
+      `${by(yes, 'says', 'say')} the others are dead`,
+    ],
+    answer(q) {
+      const verdict = `each side says that the ${q.sides.length > 2 ? 'others are' : 'other is'} dead.`;
+      return q.total === q.answers.length ? `${all(q, 'is', 'are')} running, and ${verdict}` : upper(verdict);
+    },
+    faces: ['unaware', 'noticing', 'others dead'],
   },
   members: {
     asks: (q) => (q.action === 'cut' ? 'Is anyone wrongly declared dead?' : 'When does everyone see everyone?'),
@@ -501,8 +509,11 @@ export const question = {
   refusesClients: ['refuses', 'clients'],
   leads: 'leads',
   follows: (/** @type {number} */ leader) => `follows ${leader}`,
-  /** The face of a node that takes a paused one for dead. */
-  gaveUp: 'gave up',
+  /** The face of a node that considers others dead: with their numbers, and with only how many they are. */
+  verdictOn: (/** @type {string} */ ids, /** @type {number} */ nodes) => [`${ids} ${by(nodes, 'is', 'are')}`, 'dead'],
+  verdictOnMany: (/** @type {number} */ nodes) => [`${count(nodes)} nodes`, 'dead'],
+  /** The face of a node that has heard of a start, and waits for the new process to answer. */
+  checking: 'checking',
   notYet: 'not yet',
   pending: 'pending',
   unasked: 'not counted',

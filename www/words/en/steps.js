@@ -232,6 +232,10 @@ const tellers = {
     entry: `Node ${s.node} lists node ${s.peer}`,
     caption: `Node ${s.node} is the first to list node ${s.peer}.`,
   }),
+  announced: (s) => ({
+    entry: `Node ${s.peer} told node ${s.node}`,
+    caption: `Node ${s.peer} tells node ${s.node} that it is here.`,
+  }),
   introduced: (s) =>
     s.from === s.peer
       ? {
@@ -263,6 +267,9 @@ export const steps = {
       'read-repaired': 'read repair',
       repaired: 'anti-entropy',
     },
+    isHere: (/** @type {number} */ node) => `${node} is here`,
+    /** @type {(node: number, counter: number) => string} */
+    heartbeatOf: (node, counter) => `${node}’s heartbeat #${counter}`,
     earlierWrite: 'for the earlier write',
     oldNews: (/** @type {number} */ node) => `old news of ${node}`,
     tookOver: (/** @type {number} */ node) => `${node} took over`,
@@ -276,5 +283,6 @@ export const steps = {
   },
   longWait: 'The rest takes longer.',
   due: 'at the next check',
+  isSilent: (/** @type {number} */ node) => `${node} is silent`,
   kept: 'Stored data survives a restart.',
 };

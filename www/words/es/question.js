@@ -460,7 +460,6 @@ export const question = {
   refusesClients: ['rechaza', 'clientes'],
   leads: 'lidera',
   follows: (leader) => `sigue a ${leader}`,
-  gaveUp: 'desistió',
   notYet: 'aún no',
   pending: 'pendiente',
   unasked: 'no cuenta',

@@ -1,7 +1,7 @@
 /** A protocol's main settings as workbench fields, with steps large enough for a class to see a difference. */
 import { amountOf } from '../../../engine/amount.js';
 import { isLocked } from '../../../session/allowed.js';
-import { decimal, shortLabel, words } from '../../../words/words.js';
+import { capacityText, shortLabel, words } from '../../../words/words.js';
 import { stepped } from '../values.js';
 
 /** @import { Catalog, Protocol, Setup } from '../../../engine/types.js' */
@@ -145,7 +145,7 @@ function knobField({ name, label, help, kind, range, choices: names }, value) {
 
 /** @param {string} value In bytes per second. */
 function capacityLabel(value) {
-  return value === UNLIMITED ? words.whatIf.unlimited : `${decimal(amountOf(value) / 1000, 3, 0)}\u00a0kB/s`;
+  return value === UNLIMITED ? words.whatIf.unlimited : capacityText(amountOf(value));
 }
 
 /**

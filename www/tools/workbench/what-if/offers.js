@@ -28,7 +28,7 @@ const NEEDED_ACTIONS = {
   'crash-write-restart': ['kill', 'put', 'restart'],
   'crash-write-restart-read': ['kill', 'put', 'restart', 'get'],
   'concurrent-writes': ['inject'],
-  'rolling-restart': ['kill', 'restart'],
+  'rolling-restart': ['rollingRestart'],
 };
 
 /**

@@ -3,12 +3,12 @@ export default {
   goal: 'Unterscheiden, was bei der Suche nach einem Dienst Consuls Gossip leistet und was der Katalog der Server.',
   setup:
     'Acht Consul-Agenten prüfen einander und verbreiten per Gossip, wer lebt. Drei sind Server und beantworten ' +
-    'Anfragen aus einem Katalog, der den Dienst „web“ auf den Knoten 4 und 8 führt. Knoten 8 stürzt ab, und ' +
-    'Knoten 6 fragt sofort nach „web“.',
+    'Anfragen aus einem Katalog, der den Dienst „api“ auf den Knoten 4 und 8 führt. Knoten 8 stürzt ab, und ' +
+    'Knoten 6 fragt sofort nach „api“.',
   steps: {
     lookup: [
-      'Knoten 6 braucht den Dienst „web“. Er fragt einen Server, wo der läuft.',
-      'Drei Consul-Knoten, die Server, führen einen Katalog aller Dienste. Knoten 6 fragt nach „web“.',
+      'Knoten 6 braucht den Dienst „api“. Er fragt einen Server, wo der läuft.',
+      'Drei Consul-Knoten, die Server, führen einen Katalog aller Dienste. Knoten 6 fragt nach „api“.',
     ],
     guess: 'Knoten 8 stürzt ab. Gleich danach fragt Knoten 6 noch einmal.',
     stale: ['Knoten 6 fragt noch einmal.', 'Knoten 8 ist abgestürzt, steht aber noch in der Antwort.'],
@@ -20,7 +20,7 @@ export default {
       'Der Timer beginnt lang, denn Knoten 2 allein kann irren. Ein lebender Knoten widerspräche.',
       'Auch andere Pings scheitern, ein Irrtum ist also unwahrscheinlich: Statt 24 s genügen 4 s.',
     ],
-    copy: 'Der Leader hört „8 tot“ und markiert dessen „web“ als „critical“ (gestört). Raft kopiert das.',
+    copy: 'Der Leader hört „8 tot“ und markiert dessen „api“ als „critical“ (gestört). Raft kopiert das.',
     gone: ['Knoten 6 fragt ein drittes Mal.', 'Die nächste Antwort nennt nur noch Knoten 4.'],
     end: 'Nach {probe} scheiterte ein Ping, dann lief der kürzeste Timeout: {delay} veraltete Antworten.',
   },
@@ -36,11 +36,11 @@ export default {
   takeaway: 'Gossip weiß, wer lebt; der Katalog weiß, was wo läuft.',
   labels: {
     catalog: 'Katalog',
-    survivor: 'web auf 4',
-    victim: 'web auf 8',
+    survivor: 'api auf 4',
+    victim: 'api auf 8',
     leader: 'Leader',
-    runsWeb: 'hat „web“',
-    query: 'wo ist „web“?',
+    runsApi: 'hat „api“',
+    query: 'wo ist „api“?',
     suspected: 'verdächtigt',
     dead: 'tot',
     entry: '8 {value}',

@@ -3,12 +3,12 @@ export default {
   goal: 'Distinguir qué hace el gossip de Consul y qué hace el catálogo de sus servidores al buscar un servicio.',
   setup:
     'Ocho agentes de Consul se sondean y difunden por gossip quién está vivo. Tres son servidores y responden ' +
-    'con un catálogo que sitúa el servicio «web» en los nodos 4 y 8. El nodo 8 se cae y el nodo 6 busca «web» ' +
+    'con un catálogo que sitúa el servicio «api» en los nodos 4 y 8. El nodo 8 se cae y el nodo 6 busca «api» ' +
     'justo después.',
   steps: {
     lookup: [
-      'El nodo 6 necesita el servicio «web». Pregunta a un servidor dónde corre.',
-      'Tres nodos de Consul, los servidores, llevan un catálogo de servicios. El nodo 6 busca «web».',
+      'El nodo 6 necesita el servicio «api». Pregunta a un servidor dónde corre.',
+      'Tres nodos de Consul, los servidores, llevan un catálogo de servicios. El nodo 6 busca «api».',
     ],
     guess: 'El nodo 8 se cae. Justo después, el nodo 6 volverá a preguntar.',
     stale: ['El nodo 6 vuelve a preguntar.', 'El nodo 8 se ha caído, pero la respuesta aún lo incluye.'],
@@ -20,7 +20,7 @@ export default {
       'El plazo empieza largo, porque un solo nodo podría equivocarse. Un nodo vivo lo refutaría.',
       'Fallan más pings, así que un error es improbable: el plazo baja de 24 s a 4 s, y vence.',
     ],
-    copy: 'El líder oye «8 muerto» y marca su «web» como «critical» (falla). Raft lo copia a los demás.',
+    copy: 'El líder oye «8 muerto» y marca su «api» como «critical» (falla). Raft lo copia a los demás.',
     gone: ['El nodo 6 pregunta una vez más.', 'La siguiente respuesta solo nombra al nodo 4.'],
     end: 'Un ping tardó {probe} en fallar, y luego corrió el plazo mínimo: {delay} de respuestas viejas.',
   },
@@ -36,11 +36,11 @@ export default {
   takeaway: 'El gossip sabe quién vive; el catálogo, qué corre dónde.',
   labels: {
     catalog: 'Catálogo',
-    survivor: 'web en 4',
-    victim: 'web en 8',
+    survivor: 'api en 4',
+    victim: 'api en 8',
     leader: 'líder',
-    runsWeb: 'tiene «web»',
-    query: '¿dónde está «web»?',
+    runsApi: 'tiene «api»',
+    query: '¿dónde está «api»?',
     suspected: 'sospechoso',
     dead: 'muerto',
     entry: '8 {value}',

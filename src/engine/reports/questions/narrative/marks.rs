@@ -110,7 +110,8 @@ impl Case<'_> {
         }
         for Draft { step, lead_ups, .. } in drafts {
             // All messages of a client request stay visible together.
-            let is_request = matches!(step.id, Id::Asked | Id::Quorum | Id::Replied);
+            let is_request = matches!(step.id, Id::Asked | Id::Quorum | Id::Replied)
+                || step.id == Id::FirstTold && self.world.services().is_some();
             let until = self.end_of_step(narrative, step.at).filter(|_| !is_request);
             arrows.extend(lead_ups.iter().map(|arrow| NarrativeArrow { until, ..arrow.clone() }));
         }

@@ -169,6 +169,12 @@ impl Case<'_> {
     fn first_delivery(&self) -> Option<Draft<'_>> {
         let mut draft = Draft::of(Id::FirstTold, self.first_told()?);
         draft.step.request = self.pull_behind(draft.incidents[0]);
+        // A follower forwards a registration without storing it, so the client's own message informs nobody.
+        if self.world.services().is_some() {
+            let forwarded = draft.incidents[0].exchange().skip(1);
+            draft.lead_ups = forwarded.filter_map(|send| self.lead_up(send, draft.step.at)).collect();
+            draft.lead_ups.retain(|arrow| Some(arrow.kind) == draft.step.kind);
+        }
         let (at, from) = (draft.step.at, draft.step.from);
         let commit = What::Answer { old: NodeAnswer::Doubt, new: NodeAnswer::Yes };
         if self.window().any(|one| (one.at, one.node) == (at, from) && one.what == commit) {

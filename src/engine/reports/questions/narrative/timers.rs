@@ -28,8 +28,10 @@ pub(super) fn heartbeat_behind(
     waits: &[RunningTimer],
     trigger: &Trigger,
 ) -> Option<NarrativeArrow> {
-    let RunningTimer { id, subject, end, .. } = &old.timer;
-    let is_restarted = waits.iter().any(|new| new.id == *id && new.subject == *subject && new.end > *end);
+    let RunningTimer { id, subject, .. } = &old.timer;
+    // The deadline alone cannot tell, because that of an overdue timer moves with the clock.
+    let is_full = |timer: &RunningTimer| timer.length == Some(timer.end - micros(world.now()));
+    let is_restarted = waits.iter().any(|new| new.id == *id && new.subject == *subject && is_full(new));
     if !is_restarted || !SILENCE_TIMERS.contains(&id.as_str()) || world.settings().nodes > MAX_NODES_WITH_HEARTBEATS {
         return None;
     }

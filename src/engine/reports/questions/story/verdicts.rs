@@ -7,10 +7,11 @@
 use super::lines::Lines;
 use super::watch::is_repair;
 use super::{Scene, StoryAction};
-use crate::engine::reports::micros;
 use crate::engine::reports::questions::action::raised::{Raised, is_about_network};
+use crate::engine::reports::questions::model::sides::Sides;
 use crate::engine::reports::questions::report::{QuestionAction as Action, RollingProgress};
 use crate::engine::reports::world::World;
+use crate::engine::reports::{Truth, micros};
 use crate::protocol::{Belief, NodeId, Note};
 use crate::sim::command::operation::Operation;
 use crate::sim::inspect::monitor::Activity;
@@ -29,6 +30,12 @@ impl Aftermath {
     fn concerns(&self, node: NodeId) -> bool {
         self.nodes.is_empty() || self.nodes.binary_search(&node).is_ok()
     }
+}
+
+/// Returns whether every false death from now on can be put down to a rolling restart that has just begun.
+fn counts_every_verdict(world: &dyn World) -> bool {
+    let has_paused_node = world.nodes().any(|node| world.truth(node) == Truth::Paused);
+    world.probe_deadline().is_some() && !has_paused_node && !Sides::of(world).is_split()
 }
 
 #[derive(Clone, Default)]
@@ -55,8 +62,7 @@ impl Verdicts {
     ) {
         self.leaving.retain(|node| world.is_up(*node));
         self.aftermaths.retain(|aftermath| world.now() <= aftermath.until);
-        self.rolling =
-            raised.filter(|raised| raised.action == Action::Rolling && world.probe_deadline().is_some()).cloned();
+        self.rolling = raised.filter(|raised| raised.action == Action::Rolling && counts_every_verdict(world)).cloned();
         if self.rolling.is_some()
             || action.action.is_some_and(|action| is_about_network(action) || action == Action::Set)
         {

@@ -1,0 +1,74 @@
+/** The captions of a rolling restart and of a lookup, and the first caption of a cluster with a hub or services. */
+import { lookupIn, rollingIn, serviceName } from '../stage/operations.js';
+import { durationText } from '../stage/question.js';
+import { words } from '../words/words.js';
+
+/** @import { Lookup, RollingProgress } from '../engine/generated.js' */
+/** @import { Scene } from './story.js' */
+/** @typedef {Pick<import('../app.js').App, 'run' | 'view' | 'protocol'>} Context */
+
+/** False deaths follow the last restart by a suspicion's timeout, so the result waits this long. */
+export const AFTERMATH_US = 30e6;
+
+/**
+ * Returns the pace to compare the rolling restart on screen with, and the name of its button.
+ * @param {Context} app
+ */
+export function otherPaceOf({ run, view, protocol }) {
+  const rolling = rollingIn({ frame: run.shown, view });
+  if (!rolling || !protocol.rolling_restart) return undefined;
+  const { fastGap, slowGap } = protocol.rolling_restart;
+  return rolling.gap < slowGap ? { gap: slowGap, name: 'restartSlowly' } : { gap: fastGap, name: 'restartFast' };
+}
+
+/**
+ * @param {Context} app
+ * @param {RollingProgress} rolling
+ * @returns {Scene}
+ */
+function rollingScene({ run: { shown }, view }, { start, end, gap, victims }) {
+  const say = words.load.rolling;
+  const topic = `rolling ${start}`;
+  if (shown.now < end) return { text: say.restarting(say.pace(gap / 1e6)), topic };
+  const result = say.result(durationText(end - start), victims.length);
+  if (shown.now >= end + AFTERMATH_US) {
+    const offersOtherPace = !view.earlierFigure && !view.lessonActs;
+    return { text: result, topic: `${topic} result`, button: offersOtherPace ? 'otherPace' : undefined };
+  }
+  const queues = shown.load?.queues;
+  const isLate = queues && queues.longest > (queues.probe_deadline ?? Infinity);
+  if (!isLate) return { text: result, topic: `${topic} over` };
+  const phase = victims.length > 0 ? 'storm' : 'late';
+  return { text: say[phase], topic: `${topic} ${phase}` };
+}
+
+/** @param {Lookup} lookup */
+function lookupOutcome({ result, end }) {
+  const say = words.services;
+  if (!result || end === null) return '';
+  if (!result.server) return say.failed;
+  if (result.down.length > 0) return say.isStale(result.down);
+  return result.critical.length > 0 ? say.leavesOut(result.critical) : say.lists(result.passing);
+}
+
+/**
+ * Returns the caption, unless that is for a question or the usual invitation to give.
+ * @param {Context} app
+ * @returns {Scene | undefined}
+ */
+export function operationScene(app) {
+  const { run, view } = app;
+  const frame = run.shown;
+  const rolling = rollingIn({ frame, view });
+  if (rolling) return rollingScene(app, rolling);
+  const lookup = lookupIn({ frame, view });
+  if (lookup) {
+    const asks = words.services.asks(lookup.node, serviceName(lookup.service));
+    return { text: `${asks} ${lookupOutcome(lookup)}`.trim(), topic: `lookup ${run.acts.length} ${lookup.end}` };
+  }
+  const [first] = run.acts;
+  if (!view.asks || first?.at <= frame.now) return undefined;
+  if (first?.verb === 'rolling') return { text: words.load.rolling.upcoming };
+  if (frame.load?.hub && frame.updates === 0) return { text: words.load.hub.invitation, button: 'inject' };
+  return frame.questions?.services ? { text: words.services.invitation } : undefined;
+}

@@ -1,0 +1,35 @@
+/** Where traffic is the lesson: the links' queues, a rolling restart, and the same figure from two runs. */
+import { EarlierFigure } from './earlier-figure.js';
+import { drawQueues, drawRollingRestart } from './marks.js';
+import { openMenu } from './menu.js';
+import { offersRollingRestart, ROLLING_ACTIONS } from './rolling.js';
+
+/** A narrower window has no room for another button, so Rolling restart is under More. */
+const MIN_DECK_WINDOW_PX = 1200;
+
+/** @type {import('../../app.js').Part} */
+export default (app) => {
+  const earlier = new EarlierFigure();
+  function compare() {
+    // Two stages share one view, and each has a figure of its own.
+    app.view.earlierFigure = app.beside ? undefined : earlier.update(app);
+  }
+  return {
+    stage: { above: [drawQueues, drawRollingRestart] },
+    actions: {
+      ...ROLLING_ACTIONS,
+      rollingRestart: {
+        needs: 'picture',
+        commands: true,
+        can: offersRollingRestart,
+        place() {
+          if (!offersRollingRestart(app) || app.session.modes.has('embed')) return undefined;
+          return innerWidth >= MIN_DECK_WINDOW_PX ? 'deck' : 'more';
+        },
+        act: openMenu,
+      },
+    },
+    opened: compare,
+    paint: compare,
+  };
+};

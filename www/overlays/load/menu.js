@@ -1,0 +1,55 @@
+/** The menu of Rolling restart. */
+import { el } from '../../ui/dom.js';
+import { button } from '../../ui/ui.js';
+import { html, nothing, render } from '../../vendor/lit-html-3.3.3.js';
+import { words } from '../../words/words.js';
+
+/**
+ * How far each key moves the focus. As in the title's menu, a remote's back key selects and its forward key confirms.
+ * @type {Readonly<Record<string, number>>}
+ */
+const MOVES = { ArrowDown: 1, ArrowRight: 1, ArrowUp: -1, ArrowLeft: -1, PageUp: 1 };
+
+/**
+ * @param {HTMLDialogElement} dialog
+ * @param {KeyboardEvent} event
+ */
+function onKey(dialog, event) {
+  const buttons = [...dialog.querySelectorAll('button')].filter(({ disabled }) => !disabled);
+  const index = buttons.indexOf(/** @type {HTMLButtonElement} */ (event.target));
+  if (event.key === 'PageDown') buttons[index]?.click();
+  else if (Object.hasOwn(MOVES, event.key)) buttons.at((index + MOVES[event.key]) % buttons.length)?.focus();
+  else return;
+  event.preventDefault();
+  // The dialog may have closed by now, and the page would take the key too.
+  event.stopPropagation();
+}
+
+/** @param {import('../../app.js').App} app */
+export function openMenu(app) {
+  const offer = app.protocol.rolling_restart;
+  if (!offer) return;
+  const { menu: say, fast, slow, pace } = words.load.rolling;
+  const { nodes, settings } = offer.storm;
+  /** @type {(name: string, gap: number) => unknown} */
+  const paceButton = (name, gap) => button(app, 'restartInTurn', { text: `${name}: ${pace(gap / 1e6)}`, args: [gap] });
+  const dialog = el('dialog', { className: 'rolling-menu', 'aria-label': say.title });
+  render(
+    html`<div>
+      <h2>${say.storm}</h2>
+      <p>${say.preset(nodes, Number(settings.capacity) / 1000)}</p>
+      ${button(app, 'startStorm', { text: say.start, look: 'primary' })}
+      <h2>${say.here}</h2>
+      ${paceButton(fast[1], offer.fastGap)}${paceButton(slow[1], offer.slowGap)}
+      ${app.gate.can('otherPace') ? button(app, 'otherPace') : nothing}
+      <button type="button" class="button plain">${say.cancel}</button></div>`,
+    dialog,
+  );
+  dialog.addEventListener('click', ({ target }) => {
+    if (target === dialog || target instanceof HTMLButtonElement) dialog.close();
+  });
+  dialog.addEventListener('keydown', (event) => onKey(dialog, event));
+  dialog.addEventListener('close', () => dialog.remove());
+  document.body.append(dialog);
+  dialog.showModal();
+}

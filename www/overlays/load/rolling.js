@@ -1,0 +1,91 @@
+/** The actions that begin a rolling restart: in the run on screen, as a storm, or again at the other pace. */
+
+import { otherPaceOf } from '../../captions/operations.js';
+import { isLocked } from '../../session/allowed.js';
+import { changeSetup } from '../../session/setup.js';
+
+/** @import { App } from '../../app.js' */
+/** @import { Action } from '../../actions/gate.js' */
+/** @import { RollingRestart } from '../../engine/generated.js' */
+
+/** The position of the gap in `TIME rolling NODES BATCH GAP DOWNTIME`. */
+const GAP_WORD = 4;
+
+/**
+ * @param {RollingRestart} offer
+ * @param {number} nodes
+ * @param {number} gap
+ */
+function rollingCommand({ spared, downtime }, nodes, gap) {
+  // The first nodes stay up for the others to rejoin through. At least half of a small cluster still restarts.
+  const first = Math.min(spared, Math.floor(nodes / 2)) + 1;
+  return `rolling ${first}-${nodes} 1 ${gap / 1000}ms ${downtime / 1000}ms`;
+}
+
+/**
+ * Returns the commands so far, with another gap for the last, which must be a rolling restart.
+ * @param {App['run']} run
+ * @param {number} gap
+ */
+export function commandsWithGap({ history, acts, shown }, gap) {
+  const last = acts.findLastIndex(({ at }) => at <= shown.now);
+  const parts = history.commands[last].split(/\s+/);
+  parts[GAP_WORD] = `${gap / 1000}ms`;
+  return [...history.commands.slice(0, last), parts.join(' ')];
+}
+
+/**
+ * Returns the run of a protocol's storm, with the seed on screen.
+ * @param {Pick<App, 'setup' | 'protocol'>} app
+ * @param {RollingRestart} offer
+ */
+export function stormSetup({ setup, protocol }, offer) {
+  const { nodes, settings, start } = offer.storm;
+  const choices = { protocol: protocol.name, nodes: String(nodes), topology: 'mesh', ...settings };
+  const commands = [`${start / 1000}ms ${rollingCommand(offer, nodes, offer.fastGap)}`];
+  return { ...changeSetup(setup, choices, protocol.knobs), commands, branches: [] };
+}
+
+/** @param {App} app */
+export const offersRollingRestart = ({ protocol, session }) =>
+  Boolean(protocol.rolling_restart) && session.isIn('free');
+
+/**
+ * @param {(app: App, offer: RollingRestart, ...args: any[]) => unknown} act
+ * @param {(app: App, offer: RollingRestart) => boolean} can
+ * @returns {Action}
+ */
+function rollingAction(act, can) {
+  const offerOf = (/** @type {App} */ app) => /** @type {RollingRestart} */ (app.protocol.rolling_restart);
+  return {
+    commands: true,
+    allowedAs: 'rollingRestart',
+    can: (app) => offersRollingRestart(app) && can(app, offerOf(app)),
+    act: (app, ...args) => act(app, offerOf(app), ...args),
+  };
+}
+
+/** @param {App} app */
+async function repeatAtOtherPace(app) {
+  const { run, setup, session } = app;
+  const start = run.shown.questions?.rolling?.start ?? 0;
+  const commands = commandsWithGap(run, otherPaceOf(app)?.gap ?? 0);
+  if (!(await app.open({ ...setup, commands, branches: [] }, { paused: true }))) return;
+  // Both runs are the same until the first restart.
+  if (await run.replay(start, () => {})) session.play();
+}
+
+export const ROLLING_ACTIONS = {
+  restartInTurn: rollingAction(
+    (app, offer, gap) => app.command(rollingCommand(offer, app.run.shown.nodes, gap), ''),
+    ({ run }) => run.shown.up > 0,
+  ),
+  startStorm: rollingAction(
+    (app, offer) => app.open(stormSetup(app, offer)),
+    (_, { storm }) => !['nodes', ...Object.keys(storm.settings)].some((name) => isLocked(name)),
+  ),
+  otherPace: {
+    ...rollingAction(repeatAtOtherPace, (app) => otherPaceOf(app) !== undefined),
+    name: (/** @type {App} */ app) => otherPaceOf(app)?.name ?? 'restartSlowly',
+  },
+};

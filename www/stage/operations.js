@@ -1,0 +1,38 @@
+/** What free play shows beside its questions: the load, a rolling restart, services and a lookup. */
+import { words } from '../words/words.js';
+import { showsQuestions } from './question.js';
+
+/** @import { Lookup, LookupResult, Services } from '../engine/generated.js' */
+/** @typedef {{ frame: import('../engine/types.js').Frame, view: import('./question.js').QuestionView }} Shown */
+
+/** @param {Shown} shown */
+export const loadIn = ({ frame, view }) => (showsQuestions(view) ? frame.load : undefined);
+
+/** @param {Shown} shown */
+export const rollingIn = ({ frame, view }) => (showsQuestions(view) ? frame.questions?.rolling : undefined);
+
+/** @param {Shown} shown */
+export const lookupIn = ({ frame, view }) => (showsQuestions(view) ? frame.questions?.lookup : undefined);
+
+/**
+ * Returns whether a rolling restart or a lookup has the stage, so that other marks give way.
+ * @param {Shown} shown
+ */
+export const showsOperation = (shown) => Boolean(rollingIn(shown) || lookupIn(shown));
+
+/**
+ * Returns the number of the service that a node runs.
+ * @param {Services} services
+ * @param {number} node
+ */
+export const serviceAt = ({ count }, node) => ((node - 1) % count) + 1;
+
+/** @param {Lookup['service']} service */
+export const serviceName = (service) => (service ? words.services.name(service) : words.services.unnamed);
+
+/** @param {LookupResult} result */
+export function lookupResultText({ server, passing, down }) {
+  const say = words.services;
+  if (!server) return say.noServer;
+  return down.length > 0 ? say.stale(say.on(passing)) : say.on(passing);
+}

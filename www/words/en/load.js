@@ -1,0 +1,67 @@
+/** Where traffic is the lesson: the central server, the links' queues, and a rolling restart. */
+import { numbersIn } from '../numbers.js';
+
+const { count, decimal, plural } = numbersIn('en-US');
+
+/** @param {number} nodes */
+const victims = (nodes) =>
+  nodes === 0 ? 'no running node was' : plural(nodes, { one: '# running node was', other: '# running nodes were' });
+
+export const loadActions = {
+  rollingRestart: ['Rolling restart…', 'restart the nodes one after another, or start a gossip storm'],
+  restartSlowly: ['Try slow restarts', 'start this run again, with slow restarts'],
+  restartFast: ['Try fast restarts', 'start this run again, with fast restarts'],
+};
+
+export const load = {
+  hub: {
+    invitation: 'Every node asks the master for news. Inject an update, or kill the master.',
+    /** From the full wording to the shortest. */
+    labels: ['requests per second at the master', 'requests/s at the master'],
+    rate: (/** @type {string} */ rate) => `Requests per second at the master: ${rate}`,
+    isDown: 'The master is down',
+  },
+  queues: {
+    longest: (/** @type {string} */ time) => `Longest queue: ${time}`,
+    deadline: 'acks come too late',
+    deadlineAt: (/** @type {string} */ time) => `an ack is late after ${time}`,
+    bar: 'queue',
+    tooLong: (/** @type {number} */ queues) => `${count(queues)} too long`,
+  },
+  rolling: {
+    labels: (/** @type {number} */ nodes) => [
+      `running ${nodes === 1 ? 'node' : 'nodes'} marked dead`,
+      'wrongly marked dead',
+    ],
+    elapsed: (/** @type {number} */ seconds) => [
+      `${count(seconds)} s after the restarts began`,
+      `after ${count(seconds)} s`,
+    ],
+    fast: ['Fast restarts', 'Fast'],
+    slow: ['Slow restarts', 'Slow'],
+    /** @param {number} gap In seconds. */
+    pace(gap) {
+      if (gap === 0) return 'all at once';
+      return `${decimal(gap, 3, 0)}\u00a0s apart`;
+    },
+    /** @type {(restarted: number, total: number, pace: string) => string} */
+    progress: (restarted, total, pace) => `Restarted ${count(restarted)} of ${count(total)} nodes, ${pace}`,
+    marker: 'restart',
+    upcoming: 'A rolling restart is about to begin.',
+    restarting: (/** @type {string} */ pace) => `Nodes restart, ${pace}, and gossip spreads each return.`,
+    late: 'Queues have grown longer than a probe waits for its ack.',
+    storm: 'Messages wait in long queues, and running nodes are marked dead.',
+    /** @type {(time: string, nodes: number) => string} */
+    result: (time, nodes) => `The restarts took ${time}. So far, ${victims(nodes)} marked dead.`,
+    menu: {
+      title: 'Rolling restart',
+      here: 'In this cluster',
+      storm: 'A gossip storm',
+      start: 'Start a storm',
+      /** @type {(nodes: number, kilobytes: number) => string} */
+      preset: (nodes, kilobytes) =>
+        `A new run: ${count(nodes)} nodes on links of ${count(kilobytes)} kB/s. Real links are far wider; these let a small cluster show the effect.`,
+      cancel: 'Cancel',
+    },
+  },
+};
