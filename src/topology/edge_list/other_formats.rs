@@ -13,8 +13,7 @@ const PREFIXES: [(&str, &[&str]); 5] = [
     ("JSON", &["{", "[[", "[{", "[\n"]),
 ];
 /// Like [`PREFIXES`], but an edge list may start the same way.
-const AMBIGUOUS_PREFIXES: [(&str, &[&str]); 2] =
-    [("a LEDA file", &["leda.graph"]), ("a DIMACS file", &["c created by ", "p edge ", "p max "])];
+const AMBIGUOUS_PREFIXES: [(&str, &[&str]); 1] = [("a LEDA file", &["leda.graph"])];
 /// The number of lines in which to look for the start of a GML or DOT graph.
 const MAX_PREAMBLE_LINES: usize = 100;
 const LGL_WARNING: &str = " Warning: if the comments name nodes, this is an LGL file. Save it as an edge list instead.";
@@ -26,7 +25,18 @@ pub fn check_name(name: &str) -> Result<(), Problem> {
 
 /// Refuses a file that starts like another format.
 pub fn check_start(text: &str) -> Result<(), Problem> {
+    if has_dimacs_header(text) {
+        return Err(refusal("a DIMACS file"));
+    }
     format_by_prefix(text, &PREFIXES).map_or(Ok(()), |format| Err(refusal(format)))
+}
+
+/// Finds the line `p edge NODES LINKS` after any `c` comments. Read as an edge list, each link would start at “e” or “a”.
+fn has_dimacs_header(text: &str) -> bool {
+    let mut lines = text.lines().map(|line| Vec::from_iter(line.split_whitespace()));
+    let header = lines.find(|words| !matches!(words[..], [] | ["c", ..])).unwrap_or_default();
+    let ["p", "edge" | "max" | "sp" | "col", nodes, links] = header[..] else { return false };
+    nodes.parse::<u32>().is_ok() && links.parse::<u32>().is_ok()
 }
 
 /// Names the likely format of a text that was refused with `problem`.
