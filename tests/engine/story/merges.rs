@@ -3,6 +3,7 @@
 use super::begin;
 use super::cases::{lines_of, output, replay_until};
 use gossip_workshop::engine::Engine;
+use gossip_workshop::engine::reports::questions::Waiting;
 use gossip_workshop::protocol::NodeId;
 use gossip_workshop::time::Instant;
 use std::collections::BTreeSet;
@@ -48,4 +49,12 @@ fn a_write_that_died_with_its_node_is_awaited_only_after_a_restart() {
     let lines = replay_until("40s", &format!("protocol anti-entropy; nodes 4; set merge union; {script}"));
     assert_eq!(lines[2], "Wrote “B” at node 2: 3 of 3 nodes had the update after #");
     assert_eq!(lines[3], "Restarted node 1: 4 of 4 nodes had “A” and “B” after #");
+}
+
+#[test]
+fn writes_on_both_sides_of_a_partition_wait_for_the_heal() {
+    let script = "at 0s partition 1-2 | 3-4; at 0s inject 1; at 5s inject 3";
+    let mut run = begin(&format!("protocol anti-entropy; nodes 4; set merge union; {script}"));
+    run.seek(Instant::from_micros(60_000_000));
+    assert_eq!(run.reports().unwrap().questions().questions[0].waiting, Some(Waiting::Heal));
 }

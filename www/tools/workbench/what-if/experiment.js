@@ -197,7 +197,8 @@ export class Experiment {
   #announceWrites({ commands }) {
     const writes = commands.map(({ text }) => text.split(' '));
     const nodes = writes.map(([, node]) => Number(node));
-    const values = writes.map(([, , value]) => value);
+    // A counter ignores the words.
+    const values = writes.map(([, , value]) => (this.#app.setup.knobs.merge === 'counter' ? '+1' : value));
     this.#app.say(words.whatIf.wroteAtOnce(nodes, values));
   }
 

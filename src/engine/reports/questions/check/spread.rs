@@ -5,12 +5,15 @@ use super::{failover, merge};
 use crate::engine::reports::questions::model::poll::{Outlook, Poll};
 use crate::engine::reports::questions::model::sides::Sides;
 use crate::engine::reports::questions::model::topic::Topic;
-use crate::engine::reports::questions::report::{NodeAnswer, Waiting};
+use crate::engine::reports::questions::report::{NodeAnswer, QuestionState, Waiting};
 use crate::engine::reports::world::World;
 use crate::engine::reports::{Estimates, Truth};
 use crate::lab::facts::{is_incomplete, recipients, why_spread_ended};
 use crate::protocol::{Belief, NodeId, Update};
 use crate::report::{Estimate, Reason};
+
+/// Judging an update checks every node, so of more updates than this, only the latest are judged.
+const MAX_JUDGED_UPDATES: usize = 32;
 
 pub(super) fn updates(world: &dyn World, sides: &Sides, updates: &[Update]) -> Poll {
     let Some(&last) = updates.last() else {
@@ -73,8 +76,30 @@ pub(crate) fn judge_updates(world: &dyn World, sides: &Sides, updates: &[Update]
         return poll.pending(Outlook::Never(Reason::TombstonesExpired));
     }
     let Some(update) = incomplete else { return poll.unanimous(world) };
-    let outlook = update_outlook(world, sides, update, &poll);
+    let outlook = match updates {
+        [_, _, ..] if poll.doubt == 0 => joint_outlook(world, sides, updates, &poll),
+        _ => None,
+    };
+    let outlook = outlook.unwrap_or_else(|| update_outlook(world, sides, update, &poll));
     poll.pending(outlook)
+}
+
+/// Returns the outlook of an update that can still spread, or else that of the latest incomplete one. Each is judged
+/// alone, because a node that lacks one update is no target for another.
+fn joint_outlook(world: &dyn World, sides: &Sides, updates: &[Update], poll: &Poll) -> Option<Outlook> {
+    let mut obstacle = None;
+    for &update in updates.iter().rev().filter(|update| is_incomplete(world, **update)).take(MAX_JUDGED_UPDATES) {
+        let mut own = poll.clone();
+        for node in poll.dissenters().filter(|node| has_updates(world, *node, &[update])) {
+            own.set(sides, node, NodeAnswer::Yes);
+        }
+        let outlook = update_outlook(world, sides, update, &own);
+        if outlook.state() == QuestionState::Open {
+            return Some(outlook);
+        }
+        obstacle.get_or_insert(outlook);
+    }
+    obstacle
 }
 
 /// Checks which nodes have the update that `writer` was told to write while it was paused. It may not be written yet.
