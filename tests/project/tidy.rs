@@ -37,7 +37,7 @@ const MAY_IMPORT: &[(&str, &[&str])] = &[
     ("protocol", &["report"]),
     ("kit", &["report"]),
     ("protocols::*", &["report"]),
-    ("sim", &["report::Clocks", "report::Intent"]),
+    ("sim", &["report::Clocks", "report::Intent", "report::LookupResult"]),
     ("sim::records::requests", &["report"]),
     ("observe::state_row", &["report"]),
     ("observe::call", &["report::listing"]),
@@ -48,7 +48,7 @@ const MAY_IMPORT: &[(&str, &[&str])] = &[
     ("sim::inspect::tracing", &["report::Detector"]),
     ("contract", &["report::listing"]),
     ("registry", &["report", "topology"]),
-    ("catalog", &["kit::shop", "report::Category"]),
+    ("catalog", &["kit::shop", "report::Category", "report::RollingRestart"]),
     ("engine::reports", &["kit::shop", "report", "topology"]),
     // The kit may use the types for commands and message kinds, but not the `Protocol` trait.
     ("kit", &["protocol::MessageKind", "protocol::Order", "protocol::Shape"]),

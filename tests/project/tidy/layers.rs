@@ -59,7 +59,9 @@ fn imports_in_questions_point_downward() {
 
 #[test]
 fn world_does_not_import_questions() {
-    none("imports that form a cycle", imports("src/engine/reports/world.rs", QUESTIONS_PATH));
+    for file in ["src/engine/reports/world.rs", "src/engine/reports/world/simulation.rs"] {
+        none("imports that form a cycle", imports(file, QUESTIONS_PATH));
+    }
 }
 
 #[test]

@@ -1,0 +1,375 @@
+//! Implements [`World`] for every protocol's simulation.
+
+use super::{SendVisitor, Sent, World};
+use crate::belief::Countdown;
+use crate::engine::reports::Truth;
+use crate::lab::{self, DetectionTime, Ending, Until};
+use crate::observe::Stall;
+use crate::observe::event::Event;
+use crate::observe::tracer::Tracer;
+use crate::observe::{Observer, Tally};
+use crate::protocol::{Alarm, Deed, MessageKind, NodeId, Note, Protocol, Update, View};
+use crate::report::listing::Listing;
+use crate::report::{Caption, Card, Detector, Fact, LookupResult, Merkle, Progress, Reading, Row, Services};
+use crate::report::{CommandPhase, Direction, Intent, Leadership, Origin, PendingLeave, ReplyKind};
+use crate::sim::Simulation;
+use crate::sim::command::dropping::Target;
+use crate::sim::command::{Selection, Timed};
+use crate::sim::inspect::exchanges::ExchangeSteps;
+use crate::time::{Duration, Instant};
+use crate::topology::Topology;
+use std::any::Any;
+use std::borrow::Cow;
+use std::rc::Rc;
+
+impl<P: Protocol, O: Observer> World for Simulation<P, O> {
+    // The protocol's fixed properties.
+
+    fn kinds(&self) -> Cow<'_, [MessageKind<'_>]> {
+        self.protocol().messages()
+    }
+
+    fn deeds(&self) -> Cow<'_, [Deed<'_>]> {
+        self.protocol().deeds()
+    }
+
+    fn captions(&self) -> &'static [Caption] {
+        self.protocol().reporter().captions()
+    }
+
+    fn listings(&self) -> &'static [Listing] {
+        self.protocol().reporter().listings()
+    }
+
+    fn noun(&self) -> &'static str {
+        self.protocol().reporter().noun()
+    }
+
+    // Commands.
+
+    fn commands(&self) -> &[Timed] {
+        self.commands()
+    }
+
+    fn acted(&self) -> usize {
+        self.acted()
+    }
+
+    fn selected(&self, selection: &Selection, only_up: bool) -> Vec<NodeId> {
+        self.selected(selection, only_up)
+    }
+
+    fn intent(&self, command: &str) -> Option<Intent> {
+        self.protocol().reporter().intent(command)
+    }
+
+    fn reply_kind(&self, command: &str, reply: &str) -> ReplyKind {
+        self.protocol().reporter().reply_kind(command, reply)
+    }
+
+    fn command_phase(&self, node: NodeId, intent: Intent, subject: NodeId) -> Option<CommandPhase> {
+        self.protocol().reporter().command_phase(self.node(node), intent, subject)
+    }
+
+    fn forwarded_command(&self, intent: Intent) -> Option<(NodeId, NodeId)> {
+        self.forwarded_command(intent)
+    }
+
+    fn may_drop(&self, target: &Target<'_>) -> bool {
+        self.may_drop(target)
+    }
+
+    // One node's process and state.
+
+    fn truth(&self, node: NodeId) -> Truth {
+        match (self.is_up(node), self.is_frozen(node)) {
+            (false, _) => Truth::Crashed,
+            (true, true) => Truth::Paused,
+            (true, false) => Truth::Running,
+        }
+    }
+
+    fn fault(&self, node: NodeId) -> Option<&str> {
+        self.fault(node)
+    }
+
+    fn has_held_input(&self, node: NodeId) -> bool {
+        self.has_held_input(node)
+    }
+
+    fn wall_clock(&self, node: NodeId) -> Instant {
+        self.clocks(node).wall
+    }
+
+    fn alarms(&self, node: NodeId) -> Vec<(Instant, Alarm<'_>)> {
+        self.timers(node)
+    }
+
+    fn progress(&self, node: NodeId) -> Progress {
+        self.protocol().reporter().progress(self.node(node), self.clocks(node))
+    }
+
+    fn state(&self, node: NodeId) -> Card {
+        let (protocol, node) = (self.protocol(), self.node(node));
+        protocol.reporter().state(node).unwrap_or_else(|| default_state(protocol.view(node)))
+    }
+
+    fn facts(&self, node: NodeId) -> Vec<Fact> {
+        self.protocol().reporter().facts(self.node(node))
+    }
+
+    fn group(&self, node: NodeId) -> usize {
+        self.group(node)
+    }
+
+    fn leadership(&self, node: NodeId) -> Option<Leadership> {
+        self.protocol().reporter().leadership(self.node(node))
+    }
+
+    // The network, and the messages in it.
+
+    fn topology(&self) -> &Topology {
+        self.topology()
+    }
+
+    fn udp_blocks(&self) -> &[(Vec<NodeId>, Vec<NodeId>)] {
+        self.udp_blocks()
+    }
+
+    fn link_wait(&self, node: NodeId) -> Duration {
+        self.link_wait(node)
+    }
+
+    fn loses_everything(&self) -> bool {
+        self.loses_everything()
+    }
+
+    fn stalls(&self, limit: usize) -> Vec<Stall> {
+        self.stalls(limit)
+    }
+
+    fn is_arriving(&self, counts: &dyn Fn(NodeId, NodeId) -> bool) -> bool {
+        self.is_arriving(counts)
+    }
+
+    fn is_undelivered(&self, counts: &dyn Fn(NodeId, NodeId, bool) -> bool) -> bool {
+        self.is_undelivered(counts)
+    }
+
+    fn is_queued(&self, from: NodeId, to: NodeId, sent: Instant, kind: u8) -> bool {
+        self.is_queued(from, to, sent, kind)
+    }
+
+    // Updates, and how they spread.
+
+    fn short_name(&self, update: Update) -> Option<String> {
+        self.short_name(update)
+    }
+
+    fn is_removal(&self, update: Update) -> bool {
+        self.is_removal(update)
+    }
+
+    fn gossip_interval(&self) -> Option<Duration> {
+        self.protocol().reporter().gossip_interval(self.settings())
+    }
+
+    fn direction(&self) -> Direction {
+        self.protocol().reporter().direction(self.settings())
+    }
+
+    fn hub(&self) -> Option<NodeId> {
+        self.protocol().reporter().hub()
+    }
+
+    fn relays(&self) -> bool {
+        self.protocol().reporter().relays()
+    }
+
+    fn needs_live_writer(&self) -> bool {
+        self.protocol().reporter().needs_live_writer()
+    }
+
+    fn is_reactive(&self) -> bool {
+        self.protocol().reporter().is_reactive()
+    }
+
+    fn is_silence_final(&self) -> bool {
+        self.protocol().silence().is_final
+    }
+
+    fn links(&self, node: NodeId) -> Vec<(NodeId, bool)> {
+        self.links(node)
+    }
+
+    fn tree_repairs(&self) -> &'static [&'static str] {
+        self.protocol().reporter().tree_repairs()
+    }
+
+    // Failure detection.
+
+    fn detector(&self) -> Option<Detector> {
+        self.protocol().reporter().detector()
+    }
+
+    fn probe_deadline(&self) -> Option<Duration> {
+        self.protocol().reporter().probe_deadline()
+    }
+
+    fn detection_time(&self) -> Duration {
+        DetectionTime::of(self.protocol().reporter(), self.settings()).all
+    }
+
+    fn reading(&self, observer: NodeId, subject: NodeId) -> Option<Reading> {
+        self.protocol().reporter().reading(self.node(observer), subject, self.clocks(observer))
+    }
+
+    fn countdowns(&self, observer: NodeId) -> Vec<Countdown> {
+        self.countdowns(observer)
+    }
+
+    fn member_version(&self, node: NodeId, member: NodeId) -> Option<u32> {
+        self.protocol()
+            .reporter()
+            .liveness_counter(node, self.node(node), self.commons(), member)
+            .map(|counter| counter.1)
+    }
+
+    fn generation(&self, node: NodeId, member: NodeId) -> Option<u32> {
+        self.protocol().reporter().generation(node, self.node(node), member)
+    }
+
+    // Joining, leaving and reconnecting.
+
+    fn contact_of(&self, node: NodeId) -> Option<NodeId> {
+        self.contact_of(node)
+    }
+
+    fn lists_as_joining(&self, node: NodeId, member: NodeId) -> bool {
+        self.protocol().reporter().lists_as_joining(self.node(node), self.commons(), member)
+    }
+
+    fn missing_source(&self, node: NodeId) -> Option<NodeId> {
+        self.protocol().reporter().missing_source(self.node(node))
+    }
+
+    fn transfer_blockers(&self, node: NodeId) -> Vec<NodeId> {
+        self.protocol().reporter().transfer_blockers(self.node(node))
+    }
+
+    fn pending_leave(&self, node: NodeId, subject: NodeId) -> Option<PendingLeave> {
+        self.protocol().reporter().pending_leave(self.node(node), subject)
+    }
+
+    fn reconnects(&self, node: NodeId) -> bool {
+        self.protocol().reporter().reconnects(self.node(node))
+    }
+
+    fn dials(&self, node: NodeId, peer: NodeId) -> bool {
+        self.protocol().reporter().dials(node, self.node(node), self.commons(), peer)
+    }
+
+    fn trusts_gossip(&self, node: NodeId, sender: NodeId) -> Option<bool> {
+        self.protocol().reporter().trusts_gossip(self.node(node), self.node(sender), self.commons())
+    }
+
+    // Stored data and clients.
+
+    fn keys(&self, node: NodeId) -> Vec<String> {
+        self.protocol().reporter().keys(self.node(node))
+    }
+
+    fn services(&self) -> Option<Services> {
+        self.protocol().reporter().services()
+    }
+
+    fn lookup_result(&self, node: NodeId) -> Option<LookupResult> {
+        self.protocol().reporter().lookup_result(self.node(node))
+    }
+
+    fn lookup_replies(&self) -> Vec<LookupResult> {
+        self.lookup_replies()
+    }
+
+    fn merkle(&self, node: NodeId, peer: NodeId, key: &str) -> Option<Merkle> {
+        self.protocol().reporter().merkle(self.node(node), self.commons(), peer, key)
+    }
+
+    #[cfg(feature = "cli")]
+    fn has_pending_query(&self, node: NodeId) -> bool {
+        self.protocol().reporter().has_pending_query(self.node(node))
+    }
+
+    // Advancing a run.
+
+    fn plan(&mut self, commands: &[Timed]) {
+        self.plan(commands.to_vec());
+    }
+
+    fn advance(&mut self, until: Instant, max_events: u64) -> u64 {
+        self.advance(until, max_events)
+    }
+
+    fn happen(&mut self, until: Instant) -> bool {
+        self.happen(until)
+    }
+
+    fn ending(&self, until: Until) -> Option<Ending> {
+        lab::ending_for(self, until, self.observer().watched().unwrap_or_default())
+    }
+
+    // Observing and tracing a run.
+
+    fn observer(&self) -> &dyn Any {
+        self.observer()
+    }
+
+    fn monitor(&self) -> Option<&dyn Any> {
+        self.monitor().map(|monitor| monitor as &dyn Any)
+    }
+
+    fn tracer(&self) -> Option<&Tracer> {
+        self.tracer()
+    }
+
+    fn note_origin(&self, node: NodeId, note: &Note) -> Option<Origin> {
+        self.protocol().reporter().note_origin(self.node(node), note)
+    }
+
+    fn can_trace_exchanges(&self) -> bool {
+        self.can_trace_exchanges()
+    }
+
+    fn trace_exchanges(&mut self) {
+        self.trace_exchanges();
+    }
+
+    fn take_exchange_trace(&mut self) -> (Vec<Rc<Event>>, ExchangeSteps) {
+        self.take_exchange_trace()
+    }
+
+    fn capture_sends(&mut self) {
+        self.capture_sends();
+    }
+
+    fn drain_sends(&mut self, visit: &mut SendVisitor<'_>) {
+        for (at, from, to, message) in self.take_sends() {
+            let protocol = self.protocol();
+            let carried = || default_contents(self.tally(), &|update| protocol.carries(&message, update));
+            let card = || protocol.reporter().contents(from, &message).unwrap_or_else(carried);
+            visit(Sent { at, from, to, wire: protocol.wire(&message) }, &card);
+        }
+    }
+}
+
+fn default_state(view: View) -> Card {
+    let updates = view.known.iter().map(|known| Row::update(Update { subject: known.origin, version: known.version }));
+    Card::new(updates).with(view.facts.iter().map(|(label, value)| Row::detail(label, value)))
+}
+
+/// Returns a card that lists, for each writer, the latest update that a message carries.
+fn default_contents(tally: &Tally, carries: &dyn Fn(Update) -> bool) -> Card {
+    let writers = tally.updates().chunk_by(|a, b| a.update.subject == b.update.subject);
+    let latest = writers.filter_map(|entries| entries.iter().rfind(|entry| carries(entry.update)));
+    Card::new(latest.map(|entry| Row::update(entry.update)))
+}
