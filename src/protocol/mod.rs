@@ -43,7 +43,7 @@ pub use crate::belief::Belief;
 use crate::belief::{Census, Countdown, Opinion};
 use crate::fingerprint::Fingerprint;
 use crate::knob::Problem;
-pub use crate::names::{NodeId, Update};
+pub use crate::names::{CommandId, NodeId, Update};
 use crate::report::RollingRestart;
 use crate::settings::Settings;
 use crate::time::{Duration, Instant};

@@ -1294,7 +1294,7 @@ export type Mark = {
 export type MarkKind = "suspect" | "dead" | "alive" | "false-positive" | "peak";
 
 /** A quantity that “What if” compares. Less is better in all of them. */
-export type Measure = "spread-time" | "last-delivery" | "missed" | "estimate-time" | "estimate-error" | "detection-time" | "false-alarms" | "believed-dead" | "outage-time" | "standby-nodes" | "stale-reads" | "failed-requests" | "request-latency" | "messages" | "bytes" | "out-of-date-time";
+export type Measure = "spread-time" | "last-delivery" | "missed" | "estimate-time" | "estimate-error" | "detection-time" | "false-alarms" | "believed-dead" | "outage-time" | "standby-nodes" | "stale-reads" | "failed-requests" | "request-latency" | "messages" | "bytes" | "out-of-date-time" | "lost-writes" | "false-deaths";
 
 /** Whether a measure is a setting's benefit or its cost. */
 export type MeasureRole = "gain" | "cost";
@@ -1316,7 +1316,7 @@ export type Measured = {
   at: number, };
 
 /** What must have happened in a run for a [`Measure`] to have a value. */
-export type MeasuredAction = "inject" | "crash" | "requests" | "average";
+export type MeasuredAction = "inject" | "crash" | "requests" | "average" | "concurrent-writes" | "rolling-restart";
 
 /** The kind of a result. */
 export type MeasuredKind = "value" | "not-within" | "never" | "none";
@@ -1328,8 +1328,7 @@ export type MergedWrite = {
   /** The writer. */
   node: NodeId,
   /** The write's text or letter, or "+1" for a counter. */
-  name: string,
-};
+  name: string, };
 
 /** The writes that a node must have under a merge rule in order to be counted. */
 export type MergedWrites = {
@@ -1342,8 +1341,7 @@ export type MergedWrites = {
   /** Whether the value is a counter. */
   is_counter: boolean,
   /** The counter's value, once all live nodes have the same writes. */
-  total: number | null,
-};
+  total: number | null, };
 
 /** One message and its contents. */
 export type MessageCard = {
@@ -1682,7 +1680,7 @@ export type Offer = {
   commands: Array<OfferedCommand>,
   /** The schedule that the commands are generated from. */
   schedule: Schedule,
-  /** How many nodes the experiment crashes, pauses or cuts off, at once or in a series. */
+  /** How many nodes the experiment crashes, pauses or cuts off, at once or in a series. Restarts do not count. */
   victims: number,
   /** The fraction of packets that the experiment drops, if any. */
   loss: number | null,
@@ -1910,7 +1908,7 @@ export type Questions = {
  *
  * "Never" below means that the awaited event, such as full delivery or the end of an outage, does not happen.
  */
-export type Reason = "no-update" | "no-crash" | "no-requests" | "no-answers" | "restarted" | "no-live-nodes" | "unsupported" | "too-large" | "spread-stopped" | "update-lost" | "no-replica" | "no-majority" | "too-few-masters" | "mass-lost" | "no-loss" | "loss-tolerated" | "only-suspected" | "nothing-lost" | "keeps-trying" | "repeated" | "no-outage" | "quorums-overlap" | "enough-replicas" | "timers-dominate" | "same-schedule" | "same-exchanges" | "capped" | "stand-ins" | "direct" | "fault-ended" | "sloppy-quorum" | "disk-not-modeled" | "cpu-not-modeled" | "unwatched" | "master-replaced" | "not-staged" | "overwritten" | "already-overlap" | "replica-too-old" | "failover-disabled" | "tombstones-expired";
+export type Reason = "no-update" | "no-crash" | "no-requests" | "no-answers" | "restarted" | "no-live-nodes" | "unsupported" | "too-large" | "spread-stopped" | "update-lost" | "no-replica" | "no-majority" | "too-few-masters" | "mass-lost" | "no-loss" | "loss-tolerated" | "only-suspected" | "nothing-lost" | "keeps-trying" | "repeated" | "no-outage" | "quorums-overlap" | "enough-replicas" | "timers-dominate" | "same-schedule" | "same-exchanges" | "capped" | "stand-ins" | "direct" | "fault-ended" | "sloppy-quorum" | "disk-not-modeled" | "cpu-not-modeled" | "unwatched" | "master-replaced" | "not-staged" | "overwritten" | "already-overlap" | "replica-too-old" | "failover-disabled" | "tombstones-expired" | "price-not-modeled";
 
 /** An error that explains why the input cannot be analyzed. */
 export type Refusal = {
@@ -2055,7 +2053,7 @@ export type Sample = {
   limits: Array<Limit>, };
 
 /** An experiment that “What if” can offer. `docs/what-if.md` describes each. */
-export type Schedule = "update" | "loss-update" | "crash" | "crash-master" | "crash-servers" | "crash-series" | "loss-crash" | "pause-crash" | "requests" | "write-crash-read" | "isolate-write-heal-read" | "partition-write-read" | "crash-write-restart" | "crash-write-restart-read" | "brief-partition";
+export type Schedule = "update" | "loss-update" | "crash" | "crash-master" | "crash-servers" | "crash-series" | "loss-crash" | "pause-crash" | "requests" | "write-crash-read" | "isolate-write-heal-read" | "partition-write-read" | "crash-write-restart" | "crash-write-restart-read" | "brief-partition" | "concurrent-writes" | "rolling-restart";
 
 /** What to measure, and for how long. Use the same scope for both setups of a comparison. */
 export type Scope = {

@@ -12,8 +12,7 @@ use super::state::{Digest, Key, Status, Values};
 use super::warmup::History;
 use super::{Cassandra, Ctx, Node, Peer, Phase, Timer};
 use crate::kit::phi::Rhythm;
-use crate::names::CommandId;
-use crate::protocol::{Belief, NodeId, Start};
+use crate::protocol::{Belief, CommandId, NodeId, Start};
 use crate::time::Duration;
 
 /// The generation of the initial nodes: their start time in wall-clock seconds, one hour before the run begins.

@@ -50,10 +50,9 @@ use crate::belief::{Census, Countdown, Opinion};
 use crate::fingerprint::Fingerprint;
 use crate::kit::table::{Keys, Table, Told};
 use crate::knob::Problem;
-use crate::names::CommandId;
 use crate::protocol::{
-    Alarm, Answer, Belief, Connection, Context, Group, Info, Knowledge, Known, Means, MessageKind, NodeId, Note, Order,
-    Protocol, Reporter, Shape, Start, TopologyUse, Update, Urgency, View, Wire,
+    Alarm, Answer, Belief, CommandId, Connection, Context, Group, Info, Knowledge, Known, Means, MessageKind, NodeId,
+    Note, Order, Protocol, Reporter, Shape, Start, TopologyUse, Update, Urgency, View, Wire,
 };
 use crate::report::RollingRestart;
 use crate::settings::Settings;

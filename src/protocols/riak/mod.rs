@@ -54,10 +54,9 @@ use crate::kit::table::Table;
 use crate::kit::version_vector::VersionVector;
 use crate::kit::views::Views;
 use crate::knob::Problem;
-use crate::names::CommandId;
 use crate::protocol::{
-    Alarm, Belief, Connection, Context, Group, Info, Knowledge, Known, NodeId, Order, Protocol, Range, Reporter, Ring,
-    Start, TopologyUse, Update, View, Wire,
+    Alarm, Belief, CommandId, Connection, Context, Group, Info, Knowledge, Known, NodeId, Order, Protocol, Range,
+    Reporter, Ring, Start, TopologyUse, Update, View, Wire,
 };
 use crate::report::{Count, Fact, RequestLog};
 use crate::settings::Settings;

@@ -82,3 +82,22 @@ fn a_command_that_names_a_missing_node_says_so() {
     assert!(lines[2].ends_with("refused, node 5 does not exist"), "{lines:?}");
     assert_eq!(lines[3], "Split node 1 from nodes 2-4 (node 5 does not exist)");
 }
+
+#[test]
+fn a_removal_of_several_nodes_keeps_its_refusal() {
+    let lines = replay_until("5s", "protocol redis; nodes 6; at 2s forget 1,6 at 4");
+    assert!(lines[0].contains("forget my master"), "{lines:?}");
+}
+
+#[test]
+fn a_removal_takes_no_credit_for_a_later_leave() {
+    let lines = replay_until("30s", "protocol serf; nodes 4; at 2s force-leave 3 at 1; at 3s leave 3");
+    assert!(!lines[0].contains("3 of 3"), "{lines:?}");
+}
+
+#[test]
+fn a_removal_ends_when_its_node_restarts() {
+    let script = "at 1s kill 5; at 40s removenode 5; at 45s kill 1; at 46s restart 1";
+    let lines = replay_until("200s", &format!("protocol cassandra; nodes 5; {script}"));
+    assert!(!lines[1].contains("no result yet"), "{lines:?}");
+}

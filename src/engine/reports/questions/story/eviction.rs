@@ -7,6 +7,8 @@ use super::StoryResult;
 use crate::engine::reports::micros;
 use crate::engine::reports::world::World;
 use crate::protocol::{Belief, NodeId, Note};
+use crate::report::Intent;
+use crate::sim::command::Command;
 use crate::time::Instant;
 use std::collections::BTreeSet;
 
@@ -76,6 +78,13 @@ impl Eviction {
     pub fn is_open(&self, world: &dyn World, may_begin_later: bool) -> bool {
         let has_time = world.now() < self.deadline || may_begin_later && self.ever_removed.is_empty();
         has_time && world.nodes().any(|node| self.is_counted(world, node) && !self.ever_removed.contains(&node))
+    }
+
+    /// Returns whether the command that is about to run removes a subject too, so that further removals may be its doing.
+    pub fn is_superseded(&self, world: &dyn World) -> bool {
+        let Command::Own(next) = &world.commands()[world.acted()].command else { return false };
+        let may_remove = matches!(world.intent(&next.deed), Some(Intent::Evict | Intent::Leave));
+        may_remove && world.selected(&next.nodes, false).iter().any(|node| self.subjects.binary_search(node).is_ok())
     }
 
     /// Returns `None` if no other node is running.

@@ -5,8 +5,7 @@ use super::lines::Lines;
 use super::{StoryLine, StoryResult, lookup, refusal};
 use crate::engine::reports::micros;
 use crate::engine::reports::world::World;
-use crate::names::CommandId;
-use crate::protocol::NodeId;
+use crate::protocol::{CommandId, NodeId};
 use crate::report::ReplyKind;
 use crate::sim::inspect::monitor::{Activity, Input};
 use std::rc::Rc;
@@ -66,7 +65,7 @@ impl Replies {
     /// Stops waiting, except for the commands that are still under way. Must be called before each command.
     pub fn close(&mut self, world: &dyn World, lines: &mut Lines) {
         let is_under_way = |awaited: &Awaited| match awaited.eviction {
-            Some(_) => awaited.is_evicting(world),
+            Some(ref eviction) => awaited.is_evicting(world) && !eviction.is_superseded(world),
             None => awaited.may_get_reply(world),
         };
         for awaited in self.awaited.extract_if(.., |awaited| !is_under_way(awaited)) {
@@ -82,10 +81,15 @@ impl Replies {
         for awaited in &mut self.awaited {
             if let Some(eviction) = &mut awaited.eviction {
                 eviction.observe(world, activity.notes);
+                // A node that stops forgets the removal that it had begun.
+                awaited.nodes.retain(|node| world.is_up(*node));
             }
             if links.current.0 == Some(awaited.command) {
                 awaited.is_deferred |= links.is_deferred;
-                is_partial_refusal = awaited.eviction.is_some() && activity.replies.len() < links.executors.len();
+                if awaited.eviction.is_some() {
+                    awaited.nodes.retain(|node| activity.replies.iter().all(|(refuser, _)| refuser != node));
+                    is_partial_refusal = !awaited.nodes.is_empty();
+                }
             }
         }
         // If only some nodes refuse a removal, what the others did is its result.
