@@ -15,13 +15,6 @@ export const PAGES = NAMES.map((name) => new URL(`../docs/${name}`, import.meta.
 const BLOCK = /<!-- npm run docs: (.+?) -->.*?<!-- end -->/gs;
 /** A setting that at least this many protocols share is listed under "Common settings". */
 const COMMON_THRESHOLD = 5;
-/** Nearly every test of a challenge has this condition and this requirement, so they are stated once. */
-const USUAL_LATENCY = 'Messages take 10 ms to 100 ms.';
-const RUN_LENGTH = /^A run lasts up to (.+)\.$/;
-const WRITE_PERIOD = /^Clients write during the first (.+)\.$/;
-const CONVERGENCE = 'every live node must have every write, and nothing else';
-const MEMBERSHIP = 'every node’s “alive” must list exactly the live nodes';
-const AVERAGE = 'every node’s “average” must be within 1% of the average of all IDs';
 
 /** @param {string} text */
 const code = (text) => `\`${text}\``;
@@ -47,21 +40,6 @@ function lessonGroup([name, lessons]) {
   return `## ${words.course.groups[name]}\n\n${table(['Last step', 'Lesson and id', 'Minutes', 'Goal'], rows)}`;
 }
 
-/**
- * Returns the largest cluster that the page accepts for a protocol with its default settings.
- * @param {Glue} engine
- * @param {string} protocol
- */
-function nodeLimit(engine, protocol) {
-  let [low, high] = engine.catalog().limits.nodes_on_page;
-  for (let nodes = high; low < high; nodes = Math.ceil((low + high) / 2)) {
-    const problems = engine.check({ protocol, nodes, seed: 1, topology: 'mesh', knobs: {}, commands: [] });
-    if (problems.length === 0) low = nodes;
-    else high = nodes - 1;
-  }
-  return low;
-}
-
 /** @param {Knob} knob */
 function allowedValues({ choices, allowed }) {
   if (choices.length > 0) return choices.map(code).join(', ');
@@ -79,11 +57,12 @@ const sourceOf = (knob) =>
 
 /** @param {Knob[]} knobs */
 function settingsTable(knobs) {
-  const rows = knobs.map((knob) => [
+  const descriptions = knobs.map((knob) => `${knob.help}<br><sub>${sourceOf(knob)}</sub>`);
+  const rows = knobs.map((knob, index) => [
     `${code(knob.name)}${knob.live ? '' : ' †'}`,
     code(knob.default),
     allowedValues(knob),
-    `${knob.help}<br><sub>${sourceOf(knob)}</sub>`,
+    descriptions[index] === descriptions[index - 1] ? 'As above.' : descriptions[index],
   ]);
   return table(['Setting', 'Default', 'Values', 'Description'], rows);
 }
@@ -107,13 +86,31 @@ function placeSettings(protocols) {
   return [...settings.values()];
 }
 
+/** @param {Protocol} protocol */
+const messageNames = ({ messages }) =>
+  messages.map(({ name, label }) => code(name) + (label.toLowerCase() === name ? '' : ` (${label})`)).join(', ');
+
+/**
+ * Lists a protocol's messages. If they begin with all those of an earlier protocol, a link stands for those.
+ * @param {string} name
+ * @param {Protocol[]} protocols
+ */
+function messageList(name, protocols) {
+  const index = protocols.findIndex((one) => one.name === name);
+  const names = messageNames(protocols[index]);
+  const base = protocols.slice(0, index).find((one) => names.startsWith(messageNames(one)));
+  if (!base) return names;
+  const link = `those of [${base.name}](#${base.name})`;
+  return link + names.slice(messageNames(base).length).replace(', ', ', plus ');
+}
+
 /**
  * Returns a protocol's messages, commands and settings.
  * @param {Protocol} protocol
  * @param {ReturnType<typeof placeSettings>} settings
  * @param {Protocol[]} protocols A command that several share is described only under the first.
  */
-function protocolReference({ name, messages, deeds }, settings, protocols) {
+function protocolReference({ name, deeds }, settings, protocols) {
   const used = settings.filter(({ users }) => users.includes(name));
   const knobsIn = (/** @type {string} */ title) => used.filter((one) => one.section === title).map(({ knob }) => knob);
   const otherSections = [...new Set(used.map(({ section }) => section))].filter((section) => section !== name);
@@ -126,62 +123,25 @@ function protocolReference({ name, messages, deeds }, settings, protocols) {
     if (missing.length >= names.length) return `${names.join(', ')} from ${link}`;
     return missing.length > 0 ? `${link} except ${missing.join(', ')}` : link;
   });
-  const kinds = messages.map((one) => code(one.name) + (one.label.toLowerCase() === one.name ? '' : ` (${one.label})`));
-  const commands = deeds.map(({ usage, help }) => {
+  const commands = [];
+  const sharedCommands = [];
+  for (const { usage, help } of deeds) {
     const first = protocols.find((one) => one.deeds.some((deed) => deed.usage === usage && deed.help === help))?.name;
-    return [code(usage), first === name ? help : `See [${first}](#${first}).`];
-  });
+    if (first === name) commands.push([code(usage), help]);
+    else sharedCommands.push(`[${code(usage)}](#${first})`);
+  }
   const parts = [
-    `**Messages:** ${kinds.join(', ')}.`,
+    `**Messages:** ${messageList(name, protocols)}.`,
     commands.length > 0 && table(['Command', 'Effect'], commands),
+    sharedCommands.length > 0 && `**More commands:** ${sharedCommands.join(', ')}.`,
     knobsIn(name).length > 0 && settingsTable(knobsIn(name)),
     links.length > 0 && `**More settings:** ${links.join('; ')}.`,
   ];
   return parts.filter(Boolean).join('\n\n');
 }
 
-/**
- * Returns the rules that all challenges share, then each one's task and tests.
- * @param {Challenge[]} challenges
- */
-function challengeReference(challenges) {
-  const shared = challenges[0].rules.filter((rule) => challenges.every(({ rules }) => rules.includes(rule)));
-  const hasColumn = (/** @type {string} */ sentence) => WRITE_PERIOD.test(sentence) || RUN_LENGTH.test(sentence);
-  const sections = challenges.flatMap(({ name, label, task, rules, rows }) => {
-    const sentences = rows.map((row) =>
-      [...row.conditions, ...row.requirements].filter((one) => one !== USUAL_LATENCY),
-    );
-    const common = sentences[0].filter((one) => !hasColumn(one) && sentences.every((list) => list.includes(one)));
-    const cell = (/** @type {string[]} */ list) =>
-      list
-        .filter((one) => one !== USUAL_LATENCY && !hasColumn(one) && !common.includes(one))
-        .join(' ')
-        .replace(/^There are /, '')
-        .replaceAll(CONVERGENCE, 'convergence')
-        .replaceAll(MEMBERSHIP, 'correct membership')
-        .replaceAll(AVERAGE, 'a correct average');
-    const cells = rows.map((row) => [
-      `${row.label} (${code(row.name)})`,
-      cell(row.conditions),
-      ...[WRITE_PERIOD, RUN_LENGTH].map((pattern) => row.conditions.map((one) => pattern.exec(one)?.[1]).join('')),
-      cell(row.requirements),
-    ]);
-    const own = rules.filter((rule) => !shared.includes(rule));
-    if (common.length > 0) own.push('**In every test:**', ...common);
-    return [
-      `## ${name}`,
-      [`**${label}** ${task}`, ...own].join(' '),
-      table(['Test', 'Conditions', 'Writes until', 'Longest run', 'Required'], cells),
-    ];
-  });
-  const terms = [
-    `*Convergence* means that ${CONVERGENCE}.`,
-    `For *correct membership*, ${MEMBERSHIP}.`,
-    `For *a correct average*, ${AVERAGE}.`,
-    `Unless a test says otherwise: ${USUAL_LATENCY}`,
-  ].join(' ');
-  return [shared.join(' '), terms, ...sections].join('\n\n');
-}
+/** @param {Challenge} challenge */
+const challengeSection = ({ name, label, task }) => `## ${name}\n\n**${label}** ${task}`;
 
 /**
  * Returns the Markdown of every generated block, by name.
@@ -191,18 +151,14 @@ function challengeReference(challenges) {
 export function generateBlocks(engine) {
   const { protocols, topologies, metrics } = engine.catalog();
   const settings = placeSettings(protocols);
-  const overview = protocols.map(({ name, label, help }) => [
-    `[${code(name)}](#${name})`,
-    `**${label}.** ${help}`,
-    nodeLimit(engine, name).toLocaleString('en-US'),
-  ]);
+  const overview = protocols.map(({ name, label }) => `[${label}](#${name})`);
   const shapes = topologies.map(({ name, help }) => [code(name), help]);
   const measures = metrics.map(({ name, unit, help }) => [code(name), unit, help]);
   const terms = Object.values(glossary.terms)
     .sort((a, b) => a.term.localeCompare(b.term, 'en'))
     .map(({ term, definition }) => [term, definition]);
   return {
-    overview: table(['Protocol', 'Description', 'Node limit on the page'], overview),
+    overview: `**Protocols:** ${overview.join(', ')}.`,
     ...Object.fromEntries(
       protocols.map((protocol) => [protocol.name, protocolReference(protocol, settings, protocols)]),
     ),
@@ -211,7 +167,7 @@ export function generateBlocks(engine) {
     metrics: table(['Metric', 'Unit', 'Description'], measures),
     glossary: table(['Term', 'Definition'], terms),
     lessons: Object.entries(GROUPS).map(lessonGroup).join('\n\n'),
-    challenges: challengeReference(engine.challenges()),
+    challenges: engine.challenges().map(challengeSection).join('\n\n'),
   };
 }
 

@@ -63,7 +63,7 @@ test('the examples in the manual open', async () => {
   const tracks = await Promise.all(EXAMPLES.map((example) => load(example)));
   assert.deepEqual(
     tracks.map((track) => track.setup().protocol),
-    ['rumor', 'dynamo', 'redis'],
+    ['rumor', 'redis'],
   );
 });
 
