@@ -1,5 +1,6 @@
 /** Puts the lines of the engine's story into words. */
 import { numberedNodes } from '../engine/acts.js';
+import { accusesLiveNodes } from '../stage/beliefs.js';
 import { lookupResultText, serviceAt, serviceName } from '../stage/operations.js';
 import { durationText } from '../stage/question.js';
 import { count, list, translated, words } from '../words/words.js';
@@ -211,7 +212,10 @@ function countResult(tally, action) {
     const isEvident = kind === 'update' && (action.action === 'inject' || action.action === 'set');
     const isMerged = (tally.merge?.count ?? 0) > 1;
     const answer = isEvident && !isMerged ? say.who(facts) : state;
-    return { result: tookOver ?? (at > since ? say.within(answer, timeTaken(tally)) : state), tone: 'good' };
+    return {
+      result: tookOver ?? (at > since ? say.within(answer, timeTaken(tally)) : state),
+      tone: accusesLiveNodes({ kind, action: action.action }) ? 'worrying' : 'good',
+    };
   }
   // Without its time, a count that a later action cut short would read as the outcome.
   const interrupted = { ...NO_RESULT, result: at > since ? say.after(state, timeTaken(tally)) : state };

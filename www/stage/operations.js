@@ -34,5 +34,5 @@ export const serviceName = (service) => (service ? words.services.name(service) 
 export function lookupResultText({ server, passing, down }) {
   const say = words.services;
   if (!server) return say.noServer;
-  return down.length > 0 ? say.stale(say.on(passing)) : say.on(passing);
+  return down.length > 0 ? say.stale(say.on(passing), down) : say.on(passing);
 }

@@ -32,7 +32,7 @@ const LEGEND_HOLD_MS = 5000;
 const tagsOf = (frame, groups, view) =>
   Array.from(frame.group, (_, i) => {
     const tag = questionTag(frame, view, i) ?? stagedTag(view, frame, i + 1) ?? tagOf(frame, groups, i);
-    return showsQuestions(view) && !view.keepsLayout ? withService(tag, frame, i) : tag;
+    return showsQuestions(view) && !view.keepsLayout ? withService(tag, frame, i, view.countsAside) : tag;
   });
 
 /** In a step, the room of a text that has gone stays taken for this share of the step. */

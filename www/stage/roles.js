@@ -73,11 +73,14 @@ export function questionTag(frame, view, index) {
  * @param {string} tag
  * @param {Frame} frame
  * @param {number} index
+ * @param {boolean} isRoomy Otherwise a tag has only one word.
  */
-export function withService(tag, { questions }, index) {
+export function withService(tag, { questions }, index, isRoomy) {
   if (!questions?.services || !tag) return tag;
   const service = serviceName(serviceAt(questions.services, index + 1));
-  return tag === words.marks.roles.client ? words.services.runs(service) : `${tag}, ${service}`;
+  const isClient = tag === words.marks.roles.client;
+  if (!isRoomy) return isClient ? service : tag;
+  return isClient ? words.services.runs(service) : `${tag}, ${service}`;
 }
 
 /**

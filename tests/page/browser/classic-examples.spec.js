@@ -54,7 +54,7 @@ test('a phone starts the storm from More, and a remote confirms it', async ({ pa
   await press('More');
   await press('Rolling restart…');
   await page.keyboard.press('PageDown');
-  await expect(page.locator('.below-strip')).toContainText('Longest queue');
+  await expect(page.locator('.below-strip')).toContainText('queues too long');
 });
 
 test('split views', async ({ page }) => {
@@ -79,7 +79,7 @@ test('a Consul lookup', async ({ page }) => {
   await expect(page.locator('.story')).toContainText('Renewed web at 4');
   await press('Kill');
   await press('Look up');
-  await expect(page.locator('.story')).toContainText('on 1, 4, 7 (stale)');
+  await expect(page.locator('.story')).toContainText('on 1, 4, 7 (4 is stale)');
   await expect(caption).toContainText('All seven know that node 4 is dead', SLOW);
   // The leader's change takes one more message to reach the other servers.
   const round = async () => Number(/round (\d+)/i.exec(await status(page).textContent())[1]);

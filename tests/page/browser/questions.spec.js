@@ -18,7 +18,7 @@ test('a kill is asked and answered once, and the earlier question comes back by 
   const answer = 'All five know that node 3 is dead.';
   await expect(caption(page)).toHaveText(answer);
   await expect(status(page)).toContainText(/5 of 5 know that node 3 is dead, [\d.]+ s after the kill/);
-  await expect(node(page, 1)).toHaveText(/knows$/);
+  await expect(node(page, 1)).toHaveText(/3 is dead$/);
   await expect(page.getByRole('list', { name: words.storyLines.title }).locator('> li > button')).toHaveText([
     /^Injected pizza at 1: all 6 in \d rounds?$/,
     /^Killed 3: all 5 marked it dead in [\d.]+\ss$/,

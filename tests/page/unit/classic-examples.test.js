@@ -156,7 +156,7 @@ test('a lookup is stale until the catalog knows of a crash, and then leaves the 
     );
     assert.equal(at(3).question.kind, 'dead', 'the detection that the lookup interrupted returns');
     for (const [seconds, reply, health] of [
-      [1.8, 'on 2, 5, 8 (stale)', 'passing'],
+      [1.8, 'on 2, 5, 8 (5 is stale)', 'passing'],
       [50, 'on 2, 8', 'critical'],
     ]) {
       const { frame, texts, attached, tags } = at(seconds);

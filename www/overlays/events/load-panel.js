@@ -30,6 +30,16 @@ function hubText(shown) {
 }
 
 /**
+ * A slow restart has long queues too, so their number is what sets it apart from a storm.
+ * @param {import('../../engine/generated.js').LinkQueues} queues
+ */
+function queueText({ waits, longest, probe_deadline: deadline }) {
+  const say = words.load.queues;
+  const late = waits.filter((wait) => wait > (deadline ?? Infinity)).length;
+  return late > 0 ? say.tooLong(late, waits.length, durationText(longest)) : say.longest(durationText(longest));
+}
+
+/**
  * Returns the load in one line, for a screen without a column, or ''.
  * @param {Shown} shown
  */
@@ -37,7 +47,7 @@ export function loadText(shown) {
   const say = words.load.queues;
   const queues = loadIn(shown)?.queues;
   if (!queues) return hubText(shown);
-  const longest = say.longest(durationText(queues.longest));
+  const longest = queueText(queues);
   return queues.probe_deadline ? `${longest} · ${say.deadlineAt(durationText(queues.probe_deadline))}` : longest;
 }
 
@@ -82,14 +92,10 @@ export class LoadPanel {
     const status = rolling
       ? say.rolling.progress(rolling.restarted, rolling.total, say.rolling.pace(rolling.gap / 1e6))
       : hubText(shown);
-    const longest = queues ? say.queues.longest(durationText(queues.longest)) : '';
-    // A slow restart has a long queue too, but only at a few nodes at a time.
-    const late = queues?.waits.filter((wait) => wait > (queues.probe_deadline ?? Infinity)).length;
-    const tooLong = late ? ` · ${say.queues.tooLong(late)}` : '';
     const body = this.#chart.jumps === this.#app.run.jumps ? this.#chart.body : nothing;
     const chart = html`<svg class="queue-chart" viewBox="0 0 ${CHART.width} ${CHART.height}" aria-hidden="true">
       ${body}</svg>`;
-    return html`${queues ? html`<p class="color-legend queue-title">${swatch(MARKS.queue)}<b>${longest}</b>${tooLong}</p>` : nothing}
+    return html`${queues ? html`<p class="color-legend queue-title">${swatch(MARKS.queue)}<b>${queueText(queues)}</b></p>` : nothing}
       ${queues?.waits.length ? chart : nothing}${status ? html`<p class="note load">${status}</p>` : nothing}`;
   }
 }

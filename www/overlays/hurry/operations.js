@@ -1,10 +1,11 @@
-/** Paces a lookup, whose messages must be seen, and a rolling restart, which may take minutes. */
+/** Paces what raises no question: a hub's first interval, a lookup, and a rolling restart. */
 import { AFTERMATH_US } from '../../captions/operations.js';
 import { LOOKUP_RESULT_US } from '../../engine/questions.js';
 import { lookupIn, rollingIn } from '../../stage/operations.js';
 
 /** All of these are wall time. */
 const FLIGHT_MS = 1500;
+const FIRST_INTERVAL_MS = 700;
 const RESULT_MS = 6000;
 const RESTARTS_MS = { min: 4000, max: 14_000 };
 const AFTERMATH_MS = 12_000;
@@ -16,7 +17,10 @@ const WAITING_RATE = 2;
  * @param {import('../../stage/operations.js').Shown} shown
  */
 function stretchOf(shown) {
-  const { now } = shown.frame;
+  const { now, interval, load, questions } = shown.frame;
+  // A hub's load is known only once every node has asked, which takes long in a small cluster's slow motion.
+  if (load?.hub && now < interval && !questions?.questions.length)
+    return { to: interval, usPerMs: interval / FIRST_INTERVAL_MS };
   const lookup = lookupIn(shown);
   if (lookup?.end === null) {
     const flying = lookup.messages.find(({ arrives }) => arrives > now);

@@ -86,6 +86,8 @@ export const ON_A_RING = 60;
 const LEAST_RADIUS = 13;
 /** Rows hide the lasting arrows of free play, so its ellipse accepts smaller nodes. */
 const MIN_ELLIPSE_RADIUS = 8;
+/** Rows have no room for the bars of queues either. */
+const MIN_RADIUS_WITH_MARGIN = 6;
 export const AS_DISCS = 120;
 
 /** @param {number} count @returns {Layout} */
@@ -103,7 +105,8 @@ export function emptyLayout(count) {
 export function place(count, size, zones) {
   const severalZones = (zones?.at(-1) ?? 1) > 1;
   const ring = count <= ON_A_RING && !severalZones ? placeRound(count, size) : null;
-  if (ring && ring.radius >= Math.min(ring.isEllipse ? MIN_ELLIPSE_RADIUS : LEAST_RADIUS, size.width / 30)) return ring;
+  const minOnEllipse = size.margin ? MIN_RADIUS_WITH_MARGIN : MIN_ELLIPSE_RADIUS;
+  if (ring && ring.radius >= Math.min(ring.isEllipse ? minOnEllipse : LEAST_RADIUS, size.width / 30)) return ring;
   const layout = emptyLayout(count);
   placeGrid(layout, size, zones);
   return layout;

@@ -1,9 +1,7 @@
 /** What a store's client got, in a bubble beside the node that it asked. */
 import { words } from '../../words/words.js';
-import { TAG } from '../visual-language.js';
 import { drawNote } from './badges.js';
-import { measuredTagBox } from './tags.js';
-import { drawBackdrop, write } from './text.js';
+import { drawTagOnTop } from './tags.js';
 
 /**
  * @param {CanvasRenderingContext2D} context
@@ -20,13 +18,5 @@ export function drawClient(context, scene) {
   const narrow = client.verdict === 'acknowledged' ? [say.ok] : verdict.text.split(' ');
   const forms = [...got, [name, verdict], [verdict], narrow.map((text) => ({ ...verdict, text }))];
   drawNote(context, scene, { key: 'client', index: client.node - 1, forms, isBubble: true, isRequired: true });
-  // The bubble's tail may cross the node's tag, which then goes on top.
-  const { tags, palette, letters } = scene;
-  const tag = tags[client.node - 1];
-  if (!tag) return;
-  const box = measuredTagBox(context, scene, client.node - 1);
-  drawBackdrop(context, box, palette.paper);
-  context.fillStyle = palette[TAG.color];
-  context.textAlign = 'center';
-  write(context, tag, box.x, box.y, TAG.weight, letters);
+  drawTagOnTop(context, scene, client.node - 1);
 }

@@ -9,6 +9,7 @@ import { flownShare } from '../transit.js';
 import { drawNote } from './badges.js';
 import { failureLabel } from './failure-label.js';
 import { reachOf } from './reach.js';
+import { drawTagOnTop } from './tags.js';
 
 /** @import { Scene } from '../scene.js' */
 
@@ -91,4 +92,5 @@ export function drawLookupBubble(context, scene) {
   const rows = [{ text: words.services.request(serviceName(service)) }];
   if (result && end !== null) rows.push({ text: lookupResultText(result), weight: 700, color: replyColor(lookup) });
   drawNote(context, scene, { key: 'lookup', index: node - 1, forms: [rows], isBubble: true, isRequired: true });
+  drawTagOnTop(context, scene, node - 1);
 }

@@ -159,7 +159,9 @@ function contentOf({ kinds, view }, flights, i, hasNews) {
   const update = flights.told[flights.tells[i] - 1];
   // A probe that repeats a known update is still a probe, and a share of an average is no update.
   const isAboutUpdate = update && (hasNews || !flights.believes) && flights.estimates.length === 0;
-  return isAboutUpdate ? update.name : (kinds[flights.kind[i]]?.label ?? '');
+  // A renewal's letter appears nowhere else in free play.
+  const isRenewal = view.asks && flights.questions?.services;
+  return isAboutUpdate && !isRenewal ? update.name : (kinds[flights.kind[i]]?.label ?? '');
 }
 
 /**

@@ -7,7 +7,7 @@ import { showsQuestions } from '../question.js';
 import { groupTag } from '../roles.js';
 import { DIMMED, TAG } from '../visual-language.js';
 import { drawNote } from './badges.js';
-import { measure, write } from './text.js';
+import { drawBackdrop, measure, write } from './text.js';
 
 /** @import { Scene } from '../scene.js' */
 
@@ -68,3 +68,19 @@ export const measuredTagBox = (context, { layout, tags, letters }, index) => ({
   ...tagBox(layout, index),
   width: measure(context, tags[index], TAG.weight, letters),
 });
+
+/**
+ * Draws a node's tag again, over the tail of a bubble that may cross it.
+ * @param {CanvasRenderingContext2D} context
+ * @param {Scene} scene
+ * @param {number} index
+ */
+export function drawTagOnTop(context, scene, index) {
+  const { tags, palette, letters } = scene;
+  if (!tags[index]) return;
+  const box = measuredTagBox(context, scene, index);
+  drawBackdrop(context, box, palette.paper);
+  context.fillStyle = palette[TAG.color];
+  context.textAlign = 'center';
+  write(context, tags[index], box.x, box.y, TAG.weight, letters);
+}

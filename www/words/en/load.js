@@ -24,9 +24,10 @@ export const load = {
   queues: {
     longest: (/** @type {string} */ time) => `Longest queue: ${time}`,
     deadline: 'acks come too late',
-    deadlineAt: (/** @type {string} */ time) => `an ack is late after ${time}`,
+    deadlineAt: (/** @type {string} */ time) => `acks are due in ${time}`,
     bar: 'queue',
-    tooLong: (/** @type {number} */ queues) => `${count(queues)} too long`,
+    /** @type {(late: number, all: number, time: string) => string} */
+    tooLong: (late, all, time) => `${count(late)} of ${count(all)} queues too long, up to ${time}`,
   },
   rolling: {
     labels: (/** @type {number} */ nodes) => [

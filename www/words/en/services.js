@@ -34,7 +34,8 @@ export const services = {
     if (ids.length === 0) return 'nowhere';
     return `on ${ids.length > MAX_LISTED ? named(ids) : ids.join(', ')}`;
   },
-  stale: (/** @type {string} */ reply) => `${reply} (stale)`,
+  /** @type {(reply: string, down: number[]) => string} */
+  stale: (reply, down) => `${reply} (${down.length === 1 ? `${down[0]} is stale` : 'stale'})`,
   noServer: 'no server reachable',
   catalog: (/** @type {string} */ service) => `Catalog: ${service}`,
   passing: 'passing',
