@@ -13,6 +13,8 @@ import labEngine from './de/lab-engine.js';
 import { findFailure, findFailureActions } from './de/find-failure.js';
 import glossary from './de/glossary.js';
 import { how } from './de/how.js';
+import { load, loadActions } from './de/load.js';
+import { serviceActions, services } from './de/services.js';
 import { steps } from './de/steps.js';
 import { storyLines } from './de/story.js';
 import { question } from './de/question.js';
@@ -85,6 +87,8 @@ export default {
     ...whatIfActions,
     ...findFailureActions,
     ...titleActions,
+    ...loadActions,
+    ...serviceActions,
     ...replayActions,
     ...localEngineActions,
     nextStep: ['Nächster Schritt', 'im Verlauf zum nächsten Schritt, zur nächsten Runde oder Zeile gehen'],
@@ -204,6 +208,8 @@ export default {
 
   question,
   how,
+  load,
+  services,
   storyLines,
   steps,
 

@@ -13,6 +13,8 @@ import labEngine from './es/lab-engine.js';
 import { findFailure, findFailureActions } from './es/find-failure.js';
 import glossary from './es/glossary.js';
 import { how } from './es/how.js';
+import { load, loadActions } from './es/load.js';
+import { serviceActions, services } from './es/services.js';
 import { steps } from './es/steps.js';
 import { storyLines } from './es/story.js';
 import { question } from './es/question.js';
@@ -87,6 +89,8 @@ export default {
     ...whatIfActions,
     ...findFailureActions,
     ...titleActions,
+    ...loadActions,
+    ...serviceActions,
     ...replayActions,
     ...localEngineActions,
     nextStep: ['Paso siguiente', 'ir al siguiente paso, ronda o línea de la historia'],
@@ -206,6 +210,8 @@ export default {
 
   question,
   how,
+  load,
+  services,
   storyLines,
   steps,
 

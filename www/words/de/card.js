@@ -16,7 +16,7 @@ export const card = {
   hidePath: 'Weg ausblenden',
   inject: 'Hier eingeben',
   injectTwo: 'Zwei verschiedene Updates eingeben',
-  item: 'Zu schreibender Wert',
+  item: 'Wert',
   cutOff: 'Abtrennen',
   cutOffTogether: 'Gemeinsam abtrennen',
   reconnect: 'Wieder verbinden',

@@ -3,8 +3,10 @@
 import { omitsNodes } from '../../engine/questions.js';
 import { numbersIn } from '../numbers.js';
 import { quoteIn } from '../values.js';
+import { mergedWrites } from './merge.js';
 import { link, newcomer, shape } from './network.js';
 
+/** @import { MergedWrites } from '../../engine/generated.js' */
 /** @import { ActionQuestion } from '../../engine/types.js' */
 
 const { count, decimal, list } = numbersIn('de-DE');
@@ -55,10 +57,17 @@ function all(q, one, several) {
   return `Alle ${spelled(q.total)} ${q.noun === 'nodes' ? '' : `${plural} `}${several}`;
 }
 const isWord = (/** @type {ActionQuestion} */ { value, noun }) => noun === 'nodes' && /[^A-Z]/.test(value ?? '');
-const update = (/** @type {ActionQuestion} */ q) =>
-  q.value === null ? 'das Update' : /[^A-Z]/.test(q.value) ? quote(q.value) : `Update ${q.value}`;
+/** @param {ActionQuestion & { isRenewal?: boolean }} question */
+function update({ merge, value, isRenewal }) {
+  if (merge) return mergedWrites(merge, false);
+  if (isRenewal) return 'die Erneuerung';
+  if (value === null) return 'das Update';
+  return /[^A-Z]/.test(value) ? quote(value) : `Update ${value}`;
+}
+/** @param {MergedWrites} merge */
+const whenMerged = (merge) => `Wann hat jeder ${mergedWrites(merge, true)}?`;
 const stored = (/** @type {ActionQuestion} */ q) => q.value ?? 'den Wert';
-const isRemoval = (/** @type {ActionQuestion} */ q) => q.is_removal || q.action === 'remove';
+const isRemoval = (/** @type {ActionQuestion} */ q) => !q.merge && (q.is_removal || q.action === 'remove');
 /**
  * Returns what the replicas should have.
  * @param {ActionQuestion} question
@@ -87,17 +96,23 @@ export const question = {
     update: {
       asks(q) {
         if (isRemoval(q)) return 'Wann haben es alle gelöscht?';
-        if (q.action === 'inject') return `Wann ${q.noun === 'nodes' ? 'haben es alle' : `hat es ${nounOf(q).every}`}?`;
+        if (q.merge) return whenMerged(q.merge);
+        if (q.action === 'inject' && !('isRenewal' in q))
+          return `Wann ${q.noun === 'nodes' ? 'haben es alle' : `hat es ${nounOf(q).every}`}?`;
         return `Wann ${q.noun === 'nodes' ? 'haben alle' : `hat ${nounOf(q).every}`} ${update(q)}?`;
       },
       counts(q, yes) {
-        if (q.doubt > 0) return [`${counted(q)}${has(yes)} ${update(q)} bestätigt`, `${has(yes)} es bestätigt`];
+        const pronoun = 'isRenewal' in q ? 'sie' : 'es';
+        if (q.doubt > 0) return [`${counted(q)}${has(yes)} ${update(q)} bestätigt`, `${has(yes)} ${pronoun} bestätigt`];
         if (isRemoval(q)) return [`${has(yes)} es gelöscht`];
         if (isWord(q)) return [`${by(yes, 'sagt', 'sagen')} ${quote(q.value)}`];
-        return [`${counted(q)}${has(yes)} ${update(q)}`, `${counted(q)}${has(yes)} es`];
+        const brief = q.merge ? mergedWrites(q.merge, true) : pronoun;
+        return [`${counted(q)}${has(yes)} ${update(q)}`, `${counted(q)}${has(yes)} ${brief}`];
       },
       answer(q) {
         if (isRemoval(q)) return `${all(q, 'hat', 'haben')} es gelöscht.`;
+        const total = q.merge?.total ?? null;
+        if (total !== null) return `${all(q, 'hat', 'haben')} die Summe ${count(total)}.`;
         return isWord(q) ? `${all(q, 'sagt', 'sagen')} ${quote(q.value)}.` : `${all(q, 'hat', 'haben')} ${update(q)}.`;
       },
       faces: [],
@@ -135,9 +150,15 @@ export const question = {
     },
     split: {
       asks: () => 'Wann merkt es jede Seite?',
-      counts: (_, yes) => [`${by(yes, 'gab', 'gaben')} die andere Seite auf`, `${by(yes, 'gab', 'gaben')} auf`],
-      answer: () => 'Jede Seite hat die andere für tot erklärt.',
-      faces: ['ahnt nichts', 'unsicher', 'gab auf'],
+      counts: (q, yes) => [
+        `${by(yes, 'hält', 'halten')} die ${q.sides.length > 2 ? 'anderen Seiten' : 'andere Seite'} für tot`,
+        `${by(yes, 'hält', 'halten')} den Rest für tot`,
+      ],
+      answer(q) {
+        const verdict = `jede Seite hält die ${q.sides.length > 2 ? 'anderen' : 'andere'} für tot.`;
+        return q.total === q.answers.length ? `${all(q, 'läuft', 'laufen')}, und ${verdict}` : upper(verdict);
+      },
+      faces: ['ahnt nichts', 'unsicher', 'andere tot'],
     },
     members: {
       asks: (q) => (q.action === 'cut' ? 'Wird jemand zu Unrecht für tot erklärt?' : 'Wann sieht jeder jeden?'),
@@ -201,11 +222,20 @@ export const question = {
       if (q.kind === 'average')
         return `Du hast ${named(q.subjects)} ${q.value ? `die Zahl ${q.value}` : 'eine neue Zahl'} gegeben.`;
       if (q.is_unwritten) return `Du hast ${named(q.subjects)} ein Update aufgetragen.`;
+      if (q.merge) {
+        const own = q.merge.writes
+          .filter(({ at }) => at === q.start)
+          .map(({ name, node }) => `${name} an Knoten ${node}`);
+        return `Du hast ${list(own) || `an ${named(q.subjects)}`} geschrieben.`;
+      }
       return isWord(q)
         ? `Du hast ${named(q.subjects)} von ${quote(q.value)} erzählt.`
         : `Du hast ${q.value === null ? 'ein Update' : update(q)} an ${named(q.subjects)} geschrieben.`;
     },
-    remove: (q) => `Du hast ${stored(q)} an ${named(q.subjects)} gelöscht.`,
+    remove: (q) =>
+      q.merge?.is_counter
+        ? `Du hast an ${named(q.subjects)} den Zähler um 1 gesenkt.`
+        : `Du hast ${stored(q)} an ${named(q.subjects)} gelöscht.`,
     write: (q) => `Du hast ${q.value ?? 'einen Wert'} an ${named(q.subjects)} geschrieben.`,
     read: (q) => `Du hast an ${named(q.subjects)} gelesen.`,
     kill: (q) => `Du hast ${named(q.subjects)} ausgeschaltet.`,
@@ -322,7 +352,7 @@ export const question = {
     asks: 'Ein Knoten hat ein Update geschrieben. Wann haben es alle?',
     answer: 'Jeder aktive Knoten hat das Update.',
   },
-  stillSpreads: (q) => `Erreicht ${update(q)} trotzdem alle?`,
+  stillSpreads: (q) => (q.merge ? whenMerged(q.merge) : `Erreicht ${update(q)} trotzdem alle?`),
   injectAgain: 'Gib jetzt etwas Neues ein.',
   pausedAndLost: 'Summe und Gewicht gingen verloren, und ein Knoten ist angehalten.',
   staysLost: 'Den Schätzungen fehlen weiter die verlorenen Anteile.',
@@ -450,6 +480,9 @@ export const question = {
   refusesClients: ['weist', 'Clients ab'],
   leads: 'führt',
   follows: (leader) => `folgt ${leader}`,
+  verdictOn: (ids, nodes) => [`${ids} ${by(nodes, 'ist', 'sind')}`, 'tot'],
+  verdictOnMany: (nodes) => [`${count(nodes)} Knoten`, 'tot'],
+  checking: 'prüft',
   notYet: 'noch nicht',
   pending: 'offen',
   unasked: 'nicht gezählt',

@@ -44,6 +44,7 @@ export const marks = {
     newer: 'neuer',
     new: 'neu',
     merged: 'vereint',
+    countsOf: (/** @type {number[]} */ nodes) => `Stände der Knoten ${nodes.join(' + ')}`,
     differ: 'ungleich',
     verdictOn: (/** @type {string} */ value, /** @type {string} */ verdict) => `${value} ist ${verdict}`,
     more: (/** @type {number} */ n) => `und ${count(n)} weitere`,

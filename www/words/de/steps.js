@@ -229,6 +229,10 @@ const tellers = {
     entry: `Knoten ${s.node} nahm Knoten ${s.peer} auf`,
     caption: `Knoten ${s.node} nimmt Knoten ${s.peer} als Erster auf.`,
   }),
+  announced: (s) => ({
+    entry: `Knoten ${s.peer} informierte Knoten ${s.node}`,
+    caption: `Knoten ${s.peer} sagt Knoten ${s.node}, dass er da ist.`,
+  }),
   introduced: (s) =>
     s.from === s.peer
       ? {
@@ -260,6 +264,8 @@ export const steps = {
       'read-repaired': 'Read Repair',
       repaired: 'Anti-Entropie',
     },
+    isHere: (node) => `${node} ist da`,
+    heartbeatOf: (node, counter) => `Heartbeat #${counter} von ${node}`,
     earlierWrite: 'früherer Schreibzugriff',
     oldNews: (node) => `alter Stand von ${node}`,
     tookOver: (node) => `${node} hat übernommen`,
@@ -272,5 +278,6 @@ export const steps = {
   },
   longWait: 'Der Rest dauert länger.',
   due: 'bei der nächsten Prüfung',
+  isSilent: (node) => `${node} schweigt`,
   kept: 'Gespeichertes ist noch da.',
 };

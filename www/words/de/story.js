@@ -1,5 +1,6 @@
 /** Free play: the story of a run, with one line for each action or consequence. */
 import { numbersIn } from '../numbers.js';
+import { mergedWrites } from './merge.js';
 
 /** @import { ActionFacts, CountFacts, Nodes } from '../../captions/story-lines.js' */
 
@@ -49,7 +50,12 @@ const consider = (/** @type {CountFacts} */ { yes, isPast }) =>
 
 /** @param {CountFacts} facts */
 function held(facts) {
-  const { value, writes, isRemoval } = facts;
+  const { value, writes, isRemoval, merge } = facts;
+  if (merge) {
+    const isAgreed = merge.total !== null && facts.yes === facts.total;
+    if (isAgreed) return `${who(facts)} ${have(facts)} die Summe ${merge.total}`;
+    return `${who(facts)} ${have(facts)} ${mergedWrites(merge, false)}`;
+  }
   if (isRemoval) return `${who(facts)} ${have(facts)} ${value || 'es'} gelöscht`;
   if (facts.hasSeveralKeys) return `${who(facts)} ${have(facts)} den eigenen Teil von ${count(writes)} Änderungen`;
   const several = writes === 2 ? 'beides' : `alle ${count(writes)} Änderungen`;
@@ -96,6 +102,15 @@ export const storyLines = {
   switched: (label, isOn) => `${label} ${isOn ? 'an' : 'aus'}`,
   set: (label, value) => `${label} auf ${value} gesetzt`,
   ownCommand: (label, nodes) => `${label} an ${named(nodes)}`,
+  commandFor: (label, nodes) => `„${label}“ für ${nodes.size ? named(nodes) : 'einen Knoten'}`,
+  eviction: {
+    removed: (nodes, total, members) =>
+      `${count(nodes)} von ${count(total)} ${by(nodes, 'entfernte', 'entfernten')} ${by(members, 'ihn', 'sie')}`,
+    addedBack: (nodes, total, members) =>
+      `${count(nodes)} von ${count(total)} ${by(nodes, 'nahm', 'nahmen')} ${by(members, 'ihn', 'sie')} wieder auf`,
+    stays: (members) => by(members, 'er läuft und bleibt Mitglied', 'sie laufen und bleiben Mitglieder'),
+  },
+  missing: (nodes) => `${named(nodes)} ${by(nodes.size, 'existiert', 'existieren')} nicht`,
   commands: {
     drop: (a) => `${a.value ? `„${a.value}“` : 'Nachricht'} von ${a.nodes.ids} an ${a.peers.ids} verworfen`,
     delay: (a) => `Latenz von ${named(a.nodes)} zu ${named(a.peers)} auf ${a.value} gesetzt`,

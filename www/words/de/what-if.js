@@ -25,6 +25,9 @@ export const whatIfActions = {
 export const whatIf = {
   on: 'An',
   off: 'Aus',
+  unlimited: 'Unbegrenzt',
+  capacityHelp:
+    'Die Bandbreite der Verbindung jedes Knotens. Sie ist weit geringer als in echten Netzen, damit 50 Knoten sie auslasten.',
   initialNodes: 'Knoten am Anfang',
   swipe: 'Wischen ›',
   setting: (label, value) => (label[1] === ':' ? `${label[0]}\u00a0=\u00a0${value}` : `${label} ${value}`),
@@ -40,6 +43,10 @@ export const whatIf = {
     sends
       ? `Knoten senden jetzt nur ${sends}-mal; das passt zu diesem Netz.`
       : 'Knoten senden jetzt endlos, sonst könnte das Gerücht versiegen.',
+  noLatency: {
+    placeholder: 'keine',
+    help: 'In synchronen Runden brauchen Nachrichten keine Zeit. Für eine Latenz stell in der Werkbank den Takt auf „timers“.',
+  },
   usesRounds: 'Beide Läufe nutzen jetzt synchrone Runden, die die Latenz ignorieren.',
   usesTimers: 'Beide Läufe nutzen jetzt Timer statt synchroner Runden, die die Latenz ignorieren.',
   updated: 'Dieser ältere Lauf nutzt jetzt das aktuelle Modell.',
@@ -103,6 +110,20 @@ export const whatIf = {
       more: 'aktive Knoten gelten öfter als tot',
       same: 'aktive Knoten gelten etwa gleich oft als tot',
       rare: 'die meisten Läufe haben keinen Fehlalarm',
+    },
+    'false-deaths': {
+      label: 'Für tot erklärte laufende Knoten',
+      less: 'weniger laufende Knoten werden für tot erklärt',
+      more: 'mehr laufende Knoten werden für tot erklärt',
+      same: 'etwa gleich viele laufende Knoten werden für tot erklärt',
+      rare: 'die meisten Läufe erklären keinen laufenden Knoten für tot',
+    },
+    'lost-writes': {
+      label: 'Verlorene Änderungen',
+      less: 'weniger Änderungen gehen verloren',
+      more: 'mehr Änderungen gehen verloren',
+      same: 'gleich viele Änderungen gehen verloren',
+      rare: 'beide Regeln behalten meist jede Änderung',
     },
     'outage-time': {
       label: 'Zeit, bis der Dienst zurück ist',
@@ -257,6 +278,8 @@ export const whatIf = {
     'brief-partition': ({ victims }) => `${capitalized(nodes(victims))} beim Schreiben kurz abtrennen, dann lesen`,
     'crash-write-restart': () => 'Einen Knoten ausschalten, schreiben, dann neu starten',
     'crash-write-restart-read': () => 'Einen Knoten ausschalten, schreiben, neu starten, dann dort lesen',
+    'concurrent-writes': () => 'An zwei Knoten zugleich schreiben',
+    'rolling-restart': () => 'Schnellen Rolling Restart beginnen',
   },
   startAveraging: 'Mittelung starten',
   withSettings: (settings, schedule) => `${schedule}, mit ${list(settings)}`,
@@ -266,6 +289,8 @@ export const whatIf = {
     crash: 'Es gibt noch keinen Ausfall zu messen.',
     requests: 'Zum Messen gibt es zu wenige Lese- und Schreibzugriffe.',
     average: 'Es gibt noch keinen Mittelwert zu schätzen.',
+    'concurrent-writes': 'Es gibt noch keine gleichzeitigen Änderungen zu vereinen.',
+    'rolling-restart': 'Es gibt noch keine Lastspitze, die die Verbindungen füllt.',
   },
   whyNone: {
     'no-update': 'Es wurde kein Update eingegeben.',
@@ -315,5 +340,6 @@ export const whatIf = {
   notModeled: {
     'disk-not-modeled': 'Das Modell lässt die Kosten an Speicherplatz und Last aus.',
     'cpu-not-modeled': 'Das Modell lässt die Kosten an CPU-Zeit aus.',
+    'price-not-modeled': 'Das Modell lässt den Preis schnellerer Verbindungen aus.',
   },
 };

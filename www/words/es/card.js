@@ -16,7 +16,7 @@ export const card = {
   hidePath: 'Ocultar la ruta',
   inject: 'Contar aquí',
   injectTwo: 'Contar dos cosas distintas',
-  item: 'Valor que escribir',
+  item: 'Valor',
   cutOff: 'Aislar',
   cutOffTogether: 'Aislar juntos',
   reconnect: 'Reconectar',

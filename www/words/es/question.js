@@ -3,8 +3,10 @@
 import { omitsNodes } from '../../engine/questions.js';
 import { numbersIn } from '../numbers.js';
 import { quoteIn } from '../values.js';
+import { mergedWrites } from './merge.js';
 import { link, newcomer, shape } from './network.js';
 
+/** @import { MergedWrites } from '../../engine/generated.js' */
 /** @import { ActionQuestion } from '../../engine/types.js' */
 
 const { count, decimal, list } = numbersIn('es-ES');
@@ -67,10 +69,20 @@ function all(q, one, several) {
   return `${article} ${spelled(q.total)} ${counted(q)}${several}`;
 }
 const isWord = (/** @type {ActionQuestion} */ { value, noun }) => noun === 'nodes' && /[^A-Z]/.test(value ?? '');
-const update = (/** @type {ActionQuestion} */ q) =>
-  q.value === null ? 'la actualización' : /[^A-Z]/.test(q.value) ? quote(q.value) : `la actualización ${q.value}`;
+/** @param {ActionQuestion & { isRenewal?: boolean }} question */
+function update({ merge, value, isRenewal }) {
+  if (merge) return mergedWrites(merge, false);
+  if (isRenewal) return 'la renovación';
+  if (value === null) return 'la actualización';
+  return /[^A-Z]/.test(value) ? quote(value) : `la actualización ${value}`;
+}
+/** @param {MergedWrites} merge */
+const whenMerged = (merge) =>
+  `¿Cuándo ${merge.keeps_all ? 'tendrán' : 'conocerán'} todos ${mergedWrites(merge, true)}?`;
+/** @type {(question: ActionQuestion) => [one: string, several: string]} */
+const holdVerbs = ({ merge }) => (merge && !merge.keeps_all ? ['conoce', 'conocen'] : ['tiene', 'tienen']);
 const stored = (/** @type {ActionQuestion} */ q) => q.value ?? 'el valor';
-const isRemoval = (/** @type {ActionQuestion} */ q) => q.is_removal || q.action === 'remove';
+const isRemoval = (/** @type {ActionQuestion} */ q) => !q.merge && (q.is_removal || q.action === 'remove');
 /**
  * Returns what the replicas should have.
  * @param {ActionQuestion} question
@@ -98,6 +110,7 @@ export const question = {
     update: {
       asks(q) {
         if (isRemoval(q)) return '¿Cuándo lo habrán borrado todos?';
+        if (q.merge) return whenMerged(q.merge);
         const everyone = q.noun === 'nodes' ? 'todos' : `cada ${nounOf(q).singular}`;
         return `¿Cuándo llega ${q.action === 'inject' ? '' : `${update(q)} `}a ${everyone}?`;
       },
@@ -105,13 +118,15 @@ export const question = {
         if (q.doubt > 0) return [`${counted(q)}${by(yes, 'confirmó', 'confirmaron')} ${update(q)}`, 'con confirmación'];
         if (isRemoval(q)) return [`lo ${by(yes, 'ha', 'han')} borrado`];
         if (isWord(q)) return [`${by(yes, 'dice', 'dicen')} ${quote(q.value)}`];
-        return [`${counted(q)}${has(yes)} ${update(q)}`, `${counted(q)}la ${has(yes)}`];
+        const hold = by(yes, ...holdVerbs(q));
+        const brief = q.merge ? `${hold} ${mergedWrites(q.merge, true)}` : `la ${hold}`;
+        return [`${counted(q)}${hold} ${update(q)}`, `${counted(q)}${brief}`];
       },
       answer(q) {
         if (isRemoval(q)) return `${all(q, 'lo ha', 'lo han')} borrado.`;
-        return isWord(q)
-          ? `${all(q, 'dice', 'dicen')} ${quote(q.value)}.`
-          : `${all(q, 'tiene', 'tienen')} ${update(q)}.`;
+        const total = q.merge?.total ?? null;
+        if (total !== null) return `${all(q, 'tiene', 'tienen')} un total de ${count(total)}.`;
+        return isWord(q) ? `${all(q, 'dice', 'dicen')} ${quote(q.value)}.` : `${all(q, ...holdVerbs(q))} ${update(q)}.`;
       },
       faces: [],
     },
@@ -151,9 +166,15 @@ export const question = {
     },
     split: {
       asks: () => '¿Cuándo lo notará cada lado?',
-      counts: (_, yes) => [`${by(yes, 'da', 'dan')} por muerto al otro lado`, by(yes, 'desistió', 'desistieron')],
-      answer: () => 'Cada lado ha declarado muerto al otro.',
-      faces: ['no lo sabe', 'duda', 'desistió'],
+      counts: (q, yes) => [
+        `${by(yes, 'da', 'dan')} por ${q.sides.length > 2 ? 'muertos a los otros lados' : 'muerto al otro lado'}`,
+        `${by(yes, 'da', 'dan')} por muerto al resto`,
+      ],
+      answer(q) {
+        const verdict = `cada lado da por ${q.sides.length > 2 ? 'muertos a los otros' : 'muerto al otro'}.`;
+        return q.total === q.answers.length ? `${all(q, 'funciona', 'funcionan')}, y ${verdict}` : upper(verdict);
+      },
+      faces: ['no lo sabe', 'duda', 'resto muerto'],
     },
     members: {
       asks: (q) => (q.action === 'cut' ? '¿Se declara muerto a alguien por error?' : '¿Cuándo se verán todos?'),
@@ -217,11 +238,20 @@ export const question = {
       if (q.kind === 'average')
         return `Has dado ${q.value ? `el número ${q.value}` : 'un número nuevo'} ${toNamed(q.subjects)}.`;
       if (q.is_unwritten) return `Has encargado una actualización ${toNamed(q.subjects)}.`;
+      if (q.merge) {
+        const own = q.merge.writes
+          .filter(({ at }) => at === q.start)
+          .map(({ name, node }) => `${name} en el nodo ${node}`);
+        return `Has escrito ${list(own) || `en ${named(q.subjects)}`}.`;
+      }
       return isWord(q)
         ? `Has contado «${q.value}» ${toNamed(q.subjects)}.`
         : `Has escrito ${q.value === null ? 'una actualización' : update(q)} en ${named(q.subjects)}.`;
     },
-    remove: (q) => `Has borrado ${stored(q)} en ${named(q.subjects)}.`,
+    remove: (q) =>
+      q.merge?.is_counter
+        ? `Has restado 1 en ${named(q.subjects)}.`
+        : `Has borrado ${stored(q)} en ${named(q.subjects)}.`,
     write: (q) => `Has escrito ${q.value ?? 'un valor'} en ${named(q.subjects)}.`,
     read: (q) => `Has leído en ${named(q.subjects)}.`,
     kill: (q) => `Has apagado ${named(q.subjects)}.`,
@@ -330,7 +360,7 @@ export const question = {
     asks: 'Un nodo escribió una actualización. ¿Cuándo llega a todos?',
     answer: 'Todos los nodos activos tienen la actualización.',
   },
-  stillSpreads: (q) => `¿Aun así llega ${update(q)} a todos?`,
+  stillSpreads: (q) => (q.merge ? whenMerged(q.merge) : `¿Aun así llega ${update(q)} a todos?`),
   injectAgain: 'Ahora cuenta algo nuevo.',
   pausedAndLost: 'Se perdieron suma y peso, y un nodo está en pausa.',
   staysLost: 'A las estimaciones aún les falta lo perdido.',
@@ -460,6 +490,9 @@ export const question = {
   refusesClients: ['rechaza', 'clientes'],
   leads: 'lidera',
   follows: (leader) => `sigue a ${leader}`,
+  verdictOn: (ids, nodes) => [ids, by(nodes, 'muerto', 'muertos')],
+  verdictOnMany: (nodes) => [`${count(nodes)} nodos`, 'muertos'],
+  checking: 'verifica',
   notYet: 'aún no',
   pending: 'pendiente',
   unasked: 'no cuenta',

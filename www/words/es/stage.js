@@ -44,6 +44,7 @@ export const marks = {
     newer: 'más nuevo',
     new: 'nuevo',
     merged: 'fusionado',
+    countsOf: (/** @type {number[]} */ nodes) => `cuentas de nodos ${nodes.join(' + ')}`,
     differ: 'difieren',
     verdictOn: (/** @type {string} */ value, /** @type {string} */ verdict) => `${value} es ${verdict}`,
     more: (/** @type {number} */ n) => `y ${count(n)} más`,

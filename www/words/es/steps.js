@@ -233,6 +233,10 @@ const tellers = {
     entry: `El nodo ${s.node} admitió al ${s.peer}`,
     caption: `El nodo ${s.node} es el primero en admitir al ${s.peer}.`,
   }),
+  announced: (s) => ({
+    entry: `El nodo ${s.peer} avisó al ${s.node}`,
+    caption: `El nodo ${s.peer} avisa al ${s.node} de que está aquí.`,
+  }),
   introduced: (s) =>
     s.from === s.peer
       ? {
@@ -264,6 +268,8 @@ export const steps = {
       'read-repaired': 'reparación en lectura',
       repaired: 'antientropía',
     },
+    isHere: (node) => `${node} está aquí`,
+    heartbeatOf: (node, counter) => `latido #${counter} de ${node}`,
     earlierWrite: 'escritura anterior',
     oldNews: (node) => `dato viejo de ${node}`,
     tookOver: (node) => `${node} tomó el relevo`,
@@ -276,5 +282,6 @@ export const steps = {
   },
   longWait: 'El resto tarda más.',
   due: 'en la próxima revisión',
+  isSilent: (node) => `${node} calla`,
   kept: 'Lo guardado se conserva.',
 };

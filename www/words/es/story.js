@@ -1,5 +1,6 @@
 /** Free play: the story of a run, with one line for each action or consequence. */
 import { numbersIn } from '../numbers.js';
+import { mergedWrites } from './merge.js';
 
 /** @import { ActionFacts, CountFacts, Nodes } from '../../captions/story-lines.js' */
 
@@ -58,7 +59,13 @@ const are = verb('está', 'estaba');
 
 /** @param {CountFacts} facts */
 function held(facts) {
-  const { value, writes, isRemoval } = facts;
+  const { value, writes, isRemoval, merge } = facts;
+  if (merge) {
+    const isAgreed = merge.total !== null && facts.yes === facts.total;
+    if (isAgreed) return `${who(facts)} ${have(facts)} un total de ${merge.total}`;
+    const hold = merge.keeps_all ? have : verb('conoce', 'conocía');
+    return `${who(facts)} ${hold(facts)} ${mergedWrites(merge, false)}`;
+  }
   if (isRemoval) return `${who(facts)} ${verb('ha', 'había')(facts)} borrado ${value || 'el valor'}`;
   if (facts.hasSeveralKeys) return `${who(facts)} ${have(facts)} su parte de ${count(writes)} escrituras`;
   const several = writes === 2 ? 'ambos' : `las ${count(writes)} escrituras`;
@@ -110,6 +117,15 @@ export const storyLines = {
   switched: (label, isOn) => `Se ${isOn ? 'activó' : 'desactivó'} «${label}»`,
   set: (label, value) => `«${label}» pasa a ${value}`,
   ownCommand: (label, nodes) => `${label} en ${withArticle(nodes)}`,
+  commandFor: (label, nodes) => `«${label}» para ${nodes.size ? withArticle(nodes) : 'un nodo'}`,
+  eviction: {
+    removed: (nodes, total, members) =>
+      `${count(nodes)} de ${count(total)} ${by(members, 'lo', 'los')} ${by(nodes, 'quitó', 'quitaron')}`,
+    addedBack: (nodes, total, members) =>
+      `${count(nodes)} de ${count(total)} ${by(members, 'lo', 'los')} ${by(nodes, 'readmitió', 'readmitieron')}`,
+    stays: (members) => by(members, 'está activo y sigue como miembro', 'están activos y siguen como miembros'),
+  },
+  missing: (nodes) => `${withArticle(nodes)} no ${by(nodes.size, 'existe', 'existen')}`,
   commands: {
     drop: (a) => `Se descartó ${a.value ? `«${a.value}»` : 'el mensaje'} de ${a.nodes.ids} a ${a.peers.ids}`,
     delay: (a) => `La latencia desde ${withArticle(a.nodes)} hasta ${withArticle(a.peers)} pasa a ${a.value}`,

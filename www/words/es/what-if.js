@@ -32,6 +32,8 @@ export const whatIfActions = {
 export const whatIf = {
   on: 'Sí',
   off: 'No',
+  unlimited: 'Sin límite',
+  capacityHelp: 'El ancho de banda del enlace de cada nodo. Es muy inferior al real, para que 50 nodos lo saturen.',
   initialNodes: 'Nodos iniciales',
   swipe: 'Desliza ›',
   setting: (label, value) =>
@@ -48,6 +50,10 @@ export const whatIf = {
     sends
       ? `Ahora los nodos paran tras ${sends} envíos, lo adecuado en esta red.`
       : 'Ahora los nodos nunca paran, o el rumor podría extinguirse.',
+  noLatency: {
+    placeholder: 'nula',
+    help: 'En rondas síncronas, los mensajes llegan al instante. Para usar latencia, pon Reloj en «timers» en el taller.',
+  },
   usesRounds: 'Ambas ejecuciones usan ahora rondas síncronas, que ignoran la latencia.',
   usesTimers: 'Ambas ejecuciones usan ahora temporizadores en vez de rondas síncronas, que ignoran la latencia.',
   updated: 'Esta ejecución antigua usa ahora el modelo actual.',
@@ -111,6 +117,20 @@ export const whatIf = {
       more: 'se da por muertos a nodos vivos más a menudo',
       same: 'se da por muertos a nodos vivos casi igual de a menudo',
       rare: 'la mayoría de las ejecuciones no tiene falsos positivos',
+    },
+    'false-deaths': {
+      label: 'Nodos vivos dados por muertos',
+      less: 'se da por muertos a menos nodos vivos',
+      more: 'se da por muertos a más nodos vivos',
+      same: 'se da por muertos a casi el mismo número de nodos vivos',
+      rare: 'la mayoría de las ejecuciones no da por muerto a ningún nodo vivo',
+    },
+    'lost-writes': {
+      label: 'Escrituras perdidas',
+      less: 'se pierden menos escrituras',
+      more: 'se pierden más escrituras',
+      same: 'se pierde el mismo número de escrituras',
+      rare: 'ambas reglas suelen conservar todas las escrituras',
     },
     'outage-time': {
       label: 'Tiempo hasta recuperar el servicio',
@@ -265,6 +285,8 @@ export const whatIf = {
     'brief-partition': ({ victims }) => `Aislar brevemente ${nodes(victims)} al escribir, y luego leer`,
     'crash-write-restart': () => 'Apagar un nodo, escribir y reiniciarlo',
     'crash-write-restart-read': () => 'Apagar un nodo, escribir, reiniciarlo y leer en él',
+    'concurrent-writes': () => 'Escribir en dos nodos a la vez',
+    'rolling-restart': () => 'Hacer un reinicio escalonado rápido',
   },
   startAveraging: 'Empezar a promediar',
   withSettings: (settings, schedule) => `Con ${list(settings)}, ${lowercased(schedule)}`,
@@ -274,6 +296,8 @@ export const whatIf = {
     crash: 'Aún no hay ningún fallo que medir.',
     requests: 'No hay lecturas y escrituras suficientes para medir.',
     average: 'Aún no hay ningún promedio que estimar.',
+    'concurrent-writes': 'Aún no hay escrituras simultáneas que fusionar.',
+    'rolling-restart': 'Aún no hay una ráfaga de tráfico que sature los enlaces.',
   },
   whyNone: {
     'no-update': 'No se escribió ninguna actualización.',
@@ -323,5 +347,6 @@ export const whatIf = {
   notModeled: {
     'disk-not-modeled': 'El modelo omite el coste en espacio de disco y carga.',
     'cpu-not-modeled': 'El modelo omite el coste en tiempo de CPU.',
+    'price-not-modeled': 'El modelo omite el precio de unos enlaces más rápidos.',
   },
 };
