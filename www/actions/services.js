@@ -42,8 +42,8 @@ export function clients(app, isPreferred = () => true) {
 
 /** @type {import('./gate.js').Action} */
 export const lookUp = {
-  // Links that list their buttons know it as the protocol's second command.
-  allowedAs: 'own2',
+  // Links that list their buttons know it as the protocol's own command.
+  allowedAs: 'own',
   place: (app) => (servicesOf(app) ? 'deck' : undefined),
   can: (app) => Boolean(servicesOf(app)) && app.run.shown.up > 0,
   act(app) {

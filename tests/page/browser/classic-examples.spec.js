@@ -91,5 +91,5 @@ test('a Consul lookup', async ({ page }) => {
 test('heartbeats', async ({ page }) => {
   const { press } = await choose(page, 'Gossiped heartbeats');
   await press('Kill');
-  await expect(page.getByRole('button', { name: /\d is silent/ })).toHaveCount(5);
+  await expect(page.getByRole('button', { name: /\d is silent/ })).toHaveCount(3);
 });

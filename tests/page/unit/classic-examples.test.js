@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { BELIEF } from '../../../www/engine/frame.js';
-import { stormSetup } from '../../../www/overlays/load/rolling.js';
+import { commandsWithGap, stormSetup } from '../../../www/overlays/load/rolling.js';
 import { figureIn } from '../../../www/stage/figures.js';
 import { shareAtCrossing } from '../../../www/stage/layout/paths.js';
 import { answerText } from '../../../www/stage/question.js';
@@ -93,6 +93,13 @@ test('a rolling restart names the node that is down', () => {
   const { restarted, total, latest } = frame.questions.rolling;
   assert.deepEqual([restarted, total, latest], [3, 9, 6]);
   assert.equal(frame.state.findIndex((state) => !(state & 1)) + 1, 6);
+});
+
+test('the other pace changes only the gap', () => {
+  for (const command of ['1s rolling 4-6 1 100ms 80ms', '1s rolling zone 2 1 100ms 80ms empty']) {
+    const run = { history: { commands: [command] }, acts: [{ at: 1e6 }], shown: { now: 2e6 } };
+    assert.deepEqual(commandsWithGap(run, 2e6), [command.replace('100ms', '2000ms')]);
+  }
 });
 
 test('a partition or a pause is not put down to a rolling restart', () => {

@@ -8,9 +8,6 @@ import { changeSetup } from '../../session/setup.js';
 /** @import { Action } from '../../actions/gate.js' */
 /** @import { RollingRestart } from '../../engine/generated.js' */
 
-/** The position of the gap in `TIME rolling NODES BATCH GAP DOWNTIME`. */
-const GAP_WORD = 4;
-
 /**
  * @param {RollingRestart} offer
  * @param {number} nodes
@@ -30,7 +27,8 @@ function rollingCommand({ spared, downtime }, nodes, gap) {
 export function commandsWithGap({ history, acts, shown }, gap) {
   const last = acts.findLastIndex(({ at }) => at <= shown.now);
   const parts = history.commands[last].split(/\s+/);
-  parts[GAP_WORD] = `${gap / 1000}ms`;
+  // The command ends in `GAP DOWN [empty]`, and its nodes may take several words.
+  parts[parts.length - (parts.at(-1) === 'empty' ? 3 : 2)] = `${gap / 1000}ms`;
   return [...history.commands.slice(0, last), parts.join(' ')];
 }
 
