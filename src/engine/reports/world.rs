@@ -248,7 +248,7 @@ impl dyn World + '_ {
         self.deeds().iter().any(|deed| deed.name == command && deed.needs == Needs::Newcomers)
     }
 
-    /// Returns whether the run has a [`recorder`](Self::recorder), as every run that is drawn does.
+    /// Returns whether the run has a [`Recorder`], as every run that is drawn does.
     pub fn is_recorded(&self) -> bool {
         self.observer().is::<Recorder>()
     }
