@@ -129,8 +129,8 @@ function sampleOf(sight, indexes) {
   const { from, to, sent_at: sent } = sight.flights;
   // Multiplicative hashing spreads the sample over all links.
   const rankOf = (/** @type {number} */ i) => Math.imul(sent[i] ^ (from[i] << 16) ^ (to[i] << 8), 0x9e3779b1);
-  const sample = new Set(indexes.toSorted((a, b) => rankOf(a) - rankOf(b)).slice(0, SAMPLE_SIZE));
-  return indexes.filter((i) => sample.has(i) || isNews(sight, i));
+  const cutoff = Int32Array.from(indexes, rankOf).sort()[SAMPLE_SIZE - 1];
+  return indexes.filter((i) => rankOf(i) <= cutoff || isNews(sight, i));
 }
 
 /**
@@ -191,6 +191,8 @@ export function ageOf({ clock, run, view }, at) {
 export function lingering(sight) {
   const { flights, clock, layout, motion, view } = sight;
   if (layout.style === 'dots' || (isSettled(sight) && !view.trail && !view.inFlight)) return [];
+  // The sample of queued messages fills the stage already, and timing thousands of others would slow each frame.
+  if (view.asks && flights.load?.queues && !layout.hub && flights.from.length > MOST) return [];
   const trailsFrom = view.trail ? view.since : null;
   const usualLimit = trailsFrom !== null || layout.count > MAX_LINGERING_NODES ? MAX_LINGERING : layout.count + 2;
   // Spokes do not cross, so each has room for both directions.

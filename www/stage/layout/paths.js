@@ -18,6 +18,8 @@ const MAX_ROUTED = { ring: 12, grid: 24 };
 const LANE = 0.4;
 /** Between a spoke and its nodes, in ems. */
 const SPOKE_GAP = 0.2;
+/** On an ellipse, a shorter straight path would run over the nodes between its ends. In radii. */
+const MIN_UNROUTED_LENGTH = 12;
 /** A way begins and ends so far from the middle of a node, in radii, and so many pixels more. */
 const GAP = 1.21;
 /** Bend of a way in the open, as a share of its length, and the most in pixels. */
@@ -46,6 +48,9 @@ function makePath(layout, from, to, aside) {
   if (Number.isNaN(a.x + b.x)) return new Float32Array(2 * POINTS).fill(NaN);
   if (layout.hub && [from, to].includes(layout.hub.index)) return alongSpoke(layout, from, to, aside);
   if (layout.isShaped) return aside ? pathBetween(layout, from, to, true) : alongLink(layout, from, to);
+  // A storm uses every pair within seconds, which leaves no time to find a route for each.
+  const isLong = Math.hypot(b.x - a.x, b.y - a.y) > MIN_UNROUTED_LENGTH * radius;
+  if (layout.hasQueues && count > MAX_ROUTED.grid && !layout.sides && isLong) return trimmed([a, b], a, b, gap);
   const routed = () => trimmed(route(layout, from, to, aside > 0), a, b, 0);
   if (layout.isPlaced || ((layout.isEllipse || (layout.sides && track)) && !layout.zoomed) || count <= MAX_ROUTED[track ? 'ring' : 'grid']) return routed();
   if (layout.pathOf) return layout.pathOf(from, to, layout);

@@ -30,6 +30,7 @@ export function placeRing(layout, { width, height, number = true, isMiddleFree, 
   else placeOnTrack(layout, width, height, wall);
   layout.unit = count <= 8 ? layout.radius / 122 : wall;
   layout.pitch = layout.radius * PITCH;
+  layout.hasQueues = layout.isEllipse && margin > 0;
   if (!number) return;
   const room = layout.track ? (layout.track.rx - 1.3 * layout.radius - 2.5 * layout.letters) / (0.25 * (2 * String(count).length + 4)) : Infinity;
   const tallest = layout.track ? Math.min(0.15 * height, 0.45 * (layout.track.ry - layout.radius)) : 0.15 * height;
