@@ -2,7 +2,7 @@
  * Draws messages that take no simulated time, as in synchronous rounds, in the order in which they were sent. While
  * they travel, the clock stands still and the nodes keep their earlier state. The run itself does not change.
  */
-import { keyOf, nameOf } from '../engine/frame.js';
+import { FATE, fateOf, keyOf, nameOf } from '../engine/frame.js';
 
 /** @import { Frame, MessageKind, MessageName } from '../engine/types.js' */
 
@@ -71,6 +71,8 @@ export class Transit {
     if (after.kind === 'average' || next.nodes > MAX_NARRATED_NODES || next.nodes !== shown.nodes) return null;
     // An attempt of TCP's at a partition takes no time either, but then the other messages do.
     if (next.arrives_at.some((at, i) => at > shown.now && at > next.sent_at[i])) return null;
+    // A blocked message takes no time under any clock, and no answer waits for it.
+    if (!next.sent_at.some((at, i) => at > shown.now && fateOf(next.fate[i]) === FATE.ARRIVES)) return null;
     const transit = new Transit(shown, next, kinds);
     if (previous && previous.#questionId === after.id) transit.#ordinal = previous.#ordinal + 1;
     return transit.#hopCount > 0 && transit.#ordinal <= MAX_PER_QUESTION ? transit : null;

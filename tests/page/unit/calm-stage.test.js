@@ -5,6 +5,7 @@ import { test } from 'node:test';
 import { sameMessage } from '../../../www/engine/frame.js';
 import { Column } from '../../../www/overlays/events/column.js';
 import { openingAt } from '../../../www/session/opening.js';
+import { Transit } from '../../../www/stage/transit.js';
 import { words } from '../../../www/words/words.js';
 import { FreePlay } from '../frames/free-play.js';
 
@@ -160,4 +161,13 @@ test('a pause, a command or a rewind ends a transit, and shows the engine’s ow
     assert.equal(run.shown, run.frame);
     assert.ok(run.transit?.isOver ?? true);
   }
+});
+
+test('messages that a partition blocks do not hold back a timeout', async () => {
+  const { run, protocol } = await pageAt('protocol heartbeat; nodes 2; at 1s partition 1 | 2', 2);
+  const before = run.shown;
+  await run.seek(60e6);
+  await run.step(run.shown.questions.questions[0].end);
+  assert.ok(run.frame.sent_at.some((at) => at > before.now));
+  assert.equal(Transit.between(before, run.frame, protocol.messages, null), null);
 });
