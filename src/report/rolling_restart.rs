@@ -5,7 +5,6 @@ use serde::{Serialize, Serializer};
 /// The two paces at which the page offers to restart the nodes, one at a time. All times are in microseconds.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
-#[serde(rename_all = "camelCase")]
 #[non_exhaustive]
 pub struct RollingRestart {
     /// The time between two restarts at the fast pace.
@@ -33,8 +32,6 @@ pub struct StormPreset {
     pub settings: &'static [(&'static str, &'static str)],
     /// When the first node restarts.
     pub start: u64,
-    /// How long after `start` the outcome is known, even at the slow pace.
-    pub duration: u64,
 }
 
 impl RollingRestart {
@@ -45,7 +42,7 @@ impl RollingRestart {
             slow_gap: 2_000_000,
             downtime: 80_000,
             spared: 3,
-            storm: StormPreset { nodes: 50, settings, start: 5_000_000, duration: 120_000_000 },
+            storm: StormPreset { nodes: 50, settings, start: 5_000_000 },
         }
     }
 }

@@ -145,7 +145,7 @@ pub struct Spread {
 /// Predicts the fraction of informed nodes over time.
 pub fn predict(setting: &Setting) -> Result<Forecast, NoTheory> {
     if let Stop::Sends { k } = setting.stop {
-        // Report any other obstacle first, because the stop rule may then be none.
+        // If another setting rules out a forecast, name that setting instead of the send limit.
         spreading_contacts(&Setting { stop: Stop::Never, ..*setting })?;
         return send_limit::forecast(setting, k);
     }

@@ -76,7 +76,7 @@ impl Transitions<'_> {
         let Some(turn) = senders.iter().rposition(|count| *count > 0) else {
             return Row { first: 0, probabilities: vec![1.0] };
         };
-        // Clearing the lowest bit lets nearby counts share most of the work, without caching a row for every count.
+        // Clearing the lowest set bit lets nearby counts share most of the work, without caching a row for each.
         let mut fewer = senders;
         fewer[turn] &= senders[turn] - 1;
         let mut row = self.row(informed, fewer).clone();

@@ -17,7 +17,7 @@ export const AFTERMATH_US = 30e6;
 export function otherPaceOf({ run, view, protocol }) {
   const rolling = rollingIn({ frame: run.shown, view });
   if (!rolling || !protocol.rolling_restart) return undefined;
-  const { fastGap, slowGap } = protocol.rolling_restart;
+  const { fast_gap: fastGap, slow_gap: slowGap } = protocol.rolling_restart;
   return rolling.gap < slowGap ? { gap: slowGap, name: 'restartSlowly' } : { gap: fastGap, name: 'restartFast' };
 }
 

@@ -1900,7 +1900,7 @@ export type Questions = {
   services: Services | null,
   /** The latest command's progress, if it is a service lookup at one node. */
   lookup: Lookup | null,
-  /** The latest command's progress, if it is a rolling restart of nodes that probe each other. */
+  /** The latest command's progress, if it is a rolling restart of probing nodes, with no partition or pause. */
   rolling: RollingProgress | null, };
 
 /**
@@ -1983,9 +1983,9 @@ export type RollingProgress = {
 /** The two paces at which the page offers to restart the nodes, one at a time. All times are in microseconds. */
 export type RollingRestart = {
   /** The time between two restarts at the fast pace. */
-  fastGap: number,
+  fast_gap: number,
   /** The time between two restarts at the slow pace. */
-  slowGap: number,
+  slow_gap: number,
   /** How long each node stays down. */
   downtime: number,
   /** How many nodes, counting from node 1, the preset leaves running. They are the contacts and servers. */
@@ -2319,9 +2319,7 @@ export type StormPreset = {
   /** The names and values of the settings that differ from their defaults. */
   settings: Record<string, string>,
   /** When the first node restarts. */
-  start: number,
-  /** How long after `start` the outcome is known, even at the slow pace. */
-  duration: number, };
+  start: number, };
 
 /** A summary of a run: its actions in order, with their results and consequences. */
 export type Story = {

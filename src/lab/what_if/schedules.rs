@@ -137,7 +137,8 @@ fn concurrent_writes(commands: &[Timed], nodes: u32) -> Vec<String> {
 /// Returns the command for a fast rolling restart, if the protocol declares one.
 fn fast_restart(model: &Model, nodes: u32) -> Option<String> {
     let restart = model.rolling_restart?;
-    let first = nodes.min(restart.spared + 1);
+    // As with the page's Rolling restart, at least half of a small cluster restarts.
+    let first = restart.spared.min(nodes / 2) + 1;
     let gap = Duration::from_micros(restart.fast_gap);
     let downtime = Duration::from_micros(restart.downtime);
     Some(format!("rolling {first}-{nodes} 1 {gap} {downtime}"))

@@ -8,6 +8,9 @@ use gossip_workshop::report::{Measure, RollingRestart};
 use gossip_workshop::settings::Setup;
 use gossip_workshop::time::Instant;
 
+/// Long enough for the slow pace to finish, and for its last suspicions to time out.
+const STORM_DURATION_US: u64 = 120_000_000;
+
 fn declared(protocol: &str) -> RollingRestart {
     registry::find(protocol).unwrap().rolling_restart.unwrap()
 }
@@ -37,7 +40,7 @@ fn false_positives(setup: &Setup, seeds: u32, until: u64) -> Vec<f64> {
 fn each_preset_has_many_false_deaths_at_the_fast_pace_and_few_at_the_slow_one() {
     for protocol in ["swim", "serf", "consul"] {
         let restart = declared(protocol);
-        let end = restart.storm.start + restart.storm.duration;
+        let end = restart.storm.start + STORM_DURATION_US;
         let fast = false_positives(&preset(protocol, restart.fast_gap), 20, end);
         assert!(fast.iter().all(|count| *count >= 10.0), "{protocol}, fast: {fast:?}");
         let slow = false_positives(&preset(protocol, restart.slow_gap), 20, end);

@@ -40,7 +40,7 @@ export function openMenu(app) {
       <p>${say.preset(nodes, Number(settings.capacity) / 1000)}</p>
       ${button(app, 'startStorm', { text: say.start, look: 'primary' })}
       <h2>${say.here}</h2>
-      ${paceButton(fast[1], offer.fastGap)}${paceButton(slow[1], offer.slowGap)}
+      ${paceButton(fast[1], offer.fast_gap)}${paceButton(slow[1], offer.slow_gap)}
       ${app.gate.can('otherPace') ? button(app, 'otherPace') : nothing}
       <button type="button" class="button plain">${say.cancel}</button></div>`,
     dialog,

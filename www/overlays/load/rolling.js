@@ -40,7 +40,7 @@ export function commandsWithGap({ history, acts, shown }, gap) {
 export function stormSetup({ setup, protocol }, offer) {
   const { nodes, settings, start } = offer.storm;
   const choices = { protocol: protocol.name, nodes: String(nodes), topology: 'mesh', ...settings };
-  const commands = [`${start / 1000}ms ${rollingCommand(offer, nodes, offer.fastGap)}`];
+  const commands = [`${start / 1000}ms ${rollingCommand(offer, nodes, offer.fast_gap)}`];
   return { ...changeSetup(setup, choices, protocol.knobs), commands, branches: [] };
 }
 

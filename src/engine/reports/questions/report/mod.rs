@@ -33,7 +33,7 @@ pub struct Questions {
     pub services: Option<Services>,
     /// The latest command's progress, if it is a service lookup at one node.
     pub lookup: Option<Lookup>,
-    /// The latest command's progress, if it is a rolling restart of nodes that probe each other.
+    /// The latest command's progress, if it is a rolling restart of probing nodes, with no partition or pause.
     pub rolling: Option<RollingProgress>,
 }
 

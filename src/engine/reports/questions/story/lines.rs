@@ -43,7 +43,7 @@ impl Lines {
         self.all.iter().map(Rc::as_ref).rfind(|line| line.action().is_some())
     }
 
-    /// Returns the nodes of the current line about false positives.
+    /// Returns the running nodes that were declared dead, as listed in the open line of false positives.
     pub fn falsely_dead(&self) -> Vec<NodeId> {
         self.false_deaths.iter().flat_map(|fold| &fold.nodes).copied().collect()
     }

@@ -2,7 +2,8 @@
 //! or heal excuses such a verdict. Other faults, such as packet loss, do not.
 //!
 //! From a rolling restart until the next command, nothing excuses a verdict by nodes that probe each other, so that the
-//! count is that of the metric `false_positives`. Other detectors mark a restarted node down by design.
+//! count is that of the metric `false_positives`. Other detectors mark a restarted node down by design, and a
+//! partition or pause causes verdicts of its own, so the usual rule applies to those.
 
 use super::lines::Lines;
 use super::watch::is_repair;
@@ -32,7 +33,7 @@ impl Aftermath {
     }
 }
 
-/// Returns whether every false death from now on can be put down to a rolling restart that has just begun.
+/// Returns whether every false death from now on can be attributed to a rolling restart that has just begun.
 fn counts_every_verdict(world: &dyn World) -> bool {
     let has_paused_node = world.nodes().any(|node| world.truth(node) == Truth::Paused);
     world.probe_deadline().is_some() && !has_paused_node && !Sides::of(world).is_split()
@@ -43,7 +44,7 @@ pub(super) struct Verdicts {
     /// The nodes that were told to leave, and have yet to stop.
     leaving: BTreeSet<NodeId>,
     aftermaths: Vec<Aftermath>,
-    /// The latest command, if it is a rolling restart of nodes that probe each other.
+    /// The latest command, if it is a rolling restart for which [`counts_every_verdict`] holds.
     rolling: Option<Raised>,
 }
 

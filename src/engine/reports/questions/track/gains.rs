@@ -33,7 +33,7 @@ impl Gains {
     pub fn read_values(&mut self, world: &dyn World) {
         self.values.clear();
         let is_small = world.settings().nodes <= MAX_NODES && world.tally().order().len() <= MAX_WRITES;
-        if is_small && merge_rule(world).is_some() {
+        if world.is_recorded() && is_small && merge_rule(world).is_some() {
             self.values.extend(world.nodes().map(|node| value_of(world, node)));
         }
     }
