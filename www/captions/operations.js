@@ -1,5 +1,5 @@
 /** The captions of a rolling restart and of a lookup, and the first caption of a cluster with a hub or services. */
-import { lookupIn, rollingIn, serviceName } from '../stage/operations.js';
+import { lookupIn, missesDeadline, rollingIn, serviceName } from '../stage/operations.js';
 import { durationText } from '../stage/question.js';
 import { words } from '../words/words.js';
 
@@ -36,7 +36,7 @@ function rollingScene({ run: { shown }, view }, { start, end, gap, victims }) {
     return { text: result, topic: `${topic} result`, button: offersOtherPace ? 'otherPace' : undefined };
   }
   const queues = shown.load?.queues;
-  const isLate = queues && queues.longest > (queues.probe_deadline ?? Infinity);
+  const isLate = queues && missesDeadline(queues, queues.longest);
   if (!isLate) return { text: result, topic: `${topic} over` };
   const phase = victims.length > 0 ? 'storm' : 'late';
   return { text: say[phase], topic: `${topic} ${phase}` };
@@ -52,7 +52,7 @@ function lookupOutcome({ result, end }) {
 }
 
 /**
- * Returns the caption, unless that is for a question or the usual invitation to give.
+ * Returns the caption, or undefined if a question's caption or the usual invitation applies.
  * @param {Context} app
  * @returns {Scene | undefined}
  */

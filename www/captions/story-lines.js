@@ -1,7 +1,7 @@
 /** Puts the lines of the engine's story into words. */
 import { numberedNodes } from '../engine/acts.js';
 import { accusesLiveNodes } from '../stage/beliefs.js';
-import { lookupResultText, serviceAt, serviceName } from '../stage/operations.js';
+import { isFresh, lookupResultText, serviceAt, serviceName } from '../stage/operations.js';
 import { durationText } from '../stage/question.js';
 import { count, list, translated, words } from '../words/words.js';
 
@@ -261,10 +261,10 @@ function evictionResult({ since, at, removed, added_back: addedBack, total, is_r
 }
 
 /**
- * Says which of an action's nodes do not exist, or returns ''. An older engine does not report them.
+ * Says which of an action's nodes do not exist, or returns ''.
  * @param {StoryAction} action
  */
-const missingText = ({ missing }) => (missing?.count ? words.storyLines.missing(asList(missing)) : '');
+const missingText = ({ missing }) => (missing.count ? words.storyLines.missing(asList(missing)) : '');
 
 /**
  * @param {StoryLine['result']} result
@@ -293,8 +293,7 @@ function resultOf(result, action) {
       return { result: say.clockStopped(durationText(result.moved)), tone: 'worrying' };
     case 'reply': {
       if (result.lookup) {
-        const isSound = result.lookup.server > 0 && result.lookup.down.length === 0;
-        return { result: lookupResultText(result.lookup), tone: isSound ? 'good' : 'worrying' };
+        return { result: lookupResultText(result.lookup), tone: isFresh(result.lookup) ? 'good' : 'worrying' };
       }
       const text = translated(result.text).replace(/\.$/, '');
       if (result.is_refusal) return { result: say.refusedWith(text), tone: 'worrying' };

@@ -18,7 +18,7 @@ const ANSWER_LOOKS = {
 /** A paused node that is counted must stay blue. @type {Look} */
 const PAUSED_YES = { ...LOOKS.knows, paused: true };
 
-/** A verdict about running nodes is no knowledge. @type {Look} */
+/** A false verdict must not have the color of knowing. @type {Look} */
 const VERDICT = { ...FILLS.verdict, dot: FILLS.verdict.edge, size: 1 };
 /** @type {Look} */
 const PAUSED_VERDICT = { ...VERDICT, paused: true };

@@ -164,7 +164,7 @@ function fadeRoutine(exchanges) {
 }
 
 /**
- * Returns whether an exchange has shown a difference. Until then, it must look like all the others.
+ * Returns whether an exchange gets a full band: it has begun, and it carries news or has found a difference.
  * @param {Scene} scene
  * @param {Exchange} exchange
  * @param {boolean} hasNews Whether one of its arrows is bold.

@@ -7,7 +7,7 @@ import { DIMMED } from './visual-language.js';
 /** @import { Frame } from '../engine/types.js' */
 /** What decides which messages are seen. @typedef {Pick<import('./scene.js').Scene, 'flights' | 'clock' | 'layout' | 'size' | 'motion' | 'view' | 'kinds' | 'preview'> & import('./transit.js').HasTransit} Sight */
 
-/** More arrows are a gray cloth. Only news and a sample of the others are drawn then. */
+/** Above this many arrows, they blur together, so only news and a sample of the others are drawn. */
 const MOST = 300;
 const SAMPLE_SIZE = 40;
 

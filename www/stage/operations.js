@@ -2,7 +2,7 @@
 import { words } from '../words/words.js';
 import { showsQuestions } from './question.js';
 
-/** @import { Lookup, LookupResult, Services } from '../engine/generated.js' */
+/** @import { LinkQueues, Lookup, LookupResult, Services } from '../engine/generated.js' */
 /** @typedef {{ frame: import('../engine/types.js').Frame, view: import('./question.js').QuestionView }} Shown */
 
 /** @param {Shown} shown */
@@ -36,3 +36,16 @@ export function lookupResultText({ server, passing, down }) {
   if (!server) return say.noServer;
   return down.length > 0 ? say.stale(say.on(passing), down) : say.on(passing);
 }
+
+/**
+ * Returns whether a server answered a lookup, and listed no node that is down.
+ * @param {LookupResult} result
+ */
+export const isFresh = ({ server, down }) => server > 0 && down.length === 0;
+
+/**
+ * Returns whether an ack that waits this long in a queue misses its probe's deadline.
+ * @param {LinkQueues} queues
+ * @param {number} wait
+ */
+export const missesDeadline = (queues, wait) => wait > (queues.probe_deadline ?? Infinity);

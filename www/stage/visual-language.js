@@ -51,7 +51,7 @@ export const BADGE = /** @type {const} */ ({
   symbols: { suspect: '?', dead: '!' },
 });
 
-/** The time left runs clockwise from 12 o'clock, over a full track. */
+/** The elapsed time fills the track clockwise from 12 o'clock. */
 export const TIMER = /** @type {const} */ ({ color: 'ink', track: 'line', width: 6 });
 
 /** News for the receiver, earlier news, routine traffic, and a lost message. `head` is the head's length. */

@@ -1,7 +1,7 @@
 /** The column's part about load: a hub's requests, a rolling restart's progress, and the chart of the longest queue. */
 import { figureIn, rateText } from '../../stage/figures.js';
 import { MARKS } from '../../stage/legend.js';
-import { loadIn, rollingIn } from '../../stage/operations.js';
+import { loadIn, missesDeadline, rollingIn } from '../../stage/operations.js';
 import { durationText } from '../../stage/question.js';
 import { swatch } from '../../stage/swatch.js';
 import { QUEUE_BAR } from '../../stage/visual-language.js';
@@ -33,9 +33,10 @@ function hubText(shown) {
  * A slow restart has long queues too, so their number is what sets it apart from a storm.
  * @param {import('../../engine/generated.js').LinkQueues} queues
  */
-function queueText({ waits, longest, probe_deadline: deadline }) {
+function queueText(queues) {
+  const { waits, longest } = queues;
   const say = words.load.queues;
-  const late = waits.filter((wait) => wait > (deadline ?? Infinity)).length;
+  const late = waits.filter((wait) => missesDeadline(queues, wait)).length;
   return late > 0 ? say.tooLong(late, waits.length, durationText(longest)) : say.longest(durationText(longest));
 }
 

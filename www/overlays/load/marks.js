@@ -4,7 +4,7 @@ import { fullRadius } from '../../stage/layout/boxes.js';
 import { badgeSize, drawBadge } from '../../stage/marks/badges.js';
 import { nodesInSight } from '../../stage/marks/nodes.js';
 import { drawBackdrop, measure, write } from '../../stage/marks/text.js';
-import { loadIn, rollingIn } from '../../stage/operations.js';
+import { loadIn, missesDeadline, rollingIn } from '../../stage/operations.js';
 import { QUEUE_BAR } from '../../stage/visual-language.js';
 import { words } from '../../words/words.js';
 
@@ -47,7 +47,7 @@ export function drawQueues(context, scene) {
     if (!wait || !isUp(frame, index)) continue;
     const pointAt = rayFrom(layout, index);
     const base = fullRadius(layout, index) + GAP;
-    context.strokeStyle = palette[wait > (queues.probe_deadline ?? Infinity) ? QUEUE_BAR.late : QUEUE_BAR.color];
+    context.strokeStyle = palette[missesDeadline(queues, wait) ? QUEUE_BAR.late : QUEUE_BAR.color];
     context.beginPath();
     context.moveTo(...pointAt(base));
     context.lineTo(...pointAt(base + (fullLength * wait) / (wait + HALF_BAR_US)));

@@ -1,29 +1,9 @@
 /** The menu of Rolling restart. */
 import { el } from '../../ui/dom.js';
+import { handleMenuKey } from '../../ui/menu-keys.js';
 import { button } from '../../ui/ui.js';
 import { html, nothing, render } from '../../vendor/lit-html-3.3.3.js';
 import { words } from '../../words/words.js';
-
-/**
- * How far each key moves the focus. As in the title's menu, a remote's back key selects and its forward key confirms.
- * @type {Readonly<Record<string, number>>}
- */
-const MOVES = { ArrowDown: 1, ArrowRight: 1, ArrowUp: -1, ArrowLeft: -1, PageUp: 1 };
-
-/**
- * @param {HTMLDialogElement} dialog
- * @param {KeyboardEvent} event
- */
-function onKey(dialog, event) {
-  const buttons = [...dialog.querySelectorAll('button')].filter(({ disabled }) => !disabled);
-  const index = buttons.indexOf(/** @type {HTMLButtonElement} */ (event.target));
-  if (event.key === 'PageDown') buttons[index]?.click();
-  else if (Object.hasOwn(MOVES, event.key)) buttons.at((index + MOVES[event.key]) % buttons.length)?.focus();
-  else return;
-  event.preventDefault();
-  // The dialog may have closed by now, and the page would take the key too.
-  event.stopPropagation();
-}
 
 /** @param {import('../../app.js').App} app */
 export function openMenu(app) {
@@ -48,7 +28,7 @@ export function openMenu(app) {
   dialog.addEventListener('click', ({ target }) => {
     if (target === dialog || target instanceof HTMLButtonElement) dialog.close();
   });
-  dialog.addEventListener('keydown', (event) => onKey(dialog, event));
+  dialog.addEventListener('keydown', (event) => handleMenuKey(dialog, event));
   dialog.addEventListener('close', () => dialog.remove());
   document.body.append(dialog);
   dialog.showModal();

@@ -66,7 +66,7 @@ function textOf(held) {
 function cardOf({ compared, outcome }) {
   if (!compared?.comparison) return undefined;
   const say = words.marks.exchange;
-  const { sender, receiver, result, more, counts = [] } = compared.comparison;
+  const { sender, receiver, result, more, counts } = compared.comparison;
   const holder = outcome === 'pending' ? say.has : say.had;
   const rows = [
     { holder: holder(compared.from), value: textOf(sender), isNewer: result === 'sender-newer' },

@@ -4,7 +4,7 @@ import { words } from '../../words/words.js';
 import { endOf } from '../flights.js';
 import { lengthOf, pathBetween } from '../layout/paths.js';
 import { messageOf } from '../narrative.js';
-import { lookupIn, lookupResultText, serviceName } from '../operations.js';
+import { isFresh, lookupIn, lookupResultText, serviceName } from '../operations.js';
 import { flownShare } from '../transit.js';
 import { drawNote } from './badges.js';
 import { failureLabel } from './failure-label.js';
@@ -19,7 +19,7 @@ const MAX_ROWS = 4;
 const MIN_LABELED_LENGTH = 13;
 
 /** @param {import('../../engine/generated.js').Lookup} lookup */
-const replyColor = ({ result }) => (result?.server && result.down.length === 0 ? 'knows' : 'doubt');
+const replyColor = ({ result }) => (result && isFresh(result) ? 'knows' : 'doubt');
 
 /**
  * Returns whether the arrows carry the question and the answer. Otherwise a bubble at the asking node does.

@@ -44,7 +44,7 @@ const SHAKE = [0, -0.11, 0.1, -0.07, 0.04, 0];
  */
 export function radiusOf({ layout, groups, frame, letters, question, view }, index) {
   const radius = fullRadius(layout, index);
-  // A smaller node would not reach its links.
+  // A smaller node would not reach its links or spokes, and clients take part in a lookup or a rolling restart.
   if (layout.isShaped || layout.hub || showsOperation({ frame, view })) return radius;
   const isMajor = groups.length < 2 || frame.group[index] === 0 || frame.estimates.length > 0;
   if (question ? question.answers[index] !== ANSWER.UNASKED : isMajor) return radius;

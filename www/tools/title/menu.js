@@ -4,6 +4,7 @@ import { allows, isLocked } from '../../session/allowed.js';
 import { changeSetup, commandedSettings } from '../../session/setup.js';
 import { el } from '../../ui/dom.js';
 import { sidewaysPageKey } from '../../ui/keys.js';
+import { handleMenuKey } from '../../ui/menu-keys.js';
 import { html, nothing, render } from '../../vendor/lit-html-3.3.3.js';
 import { count, shortLabel, translated, words } from '../../words/words.js';
 import { candidatesFor, typedSize } from './choices.js';
@@ -14,11 +15,6 @@ import { shapeIcon } from './shape-icons.js';
 const SIZES = [4, 6, 12, 50, 1000];
 /** The other shapes are behind More. */
 const MAIN_SHAPES = ['mesh', 'ring', 'line', 'star', 'tree', 'grid'];
-/**
- * How far each key moves the focus. As in What if, a remote's back key selects and its forward key confirms.
- * @type {Readonly<Record<string, number>>}
- */
-const MOVES = { ArrowDown: 1, ArrowRight: 1, ArrowUp: -1, ArrowLeft: -1, PageUp: 1 };
 /**
  * Some remotes send these in place of the page keys.
  * @type {Readonly<Record<string, string>>}
@@ -136,19 +132,9 @@ export class Menu {
 
   /** @param {KeyboardEvent} event */
   #onKey(event) {
-    const target = /** @type {HTMLElement} */ (event.target);
     const remoteKey = REMOTE_KEYS[event.key] ?? sidewaysPageKey(this.#app.session.modes, event);
     const key = (this.#isByRemote && remoteKey) || event.key;
-    const movesCaret = target instanceof HTMLInputElement && (key === 'ArrowLeft' || key === 'ArrowRight');
-    if (event.ctrlKey || event.metaKey || event.altKey || movesCaret) return;
-    if (event.repeat && key.startsWith('Page')) return event.preventDefault();
-    if (key === 'PageDown') target.closest('button')?.click();
-    else if (Object.hasOwn(MOVES, key)) {
-      const stops = this.#stops;
-      const index = stops.indexOf(/** @type {HTMLButtonElement} */ (target));
-      stops.at((index + MOVES[key]) % stops.length)?.focus();
-    } else return;
-    event.preventDefault();
+    handleMenuKey(this.#dialog, event, key);
   }
 
   #render() {
