@@ -1,6 +1,7 @@
 // Two writes at once under each merge rule: the colors, labels and numbers agree with what the nodes hold.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { AnswerSummaries } from '../../../www/engine/answer-summary.js';
 import { sameMessage } from '../../../www/engine/frame.js';
 import { ANSWER } from '../../../www/engine/questions.js';
 import { faceOf } from '../../../www/stage/marks/nodes.js';
@@ -86,4 +87,16 @@ test('a counter has increments, counts per node and a total', async () => {
   const { card } = (await sceneAt(page, question.end)).exchanges.find(({ isFeatured }) => isFeatured);
   assert.deepEqual(card.rows.map((row) => `${row.holder} ${row.value}`).sort(), ['1 had 2 + 0 = 2', '2 had 0 + 1 = 1']);
   assert.equal(card.more, 'counts of nodes 1 + 2');
+});
+
+test('without a look-ahead, an arrow that brings only one of the writes appears within a round', () => {
+  const { engine } = play(`protocol ${scenarioOf('union', 50)}`, 0);
+  const summaries = new AnswerSummaries(engine);
+  const { interval } = engine.frame(0);
+  for (const round of [0.5, 1, 2]) {
+    engine.seek(round * interval);
+    const { questions } = engine.questions();
+    const [{ id }] = questions;
+    assert.equal(summaries.read(questions)[id].narrative.arrows.length, engine.narrative(id).arrows.length);
+  }
 });
