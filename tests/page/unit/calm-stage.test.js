@@ -107,7 +107,7 @@ for (const nodes of [6, 12, 50]) {
     const peer = page.run.shown.parent[STALE - 1];
     const pair = [STALE, peer].sort((a, b) => a - b);
     assert.ok(page.caption.startsWith(words.story.repaired(pair, STALE)), page.caption);
-    assert.equal(statusOf(page), `${nodes} comparisons, 1 repair`);
+    assert.equal(statusOf(page), `${nodes} comparisons, 1 repair in one round`);
 
     scenes.push(...(await filmUntil(page, () => page.stage.scene.exchanges.length === 1)));
     const bold = scenes.at(-1).arrows.filter(({ variant }) => variant === 'news');
@@ -127,7 +127,7 @@ test('an exchange with a dead node is no comparison, and a later command ends th
   const round = page.run.shown.exchanges.filter(({ messages }) => messages[0].sent_at === page.question.end);
   const reached = round.filter(({ peer }) => peer < 6 || peer > 9);
   assert.ok(reached.length < round.length);
-  assert.equal(statusOf(page), `${reached.length} comparisons, 1 repair`);
+  assert.equal(statusOf(page), `${reached.length} comparisons, 1 repair in one round`);
   await page.run.command('anti-entropy off');
   assert.equal(page.caption, 'All eight say pizza.');
 });

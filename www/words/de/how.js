@@ -23,10 +23,10 @@ export const how = {
   /** @type {(nodes: string, rounds: string) => string} */
   previous: (nodes, rounds) => `Voriger Lauf: ${nodes}, ${rounds}`,
   pairsCompare: 'Ab und zu vergleichen zufällige Paare',
-  nobodySpreads: 'Niemand verbreitet es',
+  nobodySpreads: 'Keiner sagt es den Übrigen',
   /** @type {(comparisons: number, repairs: number) => string} */
   comparisons: (comparisons, repairs) =>
-    `${count(comparisons)} Vergleiche, ${count(repairs)} ${repairs === 1 ? 'Reparatur' : 'Reparaturen'}`,
+    `${count(comparisons)} Vergleiche, ${count(repairs)} ${repairs === 1 ? 'Reparatur' : 'Reparaturen'} in einer Runde`,
   diedDown: 'Der Gossip ist verstummt.',
   stillSpreading: 'Das Gerücht verbreitete sich noch.',
   steps: 'Bisherige Schritte',

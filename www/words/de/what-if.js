@@ -302,7 +302,7 @@ export const whatIf = {
     'no-live-nodes': 'Es laufen zu wenige Knoten.',
     unsupported: 'Dieses Protokoll hat keine solche Messgröße.',
     'too-large': 'Dieser Lauf ist zu groß zum Messen.',
-    'spread-stopped': 'Kein Knoten gibt es mehr weiter.',
+    'spread-stopped': 'Kein Knoten gibt es an die Übrigen weiter.',
     'update-lost': 'Kein aktiver Knoten hat es.',
     'replica-too-old': 'Die Daten des Replikats sind zu alt für ein automatisches Failover.',
     'failover-disabled': 'Automatisches Failover ist ausgeschaltet.',

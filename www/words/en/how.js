@@ -23,10 +23,10 @@ export const how = {
   /** @type {(nodes: string, rounds: string) => string} */
   previous: (nodes, rounds) => `Previous run: ${nodes} took ${rounds}`,
   pairsCompare: 'Now and then, random pairs compare',
-  nobodySpreads: 'Nobody is spreading it',
+  nobodySpreads: 'Nobody is telling the rest',
   /** @type {(comparisons: number, repairs: number) => string} */
   comparisons: (comparisons, repairs) =>
-    `${count(comparisons)} comparisons, ${count(repairs)} ${repairs === 1 ? 'repair' : 'repairs'}`,
+    `${count(comparisons)} comparisons, ${count(repairs)} ${repairs === 1 ? 'repair' : 'repairs'} in one round`,
   diedDown: 'The gossip has died down.',
   stillSpreading: 'The rumor was still spreading.',
   steps: 'Steps so far',

@@ -332,7 +332,7 @@ export const whatIf = {
     'no-live-nodes': 'Too few nodes are running.',
     unsupported: 'This protocol has no such measure.',
     'too-large': 'This run is too large to measure.',
-    'spread-stopped': 'No node passes it on anymore.',
+    'spread-stopped': 'No node passes it on to the rest.',
     'update-lost': 'No live node has it.',
     'replica-too-old': 'A replica’s data is too old for an automatic failover.',
     'failover-disabled': 'Automatic failover is turned off.',

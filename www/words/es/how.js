@@ -23,10 +23,10 @@ export const how = {
   /** @type {(nodes: string, rounds: string) => string} */
   previous: (nodes, rounds) => `Ejecución anterior: ${nodes}, ${rounds}`,
   pairsCompare: 'A veces se comparan pares al azar',
-  nobodySpreads: 'Nadie lo difunde',
+  nobodySpreads: 'Nadie avisa al resto',
   /** @type {(comparisons: number, repairs: number) => string} */
   comparisons: (comparisons, repairs) =>
-    `${count(comparisons)} comparaciones, ${count(repairs)} ${repairs === 1 ? 'reparación' : 'reparaciones'}`,
+    `${count(comparisons)} comparaciones, ${count(repairs)} ${repairs === 1 ? 'reparación' : 'reparaciones'} en una ronda`,
   diedDown: 'El gossip se ha apagado.',
   stillSpreading: 'El rumor aún se estaba propagando.',
   steps: 'Pasos hasta ahora',

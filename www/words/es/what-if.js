@@ -309,7 +309,7 @@ export const whatIf = {
     'no-live-nodes': 'Hay muy pocos nodos activos.',
     unsupported: 'Este protocolo no tiene esa medida.',
     'too-large': 'Esta ejecución es demasiado grande para medirla.',
-    'spread-stopped': 'Ya ningún nodo la transmite.',
+    'spread-stopped': 'Ningún nodo la transmite al resto.',
     'update-lost': 'Ningún nodo activo la tiene.',
     'replica-too-old': 'Los datos de la réplica son demasiado antiguos para un failover automático.',
     'failover-disabled': 'El failover automático está desactivado.',
