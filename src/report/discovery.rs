@@ -40,6 +40,6 @@ pub struct LookupResult {
     pub passing: Vec<NodeId>,
     /// The nodes that the reply leaves out, because their health check has failed.
     pub critical: Vec<NodeId>,
-    /// Those of `passing` that were down when the reply arrived. The engine fills this in.
+    /// Those of `passing` that were down when the reply arrived, or are down while it travels. Set by the engine.
     pub down: Vec<NodeId>,
 }

@@ -1271,7 +1271,7 @@ export type LookupResult = {
   passing: Array<NodeId>,
   /** The nodes that the reply leaves out, because their health check has failed. */
   critical: Array<NodeId>,
-  /** Those of `passing` that were down when the reply arrived. The engine fills this in. */
+  /** Those of `passing` that were down when the reply arrived, or are down while it travels. Set by the engine. */
   down: Array<NodeId>, };
 
 /** Why one value won over another. */

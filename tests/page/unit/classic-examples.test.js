@@ -189,7 +189,9 @@ test('a lookup is stale until the catalog knows of a crash, and then leaves the 
       assert.deepEqual(tags.slice(3, 6), ['runs web', 'runs db', 'runs mail']);
       // The catalog appears with the reply, and not before.
       assert.equal(at((messages[0].arrives - 1) / 1e6).attached.panels.length, 0);
-      assert.equal(at((messages[1].arrives - 1) / 1e6).attached.panels.length, 1);
+      const inFlight = at((messages[1].arrives - 1) / 1e6);
+      assert.equal(inFlight.attached.panels.length, 1);
+      assert.deepEqual(inFlight.frame.questions.lookup.result.down, health === 'passing' ? [5] : []);
     }
   }
 });

@@ -18,9 +18,14 @@ fn lookup_command(world: &dyn World, index: usize) -> Option<&Own> {
 /// Returns the result with which `node` has just replied to the command with this index, if that is a lookup.
 pub(super) fn result(world: &dyn World, command: usize, node: NodeId) -> Option<Box<LookupResult>> {
     lookup_command(world, command)?;
-    let mut result = world.lookup_result(node)?;
+    let result = world.lookup_result(node)?;
+    Some(Box::new(with_down_nodes(world, result)))
+}
+
+/// Records which of the nodes that a result lists are down now.
+fn with_down_nodes(world: &dyn World, mut result: LookupResult) -> LookupResult {
     result.down = result.passing.iter().copied().filter(|listed| !world.is_up(*listed)).collect();
-    Some(Box::new(result))
+    result
 }
 
 /// Returns the progress of the latest command, whose line is `line`, if it is a lookup at one running node.
@@ -41,7 +46,7 @@ pub(super) fn progress(world: &dyn World, line: &StoryLine) -> Option<Lookup> {
         let is_own = |result: &LookupResult| {
             result.asker == node && result.server == reply.from && named.is_none_or(|service| service == result.service)
         };
-        result = world.lookup_replies().into_iter().find(is_own);
+        result = world.lookup_replies().into_iter().find(is_own).map(|result| with_down_nodes(world, result));
     }
     let service = named.or(result.as_ref().map(|result| result.service));
     Some(Lookup { node, service, messages, result, end })
