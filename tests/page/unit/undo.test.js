@@ -219,6 +219,14 @@ test('a gesture is named after its commands', async () => {
   for (const [texts, label] of Object.entries(labels)) assert.equal(await labelAfter(texts.split(';')), label);
 });
 
+test('a lookup and a rolling restart are named like their buttons', async () => {
+  const { stack, give } = await open(parse('protocol consul; nodes 8'));
+  await give('ask 5 1');
+  assert.equal(labelOf(stack.nextUndo), 'look up at node 5');
+  await give('rolling 4 1 2s 80ms');
+  assert.equal(labelOf(stack.nextUndo), 'rolling restart of node 4');
+});
+
 test('a saved gesture keeps its name, and one from an older release is named by its text', async () => {
   const { stack, give } = await open(parse('nodes 4'));
   await give('freeze 2');

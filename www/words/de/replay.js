@@ -29,6 +29,8 @@ export const replay = {
     isolate: 'Abtrennen von',
     put: 'Schreiben an',
     get: 'Lesen an',
+    ask: 'Suche an',
+    rolling: 'Rolling Restart von',
     'add-node': 'neuer Knoten',
     'block-udp': 'UDP-Sperre',
   },

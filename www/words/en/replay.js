@@ -27,6 +27,8 @@ export const replay = {
     isolate: 'cut off',
     put: 'write at',
     get: 'read at',
+    ask: 'look up at',
+    rolling: 'rolling restart of',
     'add-node': 'add a node',
     'block-udp': 'block UDP',
   }),

@@ -29,6 +29,8 @@ export const replay = {
     isolate: 'aislar',
     put: 'escribir en',
     get: 'leer en',
+    ask: 'buscar en',
+    rolling: 'reiniciar por turnos',
     'add-node': 'añadir un nodo',
     'block-udp': 'bloquear UDP',
   },
