@@ -379,7 +379,7 @@ fn competing_writes(rumor: &ActionQuestion) -> String {
 
 pub fn because(reason: Reason) -> &'static str {
     match reason {
-        Reason::SpreadStopped => "no node passes the update on any more",
+        Reason::SpreadStopped => "no node passes the update on to the rest",
         Reason::UpdateLost => "no running node has the update",
         Reason::NoLiveNodes => "no node is left to ask",
         Reason::NoReplica => "no running node has the data of one shard",

@@ -13,7 +13,7 @@ pub fn sentence(reason: Reason) -> &'static str {
         Reason::NoLiveNodes => "Too few nodes are running.",
         Reason::Unsupported => "This protocol has no such measure.",
         Reason::TooLarge => "The run is too large to measure. Use fewer nodes, or `sweep`.",
-        Reason::SpreadStopped => "No node passes the update on anymore.",
+        Reason::SpreadStopped => "No node passes the update on to the rest.",
         Reason::UpdateLost => "No live node has the update.",
         Reason::NoReplica => "A shard has no node left.",
         Reason::NoMajority => "Too few voters are left for an election.",

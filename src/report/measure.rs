@@ -154,7 +154,7 @@ pub enum Reason {
     Unsupported,
     /// No value: the run exceeded its limit of events.
     TooLarge,
-    /// Never completes: no node is spreading the update anymore.
+    /// Never completes: no node passes the update on to those that lack it.
     SpreadStopped,
     /// Never completes: no live node has the update.
     UpdateLost,
