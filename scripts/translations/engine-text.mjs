@@ -93,7 +93,10 @@ function logText() {
     .filter((text) => / |^arrived$/.test(text));
 }
 
-const configurationText = () => captures(read('src/advise/messages.rs').replace(/\\\n\s*/g, ''), /&str =\s*"([^"]*)"/g);
+/** Reads a Rust file, and joins the strings that continue on the next line. */
+const readRust = (path) => read(path).replace(/\\\n\s*/g, '');
+const configurationText = () => captures(readRust('src/advise/messages.rs'), /&str =\s*"([^"]*)"/g);
+const correctionText = () => captures(readRust('src/registry/corrections.rs'), /text: "([^"]*)"/g);
 
 function settingErrors(glue) {
   return glue.catalog().protocols.flatMap(({ name: protocol, knobs }) => {
@@ -199,6 +202,7 @@ const SOURCES = [
   { source: 'catalog', find: catalogText, covers: COVERS.key },
   { source: 'log', find: logText, covers: COVERS.key },
   { source: 'configuration reader', find: configurationText, covers: COVERS.key },
+  { source: 'corrections', find: correctionText, covers: COVERS.pattern },
   { source: 'setting errors', find: settingErrors, covers: COVERS.pattern },
   { source: 'scenario errors', find: scenarioErrors, covers: COVERS.nested },
   { source: 'command errors', find: commandErrors, covers: COVERS.nested },

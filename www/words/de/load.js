@@ -46,7 +46,7 @@ export const load = {
     marker: 'Neustart',
     upcoming: 'Gleich beginnt ein Rolling Restart.',
     restarting: (pace) => `Knoten starten neu, ${pace}. Gossip meldet jede Rückkehr.`,
-    late: 'Die Schlangen sind länger, als eine Probe auf ihr Ack wartet.',
+    late: 'Die Wartezeit in den Schlangen übersteigt die Frist für Acks.',
     storm: 'Nachrichten stauen sich, und laufende Knoten werden für tot erklärt.',
     result: (time, nodes) => `Die Neustarts dauerten ${time}. Bisher ${victims(nodes)} als tot.`,
     menu: {

@@ -76,6 +76,12 @@ export default {
     'Das Valkey-Modell wurde korrigiert: Ein Replikat vergisst jetzt seine letzte Wahl, wenn es einen neuen Primary bekommt.',
   'The Consul model was corrected: servers now forward a registration any number of times.':
     'Das Consul-Modell wurde korrigiert: Server leiten eine Registrierung jetzt beliebig oft weiter.',
+  'The Redis model was corrected: since 7.2, and in Valkey, a FORGET now spreads by gossip.':
+    'Das Redis-Modell wurde korrigiert: Ab 7.2 und in Valkey verbreitet sich ein FORGET jetzt per Gossip.',
+  'The Redis model was corrected: a node no longer pings a peer whose address it has lost.':
+    'Das Redis-Modell wurde korrigiert: Ein Knoten pingt keinen Knoten mehr an, dessen Adresse er verloren hat.',
+  'The Consul model was corrected: an agent that has left no longer rejoins from its snapshot.':
+    'Das Consul-Modell wurde korrigiert: Ein ausgetretener Agent tritt nicht mehr über seinen Snapshot wieder bei.',
   'The Riak model was corrected: partition assignment and handoff now follow its source.':
     'Das Riak-Modell wurde korrigiert: Partitionszuteilung und Handoff folgen jetzt dem Quellcode.',
   'a number from # to #': 'eine Zahl von # bis #',

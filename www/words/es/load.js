@@ -44,7 +44,7 @@ export const load = {
     marker: 'reinicio',
     upcoming: 'Va a empezar un reinicio escalonado.',
     restarting: (pace) => `Los nodos se reinician, ${pace}, y el gossip lo difunde.`,
-    late: 'Las colas ya superan lo que un sondeo espera su ack.',
+    late: 'La espera en las colas ya supera el plazo del ack.',
     storm: 'Los mensajes hacen largas colas y se da por muertos a nodos vivos.',
     result: (time, nodes) => `Los reinicios duraron ${time}. Por ahora, ${victims(nodes)}.`,
     menu: {

@@ -76,6 +76,12 @@ export default {
     'Se corrigió el modelo de Valkey: una réplica ahora olvida su última elección al cambiar de primario.',
   'The Consul model was corrected: servers now forward a registration any number of times.':
     'Se corrigió el modelo de Consul: los servidores ahora reenvían un registro cuantas veces haga falta.',
+  'The Redis model was corrected: since 7.2, and in Valkey, a FORGET now spreads by gossip.':
+    'Se corrigió el modelo de Redis: desde 7.2, y en Valkey, un FORGET ahora se propaga por gossip.',
+  'The Redis model was corrected: a node no longer pings a peer whose address it has lost.':
+    'Se corrigió el modelo de Redis: un nodo ya no envía pings a otro cuya dirección ha perdido.',
+  'The Consul model was corrected: an agent that has left no longer rejoins from its snapshot.':
+    'Se corrigió el modelo de Consul: un agente que ha salido ya no se reincorpora a partir de su instantánea.',
   'The Riak model was corrected: partition assignment and handoff now follow its source.':
     'Se corrigió el modelo de Riak: la asignación y el traspaso de particiones ahora siguen su código fuente.',
   'a number from # to #': 'un número de # a #',
