@@ -210,9 +210,11 @@ export function drawBands(context, scene, isQuiet) {
     const widest = scene.plan ? width : BAND.widths.twoWay * arrowScale(scene);
     for (const side of [-0.5, 0, 0.5]) space.avoid(shifted(path, side * widest));
     // A lesson's card gives way to the step's news. In free play, it would hop about as messages pass, so it keeps off
-    // only the ends of its own two lanes.
+    // only the places where arrows come to rest: the ends of its own two lanes, and of other news.
     const lanes = [path, turned(path)].map((way) => ({ path: shifted(way, BAND.lane * arrowScale(scene)), share: 1 }));
-    const spared = scene.plan ? arrows.filter((one) => one.variant === 'news' || featured.arrows.includes(one)) : lanes;
+    const news = arrows.filter((arrow) => arrow.variant === 'news' && !featured.arrows.includes(arrow));
+    const ends = [...lanes, ...news.map((arrow) => ({ path: arrow.path, share: arrow.end ?? 1 }))];
+    const spared = scene.plan ? [...news, ...featured.arrows] : ends;
     for (const arrow of spared) {
       space.avoid(arrow.path);
       space.reserve(headBox(scene, arrow.path, arrow.share));
