@@ -59,8 +59,7 @@ test('Partition cuts off a master or the leader, and Heal ends a client’s repl
   await expect(caption(page)).toContainText('No node refuses clients anymore.');
 
   await openRun(page, 'protocol consul\nnodes 6');
-  await expect(caption(page)).toContainText(/^Node \d leads/);
-  const [leader] = /\d/.exec(await caption(page).textContent());
+  const leader = await page.getByRole('button', { name: /^Node \d,.*leader/ }).getAttribute('data-node');
   await press(page, 'Partition');
   await expectCaption(page, `You cut off node ${leader}. Which side has a leader?`);
 });
