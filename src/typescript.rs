@@ -109,6 +109,7 @@ fn the_declarations_match_the_rust_types() {
         reports::Gauge,
         reports::Graph,
         reports::Load,
+        reports::Spreading,
         reports::LogDetails,
         reports::MessageCard,
         reports::MindDetails,

@@ -97,6 +97,11 @@ impl Workshop {
         Ok(to_js(&reports_of(self)?.load()))
     }
 
+    /// Returns who is still spreading the latest update and who missed it, or `null` without a stop rule.
+    pub fn spreading(&self) -> Result<JsValue, JsValue> {
+        Ok(to_js(&reports_of(self)?.spreading()))
+    }
+
     /// Returns a node's pending timeouts, and the replies or votes that it is counting.
     pub fn progress(&self, node: u32) -> Result<JsValue, JsValue> {
         respond(reports_of(self)?.progress(crate::protocol::NodeId::new(node)))

@@ -6,7 +6,7 @@ use super::series::{Sample, Series, spread};
 use super::{Effectiveness, Fate, Observer, Occasion, Tally};
 use crate::protocol::{Belief, Means, NodeId, Update};
 use crate::time::{Duration, Instant};
-use std::collections::{BTreeSet, VecDeque};
+use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
 /// The number of recent updates whose spread is recorded per node.
 const MAX_STORIES: usize = 8;
@@ -55,6 +55,8 @@ pub struct Recorder {
     last_verdicts: Vec<Instant>,
     /// The nodes that are down because they left.
     departed: BTreeSet<NodeId>,
+    /// When each node last restarted, if it has since the latest write.
+    restarts: BTreeMap<NodeId, Instant>,
     /// The ID of the message that is being handled, and the number of the first log line that its handler can add.
     first_effect: Option<(u32, u64)>,
 }
@@ -173,6 +175,11 @@ impl Recorder {
         (first.max(from), self.log.iter().skip(skipped))
     }
 
+    /// Returns when each node last restarted, if it has since the latest write.
+    pub(crate) fn restarts(&self) -> &BTreeMap<NodeId, Instant> {
+        &self.restarts
+    }
+
     /// Returns the approximate size of a clone, in bytes.
     pub fn size(&self) -> usize {
         let story = size_of::<Instant>() + size_of::<NodeId>() + 2 + 1;
@@ -182,6 +189,7 @@ impl Recorder {
             + self.loads.len() * (size_of::<Load>() + size_of::<u32>())
             + size_of_val(&*self.findings)
             + size_of_val(&*self.last_verdicts)
+            + self.restarts.len() * size_of::<(NodeId, Instant)>()
             + self.series.size()
             + self.accusations.size()
     }
@@ -321,6 +329,7 @@ impl Observer for Recorder {
             findings: Vec::new(),
             last_verdicts: Vec::new(),
             departed: BTreeSet::new(),
+            restarts: BTreeMap::new(),
             first_effect: None,
         }
     }
@@ -422,6 +431,7 @@ impl Observer for Recorder {
             }
             self.stories.push_back(Story::new(update, self.nodes));
             self.set_watched();
+            self.restarts.clear();
         }
         let newer = |story: &&mut Story| {
             let Update { subject, version } = story.update;
@@ -454,6 +464,9 @@ impl Observer for Recorder {
 
     fn befell(&mut self, at: Instant, node: NodeId, occasion: Occasion) {
         self.accusations.befell(node, &occasion);
+        if matches!(occasion, Occasion::Restarted | Occasion::Wiped) {
+            self.restarts.insert(node, at);
+        }
         match occasion {
             Occasion::Left => _ = self.departed.insert(node),
             Occasion::Joined(_) | Occasion::Restarted | Occasion::Wiped => _ = self.departed.remove(&node),

@@ -7,7 +7,7 @@ use crate::report::{
     ClientRequest, Clients, CommandPhase, Holding, Intent, Leadership, PendingLeave, Quorums, ReplyKind, Service,
     TradeOff, Version, common,
 };
-use crate::report::{Direction, ExchangeStep, LookupResult, Origin, Services, Status};
+use crate::report::{Direction, ExchangeStep, LookupResult, Origin, Services, Status, StopRule};
 use crate::settings::Settings;
 use crate::time::Duration;
 use crate::topology::Topology;
@@ -124,6 +124,17 @@ pub trait Reporter<P: Protocol> {
     /// handled it yet. Returns `None` for other messages. A timer starts each exchange, and each reply continues it.
     fn exchange_step(&self, message: &P::Message, receiver: Option<&P::Node>) -> Option<ExchangeStep> {
         None
+    }
+
+    /// Returns the rule by which nodes stop spreading an update, if the page should show one.
+    fn stop_rule(&self) -> Option<StopRule> {
+        None
+    }
+
+    /// Returns how many times a node has sent each update that it holds, if the [`stop_rule`](Self::stop_rule) counts
+    /// sends.
+    fn send_counts(&self, node: &P::Node) -> Vec<(Update, u32)> {
+        Vec::new()
     }
 
     /// Returns the names of the message kinds that repair a broadcast tree.

@@ -18,6 +18,7 @@ mod progress;
 mod rolling_restart;
 mod schedule;
 mod service;
+mod stop_rule;
 mod trade_off;
 mod version;
 
@@ -38,6 +39,7 @@ pub use rolling_restart::{RollingRestart, StormPreset};
 pub use schedule::{Schedule, Victims};
 pub(crate) use service::DEFAULT_KEY;
 pub use service::{ClientRequest, Clients, RequestLog, Service};
+pub use stop_rule::StopRule;
 pub(crate) use trade_off::common;
 pub use trade_off::{Cap, Impact, Role, TradeOff, Trend};
 pub use version::{Holding, Version};

@@ -73,7 +73,11 @@ fn tours(protocol: &str) -> Vec<(String, f64)> {
     };
     let one = |text: &str, length: f64| vec![(text.to_string(), length)];
     match protocol {
-        "rumor" => variants(WRITES, &[RUMOR_VARIANTS, SHORTER_RUMORS].concat(), 15.0),
+        "rumor" => [
+            variants(WRITES, &[RUMOR_VARIANTS, SHORTER_RUMORS].concat(), 15.0),
+            one("nodes 2; set stop sends; at 0s inject 1; at 1s kill 1; at 2s restart 1", 3.0),
+        ]
+        .concat(),
         "anti-entropy" => [
             variants(WRITES, &["mode push-pull", "mode pull", "compare versions", "compare merkle"], 9.0),
             variants(WRITES, &["compare merkle, mode push", "compare merkle, mode pull"], 9.0),
@@ -303,7 +307,9 @@ fn a_switch_turns_lines_on_and_a_crash_clears_the_highlight() {
     run.command("kill 1").expect("a running node");
     assert_eq!(reconcile(&*run), (None, false));
     run.command("restart 1").expect("a crashed node");
-    assert_eq!(reconcile(&*run), (None, false));
+    let view = views(&mut trace, &*run).swap_remove(0);
+    let lit = Vec::from_iter(view.lines.iter().filter(|line| line.lit).map(|line| line.text.as_str()));
+    assert_eq!(lit, ["on restart: keep value, stop spreading"]);
 }
 
 #[test]

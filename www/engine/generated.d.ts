@@ -143,7 +143,9 @@ export type ActionQuestion = {
   /** If `kind` is `service` or `leader`, the earlier fault whose outage was still going on at `start`. */
   outage_cause: OutageCause | null,
   /** Whether a node was told to write the update while it was paused, and has not done so. */
-  is_unwritten: boolean, };
+  is_unwritten: boolean,
+  /** The update's version, if it is a single write of the value that all nodes share. */
+  version: number | null, };
 
 /** A change in one node's [`NodeAnswer`], as when it receives the tracked update or notices a crash. */
 export type AnswerChange = {
@@ -2156,6 +2158,32 @@ export type Shards = {
 /** Where the value of a setting comes from. */
 export type Source = "file" | "assumed";
 
+/** The spread of the watched update, which is usually the latest. The lists name only nodes that are up. */
+export type Spreading = {
+  /** How many times each node sends an update, if the stop rule counts sends. */
+  send_limit: number | null,
+  /** How often each node starts an anti-entropy exchange, while anti-entropy is on. */
+  repair_interval: number | null,
+  /**
+   * How many more times each node will send what it holds, even an older update; 0 while it is down. Empty without a
+   * `send_limit`, and above 120 nodes.
+   */
+  sends_left: Array<number>,
+  /** The number of nodes that are up and still spreading the update. A paused one continues when it resumes. */
+  spreaders: number,
+  /** Whether any node is spreading the update, or one of their messages is in flight. */
+  is_active: boolean,
+  /** The nodes that have restarted since the write, and lack the update. */
+  restarted: Array<NodeId>,
+  /** Those of `restarted` that came back only after the rumor had died down. */
+  restarted_late: Array<NodeId>,
+  /** The nodes that restarted without the update, and then heard the rumor. */
+  caught_up: Array<NodeId>,
+  /** The nodes that kept the update through a crash, but lost their remaining sends. */
+  silenced: Array<NodeId>,
+  /** When anti-entropy last brought the update to a node, if the rumor had died down by then. */
+  late_repair_at: number | null, };
+
 /** What a node found when it compared a message with its own state. */
 export type StateComparison = {
   /**
@@ -2170,7 +2198,9 @@ export type StateComparison = {
   /** The number of differences besides the one shown in `sender` and `receiver`. */
   more: number,
   /** For a counter, each writer with its count at the sender and at the receiver. */
-  counts: Array<[NodeId, [number, number]]>, };
+  counts: Array<[NodeId, [number, number]]>,
+  /** If `sender` and `receiver` are the value that all nodes share, their versions. A node without it has 0. */
+  versions: [number, number] | null, };
 
 /** The counters of a run. */
 export type Status = {

@@ -46,6 +46,7 @@ export type FactId =
   | 'replication-offset'
   | 'ring-unseen'
   | 'role'
+  | 'sent'
   | 'serf-members'
   | 'serf-queue'
   | 'service'

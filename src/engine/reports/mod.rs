@@ -20,6 +20,7 @@ mod preference_list;
 mod progress;
 pub mod questions;
 mod sampler;
+mod spreading;
 mod versions;
 mod world;
 
@@ -32,6 +33,7 @@ pub use gauge::{Gauge, Mark, MarkKind, Period, Threshold};
 pub use graph::{Bar, BarPart, Edge, EdgeStyle, Graph, Layout, LegendEntry, Note, Vertex, VertexShape};
 pub use load::{HubLoad, LinkQueues, Load};
 pub use progress::{NodeProgress, RunningTimer};
+pub use spreading::Spreading;
 
 use crate::engine::CommandView;
 use crate::kit::shop::LUNCH;

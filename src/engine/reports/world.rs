@@ -14,7 +14,7 @@ use crate::observe::tracer::Tracer;
 use crate::protocol::{Alarm, Deed, MessageKind, Needs, NodeId, Note, Update, Wire};
 use crate::report::listing::Listing;
 use crate::report::{Caption, Card, Detector, Fact, LookupResult, Merkle, Progress, Reading, Services};
-use crate::report::{CommandPhase, Direction, Intent, Leadership, Origin, PendingLeave, ReplyKind};
+use crate::report::{CommandPhase, Direction, Intent, Leadership, Origin, PendingLeave, ReplyKind, StopRule};
 use crate::sim;
 use crate::sim::command::dropping::Target;
 use crate::sim::command::{Selection, Timed};
@@ -135,6 +135,9 @@ pub(crate) trait World: Cluster {
     fn is_reactive(&self) -> bool;
     /// Returns whether a node that lacks an update when spreading stops will never get it.
     fn is_silence_final(&self) -> bool;
+    fn stop_rule(&self) -> Option<StopRule>;
+    /// Returns how many times a node has sent each update that it holds, if the stop rule counts sends.
+    fn send_counts(&self, node: NodeId) -> Vec<(Update, u32)>;
     /// Returns a node's peers in the broadcast tree, each with `true` for eager push.
     fn links(&self, node: NodeId) -> Vec<(NodeId, bool)>;
     /// Returns the names of the message kinds that repair a broadcast tree.

@@ -50,9 +50,14 @@ const LINES: &[Line] = &[
     contact("    ask(random_peers({fanout}))", &[PULL, SEVERAL_PEERS]),
     contact("    send_and_ask(random_peer())", &[PUSHES, PULLS, ONE_PEER]),
     contact("    send_and_ask(random_peers({fanout}))", &[PUSHES, PULLS, SEVERAL_PEERS]),
-    Line::block("ask", "on ask, while spreading:").on(&[AnyMessage]).only(&[PULLS, STOPS]),
+    // Under a stop rule, this block takes one line, which leaves room for the line on restarts.
+    Line::block("ask", "on ask, while spreading: reply(value)")
+        .on(&[AnyMessage])
+        .runs("reply")
+        .sends(&["reply"])
+        .only(&[PULLS, STOPS]),
     Line::new("on ask, if it has a hot rumor:").shows(Show::Incoming).only(&[PULLS, NEVER_STOPS]),
-    Line::new("    send(sender, value)").runs("reply").sends(&["reply"]).only(&[PULLS]),
+    Line::new("    send(sender, value)").runs("reply").sends(&["reply"]).only(&[PULLS, NEVER_STOPS]),
     Line::block("receive", "on receive(news):").on(&[AnyMessage]),
     Line::new("    if news is newer:").tests("newer"),
     Line::new("        spreading = True").runs("start").only(&[STOPS, NO_REPAIRS]),
@@ -81,6 +86,7 @@ const LINES: &[Line] = &[
     stop("if all of a round's askers had it:", &[COUNTER_OR_COIN, FEEDBACK, K_IS_ONE, PULL]),
     stop("after a useless push or reply round:", &[COUNTER_OR_COIN, FEEDBACK, K_IS_ONE, PUSHES, PULLS]),
     Line::new("    spreading = False").runs("stop").only(&[STOPS]),
+    Line::block("restart", "on restart: keep value, stop spreading").runs("restart").only(&[STOPS]),
     Line::block("repair", "every {repair-interval}:").on(&[Timer("anti-entropy")]).needs(&[REPAIRS]).only(&[STOPS]),
     RECONCILE.needs(&[REPAIRS]).only(&[STOPS]),
     // Without a stop rule, rumors reach every node, so disabled anti-entropy is hidden instead of dimmed.

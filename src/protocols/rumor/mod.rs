@@ -225,6 +225,7 @@ impl<V: Payload> Protocol for RumorOf<V> {
 
     fn start(&self, node: &mut Node<V>, ctx: &mut Context<'_, Self>, how: Start) {
         if how == Start::Recovered && self.stop != Stop::Never {
+            ctx.mark("restart");
             // The hot flags are not persisted, so a restarted node stops spreading its updates.
             for row in node.table.rows_mut().iter_mut().filter(|row| row.mark.hot) {
                 spread::cool(row, ctx);

@@ -1,16 +1,16 @@
 //! Describes rumor mongering for drawing.
 
-use super::{Message, Node, RumorOf, listing};
+use super::{Message, Node, RumorOf, Stop, listing};
 use crate::kit::cards;
 use crate::kit::content::Payload;
 use crate::kit::table::Keys;
 use crate::kit::writes;
-use crate::protocol::{NodeId, Reporter};
+use crate::protocol::{NodeId, Reporter, Update};
 use crate::report::Measure::{Messages, SpreadTime};
 use crate::report::Trend::{Falls, Ranked, Rises};
 use crate::report::listing::Listing;
 use crate::report::{
-    Cap, Caption, Card, Direction, ExchangeStep, Fact, Impact, Item, Merkle, Row, Section, TradeOff, common,
+    Cap, Caption, Card, Direction, ExchangeStep, Fact, Impact, Item, Merkle, Row, Section, StopRule, TradeOff, common,
 };
 use crate::settings::Settings;
 
@@ -28,15 +28,46 @@ const TRADE_OFFS: &[TradeOff] = &[
     ),
 ];
 
+impl<V: Payload> RumorOf<V> {
+    /// Returns how many times a node sends an update, if the stop rule counts every send.
+    fn send_limit(&self) -> Option<u32> {
+        match self.stop {
+            Stop::Sends(limit) | Stop::Counter(limit) if self.is_blind() => Some(limit),
+            _ => None,
+        }
+    }
+
+    /// Returns "Sent 3 of 7" for the shared value, and for each other update that the node is spreading.
+    fn send_facts(&self, node: &Node<V>) -> Vec<Fact> {
+        let Some(limit) = self.send_limit() else { return Vec::new() };
+        let rows = node.table.rows().iter().filter(|row| row.mark.hot || row.update.subject == NodeId::NOBODY);
+        let facts = rows.map(|row| {
+            let sent = row.mark.count;
+            let fact = Fact::new("sent", "Sent", format!("{sent} of {limit}"));
+            fact.with_numbers([f64::from(sent), f64::from(limit)]).about(row.update.subject)
+        });
+        facts.collect()
+    }
+}
+
 impl<V: Payload> Reporter<Self> for RumorOf<V> {
     fn facts(&self, node: &Node<V>) -> Vec<Fact> {
         let rows = node.table.rows().iter();
         let value = writes::value_text(&node.table).map(|value| Fact::new("value", "Value", value));
-        let counters = rows.filter(|row| row.mark.hot && self.stop != super::Stop::Never).map(|row| {
+        let counters = rows.filter(|row| row.mark.hot && self.stop != Stop::Never).map(|row| {
             let label = format!("Stop counter for {}:{}", row.update.subject, row.update.version);
             Fact::number("stop-counter", &label, row.mark.count).about(row.update.subject)
         });
-        value.into_iter().chain(counters).collect()
+        value.into_iter().chain(counters).chain(self.send_facts(node)).collect()
+    }
+
+    fn stop_rule(&self) -> Option<StopRule> {
+        let repair_interval = self.repairing.then_some(self.repair_interval);
+        (self.stop != Stop::Never).then_some(StopRule { send_limit: self.send_limit(), repair_interval })
+    }
+
+    fn send_counts(&self, node: &Node<V>) -> Vec<(Update, u32)> {
+        node.table.rows().iter().map(|row| (row.update, u32::from(row.mark.count))).collect()
     }
 
     fn captions(&self) -> &'static [Caption] {

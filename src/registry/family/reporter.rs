@@ -85,6 +85,14 @@ macro_rules! forward_reporter {
                 }
             }
 
+            fn stop_rule(&self) -> Option<StopRule> {
+                match self { $(Self::$name(one) => one.reporter().stop_rule(),)* }
+            }
+
+            fn send_counts(&self, node: &Node) -> Vec<(Update, u32)> {
+                match self { $(Self::$name(one) => one.reporter().send_counts(own!(Node::$name, node)),)* }
+            }
+
             fn has_exchanges(&self) -> bool {
                 match self { $(Self::$name(one) => one.reporter().has_exchanges(),)* }
             }

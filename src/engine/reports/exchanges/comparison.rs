@@ -24,6 +24,8 @@ pub struct StateComparison {
     pub more: usize,
     /// For a counter, each writer with its count at the sender and at the receiver.
     pub counts: Vec<(NodeId, [i32; 2])>,
+    /// If `sender` and `receiver` are the value that all nodes share, their versions. A node without it has 0.
+    pub versions: Option<[u32; 2]>,
 }
 
 /// What one of the two nodes in a comparison holds.
@@ -74,7 +76,7 @@ pub(super) fn summarize(world: &dyn World, step: &ExchangeStep) -> Option<StateC
         Comparison::Roots(roots) => {
             let result = if roots[0] == roots[1] { ComparisonResult::Same } else { ComparisonResult::Differs };
             let [sender, receiver] = roots.map(|root| Held::Hash(short_hash(root)));
-            return Some(StateComparison { sender, receiver, result, more: 0, counts: Vec::new() });
+            return Some(StateComparison { sender, receiver, result, more: 0, counts: Vec::new(), versions: None });
         }
     };
     let chosen = differences.iter().max_by_key(|difference| {
@@ -89,6 +91,7 @@ pub(super) fn summarize(world: &dyn World, step: &ExchangeStep) -> Option<StateC
             result,
             more: 0,
             counts: Vec::new(),
+            versions: None,
         });
     };
     if let Some(cards) = merged {
@@ -99,16 +102,21 @@ pub(super) fn summarize(world: &dyn World, step: &ExchangeStep) -> Option<StateC
             result: ComparisonResult::Merges,
             more: 0,
             counts: counts(world, cards),
+            versions: None,
         });
     }
-    let [sender, receiver] = [chosen.sender, chosen.receiver].map(|update| match update {
+    let updates = [chosen.sender, chosen.receiver];
+    let is_shared = updates.iter().flatten().all(|update| update.subject == NodeId::NOBODY);
+    let shows_values = step.content != ExchangeContent::Versions;
+    let versions = (is_shared && shows_values).then(|| updates.map(|update| update.map_or(0, |held| held.version)));
+    let [sender, receiver] = updates.map(|update| match update {
         None => Held::Nothing,
-        Some(update) if step.content == ExchangeContent::Versions => Held::Version(update.version),
+        Some(update) if !shows_values => Held::Version(update.version),
         Some(update) => Held::Value(world.update_name(update)),
     });
     let is_sender_newer = chosen.sender > chosen.receiver;
     let result = if is_sender_newer { ComparisonResult::SenderNewer } else { ComparisonResult::ReceiverNewer };
-    Some(StateComparison { sender, receiver, result, more: differences.len() - 1, counts: Vec::new() })
+    Some(StateComparison { sender, receiver, result, more: differences.len() - 1, counts: Vec::new(), versions })
 }
 
 fn merged_value(world: &dyn World, card: &Card) -> Held {

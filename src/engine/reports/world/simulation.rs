@@ -11,7 +11,7 @@ use crate::observe::{Observer, Tally};
 use crate::protocol::{Alarm, Deed, MessageKind, NodeId, Note, Protocol, Update, View};
 use crate::report::listing::Listing;
 use crate::report::{Caption, Card, Detector, Fact, LookupResult, Merkle, Progress, Reading, Row, Services};
-use crate::report::{CommandPhase, Direction, Intent, Leadership, Origin, PendingLeave, ReplyKind};
+use crate::report::{CommandPhase, Direction, Intent, Leadership, Origin, PendingLeave, ReplyKind, StopRule};
 use crate::sim::Simulation;
 use crate::sim::command::dropping::Target;
 use crate::sim::command::{Selection, Timed};
@@ -196,6 +196,14 @@ impl<P: Protocol, O: Observer> World for Simulation<P, O> {
 
     fn is_silence_final(&self) -> bool {
         self.protocol().silence().is_final
+    }
+
+    fn stop_rule(&self) -> Option<StopRule> {
+        self.protocol().reporter().stop_rule()
+    }
+
+    fn send_counts(&self, node: NodeId) -> Vec<(Update, u32)> {
+        self.protocol().reporter().send_counts(self.node(node))
     }
 
     fn links(&self, node: NodeId) -> Vec<(NodeId, bool)> {

@@ -123,6 +123,14 @@ pub(super) fn held(world: &dyn World, sides: &Sides, writer: NodeId, position: O
     poll.pending(outlook)
 }
 
+/// Returns the version of the update that `topic` tracks, if that is one write of the value that all nodes share.
+pub(crate) fn shared_version(topic: &Topic, world: &dyn World) -> Option<u32> {
+    match updates_of(topic, world)[..] {
+        [update] if update.subject == NodeId::NOBODY => Some(update.version),
+        _ => None,
+    }
+}
+
 pub(crate) fn is_unwritten(topic: &Topic, world: &dyn World) -> bool {
     matches!(topic, Topic::Held { position, .. } if update_at(world, *position).is_none())
 }

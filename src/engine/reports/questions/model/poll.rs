@@ -137,6 +137,7 @@ impl Poll {
             interrupts: false,
             outage_cause: None,
             is_unwritten: false,
+            version: None,
             writes: self.writes,
             merge: None,
             awareness: Vec::new(),

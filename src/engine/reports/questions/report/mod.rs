@@ -157,6 +157,8 @@ pub struct ActionQuestion {
     pub outage_cause: Option<OutageCause>,
     /// Whether a node was told to write the update while it was paused, and has not done so.
     pub is_unwritten: bool,
+    /// The update's version, if it is a single write of the value that all nodes share.
+    pub version: Option<u32>,
 }
 
 /// A period in which the cluster, having converged, lost that state again.

@@ -413,6 +413,7 @@ impl Question {
             outage_cause: raised.outage_cause.clone(),
             merge: merge::describe(world, &spread::updates_of(&raised.topic, world)),
             is_unwritten: spread::is_unwritten(&raised.topic, world),
+            version: spread::shared_version(&raised.topic, world),
             newcomer: raised.newcomer.map(|newcomer| newcomer.describe(world, sides.column())),
             rumor: self.rumor.as_ref().map(|rumor| Box::new(rumor.describe(world, sides, id + RUMOR_ID_OFFSET))),
             ..question
