@@ -16,6 +16,12 @@ import { presetOf } from './opening.js';
 const STOP_RULE = ['stop', 'k'];
 
 /**
+ * Returns whether nodes take their turns in rounds, in which messages take no time.
+ * @param {Values} values
+ */
+export const usesRounds = ({ clock }) => clock === 'rounds' || clock === 'sweep';
+
+/**
  * Returns the value of every setting that the user has not changed.
  * @param {Setup} setup
  * @param {readonly Knob[]} knobs

@@ -72,6 +72,7 @@ export const GUIDE = [
     picture: 'thousand',
     async follow(page, takePicture) {
       await choose(page, /^1,000/);
+      await press(page, /^Inject/);
       await expectSpreadInAbout(page, 18);
       await press(page, /^What if/);
       const fanout = page.locator('#what-if-fanout');
@@ -89,6 +90,7 @@ export const GUIDE = [
     picture: 'grid',
     async follow(page, takePicture) {
       await choose(page, /^Grid/);
+      await press(page, /^Inject/);
       await expectSpreadInAbout(page, 100);
       await page
         .getByRole('button', { name: /^Round \d+: [45]\d\d nodes$/ })

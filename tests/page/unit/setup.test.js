@@ -153,6 +153,11 @@ test('any sequence of choices ends at the preset plus the changes that were made
   }
 });
 
+test('the workbench shows no latency in synchronous rounds, which ignore it', () => {
+  const latencyAt = (nodes) => new Settings(appWith(openingAt(nodes))).fields.find(({ name }) => name === 'latency');
+  assert.deepEqual([latencyAt(4).value, latencyAt(50).value], ['700ms..900ms', '']);
+});
+
 test('a link keeps its exact settings in a new run', () => {
   const links = ['nodes 50', 'nodes 50; set clock rounds', 'nodes 9; topology ring; set stop sends', 'set stop coin'];
   for (const link of links) {

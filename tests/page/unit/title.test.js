@@ -99,7 +99,7 @@ test('in any shape, the opening’s rumor reaches everyone in 99 runs of 100', (
     const setup = withShape(openingAt(50), name);
     let reached = 0;
     for (let seed = 1; seed <= 100; seed += 1) {
-      const engine = new glue.Workshop({ ...setup, seed });
+      const engine = new glue.Workshop({ ...setup, seed, commands: ['0s inject 1'] });
       const isDone = () => engine.frame(engine.now()).knows === 50;
       while (!isDone() && engine.now() < 1e9) engine.seek(engine.now() + 20e6);
       reached += Number(isDone());
@@ -134,7 +134,8 @@ test('the title names what differs from the preset, or says how many more', () =
   };
   for (const setup of [OPENING, openingAt(50), withShape(OPENING, 'tree')]) {
     assert.equal(named(setup, { loss: '0%', latency: '0.7s..0.9s' }), '');
-    assert.equal(named(setup, { latency: '3s' }), 'latency 3s');
+    // Synchronous rounds ignore latency.
+    assert.equal(named(setup, { latency: '3s' }), setup.knobs.clock ? '' : 'latency 3s');
     assert.equal(named(setup, { fanout: '3', loss: '10%', mode: 'pull' }), 'fanout 3 · packet loss 10% · 1 more');
   }
   assert.equal(named(openingAt(50), { latency: '3s', clock: 'timers' }), 'latency 3s · timers');

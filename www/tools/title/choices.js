@@ -1,23 +1,8 @@
 /** The run that a choice in the title's menu starts. */
-import { OPENING } from '../../session/opening.js';
 import { changeSetup } from '../../session/setup.js';
-import { words } from '../../words/words.js';
 
 /** @import { Catalog, Setup } from '../../engine/types.js' */
 /** @typedef {{ protocol: string } | { nodes: string } | { topology: string }} Choice */
-
-/** A smaller cluster waits for Inject, so that a node can be killed or cut off first. */
-const MIN_SELF_STARTING_NODES = 13;
-
-/**
- * Returns a setup without its commands, except that the opening's rumor starts at once in a large cluster.
- * @param {Setup} setup
- * @returns {Setup}
- */
-function restarted(setup) {
-  const startsItself = setup.protocol === OPENING.protocol && Number(setup.nodes) >= MIN_SELF_STARTING_NODES;
-  return { ...setup, commands: startsItself ? [`0s inject 1 ${words.news[0]}`] : [], branches: [] };
-}
 
 /**
  * Returns the setups that would satisfy a choice, the closest to the current one first.
@@ -34,7 +19,7 @@ export function candidatesFor(setup, choice, catalog, isLocked) {
   const name = 'protocol' in choice ? choice.protocol : setup.protocol;
   const protocol = catalog.protocols.find((one) => one.name === name);
   const after = (/** @type {Setup['knobs']} */ choices) =>
-    restarted(changeSetup(setup, choices, protocol?.knobs ?? [], isLocked));
+    changeSetup({ ...setup, commands: [], branches: [] }, choices, protocol?.knobs ?? [], isLocked);
   if ('topology' in choice) {
     // A small cluster has too few nodes for the usual number of random neighbors.
     const topologies = new Set([choice.topology, choice.topology.replace(/^random \d+/, 'random 1')]);

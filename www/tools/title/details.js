@@ -1,6 +1,6 @@
 /** What the title says after the system's name. */
 import { amountOf } from '../../engine/amount.js';
-import { commandedSettings, differencesOf } from '../../session/setup.js';
+import { commandedSettings, differencesOf, usesRounds } from '../../session/setup.js';
 import { capacityText, words } from '../../words/words.js';
 
 /** @import { App } from '../../app.js' */
@@ -20,6 +20,7 @@ export function changedSettings({ setup, run, protocol }) {
   const stopRule = knobs.stop ?? protocol.knobs.find(({ name }) => name === 'stop')?.default;
   // Only a stop rule reads k.
   if (stopRule === 'never') delete values.k;
+  if (usesRounds(knobs)) delete values.latency;
   if (values.capacity) values.capacity = capacityText(amountOf(values.capacity));
   // The stop rule decides whether a restarted node catches up, and another latency explains the clock.
   const leading = ['stop', ...protocol.main_settings, 'latency'];

@@ -5,6 +5,7 @@ import { OnDemand } from '../../ui/on-demand.js';
 import { keySign } from '../../ui/ui.js';
 import { html, nothing, render } from '../../vendor/lit-html-3.3.3.js';
 import { shortLabel, words } from '../../words/words.js';
+import { ClockChangeRemark } from './clock-change.js';
 import { abridged, changedSettings } from './details.js';
 import { IgnoredTopologyNotice } from './ignored-topology.js';
 
@@ -47,6 +48,7 @@ export default (app) => {
     ({ Menu }) => new Menu(app, host),
   );
   const notice = new IgnoredTopologyNotice(app);
+  const clockChange = new ClockChangeRemark(app);
   return {
     actions: {
       title: {
@@ -61,10 +63,12 @@ export default (app) => {
     opened() {
       menu.value?.close();
       notice.opened();
+      clockChange.opened();
     },
     paint() {
       render(titleOf(app, menu.value?.isOpen ?? false), host);
       notice.paint();
+      clockChange.paint();
     },
   };
 };

@@ -3,7 +3,7 @@
  * cannot disagree. What may change at once does; the rest waits for New run, which then stands out.
  */
 import { shapeOf } from '../../engine/network.js';
-import { changeSetup } from '../../session/setup.js';
+import { changeSetup, usesRounds } from '../../session/setup.js';
 import { shortLabel, translated, words } from '../../words/words.js';
 import { lastSet } from './marks.js';
 
@@ -103,6 +103,7 @@ export class Settings {
         kind: knob.kind,
         range: knob.range,
         group: knob.group,
+        ...(knob.name === 'latency' && usesRounds(knobs) && { ...words.whatIf.noLatency, value: '', isIgnored: true }),
       })),
     ];
   }

@@ -34,6 +34,8 @@ export const title = {
   more: (settings) => `${settings} more`,
   /** @type {(system: string) => string} */
   ignoresTopology: (system) => `${system} ignores the topology: any node can contact any other.`,
+  nowRounds: 'Nodes now send in synchronous rounds, and messages take no time.',
+  nowTimers: 'Each node now sends on its own timer, and messages take time.',
   thisSystem: 'This system',
   /** @type {(result: string) => string} */
   previous: (result) => `Previous run: ${result}`,

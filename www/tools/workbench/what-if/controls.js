@@ -1,6 +1,7 @@
 /** A protocol's main settings as workbench fields, with steps large enough for a class to see a difference. */
 import { amountOf } from '../../../engine/amount.js';
 import { isLocked } from '../../../session/allowed.js';
+import { usesRounds } from '../../../session/setup.js';
 import { capacityText, shortLabel, words } from '../../../words/words.js';
 import { stepped } from '../values.js';
 
@@ -30,8 +31,6 @@ const BLANK = { help: '', choices: [], problem: '', group: '', scope: 'what-if' 
 const MAX_SEGMENTS = 3;
 /** These come first in every protocol, so that they keep their places. */
 const COMMON = ['nodes', 'loss', 'latency'];
-/** Under these clocks, messages take no time. */
-const ROUND_BASED_CLOCKS = ['rounds', 'sweep'];
 
 /**
  * Returns the fields of a setup, with the values that it begins with and those that each can step through.
@@ -85,7 +84,7 @@ export function mainFields({ run, protocol, setup, catalog }) {
   const hasGrown = run.shown.nodes > Number(setup.nodes);
   return controlsOf(catalog, { ...setup, knobs }, protocol).map((field) => {
     // The field keeps its place, or the step from four nodes to five would move “+” from under the pointer.
-    if (field.name === 'latency' && ROUND_BASED_CLOCKS.includes(knobs.clock))
+    if (field.name === 'latency' && usesRounds(knobs))
       return { ...field, ...words.whatIf.noLatency, value: '', isIgnored: true };
     return field.name === 'nodes' && hasGrown ? { ...field, label: words.whatIf.initialNodes } : field;
   });
