@@ -43,12 +43,12 @@ const ANIMATIONS = {
     { buttons: [/^Node 3,/], until: /Node 3 is dead/ },
     { buttons: [/^Inject/], until: /Now click node 3 to restart it/ },
     { buttons: [/^Node 3,/], until: /Node 3 still says pizza/ },
-    { buttons: [/^Anti-entropy/], until: /took the newer value/, frameMs: SLOW_FRAME_MS },
+    { buttons: [/^Anti-entropy/], until: /took the higher version/, frameMs: SLOW_FRAME_MS },
     // The comparison's card takes longer to read than a caption.
-    { buttons: [], until: /took the newer value/ },
+    { buttons: [], until: /took the higher version/ },
   ],
   'free-play': [
-    { buttons: [TITLE, /^Grid/, TITLE, /^1,000/], until: /1,000 of 1,000 know/ },
+    { buttons: [TITLE, /^Grid/, TITLE, /^1,000/, /^Inject/], until: /1,000 of 1,000 know/ },
     { buttons: [TITLE, /^6\b/, TITLE, /^SWIM/], until: /6 of 6 up/ },
     { drag: [1, 4], buttons: [/^Cut both ways/], until: /ack came through/, frameMs: SLOW_FRAME_MS },
   ],

@@ -474,7 +474,7 @@ export class App {
     this.#sentence.update();
     if (!this.session.modes.has('lesson')) this.view.headline = null;
     const tempos = this.#parts.map(({ tempo }) => tempo?.());
-    this.session.setTempo(tempos.find((tempo) => tempo !== undefined) ?? this.#sentence.tempo);
+    this.session.setTempo(tempos.find((tempo) => tempo !== undefined));
     this.#top.update();
     this.#deck.update();
     rescueFocus();

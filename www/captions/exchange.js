@@ -19,7 +19,9 @@ function resultCaption(exchange) {
   const pair = pairOf(exchange);
   if (repaired.length > 1) return say.bothRepaired(pair);
   if (repaired.length === 1 && compared?.comparison?.result === 'merges') return say.merged(pair, repaired[0]);
-  return tookNewer ? say.repaired(pair, tookNewer) : '';
+  if (!tookNewer) return '';
+  const hasTwoVersions = compared?.comparison?.versions?.every(Boolean);
+  return hasTwoVersions ? say.tookHigher(pair, tookNewer) : say.repaired(pair, tookNewer);
 }
 
 /** @param {Exchange} exchange One that has the card. */
@@ -72,13 +74,13 @@ export function comparisonsText(question, frame) {
 /**
  * Returns the caption for the exchange that has the card, or else for the latest that found nothing; or ''.
  * @param {Exchange[]} exchanges Those on the stage.
- * @param {boolean} isSpreading Whether a rumor is spreading, which matters more than a comparison without a result.
+ * @param {boolean} hasOtherNews Anything else matters more than a comparison without a result.
  */
-export function exchangeCaption(exchanges, isSpreading) {
+export function exchangeCaption(exchanges, hasOtherNews) {
   const featured = exchanges.find(({ isFeatured }) => isFeatured);
   if (featured) return featuredCaption(featured);
   const latest = exchanges.findLast(({ tag }) => tag);
-  if (!latest || isSpreading) return '';
+  if (!latest || hasOtherNews) return '';
   const pair = pairOf(latest);
   return latest.outcome === 'same' ? words.story.noDifference(pair) : words.story.nothingNew(pair);
 }

@@ -6,6 +6,7 @@ import { isCleared, narrativeOf } from '../stage/narrative.js';
 import { currentReply, durationText, majorityAt, questionOf, REPLY_MS, readOf, wordingOf } from '../stage/question.js';
 import { ownerOf } from '../stage/roles.js';
 import { since } from '../stage/scene.js';
+import { MAX_NARRATED_NODES } from '../stage/transit.js';
 import { translated, words } from '../words/words.js';
 import { declaredCaption } from './declared.js';
 import { repairText } from './exchange.js';
@@ -14,7 +15,7 @@ import { arrivalText, bottleneckText, contactText, gapText, latecomerText, linkT
 import { operationScene } from './operations.js';
 import { currentPassage, MAX_SMALL_NODES, ruleText } from './passages.js';
 import { FAULTS, ownActionText, remedyText } from './steps.js';
-import { stopRuleText } from './stop-rule.js';
+import { caughtUpText, isAboutRumor, missedText, restartableInTime, stopRuleText } from './stop-rule.js';
 
 /** @import { ActionQuestion, Frame, QuestionSide } from '../engine/types.js' */
 /** @import { Scene } from './story.js' */
@@ -320,9 +321,11 @@ function answerCaption(app, question) {
   const isEvident = EVIDENT_ACTIONS[kind]?.includes(action) && end !== start && !statedBelief(question);
   // After a command that raised no question, the earlier action would read as the one just taken.
   const isOutdated = question.id === shown.questions?.questions[0].id && isCleared({ question }, start + 1);
-  const omitsAction = isEvident || hasEarlierCause(question) || isOutdated;
+  // There are only seconds to read a choice.
+  const omitsAction = isEvident || hasEarlierCause(question) || isOutdated || restartableInTime(app) > 0;
   const cause =
     repairText(question, shown) ||
+    (isAboutRumor(question, shown) && caughtUpText(app.run)) ||
     remedyText(question, shown) ||
     (omitsAction ? '' : ownActionText(app, interruptionOf(question, shown) ?? question));
   const stopRule = stopRuleText(app, question);
@@ -399,9 +402,12 @@ function sentencesOf(app, question) {
     return [outcome, [did, say.outcomes[outcome], accessText(question)]];
   if (state !== 'stuck') return (state === 'open' ? openCaption : answerCaption)(app, question);
   if (majorityAt(question, shown) !== null) return ['majority', [did, say.reachedMajority(question)]];
+  // Behind a cut, more sends would not have helped.
+  const hasRunOut = reason === 'spread-stopped' && !shown.cut && isAboutRumor(question, shown);
   const obstacle =
     gapText(question) ||
     contactText(question, shown) ||
+    (hasRunOut && missedText(app.run)) ||
     (reason ? reasonText(question, reason) : waitingText(app, question));
   return [`${state} ${reason ?? question.waiting}`, [did, verdictText(question), shortfall || obstacle]];
 }
@@ -453,6 +459,7 @@ export function questionScene(app, command) {
     text: sentences.filter(Boolean).join(' '),
     topic: `${id} ${start} ${phase} ${store?.client?.verdict === 'failed'}`,
     button: state === 'stuck' ? remedyFor(question, run.shown) : isUndisturbed(question) ? 'inject' : undefined,
-    spread: kind === 'update' && state === 'answered' && !run.shown.believes && run.shown.nodes <= MAX_SMALL_NODES,
+    spread: kind === 'update' && state === 'answered' && !run.shown.believes && run.shown.nodes <= MAX_NARRATED_NODES,
+    restartable: state === 'answered' && isAboutRumor(question, run.shown) ? restartableInTime(app) : 0,
   };
 }

@@ -11,6 +11,7 @@ import { wantsStillness } from '../ui/look.js';
 import { heldCommandCaption, questionScene, unaskedUpdateScene } from './question.js';
 import { currentReply, hasCount, questionOf, timedCountText } from '../stage/question.js';
 import { figuresIn } from '../stage/figures.js';
+import { ruleLineOf } from '../stage/stop-rule.js';
 import { sceneOf } from './story.js';
 import { withoutHints } from './task.js';
 import { headline, statusSentence, words } from '../words/words.js';
@@ -20,8 +21,6 @@ import { headline, statusSentence, words } from '../words/words.js';
 /** A refusal stays this long before the story goes on, and the news of what has just happened this long. */
 const REMARK_MS = 6000;
 const HAPPENED_MS = 2500;
-/** Once all have heard, the rest of the tellings is hurried through. */
-const HURRY = 4;
 const SETTLED = 4; // looks before a new sentence stands: the log, which tells what has happened, is read later than the state
 /** A caption whose numbers change sooner than this is counting, and is not announced again. */
 const COUNTING_MS = 2000;
@@ -47,16 +46,12 @@ export class Sentence {
   /** The questions and answers that were announced in this run. @type {Set<string>} */
   #topics = new Set();
   #events;
-  /** The caption of the exchange that was drawn at the last update, or ''. */
-  #compared = '';
   /** What the opening's table, or else the question on the stage, says now. @type {import('./story.js').Scene | null} */
   scene = null;
   /** The view's `earlierThan` at the last update. @type {number | null} */
   #earlierThan = null;
   /** Whether that scene is the opening's. */
   #isStory = false;
-  /** The factor on the run's speed that suits that scene. @type {number | undefined} */
-  tempo;
 
   /** @param {App} app */
   constructor(app) {
@@ -101,7 +96,11 @@ export class Sentence {
     if (was === is && !shown.questions?.questions[0]?.interrupts) view.earlierThan = null;
     if (isBranched) this.#topics.clear();
     this.#announced.clear();
-    this.#passing = { text: this.#isStory ? '' : text, until: performance.now() + HAPPENED_MS };
+    // A click that leaves the story's caption as it was still gets a reply.
+    const state = this.#isStory ? this.#storyState() : null;
+    const reply = (was !== is && state?.written) || did;
+    const storyText = state && sceneOf(state).text === this.scene?.text ? reply : '';
+    this.#passing = { text: this.#isStory ? storyText : text, until: performance.now() + HAPPENED_MS };
     frameLoop.wakeAfter(HAPPENED_MS);
   }
 
@@ -154,12 +153,14 @@ export class Sentence {
 
   /** Returns the status line, which states the run and the question's count. */
   #status() {
-    const { run: { shown }, view, beside } = this.#app;
+    const { run: { shown }, view, beside, stage } = this.#app;
+    const rule = stage.scene && ruleLineOf(stage.scene);
     const question = questionOf(shown, view);
     return [
       statusSentence(shown),
       ...(question && hasCount(question) ? [timedCountText(question, shown)] : []),
       ...figuresIn({ frame: shown, view }).map(({ headings, value, labels }) => `${headings ? `${headings[0]}: ` : ''}${value} ${labels[0]}`),
+      ...(rule ? [rule.texts[0]] : []),
       ...(beside ? [`${beside.words}: ${headline(beside.run.shown)}`] : []),
     ].join('; ');
   }
@@ -167,7 +168,7 @@ export class Sentence {
   update() {
     const app = this.#app;
     const state = this.#storyState();
-    const isTold = state !== null && (app.isOpening || state.told.length > 0);
+    const isTold = state !== null && (app.isOpening || state.value !== '');
     const unasked = state ? null : unaskedUpdateScene(app);
     app.view.asks = !isTold && !unasked && !app.session.modes.has('lesson');
     this.#isStory = isTold;
@@ -181,14 +182,13 @@ export class Sentence {
     if (isRewound && !app.run.playing) Object.assign(scene, { text: words.story.rewound(), button: undefined });
     if (app.view.hasTask) Object.assign(scene, withoutHints(scene, app));
     this.scene = scene;
-    this.tempo = state?.telling && scene.spread && !app.told ? HURRY : undefined;
     const passing = performance.now() < this.#passing.until ? this.#passing.text : '';
-    const event = state ? this.#events.latest(state) : '';
     // Where comparing is how the protocol spreads everything, a single exchange is not worth a caption.
-    const compared = state && state.antiEntropy !== null ? exchangeCaption(app.stage.scene?.exchanges ?? [], state.telling) : '';
-    const followsStage = Boolean(compared || this.#compared);
-    this.#compared = compared;
-    const text = passing || app.told || crashCaption(app) || compared || event || (app.view.asks && heldCommandCaption(app)) || scene.text;
+    const tellsExchanges = state && state.antiEntropy !== null && !scene.isKept;
+    const hasOtherNews = Boolean(state?.telling) || performance.now() < this.#passing.until;
+    const compared = tellsExchanges ? exchangeCaption(app.stage.scene?.exchanges ?? [], hasOtherNews) : '';
+    const followsStage = isTold || Boolean(compared);
+    const text = passing || app.told || crashCaption(app) || compared || (app.view.asks && heldCommandCaption(app)) || scene.text;
     say(byId('status'), this.#status());
     const before = this.#host.textContent ?? '';
     const isNewReply = text !== before && text === scene.text && currentReply(app) !== undefined;

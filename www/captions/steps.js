@@ -14,14 +14,23 @@ const REMEDIES = ['handed-off', 'read-repaired', 'repaired', 'rejoined'];
 export const FAULTS = ['kill', 'pause', 'partition', 'isolate', 'cut'];
 
 /**
+ * Says which word and version an inject gave a node. Returns '' for any other action, and until the node has written it.
+ * @param {ActionQuestion} question
+ */
+export function versionText({ action, subjects, value, version }) {
+  if (action !== 'inject' || subjects.length !== 1 || !value || !version) return '';
+  return words.story.gave(subjects[0], value, version);
+}
+
+/**
  * Says what the user did.
  * @param {ActionQuestion} question
  */
-export function actionText(question) {
+function actionText(question) {
   const { action, link, newcomer } = question;
   const say = words.question;
   if (link) return say.link[action === 'cut' ? 'cut' : 'restored'](link);
-  return newcomer ? say.newcomer.added(newcomer.node) : say.actions[action](question);
+  return newcomer ? say.newcomer.added(newcomer.node) : versionText(question) || say.actions[action](question);
 }
 
 /**

@@ -1,42 +1,68 @@
-/** Whether a rumor with a stop rule is still being spread, which decides whether a restarted node will hear it. */
-import { FATE, fateOf, NODE } from '../engine/frame.js';
+/** Why a node has or lacks a rumor under a stop rule, for the opening and for free play. */
+import { NODE } from '../engine/frame.js';
+import { dotsIn } from '../stage/stop-rule.js';
 import { words } from '../words/words.js';
-import { settingNow } from './declared.js';
 
 /** @import { ActionQuestion, Frame } from '../engine/types.js' */
-/** @import { Context } from './declared.js' */
-
-const SENDING = NODE.UP | NODE.SPREADING;
-
-/** @param {Context} app */
-export const hasStopRule = (app) => !['', 'never'].includes(settingNow(app, 'stop'));
+/** @import { Run } from '../session/run.js' */
+/** @typedef {{ run: Run, stage?: import('../stage/stage.js').Stage }} Context */
 
 /**
- * Returns whether a running node still sends the latest update. A paused one will, once it resumes.
- * @param {Frame} frame
- * @param {number} [ignored] Nodes with any of these bits do not count.
- */
-export const isSpreading = ({ state }, ignored = 0) =>
-  state.some((bits) => (bits & SENDING) === SENDING && !(bits & ignored));
-
-/**
- * Returns whether one of the rumor's last messages is yet to arrive. Anti-entropy goes on forever, and does not count.
+ * Returns the dead node that could still catch up if it were restarted now, or 0. Without dots, the user could not see
+ * that chance pass.
  * @param {Context} app
  */
-function isInFlight({ run: { frame, shown }, protocol }) {
-  const isRumor = (/** @type {number} */ i) => frame.carries[i] && protocol.messages[frame.kind[i]]?.shape !== 'repair';
-  return frame.arrives_at.some((at, i) => at > shown.now && isRumor(i) && fateOf(frame.fate[i]) === FATE.ARRIVES);
+export function restartableInTime({ run: { shown }, stage }) {
+  if (!shown.rumor?.is_active || !stage?.scene || !dotsIn(stage.scene)) return 0;
+  return shown.state.findIndex((bits) => !(bits & (NODE.UP | NODE.KNOWS | NODE.ABSENT))) + 1;
 }
+
+/**
+ * Says which restarted nodes have heard the rumor since the latest action, or returns ''.
+ * @param {Run} run
+ */
+export function caughtUpText({ shown, acts }) {
+  const actedAt = acts.findLast(({ at }) => at <= shown.now)?.at ?? 0;
+  const nodes = shown.rumor?.caught_up.filter((node) => shown.heard_at[node - 1] > actedAt) ?? [];
+  return nodes.length > 0 ? words.story.caughtUp(nodes, shown.watched_name ?? '') : '';
+}
+
+/**
+ * Says why some live nodes lack a rumor whose sends have run out, or returns ''.
+ * @param {Run} run
+ */
+export function missedText({ shown, tables }) {
+  const say = words.story;
+  const { rumor, state, knows, up, watched_name: value } = shown;
+  if (!rumor?.send_limit || rumor.is_active || value === null || knows === 0 || knows === up) return '';
+  if (rumor.silenced.length === knows) return say.silenced(rumor.silenced, value);
+  const missed = [];
+  for (const [index, bits] of state.entries()) {
+    if (bits & NODE.UP && !(bits & NODE.KNOWS)) missed.push(index + 1);
+  }
+  if (rumor.restarted_late.length < missed.length) return say.ranOut(missed);
+  const wordAt = (/** @type {number} */ node) => tables.find((table) => table.node === node)?.known[0]?.says;
+  const [old, ...others] = new Set(missed.map(wordAt));
+  return old && others.length === 0 ? say.saysTheOld(missed, old) : say.missedIt(missed, value);
+}
+
+/**
+ * Returns whether a question is about the one update whose spread the engine reports.
+ * @param {ActionQuestion} question
+ * @param {Frame} frame
+ */
+export const isAboutRumor = ({ kind, value, rumor: severalWrites, merge }, frame) =>
+  Boolean(frame.rumor) && kind === 'update' && value === frame.watched_name && !severalWrites && !merge;
 
 /**
  * Returns what to add to the answer that every running node has an update, or ''.
  * @param {Context} app
  * @param {ActionQuestion} question
  */
-export function stopRuleText(app, { kind, action, subjects, start, end }) {
+export function stopRuleText(app, question) {
   const { shown } = app.run;
-  if (kind !== 'update' || !hasStopRule(app)) return '';
-  if (action === 'inject') return isSpreading(shown) || isInFlight(app) ? '' : words.how.diedDown;
-  const wasRepaired = subjects.some((node) => shown.state[node - 1] & NODE.REPAIRED);
-  return action === 'restart' && end !== start && !wasRepaired ? words.how.stillSpreading : '';
+  if (!isAboutRumor(question, shown)) return '';
+  const node = restartableInTime(app);
+  if (node) return words.story.restartOrWait(node);
+  return question.action === 'inject' && !shown.rumor?.is_active ? words.how.diedDown : '';
 }

@@ -8,19 +8,23 @@ import { words } from '../words/words.js';
  * @typedef {object} Teller  A node, as far as the story needs it.
  * @property {number} id
  * @property {boolean} up
+ * @property {boolean} [isPaused]
  * @property {string | null} says  The news that it holds.
  */
 /**
  * @typedef {object} State
  * @property {readonly Teller[]} nodes
- * @property {readonly string[]} told  What was injected so far, the newest last.
+ * @property {string} value  The newest word; '' before the first write.
  * @property {boolean} telling  Whether somebody has tellings left, or news is under way.
- * @property {boolean} late  Whether nothing has arrived for a while.
  * @property {boolean | null} antiEntropy  Null where there is no such switch. Nodes may then fetch news that nobody is telling.
  * @property {string} rule  How news spreads in this protocol and mode; '' if it does not say.
- * @property {boolean} replaces  Whether newer news always replaces older news.
- * @property {boolean} killed  Whether anybody ever was.
+ * @property {boolean} isRepaired  Whether anti-entropy has reached a node that the rumor no longer could.
  * @property {readonly number[]} [sides]  Under a partition, the side of each node.
+ * @property {readonly number[]} [restarted]  The nodes that have restarted since the newest write, and lack it.
+ * @property {number} [restartable]  A dead node that could still catch up.
+ * @property {string} [written]  Names the word and its version, if the latest action wrote one.
+ * @property {string} [caughtUp]  Says why restarted nodes have caught up.
+ * @property {string} [whyMissed]  Says why live nodes have missed the rumor.
  */
 /**
  * @typedef {object} Scene
@@ -29,49 +33,89 @@ import { words } from '../words/words.js';
  * @property {readonly number[]} [proposed]  Nodes that the next click could mean.
  * @property {string} [topic]  Captions with the same topic are announced only once.
  * @property {boolean} [spread]  Whether all who live have heard.
+ * @property {number} [restartable]  A node that the user may restart now or later. Neither choice is highlighted.
+ * @property {boolean} [isKept]  Whether the caption stays even while the stage shows an exchange.
  */
 
 /** The node to kill, so that everybody speaks of the same one. */
 const VICTIM = 3;
 
 /** @param {State} state @returns {Scene} */
-export function sceneOf({ nodes, told, telling, late, antiEntropy, killed, rule, replaces, sides = [] }) {
+export function sceneOf(state) {
   const say = words.story;
-  const value = told.at(-1) ?? '';
-  const old = told.at(-2) ?? '';
-  const ids = (/** @type {readonly Teller[]} */ these) => these.map(({ id }) => id);
-  const up = nodes.filter((node) => node.up);
-  const dead = nodes.filter((node) => !node.up);
-  const missed = up.filter(({ says }) => says !== value);
-  const lacking = dead.filter(({ says }) => says !== value);
-  if (up.length === 0) return { text: say.allDead(nodes.length), proposed: ids(dead) };
-  if (told.length === 0) return { text: say.nothingYet(), button: 'inject' };
-  if (missed.length > 0) {
-    const last = missed[missed.length - 1].id;
-    const holders = ids(dead.filter(({ says }) => says === value));
-    if (!telling && missed.length === up.length && holders.length > 0) return { text: say.lostWith(holders, value), proposed: holders };
-    const isCutOff = (/** @type {Teller} */ { id }) => !up.some((one) => one.says === value && sides[one.id - 1] === sides[id - 1]);
-    const cutOff = missed.length < up.length ? missed.filter(isCutOff) : [];
-    if (cutOff.length > 0) return { text: say.cutOff(ids(cutOff), value), button: cutOff.length === missed.length ? 'partition' : undefined };
-    if (telling || antiEntropy === null) return { text: late ? say.onItsWay() : spreading(ids(dead), last, replaces ? old : '', rule) };
-    if (antiEntropy) return { text: say.willCompare(ids(missed)) };
-    const stale = missed.filter(({ says }) => says);
-    if (stale.length === 0) return { text: say.neverHeard(ids(missed)), button: 'antiEntropy' };
-    return { text: say.saysTheOld(ids(stale), /** @type {string} */ (stale[0].says)), button: 'antiEntropy' };
-  }
-  if (sides.length > 0 && lacking.length === 0) return { text: say.partitioned(), button: 'inject', spread: true };
-  if (lacking.length === 0 && up.length === 1 && dead.length > 0) return { text: say.alone(up[0].id), proposed: ids(dead), spread: true };
-  if (dead.length > 0 && lacking.length === 0) return { text: say.changeIt(ids(dead)), button: 'inject', spread: true };
-  if (lacking.length > 0 && telling) return { text: say.onlyTheDead(ids(lacking)), spread: true };
-  if (lacking.length > 0) return { text: antiEntropy === null ? say.onlyTheDead(ids(lacking)) : say.restartIt(lacking[0].id), proposed: [lacking[0].id], spread: true };
-  if (killed && antiEntropy) return { text: say.allSay(nodes.length, value), spread: true };
-  const victim = Math.min(VICTIM, nodes.length);
-  return { text: say.killIt(nodes.length, value, victim), proposed: [victim], spread: true };
+  const { nodes, value, caughtUp } = state;
+  const dead = ids(nodes.filter((node) => !node.up));
+  if (dead.length === nodes.length) return { text: say.allDead(nodes.length), proposed: dead };
+  if (!value) return { text: dead.length > 0 ? say.deadBeforeNews(dead) : say.nothingYet(), button: 'inject' };
+  const missed = nodes.filter(({ up, says }) => up && says !== value);
+  if (missed.length > 0) return incompleteScene(state, missed, dead);
+  const scene = { ...nextStep(state, dead), spread: true };
+  if (!caughtUp) return scene;
+  // The highlight still shows the next step, but a choice has none and needs its words.
+  return { ...scene, text: scene.restartable ? `${caughtUp} ${scene.text}` : caughtUp, isKept: true };
 }
 
-/** Somebody alive has not heard, and somebody is telling. @param {number[]} dead @param {number} missed @param {string} old @param {string} rule */
-function spreading(dead, missed, old, rule) {
+/** @param {readonly Teller[]} nodes */
+const ids = (nodes) => nodes.map(({ id }) => id);
+
+/**
+ * Returns the scene in which some live nodes lack the newest word.
+ * @param {State} state
+ * @param {Teller[]} missed
+ * @param {number[]} dead
+ * @returns {Scene}
+ */
+function incompleteScene(state, missed, dead) {
   const say = words.story;
-  if (dead.length > 0) return old ? say.willItHearTheNews(dead, missed) : say.willItHear(dead, missed);
-  return old ? say.whoSaysTheOld(old) : rule || say.notYet(missed);
+  const { nodes, value, telling, antiEntropy, whyMissed, sides = [] } = state;
+  const holders = nodes.filter(({ says }) => says === value);
+  const liveHolders = holders.filter(({ up }) => up);
+  if (!telling && liveHolders.length === 0 && holders.length > 0) return { text: say.lostWith(ids(holders), value), proposed: ids(holders) };
+  const isCutOff = (/** @type {Teller} */ { id }) => !liveHolders.some((one) => sides[one.id - 1] === sides[id - 1]);
+  const cutOff = liveHolders.length > 0 ? missed.filter(isCutOff) : [];
+  if (cutOff.length > 0) return { text: say.cutOff(ids(cutOff), value), button: cutOff.length === missed.length ? 'partition' : undefined };
+  // The rumor may be waiting in a paused node's inbox.
+  const paused = missed.filter(({ isPaused }) => isPaused);
+  if (paused.length === missed.length || (paused.length > 0 && !telling)) return { text: say.paused(ids(paused)) };
+  if (telling || antiEntropy === null) return { text: spreading(state, missed, dead), isKept: true };
+  if (antiEntropy) return { text: say.willCompare(ids(missed)) };
+  return { text: whyMissed || words.question.reasons['spread-stopped'], button: 'antiEntropy' };
+}
+
+/**
+ * Returns the caption while the newest word is spreading. A question stays until it is answered.
+ * @param {State} state
+ * @param {Teller[]} missed
+ * @param {number[]} dead
+ */
+function spreading({ nodes, rule, restarted = [], written = '' }, missed, dead) {
+  const say = words.story;
+  const last = missed[missed.length - 1].id;
+  if (restarted.length > 0) return say.isBack(restarted);
+  if (dead.length > 0) return written ? `${written} ${say.willHear(last)}` : say.willItHear(dead, last);
+  const old = missed.find(({ says }) => says)?.says;
+  if (old) return `${written} ${say.whoStillSays(old)}`.trim();
+  const hasOneHolder = missed.length === nodes.length - 1;
+  return (hasOneHolder && written) || rule || say.notYet(last);
+}
+
+/**
+ * Returns the exercise's next step, once every live node has the newest word.
+ * @param {State} state
+ * @param {number[]} dead
+ * @returns {Scene}
+ */
+function nextStep({ nodes, value, telling, antiEntropy, isRepaired, restartable, sides = [] }, dead) {
+  const say = words.story;
+  const up = ids(nodes.filter((node) => node.up));
+  const lacking = ids(nodes.filter(({ says }) => says !== value));
+  if (restartable) return { text: say.restartOrWait(restartable), restartable, isKept: true };
+  if (lacking.length > 0 && telling) return { text: say.onlyTheDead(lacking) };
+  if (lacking.length > 0) return { text: antiEntropy === null ? say.onlyTheDead(lacking) : say.restartIt(lacking[0]), proposed: [lacking[0]] };
+  if (sides.length > 0) return { text: say.partitioned(), button: 'inject' };
+  if (up.length === 1 && dead.length > 0) return { text: say.alone(up[0]), proposed: dead };
+  if (dead.length > 0) return { text: say.changeIt(dead), button: 'inject' };
+  if (isRepaired) return { text: say.allSay(nodes.length, value) };
+  const victim = Math.min(VICTIM, nodes.length);
+  return { text: say.killIt(nodes.length, value, victim), proposed: [victim] };
 }

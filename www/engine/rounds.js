@@ -34,10 +34,15 @@ function barCounter(frame) {
 }
 
 /**
- * Without bars, the run's own rounds apply.
+ * Counts from the update, as its bars and the nodes' cards do. Without one, the run's own rounds apply.
  * @param {Frame} frame
  */
-export const currentRound = (frame) => barCounter(frame)?.(frame.now) ?? Math.floor(frame.round);
+export function currentRound(frame) {
+  const question = frame.questions?.questions[0];
+  const writtenAt = question?.kind === 'update' ? firstOf(frame.heard_at) : Infinity;
+  const sinceWrite = writtenAt < Infinity ? counterFrom(writtenAt, frame.interval) : undefined;
+  return (barCounter(frame) ?? sinceWrite)?.(frame.now) ?? Math.floor(frame.round);
+}
 
 /**
  * Returns the round in which each node received the watched update, plus 1 (0 for never), and the latest of those.

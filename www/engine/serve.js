@@ -133,6 +133,7 @@ class Played {
     this.#interval = frame.interval;
     frame.questions = stageQuestions(engine);
     frame.load = load;
+    frame.rumor = engine.spreading();
     const { summaries, narration } = this.#summarize(frame.questions.questions);
     frame.summaries = summaries;
     frame.story = this.#readStory(frame.questions.questions, frame.nodes, isPlaying);

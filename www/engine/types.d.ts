@@ -76,6 +76,8 @@ export interface Frame extends Status, Rust.FrameColumns, Rust.FrameUpdates, Rus
   exchanges?: Rust.ExchangeView[];
   /** The load on a central server, and the links' queues. Previews have none. */
   load?: Rust.Load;
+  /** The state of the rumor; null without a stop rule. Previews have none. */
+  rumor?: Rust.Spreading | null;
   /** The cards, timers and tallies that the stage asked for. */
   attached?: import('./attached.js').Attached;
   /** What the latest two actions ask. Previews have none. */
@@ -200,6 +202,7 @@ export interface Workshop extends CallApi, Tracing, ReportApi {
   /** The anti-entropy exchanges that had not ended before `sinceUs`, and earlier ones that repaired a node. */
   exchanges(sinceUs: number): Rust.ExchangeView[];
   load(): Rust.Load;
+  spreading(): Rust.Spreading | null;
   /** Observer by observer. */
   beliefs(observers: Uint32Array, subjects: Uint32Array): Uint8Array;
   detection(): Detection;

@@ -10,6 +10,7 @@ import { Ground } from './marks/ground.js';
 import { drawLabels } from './marks/labels.js';
 import { clearDiscs } from './marks/messages.js';
 import { nameBoxesOf } from './marks/node-names.js';
+import { drawRuleLine, ruleLineIn } from './marks/stop-rule.js';
 import { drawStopwatch, stopwatchIn } from './marks/stopwatch.js';
 import { measure } from './marks/text.js';
 import { questionOf, showsQuestions } from './question.js';
@@ -47,6 +48,7 @@ function reserveGround({ layout, space, frame, view, plan }) {
   // A label right above a question's count would read as its heading.
   const margin = layout.countRoom ? layout.letters : 0;
   if (count) space.reserve(layout.aside ?? { ...count, y: count.y - margin / 2, height: count.height + margin });
+  if (layout.ruleRoom) space.reserve(layout.ruleRoom);
   for (const block of layout.blocks) if (block.name) space.reserve(blockNameBox(block));
   for (const tag of shownTagBoxes(layout)) if (tag) space.reserve(tag);
   if (!plan || !view.links || layout.style === 'dots') return;
@@ -71,8 +73,8 @@ export class Painter {
   #drawnAt = new Map();
   /** @type {MarkName[]} */
   #visible = [];
-  /** What the stopwatch showed when it was last drawn. */
-  #stopwatch = '';
+  /** What the stopwatch and the stop rule's line showed when they were last drawn. */
+  #readouts = '';
   /**
    * The plan of the lesson step on screen, and all that it depends on.
    * @type {{ plan: StepPlan, inputs: unknown[], isNew: boolean } | null}
@@ -181,13 +183,13 @@ export class Painter {
     const { size, drawn, now, plan, view, clock } = scene;
     const isNewPlan = this.#planned?.isNew;
     this.#ground.paint(scene, anew);
-    const stopwatch = JSON.stringify(stopwatchIn(scene));
-    if (isQuiet && !anew && !isNewPlan && stopwatch === this.#stopwatch) {
+    const readouts = JSON.stringify([stopwatchIn(scene), ruleLineIn(scene)]);
+    if (isQuiet && !anew && !isNewPlan && readouts === this.#readouts) {
       for (const mark of this.#visible) drawn.add(mark);
       return;
     }
     this.#last = scene;
-    this.#stopwatch = stopwatch;
+    this.#readouts = readouts;
     this.#air.setTransform(size.ratio, 0, 0, size.ratio, 0, 0);
     if (this.#planned && view.step) {
       if (isNewPlan) this.#rehearse(scene, this.#planned.plan);
@@ -212,8 +214,8 @@ export class Painter {
     reserveGround(scene);
     for (const box of nameBoxesOf(this.#air, scene)) scene.space.reserve(box);
     const { behind, above } = this.#repertoire.marks;
-    const marks = [placeAttachments, ...behind, clearDiscs, drawAttachments, ...above, drawLabels, drawStopwatch];
-    for (const mark of marks) mark(this.#air, scene);
+    const marks = [placeAttachments, ...behind, clearDiscs, drawAttachments, ...above, drawLabels];
+    for (const mark of [...marks, drawStopwatch, drawRuleLine]) mark(this.#air, scene);
   }
 
   /**

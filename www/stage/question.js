@@ -276,10 +276,11 @@ export function stopwatchOf(question, frame) {
  * @param {ActionQuestion} question
  * @param {Frame} frame
  */
-export function roundsTaken({ id, kind, action, start, end, state }, { summaries, now }) {
+export function roundsTaken({ id, kind, action, start, end, state }, { summaries }) {
   const length = summaries?.[id]?.round;
   if (!length || kind !== 'update' || action !== 'inject' || state === 'stuck' || end === start) return undefined;
-  return Math.ceil(((end ?? now) - start) / length);
+  // Until the answer, the count is that of the latest bar, and so is its round.
+  return end === null ? summaries[id].rounds.at(-1)?.round : Math.ceil((end - start) / length);
 }
 
 /**

@@ -12,6 +12,7 @@
  * | `staging.d.ts`, `staged.js` | how a lesson sets the stage |
  * | `flights.js`, `exchanges.js` | which messages and anti-entropy exchanges are drawn |
  * | `past-arrows.js`, `transit.js` | which arrows are thin, and how messages travel that take no time |
+ * | `stop-rule.js` | the sends that nodes have left, and the line that states the rule |
  * | `colors.js` | what the fill of a node tells |
  * | `question.js`, `answer-coloring.js` | the question that free play answers |
  * | `gestures.js`, `picking.js`, `handles.js`, `more-button.js`, `blocks.js` | hands and keys |
@@ -34,6 +35,7 @@ import { readPalette } from './palette.js';
 import { discAt, nodesWithin, targetAt, targetOfDrag } from './picking.js';
 import { describeAnswer, showsQuestions } from './question.js';
 import { previewIn, previewQueryOf, queryOf } from './staged.js';
+import { describeSends } from './stop-rule.js';
 
 /** @import { Run } from '../session/run.js' */
 /** @import { Target } from './picking.js' */
@@ -250,7 +252,7 @@ export class Stage {
     if (this.#stale || (run.version !== this.#named.version && mayRename)) {
       this.#named = { version: run.version, at: now };
       const { scene } = this;
-      this.#handles.name(run, (node) => [...describeAnswer(scene, node), ...describeAttachments(scene.attached, node), ...describeComparison(scene, node)]);
+      this.#handles.name(run, (node) => [...describeAnswer(scene, node), ...describeSends(scene, node), ...describeAttachments(scene.attached, node), ...describeComparison(scene, node)]);
     }
     this.#stale = false;
   }

@@ -161,19 +161,14 @@ export default {
     nothingYet: () => 'Ein Knoten erfährt vom Essen. Wie erfahren es die anderen?',
     lostWith: (/** @type {readonly number[]} */ dead, /** @type {string} */ value) =>
       dead.length === 1 ? `Nur ${named(dead)} wusste es, und er ist tot.` : `Kein Lebender sagt noch ${quote(value)}.`,
-    onItsWay: () => 'Unterwegs.',
     notYet: (/** @type {number} */ node) => `Knoten ${node} hat es noch nicht gehört.`,
     willItHear: (/** @type {readonly number[]} */ dead, /** @type {number} */ missed) =>
       `${named(dead)} ${by(dead, 'ist', 'sind')} tot. Hört es Knoten ${missed} trotzdem?`,
-    willItHearTheNews: (/** @type {readonly number[]} */ dead, /** @type {number} */ missed) =>
-      `Neues Essen, und ${named(dead)} ${by(dead, 'ist', 'sind')} tot. Hört es Knoten ${missed}?`,
-    whoSaysTheOld: (/** @type {string} */ old) => `Es gibt etwas anderes. Wer sagt noch ${old}?`,
     changeIt: (/** @type {readonly number[]} */ dead) => `${named(dead)} ${by(dead, 'ist', 'sind')} tot. Jetzt gibt es etwas anderes.`,
     alone: (/** @type {number} */ node) => `Nur Knoten ${node} lebt noch. Ein Klick startet einen anderen neu.`,
     onlyTheDead: (/** @type {readonly number[]} */ dead) => `Nur ${named(dead)} ${by(dead, 'hat', 'haben')} es nicht gehört.`,
     restartIt: (/** @type {number} */ node) => `Keiner sagt es mehr weiter. Klick auf Knoten ${node}: Neustart.`,
     willCompare: (/** @type {readonly number[]} */ missed) => `${named(missed)} ${by(missed, 'hat', 'haben')} es nicht gehört. Der Abgleich kommt noch.`,
-    neverHeard: (/** @type {readonly number[]} */ missed) => `${named(missed)} ${by(missed, 'hat', 'haben')} es nie gehört, und keiner sagt es mehr.`,
     saysTheOld: (/** @type {readonly number[]} */ missed, /** @type {string} */ old) =>
       `${named(missed)} ${by(missed, 'sagt', 'sagen')} noch ${old}, und niemand berichtigt ${by(missed, 'ihn', 'sie')}.`,
     cutOff: (/** @type {readonly number[]} */ missed, /** @type {string} */ value) =>
@@ -182,9 +177,6 @@ export default {
     killIt: (/** @type {number} */ all, /** @type {string} */ value, /** @type {number} */ node) =>
       `Alle ${spelled(all)} sagen ${quote(value)}. Ein Klick schaltet Knoten ${node} aus.`,
     allSay: (/** @type {number} */ all, /** @type {string} */ value) => `Alle ${spelled(all)} sagen ${quote(value)}.`,
-    newer: (/** @type {string} */ value, /** @type {string} */ old) => `${quote(value)} ist neuer als ${quote(old)} und gilt.`,
-    backAmongTellers: (/** @type {number} */ node) => `Knoten ${node} ist zurück, und die anderen erzählen noch.`,
-    toldAfterAll: (/** @type {number} */ node) => `Knoten ${node} hat es doch noch gehört.`,
     hasNewer: (/** @type {number} */ node, /** @type {number} */ other) => `Knoten ${node} zeigt Knoten ${other}, was er hat. Knoten ${other} hat etwas Neueres.`,
     differ: (/** @type {readonly number[]} */ pair) => `${upper(named(pair))} gleichen sich ab und finden einen Unterschied.`,
     repaired: (/** @type {readonly number[]} */ pair, /** @type {number} */ node) => `${upper(named(pair))} haben sich abgeglichen. Knoten ${node} übernimmt den neueren Wert.`,

@@ -12,6 +12,7 @@ import { how } from './en/how.js';
 import { load, loadActions } from './en/load.js';
 import { serviceActions, services } from './en/services.js';
 import { steps } from './en/steps.js';
+import { stopRule } from './en/stop-rule.js';
 import { storyLines } from './en/story.js';
 import { question } from './en/question.js';
 import { replay, replayActions } from './en/replay.js';
@@ -76,6 +77,7 @@ export default {
 
   title,
   replay,
+  stopRule,
 
   /** The top line. */
   top: {
@@ -167,33 +169,43 @@ export default {
     nothingYet: () => 'One node hears about lunch. How do the others find out?',
     lostWith: (/** @type {readonly number[]} */ dead, /** @type {string} */ value) =>
       dead.length === 1 ? `Only ${named(dead)} had heard, and it is dead.` : `Nobody alive says ${quote(value)} anymore.`,
-    onItsWay: () => 'The news is on its way.',
+    deadBeforeNews: (/** @type {readonly number[]} */ dead) => `${upper(named(dead))} ${by(dead, 'is', 'are')} dead. Now press Inject.`,
+    gave: (/** @type {number} */ node, /** @type {string} */ value, /** @type {number} */ version) =>
+      `You gave node ${node} ${quote(value)}, as version ${count(version)}.`,
+    paused: (/** @type {readonly number[]} */ missed) => `${upper(named(missed))} cannot hear anything while paused.`,
     notYet: (/** @type {number} */ node) => `Node ${node} hasn’t heard yet.`,
     willItHear: (/** @type {readonly number[]} */ dead, /** @type {number} */ missed) =>
       `${upper(named(dead))} ${by(dead, 'is', 'are')} dead. Will node ${missed} still hear?`,
-    willItHearTheNews: (/** @type {readonly number[]} */ dead, /** @type {number} */ missed) =>
-      `Lunch has changed, and ${named(dead)} ${by(dead, 'is', 'are')} dead. Will node ${missed} hear?`,
-    whoSaysTheOld: (/** @type {string} */ old) => `Lunch has changed. Who still says ${old}?`,
-    changeIt: (/** @type {readonly number[]} */ dead) => `${upper(named(dead))} ${by(dead, 'is', 'are')} dead. Now change what’s for lunch.`,
+    willHear: (/** @type {number} */ missed) => `Will node ${missed} hear?`,
+    whoStillSays: (/** @type {string} */ old) => `Who still says ${quote(old)}?`,
+    isBack: (/** @type {readonly number[]} */ back) => `${upper(named(back))} ${by(back, 'is', 'are')} back. Will a send reach ${by(back, 'it', 'them')} in time?`,
+    restartOrWait: (/** @type {number} */ node) => `Restart node ${node} now, or wait until the sends run out.`,
+    caughtUp: (/** @type {readonly number[]} */ back, /** @type {string} */ value) =>
+      `${upper(named(back))} caught up: the others were still spreading ${quote(value)}.`,
+    silenced: (/** @type {readonly number[]} */ holders, /** @type {string} */ value) =>
+      `${upper(named(holders))} saved ${quote(value)}, but ${by(holders, 'the crash ended its', 'crashing ended their')} spreading.`,
+    ranOut: (/** @type {readonly number[]} */ missed) =>
+      `The sends ran out before any reached ${missed.length > 2 ? 'the other ' : ''}${named(missed)}.`,
+    changeIt: (/** @type {readonly number[]} */ dead) => `${upper(named(dead))} ${by(dead, 'is dead, and nobody knows', 'are dead')}. Now change what’s for lunch.`,
     alone: (/** @type {number} */ node) => `Only node ${node} is alive. Click another one to restart it.`,
     onlyTheDead: (/** @type {readonly number[]} */ dead) => `Only ${named(dead)} ${by(dead, 'hasn’t', 'haven’t')} heard.`,
     restartIt: (/** @type {number} */ node) => `The gossip has died down. Now click node ${node} to restart it.`,
     willCompare: (/** @type {readonly number[]} */ missed) => `${upper(named(missed))} ${by(missed, 'hasn’t', 'haven’t')} heard yet, but will soon compare notes.`,
-    neverHeard: (/** @type {readonly number[]} */ missed) => `${upper(named(missed))} never heard, and nobody is telling ${by(missed, 'it', 'them')}.`,
+    missedIt: (/** @type {readonly number[]} */ missed, /** @type {string} */ value) =>
+      `${upper(named(missed))} missed ${quote(value)}, and the others have no sends left.`,
     saysTheOld: (/** @type {readonly number[]} */ missed, /** @type {string} */ old) =>
-      `${upper(named(missed))} still ${by(missed, 'says', 'say')} ${old}, and nobody corrects ${by(missed, 'it', 'them')}.`,
+      `${upper(named(missed))} still ${by(missed, 'says', 'say')} ${quote(old)}${by(missed, ', and', ';')} the others have no sends left.`,
     killIt: (/** @type {number} */ all, /** @type {string} */ value, /** @type {number} */ node) =>
       `All ${spelled(all)} say ${quote(value)}. Now click node ${node} to kill it.`,
     allSay: (/** @type {number} */ all, /** @type {string} */ value) => `All ${spelled(all)} say ${quote(value)}.`,
     cutOff: (/** @type {readonly number[]} */ missed, /** @type {string} */ value) => `${upper(named(missed))} ${by(missed, 'is', 'are')} cut off, and cannot hear about ${quote(value)}.`,
     partitioned: () => 'The network is split. Now change what’s for lunch.',
     // Just happened:
-    newer: (/** @type {string} */ value, /** @type {string} */ old) => `${upper(quote(value))} is newer than ${quote(old)}, so it wins.`,
-    backAmongTellers: (/** @type {number} */ node) => `Node ${node} is back, and the others are still talking.`,
-    toldAfterAll: (/** @type {number} */ node) => `Node ${node} was told after all.`,
     hasNewer: (/** @type {number} */ node, /** @type {number} */ other) => `Node ${node} shows node ${other} what it has. Node ${other} has something newer.`,
     differ: (/** @type {readonly number[]} */ pair) => `${upper(named(pair))} are comparing notes, and they differ.`,
     repaired: (/** @type {readonly number[]} */ pair, /** @type {number} */ node) => `${upper(named(pair))} compared notes. Node ${node} took the newer value.`,
+    tookHigher: (/** @type {readonly number[]} */ pair, /** @type {number} */ node) =>
+      `${upper(named(pair))} compared notes. Node ${node} took the higher version.`,
     merged: (/** @type {readonly number[]} */ pair, /** @type {number} */ node) => `${upper(named(pair))} compared notes. Node ${node} merged both values.`,
     bothRepaired: (/** @type {readonly number[]} */ pair) => `${upper(named(pair))} compared notes. Each took what it lacked.`,
     noDifference: (/** @type {readonly number[]} */ pair) => `${upper(named(pair))} compared notes: no difference.`,

@@ -163,19 +163,14 @@ export default {
     nothingYet: () => 'Un nodo oye qué hay de comer. ¿Cómo se enteran los demás?',
     lostWith: (/** @type {readonly number[]} */ dead, /** @type {string} */ value) =>
       dead.length === 1 ? `Solo ${named(dead)} lo sabía, y está muerto.` : `Ningún nodo vivo dice ya ${quote(value)}.`,
-    onItsWay: () => 'En camino.',
     notYet: (/** @type {number} */ node) => `El nodo ${node} aún no lo ha oído.`,
     willItHear: (/** @type {readonly number[]} */ dead, /** @type {number} */ missed) =>
       `${upper(named(dead))} ${by(dead, 'está muerto', 'están muertos')}. ¿Se entera aún el nodo ${missed}?`,
-    willItHearTheNews: (/** @type {readonly number[]} */ dead, /** @type {number} */ missed) =>
-      `Otra comida, y ${named(dead)} ${by(dead, 'muerto', 'muertos')}. ¿Se entera el nodo ${missed}?`,
-    whoSaysTheOld: (/** @type {string} */ old) => `Hay otra comida. ¿Quién dice todavía ${old}?`,
     changeIt: (/** @type {readonly number[]} */ dead) => `${upper(named(dead))} ${by(dead, 'está muerto', 'están muertos')}. Ahora hay otra comida.`,
     alone: (/** @type {number} */ node) => `Solo vive el nodo ${node}. Haz clic en otro para encenderlo.`,
     onlyTheDead: (/** @type {readonly number[]} */ dead) => `Solo ${named(dead)} no ${by(dead, 'lo ha', 'lo han')} oído.`,
     restartIt: (/** @type {number} */ node) => `Ya nadie lo cuenta. Haz clic en el nodo ${node} para encenderlo.`,
     willCompare: (/** @type {readonly number[]} */ missed) => `${upper(named(missed))} no lo ${by(missed, 'ha', 'han')} oído, pero ${by(missed, 'comparará', 'compararán')} con otro.`,
-    neverHeard: (/** @type {readonly number[]} */ missed) => `${upper(named(missed))} no lo ${by(missed, 'oyó', 'oyeron')} nunca, y ya nadie lo cuenta.`,
     saysTheOld: (/** @type {readonly number[]} */ missed, /** @type {string} */ old) =>
       `${upper(named(missed))} aún ${by(missed, 'dice', 'dicen')} ${old}, y nadie ${by(missed, 'lo', 'los')} corrige.`,
     cutOff: (/** @type {readonly number[]} */ missed, /** @type {string} */ value) =>
@@ -184,9 +179,6 @@ export default {
     killIt: (/** @type {number} */ all, /** @type {string} */ value, /** @type {number} */ node) =>
       `Los ${spelled(all)} dicen ${quote(value)}. Haz clic en el nodo ${node} para apagarlo.`,
     allSay: (/** @type {number} */ all, /** @type {string} */ value) => `Los ${spelled(all)} dicen ${quote(value)}.`,
-    newer: (/** @type {string} */ value, /** @type {string} */ old) => `${upper(quote(value))} es más nuevo que ${quote(old)}, así que gana.`,
-    backAmongTellers: (/** @type {number} */ node) => `El nodo ${node} ha vuelto, y los demás aún lo cuentan.`,
-    toldAfterAll: (/** @type {number} */ node) => `Al final se lo han contado al nodo ${node}.`,
     hasNewer: (/** @type {number} */ node, /** @type {number} */ other) => `El nodo ${node} muestra al nodo ${other} lo que tiene. El nodo ${other} tiene algo más reciente.`,
     differ: (/** @type {readonly number[]} */ pair) => `${upper(named(pair))} comparan sus datos, y difieren.`,
     repaired: (/** @type {readonly number[]} */ pair, /** @type {number} */ node) => `${upper(named(pair))} han comparado. El nodo ${node} toma el valor más reciente.`,

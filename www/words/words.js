@@ -89,7 +89,7 @@ export const beliefWord = (belief) => (belief === BELIEF.DEAD && crashed ? crash
 export function headline(frame) {
   if (frame.estimates.length > 0) return words.estimates.accurate(accurateIn(frame), frame.up);
   const there = frame.nodes - absentIn(frame);
-  return frame.updates === 0 ? words.status.up(frame.up, there) : words.status.know(frame.knows, there);
+  return frame.updates === 0 ? words.status.up(frame.up, there) : words.status.know(frame.knows, frame.up);
 }
 
 /** The whole run in one true sentence, for the live region. @param {Frame} frame */

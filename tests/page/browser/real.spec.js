@@ -41,7 +41,7 @@ test('four real nodes: update, Ctrl+C and restart @real', async ({ page }) => {
     await expect(status(page)).toContainText(words.status.down(1));
     await expect(page.getByRole('heading', { level: 1 })).toHaveText(words.real.writeAgain(3, ports[0]));
     expect(await update()).toEqual({ status: 'updated', new_version: 2 });
-    await expect(status(page)).toContainText(`${words.status.know(3, 4)}, ${words.status.down(1)}`);
+    await expect(status(page)).toContainText(`${words.status.know(3, 3)}, ${words.status.down(1)}`);
     await expect(page.getByRole('heading', { level: 1 })).toHaveText(words.real.restartNext(3));
     await start(3);
     await expect(page.getByRole('heading', { level: 1 })).toHaveText(words.real.caughtUp(3));
@@ -74,7 +74,7 @@ test('the page shows which foreign nodes are up, and reopens its recording @real
     nodes[1].kill();
     await expect(status(page)).toContainText(words.status.down(1));
     await fetch(`http://127.0.0.1:${ports[2]}/update`, { method: 'POST' });
-    await expect(status(page)).toContainText(`${words.status.know(3, 4)}, ${words.status.down(1)}`);
+    await expect(status(page)).toContainText(`${words.status.know(3, 3)}, ${words.status.down(1)}`);
     nodes[1] = foreign(2);
     await expect(status(page)).toContainText(`${words.status.know(4, 4)}, ${words.status.down(0)}`);
 

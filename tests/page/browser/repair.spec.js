@@ -5,7 +5,7 @@ import { expect, expectCaption, linkTo, press, status, test } from './fixtures.j
 
 const OPENING = 'gossip 6; protocol rumor; nodes 4; topology mesh; set stop sends; set k 7; set latency 700ms..900ms';
 const EXERCISE = 'at 0s inject 1 pizza; at 4s kill 3; at 4s inject 1 sushi; at 15s restart 3; at 15s anti-entropy on';
-const { has, had, newer } = words.marks.exchange;
+const { has, had, version } = words.marks.exchange;
 
 const caption = (page) => page.getByRole('heading', { level: 1 });
 const node = (page, number) => page.getByRole('button', { name: new RegExp(`^Node ${number},`) });
@@ -27,12 +27,12 @@ async function playToRepair(page, seed) {
 }
 
 for (const { name, seed, peer, card, viewport } of [
-  { name: 'a peer', seed: 4, peer: 1, card: `${had(1)} sushi (${newer}), ${had(3)} pizza` },
+  { name: 'a peer', seed: 4, peer: 1, card: `${had(1)} sushi (${version(2)}), ${had(3)} pizza (${version(1)})` },
   {
     name: 'the stale node',
     seed: 13,
     peer: 2,
-    card: `${had(3)} pizza, ${had(2)} sushi (${newer})`,
+    card: `${had(3)} pizza (${version(1)}), ${had(2)} sushi (${version(2)})`,
     viewport: { width: 390, height: 844 },
   },
 ]) {
@@ -41,7 +41,7 @@ for (const { name, seed, peer, card, viewport } of [
     const before = await firstScreen(page);
     await playToRepair(page, seed);
     if (card.startsWith(had(3))) await expectCaption(page, words.story.hasNewer(3, peer));
-    await expect(caption(page)).toHaveText(words.story.repaired([3, peer].sort(), 3));
+    await expect(caption(page)).toHaveText(words.story.tookHigher([3, peer].sort(), 3));
     await expect(node(page, 3)).toContainText(card);
     expect(await boxes(page)).toEqual(before);
     await test.step('Back takes the repair back, and Step shows it again', async () => {

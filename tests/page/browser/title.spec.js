@@ -1,7 +1,7 @@
 // The title names the system and its size, and its menu changes both.
 import { words } from '../../../www/words/words.js';
 import { speedUpClock } from './clock.js';
-import { expect, expectAccessible, newProfile, openRun, press, status, test } from './fixtures.js';
+import { expect, expectAccessible, expectCaption, newProfile, openRun, press, status, test } from './fixtures.js';
 import { settled, stepOf } from './lesson.js';
 import { sample } from './sampling.js';
 
@@ -30,10 +30,16 @@ test('each choice starts a run, and is one step in the history @journey', async 
   }
 });
 
-test('two clicks show the doubling, the next size recalls it, and rounds have no latency', async ({ page }) => {
+test('a size waits for Inject and shows the doubling, the next size recalls it, and rounds have no latency', async ({
+  page,
+}) => {
   await speedUpClock(page);
   await page.goto('index.html');
   await choose(page, '50');
+  await expectCaption(page, words.title.nowRounds);
+  await expect(status(page)).toContainText(words.status.nothing);
+  await expect(page.locator('#deck .proposed')).toHaveText('Inject');
+  await press(page, 'Inject');
   await expect(page.getByRole('button', { name: 'Round 2: 4 nodes' })).toBeVisible();
   await expect(status(page)).toContainText('50 of 50 say pizza');
   const last = await page.getByRole('button', { name: /: 50 nodes$/ }).getAttribute('aria-label');
@@ -67,7 +73,7 @@ for (const nodes of [4, 6, 12]) {
     await press(page, 'Inject');
     await expect(page.locator('#sentence')).toContainText('The gossip has died down');
     await press(page, 'Restart');
-    await expect(page.locator('#sentence')).toContainText('nobody');
+    await expect(page.locator('#sentence')).toContainText(words.story.missedIt([3], 'pizza'));
     await expect(page.locator('#deck .proposed')).toHaveText('Anti-entropy');
     await expect(third).not.toContainText(words.about.says('pizza'));
     await press(page, 'Anti-entropy');
@@ -153,6 +159,8 @@ test('a shape is two clicks away, reaches everyone, and is recalled by the next'
   await choose(page, 'Tree');
   await expect(opener(page)).toHaveText('Rumor mongering · 4 nodes · tree');
   await choose(page, '50');
+  await expect(opener(page)).toContainText('50 nodes');
+  await press(page, 'Inject');
   await expect(status(page)).toContainText('50 of 50 say pizza');
   const last = await page.getByRole('button', { name: /: 50 nodes$/ }).getAttribute('aria-label');
   await choose(page, 'More…');

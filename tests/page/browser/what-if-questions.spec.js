@@ -45,7 +45,7 @@ const QUESTIONS = {
   'What if half of the nodes die?': [
     INJECTED,
     [click(2), click(3)],
-    (page) => expect(status(page)).toContainText(`${words.status.know(2, 4)}, ${words.status.down(2)}`),
+    (page) => expect(status(page)).toContainText(`${words.status.know(2, 2)}, ${words.status.down(2)}`),
   ],
   'What if the first node dies at once?': [
     `${OPENING}\nset interval 60s`,

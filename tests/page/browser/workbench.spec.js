@@ -72,7 +72,7 @@ test('a hand on the line goes to any moment that was seen; acting in the past ke
   await expect(status(page)).toContainText(words.status.down(0));
   await line(page).focus();
   await page.keyboard.press('End');
-  await expect(status(page)).toContainText(`${words.status.know(5, 6)}, ${words.status.down(1)}`);
+  await expect(status(page)).toContainText(`${words.status.know(5, 5)}, ${words.status.down(1)}`);
   await expect(line(page)).toHaveAttribute('aria-valuetext', /last action: kill 3 at/);
 });
 
@@ -93,7 +93,7 @@ test('a line of the log that is pressed while the run plays is the line that act
 
 test('a node is looked at from the inside, and loses its disk at one press while the run plays', async ({ page }) => {
   await open(page);
-  await expect(status(page)).toContainText(`${words.status.know(5, 6)}, ${words.status.down(1)}`);
+  await expect(status(page)).toContainText(`${words.status.know(5, 5)}, ${words.status.down(1)}`);
   await node(page, 3).click({ modifiers: ['Shift'] });
   const side = page.getByRole('complementary', { name: 'Details' });
   await expect(side).toContainText('Node 3, down');

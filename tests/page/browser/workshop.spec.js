@@ -34,13 +34,13 @@ test('the exercise: news spreads, node 3 misses some, and anti-entropy repairs i
   await test.step('lunch changes without it, and it comes back when the gossip has died down', async () => {
     await press(page, 'Inject');
     await expect(sentence(page)).toHaveText(words.story.restartIt(3));
-    await expect(status(page)).toContainText(`${words.status.know(3, 4)}, ${words.status.down(1)}`);
+    await expect(status(page)).toContainText(`${words.status.know(3, 3)}, ${words.status.down(1)}`);
     await click(page, 3);
     await expect(sentence(page)).toHaveText(words.story.saysTheOld([3], first));
   });
   await test.step('anti-entropy repairs it, and there are ways on', async () => {
     await press(page, 'Anti-entropy');
-    await expectCaption(page, new RegExp([1, 2, 4].map((peer) => `^${patternOf(words.story.repaired([3, peer].sort(), 3)).source}$`).join('|')));
+    await expectCaption(page, new RegExp([1, 2, 4].map((peer) => `^${patternOf(words.story.tookHigher([3, peer].sort(), 3)).source}$`).join('|')));
     await expect(status(page)).toContainText(`${words.status.know(4, 4)}, ${words.status.down(0)}`);
     await expect(page.getByRole('navigation', { name: words.landmarks.onward }).getByRole('button')).toHaveCount(3);
     await press(page, 'Play');

@@ -30,8 +30,8 @@ test('a caller with the newer value sends one message, and the card marks that v
     scene.arrows.map(({ label, variant }) => [label, variant]),
     [['sushi', 'news']],
   );
-  assert.deepEqual(describeComparison(scene, 2), [say.with(1), '1 had sushi (newer)', '2 had pizza']);
-  assert.equal(exchangeCaption(scene.exchanges, false), words.story.repaired([1, 2], 2));
+  assert.deepEqual(describeComparison(scene, 2), [say.with(1), '1 had sushi (version 2)', '2 had pizza (version 1)']);
+  assert.equal(exchangeCaption(scene.exchanges, false), words.story.tookHigher([1, 2], 2));
   assert.ok(legendOf(scene).some(({ label }) => label === words.marks.legend.exchange));
 });
 
@@ -59,7 +59,8 @@ test('only the older side of the card is said to take the newer value', () => {
     ]) {
       const scenario = `${PAIR}; set compare ${compare}; at 0s inject ${stale} pizza; at 0s inject ${writer} sushi`;
       const { scene } = paintAfter(scenario, -1);
-      assert.equal(exchangeCaption(scene.exchanges, false), words.story.repaired([1, 2], stale), scenario);
+      const caption = exchangeCaption(scene.exchanges, false);
+      assert.match(caption, new RegExp(`Node ${stale} took the (higher version|newer value)`), scenario);
     }
   }
 });

@@ -168,6 +168,6 @@ test('declared captions fit the line in every language', () => {
 
 test('where nodes fetch news, the caption never says that nobody is telling them', () => {
   const nodes = [1, 2].map((id) => ({ id, up: true, says: id === 1 ? 'tea' : null }));
-  const polling = { nodes, told: ['tea'], telling: false, antiEntropy: null, rule: 'They poll.' };
-  assert.deepEqual(sceneOf(polling), { text: polling.rule });
+  const polling = { nodes, value: 'tea', telling: false, antiEntropy: null, rule: 'They poll.' };
+  assert.equal(sceneOf(polling).text, polling.rule);
 });

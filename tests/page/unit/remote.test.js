@@ -209,7 +209,7 @@ test('a round under way has no bar before its first news, and the messages that 
   await page.press('seek', page.question.start + 3.5e6);
   const column = new Column(page);
   assert.equal(stopsOf(column).at(-1).round, 3);
-  assert.equal(column.currentText(''), `round 4 · ${page.question.yes - 1} messages brought news so far`);
+  assert.equal(column.currentText(''), `round 3 · ${page.question.yes - 1} messages brought news so far`);
 });
 
 test('the round beside a result is the one in which the spread ended, although a node leaves later', async () => {
@@ -221,5 +221,5 @@ test('the round beside a result is the one in which the spread ended, although a
   for (let i = 0; i < 20; i += 1) await page.tick(0);
   const column = new Column(page);
   assert.equal(stopsOf(column).at(-1).round, 7);
-  assert.equal(column.currentText(''), 'round 1 · 5 messages while spreading, 4 brought news');
+  assert.equal(column.currentText(''), 'round 1 · 4 of the first 5 messages brought news');
 });

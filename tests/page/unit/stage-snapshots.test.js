@@ -76,7 +76,7 @@ function svgOf({ scenario, seconds, view = {}, size = STAGES.besideEvents, theme
   const { engine } = play(scenario, seconds);
   const ground = new SvgCanvas('ground');
   const air = new SvgCanvas('air');
-  stageOf(engine, size, view, { ground, air, palette: paletteOf(theme) })();
+  stageOf(engine, size, { showsStopRule: true, ...view }, { ground, air, palette: paletteOf(theme) })();
   engine.free();
   const font = FONT.replaceAll('"', "'");
   return [

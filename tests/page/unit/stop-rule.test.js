@@ -3,8 +3,12 @@ import '../views/document.js';
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { receivedRounds } from '../../../www/engine/rounds.js';
+import { factsOf } from '../../../www/overlays/card/facts.js';
 import { placeRounds } from '../../../www/overlays/looks/rounds.js';
+import { ruleLineOf } from '../../../www/stage/stop-rule.js';
 import { FreePlay } from '../frames/free-play.js';
+import { play } from '../views/render.js';
+import { STAGES, stageOf } from '../views/stage.js';
 
 const RULE = 'set stop sends; set k 8; set latency 700ms..900ms; set clock rounds';
 const EXERCISE = 'at 1.490885s inject 1 pizza; at 4.472252s kill 3; at 6.072213s inject 1 sushi';
@@ -25,7 +29,10 @@ test('the caption says when the gossip has died down, which it never does withou
 });
 
 test('only a restarted node that heard the rumor itself is said to have been early', async () => {
-  assert.match(await captionAt(`${RULE}; ${EXERCISE}; at 11s restart 3`, 30), /The rumor was still spreading\.$/);
+  assert.match(
+    await captionAt(`${RULE}; ${EXERCISE}; at 11s restart 3`, 30),
+    /^Node 3 caught up: the others were still spreading sushi\./,
+  );
   const repaired = `${RULE}; ${EXERCISE}; at 20s anti-entropy on; at 25s restart 3`;
   assert.match(await captionAt(repaired, 90), /All six say sushi\.$/);
 });
@@ -37,4 +44,44 @@ test('cards and the layout by rounds count from the update, also after a late re
   const names = blocks.map(({ name, nodes }) => `${name}: ${nodes.map((index) => index + 1)}`.replace('\u00a0', ' '));
   assert.deepEqual(names, ['round 0: 1', 'round 1: 6', 'round 2: 2', 'round 3: 5', 'round 4: 4', 'round 115: 3']);
   assert.deepEqual(receivedRounds({ ...shown, summaries: {} }).rounds, receivedRounds(shown).rounds);
+});
+
+const lineOf = (scenario, seconds, size = STAGES.lesson) => {
+  const view = { asks: true, countsAside: size !== STAGES.phone, showsStopRule: true };
+  return ruleLineOf(stageOf(play(scenario, seconds).engine, size, view)().scene)?.texts[0];
+};
+
+test('the line explains the dots where they are legible, and otherwise counts the nodes that are spreading', () => {
+  const inject = 'at 0.5s inject 1 pizza';
+  assert.equal(lineOf(`nodes 12; ${RULE}; ${inject}`, 1), 'sends left: each node stops after 8');
+  assert.equal(lineOf(`nodes 4; ${RULE}; ${inject}`, 1, STAGES.phone), 'sends left: each node stops after 8');
+  assert.equal(
+    lineOf(`nodes 1000; ${RULE}; ${inject}`, 1),
+    '2 nodes are spreading pizza; each node stops after 8 sends',
+  );
+  assert.equal(lineOf(`nodes 4; set stop coin; set clock rounds; ${inject}`, 1), '2 nodes are spreading pizza');
+  assert.equal(lineOf(`nodes 4; ${inject}`, 1), undefined);
+});
+
+test('a paused node’s write gets its version when the node resumes', async () => {
+  const run = `${RULE}; at 0s pause 2; at 1s inject 2 pizza; at 2s inject 1 sushi; at 30s resume 2`;
+  assert.doesNotMatch(await captionAt(run, 1.5), /version/);
+  assert.match(await captionAt(run, 2), /^You gave node 1 sushi, as version 1\./);
+  const [{ says, version }] = (await pageAt(run, 31)).run.tables[1].known;
+  assert.deepEqual([says, version], ['pizza', 2]);
+});
+
+test('only the shared value has a version in captions and on cards', async () => {
+  for (const run of ['at 1s inject 1', 'set merge union; at 1s inject 1 tea', 'protocol consul; at 1s inject 5']) {
+    assert.doesNotMatch(await captionAt(run, 1), /version/, run);
+  }
+  const cardOf = (run) => factsOf(play(run, 1).engine.cards({ nodes: [1] })[0])[0][1];
+  assert.deepEqual([cardOf('at 0s inject 1 tea'), cardOf('at 0s inject 1')], ['tea · version 1', 'A']);
+});
+
+test('the inspector counts the sends beside the stop counter', () => {
+  assert.deepEqual(play(`${RULE}; at 0.5s inject 1 pizza`, 3.5).engine.inspect(1).facts, [
+    ['Stop counter for 0:1', '3'],
+    ['Sent', '3 of 8'],
+  ]);
 });

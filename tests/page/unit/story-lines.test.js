@@ -171,7 +171,7 @@ test('the caption names the repair, and the stopwatch the setting that freed a s
   const { page, question, frame } = await at(150, EXERCISE);
   const { time, label } = stopwatchOf(question, frame);
   assert.match(`${time} ${label}`, /^9\.9\ss after anti-entropy began$/);
-  assert.equal(page.caption, 'Nodes 3 and 6 compared notes. Node 3 took the newer value. All six say sushi.');
+  assert.equal(page.caption, 'Nodes 3 and 6 compared notes. Node 3 took the higher version. All six say sushi.');
 });
 
 test('any line of a random run has words in every language', async (context) => {

@@ -20,9 +20,11 @@ function* states() {
       const possible = nodes.every(({ high }) => high <= number) && (number === 0 || nodes.some(({ high }) => high === number));
       if (!possible) continue;
       for (const flags of Array.from({ length: 16 }, (_, bits) => [0, 1, 2, 3].map((bit) => ((bits >> bit) & 1) === 1))) {
-        const [telling, late, antiEntropy, killed] = flags;
-        if ((late && !telling) || (!killed && nodes.some(({ up }) => !up))) continue;
-        yield { nodes, told, telling, late, antiEntropy, killed, rule: '', replaces: true };
+        const [telling, isWritten, antiEntropy, isRepaired] = flags;
+        const value = told.at(-1) ?? '';
+        const written = isWritten && value ? words.story.gave(1, value, number) : '';
+        const whyMissed = words.story.ranOut([2, 3]);
+        yield { nodes, value, telling, written, whyMissed, antiEntropy, isRepaired, rule: '' };
       }
     }
   }
@@ -46,17 +48,17 @@ for (const language of Object.keys(LANGUAGES)) {
 
 test('the exercise, act by act', () => {
   const four = (/** @type {(string | null)[]} */ ...says) => says.map((one, place) => ({ id: place + 1, up: one !== '✕', says: one === '✕' ? 'pizza' : one }));
-  const calm = { telling: false, late: false, antiEntropy: false, killed: true };
-  const scene = (/** @type {Partial<import('../../../www/captions/story.js').State>} */ state) => sceneOf({ ...calm, nodes: four(null, null, null, null), told: ['pizza', 'sushi'], ...state });
-  assert.deepEqual(scene({ told: [], killed: false }), { text: 'One node hears about lunch. How do the others find out?', button: 'inject' });
-  const all = scene({ nodes: four('pizza', 'pizza', 'pizza', 'pizza'), told: ['pizza'], killed: false, telling: true });
+  const calm = { telling: false, antiEntropy: false };
+  const scene = (/** @type {Partial<import('../../../www/captions/story.js').State>} */ state) => sceneOf({ ...calm, nodes: four(null, null, null, null), value: 'sushi', ...state });
+  assert.deepEqual(scene({ value: '' }), { text: 'One node hears about lunch. How do the others find out?', button: 'inject' });
+  const all = scene({ nodes: four('pizza', 'pizza', 'pizza', 'pizza'), value: 'pizza', telling: true });
   assert.deepEqual(all, { text: 'All four say pizza. Now click node 3 to kill it.', proposed: [3], spread: true });
-  assert.equal(scene({ nodes: four('pizza', 'pizza', '✕', 'pizza'), told: ['pizza'] }).button, 'inject');
+  assert.equal(scene({ nodes: four('pizza', 'pizza', '✕', 'pizza'), value: 'pizza' }).button, 'inject');
   assert.deepEqual(scene({ nodes: four('sushi', 'sushi', '✕', 'sushi') }).proposed, [3]);
-  assert.deepEqual(scene({ nodes: four('pizza', '✕', '✕', '✕'), told: ['pizza'] }).proposed, [2, 3, 4], 'one alone has nobody to tell');
-  assert.deepEqual(scene({ nodes: four('pizza', 'pizza', 'pizza', 'pizza'), told: ['pizza'] }).proposed, [3], 'who killed too early is led back');
-  assert.deepEqual(scene({ nodes: four('sushi', 'sushi', 'pizza', 'sushi') }), { text: 'Node 3 still says pizza, and nobody corrects it.', button: 'antiEntropy' });
+  assert.deepEqual(scene({ nodes: four('pizza', '✕', '✕', '✕'), value: 'pizza' }).proposed, [2, 3, 4], 'one alone has nobody to tell');
+  assert.deepEqual(scene({ nodes: four('pizza', 'pizza', 'pizza', 'pizza'), value: 'pizza' }).proposed, [3], 'who killed too early is led back');
+  assert.deepEqual(scene({ nodes: four('sushi', 'sushi', 'pizza', 'sushi'), whyMissed: 'Too late.' }), { text: 'Too late.', button: 'antiEntropy' });
   const sides = [0, 0, 1, 1];
-  assert.deepEqual(scene({ nodes: four('sushi', 'sushi', 'pizza', 'pizza'), telling: true, late: true, sides }), { text: 'Nodes 3 and 4 are cut off, and cannot hear about sushi.', button: 'partition' });
+  assert.deepEqual(scene({ nodes: four('sushi', 'sushi', 'pizza', 'pizza'), telling: true, sides }), { text: 'Nodes 3 and 4 are cut off, and cannot hear about sushi.', button: 'partition' });
   assert.equal(scene({ nodes: four('sushi', 'sushi', 'sushi', 'sushi'), sides }).button, 'inject');
 });

@@ -81,6 +81,7 @@ export function stageOf(engine, size, settings = {}, { ground, air, palette = CO
     Object.assign(frame, new NetworkReader(engine).read(frame.nodes));
     frame.story = engine.story();
     frame.load = engine.load();
+    frame.rumor = engine.spreading();
     frame.exchanges = engine.exchanges(Math.max(0, engine.now() - 3 * endingsOf(rate)));
     if (view.asks) {
       frame.questions = stageQuestions(engine);

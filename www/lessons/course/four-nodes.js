@@ -37,7 +37,7 @@ export default {
       ],
       spread: ['Now three nodes send.', 'In round 3, node 3 tells node 4. All four agree: the cluster has converged.'],
       write: [
-        'Lunch changes: node 3 writes “{sushi}”, with a higher version number.',
+        'Lunch changes: node 3 writes “{sushi}”, which the simulator numbers as version 2.',
         'Node 3 wrote “{sushi}” and tells node 2. The higher version number wins.',
       ],
       end: [
@@ -59,7 +59,9 @@ export default {
     teacher:
       'No node tracks which peers have the update. Ask how node 1 learns that the cluster has converged: it ' +
       'never does. Right-click a node to inspect its state. Have a student play a node, using only that ' +
-      'node’s state.',
+      'node’s state. Versions come from one counter in the simulator, as if a single client numbered its writes; ' +
+      'a paused node’s write gets its number on resuming. Nodes share no such counter, so independent writers ' +
+      'need a merge rule.',
     next: 'Press Kill, then Inject. Do the three other nodes still converge?',
   },
   scenario: 'gossip 6; protocol rumor; nodes 4; seed 5617; set mode push; set clock rounds',

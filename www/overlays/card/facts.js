@@ -27,11 +27,13 @@ function rankOf({ section, node = 0, belief, status, label, items }, question) {
  * @returns {Fact}
  */
 function factOf(row) {
-  const { items, clock, version, status, belief } = row;
+  const { id, node, items, clock, version, status, belief } = row;
   const label = rowLabel(row) || words.card.value;
   if (status === 'missing') return [label, words.card.noValue];
   const parts = [
     items.map(itemText).join(', ') || (version === null ? '' : `v${count(version)}`),
+    // The value that all nodes share has no writer, and its version alone decides which copy wins.
+    id === 'update' && !node && items.length > 0 && version && `· ${words.marks.exchange.version(version)}`,
     clock.length > 0 && `[${clock.map(counterText).join(', ')}]`,
     // A belief is “stale” whenever it is wrong, however recently it was formed.
     ((status === 'stale' && !belief) || status === 'hint') && `(${words.views.status[status]})`,

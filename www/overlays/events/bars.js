@@ -120,6 +120,6 @@ export function barChart(bars, { total, current, textScale, visit }) {
   });
   return html`<figure class="round-bars" ?data-errors=${hasErrors}>
     <ol aria-label=${hasErrors ? words.how.errors : words.how.bars} style=${`--slots:${slots}`}>${items}</ol>
-    <figcaption>${hasErrors ? words.how.errors : words.how.round}</figcaption>
+    <figcaption>${hasErrors ? words.how.errors : words.how.roundsSince}</figcaption>
   </figure>`;
 }

@@ -5,6 +5,7 @@ import { isSettled, timedFrom } from '../../engine/questions.js';
 import { isHidden } from '../../session/allowed.js';
 import { isCleared } from '../../stage/narrative.js';
 import { currentReply, durationText, hasCount, questionOf, roundsTaken } from '../../stage/question.js';
+import { rumorIn } from '../../stage/stop-rule.js';
 import { html, nothing } from '../../vendor/lit-html-3.3.3.js';
 import { stepList } from '../../views/step-list.js';
 import { words } from '../../words/words.js';
@@ -80,9 +81,12 @@ export class Column {
   get statusText() {
     const { question } = this.#subject;
     if (question?.kind !== 'update') return '';
-    if (question.reason === 'spread-stopped') return words.how.nobodySpreads;
-    const outlook = question.waiting === 'repair' ? words.how.pairsCompare : '';
-    return comparisonsText(question, this.#app.run.shown) || outlook;
+    const { run, view } = this.#app;
+    // Once a rumor has died down, the line below the nodes says so, or gives the rule of anti-entropy.
+    const isExplained = rumorIn({ frame: run.shown, view })?.is_active === false;
+    if (question.reason === 'spread-stopped') return isExplained ? '' : words.how.nobodySpreads;
+    const outlook = question.waiting === 'repair' && !isExplained ? words.how.pairsCompare : '';
+    return comparisonsText(question, run.shown) || outlook;
   }
 
   get #previousText() {
@@ -107,7 +111,7 @@ export class Column {
     if (otherRound && otherRound !== summary.round) return this.#messagesText;
     // The bars go on if a node leaves later, but the count of messages ends with the answer.
     const latest = Math.ceil(((question.end ?? this.#app.run.shown.now) - summary.start) / summary.round);
-    const round = question.state === 'open' ? latest : Math.min(stop.round, latest);
+    const round = Math.min(stop.round, latest);
     return [words.stage.round(round), this.#previousText || this.#messagesText].filter(Boolean).join(' · ');
   }
 

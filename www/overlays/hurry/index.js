@@ -1,5 +1,6 @@
 /** Paces playback by the question on the stage, unless the user has chosen a speed. */
 import { questionScene } from '../../captions/question.js';
+import { restartableInTime } from '../../captions/stop-rule.js';
 import { isSettled } from '../../engine/questions.js';
 import { currentReply, questionOf, showsQuestions } from '../../stage/question.js';
 import { NextStop } from './next-stop.js';
@@ -33,6 +34,19 @@ function moveUpTo({ run, view, session }, stop, { clock, tempo }) {
   const limit = stop.limit(questionOf(run.shown, view), run.shown);
   if (limit <= run.shown.now) session.pause();
   return { clock: run.isLookingAhead ? run.clock : Math.min(clock, limit), tempo };
+}
+
+/**
+ * Returns the slowest of the questions' moves, if there are any.
+ * @param {import('../../app.js').App} app
+ * @param {Move[]} moves
+ * @param {Move} usual
+ */
+function slowestOf(app, moves, usual) {
+  const slowest = moves.toSorted((a, b) => a.clock - b.clock).at(0);
+  // The user needs time to read a reply, or to restart a node before the sends run out.
+  if (!slowest || !(currentReply(app) || restartableInTime(app))) return slowest;
+  return { clock: Math.min(slowest.clock, usual.clock), tempo: Math.min(slowest.tempo, usual.tempo) };
 }
 
 /** @type {import('../../app.js').Part} */
@@ -76,8 +90,7 @@ export default (app) => {
     // An action's first causes must not leave before they are known.
     if (run.isLookingAhead && acts.some(({ at }) => at === clock)) return { clock, tempo: 1 };
     const usual = usualMove(run, ms);
-    if (moves.length > 0 && currentReply(app)) moves.push(usual);
-    const slowest = moves.sort((a, b) => a.clock - b.clock).at(0) ?? operationMove(app, ms);
+    const slowest = slowestOf(app, moves, usual) ?? operationMove(app, ms);
     // A scripted command's first steps may follow it within a frame.
     const next = acts.find(({ at }) => at > shown.now)?.at ?? Infinity;
     return next < (slowest ?? usual).clock ? { clock: next, tempo: 1 } : slowest;

@@ -44,17 +44,17 @@ function goOn({ gate, run, scene }) {
 function goForward(app) {
   const { gate, scene } = app;
   if (gate.actions.nextStep?.can?.(app)) return gate.now('nextStep');
+  if (scene?.restartable && app.run.playing && allows('restart')) return gate.now('restart', [scene.restartable]);
   return scene && (app.isOpening || offerOf(scene)) ? goOn(app) : gate.declared('forward').act(app);
 }
 
 /**
- * Returns the log's latest repair if it brought the newest value, and every live node has that value.
+ * Returns when anti-entropy repaired a node that the rumor could no longer reach, once every live node is up to date.
  * @param {App} app
  */
-function finalRepair({ journal, run }) {
-  const { knows, up, watched_name: newest } = run.shown;
-  const repair = journal.lines.findLast(({ kind }) => kind === 'repaired');
-  return repair?.update?.name === newest && knows === up ? repair : undefined;
+function finalRepair({ run }) {
+  const { knows, up, rumor } = run.shown;
+  return knows === up ? rumor?.late_repair_at : undefined;
 }
 
 /** @param {App} app */
@@ -122,7 +122,7 @@ export default (app) => {
       if (!repair && isShown()) repaired = 'not yet';
       if (repair && repaired === 'not yet') {
         repaired = performance.now();
-        repairedAt = repair.at_us;
+        repairedAt = repair;
       }
       draw();
       if (typeof repaired !== 'number') return;

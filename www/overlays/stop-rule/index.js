@@ -1,23 +1,29 @@
-/** Once a rumor has reached every node in free play, hurries until it has died down. */
-import { hasStopRule, isSpreading } from '../../captions/stop-rule.js';
+/** Shows the stop rule in free play, and hurries through the sends that can no longer change anything. */
+import { restartableInTime } from '../../captions/stop-rule.js';
 import { NODE } from '../../engine/frame.js';
 import { questionOf } from '../../stage/question.js';
 
-/** As in the opening. */
 const HURRY = 4;
+
+/** @param {number} bits Of a node's state. */
+const isSending = (bits) => (bits & (NODE.UP | NODE.SPREADING | NODE.FROZEN)) === (NODE.UP | NODE.SPREADING);
 
 /** @type {import('../../app.js').Part} */
 export default (app) => {
   const { run, view, session } = app;
-  const applies = () => session.isIn('free') && view.asks && hasStopRule(app);
   return {
+    frame() {
+      view.showsStopRule = session.isIn('free');
+    },
     tempo() {
+      if (!view.showsStopRule || !run.shown.rumor || !session.hasDefaultSpeed) return undefined;
       const question = questionOf(run.shown, view);
-      const hasReachedAll = question?.kind === 'update' && question.state === 'answered';
+      // The opening has no question on the stage.
+      const hasReachedAll = question ? question.kind === 'update' && question.state === 'answered' : app.scene?.spread;
       // A replay's next command, or the other run's spread, must not flash by.
       const hasMoreToShow = run.isPaced || app.beside !== null || run.acts.some(({ at }) => at > run.shown.now);
-      if (!hasReachedAll || hasMoreToShow || !session.hasDefaultSpeed || !applies()) return undefined;
-      return isSpreading(run.shown, NODE.FROZEN) ? HURRY : undefined;
+      if (!hasReachedAll || hasMoreToShow || restartableInTime(app)) return undefined;
+      return run.shown.state.some(isSending) ? HURRY : undefined;
     },
   };
 };

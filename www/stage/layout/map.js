@@ -8,6 +8,7 @@ import { placeAroundHub } from './hub.js';
 import { keptLayout } from './kept.js';
 import { emptyLayout, ON_A_RING, place as placePlainly } from './layout.js';
 import { placeAsStaged } from './placed.js';
+import { withRuleRoom } from './rule-room.js';
 import { withServersApart } from './servers.js';
 import { needsForceLayout, placeShape, shapeKey } from './shaped.js';
 import { areSidesTogether, groupedBySide, sidesOf } from './sides.js';
@@ -86,7 +87,7 @@ export class NodeMap {
     const { places, upright, headline } = view;
     const number = view.number || headline !== null;
     const asks = showsQuestions(view);
-    const room = { isSplit: asks && shown.cut, isAside: view.countsAside, isMiddleFree: asks && !view.keepsLayout, hasFooter: view.hasFooter, hasQueues: Boolean(shown.load?.queues) };
+    const room = { isSplit: asks && shown.cut, isAside: view.countsAside, isMiddleFree: asks && !view.keepsLayout, hasFooter: view.hasFooter, hasQueues: Boolean(shown.load?.queues), hasRule: view.showsStopRule && Boolean(shown.rumor) };
     const arrange = places ? JSON.stringify([places, upright]) : view.arrange;
     const { moves, goesBy, place } = this.#repertoire.arrangementOf(places ? 'usual' : arrange);
     const news = moves ? `${shown.knows} ${shown.up} ${shown.updates} ${shown.useful}` : goesBy?.(shown) ?? '';
@@ -113,7 +114,8 @@ export class NodeMap {
       const setting = `${view.arrange} ${shown.nodes} ${globalThis.innerWidth} ${globalThis.innerHeight}`;
       const scripted = view.since === null && view.keepsLayout && this.#scripted?.setting === setting && this.#scripted;
       const kept = scripted && keptLayout(scripted.layout, size, sides);
-      const layout = kept || (asks && number ? withCountRoom(placeIn, size, room) : placeIn(size));
+      const placeAll = room.hasRule ? withRuleRoom(placeIn) : placeIn;
+      const layout = kept || (asks && number ? withCountRoom(placeAll, size, room) : placeAll(size));
       if (view.since !== null) {
         layout.isScripted = !moves;
         this.#scripted = moves ? null : { layout, setting };

@@ -12,11 +12,12 @@ import { drawOutlined, measure, write, writeFitting } from './text.js';
 /** @import { Box } from '../layout/boxes.js' */
 /** @import { Scene } from '../scene.js' */
 /** @typedef {CanvasRenderingContext2D} Context */
+/** @typedef {{ holder: string, value: string, isNewer: boolean, version?: string }} Row */
 /**
  * @typedef {object} Card
  * @property {number} node The node that it stands by.
- * @property {{ holder: string, value: string, isNewer: boolean }[]} rows The sender's side, then the receiver's.
- * @property {string} verdict It stands beside the newer row, or else between the two.
+ * @property {Row[]} rows The sender's side, then the receiver's.
+ * @property {string} verdict It stands beside the newer row, or else between the two. Versions replace it.
  * @property {string} more Counts the other differences, or says whose counts are added up; '' if there are none.
  */
 /** @typedef {{ box: Box, em: number, isNarrow: boolean, padding: number, hidesCount: boolean }} Placement */
@@ -61,13 +62,15 @@ function textOf(held) {
 
 /**
  * @param {Exchange} exchange
+ * @param {boolean} showsVersions
  * @returns {Card | undefined}
  */
-function cardOf({ compared, outcome }) {
+function cardOf({ compared, outcome }, showsVersions) {
   if (!compared?.comparison) return undefined;
   const say = words.marks.exchange;
-  const { sender, receiver, result, more, counts } = compared.comparison;
+  const { sender, receiver, result, more, counts, versions } = compared.comparison;
   const holder = outcome === 'pending' ? say.has : say.had;
+  /** @type {Row[]} */
   const rows = [
     { holder: holder(compared.from), value: textOf(sender), isNewer: result === 'sender-newer' },
     { holder: holder(compared.to), value: textOf(receiver), isNewer: result === 'receiver-newer' },
@@ -75,6 +78,10 @@ function cardOf({ compared, outcome }) {
   let verdict = result === 'merges' && outcome === 'repaired' ? say.merged : say.differ;
   if (rows.some(({ isNewer }) => isNewer)) {
     verdict = [sender, receiver].some(({ type }) => type === 'nothing') ? say.new : say.newer;
+  }
+  if (versions && showsVersions) {
+    for (const [side, row] of rows.entries()) row.version = versions[side] > 0 ? say.version(versions[side]) : '';
+    verdict = '';
   }
   if (counts.length > 1 && counts.length <= MAX_COUNTS) {
     for (const [side, row] of rows.entries()) row.value = sumText(counts.map(([, pair]) => pair[side]));
@@ -91,9 +98,10 @@ function cardOf({ compared, outcome }) {
 export function describeComparison({ exchanges }, node) {
   const { caller, peer, card } = exchanges.find((exchange) => exchange.card) ?? {};
   if (!card || !caller || !peer || (node !== caller && node !== peer)) return [];
-  const rows = card.rows.map(({ holder, value, isNewer }) => {
+  const rows = card.rows.map(({ holder, value, isNewer, version }) => {
     const held = value === '–' ? words.marks.exchange.nothing : value;
-    return isNewer ? `${holder} ${held} (${card.verdict})` : `${holder} ${held}`;
+    const note = version || (isNewer && card.verdict);
+    return note ? `${holder} ${held} (${note})` : `${holder} ${held}`;
   });
   const verdict = card.rows.some(({ isNewer }) => isNewer) ? '' : card.verdict;
   return [words.marks.exchange.with(node === caller ? peer : caller), ...rows, verdict, card.more].filter(Boolean);
@@ -106,8 +114,10 @@ export function describeComparison({ exchanges }, node) {
  */
 function footOf({ rows, verdict, more }, isNarrow) {
   const newer = rows.find(({ isNewer }) => isNewer);
-  const below = newer ? words.marks.exchange.verdictOn(newer.value, verdict) : verdict;
-  return [isNarrow ? below : '', more].filter(Boolean);
+  const say = words.marks.exchange;
+  const versions = rows.map(({ value, version }) => (version ? say.versionOf(value, version) : ''));
+  const below = verdict ? [newer ? say.verdictOn(newer.value, verdict) : verdict] : versions;
+  return [...(isNarrow ? below : []), more].filter(Boolean);
 }
 
 /**
@@ -136,7 +146,8 @@ function isInward({ x, y, middle }, node, box) {
  * @returns {PlacedCard | undefined} Undefined if every place would cover a node or other text.
  */
 export function placeCard(context, scene, exchange) {
-  const card = cardOf(exchange);
+  // A lesson's step has its own cards for versions.
+  const card = cardOf(exchange, scene.view.since === null);
   if (!card) return undefined;
   const widest = (/** @type {string[]} */ texts) => Math.max(0, ...texts.map((text) => measure(context, text, 700, 1)));
   const chip = widest(card.rows.map(({ value }) => value)) + 2 * CHIP.padding;
@@ -148,9 +159,10 @@ export function placeCard(context, scene, exchange) {
     widest(pair.flatMap((node) => [has(node), had(node)])),
     Math.max(CHIP.minWidth, Math.min(CHIP.maxWidth, chip)),
   ];
+  const notes = [card.verdict, ...card.rows.map(({ version = '' }) => version)];
   const forms = FORMS.map(({ scale, isNarrow, padding, cost }) => {
     const foot = footOf(card, isNarrow);
-    const row = columns[0] + GAP + columns[1] + (isNarrow ? 0 : GAP + widest([card.verdict]));
+    const row = columns[0] + GAP + columns[1] + (isNarrow ? 0 : GAP + widest(notes));
     const em = scale * scene.letters;
     const width = (row + 2 * padding) * em;
     return { em, isNarrow, padding, cost, width, height: (2 * ROW + foot.length * FOOT + PADDING) * em };
@@ -192,9 +204,10 @@ export function drawCard(context, scene, card) {
   drawOutlined(context, box, { radius: 0.7 * em, fill: palette.paper, edge: green, edgeWidth: em / 8 });
   const left = box.x - box.width / 2 + padding * em;
   const chipLeft = left + (columns[0] + GAP) * em;
+  const noteLeft = chipLeft + (columns[1] + GAP) * em;
   const top = box.y - box.height / 2 + (PADDING * em) / 2;
   const middleOf = (/** @type {number} */ row) => top + (row + 0.5) * ROW * em;
-  for (const [row, { holder, value, isNewer }] of rows.entries()) {
+  for (const [row, { holder, value, isNewer, version }] of rows.entries()) {
     // A value has the color of the nodes that hold it.
     const look = value === scene.rival ? FILLS.rival : isNewer ? FILLS.latest : FILLS.hollow;
     const { fill, ink } = look;
@@ -208,11 +221,12 @@ export function drawCard(context, scene, card) {
     context.fillStyle = palette.ink;
     context.textAlign = 'left';
     write(context, holder, left, chip.y, 600, em);
+    context.fillStyle = isNewer ? green : palette.soft;
+    if (version && !isNarrow) write(context, version, noteLeft, chip.y, isNewer ? 700 : 500, em);
   }
   context.fillStyle = green;
   const newer = rows.findIndex(({ isNewer }) => isNewer);
-  if (!isNarrow)
-    write(context, verdict, chipLeft + (columns[1] + GAP) * em, middleOf(newer < 0 ? 0.5 : newer), 700, em);
+  if (verdict && !isNarrow) write(context, verdict, noteLeft, middleOf(newer < 0 ? 0.5 : newer), 700, em);
   context.textAlign = 'center';
   const style = { weight: 700, size: em, least: 0.8 * em, room: box.width - padding * em };
   for (const [line, text] of footOf(card, isNarrow).entries()) {

@@ -4,7 +4,9 @@ import { words } from '../../words/words.js';
 import { fullRadius, LINE_HEIGHT } from '../layout/boxes.js';
 import { showsOperation } from '../operations.js';
 import { groupTag } from '../roles.js';
+import { sendsLeft } from '../stop-rule.js';
 import { DIMMED, GLOW, MIN_TEXT_PX } from '../visual-language.js';
+import { drawSends } from './stop-rule.js';
 import { measure, write, writeFitting } from './text.js';
 
 /** @import { Scene } from '../scene.js' */
@@ -12,7 +14,8 @@ import { measure, write, writeFitting } from './text.js';
 /** @typedef {CanvasRenderingContext2D} Context */
 /**
  * How a node looks at this moment.
- * @typedef {{ look: Look, lines: string[], glow: number, shift: number, radius: number, isPale: boolean }} Face
+ * @typedef {{ look: Look, lines: string[], glow: number, shift: number, radius: number, isPale: boolean,
+ *   sends: number }} Face
  */
 
 /** Radii, in ems, from which a node has room for a value below its number, and for a symbol there. */
@@ -78,6 +81,7 @@ export function faceOf(scene, index) {
     radius,
     isPale: view.dim.includes(index + 1) || (kin !== null && !kin.of[index] && !look.cross),
     lines: radius < MIN_RADIUS_FOR_VALUE * scene.letters ? [] : [...roleOf(scene, index), ...linesOf(scene, index)],
+    sends: sendsLeft(scene, index),
     glow: look.cross || view.dim.includes(index + 1) ? 0 : glowOf(scene, index),
     shift: motion !== 'none' && look.cross && died < SHAKE_MS ? radius * shakeAt(died / SHAKE_MS) : 0,
   };
@@ -90,6 +94,7 @@ export function faceOf(scene, index) {
 export const isSameFace = (a, b) =>
   a.look === b.look &&
   a.glow === b.glow &&
+  a.sends === b.sends &&
   a.isPale === b.isPale &&
   a.shift === b.shift &&
   a.radius === b.radius &&
@@ -180,6 +185,7 @@ export function drawNode(context, scene, i, face) {
   context.textAlign = 'center';
   if (look.cross || look.paused) drawStopped(context, scene, String(i + 1), x, y, face);
   else drawContents(context, scene, String(i + 1), x, y, face);
+  drawSends(context, scene, i, face);
   context.globalAlpha = 1;
 }
 

@@ -21,6 +21,12 @@ const CHECK = [-4.5, 1, -1, 4.5, 5, -2.5];
 const BAR = [-4.5, 1, 4.5, 1];
 
 /**
+ * The usual speed may be slow motion, and so may twice that.
+ * @param {Scene['run']} run
+ */
+export const isFastForward = ({ playing, tempo, speed }) => playing && tempo >= MIN_HURRIED_TEMPO && tempo * speed > 1;
+
+/**
  * Returns what the stopwatch shows, or null if there is none.
  * @param {Scene} scene
  */
@@ -30,9 +36,7 @@ export function stopwatchIn(scene) {
   if (!question || currentReply(scene)) return null;
   const stopwatch = stopwatchOf(question, scene.frame);
   if (scene.view.countsAside) stopwatch.label = roundsText(question, scene.frame) ?? stopwatch.label;
-  const { playing, tempo, speed } = scene.run;
-  // The usual speed may be slow motion, and so may twice that.
-  const isHurried = !stopwatch.isStopped && playing && tempo >= MIN_HURRIED_TEMPO && tempo * speed > 1;
+  const isHurried = !stopwatch.isStopped && isFastForward(scene.run);
   return { ...stopwatch, isHurried, label: isHurried ? words.question.stopwatch.hurried : stopwatch.label };
 }
 
@@ -107,10 +111,11 @@ function drawWatch(context, palette, { isStopped, isSuccess }) {
 }
 
 /**
+ * Draws two triangles in a box of 24 by 24 around the origin.
  * @param {Context} context
  * @param {Scene['palette']} palette
  */
-function drawFastForward(context, palette) {
+export function drawFastForward(context, palette) {
   context.fillStyle = palette.fresh;
   for (const x of [-12, 0]) {
     trace(context, [x, -9, x + 12, 0, x, 9]);

@@ -28,6 +28,5 @@ export const how = {
   comparisons: (comparisons, repairs) =>
     `${count(comparisons)} Vergleiche, ${count(repairs)} ${repairs === 1 ? 'Reparatur' : 'Reparaturen'} in einer Runde`,
   diedDown: 'Der Gossip ist verstummt.',
-  stillSpreading: 'Das Gerücht verbreitete sich noch.',
   steps: 'Bisherige Schritte',
 };

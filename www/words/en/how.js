@@ -5,6 +5,7 @@ const { count } = numbersIn('en-US');
 
 export const how = {
   round: 'round',
+  roundsSince: 'rounds since the update',
   bars: 'Nodes that have the update after each round',
   /** @type {(round: number, nodes: number) => string} */
   bar: (round, nodes) => `Round ${count(round)}: ${count(nodes)} ${nodes === 1 ? 'node' : 'nodes'}`,
@@ -13,11 +14,11 @@ export const how = {
   errorBar: (round, error) => `Round ${count(round)}: largest error ${error}`,
   /** @type {(sent: number, news: number) => string} */
   messages: (sent, news) =>
-    `${count(sent)} ${sent === 1 ? 'message' : 'messages'} while spreading, ${count(news)} brought news`,
+    sent === 1 ? 'The first message brought news' : `${count(news)} of the first ${count(sent)} messages brought news`,
   /** @type {(news: number) => string} */
   told: (news) => `${count(news)} ${news === 1 ? 'node' : 'nodes'} told`,
   /** @type {(sent: number) => string} */
-  allMessages: (sent) => `${count(sent)} ${sent === 1 ? 'message' : 'messages'} while spreading`,
+  allMessages: (sent) => `within ${count(sent)} ${sent === 1 ? 'message' : 'messages'}`,
   /** @type {(news: number) => string} */
   newsSoFar: (news) => `${count(news)} ${news === 1 ? 'message' : 'messages'} brought news so far`,
   /** @type {(nodes: string, rounds: string) => string} */
@@ -28,6 +29,5 @@ export const how = {
   comparisons: (comparisons, repairs) =>
     `${count(comparisons)} comparisons, ${count(repairs)} ${repairs === 1 ? 'repair' : 'repairs'} in one round`,
   diedDown: 'The gossip has died down.',
-  stillSpreading: 'The rumor was still spreading.',
   steps: 'Steps so far',
 };

@@ -48,6 +48,7 @@ export const marks = {
     merged: 'merged',
     countsOf: (/** @type {number[]} */ nodes) => `counts of nodes ${nodes.join(' + ')}`,
     differ: 'differ',
+    versionOf: (/** @type {string} */ value, /** @type {string} */ version) => `${value}: ${version}`,
     verdictOn: (/** @type {string} */ value, /** @type {string} */ verdict) => `${value} is ${verdict}`,
     more: (/** @type {number} */ n) => `and ${count(n)} more`,
     with: (/** @type {number} */ node) => `comparing notes with node ${node}`,

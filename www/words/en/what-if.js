@@ -34,7 +34,7 @@ export const whatIfActions = {
 /** By the engine's ids: a title, and the caption's clause for each verdict. `rare` is for two medians of zero. */
 const measures = {
   'spread-time': {
-    label: 'Time to reach everyone',
+    label: 'Time from write to last node',
     less: 'the update reaches everyone sooner',
     more: 'the update reaches everyone later',
     same: 'the update takes about the same time',

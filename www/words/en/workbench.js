@@ -98,7 +98,10 @@ export default {
   costs: {
     each: /** @type {Record<string, [string, string]>} */ ({
       sends: ['bandwidth per node', 'Bytes that a node sends per simulated second, on average over the last round.'],
-      again: ['duplicates', 'Share of update messages whose receiver already had the update.'],
+      again: [
+        'duplicates',
+        'Share of update messages whose receiver already had the update. In synchronous rounds, all copies in a node’s first round count as news.',
+      ],
       lost: ['undelivered messages', 'Messages that were lost, or whose receiver was down or unreachable.'],
       messages: ['messages sent', 'All messages so far.'],
       missing: ['stale nodes', 'Live nodes that lack the latest update.'],

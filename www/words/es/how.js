@@ -28,6 +28,5 @@ export const how = {
   comparisons: (comparisons, repairs) =>
     `${count(comparisons)} comparaciones, ${count(repairs)} ${repairs === 1 ? 'reparación' : 'reparaciones'} en una ronda`,
   diedDown: 'El gossip se ha apagado.',
-  stillSpreading: 'El rumor aún se estaba propagando.',
   steps: 'Pasos hasta ahora',
 };

@@ -1,0 +1,82 @@
+/** What the stage shows of a stop rule: each node's sends left, and one line that states the rule. */
+import { nameOf } from '../engine/frame.js';
+import { decimal, words } from '../words/words.js';
+import { transitAt } from './transit.js';
+
+/** @import { Scene } from './scene.js' */
+
+/** The distance between two dots and the length of their arc, in node radii. A longer arc would touch the value. */
+const MAX_PITCH = 0.19;
+const MAX_ARC = 1.36;
+/** A dot's radius, as a share of that distance. */
+const DOT_SHARE = 0.39;
+const MIN_DOT_RADIUS_PX = 2;
+
+/**
+ * Returns the state of the rumor, if the stage shows it. A replay of who heard first shows another moment.
+ * @param {Pick<Scene, 'frame' | 'view'>} scene
+ */
+export const rumorIn = ({ frame, view }) => (view.showsStopRule && view.at === null && frame.rumor) || null;
+
+/**
+ * Returns the number and size of a node's dots, in pixels, or null if they would not be legible.
+ * @param {Scene} scene
+ */
+export function dotsIn(scene) {
+  const rumor = rumorIn(scene);
+  if (!rumor?.send_limit || rumor.sends_left.length === 0) return null;
+  const limit = rumor.send_limit;
+  const pitch = scene.layout.radius * Math.min(MAX_PITCH, MAX_ARC / (limit - 1));
+  const radius = DOT_SHARE * pitch;
+  if (radius < MIN_DOT_RADIUS_PX) return null;
+  // Several updates fill a circle, and each has its own sends.
+  if (scene.run.tables.some(({ known }) => known.length > 1)) return null;
+  return { limit, pitch, radius };
+}
+
+/**
+ * Returns how many dots a node has.
+ * @param {Scene} scene
+ * @param {number} index
+ */
+export function sendsLeft(scene, index) {
+  const { frame, flights, kinds } = scene;
+  let left = frame.rumor?.sends_left[index] ?? 0;
+  if (left === 0 || !dotsIn(scene)) return 0;
+  // During a transit, the nodes keep their earlier state, but a dot goes as its message leaves.
+  for (const [i, sender] of flights.from.entries()) {
+    const isOwnRumor = sender === index + 1 && flights.tells[i] > 0 && kinds[flights.kind[i]].shape !== 'repair';
+    const transit = isOwnRumor && transitAt(scene, flights.sent_at[i]);
+    if (transit && transit.shareOf(nameOf(flights, i)) >= 0) left -= 1;
+  }
+  return left;
+}
+
+/**
+ * Returns what a node's dots add to its accessible name.
+ * @param {Scene} scene
+ * @param {number} node
+ */
+export function describeSends(scene, node) {
+  const left = rumorIn(scene)?.sends_left[node - 1];
+  return left ? [words.stopRule.sendsLeft(left)] : [];
+}
+
+/**
+ * Returns the line below the nodes, from its full wording to the shortest. `isLegend` puts sample dots before it.
+ * @param {Scene} scene
+ * @returns {{ texts: string[], isLegend?: boolean } | null}
+ */
+export function ruleLineOf(scene) {
+  const rumor = rumorIn(scene);
+  if (!rumor) return null;
+  const say = words.stopRule;
+  const { spreaders, is_active: isActive, repair_interval: interval, send_limit: limit } = rumor;
+  const dots = dotsIn(scene);
+  if (dots && rumor.sends_left.some(Boolean)) return { texts: say.legend(dots.limit), isLegend: true };
+  if (isActive && spreaders === 0) return { texts: [say.inFlight] };
+  if (!isActive && interval !== null) return { texts: say.antiEntropy(`${decimal(interval / 1e6, 3, 0)} s`) };
+  const update = scene.frame.watched_name;
+  if (update === null) return null;
+  return { texts: dots ? say.noneLeft(dots.limit) : say.spreaders(spreaders, update, limit) };
+}

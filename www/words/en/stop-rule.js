@@ -1,0 +1,34 @@
+/** The line that states a stop rule. A list has its full wording first, and then shorter ones. */
+import { numbersIn } from '../numbers.js';
+import { quoteIn } from '../values.js';
+
+const { count, plural } = numbersIn('en-US');
+const quote = quoteIn('en');
+
+/** @param {number} number */
+const sends = (number) => plural(number, { one: '# send', other: '# sends' });
+
+export const stopRule = {
+  /** @type {(left: number) => string} */
+  sendsLeft: (left) => `${sends(left)} left`,
+  /** @type {(limit: number) => string[]} */
+  legend: (limit) => [`sends left: each node stops after ${limit}`, `sends left, out of ${limit}`, 'sends left'],
+  /** @type {(limit: number) => string[]} */
+  noneLeft: (limit) => [`No sends left: each node stops after ${limit}`, 'No sends left'],
+  inFlight: 'The last messages are still in flight',
+  /** @type {(nodes: number, update: string, limit: number | null) => string[]} */
+  spreaders(nodes, update, limit) {
+    const who = nodes === 0 ? 'Nobody is' : plural(nodes, { one: '# node is', other: '# nodes are' });
+    const full = `${who} spreading ${quote(update)}`;
+    const short = `${nodes === 0 ? 'None' : count(nodes)} spreading`;
+    if (limit === null) return [full, short];
+    return [`${full}; each node stops after ${sends(limit)}`, `${short}; each stops after ${sends(limit)}`, short];
+  },
+  /** @type {(interval: string) => string[]} */
+  antiEntropy: (interval) => [
+    `Anti-entropy: each node compares with a random peer every ${interval}, whether or not anything has changed`,
+    `Anti-entropy: each node compares every ${interval}, even if nothing has changed`,
+    `Each node compares every ${interval}, news or not`,
+    `Comparing every ${interval}`,
+  ],
+};
