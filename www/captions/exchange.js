@@ -1,10 +1,11 @@
 /** Captions for the anti-entropy exchange that the stage draws. */
-import { effectsOf } from '../stage/exchanges.js';
+
 import { isCleared } from '../stage/narrative.js';
+import { effectsOf } from '../stage/traffic/exchanges.js';
 import { words } from '../words/words.js';
 
 /** @import { ActionQuestion, Frame } from '../engine/types.js' */
-/** @import { Exchange } from '../stage/exchanges.js' */
+/** @import { Exchange } from '../stage/traffic/exchanges.js' */
 
 /** @param {Pick<Exchange, 'caller' | 'peer'>} exchange */
 const pairOf = ({ caller, peer }) => [caller, peer].sort((a, b) => a - b);

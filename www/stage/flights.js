@@ -153,6 +153,12 @@ export const endOf = (fate) => ENDS[fateOf(fate)] ?? 1;
 
 /**
  * Returns when a message arrives or is stopped, in simulated microseconds.
+ * @param {{ sent_at: number, arrives_at: number, fate: number }} message
+ */
+export const stopTime = ({ sent_at: sent, arrives_at: arrives, fate }) => sent + (arrives - sent) * endOf(fate);
+
+/**
+ * Like `stopTime`, for a frame's columns, which may hold thousands of messages.
  * @param {Frame} frame
  * @param {number} i
  */

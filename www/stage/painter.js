@@ -1,6 +1,5 @@
 /** Paints a scene on the stage's two canvases. It needs no DOM, so tests see the real layout. */
 import { Deaths } from './deaths.js';
-import { hasExchangesAhead } from './exchanges.js';
 import { variantsAhead } from './flights.js';
 import { Glows } from './glows.js';
 import { blockNameBox, countBox, shownTagBoxes } from './layout/boxes.js';
@@ -19,6 +18,7 @@ import { possibleTags, questionTag, tagOf, withService } from './roles.js';
 import { Space } from './space.js';
 import { previewIn, stagedTag } from './staged.js';
 import { StepPlan } from './step-plan.js';
+import { hasExchangesAhead } from './traffic/exchanges.js';
 import { TAG } from './visual-language.js';
 
 /** @import { Frame, Protocol } from '../engine/types.js' */

@@ -149,7 +149,7 @@ export function currentReply({ run, view }) {
 
 /**
  * Returns whether free play has just shown such a reply.
- * @param {import('./scene.js').Scene} scene
+ * @param {Pick<import('./scene.js').Scene, 'run' | 'view' | 'clock'>} scene
  */
 export function hasFreshReply(scene) {
   const reply = showsQuestions(scene.view) ? currentReply(scene) : undefined;

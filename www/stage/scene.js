@@ -41,7 +41,7 @@
  * @property {string[]} tags  Of each node; none if the layout has no room for them.
  * @property {import('./marks/attached.js').Attachments} attached  Cards, tallies and timers.
  * @property {(import('./marks/arrow.js').Arrow & { message: import('../engine/types.js').MessageName })[]} arrows  The messages drawn so far.
- * @property {import('./exchanges.js').Exchange[]} exchanges  The anti-entropy exchanges drawn so far.
+ * @property {import('./traffic/exchanges.js').Exchange[]} exchanges  The anti-entropy exchanges drawn so far.
  * @property {readonly number[][]} walls  The lines of a partition, each as x1, y1, x2, y2.
  * @property {import('./space.js').Space} space  What is still free for text.
  * @property {import('./marks/labels.js').Label[]} labels  Of the arrows drawn so far.

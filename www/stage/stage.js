@@ -10,8 +10,8 @@
  * | `painter.js`, `space.js` | one frame, and where its text goes |
  * | `step-plan.js` | where text stays during a lesson's step |
  * | `staging.d.ts`, `staged.js` | how a lesson sets the stage |
- * | `flights.js`, `exchanges.js` | which messages and anti-entropy exchanges are drawn |
- * | `past-arrows.js`, `transit.js` | which arrows are thin, and how messages travel that take no time |
+ * | `traffic/`, `flights.js` | which messages and anti-entropy exchanges are drawn |
+ * | `transit.js` | how messages travel that take no time |
  * | `stop-rule.js` | the sends that nodes have left, and the line that states the rule |
  * | `colors.js` | what the fill of a node tells |
  * | `question.js`, `answer-coloring.js` | the question that free play answers |

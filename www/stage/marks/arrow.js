@@ -39,7 +39,7 @@ const MIN_LENGTH = 1.7;
 
 /**
  * Returns the factor for the sizes in `ARROWS`, for an arrow that has room.
- * @param {Scene} scene
+ * @param {Pick<Scene, 'letters' | 'layout'>} scene
  */
 export const arrowScale = ({ letters, layout }) =>
   Math.max(letters / 2, Math.min(letters, 0.65 * layout.radius), 0.3 * layout.radius) / MIN_TEXT_PX;
@@ -130,7 +130,7 @@ export const offset = ({ x, y, cos, sin }, along, aside) => [
  * @param {{ length: number, width: number, gap: number }} bar
  * @param {string} color
  */
-export function drawBar(context, head, { length, width, gap }, color) {
+function drawBar(context, head, { length, width, gap }, color) {
   const ends = [...offset(head, gap, -length / 2), ...offset(head, gap, length / 2)];
   strokePart(context, Float32Array.from(ends), 0, 1, color, width);
 }

@@ -8,7 +8,7 @@ import { spotsBeside } from './beside.js';
 import { drawOutlined, measure, write, writeFitting } from './text.js';
 
 /** @import { Held } from '../../engine/generated.js' */
-/** @import { Exchange } from '../exchanges.js' */
+/** @import { Exchange } from '../traffic/exchanges.js' */
 /** @import { Box } from '../layout/boxes.js' */
 /** @import { Scene } from '../scene.js' */
 /** @typedef {CanvasRenderingContext2D} Context */

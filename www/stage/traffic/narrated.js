@@ -1,22 +1,20 @@
 /** The messages that matter to the question on the stage: its causes in color, and what led up to them dark. */
 
-import { FATE, isUp, keyOf, nameOf, sameMessage } from '../../engine/frame.js';
+import { FATE, isUp, nameOf, sameMessage } from '../../engine/frame.js';
 import { words } from '../../words/words.js';
 import { accusesLiveNodes } from '../beliefs.js';
-import { endOf } from '../flights.js';
 import { pathBetween, shareAtCrossing } from '../layout/paths.js';
 import { withClearTail } from '../layout/tails.js';
+import { arrowScale, MAX_SPARSE_NODES } from '../marks/arrow.js';
 import { arrowsAt, isCause, isCleared, messageOf, narrativeOf, newsOf } from '../narrative.js';
-import { isOnePicture, pastArrows } from '../past-arrows.js';
-import { flownShare } from '../transit.js';
 import { ARROWS, DIMMED, EARLIER_NEWS } from '../visual-language.js';
-import { isForClient } from '../waiting.js';
-import { arrowScale, MAX_SPARSE_NODES } from './arrow.js';
 import { failureLabel } from './failure-label.js';
-import { reachOf } from './reach.js';
+import { flightAt, flightOf } from './flight.js';
+import { isOnePicture, pastArrows } from './past.js';
+import { isForClient } from './waiting.js';
 
 /** @import { NarrativeArrow } from '../../engine/generated.js' */
-/** @import { Scene } from '../scene.js' */
+/** @import { MessageArrow, Sight } from './index.js' */
 
 /** @type {Partial<Record<NonNullable<NarrativeArrow['answer']>, import('../palette.js').Color>>} */
 const COLORS = { yes: 'knows', doubt: 'doubt' };
@@ -34,7 +32,7 @@ const isIntroduction = ({ step, belief }) => step === 'introduced' && belief ===
 
 /**
  * Returns what a message carries for the question, or else its kind.
- * @param {Scene} scene
+ * @param {Sight} scene
  * @param {NarrativeArrow} arrow
  */
 function meaningOf({ question, kinds, frame }, arrow) {
@@ -73,7 +71,7 @@ function meaningOf({ question, kinds, frame }, arrow) {
 
 /**
  * Adds to a message's meaning what the network has done to it.
- * @param {Scene} scene
+ * @param {Sight} scene
  * @param {NarrativeArrow} arrow
  * @param {boolean} isStopped
  * @param {boolean} passesWall
@@ -97,7 +95,7 @@ function labelOf(scene, arrow, isStopped, passesWall) {
 
 /**
  * Returns the current arrows, one for each direction of a link: the latest, but never a lead-up over a cause.
- * @param {Scene} scene
+ * @param {Sight} scene
  */
 function visibleArrows(scene) {
   const { layout, view, clock, question, flights } = scene;
@@ -122,8 +120,8 @@ function visibleArrows(scene) {
 }
 
 /**
- * @param {Scene} scene
- * @returns {Scene['arrows']}
+ * @param {Sight} scene
+ * @returns {MessageArrow[]}
  */
 export function narratedArrows(scene) {
   const { question, layout, walls, kin, clock, run } = scene;
@@ -145,12 +143,10 @@ export function narratedArrows(scene) {
   const colors = question && accusesLiveNodes(question) ? VERDICT_COLORS : COLORS;
   const headLength = ARROWS.news.head * arrowScale(scene);
   return all.map((arrow, index) => {
-    const { from, sent, arrives, fate } = arrow;
-    const message = messageOf(arrow);
+    const { from, sent, arrives } = arrow;
     const incoming = landing.filter(({ to }) => to === from);
     const path = withClearTail(layout, pathOf(arrow), from - 1, incoming.map(pathOf), headLength);
-    const done = flownShare(scene, message, sent + (arrives - sent) * endOf(fate));
-    const isLost = fate !== FATE.ARRIVES && done === 1;
+    const { isLost, ...flight } = flightAt(scene, flightOf(arrow), path);
     // These two say what a finished spread was about, and why it missed a node.
     const sumsUp = (question?.kind === 'update' || isIntroduction(arrow)) && (arrow === newest || isLost);
     const isBackground = past.has(arrow) && !sumsUp;
@@ -161,17 +157,15 @@ export function narratedArrows(scene) {
     const neutralColor = variant === 'past' ? 'edge' : 'ink';
     const isDimmed = isAside(arrow) || (isBackground && variant !== 'past');
     return {
-      ...reachOf(scene, path, fate, done),
+      ...flight,
       variant,
       color: (arrow.answer && colors[arrow.answer]) ?? (newsOf(arrow) ? 'knows' : neutralColor),
       opacity: 1,
       ...(variant === 'past' && EARLIER_NEWS),
       ...(isDimmed && { opacity: DIMMED }),
-      key: keyOf(message),
       label: isLabeled ? labelOf(scene, arrow, isLost, passesWall(arrow) && sent <= cutAt()) : undefined,
       isCause: isCause(arrow),
       labelRank: isCause(arrow) ? all.length - index : all.length + index + 1,
-      message,
     };
   });
 }

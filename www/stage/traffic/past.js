@@ -1,23 +1,23 @@
 /** Which of a question's arrows belong to the past. Only the others are bold. */
-import { sameMessage } from '../engine/frame.js';
+import { sameMessage } from '../../engine/frame.js';
+import { isCause, messageOf, narrativeOf } from '../narrative.js';
 import { MAX_CARD_NODES } from './exchanges.js';
-import { isCause, messageOf, narrativeOf } from './narrative.js';
 
-/** @import { NarrativeArrow } from '../engine/generated.js' */
-/** @import { Scene } from './scene.js' */
+/** @import { NarrativeArrow } from '../../engine/generated.js' */
+/** @import { Sight } from './index.js' */
 
 /** Among more nodes, a step that takes several rounds is bold only in the latest. */
 const MAX_WHOLE_STEP_NODES = 8;
 
 /**
  * Returns whether all of a question's steps belong together, as those of a spread or a request do.
- * @param {Scene['question']} question
+ * @param {Sight['question']} question
  */
 export const isOnePicture = (question) => question?.kind === 'update' || question?.kind === 'replicas';
 
 /**
  * Returns the arrows that arrived before the latest action.
- * @param {Scene} scene
+ * @param {Sight} scene
  * @param {NarrativeArrow[]} arrows
  */
 function ofEarlierActions({ run, clock }, arrows) {
@@ -27,7 +27,7 @@ function ofEarlierActions({ run, clock }, arrows) {
 
 /**
  * Returns the arrows of steps that are over, once a later step is complete or has arrows of its own.
- * @param {Scene} scene
+ * @param {Sight} scene
  * @param {NarrativeArrow[]} arrows
  */
 function ofEarlierSteps(scene, arrows) {
@@ -52,7 +52,7 @@ function ofEarlierSteps(scene, arrows) {
 
 /**
  * Returns whether an arrow is the repair in an anti-entropy exchange.
- * @param {Scene} scene
+ * @param {Sight} scene
  * @param {NarrativeArrow} arrow
  */
 function isInExchange({ flights: { exchanges = [] } }, arrow) {
@@ -62,7 +62,7 @@ function isInExchange({ flights: { exchanges = [] } }, arrow) {
 
 /**
  * Returns whether an arrow is a repair, or the reply with which a node caught up.
- * @param {Scene} scene
+ * @param {Sight} scene
  * @param {NarrativeArrow} arrow
  */
 function isRemedy(scene, arrow) {
@@ -72,7 +72,7 @@ function isRemedy(scene, arrow) {
 
 /**
  * Returns the arrows from before the latest repair. Bands are too wide for a whole round of them to stay.
- * @param {Scene} scene
+ * @param {Sight} scene
  * @param {NarrativeArrow[]} arrows
  */
 function ofEarlierRepairs(scene, arrows) {
@@ -84,7 +84,7 @@ function ofEarlierRepairs(scene, arrows) {
 
 /**
  * Returns the arrows that arrived at least a round ago.
- * @param {Scene} scene
+ * @param {Sight} scene
  * @param {NarrativeArrow[]} arrows
  */
 function ofEarlierRounds(scene, arrows) {
@@ -100,7 +100,7 @@ function ofEarlierRounds(scene, arrows) {
 }
 
 /**
- * @param {Scene} scene
+ * @param {Sight} scene
  * @param {NarrativeArrow[]} arrows Those on the stage, in order of arrival.
  */
 export function pastArrows(scene, arrows) {

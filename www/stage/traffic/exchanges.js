@@ -1,12 +1,12 @@
 /** Which anti-entropy exchanges are drawn at a moment, and which of them has the card and the caption. */
-import { FATE, keyOf } from '../engine/frame.js';
-import { ageOf, endOf, isSettled, MAX_LINGER_MS, passesFilter } from './flights.js';
-import { showsQuestions } from './question.js';
-import { flownShare, MAX_NARRATED_NODES, precedesTransit, transitAt } from './transit.js';
-import { DIMMED } from './visual-language.js';
+import { FATE, keyOf } from '../../engine/frame.js';
+import { ageOf, isSettled, MAX_LINGER_MS, passesFilter, stopTime } from '../flights.js';
+import { showsQuestions } from '../question.js';
+import { flownShare, MAX_NARRATED_NODES, precedesTransit, transitAt } from '../transit.js';
+import { DIMMED } from '../visual-language.js';
 
-/** @import { ExchangeMessage, ExchangeOutcome, ExchangeView } from '../engine/generated.js' */
-/** @import { Scene } from './scene.js' */
+/** @import { ExchangeMessage, ExchangeOutcome, ExchangeView } from '../../engine/generated.js' */
+/** @import { MessageArrow, Sight } from './index.js' */
 /**
  * An exchange as it stands at the scene's clock.
  * @typedef {object} Exchange
@@ -24,11 +24,11 @@ import { DIMMED } from './visual-language.js';
  * @property {boolean} isFeatured Whether it has the card.
  * @property {boolean} isPale Whether its band is thin and plain, because it has found nothing to repair.
  * @property {number} opacity
- * @property {Scene['arrows']} arrows
+ * @property {MessageArrow[]} arrows
  * @property {Exchange[]} overlaid The less important exchanges between the same two nodes, which share its band.
- * @property {import('./marks/exchange-band.js').Band} [band]
- * @property {import('./layout/boxes.js').Box} [tag] Where its band says that it found nothing.
- * @property {import('./marks/comparison-card.js').PlacedCard} [card]
+ * @property {import('./bands.js').Band} [band]
+ * @property {import('../layout/boxes.js').Box} [tag] Where its band says that it found nothing.
+ * @property {import('../marks/comparison-card.js').PlacedCard} [card]
  */
 
 /** Among more nodes, only this many of the latest repairs have a full band. */
@@ -50,14 +50,8 @@ const BUSY = { nodes: 8, shown: 2, opacity: 0.2 };
 const pairOf = ({ caller, peer }) => `${Math.min(caller, peer)} ${Math.max(caller, peer)}`;
 
 /**
- * Returns when a message's arrow stops moving.
- * @param {ExchangeMessage} message
- */
-export const stopTime = ({ sent_at: sent, arrives_at: arrives, fate }) => sent + (arrives - sent) * endOf(fate);
-
-/**
  * Returns whether the caption may speak of single exchanges, as it does without a question or a lesson's step.
- * @param {Scene} scene
+ * @param {Sight} scene
  */
 const isCaptioned = ({ question, view, layout }) => !question && !view.step && layout.count <= MAX_DETAILED_NODES;
 
@@ -74,7 +68,7 @@ export const effectsOf = (ended) => ({
 
 /**
  * The report may reach beyond the clock: a lesson's step is played ahead, and a single step glides.
- * @param {Scene} scene
+ * @param {Sight} scene
  * @param {ExchangeView} report
  * @returns {Exchange}
  */
@@ -109,7 +103,7 @@ function atClock(scene, report) {
 }
 
 /**
- * @param {Scene} scene
+ * @param {Sight} scene
  * @param {ExchangeMessage[]} messages Of one exchange, which the view's filters judge by the first.
  */
 const isWanted = (scene, [{ from, to, kind }]) =>
@@ -117,7 +111,7 @@ const isWanted = (scene, [{ from, to, kind }]) =>
 
 /**
  * Returns whether a previewed step draws an exchange at some time.
- * @param {Scene} scene
+ * @param {Sight} scene
  */
 export function hasExchangesAhead(scene) {
   const { preview, view } = scene;
@@ -127,7 +121,7 @@ export function hasExchangesAhead(scene) {
 
 /**
  * Returns how visible an exchange is on its own, without any arrow that the stage keeps for other reasons.
- * @param {Scene} scene
+ * @param {Sight} scene
  * @param {Exchange} exchange
  */
 function ownOpacity(scene, { messages, outcome, age }) {
@@ -165,7 +159,7 @@ function fadeRoutine(exchanges) {
 
 /**
  * Returns whether an exchange gets a full band: it has begun, and it carries news or has found a difference.
- * @param {Scene} scene
+ * @param {Sight} scene
  * @param {Exchange} exchange
  * @param {boolean} hasNews Whether one of its arrows is bold.
  */
@@ -179,17 +173,18 @@ function standsOut(scene, exchange, hasNews) {
 
 /**
  * Returns the exchanges to draw, with at most one full band for each pair of nodes, and the most important last.
- * @param {Scene} scene Its `arrows` are those that it would have without exchanges.
+ * @param {Sight} scene
+ * @param {MessageArrow[]} candidates The arrows that it would have without exchanges.
  * @param {boolean} isQuiet Whether routine traffic is faint.
  * @returns {Exchange[]}
  */
-export function drawnExchanges(scene, isQuiet) {
+export function drawnExchanges(scene, candidates, isQuiet) {
   const { flights, clock, layout, view, kin } = scene;
   if (!flights.exchanges?.length || layout.style === 'dots') return [];
-  const arrows = new Map(scene.arrows.map((arrow) => [keyOf(arrow.message), arrow]));
+  const arrows = new Map(candidates.map((arrow) => [keyOf(arrow.message), arrow]));
   const hasPaleBands = showsQuestions(view) && layout.count > MAX_DETAILED_NODES && layout.count <= MAX_NARRATED_NODES;
   // In a crowd, the bands of later rounds would bury the arrows that explain an answer.
-  const isCrowded = layout.count > MAX_CARD_NODES && scene.arrows.some(({ isCause }) => isCause);
+  const isCrowded = layout.count > MAX_CARD_NODES && candidates.some(({ isCause }) => isCause);
   const lastStart = Math.min(clock, (isCrowded && scene.question?.end) || Infinity);
   const visible = [];
   for (const report of flights.exchanges) {

@@ -1,10 +1,13 @@
 /** Which of the TCP messages that wait at a partition are drawn. A connection has one arrow, however often TCP tries. */
-import { FATE, fateOf } from '../engine/frame.js';
-import { ANSWER } from '../engine/questions.js';
-import { passesFilter } from './flights.js';
+import { FATE, fateOf } from '../../engine/frame.js';
+import { ANSWER } from '../../engine/questions.js';
+import { words } from '../../words/words.js';
+import { passesFilter } from '../flights.js';
+import { pathBetween } from '../layout/paths.js';
+import { reachOf } from './flight.js';
 
-/** @import { Frame } from '../engine/types.js' */
-/** @import { Scene } from './scene.js' */
+/** @import { Frame } from '../../engine/types.js' */
+/** @import { Sight } from './index.js' */
 /** @typedef {Frame['waiting'][number]} Queue */
 
 /** In a long partition, every connection across it has a queue. A few stand for all. */
@@ -23,7 +26,7 @@ export const isHeld = ({ waiting }, { from, to, fate, sent_at: sent, arrives_at:
 
 /**
  * Returns whether a client waits for a queue.
- * @param {Scene['question']} question
+ * @param {Sight['question']} question
  * @param {Pick<Queue, 'from' | 'to'>} queue
  */
 export function isForClient(question, { from, to }) {
@@ -33,7 +36,7 @@ export function isForClient(question, { from, to }) {
 
 /**
  * Returns whether the question waits for this very update to reach a node.
- * @param {Scene['question']} question
+ * @param {Sight['question']} question
  * @param {number} node
  * @param {Queue['update'] | undefined} update
  */
@@ -44,7 +47,7 @@ export function isAwaited(question, node, update) {
 
 /**
  * Returns the queues to draw: those that hold the watched update or belong to a waiting client, or else a few others.
- * @param {Scene} scene
+ * @param {Sight} scene
  * @returns {Queue[]}
  */
 export function drawnQueues(scene) {
@@ -62,4 +65,17 @@ export function drawnQueues(scene) {
     .map((queue) => (!question || isAwaited(question, queue.to, queue.update) ? queue : { ...queue, carries: false }));
   const urgent = shown.filter((queue) => queue.carries || isForClient(question, queue));
   return urgent.length > 0 ? urgent.slice(0, MAX_ARROWS.urgent) : shown.slice(0, MAX_ARROWS.routine);
+}
+
+/**
+ * Returns an arrow that stands before the partition. After a heal, it stands halfway until TCP's next attempt.
+ * @param {Sight} scene
+ * @param {Queue} queue
+ * @returns {import('../marks/arrow.js').Arrow}
+ */
+export function waitingArrow(scene, { from, to, kind, count, carries, update }) {
+  const reach = reachOf(scene, pathBetween(scene.layout, from - 1, to - 1), FATE.CUT, 1);
+  const name = carries && update ? update.name : (scene.kinds[kind]?.label ?? '');
+  const label = words.marks.waitingLabel(name, count - 1);
+  return { ...reach, variant: carries ? 'news' : 'routine', key: `${from} ${to} waiting`, label, isWaiting: true };
 }
