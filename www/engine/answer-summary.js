@@ -107,8 +107,7 @@ export class AnswerSummaries {
     const previous = this.#latest;
     this.#latest = {};
     for (const question of questions) {
-      if (question.kind === 'average' || question.link || question.merge)
-        this.#interval ||= this.#engine.frame(now).interval;
+      this.#interval ||= this.#engine.frame(now).interval;
       const key = narrativeKey(question, (now - question.start) / this.#interval);
       const known = previous[question.id];
       const summary = known?.key === key ? known : this.#summarize(question, key);

@@ -58,7 +58,7 @@ export function drawNote(
     const height = rows.reduce((sum, row) => sum + heightOf(row), 0);
     return { width: indentOf(rows) + Math.max(...widths) + 2.4 * padding, height: height + 1.4 * padding };
   });
-  const spots = spotsBeside(scene, index, plan ? STEP_GAPS : GAPS, side);
+  const spots = spotsBeside(scene, index, plan || isRequired ? STEP_GAPS : GAPS, side);
   const candidateAt = (/** @type {number} */ choice) => {
     const form = Math.floor(choice / spots.count) % forms.length;
     const { box, cost } = spots.at(choice % spots.count, extents[form]);
