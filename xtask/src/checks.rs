@@ -44,7 +44,8 @@ const STEPS: &[Step] = &[
     Step { name: "package", lane: Lane::Page, check: |shell| release::run_step(shell, "package"), quick: None },
     Step { name: "npm", lane: Lane::Page, check: |shell| release::run_step(shell, "npm"), quick: None },
     Step { name: "browser", lane: Lane::Page, check: browser, quick: Some(browser_quick) },
-    Step { name: "webkit", lane: Lane::AfterBuild, check: |shell| webkit(shell, &[]), quick: None },
+    // This follows `browser` in its lane, because WebKit has stalled and crashed beside Chromium on two cores.
+    Step { name: "webkit", lane: Lane::Page, check: |shell| webkit(shell, &[]), quick: None },
     Step { name: "firefox", lane: Lane::AfterBuild, check: |shell| firefox(shell, &[]), quick: None },
 ];
 
@@ -270,7 +271,11 @@ pub fn firefox(shell: &Shell, env: &[(&str, &str)]) -> Result<Outcome> {
     let Some(firefox) = browsers::firefox(shell) else {
         return missing_browser("Firefox was not found; set FIREFOX to its path");
     };
+    // Ubuntu's Firefox is a snap, which cannot read the system's temporary folder.
+    let temp = shell.root.join("target/firefox-tmp");
+    std::fs::create_dir_all(&temp).map_err(|problem| format!("{}: {problem}", temp.display()))?;
     let mut command = shell.node("tests/page/browser/firefox.mjs");
+    command.env("TMPDIR", temp);
     passed(run(command.args([INDEX, SINGLE_FILE]).env("FIREFOX", firefox).envs(env.iter().copied())))
 }
 
