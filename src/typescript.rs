@@ -110,6 +110,7 @@ fn the_declarations_match_the_rust_types() {
         reports::Graph,
         reports::Load,
         reports::Spreading,
+        reports::RoundMessage,
         reports::LogDetails,
         reports::MessageCard,
         reports::MindDetails,

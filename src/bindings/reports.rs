@@ -102,6 +102,11 @@ impl Workshop {
         Ok(to_js(&reports_of(self)?.spreading()))
     }
 
+    /// Returns the latest round's messages with the latest update, or none if there are more than `limit`.
+    pub fn latest_round(&self, limit: usize) -> Result<JsValue, JsValue> {
+        Ok(to_js(&reports_of(self)?.latest_round(limit)))
+    }
+
     /// Returns a node's pending timeouts, and the replies or votes that it is counting.
     pub fn progress(&self, node: u32) -> Result<JsValue, JsValue> {
         respond(reports_of(self)?.progress(crate::protocol::NodeId::new(node)))

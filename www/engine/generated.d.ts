@@ -1995,6 +1995,23 @@ export type RollingRestart = {
   /** The preset in which the fast pace gets many running nodes declared dead, and the slow pace far fewer. */
   storm: StormPreset, };
 
+/** A message that carries the watched update. */
+export type RoundMessage = {
+  /** The sender. */
+  from: NodeId,
+  /** The receiver. */
+  to: NodeId,
+  /** An index into the protocol's list of message kinds. */
+  kind: number,
+  /** When the message was sent. */
+  sent_at: number,
+  /** When the message arrives, or would have arrived. */
+  arrives_at: number,
+  /** The delivery outcome: a [`Fate`] as a number. */
+  fate: number,
+  /** Whether it was the first to tell its receiver or, while it is in flight, whether its receiver lacks the update. */
+  is_news: boolean, };
+
 /** One labeled row of a [`Card`], such as a stored value or a member's status. */
 export type Row = {
   /** The row's type, in kebab case: `update`, `member`, `key`, `hint`, or a protocol-specific one. */
@@ -2177,8 +2194,8 @@ export type Spreading = {
   restarted: Array<NodeId>,
   /** Those of `restarted` that came back only after the rumor had died down. */
   restarted_late: Array<NodeId>,
-  /** The nodes that restarted without the update, and then heard the rumor. */
-  caught_up: Array<NodeId>,
+  /** The nodes that restarted without the update and then heard the rumor, each with the time at which it did. */
+  caught_up: Array<[NodeId, number]>,
   /** The nodes that kept the update through a crash, but lost their remaining sends. */
   silenced: Array<NodeId>,
   /** When anti-entropy last brought the update to a node, if the rumor had died down by then. */

@@ -58,3 +58,18 @@ export function receivedRounds(frame) {
   cache.set(frame, result);
   return result;
 }
+
+/** Among more nodes, the stage shows one round at a time. */
+export const MAX_NODES_WITH_HISTORY = 16;
+/** Nobody can follow more arrows at once. */
+const MAX_ROUND_MESSAGES = 60;
+
+/**
+ * Returns the latest round's messages with the update, as long as a large cluster is waiting for it.
+ * @param {import('./types.js').Workshop} engine
+ * @param {Frame} frame
+ */
+export function roundMessagesOf(engine, { nodes, questions }) {
+  const isSpreading = questions?.questions.some(({ kind, state }) => kind === 'update' && state !== 'answered');
+  return isSpreading && nodes > MAX_NODES_WITH_HISTORY ? engine.latest_round(MAX_ROUND_MESSAGES) : [];
+}

@@ -16,6 +16,7 @@ import { previewOf } from './preview.js';
 import { BROKEN } from './problem.js';
 import { isSettled, stageQuestions } from './questions.js';
 import { takeRun } from './rehearsed-runs.js';
+import { roundMessagesOf } from './rounds.js';
 import { Seeker } from './seeker.js';
 import { traceApi } from './tracing.js';
 import { checkIsCurrent } from './version.js';
@@ -132,6 +133,7 @@ class Played {
     const frame = this.frame(Math.max(0, Math.min(before, engine.now()) - tail));
     this.#interval = frame.interval;
     frame.questions = stageQuestions(engine);
+    frame.roundMessages = roundMessagesOf(engine, frame);
     frame.load = load;
     frame.rumor = engine.spreading();
     const { summaries, narration } = this.#summarize(frame.questions.questions);

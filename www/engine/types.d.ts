@@ -78,6 +78,8 @@ export interface Frame extends Status, Rust.FrameColumns, Rust.FrameUpdates, Rus
   load?: Rust.Load;
   /** The state of the rumor; null without a stop rule. Previews have none. */
   rumor?: Rust.Spreading | null;
+  /** The latest round's messages with the update, while they are few among many nodes. */
+  roundMessages?: Rust.RoundMessage[];
   /** The cards, timers and tallies that the stage asked for. */
   attached?: import('./attached.js').Attached;
   /** What the latest two actions ask. Previews have none. */
@@ -202,6 +204,7 @@ export interface Workshop extends CallApi, Tracing, ReportApi {
   /** The anti-entropy exchanges that had not ended before `sinceUs`, and earlier ones that repaired a node. */
   exchanges(sinceUs: number): Rust.ExchangeView[];
   load(): Rust.Load;
+  latest_round(limit: number): Rust.RoundMessage[];
   spreading(): Rust.Spreading | null;
   /** Observer by observer. */
   beliefs(observers: Uint32Array, subjects: Uint32Array): Uint8Array;

@@ -1,7 +1,7 @@
 /** Recognizes an engine that is older than the page, such as a pkg/ folder from before an upgrade. */
 
 /** The most recently added method of `Workshop`. */
-export const NEWEST_METHOD = 'spreading';
+export const NEWEST_METHOD = 'latest_round';
 
 export const OUTDATED_ENGINE = 'Your engine is from an earlier release';
 

@@ -19,7 +19,7 @@ function luminance(color) {
   return 0.2126 * red + 0.7152 * green + 0.0722 * blue;
 }
 
-for (const scenario of ['rumor; nodes 50; at 0s inject 1', 'swim; nodes 50; at 0s kill 3']) {
+for (const scenario of ['rumor; nodes 16; at 0s inject 1', 'rumor; nodes 50; topology grid; at 0s inject 1']) {
   test(`arrows that brought news keep a contrast of 3:1 in both themes: ${scenario}`, () => {
     const { engine } = play(`protocol ${scenario}`, 30);
     const { scene } = stageOf(engine, STAGES.lesson, { asks: true, countsAside: true })();

@@ -46,6 +46,17 @@ const SCENES = {
   names: { scenario: `${SLOW_RUMOR}; ${NAMED_GRAPH}; at 0s inject 1 pizza`, seconds: 1.5 },
   failover: { scenario: FAILOVER, seconds: 8, view: FREE_PLAY },
   dark: { scenario: `${PARTITION}; at 3s kill 5`, seconds: 3.5, theme: 'dark' },
+  'lossy-round': {
+    scenario: `${scenarioOf(openingAt(50))}; set loss 70%; at 0s inject 1 pizza`,
+    seconds: 14,
+    view: FREE_PLAY,
+  },
+  // The dots are set pixel by pixel, so this has only their arrows.
+  'thousand-round-2': {
+    scenario: `${scenarioOf(openingAt(1000))}; set fanout 3; at 0s inject 1 pizza`,
+    seconds: 2,
+    view: FREE_PLAY,
+  },
   phone: { scenario: KILL, seconds: 4, view: FREE_PLAY, size: STAGES.phone },
 };
 for (const nodes of [6, 12, 50]) {

@@ -5,6 +5,7 @@ import { AttachedReader } from '../../../www/engine/attached.js';
 import { NetworkReader } from '../../../www/engine/network.js';
 import { nodeNamesOf } from '../../../www/engine/node-names.js';
 import { stageQuestions } from '../../../www/engine/questions.js';
+import { roundMessagesOf } from '../../../www/engine/rounds.js';
 import beliefs from '../../../www/overlays/beliefs/index.js';
 import keys from '../../../www/overlays/keys/index.js';
 import load from '../../../www/overlays/load/index.js';
@@ -85,6 +86,7 @@ export function stageOf(engine, size, settings = {}, { ground, air, palette = CO
     frame.exchanges = engine.exchanges(Math.max(0, engine.now() - 3 * endingsOf(rate)));
     if (view.asks) {
       frame.questions = stageQuestions(engine);
+      frame.roundMessages = roundMessagesOf(engine, frame);
       frame.summaries = new AnswerSummaries(engine).read(frame.questions.questions);
     }
     const [subject = 0] = view.color === 'aware' ? view.focus : [];

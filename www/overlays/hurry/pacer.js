@@ -5,6 +5,7 @@
 import { readingMs } from '../../captions/passages.js';
 import { settlesAgain } from '../../engine/answer-summary.js';
 import { isSettled } from '../../engine/questions.js';
+import { MAX_NARRATED_NODES } from '../../stage/transit.js';
 import { longSpreadSpeed } from './long-spread.js';
 import { heldSteps, ROUND_MS, STEP_MS, scheduleOf, stepKeys } from './schedule.js';
 
@@ -34,6 +35,8 @@ const RATE = { min: 2, perSecond: 0.6, max: 30 };
 const COUNT_MARKS = 5;
 /** A long spread that has brought no news for this much watching may never end, so it is no longer sped up. */
 const MAX_STALLED_MS = 20_000;
+/** A round with few arrows stays long enough to count them, until that has added `maxAddedMs` to the spread. */
+const SPARSE_ROUND = { ms: 1400, maxAddedMs: 5500 };
 /** After these steps, a cut link's story goes on. */
 const EARLY_CUT_STEPS = ['action', 'blocked', 'helpers-asked'];
 
@@ -82,6 +85,8 @@ export class Pacer {
   #quietMs = 0;
   /** The watched time at the latest news. */
   #newsAtMs = 0;
+  /** The time that sparse rounds have added so far. */
+  #addedMs = 0;
 
   /**
    * Stops the clock until the caption of an open question has been read.
@@ -186,6 +191,16 @@ export class Pacer {
   }
 
   /**
+   * Smaller clusters have transits for this, and a shape's arrows are too short to count.
+   * @param {Moment} moment
+   */
+  #showsSparseRound({ frame, question }) {
+    if (question.kind !== 'update' || frame.nodes <= MAX_NARRATED_NODES || frame.network) return false;
+    const hasNews = frame.roundMessages?.some((message) => message.is_news);
+    return Boolean(hasNews) && this.#addedMs < SPARSE_ROUND.maxAddedMs;
+  }
+
+  /**
    * @param {Moment} moment
    * @param {number} ms
    */
@@ -199,6 +214,14 @@ export class Pacer {
     const round = (knownUntil === undefined && narrative?.round) || Infinity;
     // A verdict spreads in rounds too, although it has no bars.
     const usual = Math.min(speed, (gossipInterval ?? round) / (1000 * ROUND_MS));
+    if (this.#showsSparseRound(moment)) {
+      const slow = Math.min(usual, round / (1000 * SPARSE_ROUND.ms));
+      const addedMs = ms * (1 - slow / usual);
+      this.#addedMs += addedMs;
+      // That time must not make the question overdue.
+      this.#watchedMs -= addedMs;
+      return { clock: Math.ceil(clock + 1000 * ms * slow), tempo: slow / speed };
+    }
     const fastest = Math.min(RATE.max, Math.max(RATE.min, (RATE.perSecond * (clock - start)) / 1e6));
     const rate = Math.max(usual, Math.min(fastest, usual * 2 ** ((this.#quietMs - CALM_MS) / DOUBLING_MS)));
     // Waiting for a slow engine is no sign that nothing happens.

@@ -24,7 +24,7 @@ import { drawBackdrop, measure, write } from './text.js';
 
 /** Distances from the node, in ems. The last ones need a leader line. */
 const GAPS = [0.75, 1.6, 3.2];
-/** In a lesson's step, a note is never left out, so it may stand farther away. */
+/** A required note, or one in a lesson's step, is never left out, so it may stand farther away. */
 const STEP_GAPS = [...GAPS, 5, 7.5];
 const FORM_COST = 7;
 /** A position with this cost is behind a wall, or much closer to another node. */

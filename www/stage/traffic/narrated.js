@@ -10,7 +10,8 @@ import { arrowsAt, isCause, isCleared, messageOf, narrativeOf, newsOf } from '..
 import { ARROWS, DIMMED, EARLIER_NEWS } from '../visual-language.js';
 import { failureLabel } from './failure-label.js';
 import { flightAt, flightOf } from './flight.js';
-import { isOnePicture, pastArrows } from './past.js';
+import { isOnePicture, keepsPast, pastArrows } from './past.js';
+import { pullLabel } from './pull-label.js';
 import { isForClient } from './waiting.js';
 
 /** @import { NarrativeArrow } from '../../engine/generated.js' */
@@ -35,7 +36,8 @@ const isIntroduction = ({ step, belief }) => step === 'introduced' && belief ===
  * @param {Sight} scene
  * @param {NarrativeArrow} arrow
  */
-function meaningOf({ question, kinds, frame }, arrow) {
+function meaningOf(scene, arrow) {
+  const { question, kinds, frame } = scene;
   const { kind, role, step, subject, belief, claim, accusers, answer, from, to } = arrow;
   const [say, { label, shape }] = [words.steps.arrows, kinds[kind]];
   if (subject && arrow.counter !== null) return say.heartbeatOf(subject, arrow.counter);
@@ -46,6 +48,8 @@ function meaningOf({ question, kinds, frame }, arrow) {
   if (accusers.length > 0) return words.marks.confirmations(accusers.length);
   const own = step && question?.kind !== 'update' && say.steps[step];
   if (own) return own;
+  const pull = pullLabel(scene, kind, role === 'cause' ? newsOf(arrow) || question?.value : '');
+  if (pull) return pull;
   if (role !== 'cause' || !question) return label;
   if (question.merge) return newsOf(arrow) || label;
   if (question.kind === 'update') {
@@ -130,8 +134,9 @@ export function narratedArrows(scene) {
     arrow.fate !== FATE.CUT && arrow.fate !== FATE.LOST && shareAtCrossing(pathOf(arrow), walls) !== null;
   const cutAt = () => run.acts.findLast(({ at, verb }) => at <= clock && WALL_VERBS.includes(verb))?.at ?? clock;
   // A message in flight outruns a partition. One that arrived before it would only seem to pass through.
-  const all = visibleArrows(scene).filter((arrow) => !passesWall(arrow) || arrow.arrives > cutAt());
-  const past = pastArrows(scene, all);
+  const candidates = visibleArrows(scene).filter((arrow) => !passesWall(arrow) || arrow.arrives > cutAt());
+  const past = pastArrows(scene, candidates);
+  const all = keepsPast(scene) ? candidates : candidates.filter((arrow) => !past.has(arrow));
   const newest = all.findLast(isCause);
   const isAside = (/** @type {NarrativeArrow} */ { from, to }) => kin !== null && !(kin.of[from - 1] && kin.of[to - 1]);
   const steps = narrativeOf(scene)?.steps.filter(({ at }) => at <= clock) ?? [];

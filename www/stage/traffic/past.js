@@ -1,5 +1,6 @@
 /** Which of a question's arrows belong to the past. Only the others are bold. */
 import { sameMessage } from '../../engine/frame.js';
+import { MAX_NODES_WITH_HISTORY } from '../../engine/rounds.js';
 import { isCause, messageOf, narrativeOf } from '../narrative.js';
 import { MAX_CARD_NODES } from './exchanges.js';
 
@@ -14,6 +15,13 @@ const MAX_WHOLE_STEP_NODES = 8;
  * @param {Sight['question']} question
  */
 export const isOnePicture = (question) => question?.kind === 'update' || question?.kind === 'replicas';
+
+/**
+ * Returns whether past arrows stay, thinner. They draw a shape's wave or a followed path, but tangle a large circle.
+ * @param {Sight} scene
+ */
+export const keepsPast = ({ layout, kin }) =>
+  layout.count <= MAX_NODES_WITH_HISTORY || Boolean(layout.isShaped || layout.hub || kin);
 
 /**
  * Returns the arrows that arrived before the latest action.

@@ -8,6 +8,7 @@ import { transitAt } from '../transit.js';
 import { DIMMED } from '../visual-language.js';
 import { failureLabel } from './failure-label.js';
 import { flightAt } from './flight.js';
+import { pullLabel } from './pull-label.js';
 import { isAwaited, isHeld } from './waiting.js';
 
 /** @import { Frame } from '../../engine/types.js' */
@@ -35,12 +36,15 @@ export function faint(arrow) {
  * @param {number} i
  * @param {boolean} hasNews
  */
-function contentOf({ kinds, view }, flights, i, hasNews) {
+function contentOf(scene, flights, i, hasNews) {
+  const { kinds, view } = scene;
   const spec = view.messages[kinds[flights.kind[i]]?.name] ?? {};
   const row = spec.row && flights.attached?.contents[i];
   if (row) return rowText(view, spec, row);
   if (!spec.row && spec.label !== undefined) return labelOf(view, spec.label);
   const update = flights.told[flights.tells[i] - 1];
+  const pull = pullLabel(scene, flights.kind[i], update?.name);
+  if (pull) return pull;
   // A probe that repeats a known update is still a probe, and a share of an average is no update.
   const isAboutUpdate = update && (hasNews || !flights.believes) && flights.estimates.length === 0;
   // A renewal's letter appears nowhere else in free play.

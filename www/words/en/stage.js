@@ -28,6 +28,8 @@ export const marks = {
   holdRival: (value) => `say ${value}`,
   otherMessage: 'other message',
   /** The band and the card of an anti-entropy exchange. */
+  pull: 'any news?',
+  pushPull: (/** @type {string} */ value) => `${value} + any news?`,
   exchange: {
     contents: {
       state: 'what I have',
@@ -48,7 +50,7 @@ export const marks = {
     merged: 'merged',
     countsOf: (/** @type {number[]} */ nodes) => `counts of nodes ${nodes.join(' + ')}`,
     differ: 'differ',
-    versionOf: (/** @type {string} */ value, /** @type {string} */ version) => `${value}: ${version}`,
+    versionOf: (/** @type {string} */ value, /** @type {string} */ version) => `${version}: ${value}`,
     verdictOn: (/** @type {string} */ value, /** @type {string} */ verdict) => `${value} is ${verdict}`,
     more: (/** @type {number} */ n) => `and ${count(n)} more`,
     with: (/** @type {number} */ node) => `comparing notes with node ${node}`,

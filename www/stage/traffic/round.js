@@ -1,0 +1,52 @@
+/** One round of a spread in a large cluster: its news, its duplicates and its losses. */
+import { pathBetween, straightPath } from '../layout/paths.js';
+import { MAX_NARRATED_NODES } from '../transit.js';
+import { flightAt } from './flight.js';
+import { faint } from './routine.js';
+
+/** @import { MessageArrow, Sight } from './index.js' */
+
+/** Between a dot's center and its arrows, in ems. */
+const DOT_GAP = 0.4;
+
+/**
+ * Dots have no rim to bend around, and straight arrows show best which ones share a sender.
+ * @param {Sight} scene
+ * @param {import('../../engine/types.js').MessageName} message
+ */
+function pathOf({ layout, letters }, { from, to }) {
+  if (layout.style !== 'dots') return pathBetween(layout, from - 1, to - 1);
+  const { x, y } = layout;
+  const dx = x[to - 1] - x[from - 1];
+  const dy = y[to - 1] - y[from - 1];
+  // Between neighbors, most of the way must remain.
+  const gap = Math.min(0.15, (DOT_GAP * letters) / Math.hypot(dx, dy));
+  return straightPath([gap, 1 - gap].flatMap((share) => [x[from - 1] + share * dx, y[from - 1] + share * dy]));
+}
+
+/**
+ * Returns whether the update's messages are drawn in another way: as its path, in bands, as a race, or as a shape's wave.
+ * @param {Sight} scene
+ */
+function hasOtherPicture({ view, kin, layout, flights, rival }) {
+  if (view.paths || view.arrange !== 'usual' || kin) return true;
+  if (layout.count > MAX_NARRATED_NODES) return false;
+  return Boolean(flights.exchanges?.length || rival || layout.isShaped || layout.hub);
+}
+
+/**
+ * @param {Sight} scene
+ * @returns {MessageArrow[]}
+ */
+export function roundArrows(scene) {
+  const { question, flights, run, clock } = scene;
+  if (question?.kind !== 'update' || hasOtherPicture(scene)) return [];
+  // After a kill or a partition, an earlier message would seem to have reached a dead node or passed a wall.
+  const actedAt = run.acts.findLast(({ at }) => at <= clock)?.at ?? 0;
+  const messages = flights.roundMessages?.filter((one) => one.sent_at <= clock && one.arrives_at > actedAt) ?? [];
+  return messages.map((message) => {
+    const { isLost, ...flight } = flightAt(scene, message, pathOf(scene, message));
+    if (isLost) return { ...flight, variant: 'lost', color: 'ink' };
+    return message.is_news ? { ...flight, variant: 'news' } : faint({ ...flight, variant: 'routine' });
+  });
+}
