@@ -55,8 +55,8 @@ pub struct Recorder {
     last_verdicts: Vec<Instant>,
     /// The nodes that are down because they left.
     departed: BTreeSet<NodeId>,
-    /// When each node last restarted, if it has since the latest write.
-    restarts: BTreeMap<NodeId, Instant>,
+    /// Each node's last restart since the latest write.
+    restarts: BTreeMap<NodeId, Restart>,
     /// The ID of the message that is being handled, and the number of the first log line that its handler can add.
     first_effect: Option<(u32, u64)>,
 }
@@ -75,6 +75,14 @@ pub struct Story {
     pub times: Vec<u16>,
     /// Whether each node learned the update through anti-entropy.
     pub repaired: Vec<bool>,
+}
+
+/// A node's restart.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct Restart {
+    pub at: Instant,
+    /// When and how the node learned the watched update afterward. If it lost its disk, this can be the second time.
+    pub learned: Option<(Instant, Means)>,
 }
 
 /// The traffic that a node has received since the last sample.
@@ -175,8 +183,8 @@ impl Recorder {
         (first.max(from), self.log.iter().skip(skipped))
     }
 
-    /// Returns when each node last restarted, if it has since the latest write.
-    pub(crate) fn restarts(&self) -> &BTreeMap<NodeId, Instant> {
+    /// Returns each node's last restart since the latest write.
+    pub(crate) fn restarts(&self) -> &BTreeMap<NodeId, Restart> {
         &self.restarts
     }
 
@@ -189,7 +197,7 @@ impl Recorder {
             + self.loads.len() * (size_of::<Load>() + size_of::<u32>())
             + size_of_val(&*self.findings)
             + size_of_val(&*self.last_verdicts)
-            + self.restarts.len() * size_of::<(NodeId, Instant)>()
+            + self.restarts.len() * size_of::<(NodeId, Restart)>()
             + self.series.size()
             + self.accusations.size()
     }
@@ -433,6 +441,11 @@ impl Observer for Recorder {
             self.set_watched();
             self.restarts.clear();
         }
+        if let Some(restart) = self.restarts.get_mut(&node)
+            && self.watched == Some(update)
+        {
+            restart.learned = Some((at, means));
+        }
         let newer = |story: &&mut Story| {
             let Update { subject, version } = story.update;
             subject == update.subject && held < version && version <= update.version
@@ -465,7 +478,7 @@ impl Observer for Recorder {
     fn befell(&mut self, at: Instant, node: NodeId, occasion: Occasion) {
         self.accusations.befell(node, &occasion);
         if matches!(occasion, Occasion::Restarted | Occasion::Wiped) {
-            self.restarts.insert(node, at);
+            self.restarts.insert(node, Restart { at, learned: None });
         }
         match occasion {
             Occasion::Left => _ = self.departed.insert(node),

@@ -41,6 +41,7 @@ export class Events {
       nodes: tables.map(({ node, up, known }) => ({
         id: node,
         up,
+        knows: Boolean(shown.state[node - 1] & NODE.KNOWS),
         isPaused: Boolean(shown.state[node - 1] & NODE.FROZEN),
         says: known.find(({ says }) => says !== null)?.says ?? null,
       })),

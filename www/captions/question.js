@@ -15,7 +15,7 @@ import { arrivalText, bottleneckText, contactText, gapText, latecomerText, linkT
 import { operationScene } from './operations.js';
 import { currentPassage, MAX_SMALL_NODES, ruleText } from './passages.js';
 import { FAULTS, ownActionText, remedyText } from './steps.js';
-import { caughtUpText, isAboutRumor, missedText, restartableInTime, stopRuleText } from './stop-rule.js';
+import { caughtUpText, isAboutRumor, missedText, offeredRestart, stopRuleText } from './stop-rule.js';
 
 /** @import { ActionQuestion, Frame, QuestionSide } from '../engine/types.js' */
 /** @import { Scene } from './story.js' */
@@ -321,13 +321,18 @@ function answerCaption(app, question) {
   const isEvident = EVIDENT_ACTIONS[kind]?.includes(action) && end !== start && !statedBelief(question);
   // After a command that raised no question, the earlier action would read as the one just taken.
   const isOutdated = question.id === shown.questions?.questions[0].id && isCleared({ question }, start + 1);
-  // There are only seconds to read a choice.
-  const omitsAction = isEvident || hasEarlierCause(question) || isOutdated || restartableInTime(app) > 0;
+  const omitsAction = isEvident || hasEarlierCause(question) || isOutdated;
   const cause =
     repairText(question, shown) ||
     (isAboutRumor(question, shown) && caughtUpText(app.run)) ||
     remedyText(question, shown) ||
     (omitsAction ? '' : ownActionText(app, interruptionOf(question, shown) ?? question));
+  const restartable = offeredRestart(app, question);
+  if (restartable) {
+    // There are only seconds to read this, and an inject was named when it began.
+    const lead = (action !== 'inject' && cause) || wordingOf(question).answer(question);
+    return ['choice', [lead, words.story.restartOrWait(restartable)]];
+  }
   const stopRule = stopRuleText(app, question);
   const remarks = [
     stopRule,
@@ -455,11 +460,13 @@ export function questionScene(app, command) {
   if (!question) return operationScene(app) ?? invitation(app, command);
   const { id, start, state, kind, store } = question;
   const [phase, sentences] = sentencesOf(app, question);
+  const restartable = offeredRestart(app, question);
+  const nextStep = isUndisturbed(question) && !restartable ? 'inject' : undefined;
   return {
     text: sentences.filter(Boolean).join(' '),
     topic: `${id} ${start} ${phase} ${store?.client?.verdict === 'failed'}`,
-    button: state === 'stuck' ? remedyFor(question, run.shown) : isUndisturbed(question) ? 'inject' : undefined,
+    button: state === 'stuck' ? remedyFor(question, run.shown) : nextStep,
     spread: kind === 'update' && state === 'answered' && !run.shown.believes && run.shown.nodes <= MAX_NARRATED_NODES,
-    restartable: state === 'answered' && isAboutRumor(question, run.shown) ? restartableInTime(app) : 0,
+    restartable,
   };
 }

@@ -7,6 +7,9 @@ import { words } from '../words/words.js';
 /** @import { Run } from '../session/run.js' */
 /** @typedef {{ run: Run, stage?: import('../stage/stage.js').Stage }} Context */
 
+/** @param {number} bits Of a node's state. */
+export const isSending = (bits) => (bits & (NODE.UP | NODE.SPREADING | NODE.FROZEN)) === (NODE.UP | NODE.SPREADING);
+
 /**
  * Returns the dead node that could still catch up if it were restarted now, or 0. Without dots, the user could not see
  * that chance pass.
@@ -14,7 +17,13 @@ import { words } from '../words/words.js';
  */
 export function restartableInTime({ run: { shown }, stage }) {
   if (!shown.rumor?.is_active || !stage?.scene || !dotsIn(stage.scene)) return 0;
-  return shown.state.findIndex((bits) => !(bits & (NODE.UP | NODE.KNOWS | NODE.ABSENT))) + 1;
+  const { state, rumor, questions } = shown;
+  const sides = questions?.questions[0]?.side_of ?? [];
+  // Once nobody is spreading, the last messages may have come from any node that has the update.
+  const isSource = (/** @type {number} */ bits) => (rumor.spreaders > 0 ? isSending(bits) : bits & NODE.KNOWS);
+  const isInReach = (/** @type {number} */ index) =>
+    state.some((bits, i) => isSource(bits) && sides[i] === sides[index]);
+  return state.findIndex((bits, index) => !(bits & (NODE.UP | NODE.KNOWS | NODE.ABSENT)) && isInReach(index)) + 1;
 }
 
 /**
@@ -23,7 +32,7 @@ export function restartableInTime({ run: { shown }, stage }) {
  */
 export function caughtUpText({ shown, acts }) {
   const actedAt = acts.findLast(({ at }) => at <= shown.now)?.at ?? 0;
-  const nodes = shown.rumor?.caught_up.filter((node) => shown.heard_at[node - 1] > actedAt) ?? [];
+  const nodes = shown.rumor?.caught_up.flatMap(([node, at]) => (at > actedAt ? node : [])) ?? [];
   return nodes.length > 0 ? words.story.caughtUp(nodes, shown.watched_name ?? '') : '';
 }
 
@@ -43,7 +52,9 @@ export function missedText({ shown, tables }) {
   if (rumor.restarted_late.length < missed.length) return say.ranOut(missed);
   const wordAt = (/** @type {number} */ node) => tables.find((table) => table.node === node)?.known[0]?.says;
   const [old, ...others] = new Set(missed.map(wordAt));
-  return old && others.length === 0 ? say.saysTheOld(missed, old) : say.missedIt(missed, value);
+  // The same word can be written twice.
+  if (old === value || others.includes(value)) return say.hasOlderVersion(missed);
+  return old && others.length === 0 ? say.saysTheOld(missed, old) : say.lacks(missed, value);
 }
 
 /**
@@ -55,14 +66,17 @@ export const isAboutRumor = ({ kind, value, rumor: severalWrites, merge }, frame
   Boolean(frame.rumor) && kind === 'update' && value === frame.watched_name && !severalWrites && !merge;
 
 /**
+ * Returns the node that free play offers to restart, once every running node has the update; or 0.
+ * @param {Context} app
+ * @param {ActionQuestion} question
+ */
+export const offeredRestart = (app, { kind, state }) =>
+  kind === 'update' && state === 'answered' ? restartableInTime(app) : 0;
+
+/**
  * Returns what to add to the answer that every running node has an update, or ''.
  * @param {Context} app
  * @param {ActionQuestion} question
  */
-export function stopRuleText(app, question) {
-  const { shown } = app.run;
-  if (!isAboutRumor(question, shown)) return '';
-  const node = restartableInTime(app);
-  if (node) return words.story.restartOrWait(node);
-  return question.action === 'inject' && !shown.rumor?.is_active ? words.how.diedDown : '';
-}
+export const stopRuleText = ({ run }, { kind, action }) =>
+  kind === 'update' && action === 'inject' && run.shown.rumor?.is_active === false ? words.how.diedDown : '';

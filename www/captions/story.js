@@ -9,6 +9,7 @@ import { words } from '../words/words.js';
  * @property {number} id
  * @property {boolean} up
  * @property {boolean} [isPaused]
+ * @property {boolean} knows  Whether it has the newest version.
  * @property {string | null} says  The news that it holds.
  */
 /**
@@ -47,7 +48,7 @@ export function sceneOf(state) {
   const dead = ids(nodes.filter((node) => !node.up));
   if (dead.length === nodes.length) return { text: say.allDead(nodes.length), proposed: dead };
   if (!value) return { text: dead.length > 0 ? say.deadBeforeNews(dead) : say.nothingYet(), button: 'inject' };
-  const missed = nodes.filter(({ up, says }) => up && says !== value);
+  const missed = nodes.filter(({ up, knows }) => up && !knows);
   if (missed.length > 0) return incompleteScene(state, missed, dead);
   const scene = { ...nextStep(state, dead), spread: true };
   if (!caughtUp) return scene;
@@ -68,7 +69,7 @@ const ids = (nodes) => nodes.map(({ id }) => id);
 function incompleteScene(state, missed, dead) {
   const say = words.story;
   const { nodes, value, telling, antiEntropy, whyMissed, sides = [] } = state;
-  const holders = nodes.filter(({ says }) => says === value);
+  const holders = nodes.filter(({ knows }) => knows);
   const liveHolders = holders.filter(({ up }) => up);
   if (!telling && liveHolders.length === 0 && holders.length > 0) return { text: say.lostWith(ids(holders), value), proposed: ids(holders) };
   const isCutOff = (/** @type {Teller} */ { id }) => !liveHolders.some((one) => sides[one.id - 1] === sides[id - 1]);
@@ -88,12 +89,12 @@ function incompleteScene(state, missed, dead) {
  * @param {Teller[]} missed
  * @param {number[]} dead
  */
-function spreading({ nodes, rule, restarted = [], written = '' }, missed, dead) {
+function spreading({ nodes, value, rule, restarted = [], written = '' }, missed, dead) {
   const say = words.story;
   const last = missed[missed.length - 1].id;
   if (restarted.length > 0) return say.isBack(restarted);
   if (dead.length > 0) return written ? `${written} ${say.willHear(last)}` : say.willItHear(dead, last);
-  const old = missed.find(({ says }) => says)?.says;
+  const old = missed.find(({ says }) => says && says !== value)?.says;
   if (old) return `${written} ${say.whoStillSays(old)}`.trim();
   const hasOneHolder = missed.length === nodes.length - 1;
   return (hasOneHolder && written) || rule || say.notYet(last);
@@ -108,7 +109,7 @@ function spreading({ nodes, rule, restarted = [], written = '' }, missed, dead) 
 function nextStep({ nodes, value, telling, antiEntropy, isRepaired, restartable, sides = [] }, dead) {
   const say = words.story;
   const up = ids(nodes.filter((node) => node.up));
-  const lacking = ids(nodes.filter(({ says }) => says !== value));
+  const lacking = ids(nodes.filter(({ knows }) => !knows));
   if (restartable) return { text: say.restartOrWait(restartable), restartable, isKept: true };
   if (lacking.length > 0 && telling) return { text: say.onlyTheDead(lacking) };
   if (lacking.length > 0) return { text: antiEntropy === null ? say.onlyTheDead(lacking) : say.restartIt(lacking[0]), proposed: [lacking[0]] };

@@ -171,7 +171,7 @@ export default {
       dead.length === 1 ? `Only ${named(dead)} had heard, and it is dead.` : `Nobody alive says ${quote(value)} anymore.`,
     deadBeforeNews: (/** @type {readonly number[]} */ dead) => `${upper(named(dead))} ${by(dead, 'is', 'are')} dead. Now press Inject.`,
     gave: (/** @type {number} */ node, /** @type {string} */ value, /** @type {number} */ version) =>
-      `You gave node ${node} ${quote(value)}, as version ${count(version)}.`,
+      `You gave node ${node} ${quote(value)}, as version\u00a0${count(version)}.`,
     paused: (/** @type {readonly number[]} */ missed) => `${upper(named(missed))} cannot hear anything while paused.`,
     notYet: (/** @type {number} */ node) => `Node ${node} hasn’t heard yet.`,
     willItHear: (/** @type {readonly number[]} */ dead, /** @type {number} */ missed) =>
@@ -191,8 +191,10 @@ export default {
     onlyTheDead: (/** @type {readonly number[]} */ dead) => `Only ${named(dead)} ${by(dead, 'hasn’t', 'haven’t')} heard.`,
     restartIt: (/** @type {number} */ node) => `The gossip has died down. Now click node ${node} to restart it.`,
     willCompare: (/** @type {readonly number[]} */ missed) => `${upper(named(missed))} ${by(missed, 'hasn’t', 'haven’t')} heard yet, but will soon compare notes.`,
-    missedIt: (/** @type {readonly number[]} */ missed, /** @type {string} */ value) =>
-      `${upper(named(missed))} missed ${quote(value)}, and the others have no sends left.`,
+    hasOlderVersion: (/** @type {readonly number[]} */ missed) =>
+      `${upper(named(missed))} ${by(missed, 'lacks', 'lack')} the latest version, and the others have no sends left.`,
+    lacks: (/** @type {readonly number[]} */ missed, /** @type {string} */ value) =>
+      `${upper(named(missed))} ${by(missed, 'lacks', 'lack')} ${quote(value)}, and the others have no sends left.`,
     saysTheOld: (/** @type {readonly number[]} */ missed, /** @type {string} */ old) =>
       `${upper(named(missed))} still ${by(missed, 'says', 'say')} ${quote(old)}${by(missed, ', and', ';')} the others have no sends left.`,
     killIt: (/** @type {number} */ all, /** @type {string} */ value, /** @type {number} */ node) =>

@@ -4,7 +4,7 @@ use super::Reports;
 use super::world::World;
 use crate::observe::recorder::Story;
 use crate::observe::{Fate, Flight};
-use crate::protocol::{Knowledge, NodeId, Shape};
+use crate::protocol::{Knowledge, Means, NodeId, Shape};
 use crate::time::Instant;
 use serde::Serialize;
 use std::collections::BTreeSet;
@@ -32,8 +32,8 @@ pub struct Spreading {
     pub restarted: Vec<NodeId>,
     /// Those of `restarted` that came back only after the rumor had died down.
     pub restarted_late: Vec<NodeId>,
-    /// The nodes that restarted without the update, and then heard the rumor.
-    pub caught_up: Vec<NodeId>,
+    /// The nodes that restarted without the update and then heard the rumor, each with the time at which it did.
+    pub caught_up: Vec<(NodeId, f64)>,
     /// The nodes that kept the update through a crash, but lost their remaining sends.
     pub silenced: Vec<NodeId>,
     /// When anti-entropy last brought the update to a node, if the rumor had died down by then.
@@ -90,25 +90,25 @@ impl Rumor<'_> {
         let end = if report.spreaders > 0 { Instant::NEVER } else { self.end() };
         report.is_active = end > world.now();
 
-        for (&node, &restarted_at) in world.recorder().restarts() {
+        let repairs = story.heard.iter().zip(&story.repaired).filter(|(_, is_repair)| **is_repair);
+        let mut last_repair = repairs.map(|(at, _)| *at).max();
+        for (&node, restart) in world.recorder().restarts() {
             if !world.is_up(node) {
                 continue;
             }
-            let knowledge = world.knowledge(node, story.update);
-            if knowledge == Knowledge::Susceptible {
-                report.restarted.push(node);
-                if restarted_at >= end {
-                    report.restarted_late.push(node);
+            match (world.knowledge(node, story.update), restart.learned) {
+                (Knowledge::Susceptible, _) => {
+                    report.restarted.push(node);
+                    if restart.at >= end {
+                        report.restarted_late.push(node);
+                    }
                 }
-            } else if story.heard[node.index()] > restarted_at && !story.repaired[node.index()] {
-                report.caught_up.push(node);
-            } else if knowledge == Knowledge::Removed && self.has_unused_sends(node) {
-                report.silenced.push(node);
+                (_, Some((at, Means::Repair))) => last_repair = last_repair.max(Some(at)),
+                (_, Some((at, _))) => report.caught_up.push((node, at.micros() as f64)),
+                (Knowledge::Removed, None) if self.has_unused_sends(node) => report.silenced.push(node),
+                _ => {}
             }
         }
-
-        let repairs = story.heard.iter().zip(&story.repaired).filter(|(_, is_repair)| **is_repair);
-        let last_repair = repairs.map(|(at, _)| *at).max();
         report.late_repair_at = last_repair.filter(|at| *at > end).map(|at| at.micros() as f64);
     }
 

@@ -73,7 +73,7 @@ for (const nodes of [4, 6, 12]) {
     await press(page, 'Inject');
     await expect(page.locator('#sentence')).toContainText('The gossip has died down');
     await press(page, 'Restart');
-    await expect(page.locator('#sentence')).toContainText(words.story.missedIt([3], 'pizza'));
+    await expect(page.locator('#sentence')).toContainText(words.story.lacks([3], 'pizza'));
     await expect(page.locator('#deck .proposed')).toHaveText('Anti-entropy');
     await expect(third).not.toContainText(words.about.says('pizza'));
     await press(page, 'Anti-entropy');

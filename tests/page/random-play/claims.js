@@ -74,7 +74,7 @@ const CLAIMS = Object.entries({
   'You killed WHO': (t, who) => namesSome(who, t.dead),
   'You restarted WHO': (t, who) => namesSome(who, t.live),
   'Anti-entropy is (on|off).*': (t, state) => t.isRepairing === (state === 'on'),
-  'You gave node (\\d+) (\\w+), as version (\\d+)': ({ newest }, ...said) =>
+  'You gave node (\\d+) (\\w+), as version\\s(\\d+)': ({ newest }, ...said) =>
     said.join() === [newest.writer, newest.name, newest.version].join(),
   'Whoever has heard tells another node, picked at random': (t) => t.isActive || t.isRepairing,
   'Will WHO (?:still )?hear': canHear,
@@ -85,7 +85,7 @@ const CLAIMS = Object.entries({
       t.behind.filter(({ restartedAt }) => restartedAt > t.newest.at),
     ),
   'Will a send reach (?:it|them) in time': (t) => t.isActive,
-  'All \\w+ say (\\w+)': (t, word) => t.live.every(({ name }) => name === word),
+  'All \\w+ say (\\w+)': (t, word) => t.live.every(({ name, knows }) => knows && name === word),
   'Now click WHO to kill it': (t, who) => t.dead.length === 0 && namesSome(who, t.holders),
   'Now change what’s for lunch': (t) => t.nodes.every(({ knows }) => knows),
   'Only WHO is alive': (t, who) => names(who, t.live),
@@ -109,7 +109,8 @@ const CLAIMS = Object.entries({
     ),
   'WHO still says? (\\w+)(?:, and|;) the others have no sends left': (t, who, word) =>
     cameLate(t, who) && t.behind.every(({ name }) => name === word),
-  'WHO missed (\\w+), and the others have no sends left': (t, who, word) => cameLate(t, who) && word === t.newest.name,
+  'WHO lacks? the latest version, and the others have no sends left': cameLate,
+  'WHO lacks? (\\w+), and the others have no sends left': (t, who, word) => cameLate(t, who) && word === t.newest.name,
   'WHO saved (\\w+), but (?:the crash ended its|crashing ended their) spreading': (t, who, word) =>
     names(who, t.holders) && t.holders.every(({ name, lostSends }) => name === word && lostSends),
   'The sends ran out before any reached (?:the other )?WHO': (t, who) =>
@@ -170,7 +171,7 @@ export class Checker {
     const line = ruleLineIn(scene);
     const hasDiedDown = !truth.isActive && truth.nodes.every(({ left }) => left === 0);
     if (line) assert.equal(/^(No sends left|Anti-entropy)/.test(line.texts[0]), hasDiedDown, line.texts[0]);
-    if (page.isOpening && page.run.tempo > 1) assert.ok(line.note, 'The opening hurries without saying so.');
+    if (page.isOpening && page.run.tempo > 1) assert.ok(line.notes[0], 'The opening hurries without saying so.');
     const canChoose = truth.isActive && truth.dead.some(({ knows }) => !knows);
     if (canChoose) assert.ok(page.run.tempo <= 1, 'The chance to restart in time passes in a hurry.');
 

@@ -167,7 +167,7 @@ test('declared captions fit the line in every language', () => {
 });
 
 test('where nodes fetch news, the caption never says that nobody is telling them', () => {
-  const nodes = [1, 2].map((id) => ({ id, up: true, says: id === 1 ? 'tea' : null }));
+  const nodes = [1, 2].map((id) => ({ id, up: true, knows: id === 1, says: id === 1 ? 'tea' : null }));
   const polling = { nodes, value: 'tea', telling: false, antiEntropy: null, rule: 'They poll.' };
   assert.equal(sceneOf(polling).text, polling.rule);
 });

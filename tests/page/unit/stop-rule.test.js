@@ -66,7 +66,7 @@ test('the line explains the dots where they are legible, and otherwise counts th
 test('a paused node’s write gets its version when the node resumes', async () => {
   const run = `${RULE}; at 0s pause 2; at 1s inject 2 pizza; at 2s inject 1 sushi; at 30s resume 2`;
   assert.doesNotMatch(await captionAt(run, 1.5), /version/);
-  assert.match(await captionAt(run, 2), /^You gave node 1 sushi, as version 1\./);
+  assert.match(await captionAt(run, 2), /^You gave node 1 sushi, as version\s1\./);
   const [{ says, version }] = (await pageAt(run, 31)).run.tables[1].known;
   assert.deepEqual([says, version], ['pizza', 2]);
 });
@@ -84,4 +84,26 @@ test('the inspector counts the sends beside the stop counter', () => {
     ['Stop counter for 0:1', '3'],
     ['Sent', '3 of 8'],
   ]);
+});
+
+test('a node that restarts with an empty disk catches up, or is repaired, a second time', async () => {
+  const wipedAt = (seconds) => `${RULE}; at 0s inject 1 pizza; at 5.5s kill 1; at ${seconds}s restart 1 empty`;
+  assert.match(await captionAt(wipedAt(5.6), 30), /^Node 1 caught up/);
+  assert.match(await captionAt(wipedAt(30), 31), /Node 1 lacks pizza, and the others have no sends left/);
+  const { rumor } = (await pageAt(`${wipedAt(30)}; at 31s anti-entropy on`, 60)).run.shown;
+  assert.ok(rumor.late_repair_at > 31e6);
+});
+
+test('a restart is offered only while a send can reach the node, and as the only next step', async () => {
+  const captionAfter = async (more) => {
+    const page = await pageAt(`${RULE}; ${EXERCISE}; ${more}`, 11.5);
+    page.view.showsStopRule = true;
+    await page.draw();
+    return page.caption;
+  };
+  assert.equal(
+    await captionAfter('at 11.2s kill 2'),
+    'You killed node 2. Restart node 3 now, or wait until the sends run out.',
+  );
+  assert.doesNotMatch(await captionAfter('at 11.2s partition 3 | 1,2,4-6'), /Restart node/);
 });

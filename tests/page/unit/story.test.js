@@ -15,7 +15,7 @@ function* states() {
       const told = words.news.slice(0, number);
       const nodes = [0, 1, 2, 3].map((place) => {
         const state = Math.floor(code / 6 ** place) % 6;
-        return { id: place + 1, up: state < 3, says: told[(state % 3) - 1] ?? null, high: state % 3 };
+        return { id: place + 1, up: state < 3, says: told[(state % 3) - 1] ?? null, knows: state % 3 === number, high: state % 3 };
       });
       const possible = nodes.every(({ high }) => high <= number) && (number === 0 || nodes.some(({ high }) => high === number));
       if (!possible) continue;
@@ -49,7 +49,8 @@ for (const language of Object.keys(LANGUAGES)) {
 test('the exercise, act by act', () => {
   const four = (/** @type {(string | null)[]} */ ...says) => says.map((one, place) => ({ id: place + 1, up: one !== '✕', says: one === '✕' ? 'pizza' : one }));
   const calm = { telling: false, antiEntropy: false };
-  const scene = (/** @type {Partial<import('../../../www/captions/story.js').State>} */ state) => sceneOf({ ...calm, nodes: four(null, null, null, null), value: 'sushi', ...state });
+  const scene = (/** @type {Partial<import('../../../www/captions/story.js').State>} */ { nodes = four(null, null, null, null), value = 'sushi', ...state }) =>
+    sceneOf({ ...calm, nodes: nodes.map((node) => ({ ...node, knows: node.says === value })), value, ...state });
   assert.deepEqual(scene({ value: '' }), { text: 'One node hears about lunch. How do the others find out?', button: 'inject' });
   const all = scene({ nodes: four('pizza', 'pizza', 'pizza', 'pizza'), value: 'pizza', telling: true });
   assert.deepEqual(all, { text: 'All four say pizza. Now click node 3 to kill it.', proposed: [3], spread: true });

@@ -2,6 +2,7 @@
 import { isAbsent, isDown, isPaused, isRunning, isUp } from '../../actions/targets.js';
 import { namesOf } from '../../engine/acts.js';
 import { receivedRounds } from '../../engine/rounds.js';
+import { rumorIn } from '../../stage/stop-rule.js';
 import { named } from '../../ui/ui.js';
 import { list, translated, words } from '../../words/words.js';
 import { factsOf } from './facts.js';
@@ -80,6 +81,8 @@ async function describeNode(app, { run, client, stage }, node) {
   const facts = factsOf(card, stage.scene?.question, heard);
   const isEmpty = stage.scene?.question?.store ? card.rows.every((row) => row.section !== 'data') : facts.length === 0;
   const stopped = isAbsent(state[node - 1]) ? 'notThere' : isUp(state[node - 1]) ? 'frozen' : 'down';
+  const limit = updates > 0 && rumorIn({ frame: run.shown, view })?.send_limit;
+  const whySends = limit ? words.stopRule.reason(limit, run.shown.nodes) : '';
   const togglePath = () => {
     view.followed = view.followed === node ? 0 : node;
   };
@@ -88,7 +91,7 @@ async function describeNode(app, { run, client, stage }, node) {
   return {
     title: isRunning(state[node - 1]) ? words.node(node) : `${words.node(node)} · ${words.state[stopped]}`,
     name: run.names[node - 1],
-    summary: translated(card.title) || (isEmpty ? say.noData : ''),
+    summary: translated(card.title) || (isEmpty ? say.noData : whySends),
     facts,
     links: [
       isFirst && offer(app, say.why, ['why', node]),

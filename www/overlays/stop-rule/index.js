@@ -1,12 +1,8 @@
 /** Shows the stop rule in free play, and hurries through the sends that can no longer change anything. */
-import { restartableInTime } from '../../captions/stop-rule.js';
-import { NODE } from '../../engine/frame.js';
+import { isSending, restartableInTime } from '../../captions/stop-rule.js';
 import { questionOf } from '../../stage/question.js';
 
 const HURRY = 4;
-
-/** @param {number} bits Of a node's state. */
-const isSending = (bits) => (bits & (NODE.UP | NODE.SPREADING | NODE.FROZEN)) === (NODE.UP | NODE.SPREADING);
 
 /** @type {import('../../app.js').Part} */
 export default (app) => {

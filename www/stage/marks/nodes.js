@@ -4,7 +4,7 @@ import { words } from '../../words/words.js';
 import { fullRadius, LINE_HEIGHT } from '../layout/boxes.js';
 import { showsOperation } from '../operations.js';
 import { groupTag } from '../roles.js';
-import { sendsLeft } from '../stop-rule.js';
+import { dotsIn, sendsLeft } from '../stop-rule.js';
 import { DIMMED, GLOW, MIN_TEXT_PX } from '../visual-language.js';
 import { drawSends } from './stop-rule.js';
 import { measure, write, writeFitting } from './text.js';
@@ -37,6 +37,8 @@ const ANSWER_FACES = [
   { numberY: -0.42, firstY: 0.2, size: 0.48, width: 1.65 },
   { numberY: -0.52, firstY: 0, size: 0.38, width: 1.4 },
 ];
+/** In radii. An answer stands lower than a plain value, and its descenders would touch the sends left. */
+const LIFT_ABOVE_DOTS = 0.1;
 const SHAKE_MS = 320;
 /** In radii. */
 const SHAKE = [0, -0.11, 0.1, -0.07, 0.04, 0];
@@ -183,8 +185,9 @@ export function drawNode(context, scene, i, face) {
   context.fillStyle = palette[look.ink];
   context.strokeStyle = palette[look.ink];
   context.textAlign = 'center';
+  const lift = face.lines.length > 0 && scene.question && dotsIn(scene) ? LIFT_ABOVE_DOTS * radius : 0;
   if (look.cross || look.paused) drawStopped(context, scene, String(i + 1), x, y, face);
-  else drawContents(context, scene, String(i + 1), x, y, face);
+  else drawContents(context, scene, String(i + 1), x, y - lift, face);
   drawSends(context, scene, i, face);
   context.globalAlpha = 1;
 }

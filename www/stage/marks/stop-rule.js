@@ -55,7 +55,9 @@ export function ruleLineIn(scene) {
   if (!line) return null;
   // A running stopwatch says so itself, and an exported still has no speed.
   const saysHurried = isFastForward(scene.run) && scene.motion !== 'paused' && !stopwatchIn(scene)?.isHurried;
-  return { ...line, note: saysHurried ? words.question.stopwatch.hurried : '' };
+  if (!saysHurried) return { ...line, notes: [''] };
+  const { hurried } = words.question.stopwatch;
+  return { ...line, notes: scene.frame.knows === scene.frame.up ? [words.stopRule.hurried, hurried] : [hurried] };
 }
 
 /**
@@ -83,9 +85,13 @@ export function drawRuleLine(context, scene) {
   if (!line || !box) return;
   const widthOf = (/** @type {string} */ text) => measure(context, text, WEIGHT, letters);
   const sampleWidth = line.isLegend ? (SAMPLE.width + GAP) * letters : 0;
-  const noteWidth = line.note ? (3 * GAP + ICON) * letters + widthOf(line.note) : 0;
+  /** @type {(wordings: string[], room: number) => string} */
+  const fitting = (wordings, room) => wordings.find((one) => widthOf(one) <= room) ?? wordings[wordings.length - 1];
+  const iconWidth = (3 * GAP + ICON) * letters;
+  const note = fitting(line.notes, box.width - sampleWidth - widthOf(line.texts[0]) - iconWidth);
+  const noteWidth = note ? iconWidth + widthOf(note) : 0;
   const room = box.width - sampleWidth - noteWidth;
-  const text = line.texts.find((wording) => widthOf(wording) <= room) ?? line.texts[line.texts.length - 1];
+  const text = fitting(line.texts, room);
   const textWidth = Math.min(room, widthOf(text));
   const width = sampleWidth + textWidth + noteWidth;
   const left = box.x - width / 2;
@@ -96,7 +102,7 @@ export function drawRuleLine(context, scene) {
   context.textAlign = 'left';
   context.fillStyle = palette.ink;
   writeFitting(context, text, left + sampleWidth, box.y, { weight: WEIGHT, size: letters, least: letters, room });
-  if (!line.note) return;
+  if (!note) return;
 
   const iconLeft = left + sampleWidth + textWidth + 2 * GAP * letters;
   context.save();
@@ -105,5 +111,5 @@ export function drawRuleLine(context, scene) {
   drawFastForward(context, palette);
   context.restore();
   context.fillStyle = palette.fresh;
-  write(context, line.note, iconLeft + (ICON + GAP) * letters, box.y, WEIGHT, letters);
+  write(context, note, iconLeft + (ICON + GAP) * letters, box.y, WEIGHT, letters);
 }

@@ -12,9 +12,13 @@ export const stopRule = {
   /** @type {(left: number) => string} */
   sendsLeft: (left) => `${sends(left)} left`,
   /** @type {(limit: number) => string[]} */
-  legend: (limit) => [`sends left: each node stops after ${limit}`, `sends left, out of ${limit}`, 'sends left'],
+  legend: (limit) => [`sends left: each node stops after ${limit}`, 'sends left'],
   /** @type {(limit: number) => string[]} */
   noneLeft: (limit) => [`No sends left: each node stops after ${limit}`, 'No sends left'],
+  hurried: 'fast-forward: every live node has heard',
+  /** @type {(limit: number, nodes: number) => string} */
+  reason: (limit, nodes) =>
+    `A node cannot tell who has heard, so each makes ${sends(limit)}: up to ${count(limit * nodes)} in all, per update. Fewer sends miss more nodes.`,
   inFlight: 'The last messages are still in flight',
   /** @type {(nodes: number, update: string, limit: number | null) => string[]} */
   spreaders(nodes, update, limit) {

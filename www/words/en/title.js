@@ -34,7 +34,7 @@ export const title = {
   more: (settings) => `${settings} more`,
   /** @type {(system: string) => string} */
   ignoresTopology: (system) => `${system} ignores the topology: any node can contact any other.`,
-  nowRounds: 'Nodes now send in synchronous rounds, and messages take no time.',
+  nowRounds: 'Nodes now send all at once, in synchronous rounds without latency, so that rounds are easy to count.',
   nowTimers: 'Each node now sends on its own timer, and messages take time.',
   thisSystem: 'This system',
   /** @type {(result: string) => string} */
