@@ -169,9 +169,21 @@ export function nodeName(frame, node, view, name = '') {
   if (frame.estimates.length > 0) return parts.join(', ');
   if (frame.updates > 0 && !(state & NODE.ABSENT)) parts.push(knowledge(state));
   if (frame.believes) parts.push(...standing(frame, node - 1));
-  const values = view?.known.flatMap(({ says }) => says ?? []) ?? [];
-  if (view) parts.push(values.length > 0 ? words.about.says(values.join(', ')) : words.about.table(tableText(view)));
+  if (view) parts.push(...contents(view));
   return parts.join(', ');
+}
+
+/**
+ * Returns what a node's circle shows, if anything: its merged value, its shared value, or else its table.
+ * @param {NodeView} view
+ */
+function contents(view) {
+  const { known, holds = [], deleted } = view;
+  if (holds.length > 0) return [words.about.says(holds.join(', '))];
+  if (deleted) return [words.stage.deleted];
+  const values = known.flatMap(({ says }) => says ?? []);
+  if (values.length > 0) return [words.about.says(values.join(', '))];
+  return known.length > 0 ? [words.about.table(tableText(view))] : [];
 }
 
 /** Whether a node runs, in words. @param {number} state */
