@@ -10,6 +10,7 @@ import { checkBrowser, dismissSlowStartNotice, showStartupFailure } from './ui/b
 import { installFallbacks } from './ui/fallbacks.js';
 import { inLanguage, setUpLanguage } from './ui/language.js';
 import { setUpLook } from './ui/look.js';
+import { watchZoom } from './ui/zoom.js';
 
 /**
  * @param {import('./ui/file-drops.js').FileDrops} drops Has been listening since before this code was loaded.
@@ -36,6 +37,7 @@ export async function start(
     modes.set('embed', query.has('embed'));
     setUpPresenting(modes, query);
     setUpLook(query);
+    if (!modes.has('embed')) watchZoom();
     const bytes = await wasm();
     const engine = async () => {
       const client = new EngineClient(() => startedWorkers.pop() ?? worker());

@@ -1,4 +1,5 @@
 /** Where the visitor looks: the map of the nodes as it is seen from there. What moves, glides. */
+import { isZoomed } from '../../ui/zoom.js';
 import { OVERVIEW, between, centredOn, closest, kept, moved, project, stretch, zoomed } from './camera.js';
 
 /** @import { Camera } from './camera.js' */
@@ -92,6 +93,8 @@ export class Eye {
 
   /** Where there is nothing closer or farther the wheel is left to the page. @param {WheelEvent} event */
   #wheel(event) {
+    // The stage can fill a zoomed window, where the wheel must scroll the page.
+    if (isZoomed()) return;
     const { left, top } = this.#host.getBoundingClientRect();
     const pixels = event.deltaMode === WheelEvent.DOM_DELTA_PIXEL ? event.deltaY : event.deltaY * LINE;
     if (this.zoom(Math.exp(-pixels * WHEEL), event.clientX - left, event.clientY - top) || event.ctrlKey) event.preventDefault();

@@ -10,6 +10,7 @@ import { questionOf, showsQuestions } from '../../stage/question.js';
 import { el } from '../../ui/dom.js';
 import { textScale } from '../../ui/look.js';
 import { button, keepFocus } from '../../ui/ui.js';
+import { isUpright } from '../../ui/zoom.js';
 import { html, nothing, render } from '../../vendor/lit-html-3.3.3.js';
 import { eventList } from '../../views/event-list.js';
 import { shownViews } from '../../views/stage-views.js';
@@ -115,7 +116,6 @@ function footer(app, column, lines) {
 function roomIn({ run: { shown, acts }, view, session, beside, protocol, stage, isOpening }) {
   const { modes } = session;
   const asks = showsQuestions(view);
-  const isUpright = innerWidth / innerHeight <= 3 / 4;
   // A cut link ends the opening's story, but the next click must find the nodes where they were.
   const isOnlyCut = acts.some(({ verb }) => verb === 'cut') && acts.every(({ verb }) => verb !== 'add-node');
   const keepsOpening = isOpening && isOnlyCut && !modes.has('what-if', 'workbench') && !beside;
@@ -129,7 +129,7 @@ function roomIn({ run: { shown, acts }, view, session, beside, protocol, stage, 
   const layout = stage.scene?.layout;
   const isKept = session.isIn('lesson') && view.since === null && Boolean(layout?.isScripted);
   const wantsList = isKept ? asks && Boolean(layout?.aside) : view.events || byDefault;
-  const hasList = wantsList && !beside && !isOccupied && !(asks && (isUpright || isCramped));
+  const hasList = wantsList && !beside && !isOccupied && !(asks && (isUpright() || isCramped));
   // Shards leave no room for the count in their middle.
   const hasShards = protocol.category === 'failover' && Boolean(protocol.ring);
   // What if's first view stands below the count, in place of the list.
@@ -188,7 +188,7 @@ export default (app) => {
       ? html`<div class="links">${hasLine ? currentLine() : nothing}${offers(app)}</div>`
       : nothing;
     if (hasList) {
-      const list = asks ? column.render(textScale()) : eventList(app, innerWidth < innerHeight ? 3 : 7);
+      const list = asks ? column.render(textScale()) : eventList(app, isUpright() || innerWidth < innerHeight ? 3 : 7);
       render(html`${colorLegend(app.stage.scene)}${hasColumn ? loadPanel.render() : nothing}${list}${links}`, host);
     } else {
       const lines = hasLinks && offerOf(app) ? 0 : hasLine ? 1 : 2;

@@ -1,4 +1,5 @@
 /** Twenty dots for as many crashes: how long it took until all knew. */
+import { isUpright } from '../../ui/zoom.js';
 import { html, nothing, svg } from '../../vendor/lit-html-3.3.3.js';
 import { decimal, words } from '../../words/words.js';
 
@@ -54,7 +55,7 @@ function drawn({ label, hollow }, piled, { line, width, radius, names }) {
 /** @param {Row[]} rows  Each with times. */
 export function dots(rows) {
   const longest = Math.max(...rows.map(({ times }) => quantile(times, 0.99))) * 1.12;
-  const width = matchMedia('(max-aspect-ratio: 3/4)').matches ? NARROW : WIDE;
+  const width = isUpright() ? NARROW : WIDE;
   const step = tick(longest, width / 110);
   const x = (/** @type {number} */ seconds) => 20 + ((width - 80) * seconds) / longest;
   const ticks = Array.from({ length: Math.floor(longest / step) + 1 }, (_, i) => i * step);

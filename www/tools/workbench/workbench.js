@@ -1,4 +1,5 @@
 /** The workbench: settings on the left, view tabs and the timeline in the middle, events and details on the right. */
+import { isUpright } from '../../ui/zoom.js';
 import { hasCount, questionOf, timedCountText } from '../../stage/question.js';
 import { el } from '../../ui/dom.js';
 import { button, keepFocus, named } from '../../ui/ui.js';
@@ -141,7 +142,7 @@ export class Workbench {
    * @param {HTMLElement | null} column
    */
   #raise(column) {
-    const raised = matchMedia('(max-aspect-ratio: 3/4)').matches ? column : null;
+    const raised = isUpright() ? column : null;
     for (const one of [this.#app.region('side'), this.#right]) one.classList.toggle('raised', one === raised);
   }
 
