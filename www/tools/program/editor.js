@@ -23,6 +23,7 @@ export class Editor {
     this.#editor = createEditor(host, { language: 'python', value: '', tabSize: 4, onUpdate }, editorCommands(keys), editHistory());
     const { textarea } = this.#editor;
     textarea.setAttribute('aria-label', words.program.editor);
+    textarea.setAttribute('aria-describedby', 'editor-exit');
     // The Tab key writes, until Escape gives it back to whoever moves by keyboard; whoever writes on has it write again.
     const keeps = ['Tab', 'Shift'];
     textarea.addEventListener('keydown', ({ key }) => keeps.includes(key) || setIgnoreTab(key === 'Escape'), { capture: true });

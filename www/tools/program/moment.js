@@ -33,6 +33,8 @@ export class Moment {
     const app = this.#app;
     const { run, view } = app;
     const { program: said } = words;
+    // A screen reader speaks every change of a focused slider.
+    const pauseOnArrival = (/** @type {KeyboardEvent} */ { key }) => key === 'Tab' && run.playing && app.press('play');
     const seek = (/** @type {Event} */ { target }) => app.press('seek', Number(/** @type {HTMLInputElement} */ (target).value));
     const lines = this.#nodes.flatMap((inspected) => {
       const { node } = inspected;
@@ -42,9 +44,9 @@ export class Moment {
       return [...held, ...(printed.length > 0 ? [[said.prints(node), printed.join('\n')]] : [])].map(([name, value]) => html`<dt>${name}</dt><dd>${value}</dd>`);
     });
     render(html`<div>${button(app, 'play', { look: 'plain', text: picture(run.playing ? 'pause' : 'play') })}
-        <input type="range" min="0" max=${Math.ceil(Math.max(run.clock, run.shown.seen))} aria-label=${words.timeline.name} aria-valuetext=${seconds(run.clock)} .value=${String(run.clock)} @input=${seek}>
+        <input type="range" min="0" max=${Math.ceil(Math.max(run.clock, run.shown.seen))} aria-label=${words.timeline.name} aria-valuetext=${seconds(run.clock)} .value=${String(run.clock)} @input=${seek} @keyup=${pauseOnArrival}>
         <span class="in-flight">${said.inFlight(count(run.shown.in_flight))}</span>
-        <output>${seconds(run.clock)}</output></div>
+        <output aria-hidden="true">${seconds(run.clock)}</output></div>
       ${lines.length > 0 ? html`<dl>${lines}</dl>` : nothing}`, this.element);
   }
 }

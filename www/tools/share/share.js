@@ -101,7 +101,7 @@ export class Share {
           ${this.#shape.show === 'embed' ? nothing : this.#copyFields(link)}
           ${this.#shapeFields()}
           ${this.#files()}
-          <output class="digest" aria-label=${say.digest} ?hidden=${kind !== 'run'}>${say.thisRun(this.#digest)}</output>
+          <output class="digest" aria-live="off" aria-label=${say.digest} ?hidden=${kind !== 'run'}>${say.thisRun(this.#digest)}</output>
         </div>
       </div>
       <div class="group foot"><button type="button" class="button" @click=${() => this.#dialog.close()}>${words.notice.close}</button></div>`, this.#dialog);

@@ -22,7 +22,7 @@ export class Timeline {
   #track;
   #parts = { seen: el('i', { className: 'seen' }), past: el('i', { className: 'past' }), marks: el('div', { className: 'marks' }), thumb: el('i', { className: 'thumb' }) };
   #lanes = el('div', { className: 'lanes', role: 'group', 'aria-label': words.timeline.futures });
-  #now = el('output', { className: 'now' });
+  #now = el('output', { className: 'now', 'aria-hidden': 'true' });
   /** How much time the line covers, in microseconds. */
   span = 1;
 
@@ -43,9 +43,12 @@ export class Timeline {
     render(this.#marks(), this.#parts.marks);
     // The future left last lies nearest to the one on screen.
     render(history.branches.map((branch, place) => this.#lane(branch, place)).reverse(), this.#lanes);
-    this.#track.setAttribute('aria-valuemax', String(Math.round(shown.seen)));
-    this.#track.setAttribute('aria-valuenow', String(Math.round(run.clock)));
-    this.#track.setAttribute('aria-valuetext', inWords(run));
+    // A screen reader speaks every change of a focused slider.
+    if (!run.playing || document.activeElement !== this.#track) {
+      this.#track.setAttribute('aria-valuemax', String(Math.round(shown.seen)));
+      this.#track.setAttribute('aria-valuenow', String(Math.round(run.clock)));
+      this.#track.setAttribute('aria-valuetext', inWords(run));
+    }
     // The page fast-forwards through quiet stretches, whatever the Speed field says.
     const rate = run.playing && run.tempo > 1 ? ` · ${decimal(run.rate, 1, 0)}×` : '';
     this.#now.textContent = seconds(run.clock) + rate;
