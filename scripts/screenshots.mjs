@@ -36,7 +36,7 @@ const press = (page, name) => page.getByRole('button', { name, exact: true }).fi
  * @param {Page} page
  * @param {string} text
  */
-const awaitStatus = (page, text) => page.getByRole('status').first().filter({ hasText: text }).waitFor();
+const awaitStatus = (page, text) => page.locator('#status').filter({ hasText: text }).waitFor();
 
 /**
  * @param {Page} page

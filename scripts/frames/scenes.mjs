@@ -34,19 +34,19 @@ export async function blank(browser, screen) {
 export async function openSpreading(browser, screen, address, nodes, topology = 'mesh') {
   const page = await browser.newPage({ viewport: screen });
   await page.goto(spreadingLink(address, nodes, topology));
-  const status = page.getByRole('status').first();
+  const status = page.locator('#status');
   await status.filter({ hasText: `${nodes.toLocaleString('en-US')} up` }).waitFor();
   await page.keyboard.press('i');
   await status.filter({ hasText: 'know' }).waitFor();
   return page;
 }
 
-/** Milliseconds from navigation until the live region states the run. @param {Browser} browser @param {{ width: number, height: number }} screen @param {string} address */
+/** Milliseconds from navigation until the status line states the run. @param {Browser} browser @param {{ width: number, height: number }} screen @param {string} address */
 export async function startUp(browser, screen, address) {
   const page = await browser.newPage({ viewport: screen });
   const start = performance.now(); // not the page's own clock: index.html leads to another page
   await page.goto(address, { waitUntil: 'commit' });
-  await page.waitForFunction(() => / of \d/.test(document.querySelector('[role=status]')?.textContent ?? ''));
+  await page.waitForFunction(() => / of \d/.test(document.querySelector('#status')?.textContent ?? ''));
   const ms = performance.now() - start;
   await page.close();
   return ms;

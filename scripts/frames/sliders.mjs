@@ -36,7 +36,7 @@ export async function reportSliders(browser, screen, address) {
     await page.locator('body:not(:has([aria-busy=true])) #lesson-slider').waitFor();
     const times = [];
     for (const index of slider.values.keys()) times.push(await page.evaluate(timeMove, index));
-    const nodes = await page.getByRole('status').first().textContent();
+    const nodes = await page.locator('#status').textContent();
     const slowest = Math.max(...times).toFixed(0);
     console.log(`  ${id}: median ${median(times).toFixed(0)} ms, slowest ${slowest} ms; last run: ${nodes}`);
     await page.close();

@@ -132,4 +132,5 @@ type ToolAction =
 
 type OpeningAction = 'showRule' | 'repairLesson' | 'fifty' | 'thousands';
 
-type PageAction = 'presenter' | 'startPresenting' | 'blank' | 'theme' | 'larger' | 'smaller' | 'glossary' | 'help';
+type PageAction =
+  'presenter' | 'startPresenting' | 'blank' | 'theme' | 'larger' | 'smaller' | 'shortcuts' | 'glossary' | 'help';

@@ -1,6 +1,7 @@
 /** What can be done with the page itself. Parts bring theirs: lessons, share, workbench. */
 import { SPEAK } from '../ui/language.js';
 import { changeText, toggleTheme } from '../ui/look.js';
+import { hasShortcuts, toggleShortcuts } from '../ui/shortcuts.js';
 import { PRESENTING } from './presenting.js';
 
 /** @import { Action } from './gate.js' */
@@ -38,6 +39,7 @@ export const PAGE = {
       app.restyle();
     },
   },
+  shortcuts: { needs: 'nothing', place: 'more', on: hasShortcuts, act: toggleShortcuts },
   cancel: {
     keys: ['Escape'],
     needs: 'picture',

@@ -1,6 +1,7 @@
 /** The top line: the page's name, the title's place, the main tools, and the More menu. */
 import { byId } from '../ui/dom.js';
 import { SPEAK } from '../ui/language.js';
+import { isKeyEnabled } from '../ui/shortcuts.js';
 import { button, keepFocus, keySign, named, picture } from '../ui/ui.js';
 import { html, nothing, render } from '../vendor/lit-html-3.3.3.js';
 import { words } from '../words/words.js';
@@ -24,10 +25,12 @@ const PLAYBACK = ['replay', 'sameAsBefore', 'slower', 'faster'];
 const GROUPS = {
   run: ['redo', 'inject', 'antiEntropy', 'rollingRestart', 'addNode', 'join', 'own', 'own2', 'own3', 'own4', 'blockUdp', ...PLAYBACK, 'goBack'],
   tools: ['compare', 'lab', 'cluster', 'program', 'speaker', 'glossary', 'help'],
-  display: ['theme', 'larger', 'smaller'],
+  display: ['theme', 'larger', 'smaller', 'shortcuts'],
 };
 const LANGUAGES = /** @type {ActionName[]} */ (Object.keys(SPEAK));
 const LISTED = new Set(['undo', ...LINE, ...Object.values(GROUPS).flat(), ...LANGUAGES]);
+/** The menu closes before an entry acts, so that a dialog returns the focus to More rather than to a hidden entry. */
+const CLOSE_FIRST = { handleEvent: closeMenu, capture: true };
 
 export class Top {
   #host;
@@ -63,7 +66,7 @@ export class Top {
         ${at('top', [...LINE, ...unlisted]).map((name) => button(app, name, { look: 'plain', text: short(name) }))}
         ${wide.map((name) => button(app, name, { look: 'plain soft wide' }))}
         <button type="button" class="button plain soft" popovertarget="more">${words.top.more}</button>
-        <div id="more" class="menu" popover @click=${closeMenu}><div class="groups">
+        <div id="more" class="menu" popover @click=${CLOSE_FIRST}><div class="groups">
           ${group('run', [...undo, ...entries(GROUPS.run)])}${group('tools', tools)}
           ${group('display', [...entries(GROUPS.display), languages])}</div></div>`,
       this.#host,
@@ -95,7 +98,7 @@ export class Top {
   #entry(name, look = '') {
     const { keys } = this.#app.gate.actions[name];
     const [label] = named(this.#app, name);
-    const key = keys ? html`<kbd aria-hidden="true">${keySign(keys[0])}</kbd>` : nothing;
+    const key = keys && isKeyEnabled(keys[0]) ? html`<kbd aria-hidden="true">${keySign(keys[0])}</kbd>` : nothing;
     return button(this.#app, name, { look: `entry ${look}`, text: html`${label}${key}` });
   }
 }

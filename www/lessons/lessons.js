@@ -1,5 +1,6 @@
 /** The course on the page: opens lessons, keeps the class on the track, and lets it off. */
 import { ignoreAbort } from '../engine/pool.js';
+import { focusWhenShown } from '../ui/focus.js';
 import { translated, words } from '../words/words.js';
 import { addressOf, hadSlider, placeIn, stepNumber, valueField, valueIn } from './address.js';
 import { COURSE, sequenceOf } from './course.js';
@@ -235,6 +236,7 @@ export class Lessons {
     this.#makeWay(signal);
     this.#position = position;
     this.track = track;
+    focusWhenShown('.lesson .ways .default');
     this.#app.notice.clear();
     this.#app.press('forgetRuns');
     await this.#go(() => (place > 0 ? track.go(place) : track.start()), signal);

@@ -16,7 +16,11 @@ export const coming = (name) => html`<p class="where"><b>${name}</b> ${words.les
  * @param {Lessons} lessons
  * @param {Track} track
  */
-export const strip = (lessons, track) => (track.asks || track.holdsQuestion ? question : tale)(lessons, track);
+export function strip(lessons, track) {
+  const hasQuestion = track.asks || track.holdsQuestion;
+  // Previous and Next are outside the part that is replaced, so that they keep the focus.
+  return html`${(hasQuestion ? question : tale)(lessons, track)}${ways(lessons, track, hasQuestion)}`;
+}
 
 /**
  * The line above the ordinary buttons, while the user explores within the lesson.
@@ -29,7 +33,7 @@ export const exploring = (resume) =>
  * The way on, after the lesson has handed over the controls.
  * @param {Lessons} lessons
  */
-export const onward = (lessons) => way(lastWay(lessons), () => lessons.next());
+export const onward = (lessons) => way(lastWay(lessons), () => lessons.next(), 'default');
 
 /** So many letters of a question fit above its answers in the larger size. */
 const TWO_LINES = 42;
@@ -39,14 +43,13 @@ function question(lessons, track) {
   const asked = track.question.text;
   const { asks = [] } = track.step;
   const counts = asks.every((name) => COUNT.test(track.option(name)));
-  const isChosen = track.guess !== null;
   return html`<fieldset class="question ${track.holdsQuestion ? 'held' : ''}" style="--options: ${asks.length}">
     <legend dir="auto" class=${asked.length > TWO_LINES ? 'long' : ''}>${marked(asked, lessons.termsToMark('question'))}</legend>
     ${asks.map((name, place) => html`<div class="option">
       <label><input type="radio" name="guess" .checked=${track.guess === name} @change=${() => lessons.choose(name)}>
         <span><kbd aria-hidden="true">${'ABCDE'[place]}</kbd> <bdi>${counts ? largeNumber(track.option(name)) : track.option(name)}</bdi></span></label>
     </div>`)}
-  </fieldset>${ways(lessons, track, isChosen ? words.lesson.lock : words.lesson.next, isChosen)}`;
+  </fieldset>`;
 }
 
 /** @param {Lessons} lessons @param {Track} track */
@@ -59,22 +62,24 @@ function tale(lessons, track) {
   const ending = html`<div class="ending">${hasSummary(track) ? summary : nothing}
     ${way(words.lesson.playOn, () => lessons.turn.begin(), 'aside')}</div>`;
   return html`${track.over && lesson.slider ? lessons.slider.template(track, lesson.slider) : shown}
-    ${track.over ? ending : nothing}
-    ${ways(lessons, track, track.over ? lastWay(lessons) : words.lesson.next, !track.runs)}`;
+    ${track.over ? ending : nothing}`;
 }
 
 /**
  * Previous and Next, which keep their places and sizes on every step.
  * @param {Lessons} lessons
  * @param {Track} track
- * @param {string} label What Next says on this step.
- * @param {boolean} isDue
+ * @param {boolean} hasQuestion
  */
-function ways(lessons, track, label, isDue) {
+function ways(lessons, track, hasQuestion) {
   const { previous, next, lock } = words.lesson;
+  const isDue = hasQuestion ? track.guess !== null : !track.runs;
+  let label = next;
+  if (hasQuestion && isDue) label = lock;
+  if (!hasQuestion && track.over) label = lastWay(lessons);
   const isFirst = track.isFirst && !lessons.neighbor(-1);
   return html`<div class="ways">${way(previous, () => lessons.back(), lessons.offersBack ? 'primary' : '', isFirst)}
-    ${way(steadyLabel(label, [next, lock, lastWay(lessons)]), () => lessons.next(), isDue ? 'primary' : '')}</div>`;
+    ${way(steadyLabel(label, [next, lock, lastWay(lessons)]), () => lessons.next(), isDue ? 'default primary' : 'default')}</div>`;
 }
 
 /** @param {Lessons} lessons */

@@ -3,7 +3,8 @@
  * (arrow keys move on). A big cluster has a single button that travels, since ten thousand would stall the page.
  */
 import { say } from '../ui/dom.js';
-import { nodeName } from '../words/words.js';
+import { isZoomed } from '../ui/zoom.js';
+import { nodeName, presence } from '../words/words.js';
 import { fullRadius } from './layout/boxes.js';
 import { isShown } from './layout/placed.js';
 import { neighbourTowards } from './picking.js';
@@ -30,13 +31,20 @@ export class Handles {
   #onFocus;
   /** @type {(node: number) => string[]} */
   #details = () => [];
+  /** The node whose turn to be renamed came last. */
+  #lastRenamed = 0;
 
   /** @param {HTMLElement} host @param {(node: number) => void} onFocus */
   constructor(host, onFocus) {
     this.#host = host;
     this.#onFocus = onFocus;
     host.addEventListener('keydown', (event) => this.#move(event));
-    host.addEventListener('focusin', ({ target }) => this.#onFocus(nodeOf(target)));
+    host.addEventListener('focusin', ({ target }) => {
+      // A screen reader can focus any node, even one whose name is out of date.
+      this.#aim(nodeOf(target));
+      if (this.#run) this.#say(this.#buttonOf(nodeOf(target)), this.#run);
+      this.#onFocus(nodeOf(target));
+    });
     host.addEventListener('mousedown', (event) => event.preventDefault()); // a click must not leave the space key here
   }
 
@@ -56,19 +64,44 @@ export class Handles {
     this.#aim(isShown(layout, current - 1) ? current : Math.max(0, layout.x.findIndex((x) => x >= 0)) + 1);
   }
 
-  /** Keeps the names true. @param {Run} run @param {(node: number) => string[]} details  What is attached to a node. */
-  name(run, details) {
+  /**
+   * Updates the names, and returns whether some are still out of date.
+   * @param {Run} run
+   * @param {(node: number) => string[]} details What is attached to a node.
+   * @param {boolean} isBusy Whether to rename only the urgent nodes and one other. A flood of new names makes a screen
+   *   reader drop captions.
+   */
+  name(run, details, isBusy) {
     this.#details = details;
     this.#run = run;
-    this.#buttons.forEach((button) => this.#say(button, run));
+    const outdated = [];
+    for (const button of this.#buttons) {
+      if (!isBusy || isUrgent(button, run)) this.#say(button, run);
+      else if (button.textContent !== this.#nameOf(nodeOf(button), run)) outdated.push(button);
+    }
+    const next = outdated.find((button) => nodeOf(button) > this.#lastRenamed) ?? outdated[0];
+    this.#say(next, run);
+    this.#lastRenamed = nodeOf(next);
+    return outdated.length > 1;
+  }
+
+  /** Focuses the node that is in the tab order. */
+  focus() {
+    this.#buttonOf(this.current)?.focus({ preventScroll: true });
   }
 
   /** @param {HTMLButtonElement | undefined} button @param {Run} run */
   #say(button, run) {
-    const node = nodeOf(button);
-    if (!button) return;
+    if (button) say(button, this.#nameOf(nodeOf(button), run));
+  }
+
+  /**
+   * @param {number} node
+   * @param {Run} run
+   */
+  #nameOf(node, run) {
     const name = nodeName(run.shown, node, run.tables.find((table) => table.node === node), run.names[node - 1]);
-    say(button, [name, ...this.#details(node)].join(', '));
+    return [name, ...this.#details(node)].join(', ');
   }
 
   /** @param {number} node */
@@ -101,9 +134,19 @@ export class Handles {
     this.#aim(neighbourTowards(this.#layout, this.current, ...step));
     const button = this.#buttonOf(this.current);
     if (this.#run) this.#say(button, this.#run);
-    button?.focus({ preventScroll: true });
+    button?.focus({ preventScroll: !isZoomed() });
     this.#onFocus(this.current);
   }
+}
+
+/**
+ * Returns whether a node has the focus, or has stopped or started since it was named.
+ * @param {HTMLButtonElement} button
+ * @param {Run} run
+ */
+function isUrgent(button, run) {
+  const state = presence(run.shown.state[nodeOf(button) - 1]);
+  return button === document.activeElement || !button.textContent.split(', ').includes(state);
 }
 
 /** @param {EventTarget | null | undefined} target */

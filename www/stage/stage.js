@@ -93,7 +93,7 @@ export class Stage {
   #family = { key: '', kin: null };
   #stale = true;
   /** Which run a screen reader was told of, and when. */
-  #named = { version: -1, at: 0 };
+  #named = { version: -1, at: 0, isBehind: false };
 
   /** @param {HTMLElement} host  Empty, and positioned. @param {View} view @param {Callbacks} callbacks @param {import('./repertoire.js').Repertoire} repertoire */
   constructor(host, view, callbacks, repertoire) {
@@ -125,7 +125,11 @@ export class Stage {
       callbacks.select(node);
     });
     this.#blocks = new Blocks(blocks, callbacks.choose);
-    this.#more = new MoreButton((node) => callbacks.open({ nodes: [node] }, this));
+    this.#more = new MoreButton((node) => {
+      // The card returns the focus to where it was, and by then this button is hidden.
+      if (document.activeElement === this.#more.element) this.#handles.focus();
+      callbacks.open({ nodes: [node] }, this);
+    });
     handles.after(this.#more.element);
     this.#gestures = new Gestures(host, view, {
       act: callbacks.act,
@@ -249,10 +253,12 @@ export class Stage {
     if (run.playing && this.scene.exchanges.some(({ isFresh, age }) => isFresh && age > 0)) frameLoop.wake();
     if (run.transit && !run.transit.isOver) frameLoop.wake();
     const mayRename = layout.count <= MAX_PROMPTLY_NAMED || now - this.#named.at > NAMES_MS;
-    if (this.#stale || (run.version !== this.#named.version && mayRename)) {
-      this.#named = { version: run.version, at: now };
+    if (this.#stale || ((run.version !== this.#named.version || this.#named.isBehind) && mayRename)) {
+      const isBusy = run.playing && layout.count > MAX_PROMPTLY_NAMED && !this.#stale;
       const { scene } = this;
-      this.#handles.name(run, (node) => [...describeAnswer(scene, node), ...describeSends(scene, node), ...describeAttachments(scene.attached, node), ...describeComparison(scene, node)]);
+      const details = (/** @type {number} */ node) => [...describeAnswer(scene, node), ...describeSends(scene, node), ...describeAttachments(scene.attached, node), ...describeComparison(scene, node)];
+      const isBehind = this.#handles.name(run, details, isBusy);
+      this.#named = { version: run.version, at: now, isBehind };
     }
     this.#stale = false;
   }

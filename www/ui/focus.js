@@ -1,12 +1,28 @@
 /** Keeps the focus from falling to the page body when the control that had it disappears or is disabled. */
 import { byId } from './dom.js';
+import { isZoomed } from './zoom.js';
 
 /**
  * The control that was used last, with its ancestors as they were then.
- * @type {{ control: HTMLElement, path: EventTarget[] } | null}
+ * @type {{ control: HTMLElement, path: EventTarget[], byKeyboard: boolean } | null}
  */
 let last = null;
 let isPointing = false;
+/** The key that was pressed last, or '' after a click. */
+let lastKey = '';
+/** Selects the control that takes the focus once it appears, unless the user does something else first. */
+let awaited = '';
+
+/** Returns whether the last input reached or pressed a control by keyboard, unlike a click, a shortcut or a remote. */
+export const isUsingKeyboard = () => ['Tab', 'Enter', ' '].includes(lastKey);
+
+/**
+ * Moves a keyboard user's focus to a control that is about to appear.
+ * @param {string} selector
+ */
+export function focusWhenShown(selector) {
+  if (isUsingKeyboard()) awaited = selector;
+}
 
 /** @param {Element} element */
 const isUsable = (element) =>
@@ -18,14 +34,18 @@ const isUsable = (element) =>
  */
 function focusNeutral(path) {
   const dialog = path.find((target) => target instanceof HTMLDialogElement && target.open);
+  // A new caption would be spoken twice: as news, and for taking the focus. The next one is live again.
+  if (!dialog && !isPointing) byId('sentence').setAttribute('aria-live', 'off');
   /** @type {HTMLElement} */ (dialog ?? byId('sentence')).focus({ preventScroll: true });
 }
 
 export function watchFocus() {
   // `pointerType` would say this, but a click has it only from Firefox 129 and Safari 18.2.
   for (const type of ['pointerdown', 'keydown']) {
-    const note = () => {
+    const note = (/** @type {Event} */ event) => {
       isPointing = type === 'pointerdown';
+      lastKey = event instanceof KeyboardEvent ? event.key : '';
+      awaited = '';
     };
     addEventListener(type, note, { capture: true });
   }
@@ -41,7 +61,7 @@ export function watchFocus() {
 function remember(event) {
   const { target, type } = event;
   const control = type === 'click' && target instanceof Element ? target.closest('button') : target;
-  if (control instanceof HTMLElement) last = { control, path: event.composedPath() };
+  if (control instanceof HTMLElement) last = { control, path: event.composedPath(), byKeyboard: isUsingKeyboard() };
 }
 
 /**
@@ -55,29 +75,47 @@ function release(event, selector) {
 }
 
 /**
- * Returns the nearest control that took the place of one that is gone: a question, or the main button.
+ * Returns the nearest control that took the place of one that is gone: the main button, or a lesson's Next.
  * @param {EventTarget[]} path
  */
 function successorIn(path) {
   for (const ancestor of path) {
     if (ancestor === document.body) break;
     if (!(ancestor instanceof HTMLElement)) continue;
-    const successor = [...ancestor.querySelectorAll('fieldset.question, .primary')].find(isUsable);
+    const successor = [...ancestor.querySelectorAll('.primary, .default')].find(isUsable);
     if (successor instanceof HTMLElement) return successor;
   }
   return null;
 }
 
+/**
+ * Returns the next usable button beside a disabled one, or else the previous one.
+ * @param {HTMLElement} control
+ */
+function neighborOf(control) {
+  const buttons = [...(control.parentElement?.querySelectorAll('button') ?? [])];
+  const index = buttons.indexOf(/** @type {HTMLButtonElement} */ (control));
+  return buttons.slice(index + 1).find(isUsable) ?? buttons.findLast(isUsable);
+}
+
+function focusAwaited() {
+  const control = document.querySelector(awaited);
+  if (!(control instanceof HTMLElement)) return;
+  awaited = '';
+  control.focus({ preventScroll: !isZoomed() });
+}
+
 /** Call this after the page has changed. */
 export function rescueFocus() {
+  if (awaited) focusAwaited();
   const active = document.activeElement;
   if (!last || !document.hasFocus() || (active && active !== document.body && isUsable(active))) return;
   if (isUsable(last.control)) return;
-  const { path } = last;
+  const { control, path, byKeyboard } = last;
   last = null;
+  const neighbor = byKeyboard && control.matches('button:disabled') ? neighborOf(control) : null;
   // After a click, a focused button would take the space key, which pauses the run.
-  const successor = isPointing ? null : successorIn(path);
+  const successor = isPointing ? null : (neighbor ?? successorIn(path));
   if (!successor) return focusNeutral(path);
-  if (successor instanceof HTMLFieldSetElement) successor.tabIndex = -1;
-  successor.focus({ preventScroll: true });
+  successor.focus({ preventScroll: !isZoomed() });
 }

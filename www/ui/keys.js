@@ -1,4 +1,6 @@
 /** Keys lead to the same actions as buttons do; the table says which. */
+import { isKeyEnabled } from './shortcuts.js';
+import { isZoomed } from './zoom.js';
 
 /** @import { App } from '../app.js' */
 /** @typedef {{ key: string, shiftKey: boolean, repeat?: boolean, target: EventTarget | null }} KeyPress */
@@ -87,12 +89,14 @@ function handle(app, event) {
   const hasAudience = session.modes.has('presenter') || session.isIn('lesson');
   if (hasAudience && event.key === 'F5') return press('startPresenting');
   const typed = actionOf(event.key) ? event.key : layoutIndependentKey(event);
-  const keepsArrows = target.closest('[type=radio], .scrolls') || canScroll(target, typed);
+  // A student who has zoomed in needs Up and Down to scroll between the caption and the buttons.
+  const scrollsPage = isZoomed() && !session.modes.has('presenter');
+  const keepsArrows = scrollsPage || target.closest('[type=radio], .scrolls') || canScroll(target, typed);
   const upOrDown = hasAudience && !keepsArrows ? REMOTE_KEYS[typed] : undefined;
   const key = upOrDown ?? sidewaysPageKey(session.modes, event) ?? typed;
   // In Present, Shift only tells Left and Right from a remote's keys.
   const shiftKey = event.shiftKey && !(session.modes.has('presenter') && key in SIDEWAYS_KEYS);
-  if (wants(target, key)) return false;
+  if (wants(target, key) || !isKeyEnabled(key)) return false;
   if (hasAudience && key === '.') return press('blank');
   if (app.offer({ key, shiftKey, repeat: event.repeat, target })) return true;
   if (hasAudience && /^b$/i.test(key)) return press('blank');

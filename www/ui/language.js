@@ -17,6 +17,9 @@ async function change(tag) {
   for (const [id, name] of Object.entries(words.landmarks)) {
     document.getElementById(id)?.setAttribute('aria-label', name);
   }
+  for (const [name, text] of Object.entries(words.overview)) {
+    document.querySelector(`[data-overview=${name}]`)?.replaceChildren(text);
+  }
   return true;
 }
 

@@ -1,6 +1,7 @@
 /** The pieces of which panels are made. */
 import { html, nothing } from '../vendor/lit-html-3.3.3.js';
 import { words } from '../words/words.js';
+import { isKeyEnabled } from './shortcuts.js';
 
 /** @import { App } from '../app.js' */
 
@@ -38,7 +39,7 @@ export const keySign = (key) => SIGNS[key] ?? (key.length === 1 ? key.toUpperCas
 export function button(app, name, { look = '', text, args = [], hidden = false, icon = false } = {}) {
   const { on, keys, icon: sign } = app.gate.actions[name];
   const [label, help] = named(app, name);
-  const title = keys ? `${help} (${keySign(keys[0])})` : help;
+  const title = keys && isKeyEnabled(keys[0]) ? `${help} (${keySign(keys[0])})` : help;
   // An action without a name of its own goes by what stands on the button.
   const isNamed = label !== name;
   return html`<button type="button" class="button ${look}" ?hidden=${hidden} ?disabled=${!app.gate.can(name)} title=${title}

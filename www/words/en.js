@@ -26,7 +26,7 @@ import { findFailure, findFailureActions } from './en/find-failure.js';
 import { whatIf, whatIfActions } from './en/what-if.js';
 import { numbersIn } from './numbers.js';
 import { NEWS, quoteIn, VALUES } from './values.js';
-import { badges, eventList, landmarks, marks } from './en/stage.js';
+import { badges, eventList, landmarks, marks, overview } from './en/stage.js';
 import { stepper } from './en/stepper.js';
 import localEngine, { localEngineActions } from './en/local-engine.js';
 
@@ -153,6 +153,7 @@ export default {
     share: ['Share', 'share this run as a link, QR code, or file'],
     larger: ['Larger text', 'increase the text size'],
     smaller: ['Smaller text', 'decrease the text size'],
+    shortcuts: ['Single-key shortcuts', 'turn the letter, digit and punctuation shortcuts on or off'],
     repairLesson: ['Why it works', 'open the lesson on crash recovery'],
     fifty: ['50 nodes', 'spread an update across 50 nodes'],
     thousands: ['10,000 nodes', 'spread an update across 10,000 nodes'],
@@ -250,6 +251,9 @@ export default {
   eventList,
   marks,
   landmarks,
+  overview,
+  dialogOpened: (/** @type {string} */ name, /** @type {string} */ button) =>
+    button ? `${name} dialog. ${button} button.` : `${name} dialog.`,
   card,
 
   /** What somebody has just done. */

@@ -34,9 +34,9 @@ async function opens(file) {
   const errors = [];
   page.on('pageerror', ({ message }) => CANCELED_FONT.test(message) || errors.push(message));
   await page.goto(pathToFileURL(file).href);
-  await page.waitForFunction(() => /\d/.test(document.querySelector('[role=status]')?.textContent))
-    .catch(() => errors.push('the live region never stated a run'));
-  const sentence = await page.$eval('[role=status]', (status) => status.textContent.trim());
+  await page.waitForFunction(() => /\d/.test(document.querySelector('#status')?.textContent))
+    .catch(() => errors.push('the status line never stated a run'));
+  const sentence = await page.$eval('#status', (status) => status.textContent.trim());
   console.log(`${file}: ${sentence}`);
   if (errors.length > 0) throw new Error(`${file}: ${errors.join('; ')}`);
   await page.close();

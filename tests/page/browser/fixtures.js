@@ -74,7 +74,7 @@ export const test = lenientTest.extend({
 export { expectCaption } from './captions.js';
 export { expect };
 
-/** The polite live region, which states the run in one sentence. @param {import('@playwright/test').Page} page */
+/** The status line, which states the run in one sentence. @param {import('@playwright/test').Page} page */
 export const status = (page) => page.locator('#status');
 
 /** An address behind which a run lies, as Share makes it. @param {string} scenario @param {string} [query]  With its question mark. @param {string} [file] */

@@ -55,7 +55,8 @@ export function storyList({ lines, current, happened, isPicked }, { wordsOf, ste
         @click=${() => visit(index)}>${content}</button>${isCurrent ? steps : nothing}</li>`;
   });
   const onScroll = (/** @type {Event} */ event) => markOverflow(/** @type {HTMLElement} */ (event.target));
-  return html`<div class="story"><ol aria-label=${words.storyLines.title} @scroll=${onScroll}>${items}</ol></div>`;
+  return html`<div class="story"><h2 class="unseen">${words.storyLines.title}</h2>
+    <ol aria-label=${words.storyLines.title} @scroll=${onScroll}>${items}</ol></div>`;
 }
 
 /**

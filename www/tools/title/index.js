@@ -1,5 +1,6 @@
 /** The title: names the system, its size and its shape. In free play it is a button, whose menu changes them. */
 import { allows, isHidden, isLocked, showsSettings } from '../../session/allowed.js';
+import { announce } from '../../ui/announcer.js';
 import { byId } from '../../ui/dom.js';
 import { OnDemand } from '../../ui/on-demand.js';
 import { keySign } from '../../ui/ui.js';
@@ -49,6 +50,16 @@ export default (app) => {
   );
   const notice = new IgnoredTopologyNotice(app);
   const clockChange = new ClockChangeRemark(app);
+  let system = '';
+
+  function announceSystem() {
+    const previous = system;
+    system = `${shortLabel(app.protocol)}, ${words.nodes(app.run.shown.nodes)}`;
+    const isNews = previous !== '' && system !== previous && app.session.isIn('free');
+    // A screen reader has already read a title that has the focus.
+    if (isNews && !host.contains(document.activeElement)) announce(system);
+  }
+
   return {
     actions: {
       title: {
@@ -61,7 +72,9 @@ export default (app) => {
       startChosen: { needs: 'turn', can: offersChoice, act: (_, choice) => menu.value?.start(choice) },
     },
     opened() {
+      render(titleOf(app, false), host);
       menu.value?.close();
+      announceSystem();
       notice.opened();
       clockChange.opened();
     },

@@ -81,9 +81,9 @@ export class Menu {
     const accepted = candidates.find((_, index) => problems[index].length === 0);
     this.#problem = accepted ? '' : translated(problems[problems.length - 1][0].message);
     if (!accepted) return this.#render();
-    this.close();
     app.notice.clear();
-    if (await app.open(accepted)) app.session.hasLeftExercise = true;
+    // Closing returns the focus to the title, so a screen reader would read the old one if that came first.
+    if (await app.open(accepted).finally(() => this.close())) app.session.hasLeftExercise = true;
   }
 
   /** The setup with the settings and the size that commands have given it so far. */

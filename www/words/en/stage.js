@@ -187,3 +187,13 @@ export const landmarks = {
   onward: 'What next',
   twin: 'Second stage',
 };
+
+/** Only screen readers present these. */
+export const overview = {
+  introduction:
+    'This page simulates a cluster of nodes that gossip. The main heading says what is happening, and the status line follows it. ' +
+    'Each node is a button: Enter kills or restarts it, and Tab leads to its other actions. ' +
+    'In focus mode, the arrow keys move between nodes, and the question mark lists all shortcuts.',
+  cluster: 'Cluster',
+  actions: 'Actions',
+};
