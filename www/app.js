@@ -7,7 +7,6 @@ import { Deck } from './actions/deck.js';
 import { FileOpener } from './session/file-opener.js';
 import { Navigation } from './session/navigation.js';
 import { Session } from './session/session.js';
-import { announceDialogs } from './ui/announcer.js';
 import { byId } from './ui/dom.js';
 import { Refusal } from './engine/client.js';
 import { sameMessage } from './engine/frame.js';
@@ -138,7 +137,6 @@ export class App {
     this.#deck = new Deck(byId('deck'), this);
     listen(this);
     watchFocus();
-    announceDialogs();
     frameLoop.watchInput();
     frameLoop.add((now, elapsed) => this.#frame(now, elapsed));
   }

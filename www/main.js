@@ -6,6 +6,7 @@ import { Modes } from './session/modes.js';
 import { OPENING } from './session/opening.js';
 import { EngineClient, moduleWorker } from './engine/client.js';
 import { PARTS } from './parts.js';
+import { announceDialogs } from './ui/announcer.js';
 import { checkBrowser, dismissSlowStartNotice, showStartupFailure } from './ui/browser-support.js';
 import { installFallbacks } from './ui/fallbacks.js';
 import { inLanguage, setUpLanguage } from './ui/language.js';
@@ -38,6 +39,7 @@ export async function start(
     setUpPresenting(modes, query);
     setUpLook(query);
     if (!modes.has('embed')) watchZoom();
+    announceDialogs();
     const bytes = await wasm();
     const engine = async () => {
       const client = new EngineClient(() => startedWorkers.pop() ?? worker());

@@ -452,6 +452,7 @@ export class Lessons {
   }
 
   #urge() {
+    focusWhenShown('.question input');
     this.urged = true;
     this.#app.refresh();
   }

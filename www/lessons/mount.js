@@ -1,6 +1,4 @@
 /** The lessons: a strip at the stage's foot, the answer as a picture, the list of all lessons, and a second window for whoever speaks. */
-import { announce } from '../ui/announcer.js';
-import { isUsingKeyboard } from '../ui/focus.js';
 import { keepFocus } from '../ui/ui.js';
 import { html, nothing, render } from '../vendor/lit-html-3.3.3.js';
 import { words } from '../words/words.js';
@@ -9,7 +7,7 @@ import { pressKey } from './keys.js';
 import { Lessons } from './lessons.js';
 import { Menu } from './menu.js';
 import { Speaker } from './speaker.js';
-import { speechOf } from './speech.js';
+import { Speech } from './speech.js';
 import { stepFigure } from './step-figure.js';
 import { stepMarks } from './step-marks.js';
 import { coming, exploring, onward, strip, way } from './strip.js';
@@ -30,8 +28,7 @@ export function mountLessons(app, host) {
   const speaker = new Speaker(app, lessons);
   const board = new Board(app, lessons);
   const termTip = new TermTip();
-  let spoken = '';
-  let wasUrged = false;
+  const speech = new Speech();
 
   const isBusy = () => lessons.track?.runs ?? lessons.coming !== '';
 
@@ -48,17 +45,6 @@ export function mountLessons(app, host) {
     return lessons.turn.isOn ? onward(lessons) : exploring(resume);
   }
 
-  /** @param {string} text */
-  function speak(text) {
-    if (text !== spoken) announce(text);
-    spoken = text;
-  }
-
-  /** Leads from Next to the answers, one of which is needed first. */
-  function focusAnswers() {
-    if (host.contains(document.activeElement) && isUsingKeyboard()) host.querySelector('input')?.focus();
-  }
-
   function paint() {
     const { track } = lessons;
     lessons.update();
@@ -67,8 +53,7 @@ export function mountLessons(app, host) {
     host.ariaBusy = String(isBusy());
     host.dataset.step = track && !track.moving ? `${track.lesson.id}/${track.place + 1}` : '';
     host.classList.toggle('asks', lessons.asks);
-    const isUrged = lessons.asks && lessons.urged && track?.guess === null;
-    host.classList.toggle('urged', isUrged);
+    host.classList.toggle('urged', lessons.asks && lessons.urged && track?.guess === null);
     host.setAttribute('aria-label', track ? wordsOf(track.lesson).name : lessons.coming);
     // What if shows the ordinary buttons as soon as it opens, so that its first change moves nothing.
     const isExploring = track !== null && (track.strayed || app.session.modes.has('what-if'));
@@ -83,9 +68,7 @@ export function mountLessons(app, host) {
       <div class="strip" aria-live=${isExploring ? 'polite' : nothing}>${content(isExploring)}</div></div>
       <div class="lesson-line">${track ? stepMarks(track, (place) => lessons.goTo(place)) : nothing}
         ${way(words.lesson.leave, () => lessons.exit(), 'plain leave')}</div>`, host);
-    speak(track && !isExploring ? speechOf(track) : '');
-    if (isUrged && !wasUrged) focusAnswers();
-    wasUrged = isUrged;
+    speech.update(isExploring ? null : track);
     board.update();
     speaker.update();
     termTip.update();

@@ -1,4 +1,5 @@
 /** What a screen reader hears of a lesson besides its captions: the question with its answers, and the verdict. */
+import { announce } from '../ui/announcer.js';
 import { words } from '../words/words.js';
 import { wordsOf } from './takes.js';
 
@@ -35,8 +36,19 @@ function verdict(track) {
  * Returns the announcement for the step on screen, or an empty string if it has none.
  * @param {Track} track
  */
-export function speechOf(track) {
+function speechOf(track) {
   if (track.runs) return '';
   if (track.asks) return question(track);
   return sentences([track.answers ? verdict(track) : '', track.result]);
+}
+
+export class Speech {
+  #spoken = '';
+
+  /** @param {Track | null} track Null while no step is on screen. */
+  update(track) {
+    const text = track ? speechOf(track) : '';
+    if (text !== this.#spoken) announce(text);
+    this.#spoken = text;
+  }
 }

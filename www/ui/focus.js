@@ -8,20 +8,23 @@ import { isZoomed } from './zoom.js';
  */
 let last = null;
 let isPointing = false;
-/** The key that was pressed last, or '' after a click. */
-let lastKey = '';
+/** Whether the last input reached or pressed a control by keyboard, unlike a click, a shortcut or a remote. */
+let isUsingKeyboard = false;
 /** Selects the control that takes the focus once it appears, unless the user does something else first. */
 let awaited = '';
 
-/** Returns whether the last input reached or pressed a control by keyboard, unlike a click, a shortcut or a remote. */
-export const isUsingKeyboard = () => ['Tab', 'Enter', ' '].includes(lastKey);
+/** @param {KeyboardEvent} event */
+function operatesControl({ key, target }) {
+  const isOnButton = target instanceof HTMLButtonElement;
+  return key === 'Tab' || (isOnButton && (key === 'Enter' || key === ' '));
+}
 
 /**
  * Moves a keyboard user's focus to a control that is about to appear.
  * @param {string} selector
  */
 export function focusWhenShown(selector) {
-  if (isUsingKeyboard()) awaited = selector;
+  if (isUsingKeyboard) awaited = selector;
 }
 
 /** @param {Element} element */
@@ -44,7 +47,7 @@ export function watchFocus() {
   for (const type of ['pointerdown', 'keydown']) {
     const note = (/** @type {Event} */ event) => {
       isPointing = type === 'pointerdown';
-      lastKey = event instanceof KeyboardEvent ? event.key : '';
+      isUsingKeyboard = event instanceof KeyboardEvent && operatesControl(event);
       awaited = '';
     };
     addEventListener(type, note, { capture: true });
@@ -61,7 +64,7 @@ export function watchFocus() {
 function remember(event) {
   const { target, type } = event;
   const control = type === 'click' && target instanceof Element ? target.closest('button') : target;
-  if (control instanceof HTMLElement) last = { control, path: event.composedPath(), byKeyboard: isUsingKeyboard() };
+  if (control instanceof HTMLElement) last = { control, path: event.composedPath(), byKeyboard: isUsingKeyboard };
 }
 
 /**
