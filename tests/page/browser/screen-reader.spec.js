@@ -77,7 +77,7 @@ test('a busy cluster renames one node at a time, and the rest on pause', async (
   await page.keyboard.press('i');
   await expect(status(page)).toContainText('200 of 200 know');
   // A change of layout renames all nodes at once, so this looks for a streak.
-  await expect.poll(() => page.evaluate(() => `,${window.batches},`)).toContain(',1,1,1,1,1,1,1,1,')
+  await expect.poll(() => page.evaluate(() => `,${window.batches},`)).toContain(',1,1,1,1,1,1,1,1,');
   await page.keyboard.press(' ');
   await expect(unaware).toHaveCount(0);
 });

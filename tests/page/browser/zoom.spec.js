@@ -27,6 +27,8 @@ test('zooming enlarges the caption and keeps everything in reach, and zooming ou
   page,
 }) => {
   await openRun(page, SWIM);
+  // The caption is fitted a little after the status line appears.
+  await expect(page.locator('#sentence')).toContainClass('long');
   const normal = await captionSize(page);
   await page.setViewportSize({ width: 640, height: 360 });
   await expectReflow(page);
