@@ -199,6 +199,16 @@ impl Timeline {
         self.replies.clear();
     }
 
+    /// Returns whether a handler has reported nothing, and ran at a node whose state no question watches. Where a few
+    /// servers elect a leader, that holds for nearly every handler of their clients.
+    fn can_skip(&self, world: &dyn World, activity: &Activity<'_>) -> bool {
+        let is_silent = activity.is_local && activity.notes.is_empty() && activity.replies.is_empty();
+        self.has_elections
+            && is_silent
+            && !self.followed().any(|question| question.needs_handlers_of(activity.node))
+            && !self.story.needs_every_handler(world)
+    }
+
     fn update(&mut self, world: &dyn World, activity: &Activity<'_>) -> bool {
         let is_for_earlier_command = |text| matches!(activity.links.command_of(text), Some(CommandId(Some(command))) if command + 1 < world.acted());
         let replies = activity.replies.iter().filter(|(_, text)| !is_for_earlier_command(text));
@@ -308,6 +318,9 @@ impl<P: Protocol, O: Observer> Monitor<Simulation<P, O>> for Timeline {
     }
 
     fn observe(&mut self, run: &Simulation<P, O>, activity: &Activity<'_>) -> bool {
+        if self.can_skip(run, activity) {
+            return self.followed().any(Question::needs_every_handler);
+        }
         self.update(run, activity)
     }
 

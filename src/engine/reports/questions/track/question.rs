@@ -139,9 +139,15 @@ impl Question {
     }
 
     pub fn needs_every_handler(&self) -> bool {
-        self.tracker.needs_every_handler()
-            || self.introductions.is_waiting()
-            || self.raised.newcomer.is_some_and(|newcomer| newcomer.awaits_ring)
+        self.tracker.needs_every_handler() || self.is_following_start()
+    }
+
+    pub fn needs_handlers_of(&self, node: NodeId) -> bool {
+        self.tracker.needs_handlers_of(node) || self.is_following_start()
+    }
+
+    fn is_following_start(&self) -> bool {
+        self.introductions.is_waiting() || self.raised.newcomer.is_some_and(|newcomer| newcomer.awaits_ring)
     }
 
     /// Returns whether `activity` cannot have changed this question's answers.

@@ -81,6 +81,14 @@ impl Tracker {
         !matches!(self, Self::Updates(..) | Self::Beliefs(_) | Self::Idle)
     }
 
+    /// Like [`Self::needs_every_handler`], but for the handlers of one node.
+    pub fn needs_handlers_of(&self, node: NodeId) -> bool {
+        match self {
+            Self::Servers(servers) => servers.binary_search_by_key(&node, |(id, _)| *id).is_ok(),
+            _ => self.needs_every_handler(),
+        }
+    }
+
     /// Returns whether the tracked updates are unaffected, because `notes` only concern updates from other writers.
     pub fn ignores(&self, notes: &[(NodeId, Note)]) -> bool {
         let Self::Updates(updates, _) = self else { return false };
