@@ -2,8 +2,8 @@
 
 /** @import { LogLine } from './types.js' */
 
-/** Lines in one answer, and as many as the engine keeps. */
-const AT_ONCE = 400;
+const NO_LIMIT = 2 ** 31 - 1;
+/** As many lines as the engine keeps. */
 const KEPT = 8192;
 const TALK = new Set(['message', 'useful', 'redundant', 'lost', 'refused']);
 
@@ -33,16 +33,12 @@ export class Journal {
     this.#next = lines[lines.length - 1].index + 1;
   }
 
-  /** All lines from number `first` on. @param {number} first */
-  async from(first) {
-    /** @type {LogLine[]} */
-    const all = [];
-    let lines;
-    do {
-      lines = await this.#client.ask('log', (all.at(-1)?.index ?? first - 1) + 1, AT_ONCE);
-      all.push(...lines);
-    } while (lines.length === AT_ONCE);
-    return all;
+  /**
+   * All lines from number `first` on. It takes one request: a busy run logs faster than a series of them can catch up.
+   * @param {number} first
+   */
+  from(first) {
+    return this.#client.ask('log', first, NO_LIMIT);
   }
 
   /** The run stands at `at` now, all that happened then included; what came after is told anew. @param {number} at */

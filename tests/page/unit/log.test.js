@@ -24,3 +24,15 @@ test('what happened is kept longer than what was said', async () => {
   assert.equal(journal.lines.length, 8192);
   assert.deepEqual([journal.lines[0].text, journal.lines[1].text, journal.lines.at(-1).text], ['5', '809', '8999']);
 });
+
+test('a read ends even if the run logs 1,000 lines between any two requests', async () => {
+  const told = [];
+  async function ask(_, from, max) {
+    assert.ok(told.length < 10_000, 'the charts, which wait for this read, would freeze');
+    for (let i = 0; i < 1000; i += 1) told.push({ ...line('message', ''), index: told.length });
+    return told.slice(from, from + max);
+  }
+  const journal = new Journal({ ask });
+  await journal.read();
+  assert.deepEqual(journal.lines, told);
+});
