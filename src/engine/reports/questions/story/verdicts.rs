@@ -1,9 +1,10 @@
 //! Finds false positives: running nodes that are declared dead. Only a partition, a leave, or a recent restart, resume
 //! or heal excuses such a verdict. Other faults, such as packet loss, do not.
 //!
-//! From a rolling restart until the next command, nothing excuses a verdict by nodes that probe each other, so that the
-//! count is that of the metric `false_positives`. Other detectors mark a restarted node down by design, and a
-//! partition or pause causes verdicts of its own, so the usual rule applies to those.
+//! After a rolling restart, nothing excuses a verdict by nodes that probe each other, so that the count is that of the
+//! metric `false_positives`. Other detectors mark a restarted node down by design, so the usual rule applies to them.
+//! It also applies again after a command that can cause verdicts of its own, or that comes after the restarts'
+//! timeouts.
 
 use super::lines::Lines;
 use super::watch::is_repair;
@@ -33,7 +34,7 @@ impl Aftermath {
     }
 }
 
-/// Returns whether every false death from now on can be attributed to a rolling restart that has just begun.
+/// Returns whether every false death from now on can be attributed to a rolling restart.
 fn counts_every_verdict(world: &dyn World) -> bool {
     let has_paused_node = world.nodes().any(|node| world.truth(node) == Truth::Paused);
     world.probe_deadline().is_some() && !has_paused_node && !Sides::of(world).is_split()
@@ -46,6 +47,8 @@ pub(super) struct Verdicts {
     aftermaths: Vec<Aftermath>,
     /// The latest command, if it is a rolling restart for which [`counts_every_verdict`] holds.
     rolling: Option<Raised>,
+    /// When the timeouts of such a rolling restart end. Set for as long as every verdict counts.
+    storm_end: Option<Instant>,
 }
 
 impl Verdicts {
@@ -64,10 +67,15 @@ impl Verdicts {
         self.leaving.retain(|node| world.is_up(*node));
         self.aftermaths.retain(|aftermath| world.now() <= aftermath.until);
         self.rolling = raised.filter(|raised| raised.action == Action::Rolling && counts_every_verdict(world)).cloned();
-        if self.rolling.is_some()
-            || action.action.is_some_and(|action| is_about_network(action) || action == Action::Set)
-        {
+        let is_new_cause = action.action.is_some_and(|action| is_about_network(action) || action == Action::Set);
+        if self.rolling.is_some() || is_new_cause {
             lines.close_false_deaths();
+        }
+        self.storm_end.take_if(|end| is_new_cause || world.now() > *end || !counts_every_verdict(world));
+        if let Some(rolling) = &self.rolling {
+            self.storm_end = self.storm_end.max(Some(rolling.earliest_end + world.detection_time()));
+            // These restarts excuse nothing, even once the usual rule applies again.
+            return;
         }
         let Some(Raised { action, subjects, earliest_end, .. }) = raised else { return };
         let mut add_aftermath = |end: Instant| {
@@ -104,7 +112,7 @@ impl Verdicts {
     pub fn observe(&self, scene: &Scene<'_>, activity: &Activity<'_>, note: (NodeId, Note), lines: &mut Lines) {
         let Scene { world, sides, .. } = *scene;
         let (node, Note::Believes { subject, belief: Belief::Dead, source }) = note else { return };
-        if self.rolling.is_some() && world.is_up(subject) {
+        if self.storm_end.is_some() && world.is_up(subject) {
             return lines.add_false_death(world, subject);
         }
         // Ignore a node that only learned of the death from a peer, or loaded it from disk at startup.
