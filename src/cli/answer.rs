@@ -63,7 +63,7 @@ pub fn horizon(registry: &Registry, setup: &Setup, args: &PlanArgs) -> Result<In
     if args.until.is_some() {
         return Ok(Instant::ZERO);
     }
-    Ok(registry.model(setup)?.deadline().min(args.cap.map_or(Instant::NEVER, |cap| Instant::ZERO + cap)))
+    Ok(registry.model(setup)?.deadline(args.cap).min(args.cap.map_or(Instant::NEVER, |cap| Instant::ZERO + cap)))
 }
 
 /// Runs a setup once, with its own seed, and tracks the reaction to its latest action at most until `horizon`.
@@ -203,6 +203,11 @@ fn claim(question: &ActionQuestion) -> String {
 
 /// Returns what nodes have under a merge rule, such as "“A” and “B”". Returns `None` for a single, ordinary write.
 pub fn merged(merge: &MergedWrites) -> Option<String> {
+    if merge.lost > 0 {
+        let noun = if merge.count - merge.lost == 1 { "write" } else { "writes" };
+        let total = merge.total.map(|total| format!("total: {total}; ")).unwrap_or_default();
+        return Some(format!("the surviving {noun} ({total}{} lost to an empty restart)", merge.lost));
+    }
     let writes = match (merge.count, &merge.writes[..]) {
         (1, _) if !merge.is_counter => return None,
         (1, _) => "the write".into(),
@@ -307,18 +312,22 @@ fn relapse(question: &ActionQuestion) -> Option<String> {
     })
 }
 
-fn instead(outcome: QuestionOutcome) -> &'static str {
+fn instead(question: &ActionQuestion, outcome: QuestionOutcome) -> &'static str {
     match outcome {
         QuestionOutcome::Refused => "The write was refused, so nothing changed.",
         QuestionOutcome::Unnoticed => "No node had noticed the absence.",
         QuestionOutcome::TimedOut => "The manual failover timed out, so nothing changed.",
-        QuestionOutcome::Unaffected => "That was already true.",
+        QuestionOutcome::Unaffected => match (question.action, question.kind) {
+            (QuestionAction::Rolling, QuestionKind::Leader) => "The leader was unaffected.",
+            (QuestionAction::Rolling, QuestionKind::Service) => "The masters were unaffected.",
+            _ => "That was already true.",
+        },
     }
 }
 
 fn outcome(question: &ActionQuestion) -> String {
     if let Some(outcome) = question.outcome {
-        return instead(outcome).into();
+        return instead(question, outcome).into();
     }
     if let Some(gap) = question.gap {
         let is_fault = matches!(gap.kind, GapKind::DeadNode | GapKind::CutLink);

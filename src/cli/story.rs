@@ -251,7 +251,11 @@ fn result(count: &StoryCount) -> String {
         (Some(QuestionOutcome::Unnoticed), _) => "no node had noticed the absence".into(),
         (Some(QuestionOutcome::TimedOut), _) => "the failover timed out".into(),
         (Some(QuestionOutcome::Refused), _) => "the write was refused".into(),
-        (Some(QuestionOutcome::Unaffected), _) => "no change".into(),
+        (Some(QuestionOutcome::Unaffected), _) => match count.kind {
+            Kind::Leader => "the leader was unaffected".into(),
+            Kind::Service => "the masters were unaffected".into(),
+            _ => "no change".into(),
+        },
         (None, StoryEnding::Answered) => format!("{tally} {}", duration(count.since, count.at)),
         (None, StoryEnding::Stuck) if count.is_majority => format!("{tally}, a majority"),
         (None, StoryEnding::Stuck) if count.down.count > 0 => format!("{tally}; still down: {}", named(&count.down)),

@@ -149,7 +149,7 @@ fn impasse(registry: &Registry, setup: &Setup, run: &SeedResult, until: Option<U
     if Described::new(&setup).nodes > MAX_NODES_ON_PAGE {
         return None;
     }
-    let cap = registry.model(&setup).ok()?.deadline().min(run.outcome.at).since(Instant::ZERO);
+    let cap = registry.model(&setup).ok()?.deadline(None).min(run.outcome.at).since(Instant::ZERO);
     let plan = Plan { until, cap: Some(cap), digest: Digest::Counters };
     report::impasse(&super::answer::conclude(registry, &setup, plan, Instant::ZERO).ok()?)
 }

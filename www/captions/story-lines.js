@@ -184,7 +184,9 @@ function stuckResult(tally, facts) {
   if (down.count > 0) return { result: `${caughtUp || state}, ${say.stillDown(asList(down))}`, tone: 'good' };
   const obstacle = say.obstacles[gap?.kind ?? reason ?? waiting ?? ''];
   const isAboutBeliefs = ['dead', 'left', 'back', 'split', 'members'].includes(kind);
-  let progress = isAboutBeliefs ? say.stuck(state) : say.stuckAt(say.who(facts));
+  // A node that shows some of several writes is not counted, so a bare number would contradict the stage.
+  const isMerged = (tally.merge?.count ?? 0) > 1;
+  let progress = isAboutBeliefs || isMerged ? say.stuck(state) : say.stuckAt(say.who(facts));
   // “Stuck at all 3” would read as an answer, and without a majority no count matters.
   if (obstacle && (facts.yes === total || reason === 'no-majority')) progress = '';
   const stuck = progress ? [progress, obstacle].filter(Boolean).join(', ') : say.stuck(obstacle);
@@ -199,6 +201,9 @@ function stuckResult(tally, facts) {
 function countResult(tally, action) {
   const say = words.storyLines;
   const { kind, ending, outcome, since, at, takeovers } = tally;
+  if (outcome === 'unaffected' && (kind === 'leader' || kind === 'service')) {
+    return { result: say.unaffected[kind], tone: 'good' };
+  }
   if (outcome) {
     const isFailure = outcome === 'refused' || outcome === 'timed-out';
     return { result: say.outcomes[outcome], tone: isFailure ? 'worrying' : 'plain' };

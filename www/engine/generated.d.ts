@@ -1336,6 +1336,8 @@ export type MergedWrite = {
 export type MergedWrites = {
   /** The number of writes, including removals. */
   count: number,
+  /** How many of them are lost, because a writer restarted without its data and reused their versions. */
+  lost: number,
   /** The writes in order. Empty if there are more than four, or if one is a removal. */
   writes: Array<MergedWrite>,
   /** Whether the value keeps all of these writes. Otherwise one of them may replace another. */

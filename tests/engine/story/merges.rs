@@ -1,9 +1,9 @@
-//! Under a merge rule, questions and stories are about all of the writes.
+//! Under a merge rule, a question is about all of the writes, and a write's line in the story is about that write.
 
-use super::begin;
 use super::cases::{lines_of, output, replay_until};
+use super::{begin, story};
 use gossip_workshop::engine::Engine;
-use gossip_workshop::engine::reports::questions::Waiting;
+use gossip_workshop::engine::reports::questions::{StoryResult, Waiting};
 use gossip_workshop::protocol::NodeId;
 use gossip_workshop::time::Instant;
 use std::collections::BTreeSet;
@@ -20,12 +20,11 @@ fn a_counters_writes_are_increments_and_run_prints_the_total() {
     let counter = "protocol anti-entropy; nodes 2; set merge counter; at 0s inject 1 4; at 0s inject 2 7";
     let text = output(&["run"], counter);
     assert!(text.contains("2 of 2 nodes have both writes (total: 2)."), "{text}");
-    assert_eq!(
-        lines_of(&text),
-        ["Wrote “+1” at node 1", "Wrote “+1” at node 2: 2 of 2 nodes had both writes (total: 2) after #"]
-    );
+    for (node, line) in (1..).zip(lines_of(&text)) {
+        assert!(line.starts_with(&format!("Wrote “+1” at node {node}: 2 of 2 nodes had the write")), "{line}");
+    }
     let lines = replay_until("20s", &format!("{counter}; at 9s remove 1"));
-    assert_eq!(lines[2], "Removed “1” at node 1: 2 of 2 nodes had all 3 writes (total: 1) after #");
+    assert_eq!(lines[2], "Removed “1” at node 1: 2 of 2 nodes had the write (total: 1) after #");
 }
 
 #[test]
@@ -57,4 +56,54 @@ fn writes_on_both_sides_of_a_partition_wait_for_the_heal() {
     let mut run = begin(&format!("protocol anti-entropy; nodes 4; set merge union; {script}"));
     run.seek(Instant::from_micros(60_000_000));
     assert_eq!(run.reports().unwrap().questions().questions[0].waiting, Some(Waiting::Heal));
+}
+
+#[test]
+fn each_write_reaches_its_own_side_of_a_partition() {
+    let script = "at 0s partition 1-3 | 4-6; at 0s inject 1 pizza; at 0.1s inject 4 sushi";
+    for rule in ["counter", "union", "or-set", "siblings", "tombstones", "last-writer"] {
+        let lines = replay_until("20s", &format!("protocol anti-entropy; nodes 6; set merge {rule}; {script}"));
+        for line in &lines[1..3] {
+            assert!(line.contains(": 3 of 6 nodes had the ") && line.ends_with("needs a heal"), "{rule}: {line}");
+        }
+    }
+}
+
+#[test]
+fn only_the_write_that_died_with_its_node_is_stuck() {
+    let start = "protocol anti-entropy; nodes 6; set merge union; at 0s inject 1 pizza; at 0s inject 2 sushi";
+    for (victim, survivor) in [(1, 2), (2, 1)] {
+        let lines = replay_until("20s", &format!("{start}; at 0s kill {victim}"));
+        assert!(lines[victim - 1].contains(": 0 of 5 nodes had the update; stuck"), "{lines:?}");
+        assert!(lines[survivor - 1].ends_with(": 5 of 5 nodes had the update after #"), "{lines:?}");
+        assert!(!lines[2].contains("stuck"), "{lines:?}");
+    }
+}
+
+#[test]
+fn a_writes_line_ends_when_the_last_node_gets_its_word() {
+    let script = "at 0s inject 1 A; at 0.1s inject 7 B; at 0.5s inject 1 C";
+    for seed in 1..=5 {
+        let mut run = begin(&format!("protocol anti-entropy; nodes 12; seed {seed}; set merge union; {script}"));
+        run.seek(Instant::from_micros(10_000_000));
+        for (line, word) in story(&*run).lines.iter().zip(["A", "B", "C"]) {
+            let Some(StoryResult::Count(count)) = &line.result else { panic!("{line:?}") };
+            let mut is_everywhere = |at| values_at(&mut *run, at).iter().all(|value| value.contains(word));
+            let end = count.at as u64;
+            assert!(is_everywhere(end) && !is_everywhere(end - 1), "{word}, seed {seed}");
+        }
+    }
+}
+
+#[test]
+fn a_counter_admits_the_increment_that_an_empty_restart_lost() {
+    let start = "protocol anti-entropy; nodes 2; set merge counter; at 0s inject 1; at 3s kill 1";
+    let run = |command| output(&["run"], &format!("{start}; at 4s restart 1 empty; {command}"));
+    let text = run("at 4s inject 1");
+    assert!(text.contains("have the surviving write (total: 1; 1 lost to an empty restart)."), "{text}");
+    assert!(!text.contains("both writes"), "{text}");
+    // By now, node 1 has its own count back.
+    assert!(run("at 9s inject 1").contains("have both writes (total: 2)."));
+    // Node 1 has -1 and node 2 has 1, for good.
+    assert!(run("at 4s remove 1").contains("have the surviving write (1 lost to an empty restart)."));
 }

@@ -12,6 +12,8 @@ mod merges;
 mod operators;
 mod oracle;
 #[cfg(feature = "cli")]
+mod rolling;
+#[cfg(feature = "cli")]
 mod snapshots;
 mod stage;
 

@@ -76,17 +76,35 @@ test('an item that both nodes wrote is news to neither', async () => {
   const writes = 'at 0s inject 1 A; at 0s inject 1 B; at 0s inject 2 B; at 0s inject 2 C';
   const { narrative, page } = await at(9, `anti-entropy; nodes 2; set merge union; ${writes}`);
   assert.deepEqual(narrative.arrows.map(({ to, news }) => `${to} ${news}`).sort(), ['1 C', '2 A']);
-  assert.match(page.caption, /Both nodes have A, B,? and C\./);
+  assert.match(page.caption, /Both nodes have all 4 writes\./);
 });
 
 test('a counter has increments, counts per node and a total', async () => {
   const writes = 'at 0s inject 1 4; at 0s inject 1 5; at 0s inject 2 7';
   const { page, question, lines } = await at(9, `anti-entropy; nodes 2; set merge counter; ${writes}`);
-  assert.match(lines[2], /^Injected \+1 at 2: both have a total of 3 in /);
+  assert.match(lines[2], /^Injected \+1 at 2: both.* in /);
   assert.match(page.caption, /\+1 at node 2\. Both nodes have a total of 3\.$/);
   const { card } = (await sceneAt(page, question.end)).exchanges.find(({ isFeatured }) => isFeatured);
   assert.deepEqual(card.rows.map((row) => `${row.holder} ${row.value}`).sort(), ['1 had 2 + 0 = 2', '2 had 0 + 1 = 1']);
   assert.equal(card.more, 'counts of nodes 1 + 2');
+});
+
+test('a count of several writes says so, and names no word that was written twice', async () => {
+  const writes = 'at 0s inject 1 milk; at 0.1s inject 1 eggs; at 4s partition 1-2 | 3-4; at 4.1s inject 3 milk';
+  const { question } = await at(20, `anti-entropy; nodes 4; seed 1; set merge or-set; ${writes}`);
+  assert.equal(countLabels(question)[0], 'have all 3 writes');
+  const split = 'at 0s partition 1-2 | 3-4; at 0s inject 1 A; at 0s inject 3 B; at 9s kill 4; at 10s restart 4';
+  const { lines } = await at(20, `anti-entropy; nodes 4; set merge union; ${split}`);
+  assert.match(lines[1], /^Injected A at 1: stuck at 2 of 4/);
+  assert.match(lines[2], /^Injected B at 3: stuck at 2 of 4/);
+  assert.match(lines[4], /stuck, .* A and B/);
+});
+
+test('a counter says that an increment was lost', async () => {
+  const writes = 'at 0s inject 1; at 3s kill 1; at 4s restart 1 empty; at 4s inject 1';
+  const { page, question, lines } = await at(9, `anti-entropy; nodes 2; set merge counter; ${writes}`);
+  assert.equal(countLabels(question)[0], 'have the surviving increment (1 lost)');
+  for (const text of [page.caption, lines.at(-1)]) assert.match(text, /a total of 1 \(1 increment lost\)/);
 });
 
 test('without a look-ahead, an arrow that brings only one of the writes appears within a round', () => {

@@ -17,6 +17,6 @@ export function mergedWrites({ count: size, writes, keeps_all: keepsAll, is_coun
   const noun = isCounter && writes.length > 0 ? 'Erhöhung' : 'Änderung';
   const several = size === 2 ? `beide ${noun}en` : `alle ${count(size)} ${noun}en`;
   const counted = size === 1 ? `die ${noun}` : several;
-  const isNamed = !isBrief && !isCounter && names.length > 0 && names.length <= MAX_NAMED;
+  const isNamed = !isBrief && !isCounter && names.length === size && names.length <= MAX_NAMED;
   return `${isNamed ? list(names) : counted}${keepsAll ? '' : ' gesehen'}`;
 }

@@ -2,7 +2,7 @@
 import { omitsNodes } from '../../engine/questions.js';
 import { numbersIn } from '../numbers.js';
 import { quoteIn } from '../values.js';
-import { mergedWrites } from './merge.js';
+import { counterTotal, mergedWrites } from './merge.js';
 import { link, newcomer, shape } from './network.js';
 
 /** @import { ActionQuestion, QuestionAction, QuestionKind, QuestionStep, StoreView } from '../../engine/types.js' */
@@ -99,8 +99,7 @@ const kinds = {
     },
     answer(q) {
       if (isRemoval(q)) return `${all(q, 'has', 'have')} deleted it.`;
-      const total = q.merge?.total ?? null;
-      if (total !== null) return `${all(q, 'has', 'have')} a total of ${count(total)}.`;
+      if (q.merge && q.merge.total !== null) return `${all(q, 'has', 'have')} ${counterTotal(q.merge)}.`;
       return isWord(q) ? `${all(q, 'says', 'say')} ${quote(q.value)}.` : `${all(q, 'has', 'have')} ${update(q)}.`;
     },
     faces: [],

@@ -1,6 +1,6 @@
 /** Free play: the story of a run, with one line for each action or consequence. Keys are the engine's ids. */
 import { numbersIn } from '../numbers.js';
-import { mergedWrites } from './merge.js';
+import { counterTotal, mergedWrites } from './merge.js';
 
 /** @import { ActionFacts, CountFacts, Nodes } from '../../captions/story-lines.js' */
 /** @import { LossCause, QuestionAction, QuestionKind, RefusalCause, Takeover } from '../../engine/generated.js' */
@@ -54,7 +54,9 @@ function held(facts) {
   const { value, writes, isRemoval, merge } = facts;
   if (merge) {
     const isAgreed = merge.total !== null && facts.yes === facts.total;
-    return `${who(facts)} ${have(facts)} ${isAgreed ? `a total of ${merge.total}` : mergedWrites(merge, false)}`;
+    // A node that lacks this write may show the same word from another one.
+    const isBrief = merge.count === 1 && facts.yes < facts.total;
+    return `${who(facts)} ${have(facts)} ${isAgreed ? counterTotal(merge) : mergedWrites(merge, isBrief)}`;
   }
   if (isRemoval) return `${who(facts)} ${had(facts)}dropped ${value || 'it'}`;
   if (facts.hasSeveralKeys) return `${who(facts)} ${have(facts)} their share of ${count(writes)} writes`;
@@ -192,6 +194,7 @@ export const storyLines = {
     commit: 'needs a commit',
   }),
   outcomes: { refused: 'failed', unnoticed: 'unnoticed', 'timed-out': 'timed out', unaffected: 'no change' },
+  unaffected: { leader: 'the leader was unaffected', service: 'the masters were unaffected' },
   /** @param {Takeover} takeover */
   takeover({ node, replaced, role }) {
     if (role === 'leader') return `node ${node} ${node === replaced ? 're-elected' : 'elected'}`;

@@ -21,6 +21,6 @@ export function mergedWrites({ count: size, writes, is_counter: isCounter }, isB
       : ['la escritura', 'ambas escrituras', `las ${count(size)} escrituras`];
   const several = size === 2 ? both : all;
   const counted = size === 1 ? one : several;
-  const isNamed = !isBrief && !isCounter && names.length > 0 && names.length <= MAX_NAMED;
+  const isNamed = !isBrief && !isCounter && names.length === size && names.length <= MAX_NAMED;
   return isNamed ? list(names) : counted;
 }

@@ -285,7 +285,9 @@ impl Timeline {
 
     fn begin(&self, world: &dyn World, raised: Raised) -> Question {
         let rumor = spread::shared_word(&raised.topic, world).map(|topic| Raised { topic, ..raised.clone() });
+        let own_writes = raised.own_writes.clone().map(|topic| Raised { topic, ..raised.clone() });
         let mut question = self.begin_single(world, raised);
+        question.own_writes = own_writes.map(|own| Box::new(self.begin_single(world, own)));
         question.rumor = rumor.map(|rumor| Box::new(self.begin_single(world, rumor)));
         question
     }
@@ -307,7 +309,9 @@ impl Timeline {
         let mut old: Vec<_> = self.questions.drain(..).map(Some).collect();
         self.questions.push((world.acted() as i32 - 1, new));
         self.questions.extend([earlier, write].into_iter().filter_map(|index| old[index?].take()));
-        self.background.splice(..0, old.into_iter().flatten().map(|(_, question)| question));
+        // The story needs only a command's own writes, which cost less to track.
+        let hidden = old.into_iter().flatten().map(|(_, mut old)| old.own_writes.take().map_or(old, |own| *own));
+        self.background.splice(..0, hidden);
         (self.shown, self.request) = (1 + usize::from(earlier.is_some()), request);
     }
 }

@@ -1,7 +1,7 @@
 //! Chooses the question that a command raises, based on the command's effect and the protocol's features.
 
 use super::outage::OpenOutage;
-use super::raised::{Raised, Series, raised};
+use super::raised::{Raised, Series, is_update, raised};
 use super::series;
 use crate::engine::reports::questions::check::{self, backlog, merge, obstacles};
 use crate::engine::reports::questions::model::poll::Outlook;
@@ -152,7 +152,10 @@ pub(crate) fn effect(world: &dyn World, before: &Before, has_reply: bool) -> Eff
         };
         let interrupts = before.was_spreading && matches!(topic, Topic::Dead(_));
         let was_disturbed = before.was_disturbed;
+        let written = &world.tally().order()[before.updates..];
+        let has_other_writes = is_update(action) && matches!(&topic, Topic::Updates(all) if all != written);
         let mut question = Raised {
+            own_writes: has_other_writes.then(|| Topic::Updates(written.to_vec())),
             earliest_end,
             link,
             newcomer,

@@ -19,6 +19,8 @@ pub(crate) struct Raised {
     pub action: Action,
     pub subjects: Vec<NodeId>,
     pub topic: Topic,
+    /// The command's own writes, if a merge rule makes `topic` cover those of other writers too.
+    pub own_writes: Option<Topic>,
     /// The earliest time at which the action can count as complete, such as the end of a rolling restart.
     pub earliest_end: Instant,
     pub link: Option<QuestionLink>,
@@ -61,6 +63,7 @@ pub(crate) fn raised(world: &dyn World, action: Action, subjects: Vec<NodeId>, t
         action,
         subjects,
         topic,
+        own_writes: None,
         earliest_end: Instant::ZERO,
         link: None,
         newcomer: None,
@@ -70,6 +73,10 @@ pub(crate) fn raised(world: &dyn World, action: Action, subjects: Vec<NodeId>, t
         begins_outage: false,
         outage_cause: None,
     }
+}
+
+pub(crate) fn is_update(action: Action) -> bool {
+    matches!(action, Action::Inject | Action::Remove)
 }
 
 pub(crate) fn is_about_process(action: Action) -> bool {

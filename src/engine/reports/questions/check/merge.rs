@@ -14,6 +14,11 @@ pub(crate) fn merge_rule(world: &dyn World) -> Option<&'static str> {
     settings.has("merge").then(|| settings.choice("merge")).filter(|rule| *rule != "newest")
 }
 
+/// Returns whether an update includes its writer's earlier writes.
+pub(crate) fn accumulates(world: &dyn World) -> bool {
+    matches!(merge_rule(world), Some("union" | "counter" | "or-set"))
+}
+
 /// Returns whether an update deletes something. A counter's removal is only a decrement.
 pub(crate) fn is_deletion(world: &dyn World, update: Update) -> bool {
     world.is_removal(update) && merge_rule(world) != Some("counter")
@@ -46,18 +51,30 @@ pub(crate) fn value_of(world: &dyn World, node: NodeId) -> Vec<String> {
 
 /// Describes the writes that `updates` stand for. Returns `None` without a merge rule, and for deletions.
 pub(crate) fn describe(world: &dyn World, updates: &[Update]) -> Option<MergedWrites> {
+    describe_versions(world, updates, u32::le)
+}
+
+/// Like [`describe`], but leaves out the writers' earlier writes.
+pub(crate) fn describe_alone(world: &dyn World, updates: &[Update]) -> Option<MergedWrites> {
+    describe_versions(world, updates, u32::eq)
+}
+
+/// `counts` compares a write's version with that of its writer's entry in `updates`.
+fn describe_versions(world: &dyn World, updates: &[Update], counts: fn(&u32, &u32) -> bool) -> Option<MergedWrites> {
     let rule = merge_rule(world)?;
     if updates.iter().all(|update| is_deletion(world, *update)) {
         return None;
     }
     let tally = world.tally();
     let versions = BTreeMap::from_iter(updates.iter().map(|update| (update.subject, update.version)));
-    let is_covered = |write: &Update| versions.get(&write.subject).is_some_and(|version| write.version <= *version);
-    let all = match rule {
-        // An update includes its writer's earlier writes.
-        "union" | "counter" | "or-set" => Vec::from_iter(tally.order().iter().copied().filter(is_covered)),
-        _ => updates.to_vec(),
+    let is_covered =
+        |write: &Update| versions.get(&write.subject).is_some_and(|version| counts(&write.version, version));
+    let all = match accumulates(world) {
+        true => Vec::from_iter(tally.order().iter().copied().filter(is_covered)),
+        false => updates.to_vec(),
     };
+    // A node keeps only one write of each version.
+    let lost = if has_reused_version(world) { all.len() - BTreeSet::from_iter(&all).len() } else { 0 };
     let is_listed = all.len() <= MAX_LISTED_WRITES && !all.iter().any(|write| world.is_removal(*write));
     let named = |write: &Update| {
         Some(MergedWrite { at: micros(tally.of(*write)?.born), node: write.subject, name: world.update_name(*write) })
@@ -65,6 +82,7 @@ pub(crate) fn describe(world: &dyn World, updates: &[Update]) -> Option<MergedWr
     let writes = if is_listed { all.iter().filter_map(named).collect() } else { Vec::new() };
     let is_latest = all.last().copied() == tally.latest();
     let keeps_all = match rule {
+        _ if lost > 0 => false,
         "union" | "counter" => true,
         "last-writer" => tally.order().len() == 1,
         // Writes at the same instant cannot have seen each other.
@@ -73,7 +91,12 @@ pub(crate) fn describe(world: &dyn World, updates: &[Update]) -> Option<MergedWr
     };
     let is_counter = rule == "counter";
     let total = if is_counter { agreed_total(world) } else { None };
-    Some(MergedWrites { count: all.len() as u32, writes, keeps_all, is_counter, total })
+    Some(MergedWrites { count: all.len() as u32, lost: lost as u32, writes, keeps_all, is_counter, total })
+}
+
+/// Returns whether a node has written a version for the second time, because it had restarted without its data.
+fn has_reused_version(world: &dyn World) -> bool {
+    world.tally().order().len() > world.tally().updates().len()
 }
 
 fn agreed_total(world: &dyn World) -> Option<i32> {
@@ -81,6 +104,11 @@ fn agreed_total(world: &dyn World) -> Option<i32> {
     if tally.updates().iter().any(|entry| entry.knowing > 0 && tally.is_incomplete(entry)) {
         return None;
     }
-    let node = world.nodes().find(|node| world.is_up(*node))?;
-    value_of(world, node).first()?.parse().ok()
+    let mut values = world.nodes().filter(|node| world.is_up(*node)).map(|node| value_of(world, node));
+    let value = values.next()?;
+    // The same version may be an increment at one node and a decrement at another.
+    if has_reused_version(world) && values.any(|other| other != value) {
+        return None;
+    }
+    value.first()?.parse().ok()
 }

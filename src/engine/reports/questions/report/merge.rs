@@ -10,6 +10,8 @@ use serde::Serialize;
 pub struct MergedWrites {
     /// The number of writes, including removals.
     pub count: u32,
+    /// How many of them are lost, because a writer restarted without its data and reused their versions.
+    pub lost: u32,
     /// The writes in order. Empty if there are more than four, or if one is a removal.
     pub writes: Vec<MergedWrite>,
     /// Whether the value keeps all of these writes. Otherwise one of them may replace another.

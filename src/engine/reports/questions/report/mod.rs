@@ -183,7 +183,7 @@ pub enum QuestionOutcome {
     Unnoticed,
     /// A manual failover timed out.
     TimedOut,
-    /// The tracked condition already held before the action.
+    /// The tracked condition already held before the action, or a rolling restart interrupted no leader or master.
     Unaffected,
 }
 

@@ -1,7 +1,7 @@
 //! Describes the command that has just run.
 
 use super::{NodeRole, NodeSet, RefusalCause, Scene, StoryAction, StoryCount, StoryResult, count, refusal};
-use crate::engine::reports::questions::action::raised::{Raised, is_about_network};
+use crate::engine::reports::questions::action::raised::{Raised, is_about_network, is_update};
 use crate::engine::reports::questions::check::merge::merge_rule;
 use crate::engine::reports::questions::report::{QuestionAction, QuestionOutcome, StoreWrite};
 use crate::engine::reports::questions::track::question::Question;
@@ -86,7 +86,7 @@ impl<'a> Acted<'a> {
         let is_refused = |question: &&Question| {
             question.raised.subjects.len() == 1 && requests.is_empty() && refusal::is_in(world, index, activity)
         };
-        let question = question.filter(|question| !is_refused(question));
+        let question = question.filter(|question| !is_refused(question)).map(Question::for_story);
         let own = question.filter(|_| requests.is_empty());
         let nodes = match own.map(|question| &question.raised) {
             // In a series of kills or restarts, take only the last command's nodes, because `subjects` includes the
@@ -237,7 +237,7 @@ impl<'a> Acted<'a> {
         if self.requests.len() == 1 {
             return StoreWrite::of(&world.request(self.requests.start)).value;
         }
-        let is_write = matches!(self.raised()?.action, QuestionAction::Inject | QuestionAction::Remove);
+        let is_write = is_update(self.raised()?.action);
         let count = self.count.as_ref().filter(|_| is_write)?;
         match &count.merge {
             Some(merge) => merge.writes.last().filter(|_| self.nodes.len() == 1).map(|write| write.name.clone()),

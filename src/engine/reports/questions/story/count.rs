@@ -2,7 +2,7 @@
 
 use super::{NodeSet, Scene, StoryCount, StoryEnding};
 use crate::engine::reports::micros;
-use crate::engine::reports::questions::action::raised::Raised;
+use crate::engine::reports::questions::action::raised::{self, Raised};
 use crate::engine::reports::questions::check::{failover, merge, spread};
 use crate::engine::reports::questions::model::poll::{Outlook, Poll};
 use crate::engine::reports::questions::model::topic::Topic;
@@ -51,6 +51,11 @@ pub(super) fn of(scene: &Scene<'_>, question: &Question) -> StoryCount {
     let gap = is_stuck.then(|| Gap::of(&spread::written(&question.raised.topic, world), world, sides, &poll)).flatten();
     let lacking = NodeSet::of(poll.dissenters().filter(|_| is_update && gap.is_some()));
     let [down, repaired] = if is_stuck { stuck_replicas(world, &question.raised, &poll) } else { Default::default() };
+    let updates = spread::updates_of(&question.raised.topic, world);
+    let merge = match raised::is_update(question.raised.action) {
+        true => merge::describe_alone(world, &updates),
+        false => merge::describe(world, &updates),
+    };
     StoryCount {
         kind,
         ending,
@@ -66,7 +71,7 @@ pub(super) fn of(scene: &Scene<'_>, question: &Question) -> StoryCount {
         value: poll.value.filter(|_| poll.is_removal || merge::merge_rule(world).is_none()),
         is_removal: poll.is_removal,
         writes: poll.writes,
-        merge: merge::describe(world, &spread::updates_of(&question.raised.topic, world)),
+        merge,
         reason,
         waiting,
         gap,

@@ -68,7 +68,8 @@ pub(super) struct Scene<'a> {
 impl Scene<'_> {
     fn question(&self, watch: &Watch) -> &Question {
         let mut all = self.displayed.iter().map(|(_, question)| question).chain(self.background);
-        all.find(|question| watch.follows(&question.raised)).expect("the timeline keeps every watched question")
+        let question = all.find(|question| watch.follows(&question.raised));
+        question.expect("the timeline keeps every watched question").for_story()
     }
 }
 
@@ -395,7 +396,10 @@ impl StoryWriter {
             is_open |= line.is_open;
         }
         let last_command = world.commands()[..world.acted()].last().filter(|_| is_open);
-        let deadline = last_command.map(|command| command.at + world.detection_time() * MAX_WAIT_IN_DETECTION_TIMES);
+        // A rolling restart goes on acting long after its command.
+        let ends = self.watches.iter().map(|watch| scene.question(watch).raised.earliest_end);
+        let last_step = last_command.map(|command| ends.fold(command.at, Ord::max));
+        let deadline = last_step.map(|at| at + world.detection_time() * MAX_WAIT_IN_DETECTION_TIMES);
         Story { lines, open_until: deadline.filter(|deadline| world.now() < *deadline).map(micros) }
     }
 }

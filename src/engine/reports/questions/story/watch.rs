@@ -3,7 +3,8 @@
 use super::action::Acted;
 use super::lines::Lines;
 use super::{Scene, StoryCount, StoryEnding, StoryEvent, StoryResult, Takeover, count};
-use crate::engine::reports::questions::action::raised::{Raised, is_about_network, is_about_process};
+use crate::engine::reports::questions::action::raised::{Raised, is_about_network, is_about_process, is_update};
+use crate::engine::reports::questions::check::merge;
 use crate::engine::reports::questions::model::topic::Topic;
 use crate::engine::reports::questions::report::{QuestionAction as Action, QuestionKind as Kind};
 use crate::engine::reports::world::World;
@@ -153,7 +154,13 @@ impl Watch {
 
     /// Returns whether a new command waits for the same condition as the watched action.
     pub fn is_asked_again(&self, scene: &Scene<'_>, acted: &Acted<'_>) -> bool {
-        acted.raised().is_some_and(|new| new.topic == scene.question(self).raised.topic)
+        let Some(new) = acted.raised() else { return false };
+        match (&new.topic, &scene.question(self).raised.topic) {
+            // Under a merge rule, a fault asks about all writes, but their own lines already tell how they fare. A
+            // repair needs a result of its own, because it ends the lines of the writes that were stuck.
+            (Topic::Updates(all), Topic::Updates(own)) if !is_repair(new.action) => all.ends_with(own),
+            (new, old) => new == old,
+        }
     }
 
     /// Decides how a new command affects the watched action's result. `before` is that action's progress just before
@@ -176,9 +183,16 @@ impl Watch {
             return if request.written.is_none() { CommandEffect::Defer } else { CommandEffect::Freeze };
         }
         if let Some(new) = acted.raised() {
-            if matches!(new.action, Action::Inject | Action::Remove) && new.topic.replaces(&old.topic) {
+            if is_update(new.action) && new.topic.replaces(&old.topic) {
+                if !was_stuck && adds_to(scene.world, new, old) {
+                    return CommandEffect::Continue;
+                }
                 // An overwritten value that was on its way goes on spreading, so its count would mislead.
                 return if is_write && !was_stuck { CommandEffect::Discard } else { CommandEffect::Freeze };
+            }
+            // An outage that another fault begins is timed on that fault's line, and not by the length of the restarts.
+            if old.action == Action::Rolling && old.is_about_outage() && new.first_fault().is_some() {
+                return CommandEffect::Freeze;
             }
             let is_same = new.topic == old.topic || was_stuck && new.topic.replaces(&old.topic);
             let is_turning_point = was_stuck != is_stuck || was_stuck && is_repair(new.action);
@@ -201,6 +215,13 @@ impl Watch {
 
 pub(super) fn is_repair(action: Action) -> bool {
     matches!(action, Action::Restart | Action::Resume | Action::Heal)
+}
+
+/// Returns whether a new write keeps its writer's earlier one, as in a set or a counter.
+fn adds_to(world: &dyn World, new: &Raised, old: &Raised) -> bool {
+    let Topic::Updates(updates) = &new.topic else { return false };
+    // The topics are equal if the writer has lost its data, and reuses the version.
+    new.topic != old.topic && merge::accumulates(world) && !updates.iter().any(|one| merge::is_deletion(world, *one))
 }
 
 /// Returns whether a new action changes what an earlier one did to the same processes, or to the network.

@@ -3,6 +3,7 @@
 mod accusers;
 mod awareness;
 pub(super) mod gains;
+mod incumbents;
 pub(super) mod introductions;
 pub(super) mod question;
 mod record;

@@ -3,6 +3,7 @@
 
 use super::accusers::Accusers;
 use super::awareness::{self, InformedNodes};
+use super::incumbents::Incumbents;
 use super::introductions::Introductions;
 use super::record::RecordWriter;
 use super::round_errors::RoundErrors;
@@ -52,6 +53,8 @@ pub(crate) struct Question {
     steps: Vec<QuestionStep>,
     informed: Option<InformedNodes>,
     accusers: Option<Accusers>,
+    /// Set until one of them stops serving.
+    incumbents: Option<Incumbents>,
     pub introductions: Introductions,
     /// Whether the tracked condition already held before the action. The end time cannot tell, because a resumed node
     /// handles its inbox in zero simulated time.
@@ -61,6 +64,8 @@ pub(crate) struct Question {
     /// For a value that was written at several nodes at once, tracks who has it from any writer. See
     /// [`ActionQuestion::rumor`].
     pub rumor: Option<Box<Question>>,
+    /// Tracks [`Raised::own_writes`] for the story.
+    pub own_writes: Option<Box<Question>>,
 }
 
 impl Question {
@@ -87,6 +92,7 @@ impl Question {
         let held_before = poll.outlook == Outlook::Answered && !is_restored;
         let mut question = Self {
             accusers: Accusers::new(&raised, world),
+            incumbents: Incumbents::new(&raised, world, &poll),
             introductions: Introductions::new(&raised, world),
             raised,
             informed,
@@ -100,9 +106,15 @@ impl Question {
             steps: Vec::new(),
             timed_out: None,
             rumor: None,
+            own_writes: None,
         };
         question.stopwatch.set(world.now(), question.is_answered(world), true);
         question
+    }
+
+    /// Returns the question that the action's line in the story reports on. A write's line is about that write alone.
+    pub fn for_story(&self) -> &Self {
+        self.own_writes.as_deref().unwrap_or(self)
     }
 
     /// Carries over the state of `earlier`, the question of a previous action that was merged into this one.
@@ -188,6 +200,11 @@ impl Question {
         if let Some(rumor) = &mut self.rumor {
             rumor.observe(world, sides, activity);
         }
+        if let Some(own) = &mut self.own_writes
+            && !own.ignores(activity)
+        {
+            own.observe(world, sides, activity);
+        }
         if let Some(newcomer) = &mut self.raised.newcomer {
             newcomer.observe(world, activity);
         }
@@ -255,6 +272,10 @@ impl Question {
             self.stopwatch.discard_answer();
         }
         self.stopwatch.set(world.now(), self.is_answered(world), is_commanded);
+        // An outage after the answer belongs to a later action.
+        if self.stopwatch.end().is_none() {
+            self.incumbents.take_if(|incumbents| !incumbents.are_serving(world, &self.poll));
+        }
         if self.stopwatch.end() == Some(world.now()) && self.final_count().is_none() {
             let awareness = self.awareness(world, sides, &self.poll.answers);
             let uninformed = awareness::uninformed(&self.poll.answers, &awareness);
@@ -366,6 +387,7 @@ impl Question {
         match (&self.raised.topic, self.raised.action) {
             (Topic::Write(write), _) if store::is_refused(world, write) => Some(QuestionOutcome::Refused),
             _ if self.timed_out.is_some() && self.timed_out == self.stopwatch.end() => Some(QuestionOutcome::TimedOut),
+            _ if self.incumbents.is_some() && self.is_answered(world) => Some(QuestionOutcome::Unaffected),
             _ if !self.is_answered(world) || self.stopwatch.end() != Some(self.raised.start) => None,
             _ if !self.held_before || self.expects_news(world) => None,
             _ if FrozenTransfers::find(world, &self.raised).is_some() => None,
@@ -430,6 +452,7 @@ impl Question {
         self.poll.answers.len() * BYTES_PER_NODE
             + self.record.size()
             + self.rumor.as_ref().map_or(0, |rumor| rumor.size())
+            + self.own_writes.as_ref().map_or(0, |own| own.size())
     }
 }
 

@@ -1,0 +1,79 @@
+//! The results of a rolling restart, alone and with other actions.
+
+use super::cases::{lines_of, output, replay_until};
+use super::{begin, story};
+use gossip_workshop::engine::reports::questions::StoryEvent;
+use gossip_workshop::time::Instant;
+
+const CONSUL: &str = "protocol consul; nodes 8; seed 1";
+const STORM: &str = "protocol serf; nodes 50; set capacity 8000; set contacts 1; at 5s rolling 4-50 1 100ms 80ms";
+
+/// Real Consul 1.7.3 kept its leader and term while three clients restarted 2 s apart.
+#[test]
+fn a_leader_that_was_never_lost_is_unaffected() {
+    let text = output(&["run"], &format!("{CONSUL}; at 1s rolling 4-8 1 2s 80ms"));
+    assert!(text.contains("The leader was unaffected."), "{text}");
+    assert_eq!(lines_of(&text).last().unwrap(), "Began a rolling restart of nodes 4-8: the leader was unaffected");
+
+    let leaders = begin(CONSUL).reports().unwrap().questions().leaders;
+    for server in 1..=3 {
+        let lines = replay_until("30s", &format!("{CONSUL}; at 1s rolling {server} 1 2s 80ms"));
+        assert_eq!(lines[0].ends_with("unaffected"), server != leaders[0].number(), "{lines:?}");
+    }
+}
+
+#[test]
+fn a_leader_that_is_killed_during_the_restarts_is_replaced_on_the_kills_line() {
+    let leader = begin(CONSUL).reports().unwrap().questions().leaders[0];
+    let lines = replay_until("40s", &format!("{CONSUL}; at 1s rolling 4-8 1 2s 80ms; at 2s kill {leader}"));
+    assert!(lines[0].ends_with("3 of 3 servers had a leader by 2.000 s"), "{lines:?}");
+    assert!(lines[1].contains("was elected") && lines[1].ends_with("had a leader after #"), "{lines:?}");
+}
+
+#[test]
+fn masters_are_unaffected_only_by_restarts_of_replicas() {
+    for (nodes, is_unaffected) in [("4-6", true), ("1-3", false)] {
+        let lines = replay_until("20s", &format!("protocol redis; nodes 6; at 1s rolling {nodes} 1 2s 80ms"));
+        assert_eq!(lines[0].ends_with("the masters were unaffected"), is_unaffected, "{lines:?}");
+    }
+}
+
+#[test]
+fn run_follows_the_question_past_the_last_restart() {
+    let scenario = format!("{CONSUL}; at 5s rolling 1-3 1 60s 1s");
+    let text = output(&["run"], &scenario);
+    assert!(text.contains("3 of 3 servers have a leader."), "{text}");
+    assert_eq!(lines_of(&text), lines_of(&output(&["run", "--until", "200s"], &scenario)));
+}
+
+/// Returns the number of nodes on each line of false deaths.
+fn false_deaths(scenario: &str, seconds: u64) -> Vec<u32> {
+    let mut run = begin(scenario);
+    run.seek(Instant::from_micros(seconds * 1_000_000));
+    let counts = story(&*run).lines.into_iter().filter_map(|line| match line.event {
+        StoryEvent::FalseDeath { nodes, .. } => Some(nodes.count),
+        _ => None,
+    });
+    counts.collect()
+}
+
+#[test]
+#[ignore = "slow"]
+fn after_another_action_the_story_counts_a_storms_false_deaths_like_the_metric() {
+    for action in ["8s inject 1", "12s kill 9", "8s add-node"] {
+        let scenario = format!("{STORM}; at {action}");
+        let json = output(&["run", "--until", "90s", "--json"], &scenario);
+        let json: serde_json::Value = serde_json::from_str(&json).unwrap();
+        let metric = json["metrics"]["false_positives"].as_f64().unwrap();
+        assert_eq!(false_deaths(&scenario, 90), [metric as u32], "{action}");
+    }
+}
+
+#[test]
+#[ignore = "slow"]
+fn a_fault_at_one_node_does_not_excuse_the_rest_of_a_storm() {
+    for fault in ["isolate 2", "freeze 2", "cut 2 | 3"] {
+        let counts = false_deaths(&format!("{STORM}; at 8s {fault}"), 40);
+        assert!(counts.iter().sum::<u32>() >= 10, "{fault}: {counts:?}");
+    }
+}
