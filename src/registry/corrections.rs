@@ -112,6 +112,16 @@ const SINCE_FORMAT_6: &[Correction] = &[
         },
     },
     Correction {
+        text: "The Consul model was corrected: each lookup now gets its own reply, or fails if its server stays silent.",
+        applies: |setup, commands| setup.protocol == "consul" && has_full_tcp(setup) && has_verb(commands, "ask"),
+    },
+    Correction {
+        text: "The Consul model was corrected: an agent now refuses to force out a member that it does not know.",
+        applies: |setup, commands| {
+            setup.protocol == "consul" && has_full_tcp(setup) && has_verb(commands, "force-leave")
+        },
+    },
+    Correction {
         text: "The Cassandra model was corrected: a decommissioned node no longer rejoins when it is restarted.",
         applies: |setup, commands| {
             setup.protocol == "cassandra"

@@ -21,6 +21,8 @@ pub struct Asked {
     pub centre: usize,
     /// The agent that started the lookup.
     asker: NodeId,
+    /// Tells the asker's lookups apart, as each has its own yamux stream. Always 0 in scenario formats 1 to 5.
+    number: u32,
     /// The server that forwarded the lookup from another datacenter, or `NodeId::NOBODY`.
     via: NodeId,
     /// If set, this value is not a lookup but a Raft message with the sender's term. Adding a variant to the public
@@ -31,7 +33,14 @@ pub struct Asked {
 impl Asked {
     /// Wraps a Raft message. The service is set to 0, which no real service uses.
     pub(super) fn raft(term: u32, message: RaftMessage) -> Self {
-        Self { service: 0, centre: 0, asker: NodeId::NOBODY, via: NodeId::NOBODY, raft: Some((term, message)) }
+        Self {
+            service: 0,
+            centre: 0,
+            asker: NodeId::NOBODY,
+            number: 0,
+            via: NodeId::NOBODY,
+            raft: Some((term, message)),
+        }
     }
 }
 
@@ -121,8 +130,11 @@ impl Consul {
             0 => self.centres.of(ctx.me),
             zone => zone as usize - 1,
         };
-        let asked = Asked { service, centre, asker: ctx.me, via: NodeId::NOBODY, raft: None };
-        node.lookups.push(((service, centre), ctx.defer_reply()));
+        if !self.is_legacy {
+            node.last_lookup += 1;
+        }
+        let asked = Asked { service, centre, asker: ctx.me, number: node.last_lookup, via: NodeId::NOBODY, raft: None };
+        node.lookups.push((asked, ctx.defer_reply()));
         if node.server.is_some() {
             return self.answer(node, ctx, asked);
         }
@@ -192,7 +204,11 @@ impl Consul {
     /// Handles a lookup result: records it if this agent started the lookup, and forwards it otherwise.
     pub(super) fn handle_result(&self, node: &mut Node, ctx: &mut Ctx<'_>, from: NodeId, mut found: Box<Found>) {
         let via = if found.asked.via == ctx.me { ctx.me } else { NodeId::NOBODY };
-        node.calls.finish(Request::Lookup(Asked { via, ..found.asked }));
+        let was_pending = node.calls.finish(Request::Lookup(Asked { via, ..found.asked }));
+        // A call that has already ended has no stream left on which a reply could arrive.
+        if !was_pending && from != ctx.me && !self.is_legacy {
+            return;
+        }
         if found.asked.asker != ctx.me {
             return ctx.send(found.asked.asker, Message::Found(found));
         }
@@ -200,10 +216,10 @@ impl Consul {
             self.learn(node, ctx, *told, from, Means::Rumor);
         }
         found.at = ctx.steady;
-        // Of equal lookups, take the latest, because an earlier one may have been lost.
-        let key = (found.asked.service, found.asked.centre);
+        // Of equal lookups without a number, take the latest, because an earlier one may have been lost.
+        let key = Asked { via: NodeId::NOBODY, ..found.asked };
         let index = node.lookups.iter().rposition(|(asked, _)| *asked == key);
-        let (_, command) = index.map(|index| node.lookups.remove(index)).unwrap_or_default();
+        let command = index.map(|index| node.lookups.remove(index).1).unwrap_or_default();
         ctx.reply_to(command, found.in_words());
         node.found = Some(found);
     }

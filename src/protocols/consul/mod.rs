@@ -76,8 +76,9 @@ pub struct Consul {
     cleanup_dead_servers: bool,
     /// The maximum number of times a registration is forwarded. Only scenario formats 1 to 5 have a limit.
     max_hops: u32,
-    /// Whether an agent that has left keeps its snapshots, as in scenario formats 1 to 5.
-    rejoins_after_leave: bool,
+    /// Whether the rules of scenario formats 1 to 5 apply: an agent that has left keeps its snapshots, a lookup can go
+    /// unanswered, and `force-leave` accepts an unknown member.
+    is_legacy: bool,
 }
 
 /// The state of one agent.
@@ -101,8 +102,10 @@ pub struct Node {
     /// The result of the latest lookup started at this agent.
     found: Option<Box<Found>>,
     calls: Calls,
-    /// The `ask` commands that await a result, oldest first, each with its service and datacenter.
-    lookups: Vec<((u32, usize), CommandId)>,
+    /// The `ask` commands that await a result, oldest first, each with its lookup.
+    lookups: Vec<(Asked, CommandId)>,
+    /// The number of the latest lookup started at this agent.
+    last_lookup: u32,
 }
 
 /// Storage shared by all agents, holding the member lists of each pool.
@@ -201,7 +204,7 @@ impl Protocol for Consul {
             raft_timeout: Duration::from_secs(settings.whole("raft-multiplier")),
             cleanup_dead_servers: settings.on("cleanup-dead-servers"),
             max_hops: if settings.has_full_tcp() { u32::MAX } else { 3 },
-            rejoins_after_leave: !settings.has_full_tcp(),
+            is_legacy: !settings.has_full_tcp(),
             centres,
         })
     }
@@ -226,6 +229,7 @@ impl Protocol for Consul {
             found: None,
             calls: Calls::default(),
             lookups: Vec::new(),
+            last_lookup: 0,
         }
     }
 
@@ -233,7 +237,7 @@ impl Protocol for Consul {
         if ctx.commons.lans.is_empty() {
             self.init_pools(ctx.commons);
         }
-        let has_snapshot = self.rejoins_after_leave || !node.is_snapshot_empty;
+        let has_snapshot = self.is_legacy || !node.is_snapshot_empty;
         for pool in [Pool::Lan, Pool::Wan] {
             let how = match how {
                 Start::Joining(seed) => self.local(pool, ctx.me, seed).map_or(Start::Recovered, Start::Joining),
@@ -274,6 +278,10 @@ impl Protocol for Consul {
     fn timer(&self, node: &mut Node, ctx: &mut Ctx<'_>, timer: Timer) {
         match timer {
             Timer::Lan(timer) => {
+                // A timer of their own would change the digest of every saved run with a lookup.
+                if node.calls.has_lookup() {
+                    self.fail_overdue_lookups(node, ctx);
+                }
                 self.with_pool(node, ctx, Pool::Lan, |serf, member, ctx| serf.timer(member, ctx, timer))
             }
             Timer::Wan(timer) => {
@@ -327,7 +335,7 @@ impl Protocol for Consul {
     /// Handles a connection that `to` refused. Notifies both gossip pools, because either may have dialed. A pool that
     /// was not waiting for `to` ignores the refusal.
     fn refused(&self, node: &mut Node, ctx: &mut Ctx<'_>, to: NodeId) {
-        node.calls.refused(ctx, to);
+        self.retry_calls(node, ctx, to);
         node.server.iter_mut().for_each(|server| server.raft.followers.retain(|(follower, _)| *follower != to));
         for pool in [Pool::Lan, Pool::Wan] {
             if let Some(to) = self.local(pool, ctx.me, to) {

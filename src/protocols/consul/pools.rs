@@ -3,7 +3,7 @@
 use super::datacentres::Pool;
 use super::{Commons, Consul, Ctx, Message, Node, Timer};
 use crate::protocol::{Belief, Context, Effect, NodeId, Note, Order, Protocol, Request};
-use crate::protocols::serf::{self, Serf};
+use crate::protocols::serf::{self, FORCE_LEAVE, Serf};
 
 impl Consul {
     /// Initializes the member lists of all pools. A Serf cluster always starts with its first member up, so that member
@@ -99,6 +99,13 @@ impl Consul {
 
     /// Runs an operator's command about another agent, in each pool that contains both agents.
     pub(super) fn order_about(&self, node: &mut Node, ctx: &mut Ctx<'_>, request: Request<'_>) {
+        // Serf accepts any name, but Consul first checks its member list (`agent/agent.go: ForceLeave`).
+        if request.deed == FORCE_LEAVE.name
+            && !self.is_legacy
+            && self.belief(ctx.commons, ctx.me, request.other) == Belief::Unknown
+        {
+            return ctx.say(format!("No node found with name '{}'", request.other));
+        }
         for pool in [Pool::Lan, Pool::Wan] {
             if let Some(other) = self.local(pool, ctx.me, request.other).filter(|_| request.other != ctx.me) {
                 let order = Order::Do(Request { other, ..request });

@@ -4,15 +4,15 @@ use super::catalog::{Entry, Health};
 use super::datacentres::Pool;
 use super::lookups::{ASK, Asked};
 use super::raft::RaftMessage;
-use super::{Commons, Consul, Message, Node, listing};
+use super::{Commons, Consul, FORCE_LEAVE, Message, Node, listing};
 use crate::protocol::Protocol;
 use crate::protocol::{NodeId, Reporter, Update};
 use crate::report::Measure::{Messages, OutageTime};
 use crate::report::Trend::{Rises, Varies};
 use crate::report::listing::Listing;
 use crate::report::{
-    Cap, Caption, Card, Clocks, Detector, Fact, Impact, Item, Leadership, LookupResult, Progress, Reason, Row,
-    Schedule, Service, Services, TradeOff, Victims, common,
+    Cap, Caption, Card, Clocks, Detector, Fact, Impact, Item, Leadership, LookupResult, Progress, Reason, ReplyKind,
+    Row, Schedule, Service, Services, TradeOff, Victims, common,
 };
 use crate::time::Duration;
 use crate::topology::Topology;
@@ -182,6 +182,11 @@ impl Reporter<Self> for Consul {
 
     fn has_pending_query(&self, node: &Node) -> bool {
         node.calls.has_lookup()
+    }
+
+    /// An agent replies to `force-leave` only if it does not know the member.
+    fn reply_kind(&self, command: &str, _: &str) -> ReplyKind {
+        if command == FORCE_LEAVE.name { ReplyKind::Refusal } else { ReplyKind::Answer }
     }
 
     fn noun(&self) -> &'static str {

@@ -2,10 +2,12 @@
 //!
 //! A call that finds a dead server is retried on another (`agent/consul/client.go: RPC`), and a server without a leader
 //! holds a write (`rpc.go: forward`), each for up to seven seconds. A registration that still fails waits for the
-//! agent's next full sync (`agent/ae/ae.go`).
+//! agent's next full sync (`agent/ae/ae.go`). A lookup at a silent server fails when its session times out, which is
+//! too late for a retry.
 
 use super::knobs::{RETRY_FAIL, SYNC_INTERVAL};
 use super::lookups::Asked;
+use super::wire::SESSION_TIMEOUT;
 use super::{Consul, Ctx, Message, Node, Timer};
 use crate::fingerprint::Fingerprint;
 use crate::protocol::{NodeId, Start};
@@ -36,11 +38,24 @@ pub enum Request {
 #[derive(Clone, Debug)]
 struct Call {
     request: Request,
+    /// When retries end.
     expires: Instant,
+    /// When the latest attempt began.
+    sent: Instant,
     /// The servers that were tried, the current one last.
     tried: Vec<NodeId>,
     /// When to retry, or `None` while waiting for a reply.
     retry_at: Option<Instant>,
+}
+
+impl Call {
+    fn is_lookup(&self) -> bool {
+        matches!(self.request, Request::Lookup(_))
+    }
+
+    fn is_waiting_for(&self, server: NodeId) -> bool {
+        self.retry_at.is_none() && self.tried.last() == Some(&server)
+    }
 }
 
 /// An agent's pending RPCs and its sync schedule.
@@ -55,22 +70,19 @@ pub struct Calls {
 impl Calls {
     /// Returns whether a service lookup is still unanswered.
     pub(super) fn has_lookup(&self) -> bool {
-        self.open.iter().any(|call| matches!(call.request, Request::Lookup(_)))
+        self.open.iter().any(Call::is_lookup)
     }
 
-    /// Removes the pending call for `request`, which has been answered.
-    pub fn finish(&mut self, request: Request) {
-        if let Some(position) = self.open.iter().position(|call| call.request == request) {
-            self.open.remove(position);
-        }
+    /// Removes the pending call for `request`, which has been answered. Returns whether there was one.
+    pub fn finish(&mut self, request: Request) -> bool {
+        let Some(position) = self.open.iter().position(|call| call.request == request) else { return false };
+        self.open.remove(position);
+        true
     }
 
-    /// Schedules a retry of each call that was waiting for `server`.
-    pub fn refused(&mut self, ctx: &mut Ctx<'_>, server: NodeId) {
-        let is_waiting = |call: &mut Call| call.retry_at.is_none() && call.tried.last() == Some(&server);
-        for call in self.open.extract_if(.., is_waiting).collect::<Vec<_>>() {
-            self.retry_later(ctx, call);
-        }
+    /// Removes and returns the pending calls that match.
+    fn take(&mut self, matches: &dyn Fn(&Call) -> bool) -> Vec<Call> {
+        self.open.extract_if(.., |call| matches(call)).collect()
     }
 
     fn retry_later(&mut self, ctx: &mut Ctx<'_>, call: Call) {
@@ -102,24 +114,56 @@ pub fn jitter(ctx: &mut Ctx<'_>, max: Duration) -> Duration {
 }
 
 impl Consul {
-    /// Starts an RPC, and drops the pending ones that have expired.
+    /// Starts an RPC, and drops the expired ones for which nobody waits.
     pub(super) fn call(&self, node: &mut Node, ctx: &mut Ctx<'_>, request: Request) {
-        node.calls.open.retain(|call| ctx.steady < call.expires);
+        node.calls.open.retain(|call| ctx.steady < call.expires || self.needs_result(call));
         self.attempt(
             node,
             ctx,
-            Call { request, expires: ctx.steady + HOLD_TIMEOUT, tried: Vec::new(), retry_at: None },
+            Call { request, expires: ctx.steady + HOLD_TIMEOUT, sent: ctx.steady, tried: Vec::new(), retry_at: None },
         );
     }
 
-    /// Ends the expired calls that were waiting for `server`, whose connection has timed out. It is too late to retry
-    /// them, so a lookup fails, and a registration waits for the next full sync.
-    pub(super) fn fail_calls(&self, node: &mut Node, ctx: &mut Ctx<'_>, server: NodeId) {
-        let has_failed = |call: &mut Call| call.tried.last() == Some(&server) && call.expires <= ctx.steady;
-        for call in node.calls.open.extract_if(.., has_failed).collect::<Vec<_>>() {
-            if let Request::Lookup(asked) = call.request {
-                self.give_up(node, ctx, asked);
+    /// Returns whether a client waits for the result of `call`, so that it must not be dropped silently.
+    fn needs_result(&self, call: &Call) -> bool {
+        call.is_lookup() && !self.is_legacy
+    }
+
+    /// Retries the calls that were waiting for `server`, which has refused or reset the connection.
+    pub(super) fn retry_calls(&self, node: &mut Node, ctx: &mut Ctx<'_>, server: NodeId) {
+        for call in node.calls.take(&|call| call.is_waiting_for(server)) {
+            if self.needs_result(&call) && call.expires <= ctx.steady {
+                self.fail(node, ctx, &call);
+            } else {
+                node.calls.retry_later(ctx, call);
             }
+        }
+    }
+
+    /// Handles the calls that were waiting for `server`, whose connection has timed out.
+    pub(super) fn fail_calls(&self, node: &mut Node, ctx: &mut Ctx<'_>, server: NodeId) {
+        for call in node.calls.take(&|call| call.tried.last() == Some(&server) && call.expires <= ctx.steady) {
+            self.fail(node, ctx, &call);
+        }
+        // A recent call may have joined a connection that was already stalled. Only reads are safe to repeat (`rpc.go:
+        // canRetry`).
+        for call in node.calls.take(&|call| self.needs_result(call) && call.is_waiting_for(server)) {
+            node.calls.retry_later(ctx, call);
+        }
+    }
+
+    /// Fails the lookups whose server has been silent for a whole session timeout. TCP reports nothing if the request
+    /// was acknowledged, as it is by the kernel of a paused server.
+    pub(super) fn fail_overdue_lookups(&self, node: &mut Node, ctx: &mut Ctx<'_>) {
+        for call in node.calls.take(&|call| self.needs_result(call) && call.sent + SESSION_TIMEOUT < ctx.steady) {
+            self.fail(node, ctx, &call);
+        }
+    }
+
+    /// Reports the failure of a lookup. A registration waits for the next full sync instead.
+    fn fail(&self, node: &mut Node, ctx: &mut Ctx<'_>, call: &Call) {
+        if let Request::Lookup(asked) = call.request {
+            self.give_up(node, ctx, asked);
         }
     }
 
@@ -144,17 +188,16 @@ impl Consul {
             ctx.mark("sync").holds(matches!(call.request, Request::Register { .. })).about(server);
             ctx.send(server, message);
             call.tried.push(server);
-            node.calls.open.push(Call { retry_at: None, ..call });
-        } else if let Request::Lookup(asked) = call.request {
-            self.give_up(node, ctx, asked);
+            node.calls.open.push(Call { sent: ctx.steady, retry_at: None, ..call });
+        } else {
+            self.fail(node, ctx, &call);
         }
     }
 
     /// Runs the retries and the full sync that are due.
     pub(super) fn sync(&self, node: &mut Node, ctx: &mut Ctx<'_>) {
         node.calls.timers = node.calls.timers.saturating_sub(1);
-        let is_due = |call: &mut Call| call.retry_at.is_some_and(|at| at <= ctx.steady);
-        for call in node.calls.open.extract_if(.., is_due).collect::<Vec<_>>() {
+        for call in node.calls.take(&|call| call.retry_at.is_some_and(|at| at <= ctx.steady)) {
             self.attempt(node, ctx, call);
         }
         if node.calls.next_sync <= ctx.steady || node.calls.timers == 0 {

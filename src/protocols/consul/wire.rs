@@ -10,10 +10,11 @@ const CALL: u32 = 200;
 /// The size of each catalog entry in an RPC, in bytes.
 const ENTRY: u32 = 150;
 
-/// The connection for RPCs: a pooled yamux session with a 10 s dial timeout (`agent/pool/pool.go`). It closes when a
-/// keepalive, sent every 30 s, stays unanswered for 10 s (`yamux.DefaultConfig`).
-const RPC: Connection =
-    Connection::PERSISTENT.connect_timeout(Duration::from_secs(10)).user_timeout(Duration::from_secs(40));
+/// The longest that a yamux session outlasts a silent peer. It closes when a keepalive, sent every 30 s, stays
+/// unanswered for 10 s (`yamux.DefaultConfig`).
+pub(super) const SESSION_TIMEOUT: Duration = Duration::from_secs(40);
+/// The connection for RPCs: a pooled yamux session with a 10 s dial timeout (`agent/pool/pool.go`).
+const RPC: Connection = Connection::PERSISTENT.connect_timeout(Duration::from_secs(10)).user_timeout(SESSION_TIMEOUT);
 /// The timeout on Raft's connections, both for dialing and for each call (`agent/consul/server.go`).
 const RAFT_TIMEOUT: Duration = Duration::from_secs(10);
 const RAFT: Connection = Connection::PERSISTENT.channel(1).connect_timeout(RAFT_TIMEOUT).user_timeout(RAFT_TIMEOUT);

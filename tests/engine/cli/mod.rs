@@ -14,6 +14,7 @@ mod programs;
 mod recent_releases;
 mod released;
 mod replies;
+mod requests;
 mod resaved;
 mod scenario_files;
 mod sweep_answers;

@@ -74,6 +74,7 @@ fn a_run_of_format_6_names_only_later_corrections() {
         ("cassandra; nodes 3; at 1s inject 1 \"exam\"", &["newer schema"]),
         ("cassandra; nodes 4; set absent 1; at 1s join 4", &["gossip to settle"]),
         ("cassandra; nodes 3; at 1s kill 3; at 2s restart 3 empty", &["gossip to settle"]),
+        ("consul; nodes 6; at 1s ask 5; at 1s force-leave 6", &["its own reply", "does not know"]),
         ("consul; nodes 8; set servers 5", &["any number of times"]),
         ("swim; at 1s kill 1-3; at 2s restart 1-3", &["join address"]),
         ("heartbeat; nodes 3; topology lists 1:2 2:3 3:1", &["monitors"]),

@@ -15,10 +15,16 @@ fn lookup_command(world: &dyn World, index: usize) -> Option<&Own> {
     (own.deed == world.services()?.command).then_some(own)
 }
 
+fn named_service(command: &Own) -> Option<u32> {
+    command.words.first()?.parse().ok()
+}
+
 /// Returns the result with which `node` has just replied to the command with this index, if that is a lookup.
 pub(super) fn result(world: &dyn World, command: usize, node: NodeId) -> Option<Box<LookupResult>> {
-    lookup_command(world, command)?;
-    let result = world.lookup_result(node)?;
+    let command = lookup_command(world, command)?;
+    let mut result = world.lookup_result(node)?;
+    // A node keeps only its last result, but a closed connection fails all of its lookups at once.
+    result.service = named_service(command).unwrap_or(result.service);
     Some(Box::new(with_down_nodes(world, result)))
 }
 
@@ -41,7 +47,7 @@ pub(super) fn progress(world: &dyn World, line: &StoryLine) -> Option<Lookup> {
         _ => (None, None),
     };
     let messages = messages(world, &world.services()?, node, line.at, end.unwrap_or(f64::INFINITY));
-    let named = command.words.first().and_then(|word| word.parse().ok());
+    let named = named_service(command);
     if let Some(reply) = messages.iter().find(|message| message.is_reply && end.is_none()) {
         let is_own = |result: &LookupResult| {
             result.asker == node && result.server == reply.from && named.is_none_or(|service| service == result.service)
