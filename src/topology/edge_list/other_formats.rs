@@ -35,7 +35,7 @@ pub fn check_start(text: &str) -> Result<(), Problem> {
 fn has_dimacs_header(text: &str) -> bool {
     let mut lines = text.lines().map(|line| Vec::from_iter(line.split_whitespace()));
     let header = lines.find(|words| !matches!(words[..], [] | ["c", ..])).unwrap_or_default();
-    let ["p", "edge" | "max" | "sp" | "col", nodes, links] = header[..] else { return false };
+    let ["p", "edge" | "edges" | "max" | "sp" | "col", nodes, links] = header[..] else { return false };
     nodes.parse::<u32>().is_ok() && links.parse::<u32>().is_ok()
 }
 

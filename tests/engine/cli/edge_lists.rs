@@ -124,6 +124,7 @@ fn the_other_formats_of_igraph_are_refused_by_name() {
         ("/* Created by igraph 1.0.0 */\ndigraph {\n  0 [\n", "DOT"),
         ("LEDA.GRAPH\nstring\ndouble\n-2\n# Vertices\n5\n", "LEDA"),
         ("p edge 3 2\ne 1 2\ne 2 3\n", "DIMACS"),
+        ("p edges 4 3\ne 1 2\ne 2 3\ne 3 4\n", "DIMACS"),
         ("c created by igraph\np max 5 4\nn 1 s\nn 2 t\na 1 2 1\n", "DIMACS"),
     ] {
         let message = read(text).expect_err(text).message;
