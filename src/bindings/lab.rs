@@ -39,10 +39,13 @@ pub fn cells(setup: JsValue, axes: JsValue) -> Result<JsValue, JsValue> {
 
 /// Reads an edge list. Returns `nodes`, `topology`, `named_topology` and a `summary` for the user. Throws a problem.
 ///
-/// `name` is the file's name, if it has one.
+/// `name` is the file's name, if it has one. Anything but a string is ignored, such as the index that `map` passes.
 #[wasm_bindgen(js_name = readEdgeList)]
-pub fn read_edge_list(text: &str, name: Option<String>) -> Result<JsValue, JsValue> {
-    edge_list::read_named(&name.unwrap_or_default(), text)
+pub fn read_edge_list(
+    text: &str,
+    #[wasm_bindgen(unchecked_optional_param_type = "unknown")] name: JsValue,
+) -> Result<JsValue, JsValue> {
+    edge_list::read_named(&name.as_string().unwrap_or_default(), text)
         .map(|graph| to_js(&graph))
         .map_err(|problem| refusal(&problem))
 }
