@@ -11,7 +11,7 @@ struct Release {
     json_commands: usize,
 }
 
-const RELEASES: [Release; 2] = [
+const RELEASES: [Release; 3] = [
     Release {
         commit: "c9f01bf",
         runs: &[
@@ -28,6 +28,19 @@ const RELEASES: [Release; 2] = [
         runs: &["cassandra-decommissioned.gossip", "redis-moved.gossip", "value-returned.gossip"],
         edge_list: "names.csv",
         json_commands: 4,
+    },
+    Release {
+        commit: "00979b8",
+        runs: &[
+            "consul-left.gossip",
+            "consul-stale-lookup.gossip",
+            "counter.gossip",
+            "redis-forget.gossip",
+            "redis-replaced.gossip",
+            "serf-storm.gossip",
+        ],
+        edge_list: "ring-under-count.txt",
+        json_commands: 5,
     },
 ];
 

@@ -18,6 +18,7 @@ const RELEASES = [
   { commit: 'ee7a223', corrections: {} },
   { commit: 'c9f01bf', corrections: {} },
   { commit: '60e7824', corrections: {} },
+  { commit: '00979b8', corrections: {} },
 ];
 
 async function openOtherRun(page) {
@@ -99,6 +100,11 @@ async function reloadWith(page, file, nodes) {
   await page.addInitScript(([name, value]) => sessionStorage.setItem(name, value), [key, item]);
   await page.reload();
 }
+
+test('the run that release 00979b8 kept for a reload comes back', async ({ page }) => {
+  await reloadWith(page, '00979b8/sessionStorage.json', 6);
+  await expect(page.locator('#top > [data-action=undo]')).toHaveText('Undo: look up at node 5');
+});
 
 test('the run that release 60e7824 kept for a reload comes back', async ({ page }) => {
   await reloadWith(page, '60e7824/sessionStorage.json', 4);

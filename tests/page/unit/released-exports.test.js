@@ -5,7 +5,18 @@ import { NEWEST_METHOD } from '../../../www/engine/version.js';
 import { ENGINE_FOLDER, loadEngine } from '../lessons/engine.js';
 
 /** Oldest first. A release's list may leave out what an earlier release had. */
-const RELEASES = ['2bcfa64', '210a2ea', '4931014', '782aa22', '612d7fb', 'b8884bb', 'ee7a223', 'c9f01bf', '60e7824'];
+const RELEASES = [
+  '2bcfa64',
+  '210a2ea',
+  '4931014',
+  '782aa22',
+  '612d7fb',
+  'b8884bb',
+  'ee7a223',
+  'c9f01bf',
+  '60e7824',
+  '00979b8',
+];
 
 const read = (path) => readFileSync(new URL(`../../fixtures/released/${path}`, import.meta.url), 'utf8');
 const exportsOf = (release) => read(`${release}/wasm-exports.txt`).trim().split('\n');
@@ -43,4 +54,11 @@ test('exchanges keep the fields of release 60e7824', async () => {
   const current = fieldsOf(engine.exchanges(0));
   const missing = fieldsOf(JSON.parse(read('60e7824/exchanges.json'))).filter((field) => !current.includes(field));
   assert.deepEqual(missing, []);
+});
+
+test('readEdgeList ignores a name that is not a string, such as the index from map', async () => {
+  const { readEdgeList } = await loadEngine();
+  const sizes = ['1 2', '1 2\n2 3'].map(readEdgeList).map(({ nodes }) => nodes);
+  assert.deepEqual(sizes, [2, 3]);
+  assert.throws(() => readEdgeList('1 2', 'a.lgl'), { message: /LGL/ });
 });
