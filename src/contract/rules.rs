@@ -230,11 +230,16 @@ pub fn every_knob_runs_at_both_ends_under_every_clock(registry: &Registry) {
         for knob in entry.knobs() {
             for value in extreme_values(&knob) {
                 let choice = (knob.name, value.as_str());
-                let alone = setup(entry, NODES, 1, &[choice], &commands);
+                let mut choices = vec![choice];
+                // Only a narrow tree can be this deep without having too many leaves.
+                if choice == ("merkle-depth", "10") && entry.knobs().iter().any(|knob| knob.name == "merkle-fanout") {
+                    choices.push(("merkle-fanout", "2"));
+                }
+                let alone = setup(entry, NODES, 1, &choices, &commands);
                 exercise(registry, &alone).unwrap_or_else(|problems| panic!("{choice:?}: {problems:?}"));
                 for clock in clocks(entry).into_iter().filter(|_| knob.name != "clock") {
-                    let problems =
-                        exercise(registry, &setup(entry, NODES, 1, &[choice, ("clock", clock)], &commands)).err();
+                    let with_clock = [&choices[..], &[("clock", clock)]].concat();
+                    let problems = exercise(registry, &setup(entry, NODES, 1, &with_clock, &commands)).err();
                     let fields: Vec<_> =
                         problems.into_iter().flat_map(|error| error.problems).map(|problem| problem.field).collect();
                     assert!(fields.iter().all(|field| field == knob.name), "{choice:?} by {clock}: {fields:?}");

@@ -126,6 +126,25 @@ proptest! {
 }
 
 #[test]
+fn a_binary_merkle_tree_may_have_1024_leaves() {
+    let mut one = replica(512, &[(1, 5)]);
+    let mut two = replica(512, &[(1, 7)]);
+    let both = union(512, &one, &two);
+    let knobs = [("compare", "merkle"), ("keys", "512"), ("merkle-fanout", "2"), ("merkle-depth", "10")];
+    converse(&knobs, &mut one, &mut two);
+    assert_eq!(one, both);
+}
+
+/// In 64 bits, 1024^10 would wrap around to 0.
+#[test]
+fn a_merkle_tree_with_too_many_leaves_is_refused() {
+    let knobs = [("compare", "merkle"), ("merkle-fanout", "1024"), ("merkle-depth", "10")];
+    let setup = Setup { protocol: "anti-entropy".into(), ..setup(2, 1, &knobs, &[]) };
+    let problems = gossip_workshop::registry::begin(&setup).err();
+    assert!(format!("{problems:?}").contains("at most 2^20, not 1024^10"), "{problems:?}");
+}
+
+#[test]
 fn a_replica_at_version_5_pulls_only_versions_6_and_7() {
     let (mut one, mut two) = (replica(10, &[(1, 5)]), replica(10, &[(1, 7)]));
     let knobs = [("mode", "pull"), ("compare", "versions"), ("keys", "10"), ("value-bytes", "0")];

@@ -102,7 +102,7 @@ pub const MERKLE_DEPTH: Knob = Knob {
            message per exchange.",
     source: "2: 256 buckets for a few thousand entries; Riak's trees have 2 levels (basho/riak_core: hashtree.erl)",
     default: "2",
-    kind: Kind::Int(1, 5),
+    kind: Kind::Int(1, 10),
     group: "repair",
     live: false,
 };
