@@ -3,6 +3,7 @@ import words from '../../../www/words/en.js';
 import { resumeClock, stepUntil } from './clock.js';
 import { expect, expectCaption, openRun, press, status, test } from './fixtures.js';
 import { ANY, patternOf } from './text.js';
+import { releaseRequests, untilHeld } from './workers.js';
 
 const right = (page) => page.getByRole('main', { name: 'Stage' }).locator('xpath=..').locator('.versus.right');
 /** How many know on either side, as the live region says it. */
@@ -62,4 +63,43 @@ test('the protocol, the size and the topology can differ', async ({ page }) => {
   await expect(page.locator('#twin').getByRole('button', { name: /^Node \d/ })).toHaveCount(4);
   await page.getByRole('button', { name: /^Node 9,/ }).click();
   await expectCaption(page, patternOf(words.compare.leftOnly(ANY)));
+});
+
+test('another system skips a lookup, and says so', async ({ page }) => {
+  await openRun(page, 'protocol consul\nnodes 6\nat 0s ask 5 1');
+  await page.keyboard.press('v');
+  await press(page, words.compare.both);
+  await expect(right(page)).toBeVisible();
+  await expect(page.locator('#notice')).toContainText(words.compare.skipped('ask 5 1', 0));
+});
+
+test('a comparison that starts while a reloaded one returns has one stage', async ({ page }) => {
+  await page.goto('index.html?protocol=central&nodes=12');
+  await expect(status(page)).toContainText('12');
+  await page.keyboard.press('v');
+  await press(page, words.compare.both);
+  await expect(right(page)).toBeVisible();
+  const canvases = await page.locator('#twin canvas').count();
+  // Holds back the start of every worker but the first.
+  await page.addInitScript(() => {
+    window.heldRequests = new Map([['open', []]]);
+    const { postMessage } = Worker.prototype;
+    let first;
+    Worker.prototype.postMessage = function (message, ...rest) {
+      first ??= this;
+      const send = () => postMessage.call(this, message, ...rest);
+      if (this !== first && window.heldRequests.has(message.name)) window.heldRequests.get(message.name).push(send);
+      else send();
+    };
+  });
+  await page.reload();
+  await untilHeld(page, 'open');
+  await expect(status(page)).toContainText('12');
+  await page.keyboard.press('v');
+  await page.getByLabel(words.compare.setting, { exact: true }).selectOption('nodes');
+  await press(page, words.compare.both);
+  await expect(page.getByRole('dialog')).toBeHidden();
+  await releaseRequests(page, ['open']);
+  await expect(right(page)).toHaveText(words.compare.nodes(24));
+  await expect(page.locator('#twin canvas')).toHaveCount(canvases);
 });

@@ -29,6 +29,8 @@ export class Comparison {
   #app;
   /** Made when first wanted: most visits never compare. @type {{ client: EngineClient, run: Run, stage: Stage } | null} */
   #second = null;
+  /** Shared by all who ask for the second run while its worker starts. @type {Promise<{ client: EngineClient, run: Run, stage: Stage }> | null} */
+  #making = null;
   #host = el('section', { id: 'twin', className: 'stage', 'aria-label': words.landmarks.twin });
   #captions = { left: el('p', { className: 'versus left' }), right: el('p', { className: 'versus right' }) };
   #words = { left: '', right: '' };
@@ -66,6 +68,9 @@ export class Comparison {
   async begin(right) {
     const app = this.#app;
     const asked = app.currentNavigation();
+    // A saved run that is still coming back would move the new one to its own time. `resume` reports its errors.
+    await this.#resuming?.done.catch(() => {});
+    if (asked.aborted) return false;
     const second = await this.#open(right);
     if (asked.aborted) return false;
     if (!this.#on) app.startDetour();
@@ -115,7 +120,12 @@ export class Comparison {
   /** @param {Setup} right */
   async #open(right) {
     const app = this.#app;
-    const second = (this.#second ??= await this.#make());
+    this.#making ??= this.#make().catch((error) => {
+      this.#making = null;
+      throw error;
+    });
+    const second = await this.#making;
+    this.#second = second;
     await second.run.create(right);
     this.#right = right;
     this.#otherHistories = new WeakMap();

@@ -1,5 +1,7 @@
 /** Two runs side by side, on one clock: the same seed and the same actions, one thing different. */
+import { readAct } from '../../engine/acts.js';
 import { el } from '../../ui/dom.js';
+import { words } from '../../words/words.js';
 import { Comparison } from './compare.js';
 import { futureAt } from './futures.js';
 import { Versus } from './versus.js';
@@ -11,11 +13,12 @@ export default (app) => {
   const comparison = new Comparison(app);
   const dialog = el('dialog', { id: 'versus', 'aria-labelledby': 'versus-title' });
   document.body.append(dialog);
-  /** @param {Setup} right */
-  const begin = async (right) => {
+  /** @param {Setup} right @param {string[]} [skipped] The commands that the run on the right cannot take. */
+  const begin = async (right, skipped = []) => {
     if (!(await comparison.begin(right))) return;
     app.journal.rewind(-1);
     app.session.play();
+    if (skipped.length > 0) app.notice.dock(words.compare.skipped(readAct(skipped[0]).text, skipped.length - 1));
   };
   const close = async () => {
     comparison.end();
@@ -25,12 +28,13 @@ export default (app) => {
     current: () => ({ setup: app.done, knobs: app.protocol.knobs, catalog: app.catalog }),
     check: (wanted) => app.client.ask('check', wanted),
     navigation: app.currentNavigation,
-    begin: (right) => app.press('runBoth', right),
+    withValidCommands: (wanted) => app.client.ask('withValidCommands', wanted),
+    begin: (right, skipped) => app.press('runBoth', right, skipped),
   });
   return {
     actions: {
       compare: { keys: ['v'], place: 'more', act: () => (comparison.run ? close() : versus.open()) },
-      runBoth: { act: (_, /** @type {Setup} */ right) => begin(right) },
+      runBoth: { act: (_, /** @type {Setup} */ right, /** @type {string[]} */ skipped) => begin(right, skipped) },
       /** This future on the left, one that was left on the right. */
       compareFuture: {
         act({ run }, /** @type {number} */ branch) {

@@ -14,7 +14,8 @@ const FIRST = 'fanout';
  * @property {() => { setup: Setup, knobs: Knob[], catalog: Catalog }} current
  * @property {(setup: Setup) => Promise<Problem[]>} check
  * @property {() => AbortSignal} navigation Returns the signal of the current one.
- * @property {(right: Setup) => void} begin
+ * @property {(setup: Setup) => Promise<{ setup: Setup, skipped: string[] }>} withValidCommands
+ * @property {(right: Setup, skipped: string[]) => void} begin
  */
 
 export class Versus {
@@ -76,14 +77,16 @@ export class Versus {
     const { setup, catalog } = this.#doors.current();
     const { name, kind } = this.#chosen();
     const text = this.#value.value.trim();
-    const right = varied(setup, name, kind === 'share' ? asPercentage(text) : text, catalog);
+    const wanted = varied(setup, name, kind === 'share' ? asPercentage(text) : text, catalog);
     const navigation = this.#doors.navigation();
+    // Another protocol may lack a command that was given, such as a lookup.
+    const { setup: right, skipped } = name === 'protocol' ? await this.#doors.withValidCommands(wanted) : { setup: wanted, skipped: [] };
     const [problem] = await this.#doors.check(right);
     if (navigation.aborted || !this.#dialog.open) return;
     this.#error.textContent = translated(problem?.message ?? '');
     this.#value.setAttribute('aria-invalid', String(Boolean(problem)));
     if (problem) return;
     this.#dialog.close();
-    this.#doors.begin(right);
+    this.#doors.begin(right, skipped);
   }
 }

@@ -292,6 +292,8 @@ export default {
 
   compare: {
     leftOnly: (/** @type {string} */ reason) => `Applied on the left only. ${reason}`,
+    skipped: (/** @type {string} */ command, /** @type {number} */ more) =>
+      `The system on the right does not support “${command}”${more > 0 ? ` and ${count(more)} more, so it skips them` : ', so it skips that'}.`,
     same: 'same settings',
     nodes: (/** @type {number} */ nodes) => `${count(nodes)} ${nodes === 1 ? 'node' : 'nodes'}`,
     seed: (/** @type {string} */ seed) => `seed ${seed}`,

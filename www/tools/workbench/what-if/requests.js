@@ -56,6 +56,9 @@ const changeRequests = (glue) => ({
   withSettings: (setup, settings) => settings.reduce((last, one) => glue().with_setting(last, ...one), setup),
 
   /** @param {Setup} setup */
+  withValidCommands: (setup) => glue().with_commands(setup, setup, ''),
+
+  /** @param {Setup} setup */
   protocolsFor: (setup) => glue().protocols_for(setup),
 });
 
