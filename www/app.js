@@ -84,7 +84,7 @@ export class App {
   run;
   journal;
   session;
-  files = new FileOpener((message) => this.refuse(message));
+  files = new FileOpener(this);
   gate = new Gate(this);
   repertoire = new Repertoire();
   stage;

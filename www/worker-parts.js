@@ -8,7 +8,7 @@ import { whatIfRequests } from './tools/workbench/what-if/requests.js';
 
 /**
  * @param {() => Glue} glue
- * @returns {Pick<WorkerApi, 'forecast' | 'readEdgeList' | 'cells' | 'trials' | 'summaries' | 'expected' | 'coverage' | 'rehearse' | keyof ReturnType<typeof whatIfRequests> | 'challenges' | 'parseChallenge' | 'challengeWarnings' | 'programErrorLine' | 'grade' | 'advisable' | 'advise' | 'bear' | 'hear'>}
+ * @returns {Pick<WorkerApi, 'forecast' | 'readEdgeList' | 'cells' | 'trials' | 'summaries' | 'expected' | 'coverage' | 'rehearse' | keyof ReturnType<typeof whatIfRequests> | 'challenges' | 'parseChallenge' | 'challengeWarnings' | 'programErrorLine' | 'grade' | 'isConfiguration' | 'advisable' | 'advise' | 'bear' | 'hear'>}
  */
 export const answersOf = (glue) => ({
   forecast: (setup) => glue().forecast(setup),
@@ -24,6 +24,8 @@ export const answersOf = (glue) => ({
   challengeWarnings: (file) => glue().challengeWarnings(file),
   programErrorLine: (program) => glue().programErrorLine(program),
   grade: (...args) => glue().grade(...args),
+  // An engine that was built without My cluster must still open edge lists.
+  isConfiguration: (text, name) => glue().isConfiguration?.(text, name) ?? false,
   advisable: () => glue().advisable(),
   advise: (asked, found) => glue().advise(asked, found),
   ...phone(glue),

@@ -113,6 +113,15 @@ impl Config {
         result
     }
 
+    /// Returns whether `file` has evidence of any known product, supported or not.
+    #[cfg(target_arch = "wasm32")]
+    pub(crate) fn is_recognized(file: File) -> bool {
+        let signatures = schema::signatures();
+        let programs: Vec<_> = signatures.iter().map(|signature| signature.program).collect();
+        let Ok(input) = unwrap(&[file], &programs) else { return false };
+        !Identification::new(&input, &signatures).candidates.is_empty()
+    }
+
     fn read_texts(files: &[File], product: Option<&str>) -> Result<Self, Refusal> {
         let signatures = schema::signatures();
         let programs: Vec<_> = signatures.iter().map(|signature| signature.program).collect();

@@ -78,6 +78,12 @@ pub fn advise(asked: JsValue, found: JsValue) -> Result<JsValue, JsValue> {
     }))
 }
 
+/// Returns whether a file has evidence that it configures a known product, even one that `advise` refuses.
+#[wasm_bindgen(js_name = isConfiguration)]
+pub fn is_configuration(text: &str, name: &str) -> bool {
+    Config::is_recognized(File::new(name, text))
+}
+
 /// Returns the form's options: `products`, each with `name` and `label`, and `places`, the network types.
 #[wasm_bindgen]
 pub fn advisable() -> JsValue {

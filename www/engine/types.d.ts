@@ -241,6 +241,7 @@ export type ClusterDependency = Rust.Dependency;
 
 /** See `src/advise/`. */
 interface ClusterGlue {
+  isConfiguration(text: string, name: string): boolean;
   advisable(): { products: { name: string; label: string }[]; places: string[] };
   advise(asked: { text: string; product: string; nodes: number; place: string; pause: string }, found: ClusterFound[]): ClusterStep;
 }

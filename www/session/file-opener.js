@@ -2,9 +2,10 @@
 import { IGNORED_PATH } from '../ui/file-drops.js';
 import { readText } from '../ui/text.js';
 import { translated, words } from '../words/words.js';
+import { graphOrConfiguration } from './graph-or-configuration.js';
 import { MAX_RECORDING_BYTES, unpack } from './link.js';
 
-/** @typedef {'scenario' | 'lesson' | 'program' | 'challenge' | 'graph'} FileKind */
+/** @typedef {'scenario' | 'lesson' | 'program' | 'challenge' | 'graph' | 'configuration'} FileKind */
 /** @typedef {import('../ui/dropped-files.js').DroppedFile} OpenedFile */
 /** @typedef {{ path: string, images: OpenedFile[] }} Companions A file's path, and the images that came with it. */
 /**
@@ -15,6 +16,7 @@ import { MAX_RECORDING_BYTES, unpack } from './link.js';
 
 const IMAGE = /\.(png|jpe?g|gif|webp|avif|svg|bmp)$/i;
 const MARKDOWN = /\.([qr]?md|mdx|markdown)$/i;
+const YAML = /\.ya?ml$/i;
 const GOSSIP_BLOCK = /^ {0,3}(```|~~~)[`~ ]*\{?\.?gossip\b/m;
 const MAX_NAMED_FILES = 5;
 
@@ -31,7 +33,9 @@ const SIGNATURES = [
   ['challenge', (text) => /^gossip-challenge\s*:/m.test(text)],
   ['lesson', (_, name) => MARKDOWN.test(name)],
   ['program', (text, name) => /^def \w+\s*\(/m.test(text) || /\.py$/i.test(name)],
-  ['challenge', (_, name) => /\.ya?ml$/i.test(name)],
+  // A challenge that lacks its version gets an error about that.
+  ['challenge', (text, name) => YAML.test(name) && /^(scenarios|starter|task)\s*:/m.test(text)],
+  ['configuration', (_, name) => YAML.test(name)],
   ['scenario', (_, name) => /\.gossip$/i.test(name)],
   ['graph', (_, name) => /\.(csv|tsv|edges|edgelist|ncol|mtx|graphml|gml|gexf|lgl|dot|gv|net)$/i.test(name)],
 ];
@@ -102,7 +106,7 @@ function namesOf(files) {
 async function opensAlone({ file, path }) {
   const text = file.size > MAX_RECORDING_BYTES ? '' : await readText(file).catch(() => '');
   // A deck's settings are YAML too, so only the content can tell a challenge.
-  const name = path.replace(/\.ya?ml$/i, '');
+  const name = path.replace(YAML, '');
   return kindOfFile(text, name) !== undefined || (/\.txt$/i.test(name) && resemblesEdgeList(text));
 }
 
@@ -135,13 +139,13 @@ export class FileOpener {
    * @type {((images: OpenedFile[]) => Promise<unknown>) | undefined}
    */
   onImages;
-  #refuse;
+  #app;
   /** Files open one after another, so the last one wins even if an earlier one waits for code to load. */
   #opened = Promise.resolve();
 
-  /** @param {(message: string) => void} refuse */
-  constructor(refuse) {
-    this.#refuse = refuse;
+  /** @param {import('../app.js').App} app */
+  constructor(app) {
+    this.#app = app;
   }
 
   /** @param {import('../ui/file-drops.js').Drop} drop */
@@ -177,7 +181,7 @@ export class FileOpener {
       await this.onImages?.(images);
     } catch (error) {
       closeDialogs();
-      this.#refuse(/** @type {Error} */ (error).message);
+      this.#app.refuse(/** @type {Error} */ (error).message);
     }
   }
 
@@ -198,20 +202,33 @@ export class FileOpener {
    * @param {Companions} companions
    */
   async #read(file, expected, companions) {
-    if (file.size > MAX_RECORDING_BYTES) return this.#refuse(words.share.longFile(file.name));
+    if (file.size > MAX_RECORDING_BYTES) return this.#app.refuse(words.share.longFile(file.name));
     let remark = '';
     try {
       const content = await readText(file);
       const text = (await scenarioInSavedPage(content)) ?? content;
       let kind = kindOfFile(text, file.name);
-      // An edge list has no signature, so the engine's reader decides, as it does on the command line.
+      // The editor's picker offers YAML files only as challenges.
+      if (kind === 'configuration' && expected === 'program') kind = 'challenge';
       if (!kind && expected === 'scenario' && !resemblesScenario(text)) {
-        kind = 'graph';
-        if (!resemblesEdgeList(text)) remark = ` ${words.share.triedAsGraph}`;
+        const navigation = this.#app.currentNavigation();
+        const found = await graphOrConfiguration(this.#app.client, text, file.name);
+        if (navigation.aborted) return;
+        if (found === 'either') return this.#askForKind(file);
+        kind = found;
+        if (kind === 'graph' && !resemblesEdgeList(text)) remark = ` ${words.share.triedAsGraph}`;
       }
       await this.handlers[kind ?? expected]?.(text, file.name, companions);
     } catch (error) {
-      this.#refuse(`${file.name}: ${translated(/** @type {Error} */ (error).message)}${remark}`);
+      this.#app.refuse(`${file.name}: ${translated(/** @type {Error} */ (error).message)}${remark}`);
     }
+  }
+
+  /** @param {File} file */
+  #askForKind(file) {
+    this.#app.notice.show(words.share.graphOrConfiguration(file.name), [
+      { label: words.share.asConfiguration, act: () => this.open(file, 'configuration') },
+      { label: words.share.asGraph, act: () => this.open(file, 'graph') },
+    ]);
   }
 }

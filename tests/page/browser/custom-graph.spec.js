@@ -69,6 +69,38 @@ test('a dropped graph gets the result of the command line, whatever its name', a
   }
 });
 
+test('a dropped configuration opens My cluster, and a file that could be either is asked about', async ({ page }) => {
+  const redis = 'port 6379\ncluster-enabled yes\ncluster-node-timeout 4000\n';
+  const compose = `services:
+  cache:
+    image: valkey/valkey:8.1
+    command: valkey-server --cluster-enabled yes --cluster-node-timeout 4000
+`;
+  async function expectMyCluster(product) {
+    await expect(page.locator('#cluster-title')).toContainText(product);
+    await expect(
+      page
+        .locator('#cluster')
+        .getByText(/cluster-node-timeout: 4000/)
+        .first(),
+    ).toBeVisible();
+    await press(page.locator('#cluster'), words.mine.close);
+    await expect(page).not.toHaveURL(/#cluster/);
+  }
+  await openRun(page, 'nodes 7');
+  await dropFile(page, 'redis.conf', redis);
+  await expectMyCluster('Redis');
+  await dropFile(page, 'compose.yml', compose);
+  await expectMyCluster('Valkey');
+  await dropFile(page, 'copy.txt', redis);
+  await press(notice(page), words.share.asConfiguration);
+  await expectMyCluster('Redis');
+  await expect(status(page)).toContainText('of 7 ');
+  await dropFile(page, 'links.conf', EDGES);
+  await press(notice(page), words.share.asGraph);
+  await expect(notice(page)).toContainText('5 nodes and 5 two-way links');
+});
+
 test('a graph of 100,000 links is shared as a file, and reopens as the same run', async ({ page }) => {
   const nodes = 20_000;
   const rows = Array.from({ length: 100_000 }, (_, i) => `${i % nodes} ${(i + 7 ** Math.floor(i / nodes)) % nodes}\n`);

@@ -2,8 +2,10 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
 import { documentAmong, kindOfFile, scenarioInSavedPage } from '../../../www/session/file-opener.js';
+import { graphOrConfiguration } from '../../../www/session/graph-or-configuration.js';
 import { pack } from '../../../www/session/link.js';
 import { words } from '../../../www/words/words.js';
+import { loadEngine } from '../lessons/engine.js';
 
 const released = (name) => readFileSync(new URL(`../../fixtures/${name}`, import.meta.url), 'utf8');
 
@@ -69,4 +71,28 @@ test('a second file in one drop is refused, unless it only accompanies a lesson'
 
 test('a graph in another format goes to the edge list reader, which names the format', () => {
   for (const name of ['a.lgl', 'a.gml', 'a.dot', 'a.gv', 'a.net']) assert.equal(kindOfFile('', name), 'graph', name);
+});
+
+test('YAML is a configuration, unless it has the keys of a challenge', () => {
+  assert.equal(kindOfFile('services:\n  cache:\n    image: redis\n', 'compose.yml'), 'configuration');
+  assert.equal(kindOfFile('name: ring\nscenarios: []\n', 'ring.yaml'), 'challenge');
+});
+
+test('a configuration is told from an edge list by its content and its name', async () => {
+  const glue = await loadEngine();
+  const client = { ask: async (request, ...args) => glue[request](...args) };
+  const redis = 'port 6379\ncluster-enabled yes\nappendonly yes\n';
+  for (const [name, text, kind] of [
+    ['redis.conf', redis, 'configuration'],
+    ['redis.conf', 'port 6379\ncluster-enabled no\n', 'configuration'],
+    ['agent.json', '{"gossip_lan": {"probe_interval": "2s"}}', 'configuration'],
+    ['consul.hcl', 'gossip_lan {\n  probe_interval = "2s"\n}\n', 'configuration'],
+    ['copy.txt', redis, 'either'],
+    ['links.conf', '1 2\n2 3\n', 'either'],
+    ['redis.txt', '1 2\n2 3\n', 'graph'],
+    ['friends', 'Ada Ben\nBen Cleo\n', 'graph'],
+  ]) {
+    assert.equal(await graphOrConfiguration(client, text, name), kind, `${name}: ${text}`);
+  }
+  assert.equal(glue.readEdgeList(redis, 'redis.conf').nodes, 5);
 });

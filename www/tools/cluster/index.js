@@ -1,7 +1,7 @@
 /** My cluster: a configuration goes in, and what that cluster would do comes out. Nothing of it leaves the browser. */
 import { dialogRoute } from '../../session/address.js';
 import { OnDemand } from '../../ui/on-demand.js';
-import { readAddress } from './address.js';
+import { USUAL, readAddress } from './address.js';
 import { loadSession } from './session.js';
 
 /** @type {import('../../app.js').Part} */
@@ -24,6 +24,14 @@ export default (app) => {
       async cluster(hash, signal) {
         await (await panel.load()).open(wasOpen() ? undefined : readAddress(hash), signal);
         return true;
+      },
+    },
+    files: {
+      async configuration(text, name) {
+        const signal = app.beginNavigation();
+        const asked = { ...USUAL, text, files: [{ name, text }] };
+        app.notice.clear();
+        await (await panel.load()).open({ asked, isOutdated: false }, signal);
       },
     },
     started() {

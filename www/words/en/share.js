@@ -32,6 +32,9 @@ export default {
     severalFiles: (/** @type {string} */ names) =>
       `Only one file can be opened at a time. Choose one of these: ${names}.`,
     triedAsGraph: 'The file is not a scenario, so it was read as an edge list.',
+    graphOrConfiguration: (/** @type {string} */ name) => `Is “${name}” a configuration or an edge list?`,
+    asConfiguration: 'Open in My cluster',
+    asGraph: 'Open as an edge list',
     longFile: (/** @type {string} */ name) => `“${name}” is too large to open as a run.`,
     shape: 'Restrict controls',
     show: 'Open as',

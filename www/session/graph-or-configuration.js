@@ -1,0 +1,18 @@
+/** Tells an edge list from a product's configuration. Neither has a signature, and `port 6379` is valid as both. */
+
+const CONFIGURATION_NAME = /\.(conf|cfg|ini|env|hcl|tf|tfvars|toml|properties|options|service)$/i;
+
+/**
+ * @param {Pick<import('../engine/client.js').EngineClient, 'ask'>} client
+ * @param {string} text
+ * @param {string} name
+ * @returns {Promise<'graph' | 'configuration' | 'either'>}
+ */
+export async function graphOrConfiguration(client, text, name) {
+  const hasTypicalName = CONFIGURATION_NAME.test(name);
+  const isRecognized = await client.ask('isConfiguration', text, name);
+  if (hasTypicalName && isRecognized) return 'configuration';
+  if (!hasTypicalName && !isRecognized) return 'graph';
+  const graph = await client.ask('readEdgeList', text, name).catch(() => null);
+  return graph ? 'either' : 'configuration';
+}
