@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { BELIEF } from '../../../www/engine/frame.js';
+import { EarlierFigure } from '../../../www/overlays/load/earlier-figure.js';
 import { commandsWithGap, stormSetup } from '../../../www/overlays/load/rolling.js';
 import { figureIn } from '../../../www/stage/figures.js';
 import { shareAtCrossing } from '../../../www/stage/layout/paths.js';
@@ -100,6 +101,21 @@ test('the other pace changes only the gap', () => {
     const run = { history: { commands: [command] }, acts: [{ at: 1e6 }], shown: { now: 2e6 } };
     assert.deepEqual(commandsWithGap(run, 2e6), [command.replace('100ms', '2000ms')]);
   }
+});
+
+test('only a finished rolling restart is compared with the other pace', () => {
+  const figures = new EarlierFigure();
+  function show(gap, seconds) {
+    const command = `1s rolling 4-6 1 ${gap} 80ms`;
+    const { frame, view } = open(`protocol swim; nodes 6; at ${command}`).at(seconds);
+    const run = { history: { commands: [command] }, acts: [{ at: 1e6 }], shown: frame };
+    return figures.update({ run, view, setup: {} });
+  }
+  show('100ms', 3);
+  assert.equal(show('2s', 41), undefined);
+  // A rewind does not take the result back.
+  show('2s', 3);
+  assert.equal(show('100ms', 3).notes.at(-1), 'after 40 s');
 });
 
 test('a partition or a pause is not put down to a rolling restart', () => {

@@ -1,8 +1,18 @@
 /** Remembers a run's figure, to show it beside that of the same run at another pace or size. */
+import { AFTERMATH_US } from '../../captions/operations.js';
 import { figureIn } from '../../stage/figures.js';
 import { commandsWithGap } from './rolling.js';
 
 /** @import { Figure } from '../../stage/figures.js' */
+
+/**
+ * Returns whether the figure is a result: a rolling restart's after its aftermath, and a rate after a whole interval.
+ * @param {import('../../engine/types.js').Frame} frame
+ */
+function isComplete({ now, interval, questions }) {
+  const rolling = questions?.rolling;
+  return now >= (rolling ? rolling.end + AFTERMATH_US : interval);
+}
 
 export class EarlierFigure {
   /** All that two runs must share to be compared. */
@@ -30,8 +40,7 @@ export class EarlierFigure {
       this.#earlier = undefined;
     }
     if (this.#latest && this.#latest.variant !== figure.variant) this.#earlier = this.#latest;
-    // The rate is complete only after a whole interval.
-    this.#latest = isHub && run.shown.now < run.shown.interval ? undefined : figure;
+    if (isComplete(run.shown)) this.#latest = figure;
     return this.#earlier?.variant === figure.variant ? undefined : this.#earlier;
   }
 }
