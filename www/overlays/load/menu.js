@@ -4,6 +4,7 @@ import { handleMenuKey } from '../../ui/menu-keys.js';
 import { button } from '../../ui/ui.js';
 import { html, nothing, render } from '../../vendor/lit-html-3.3.3.js';
 import { words } from '../../words/words.js';
+import { scopeText } from './rolling.js';
 
 /** @param {import('../../app.js').App} app */
 export function openMenu(app) {
@@ -20,6 +21,7 @@ export function openMenu(app) {
       <p>${say.preset(nodes, Number(settings.capacity) / 1000)}</p>
       ${button(app, 'startStorm', { text: say.start, look: 'primary' })}
       <h2>${say.here}</h2>
+      <p>${scopeText(app, offer)}</p>
       ${paceButton(fast[1], offer.fast_gap)}${paceButton(slow[1], offer.slow_gap)}
       ${app.gate.can('otherPace') ? button(app, 'otherPace') : nothing}
       <button type="button" class="button plain">${say.cancel}</button></div>`,

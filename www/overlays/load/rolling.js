@@ -1,8 +1,11 @@
 /** The actions that begin a rolling restart: in the run on screen, as a storm, or again at the other pace. */
 
+import { fitting, isUp } from '../../actions/targets.js';
 import { otherPaceOf } from '../../captions/operations.js';
+import { namesOf } from '../../engine/acts.js';
 import { isLocked } from '../../session/allowed.js';
 import { changeSetup } from '../../session/setup.js';
+import { words } from '../../words/words.js';
 
 /** @import { App } from '../../app.js' */
 /** @import { Action } from '../../actions/gate.js' */
@@ -10,14 +13,41 @@ import { changeSetup } from '../../session/setup.js';
 
 /**
  * @param {RollingRestart} offer
- * @param {number} nodes
+ * @param {number} size
+ */
+function defaultNodes({ spared }, size) {
+  // The first nodes stay up for the others to rejoin through. At least half of a small cluster still restarts.
+  const first = Math.min(spared, Math.floor(size / 2)) + 1;
+  return Array.from({ length: size - first + 1 }, (_, i) => first + i);
+}
+
+/**
+ * Returns the selected nodes that are up, or else the default ones.
+ * @param {App} app
+ * @param {RollingRestart} offer
+ */
+function nodesToRestart(app, offer) {
+  const selected = fitting(app, app.view.chosen, isUp);
+  return selected.length > 0 ? selected : defaultNodes(offer, app.run.shown.nodes);
+}
+
+/**
+ * Says which nodes a rolling restart would apply to.
+ * @param {App} app
+ * @param {RollingRestart} offer
+ */
+export function scopeText(app, offer) {
+  const nodes = nodesToRestart(app, offer);
+  const ranges = namesOf(nodes).replaceAll('-', '–').split(',');
+  return words.load.rolling.menu.scope(nodes.length, ranges);
+}
+
+/**
+ * @param {RollingRestart} offer
+ * @param {number[]} nodes
  * @param {number} gap
  */
-function rollingCommand({ spared, downtime }, nodes, gap) {
-  // The first nodes stay up for the others to rejoin through. At least half of a small cluster still restarts.
-  const first = Math.min(spared, Math.floor(nodes / 2)) + 1;
-  return `rolling ${first}-${nodes} 1 ${gap / 1000}ms ${downtime / 1000}ms`;
-}
+const rollingCommand = ({ downtime }, nodes, gap) => `rolling ${namesOf(nodes)} 1 ${gap / 1000}ms ${downtime / 1000}ms`;
 
 /**
  * Returns the commands so far, with another gap for the last, which must be a rolling restart.
@@ -40,7 +70,7 @@ export function commandsWithGap({ history, acts, shown }, gap) {
 export function stormSetup({ setup, protocol }, offer) {
   const { nodes, settings, start } = offer.storm;
   const choices = { protocol: protocol.name, nodes: String(nodes), topology: 'mesh', ...settings };
-  const commands = [`${start / 1000}ms ${rollingCommand(offer, nodes, offer.fast_gap)}`];
+  const commands = [`${start / 1000}ms ${rollingCommand(offer, defaultNodes(offer, nodes), offer.fast_gap)}`];
   return { ...changeSetup(setup, choices, protocol.knobs), commands, branches: [] };
 }
 
@@ -75,7 +105,7 @@ async function repeatAtOtherPace(app) {
 
 export const ROLLING_ACTIONS = {
   restartInTurn: rollingAction(
-    (app, offer, gap) => app.command(rollingCommand(offer, app.run.shown.nodes, gap), ''),
+    (app, offer, gap) => app.command(rollingCommand(offer, nodesToRestart(app, offer), gap), ''),
     ({ run }) => run.shown.up > 0,
   ),
   startStorm: rollingAction(

@@ -3,6 +3,8 @@ import { numbersIn } from '../numbers.js';
 
 const { count, decimal, plural } = numbersIn('en-US');
 
+const MAX_RANGES = 4;
+
 /** @param {number} nodes */
 const victims = (nodes) =>
   nodes === 0 ? 'no running node was' : plural(nodes, { one: '# running node was', other: '# running nodes were' });
@@ -57,6 +59,12 @@ export const load = {
     menu: {
       title: 'Rolling restart',
       here: 'In this cluster',
+      /** @type {(nodes: number, ranges: string[]) => string} */
+      scope(nodes, ranges) {
+        const listed = `${nodes === 1 ? 'node' : 'nodes'} ${ranges.join(', ')}`;
+        const which = ranges.length > MAX_RANGES ? `${count(nodes)} nodes` : listed;
+        return `Restarts ${which}. To restart others, select them first.`;
+      },
       storm: 'A gossip storm',
       start: 'Start a storm',
       /** @type {(nodes: number, kilobytes: number) => string} */
