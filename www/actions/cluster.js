@@ -117,6 +117,7 @@ export const CLUSTER = {
       await tell(app.nextWord).catch((error) => (app.nextWord ? tell('') : Promise.reject(error)));
     },
   },
+  remove: { act: (app, /** @type {number[]} */ nodes) => app.command(`remove ${namesOf(nodes)}`, '') },
   lookUp,
   kill: { keys: ['k'], place: 'deck', can: ({ run }) => run.shown.up > 0, act: kill },
   restart: { keys: ['r'], place: 'deck', can: ({ run }) => downIn(run.shown) > 0, act: restart },

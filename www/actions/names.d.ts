@@ -18,6 +18,7 @@ type TimeAction =
 
 type ClusterAction =
   | 'inject'
+  | 'remove'
   | 'kill'
   | 'restart'
   | 'antiEntropy'

@@ -331,3 +331,35 @@ test('a card with many rows shows the rest on request', async ({ page }) => {
   for (const other of [1, 2, 3, 4, 5, 7]) await expect(card(page)).toContainText(`node ${other}`);
   await expect(card(page)).toBeInViewport({ ratio: 1 });
 });
+
+test('a card offers to remove a value only under a merge rule that supports it', async ({ page }) => {
+  const openWith = async (rule) => {
+    await openRun(page, `protocol anti-entropy\nnodes 4\nset merge ${rule}\nat 0s inject 1 milk`);
+    await openCard(page, 1);
+    await expect(button(page, say.pause)).toBeVisible();
+  };
+  await openWith('union');
+  const withoutRemoval = await actions(page).allInnerTexts();
+  await openWith('or-set');
+  await expect(actions(page)).toHaveText(withoutRemoval.toSpliced(1, 0, say.remove['or-set']));
+  await choose(page, say.remove['or-set']);
+  await expect(page.locator('.story')).toContainText('Removed the value at');
+  expect(await commandsOf(page)).toEqual(['inject 1 milk', 'remove 1']);
+});
+
+test('a rolling restart applies to the selected nodes, and its menu names them', async ({ page }) => {
+  await page.setViewportSize({ width: 1366, height: 768 });
+  await openRun(page, 'protocol consul\nnodes 8');
+  const menu = page.locator('.rolling-menu');
+  await press(page, 'Rolling restart…');
+  await expect(menu).toContainText('Restarts nodes 4–8.');
+  await press(menu, 'Cancel');
+  await openCard(page, 1);
+  await choose(page, say.select);
+  for (const server of [2, 3]) await node(page, server).click();
+  await press(page, 'Rolling restart…');
+  await expect(menu).toContainText('Restarts nodes 1–3.');
+  await menu.getByRole('button', { name: /^Slow/ }).click();
+  await expect(page.locator('.note.load')).toContainText('of 3 nodes');
+  expect(await commandsOf(page)).toEqual(['rolling 1-3 1 2000ms 80ms']);
+});

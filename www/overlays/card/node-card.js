@@ -33,6 +33,16 @@ function wordProblem(word) {
 }
 
 /**
+ * Returns whether the run's protocol and settings support a command.
+ * @param {App} app
+ * @param {string} command
+ */
+async function accepts({ client, setup }, command) {
+  const problems = await client.ask('check', { ...setup, commands: [`0s ${command}`], branches: [] });
+  return problems.length === 0;
+}
+
+/**
  * Returns a store's write, or else the injection of a word, if the protocol's updates have words.
  * @param {App} app
  * @param {number[]} nodes
@@ -52,8 +62,7 @@ async function writeForm(app, nodes) {
     };
   }
   if (!offers(app, 'inject') || app.session.isIn('real') || app.setup.knobs.merge === 'counter') return false;
-  const problems = await app.client.ask('check', { ...app.setup, commands: ['0s inject 1 word'], branches: [] });
-  if (problems.length > 0) return false;
+  if (!(await accepts(app, 'inject 1 word'))) return false;
   return {
     fieldLabel: words.card.word.label,
     label: words.card.inject,
@@ -125,9 +134,11 @@ export async function nodeCard(app, source, nodes, isSelection) {
   const live = those(isUp);
   const on = (/** @type {number[]} */ some, /** @type {ActionName} */ name, label = '', look = '') =>
     some.length > 0 && offers(app, name) && offer(app, label || named(app, name)[0], [name, some], look);
-  const [description, form] = await Promise.all([
+  const rule = app.setup.knobs.merge;
+  const [description, form, canRemove] = await Promise.all([
     isSingle ? describeNode(app, source, nodes[0]) : describeGroup(nodes),
     live.length > 0 && writeForm(app, live),
+    Boolean(rule) && accepts(app, 'remove 1'),
   ]);
   const isCutOff = cuts.one_way.some(
     ([from, to]) => from.length + to.length === shown.nodes && `${from}` === `${nodes}`,
@@ -142,6 +153,7 @@ export async function nodeCard(app, source, nodes, isSelection) {
     buttons: [
       !form && on(live, 'inject', say.inject, 'primary'),
       canCompete && on(live, 'inject', say.injectTwo, 'whole'),
+      canRemove && on(live, 'remove', say.remove[rule]),
       isSingle && on(live, 'get'),
       isCutOff ? on(nodes, 'reconnect', say.reconnect) : cutOff,
       isSingle && offers(app, 'cutLink') && on(nodes, 'pickLink', say.cutLink),

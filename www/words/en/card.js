@@ -18,6 +18,12 @@ export const card = {
   hidePath: 'Hide the path',
   inject: 'Inject here',
   injectTwo: 'Inject two different updates',
+  /** By merge rule. */
+  remove: /** @type {Record<string, string>} */ ({
+    counter: 'Subtract 1',
+    'or-set': 'Empty the set',
+    tombstones: 'Delete own value',
+  }),
   item: 'Item',
   cutOff: 'Cut off',
   cutOffTogether: 'Cut off together',

@@ -15,6 +15,7 @@ export const replay = {
   /** What a command is called after “Undo:”. Any other keeps its own name in every language. */
   verbs: /** @type {Record<string, string>} */ ({
     inject: 'inject at',
+    remove: 'remove at',
     kill: 'kill',
     restart: 'restart',
     partition: 'partition',
