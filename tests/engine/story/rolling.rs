@@ -3,6 +3,8 @@
 use super::cases::{lines_of, output, replay_until};
 use super::{begin, story};
 use gossip_workshop::engine::reports::questions::StoryEvent;
+use gossip_workshop::registry;
+use gossip_workshop::sim::scenario;
 use gossip_workshop::time::Instant;
 
 const CONSUL: &str = "protocol consul; nodes 8; seed 1";
@@ -46,9 +48,10 @@ fn run_follows_the_question_past_the_last_restart() {
     assert_eq!(lines_of(&text), lines_of(&output(&["run", "--until", "200s"], &scenario)));
 }
 
-/// Returns the number of nodes on each line of false deaths.
-fn false_deaths(scenario: &str, seconds: u64) -> Vec<u32> {
-    let mut run = begin(scenario);
+/// Returns the number of nodes on each line of false deaths. The format is that of [`output`].
+fn false_deaths(statements: &str, seconds: u64) -> Vec<u32> {
+    let setup = scenario::read(&format!("gossip 7; {statements}")).unwrap();
+    let mut run = registry::begin(&setup).unwrap();
     run.seek(Instant::from_micros(seconds * 1_000_000));
     let counts = story(&*run).lines.into_iter().filter_map(|line| match line.event {
         StoryEvent::FalseDeath { nodes, .. } => Some(nodes.count),
@@ -61,10 +64,11 @@ fn false_deaths(scenario: &str, seconds: u64) -> Vec<u32> {
 #[ignore = "slow"]
 fn after_another_action_the_story_counts_a_storms_false_deaths_like_the_metric() {
     for action in ["8s inject 1", "12s kill 9", "8s add-node"] {
-        let scenario = format!("{STORM}; at {action}");
+        // Without an inject, `run` would add one at the start.
+        let scenario = format!("{STORM}; at {action}; at 900s inject 1");
         let json = output(&["run", "--until", "90s", "--json"], &scenario);
         let json: serde_json::Value = serde_json::from_str(&json).unwrap();
-        let metric = json["metrics"]["false_positives"].as_f64().unwrap();
+        let metric = json["false_positives"].as_f64().unwrap();
         assert_eq!(false_deaths(&scenario, 90), [metric as u32], "{action}");
     }
 }
