@@ -82,8 +82,13 @@ export class Menu {
     this.#problem = accepted ? '' : translated(problems[problems.length - 1][0].message);
     if (!accepted) return this.#render();
     app.notice.clear();
-    // Closing returns the focus to the title, so a screen reader would read the old one if that came first.
-    if (await app.open(accepted).finally(() => this.close())) app.session.hasLeftExercise = true;
+    try {
+      // The new run closes the menu. Any earlier, a screen reader would read the old title as it takes the focus.
+      if (await app.open(accepted)) app.session.hasLeftExercise = true;
+    } catch (error) {
+      this.close();
+      throw error;
+    }
   }
 
   /** The setup with the settings and the size that commands have given it so far. */
