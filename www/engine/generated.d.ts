@@ -1612,7 +1612,7 @@ export type NodeDetails = {
   details: Array<Fact>,
   /** The items of the node's value under a merge rule; empty without one. */
   holds: Array<string>,
-  /** Whether the value in `holds` includes a tombstone. */
+  /** Whether the value in `holds` includes a tombstone, or is a set that a removal has emptied. */
   deleted: boolean, };
 
 /** A node's number. Nodes are numbered from 1, and 0 means no node. */

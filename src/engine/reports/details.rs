@@ -53,7 +53,7 @@ pub struct NodeDetails {
     pub details: Vec<Fact>,
     /// The items of the node's value under a merge rule; empty without one.
     pub holds: Vec<String>,
-    /// Whether the value in `holds` includes a tombstone.
+    /// Whether the value in `holds` includes a tombstone, or is a set that a removal has emptied.
     pub deleted: bool,
 }
 
@@ -231,18 +231,19 @@ impl Reports<'_> {
             })
             .collect();
         let mut values = Vec::new();
-        if details.iter().any(|fact| fact.id == "value") {
+        let has_value = details.iter().any(|fact| fact.id == "value");
+        if has_value {
             let rows = cards::finish(world, world.state(view.node)).rows.into_iter();
             values.extend(rows.filter(|row| row.id == "value").flat_map(|row| row.items));
         }
-        let named = |known: &Known| NamedKnown {
-            known: known.clone(),
-            name: world.update_name(Update { subject: known.origin, version: known.version }),
-        };
+        let update_of = |known: &Known| Update { subject: known.origin, version: known.version };
+        let named = |known: &Known| NamedKnown { known: known.clone(), name: world.update_name(update_of(known)) };
+        let is_empty = has_value && values.is_empty();
+        let is_emptied = is_empty && view.known.iter().any(|known| world.is_removal(update_of(known)));
         NodeDetails {
             known: view.known.iter().map(named).collect(),
             details,
-            deleted: values.iter().any(|item| item.deleted),
+            deleted: is_emptied || values.iter().any(|item| item.deleted),
             holds: values.into_iter().filter(|item| !item.deleted).map(|item| item.text).collect(),
         }
     }

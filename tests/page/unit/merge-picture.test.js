@@ -7,6 +7,7 @@ import { ANSWER } from '../../../www/engine/questions.js';
 import { faceOf } from '../../../www/stage/marks/nodes.js';
 import { messageOf } from '../../../www/stage/narrative.js';
 import { countLabels } from '../../../www/stage/question.js';
+import { words } from '../../../www/words/words.js';
 import { at } from '../frames/moment.js';
 import { play } from '../views/render.js';
 
@@ -105,6 +106,13 @@ test('a counter says that an increment was lost', async () => {
   const { page, question, lines } = await at(9, `anti-entropy; nodes 2; set merge counter; ${writes}`);
   assert.equal(countLabels(question)[0], 'have the surviving increment (1 lost)');
   for (const text of [page.caption, lines.at(-1)]) assert.match(text, /a total of 1 \(1 increment lost\)/);
+});
+
+test('an emptied set shows no word, and an add wins over a concurrent removal', async () => {
+  const script = 'at 0s inject 1 milk; at 4s partition 1 | 2; at 5s inject 1 milk; at 6s remove 2; at 9s heal';
+  const { page } = await at(20, `anti-entropy; nodes 2; set merge or-set; ${script}`);
+  assert.deepEqual(faceOf(await sceneAt(page, 8e6), 1).lines, [words.stage.deleted]);
+  assert.deepEqual(faceOf(await sceneAt(page, 20e6), 1).lines, ['milk']);
 });
 
 test('without a look-ahead, an arrow that brings only one of the writes appears within a round', () => {
