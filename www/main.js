@@ -38,7 +38,8 @@ export async function start(
     modes.set('embed', query.has('embed'));
     setUpPresenting(modes, query);
     setUpLook(query);
-    if (!modes.has('embed')) watchZoom();
+    // A slide's frame is small without any zoom, whether or not its address says `embed`.
+    if (!modes.has('embed') && self === top) watchZoom();
     announceDialogs();
     const bytes = await wasm();
     const engine = async () => {

@@ -452,7 +452,8 @@ export class Lessons {
   }
 
   #urge() {
-    focusWhenShown('.question input');
+    // With the focus on an answer, a presenter's remote would change it.
+    if (!this.#app.session.modes.has('presenter')) focusWhenShown('.question input');
     this.urged = true;
     this.#app.refresh();
   }
