@@ -17,11 +17,12 @@ const MAX_WHOLE_STEP_NODES = 8;
 export const isOnePicture = (question) => question?.kind === 'update' || question?.kind === 'replicas';
 
 /**
- * Returns whether past arrows stay, thinner. They draw a shape's wave or a followed path, but tangle a large circle.
+ * Returns whether past arrows stay, thinner. They draw a shape's wave, a followed path or a join's tree, but otherwise
+ * tangle a large circle.
  * @param {Sight} scene
  */
-export const keepsPast = ({ layout, kin }) =>
-  layout.count <= MAX_NODES_WITH_HISTORY || Boolean(layout.isShaped || layout.hub || kin);
+export const keepsPast = ({ layout, kin, question }) =>
+  layout.count <= MAX_NODES_WITH_HISTORY || Boolean(layout.isShaped || layout.hub || kin || question?.newcomer);
 
 /**
  * Returns the arrows that arrived before the latest action.

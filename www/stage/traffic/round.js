@@ -44,9 +44,12 @@ export function roundArrows(scene) {
   // After a kill or a partition, an earlier message would seem to have reached a dead node or passed a wall.
   const actedAt = run.acts.findLast(({ at }) => at <= clock)?.at ?? 0;
   const messages = flights.roundMessages?.filter((one) => one.sent_at <= clock && one.arrives_at > actedAt) ?? [];
+  // Of several messages on their way to one node, only one brings news, and a look-ahead has made that one a cause.
+  const areCausesKnown = flights.summaries?.[question.id]?.knownUntil !== undefined;
   return messages.map((message) => {
     const { isLost, ...flight } = flightAt(scene, message, pathOf(scene, message));
     if (isLost) return { ...flight, variant: 'lost', color: 'ink' };
-    return message.is_news ? { ...flight, variant: 'news' } : faint({ ...flight, variant: 'routine' });
+    const isNews = message.is_news && !areCausesKnown;
+    return isNews ? { ...flight, variant: 'news' } : faint({ ...flight, variant: 'routine' });
   });
 }
