@@ -101,3 +101,14 @@ fn a_removal_ends_when_its_node_restarts() {
     let lines = replay_until("200s", &format!("protocol cassandra; nodes 5; {script}"));
     assert!(!lines[1].contains("no result yet"), "{lines:?}");
 }
+
+#[test]
+fn a_refused_command_does_not_supersede_a_removal() {
+    let removal = "protocol consul; nodes 8; set zones 2; at 1s kill 5; at 20s force-leave 5 at 1";
+    // Node 4 refuses the first command, and the simulator the second.
+    for command in ["force-leave 5 at 4", "leave 5"] {
+        let lines = replay_until("60s", &format!("{removal}; at 21s {command}"));
+        assert!(lines[1].ends_with("6 of 6 nodes had removed it after #"), "{lines:?}");
+        assert!(lines[2].contains("refused"), "{lines:?}");
+    }
+}

@@ -183,6 +183,7 @@ impl StoryWriter {
             _ => self.find_other_result(scene, &acted, line, activity),
         }
         self.observe(scene, activity);
+        self.replies.close_superseded(&mut self.lines);
     }
 
     /// Sets the result of a command that is neither tracked to convergence nor a client request, or begins to wait for

@@ -25,6 +25,8 @@ struct Awaited {
     is_deferred: bool,
     /// If the command removes members, its progress. That is the result unless a node refuses.
     eviction: Option<Eviction>,
+    /// The removal's result just before the current command, if that command tries to remove one of the same members.
+    before_command: Option<StoryResult>,
 }
 
 impl Awaited {
@@ -59,17 +61,43 @@ impl Replies {
     /// Waits for a reply to the command that has just run, at once or later from one of `nodes`.
     pub fn expect(&mut self, world: &dyn World, line: usize, nodes: Vec<NodeId>, eviction: Option<Eviction>) {
         let command = world.acted() - 1;
-        self.awaited.push(Awaited { line, command, nodes, redirect: None, is_deferred: false, eviction });
+        self.awaited.push(Awaited {
+            line,
+            command,
+            nodes,
+            redirect: None,
+            is_deferred: false,
+            eviction,
+            before_command: None,
+        });
     }
 
     /// Stops waiting, except for the commands that are still under way. Must be called before each command.
     pub fn close(&mut self, world: &dyn World, lines: &mut Lines) {
         let is_under_way = |awaited: &Awaited| match awaited.eviction {
-            Some(ref eviction) => awaited.is_evicting(world) && !eviction.is_superseded(world),
+            Some(_) => awaited.is_evicting(world),
             None => awaited.may_get_reply(world),
         };
         for awaited in self.awaited.extract_if(.., |awaited| !is_under_way(awaited)) {
             lines.freeze(awaited.line, awaited.result(world));
+        }
+        for awaited in &mut self.awaited {
+            awaited.before_command = match &awaited.eviction {
+                Some(eviction) if eviction.is_superseded(world) => eviction.result(world),
+                _ => None,
+            };
+        }
+    }
+
+    /// Ends the removals that the latest command supersedes. Must be called once its immediate replies are recorded.
+    pub fn close_superseded(&mut self, lines: &mut Lines) {
+        let result = lines.last_action().and_then(|line| line.result.as_ref());
+        // A refused command removes nobody, so further removals are still the earlier command's doing.
+        if matches!(result, Some(StoryResult::Refused { .. } | StoryResult::Reply { is_refusal: true, .. })) {
+            return;
+        }
+        for awaited in self.awaited.extract_if(.., |awaited| awaited.before_command.is_some()) {
+            lines.freeze(awaited.line, awaited.before_command);
         }
     }
 
