@@ -1,10 +1,10 @@
 //! Finds false positives: running nodes that are declared dead. Only a partition, a leave, or a recent restart, resume
 //! or heal excuses such a verdict. Other faults, such as packet loss, do not.
 //!
-//! After a rolling restart, nothing excuses a verdict by nodes that probe each other, so that the count is that of the
-//! metric `false_positives`. Other detectors mark a restarted node down by design, so the usual rule applies to them.
-//! It also applies again after a command that can cause verdicts of its own, or that comes after the restarts'
-//! timeouts.
+//! After a rolling restart, only a leave excuses a verdict by nodes that probe each other, so that the count is
+//! otherwise that of the metric `false_positives`. Other detectors mark a restarted node down by design, so the usual
+//! rule applies to them. It also applies again after a split, a pause or a changed setting, and after any command that
+//! comes after the restarts' timeouts.
 
 use super::lines::Lines;
 use super::watch::is_repair;
@@ -67,11 +67,13 @@ impl Verdicts {
         self.leaving.retain(|node| world.is_up(*node));
         self.aftermaths.retain(|aftermath| world.now() <= aftermath.until);
         self.rolling = raised.filter(|raised| raised.action == Action::Rolling && counts_every_verdict(world)).cloned();
-        let is_new_cause = action.action.is_some_and(|action| is_about_network(action) || action == Action::Set);
-        if self.rolling.is_some() || is_new_cause {
+        let is_setting = action.action == Some(Action::Set);
+        self.storm_end.take_if(|end| is_setting || world.now() > *end || !counts_every_verdict(world));
+        // A storm keeps its line through a cut or heal that leaves the cluster connected.
+        let is_network_cause = action.action.is_some_and(is_about_network) && self.storm_end.is_none();
+        if self.rolling.is_some() || is_setting || is_network_cause {
             lines.close_false_deaths();
         }
-        self.storm_end.take_if(|end| is_new_cause || world.now() > *end || !counts_every_verdict(world));
         if let Some(rolling) = &self.rolling {
             self.storm_end = self.storm_end.max(Some(rolling.earliest_end + world.detection_time()));
             // These restarts excuse nothing, even once the usual rule applies again.
@@ -82,6 +84,8 @@ impl Verdicts {
             self.aftermaths.push(Aftermath { until: end + world.detection_time(), nodes: subjects.clone() });
         };
         match *action {
+            // A split would have ended the storm's count, so this heal has no partition's timeouts to excuse.
+            Action::Heal if self.storm_end.is_some() => {}
             action if is_repair(action) => add_aftermath(world.now()),
             Action::Rolling => add_aftermath(*earliest_end),
             Action::Leave => self.leaving.extend(subjects),
@@ -112,6 +116,10 @@ impl Verdicts {
     pub fn observe(&self, scene: &Scene<'_>, activity: &Activity<'_>, note: (NodeId, Note), lines: &mut Lines) {
         let Scene { world, sides, .. } = *scene;
         let (node, Note::Believes { subject, belief: Belief::Dead, source }) = note else { return };
+        // A leaving node announces its own death while it is still running.
+        if self.leaving.contains(&subject) {
+            return;
+        }
         if self.storm_end.is_some() && world.is_up(subject) {
             return lines.add_false_death(world, subject);
         }
@@ -124,7 +132,7 @@ impl Verdicts {
             world.now() <= aftermath.until && (aftermath.concerns(subject) || aftermath.concerns(node))
         };
         let is_cut_off = sides.side(node) != sides.side(subject);
-        if !is_cut_off && !self.leaving.contains(&subject) && !self.aftermaths.iter().any(is_explained) {
+        if !is_cut_off && !self.aftermaths.iter().any(is_explained) {
             lines.add_false_death(world, subject);
         }
     }
