@@ -33,6 +33,17 @@ fn a_leader_that_is_killed_during_the_restarts_is_replaced_on_the_kills_line() {
 }
 
 #[test]
+fn a_restart_of_clients_does_not_take_the_election_of_a_later_action() {
+    for action in ["rolling 1 1 1s 1s", "leave 1"] {
+        let scenario = format!("protocol consul; nodes 6; at 1s rolling 4-6 1 5s 1s; at 3s {action}");
+        let lines = replay_until("40s", &scenario);
+        assert_eq!(lines.len(), 2, "{lines:?}");
+        assert!(lines[0].ends_with("3 of 3 servers had a leader by 3.000 s"), "{lines:?}");
+        assert!(lines[1].contains("was elected") && lines[1].ends_with("had a leader after #"), "{lines:?}");
+    }
+}
+
+#[test]
 fn masters_are_unaffected_only_by_restarts_of_replicas() {
     for (nodes, is_unaffected) in [("4-6", true), ("1-3", false)] {
         let lines = replay_until("20s", &format!("protocol redis; nodes 6; at 1s rolling {nodes} 1 2s 80ms"));
@@ -63,7 +74,7 @@ fn false_deaths(statements: &str, seconds: u64) -> Vec<u32> {
 #[test]
 #[ignore = "slow"]
 fn after_another_action_the_story_counts_a_storms_false_deaths_like_the_metric() {
-    for action in ["8s inject 1", "12s kill 9", "8s add-node"] {
+    for action in ["8s inject 1", "12s kill 9", "8s add-node", "8s heal", "8s cut 1 > 2; at 9s heal"] {
         // Without an inject, `run` would add one at the start.
         let scenario = format!("{STORM}; at {action}; at 900s inject 1");
         let json = output(&["run", "--until", "90s", "--json"], &scenario);
@@ -80,4 +91,13 @@ fn a_fault_at_one_node_does_not_excuse_the_rest_of_a_storm() {
         let counts = false_deaths(&format!("{STORM}; at 8s {fault}"), 40);
         assert!(counts.iter().sum::<u32>() >= 10, "{fault}: {counts:?}");
     }
+}
+
+#[test]
+fn a_leave_during_the_restarts_is_no_false_death() {
+    let scenario = "protocol serf; nodes 8; at 1s rolling 4-8 1 5s 80ms; at 3s leave 2";
+    let counts = false_deaths(scenario, 40);
+    assert!(counts.is_empty(), "{counts:?}");
+    let text = output(&["run"], scenario);
+    assert!(!text.contains("Marked dead while running"), "{text}");
 }

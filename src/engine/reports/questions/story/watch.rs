@@ -190,8 +190,9 @@ impl Watch {
                 // An overwritten value that was on its way goes on spreading, so its count would mislead.
                 return if is_write && !was_stuck { CommandEffect::Discard } else { CommandEffect::Freeze };
             }
-            // An outage that another fault begins is timed on that fault's line, and not by the length of the restarts.
-            if old.action == Action::Rolling && old.is_about_outage() && new.first_fault().is_some() {
+            // An outage that another action begins is timed on that action's line, not by the length of the restarts.
+            let begins_outage = new.first_fault().is_some() || acted.stops_incumbent && new.is_about_outage();
+            if old.action == Action::Rolling && old.is_about_outage() && begins_outage {
                 return CommandEffect::Freeze;
             }
             let is_same = new.topic == old.topic || was_stuck && new.topic.replaces(&old.topic);
