@@ -107,3 +107,14 @@ fn a_counter_admits_the_increment_that_an_empty_restart_lost() {
     // Node 1 has -1 and node 2 has 1, for good.
     assert!(run("at 4s remove 1").contains("have the surviving write (1 lost to an empty restart)."));
 }
+
+#[test]
+fn increments_that_never_left_their_node_are_all_lost_to_an_empty_restart() {
+    let start = "protocol anti-entropy; nodes 4; set merge counter; at 0s inject 1; at 0s inject 1";
+    for (kill, result) in [("0s", "(total: 1; 2 lost"), ("9s", "(total: 2; 1 lost")] {
+        let scenario = format!("{start}; at {kill} kill 1; at 10s restart 1 empty; at 10s inject 1");
+        let text = output(&["run", "--until", "40s"], &scenario);
+        let answer = text.lines().find(|line| line.starts_with("After “inject 1” at 10s")).unwrap();
+        assert!(answer.contains(result), "{text}");
+    }
+}

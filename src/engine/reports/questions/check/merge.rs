@@ -67,14 +67,17 @@ fn describe_versions(world: &dyn World, updates: &[Update], counts: fn(&u32, &u3
     }
     let tally = world.tally();
     let versions = BTreeMap::from_iter(updates.iter().map(|update| (update.subject, update.version)));
-    let is_covered =
-        |write: &Update| versions.get(&write.subject).is_some_and(|version| counts(&write.version, version));
+    let erased = erased_versions(world);
+    let is_covered = |write: &Update| {
+        let Some(version) = versions.get(&write.subject) else { return false };
+        // An erased write is an earlier one, despite its higher version.
+        counts(&write.version, version) || erased.contains(write)
+    };
     let all = match accumulates(world) {
         true => Vec::from_iter(tally.order().iter().copied().filter(is_covered)),
         false => updates.to_vec(),
     };
-    // A node keeps only one write of each version.
-    let lost = if has_reused_version(world) { all.len() - BTreeSet::from_iter(&all).len() } else { 0 };
+    let lost = if has_reused_version(world) { count_lost(&all, &erased) } else { 0 };
     let is_listed = all.len() <= MAX_LISTED_WRITES && !all.iter().any(|write| world.is_removal(*write));
     let named = |write: &Update| {
         Some(MergedWrite { at: micros(tally.of(*write)?.born), node: write.subject, name: world.update_name(*write) })
@@ -97,6 +100,32 @@ fn describe_versions(world: &dyn World, updates: &[Update], counts: fn(&u32, &u3
 /// Returns whether a node has written a version for the second time, because it had restarted without its data.
 fn has_reused_version(world: &dyn World) -> bool {
     world.tally().order().len() > world.tally().updates().len()
+}
+
+/// Returns the versions that no node has any more, and that their writer has not reached again since it lost its data.
+fn erased_versions(world: &dyn World) -> BTreeSet<Update> {
+    if !accumulates(world) || !has_reused_version(world) {
+        return BTreeSet::new();
+    }
+    let tally = world.tally();
+    let mut last_versions = BTreeMap::new();
+    for write in tally.order() {
+        last_versions.insert(write.subject, write.version);
+    }
+    let are_all_up = world.nodes().all(|node| world.is_up(node));
+    let erased = tally.updates().iter().filter(|entry| {
+        // A node that is down may still have a version that had begun to spread.
+        let is_gone = entry.knowing == 0 && (entry.heard == 0 || are_all_up);
+        is_gone && entry.update.version > last_versions[&entry.update.subject]
+    });
+    erased.map(|entry| entry.update).collect()
+}
+
+/// Returns how many of `writes` are lost, or 0 if all are: the question then reports that no node has the update.
+fn count_lost(writes: &[Update], erased: &BTreeSet<Update>) -> usize {
+    // A node keeps only one write of each version.
+    let surviving = BTreeSet::from_iter(writes.iter().filter(|write| !erased.contains(write)));
+    if surviving.is_empty() { 0 } else { writes.len() - surviving.len() }
 }
 
 fn agreed_total(world: &dyn World) -> Option<i32> {
