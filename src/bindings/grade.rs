@@ -34,15 +34,18 @@ pub fn program_error_line(program: &str) -> Option<u32> {
 /// cannot run.
 ///
 /// `seed` determines the faults. `file` is the text of a challenge file to use instead of the built-in `challenge`.
+/// A `file` that is not a string is ignored.
 #[wasm_bindgen]
 pub fn grade(
     program: &str,
     challenge: &str,
     row: &str,
     runs: u32,
-    seed: Option<u32>,
-    file: Option<String>,
+    // Without an explicit type, wasm-bindgen declares a parameter as required if a later one has such a type.
+    #[wasm_bindgen(unchecked_optional_param_type = "number | null")] seed: Option<u32>,
+    #[wasm_bindgen(unchecked_optional_param_type = "string | null")] file: JsValue,
 ) -> Result<JsValue, JsValue> {
+    let file = file.as_string();
     let assignment = file.map_or_else(|| grade::find(challenge).map(Assignment::from), |file| Assignment::parse(&file));
     let assignment = assignment.map_err(|problem| refusal(&problem))?;
     let test = assignment.tests.iter().find(|test| test.name == row);

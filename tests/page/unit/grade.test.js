@@ -16,3 +16,7 @@ test('the verdicts are those of the command line', () => {
     }
   }
 });
+
+test('a challenge file that is not a string is ignored', () => {
+  assert.throws(() => glue.grade('', '', '', 1, null, 3), { message: /challenge/ });
+});
