@@ -1,6 +1,6 @@
 /** Tells an edge list from a product's configuration. Neither has a signature, and `port 6379` is valid as both. */
 
-const CONFIGURATION_NAME = /\.(conf|cfg|ini|env|hcl|tf|tfvars|toml|properties|options|service)$/i;
+const CONFIGURATION_NAME = /\.(conf|config|cfg|ini|env|hcl|tf|tfvars|toml|properties|options|service)$/i;
 /** Searching a long edge list for settings would take seconds. */
 const MAX_SEARCHED_LENGTH = 250_000;
 

@@ -87,6 +87,7 @@ test('a configuration is told from an edge list by its content and its name', as
     ['redis.conf', 'port 6379\ncluster-enabled no\n', 'configuration'],
     ['agent.json', '{"gossip_lan": {"probe_interval": "2s"}}', 'configuration'],
     ['consul.hcl', 'gossip_lan {\n  probe_interval = "2s"\n}\n', 'configuration'],
+    ['advanced.config', '[\n  {riak_core, [\n    {gossip_interval, 60000}\n  ]}\n].\n', 'configuration'],
     ['copy.txt', redis, 'either'],
     ['links.conf', '1 2\n2 3\n', 'either'],
     ['redis.txt', '1 2\n2 3\n', 'graph'],
