@@ -59,6 +59,7 @@ fn step_to(run: &mut dyn Engine, trace: &mut CodeTrace, text: &str) -> ListingVi
 }
 
 const WRITES: &str = "nodes 4; at 0s inject 1 pizza; at 3s inject 2 sushi; at 5s inject 1-4";
+const RESTART: &str = "nodes 2; set stop sends; at 0s inject 1; at 1s kill 1; at 2s restart 1";
 const CONFLICT: &str = "nodes 8; seed 3995; set tokens 1; at 0s put 2 item pizza; at 1s partition 1-3 | 4-8; \
                         at 1s put 2 item salad; at 7s put 4 item tea; at 13s heal";
 const LATE_HINT: &str = "nodes 8; seed 3995; set tokens 1; at 0s kill 3; at 1s put 2 item pizza; at 2s kill 5; \
@@ -73,11 +74,7 @@ fn tours(protocol: &str) -> Vec<(String, f64)> {
     };
     let one = |text: &str, length: f64| vec![(text.to_string(), length)];
     match protocol {
-        "rumor" => [
-            variants(WRITES, &[RUMOR_VARIANTS, SHORTER_RUMORS].concat(), 15.0),
-            one("nodes 2; set stop sends; at 0s inject 1; at 1s kill 1; at 2s restart 1", 3.0),
-        ]
-        .concat(),
+        "rumor" => [variants(WRITES, &[RUMOR_VARIANTS, SHORTER_RUMORS].concat(), 15.0), one(RESTART, 3.0)].concat(),
         "anti-entropy" => [
             variants(WRITES, &["mode push-pull", "mode pull", "compare versions", "compare merkle"], 9.0),
             variants(WRITES, &["compare merkle, mode push", "compare merkle, mode pull"], 9.0),

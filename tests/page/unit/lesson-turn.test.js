@@ -64,7 +64,7 @@ test('after the wait that the task on crash recovery asks for, only the restarte
     const commands = `at 0s kill ${victim}; at 1s inject 2 curry; at 20.5s restart ${victim}`;
     const { engine } = play(`nodes 4; seed 114; set mode pull; set clock rounds; ${commands}`, 25);
     const { arrows } = stageOf(engine, STAGES.lesson, { asks: true })().scene;
-    const pullers = arrows.filter(({ label }) => label === 'pull').map(({ message }) => message.from);
+    const pullers = arrows.filter(({ label }) => label === 'any news?').map(({ message }) => message.from);
     assert.deepEqual(pullers, [victim]);
   }
 });
