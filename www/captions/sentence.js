@@ -186,7 +186,10 @@ export class Sentence {
     // Where comparing is how the protocol spreads everything, a single exchange is not worth a caption.
     const tellsExchanges = state && state.antiEntropy !== null && !scene.isKept;
     const hasOtherNews = Boolean(state?.telling) || performance.now() < this.#passing.until;
-    const compared = tellsExchanges ? exchangeCaption(app.stage.scene?.exchanges ?? [], hasOtherNews) : '';
+    // An exchange from before the latest click must not hide the answer to that.
+    const actedAt = app.run.acts.findLast(({ at }) => at <= app.run.shown.now)?.at ?? 0;
+    const exchanges = app.stage.scene?.exchanges.filter(({ changedAt }) => changedAt > actedAt) ?? [];
+    const compared = tellsExchanges ? exchangeCaption(exchanges, hasOtherNews) : '';
     const followsStage = isTold || Boolean(compared);
     const text = passing || app.told || crashCaption(app) || compared || (app.view.asks && heldCommandCaption(app)) || scene.text;
     say(byId('status'), this.#status());

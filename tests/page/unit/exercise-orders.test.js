@@ -68,6 +68,11 @@ for (const [order, caption] of [
   });
 }
 
+test('a click takes the caption from a repair that is still on the stage', async () => {
+  const page = await play(clicksOf('2:25 inject:3 antiEntropy:25 restart:3 1:0.05'), { seed: 2 });
+  assert.match(page.caption, /^Node 1 is dead/);
+});
+
 test('random orders of clicks keep every caption and every dot true', async (t) => {
   for (let order = 1; order <= ORDERS; order++) {
     const random = new Random(order);
