@@ -409,6 +409,7 @@ export default {
     up: (/** @type {number} */ part, /** @type {number} */ all) => `${count(part)} of ${count(all)} up`,
     nothing: 'nothing injected yet',
     down: (/** @type {number} */ number) => `${count(number)} down`,
+    outOf: (/** @type {string} */ part, /** @type {number} */ all) => `${part} out of ${nodes(all)}`,
     absent: (/** @type {number} */ number) => `${count(number)} not joined`,
     found: (/** @type {number} */ found, /** @type {number} */ down) => `${count(found)} of ${count(down)} down no longer thought to be up`,
     suspected: (/** @type {number} */ number) => `${count(number)} wrongly suspected`,

@@ -102,10 +102,20 @@ export function statusSentence(frame) {
   return say.round(currentRound(frame), [
     ...(frame.updates > 0 || quiet || frame.estimates.length > 0 ? [] : [say.nothing]),
     countsOthers ? say.up(frame.up, frame.nodes - absent) : headline(frame),
-    ...(quiet ? [] : [say.down(downIn(frame))]),
+    ...(quiet ? [] : [downPart(frame)]),
     ...(absent > 0 ? [say.absent(absent)] : []),
     ...doubtParts(frame),
   ]);
+}
+
+/**
+ * The count of an update leaves out the nodes that are down, so this part then gives the cluster's size.
+ * @param {Frame} frame
+ */
+function downPart(frame) {
+  const down = downIn(frame);
+  const text = words.status.down(down);
+  return down > 0 && frame.updates > 0 ? words.status.outOf(text, frame.up + down) : text;
 }
 
 /** How far belief is from truth, over all nodes. @param {Frame} frame */

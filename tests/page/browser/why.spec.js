@@ -9,7 +9,7 @@ async function ask(page) {
 
 test('a belief is explained, and dropping its message leaves the node stale', async ({ page }) => {
   await openRun(page, 'protocol mail\nnodes 3\nset latency 1s\nat 0s inject 2 pizza\nat 0s inject 3');
-  await expect(status(page)).not.toContainText(/round 0/i);
+  await expect(status(page)).toContainText(words.status.know(3, 3));
   await ask(page);
   const headline = page.getByRole('heading', { level: 1 });
   await page.getByRole('combobox', { name: 'Belief' }).selectOption(words.why.claims.has('“pizza”'));
