@@ -12,7 +12,7 @@ test('a reload keeps the run and its commands @disk-only', async ({ page }) => {
   await expect(status(page)).toContainText(words.status.down(1));
   await page.reload();
   await expect(node(page, 3)).toHaveText(/down/);
-  await expect(status(page)).toContainText(/[1-5] of 6 .*1 down/);
+  await expect(status(page)).toContainText(/[1-5] of 5 know, 1 down out of 6/);
   await expect(page.getByRole('button', { name: 'Play', exact: true })).toBeVisible();
 });
 
