@@ -1,0 +1,38 @@
+// The exercise's caption names the cause of each outcome.
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { play } from '../random-play/clicks.js';
+
+const LONG = 30_000;
+
+/** Reads clicks such as “inject:8 3”. A wait is in seconds, and long by default. */
+function clicksOf(text) {
+  return text.split(' ').map((click) => {
+    const [target, seconds] = click.split(':');
+    return [Number(target) || target, seconds ? 1000 * seconds : LONG];
+  });
+}
+
+for (const [order, caption] of [
+  ['3:1', 'Node 3 is dead. Now press Inject.'],
+  ['3:1 inject:6', 'Restart node 3 now, or wait until the sends run out.'],
+  ['3:1 inject:6 restart', 'Node 3 caught up: the others were still spreading pizza.'],
+  ['inject 3:1 inject restart', 'Node 3 still says pizza, and the others have no sends left.'],
+  ['inject:0.01 1:1 restart', 'Node 1 saved pizza, but the crash ended its spreading.'],
+  ['inject 3:1 inject 1:1 inject 1:1 3', 'Nodes 1 and 3 lack curry, and the others have no sends left.'],
+  // The seventh word is pizza again.
+  [
+    `inject 3:1 ${'inject:0.1 '.repeat(5)}inject 3`,
+    'Node 3 lacks the latest version, and the others have no sends left.',
+  ],
+]) {
+  test(`the clicks “${order}” end with their cause or their next step`, async () => {
+    const page = await play(clicksOf(order));
+    assert.equal(page.caption, caption);
+  });
+}
+
+test('a click takes the caption from a repair that is still on the stage', async () => {
+  const page = await play(clicksOf('2:25 inject:3 antiEntropy:25 restart:3 1:0.05'), { seed: 2 });
+  assert.match(page.caption, /^Node 1 is dead/);
+});
