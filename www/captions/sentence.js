@@ -1,4 +1,5 @@
 /** The sentence over the stage: what to look at now. Screen readers announce it; the status line, which changes all the time, they read only on request. */
+import { lastActionAt } from '../engine/acts.js';
 import { byId, say } from '../ui/dom.js';
 import { frameLoop } from '../ui/frame-loop.js';
 import { crashCaption } from './crash.js';
@@ -187,7 +188,7 @@ export class Sentence {
     const tellsExchanges = state && state.antiEntropy !== null && !scene.isKept;
     const hasOtherNews = Boolean(state?.telling) || performance.now() < this.#passing.until;
     // An exchange from before the latest click must not hide the answer to that.
-    const actedAt = app.run.acts.findLast(({ at }) => at <= app.run.shown.now)?.at ?? 0;
+    const actedAt = lastActionAt(app.run.acts, app.run.shown.now);
     const exchanges = app.stage.scene?.exchanges.filter(({ changedAt }) => changedAt > actedAt) ?? [];
     const compared = tellsExchanges ? exchangeCaption(exchanges, hasOtherNews) : '';
     const followsStage = isTold || Boolean(compared);

@@ -1,4 +1,5 @@
 /** Why a node has or lacks a rumor under a stop rule, for the opening and for free play. */
+import { lastActionAt } from '../engine/acts.js';
 import { NODE } from '../engine/frame.js';
 import { dotsIn } from '../stage/stop-rule.js';
 import { words } from '../words/words.js';
@@ -31,7 +32,7 @@ export function restartableInTime({ run: { shown }, stage }) {
  * @param {Run} run
  */
 export function caughtUpText({ shown, acts }) {
-  const actedAt = acts.findLast(({ at }) => at <= shown.now)?.at ?? 0;
+  const actedAt = lastActionAt(acts, shown.now);
   const nodes = shown.rumor?.caught_up.flatMap(([node, at]) => (at > actedAt ? node : [])) ?? [];
   return nodes.length > 0 ? words.story.caughtUp(nodes, shown.watched_name ?? '') : '';
 }

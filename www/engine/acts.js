@@ -47,3 +47,10 @@ export function namesOf(nodes) {
   }
   return ranges.map(([first, last]) => (first === last ? first : `${first}-${last}`)).join(',');
 }
+
+/**
+ * Returns the time of the latest action up to `now`, or 0 if there is none.
+ * @param {readonly Act[]} acts
+ * @param {number} now
+ */
+export const lastActionAt = (acts, now) => acts.findLast(({ at }) => at <= now)?.at ?? 0;

@@ -1,4 +1,5 @@
 /** Which of a question's arrows belong to the past. Only the others are bold. */
+import { lastActionAt } from '../../engine/acts.js';
 import { sameMessage } from '../../engine/frame.js';
 import { MAX_NODES_WITH_HISTORY } from '../../engine/rounds.js';
 import { isCause, messageOf, narrativeOf } from '../narrative.js';
@@ -30,7 +31,7 @@ export const keepsPast = ({ layout, kin, question }) =>
  * @param {NarrativeArrow[]} arrows
  */
 function ofEarlierActions({ run, clock }, arrows) {
-  const actedAt = run.acts.findLast(({ at }) => at <= clock)?.at ?? 0;
+  const actedAt = lastActionAt(run.acts, clock);
   return arrows.filter(({ arrives }) => arrives < actedAt);
 }
 

@@ -1,4 +1,5 @@
 /** One round of a spread in a large cluster: its news, its duplicates and its losses. */
+import { lastActionAt } from '../../engine/acts.js';
 import { pathBetween, straightPath } from '../layout/paths.js';
 import { MAX_NARRATED_NODES } from '../transit.js';
 import { flightAt } from './flight.js';
@@ -42,7 +43,7 @@ export function roundArrows(scene) {
   const { question, flights, run, clock } = scene;
   if (question?.kind !== 'update' || hasOtherPicture(scene)) return [];
   // After a kill or a partition, an earlier message would seem to have reached a dead node or passed a wall.
-  const actedAt = run.acts.findLast(({ at }) => at <= clock)?.at ?? 0;
+  const actedAt = lastActionAt(run.acts, clock);
   const messages = flights.roundMessages?.filter((one) => one.sent_at <= clock && one.arrives_at > actedAt) ?? [];
   // Of several messages on their way to one node, only one brings news, and a look-ahead has made that one a cause.
   const areCausesKnown = flights.summaries?.[question.id]?.knownUntil !== undefined;
