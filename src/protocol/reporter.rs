@@ -275,6 +275,11 @@ pub trait Reporter<P: Protocol> {
         ReplyKind::Answer
     }
 
+    /// Returns whether the ring that `node` holds includes `member`, if nodes learn of a join by gossiping their rings.
+    fn ring_includes(&self, node: &P::Node, member: NodeId) -> Option<bool> {
+        None
+    }
+
     /// Returns whether `node` still considers `member` to be joining, if that keeps other nodes from joining.
     fn lists_as_joining(&self, node: &P::Node, commons: &P::Commons, member: NodeId) -> bool {
         false

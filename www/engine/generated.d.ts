@@ -87,6 +87,8 @@ export type ActionQuestion = {
   sees: Array<[number, number]>,
   /** If `kind` is `split`, the nodes on other sides that each node considers dead. Empty above 60 nodes. */
   considered_dead: Array<Array<NodeId>>,
+  /** After a heal, a restart or a resume, what each node still believes wrongly. Empty above 60 nodes. */
+  mistakes: Array<Mistakes>,
   /**
    * If `reason` is `no-majority` and there are several datacenters, those that cannot elect a leader, numbered from
    * 1.
@@ -1430,6 +1432,13 @@ export type MindView = {
   /** The node's view of the others, and their view of it. `None` if the protocol has no failure detector. */
   beliefs: BeliefsView | null, };
 
+/** The running peers that one node does not believe to be alive. */
+export type Mistakes = {
+  /** Those that it considers dead. */
+  dead: Array<NodeId>,
+  /** Those that it suspects. */
+  suspected: Array<NodeId>, };
+
 /** A topology or a command, with its help text. */
 export type Named = {
   /** The name in scenarios. */
@@ -1558,13 +1567,15 @@ export type NarrativeStep = { id: NarrativeStepId,
   request: number | null, };
 
 /** What happens in a [`NarrativeStep`]. */
-export type NarrativeStepId = "action" | "first-told" | "noticed" | "probe-failed" | "unanswered" | "silence" | "phi" | "connection-closed" | "connection-refused" | "suspicion-spread" | "confirmed" | "suspicion-expired" | "reported" | "verdict-spread" | "stepped-down" | "demoted" | "rejoined" | "election-timeout" | "vote-refused" | "elected" | "first-message" | "crossed" | "resent" | "refuted" | "verified" | "answered" | "followed" | "forwarded" | "read-first" | "asked" | "hinted" | "quorum" | "replied" | "handed-off" | "read-repaired" | "repaired" | "settled" | "blocked" | "helpers-asked" | "ack-relayed" | "tolerated" | "admitted" | "introduced" | "committed" | "took-ranges" | "announced";
+export type NarrativeStepId = "action" | "first-told" | "noticed" | "probe-failed" | "unanswered" | "silence" | "phi" | "connection-closed" | "connection-refused" | "suspicion-spread" | "confirmed" | "suspicion-expired" | "reported" | "verdict-spread" | "stepped-down" | "demoted" | "rejoined" | "election-timeout" | "vote-refused" | "elected" | "first-message" | "crossed" | "resent" | "refuted" | "verified" | "answered" | "followed" | "forwarded" | "read-first" | "asked" | "hinted" | "quorum" | "replied" | "handed-off" | "read-repaired" | "repaired" | "settled" | "blocked" | "helpers-asked" | "ack-relayed" | "tolerated" | "admitted" | "introduced" | "committed" | "took-ranges" | "announced" | "own-verdict";
 
 /** A node's tally, such as its votes or acks, during a period in which it does not change. */
 export type NarrativeTally = { node: NodeId, since: number, until: number | null, tally: Count, };
 
 /** A node's timer, during a period in which its deadline does not change. */
-export type NarrativeTimer = { node: NodeId, since: number, until: number | null, timer: RunningTimer, };
+export type NarrativeTimer = { node: NodeId, since: number, until: number | null, timer: RunningTimer,
+  /** If the timer waits for a numbered heartbeat, the highest number that `node` has received, or 0. */
+  heartbeat: number | null, };
 
 /** The kind of node that a command applies to, which decides where the command is delivered. */
 export type Needs = "running" | "down" | "newcomers";
@@ -1586,6 +1597,10 @@ export type Newcomer = {
   replied_at: number | null,
   /** Whether the new node is running and still waiting for its part of the ring. */
   awaits_ring: boolean,
+  /** Whether the new node is running and has its part of the ring, but a peer still lists it as joining. */
+  awaits_peers: boolean,
+  /** When the running peers on its side of any partition agreed that the new node had joined the ring. */
+  joined_at: number | null,
   /** A member that must agree to the new ring, but is down, paused or cut off. */
   blocker: NodeId | null, };
 

@@ -130,6 +130,9 @@ impl Reports<'_> {
                     ..gauge
                 }
             }
+            "late-queues" => {
+                Gauge { title: info.title.into(), unit: "nodes", ..self.sample(Source::LateQueues, since).0 }
+            }
             "error" => Gauge { title: info.title.into(), unit: "%", ..self.sample(Source::Error, since).0 },
             _ => self.detector(query)?,
         };
@@ -171,7 +174,11 @@ impl Reports<'_> {
     fn sample(&self, source: Source, since: Option<Instant>) -> (Gauge, Vec<Option<f64>>) {
         let (now, round) = (self.present.now(), self.present.interval().micros());
         let since = since.unwrap_or_else(|| self.recent(DEFAULT_ROUNDS));
-        let period = round * (now.since(since).micros() / round).div_ceil(MAX_ROUNDS).next_power_of_two();
+        let period = match source {
+            // The peaks of a short and a long run are comparable only if both are sampled alike.
+            Source::LateQueues => Duration::from_secs(1).micros(),
+            _ => round * (now.since(since).micros() / round).div_ceil(MAX_ROUNDS).next_power_of_two(),
+        };
         let since = Instant::from_micros(since.micros() / period * period);
         let period = Duration::from_micros(period);
         let mut sampler = self.replays.samplers.take(&source, since, period, self.present).unwrap_or_else(|| {

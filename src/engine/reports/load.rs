@@ -65,6 +65,12 @@ pub(super) fn longest_wait(world: &dyn World) -> Duration {
     world.nodes().map(|node| world.link_wait(node)).max().unwrap_or_default()
 }
 
+/// Counts the nodes at which a message has to wait longer than a probe waits for its ack. `None` if nodes do not probe.
+pub(super) fn late_queues(world: &dyn World) -> Option<usize> {
+    let deadline = world.probe_deadline()?;
+    Some(world.nodes().filter(|node| world.link_wait(*node) > deadline).count())
+}
+
 fn queues(world: &dyn World) -> LinkQueues {
     let micros = |duration: Duration| duration.micros() as f64;
     let listed = world.nodes().filter(|_| world.settings().nodes <= MAX_NODES_WITH_WAITS);

@@ -182,7 +182,9 @@ impl<'a> Reports<'a> {
         let common = [info("informed", "Informed nodes", &[]), info("load", "Offered load per node", &["nodes"])];
         let error = self.present.estimate(NodeId::new(1)).map(|_| info("error", "Largest error", &[]));
         let queue = load::has_limited_links(self.present).then(|| info("queue", "Longest queue", &[]));
-        error.into_iter().chain(detector).chain(common).chain(queue).collect()
+        let can_be_late = queue.is_some() && self.present.probe_deadline().is_some();
+        let late_queues = can_be_late.then(|| info("late-queues", "Nodes whose queue makes acks late", &[]));
+        error.into_iter().chain(detector).chain(common).chain(queue).chain(late_queues).collect()
     }
 
     fn graphs(&self, keys: &[String]) -> Vec<ReportInfo> {

@@ -29,6 +29,8 @@ pub(super) enum Source {
     Error,
     /// The longest wait for any node's link.
     Queue,
+    /// The number of nodes whose queue is longer than a probe's deadline.
+    LateQueues,
 }
 
 /// The most recently used samplers of a run.
@@ -174,6 +176,7 @@ impl Sampler {
         let (value, limit) = match self.source {
             Source::Error => (Estimates::of(world).error, None),
             Source::Queue => (Some(load::longest_wait(world).seconds()), world.probe_deadline().map(Duration::seconds)),
+            Source::LateQueues => (load::late_queues(world).map(|count| count as f64), None),
             Source::Detector { .. } | Source::Load(_) => return None,
         };
         Some(Sample { at: world.now(), value, limit })
@@ -188,7 +191,7 @@ impl Sampler {
         let nodes = match &self.source {
             &Source::Detector { observer, subject } => return self.observe_detector(observer, subject),
             Source::Load(nodes) => nodes,
-            Source::Error | Source::Queue => return,
+            Source::Error | Source::Queue | Source::LateQueues => return,
         };
         self.world.drain_sends(&mut |sent, _| {
             if nodes.is_empty() || nodes.contains(&sent.from) {

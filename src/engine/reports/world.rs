@@ -162,6 +162,8 @@ pub(crate) trait World: Cluster {
 
     /// Returns the node through which an added node joined.
     fn contact_of(&self, node: NodeId) -> Option<NodeId>;
+    /// Returns whether the ring that `node` holds includes `member`, if nodes learn of a join by gossiping their rings.
+    fn ring_includes(&self, node: NodeId, member: NodeId) -> Option<bool>;
     /// Returns whether `node` still considers `member` to be joining, if that keeps other nodes from joining.
     fn lists_as_joining(&self, node: NodeId, member: NodeId) -> bool;
     /// Returns the member from which a joining node has requested data without success.

@@ -179,6 +179,10 @@ impl Reporter<Self> for Riak {
         Some(PendingLeave { members, recipients, needs_commit: ring.members.iter().any(is_staged) })
     }
 
+    fn ring_includes(&self, node: &Node, member: NodeId) -> Option<bool> {
+        Some(node.ring.all().contains(&member))
+    }
+
     fn transfer_blockers(&self, node: &Node) -> Vec<NodeId> {
         let ring = &node.ring;
         if ring.claimant != node.me || ring.transfers.is_empty() {

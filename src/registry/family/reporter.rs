@@ -231,6 +231,10 @@ macro_rules! forward_reporter {
                 match self { $(Self::$name(one) => one.reporter().reply_kind(command, reply),)* }
             }
 
+            fn ring_includes(&self, node: &Node, member: NodeId) -> Option<bool> {
+                match self { $(Self::$name(one) => one.reporter().ring_includes(own!(Node::$name, node), member),)* }
+            }
+
             fn lists_as_joining(&self, node: &Node, commons: &Commons, member: NodeId) -> bool {
                 match self {
                     $(Self::$name(one) => {

@@ -49,9 +49,10 @@ pub use narrative::{
 pub(super) use narrative::{PausedReplay, Replay};
 pub use report::{
     ActionQuestion, AnswerChange, AnswerCount, AnswerRecord, Awareness, ClientVerdict, Gap, GapKind, Lookup,
-    LookupMessage, MessageCount, Newcomer, NodeAnswer, OutageCause, QuestionAction, QuestionKind, QuestionLink,
-    QuestionOutcome, QuestionSide, QuestionState, QuestionStep, Questions, Relapse, Reply, RollingProgress,
-    SeriesCommand, StepId, StoreClient, StoreCopy, StoreHint, StoreView, StoreWrite, Trigger, UnusedLink, Waiting,
+    LookupMessage, MessageCount, Mistakes, Newcomer, NodeAnswer, OutageCause, QuestionAction, QuestionKind,
+    QuestionLink, QuestionOutcome, QuestionSide, QuestionState, QuestionStep, Questions, Relapse, Reply,
+    RollingProgress, SeriesCommand, StepId, StoreClient, StoreCopy, StoreHint, StoreView, StoreWrite, Trigger,
+    UnusedLink, Waiting,
 };
 pub use report::{MergedWrite, MergedWrites};
 pub use story::{

@@ -253,6 +253,10 @@ impl<P: Protocol, O: Observer> World for Simulation<P, O> {
         self.contact_of(node)
     }
 
+    fn ring_includes(&self, node: NodeId, member: NodeId) -> Option<bool> {
+        self.protocol().reporter().ring_includes(self.node(node), member)
+    }
+
     fn lists_as_joining(&self, node: NodeId, member: NodeId) -> bool {
         self.protocol().reporter().lists_as_joining(self.node(node), self.commons(), member)
     }

@@ -1,6 +1,7 @@
-//! Follows a node that was added to a running cluster, until it has its part of the ring.
+//! Follows a node that was added to a running cluster, until its peers agree that it has joined the ring.
 
 use crate::engine::reports::micros;
+use crate::engine::reports::questions::model::sides::Sides;
 use crate::engine::reports::questions::report::Newcomer;
 use crate::engine::reports::world::World;
 use crate::protocol::{Belief, NodeId};
@@ -10,29 +11,45 @@ impl Newcomer {
     /// Starts tracking `node`. Returns `None` if it is one of the initial nodes.
     pub(super) fn new(world: &dyn World, node: NodeId) -> Option<Self> {
         let (contact, awaits_ring) = (world.contact_of(node)?, world.clients().is_some());
-        Some(Self { node, contact, ring_share: None, ring_since: None, replied_at: None, awaits_ring, blocker: None })
+        Some(Self {
+            node,
+            contact,
+            ring_share: None,
+            ring_since: None,
+            replied_at: None,
+            awaits_ring,
+            awaits_peers: false,
+            joined_at: None,
+            blocker: None,
+        })
     }
 
     /// Records the new node's progress. Must be called after each handler.
-    pub(crate) fn observe(&mut self, world: &dyn World, activity: &Activity<'_>) {
-        let node = self.node;
-        if !self.awaits_ring || activity.node != node {
-            return;
+    pub(crate) fn observe(&mut self, world: &dyn World, sides: &Sides, activity: &Activity<'_>) {
+        let now = Some(micros(world.now()));
+        if self.awaits_ring && activity.node == self.node {
+            if !activity.replies.is_empty() {
+                self.replied_at = now;
+            }
+            if is_on_ring(world, self.node) {
+                self.ring_since = now;
+                self.awaits_ring = false;
+                self.awaits_peers = true;
+            }
         }
-        if !activity.replies.is_empty() {
-            self.replied_at = Some(micros(world.now()));
-        }
-        if is_on_ring(world, node) {
-            (self.awaits_ring, self.ring_since) = (false, Some(micros(world.now())));
+        if self.awaits_peers && is_join_agreed(world, sides, self.node) {
+            self.joined_at = now;
+            self.awaits_peers = false;
         }
     }
 
-    /// Returns a copy with `ring_share`, `awaits_ring` and `blocker` set from the current state.
+    /// Returns a copy with `ring_share`, `awaits_ring`, `awaits_peers` and `blocker` set from the current state.
     pub(crate) fn describe(self, world: &dyn World, side_of: &[u16]) -> Self {
         let awaits_ring = self.awaits_ring && world.is_running(self.node);
         let blocker = awaits_ring.then(|| ring_blocker(world, self.node, side_of)).flatten();
         let ring_share = if self.awaits_ring { Some(0.0) } else { ring_share(world, self.node) };
-        Self { ring_share, awaits_ring, blocker, ..self }
+        let awaits_peers = self.awaits_peers && world.is_running(self.node);
+        Self { ring_share, awaits_ring, awaits_peers, blocker, ..self }
     }
 }
 
@@ -41,6 +58,12 @@ pub(crate) fn is_on_ring(world: &dyn World, node: NodeId) -> bool {
     // A node may place itself on the ring before anyone knows of it.
     let is_known = world.nodes().any(|other| other != node && world.belief(other, node) == Belief::Alive);
     is_known && ring_share(world, node) > Some(0.0)
+}
+
+/// Returns whether no running peer within reach lists `node` as joining. One that does would refuse the next join.
+pub(crate) fn is_join_agreed(world: &dyn World, sides: &Sides, node: NodeId) -> bool {
+    let is_near = |member: &NodeId| world.is_running(*member) && sides.side(*member) == sides.side(node);
+    world.is_running(node) && !world.nodes().filter(is_near).any(|member| world.lists_as_joining(member, node))
 }
 
 /// Returns a member that must agree before the added `node` can join the ring, but is down, paused or cut off.

@@ -144,6 +144,7 @@ impl Poll {
             informed: self.yes,
             sees: Vec::new(),
             considered_dead: Vec::new(),
+            mistakes: Vec::new(),
             leaderless: Vec::new(),
             outcome: self.outcome,
             unwatched: self.unwatched,

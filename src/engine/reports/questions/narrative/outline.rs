@@ -18,9 +18,10 @@ const MAX_STEPS: usize = 6;
 /// If an action affects several nodes, at most this many of them get a step of their own.
 const MAX_SUBJECT_STEPS: usize = 3;
 /// The steps to drop, in this order, if there are too many or two happen at the same time.
-const DISPENSABLE: [Id; 10] = [
+const DISPENSABLE: [Id; 11] = [
     Id::FirstTold,
     Id::Settled,
+    Id::OwnVerdict,
     Id::Forwarded,
     Id::VerdictSpread,
     Id::Quorum,
@@ -125,6 +126,7 @@ impl Case<'_> {
             Replicas => self.replication(),
         };
         drafts.extend(own.into_iter().flatten().chain(self.settlement()));
+        drafts.extend(self.own_verdict(&drafts));
         let contact = self.contact(&drafts);
         drafts.splice(..0, [Draft::at(Id::Action, self.start, NodeId::NOBODY)].into_iter().chain(contact));
         drafts.sort_by(|a, b| a.step.at.total_cmp(&b.step.at));
@@ -272,6 +274,19 @@ impl Case<'_> {
         (draft.step.kind, draft.step.timeout) = (draft.step.kind.or(own), timer.and_then(|timer| timer.length));
         draft.step.timer = timer.map(|timer| timer.label.clone());
         Draft { lead_ups: attempts, ..draft }
+    }
+
+    /// Returns the step at which a second node times out, if no node has learned the verdict from another.
+    fn own_verdict(&self, drafts: &[Draft<'_>]) -> Option<Draft<'_>> {
+        let is_timeout = |step: &&NarrativeStep| matches!(step.id, Id::Silence | Id::Phi);
+        let first = drafts.iter().map(|draft| &draft.step).find(is_timeout)?;
+        let is_detection = matches!(self.question.kind, QuestionKind::Dead | QuestionKind::Split);
+        if !is_detection || first.belief != Some(Belief::Dead) || self.told().next().is_some() {
+            return None;
+        }
+        let mut verdicts = self.changes_to(NodeAnswer::Yes).filter(|one| one.at > first.at && one.node != first.node);
+        let second = verdicts.find(|one| matches!(one.trigger, Some(Trigger::Timer { .. })))?;
+        Some(Draft::of(Id::OwnVerdict, second))
     }
 
     fn detection(&self) -> Vec<Option<Draft<'_>>> {

@@ -167,6 +167,8 @@ pub enum NarrativeStepId {
     TookRanges,
     /// The added node `peer` tells the first member that it is here.
     Announced,
+    /// A second node declares a silent peer dead, like the first by its own timer.
+    OwnVerdict,
 }
 
 /// A message that a [`Narrative`] draws as an arrow.
@@ -247,6 +249,8 @@ pub struct NarrativeTimer {
     pub since: f64,
     pub until: Option<f64>,
     pub timer: RunningTimer,
+    /// If the timer waits for a numbered heartbeat, the highest number that `node` has received, or 0.
+    pub heartbeat: Option<u32>,
 }
 
 /// A node's tally, such as its votes or acks, during a period in which it does not change.

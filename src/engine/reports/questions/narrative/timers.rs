@@ -21,6 +21,13 @@ const MAX_NODES_WITH_HEARTBEATS: u32 = 12;
 /// The ids of the timers that measure the time since a heartbeat.
 const SILENCE_TIMERS: [&str; 2] = ["heartbeat-timeout", "phi-threshold"];
 
+/// Returns the record of a timer that `node` is now waiting for.
+pub(super) fn begin_wait(world: &dyn World, node: NodeId, timer: &RunningTimer) -> NarrativeTimer {
+    let times_silence = SILENCE_TIMERS.contains(&timer.id.as_str());
+    let heartbeat = if times_silence { world.member_version(node, timer.subject) } else { None };
+    NarrativeTimer { node, since: micros(world.now()), until: None, timer: timer.clone(), heartbeat }
+}
+
 /// Returns the heartbeat that has just restarted the timer `old`, if one has. `waits` are the node's timers now.
 pub(super) fn heartbeat_behind(
     world: &dyn World,
@@ -61,7 +68,13 @@ fn periodic_waits(witness: &Witness, drafts: &[Draft<'_>]) -> Vec<NarrativeTimer
                 && wait >= min_wait
             {
                 let timer = RunningTimer::new(name, NodeId::NOBODY, Some(wait), origin.at);
-                timers.push(NarrativeTimer { node: origin.node, since, until: Some(timer.end), timer });
+                timers.push(NarrativeTimer {
+                    node: origin.node,
+                    since,
+                    until: Some(timer.end),
+                    timer,
+                    heartbeat: None,
+                });
             }
             since = since.max(incident.at);
         }

@@ -1,7 +1,7 @@
 //! Watches a traced replay for details that a normal run does not record: timers, tallies, hints and contacts.
 
 use super::incident::{Incident, What};
-use super::timers::heartbeat_behind;
+use super::timers::{begin_wait, heartbeat_behind};
 use super::{NarrativeArrow, NarrativeTimer};
 use crate::engine::reports::progress::{SUSPICION, waits};
 use crate::engine::reports::questions::model::sides::Sides;
@@ -325,7 +325,7 @@ impl Witness {
             last.until = Some(now);
             self.heartbeats.extend(heartbeat_behind(world, last, waits, trigger));
         }
-        self.timers.extend(next.map(|timer| NarrativeTimer { node, since: now, until: None, timer: timer.clone() }));
+        self.timers.extend(next.map(|timer| begin_wait(world, node, timer)));
     }
 }
 

@@ -19,7 +19,7 @@ pub enum Awareness {
     Presumes,
     /// The node has learned about only some of the nodes that crashed, left or returned.
     Partial,
-    /// The node has learned of the restart, but will not mark the restarted nodes alive until they reply to it
+    /// The node has learned of the restart or join, but will not mark those nodes alive until they reply to it
     /// directly.
     Verifying,
 }
@@ -82,6 +82,17 @@ pub enum UnusedLink {
     Partitioned,
 }
 
+/// The running peers that one node does not believe to be alive.
+#[derive(Clone, Debug, PartialEq, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+#[non_exhaustive]
+pub struct Mistakes {
+    /// Those that it considers dead.
+    pub dead: Vec<NodeId>,
+    /// Those that it suspects.
+    pub suspected: Vec<NodeId>,
+}
+
 /// A node that `add-node` has added.
 #[derive(Clone, Copy, Debug, PartialEq, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
@@ -100,6 +111,10 @@ pub struct Newcomer {
     pub replied_at: Option<f64>,
     /// Whether the new node is running and still waiting for its part of the ring.
     pub awaits_ring: bool,
+    /// Whether the new node is running and has its part of the ring, but a peer still lists it as joining.
+    pub awaits_peers: bool,
+    /// When the running peers on its side of any partition agreed that the new node had joined the ring.
+    pub joined_at: Option<f64>,
     /// A member that must agree to the new ring, but is down, paused or cut off.
     pub blocker: Option<NodeId>,
 }

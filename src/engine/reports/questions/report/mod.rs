@@ -7,7 +7,7 @@ mod operations;
 
 pub use answers::{AnswerChange, AnswerCount, AnswerRecord, MessageCount, Trigger};
 pub use details::{
-    Awareness, Gap, GapKind, Newcomer, OutageCause, QuestionLink, SeriesCommand, StoreWrite, UnusedLink,
+    Awareness, Gap, GapKind, Mistakes, Newcomer, OutageCause, QuestionLink, SeriesCommand, StoreWrite, UnusedLink,
 };
 pub use merge::{MergedWrite, MergedWrites};
 pub use operations::{Lookup, LookupMessage, RollingProgress};
@@ -108,6 +108,8 @@ pub struct ActionQuestion {
     pub sees: Vec<[u32; 2]>,
     /// If `kind` is `split`, the nodes on other sides that each node considers dead. Empty above 60 nodes.
     pub considered_dead: Vec<Vec<NodeId>>,
+    /// After a heal, a restart or a resume, what each node still believes wrongly. Empty above 60 nodes.
+    pub mistakes: Vec<Mistakes>,
     /// If `reason` is `no-majority` and there are several datacenters, those that cannot elect a leader, numbered from
     /// 1.
     pub leaderless: Vec<u32>,

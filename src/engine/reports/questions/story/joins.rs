@@ -3,7 +3,7 @@
 
 use super::lines::Lines;
 use super::{Scene, StoryEvent};
-use crate::engine::reports::questions::action::newcomer::{is_on_ring, ring_blocker};
+use crate::engine::reports::questions::action::newcomer::{is_join_agreed, is_on_ring, ring_blocker};
 use crate::engine::reports::questions::action::raised::Raised;
 use crate::engine::reports::questions::report::QuestionAction;
 use crate::engine::reports::world::World;
@@ -70,13 +70,7 @@ impl Joins {
                 self.blocked_since.remove(&node);
             }
         }
-        // The next join is refused if it asks a member that still lists this node as joining.
-        let is_finished = |node: &NodeId| {
-            let is_near = |member: &NodeId| world.is_running(*member) && sides.side(*member) == sides.side(*node);
-            world.is_running(*node)
-                && !world.nodes().filter(is_near).any(|member| world.lists_as_joining(member, *node))
-        };
-        for node in self.finishing.extract_if(.., is_finished) {
+        for node in self.finishing.extract_if(.., |node| is_join_agreed(world, sides, *node)) {
             lines.add_join(world, node);
         }
     }

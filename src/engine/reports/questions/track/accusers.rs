@@ -4,7 +4,7 @@ use super::awareness::takes_for_dead;
 use crate::engine::reports::questions::action::raised::Raised;
 use crate::engine::reports::questions::model::sides::Sides;
 use crate::engine::reports::questions::model::topic::Topic;
-use crate::engine::reports::questions::report::{Awareness, NodeAnswer, QuestionAction};
+use crate::engine::reports::questions::report::{Awareness, Mistakes, NodeAnswer, QuestionAction};
 use crate::engine::reports::world::World;
 use crate::protocol::{Belief, NodeId, Note};
 use crate::sim::inspect::monitor::Activity;
@@ -14,6 +14,27 @@ const MAX_NODES: u32 = 250;
 
 /// In a larger cluster, no node has room to say whom it considers dead.
 const MAX_NODES_WITH_NAMES: u32 = 60;
+
+/// Returns each node's accusations that have outlasted the fault which an action has ended. Empty after other actions.
+pub(super) fn mistakes(raised: &Raised, world: &dyn World) -> Vec<Mistakes> {
+    let peers = match (&raised.topic, raised.action) {
+        _ if world.settings().nodes > MAX_NODES_WITH_NAMES => return Vec::new(),
+        (Topic::Members, QuestionAction::Heal) => world.nodes().collect(),
+        (Topic::Back(nodes), QuestionAction::Restart | QuestionAction::Resume) => nodes.clone(),
+        _ => return Vec::new(),
+    };
+    let mistakes_of = |node| {
+        let is_watched = |peer: &NodeId| *peer != node && world.is_running(*peer) && world.monitors(node, *peer);
+        let watched = peers.iter().copied().filter(is_watched);
+        // A peer that has announced its leave was never accused.
+        let is_dead = |peer: &NodeId| takes_for_dead(world, node, *peer) && world.belief(node, *peer) != Belief::Left;
+        Mistakes {
+            dead: watched.clone().filter(is_dead).collect(),
+            suspected: watched.filter(|peer| world.belief(node, *peer) == Belief::Suspect).collect(),
+        }
+    };
+    world.nodes().map(mistakes_of).collect()
+}
 
 #[derive(Clone)]
 pub(super) struct Accusers {

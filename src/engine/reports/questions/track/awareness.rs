@@ -180,13 +180,17 @@ impl InformedNodes {
         let has_generation = |subject| {
             world.generation(node, subject).is_some_and(|own| Some(own) == world.generation(subject, subject))
         };
+        let has_new_ring = |subject| {
+            let is_stranger = self.is_start && !self.is_return && world.belief(node, subject) == Belief::Unknown;
+            is_stranger && world.ring_includes(node, subject) == Some(true)
+        };
         match answer {
             _ if heard != 0 => Some(Awareness::Partial),
             NodeAnswer::Yes if missed.clone().any(|subject| takes_for_dead(world, node, subject)) => {
                 Some(Awareness::Presumes)
             }
             NodeAnswer::Yes => Some(Awareness::Unaware),
-            _ => missed.any(has_generation).then_some(Awareness::Verifying),
+            _ => missed.any(|subject| has_generation(subject) || has_new_ring(subject)).then_some(Awareness::Verifying),
         }
     }
 }

@@ -1,7 +1,7 @@
 //! Records which message first tells each node that another has started.
 //!
-//! Where each start has a generation, a node marks its peer alive only after checking with it. The reply to that check
-//! changes the node's answer, but it is not what brought the news.
+//! Where each start has a generation, or a join spreads with the ring, a node marks its peer alive only after checking
+//! with it. The reply to that check changes the node's answer, but it is not what brought the news.
 
 use crate::engine::reports::micros;
 use crate::engine::reports::questions::action::raised::Raised;
@@ -38,9 +38,13 @@ impl Introductions {
         if raised.action == QuestionAction::Resume || world.settings().nodes > MAX_NODES || !world.is_recorded() {
             return introductions;
         }
-        for &subject in subjects.iter().filter(|subject| world.generation(**subject, **subject).is_some()) {
+        for &subject in subjects {
+            let has_generation = world.generation(subject, subject).is_some();
+            let is_joining = raised.action == QuestionAction::Join;
+            let lacks_ring = |node| is_joining && world.ring_includes(node, subject) == Some(false);
             let others = world.nodes().filter(|node| world.is_up(*node) && !subjects.contains(node));
-            introductions.pending.extend(others.map(|node| (node, subject, world.generation(node, subject))));
+            let unaware = others.filter(|node| has_generation || lacks_ring(*node));
+            introductions.pending.extend(unaware.map(|node| (node, subject, world.generation(node, subject))));
         }
         introductions
     }
@@ -51,9 +55,11 @@ impl Introductions {
 
     pub fn observe(&mut self, world: &dyn World, activity: &Activity<'_>) {
         let has_heard = |&mut (node, subject, earlier): &mut (NodeId, NodeId, Option<u32>)| {
-            node == activity.node
-                && world.generation(node, subject) > earlier
-                && world.generation(node, subject) == world.generation(subject, subject)
+            let has_generation = || {
+                let known = world.generation(node, subject);
+                known > earlier && known == world.generation(subject, subject)
+            };
+            node == activity.node && world.ring_includes(node, subject).unwrap_or_else(has_generation)
         };
         for (node, subject, _) in self.pending.extract_if(.., has_heard) {
             let trigger = Trigger::of((activity.input)());

@@ -1,7 +1,7 @@
 //! The state of one [question](super::super): each node's current answer, the history of those answers, and the time to
 //! convergence.
 
-use super::accusers::Accusers;
+use super::accusers::{self, Accusers};
 use super::awareness::{self, InformedNodes};
 use super::incumbents::Incumbents;
 use super::introductions::Introductions;
@@ -159,7 +159,7 @@ impl Question {
     }
 
     fn is_following_start(&self) -> bool {
-        self.introductions.is_waiting() || self.raised.newcomer.is_some_and(|newcomer| newcomer.awaits_ring)
+        self.introductions.is_waiting() || self.raised.newcomer.is_some_and(|one| one.awaits_ring || one.awaits_peers)
     }
 
     /// Returns whether `activity` cannot have changed this question's answers.
@@ -206,7 +206,7 @@ impl Question {
             own.observe(world, sides, activity);
         }
         if let Some(newcomer) = &mut self.raised.newcomer {
-            newcomer.observe(world, activity);
+            newcomer.observe(world, sides, activity);
         }
         if let Some(informed) = &mut self.informed {
             informed.observe(world, sides, activity);
@@ -415,6 +415,7 @@ impl Question {
         if let Some(accusers) = &self.accusers {
             question.considered_dead = accusers.considered_dead(world, sides);
         }
+        question.mistakes = accusers::mistakes(raised, world);
         if question.reason == Some(Reason::NoMajority) {
             question.leaderless = failover::leaderless_datacenters(world);
         }
