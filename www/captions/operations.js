@@ -37,9 +37,8 @@ function rollingScene({ run: { shown }, view }, { start, end, gap, victims }) {
   }
   const queues = shown.load?.queues;
   const isLate = queues && missesDeadline(queues, queues.longest);
-  if (!isLate) return { text: result, topic: `${topic} over` };
-  const phase = victims.length > 0 ? 'storm' : 'late';
-  return { text: say[phase], topic: `${topic} ${phase}` };
+  if (isLate && victims.length > 0) return { text: say.storm, topic: `${topic} storm` };
+  return { text: result, topic: `${topic} over` };
 }
 
 /** @param {Lookup} lookup */

@@ -50,6 +50,8 @@ export class View extends Staged {
   at = null;
   /** The same measurement from the run at another pace or size. @type {import('../stage/figures.js').Figure | undefined} */
   earlierFigure;
+  /** @type {import('../stage/figures.js').QueueCurve | undefined} */
+  queueCurve;
   /** The node that was selected last, 0 = none. */
   selected = 0;
   /** Several that were chosen together. @type {readonly number[]} */

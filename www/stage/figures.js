@@ -11,7 +11,9 @@ import { hasCount, questionOf } from './question.js';
  * @property {string} value
  * @property {string[]} labels
  * @property {string[]} notes
+ * @property {QueueCurve} [curve] Kept with the figure of an earlier run.
  */
+/** @typedef {{ seconds: number[], nodes: number[] }} QueueCurve How many nodes had too long a queue at each time. */
 
 /** @param {number} rate */
 export const rateText = (rate) => decimal(rate, rate < 10 ? 3 : 0, 0);

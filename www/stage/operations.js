@@ -49,3 +49,9 @@ export const isFresh = ({ server, down }) => server > 0 && down.length === 0;
  * @param {number} wait
  */
 export const missesDeadline = (queues, wait) => wait > (queues.probe_deadline ?? Infinity);
+
+/**
+ * Returns whether the number of long queues is charted. That takes a replay, which is too slow for a cluster of dots.
+ * @param {LinkQueues} queues
+ */
+export const hasQueueCurve = (queues) => queues.probe_deadline !== null && queues.waits.length > 0;

@@ -40,12 +40,13 @@ test('a gossip storm, and the same seed at the slow pace', async ({ page }) => {
   const { press, caption } = await choose(page, 'Serf');
   await press('Rolling restart…');
   await press('Start a storm');
-  await expect(page.locator('.queue-chart')).toContainText('acks come too late');
+  await expect(page.locator('.queue-title')).toContainText('Nodes whose queue makes acks late');
   await expect(page.getByRole('button', { name: 'Try slow restarts' })).toBeVisible(SLOW);
   const [, victims] = /(\d\d) running nodes were/.exec(await caption.innerText());
   await press('Try slow restarts');
   await expect(status(page)).toContainText(`Fast restarts: ${victims} running nodes marked dead; Slow restarts: 0`);
   await expect(page.locator('.note.load')).toContainText(/Restarted [2-9] of 47 nodes, 2\ss apart/);
+  await expect(page.locator('.queue-chart')).toContainText(/Fast: up to [34]\d\s*Slow: up to [1-3]\b/);
 });
 
 test('a phone starts the storm from More, and a remote confirms it', async ({ page }) => {

@@ -1,7 +1,7 @@
-/** The column's part about load: a hub's requests, a rolling restart's progress, and the chart of the longest queue. */
-import { figureIn, rateText } from '../../stage/figures.js';
+/** The column's part about load: a hub's requests, a rolling restart's progress, and the chart of long queues. */
+import { figureIn, figuresIn, rateText } from '../../stage/figures.js';
 import { MARKS } from '../../stage/legend.js';
-import { loadIn, missesDeadline, rollingIn } from '../../stage/operations.js';
+import { hasQueueCurve, loadIn, missesDeadline, rollingIn } from '../../stage/operations.js';
 import { durationText } from '../../stage/question.js';
 import { swatch } from '../../stage/swatch.js';
 import { QUEUE_BAR } from '../../stage/visual-language.js';
@@ -11,9 +11,9 @@ import { words } from '../../words/words.js';
 
 /** @import { Shown } from '../../stage/operations.js' */
 
-const CHART = { x: 0, y: 0, width: 470, height: 170 };
-/** The chart's time axis is this long at first, and then grows up to a limit. */
-const SPAN_US = { min: 40e6, max: 180e6 };
+const CHART = { x: 0, y: 0, width: 470, height: 200 };
+/** The chart's time axis is at least this long. */
+const MIN_SECONDS = 40;
 
 const plots = new OnDemand(
   () => import('../../views/plot/index.js'),
@@ -52,10 +52,28 @@ export function loadText(shown) {
   return queues.probe_deadline ? `${longest} · ${say.deadlineAt(durationText(queues.probe_deadline))}` : longest;
 }
 
+/**
+ * Returns the curve on screen or, after a run at another pace, both curves with their peaks, the fast one first.
+ * @param {Pick<import('../../stage/scene.js').Scene, 'frame' | 'view'>} shown
+ * @returns {import('../../views/types.js').PlotLine[]}
+ */
+function queueLines(shown) {
+  const { queueCurve, earlierFigure } = shown.view;
+  if (!queueCurve) return [];
+  const amber = `var(--${QUEUE_BAR.late})`;
+  if (!earlierFigure?.curve) return [{ label: '', x: queueCurve.seconds, y: queueCurve.nodes, color: amber }];
+  return figuresIn(shown).map(({ curve = queueCurve, headings }, i) => ({
+    label: words.load.queues.peak(headings?.at(-1) ?? '', Math.max(0, ...curve.nodes)),
+    x: curve.seconds,
+    y: curve.nodes,
+    color: i === 0 ? amber : 'var(--ink)',
+  }));
+}
+
 export class LoadPanel {
   #app;
-  /** The chart, and the moment in the run's history for which it was drawn. */
-  #chart = { jumps: -1, body: /** @type {unknown} */ (nothing) };
+  /** @type {typeof import('../../views/plot/index.js') | undefined} */
+  #plots;
 
   /** @param {import('../../app.js').App} app */
   constructor(app) {
@@ -66,23 +84,31 @@ export class LoadPanel {
     return { frame: this.#app.run.shown, view: this.#app.view };
   }
 
-  /** Draws the chart again. That replays the run, so a cluster of dots gets only the number. */
   async read() {
-    const { run, view, client } = this.#app;
-    if (!view.countsAside || !loadIn(this.#shown)?.queues?.waits.length) return;
-    const { jumps } = run;
-    const origin = rollingIn(this.#shown)?.start ?? 0;
-    const since = Math.max(origin, run.shown.now - SPAN_US.max);
-    const [gauge, { drawPlot }] = await Promise.all([client.ask('gauge', { name: 'queue', since }), plots.load()]);
-    const seconds = (/** @type {number} */ at) => (at - origin) / 1e6;
+    if (loadIn(this.#shown)?.queues) this.#plots ??= await plots.load();
+  }
+
+  #chart() {
+    const lines = queueLines(this.#shown);
+    const { nodes } = this.#shown.frame;
+    const min = Math.floor(lines[0]?.x[0] ?? 0);
+    const max = Math.max(min + MIN_SECONDS, ...lines.map(({ x }) => x.at(-1) ?? 0));
     const plot = {
-      title: '',
-      x: { label: '', suffix: ' s', min: seconds(since), max: seconds(Math.max(gauge.until, since + SPAN_US.min)) },
-      y: { label: '', suffix: ' s' },
-      lines: [{ label: '', x: gauge.at.map(seconds), y: gauge.values, color: `var(--${QUEUE_BAR.late})` }],
-      threshold: gauge.threshold ? { value: gauge.threshold.value, label: words.load.queues.deadline } : undefined,
+      title: words.load.queues.chart,
+      x: { label: '', suffix: ' s', min, max },
+      y: { label: '', max: nodes, ticks: [0, Math.round(nodes / 2), nodes] },
+      lines,
     };
-    this.#chart = { jumps, body: drawPlot(plot, CHART).body };
+    return html`<svg class="queue-chart" viewBox="0 0 ${CHART.width} ${CHART.height}" role="img"
+      aria-label=${this.#plots?.describePlot(plot) ?? plot.title}>${this.#plots?.drawPlot(plot, CHART).body}</svg>`;
+  }
+
+  /** @param {import('../../engine/generated.js').LinkQueues} queues */
+  #queues(queues) {
+    const hasChart = hasQueueCurve(queues);
+    const title = hasChart ? words.load.queues.chart : queueText(queues);
+    return html`<p class="color-legend queue-title">${swatch(MARKS.queue)}<b>${title}</b></p>
+      ${hasChart ? this.#chart() : nothing}`;
   }
 
   render() {
@@ -93,10 +119,6 @@ export class LoadPanel {
     const status = rolling
       ? say.rolling.progress(rolling.restarted, rolling.total, say.rolling.pace(rolling.gap / 1e6))
       : hubText(shown);
-    const body = this.#chart.jumps === this.#app.run.jumps ? this.#chart.body : nothing;
-    const chart = html`<svg class="queue-chart" viewBox="0 0 ${CHART.width} ${CHART.height}" aria-hidden="true">
-      ${body}</svg>`;
-    return html`${queues ? html`<p class="color-legend queue-title">${swatch(MARKS.queue)}<b>${queueText(queues)}</b></p>` : nothing}
-      ${queues?.waits.length ? chart : nothing}${status ? html`<p class="note load">${status}</p>` : nothing}`;
+    return html`${queues ? this.#queues(queues) : nothing}${status ? html`<p class="note load">${status}</p>` : nothing}`;
   }
 }

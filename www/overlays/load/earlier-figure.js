@@ -40,7 +40,7 @@ export class EarlierFigure {
       this.#earlier = undefined;
     }
     if (this.#latest && this.#latest.variant !== figure.variant) this.#earlier = this.#latest;
-    if (isComplete(run.shown)) this.#latest = figure;
+    if (isComplete(run.shown)) this.#latest = { ...figure, curve: view.queueCurve };
     return this.#earlier?.variant === figure.variant ? undefined : this.#earlier;
   }
 }

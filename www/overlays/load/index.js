@@ -2,6 +2,7 @@
 import { EarlierFigure } from './earlier-figure.js';
 import { drawQueues, drawRollingRestart } from './marks.js';
 import { openMenu } from './menu.js';
+import { QueueCurveReader } from './queue-curve.js';
 import { offersRollingRestart, ROLLING_ACTIONS } from './rolling.js';
 
 /** A narrower window has no room for another button, so Rolling restart is under More. */
@@ -10,7 +11,9 @@ const MIN_DECK_WINDOW_PX = 1200;
 /** @type {import('../../app.js').Part} */
 export default (app) => {
   const earlier = new EarlierFigure();
+  const queues = new QueueCurveReader(app);
   function compare() {
+    app.view.queueCurve = queues.curve;
     // Two stages share one view, and each has a figure of its own.
     app.view.earlierFigure = app.beside ? undefined : earlier.update(app);
   }
@@ -31,5 +34,6 @@ export default (app) => {
     },
     opened: compare,
     paint: compare,
+    read: () => queues.read().then(compare),
   };
 };

@@ -25,7 +25,6 @@ export const load = {
   },
   queues: {
     longest: (time) => `Längste Schlange: ${time}`,
-    deadline: 'Acks kommen zu spät',
     deadlineAt: (time) => `Frist für Acks: ${time}`,
     bar: 'Schlange',
     tooLong: (late, all, time) => `${count(late)} von ${count(all)} Schlangen zu lang, bis ${time}`,
@@ -46,7 +45,6 @@ export const load = {
     marker: 'Neustart',
     upcoming: 'Gleich beginnt ein Rolling Restart.',
     restarting: (pace) => `Knoten starten neu, ${pace}. Gossip meldet jede Rückkehr.`,
-    late: 'Die Wartezeit in den Schlangen übersteigt die Frist für Acks.',
     storm: 'Nachrichten stauen sich, und laufende Knoten werden für tot erklärt.',
     result: (time, nodes) => `Die Neustarts dauerten ${time}. Bisher ${victims(nodes)} als tot.`,
     menu: {

@@ -25,8 +25,10 @@ export const load = {
   },
   queues: {
     longest: (/** @type {string} */ time) => `Longest queue: ${time}`,
-    deadline: 'acks come too late',
     deadlineAt: (/** @type {string} */ time) => `acks are due in ${time}`,
+    chart: 'Nodes whose queue makes acks late',
+    /** @type {(pace: string, nodes: number) => string} */
+    peak: (pace, nodes) => `${pace}: up to ${count(nodes)}`,
     bar: 'queue',
     /** @type {(late: number, all: number, time: string) => string} */
     tooLong: (late, all, time) => `${count(late)} of ${count(all)} queues too long, up to ${time}`,
@@ -52,7 +54,6 @@ export const load = {
     marker: 'restart',
     upcoming: 'A rolling restart is about to begin.',
     restarting: (/** @type {string} */ pace) => `Nodes restart, ${pace}, and gossip spreads each return.`,
-    late: 'Queues have grown longer than a probe waits for its ack.',
     storm: 'Messages wait in long queues, and running nodes are marked dead.',
     /** @type {(time: string, nodes: number) => string} */
     result: (time, nodes) => `The restarts took ${time}. So far, ${victims(nodes)} marked dead.`,

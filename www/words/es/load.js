@@ -25,7 +25,6 @@ export const load = {
   },
   queues: {
     longest: (time) => `Cola más larga: ${time}`,
-    deadline: 'el ack llega tarde',
     deadlineAt: (time) => `plazo del ack: ${time}`,
     bar: 'cola',
     tooLong: (late, all, time) => `${count(late)} de ${count(all)} colas saturadas, hasta ${time}`,
@@ -44,7 +43,6 @@ export const load = {
     marker: 'reinicio',
     upcoming: 'Va a empezar un reinicio escalonado.',
     restarting: (pace) => `Los nodos se reinician, ${pace}, y el gossip lo difunde.`,
-    late: 'La espera en las colas ya supera el plazo del ack.',
     storm: 'Los mensajes hacen largas colas y se da por muertos a nodos vivos.',
     result: (time, nodes) => `Los reinicios duraron ${time}. Por ahora, ${victims(nodes)}.`,
     menu: {
