@@ -10,6 +10,8 @@ import { DIMMED } from './visual-language.js';
 /** Above this many arrows, they blur together, so only news and a sample of the others are drawn. */
 const MOST = 300;
 const SAMPLE_SIZE = 40;
+/** Among more nodes, free play samples heavy traffic while it moves. */
+const MAX_UNSAMPLED_NODES = 24;
 
 /**
  * Returns whether a message changes its receiver. Without a preview, one in flight is judged by what it carries.
@@ -115,8 +117,10 @@ export function underWay(sight) {
     if (isFlying && crosses(layout, flights.from[i] - 1, flights.to[i] - 1, size) && (causes.has(i) || passesFilter(sight, i))) found.push(i);
   }
   // Queued messages move slowly, so far fewer of them fill the stage.
-  const limit = view.asks && flights.load?.queues ? SAMPLE_SIZE : MOST;
-  return found.length > limit ? sampleOf(sight, found) : found;
+  if (view.asks && flights.load?.queues) return sampleOf(sight, found);
+  const isBusy = view.asks && sight.motion !== 'paused' && layout.count > MAX_UNSAMPLED_NODES && flights.from.length > MOST;
+  if (isBusy && !layout.hub) return sampleOf(sight, found, true);
+  return found.length > MOST ? sampleOf(sight, found) : found;
 }
 
 /**
@@ -124,11 +128,13 @@ export function underWay(sight) {
  * sample changes little from frame to frame.
  * @param {Sight} sight
  * @param {number[]} indexes
+ * @param {boolean} [keepsFanout] Whether the messages that a node sends at once stay together, to show how many they are.
  */
-function sampleOf(sight, indexes) {
+function sampleOf(sight, indexes, keepsFanout = false) {
+  if (indexes.length <= SAMPLE_SIZE) return indexes;
   const { from, to, sent_at: sent } = sight.flights;
   // Multiplicative hashing spreads the sample over all links.
-  const rankOf = (/** @type {number} */ i) => Math.imul(sent[i] ^ (from[i] << 16) ^ (to[i] << 8), 0x9e3779b1);
+  const rankOf = (/** @type {number} */ i) => Math.imul(sent[i] ^ (from[i] << 16) ^ (keepsFanout ? 0 : to[i] << 8), 0x9e3779b1);
   const cutoff = Int32Array.from(indexes, rankOf).sort()[SAMPLE_SIZE - 1];
   return indexes.filter((i) => rankOf(i) <= cutoff || isNews(sight, i));
 }
@@ -209,6 +215,7 @@ export function lingering(sight) {
     if (clock < flights.sent_at[i] || (view.step && endTime(flights, i) <= (view.since ?? 0))) continue;
     if (precedesTransit(sight, endTime(flights, i)) || transitAt(sight, flights.sent_at[i])) continue;
     if (typeof view.trail === 'object' && !view.trail.includes(sight.kinds[flights.kind[i]]?.name)) continue;
+    if (trailsFrom === null && vanishesOnArrival(sight, i)) continue;
     const age = ageOf(sight, endTime(flights, i));
     const fading = trailsFrom === null ? 1 - age / lingerMs(sight, i) : Number(endTime(flights, i) > trailsFrom);
     // A request to the hub stays until the next is due, so that one picture shows that every node asks.
@@ -224,6 +231,16 @@ export function lingering(sight) {
     links.add(link);
   }
   return found.reverse();
+}
+
+/**
+ * Returns whether a message is routine in a crowd. A frame may have thousands of these, too many to time each one.
+ * @param {Sight} sight
+ * @param {number} i
+ */
+function vanishesOnArrival({ flights, layout }, i) {
+  if (layout.count <= MAX_LINGERING_NODES || layout.hub || layout.rim) return false;
+  return fateOf(flights.fate[i]) === FATE.ARRIVES && flights.sent_at[i] < flights.arrives_at[i];
 }
 
 /**
