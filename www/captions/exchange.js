@@ -18,8 +18,8 @@ function resultCaption(exchange) {
   const { compared, repaired, tookNewer } = exchange;
   const say = words.story;
   const pair = pairOf(exchange);
+  if (repaired.length > 0 && compared?.comparison?.result === 'merges') return say.merged(pair);
   if (repaired.length > 1) return say.bothRepaired(pair);
-  if (repaired.length === 1 && compared?.comparison?.result === 'merges') return say.merged(pair, repaired[0]);
   if (!tookNewer) return '';
   const hasTwoVersions = compared?.comparison?.versions?.every(Boolean);
   return hasTwoVersions ? say.tookHigher(pair, tookNewer) : say.repaired(pair, tookNewer);

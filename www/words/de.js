@@ -180,7 +180,7 @@ export default {
     hasNewer: (/** @type {number} */ node, /** @type {number} */ other) => `Knoten ${node} zeigt Knoten ${other}, was er hat. Knoten ${other} hat etwas Neueres.`,
     differ: (/** @type {readonly number[]} */ pair) => `${upper(named(pair))} gleichen sich ab und finden einen Unterschied.`,
     repaired: (/** @type {readonly number[]} */ pair, /** @type {number} */ node) => `${upper(named(pair))} haben sich abgeglichen. Knoten ${node} übernimmt den neueren Wert.`,
-    merged: (/** @type {readonly number[]} */ pair, /** @type {number} */ node) => `${upper(named(pair))} haben sich abgeglichen. Knoten ${node} vereint beide Werte.`,
+    merged: (/** @type {readonly number[]} */ pair) => `${upper(named(pair))} haben sich abgeglichen und die Merge-Regel angewendet.`,
     bothRepaired: (/** @type {readonly number[]} */ pair) => `${upper(named(pair))} haben sich abgeglichen. Jeder übernimmt, was ihm fehlte.`,
     noDifference: (/** @type {readonly number[]} */ pair) => `${upper(named(pair))} haben sich abgeglichen: kein Unterschied.`,
     nothingNew: (/** @type {readonly number[]} */ pair) => `${upper(named(pair))} haben sich abgeglichen: nichts Neues übertragen.`,

@@ -209,7 +209,7 @@ export default {
     repaired: (/** @type {readonly number[]} */ pair, /** @type {number} */ node) => `${upper(named(pair))} compared notes. Node ${node} took the newer value.`,
     tookHigher: (/** @type {readonly number[]} */ pair, /** @type {number} */ node) =>
       `${upper(named(pair))} compared notes. Node ${node} took the higher version.`,
-    merged: (/** @type {readonly number[]} */ pair, /** @type {number} */ node) => `${upper(named(pair))} compared notes. Node ${node} merged both values.`,
+    merged: (/** @type {readonly number[]} */ pair) => `${upper(named(pair))} compared notes and applied the merge rule.`,
     bothRepaired: (/** @type {readonly number[]} */ pair) => `${upper(named(pair))} compared notes. Each took what it lacked.`,
     noDifference: (/** @type {readonly number[]} */ pair) => `${upper(named(pair))} compared notes: no difference.`,
     nothingNew: (/** @type {readonly number[]} */ pair) => `${upper(named(pair))} compared notes: nothing new was sent.`,

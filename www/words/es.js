@@ -182,7 +182,7 @@ export default {
     hasNewer: (/** @type {number} */ node, /** @type {number} */ other) => `El nodo ${node} muestra al nodo ${other} lo que tiene. El nodo ${other} tiene algo más reciente.`,
     differ: (/** @type {readonly number[]} */ pair) => `${upper(named(pair))} comparan sus datos, y difieren.`,
     repaired: (/** @type {readonly number[]} */ pair, /** @type {number} */ node) => `${upper(named(pair))} han comparado. El nodo ${node} toma el valor más reciente.`,
-    merged: (/** @type {readonly number[]} */ pair, /** @type {number} */ node) => `${upper(named(pair))} han comparado. El nodo ${node} fusiona ambos valores.`,
+    merged: (/** @type {readonly number[]} */ pair) => `${upper(named(pair))} han comparado y aplicado la regla de fusión.`,
     bothRepaired: (/** @type {readonly number[]} */ pair) => `${upper(named(pair))} han comparado. Cada uno toma lo que le faltaba.`,
     noDifference: (/** @type {readonly number[]} */ pair) => `${upper(named(pair))} han comparado: ninguna diferencia.`,
     nothingNew: (/** @type {readonly number[]} */ pair) => `${upper(named(pair))} han comparado: no se envió nada nuevo.`,

@@ -63,9 +63,10 @@ function textOf(held) {
 /**
  * @param {Exchange} exchange
  * @param {boolean} showsVersions
+ * @param {boolean} keepsAll Whether the merge rule is known to lose no write.
  * @returns {Card | undefined}
  */
-function cardOf({ compared, outcome }, showsVersions) {
+function cardOf({ compared, outcome }, showsVersions, keepsAll) {
   if (!compared?.comparison) return undefined;
   const say = words.marks.exchange;
   const { sender, receiver, result, more, counts, versions } = compared.comparison;
@@ -75,7 +76,7 @@ function cardOf({ compared, outcome }, showsVersions) {
     { holder: holder(compared.from), value: textOf(sender), isNewer: result === 'sender-newer' },
     { holder: holder(compared.to), value: textOf(receiver), isNewer: result === 'receiver-newer' },
   ];
-  let verdict = result === 'merges' && outcome === 'repaired' ? say.merged : say.differ;
+  let verdict = result === 'merges' && outcome === 'repaired' && keepsAll ? say.merged : say.differ;
   if (rows.some(({ isNewer }) => isNewer)) {
     verdict = [sender, receiver].some(({ type }) => type === 'nothing') ? say.new : say.newer;
   }
@@ -147,7 +148,7 @@ function isInward({ x, y, middle }, node, box) {
  */
 export function placeCard(context, scene, exchange) {
   // A lesson's step has its own cards for versions.
-  const card = cardOf(exchange, scene.view.since === null);
+  const card = cardOf(exchange, scene.view.since === null, Boolean(scene.question?.merge?.keeps_all));
   if (!card) return undefined;
   const widest = (/** @type {string[]} */ texts) => Math.max(0, ...texts.map((text) => measure(context, text, 700, 1)));
   const chip = widest(card.rows.map(({ value }) => value)) + 2 * CHIP.padding;

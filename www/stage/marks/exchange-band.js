@@ -4,7 +4,7 @@ import { words } from '../../words/words.js';
 import { overlaps } from '../layout/boxes.js';
 import { distanceToPath, lengthOf, pointAt, turned } from '../layout/paths.js';
 import { shifted } from '../traffic/bands.js';
-import { MAX_CARD_NODES } from '../traffic/exchanges.js';
+import { isOutdated, MAX_CARD_NODES } from '../traffic/exchanges.js';
 import { reachOf } from '../traffic/flight.js';
 import { transitAt } from '../transit.js';
 import { ARROWS, BAND, DIMMED } from '../visual-language.js';
@@ -59,7 +59,8 @@ export function drawBands(context, scene) {
   // Tags on pale bands would draw the eye away from a repair.
   const tagsPale = scene.layout.count <= MAX_CARD_NODES && exchanges.every(({ isPale }) => isPale);
   const tagged = exchanges.filter((one) => tagText(one) && one.opacity > DIMMED && (tagsPale || !one.isPale));
-  for (const exchange of tagged.slice(-MAX_TAGS)) placeTag(context, scene, exchange);
+  const current = tagged.filter((one) => !isOutdated(scene, one));
+  for (const exchange of current.slice(-MAX_TAGS)) placeTag(context, scene, exchange);
 }
 
 /**

@@ -120,15 +120,31 @@ export function hasExchangesAhead(scene) {
 }
 
 /**
+ * Returns whether either node may have changed since an exchange began, so that what it found need no longer hold.
+ * @param {Sight} scene
+ * @param {Exchange} exchange
+ */
+export function isOutdated({ run, frame, flights, clock }, { caller, peer, messages }) {
+  const ends = [caller, peer];
+  const isSince = (/** @type {number} */ at) => messages[0].sent_at <= at && at <= clock;
+  if (run.acts.some(({ at }) => isSince(at)) || ends.some((node) => isSince(frame.heard_at[node - 1]))) return true;
+  const all = flights.exchanges?.flatMap((one) => one.messages) ?? [];
+  return all.some((one) => one.repairs && ends.includes(one.to) && isSince(one.ended_at ?? Infinity));
+}
+
+/**
  * Returns how visible an exchange is on its own, without any arrow that the stage keeps for other reasons.
  * @param {Sight} scene
  * @param {Exchange} exchange
  */
-function ownOpacity(scene, { messages, outcome, age }) {
+function ownOpacity(scene, { messages, outcome, age, isPale }) {
   const { view, run, clock, motion } = scene;
   if (isSettled(scene) || !isWanted(scene, messages)) return 0;
   const lastStop = Math.max(...messages.map(stopTime));
   const captionedMs = outcome === 'repaired' ? CAPTIONED_MS.repaired : CAPTIONED_MS.other;
+  // In a crowd, a whole round of pale bands would bury the repairs. A round that takes no time is seen only afterward.
+  const isBrief = isPale && scene.layout.count > MAX_CARD_NODES && lastStop > messages[0].sent_at;
+  if (isBrief && age > 0) return 0;
   const left = (isCaptioned(scene) ? captionedMs : MAX_LINGER_MS) - age;
   if (!(left > 0) || (view.step && lastStop <= (view.since ?? 0))) return 0;
   if (precedesTransit(scene, lastStop)) return 0;
