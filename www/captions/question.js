@@ -1,9 +1,18 @@
 /** The caption of free play. It names the action and asks; then it gives the answer, or says why none will come. */
 import { downIn, isUp, NODE } from '../engine/frame.js';
-import { ANSWER, hasStoppedNodes } from '../engine/questions.js';
+import { ANSWER, hasStoppedNodes, isJoiningRing } from '../engine/questions.js';
 import { statedBelief } from '../stage/beliefs.js';
 import { isCleared, narrativeOf } from '../stage/narrative.js';
-import { currentReply, durationText, majorityAt, questionOf, REPLY_MS, readOf, wordingOf } from '../stage/question.js';
+import {
+  acceptedAt,
+  currentReply,
+  durationText,
+  majorityAt,
+  questionOf,
+  REPLY_MS,
+  readOf,
+  wordingOf,
+} from '../stage/question.js';
 import { ownerOf } from '../stage/roles.js';
 import { since } from '../stage/scene.js';
 import { MAX_NARRATED_NODES } from '../stage/transit.js';
@@ -186,9 +195,6 @@ function answerText(question, frame) {
     : question.writes.findLast((one) => one.is_removal && one.key === store?.key);
   if (removal && store?.is_resurrected) return `${answer} ${say.client.resurrected([removal.value ?? ''])}`;
   if (versions > 1) return `${answer} ${say.siblings(versions)}`;
-  const isRecovery = RECOVERIES.includes(action) && ['update', 'replicas'].includes(kind);
-  const isListedDead = (/** @type {number} */ count, /** @type {number} */ i) => count > 0 && isUp(frame, i);
-  if (isRecovery && !frame.cut && frame.dead.some(isListedDead)) return `${answer} ${say.stillListedDead}`;
   if (kind === 'update' && store) return `${answer} ${say.metadata}`;
   const owner = kind === 'back' && action === 'restart' && subjects.length === 1 && ownerOf(frame, subjects[0] - 1);
   return owner && !store ? `${answer} ${say.replicaOf(owner)}` : answer;
@@ -199,7 +205,10 @@ function answerText(question, frame) {
  * @param {Context} app
  * @param {ActionQuestion} question
  */
-function waitingText({ run, protocol }, { kind, waiting, answers, sides, is_unwritten: isUnwritten }) {
+function waitingText({ run, protocol }, question) {
+  const { kind, waiting, answers, sides, is_unwritten: isUnwritten } = question;
+  // The store goes on without the missing replica.
+  if (acceptedAt(question) !== null && RECOVERIES.includes(waiting ?? '')) return '';
   const say = words.question;
   const hasLeaders = protocol.category === 'failover' && !protocol.ring;
   const leaderHasIt = run.shown.questions?.leaders.some((node) => answers[node - 1] === ANSWER.YES);
@@ -316,7 +325,7 @@ function answerCaption(app, question) {
   const { shown } = app.run;
   const passage = currentPassage(app, question);
   if (newcomer && kind === 'update') return [state, [say.newcomer.caughtUp(newcomer.node), say.newcomer.givenAddress]];
-  if (passage?.id === 'committed') return [passage.id, [passage.text]];
+  if (passage?.id === 'committed' && newcomer?.awaits_ring) return [passage.id, [passage.text]];
   // What nodes believe does not say what happened.
   const isEvident = EVIDENT_ACTIONS[kind]?.includes(action) && end !== start && !statedBelief(question);
   // After a command that raised no question, the earlier action would read as the one just taken.
@@ -341,7 +350,10 @@ function answerCaption(app, question) {
     verdictText(question),
     accessText(question),
   ];
-  return [newcomer?.awaits_ring ? 'awaits ring' : stopRule || state, [cause, answerText(question, shown), ...remarks]];
+  return [
+    isJoiningRing(newcomer) ? 'awaits ring' : stopRule || state,
+    [cause, answerText(question, shown), ...remarks],
+  ];
 }
 
 /**

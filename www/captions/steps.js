@@ -53,13 +53,13 @@ export function ownActionText({ run, view }, question) {
 }
 
 /**
- * Returns a step's words. The question's own words tell the action and the answer.
+ * Returns a step's words. The question's own words tell the action, the answer and a new node's part of the ring.
  * @param {NarrativeStep} step
  * @param {ActionQuestion} question
  * @param {MessageKind[]} [kinds] Without them, no message is called a ping or a poll.
  */
 export function stepWords(step, question, kinds = []) {
-  if (step.id === 'action' || step.id === 'settled') return undefined;
+  if (step.id === 'action' || step.id === 'settled' || step.id === 'took-ranges') return undefined;
   // A message that was already in flight is no step of the fault: its sender may be dead or cut off by now.
   if (step.id === 'first-told' && step.since <= question.start && FAULTS.includes(question.action)) return undefined;
   const isPing = Boolean(question.link?.probe_period) && kinds[step.kind ?? -1]?.shape === 'probe';

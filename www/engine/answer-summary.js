@@ -39,7 +39,9 @@ function stageNarrative(engine, id) {
   const { arrows, introductions, heartbeats } = narrative;
   const beforeNews = arrows.filter(({ arrives }) => arrives < (introductions[0]?.arrives ?? Infinity));
   const all = [...beforeNews, ...introductions, ...heartbeats];
-  return { ...narrative, arrows: all.sort((a, b) => a.arrives - b.arrives) };
+  // The story announces a join, once the peers agree. This step would do so earlier, from the new node's own view.
+  const steps = narrative.steps.filter((step) => step.id !== 'took-ranges');
+  return { ...narrative, steps, arrows: all.sort((a, b) => a.arrives - b.arrives) };
 }
 
 /**

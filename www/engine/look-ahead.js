@@ -210,7 +210,7 @@ export class LookAhead {
       // A false alarm that has not come by the end of the aftermath may never come.
       return question.waiting === 'false-alarm' ? Math.max(aftermathEnd, pass.from) + extra : Infinity;
     }
-    const at = Math.max(end ?? settledAt ?? now, store?.client?.answered_at ?? newcomer?.ring_since ?? 0);
+    const at = Math.max(end ?? settledAt ?? now, store?.client?.answered_at ?? newcomer?.joined_at ?? 0);
     const earlier = settledAt === null ? endings : endings.slice(0, -1);
     this.#progress.set(id, { openAt, settledAt: at, endings: [...earlier, { after: openAt, by: at }] });
     return Math.max(at, aftermathEnd, pass.from) + extra;

@@ -1,14 +1,17 @@
 /** Values of `ActionQuestion.answers`, one for each node. */
 export const ANSWER = Object.freeze({ UNASKED: 0, NO: 1, DOUBT: 2, YES: 3, DOWN: 4 });
 
+/** @param {import('./types.js').ActionQuestion['newcomer']} newcomer */
+export const isJoiningRing = (newcomer) => Boolean(newcomer?.awaits_ring || newcomer?.awaits_peers);
+
 /**
- * Returns whether a question is answered or stuck, no client is waiting, and no added node is about to take over keys.
+ * Returns whether a question is answered or stuck, no client is waiting, and no added node is still joining a ring.
  * @param {import('./types.js').ActionQuestion} question
  */
 export const isSettled = ({ state, store, newcomer }) =>
   state !== 'open' &&
   store?.client?.verdict !== 'waiting' &&
-  !(state === 'answered' && newcomer?.awaits_ring && !newcomer.blocker);
+  !(state === 'answered' && isJoiningRing(newcomer) && !newcomer?.blocker);
 
 /** @param {Pick<import('./types.js').ActionQuestion, 'action'>} question */
 export const hasStoppedNodes = ({ action }) => ['kill', 'pause', 'leave'].includes(action);

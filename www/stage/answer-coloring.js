@@ -2,7 +2,7 @@
 import { NODE } from '../engine/frame.js';
 import { ANSWER } from '../engine/questions.js';
 import { stateWord, words } from '../words/words.js';
-import { accusesLiveNodes, facesOf } from './beliefs.js';
+import { accusesLiveNodes, facesOf, mistakeOf } from './beliefs.js';
 import { LOOKS, sorting } from './colors.js';
 import { answerLines, answerText, countLabels } from './question.js';
 import { FILLS } from './visual-language.js';
@@ -15,6 +15,8 @@ const ANSWER_LOOKS = {
   [ANSWER.NO]: LOOKS.empty,
   [ANSWER.DOUBT]: LOOKS.doubt,
 };
+/** A node that has the news, but is not counted yet. @type {Look} */
+const CHECKING = { ...LOOKS.empty, ink: 'knows', edge: 'knows' };
 /** A paused node that is counted must stay blue. @type {Look} */
 const PAUSED_YES = { ...LOOKS.knows, paused: true };
 
@@ -22,6 +24,8 @@ const PAUSED_YES = { ...LOOKS.knows, paused: true };
 const VERDICT = { ...FILLS.verdict, dot: FILLS.verdict.edge, size: 1 };
 /** @type {Look} */
 const PAUSED_VERDICT = { ...VERDICT, paused: true };
+/** Copies, because the legend counts nodes by the identity of their look. */
+const MISTAKE_LOOKS = { dead: { ...VERDICT }, suspect: { ...LOOKS.doubt } };
 
 /** During a lookup or a rolling restart, an earlier update must not color the nodes. */
 export const RUNNING = sorting({
@@ -46,7 +50,12 @@ export function answerColoring(question) {
     colorings.get(question) ??
     sorting({
       name: 'knows',
-      look: (_, i) => (answers[i] === ANSWER.YES ? yesLook : (ANSWER_LOOKS[answers[i]] ?? LOOKS.empty)),
+      look(_, i) {
+        if (question.awareness[i] === 'verifying') return CHECKING;
+        const mistake = mistakeOf(question, i);
+        if (mistake) return MISTAKE_LOOKS[mistake];
+        return answers[i] === ANSWER.YES ? yesLook : (ANSWER_LOOKS[answers[i]] ?? LOOKS.empty);
+      },
       pausedLook: (i) => (answers[i] === ANSWER.YES ? pausedYesLook : LOOKS.paused),
       lines: (frame, i) => answerLines(question, frame, i),
       word: (frame, i) => answerText(question, frame, i) ?? stateWord(frame.state[i] & ~NODE.FROZEN, frame.updates > 0),
@@ -58,8 +67,10 @@ export function answerColoring(question) {
           { label: yes, look: yesLook },
           { label: `${yes} (${words.state.frozen})`, look: pausedYesLook },
           { label: doubt, look: LOOKS.doubt },
-          // Some of these nodes may have heard of a start, and be checking it.
-          { label: question.kind === 'back' ? say.notYet : no, look: LOOKS.empty },
+          { label: say.mistaken, look: MISTAKE_LOOKS.dead },
+          { label: say.kinds.dead.faces[1], look: MISTAKE_LOOKS.suspect },
+          { label: say.checking, look: CHECKING },
+          { label: no, look: LOOKS.empty },
           { label: say.unasked, look: ANSWER_LOOKS[ANSWER.UNASKED] },
         ];
       },

@@ -49,6 +49,19 @@ export function facesOf(question) {
 export const accusesLiveNodes = ({ kind, action }) => kind === 'split' || (kind === 'dead' && action === 'pause');
 
 /**
+ * Returns the worst that a node still believes of a running peer, after the fault has ended.
+ * @param {ActionQuestion} question
+ * @param {number} index
+ */
+export function mistakeOf({ mistakes, answers, awareness }, index) {
+  const isBehind = answers[index] === ANSWER.NO || answers[index] === ANSWER.DOUBT;
+  // A node that is checking the news has a face of its own.
+  if (!isBehind || !mistakes[index] || awareness[index] === 'verifying') return undefined;
+  if (mistakes[index].dead.length > 0) return 'dead';
+  return mistakes[index].suspected.length > 0 ? 'suspect' : undefined;
+}
+
+/**
  * Returns the face of a node that considers others dead, or undefined if it holds no such verdict.
  * @param {ActionQuestion} question
  * @param {number} index
@@ -57,7 +70,8 @@ export function verdictFace(question, index) {
   const { kind, answers, subjects, considered_dead: verdicts } = question;
   // Of several subjects, a node may watch only some.
   const hasOne = kind === 'dead' && subjects.length === 1 && answers[index] === ANSWER.YES && !statedBelief(question);
-  const dead = hasOne ? subjects : (verdicts[index] ?? []);
+  const outdated = mistakeOf(question, index) ? question.mistakes[index].dead : [];
+  const dead = hasOne ? subjects : (verdicts[index] ?? outdated);
   if (dead.length === 0) return undefined;
   const names = namesOf(dead).replaceAll('-', '–').replaceAll(',', ', ');
   return names.length > MAX_NAMES_LENGTH

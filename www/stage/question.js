@@ -1,8 +1,8 @@
 /** Which of the engine's questions is on the stage, and what it reads like there. */
 import { settlesAgain } from '../engine/answer-summary.js';
-import { ANSWER, hadNoEffect, hasStoppedNodes, omitsNodes, timedFrom } from '../engine/questions.js';
+import { ANSWER, hadNoEffect, hasStoppedNodes, isJoiningRing, omitsNodes, timedFrom } from '../engine/questions.js';
 import { decimal, words } from '../words/words.js';
-import { accusesLiveNodes, facesOf, statedBelief, verdictFace } from './beliefs.js';
+import { accusesLiveNodes, facesOf, mistakeOf, statedBelief, verdictFace } from './beliefs.js';
 import { narrativeOf } from './narrative.js';
 import { since } from './scene.js';
 
@@ -189,6 +189,13 @@ export function majorityAt(question, frame) {
 }
 
 /**
+ * Returns when the client was told that a question's own write had succeeded, or null.
+ * @param {ActionQuestion} question
+ */
+export const acceptedAt = ({ action, store }) =>
+  action === 'write' && store?.client?.verdict === 'acknowledged' ? store.client.answered_at : null;
+
+/**
  * Returns a stopwatch that shows a word in place of a time.
  * @param {string} time
  * @param {string} label
@@ -262,6 +269,8 @@ export function stopwatchOf(question, frame) {
     return { ...running, time: durationText(frame.now - relapse.start), label: say.sinceRelapse };
   }
   if (state === 'open') return running;
+  const accepted = question.waiting && acceptedAt(question);
+  if (accepted) return stopped(accepted, say.untilAccepted, true);
   const majority = majorityAt(question, frame);
   if (majority !== null) return stopped(majority, say.untilMajority, true);
   const stalled = stalledAt(question, frame);
@@ -311,6 +320,20 @@ const isLeaving = ({ questions }, node) =>
   questions?.questions.some(({ kind, subjects }) => kind === 'left' && subjects.includes(node));
 
 /**
+ * Returns the lines on the face of a node that a question is about.
+ * @param {ActionQuestion} question
+ * @param {number} node
+ */
+function subjectLines({ action, state, newcomer }, node) {
+  const say = words.question;
+  if (newcomer?.node === node && newcomer.joined_at && newcomer.ring_share)
+    return say.newcomer.share(newcomer.ring_share);
+  const hasJoined = action === 'join' && state === 'answered' && !isJoiningRing(newcomer);
+  const word = hasJoined ? say.joined : say.subjects[action];
+  return word ? [word] : [];
+}
+
+/**
  * Returns the lines on a running node's face. It is null for an update, where the face shows the node's own table.
  * @param {ActionQuestion} question
  * @param {Frame} frame
@@ -318,7 +341,7 @@ const isLeaving = ({ questions }, node) =>
  * @returns {string[] | null}
  */
 export function answerLines(question, frame, index) {
-  const { kind, answers, subjects, store, action, value, state, newcomer, sees } = question;
+  const { kind, answers, subjects, store, value, sees } = question;
   const node = index + 1;
   const say = words.question;
   // A write that no leader has accepted is not counted, so it must not look like the others.
@@ -336,20 +359,17 @@ export function answerLines(question, frame, index) {
     // A face has room for only a few lines, which must include the one that is counted.
     return values.toSorted((a, b) => Number(b === value) - Number(a === value));
   }
-  if (answers[index] === ANSWER.UNASKED) {
-    const hasJoined = action === 'join' && (newcomer?.ring_since || (state === 'answered' && !newcomer?.awaits_ring));
-    const word = hasJoined ? say.joined : say.subjects[action];
-    return subjects.includes(node) && word ? [word] : [];
-  }
+  if (answers[index] === ANSWER.UNASKED) return subjects.includes(node) ? subjectLines(question, node) : [];
   if (answers[index] === ANSWER.DOWN) return [];
   if (isLeaving(frame, node)) return [say.subjects.leave ?? ''];
+  const verdict = verdictFace(question, index);
+  if (verdict) return verdict;
+  if (mistakeOf(question, index) === 'suspect') return [say.kinds.dead.faces[1]];
   const seesAll = answers[index] === ANSWER.YES && !omitsNodes(question);
   if (!seesAll && sees[index]) return words.marks.sees(...sees[index]);
   if (kind === 'leader' && answers[index] === ANSWER.YES && frame.questions?.leaders.includes(node)) return [say.leads];
   const leader = kind === 'leader' && frame.questions?.followers.find(([follower]) => follower === node)?.[1];
   if (leader) return [say.follows(leader)];
-  const verdict = verdictFace(question, index);
-  if (verdict) return verdict;
   if (question.awareness[index] === 'verifying') return [say.checking];
   // Nobody “knows” that paused nodes are dead.
   if (kind === 'dead' && accusesLiveNodes(question) && !statedBelief(question) && answers[index] === ANSWER.YES)

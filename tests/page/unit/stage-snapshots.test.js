@@ -57,6 +57,7 @@ const SCENES = {
     seconds: 2,
     view: FREE_PLAY,
   },
+  'riak-join': { scenario: 'protocol riak; nodes 8; at 1s add-node', seconds: 120, view: FREE_PLAY },
   phone: { scenario: KILL, seconds: 4, view: FREE_PLAY, size: STAGES.phone },
 };
 for (const nodes of [6, 12, 50]) {

@@ -62,9 +62,9 @@ const COLOR_NAMES = new Proxy({}, { get: (_, name) => name });
  * Returns a function that paints the engine's present moment, and returns the scene with all that was drawn.
  * The last argument can replace the recorder with two other canvases, and give the colors.
  */
-export function stageOf(engine, size, settings = {}, { ground, air, palette = COLOR_NAMES } = {}) {
+export function stageOf(engine, size, settings = {}, { ground, air, palette = COLOR_NAMES, acts = [] } = {}) {
   const protocol = engine.protocol();
-  const run = { protocol, playing: false, acts: [], names: nodeNamesOf(engine.setup().topology) };
+  const run = { protocol, playing: false, acts, names: nodeNamesOf(engine.setup().topology) };
   const app = { run, protocol, journal: { lines: [] } };
   const repertoire = new Repertoire();
   for (const part of [looks, beliefs, keys, load, network]) repertoire.add(part(app).stage);

@@ -4,6 +4,7 @@ import { count, translated, words } from '../../words/words.js';
 import { isShown } from '../layout/placed.js';
 import { isCleared, isCurrent, narrativeOf } from '../narrative.js';
 import { lookupIn } from '../operations.js';
+import { durationText } from '../question.js';
 import { labelOf, rowName, rowsOf, rowValue } from '../staged.js';
 import { catalogPanels } from './lookup.js';
 import { drawPanel, placePanel } from './panel.js';
@@ -109,6 +110,18 @@ function timerOf({ view, frame, clock }, spec) {
 }
 
 /**
+ * Names the last heartbeat that a timer's node has or, where heartbeats have no numbers, times the silence.
+ * @param {NarrativeTimer} one
+ * @param {number} now
+ */
+function heartbeatText({ heartbeat, timer }, now) {
+  if (heartbeat !== null) return words.steps.lastHeartbeat(heartbeat);
+  if (timer.id !== SILENCE || timer.length === null) return undefined;
+  const left = Math.max(0, timer.end - now);
+  return words.steps.silentFor(durationText(timer.length - left));
+}
+
+/**
  * Returns the tallies and timers of the question on the stage. The first timer has the name: that of the node that
  * finds out next. Its timeout need not be the earliest, because some nodes check theirs only now and then.
  * @param {Pick<Scene, 'view' | 'frame' | 'clock' | 'question'>} scene
@@ -139,6 +152,7 @@ function narratedAttachments(scene) {
     timers: running.map(({ node, since, timer }, i) => ({
       index: node - 1,
       name: timer.id === SILENCE ? words.steps.isSilent(timer.subject) : nameOf(view, {}, timer),
+      detail: heartbeatText(running[i], frame.now),
       left: Math.max(0, timer.end - frame.now),
       duration: timer.length ?? timer.end - since,
       subject: namesSubjects && timer.id !== SILENCE ? timer.subject : 0,

@@ -51,6 +51,8 @@ export function radiusOf({ layout, groups, frame, letters, question, view }, ind
   const radius = fullRadius(layout, index);
   // A smaller node would not reach its links or spokes, and clients take part in a lookup or a rolling restart.
   if (layout.isShaped || layout.hub || showsOperation({ frame, view })) return radius;
+  // A new node is not asked about itself, but its face gives the result of the join.
+  if (question?.newcomer?.node === index + 1) return radius;
   const isMajor = groups.length < 2 || frame.group[index] === 0 || frame.estimates.length > 0;
   if (question ? question.answers[index] !== ANSWER.UNASKED : isMajor) return radius;
   // A smaller node must still have room for all that a larger one shows.

@@ -9,6 +9,7 @@ import { radiusOf } from './nodes.js';
  * @typedef {object} Timer Times are microseconds.
  * @property {number} index
  * @property {string} name
+ * @property {string} [detail] Stands below the name, if there is room.
  * @property {number} left
  * @property {number} duration
  * @property {import('../staging.js').Sides} [side]
@@ -50,7 +51,7 @@ export function drawTimerRing(context, scene, { index, left, duration }) {
  */
 function halvesOf(text) {
   const parts = text.match(/\S*\d\s\S+|\S+/g) ?? [];
-  const half = Math.floor(parts.length / 2);
+  const half = Math.ceil(parts.length / 2);
   return parts.length > 2 ? [parts.slice(0, half).join(' '), parts.slice(half).join(' ')] : [text];
 }
 
@@ -73,6 +74,11 @@ export function drawTimerName(context, scene, timer) {
     time,
   ]);
   if (sharesName) forms.push([...forms[1].slice(0, -1), ...halvesOf(time.text).map((text) => ({ ...time, text }))]);
+  if (timer.detail) {
+    const withDetail = (/** @type {string[]} */ lines) =>
+      forms[0].toSpliced(-1, 0, ...lines.map((text) => ({ text, weight: 500 })));
+    forms.unshift(withDetail([timer.detail]), withDetail(halvesOf(timer.detail)));
+  }
   const key = `timer ${index} ${name}`;
   return drawNote(context, scene, { key, index, forms, side, hasLeader: sharesName, sparesLines: sharesName });
 }

@@ -39,9 +39,9 @@ const isIntroduction = ({ step, belief }) => step === 'introduced' && belief ===
 function meaningOf(scene, arrow) {
   const { question, kinds, frame } = scene;
   const { kind, role, step, subject, belief, claim, accusers, answer, from, to } = arrow;
-  const [say, { label, shape }] = [words.steps.arrows, kinds[kind]];
+  const [say, { name, label, shape }] = [words.steps.arrows, kinds[kind]];
   if (subject && arrow.counter !== null) return say.heartbeatOf(subject, arrow.counter);
-  if (subject && isIntroduction(arrow)) return say.isHere(subject);
+  if (subject && isIntroduction(arrow)) return name === 'ring' ? say.ringWith(subject) : say.isHere(subject);
   if (step === 'hinted') return subject && shape !== 'reply' ? words.question.tags.hint([subject]) : label;
   // After a full sync, memberlist counts the receiver itself as the accuser.
   if (accusers.length === 1 && ![from, to].includes(accusers[0])) return words.marks.relayedConfirmation(accusers[0]);

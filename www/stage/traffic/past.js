@@ -114,6 +114,9 @@ function ofEarlierRounds(scene, arrows) {
  * @param {NarrativeArrow[]} arrows Those on the stage, in order of arrival.
  */
 export function pastArrows(scene, arrows) {
+  // A small join's arrows form one tree, whose trunk matters as much as its last branches.
+  const isTree = scene.question?.newcomer && narrativeOf(scene)?.introductions.length;
+  if (isTree && scene.layout.count <= MAX_NODES_WITH_HISTORY) return new Set(ofEarlierActions(scene, arrows));
   const rules = [ofEarlierActions, ofEarlierSteps, ofEarlierRounds, ofEarlierRepairs];
   return new Set(rules.flatMap((rule) => rule(scene, arrows)));
 }

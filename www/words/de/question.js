@@ -365,7 +365,6 @@ export const question = {
   siblings: (versions) => `Der Schlüssel hat ${count(versions)} Versionen (Siblings): Keine ersetzt eine andere.`,
   waitsForNode: (node) => `Zum Weiterkommen fehlt der ausgefallene Knoten ${node}.`,
   reachedMajority: (q) => `${upper(update(q))} hat die Mehrheit der Server erreicht.`,
-  stillListedDead: 'Noch gelten nicht alle laufenden Knoten als lebendig.',
   notAtLeader: 'Kein aktueller Leader hat es.',
   noLeader: 'Es gibt keinen Leader und keine Mehrheit, um einen zu wählen.',
   noLeaderIn: (ids) =>

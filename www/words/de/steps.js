@@ -247,10 +247,6 @@ const tellers = {
     entry: 'Der Plan wurde bestätigt',
     caption: `Der Plan wird bestätigt. Er teilt Knoten ${s.node} Partitionen zu.`,
   }),
-  'took-ranges': (s) => ({
-    entry: `Knoten ${s.node} übernahm Ringbereiche`,
-    caption: `Knoten ${s.node} übernimmt einen Teil des Rings.`,
-  }),
 };
 
 /** @type {import('../fallback.js').Translation<typeof import('../en/steps.js').steps>} */

@@ -25,6 +25,8 @@ export const link = {
   stillSee: 'still see everyone',
 };
 
+const percent = (/** @type {number} */ share) => (share < 0.01 ? '<1%' : `${count(Math.round(100 * share))}%`);
+
 export const newcomer = {
   added: (/** @type {number} */ node) => `You added node ${node}.`,
   givenAddress: 'The others were simply given its address.',
@@ -40,8 +42,10 @@ export const newcomer = {
   noSlots: 'It has no slots until an operator assigns some.',
   awaitsRing: 'It has no part of the ring yet.',
   blockedBy: (/** @type {number} */ node) => `The ring cannot change until node ${node} is back.`,
-  serves: (/** @type {number} */ share) =>
-    `It now serves ${share < 0.01 ? 'under 1' : count(Math.round(100 * share))}% of the ring.`,
+  awaitsPeers: 'Some still list it as joining.',
+  serves: (/** @type {number} */ share) => `It now serves ${percent(share)} of the ring.`,
+  /** The lines of its face. */
+  share: (/** @type {number} */ share) => [`${percent(share)} of`, 'the ring'],
   notAdded: 'No node was added: it had no live contact.',
 };
 

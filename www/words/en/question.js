@@ -371,7 +371,6 @@ export const question = {
     `The key has ${count(versions)} versions (siblings), because none replaces another.`,
   waitsForNode: (/** @type {number} */ node) => `Further progress waits for node ${node}, which is down.`,
   reachedMajority: (/** @type {ActionQuestion} */ q) => `${upper(update(q))} reached a majority of the servers.`,
-  stillListedDead: 'Not every running node is listed as alive yet.',
   notAtLeader: 'No current leader has it.',
   noLeader: 'There is no leader, and no majority to elect one.',
   noLeaderIn: (/** @type {number[]} */ ids) =>
@@ -455,6 +454,7 @@ export const question = {
     stuck: 'Stuck',
     incomplete: 'Incomplete',
     soFar: 'so far',
+    untilAccepted: 'until the write succeeded',
     untilAction: 'until you act',
     reads: /** @type {Record<string, string>} */ ({
       fresh: 'for a fresh read',
@@ -511,6 +511,8 @@ export const question = {
   /** The face of a node that considers others dead: with their numbers, and with only how many they are. */
   verdictOn: (/** @type {string} */ ids, /** @type {number} */ nodes) => [`${ids} ${by(nodes, 'is', 'are')}`, 'dead'],
   verdictOnMany: (/** @type {number} */ nodes) => [`${count(nodes)} nodes`, 'dead'],
+  /** In the legend, after a fault has ended. */
+  mistaken: 'take a live node for dead',
   /** The face of a node that has heard of a start, and waits for the new process to answer. */
   checking: 'checking',
   notYet: 'not yet',

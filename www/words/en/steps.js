@@ -9,7 +9,7 @@ import { numbersIn } from '../numbers.js';
  * @property {string} [caption] About ten words, in the present tense: it appears when the first message leaves.
  */
 /** @typedef {(step: Step, question: import('../../engine/types.js').ActionQuestion) => StepWords} Teller */
-/** @typedef {Record<Exclude<NarrativeStepId, 'action' | 'settled'>, Teller>} Tellers */
+/** @typedef {Record<Exclude<NarrativeStepId, 'action' | 'settled' | 'took-ranges'>, Teller>} Tellers */
 
 const { count, list } = numbersIn('en-US');
 
@@ -84,6 +84,10 @@ const tellers = {
   phi: (s) => ({
     entry: `Node ${s.node} found φ too high`,
     caption: `Without node ${s.peer}’s heartbeats, node ${s.node}’s φ climbs to the threshold.`,
+  }),
+  'own-verdict': () => ({
+    entry: 'Each node decides on its own',
+    caption: 'Nobody passes the verdict on. Each node waits for its own timer.',
   }),
   'connection-closed': (s) => ({
     entry: `Node ${s.node} lost touch with node ${s.peer}`,
@@ -250,10 +254,6 @@ const tellers = {
     entry: 'The plan was committed',
     caption: `The plan is committed. It assigns partitions to node ${s.node}.`,
   }),
-  'took-ranges': (s) => ({
-    entry: `Node ${s.node} took part of the ring`,
-    caption: `Node ${s.node} takes over part of the ring.`,
-  }),
 };
 
 export const steps = {
@@ -267,6 +267,7 @@ export const steps = {
       'read-repaired': 'read repair',
       repaired: 'anti-entropy',
     },
+    ringWith: (/** @type {number} */ node) => `new ring, with ${node}`,
     isHere: (/** @type {number} */ node) => `${node} is here`,
     /** @type {(node: number, counter: number) => string} */
     heartbeatOf: (node, counter) => `${node}’s heartbeat #${counter}`,
@@ -282,7 +283,9 @@ export const steps = {
     },
   },
   longWait: 'The rest takes longer.',
-  due: 'at the next check',
+  due: 'due at next check',
   isSilent: (/** @type {number} */ node) => `${node} is silent`,
+  lastHeartbeat: (/** @type {number} */ counter) => (counter > 0 ? `last heartbeat: #${counter}` : 'no heartbeat yet'),
+  silentFor: (/** @type {string} */ time) => `no heartbeat for ${time}`,
   kept: 'Stored data survives a restart.',
 };

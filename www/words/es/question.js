@@ -373,7 +373,6 @@ export const question = {
   siblings: (versions) => `La clave tiene ${count(versions)} versiones (hermanas): ninguna sustituye a otra.`,
   waitsForNode: (node) => `Para avanzar falta el nodo ${node}, que está caído.`,
   reachedMajority: (q) => `${upper(update(q))} llegó a la mayoría de los servidores.`,
-  stillListedDead: 'Aún no todos los nodos activos figuran como vivos.',
   notAtLeader: 'Ningún líder actual tiene el dato.',
   noLeader: 'No hay líder, ni mayoría para elegirlo.',
   noLeaderIn: (ids) =>

@@ -251,10 +251,6 @@ const tellers = {
     entry: 'Se confirmó el plan',
     caption: `Se confirma el plan, que asigna particiones al nodo ${s.node}.`,
   }),
-  'took-ranges': (s) => ({
-    entry: `El nodo ${s.node} asumió parte del anillo`,
-    caption: `El nodo ${s.node} asume una parte del anillo.`,
-  }),
 };
 
 /** @type {import('../fallback.js').Translation<typeof import('../en/steps.js').steps>} */
